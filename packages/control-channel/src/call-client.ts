@@ -31,39 +31,41 @@ export type CallClientOptions<Methods extends LocalMethods> = Readonly<{
   ownKey: X25519KeyPair
   /** Raw X25519 public key of the service. */
   serviceKey: Uint8Array
-  /** Methods that must not run twice. Others are asked again if the service restarts before it has answered. */
+  /** Methods that must not run twice. Other calls are retried if the service restarts before it responds. */
   once?: ReadonlyArray<keyof Methods>
-  /** How long calls wait for a service that has just gone, in milliseconds. */
+  /** How long calls wait for a service that has just disconnected, in milliseconds. */
   restartMillis: number
 }>
 
-/** A call fails after this time without a word from the service. */
+/** A call fails after this time without a message from the service. */
 export const SILENCE_MILLIS_MAX = 10_000
 const ATTEMPT_MILLIS = HOLD_MILLIS + 1000
 const PAUSE_MILLIS = 50
 const REQUEST_BYTES_MAX = MESSAGE_BYTES_MAX - 1000
 const NOTHING = new Uint8Array(0)
 
-/** A change is sent only on a channel that the service has answered on within this time. On a dead one its fate would be unknown. */
+/**
+ * A call that changes state is sent only if the channel had a response within this time. On a dead channel its outcome would be unknown.
+ */
 const FRESH_MILLIS = 200
-/** Of no call: the service only answers it. */
+/** A frame that belongs to no call. The service only acknowledges it. */
 const PROBE: CallFrame = { call: 0, settled: 0, part: 1, bytes: NOTHING }
 
 type Open = { readonly id: Uint8Array; readonly cipher: Channel; readonly epoch: string; answeredAt: number }
 
-/** `absent`: nobody has got the message. `lost`: the service may have got it. */
+/** `absent`: the message was not delivered. `lost`: the service may have received it. */
 type Miss = 'absent' | 'lost'
 
 /**
- * Calls another service over the bus, encrypted and with both keys pinned. Calls run side by side, and outlast lost messages.
- * One that gets no answer fails with `ServiceAway`: it may have had its effect, but never twice.
+ * Calls another service over the bus, encrypted and with both keys pinned. Calls run concurrently, and lost messages are resent. A call
+ * without a response fails with `ServiceAway`: it may have taken effect, but never twice.
  */
 export const callClient = <Methods extends LocalMethods>(
   { bus, clock, engine, random }: HasBus & HasClock & HasCryptoEngine & HasRandom,
   { service, methods, ownKey, serviceKey, once = [], restartMillis }: CallClientOptions<Methods>,
 ): LocalClient<Methods> => {
   const callerId = random.bytes(ID_SIZE)
-  /** In the order of their numbers. */
+  /** The numbers of the running calls, in ascending order. */
   const running = new Set<number>()
   let lastCall = 0
   let opening: Promise<Open | Miss> | undefined
@@ -129,7 +131,7 @@ export const callClient = <Methods extends LocalMethods>(
     )
   }
 
-  /** Fetches the parts of an answer until `take` has had enough. Left: why not all came. */
+  /** Fetches chunks of a response until `take` needs no more. Left: why the response is incomplete. */
   const run = async (
     call: number,
     request: Uint8Array,
@@ -138,7 +140,7 @@ export const callClient = <Methods extends LocalMethods>(
   ): Promise<E.Either<LocalError, void>> => {
     let part = 0
     let heardAt = clock.monotonicMillis()
-    /** The epoch of the service that may have got the request. */
+    /** The epoch of the service that may have received the request. */
     let sentIn: string | undefined
     for (;;) {
       const { open, forget } = await current()

@@ -2,34 +2,32 @@ import { concatBytes } from '@noble/hashes/utils.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 
 /**
- * The messages by which one service calls another over the bus. The caller asks, and the server only answers:
- *
+ * The messages of a call between services over the bus. The server sends only responses:
  * - handshake: `HANDSHAKE`, Noise KK message 1 with the caller's id → channel id, Noise message 2 with the epoch.
- * - call: `CALL`, channel id, a sealed `CallFrame` → a sealed `CallFrame` with the next bytes of the answer, or none yet.
- *
- * The caller repeats a frame until it is answered, and then asks for the next part.
+ * - call: `CALL`, channel id, a sealed `CallFrame` → a sealed `CallFrame` with the next bytes of the response, if there are any yet. The
+ *   caller resends a frame until it gets a response, and then requests the next part.
  */
 export const HANDSHAKE = 1
 export const CALL = 2
 
-/** Of the ids of callers, channels and epochs. */
+/** The size of caller, channel and epoch ids, in bytes. */
 export const ID_SIZE = 8
 
-/** Answers that are not sealed. A forged one only causes another attempt. */
+/** Unencrypted responses. Forging one only causes a retry. */
 export const DROPPED = new Uint8Array(0)
 export const CHANNEL_UNKNOWN = Uint8Array.of(0)
 
-/** The server waits this long for bytes before it answers that there are none yet. */
+/** The server waits this long for data before it sends an empty response. */
 export const HOLD_MILLIS = 500
 
 export const callPrologue = (service: string): Uint8Array => utf8Bytes(`hsmlab calls ${service}`)
 
 export type CallFrame = Readonly<{
-  /** Counts the calls of one caller. */
+  /** The sequence number of the call, per caller. */
   call: number
   /** All calls below this number have ended. The server forgets them, and never runs them again. */
   settled: number
-  /** Counts the parts of the answer. */
+  /** The sequence number of this part of the response. */
   part: number
   /** To the server: the request, with part 0 only. To the caller: bytes of the answer. */
   bytes: Uint8Array

@@ -25,7 +25,7 @@ import {
 import { type ServedCall, servedCall } from './served-call.ts'
 
 export type CallServerOptions = Readonly<{
-  /** Names the subject, and binds the handshake. */
+  /** The service's name. It is used in the bus subject, and bound to the handshake. */
   service: string
   ownKey: X25519KeyPair
   /** Raw X25519 public key of the one service that may call. */
@@ -34,10 +34,10 @@ export type CallServerOptions = Readonly<{
   serve: (connection: LocalConnection) => LocalPeer
 }>
 
-/** One process of the caller. It gets another `epoch` if this server has forgotten its calls. */
+/** One process of the calling service. It gets a new `epoch` if this server no longer has its calls. */
 type Caller = { readonly epoch: Uint8Array; readonly calls: Map<number, ServedCall>; settled: number }
 
-/** `isProven`: a frame came that only the caller can have made. A handshake may be a replayed one. */
+/** `isProven`: an authenticated frame has arrived. The handshake alone could be a replay. */
 type CallerChannel = { readonly caller: Caller; readonly cipher: Channel; isProven: boolean }
 
 const CHANNELS_MAX = 16
@@ -49,7 +49,7 @@ export const serveCalls = (
 ): Unsubscribe => {
   const drops = dropCounter(logger, 'a call of another service was dropped: stale, forged or of no channel', {})
   const callers = new Map<string, Caller>()
-  /** The one used last is the last. */
+  /** Ordered from least to most recently used. */
   const channels = new Map<string, CallerChannel>()
 
   const dropped = (answer: Uint8Array): Uint8Array => {
@@ -66,7 +66,7 @@ export const serveCalls = (
     }
   }
 
-  /** A channel that never showed itself goes first. A caller goes with its last channel. */
+  /** Evicts unauthenticated channels first. A caller is removed with its last channel. */
   const makeRoom = (): void => {
     if (channels.size < CHANNELS_MAX) return
     const [first] = [...channels].filter(([, { isProven }]) => !isProven).concat([...channels])

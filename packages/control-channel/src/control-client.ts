@@ -21,11 +21,11 @@ import {
   subjects,
 } from '@hsmlab/protocol'
 
-/** Who wants an answer sooner does not wait so long for the channel that it would come by. */
+/** The limit for a handshake. A request with a shorter timeout uses its own timeout instead. */
 const HANDSHAKE_MILLIS_MAX = 1000
 
 export type ControlFailure =
-  /** The hsm-node said no. */
+  /** The hsm-node refused the command. */
   | Tagged<'ControlRefused', { refusal: ControlRefusal }>
   /** The hsm-node does not answer: whether it acted is not known, and the same command may be sent again. */
   | Tagged<'HsmNodeUnreachable', { availabilityZone: string }>
@@ -49,7 +49,7 @@ export interface ControlClient {
 
 type Waiting = (reply: SessionReply | undefined) => void
 
-/** A channel, and who waits on it. `retired`: a new one takes its place, and it ends when nobody waits any more. */
+/** A channel and its pending requests. `retired`: it has been replaced, and closes when no request is pending. */
 type Open = {
   readonly header: Uint8Array
   readonly cipher: Channel
@@ -58,7 +58,7 @@ type Open = {
   unsubscribe: () => void
 }
 
-/** The controller's end of the channel to one hsm-node; made anew whenever the hsm-node stops answering. */
+/** The controller's end of the channel to one hsm-node. It reconnects whenever the hsm-node stops responding. */
 export const controlClient = (
   { bus, clock, engine, random }: HasBus & HasClock & HasCryptoEngine & HasRandom,
   options: ControlClientOptions,
@@ -66,7 +66,7 @@ export const controlClient = (
   const { availabilityZone } = options
   let nextRequestId = 1
   let opening: Promise<Open | undefined> | undefined
-  /** What `opening` led to. */
+  /** The channel that `opening` resolved to. */
   let live: Open | undefined
   const channels = new Set<Open>()
   let closed = false
@@ -125,7 +125,7 @@ export const controlClient = (
     if (channels.delete(open)) open.unsubscribe()
   }
 
-  /** The next request makes a new channel. Running requests on this channel may yet be answered. */
+  /** The next request opens a new channel. Pending requests on this channel may still get a response. */
   const retire = (open: Open): void => {
     open.retired = true
     if (open.waiting.size === 0) leave(open)

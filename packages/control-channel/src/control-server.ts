@@ -30,7 +30,7 @@ import {
   subjects,
 } from '@hsmlab/protocol'
 
-/** What an hsm-node does for its controller: one function per control operation. */
+/** The hsm-node's handlers, one for each control operation. */
 export type ControlHandlers = {
   readonly [Name in ControlOperationName]: (
     request: ControlRequestOf<Name>,
@@ -40,7 +40,7 @@ export type ControlHandlers = {
 export type ControlServerOptions = Readonly<{
   availabilityZone: string
   hsmNodeKey: X25519KeyPair
-  /** Raw X25519 public key of the one controller that is obeyed. */
+  /** Raw X25519 public key of the only controller that may send commands. */
   controllerKey: Uint8Array
   handlers: ControlHandlers
 }>
@@ -50,7 +50,7 @@ export interface ControlServer {
   readonly close: () => void
 }
 
-/** `proven`: a frame came that only the controller can have made; a handshake could be one that was heard before. */
+/** `proven`: an authenticated frame has arrived. The handshake alone could be a replay. */
 type ControllerChannel = {
   readonly header: Uint8Array
   readonly replyTo: Subject
@@ -58,7 +58,7 @@ type ControllerChannel = {
   proven: boolean
 }
 
-/** Channels that are kept: a controller that comes back makes a new one. */
+/** The maximum number of open channels. A controller opens a new one each time it reconnects. */
 const CHANNELS_MAX = 8
 const NOTHING = new Uint8Array(0)
 
@@ -91,7 +91,7 @@ const answer = async (handlers: ControlHandlers, { requestId, operation, body }:
   return { requestId, ckr: CKR.CKR_OK, hsmReturn: 0, body: replyBody }
 }
 
-/** Serves an hsm-node's control channel: only the pinned controller gets one. */
+/** Serves an hsm-node's control channel. Only the controller with the pinned key can connect. */
 export const serveControl = (
   env: HasBus & HasCryptoEngine & HasRandom & HasLogger,
   options: ControlServerOptions,
@@ -103,10 +103,10 @@ export const serveControl = (
   const frameDrops = dropCounter(logger, 'a control frame was dropped: stale, forged or of no channel', {
     availabilityZone,
   })
-  /** The one used last is the last. */
+  /** Ordered from least to most recently used. */
   const channels = new Map<string, ControllerChannel>()
 
-  /** One that never showed itself goes first, else the one that was not used for longest. */
+  /** Evicts an unauthenticated channel if there is one, otherwise the least recently used channel. */
   const makeRoom = (): void => {
     if (channels.size < CHANNELS_MAX) return
     const [first] = [...channels].filter(([, { proven }]) => !proven).concat([...channels])

@@ -4,18 +4,18 @@ import { type Clock, inTime } from '@hsmlab/ports'
 import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
 import { HOLD_MILLIS } from './call-frames.ts'
 
-/** Well below what the bus carries in one message. */
+/** Well below the bus's message size limit. */
 const PART_BYTES_MAX = 256 * 1024
 const NOTHING = new Uint8Array(0)
 
-/** One call that runs, and the answer that its caller has not fetched yet. */
+/** A running call, with the response data that its caller has not fetched yet. */
 export type ServedCall = Readonly<{
-  /** The bytes of a part, the same each time. Empty: there are none yet, or the caller has gone on to a later part. */
+  /** Returns the same bytes for the same index. Empty: there is no data yet, or the caller has requested a later part. */
   part: (index: number) => Promise<Uint8Array>
   end: () => void
 }>
 
-/** Starts the call of `request`, which is one line. Its handler waits while the caller is behind. */
+/** Starts the call for `request`, which is one line. The handler is paused while the caller reads too slowly. */
 export const servedCall = (
   clock: Clock,
   serve: (connection: LocalConnection) => LocalPeer,

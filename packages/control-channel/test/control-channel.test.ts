@@ -67,7 +67,7 @@ const lab = () => {
     for (let i = 0; i < 2000 && !done; i++) await clock.advance(10)
     return promise
   }
-  /** The first message of a handshake of the controller, as somebody on the bus can hear and repeat it. */
+  /** The controller's first handshake message, which an eavesdropper on the bus can capture and replay. */
   const heardHandshake = (): Uint8Array => {
     const shake = handshake(engine, {
       pattern: 'KK',
@@ -83,7 +83,7 @@ const lab = () => {
 
 const zeroize = { commandId: 'z' as CommandId, hsmId: HSM }
 
-test('the pinned controller commands, and is answered', async (t) => {
+test('the controller with the pinned key gets a response to its command', async (t) => {
   const { clientWith, settled, zeroized } = lab()
   const client = clientWith()
   t.deepEqual(await settled(client.request('describeHsmNode', {}, 1000)), E.right({ hsms: [] }))
@@ -91,7 +91,7 @@ test('the pinned controller commands, and is answered', async (t) => {
   t.deepEqual(zeroized, [HSM])
 })
 
-test('a refusal of the hsm-node is told from its silence', async (t) => {
+test('a refusal by the hsm-node is distinguished from a timeout', async (t) => {
   const { clientWith, settled, server } = lab()
   const client = clientWith()
   const refused = await settled(client.request('describeHsm', { hsmId: HSM }, 1000))
@@ -100,20 +100,20 @@ test('a refusal of the hsm-node is told from its silence', async (t) => {
   t.like(await settled(client.request('describeHsmNode', {}, 1000)), { left: { _tag: 'HsmNodeUnreachable' } })
 })
 
-test('a stranger commands nothing, whatever key it has', async (t) => {
+test("a client without the controller's key cannot send commands", async (t) => {
   const { clientWith, settled, zeroized, engine } = lab()
   const stranger = clientWith(engine.x25519.generate())
   t.like(await settled(stranger.request('zeroizeHsm', zeroize, 1000)), { left: { _tag: 'HsmNodeUnreachable' } })
   t.deepEqual(zeroized, [])
 })
 
-test("the controller believes no stranger's hsmNode", async (t) => {
+test('the controller rejects an hsm-node with an unknown key', async (t) => {
   const { clientWith, settled, engine } = lab()
   const deceived = clientWith(undefined, engine.x25519.generate().publicKey)
   t.like(await settled(deceived.request('describeHsmNode', {}, 1000)), { left: { _tag: 'HsmNodeUnreachable' } })
 })
 
-test('a command that is sent again from a capture is not obeyed again', async (t) => {
+test('a replayed command is not executed again', async (t) => {
   const { bus, clientWith, settled, zeroized, clock } = lab()
   const captured: Uint8Array[] = []
   bus.listen(subject(subjects.controlFrames(ZONE)), (frame) => void captured.push(frame.slice()))
@@ -124,7 +124,7 @@ test('a command that is sent again from a capture is not obeyed again', async (t
   t.is(zeroized.length, 1)
 })
 
-test('handshakes that are heard and repeated do not cut the controller off', async (t) => {
+test('replayed handshakes do not disconnect the controller', async (t) => {
   const { bus, clientWith, settled, heard, server, clock, heardHandshake } = lab()
   const client = clientWith()
   await settled(client.request('describeHsmNode', {}, 1000))
@@ -136,7 +136,7 @@ test('handshakes that are heard and repeated do not cut the controller off', asy
   t.true(E.isRight(await settled(client.request('describeHsmNode', {}, 1000))))
 })
 
-test('a command that takes long is answered though another one had no answer in time', async (t) => {
+test('a slow command gets its response although another command timed out', async (t) => {
   const { clientWith, settled, late } = lab()
   const client = clientWith()
   const slow = client.request('handOverHsm', zeroize, 10_000)
@@ -146,7 +146,7 @@ test('a command that takes long is answered though another one had no answer in 
   t.deepEqual(await settled(slow), E.right({ position: 7 }))
 })
 
-test('channels that were given up leave nobody listening', async (t) => {
+test('abandoned channels leave no subscriptions behind', async (t) => {
   const made = lab()
   let listening = 0
   const { listen } = made.bus
@@ -172,7 +172,7 @@ test('channels that were given up leave nobody listening', async (t) => {
   t.is(listening, 0)
 })
 
-test('an hsm-node tells its controller of changes by itself', async (t) => {
+test('an hsm-node notifies its controller of changes', async (t) => {
   const { clientWith, settled, server, heard, clock } = lab()
   await settled(clientWith().request('describeHsmNode', {}, 1000))
   server.notify({ hsmId: HSM, what: 'activated' })
@@ -181,7 +181,7 @@ test('an hsm-node tells its controller of changes by itself', async (t) => {
 })
 
 testProp(
-  'garbage on its subjects harms no channel',
+  'malformed messages on the control subjects do not break a channel',
   [fc.array(fc.uint8Array({ maxLength: 120 }))],
   async (t, garbage) => {
     const { bus, clientWith, settled, zeroized } = lab()

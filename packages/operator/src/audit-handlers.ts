@@ -3,7 +3,7 @@ import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AuditSink } from '@hsmlab/audit-sink'
 import type { AuditHandle, AuditReader } from './services.ts'
 
-/** Audit records in one event. They fit into a line of the socket. */
+/** The maximum number of audit records per event, so that an event fits into one line of the socket protocol. */
 const EVENT_RECORDS_MAX = 500
 
 /** The API of an audit sink in this process. `reader` reads its stored records. */

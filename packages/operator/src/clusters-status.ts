@@ -18,11 +18,11 @@ import type { HsmNodeHandle, HsmSummary, ServiceApis } from './services.ts'
 
 export type Killed = Readonly<{ zones: ReadonlySet<AvailabilityZone>; hsms: ReadonlySet<HsmId> }>
 
-/** The description of a stopped HSM has a reason, but no figures. */
+/** The description of a stopped HSM has a reason, but no counters. */
 export const isRunning = ({ condition }: HsmDescription): boolean =>
   condition !== 'stopped' && condition !== 'failed' && condition !== 'zeroized'
 
-/** Records of the HSM's peers that it has not applied yet. */
+/** The number of records from the HSM's peers that it has not applied yet. */
 const lagOf = (description: HsmDescription, all: ReadonlyMap<HsmId, HsmDescription>): number => {
   let lag = 0
   for (const [peer, { position, clusterId }] of all) {
@@ -84,7 +84,7 @@ export type ClustersStatus = Readonly<{
   unchecked: ReadonlyArray<Unchecked>
 }>
 
-/** The clusters of the controller, with current figures from the HSMs and the client proxies. */
+/** The controller's clusters, with current counters from the HSMs and the client proxies. */
 export const clustersStatus = async (
   { controller, hsmNodes, proxies }: Pick<ServiceApis, 'controller' | 'hsmNodes' | 'proxies'>,
   killed: Killed,

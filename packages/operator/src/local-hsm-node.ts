@@ -22,7 +22,7 @@ export type Harm = Extract<Fault, Readonly<{ fault: (typeof HARMS)[number] }>>
 
 const isHarm = (fault: Fault): fault is Harm => HARMS.some((name) => name === fault.fault)
 
-/** Damage to the files of a log: the last write loses its end, one bit changes, or all files are deleted. */
+/** Damage to a log's files: a torn last write, a flipped bit, or the deletion of all files. */
 export type FileHarm =
   Readonly<{ type: 'tear'; bytes: number }> | Readonly<{ type: 'flip-bit' }> | Readonly<{ type: 'lose' }>
 
@@ -56,7 +56,7 @@ export const localHsmNode = async (
 ): Promise<LocalHsmNode> => {
   let hsmNode: HsmNode | undefined = await startHsmNode(env, options)
   const running = runningHsmLogs(() => hsmNode)
-  /** Whatever opens or closes logs outside a running hsm-node does so one at a time. */
+  /** Serializes all work that opens or closes logs outside a running hsm-node. */
   let turn: Promise<unknown> = Promise.resolve()
   const inTurn = <A>(work: () => Promise<A>): Promise<A> => {
     const done = turn.then(work, work)

@@ -9,7 +9,7 @@ export type StateLogSource = Readonly<{
   store: Pick<EventStore, 'durableHead' | 'read'>
   /** `undefined`: the newest records could not be written. */
   live: () => Promise<LiveState | undefined>
-  /** Writes the records that the service has buffered, if the disk takes them. */
+  /** Tries to write the records that the service has buffered. */
   flush: (() => Promise<void>) | undefined
   /** Why the log cannot be read, if it is damaged. */
   damage: () => string | undefined

@@ -3,7 +3,7 @@ import { LOG_EVENT_BYTES_MAX, LOG_EVENT_RECORDS_MAX } from '@hsmlab/protocol/loc
 import { type EventStore, describeReadFailure } from '@hsmlab/event-store'
 import type { CallResult, VisitLog } from './services.ts'
 
-/** Reads a log in runs that fit into an event of the control socket. One run at a time is in memory. */
+/** Reads a log in batches that each fit into one event of the control socket. Only one batch is in memory at a time. */
 export const readStore = async (
   store: Pick<EventStore, 'durableHead' | 'read'>,
   from: number,

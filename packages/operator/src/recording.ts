@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ProgramCallRecorder, type Recording, recordingPage, wholeRecording } from '@hsmlab/protocol/local'
 import type { CallResult } from './services.ts'
 
-/** One recording of the calls that all services get. It fails while one of them does not answer. */
+/** Merges the call recordings of all services. Fails while any of them is unreachable. */
 export const joinedRecorder = (recorders: () => ReadonlyArray<ProgramCallRecorder>): ProgramCallRecorder => {
   const ofAll = async <A>(ask: (recorder: ProgramCallRecorder) => CallResult<A>): CallResult<ReadonlyArray<A>> =>
     E.sequenceArray(await Promise.all(recorders().map(ask)))
@@ -10,7 +10,7 @@ export const joinedRecorder = (recorders: () => ReadonlyArray<ProgramCallRecorde
     calls: recordings.flatMap(({ calls }) => calls).sort((one, other) => one.atMicros - other.atMicros),
     dropped: recordings.reduce((sum, { dropped }) => sum + dropped, 0),
   })
-  /** As of the last request for the first page, so that its further pages fit it. */
+  /** Cached when the first page is requested, so that later pages are consistent with it. */
   let read: Recording | undefined
   return {
     startRecording: async () => {

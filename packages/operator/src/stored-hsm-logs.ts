@@ -11,9 +11,9 @@ import type { CallResult, HsmNodeHandle, LogOwner } from './services.ts'
 export type StoredHsmsDeps = Readonly<{
   engine: Primitives
   storage: DeviceStorage
-  /** The logs of the HSMs that run. */
+  /** The logs of the running HSMs. */
   running: LogOwner
-  /** Runs `work` while nobody else opens the HSM's log. `undefined`: the HSM runs. */
+  /** Runs `work` with exclusive access to the HSM's log. Returns `undefined` if the HSM is running. */
   whileOff: <A>(hsmId: HsmId, work: () => Promise<A>) => Promise<A | undefined>
 }>
 
@@ -75,7 +75,7 @@ export const storedHsmLogs = (deps: StoredHsmsDeps): StoredHsmLogs => {
             await running.readLog(log, 0, Infinity, (_from, records) => emit({ records: records.map(toBase64) })),
           )
         }
-        // A damaged log counts up to its damage.
+        // A damaged log is returned up to the first damaged record.
         for (const records of runs) if (!(await emit({ records }))) break
         return read
       },

@@ -4,10 +4,10 @@ import { type ControlMethods, type LocalHandlers, ProductStatus } from '@hsmlab/
 
 type Handlers = LocalHandlers<ControlMethods>
 
-/** People see a change as it happens if it takes less than 200 ms to reach the screen. */
+/** A change feels immediate if it reaches the screen within 200 ms. */
 const POLL_MILLIS = 100
 
-/** Looks at the status while somebody watches, and tells what has changed. */
+/** Polls the status while a client is connected, and emits it when it changes. */
 export const watchHandler =
   (status: () => ReturnType<Handlers['status']>, clock: Clock): Handlers['watch'] =>
   async (_params, { emit, onGone }) => {

@@ -22,7 +22,7 @@ for (const fault of FAULTS) {
   })
 }
 
-test('an HSM is reported as unknown only if the controller can be asked', async (t) => {
+test('an HSM is reported as unknown only if the controller is reachable', async (t) => {
   const { chaos, unreachable } = memoryOperator()
   const fault = { fault: 'kill-hsm', hsm: 'hsm-ccccccccccc' as HsmId } as const
   t.like(await chaos.inject(fault), { left: { code: 'HsmUnknown' } })
@@ -46,7 +46,7 @@ test('healing fails if the HSM cannot be started again', async (t) => {
   t.like(await chaos.heal({}), { left: { code: 'ServiceAway', message } })
 })
 
-test('an HSM that was killed by itself stays off when its zone restarts', async (t) => {
+test('an individually killed HSM stays off when its zone restarts', async (t) => {
   const { chaos, status } = memoryOperator()
   await chaos.inject({ fault: 'kill-hsm', hsm: HSM_B })
   t.like(await chaos.inject({ fault: 'restart-az', zone: ZONE_B }), { _tag: 'Right' })

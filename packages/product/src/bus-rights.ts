@@ -5,6 +5,6 @@ import { zonesWith } from './zones.ts'
 
 export const rightsOf = (service: Service): BusRights => ({ ...service.rights, name: busNameOf(service) })
 
-/** What each service does on the bus, with HSMs in these Regions besides us-east-1. */
+/** The bus permissions of each service. `regions`: the Regions with HSMs besides us-east-1. */
 export const busRights = (regions: ReadonlyArray<string>): ReadonlyArray<BusRights> =>
   servicesIn(zonesWith(regions)).map(rightsOf)

@@ -8,18 +8,18 @@ import type { StartFailure } from './start-failure.ts'
 import type { ClientSwitches } from './switches/client-switches.ts'
 import { writeSwitches } from './switches/write-switches.ts'
 
-/** What a product is to have when it is ready. */
+/** The resources that an instance must have when it is ready. */
 export type SetUp = Readonly<{
-  /** Without the ready-made cluster. */
+  /** Skips the ready-made cluster. */
   empty: boolean
-  /** Of the ready-made cluster. Without it a new one is in FIPS mode, and an existing one is taken as it is. */
+  /** The mode of the ready-made cluster. Without it a new cluster uses FIPS mode, and an existing cluster is accepted in any mode. */
   mode?: ClusterMode | undefined
   switches?: ClientSwitches | undefined
-  /** Users, keys and buckets that are to be there. */
+  /** Users, keys and buckets to create. */
   fixtures?: Fixtures | undefined
 }>
 
-/** Gives a product whose services run its cluster, its clients' settings and its fixtures. */
+/** Creates the cluster, the clients' settings and the fixtures, after the services have started. */
 export const setUp = async (
   { empty, mode, switches, fixtures }: SetUp,
   deps: ReadyMadeDeps,

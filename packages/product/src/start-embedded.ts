@@ -32,35 +32,35 @@ export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared'> &
     dataDirectory: string
     /** TCP port of the AWS endpoint; 0 for any. */
     port: number
-    /** Left out: there is no console. */
+    /** Without it there is no console. */
     console?: ConsolePort | undefined
     logger: Logger
-    /** Given: sees what PKCS#11 programs, `cloudhsm-cli` and AWS clients call, step by step. */
+    /** Traces the calls of PKCS#11 programs, `cloudhsm-cli` and AWS clients. */
     tracer?: Tracer | undefined
     version: string
-    /** Further Regions whose HSM nodes start at once. One that was there once stays. */
+    /** Additional Regions whose HSM nodes start immediately. Regions from earlier starts are kept. */
     regions?: ReadonlyArray<string> | undefined
   }>
 
-/** A running product in this process. */
+/** A running instance in this process. */
 export interface Embedded {
   readonly instance: InstanceFile
   readonly readyMade: ReadyMade | undefined
-  /** Resolves when somebody asked it to stop (`hsmlab down`). */
+  /** Resolves when a stop is requested (`hsmlab down`). */
   readonly stopRequested: Promise<void>
   readonly stop: () => Promise<void>
 }
 
-/** A product in this process can be called without its sockets. */
+/** An instance in this process, which can be called without its sockets. */
 export type EmbeddedHere = Embedded &
   Readonly<{
-    /** One for each cluster that PKCS#11 programs see. */
+    /** Returns one client for each cluster that PKCS#11 programs see. */
     clients: () => Promise<ReadonlyArray<ClusterClient>>
   }>
 
 const NO_FAULTS = { faults: [], hsms: [] }
 
-/** Starts the whole product in this process. What it cannot open it names, and leaves as it was. */
+/** Starts all services in this process. Data that cannot be opened is reported and left unchanged. */
 export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<StartFailure, EmbeddedHere>> => {
   const closers: Closers = []
   const held = await takePidFile(join(options.dataDirectory, 'pid'))
@@ -83,7 +83,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   const socket = instanceSockets(root, options)
   const ownKey = options.iam === undefined ? undefined : drawOwnKey(systemRandom)
   let isStarting = true
-  // The operator holds on to both lists. They grow when a further zone gets its HSM node.
+  // The operator keeps references to both lists. They grow when another zone gets an HSM node.
   const [hsmNodes, metrics]: [HsmNodeHandle[], MetricSource[]] = [[], []]
   const register = (service: OpenService): void => {
     hsmNodes.push(...(service.apis.hsmNodes ?? []))

@@ -10,7 +10,7 @@ import type { InstanceFailure } from './instance/instance-folder.ts'
 import type { OtherMode, ReadyMadeFailure } from './ready-made/make-ready-made.ts'
 import type { SwitchesFailed } from './switches/write-switches.ts'
 
-/** Why the product did not start. */
+/** Why the instance did not start. */
 export type StartFailure =
   | PidFileHeld
   | PidFileUnavailable
@@ -24,14 +24,14 @@ export type StartFailure =
   | AuditSinkOpenFailure
   | StateLogFailed
   | Tagged<'EndpointUnavailable', { host: string; port: number; cause: unknown }>
-  /** A service of the distributed product did not start; what it said. */
+  /** A service in another process did not start. `message` is its error. */
   | Tagged<'ServiceFailed', { message: string }>
   | Tagged<'ConsoleUnavailable', { port: number; cause: HttpUnavailable }>
   | Tagged<'ConsoleSettingInvalid', { why: string }>
   /** The TLS listener of `--listen` cannot listen. `--json` shows this code. */
   | Tagged<'DoorUnavailable', { host: string; port: number; cause: unknown }>
   | Tagged<'JoinPortUnavailable', { host: string; port: number; cause: unknown }>
-  /** One process cannot run a product whose services have moved to other hosts. */
+  /** A single process cannot run an instance whose services have moved to other hosts. */
   | Tagged<'ServicesElsewhere', { titles: ReadonlyArray<string> }>
   | Tagged<'CheckpointsDamaged', { path: string }>
   | Tagged<'SocketFailed', { path: string; cause: ListenFailure }>
@@ -76,7 +76,7 @@ const describeListener = (host: string, port: number, cause: unknown): string =>
   }
 }
 
-/** The message for the operator, in one or two sentences: the cause and the cure. */
+/** The message for the user, in one or two sentences: the cause and the fix. */
 export const describeStartFailure = (failure: StartFailure, dataDirectory: string): string => {
   switch (failure._tag) {
     case 'PidFileHeld':

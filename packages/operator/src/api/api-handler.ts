@@ -18,7 +18,7 @@ import { apiOperations, type Given, invalid } from './operations.ts'
 const BODY_SIZE_MAX = 65_536
 const WHAT = '{what}'
 
-/** Other codes say that the product cannot do it as it is now: 409. */
+/** HTTP statuses by error code. All other codes mean a conflict with the current state: 409. */
 const STATUSES: Readonly<Record<string, number>> = {
   InvalidArgument: 400,
   ActionUnknown: 400,
@@ -55,7 +55,7 @@ const refuse = ({ code, message }: LocalError, headers?: HttpResponse['headers']
 const isAt = ({ path: pattern }: ApiOperation, path: string): boolean =>
   pattern === path || (pattern.endsWith(WHAT) && pattern === path.replace(/\/[\w-]+$/, `/${WHAT}`))
 
-/** A value of a query, as forms and URLSearchParams write it. */
+/** Decodes a query value in the encoding of forms and URLSearchParams. */
 const unescaped = (segment: string): string | undefined => {
   try {
     return decodeURIComponent(segment.replaceAll('+', ' '))
@@ -90,8 +90,8 @@ const readGiven = async (
 }
 
 /**
- * The operator's HTTP API, for paths that begin with `/v1/`. It answers under any host name, such as that of a container: a web page
- * that gives its own name this address still lacks the token.
+ * The operator's HTTP API, for paths that begin with `/v1/`. It accepts any host name, such as a container's. DNS rebinding gains nothing,
+ * because the attacking page lacks the token.
  */
 export const apiHandler = (
   handlers: LocalHandlers<ControlMethods>,

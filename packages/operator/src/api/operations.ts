@@ -19,7 +19,7 @@ export type Given = Readonly<Record<string, unknown>>
 
 export const invalid = (message: string): E.Either<LocalError, never> => E.left({ code: 'InvalidArgument', message })
 
-/** What is wrong with `given`, where each of `params` may be left out. */
+/** Validates `given`. All of `params` are optional. */
 const validationError = (params: FaultParams, given: Given): string | undefined => {
   for (const [key, value] of Object.entries(given)) {
     const codec = Object.hasOwn(params, key) ? params[key]?.codec : undefined
@@ -29,13 +29,13 @@ const validationError = (params: FaultParams, given: Given): string | undefined 
   return undefined
 }
 
-/** An answer over HTTP comes whole, and the work goes on if its client leaves. */
+/** Buffers the events, because an HTTP response is sent in one piece. The work continues if the client disconnects. */
 const collecting = <Event>(events: Event[] = []): EventSink<Event> => ({
   emit: async (event) => events.push(event) > 0,
   onGone: () => undefined,
 })
 
-/** The operations of the HTTP API, by the methods of the operator's socket. */
+/** Implements the operations of the HTTP API with the methods of the control socket. */
 export const apiOperations = (
   handlers: LocalHandlers<ControlMethods>,
 ): Readonly<Record<keyof ApiOperations, (given: Given) => CallResult<unknown>>> => ({

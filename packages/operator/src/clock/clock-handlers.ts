@@ -4,7 +4,7 @@ import type { ControlMethods, LocalHandlers, RegionTime } from '@hsmlab/protocol
 import type { CallResult } from '../services.ts'
 import { type DueWorkHandle, forward, nextDateIn, nowIn, timesOf } from './forward.ts'
 
-/** Two commands at once would do work out of order. */
+/** Concurrent commands would run scheduled work out of order. */
 const BUSY = E.left({
   code: 'TimeIsMoving',
   message: "Another command moves the Region's time. Wait until it has ended.",
@@ -12,7 +12,7 @@ const BUSY = E.left({
 
 type ClockDeps = Readonly<{ clock: Clock; dueWork: ReadonlyArray<DueWorkHandle> }>
 
-/** Shows and moves the Region's time. */
+/** Reads and advances the Region's time. */
 export const clockHandlers = ({
   clock,
   dueWork,

@@ -8,10 +8,10 @@ type DueTime = ResultOf<DueWorkMethods['dueTime']>
 /** A service with scheduled work. `owner` is its name in error messages. */
 export type DueWorkHandle = ServiceApi<DueWorkMethods> & Readonly<{ owner: string }>
 
-/** Dates with work that one command goes through: those of a daily backup in ten years, which is made, expires and goes. */
+/** The maximum number of due dates per command. It allows for ten years of daily backups, each created, expired and deleted. */
 const DATES_MAX = 11_000
 
-/** The times of all owners. Left: one of them does not answer. */
+/** The current time of each service. Left: a service is unreachable. */
 export const timesOf = async (owners: ReadonlyArray<DueWorkHandle>): CallResult<ReadonlyArray<DueTime>> => {
   const times: DueTime[] = []
   for (const { owner, dueTime } of owners) {
@@ -26,7 +26,7 @@ export const timesOf = async (owners: ReadonlyArray<DueWorkHandle>): CallResult<
   return E.right(times)
 }
 
-/** The Region's time. An owner that was down while the time moved may be behind, until the next move. */
+/** The Region's time. A service that was down while the time advanced may lag until the next advance. */
 export const nowIn = (times: ReadonlyArray<DueTime>): number => Math.max(...times.map(({ nowMicros }) => nowMicros))
 
 /** The earliest date of planned work after `afterMicros`. */
@@ -37,7 +37,7 @@ export const nextDateIn = (times: ReadonlyArray<DueTime>, afterMicros: number): 
 
 type Report = (work: WorkDone) => Promise<unknown>
 
-/** Moves one owner, and tells of its work. Left: its time did not move. */
+/** Advances one service's time, and reports its completed work. Left: the time did not advance. */
 const moveOne = async (
   { owner, dueTime, forwardTo }: DueWorkHandle,
   atMicros: number,
@@ -56,9 +56,8 @@ const moveOne = async (
 }
 
 /**
- * Moves the time of all owners forward by `byMicros`. They go to the earliest date of planned work, then to the next one, and
- * at last to the goal, so that all work is done in the order of its dates. `report` gets each piece; `isWanted` false ends the
- * command at the date that was reached. Answers whether that is the goal.
+ * Advances the time of all services by `byMicros`, one due date at a time, so that all work runs in date order. `report` receives each
+ * completed item. If `isWanted` returns false, the command stops at the current date. Returns whether the target time was reached.
  */
 export const forward = async (
   clock: Pick<Clock, 'monotonicMillis'>,
@@ -73,9 +72,9 @@ export const forward = async (
   const start = nowIn(times.right)
   let reached = Math.min(...times.right.map(({ nowMicros }) => nowMicros))
   for (let dates = 0; dates < DATES_MAX && isWanted(); dates += 1) {
-    // The time goes on while the work is done.
+    // Real time passes while the work runs.
     const goal = start + byMicros + Math.round((clock.monotonicMillis() - startMillis) * 1000)
-    // Work that could not be done at its date does not hold up the time: its owner tries it again.
+    // Work that failed at its due date does not block the advance: its service retries it.
     reached = Math.min(nextDateIn(times.right, reached) ?? goal, goal)
     for (const owner of owners) {
       const moved = await moveOne(owner, reached, report)

@@ -34,21 +34,21 @@ export type ConsoleOptions = Readonly<{
   peerAt: PeerAt
   /** PEM: the CA of the port's certificate. */
   ca: string
-  /** By name; `index.html` is the page itself. `undefined`: there is no such file. */
+  /** Returns a static file by name, or `undefined` if there is none. `index.html` is the page itself. */
   file: (name: string) => Promise<ConsoleFile | undefined>
 }>
 
 export type Console = Readonly<{
-  /** The HTTP status for a request that may not control the product. `undefined`: it may. */
+  /** The HTTP status for an unauthorized request, or `undefined` if the request is authorized. */
   refusal: (head: HttpHead) => number | undefined
   handler: HttpHandler<HttpIncoming>
-  /** Ends the answers that go on for as long as somebody reads them. */
+  /** Closes all streaming responses. */
   close: () => void
 }>
 
 const FILE = /^[\w.-]+$/
 
-/** The page has its own scripts and styles, asks its own server, and stands in no frame of another page. */
+/** The page may load only its own scripts and styles, may connect only to its own server, and cannot be embedded in a frame. */
 const POLICY = [
   "default-src 'none'",
   "script-src 'self'",
@@ -76,15 +76,15 @@ const plain = (status: number, body: string, headers: HttpResponse['headers'] = 
   body,
 })
 
-/** The last line of an answer is a result or an error; events come before it. */
+/** The last line of a response is a result or an error; events come before it. */
 const isEvent = (line: string): boolean => /^\{"id":\d+,"event":/.test(line)
 
-/** What such a request starts ends with its connection, which stays open after the result. */
+/** The effect of such a request lasts as long as its connection, which stays open after the result. */
 const Lasting = t.type({ params: t.type({ whileConnected: t.literal(true) }) })
 
 /**
- * The console: its page, the HTTP API behind `/v1/`, and behind `/door` the methods of the operator's socket. A request to that route
- * is one line as on the socket; the answer has its lines, the last one with the result.
+ * Serves the console page, the HTTP API under `/v1/`, and the methods of the control socket at `CALL_PATH`. A request to that route is one
+ * line of the socket protocol. The response has the reply lines, with the result last.
  */
 export const openConsole = ({ handlers, token, version, clock, peerAt, ca, file }: ConsoleOptions): Console => {
   const api = apiHandler(handlers, token, peerAt)

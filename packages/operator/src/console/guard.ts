@@ -1,6 +1,6 @@
 import type { HttpHead, HttpResponse, Peer } from '@hsmlab/ports'
 
-/** Names of this machine. A page of another site can give its own name our address, but not our name its address. */
+/** The loopback names. With DNS rebinding a foreign page can reach this address, but only under its own host name. */
 const OWN_NAMES: ReadonlySet<string> = new Set(['127.0.0.1', 'localhost', '[::1]'])
 const HOST = /^(?<name>\[[\da-f:]+\]|[^:]+)(?::\d{1,5})?$/i
 
@@ -16,12 +16,12 @@ export const isFromOtherOrigin = ({ headers: { origin, host = '' }, isTls }: Htt
 const hasOwnName = ({ headers: { host = '' } }: HttpHead): boolean =>
   OWN_NAMES.has(HOST.exec(host)?.groups?.['name']?.toLowerCase() ?? '')
 
-/** Tells who has an IP address. */
+/** Classifies the sender of a request by its IP address. */
 export type PeerAt = (sourceIp: string) => Peer
 
 /**
- * Whether a network has seen the request unencrypted. Behind a published port the address does not tell: then the client must have
- * asked for its own loopback.
+ * Whether the request crossed a network unencrypted. Behind a published port the source address is not conclusive, so the client must have
+ * addressed its own loopback.
  */
 export const isInTheClear = (head: HttpHead, peerAt: PeerAt): boolean => {
   if (head.isTls === true || head.sourceIp === undefined) return false
@@ -32,8 +32,8 @@ export const isInTheClear = (head: HttpHead, peerAt: PeerAt): boolean => {
 export const TLS_REQUIRED = 'Other hosts and containers must use https://, at the same port. Its CA is at /ca.crt'
 
 /**
- * `undefined`: the request comes over TLS or from this machine's browser, and not from a page of another origin. Over TLS any
- * name will do, because a browser has compared it with the certificate.
+ * Returns `undefined` if the request uses TLS or comes from this machine, and is not cross-origin. Over TLS any host name is accepted,
+ * because the browser has checked it against the certificate.
  */
 export const refuseStranger = (head: HttpHead, peerAt: PeerAt): HttpResponse | undefined => {
   if (head.isTls !== true && !hasOwnName(head)) {
@@ -43,7 +43,7 @@ export const refuseStranger = (head: HttpHead, peerAt: PeerAt): HttpResponse | u
   return isFromOtherOrigin(head) ? plain(403, 'The console does not answer pages of other origins.') : undefined
 }
 
-/** Compares in a time that does not tell how much of the token is right. */
+/** Compares in constant time. */
 const isSame = (one: string, other: string): boolean => {
   let difference = one.length ^ other.length
   for (let i = 0; i < one.length; i += 1) difference |= one.charCodeAt(i) ^ other.charCodeAt(i % (other.length || 1))

@@ -1,7 +1,7 @@
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { LocalConnection } from '@hsmlab/protocol/local'
 
-/** An answer in lines: bytes that are sent on `connection` come out of `body`, at the pace of its reader. */
+/** A streaming response. Lines sent on `connection` are read from `body`, with backpressure. */
 export type ReplyStream = Readonly<{
   connection: LocalConnection
   /** Sends a space, unless lines are waiting. */
@@ -9,7 +9,7 @@ export type ReplyStream = Readonly<{
   body: AsyncIterable<Uint8Array>
 }>
 
-/** `onGone` is called once, when the last line has been read or the reader has left. */
+/** `onGone` is called once, when the last line has been read or the reader has disconnected. */
 export const replyStream = (onGone: () => void): ReplyStream => {
   const lines: { readonly bytes: Uint8Array; readonly sent: () => void }[] = []
   let isEnded = false

@@ -32,8 +32,8 @@ export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies'>
 /** Injects and heals faults, one request at a time. */
 export interface Chaos {
   /**
-   * `forMillis`: the fault ends by itself after this time. Injecting an active fault again keeps its id, and it counts calls anew.
-   * `by`: no user asks. A fault that a user has asked for too is the user's.
+   * `forMillis`: the fault expires after this time. Injecting an active fault again keeps its id and resets its call count. `by`: the
+   * component that injects it, if not a user. A fault that a user has also injected is attributed to the user.
    */
   readonly inject: (
     fault: Fault,
@@ -48,17 +48,17 @@ export interface Chaos {
     which: Readonly<{ id?: string; what?: string }>,
   ) => CallResult<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }>>
   readonly killed: () => Killed
-  /** The faults that services were told last. */
+  /** The faults that were last sent to the services. */
   readonly state: () => FaultState
-  /** Stops telling services, and cancels the timers of faults: they would keep the process alive. */
+  /** Stops the broadcast, and cancels the expiry timers, which would keep the process alive. */
   readonly close: () => void
 }
 
-/** Services are told again this often while a fault is on: a service may have restarted, and HSMs come and go. */
+/** The interval of the broadcast while a fault is active. Services may restart, and HSMs may be added or removed. */
 const BROADCAST_MILLIS = 500
-/** Ended faults that are kept. */
+/** The maximum length of the history of ended faults. */
 const ENDED_MAX = 1000
-/** After this time without an answer the next turn tells a service again. */
+/** A service that does not respond within this time gets the faults again in the next broadcast. */
 const BROADCAST_TIMEOUT_MILLIS = 1000
 
 type TrackedFault = ActiveFault & Readonly<{ cancel: () => void }>
@@ -124,7 +124,7 @@ export const startChaos = ({
       active.delete(each.id)
       keepEnded(viewOf(each))
     }
-    // Faults end before power returns, and a zone gets its power before its HSMs.
+    // Faults are removed before power is restored, and a zone is powered on before its HSMs.
     if (chosen.some(({ fault }) => isBroadcast(fault))) await broadcast()
     const back: HsmId[] = []
     const failures: LocalError[] = []
@@ -166,7 +166,7 @@ export const startChaos = ({
       return E.right({ id, ...done.right })
     }
     before?.cancel()
-    // Services keep the count of a fault for as long as they are told of it.
+    // Services keep a fault's call count as long as the fault is broadcast. One broadcast without it resets the count.
     if (('nth' in fault || 'times' in fault) && active.delete(id)) await broadcast()
     const sinceMicros = before?.sinceMicros ?? clock.wallMicros()
     const cancel =

@@ -50,11 +50,11 @@ const isPortFault = (fault: Fault): fault is Extract<Fault, Readonly<{ fault: (t
 /** Applies and ends the faults that services do not apply by themselves. */
 export interface Injection {
   readonly inject: (fault: Fault, id: string) => CallResult<Injected>
-  /** Runs after services were told that a fault begins or ends. */
+  /** Runs after the start or end of a fault has been broadcast. */
   readonly follow: (fault: Fault) => Promise<void>
-  /** Ends the fault. Answers with the HSMs that have power again. */
+  /** Ends the fault. Returns the HSMs that were powered on again. */
   readonly undo: (fault: Fault) => CallResult<ReadonlyArray<HsmId>>
-  /** True: services apply this fault by themselves once they are told. */
+  /** Whether services apply this fault themselves when they receive the broadcast. */
   readonly isBroadcast: (fault: Fault) => boolean
 }
 

@@ -9,7 +9,7 @@ export const refusal = (code: string, message: string): E.Either<LocalError, nev
 export interface Places {
   readonly hsmNodes: ReadonlyArray<HsmNodeHandle>
   readonly hsmNodeIn: (zone: AvailabilityZone) => HsmNodeHandle | undefined
-  /** The HSMs of all clusters. While the controller is away, those of its last answer. */
+  /** The HSMs of all clusters. While the controller is unreachable, its last response is used. */
   readonly hsms: () => Promise<ReadonlyArray<HsmSummary>>
   readonly hsmsIn: (zone: AvailabilityZone) => Promise<ReadonlyArray<HsmId>>
   readonly hsmNodeOf: (hsmId: HsmId) => Promise<HsmNodeHandle | undefined>

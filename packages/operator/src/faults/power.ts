@@ -28,7 +28,7 @@ export const powerOf = (places: Places): Power => {
   }
   const isOff = (hsmId: HsmId, zone: AvailabilityZone): boolean => hsms.has(hsmId) || zones.has(zone)
 
-  /** The HSMs of a zone that run again. HSMs that were killed one by one stay off. */
+  /** The HSMs that run again after a zone's restart. HSMs that were killed individually stay off. */
   const backIn = async (hsmNode: HsmNodeHandle): CallResult<HsmIds> => {
     const hsmIds = await places.hsmsIn(hsmNode.availabilityZone)
     for (const hsmId of hsmIds.filter((each) => hsms.has(each))) {

@@ -20,12 +20,12 @@ const CLOUDWATCH: Readonly<Record<string, (each: Seen) => number | undefined>> =
 const exportedName = (name: string): string =>
   `aws_cloudhsm_${name.replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, '_').toLowerCase()}_average`
 
-/** The names in `AWS/CloudHSM`, by those for Prometheus. */
+/** Maps Prometheus names to the metric names in `AWS/CloudHSM`. */
 export const CLOUDWATCH_NAMES: ReadonlyMap<string, string> = new Map(
   Object.keys(CLOUDWATCH).map((name) => [exportedName(name), name]),
 )
 
-/** Records of the HSM's peers that it has not applied yet. */
+/** The number of records from the HSM's peers that it has not applied yet. */
 const lagOf = ({ cluster, hsm, description }: Seen, all: ReadonlyArray<Seen>): number | undefined => {
   if (description === undefined) return undefined
   return all
@@ -36,8 +36,8 @@ const lagOf = ({ cluster, hsm, description }: Seen, all: ReadonlyArray<Seen>): n
 }
 
 /**
- * The metrics that AWS publishes for every HSM ("Getting CloudWatch metrics for AWS CloudHSM"), under the names that
- * Prometheus' CloudWatch exporter gives them, and more figures of the controller.
+ * The metrics that AWS publishes for every HSM ("Getting CloudWatch metrics for AWS CloudHSM"), named as by Prometheus' CloudWatch
+ * exporter, and the controller's own metrics.
  */
 export const controllerMetrics = ({ state, sighting, showsTransitions }: Controller): ReadonlyArray<Metric> => {
   const { plane, position } = state()
@@ -45,7 +45,7 @@ export const controllerMetrics = ({ state, sighting, showsTransitions }: Control
   const seen = clusters.flatMap((cluster) =>
     hsmsOf(cluster).map((hsm): Seen => {
       const { description, isSilent } = sighting(hsm.hsmId) ?? { description: undefined, isSilent: false }
-      // What a silent HSM said last is no longer true.
+      // The last description of an unresponsive HSM is stale.
       return { cluster, hsm, description: isSilent ? undefined : description, isSilent }
     }),
   )

@@ -8,7 +8,7 @@ const DURATION = 'hsmlab_request_duration_seconds'
 const AWS_CALLS = 'hsmlab_aws_requests_total'
 const ofHsm = (labels: Labels): string | undefined => labels['hsm_id']
 
-/** Counters, by the names of their figures. A figure is the growth in a second. */
+/** The counters behind the charts, by chart name. The charts show their increase per second. */
 const RATES: Readonly<Record<string, Source>> = {
   requests: { metric: DURATION, part: 'count', lineOf: ({ operation }) => operation },
   load: { metric: 'hsmlab_hsm_requests_total', lineOf: ofHsm },
@@ -18,7 +18,7 @@ const RATES: Readonly<Record<string, Source>> = {
   awsErrors: { metric: AWS_CALLS, lineOf: ({ service, error }) => (error === '' ? undefined : `${service} ${error}`) },
 }
 
-/** The metrics of gauges, which have a line for each HSM. */
+/** The gauges behind the charts that have one line per HSM. */
 const GAUGES: Readonly<Record<string, string>> = {
   unhealthy: 'aws_cloudhsm_hsm_unhealthy_average',
   sessions: 'hsmlab_hsm_sessions',
@@ -37,7 +37,7 @@ const sumsOf = (metrics: ReadonlyArray<Metric>, { metric, part, lineOf }: Source
   return sums
 }
 
-/** Buckets count all that is shorter too. A request counts with the end of its bucket, in milliseconds. */
+/** Histogram buckets are cumulative. Each request is counted at the upper bound of its bucket, in milliseconds. */
 const latenciesOf = (grown: ReadonlyArray<readonly [string, number]>): Figure['values'] => {
   let [before, end] = [0, 0]
   return grown.flatMap(([le, upTo]): Figure['values'] => {
@@ -48,7 +48,7 @@ const latenciesOf = (grown: ReadonlyArray<readonly [string, number]>): Figure['v
   })
 }
 
-/** Turns readings of the metrics into figures. Each reading is compared with the one before. `atSeconds` must grow. */
+/** Converts metric readings to chart samples by comparing each reading with the previous one. `atSeconds` must increase. */
 export const figureReader = (): ((metrics: ReadonlyArray<Metric>, atSeconds: number) => ReadonlyArray<Figure>) => {
   const counters = new Map<string, Readonly<{ value: number; at: number }>>()
   let lastAt: number | undefined
@@ -59,7 +59,7 @@ export const figureReader = (): ((metrics: ReadonlyArray<Metric>, atSeconds: num
       [...sumsOf(metrics, source)].flatMap(([line, value]) => {
         const before = counters.get(`${name} ${line}`) ?? { value: 0, at: since ?? at }
         counters.set(`${name} ${line}`, { value, at })
-        // Counters of a service that has started again begin at 0.
+        // A service's counters are reset to 0 when it restarts.
         const grown = value < before.value ? value : value - before.value
         return at > before.at ? [[line, grown, at - before.at] as const] : []
       })

@@ -2,7 +2,7 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import type { Metric } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
 
-/** Figures from the HSMs of one zone. */
+/** The metrics of the HSMs in one zone. */
 export const hsmNodeMetrics = (
   availabilityZone: AvailabilityZone,
   hsms: ReadonlyArray<HsmDescription>,

@@ -22,7 +22,7 @@ const histogram = ({ hsmId, operation, millis, latencies }: ProxyOperation): Rea
   ]
 }
 
-/** Requests of the client proxy to each HSM, by operation, and what programs were refused. */
+/** The client proxy's requests by HSM and operation, and the calls of programs that were refused. */
 export const proxyMetrics = (
   operations: ReadonlyArray<ProxyOperation>,
   refusals: ReadonlyArray<RefusedCalls>,

@@ -8,21 +8,21 @@ const STEP_MICROS = FIGURE_SECONDS * 1e6
 /** A service that answers later is missing from the sample. */
 const SOURCE_TIMEOUT_MILLIS = 1000
 
-/** Samples the metrics for the console's charts. What fails leaves a gap, and a line in the log. The result ends the sampling at once. */
+/** Samples the metrics for the console's charts. A failure is logged and leaves a gap. Returns a function that stops the sampling. */
 export const sampleFigures = (
   { clock, logger }: HasClock & HasLogger,
   sources: ReadonlyArray<MetricSource>,
   keep: CloudWatchReader['keepFigures'],
 ): (() => void) => {
   const figuresOf = figureReader()
-  /** Who has not answered yet is not asked again. */
+  /** Sources with a pending request are skipped. */
   const busy = new Set<object>()
-  /** The cause of each one's last failure. A failure that repeats is logged once. */
+  /** The last failure of each source. A repeated failure is logged once. */
   const failures = new Map<object, string>()
   let isStopped = false
   let cancel = (): void => undefined
 
-  /** `work` throws, or answers why it failed. */
+  /** `work` reports a failure by throwing, or by returning the cause. */
   const unlessBusy = async (who: object, work: () => Promise<string | undefined>): Promise<void> => {
     if (busy.has(who)) return
     busy.add(who)
@@ -40,7 +40,7 @@ export const sampleFigures = (
       const asked = sources.map((source) => unlessBusy(source, async () => void found.push(...(await source()))))
       void Promise.all(asked).then(() => resolve(found))
     })
-  /** `endMicros`: the end of the step that the sample stands for. The first reading only notes the counters. */
+  /** `endMicros`: the end of the sampled interval. The first reading only initializes the counters. */
   const sample = async (endMicros?: number): Promise<void> => {
     const metrics = await read()
     cancel()
@@ -52,7 +52,7 @@ export const sampleFigures = (
         return E.isLeft(kept) ? kept.left.message : undefined
       })
     }
-    // A timer may come a little early.
+    // A timer may fire slightly early.
     const next = (Math.floor(clock.wallMicros() / STEP_MICROS + 0.1) + 1) * STEP_MICROS
     cancel = clock.after((next - clock.wallMicros()) / 1000, () => void sample(next))
   }

@@ -8,7 +8,7 @@ import { dueWorkHandlers } from '../../src/index.ts'
 /** No time passes while the work is done. */
 const STILL = virtualClock()
 
-/** An owner whose work is due at the given dates. `again`: work plans itself anew after so long. */
+/** A service with work due at the given dates. `again`: the interval at which the work recurs. */
 const ownerOf = (name: string, dates: ReadonlyArray<number>, { start = 0, again = 0 } = {}) => {
   let now = start
   let planned = [...dates]
@@ -33,7 +33,7 @@ const moved = async (owners: Parameters<typeof forward>[1], by: number) => {
   return { answer, work }
 }
 
-test('the work of all owners is done in the order of its dates', async (t) => {
+test('the work of all services runs in date order', async (t) => {
   const [kms, controller] = [ownerOf('kms', [30, 10, 99]), ownerOf('controller', [20, 10, 40])]
   const { answer, work } = await moved([kms, controller], 50)
   t.deepEqual(answer, E.right(true))
@@ -42,17 +42,17 @@ test('the work of all owners is done in the order of its dates', async (t) => {
   t.deepEqual(await controller.dueTime(), E.right({ nowMicros: 50 }))
 })
 
-test('work that plans itself anew is done at each of its dates', async (t) => {
+test('recurring work runs at each of its due dates', async (t) => {
   const { work } = await moved([ownerOf('daily', [10], { again: 10 })], 35)
   t.deepEqual(work, ['10: daily 10', '20: daily 20', '30: daily 30'])
 })
 
-test('an owner that was down while the time moved does its work first', async (t) => {
+test('a service that was down while the time advanced catches up first', async (t) => {
   const { work } = await moved([ownerOf('late', [5, 15]), ownerOf('early', [12], { start: 10 })], 10)
   t.deepEqual(work, ['5: late 5', '12: early 12', '15: late 15'])
 })
 
-test('work that cannot be done does not hold up the time', async (t) => {
+test('failing work does not block the advance of the time', async (t) => {
   const stuck = { ...ownerOf('stuck', []), dueTime: async () => E.right({ nowMicros: now, nextDueMicros: 10 }) }
   let now = 0
   const owner = {
@@ -66,7 +66,7 @@ test('work that cannot be done does not hold up the time', async (t) => {
   t.is(now, 50)
 })
 
-test('an owner that does not answer stops the command before anything moves', async (t) => {
+test('an unreachable service fails the command before any time advances', async (t) => {
   const away = E.left({ code: 'ServiceAway', message: 'Nobody answers.' })
   const kms = ownerOf('kms', [10])
   const { answer, work } = await moved(
@@ -84,12 +84,12 @@ test('an owner that does not answer stops the command before anything moves', as
   t.deepEqual(await kms.dueTime(), E.right({ nowMicros: 0, nextDueMicros: 10 }))
 })
 
-test('an owner whose time stays is named', async (t) => {
+test('the error names a service whose time did not advance', async (t) => {
   const full = { ...ownerOf('controller', []), forwardTo: async () => E.right({ done: [] }) }
   t.like((await moved([full], 50)).answer, { _tag: 'Left', left: { code: 'TimeNotMoved' } })
 })
 
-test('a command that nobody waits for ends at the date of its last work', async (t) => {
+test('a cancelled command stops at the date of its last completed work', async (t) => {
   const owner = ownerOf('daily', [10], { again: 10 })
   let isWanted = true
   const stop = async (): Promise<void> => {

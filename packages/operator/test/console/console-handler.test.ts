@@ -48,17 +48,17 @@ const refuses = async (t: ExecutionContext, incoming: HttpIncoming, status: numb
   t.regex(await textOf(answer), why)
 }
 
-test('the page is given without a token, and may load and ask nothing but its own server', async (t) => {
+test('the page is served without a token, with a policy that allows only its own server', async (t) => {
   const page = await open().handler(request('GET', '/'))
   t.like(page, { status: 200, headers: { 'content-type': 'text/html' } })
   t.regex(page.headers['content-security-policy'] ?? '', /default-src 'none'.*frame-ancestors 'none'/)
   t.is(await textOf(page), '<p>page')
 })
 
-test('a name that leads to this machine from outside is refused', (t) =>
+test('a foreign host name that resolves to this machine is refused', (t) =>
   refuses(t, request('GET', '/', { host: 'evil.example:4581' }), 421, /127\.0\.0\.1, localhost/))
 
-test('a page of another origin is refused, with the token too', (t) =>
+test('a cross-origin request is refused even with the token', (t) =>
   refuses(
     t,
     { ...asked('status'), headers: { ...asked('status').headers, origin: 'http://b.localhost:4580' } },
@@ -66,10 +66,10 @@ test('a page of another origin is refused, with the token too', (t) =>
     /other origins/,
   ))
 
-test('nothing is told without the token', (t) =>
+test('a call without the token is refused', (t) =>
   refuses(t, { ...asked('status'), headers: { host: 'localhost' } }, 401, /hsmlab open --print/))
 
-test('beyond the loopback only TLS is answered, and a published port counts as the loopback that its client asked for', async (t) => {
+test('plain HTTP is accepted only from the loopback, or at a published port addressed as the loopback', async (t) => {
   const { handler } = open({ chaosList: async () => E.right({ active: [], ended: [] }) })
   const statuses = (sourceIp: string, host: string, isTls = false): Promise<ReadonlyArray<number>> => {
     const headers = { host, authorization: `Bearer ${TOKEN}` }
@@ -82,19 +82,19 @@ test('beyond the loopback only TLS is answered, and a published port counts as t
   t.deepEqual(await statuses('172.17.0.3', 'lab.example:4581', true), [200, 200, 200, 200])
 })
 
-test("over TLS, only the console's own https origin is answered", async (t) => {
+test("over TLS, only the console's own https origin is accepted", async (t) => {
   const from = async (origin: string): Promise<number> =>
     (await open().handler({ ...request('GET', '/', { host: 'lab.example:4581', origin }), isTls: true })).status
   t.is(await from('https://lab.example:4581'), 200)
   t.is(await from('http://lab.example:4581'), 403)
 })
 
-test('paths lead to no other files', async (t) => {
+test('a request path cannot reach files outside the console', async (t) => {
   await refuses(t, request('GET', '/../keys/region.json'), 404, /nothing here/)
   await refuses(t, request('GET', '/%2e%2e/x'), 404, /nothing here/)
 })
 
-test('an answer has the lines of the socket, events first', async (t) => {
+test('a response streams the events before the result', async (t) => {
   const { handler } = open({
     audit: async (_params, { emit }) => {
       await emit({ records: [] })
@@ -110,13 +110,13 @@ test('an answer has the lines of the socket, events first', async (t) => {
   t.is(await textOf(await handler(incoming)), '{"id":7,"event":{"records":[]}}\n{"id":7,"result":{}}\n')
 })
 
-test('a request that cannot be read is answered', async (t) => {
+test('a malformed request gets an error response', async (t) => {
   const { handler } = open()
   const answer = await handler(request('POST', '/door', { authorization: `Bearer ${TOKEN}` }, 'nonsense'))
   t.regex(await textOf(answer), /"code":"MalformedRequest"/)
 })
 
-test('what goes on until the reader leaves ends with him, and with the product', async (t) => {
+test('a streaming call ends when its reader disconnects or the instance stops', async (t) => {
   let gone = 0
   const follow: LocalHandlers<ControlMethods>['audit'] = async (_params, { emit, onGone }) => {
     await emit({ records: [] })

@@ -1,14 +1,14 @@
 import type { Checkpoint, MissingRecords } from '@hsmlab/protocol/local'
 
-/** A data folder remembers this many of its runs. */
+/** The maximum number of runs that a data folder records. */
 export const RUNS_MAX = 50
 
 /** The last checkpoint that another host has seen. `isStopped`: the run ended there, so no later change can exist. */
 export type Seen = Checkpoint & Readonly<{ isStopped: boolean }>
 
 /**
- * What a folder lacks. `base`: its last checkpoint before the histories part. `missing` is empty if the logs have the same lengths:
- * the other run may have ended before it reported its changes.
+ * The records that a folder lacks. `base`: its last checkpoint before the histories diverge. `missing` is empty if the logs have the same
+ * lengths: the other run may have ended before it reported its changes.
  */
 export type Gap = Readonly<{ base: Checkpoint | undefined; missing: ReadonlyArray<MissingRecords> }>
 

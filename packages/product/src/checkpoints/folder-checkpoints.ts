@@ -19,10 +19,10 @@ type Stored = t.TypeOf<typeof Stored>
 /** A joined service's copies of the operator's records. */
 type Copies = Pick<FolderReport, 'operator' | 'losses'>
 
-/** The checkpoints of the current run on a data folder. Each is on the disk before anybody sees it. */
+/** The checkpoints of the current run on a data folder. Each checkpoint is written to disk before it is returned. */
 export interface FolderRun {
   readonly report: () => FolderReport
-  /** Looks at the logs, and stores a checkpoint if they have changed. If that fails, the result is the previous checkpoint. */
+  /** Reads the log heads, and stores a checkpoint if they have changed. If that fails, returns the previous checkpoint. */
   readonly checkpoint: (copies?: Copies) => Promise<Checkpoint>
 }
 
@@ -45,7 +45,7 @@ const repairsOf = (heads: ReadonlyArray<LogHead>): Stored['repairs'] =>
 const hasOlderLog = (heads: ReadonlyArray<LogHead>, last: Checkpoint, repairs: Stored['repairs']): boolean =>
   heads.some(({ log, records, repair }) => records < (last.records[log] ?? 0) && repair <= (repairs[log] ?? ''))
 
-/** Without a file that fits its logs, a folder is identified by the content of the logs alone. */
+/** If the checkpoint file is missing or does not match the logs, the folder is identified by the logs alone. */
 const reportOf = (stored: Stored | undefined, heads: ReadonlyArray<LogHead>): FolderReport => {
   const { report = { runs: [], losses: [] }, repairs = {} } = stored ?? {}
   const [last, state] = [report.runs.at(-1), stateOf(heads)]

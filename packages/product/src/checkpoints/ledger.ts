@@ -44,7 +44,7 @@ export interface Ledger {
   readonly copies: () => Promise<Readonly<{ operator: Checkpoint; losses: ReadonlyArray<HostLoss> }>>
 }
 
-/** All links share one look at the operator's own logs for this long. */
+/** How long the checkpoint of the operator's own logs is cached for all links. */
 const OWN_CHECKPOINT_MILLIS = 200
 
 const staleText = (title: string, { checkpoint, address }: Entry, { missing }: Gap): string => {
@@ -77,7 +77,7 @@ export const openLedger = async (
   let isUnsaved = false
   const inTurn = mutex()
 
-  /** A full disk does not keep services out: the entries in memory still apply. */
+  /** A full disk must not block admission: the entries in memory still apply. */
   const setEntry = async (title: string, entry: Entry | undefined): Promise<void> => {
     const hadFailed = isUnsaved
     if (!hadFailed && isDeepStrictEqual(entries.get(title), entry)) return
@@ -110,7 +110,7 @@ export const openLedger = async (
     lastSeenMicros: seen.atMicros,
   })
 
-  /** Every joined service may reveal the same restore. The first run after it gives the loss its id. */
+  /** Several joined services may reveal the same restore. The first run after the restore is the id of the loss. */
   const ownLoss = (seen: Checkpoint | undefined): ReadonlyArray<HostLoss> => {
     const { runs } = own.report()
     const gap = seen && findGap(runs, { ...seen, isStopped: true })

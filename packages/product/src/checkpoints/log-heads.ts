@@ -4,7 +4,7 @@ import { intactHeadCell } from '@hsmlab/adapter-leveldb'
 import { claimedHead } from '@hsmlab/event-store'
 import type { Service } from '../services/service.ts'
 
-/** The end of a log, by its head file. `repair`: the newest folder that a repair has left beside it, or an empty text. */
+/** The end of a log according to its head file. `repair`: the newest folder that a repair has left beside it, or an empty string. */
 export type LogHead = Readonly<{ log: string; records: number; hash: string; repair: string }>
 
 const namesIn = async (folder: string): Promise<ReadonlyArray<string>> =>

@@ -18,12 +18,12 @@ export type Reporting = Readonly<{
   close: () => Promise<void>
 }>
 
-/** A silent operator does not delay a stop for longer. */
+/** The longest time that an unresponsive operator can delay a stop. */
 const LAST_REPORT_MILLIS_MAX = 3000
 
 /**
- * Begins the run of a joined service, and announces it to the operator before any log is opened. Left: why the service must not
- * start. An operator that does not answer is no reason.
+ * Begins the run of a joined service, and announces it to the operator before any log is opened. Left: why the service must not start. An
+ * unreachable operator does not prevent the start.
  */
 export const reportCheckpoints = async (
   root: string,

@@ -20,15 +20,15 @@ import { openOperatorVolume } from './prepare-volumes.ts'
 export type ComposeOptions = Readonly<{
   /** The operator's volume. */
   folder: string
-  /** Given: all services have this folder of the host as their volume, and programs there use its sockets. */
+  /** If set, all services mount this host folder as their volume, and programs on the host use its sockets. */
   hostFolder: string | undefined
-  /** The AWS API for this container, and on the host. */
+  /** The URLs of the AWS API from this container and from the host. */
   controllerUrl: string
   endpoint: string
-  /** Where the host has published the port of the console. Without it there is no console. */
+  /** The URL at which the host publishes the console. Without it there is no console. */
   consoleUrl?: string | undefined
   empty: boolean
-  /** Of the ready-made cluster. */
+  /** The mode of the ready-made cluster. */
   mode?: ClusterMode | undefined
   strict: boolean
   version: string
@@ -55,12 +55,12 @@ const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logg
   })
 }
 
-/** A service links when it has made its logs. */
+/** A service connects after it has created its logs. */
 const untilLogsAreMade = async ({ logsToMake }: Instance, { hub }: OpenLinks): Promise<void> => {
   while (logsToMake.some(({ service }) => hub.of(titleOf(service)) === undefined)) await sleep(systemClock, WAIT_MILLIS)
 }
 
-/** The operator of a composition. It looks after no process: the services dial it. */
+/** Starts the operator for Docker Compose. It supervises no processes: the services connect to it. */
 export const startComposeOperator = async (options: ComposeOptions): Promise<E.Either<StartFailure, Operator>> => {
   const { folder, hostFolder, consoleUrl } = options
   const logger = pinoLogger({ level: 'info' })

@@ -11,10 +11,10 @@ import { natsNearName, natsServerName } from './nats-configuration.ts'
 /** docker-compose.yml gives the operator this name, on a network without NATS servers. */
 export const OPERATOR_AT = { host: 'operator.control', port: JOIN_PORT } as const
 
-/** Where sockets are that nobody outside the container needs. */
+/** The folder for sockets that are used only inside the container. */
 export const OWN_SOCKETS = '/tmp'
 
-/** The nkey seed of a part's NATS user, from the operator's folder `root`. It is drawn once. */
+/** The nkey seed of a service's NATS user, from the operator's folder `root`. It is generated once. */
 export const nkeySeedOf = async (root: string, service: Service): Promise<string> => {
   const path = join(root, 'nats', 'users', `${titleOf(service)}.nkey`)
   const kept = (await readFileIfAny(path))?.trim()
@@ -24,7 +24,7 @@ export const nkeySeedOf = async (root: string, service: Service): Promise<string
   return drawn
 }
 
-/** How a part reaches the NATS servers of the composition. An HSM node reaches that of its zone over the zone's network. */
+/** A service's settings for the NATS servers of the composition. An HSM node reaches its zone's server over the zone's network. */
 export const natsSettings = (
   { zone }: Service,
   secrets: Readonly<{ ca: string; nkeySeed: string }>,

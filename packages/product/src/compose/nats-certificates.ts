@@ -4,7 +4,7 @@ import { readFileIfAny, writeCertificate, writeSecretFile } from '@hsmlab/adapte
 
 export type NatsCa = Readonly<{ certificate: string; privateKey: string }>
 
-/** The CA of the NATS servers, from the operator's folder `root`. It is made once, and certifies nothing else. */
+/** The CA of the NATS servers, from the operator's folder `root`. It is created once, and certifies nothing else. */
 export const natsCa = async (root: string): Promise<NatsCa> => {
   const [keyPath, certificatePath] = [join(root, 'nats', 'ca', 'ca.key'), join(root, 'nats', 'ca', 'ca.crt')]
   const [privateKey, certificate] = [await readFileIfAny(keyPath), await readFileIfAny(certificatePath)]
@@ -15,7 +15,7 @@ export const natsCa = async (root: string): Promise<NatsCa> => {
   return made
 }
 
-/** Gives the server with this folder a new key, and a certificate for the names by which it is reached. */
+/** Writes a new key, and a certificate for `names`, to a NATS server's folder. */
 export const certifyNatsServer = async (ca: NatsCa, folder: string, names: ReadonlyArray<string>): Promise<void> => {
   const { certificate, privateKey } = issueServerCertificate(ca, names, systemClock.wallMicros())
   await writeCertificate(join(folder, 'ca.crt'), ca.certificate)

@@ -1,10 +1,10 @@
 import { type BusRights, natsPermissions } from '@hsmlab/adapter-nats'
 import type { AvailabilityZone } from '@hsmlab/domain'
 
-/** Its volume, inside the server's container. */
+/** The mount point of a NATS server's volume in its container. */
 const NATS_FOLDER = '/data'
 export const natsServerName = (zone: AvailabilityZone): string => `nats-${zone}`
-/** The same server on the network of its own zone. */
+/** The host name of a zone's NATS server on that zone's network. */
 export const natsNearName = (zone: AvailabilityZone): string => `nats.${zone}`
 
 const tls = (indent: string): string =>
@@ -33,7 +33,7 @@ const userText = ({ rights, publicKey }: NatsUser): string => {
       }`
 }
 
-/** The server of one zone: encrypted, one user a service, every message on the disk before it is acknowledged. */
+/** The configuration of one zone's server: TLS, one user per service, and an fsync before each acknowledgement. */
 export const natsConfiguration = (
   zone: AvailabilityZone,
   zones: ReadonlyArray<AvailabilityZone>,

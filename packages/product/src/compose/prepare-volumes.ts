@@ -20,19 +20,19 @@ import { natsSettings, nkeySeedOf, OPERATOR_AT, OWN_SOCKETS } from './containers
 import { certifyNatsServer, natsCa } from './nats-certificates.ts'
 import { natsConfiguration, natsNearName, natsServerName, type NatsUser } from './nats-configuration.ts'
 
-/** The volumes of a composition, as the container that prepares them sees them. */
+/** The volumes of a composition, as mounted in the container that prepares them. */
 export type Volumes = Readonly<{
-  /** The operator's. Every other container has its own at this path too. */
+  /** The operator's volume. Every other container mounts its own volume at this path too. */
   root: string
-  /** Has `services/TITLE`, `nats/ZONE` and `programs`. */
+  /** The folder with `services/TITLE`, `nats/ZONE` and `programs`. */
   others: string
-  /** All services have one folder of the host as their volume. */
+  /** Whether all services share one host folder as their volume. */
   isOneFolder: boolean
-  /** Without the ready-made cluster. */
+  /** Skips the ready-made cluster. */
   empty: boolean
 }>
 
-/** Opens the operator's volume. Its keys are made at the very first start. */
+/** Opens the operator's volume. Its keys are generated at the first start. */
 export const openOperatorVolume = async (root: string): Promise<E.Either<StartFailure, Instance>> => {
   const engine = opensslEngine()
   const opened = await openInstance(root, engine, systemRandom, DEFAULT_ZONES)
@@ -40,7 +40,7 @@ export const openOperatorVolume = async (root: string): Promise<E.Either<StartFa
   return opened
 }
 
-/** In a folder of the host, programs there find the sockets where every data folder has them. */
+/** In a host folder the sockets get their usual paths, so that programs on the host find them. */
 const placeSockets = async ({ root, isOneFolder }: Volumes, service: Service): Promise<Variables> => {
   const folder = isOneFolder ? servicePaths(root, service).folder : OWN_SOCKETS
   const sockets = Object.entries(service.sockets ?? {})
@@ -86,8 +86,8 @@ const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Pr
 }
 
 /**
- * Runs before each start of a composition. It makes the keys once, and gives each container its own: credentials to the services,
- * certificates and users to the NATS servers, and the certificate of the customer's CA to programs.
+ * Runs before each start of a composition. It generates the keys once, and distributes credentials to the services, certificates and users
+ * to the NATS servers, and the customer's CA certificate to programs.
  */
 export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFailure, void>> => {
   const opened = await openOperatorVolume(volumes.root)

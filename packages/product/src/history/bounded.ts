@@ -1,7 +1,7 @@
 import type { FindingsReport, KeyHistory, HistoryLine } from '@hsmlab/inspect'
 import type { HistoryMethods, ResultOf } from '@hsmlab/protocol/local'
 
-/** Of one list. A story has at most five, and stays below the longest line of the operator's socket. */
+/** The maximum length of one list. A key history has at most five lists, and must fit into one line of the control socket. */
 const ITEMS_MAX = 250
 const LIST_BYTES_MAX = 140_000
 const FINDINGS_MAX = 1000
@@ -18,7 +18,7 @@ const fitting = <A>(items: ReadonlyArray<A>, itemsMax = ITEMS_MAX, bytesMax = LI
 
 const isRare = ({ kind }: HistoryLine): boolean => kind === 'change' || kind === 'export'
 
-/** The newest lines. Uses do not push out the changes, however many they are. */
+/** The newest lines of a history. Changes have priority over uses. */
 const newestLines = (lines: ReadonlyArray<HistoryLine>): ReadonlyArray<HistoryLine> => {
   const newestFirst = lines.toReversed()
   const kept = new Set([
@@ -31,7 +31,7 @@ const newestLines = (lines: ReadonlyArray<HistoryLine>): ReadonlyArray<HistoryLi
 const grantsIn = (keys: KeyHistory['keys']): number =>
   keys.reduce((sum, key) => sum + (key.kind === 'kms' ? key.grants.length : 0), 0)
 
-/** A story of any length, cut to less than a megabyte. */
+/** Truncates a key history to less than a megabyte. */
 export const boundedHistory = (whole: KeyHistory): ResultOf<HistoryMethods['keyStory']> => {
   const newestTotals = new Set(fitting(whole.totals.toSorted((a, b) => b.lastMicros - a.lastMicros)))
   const story: KeyHistory = {
@@ -59,7 +59,7 @@ export const boundedHistory = (whole: KeyHistory): ResultOf<HistoryMethods['keyS
   }
 }
 
-/** Any number of findings, cut to less than a megabyte. The most severe stay. */
+/** Truncates a findings report to less than a megabyte. The most severe findings are kept. */
 export const boundedFindings = (whole: FindingsReport): ResultOf<HistoryMethods['findings']> => {
   const findings = fitting(whole.findings, FINDINGS_MAX, FINDINGS_BYTES_MAX)
   return {

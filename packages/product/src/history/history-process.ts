@@ -13,7 +13,7 @@ const lowerPriority = (): void => {
   try {
     setPriority(constants.priority.PRIORITY_BELOW_NORMAL)
   } catch {
-    // The priority is lower already.
+    // The priority is already lower.
   }
 }
 

@@ -7,7 +7,7 @@ import { REGION_LOGS } from '@hsmlab/region/services'
 /** `--from` unpacks a saved state here, and then moves it up. */
 export const RESTORE_DRAFT = 'restore.draft'
 
-/** The product's own folders in a data folder. */
+/** The folders that hsmlab creates in a data folder. */
 const FOLDERS: ReadonlySet<string> = new Set([
   'audit',
   'audit-log',
@@ -32,14 +32,14 @@ const SHARED_FOLDERS: ReadonlyMap<string, RegExp> = new Map([
   ['run', /^cloudhsm-(cli|pkcs11|jce|dyn|openssl-provider)\.log/],
 ])
 
-/** `reset` holds this file while it clears the folder, so that no product starts meanwhile. */
+/** `reset` holds this file while it clears the folder, so that no instance starts meanwhile. */
 export const PID_FILE = 'pid'
 
-/** The product's own files in a data folder, with unfinished drafts of them. */
+/** The files that hsmlab creates in a data folder, including their temporary versions. */
 const FILES =
   /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|\.gitignore|instance\.json|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
 
-/** Folders of ours that a product can start without. NATS's feeds are filled again from the logs. */
+/** Folders that an instance can start without. NATS's feeds are rebuilt from the logs. */
 const NOT_STATE: ReadonlySet<string> = new Set([
   'endpoint-ca',
   'jetstream',
@@ -56,14 +56,14 @@ export const isState = (name: string): boolean =>
 /** Whether `scripts/make-nats-credentials` prepared the folder for containers. */
 export const isOfContainers = (dataDirectory: string): boolean => existsSync(join(dataDirectory, 'nats', 'ca'))
 
-/** The command that starts what has this data folder. */
+/** The command that starts the instance or the containers of this data folder. */
 export const startCommand = (dataDirectory: string): string => {
   const has = (name: string): boolean => existsSync(join(dataDirectory, name))
   if (has('services/joined.json')) return 'hsmlab join'
   return isOfContainers(dataDirectory) || !has('keys') ? 'docker compose up' : 'hsmlab up'
 }
 
-/** Whether the product or its containers were ever started with this folder. */
+/** Whether hsmlab or its containers were ever started with this folder. */
 export const isDataFolder = (dataDirectory: string): boolean =>
   isOfContainers(dataDirectory) ||
   ['keys/controller.json', 'hsmlab.log', 'ready-made', 'services/controller', 'services/region'].some((name) =>
@@ -84,7 +84,7 @@ export type Cleared = Readonly<{
   kept: ReadonlyArray<string>
 }>
 
-/** Removes the product's own files from its data folder. `.gitignore` stays, and so does `nats`, which marks a folder of containers. */
+/** Removes hsmlab's own files from a data folder. It keeps `.gitignore`, and `nats`, which identifies a folder for containers. */
 export const clearDataFolder = async (dataDirectory: string): Promise<Cleared> => {
   const removed: string[] = []
   const kept: string[] = []

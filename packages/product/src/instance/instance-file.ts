@@ -2,7 +2,7 @@ import type { InstanceFile } from '@hsmlab/protocol/local'
 import { type ListenAddress, listenAddressText } from '../services/listen-address.ts'
 import { READY_MADE } from '../ready-made/facts.ts'
 
-/** Where programs find the product that this process runs. */
+/** The addresses at which programs reach the instance in this process. */
 export const instanceFileOf = (
   socket: (name: string) => string,
   endpoint: string,

@@ -25,30 +25,30 @@ import { type Service, titleOf } from '../services/service.ts'
 import { makeInstanceKeys, type ServiceKeys } from './make-instance-keys.ts'
 
 export type InstanceFailure =
-  /** HSMs lie there, and the keys by which the services know each other are gone or cannot be read. */
+  /** The folder has HSMs, but the keys that authenticate the services are missing or unreadable. */
   | ServiceKeysFailure
   | RootsUnavailable
   | Tagged<'FolderUnavailable', { path: string; cause: unknown }>
-  /** It has the data of services, and not the keys of a product. */
+  /** The folder has the data of services, but not the keys of an instance. */
   | Tagged<'FolderOfService', { path: string }>
 
-/** `folder`: in the data folder. */
+/** `folder` is relative to the data folder. */
 export type LogToMake = Readonly<{ service: Service; folder: string }>
 
 export type Instance = Readonly<{
   paths: InstancePaths
-  /** Those with an hsm-node, in the order in which they were added. */
+  /** The zones with an hsm-node, in the order in which they were added. */
   zones: ReadonlyArray<AvailabilityZone>
   services: ReadonlyArray<Service>
   keys: ReadonlyMap<Service, ServiceKeys>
   roots: HardwareRoots
-  /** Nothing was there before. */
+  /** Whether this start creates the instance. */
   isNew: boolean
-  /** Logs that no start has made yet. */
+  /** Logs that have not been created yet. */
   logsToMake: ReadonlyArray<LogToMake>
 }>
 
-/** Lies beside the keys while logs are still to be made, and names their folders; empty: all. */
+/** This file exists beside the keys until all logs are created. It lists their folders; an empty file means all logs. */
 const LOGS_TO_MAKE = 'logs-to-make'
 
 const text = (keys: ServiceKeys): string => `${JSON.stringify(keys, undefined, 2)}\n`
@@ -64,7 +64,7 @@ const isFilled = async ({ root }: InstancePaths, folder: string): Promise<boolea
 const hasLog = async (paths: InstancePaths, { logFolders = [] }: Service): Promise<boolean> =>
   (await Promise.all(logFolders.map((folder) => isFilled(paths, folder)))).includes(true)
 
-/** The secrets of parts that have some. A part that is new to the instance has none; one that lost them is a failure. */
+/** Reads the secrets of the services. A new service has none yet. Missing secrets of an existing service are an error. */
 const readSecrets = async (
   paths: InstancePaths,
   services: ReadonlyArray<Service>,
@@ -80,7 +80,7 @@ const readSecrets = async (
   return E.right(kept)
 }
 
-/** Below one folder a zone, which may be there before the first HSM. */
+/** HSMs are stored in one folder per zone, which may exist before the zone's first HSM. */
 const hasHsms = async ({ hsms }: InstancePaths): Promise<boolean> => {
   const zones = await entries(hsms)
   const found = await Promise.all(zones.map((zone) => entries(join(hsms, zone))))
@@ -93,7 +93,7 @@ const hasCredentials = async ({ root }: InstancePaths): Promise<boolean> => {
   return found.flat().includes('credentials.json')
 }
 
-/** Writes the changed files: first the files of new parts, then the files that name those parts. */
+/** Writes the changed key files: first those of new services, then the files that refer to those services. */
 const updateKeys = async (
   paths: InstancePaths,
   keys: ReadonlyMap<Service, ServiceKeys>,
@@ -107,7 +107,7 @@ const updateKeys = async (
   }
 }
 
-/** The logs that are made when the product starts. Logs of HSMs are made with the HSMs. */
+/** The logs that are created when the instance starts. An HSM's log is created with the HSM. */
 const logsOf = (services: ReadonlyArray<Service>): ReadonlyArray<LogToMake> =>
   services.flatMap((service) =>
     service.zone === undefined ? (service.logFolders ?? []).map((folder) => ({ service, folder })) : [],
@@ -115,7 +115,7 @@ const logsOf = (services: ReadonlyArray<Service>): ReadonlyArray<LogToMake> =>
 
 const namesOf = (logs: ReadonlyArray<LogToMake>): string => logs.map(({ folder }) => `${folder}\n`).join('')
 
-/** The logs that the key file of a part names. Files of earlier versions name none, and their parts had one log at most. */
+/** The logs that a service's key file lists. Files of earlier versions have no list, and their services had at most one log. */
 const knownLogs = async (
   paths: InstancePaths,
   { keyFile, logFolders = [], beganWithoutLog = false }: Service,
@@ -124,7 +124,7 @@ const knownLogs = async (
   return E.isRight(read) ? read.right.logs : logFolders.slice(0, beganWithoutLog ? 0 : 1)
 }
 
-/** Logs that the instance never had. An earlier version that opened it meanwhile has dropped their names, not the logs. */
+/** Logs that the instance never had. If an earlier version opened it meanwhile, a log may exist although it is no longer listed. */
 const newLogsIn = async (
   paths: InstancePaths,
   services: ReadonlyArray<Service>,
@@ -140,7 +140,7 @@ const newLogsIn = async (
   return found
 }
 
-/** Opens an instance that has keys: parts and zones that are new to it get theirs. */
+/** Opens an existing instance, and generates keys for new services and zones. */
 const openKept = async (
   paths: InstancePaths,
   drawing: Drawing,
@@ -166,7 +166,7 @@ const openKept = async (
     ({ service, folder }) =>
       unmade === '' ||
       named.includes(folder) ||
-      // Earlier versions named the parts.
+      // Earlier versions listed services instead of folders.
       named.includes(titleOf(service)) ||
       newLogs.some((log) => log.folder === folder),
   )
@@ -198,8 +198,8 @@ const openKeys = async (
 }
 
 /**
- * Opens the folder of an instance, and makes its keys the first time; zones and services that it did not have are added.
- * A folder that holds HSMs and no keys is left as it is.
+ * Opens the folder of an instance, and generates its keys the first time. New zones and services are added. A folder with HSMs but without
+ * keys is left unchanged.
  */
 export const openInstance = async (
   ...asked: Parameters<typeof openKeys>
@@ -210,10 +210,7 @@ export const openInstance = async (
   return E.isLeft(roots) ? roots : E.right({ ...opened.right, roots: roots.right })
 }
 
-/**
- * Writes down the keys of a new instance for services that make its logs: all or none, beside their place first.
- * `keepInstance` follows when the logs have been made.
- */
+/** Writes the keys of a new instance atomically, so that services can create its logs. Call `keepInstance` when the logs exist. */
 export const lendKeys = async ({ paths, keys, isNew }: Instance): Promise<void> => {
   if (!isNew) return
   const draft = instancePaths(join(paths.root, 'keys.draft'))
@@ -224,14 +221,14 @@ export const lendKeys = async ({ paths, keys, isNew }: Instance): Promise<void> 
   await rm(draft.root, { recursive: true, force: true })
 }
 
-/** Called when the logs of an instance have been made: from now on a missing one is noticed. */
+/** Call this when the logs of an instance have been created. From then on a missing log is an error. */
 export const keepInstance = async (instance: Instance): Promise<void> => {
   const { paths } = instance
   if ((await entries(paths.keys)).length === 0) await lendKeys(instance)
   await rm(join(paths.keys, LOGS_TO_MAKE), { force: true })
 }
 
-/** A start that was cut short before its keys were kept left logs that nobody can open: they hold nothing. */
+/** Removes the logs of a first start that was interrupted before it stored its keys. They are empty, and cannot be opened. */
 export const clearUnfinished = async ({ paths, services, isNew }: Instance): Promise<void> => {
   if (!isNew) return
   for (const { folder } of logsOf(services)) await rm(join(paths.root, folder), { recursive: true, force: true })

@@ -2,15 +2,15 @@ import { join } from 'node:path'
 import { system } from '@hsmlab/adapter-node/local'
 
 export type SocketFolders = Readonly<{
-  /** Folder of the PKCS#11 socket for programs of every user who reaches it; left out: this user's, in the data folder. */
+  /** The folder for a PKCS#11 socket that other users may access. By default the socket is private, in the data folder. */
   sharedFolder?: string | undefined
-  /** Where sockets go whose path would be too long. */
+  /** The folder for sockets whose path would be too long. */
   runtimeDirectory?: string | undefined
 }>
 
 const PKCS11_SOCKET = 'pkcs11.sock'
 
-/** Where each socket of an instance is, by the name that it has in the data folder. */
+/** Maps a socket's name in the data folder to its actual path. */
 export const instanceSockets =
   (root: string, { sharedFolder, runtimeDirectory }: SocketFolders) =>
   (name: string): string =>

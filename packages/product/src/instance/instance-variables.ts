@@ -11,7 +11,7 @@ const ANY_CREDENTIALS = [
   { name: 'AWS_SECRET_ACCESS_KEY', value: 'hsmlab' },
 ]
 
-/** In a folder that others share, the module lies beside the socket (`hsmlab up --share`). */
+/** In a shared folder, the module is next to the socket (`hsmlab up --share`). */
 const sharedModule = (socket: string) => {
   const module = join(dirname(socket), SHARED_MODULE)
   return existsSync(module)
@@ -22,10 +22,7 @@ const sharedModule = (socket: string) => {
     : []
 }
 
-/**
- * The environment of the shell that uses this instance, in the order in which `hsmlab env` prints it. With IAM, people
- * have credentials of their own.
- */
+/** The variables for using this instance, in the order in which `hsmlab env` prints them. With IAM, users supply their own credentials. */
 export const instanceVariables = (
   { endpoint, region, pkcs11Socket }: InstanceFile,
   dataDirectory: string,
@@ -34,7 +31,7 @@ export const instanceVariables = (
   { name: 'HSMLAB_DATA', value: dataDirectory },
   { name: 'AWS_ENDPOINT_URL', value: endpoint },
   { name: 'AWS_REGION', value: region },
-  // Version 1 of the AWS CLI reads no other one.
+  // Version 1 of the AWS CLI reads the Region only from this variable.
   { name: 'AWS_DEFAULT_REGION', value: region },
   ...(hasIam ? [] : ANY_CREDENTIALS),
   ...(system.sockets.areFiles

@@ -1,12 +1,12 @@
 import { drawSecrets, type Drawing, lacksSecrets, othersOf, type Secrets } from '../services/keys.ts'
 import type { Service } from '../services/service.ts'
 
-/** The content of a part's key file. */
+/** The content of a service's key file. */
 export type ServiceKeys = Readonly<Record<string, unknown>>
 
 /**
- * The keys by which the parts of an instance know each other: who signs, who may command, who may restore. Secrets that
- * were kept stay; what parts know of each other follows from them.
+ * Builds the key files with which the services authenticate signatures, commands and restores. Existing secrets are kept, and the public
+ * keys of the other services are derived from them.
  */
 export const makeInstanceKeys = (
   drawing: Drawing,

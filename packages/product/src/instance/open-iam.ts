@@ -9,7 +9,7 @@ const KEY_BYTES = 16
 
 const hex = (random: Random): string => Buffer.from(random.bytes(KEY_BYTES)).toString('hex')
 
-/** Another one at each start: nobody has to keep it. */
+/** Generates a new access key at each start, so it needs no storage. */
 export const drawOwnKey = (random: Random): OwnKey => ({
   accessKeyId: `hsmlab_${hex(random)}`,
   secretAccessKey: hex(random),
@@ -25,7 +25,7 @@ export const derivedOwnKey = (secret: string): OwnKey => {
   return { accessKeyId: `hsmlab_${derive('own access key id')}`, secretAccessKey: derive('own secret access key') }
 }
 
-/** What verifies signatures is loaded only where IAM is on. */
+/** The code that verifies signatures is loaded only if IAM is enabled. */
 export const openIam = async (
   iam: Iam,
   ownKey: OwnKey | undefined,

@@ -13,12 +13,12 @@ import { serviceAmong } from './members.ts'
 import { fits } from './refusals.ts'
 import { setFilesAside } from './service-files.ts'
 
-/** Between two polls of a joined service's checkpoint. Changes within this time are unknown to the operator. */
+/** The polling interval for a joined service's checkpoint. The operator may miss changes within the last interval. */
 const POLL_MILLIS = 250
 
 /**
- * Adds a service to the roster that joined after the roster was backed up. Its secret proves that this operator has issued it, and
- * when. A folder that sends no report is the draft of a move that broke off.
+ * Adds a service that joined after the roster was backed up. Its secret proves that this operator issued it, and when. A folder that sends
+ * no report is left over from an interrupted move.
  */
 const adopt = async (house: HostsDeps, { hello, address }: Caller, service: Service): CallResult<void> => {
   const { title, secret, folder } = hello
@@ -49,7 +49,7 @@ const unknown = ({ roster }: HostsDeps, { hello: { title, secret } }: Caller) =>
       : `This ${title} was forgotten or replaced. Remove its data folder, and join with a new token.`,
   )
 
-/** Notes where a service runs now. A roster that cannot be written does not keep it out. */
+/** Records a service's current address. The service is admitted even if the roster cannot be written. */
 const noteWhere = async (house: HostsDeps, { hello: { title, endpoint }, address }: Caller): Promise<void> => {
   const before = house.roster().joined.find((each) => each.title === title)
   if (before === undefined || (before.address === address && before.endpoint === endpoint)) return
@@ -67,7 +67,7 @@ const useOf = ({ hello }: Caller): FolderUse => {
   return hello.isRestore === true ? 'restore' : 'check'
 }
 
-/** Decides on a service that has its credentials already. Rejects with the system's error. */
+/** Admits or refuses a service that already has credentials. Rejects with the system's error. */
 export const admitService = async (house: HostsDeps, caller: Caller): CallResult<void> => {
   const { hello, address, client } = caller
   const { purpose, title, secret, folder } = hello

@@ -27,15 +27,15 @@ export type JoiningHost = Readonly<{
   root: string
   version: string
   logger: Logger
-  /** Its own certificates and user for NATS. What it leaves out is the operator's. */
+  /** This host's certificates and user for NATS. The operator's settings are the defaults. */
   nats: OwnNats
-  /** Told how many bytes of the service's files have come. */
+  /** Receives the number of bytes of the service's files transferred so far. */
   progress?: ((bytes: number) => void) | undefined
 }>
 
 const USER = ['nkeySeed', 'creds', 'user', 'password', 'token'] as const
 
-/** A NATS user of this host takes the place of the operator's, whose secret is then not stored here. */
+/** This host's NATS user replaces the operator's, whose secret is then not stored here. */
 const withOwnNats = (credentials: ServiceCredentials, own: OwnNats): ServiceCredentials => {
   const hasUser = USER.some((name) => own[name] !== undefined)
   const given = Object.entries(credentials.nats).filter(([name]) => !hasUser || !USER.some((each) => each === name))
@@ -52,7 +52,7 @@ const writing = async ({ root }: JoiningHost, work: () => Promise<unknown>): Cal
   }
 }
 
-/** Tries what the service will do on NATS, before anything moves. */
+/** Checks the service's NATS permissions before any file is moved. */
 const whyNoNats = async (service: Service, nats: NatsAccess, logger: Logger): Promise<string | undefined> => {
   const checked = await checkNats(nats, [rightsOf(service)])
   const bus = E.isLeft(checked) ? checked : await openBus(service, nats, [], logger)
@@ -63,7 +63,7 @@ const whyNoNats = async (service: Service, nats: NatsAccess, logger: Logger): Pr
 
 const facts = ({ version }: JoiningHost) => ({ version, nowMicros: systemClock.wallMicros() })
 
-/** Uses a token: the folder gets credentials, and the files of a service that moves here. */
+/** Redeems a token: stores the credentials, and the files of the service that moves here. */
 export const redeem = async (host: JoiningHost, { operator, secret }: Token): CallResult<JoinedFolder> => {
   const { root, logger } = host
   let folder: JoinedFolder | undefined
@@ -107,7 +107,7 @@ export const redeem = async (host: JoiningHost, { operator, secret }: Token): Ca
 
 const logsOf = ({ keys }: ServiceCredentials): ReadonlyArray<string> => (LogsKept.is(keys) ? keys.logs : [])
 
-/** `ownAddress`: the address from which this host reaches the operator, if that has answered. */
+/** `ownAddress`: this host's source address towards the operator, if the operator responded. */
 export type Renewed = Readonly<{ credentials: ServiceCredentials; ownAddress: string | undefined }>
 
 /**

@@ -9,8 +9,8 @@ import { linkClient } from '../link/link-client.ts'
 import { refuse } from './refusals.ts'
 
 /**
- * Gives each HSM of a lost zone an empty folder on this host. Its HSM node then reports lost storage, and the controller replaces
- * the HSM. One that is only silent would be waited for.
+ * Creates an empty folder on this host for each HSM of a lost zone. The HSM node then reports lost storage, and the controller replaces the
+ * HSM. The controller would keep waiting for an HSM that is only unresponsive.
  */
 export const emptyHomes = async (paths: InstancePaths, links: Links, zone: string): CallResult<void> => {
   const known = await linkClient(links, 'controller', CONTROLLER_METHODS).call('clusters', {})

@@ -11,7 +11,7 @@ import { type Member, shortNameOf } from './members.ts'
 import { refuse } from './refusals.ts'
 import { removeFiles } from './service-files.ts'
 
-/** What is lost with the services whose data no other service has. */
+/** Describes the data that is lost with a service, for the services whose data is not replicated. */
 const ONLY_COPY: Readonly<Record<string, string>> = {
   region: 'all KMS keys, buckets, volumes, databases, trails, alarms and IAM changes',
   controller: 'all clusters with their keys, all backups and all networks',
@@ -47,7 +47,7 @@ const prepare = async (
     await removeFiles(paths.root, service)
     // The next `hsmlab up` then creates a ready-made cluster again.
     if (title === 'controller') await rm(join(paths.root, 'ready-made'), { force: true })
-    // The audit sink takes a missing log for a damaged one, and rebuilds it.
+    // The audit sink treats a missing log as damaged, and rebuilds it.
     await writeLogsToMake(paths.root, service, title in ONLY_COPY ? (service.logFolders ?? []) : [])
     return E.right(undefined)
   } catch (cause) {
@@ -55,7 +55,7 @@ const prepare = async (
   }
 }
 
-/** Gives up a service whose host is lost, and starts it on this host unless it is a client proxy. Right: the text for the user. */
+/** Removes a service whose host is lost, and starts it on this host unless it is a client proxy. Right: the message for the user. */
 export const forgetService = async (house: HostsDeps, member: Member, discardsData: boolean): CallResult<string> => {
   const { service, title, isElsewhere } = member
   if (!isElsewhere) return refuse('NotElsewhere', `${title} has not joined from another host.`)

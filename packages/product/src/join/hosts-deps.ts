@@ -11,13 +11,13 @@ import { hashOf, type Roster } from '../link/roster.ts'
 import type { Service } from '../services/service.ts'
 import { refuse } from './refusals.ts'
 
-/** What the operator needs to manage services on other hosts. */
+/** The dependencies for managing services on other hosts. */
 export type HostsDeps = Readonly<{
   instance: Instance
   logger: Logger
   version: string
   roster: () => Roster
-  /** Rejects with the system's error, and the roster stays as it was. */
+  /** Stores the roster. Rejects with the system's error, and then leaves the roster unchanged. */
   keep: (roster: Roster) => Promise<void>
   /** Runs changes of the roster one after another. */
   inTurn: <A>(work: () => Promise<A>) => Promise<A>
@@ -27,11 +27,11 @@ export type HostsDeps = Readonly<{
   links: () => Links
   /** Where other hosts reach the operator. */
   operator: () => OperatorAddress
-  /** Settings of a part that hold on every host. */
+  /** The settings of a service that apply on every host. */
   settings: (service: Service) => Pick<Surroundings, 'nats' | 'variables'>
   /** For `hsmlab env` on other hosts. `undefined`: the AWS endpoint does not listen yet. */
   shell: (roster: Roster) => Surroundings['shell']
-  /** Stops and starts the process of a part on this host. Left out: the services are containers. */
+  /** Stops and starts a service's process on this host. Missing if the services are containers. */
   home?: Readonly<{ stop: (service: Service) => Promise<void>; start: (service: Service) => Promise<void> }> | undefined
 }>
 
@@ -46,7 +46,7 @@ export const changeRoster = async (
   }
 }
 
-/** The digest leaves out what only `hsmlab env` prints: no service restarts for that. */
+/** The digest excludes the values that only `hsmlab env` prints, so that changing them restarts no service. */
 export const credentialsFor = (
   house: HostsDeps,
   service: Service,

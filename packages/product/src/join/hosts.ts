@@ -15,7 +15,7 @@ import { fits, invitationOf, refuse } from './refusals.ts'
 import { removeFiles, sendFiles } from './service-files.ts'
 import { tokenText } from './token.ts'
 
-/** Invitations are kept after their time, so that a late token is refused by name. */
+/** Expired invitations are kept, so that a late token is reported as expired rather than unknown. */
 const INVITATIONS_MAX = 1000
 
 const drawSecret = (): string => randomBytes(16).toString('base64url')
@@ -38,7 +38,7 @@ export const openHosts = (house: HostsDeps): Hosts & Admission => {
   const noSuchService = (typedName: string, among: ReadonlyArray<Member>) =>
     refuse('ServiceUnknown', `There is no service ${typedName}. There are: ${among.map(shortNameOf).join(', ')}.`)
 
-  /** Hands a service over. Until the roster says that it has moved, it starts here again. */
+  /** Transfers a service to another host. If this fails before the roster records the move, the service restarts here. */
   const handOver = async ({ client, address }: Caller, invitation: Invitation, service: Service): CallResult<void> => {
     const moves = service.isClient !== true
     const proxies = roster().proxies + (moves ? 0 : 1)

@@ -21,7 +21,7 @@ export type JoinedFolder = Note & Readonly<{ service: Service }>
 
 const notePath = (root: string): string => join(root, 'services', 'joined.json')
 
-/** `undefined`: nothing has joined with this folder. */
+/** Returns `undefined` if no service has joined with this folder. */
 export const readJoined = async (root: string): Promise<E.Either<LocalError, JoinedFolder | undefined>> => {
   const note = await readServiceKeys(notePath(root), Note)
   if (E.isLeft(note) && note.left._tag === 'InstanceKeysMissing') return E.right(undefined)
@@ -34,7 +34,7 @@ export const readJoined = async (root: string): Promise<E.Either<LocalError, Joi
 export const writeJoined = (root: string, note: Note): Promise<void> =>
   writeSecretFile(notePath(root), `${JSON.stringify(Note.encode(note))}\n`)
 
-/** Removes what an unfinished join has left. */
+/** Removes the files of an unfinished join. */
 export const dropDraft = async (root: string, { service }: JoinedFolder): Promise<void> => {
   await removeFiles(root, service)
   await rm(join(root, 'services'), { recursive: true, force: true })

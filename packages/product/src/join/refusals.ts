@@ -5,10 +5,10 @@ import { hashOf, type Invitation, type Roster } from '../link/roster.ts'
 
 export const refuse = (code: string, message: string): E.Either<LocalError, never> => E.left({ code, message })
 
-/** The later of two changes to a key wins, and records of different hosts are merged by their times. */
+/** Clocks must agree, because the later of two changes to a key wins, and records of different hosts are merged by timestamp. */
 const CLOCK_OFF_SECONDS_MAX = 60
 
-/** Whether a host may run a service: it has the operator's version, and about its time. */
+/** A host may run a service only if it has the operator's version, and its clock is close to the operator's. */
 export const fits = (hello: LinkHello, version: string, nowMicros: number): E.Either<Refusal, void> => {
   if (hello.version !== version) {
     const both = `This host has hsmlab ${hello.version ?? 'of no known version'}, and the operator has ${version}.`

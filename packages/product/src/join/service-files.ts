@@ -17,7 +17,7 @@ import { refuse } from './refusals.ts'
 
 type Piece = ParamsOf<LinkMethods['takeFile']>
 
-/** Folders and plain files. Sockets belong to processes that have ended. */
+/** Yields folders and regular files. Sockets are skipped, because their processes have exited. */
 async function* piecesOf(root: string, path: string): AsyncGenerator<Piece> {
   const found = await stat(join(root, path)).catch((cause: unknown) => {
     if (isSystemError(cause) && cause.code === 'ENOENT') return undefined
@@ -69,10 +69,10 @@ export const setFilesAside = async (root: string, service: Service): Promise<str
   return aside
 }
 
-/** Both functions reject with the system's error. `take` resolves with the bytes so far. */
+/** Both functions reject with the system's error. `take` resolves to the number of bytes received so far. */
 export type FileReceiver = Readonly<{ take: (piece: Piece) => Promise<number>; sync: () => Promise<void> }>
 
-/** Writes the files of a service into the data folder `root`, and nowhere but into the folders of its logs. */
+/** Writes a service's files into the data folder `root`. Paths outside the service's log folders are refused. */
 export const fileReceiver = (root: string, { logFolders = [] }: Service): FileReceiver => {
   const written = new Set<string>()
   let size = 0

@@ -43,21 +43,21 @@ export type JoinOptions = Omit<JoiningHost, 'root'> &
   SocketFolders &
   Readonly<{
     dataDirectory: string
-    /** Left out: the service that has joined with this folder before. */
+    /** Without a token, the service that has already joined with this folder starts. */
     token: string | undefined
     switches?: ClientSwitches | undefined
     /** The folder may be an outdated copy. The operator accepts it, and records the loss. */
     restore?: boolean | undefined
   }>
 
-/** A service that runs on this host for a product elsewhere. */
+/** A service that runs on this host for a remote instance. */
 export type Joined = Omit<Embedded, 'readyMade'> &
   Readonly<{
-    /** The operator's refusal, if that has requested the stop. */
+    /** The operator's refusal, if it caused the stop. */
     refusal: () => LocalError | undefined
   }>
 
-/** The folder of the service: the one that has joined before, or what the token brings. */
+/** Opens the folder of a service that has already joined, or fills it by redeeming the token. */
 const folderOf = async (host: JoiningHost, text: string | undefined): CallResult<JoinedFolder> => {
   const { root } = host
   const token = text === undefined ? undefined : readToken(text)
@@ -71,7 +71,7 @@ const folderOf = async (host: JoiningHost, text: string | undefined): CallResult
   if (before.right === undefined) return redeem(host, token.right)
   const folder = before.right
   if (!folder.isConfirmed) {
-    // An earlier join broke off. Only the operator knows whether the service has moved.
+    // An earlier join was interrupted. Only the operator knows whether the service has moved.
     const asked = await renew(host, folder)
     if (E.isLeft(asked) && asked.left.code !== 'ServiceUnknown' && asked.left.code !== 'JoinedFolderDamaged')
       return asked
@@ -83,7 +83,7 @@ const folderOf = async (host: JoiningHost, text: string | undefined): CallResult
   return refuse('FolderInUse', `${root} is the data folder of ${folder.title}. ${cure}`)
 }
 
-/** Commands on this host can stop the service, and set up a shell. The others need the operator. */
+/** On this host, commands can only stop the service and set up a shell. All other commands need the operator. */
 const controlHandlers = (
   file: InstanceFile,
   root: string,
@@ -103,7 +103,7 @@ const controlHandlers = (
       if (E.isLeft(current)) return refuse('JoinedFolderDamaged', `${current.left}.`)
       const { endpoint = '', hasIam = false, loopbackOf } = current.right.shell ?? {}
       const own = service.hasEndpoint === true ? file : { ...file, endpoint }
-      // AWS's tools take an empty endpoint for AWS itself.
+      // With an empty endpoint, AWS's tools would call the real AWS.
       if (own.endpoint === '')
         return refuse('EndpointUnknown', 'The operator has not named the AWS endpoint yet. See: hsmlab status')
       const warning = service.hasEndpoint === true ? undefined : loopbackWarning(loopbackOf)
@@ -116,7 +116,7 @@ const controlHandlers = (
   } as unknown as LocalHandlers<ControlMethods>
 }
 
-/** Runs the service of an invitation on this host, in a process of its own, and starts it again when it ends. A final refusal requests the stop. */
+/** Runs an invited service in a child process on this host, and restarts it when it exits. A final refusal requests the stop. */
 export const startJoined = async (options: JoinOptions): CallResult<Joined> => {
   const root = resolve(options.dataDirectory)
   const closers: Closers = []

@@ -2,16 +2,16 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { OperatorAddress } from '@hsmlab/protocol/local'
 import { addressText, readAddress } from '../link/address.ts'
 
-/** What `hsmlab invite` prints: where the operator is, how it proves who it is, and the secret of the invitation. */
+/** The content of a token from `hsmlab invite`: the operator's address and fingerprint, and the invitation's secret. */
 export type Token = Readonly<{ operator: OperatorAddress; secret: string }>
 
 const TOKEN = /^hsmlab1\.(?<address>[\w-]+)\.(?<fingerprint>[\w-]{22})\.(?<secret>[\w-]{22})$/
 
-/** One word that no shell changes. */
+/** Encodes a token so that it needs no quoting in a shell. */
 export const tokenText = ({ operator, secret }: Token): string =>
   ['hsmlab1', Buffer.from(addressText(operator)).toString('base64url'), operator.fingerprint, secret].join('.')
 
-/** Takes a token with the blanks and line breaks that copying adds. Left: the message, which does not repeat it. */
+/** Parses a token, ignoring whitespace from copying. Left: an error message that does not contain the token. */
 export const readToken = (text: string): E.Either<string, Token> => {
   const { address = '', fingerprint = '', secret = '' } = TOKEN.exec(text.replaceAll(/\s/g, ''))?.groups ?? {}
   const { host, port } = readAddress(Buffer.from(address, 'base64url').toString()) ?? {}

@@ -48,11 +48,11 @@ export type UpOptions = Readonly<{
   /** Where PKCS#11 programs on the network connect. The default is `HSMLAB_LISTEN`, else nowhere. */
   listen?: string | undefined
   empty: boolean
-  /** Of the ready-made cluster. The default is `HSMLAB_MODE`, else FIPS for a new cluster. */
+  /** The mode of the ready-made cluster. The default is `HSMLAB_MODE`, else FIPS for a new cluster. */
   mode?: ClusterMode | undefined
-  /** Are written into the settings of the clients. */
+  /** Switches to write into the clients' settings. */
   switches?: ClientSwitches
-  /** Does what AWS does where hsmlab is more lenient. The default is `HSMLAB_STRICT`. */
+  /** Follows AWS's behaviour where hsmlab is more lenient by default. The default is `HSMLAB_STRICT`. */
   strict?: boolean | undefined
   /** State changes take as long as on AWS. */
   realTime: boolean
@@ -62,7 +62,7 @@ export type UpOptions = Readonly<{
   capacity?: string | undefined
   /** Allows ML-DSA keys in FIPS mode. */
   mlDsaInFips?: boolean | undefined
-  /** Most HSMs of one account in a Region. The default is CloudHSM's quota. */
+  /** The maximum number of HSMs per account and Region. The default is CloudHSM's quota. */
   hsmQuota?: number | undefined
   /** Allows new clusters of type hsm1.medium. */
   allowHsm1?: boolean | undefined
@@ -83,7 +83,7 @@ export type UpOptions = Readonly<{
   isTemporary?: boolean
   /** File with IAM users and policies. */
   iamFile?: string | undefined
-  /** File with users, keys and buckets that are to be there. */
+  /** A file with users, keys and buckets to create. */
   fixturesFile?: string | undefined
   /** Subnet, security groups and account of the programs that use keys. Without it they reach all HSMs. */
   clientPlace?: ClientPlace | undefined
@@ -128,13 +128,13 @@ const natsAccessOf = async ({
 
 type StartEmbedded = Parameters<typeof startEmbedded>[0]
 
-/** Starts the whole product in this process, with traces when they are switched on. */
+/** Starts all services in this process, with tracing if it is enabled. */
 const startWatched = async (
   part: StartEmbedded,
   { environment, otlpUrl, logLevel = 'info' }: UpOptions,
 ): ReturnType<typeof startEmbedded> => {
   const tracer = await openTracer({ service: 'hsmlab', environment, otlpUrl, logger: part.logger, logLevel })
-  // Loaded only here, so that a run with --nats keeps no compiled code in which the embedded start is missing.
+  // Imported lazily, so that a run with --nats does not write a compile cache that lacks the embedded start.
   const embedded = await import('../start-embedded.ts')
   const started = await embedded.startEmbedded({ ...part, logger: tracedLogger(part.logger, tracer), tracer })
   if (E.isLeft(started) || tracer === undefined) return started
@@ -151,19 +151,19 @@ const consolePort = ({ console: asked = true, environment }: UpOptions): Console
   return { host, environment, port: asked === true ? DEFAULT_CONSOLE_PORT : asked, isChosen: asked !== true }
 }
 
-/** The cause of a failed start, with what the options add to it. */
+/** The message for a failed start, with hints that depend on the options. */
 const failureText = (failure: StartFailure, { dataDirectory, clientPlace, stateFile }: UpOptions): string => {
   if (failure._tag === 'OtherMode' && stateFile !== undefined) {
     return `${stateFile} has a cluster in ${failure.mode} mode, and a cluster cannot change its mode. Leave out the mode, or save a state that was started with --mode ${failure.wanted}.`
   }
   const text = describeStartFailure(failure, dataDirectory)
-  // Programs reach no HSM from a wrong subnet or group, and the ready-made cluster cannot be made then.
+  // With a wrong subnet or security group no HSM is reachable, so the ready-made cluster cannot be created.
   return failure._tag === 'ReadyMadeFailed' && clientPlace !== undefined
     ? `${text} Its programs are in ${clientPlace.subnetId}: check that this subnet exists and has their address, and that its routes and their security groups lead to the HSMs.`
     : text
 }
 
-/** Starts the product in this process, or with NATS servers as child processes. */
+/** Starts an instance. Its services run in this process, or as child processes if NATS servers are given. */
 export const startHere = async (options: UpOptions): Promise<E.Either<Problem, Embedded>> => {
   const { dataDirectory, port, empty, realTime, environment } = options
   const {

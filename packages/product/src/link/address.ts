@@ -4,7 +4,7 @@ export type JoinAddress = Readonly<{ host: string; port: number | undefined }>
 const ADDRESS = /^(?:\[(?<v6>[\da-f:.]+)\]|(?<name>[\w.-]+))(?::(?<port>\d{1,5}))?$/i
 const PORT_MAX = 65_535
 
-/** `HOST`, `HOST:PORT` or `[IPv6]:PORT`. Nobody can dial "all addresses". */
+/** Parses `HOST`, `HOST:PORT` or `[IPv6]:PORT`. Wildcard addresses are refused, because clients cannot connect to them. */
 export const readAddress = (text: string): JoinAddress | undefined => {
   const { v6, name, port } = ADDRESS.exec(text)?.groups ?? {}
   const host = v6 ?? name
@@ -12,7 +12,7 @@ export const readAddress = (text: string): JoinAddress | undefined => {
   return { host, port: port === undefined ? undefined : Number(port) }
 }
 
-/** A host as it stands in a URL. */
+/** Formats a host for a URL. */
 export const hostText = (host: string): string => (host.includes(':') ? `[${host}]` : host)
 
 export const addressText = ({ host, port }: Readonly<{ host: string; port: number }>): string =>

@@ -5,21 +5,21 @@ import { ServiceCredentials } from '@hsmlab/protocol/local'
 import type { Instance } from '../instance/instance-folder.ts'
 import { type Service, titleOf } from '../services/service.ts'
 
-/** What a service has in its own data folder `root`, beside its logs. */
+/** The paths of a service's files in its data folder `root`, other than its logs. */
 export const servicePaths = (root: string, service: Pick<Service, 'name' | 'zone'>) => {
   const folder = join(root, 'services', titleOf(service))
   return {
     folder,
     credentials: join(folder, 'credentials.json'),
-    /** Names the folders of logs that the service is to make. It removes the file then: later a missing log is a failure. */
+    /** This file lists the log folders that the service must create. The service then removes it, and a missing log becomes an error. */
     logsToMake: join(folder, 'logs-to-make'),
   } as const
 }
 
-/** How a service is reached and set up, apart from its keys. */
+/** A service's addresses and settings, without its keys. */
 export type Surroundings = Omit<ServiceCredentials, 'keys' | 'hardware'>
 
-/** The credentials of a part. They have no secret of another part, apart from what all HSM nodes have in common. */
+/** The credentials of a service. They contain no secret of another service, except those that all HSM nodes share. */
 export const credentialsOf = (
   { keys, roots }: Instance,
   service: Service,
@@ -37,7 +37,7 @@ export const writeCredentials = (root: string, service: Service, credentials: Se
     `${JSON.stringify(ServiceCredentials.encode(credentials), undefined, 2)}\n`,
   )
 
-/** Left: why there are none. */
+/** Left: why the credentials cannot be read. */
 export const readCredentials = async (
   root: string,
   service: Service,

@@ -12,13 +12,13 @@ import {
 } from '@hsmlab/protocol/local'
 import { addressText } from './address.ts'
 
-/** Names of the streams on a link. A service's sockets for programs go by the names of their files. */
+/** The names of the streams on a link. Streams to a service's sockets use the socket's file name. */
 export const STREAMS = { greeting: 'greeting', methods: 'methods' } as const
 
 export type Greeting = Readonly<{
   operator: OperatorAddress
   hello: Omit<LinkHello, 'run'>
-  /** What this side does with the credentials, files and records that it is given. */
+  /** Handlers for the credentials, files and records that the operator sends. */
   takes?: Partial<Pick<LocalHandlers<LinkMethods>, 'takeCredentials' | 'takeFile' | 'keep' | 'checkpoint'>>
   servers?: LinkServers
 }>
@@ -27,7 +27,10 @@ const RUN = randomUUID()
 
 const unasked = async () => E.left({ code: 'NotAskedFor', message: 'This was not asked for.' })
 
-/** Dials the operator and says who this is. Right: the link, after the operator's welcome. Left: `isRefusal` tells a decision from a failure. */
+/**
+ * Connects to the operator and identifies this service. Right: the accepted link. Left: use `isRefusal` to distinguish a refusal from a
+ * failure.
+ */
 export const greetOperator = async ({
   operator,
   hello,

@@ -13,12 +13,12 @@ import { STREAMS } from './greet-operator.ts'
 import { isRefusal, type Refusal, refusal } from './refusal.ts'
 import type { Roster } from './roster.ts'
 
-/** Somebody who has dialed, and is not known yet. */
+/** A peer that has connected, but is not admitted yet. */
 export type Caller = Readonly<{
   hello: LinkHello
   address: string
   client: LocalClient<LinkMethods>
-  /** Refuses the caller if another process with its title answers. */
+  /** Refuses the caller if another running process has the same title. */
   alone: () => Promise<E.Either<Refusal, void>>
 }>
 
@@ -37,11 +37,11 @@ export interface Links {
 
 export type Hub = Links & Readonly<{ port: number; close: () => Promise<void> }>
 
-/** Whoever does not say in this time who it is, is dropped. */
+/** A peer that does not identify itself within this time is disconnected. */
 const HELLO_MILLIS_MAX = 10_000
 
 /**
- * Listens for the services. `admit` decides on each caller; the link of one that has come to serve is then kept. Left: the
+ * Listens for the services. `admit` accepts or refuses each caller. The link stays open for callers with the purpose `serve`. Left: the
  * system's error.
  */
 export const openHub = async (
@@ -52,7 +52,7 @@ export const openHub = async (
   const links = new Map<string, Readonly<{ link: Link; run: string }>>()
   const lostAt = new Map<string, number>()
 
-  /** A copy of a service's folder must not run beside the service. */
+  /** A process on a copy of a service's folder must not run while the original runs. */
   const alone = async ({ title, run }: LinkHello): Promise<E.Either<Refusal, void>> => {
     const other = links.get(title)
     if (other === undefined || other.run === run || !(await other.link.answers())) return E.right(undefined)

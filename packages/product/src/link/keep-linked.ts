@@ -14,15 +14,15 @@ export type Linked = Readonly<{
 }>
 
 /**
- * Keeps a service's link to the operator. The service works without it. `greeting` is called for each attempt. Resolves after the
- * first attempt, however it ends.
+ * Maintains a service's link to the operator. The service also works without the link. `greeting` is called for each attempt. Resolves
+ * after the first attempt, even if it fails.
  */
 export const keepLinked = async (greeting: () => Greeting, logger: Logger): Promise<Linked> => {
   let isClosed = false
   let link: Dialed | undefined
 
   const keep = async (first: Awaited<ReturnType<typeof greetOperator>>): Promise<Refusal> => {
-    /** The code that was logged last: an operator that stays away fills no log. */
+    /** The last logged error code, so that a long outage of the operator is logged only once. */
     let logged = ''
     for (let greeted = first; ; greeted = await greetOperator(greeting())) {
       if (E.isRight(greeted)) {

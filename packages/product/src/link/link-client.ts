@@ -8,20 +8,17 @@ import type { Links } from './hub.ts'
 const RETRY_MILLIS = 50
 
 export type LinkClientOptions = Readonly<{
-  /** A service that is away on purpose: nobody waits for it. */
+  /** Whether the service was stopped on purpose. Calls then do not wait for it. */
   isPaused?: () => boolean
-  /** A service that is being started again. Calls that have a time-out to reconnect wait for as long as that takes. */
+  /** Whether the service is restarting. Calls with a reconnect timeout then wait until it has started. */
   isStarting?: () => boolean
-  /**
-   * How long after a link was lost a call waits for the service to be back, and is asked again. Only for services to which it
-   * makes no difference how often they are asked.
-   */
+  /** How long after the loss of a link a call waits for the service, and is then retried. Use it only for idempotent calls. */
   reconnectTimeoutMillis?: number
 }>
 
 /**
- * Calls a service over its link, each call on a stream of its own. Calls fail with `ServiceAway` when the link falls silent. Those
- * with events wait until it is given up, because the service may be busy with them.
+ * Calls a service over its link, with one stream per call. Calls fail with `ServiceAway` when the link becomes unresponsive. Streaming
+ * calls wait until the link is closed, because the service may be busy with them.
  */
 export const linkClient = <Methods extends LocalMethods>(
   links: Links,
@@ -57,7 +54,7 @@ export const linkClient = <Methods extends LocalMethods>(
     client.close()
     if (E.isRight(answer) || answer.left.code !== LOCAL_ERROR.connectionClosed) return answer
     if (wasAnswered || reconnectTimeoutMillis === 0) return away
-    // The link is known to be lost a moment after its streams.
+    // The loss of a link is detected shortly after its streams have closed.
     await after(RETRY_MILLIS)
     return links.of(title) === link ? away : call(method, params, receive)
   }

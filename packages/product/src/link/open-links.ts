@@ -13,7 +13,7 @@ import type { JoinAddress } from './address.ts'
 import { type Admission, type Hub, openHub } from './hub.ts'
 import { readRoster, type Roster, writeRoster } from './roster.ts'
 
-/** The port at which other hosts and containers reach the operator, unless told. */
+/** The default port at which other hosts and containers reach the operator. */
 export const JOIN_PORT = 4582
 const LOOPBACK = '127.0.0.1'
 
@@ -25,23 +25,23 @@ const latch = (): Readonly<{ opened: Promise<void>; open: () => void }> => {
 
 export type LinksOptions = Pick<HostsDeps, 'instance' | 'logger' | 'version' | 'settings' | 'shell' | 'home'> &
   Readonly<{
-    /** Left out: the loopback, at the port of the last start if it is free. */
+    /** The default is the loopback, at the port of the last start if it is free. */
     joinAt: JoinAddress | undefined
     /** Titles of services that have volumes of their own. */
     inContainers?: ReadonlyArray<string>
   }>
 
-/** The services of a product whose services are processes, as its operator knows and reaches them. */
+/** The operator's view of services that run as separate processes. */
 export type OpenLinks = Readonly<{
   hub: Hub
   hosts: Hosts
-  /** For services on this host. */
+  /** The operator's address for services on this host. */
   nearAddress: OperatorAddress
   roster: () => Roster
   members: () => ReadonlyArray<Member>
   /** Calls back when a service has joined, moved or been forgotten. */
   onChange: (listener: () => void) => void
-  /** Lets hosts use their tokens. They wait until the services on this host have started. */
+  /** Starts to accept tokens. Joining hosts wait for this call, which follows the start of the local services. */
   acceptTokens: () => void
 }>
 

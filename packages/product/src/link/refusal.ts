@@ -14,7 +14,7 @@ const REFUSALS = {
   ClockOff: 'temporary',
 } as const
 
-/** The operator's decision that a service must not run. Nothing else stops a service: after any other error it dials again. */
+/** The operator's decision that a service must not run. After any other error the service reconnects. */
 export type Refusal = Readonly<{ code: keyof typeof REFUSALS; message: string }>
 
 export const refusal = (code: Refusal['code'], message: string): E.Either<Refusal, never> => E.left({ code, message })

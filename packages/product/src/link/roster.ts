@@ -17,11 +17,11 @@ import { struct } from '@hsmlab/event-sourcing'
 const Joined = struct({ title: t.string, secretHash: t.string, address: t.string }, { endpoint: t.string })
 export type Joined = t.TypeOf<typeof Joined>
 
-/** `title`: of the part that is invited. */
+/** `title` names the invited service. */
 const Invitation = t.strict({ title: t.string, secretHash: t.string, untilMicros: t.number, isUsed: t.boolean })
 export type Invitation = t.TypeOf<typeof Invitation>
 
-/** `keys/operator.json`: how the operator proves who it is, and whom it knows on other hosts. */
+/** `keys/operator.json`: the operator's identity, and the services on other hosts. */
 const Roster = struct(
   {
     certificate: t.string,
@@ -30,9 +30,9 @@ const Roster = struct(
     port: t.number,
     joined: t.readonlyArray(Joined),
     invitations: t.readonlyArray(Invitation),
-    /** Titles of client proxies that were given up, with their counts of key uses. */
+    /** The titles of forgotten client proxies, whose counts of key uses are lost. */
     forgotten: t.readonlyArray(t.string),
-    /** Client proxies so far. A number is never used again, because references to key uses have it. */
+    /** The number of client proxies so far. Numbers are never reused, because references to key uses contain them. */
     proxies: t.number,
   },
   {
@@ -44,7 +44,7 @@ export type Roster = t.TypeOf<typeof Roster>
 
 const pathOf = (paths: InstancePaths): string => paths.keyFile('operator')
 
-/** The roster of an instance. One that has none gets a new one, which is not written yet. */
+/** Reads the roster of an instance, or returns a new, unsaved roster if there is none. */
 export const readRoster = async (paths: InstancePaths): Promise<E.Either<ServiceKeysFailure, Roster>> => {
   const read = await readServiceKeys(pathOf(paths), Roster)
   if (E.isRight(read) || read.left._tag !== 'InstanceKeysMissing') return read
@@ -88,7 +88,7 @@ export const issuedAt = (roster: Roster, title: string, secret: string): number 
   return timingSafeEqual(Buffer.from(one), Buffer.from(other)) ? atMicros : undefined
 }
 
-/** Whether `secret` proves a title. `isAtHome`: the operator's own host, or a container beside it, runs this service. */
+/** Whether `secret` authenticates a title. `isAtHome`: the service runs on the operator's host, or in a container beside it. */
 export const proves = (roster: Roster, title: string, secret: string, isAtHome: boolean): boolean => {
   const joined = roster.joined.find((each) => each.title === title)
   const wanted = joined?.secretHash ?? (isAtHome ? hashOf(homeSecret(roster, title)) : '')

@@ -2,13 +2,13 @@ import * as t from 'io-ts'
 import type { Environment } from '@hsmlab/adapter-node/local'
 import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
 
-/** Of a server, or of its monitoring page. */
+/** The URL scheme of a NATS server, or of its monitoring page. */
 export type Scheme = 'nats' | 'http'
 
-/** `login`: what stood before the `@`, as it was written. */
+/** `login`: the unparsed text before the `@`. */
 export type Address = Readonly<{ url: string; login: string | undefined }>
 
-/** The command line of a new process, and the variables that go with it. */
+/** The arguments and environment variables for a new process. */
 export type Handover = Readonly<{ words: ReadonlyArray<string>; variables: Readonly<Record<string, string>> }>
 
 export const ADDRESS_EXPECTED: Readonly<Record<Scheme, string>> = {
@@ -18,19 +18,19 @@ export const ADDRESS_EXPECTED: Readonly<Record<Scheme, string>> = {
 
 const BEGINNINGS: Readonly<Record<Scheme, RegExp>> = { nats: /^(nats|tls):\/\/./i, http: /^https?:\/\/./i }
 const LOGIN = /(?<=:\/\/)(.*)@/s
-/** Has the addresses with logins, as JSON, for a process whose command line has them without. */
+/** This variable passes the addresses with their logins, as JSON, so that the command line contains no logins. */
 const LOGINS_VARIABLE = 'HSMLAB_NATS_LOGINS'
 
 const withoutLogin = (url: string): string => url.replace(LOGIN, '')
 
-/** Addresses are separated by commas. A password may have one too. */
+/** Splits a comma-separated list of addresses. Passwords may contain commas too. */
 export const addressesIn = (text: string): ReadonlyArray<string> =>
   text
     .split(text.includes('@') ? /,(?=\s*(?:[a-z]+:\/\/|$))|,(?![^@]*@)/i : ',')
     .map((each) => each.trim())
     .filter((each) => each !== '')
 
-/** `undefined`: it is no such address. Characters such as `#` and `/` in a password need no escape. */
+/** Returns `undefined` for an invalid address. Characters such as `#` and `/` in a password need no escape. */
 export const splitAddress = (text: string, scheme: Scheme): Address | undefined => {
   const url = withoutLogin(text).replace(/^\w+/, (name) => name.toLowerCase())
   return BEGINNINGS[scheme].test(url) && URL.canParse(url) ? { url, login: LOGIN.exec(text)?.[1] } : undefined
@@ -45,7 +45,7 @@ export const hideLogins = (words: ReadonlyArray<string>, addresses: ReadonlyArra
   }
 }
 
-/** The address with the login that `hideLogins` took from it. */
+/** Restores the login that `hideLogins` removed from an address. */
 export const withHiddenLogin = (url: string, environment: Environment): string => {
   const hidden = unlessThrown(() => decodeJson(t.array(t.string), environment[LOGINS_VARIABLE] ?? '[]'))
   return hidden?.find((each) => withoutLogin(each) === url) ?? url

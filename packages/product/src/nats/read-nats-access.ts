@@ -8,7 +8,7 @@ import { readNatsCredentials } from './read-nats-credentials.ts'
 
 const invalid = (message: string): E.Either<Problem, never> => E.left({ code: 'NatsAddressInvalid', message })
 
-/** An address that is refused is not quoted: it may have a password. */
+/** An invalid address is not quoted in the error, because it may contain a password. */
 const readAddresses = (
   flag: string,
   urls: ReadonlyArray<string>,
@@ -28,8 +28,8 @@ const withLogin = ({ url, login }: Address): string => {
 }
 
 /**
- * Reads `natsOptions` with their files and variables, and asks the servers whether they allow `rights`. `undefined`: no server is
- * named. Left: the mistake or the refusal, without any secret.
+ * Reads `natsOptions` with their files and variables, and checks that the servers grant `rights`. Returns `undefined` if no server is
+ * given. Left: the error, without any secret.
  */
 export const readNatsAccess = async (
   options: NatsOptions,

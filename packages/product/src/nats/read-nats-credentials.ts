@@ -14,7 +14,7 @@ type Reader = (path: string) => Promise<Read<string>>
 /** `by`: the option or variable that names the file. */
 type NamedFile = Readonly<{ path: string; by: string }>
 
-/** A seed, a JWT or PEM in the place of a path. It must not be quoted as the name of a missing file. */
+/** Matches a seed, JWT or PEM text that was given instead of a path. It must not be quoted in a "missing file" error. */
 const CONTENT = /S[A-Z][A-Z2-7]{56}|eyJ[\w-]+\.[\w-]+\.|-----BEGIN/
 
 const readFile = async (file: NamedFile | undefined, read: Reader): Promise<Read<string | undefined>> => {
@@ -30,7 +30,7 @@ const textWith =
     return E.isLeft(text) ? text : E.mapLeft((what: string) => `${path} ${what}`)(parse(text.right))
   }
 
-/** Blanks belong to a password; line ends do not. */
+/** Spaces are part of a password; line endings are not. */
 const oneLine = (text: string): Read<string> => {
   const [line = '', more] = text.split('\n').filter((each) => each.trim() !== '')
   return more === undefined ? E.right(line) : E.left('has more than one line')
@@ -116,8 +116,8 @@ const asMember = async (
   E.map((text: string | undefined) => (text === undefined ? {} : { [name]: text }))(await read)
 
 /**
- * Reads and checks what `natsCredentialOptions` and their variables name. The result has only the members that were given. An option
- * overrides its variable. `login`: what stood before the `@` of an address. Left: the mistake, without any secret.
+ * Reads and validates the credentials that the options and their variables name. The result has only the members that were given. An option
+ * overrides its variable. `login`: the text before the `@` of an address. Left: the error, without any secret.
  */
 export const readNatsCredentials = async (
   options: NatsCredentialOptions,

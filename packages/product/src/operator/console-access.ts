@@ -7,12 +7,12 @@ import { type Ca, identityUnder, isHostName, keptCa } from '../services/kept-ca.
 
 export type Environment = Readonly<Record<string, string | undefined>>
 
-/** What clients of the console's port must know, and what it shows them. `ca` is PEM. */
+/** The token, the CA (PEM) and the TLS identity of the console's port. */
 export type ConsoleAccess = Readonly<{ token: string; ca: string; identity: () => TlsIdentity }>
 
 const TOKEN_BYTES = 16
 
-/** The token outlives the product, so that open tabs find the next one. */
+/** The token is stored, so that open browser tabs keep working after a restart. */
 const keptToken = async (path: string): Promise<string> => {
   const kept = (await readFileIfAny(path))?.trim() ?? ''
   if (/^[\da-f]{32}$/.test(kept)) return kept
@@ -29,8 +29,8 @@ const consoleCa = async (root: string): Promise<Ca> => {
 }
 
 /**
- * Reads `HSMLAB_API_TOKEN` and `HSMLAB_CONSOLE_NAMES`, and what the data folder `root` keeps. `host`: the address or name that the
- * console listens on. Left: which variable is wrong.
+ * Reads `HSMLAB_API_TOKEN`, `HSMLAB_CONSOLE_NAMES`, and the token and CA in the data folder `root`. `host`: the address or name that the
+ * console listens on. Left: which variable is invalid.
  */
 export const consoleAccess = async (
   root: string,

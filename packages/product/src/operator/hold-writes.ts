@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { instancePaths, isRunning, runningChildrenOf, system } from '@hsmlab/adapter-node/local'
 
-/** Clients give up on a product that is silent for longer. */
+/** Clients time out if the instance is unresponsive for longer. */
 const HOLD_MILLIS_MAX = 10_000
 const LOOK_MILLIS = 2
 
@@ -15,8 +15,8 @@ const stopDescendants = (parent: number, spared: number): ReadonlyArray<number> 
     })
 
 /**
- * Keeps the whole product from writing while process `pid` runs and has its hold file in the data folder: this thread
- * sleeps, and services and database servers are stopped. Calls of clients wait meanwhile.
+ * Blocks all writes of the instance while process `pid` runs and its hold file exists in the data folder. This thread sleeps, and services
+ * and database servers are suspended. Client calls wait meanwhile.
  */
 export const holdWrites = (root: string, pid: number): void => {
   const path = instancePaths(root).hold(pid)

@@ -29,12 +29,12 @@ export type OperatorServerOptions = Readonly<{
   logger: Logger
   runMode: RunMode
   apis: ServiceApis
-  /** Those of `hsmlab chaos` beside the hsm-nodes. */
+  /** The targets of `hsmlab chaos` other than the hsm-nodes. */
   services: ReadonlyArray<ServiceHandle>
   metrics: ReadonlyArray<MetricSource>
   /** The data folder, as this process sees it. */
   root: string
-  /** Left out: there is no console. */
+  /** Without it there is no console. */
   console?: ConsolePort | undefined
   /** Where the control socket is, as this process sees it. */
   controlSocket: string
@@ -42,26 +42,26 @@ export type OperatorServerOptions = Readonly<{
   endpoint?: () => string
   /** A warning for `hsmlab env`. */
   envWarning?: () => string | undefined
-  /** What people are told: the data folder, and where everything is. */
+  /** The data folder and the addresses, as they are reported to users. */
   dataDirectory: string
   file: () => InstanceFile
-  /** Left out: all services are in this process. */
+  /** Missing if all services are in this process. */
   hosts?: Hosts | undefined
   version: string
   /** The services were started with `--strict`. */
   strict?: boolean | undefined
-  /** People have credentials of their own for the AWS endpoint. */
+  /** Whether users supply their own credentials for the AWS endpoint. */
   hasIam: boolean
-  /** Begins to stop the product; or how to do that, where this process cannot. */
+  /** Begins to stop the instance. If this process cannot do that, this is a message that explains how to stop it. */
   stop: (() => void) | string
-  /** Told of chaos before anybody can ask for it. */
+  /** Receives the fault controller before the first request is served. */
   onChaos?: ((chaos: Chaos) => void) | undefined
 }>
 
 /** `console`: the URL of the console, if there is one. */
 export type OperatorServer = Readonly<{ console: string | undefined; close: () => Promise<void> }>
 
-/** The server at which `hsmlab` asks, whether the services are in this process, processes or containers. */
+/** Opens the server for the `hsmlab` command. The services may run in this process, in other processes or in containers. */
 export const openOperatorServer = async (
   options: OperatorServerOptions,
 ): Promise<E.Either<StartFailure, OperatorServer>> => {
@@ -74,8 +74,7 @@ export const openOperatorServer = async (
     awsActions: (await awsModels()).flatMap(actionsIn),
   })
   options.onChaos?.(chaos)
-  // The start ends by printing these logins. The HSMs hash the passwords meanwhile, and remember the results.
-  // A failure loses nothing: this only warms the results, and the start asks again.
+  // The start ends by printing these logins. This call only warms the HSMs' cache of password hashes, so a failure can be ignored.
   clusterLogins(apis, READY_MADE_LOGINS).catch(() => undefined)
   let served: ServedConsole | undefined
   const handlers = controlHandlers({

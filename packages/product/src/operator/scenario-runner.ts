@@ -17,7 +17,7 @@ const Listed = t.type({
 const Problem = t.strict({ code: t.string, message: t.string })
 const Refused = t.union([t.type({ error: Problem }), t.type({ runs: t.tuple([t.type({ problem: Problem })]) })])
 
-/** Runs scenarios on the product of a data folder, each as a process of its own. */
+/** Runs scenarios against the instance of a data folder, each in its own process. */
 export const scenarioRunner = (root: string): ScenarioRunner => ({
   list: async () => {
     const listed = Listed.decode(parseJson(await outputOf(startHsmlab(['chaos', 'scenarios', '--json']))))
@@ -31,7 +31,7 @@ export const scenarioRunner = (root: string): ScenarioRunner => ({
       const report = join(folder, 'report.json')
       const paths = ['--json-report', report, '--html', join(folder, 'report.html')]
       const child = startHsmlab(['chaos', 'run', '--from-console', name, '--data', root, '--json', ...paths])
-      // It heals its faults before it ends.
+      // The scenario heals its faults before it exits.
       onGone(() => void child.send('stop', () => undefined))
       if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', tell)
       const [output] = await Promise.all([outputOf(child), once(child, 'exit')])

@@ -12,9 +12,10 @@ import { consoleAccess, type Environment } from './console-access.ts'
 import type { TunnelTargets } from './tunnel-targets.ts'
 
 /**
- * `isChosen`: a person wants this port and no other. Otherwise any free one does where it is taken. `publishedAt`: this process runs in a
- * container, whose host has published the port there. `host`: the address to listen on, for clients elsewhere. `environment`: has the
- * token and the names of the certificate; the default is that of this process.
+ * - `isChosen`: the user requires this port. Otherwise a free port is used if this one is taken.
+ * - `publishedAt`: the address at which the host publishes the port, if this process runs in a container.
+ * - `host`: the address to listen on, for remote clients.
+ * - `environment`: supplies the token and the certificate's names. The default is this process's environment.
  */
 export type ConsolePort = Readonly<{
   port: number
@@ -25,7 +26,7 @@ export type ConsolePort = Readonly<{
 }>
 
 export type ServedConsole = Readonly<{
-  /** With the token that changes need. */
+  /** The console's URL, including the token. */
   url: string
   /** The address that it listens on, and the CA of its certificate in PEM. */
   listener: Readonly<{ host: string; ca: string }>
@@ -53,7 +54,7 @@ const fileIn =
     return bytes && { type, bytes }
   }
 
-/** Serves the console, the HTTP API and commands, with TLS and without. `root`: the data folder, which keeps token and CA. */
+/** Serves the console, the HTTP API and commands, with and without TLS. `root`: the data folder, which stores the token and the CA. */
 export const serveConsole = async (
   {
     root,

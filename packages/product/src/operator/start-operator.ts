@@ -17,18 +17,18 @@ export type OperatorOptions = Omit<OperatorServerOptions, 'apis' | 'services' | 
   SetUp &
   Readonly<{
     links: OpenLinks
-    /** Left out: this process can end and start no other. */
+    /** Missing if this process cannot stop or start the services. */
     powerOf?: (service: Service) => ProcessPower | undefined
     /** Where `cloudhsm-cli` is served, and the AWS API, as this process sees them. */
     clientSocket: string
     endpoint: () => string
-    /** Where IAM is on: the key by which the endpoint knows the product itself. */
+    /** With IAM: the access key for hsmlab's own calls to the AWS endpoint. */
     ownKey?: OwnKey | undefined
   }>
 
 export type Operator = Readonly<{ readyMade: ReadyMade | undefined; close: () => Promise<void> }>
 
-/** Services on other hosts dial again within a second. Those that get new settings take some more. */
+/** Services on other hosts reconnect within a second, or a few seconds if their settings have changed. */
 const LINK_MILLIS_MAX = 10_000
 const LOOK_MILLIS = 20
 
@@ -43,8 +43,8 @@ const missing = async ({ hosts }: OpenLinks): Promise<ReadonlyArray<string>> => 
 }
 
 /**
- * The operator of a product whose services are processes of their own. It reaches each over a link apart from the bus, so that no
- * fault of the bus comes between. It makes the ready-made cluster, and says where all is.
+ * Starts the operator for services that run as separate processes. It reaches each service over a direct link, so bus faults do not affect
+ * it. It creates the ready-made cluster, and publishes the instance's addresses.
  */
 export const startOperator = async (options: OperatorOptions): Promise<E.Either<StartFailure, Operator>> => {
   const { root, links, file, ownKey, logger, clientSocket, powerOf = () => undefined } = options
@@ -66,7 +66,7 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     zones: DEFAULT_ZONES,
     key: ownKey,
   }
-  // People need the operator most when a host is away. Only fixtures, which they have asked for now, make the start fail.
+  // The operator must start even if a host is down. That fails the start only if the user has requested fixtures.
   const isLost = ({ service, title, isElsewhere }: Member): boolean =>
     isElsewhere && away.includes(title) && (service.place === 'region' || service.place === 'controller')
   const cannotLook = options.fixtures === undefined && links.members().some(isLost)

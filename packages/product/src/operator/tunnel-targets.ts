@@ -3,12 +3,12 @@ import type { NetConnectOpts } from 'node:net'
 import { basename, join } from 'node:path'
 import type { InstanceFile, TunnelName } from '@hsmlab/protocol/local'
 
-/** Where a tunnel of this name leads. `undefined`: there is none. */
+/** Returns the target of a tunnel, or `undefined` for an unknown name. */
 export type TunnelTargets = (name: string) => NetConnectOpts | undefined
 
 /** `root` and `endpoint`: the data folder and the AWS endpoint as this process sees them. */
 export const tunnelTargets = (file: InstanceFile, root: string, endpoint: () => string): TunnelTargets => {
-  // A container sees the folder in another place than its host.
+  // The folder has a different path in a container than on the host.
   const socket = (path: string) => () => ({ path: existsSync(path) ? path : join(root, basename(path)) })
   const aws = (): NetConnectOpts => {
     const { hostname, port } = new URL(endpoint())

@@ -10,7 +10,7 @@ const hostOf = (url: string): string => new URL(url).hostname.replaceAll(/[[\]]/
 
 const withHost = (url: string, host: string): string => url.replace(/\/\/.*:/, `//${hostText(host)}:`)
 
-/** A server's URL names the loopback when it listens on all addresses. This one has the address that it is bound to. */
+/** A server on all addresses reports a loopback URL. This returns the URL with the address that it is bound to. */
 export const boundUrl = (url: string, host: string | undefined): string =>
   host !== undefined && isWildcard(host) ? withHost(url, host) : url
 
@@ -20,7 +20,7 @@ export const publishedAt = (url: string, host: string): EndpointAddress => {
   return { endpoint: url, ...(isLoopback(hostOf(url)) && !isLoopback(host) && { loopbackOf: host }) }
 }
 
-/** The endpoint of a region that has moved. One that dials from the loopback runs on the operator's host. */
+/** The endpoint of a region that has moved. If the region connects from the loopback, it runs on the operator's host. */
 export const movedEndpoint = (
   { joined }: Pick<Roster, 'joined'>,
   operatorHost: string,
@@ -31,7 +31,7 @@ export const movedEndpoint = (
   return publishedAt(moved.endpoint ?? `http://0.0.0.0:${DEFAULT_PORT}`, host)
 }
 
-/** For `hsmlab env`. */
+/** The warning that `hsmlab env` prints for an endpoint that listens only on a loopback. */
 export const loopbackWarning = (loopbackOf: string | undefined): string | undefined =>
   loopbackOf &&
   `The AWS endpoint listens only on the loopback of ${loopbackOf}. For programs on other hosts, start it there with --host ${loopbackOf}.`

@@ -11,34 +11,34 @@ import type { Logger } from '@hsmlab/ports'
 export type ServiceProcessOptions = Readonly<{
   /** Name of its folder in `services/`. */
   service: string
-  /** What people call it: the service, and its zone. */
+  /** The display name: the service and its zone. */
   title: string
-  /** Asked before each start. Left: why it must not start. */
+  /** Called before each start. Left: why the service must not start. */
   environment: () => Promise<E.Either<string, Readonly<Record<string, string>>>>
-  /** Where its log lines go. */
+  /** The file for the service's log output. */
   logFile: string
   logger: Logger
 }>
 
-/** What a service tells when it is ready: where it serves the AWS API, if it does. */
+/** The message that a service sends when it is ready. `endpoint`: its URL for the AWS API, if it serves one. */
 const ReadyMessage = t.exact(t.partial({ endpoint: t.string }))
 export type ReadyMessage = t.TypeOf<typeof ReadyMessage>
 
-/** One service of the product in a process of its own. Once it has run, it is started again whenever it dies. */
+/** A service in its own process. After its first successful start, it is restarted whenever it dies. */
 export interface ServiceProcess {
   readonly title: string
   readonly pid: () => number | undefined
-  /** Left: what the service said that kept it from starting. */
+  /** Left: the service's error message. */
   readonly start: () => Promise<E.Either<string, ReadyMessage>>
   readonly stop: () => Promise<void>
-  /** SIGKILL. */
+  /** Sends SIGKILL. */
   readonly kill: () => Promise<void>
-  /** SIGSTOP: it neither answers nor dies. Missing on a system without that signal. */
+  /** Sends SIGSTOP. Missing on a system without that signal. */
   readonly pause?: () => Promise<void>
   readonly resume: () => Promise<void>
   /** Paused or stopped on purpose: it is not restarted. */
   readonly isPaused: () => boolean
-  /** It died, and an attempt to bring it back is under way. */
+  /** Whether the process has died and is being restarted. */
   readonly isStarting: () => boolean
 }
 
@@ -49,9 +49,9 @@ const mainOf = (service: string): string => findAbove(import.meta.url, `services
 const HIDDEN = { windowsHide: true }
 
 const STOP_MILLIS_MAX = 10_000
-/** How much of standard error is kept, to say why a service did not start. */
+/** How much of stderr is kept, to report why a service did not start. */
 const STDERR_SIZE_MAX = 4096
-/** Between two attempts to bring back what died. */
+/** The delay between two restart attempts. */
 const REVIVE_MILLIS = 1000
 
 export const serviceProcess = (options: ServiceProcessOptions): ServiceProcess => {
@@ -62,7 +62,7 @@ export const serviceProcess = (options: ServiceProcessOptions): ServiceProcess =
   /** Number of commands so far. Work for an earlier command is abandoned. */
   let orders = 0
 
-  /** Nothing starts without NATS, so this tries again until it succeeds or another command comes. */
+  /** A service cannot start without NATS, so this retries until it succeeds or another command arrives. */
   const died = async (dead: ChildProcess, closeLog: () => Promise<void>): Promise<void> => {
     await closeLog()
     if (child !== dead) return
@@ -114,7 +114,7 @@ export const serviceProcess = (options: ServiceProcessOptions): ServiceProcess =
     return E.left(stderr.trim() === '' ? `${options.title} ended before it was ready` : stderr.trim())
   }
 
-  /** Takes the process out of our hands first, so that its end is no death. */
+  /** Unregisters the process first, so that its exit does not trigger a restart. */
   const end = async (by: (ending: ChildProcess) => void): Promise<void> => {
     orders += 1
     ended = true

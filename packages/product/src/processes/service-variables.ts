@@ -10,7 +10,7 @@ import type { ProcessesOptions } from './start-processes.ts'
 
 export type Variables = Readonly<Record<string, string>>
 
-/** Each zone has a server of its own where there are enough; the others are for when that one is away. */
+/** Each zone prefers its own server, if there are enough servers. The others are fallbacks. */
 export const nearestFirst = (each: ReadonlyArray<string>, zone: number): ReadonlyArray<string> => {
   const nearest = Math.max(zone, 0) % each.length
   return [...each.slice(nearest), ...each.slice(0, nearest)]
@@ -31,7 +31,7 @@ const commonVariables = (options: ProcessesOptions): Variables => ({
   ...(options.otlpUrl === undefined ? {} : { HSMLAB_OTLP_URL: options.otlpUrl }),
 })
 
-/** Where IAM is on: the name and the text of its file, and the key by which the endpoint knows the product itself. */
+/** The name and text of the IAM file, and the access key for hsmlab's own calls to the AWS endpoint. */
 export type IamSettings = Readonly<{ name: string; text: string; ownKey: OwnKey }>
 
 const endpointVariables = (
@@ -45,7 +45,7 @@ const endpointVariables = (
   HSMLAB_OWN_KEY: iam === undefined ? '' : `${iam.ownKey.accessKeyId}:${iam.ownKey.secretAccessKey}`,
 })
 
-/** The settings of a part that hold on whatever host it runs. */
+/** The settings of a service that apply on every host. */
 export const productSettings = (
   options: ProcessesOptions,
   { zones }: Instance,
@@ -63,7 +63,7 @@ export const productSettings = (
   }
 }
 
-/** What each host chooses for the services that it runs. */
+/** The options that each host sets for its own services. */
 export type HostOptions = Readonly<{
   /** Address and port of the AWS endpoint. */
   host?: string | undefined
@@ -73,7 +73,7 @@ export type HostOptions = Readonly<{
   metricsPort?: number | undefined
 }>
 
-/** The environment of a part's process. `socket`: the path of a socket by its name in the data folder `root`. */
+/** The environment of a service's process. `socket` maps a socket's name in the data folder `root` to its path. */
 export const hostVariables = (
   { host, port, listen, sharedFolder, metricsPort }: HostOptions,
   root: string,
@@ -90,6 +90,6 @@ export const hostVariables = (
   ...Object.fromEntries(Object.entries(service.sockets ?? {}).map(([variable, name]) => [variable, socket(name)])),
 })
 
-/** The injected faults now, for a process that starts. */
+/** Passes the active faults to a starting process. */
 export const faultVariables = (chaos: Chaos | undefined): Variables =>
   chaos === undefined ? {} : { HSMLAB_FAULTS: JSON.stringify(FaultState.encode(chaos.state())) }

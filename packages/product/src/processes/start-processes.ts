@@ -36,19 +36,19 @@ export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam
     allowHsm1?: boolean | undefined
     /** How long a day lasts for backups, in milliseconds. */
     backupDay?: number | undefined
-    /** `/metrics` of the HSM nodes in the order of their zones, the audit sink and the client proxy: from this port on. */
+    /** The first of the consecutive `/metrics` ports: the HSM nodes in zone order, the audit sink, and the client proxy. */
     metricsPort?: number | undefined
-    /** Where the services send traces by OTLP; or what `OTEL_…` says. */
+    /** The OTLP collector for traces. The default comes from the `OTEL_…` variables. */
     otlpUrl?: string | undefined
-    /** Of the services' lines; default `info`. */
+    /** The services' log level. The default is `info`. */
     logLevel?: LogLevel | undefined
     /** The IAM file of the AWS endpoint; left out, every call is allowed. */
     iamFile?: Readonly<{ name: string; text: string }> | undefined
-    /** Where services on other hosts reach the operator; left out, only this host can. */
+    /** Where services on other hosts reach the operator. Without it only local services can connect. */
     joinAt?: JoinAddress | undefined
   }>
 
-/** Starts all at once. Left: what the first one said that could not start; no other is waited for then. */
+/** Starts all processes concurrently. Left: the first error, which is returned without waiting for the others. */
 const startAll = (children: ReadonlyArray<ServiceProcess>): Promise<E.Either<string, ReadonlyArray<ReadyMessage>>> =>
   new Promise((resolve) => {
     const startOne = async (child: ServiceProcess): Promise<ReadyMessage> => {
@@ -74,7 +74,7 @@ const powerOf = (child: ServiceProcess, logger: Logger): ProcessPower => {
   return { kill, ...(pause && { pause }), resume, isPaused, isStarting, start, restart }
 }
 
-/** `/metrics` of the services that do not have them at the endpoint: one port after another. */
+/** Assigns consecutive `/metrics` ports to the services whose metrics are not at the AWS endpoint. */
 const metricsPortOf = (
   { metricsPort }: ProcessesOptions,
   { services }: Instance,
@@ -84,7 +84,7 @@ const metricsPortOf = (
   return metricsPort === undefined || place < 0 ? undefined : metricsPort + place
 }
 
-/** Gives each service on this host its credentials, and tells it which logs to make. */
+/** Writes the credentials of each local service, and the list of logs that it must create. */
 const handOut = async (
   instance: Instance,
   { nearAddress: operator, roster, members }: OpenLinks,
@@ -117,8 +117,8 @@ const regionSecret = ({ keys }: Instance): string => {
 }
 
 /**
- * Starts the product as processes that meet only on NATS: one for each part in the list that has not moved to another host. This process is the operator,
- * and starts again what dies.
+ * Starts one process for each service that has not moved to another host. The services communicate over NATS. This process is the operator,
+ * and restarts services that die.
  */
 export const startProcesses = async (options: ProcessesOptions): Promise<E.Either<StartFailure, Embedded>> => {
   const { logger } = options
@@ -138,7 +138,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
   const socket = instanceSockets(root, options)
   const iam = options.iamFile && { ...options.iamFile, ownKey: derivedOwnKey(regionSecret(instance)) }
   const settingsOf = (service: Service) => productSettings(options, instance, iam, service)
-  /** Of the region on this host. Its port is kept, so that the next process is found at the same. */
+  /** The endpoint of the region on this host. A restarted region reuses its port. */
   let ownEndpoint: string | undefined
   let chaos: Chaos | undefined
   let isStopping = false
@@ -190,7 +190,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
 
   closers.push(async () => {
     isStopping = true
-    // Clients first, so that what they end is still heard by the HSMs.
+    // Clients stop first, so that the HSMs still receive their closing requests.
     await Promise.all([...processes].map(async ([{ isClient }, child]) => isClient === true && child.stop()))
     await Promise.all([...processes.values()].map((child) => child.stop()))
   })

@@ -10,11 +10,11 @@ import { READY_MADE } from './facts.ts'
 
 const ANSWER_MILLIS_MAX = 10_000
 
-/** By the name in a signature: the first part of the header X-Amz-Target. */
+/** Maps a service's signing name to the prefix of the X-Amz-Target header. */
 const TARGETS = { cloudhsm: 'BaldrApiService', kms: 'TrentService' } as const
 export type AwsServiceName = keyof typeof TARGETS
 
-/** The Region and account of a request stand in its signature's scope; without IAM the signature itself is not asked for. */
+/** The credential scope determines a request's Region and account. Without IAM the signature itself is not checked. */
 const authorization = (service: AwsServiceName): string =>
   [
     `AWS4-HMAC-SHA256 Credential=${READY_MADE.account}/20260101/${READY_MADE.region}/${service}/aws4_request`,
@@ -24,7 +24,7 @@ const authorization = (service: AwsServiceName): string =>
 
 const Hsm = t.exact(t.partial({ HsmId: t.string, AvailabilityZone: t.string, State: t.string, StateMessage: t.string }))
 
-/** What DescribeClusters tells, as far as it is needed here. */
+/** The fields of a DescribeClusters result that are needed here. */
 export const DescribedCluster = t.strict({
   ClusterId: t.string,
   State: t.string,
@@ -40,12 +40,12 @@ const Created = t.strict({ Cluster: t.strict({ ClusterId: t.string }) })
 const ErrorBody = t.exact(t.partial({ __type: t.string, Message: t.string, message: t.string }))
 const Anything = t.UnknownRecord
 
-/** An error as AWS names it. */
+/** An AWS error. */
 export type AwsRefusal = Readonly<{ code: string; message: string }>
 
-/** The AWS endpoint of the product, asked as the AWS CLI asks it. Left: what it said. */
+/** A client of the instance's AWS endpoint. It uses the same protocol as the AWS CLI. Left: the endpoint's error. */
 export interface AwsApiClient {
-  /** Any operation of these services. */
+  /** Calls any operation of these services. */
   readonly ask: (
     service: AwsServiceName,
     operation: string,
@@ -74,13 +74,13 @@ const headersOf = async (
     const type = 'application/x-amz-json-1.1'
     return { 'content-type': type, 'x-amz-target': target, authorization: authorization(service) }
   }
-  // Loaded only where it is needed: a start without IAM does not wait for it.
+  // Imported lazily, so that a start without IAM is not delayed.
   const { signedHeaders } = await import('@hsmlab/adapter-node/aws')
   const { region } = READY_MADE
   return signedHeaders({ url, region, service, credentials: key, target, body, at: new Date() })
 }
 
-/** Rejects when nobody answers. */
+/** Rejects if the endpoint is unreachable. */
 const post = async (
   endpoint: string,
   service: AwsServiceName,
@@ -89,7 +89,7 @@ const post = async (
   key: OwnKey | undefined,
 ): Promise<Readonly<{ status: number; body: unknown }>> => {
   const body = JSON.stringify(input)
-  // Node's own client: `fetch` would take a tenth of the start to be loaded.
+  // Uses `node:http`, because loading `fetch` would take a tenth of the start-up time.
   const outgoing = request(endpoint, {
     method: 'POST',
     headers: { ...(await headersOf(endpoint, service, operation, body, key)), 'user-agent': OWN_USER_AGENT },
@@ -102,7 +102,7 @@ const post = async (
   return { status: incoming.statusCode ?? 0, body: answer === '' ? {} : (JSON.parse(answer) as unknown) }
 }
 
-/** `key`: where IAM is on, the one that the endpoint knows. */
+/** `key`: the access key to sign with, if IAM is enabled. */
 export const awsApiClient = (endpoint: string, key?: OwnKey): AwsApiClient => {
   const ask: AwsApiClient['ask'] = async (service, operation, input) => {
     try {

@@ -7,8 +7,8 @@ const isAhead = (modulusBits: number, publicExponent: Uint8Array): boolean =>
   modulusBits === RSA_BITS && publicExponent.length === F4.length && publicExponent.every((byte, i) => byte === F4[i])
 
 /**
- * The engine, with the first RSA key of a cluster's size begun at once: finding its primes takes a good part of a first
- * start, on a thread of its own, and the first HSM asks for it last.
+ * Wraps the engine so that it starts generating the cluster's RSA key immediately, on another thread. The prime search takes much of a
+ * first start, and the first HSM needs the key only at the end.
  */
 export const withClusterKeyAhead = <Engine extends CryptoEngine>(engine: Engine): Engine => {
   let ahead: Promise<RsaKeyPair> | undefined = engine.generateRsa(RSA_BITS, F4)

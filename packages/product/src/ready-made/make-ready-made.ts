@@ -11,10 +11,10 @@ import { CLIENT_METHODS, type ClientMethods, type LocalClient, localClient } fro
 import { type AwsApiClient, awsApiClient, type DescribedCluster } from './aws-api-client.ts'
 import { READY_MADE } from './facts.ts'
 
-/** A machine under load may take longer than the milliseconds that a step takes otherwise. */
+/** A step normally takes milliseconds. This limit allows for a heavily loaded machine. */
 const STEP_MILLIS_MAX = 60_000
 const POLL_MILLIS = 10
-/** Clients find their HSMs within milliseconds, and some HSM may be broken. */
+/** Clients connect within milliseconds. The limit is short, because a broken HSM never connects. */
 const CONNECT_MILLIS_MAX = 2000
 /** Polls less often when changes are announced. */
 const TOLD_POLL_MILLIS = 100
@@ -25,19 +25,19 @@ export type ReadyMadeDeps = Readonly<{
   endpoint: string
   clientSocket: string
   zones: ReadonlyArray<AvailabilityZone>
-  /** The product's own access key, where IAM is on. */
+  /** The access key for hsmlab's own calls, if IAM is enabled. */
   key?: OwnKey | undefined
-  /** Tells when a cluster may look otherwise than before; without it, the endpoint is asked again and again. */
+  /** Subscribes to cluster changes. Without it, the endpoint is polled frequently. */
   onChange?: ((listener: () => void) => Unsubscribe) | undefined
 }>
 
-/** The ready-made cluster could not be made; `step` says how far it had come. */
+/** The ready-made cluster could not be created. `step` names the step that failed. */
 export type ReadyMadeFailure = Readonly<{ _tag: 'ReadyMadeFailed'; step: string; why: string }>
 
 /** The data folder has a cluster, and it is not in the mode that is `wanted`. */
 export type OtherMode = Readonly<{ _tag: 'OtherMode'; clusterId: string; mode: string; wanted: ClusterMode }>
 
-/** `isNew`: this start made it. */
+/** `isNew`: this start created the cluster. */
 export type ReadyMade = Readonly<{ clusterId: string; isNew: boolean }>
 
 type Step<A> = Promise<E.Either<ReadyMadeFailure, A>>
@@ -51,7 +51,7 @@ const taken = async <A>(step: string, answer: Promise<E.Either<string, A>>): Ste
   return E.isLeft(answered) ? failed(step, answered.left) : answered
 }
 
-/** Resolves at the next change from now on, or after a while. */
+/** Resolves at the next change, or after the polling interval. */
 const nextChange = ({ clock, onChange }: ReadyMadeDeps): Promise<void> =>
   new Promise((resolve) => {
     const settle = (): void => {
@@ -66,7 +66,7 @@ const nextChange = ({ clock, onChange }: ReadyMadeDeps): Promise<void> =>
 const failedHsms = ({ Hsms }: DescribedCluster): DescribedCluster['Hsms'] =>
   Hsms.filter(({ StateMessage = '' }) => StateMessage.startsWith(CREATION_FAILED))
 
-/** Resolves as soon as the cluster is as `wanted`, or an HSM of it could not be made. */
+/** Resolves when the cluster satisfies `wanted`, or when the creation of one of its HSMs has failed. */
 const waitFor = async (
   working: Working,
   clusterId: string,
@@ -88,7 +88,7 @@ const waitFor = async (
   return failed(step, 'it took too long')
 }
 
-/** The CA of the ready-made cluster; kept, so that a start that was cut short can go on. */
+/** The CA of the ready-made cluster. It is stored, so that an interrupted start can resume. */
 export const customerCa = async (dataDirectory: string, nowMicros: number) => {
   const paths = {
     certificate: join(dataDirectory, 'customerCA.crt'),
@@ -121,7 +121,7 @@ const existingOrNew = async (deps: Working): Step<DescribedCluster> => {
   return E.isLeft(created) ? created : waitFor(deps, created.right, step, ({ State }) => State === 'UNINITIALIZED')
 }
 
-/** Deletes the HSMs that an earlier start could not make. */
+/** Deletes the HSMs whose creation failed in an earlier start. */
 const withoutFailedHsms = async (deps: Working, cluster: DescribedCluster): Step<DescribedCluster> => {
   const step = 'delete the HSMs that could not be made'
   const ids = failedHsms(cluster).map(({ HsmId = '' }) => HsmId)
@@ -178,7 +178,7 @@ const makeCryptoUser = async ({ call }: Tool): Step<unknown> => {
   return asked(step, call('createUser', { ...user, role: 'crypto-user' }))
 }
 
-/** Activates the cluster and makes its users, through the socket of `cloudhsm-cli`. */
+/** Activates the cluster and creates its users, through the socket of `cloudhsm-cli`. */
 const activate = async (deps: Working, { ClusterId, State }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'activate the cluster'
   const connected = await connectToUnixSocket(deps.clientSocket, (connection) =>
@@ -189,7 +189,7 @@ const activate = async (deps: Working, { ClusterId, State }: DescribedCluster): 
   try {
     const relaxed = await tool.call('relax', {})
     if (E.isLeft(relaxed)) return failed(step, relaxed.left.message)
-    // The CA that clients trust is written down a moment after the cluster is initialized.
+    // The CA that clients trust is stored shortly after the cluster is initialized.
     const known = await waitForCluster(deps, tool)
     if (!known) return failed(step, 'no HSM answered')
     if (State === 'INITIALIZED') {
@@ -214,7 +214,7 @@ const waitForCluster = async ({ clock }: Working, { call }: Tool): Promise<boole
   return false
 }
 
-/** One HSM in each zone that has none. */
+/** Adds an HSM to each zone that has none. */
 const addHsms = async (deps: Working, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'create the other HSMs'
   for (const zone of deps.zones) {
@@ -237,11 +237,11 @@ const everyStep = async (working: Working): Step<DescribedCluster> => {
   return step
 }
 
-/** Takes up the first cluster that there is where it stands, and makes it what the ready-made one is. */
+/** Resumes the set-up of the first existing cluster from its current state. */
 export const finishCluster = (deps: ReadyMadeDeps): Step<unknown> =>
   everyStep({ ...deps, api: awsApiClient(deps.endpoint, deps.key) })
 
-/** A user who is created before the client has found all HSMs is missing on some for ever: nobody repairs users. */
+/** Users are not replicated, so a user created before the client has found all HSMs would be permanently missing on some. */
 const untilConnected = async ({ clock, clientSocket }: Working, { Hsms }: DescribedCluster): Promise<void> => {
   const connected = await connectToUnixSocket(clientSocket, (connection) => localClient(CLIENT_METHODS, connection))()
   if (E.isLeft(connected)) return
@@ -259,7 +259,7 @@ const untilConnected = async ({ clock, clientSocket }: Working, { Hsms }: Descri
   tool.close()
 }
 
-/** The ready-made cluster has to be in the wanted mode. Without that cluster, one of the others has to. */
+/** Checks that the ready-made cluster has the requested mode. If that cluster does not exist, another cluster must have the mode. */
 const otherMode = (
   clusters: ReadonlyArray<DescribedCluster>,
   readyMadeId: string | undefined,
@@ -274,9 +274,8 @@ const otherMode = (
 }
 
 /**
- * Makes the ready-made cluster by the very steps that a customer takes: AWS API, a CA, activation, users. Each step
- * looks at the current state, so a start that was cut short is taken up where it stopped; once made, nothing is made again.
- * `undefined`: this instance has clusters that somebody else made.
+ * Creates the ready-made cluster with the same steps as a customer: AWS API, CA, activation, users. Each step checks the current state, so
+ * an interrupted start resumes and nothing is created twice. Returns `undefined` if the instance has clusters that a user created.
  */
 export const makeReadyMade = async (
   deps: ReadyMadeDeps,
@@ -288,7 +287,7 @@ export const makeReadyMade = async (
   const clusters = await taken('look at the clusters', working.api.describeClusters())
   if (E.isLeft(clusters)) {
     const refused = await working.api.ask('cloudhsm', 'DescribeClusters', {})
-    // The controller's log is damaged. The other services run, and the start names it.
+    // The controller's log is damaged. The other services run, and the start reports the damage.
     return E.isLeft(refused) && refused.left.code === 'ServiceUnavailable' ? E.right(undefined) : clusters
   }
   const [existing] = clusters.right

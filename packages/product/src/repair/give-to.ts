@@ -1,7 +1,7 @@
 import { chown, lstat, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 
-/** Makes `owner` the owner of all below `path`. */
+/** Changes the owner of `path` recursively. */
 export const giveTo = async (path: string, owner: Readonly<{ uid: number; gid: number }>): Promise<void> => {
   const found = await lstat(path)
   if (found.isSymbolicLink()) return

@@ -1,7 +1,7 @@
 import { copyFile, link, mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 
-/** Gives every file below `from` a second name below `to`, so that it outlasts its removal there. It takes no space. */
+/** Hard-links every file below `from` into `to`, so that the files survive their removal without using more space. */
 export const keepFiles = async (from: string, to: string): Promise<void> => {
   const entries = await readdir(from, { withFileTypes: true }).catch(() => [])
   if (entries.length > 0) await mkdir(to, { recursive: true, mode: 0o700 })

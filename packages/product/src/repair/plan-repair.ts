@@ -17,7 +17,7 @@ import {
 import type { LocalError } from '@hsmlab/protocol/local'
 import type { StoredLog } from './stored-logs.ts'
 
-/** What a repair would do to one log. */
+/** The planned repair of one log. */
 export type PlannedRepair = Readonly<{
   stored: StoredLog
   why: string
@@ -40,13 +40,15 @@ export const logFailure = (log: string, failure: OpenFailure | RecordUnreadable)
 
 const FROM_FIRST_RECORD = { fromSnapshot: () => false, record: () => undefined }
 
-/** What was lost stays on record, also when the trails are reset. */
+/** Records of losses are kept even when the trails are reset. */
 const isOfLoss = (payload: Uint8Array): boolean => {
   const fact = CLOUDTRAIL.facts.decode(payload)
   return E.isRight(fact) && ['HistoryLost', 'HistoryClosed', 'LogRepaired'].includes(fact.right.event.type)
 }
 
-/** Verifies a log from its first record, and reads what can be kept. Right `undefined`: it is sound, and is to stay. */
+/**
+ * Verifies a log from its first record, and reads the records that can be kept. Right `undefined`: the log is intact and needs no repair.
+ */
 export const planRepair = async (
   { primitives }: HasSha256,
   stored: StoredLog,
@@ -80,7 +82,7 @@ export const planRepair = async (
   const keptByReset = identity === CLOUDTRAIL.name ? sound.filter(isOfLoss) : []
   const payloads = isReset ? keptByReset : sound
   const stillStarts = E.isRight(started) && !repairsVault && lost > 0
-  // A person who names a log that still starts wants a history without gaps.
+  // A user who explicitly repairs a log whose service still starts wants a history without gaps.
   const gapped = isReset || stillStarts ? undefined : salvaged.right.gapped
   return E.right({
     ...planned,

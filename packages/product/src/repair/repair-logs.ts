@@ -31,17 +31,17 @@ export type RepairReport = Omit<Repair, 'keptIn'> & Readonly<{ kept?: number; ke
 
 export type RepairOptions = Readonly<{
   dataDirectory: string
-  /** The data folder of the region, if that is another one. */
+  /** The region's data folder, if it differs from `dataDirectory`. */
   regionDirectory?: string | undefined
-  /** The name of a log. Left out: all that keep their service from starting. */
+  /** The name of a log. The default is all logs that prevent their service from starting. */
   log: string | undefined
   /** Empties that log, damaged or not. */
   isReset: boolean
-  /** Asked before anything is changed. */
+  /** Called before anything is changed. */
   confirm: (planned: ReadonlyArray<RepairReport>) => Answer<void>
 }>
 
-/** `left`: damaged logs whose services still start, and which nobody has named. */
+/** `left`: damaged logs that were skipped, because their services still start and the user did not name them. */
 export type Repaired = Readonly<{ repaired: ReadonlyArray<RepairReport>; left: ReadonlyArray<RepairReport> }>
 
 const SILENT: Logger = { log: () => undefined, with: () => SILENT }
@@ -91,7 +91,7 @@ const repairUses = async (env: Env, planned: PlannedRepair): Answer<RepairReport
   return E.right({ ...reportOf(planned), keptIn: await newestDamagedFolder(stored.folder) })
 }
 
-/** The loss is on record before the new log takes the place of the old one, so that no crash can hide it. */
+/** The loss is recorded before the new log replaces the old one, so that no crash can hide it. */
 const carryOut = async (env: Env, trails: StoredLog, planned: PlannedRepair): Answer<RepairReport> => {
   const { stored, payloads, gapped } = planned
   const { identity, replacement, folder, filesFolder } = stored
@@ -130,7 +130,7 @@ const carryOut = async (env: Env, trails: StoredLog, planned: PlannedRepair): An
   if (filesFolder !== undefined) await keepFiles(join(folder, filesFolder), join(keptIn, filesFolder))
   const noted = await note(stored === trails ? { ...trails, disk } : trails)
   if (E.isLeft(noted)) return noted
-  // A backup that has lost bytes is refused by its digest when it is used.
+  // A truncated backup fails its digest check when it is used.
   if (planned.repairsVault && stored.vault !== undefined) await repairLevel(stored.vault)
   const finished = await replacement.finish()()
   return E.isLeft(finished) ? logFailure(identity, finished.left) : E.right({ ...reportOf(planned), keptIn })
@@ -141,7 +141,7 @@ const repairIn = async (env: Env, logs: ReadonlyArray<StoredLog>, options: Repai
   const trails = logs.find(({ identity }) => identity === CLOUDTRAIL.name)
   if (trails === undefined)
     return refuse('NoTrailLog', `An older hsmlab made ${dataDirectory}. Start this one on it once.`)
-  // Repairs are recorded in the log of trails, so that one comes first.
+  // Repairs are recorded in the log of trails, so that log is repaired first.
   const others = logs.filter((each) => each !== trails && (wanted === undefined || each.identity === wanted))
   const found: PlannedRepair[] = []
   for (const stored of [trails, ...others]) {
@@ -161,7 +161,7 @@ const repairIn = async (env: Env, logs: ReadonlyArray<StoredLog>, options: Repai
   return E.right({ repaired, left: found.filter((each) => !todo.includes(each)).map(reportOf) })
 }
 
-/** Replaces damaged logs of a stopped product by their sound records, or one log by an empty one. The old files are kept. */
+/** Replaces the damaged logs of a stopped instance with their intact records, or one log with an empty log. The old files are kept. */
 export const repairLogs = async (options: RepairOptions): Answer<Repaired> => {
   const { dataDirectory, log: wanted, isReset } = options
   const engine = opensslEngine()

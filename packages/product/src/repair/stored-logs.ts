@@ -20,20 +20,20 @@ import {
 import { REGION_LOGS, serviceNamed } from '@hsmlab/region/services'
 import { servicePaths } from '../link/credentials.ts'
 
-/** A log in the folder of a stopped product. */
+/** A log in the folder of a stopped instance. */
 export type StoredLog = LogOwner &
   ReturnType<typeof levelLogStorage> &
   Readonly<{
     folder: string
-    /** `undefined`: the log folds to no state, and its service repairs it. */
+    /** `undefined`: the log has no derived state, and its service repairs it. */
     fold: StateFold<unknown, unknown> | undefined
-    /** The folder inside whose files the log names. */
+    /** The subfolder with the files that the log refers to. */
     filesFolder: string | undefined
     /** The controller's store of backups. */
     vault?: string
   }>
 
-/** The keys of a service whose logs are in the data folder `root`: from a whole product's keys, or from its own credentials. */
+/** Reads a service's keys from the data folder `root`: from the instance's key files, or from the service's own credentials. */
 const keysIn = async (root: string, name: string): Promise<unknown> => {
   const paths = instancePaths(root)
   if (existsSync(paths.keys)) {
@@ -89,8 +89,8 @@ const withoutRegion = async (root: string): Promise<E.Either<LocalError, never>>
 }
 
 /**
- * The logs of the controller, of the Region and of key uses that a data folder has had, and the Region's root key.
- * `regionDirectory`: the data folder of the region, which is another one if it has a host or a volume of its own.
+ * Finds the logs of the controller, the Region and key uses in a data folder, and the Region's root key. `regionDirectory`: the region's
+ * data folder, which differs if the region has its own host or volume.
  */
 export const storedLogs = async (
   dataDirectory: string,

@@ -3,14 +3,14 @@ import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isSystemError } from '@hsmlab/adapter-node/local'
 
-/** File times advance in ticks of the kernel, so a file that changed this recently can change again under the same time. */
+/** File times have the resolution of a kernel tick, so a file that changed this recently can change again with the same timestamp. */
 export const TICK_MILLIS = 20
 
 /** A copy of a folder that is brought up to date pass by pass. */
 export interface Mirror {
   /**
-   * Copies what has changed since the last pass. True: nothing had, so the copy is the folder as it was at one moment.
-   * Rejects with the system's error.
+   * Copies the changes since the last pass. Returns true if there were none, so the copy is a consistent snapshot. Rejects with the
+   * system's error.
    */
   readonly pass: () => Promise<boolean>
   /** Paths in the copy, each folder before its content, with the sizes of files in bytes. */
@@ -44,7 +44,7 @@ const scan = (root: string, path: string, found: Map<string, Seen>): void => {
   }
 }
 
-/** Mirrors the entries of `source` whose names `isWanted` takes, with all below them, into the existing folder `target`. */
+/** Recursively mirrors the entries of `source` that `isWanted` accepts into the existing folder `target`. */
 export const mirrorOf = (source: string, target: string, isWanted: (name: string) => boolean): Mirror => {
   let copied = new Map<string, Seen>()
   const pass = async (): Promise<boolean> => {
@@ -58,7 +58,7 @@ export const mirrorOf = (source: string, target: string, isWanted: (name: string
     for (const path of gone) await rm(join(target, path), { recursive: true, force: true })
     for (const [path, { isFolder, size }] of changed) {
       if (isFolder) await mkdir(join(target, path), { recursive: true, mode: 0o700 })
-      // LevelDB's lock is an empty file, which Windows lets nobody else open.
+      // LevelDB's lock is an empty file, which other processes cannot open on Windows.
       else if (size === 0) await writeFile(join(target, path), '', { mode: 0o600 })
       else await copyFile(join(source, path), join(target, path), constants.COPYFILE_FICLONE).catch(ignoreMissing)
     }

@@ -12,7 +12,7 @@ import { unpack } from './unpack.ts'
 /** `isTemporary`: the data need not survive a power cut. */
 export type RestoreOptions = Readonly<{ file: string; dataDirectory: string; isTemporary: boolean }>
 
-/** The settings of clients name certificates and logs by their paths in the data folder. `from` may be of another system. */
+/** Rewrites the paths of certificates and logs in the clients' settings. `from` may be a path of another operating system. */
 const movePaths = async (draft: string, from: string, to: string): Promise<void> => {
   const moved = (quoted: string): string => {
     const path = parseJson(quoted)
@@ -28,7 +28,7 @@ const movePaths = async (draft: string, from: string, to: string): Promise<void>
   }
 }
 
-/** A file system puts syncs that come together into one commit. */
+/** File systems batch concurrent syncs into one commit. */
 const SYNCS_AT_ONCE = 32
 
 const syncAllIn = async (folder: string): Promise<void> => {
@@ -61,14 +61,14 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
   if (!existsSync(instancePaths(draft).controllerKeys)) return unusable('it has no keys of a product')
   await movePaths(draft, manifest.right.dataDirectory, dataDirectory)
   if (!isTemporary) await syncAllIn(draft)
-  // The keys come first: with them a start notices each log that is missing.
+  // The keys are moved first, because a start that finds them detects every missing log.
   const others = (await readdir(draft)).filter((name) => isState(name) && name !== 'keys')
   for (const name of ['keys', ...others]) await system.files.rename(join(draft, name), join(dataDirectory, name))
   if (!isTemporary) await system.files.sync(dataDirectory)
   return undefined
 }
 
-/** Fills a data folder that has no data from a file of `hsmlab save`. A file that is refused leaves nothing in it. */
+/** Fills an empty data folder from a file of `hsmlab save`. If the file is refused, the folder stays empty. */
 export const restore = async (options: RestoreOptions): Promise<Problem | undefined> => {
   const { dataDirectory } = options
   const held = await takePidFile(join(dataDirectory, PID_FILE))

@@ -25,18 +25,18 @@ import { type Mirror, mirrorOf, TICK_MILLIS } from './mirror.ts'
 export type SaveOptions = Readonly<{
   dataDirectory: string
   file: string
-  /** Told how many of the bytes have been packed. */
+  /** Receives the number of bytes packed so far, and the total. */
   onProgress?: (done: number, total: number) => void
 }>
 
 /** `file` is an absolute path. */
 export type Saved = Readonly<{ file: string; dataDirectory: string; bytes: number }>
 
-/** These passes copy most bytes while the product works on. */
+/** These passes copy most of the data while the instance keeps running. */
 const FREE_PASSES = 3
 const SETTLE_MILLIS_MAX = 30_000
 
-/** Has the product stop writing, and resolves to how it goes on. One that is stopped or in containers is not held. */
+/** Suspends the instance's writes, and resolves to a function that resumes them. Has no effect on a stopped instance or on containers. */
 const holdWrites = async (dataDirectory: string): Promise<() => Promise<void>> => {
   const control = await connectControl(dataDirectory)
   if (E.isLeft(control)) return async () => undefined
@@ -51,7 +51,7 @@ const holdWrites = async (dataDirectory: string): Promise<() => Promise<void>> =
   }
 }
 
-/** The client proxy writes its open counts of key uses when their log is asked for. */
+/** The client proxy flushes its pending counts of key uses when their log is read. */
 const writeOpenCounts = async (dataDirectory: string): Promise<void> => {
   const control = await connectControl(dataDirectory)
   if (E.isLeft(control)) return
@@ -68,7 +68,7 @@ const passesWhile = async (mirror: Mirror, goesOn: (passes: number) => boolean):
   return false
 }
 
-/** Resolves to true when the mirror has the files as a power cut would leave them. Every service recovers from that. */
+/** Resolves to true when the mirror is crash-consistent. Every service can recover from such a state. */
 const settle = async (mirror: Mirror, dataDirectory: string): Promise<boolean> => {
   if (await passesWhile(mirror, (passes) => passes < FREE_PASSES)) return true
   const release = await holdWrites(dataDirectory)
@@ -95,7 +95,7 @@ const pack = async (draft: string, mirror: Mirror, { dataDirectory, onProgress }
       MANIFEST_NAME,
       ...sizes.keys(),
     ]),
-    // Most bytes are encrypted. gzip is there for its checksum, and for pages of zeros.
+    // Most of the data is encrypted, so gzip is used only for its checksum and to compress pages of zeros.
     createGzip({ level: 1 }),
     createWriteStream(archive, { mode: 0o600, flush: true }),
   )
@@ -119,7 +119,7 @@ const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Pro
   return E.right({ file, dataDirectory, bytes: size })
 }
 
-/** Writes the state of one moment to a file, whole or not at all. The product may run, or be stopped. */
+/** Writes a consistent snapshot to a file, atomically. The instance may be running or stopped. */
 export const saveState = async (options: SaveOptions): Promise<E.Either<Problem, Saved>> => {
   const { dataDirectory } = options
   const file = resolve(options.file)

@@ -15,7 +15,7 @@ const FOREIGN = 'it is not a file of hsmlab save'
 /** The manifest and the settings of clients are read into memory. Real ones have a few hundred bytes. */
 const TEXT_BYTES_MAX = 2 ** 20
 
-/** `isUnwritable`: the file may be valid, but the data folder does not take its content. */
+/** `isUnwritable`: the file may be valid, but the data folder cannot be written. */
 export type UnpackFailure = Readonly<{ why: string; isUnwritable?: true }>
 
 const isText = (path: string): boolean => path === MANIFEST_NAME || /^etc\/[^/]+\.cfg$/.test(path)
@@ -41,7 +41,7 @@ const failureOf = (cause: unknown, entries: number): UnpackFailure => {
   return { why: entries === 0 ? `${FOREIGN}, or is damaged` : `it is damaged or incomplete (${why})` }
 }
 
-/** Unpacks a saved state into the empty folder `draft`, as files of this user. After a failure, `draft` may hold a part. */
+/** Unpacks a saved state into the empty folder `draft`, as files of this user. After a failure, `draft` may contain some files. */
 export const unpack = async (file: string, draft: string): Promise<E.Either<UnpackFailure, Manifest>> => {
   let entries = 0
   let failure: UnpackFailure | undefined
@@ -56,7 +56,7 @@ export const unpack = async (file: string, draft: string): Promise<E.Either<Unpa
   const files = new UnpackSync({ cwd: draft, filter, strict: true, preserveOwner: false, noMtime: true })
   files.on('error', (cause: unknown) => (failure ??= failureOf(cause, entries)))
   try {
-    // gzip checks its sum at the very end, so a file is read whole before it is accepted.
+    // gzip verifies its checksum at the end, so the whole file is read before it is accepted.
     await pipeline(
       createReadStream(file),
       createGunzip({ chunkSize: 1 << 18 }),

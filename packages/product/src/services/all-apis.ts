@@ -1,6 +1,6 @@
 import type { ServiceApis } from '@hsmlab/operator'
 
-/** Combines the APIs that the single services contribute. */
+/** Combines the APIs of the individual services. */
 export const allApis = (each: ReadonlyArray<Partial<ServiceApis>>): ServiceApis => {
   const only = <Name extends keyof ServiceApis>(name: Name): ServiceApis[Name] => {
     const found = each.find((apis) => apis[name] !== undefined)?.[name]

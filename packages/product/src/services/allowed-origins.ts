@@ -2,7 +2,7 @@ export const ORIGIN_EXPECTED = "An origin such as http://localhost:3000, without
 
 const ORIGIN = /^(\*|[a-z][a-z\d+.-]*:\/\/[^\s/?#@,]+)$/
 
-/** An origin as browsers write it: lower case, without a default port or a slash at its end. `undefined`: the text is none. */
+/** Normalizes an origin as browsers do: lower case, without a default port or a trailing slash. Returns `undefined` if it is invalid. */
 export const readOrigin = (text: string): string | undefined => {
   const origin = text
     .trim()
@@ -12,7 +12,7 @@ export const readOrigin = (text: string): string | undefined => {
   return ORIGIN.test(origin) && origin.split('*').length <= 2 ? origin : undefined
 }
 
-/** The value of `HSMLAB_ALLOW_ORIGIN`: origins with commas between them. `undefined`: one of them is none. */
+/** Parses the comma-separated origins of `HSMLAB_ALLOW_ORIGIN`. Returns `undefined` if any is invalid. */
 export const readOrigins = (text = ''): ReadonlyArray<string> | undefined => {
   const origins = text
     .split(',')

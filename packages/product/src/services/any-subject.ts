@@ -1,3 +1,3 @@
-/** Stands for any one word of a subject. */
+/** The wildcard for one token of a subject. */
 export const ANY = '*'
 export const anyHsm = { hsmId: ANY, availabilityZone: ANY }

@@ -46,7 +46,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   })
 }
 
-/** Takes in every published event, and keeps the audit records of all HSMs. */
+/** The audit sink consumes all published events, and stores the audit records of all HSMs. */
 export const auditSink: Service = {
   name: 'audit-sink',
   place: 'audit',

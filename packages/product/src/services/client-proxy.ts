@@ -37,7 +37,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   }
   setFaults(host.faults)
   const storage = levelLogStorage(paths.keyUses)
-  // Uses are counted by the machine's clock, whatever faults the proxy's has.
+  // Key uses are counted with the system clock, which injected clock faults do not affect.
   const uses = await openKeyUses(
     {
       ...env,
@@ -66,7 +66,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     lose: async ({ what }) => E.right({ programs: await proxy.lose(what) }),
   }
 
-  /** `cloudhsm-cli` at one socket, PKCS#11 programs at the other. */
+  /** Serves `cloudhsm-cli` on one socket, and PKCS#11 programs on another. */
   const serve: OpenService['serve'] = async () => {
     const [cli, pkcs11] = [socketAt('HSMLAB_SOCKET'), socketAt('HSMLAB_PKCS11_SOCKET')]
     const gated = (server: ByteServer): ByteServer => gatedBytes(faulty.gate, server)
@@ -101,8 +101,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
 }
 
 /**
- * What CloudHSM's client SDK does: programs that use keys talk to it. It needs no JetStream, and goes on over any NATS
- * server that answers.
+ * The client proxy has the role of CloudHSM's client SDK: programs that use keys connect to it. It needs no JetStream, and works with any
+ * reachable NATS server.
  */
 export const clientProxy: Service = {
   name: 'client-proxy',

@@ -11,10 +11,10 @@ export type EndpointTls = Readonly<{
   endpointCa: () => CallResult<Readonly<{ certificate: string }>>
 }>
 
-/** Buckets and accounts stand before the host name. `region` is the container of the composition. */
+/** Bucket names and account ids are prefixed to the host name. `region` is the container's name in the composition. */
 const NAMES = ['*.localhost', '*.s3.localhost', 'region']
 
-/** HTTPS at the AWS endpoint. Shells trust its CA for every site, so its key is in no saved state. */
+/** Sets up HTTPS for the AWS endpoint. Shells trust its CA for every site, so the CA's key is excluded from saved states. */
 export const openEndpointTls = async ({ env, paths, options }: ServiceHost): Promise<EndpointTls> => {
   try {
     const ca = await keptCa(join(paths.root, 'services', 'region', 'endpoint-ca.json'), 'endpoint')

@@ -6,10 +6,10 @@ import { abandon, closeAll, type Closers } from '../closers.ts'
 import { describeStartFailure } from '../start-failure.ts'
 import { type Served, serverOf } from './open-service.ts'
 
-/** The first is for the health check in the container. By the second, commands on the host see that their folder is in use. */
+/** The first socket is for the container's health check. The second lets commands on the host detect that their folder is in use. */
 const VARIABLES = ['HSMLAB_HEALTH_SOCKET', 'HSMLAB_HOST_SOCKET']
 
-/** Answers `health` at the sockets that the environment names, if any. Left: why it cannot. */
+/** Serves `health` on the sockets that the environment names, if any. Left: the error. */
 export const serveHealth = async (
   environment: Readonly<Record<string, string | undefined>>,
   isConnected: () => boolean,

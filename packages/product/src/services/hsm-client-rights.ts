@@ -2,7 +2,7 @@ import { subjects } from '@hsmlab/protocol'
 import { ANY, anyHsm } from './any-subject.ts'
 import type { Service } from './service.ts'
 
-/** What a service may do on the bus that uses HSMs as a client. */
+/** The bus permissions of a service that is a client of HSMs. */
 export const HSM_CLIENT_RIGHTS: Service['rights'] = {
   receives: [subjects.proxyFrames(ANY, ANY)],
   sends: [

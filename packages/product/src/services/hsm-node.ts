@@ -60,7 +60,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   })
 }
 
-/** Addresses of a zone's HSMs: those of its subnet. */
+/** The addresses in a zone's subnet, which its HSMs use. */
 const addressesIn = (zone: AvailabilityZone): ReadonlyArray<string> =>
   defaultVpc({ account: READY_MADE.account, region: zone.slice(0, -1) }, [zone]).subnets.map(
     ({ networkPrefix }) => `${networkPrefix}${ANY}`,

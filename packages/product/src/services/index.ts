@@ -6,7 +6,7 @@ import { hsmNode } from './hsm-node.ts'
 import { region } from './region.ts'
 import type { Service } from './service.ts'
 
-/** Every service of the product with hsm-nodes in `zones`, in the order in which one process opens them. */
+/** All services of an instance with hsm-nodes in `zones`, in the order in which a single process opens them. */
 export const servicesIn = (zones: ReadonlyArray<AvailabilityZone>): ReadonlyArray<Service> => [
   ...zones.map(hsmNode),
   controller,

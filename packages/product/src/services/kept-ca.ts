@@ -14,11 +14,11 @@ const CERTIFICATE_DAYS = 800
 export const isHostName = (name: string): boolean =>
   (isIP(name) !== 0 && !name.includes('%')) || /^(\*\.)?[\w-]{1,63}(\.[\w-]{1,63})*$/.test(name)
 
-/** The CA of one of the product's ports. It is made once, so that clients go on trusting it. Rejects with the system's error. */
+/** The CA of one of the instance's ports. It is created once, so that clients keep trusting it. Rejects with the system's error. */
 export const keptCa = async (path: string, purpose: string): Promise<Ca> => {
   const kept = parseJson(await readFileIfAny(path))
   if (Ca.is(kept)) return kept
-  // Browsers and OpenSSL tell CAs apart by their names.
+  // Browsers and OpenSSL distinguish CAs by their names.
   const ca = createCa(
     `hsmlab ${purpose} ${Buffer.from(systemRandom.bytes(4)).toString('hex')}`,
     systemClock.wallMicros(),
@@ -31,6 +31,6 @@ export const keptCa = async (path: string, purpose: string): Promise<Ca> => {
 export const identityUnder = (ca: Ca, more: ReadonlyArray<string>): TlsIdentity => {
   const names = new Set(['localhost', '127.0.0.1', '::1', hostname(), ...ownAddresses(), ...more].filter(isHostName))
   const own = issueServerCertificate(ca, [...names], systemClock.wallMicros(), CERTIFICATE_DAYS)
-  // A client that has only a pin finds the CA here.
+  // The chain includes the CA, for clients that have only its fingerprint.
   return { privateKey: own.privateKey, certificates: `${own.certificate}${ca.certificate}` }
 }

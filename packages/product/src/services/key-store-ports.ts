@@ -7,7 +7,7 @@ import type { ControllerSide } from '@hsmlab/region'
 import { READY_MADE } from '../ready-made/facts.ts'
 import type { ServiceHost } from './open-service.ts'
 
-/** KMS reaches clusters as any client does: over the bus, from the places of its network interfaces. */
+/** KMS connects to clusters like any client: over the bus, from the subnets of its network interfaces. */
 const clientOpener =
   (env: ServiceHost['env'], ports: FaultyService['ports'], controllerKey: Uint8Array): OpenClient =>
   ({ clusterId, trustAnchor }, places) => {
@@ -29,7 +29,7 @@ const clientOpener =
     }
   }
 
-/** What KMS needs to reach the clusters of its key stores. */
+/** The ports through which KMS reaches the clusters of its key stores. */
 export const keyStorePorts = (
   { env, options }: ServiceHost,
   faulty: FaultyService,

@@ -4,7 +4,7 @@ import { describeOpenFailure } from '@hsmlab/event-store'
 import { type LogOwner, type ProxyHandle, readStore } from '@hsmlab/operator'
 import type { ProxyMethods, ServiceApi } from '@hsmlab/protocol/local'
 
-/** The log of key uses for the operator. A cut or a reading includes all uses that were counted before it. */
+/** The log of key uses, for the operator. A cut or a read includes all uses that were counted before it. */
 export const keyUsesLog = (uses: KeyUses): LogOwner => {
   const length = (): number => {
     const log = uses.log()
@@ -21,7 +21,7 @@ export const keyUsesLog = (uses: KeyUses): LogOwner => {
       if (E.isRight(log)) return readStore(log.right.store, from, to, visit)
       return E.left({ code: log.left._tag, message: describeOpenFailure(log.left, KEY_USES_LOG) })
     },
-    // Counts fold to no state.
+    // This log has no derived state.
     liveState: async () => E.right({ length: length(), state: 'null' }),
   }
 }

@@ -9,33 +9,33 @@ import type { Service } from './service.ts'
 
 const SECRET_BYTES = 32
 
-/** What a part can have for itself. */
+/** The kinds of secrets that a service can own. */
 const secretCodecs = {
-  /** Ed25519: signs what others verify. */
+  /** Ed25519: signs documents that other services verify. */
   signingKey: KeyPair,
-  /** X25519: proves on the control channel who it is. */
+  /** X25519: authenticates the service on the control channel. */
   channelKey: KeyPair,
-  /** X25519: proves who it is in the calls of the region to other services. */
+  /** X25519: authenticates the service in calls from the region to other services. */
   callKey: KeyPair,
   /** Authenticates the records of its log. */
   logMacKey: Base64Codec,
   /** Backups are encrypted under these two. All hsm-nodes have the same. */
   manufacturerKey: Base64Codec,
   awsKey: Base64Codec,
-  /** Ed25519: the key of the client proxy's TLS listener follows from it. */
+  /** Ed25519: the key of the client proxy's TLS listener is derived from it. */
   doorKey: KeyPair,
-  /** Of the Region: seals the secrets of KMS. */
+  /** The Region's root key, which encrypts the secrets of KMS. */
   rootKey: Base64Codec,
 }
 export type SecretName = keyof typeof secretCodecs
 const SHARED: ReadonlyArray<SecretName> = ['manufacturerKey', 'awsKey']
-/** Key files of earlier versions lack these. They are drawn when such a file is opened. */
+/** Key files of earlier versions lack these secrets. They are generated when such a file is opened. */
 const ADDED: ReadonlyArray<SecretName> = ['rootKey', 'doorKey', 'callKey']
 
 const Secrets = t.exact(t.partial(secretCodecs))
 export type Secrets = t.TypeOf<typeof Secrets>
 
-/** A key file, read for the secrets in it. */
+/** A codec for the named secrets in a key file. */
 export const SecretsIn = (names: ReadonlyArray<SecretName>): t.Type<Secrets, unknown> =>
   new t.Type<Secrets, unknown>(
     'Secrets',
@@ -50,7 +50,7 @@ export const SecretsIn = (names: ReadonlyArray<SecretName>): t.Type<Secrets, unk
     Secrets.encode,
   )
 
-/** Draws secrets. Its keys are for one instance. */
+/** The dependencies for generating the secrets of one instance. */
 export type Drawing = Readonly<{ primitives: Pick<Primitives, 'ed25519' | 'x25519'>; random: Random }>
 
 type RawKeyPair = Readonly<{ privateKey: Uint8Array; publicKey: Uint8Array }>
@@ -78,7 +78,7 @@ const draw = ({ primitives, random }: Drawing, name: SecretName): Secrets => {
   }
 }
 
-/** The secrets of a part that has none yet. `sibling`: those of the same service in another zone. */
+/** Generates the secrets of a new service. `sibling`: the secrets of the same service in another zone. */
 export const drawSecrets = (drawing: Drawing, { secrets }: Service, sibling: Secrets | undefined): Secrets => {
   const drawn = secrets.map((name) =>
     sibling !== undefined && SHARED.includes(name) ? { [name]: sibling[name] } : draw(drawing, name),
@@ -86,15 +86,15 @@ export const drawSecrets = (drawing: Drawing, { secrets }: Service, sibling: Sec
   return Object.assign({}, ...drawn) as Secrets
 }
 
-/** Whether an earlier version made these secrets. */
+/** Whether secrets are missing, because an earlier version wrote the key file. */
 export const lacksSecrets = ({ secrets }: Service, kept: Secrets): boolean =>
   secrets.some((name) => kept[name] === undefined)
 
-/** Whether these secrets are older than the part's first log. Calls over the bus came later than all logs. */
+/** Whether these secrets predate the service's first log. `callKey` does not count, because it was added after all logs. */
 export const isOlderThanLogs = ({ secrets }: Service, kept: Secrets): boolean =>
   secrets.some((name) => name !== 'callKey' && kept[name] === undefined)
 
-/** The public keys of an instance, as its parts tell them to each other. */
+/** The public keys that the services of an instance share with each other. */
 export type Others = Readonly<{
   signingKeyOf: (service: string) => Base64
   channelKeyOf: (service: string) => Base64

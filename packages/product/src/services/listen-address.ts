@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
 
-/** The port at which CloudHSM's HSMs listen, and the TLS listener too. */
+/** The port of CloudHSM's HSMs, and the default port of the TLS listener. */
 const DEFAULT_PORT = 2223
 
 export type ListenAddress = Readonly<{ host: string; port: number }>
@@ -9,7 +9,7 @@ const PORT_MAX = 65_535
 
 const isHost = (text: string): boolean => isIP(text) !== 0 || text === 'localhost'
 
-/** Reads `ADDRESS` or `ADDRESS:PORT`; an IPv6 address with a port stands in brackets. `undefined`: the text is neither. */
+/** Parses `ADDRESS` or `ADDRESS:PORT`. An IPv6 address with a port needs brackets. Returns `undefined` for invalid text. */
 export const readListenAddress = (text: string): ListenAddress | undefined => {
   if (isHost(text)) return { host: text, port: DEFAULT_PORT }
   const [, bracketed, plain, digits = ''] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? []
@@ -18,7 +18,7 @@ export const readListenAddress = (text: string): ListenAddress | undefined => {
   return isHost(host) && port > 0 && port <= PORT_MAX ? { host, port } : undefined
 }
 
-/** The text that `readListenAddress` reads. */
+/** The inverse of `readListenAddress`. */
 export const listenAddressText = ({ host, port }: ListenAddress): string =>
   `${host.includes(':') ? `[${host}]` : host}:${port}`
 

@@ -23,9 +23,9 @@ import type { ControllerSide } from '@hsmlab/region'
 import type { StartFailure } from '../start-failure.ts'
 import type { ListenAddress } from './listen-address.ts'
 
-/** What people choose when they start the product. Each part reads its own. */
+/** The user's start options. Each service reads the options that apply to it. */
 export type ServiceOptions = Readonly<{
-  /** Address on which HTTP is served; 127.0.0.1 unless told. */
+  /** The address for HTTP. The default is 127.0.0.1. */
   host?: string | undefined
   /** TCP port of the AWS endpoint; 0 for any. */
   port?: number | undefined
@@ -33,41 +33,41 @@ export type ServiceOptions = Readonly<{
   endpointNames?: ReadonlyArray<string> | undefined
   /** Origins whose web pages may call the AWS endpoint. */
   allowedOrigins?: ReadonlyArray<string> | undefined
-  /** Without the ready-made cluster. */
+  /** Skips the ready-made cluster. */
   empty?: boolean | undefined
   controllerSettings?: ControllerSettings | undefined
-  /** Type of HSM whose published rates limit each HSM; left out: HSMs do what the machine does. */
+  /** The HSM type whose published rates limit each HSM. By default there is no limit. */
   capacity?: string | undefined
   /** HSMs have ML-DSA in FIPS mode too. */
   mlDsaInFips?: boolean | undefined
-  /** Does what AWS does where hsmlab is more lenient. */
+  /** Follows AWS's behaviour where hsmlab is more lenient by default. */
   strict?: boolean | undefined
-  /** What waits on AWS waits as long here. */
+  /** State changes take as long as on AWS. */
   isRealTime?: boolean | undefined
   /** IAM users and policies of the AWS endpoint; left out, every call is allowed. */
   iam?: Iam | undefined
-  /** Where IAM is on: the key by which the endpoint knows the product itself. */
+  /** With IAM: the access key for hsmlab's own calls to the AWS endpoint. */
   ownKey?: OwnKey | undefined
-  /** Where programs that use keys stand; left out: where they reach all HSMs. */
+  /** The network location of programs that use keys. By default they reach all HSMs. */
   clientPlace?: ClientPlace | undefined
-  /** The PKCS#11 socket is for programs of every user who reaches it. */
+  /** Whether other users may connect to the PKCS#11 socket. */
   isShared?: boolean | undefined
-  /** Where PKCS#11 programs on the network connect; left out: nowhere. */
+  /** The address for PKCS#11 programs on the network. By default there is no listener. */
   listen?: ListenAddress | undefined
 }>
 
 /** The services that the region calls. */
 export type Neighbours = Readonly<{
-  /** The controller's part of the AWS endpoint. In one process the controller opens first. */
+  /** The controller's operations at the AWS endpoint. In a single process the controller opens first. */
   controllerSide: () => ControllerSide
-  /** For use once all parts are open. */
+  /** Call this only after all services are open. */
   audit: () => AuditReader
-  /** What they measure in other processes, for the endpoint to show. */
+  /** The metrics of services in other processes, which the endpoint serves. */
   metrics?: ReadonlyArray<MetricSource>
   close?: () => void
 }>
 
-/** What a part is given by the process that it runs in, alone or with the others. */
+/** The dependencies that a process provides to each of its services. */
 export type ServiceHost = Readonly<{
   env: Pick<HsmEnv, 'bus' | 'clock' | 'random' | 'logger' | 'tracer' | 'certificates'> &
     Readonly<{ engine: OpensslEngine }>
@@ -75,22 +75,22 @@ export type ServiceHost = Readonly<{
   keys: Readonly<{ path: string; content: unknown }>
   /** For an HSM node: the roots under which it certifies its hardware. */
   hardware: HardwareRoots | undefined
-  /** Whether no start has made the log in a folder yet. */
+  /** Whether the log in this folder has yet to be created. */
   isLogToMake: (logFolder: string) => boolean
   options: ServiceOptions
-  /** The injected faults when it starts. */
+  /** The faults that are active when the service starts. */
   faults: FaultState
-  /** Path of one of the part's `sockets`. */
+  /** Returns the path of one of the service's `sockets`. */
   socketAt: (variable: string) => string
-  /** The feed of published events forgets all it has. */
+  /** Deletes all entries from the feed of published events. */
   loseFeed: () => Promise<void>
-  /** Given: controller and audit sink run in this process. */
+  /** Set if the controller and the audit sink run in this process. */
   neighbours?: Neighbours
-  /** Given: the HSM nodes of further zones can start in this process. */
+  /** Set if HSM nodes for further zones can start in this process. */
   startHsmNode?: ControllerIdentity['startHsmNode']
-  /** Everything that is measured in this process. */
+  /** All metric sources in this process. */
   metrics: () => ReadonlyArray<MetricSource>
-  /** The product is not ready yet. */
+  /** Whether the instance is still starting. */
   isStarting?: () => boolean
 }>
 
@@ -110,7 +110,7 @@ export const operatorServer =
 
 export type Served = Readonly<{ close: () => Promise<unknown>; endpoint?: string }>
 
-/** A part that runs in this process. */
+/** A service that runs in this process. */
 export type OpenService = Readonly<{
   /** Its API for an operator in this process. */
   apis: Partial<ServiceApis>
@@ -118,22 +118,22 @@ export type OpenService = Readonly<{
   metrics: MetricSource
   /** Serves the same API to an operator in another process. */
   forOperator: (common: LocalHandlers<CommonMethods>) => Server
-  /** Begins to answer a region in another process. */
+  /** Starts to serve the calls of a region in another process. */
   answerRegion?: () => Unsubscribe
-  /** The controller has it. */
+  /** Set only for the controller. */
   controllerSide?: ControllerSide
-  /** Only the audit sink has it. */
+  /** Set only for the audit sink. */
   auditReader?: AuditReader
-  /** Opens what programs of users connect to, once all parts of this process are open. */
+  /** Opens the listeners for users' programs. It is called after all services of this process are open. */
   serve?: () => Promise<E.Either<StartFailure, Served>>
-  /** Connects to the clusters there are; one client for each. */
+  /** Returns one client for each existing cluster. */
   clients?: () => Promise<ReadonlyArray<ClusterClient>>
-  /** Tells of changes to the clusters. */
+  /** Subscribes to changes of the clusters. */
   onChange?: Controller['onChange']
   close: () => Promise<unknown>
 }>
 
-/** The keys of a part, as its own codec reads them. */
+/** Decodes a service's keys with its own codec. */
 export const readOwnKeys = <A>(
   { keys }: Pick<ServiceHost, 'keys'>,
   codec: t.Type<A, unknown>,

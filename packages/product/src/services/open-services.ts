@@ -18,7 +18,7 @@ import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import type { Service } from './service.ts'
 import { type ServiceHost, type ServiceOptions, type OpenService, readOwnKeys } from './open-service.ts'
 
-/** Who follows the feed is in this process and keeps up; what it misses it asks the HSMs for. */
+/** A small feed is enough: its consumers are in this process, and fetch missed records from the HSMs. */
 const FEED_RETENTION = { entriesMax: 1024, bytesMax: 2 * 1024 * 1024, lasting: false } as const
 
 export type ServicesToOpen = Readonly<{
@@ -31,18 +31,18 @@ export type ServicesToOpen = Readonly<{
   /** Path of a socket by the name that it has in the data folder. */
   socket: (name: string) => string
   isStarting: () => boolean
-  /** Told of each part that opens later: the HSM node of a zone that gets its first HSM. */
+  /** Called for each service that opens later: the HSM node of a zone that gets its first HSM. */
   onAdded: (service: OpenService) => void
 }>
 
-/** Parts that run in this process. */
+/** The services that run in this process. */
 export type OpenServices = ReadonlyMap<Service, OpenService>
 
-/** Groups the parts by service. */
+/** Groups the services by name, so that the HSM nodes form one group. */
 const byService = (services: ReadonlyArray<Service>): ReadonlyArray<ReadonlyArray<Service>> =>
   [...new Set(services.map(({ name }) => name))].map((name) => services.filter((service) => service.name === name))
 
-/** Opens every part of an instance in this process, in the order of their list. They meet on a bus in memory. */
+/** Opens all services of an instance in this process, in list order. They communicate over an in-memory bus. */
 export const openServices = async (
   { instance, options, engine, logger, tracer, faults, socket, isStarting, onAdded }: ServicesToOpen,
   closers: Closers,

@@ -96,7 +96,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     return opened
   }
 
-  /** The AWS API, and `/metrics`, on the port that people chose. */
+  /** Serves the AWS API and `/metrics` on the configured port. */
   const serve: OpenService['serve'] = async () => {
     const { host: address = LOOPBACK, port = 0, empty = false, iam, ownKey, allowedOrigins } = options
     const api = opened.right.serve({
@@ -104,7 +104,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       audit: neighbours.audit(),
       access: iam && (await openIam(iam, ownKey, sessions, opened.right.directory, env.logger)),
       allowedOrigins,
-      // In one process the list of the host grows with further zones.
+      // In a single process, the host's list grows when zones are added.
       metrics: neighbours.metrics === undefined ? host.metrics() : [...host.metrics(), ...neighbours.metrics],
       gated: (handler) => gatedHttp(faulty.gate, handler),
       health: { isEmpty: empty, ...(isStarting && { isStarting }) },
@@ -149,7 +149,7 @@ const RETRIED = [
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** `HSMLAB_IAM` and `HSMLAB_IAM_TEXT`: name and text of the IAM file. `HSMLAB_OWN_KEY`: the access key of the product itself. */
+/** `HSMLAB_IAM` and `HSMLAB_IAM_TEXT`: the name and text of the IAM file. `HSMLAB_OWN_KEY`: the access key for hsmlab's own calls. */
 const readIam = async (environment: Environment): Promise<E.Either<string, ServiceOptions>> => {
   const path = environment['HSMLAB_IAM'] ?? ''
   if (path === '') return E.right({})
@@ -160,7 +160,7 @@ const readIam = async (environment: Environment): Promise<E.Either<string, Servi
   return E.right({ iam: iam.right, ownKey: accessKeyId === '' ? undefined : { accessKeyId, secretAccessKey } })
 }
 
-/** The AWS endpoint, and every AWS service that is not the controller's. */
+/** The region serves the AWS endpoint, and all AWS services that the controller does not implement. */
 export const region: Service = {
   name: 'region',
   place: 'region',

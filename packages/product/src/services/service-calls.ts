@@ -9,10 +9,7 @@ import { rawPair } from './keys.ts'
 import { type Neighbours, type OpenService, type ServiceHost, readOwnKeys, type Server } from './open-service.ts'
 import { RESTART_MILLIS } from './service.ts'
 
-/**
- * Calls of the region to controller and audit sink, over the bus. They pass by the faults of `hsmlab chaos` on links, as calls
- * within one process do.
- */
+/** The services that the region calls over the bus. Like in-process calls, these calls bypass the network faults of `hsmlab chaos`. */
 
 type Called = 'controller' | 'audit-sink'
 
@@ -27,7 +24,7 @@ export const answeringRegion = (
   return E.right((serve) => () => serveCalls(host.env, { service, ownKey, callerKey, serve: serve() }))
 }
 
-/** Controller and audit sink for a region in a process of its own. */
+/** Clients of the controller and the audit sink, for a region in its own process. */
 export const remoteNeighbours = (host: ServiceHost): E.Either<ServiceKeysFailure, Neighbours> => {
   const keys = readOwnKeys(host, CallerKeys)
   if (E.isLeft(keys)) return keys

@@ -9,9 +9,9 @@ import type { ServiceHost, ServiceOptions, OpenService } from './open-service.ts
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** A part that runs in another process, as the operator reaches it. */
+/** The operator's handle for a service in another process. */
 export type RemoteService = Readonly<{
-  /** The part's title. Further client proxies have a number after it: `client-proxy-2`. */
+  /** The service's title. Additional client proxies have a numeric suffix: `client-proxy-2`. */
   title: string
   /**
    * Calls the service over its link. While the service is unreachable, calls fail at once. The `retried` calls instead wait for a
@@ -21,46 +21,43 @@ export type RemoteService = Readonly<{
     methods: Methods,
     retried?: 'all' | ReadonlyArray<keyof Methods>,
   ) => ServiceApi<Methods>
-  /** Given: this process can end and start that one. */
+  /** Set if this process can stop and start the service's process. */
   power: ServicePower | undefined
 }>
 
 /** A service that died is started again within this time. */
 export const RESTART_MILLIS = 5000
 
-/** One service of the product: everything that the three ways to run it need to know. */
+/** The definition of a service. It is used in all three modes: one process, separate processes and containers. */
 export type Service = Readonly<{
   /** Names its folder in `services/`. */
   name: string
-  /** Where it stands; left out: in the Region. A part of each zone has an entry for each. */
+  /** The service's zone; missing for regional services. A zonal service has one definition per zone. */
   zone?: AvailabilityZone
-  /** The word for it in `hsmlab chaos` and in scenarios. A part of a zone is named by the zone. */
+  /** The service's name in `hsmlab chaos` and in scenarios. A zonal service is named by its zone. */
   place?: ServiceName
 
   /** Name of its file in the folder of keys, without `.json`. */
   keyFile: string
-  /** Secrets that this part alone has. They are drawn once. */
+  /** The secrets that this service owns. They are generated once. */
   secrets: ReadonlyArray<SecretName>
-  /** What its key file says besides: public keys of other parts. */
+  /** The other contents of its key file: the public keys of other services. */
   knows: (others: Others) => Readonly<Record<string, unknown>>
-  /**
-   * Folders of its logs in the data folder; left out: it keeps none. Later versions of hsmlab add theirs at the end: an
-   * instance that lacks them gets them.
-   */
+  /** The folders of its logs in the data folder, if it has logs. Append new logs at the end: they are created in existing instances. */
   logFolders?: ReadonlyArray<string>
-  /** Earlier versions kept no log for it. Other parts always had their first. */
+  /** Earlier versions had no log for this service. All other services have always had their first log. */
   beganWithoutLog?: boolean
 
-  /** Its sockets for programs: the variable that says where each is, and the name it has in the data folder. */
+  /** Its sockets for programs. Maps the variable with a socket's path to the socket's name in the data folder. */
   sockets?: Readonly<Record<string, string>>
-  /** Programs of users reach HSMs through it: it is stopped first, and each host can have one. */
+  /** Users' programs reach HSMs through this service. It is stopped first, and each host can run one. */
   isClient?: boolean
   /** It serves the AWS endpoint. */
   hasEndpoint?: boolean
-  /** Its metrics are at the AWS endpoint; else at a port of its own. */
+  /** Whether its metrics are served at the AWS endpoint rather than on a separate port. */
   hasMetricsAtEndpoint?: boolean
 
-  /** What its NATS user may do. */
+  /** The permissions of its NATS user. */
   rights: Omit<BusRights, 'name'>
   /** It connects to the NATS server of each zone, and sends each message through the receiver's zone. */
   isZoned?: boolean

@@ -30,7 +30,7 @@ import { busNameOf, type Service } from './service.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** A part that follows or publishes no logs needs no JetStream. `zones`: of each server, in their order. */
+/** A service that neither consumes nor publishes logs needs no JetStream. `zones`: the zone of each server, in order. */
 export const openBus = (
   service: Service,
   nats: NatsAccess,
@@ -61,7 +61,7 @@ const untilBusOpens = async (open: () => ReturnType<typeof openBus>, logger: Log
   }
 }
 
-/** The sockets of a part, by the variables that say where they are. */
+/** Reads the paths of a service's sockets from their variables. */
 const readSockets = (service: Service, environment: Environment): E.Either<string, ReadonlyMap<string, string>> => {
   const sockets = new Map<string, string>()
   for (const variable of Object.keys(service.sockets ?? {})) {
@@ -72,7 +72,7 @@ const readSockets = (service: Service, environment: Environment): E.Either<strin
   return E.right(sockets)
 }
 
-/** One that stands in each zone is started for the zone that `HSMLAB_ZONE` names. */
+/** A zonal service starts for the zone in `HSMLAB_ZONE`. */
 const serviceFor = (
   service: Service | ((zone: AvailabilityZone) => Service),
   environment: Environment,
@@ -193,10 +193,7 @@ const runService = async (
   return E.right({ endpoint, refused, stop: () => closeAll(closers) })
 }
 
-/**
- * Starts one part of the product over NATS, with the credentials in its own data folder. Left: why it did not start, in a
- * sentence.
- */
+/** Starts one service over NATS, with the credentials in its own data folder. Left: a one-sentence error message. */
 export const startService = async (
   named: Service | ((zone: AvailabilityZone) => Service),
   environment: Environment,

@@ -17,14 +17,14 @@ type Needs = Readonly<{
   gated: (serve: ByteServer) => ByteServer
 }>
 
-/** PKCS#11 programs and `cloudhsm-cli` in other containers and on other hosts: the same servers as at the sockets, over TLS. */
+/** Serves PKCS#11 programs and `cloudhsm-cli` in other containers and on other hosts over TLS, with the same servers as the sockets. */
 export const openTlsListener = async (
   { env }: Pick<ServiceHost, 'env'>,
   { host, port }: ListenAddress,
   { proxy, listenerKey, gated }: Needs,
 ): Promise<E.Either<StartFailure, Listening>> => {
   const storedKey = fromBase64(listenerKey.privateKey)
-  /** Clients that are configured for a cluster ask for it by its id. Others may ask for the name of a host. */
+  /** Clients that are configured for a cluster send its id as the server name. Other clients may send a host name. */
   const identity = async (name?: string): Promise<E.Either<string, TlsIdentity>> => {
     const certified = await proxy.certifyListener(ClusterIdCodec.is(name) ? name : undefined)
     return E.map(({ certificates }: ListenerIdentity) => ({

@@ -7,11 +7,11 @@ import type { VolumeDisks } from '@hsmlab/operator'
 const resultOf = <A, B>(outcome: Outcome<A>, view: (output: A) => B) =>
   E.isLeft(outcome) ? E.left({ code: outcome.left.code, message: outcome.left.message }) : E.right(view(outcome.right))
 
-/** Whole blocks: Node's own codec takes a tenth of the time. */
+/** Node's native base64 encoder is ten times faster for whole blocks. */
 const encoded = (bytes: Uint8Array): Base64 =>
   Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64') as Base64
 
-/** The disks of instances, for `hsmlab volume`. */
+/** The disks of EC2 instances, for `hsmlab volume`. */
 export const volumeDisks = (disk: Disk): VolumeDisks => ({
   volumeSize: async ({ volumeId }) => resultOf(disk.size(volumeId), (bytes) => ({ bytes })),
   readVolume: async ({ volumeId, offset, length }) =>

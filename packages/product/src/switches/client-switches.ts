@@ -7,9 +7,9 @@ export type ClientSwitch = Readonly<{
   tools: ReadonlyArray<ClientTool>
   /** Its name in the `options` of a settings file. */
   setting: keyof ClientOptions
-  /** The setting says that the switch is off. */
+  /** The setting is the negation of the switch. */
   isInverse?: true
-  /** The words that it takes, the default first. Without them it is on or off. */
+  /** The allowed values, the default first. Without them the switch is a boolean. */
   choices?: ReadonlyArray<string>
 }>
 
@@ -69,10 +69,10 @@ const SWITCHES = {
 
 export type SwitchName = keyof typeof SWITCHES
 
-/** The switches of the configure tools that a start can set. `summary` says what the value other than the default does. */
+/** The switches of the configure tools that a start can set. `summary` describes the effect of the non-default value. */
 export const CLIENT_SWITCHES = Object.entries(SWITCHES).map(
   ([name, own]): ClientSwitch & Readonly<{ name: SwitchName }> => ({ name: name as SwitchName, ...own }),
 )
 
-/** True, false, or one of the switch's `choices`. A switch without a value stays as the data folder has it. */
+/** True, false, or one of the switch's `choices`. A switch without a value keeps its setting in the data folder. */
 export type ClientSwitches = Readonly<Partial<Record<SwitchName, boolean | string | undefined>>>

@@ -14,7 +14,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 
-/** An environment variable for programs that use the product. */
+/** An environment variable for programs that use the instance. */
 export type Variable = Readonly<{ name: string; value: string }>
 
 type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
@@ -44,7 +44,7 @@ const isListening = async ({ hostname: host, port, protocol }: URL): Promise<boo
   }
 }
 
-/** The endpoint is printed also if it does not answer: without it, AWS's tools would call AWS. */
+/** The endpoint is printed even if it is unreachable: without it, AWS's tools would call the real AWS. */
 const endpointAt = async (own: string, { hostname: host }: URL, warn: Warn): Promise<string> => {
   const url = new URL(own)
   if (isLoopback(url.hostname)) url.hostname = host
@@ -56,7 +56,7 @@ const endpointAt = async (own: string, { hostname: host }: URL, warn: Warn): Pro
   return url.origin
 }
 
-/** What programs on this host need for a product on the network: addresses, and no paths. `published`: `HSMLAB_ENDPOINT`. */
+/** The variables for using a remote instance from this host. They have addresses, but no paths. `published`: `HSMLAB_ENDPOINT`. */
 export const remoteVariables = (remote: RemoteInstance, published: string | undefined, warn: Warn): Variables =>
   withControl(remote, async (control): Variables => {
     const [access, answer] = [remoteAccess(remote), await control.call('env', {})]
@@ -77,7 +77,7 @@ export const remoteVariables = (remote: RemoteInstance, published: string | unde
     ])
   })
 
-/** `HOST` or `HOST:PORT` in place of those of `own`. */
+/** Replaces the host, and optionally the port, of `own` with `HOST` or `HOST:PORT`. */
 const urlAt = (own: URL, host: string | undefined): string | undefined => {
   const named = host ?? (isLoopback(own.hostname) ? hostname() : own.hostname)
   const bracketed = isIP(named) === 6 ? `[${named}]` : named
@@ -85,7 +85,7 @@ const urlAt = (own: URL, host: string | undefined): string | undefined => {
   return URL.canParse(text) && !/[/@?#]/.test(named) ? new URL(text).origin : undefined
 }
 
-/** `hsmlab env --remote`: the three variables by which commands on another host reach this product. */
+/** `hsmlab env --remote`: the three variables with which commands on another host reach this instance. */
 export const variablesForOtherHosts = (product: ProductAddress, host: string | undefined, warn: Warn): Variables =>
   withControl(product, async (control): Variables => {
     const answer = await control.call('env', {})

@@ -1,9 +1,8 @@
 import { readFileIfAny } from '@hsmlab/adapter-node/local'
 
 /**
- * Terraform's provider asks S3 Control for the tags of buckets, at `ACCOUNT.HOST`. Where no such name leads to the endpoint, this
- * path makes the provider's SDK refuse the address, with the words upon which the provider asks S3 instead. Decision 31 has the
- * alternatives.
+ * Terraform's provider reads bucket tags from S3 Control, at `ACCOUNT.HOST`. If that name does not resolve to the endpoint, this path makes
+ * the provider's SDK reject the address, with an error text that makes the provider fall back to S3. Decision 31 has the alternatives.
  */
 const TO_S3 = [
   '/%25',
@@ -18,12 +17,12 @@ const textOf = (path: string): Promise<string> =>
     () => '',
   )
 
-/** Programs in Go read these two files. systemd-resolved answers for all names under `localhost`. */
+/** Go programs read these two files. systemd-resolved resolves all names under `localhost`. */
 export const resolvesAccounts = async (): Promise<boolean> =>
   /^nameserver\s+127\.0\.0\.53\b/m.test(await textOf('/etc/resolv.conf')) ||
   /^[^#\n]*\s\d{12}\.localhost\b/m.test(await textOf('/etc/hosts'))
 
-/** Where S3 Control is, beside the AWS endpoint. `isResolved`: `ACCOUNT.localhost` is this machine. */
+/** The URL of S3 Control for this AWS endpoint. `isResolved`: `ACCOUNT.localhost` resolves to this machine. */
 export const s3ControlUrl = (endpoint: string, isResolved: boolean): string | undefined => {
   if (!URL.canParse(endpoint)) return undefined
   const url = new URL(endpoint)

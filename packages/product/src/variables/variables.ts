@@ -5,7 +5,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { remoteVariables, type Variable, type Warn } from './remote-variables.ts'
 import { resolvesAccounts, s3ControlUrl } from './s3-control-url.ts'
 
-/** Adds the path of the PKCS#11 module beside this command, unless the product has named a shared one. */
+/** Adds the path of this installation's PKCS#11 module, unless the instance has named a shared module. */
 const moduleVariables = (others: ReadonlyArray<Variable>): ReadonlyArray<Variable> => {
   if (others.some(({ name }) => name === 'HSMLAB_PKCS11_MODULE')) return []
   const value = moduleForPrograms()
@@ -33,13 +33,13 @@ const productVariables = (product: ProductAddress, environment: Environment, war
     if (E.isLeft(answer)) return answer
     if (answer.right.warning !== undefined && !environment['HSMLAB_ENDPOINT']) warn(answer.right.warning)
     const own = asPublished(answer.right.variables, environment)
-    // It would override HSMLAB_DATA in later commands.
+    // An inherited HSMLAB_URL would override HSMLAB_DATA in later commands.
     const noUrl = (environment['HSMLAB_URL'] ?? '') === '' ? [] : [{ name: 'HSMLAB_URL', value: '' }]
     return E.right([...own, ...moduleVariables(own), ...noUrl])
   })
 }
 
-/** The variables for programs on this host that use the product. `isHttps`: they reach the AWS endpoint so. */
+/** The variables for programs on this host that use the instance. `isHttps`: they reach the AWS endpoint over HTTPS. */
 export const variablesOf = async (
   product: ProductAddress,
   environment: Environment = {},
