@@ -1,6 +1,6 @@
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 
-/** Calls of any AWS service, without a client for each. */
+/** Helpers that call any AWS service without an SDK client. */
 
 export type TrailRecord = Readonly<{
   eventName: string
@@ -30,7 +30,7 @@ export const callJson = async <Output = Readonly<Record<string, unknown>>>(
   return JSON.parse(body) as Output
 }
 
-/** Answers the XML. */
+/** Returns the XML response. */
 export const callQuery = async (endpoint: string, service: string, form: Record<string, string>): Promise<string> => {
   const headers = { ...signedFor(service), 'content-type': 'application/x-www-form-urlencoded' }
   const sent = new URLSearchParams(form).toString()
@@ -41,7 +41,7 @@ export const callQuery = async (endpoint: string, service: string, form: Record<
 
 type Page = Readonly<{ Events: ReadonlyArray<Readonly<{ CloudTrailEvent: string }>>; NextToken?: string }>
 
-/** The event history, the newest first. `asked`: more members of LookupEvents. */
+/** The event history, newest first. `asked`: additional members of the LookupEvents request. */
 export const history = async (endpoint: string, asked: object = {}): Promise<ReadonlyArray<TrailRecord>> => {
   const records: TrailRecord[] = []
   let NextToken: string | undefined

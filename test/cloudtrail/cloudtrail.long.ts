@@ -6,7 +6,7 @@ import { run } from '../support/run.ts'
 import { withTerraform } from '../support/terraform.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** As the provider's own documentation makes one, with a key. */
+/** The example trail from the provider's documentation, with a KMS key added. */
 const TRAIL = `
 provider "aws" {
   s3_use_path_style = true
@@ -98,7 +98,7 @@ resource "aws_cloudtrail" "audit" {
 }
 `
 
-test('Terraform makes a trail with its bucket and key, finds no drift, changes it, and destroys it', async (t) => {
+test('Terraform creates a trail with its bucket and key, finds no drift, changes it, and destroys it', async (t) => {
   const [prepared, aws] = [await withTerraform(t, '--empty'), requireTool(t, 'aws')]
   if (prepared === undefined || aws === undefined) return
   const { terraform, product, surroundings } = prepared

@@ -33,7 +33,7 @@ export const KINDS = [
   },
 ]
 
-/** The history goes back to before the last change of each log, as if a crash had come between each change and its event. */
+/** Rolls the history back to before the last change in each log. This simulates a crash between each change and its CloudTrail event. */
 export const recoversEachLog = async (
   t: ExecutionContext,
   home: Product,

@@ -5,7 +5,7 @@ import { KINDS, recoversEachLog } from './crashes-setup.ts'
 
 const idsIn = (text: string, pattern: RegExp): ReadonlyArray<string> => [...new Set(text.match(pattern))].sort()
 
-test('after kill -9 everything that was made has one event, and no event is of something that was not made', async (t) => {
+test('after kill -9, every created resource has exactly one event, and every event has its resource', async (t) => {
   const home = await startProduct(t, '--empty')
   let product: Running = home
   const before = (await Promise.all(KINDS.map(({ list }) => list(home.ready.endpoint)))).join()
@@ -28,5 +28,5 @@ test('after kill -9 everything that was made has one event, and no event is of s
   t.is((await home.hsmlab('audit', 'verify')).status, 0)
 })
 
-test('the events of changes are recovered from the log of each service, once', async (t) =>
+test('missing events are recovered exactly once from the log of each service', async (t) =>
   recoversEachLog(t, await startProduct(t, '--empty'), ['--empty']))

@@ -31,7 +31,7 @@ const clients = (t: ExecutionContext) => {
 
 const recordOf = ({ CloudTrailEvent }: Listed) => JSON.parse(CloudTrailEvent) as Readonly<Record<string, unknown>>
 
-test('aws cloudtrail lookup-events tells who used which key, and never what was encrypted', async (t) => {
+test('aws cloudtrail lookup-events shows who used which key, but never the plaintext', async (t) => {
   const tools = clients(t)
   if (tools === undefined) return
   const { kms, createKey, lookup, by } = tools
@@ -61,7 +61,7 @@ test('aws cloudtrail lookup-events tells who used which key, and never what was 
   for (const secret of [SECRET, made.Plaintext, made.CiphertextBlob]) t.false(everything.includes(secret))
 })
 
-test('the short target of SDK v3 and Terraform is taken too', async (t) => {
+test('the short X-Amz-Target of SDK v3 and Terraform is accepted', async (t) => {
   const scope = `Credential=000000000000/20260101/us-east-1/cloudtrail/aws4_request`
   const answer = await fetch(product.endpoint, {
     method: 'POST',
@@ -75,7 +75,7 @@ test('the short target of SDK v3 and Terraform is taken too', async (t) => {
   t.deepEqual([answer.status, await answer.json()], [200, { Trails: [] }])
 })
 
-test('the CLI follows the pages to the end', async (t) => {
+test('the AWS CLI paginates through all events', async (t) => {
   const made = clients(t)
   if (made === undefined) return
   const { createKey, lookup, by } = made
@@ -85,7 +85,7 @@ test('the CLI follows the pages to the end', async (t) => {
   t.is(new Set(found.map(({ EventId }) => EventId)).size, found.length)
 })
 
-test('passwords of key stores are not on record; a call of another account stands in that account', async (t) => {
+test("key store passwords are not recorded, and another account's call is recorded in that account", async (t) => {
   const made = clients(t)
   if (made === undefined) return
   const { command, lookup, by } = made

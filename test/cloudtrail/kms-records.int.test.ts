@@ -1,7 +1,7 @@
 import test from 'ava'
 import { type InProcessProduct, startInProcess } from '../aws-api/in-process.ts'
 
-/** What "Logging AWS KMS API calls with AWS CloudTrail" shows of each operation. */
+/** The expected records follow the examples in "Logging AWS KMS API calls with AWS CloudTrail". */
 
 type Members = Readonly<Record<string, unknown>>
 type Logged = Members & Readonly<{ eventName: string }>
@@ -30,7 +30,7 @@ const call = async (service: 'cloudtrail' | 'kms', operation: string, input: Mem
   return (await answer.json()) as Members
 }
 
-/** The record of the newest call of an operation; reads are there within 100 ms. */
+/** The record of an operation's latest call. Read-only calls are recorded within 100 ms. */
 const recordOf = async (operation: string): Promise<Logged> => {
   const LookupAttributes = [{ AttributeKey: 'EventName', AttributeValue: operation }]
   for (;;) {
@@ -48,7 +48,7 @@ const makeKey = async (input: Members = {}): Promise<Readonly<{ KeyId: string; A
 const ofKey = (ARN: string) => ({ accountId: ACCOUNT, type: 'AWS::KMS::Key', ARN })
 const TEXT = Buffer.from('a secret').toString('base64')
 
-test('CreateKey shows its defaults and the new key', async (t) => {
+test('the record of CreateKey has the default parameters and the new key', async (t) => {
   const { Arn, KeyId } = await makeKey({ Description: 'orders', Tags: [{ TagKey: 'team', TagValue: 'a' }] })
   const record = await recordOf('CreateKey')
   t.like(record, {
@@ -68,7 +68,7 @@ test('CreateKey shows its defaults and the new key', async (t) => {
   t.regex(JSON.stringify(record), /"creationDate":"[A-Z][a-z]{2} \d{1,2}, \d{4}, \d{1,2}:\d\d:\d\d [AP]M"/)
 })
 
-test('uses of a key show the key and its context, and nothing that was sealed or opened', async (t) => {
+test('records of key usage have the key and the encryption context, but no plaintext or ciphertext', async (t) => {
   const { Arn, KeyId } = await makeKey()
   const EncryptionContext = { order: '7' }
   const sealed = await call('kms', 'Encrypt', { KeyId, Plaintext: TEXT, EncryptionContext, GrantTokens: ['token'] })
@@ -101,7 +101,7 @@ test('uses of a key show the key and its context, and nothing that was sealed or
   t.like(await recordOf('GenerateRandom'), { requestParameters: null, resources: [] })
 })
 
-test('changes of a key, its grants and its aliases', async (t) => {
+test('changes to a key, its grants and its aliases are recorded as on AWS', async (t) => {
   const { Arn, KeyId } = await makeKey()
   await call('kms', 'CreateAlias', { AliasName: 'alias/orders', TargetKeyId: KeyId })
   const resources = [ofKey(Arn), ofKey(`${KEYS}:alias/orders`)]

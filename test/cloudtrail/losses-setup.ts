@@ -7,10 +7,13 @@ import { sharedOwner } from '../support/shared-product.ts'
 
 export const remove = (path: string): Promise<void> => rm(path, { recursive: true })
 
-/** What happens to the history, how it is done, and what hsmlab says of it. `older`: a copy of the folder from before the last calls. */
+/**
+ * A description of the damage, a function that causes it, and the message that hsmlab must print. `older`: a copy of the folder from before
+ * the last calls.
+ */
 type Damage = readonly [string, (folder: string, older: string) => Promise<unknown>, RegExp]
 
-/** A stopped product with calls from two starts. The last call changed nothing, so that no other log tells of it. */
+/** A stopped instance with calls from two runs. The last call is read-only, so no other log has a trace of it. */
 export const shareSound = (test: TestFn): (() => Promise<Home>) => {
   const owner = sharedOwner(test)
   const make = async (): Promise<Home> => {
@@ -28,10 +31,10 @@ export const shareSound = (test: TestFn): (() => Promise<Home>) => {
   return () => (sound ??= make())
 }
 
-/** One test for each damage. */
+/** Declares one test for each kind of damage. */
 export const damageTests = (test: TestFn, sound: () => Promise<Home>, damages: ReadonlyArray<Damage>): void => {
   for (const [what, damage, told] of damages) {
-    test.serial(`when the history ${what}, up, status and audit verify say so for good`, async (t) => {
+    test.serial(`when the history ${what}, up, status and audit verify report the loss permanently`, async (t) => {
       const kept = await sound()
       const home = await makeHome(t)
       t.teardown(() => home.hsmlab('down'))

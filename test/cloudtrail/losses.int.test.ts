@@ -26,7 +26,7 @@ test.serial('a second loss does not hide the first', async (t) => {
   }
 })
 
-test.serial('audit verify names the log of a service whose folder is gone', async (t) => {
+test.serial("audit verify reports a service's log whose folder is missing", async (t) => {
   const home = await makeHome(t)
   await cp((await sound()).data, home.data, { recursive: true })
   await remove(join(home.data, 'kms'))
@@ -35,7 +35,7 @@ test.serial('audit verify names the log of a service whose folder is gone', asyn
   t.regex(text, /^kms {2}NOT INTACT\n {2}There is no log of kms here/m)
 })
 
-test('the audit records of a deleted HSM are named as lost when the audit log is removed', async (t) => {
+test('the audit records of a deleted HSM are reported as lost when the audit log is removed', async (t) => {
   const home = await startProduct(t)
   const [cluster] = (await home.status()).clusters
   const HsmId = cluster?.hsms[0]?.hsmId

@@ -12,7 +12,7 @@ const by = (AttributeKey: string, AttributeValue: string): object => ({
   LookupAttributes: [{ AttributeKey, AttributeValue }],
 })
 
-/** The names of the changes that are found, the oldest first. Changes are on record when they are answered. */
+/** The event names of the matching changes, oldest first. A change is recorded before its call returns. */
 const changes = async (key: string, value: string): Promise<ReadonlyArray<string>> => {
   const found = await history((await product()).ready.endpoint, by(key, value))
   return found.flatMap(({ eventName, readOnly }) => (readOnly ? [] : [eventName])).toReversed()
@@ -87,7 +87,7 @@ test('trails, clusters and databases are found by their names, also in refused c
   t.deepEqual(await changes('ResourceName', 'sales'), ['PauseCluster'])
 })
 
-/** The log files of a trail that selects the operation ListObjectsV2, after such a call. */
+/** Calls ListObjectsV2, and returns the log files of a trail that selects this operation. */
 const delivered = async (endpoint: string): Promise<string> => {
   const s3 = s3At(endpoint)
   const [logs, Bucket] = [await bucketWith(s3), await bucketWith(s3)]
@@ -112,7 +112,7 @@ const delivered = async (endpoint: string): Promise<string> => {
   return until(read, (text) => text.includes('"DeleteObject"'))
 }
 
-test("a trail that selects an operation gets its events under CloudTrail's name, but not in strict mode", async (t) => {
+test("a trail that selects by operation name receives the events under CloudTrail's event name, except in strict mode", async (t) => {
   const [usual, strict] = await Promise.all([product(), startProduct(t, '--empty', '--strict')])
   t.regex(await delivered(usual.ready.endpoint), /"eventName":"ListObjects"/)
   t.notRegex(await delivered(strict.ready.endpoint), /ListObjects/)

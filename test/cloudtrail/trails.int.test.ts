@@ -51,7 +51,7 @@ test.after.always(async () => {
 
 type Members = Readonly<Record<string, unknown>>
 
-/** A call in AWS JSON. The AWS CLI takes a second for each: only what it is to prove goes through it. */
+/** A direct AWS JSON call. The AWS CLI takes a second per call, so the tests use it only where the CLI itself matters. */
 const json = async (service: 'cloudtrail' | 'kms', operation: string, input: Members = {}): Promise<Members> => {
   const target = service === 'kms' ? 'TrentService' : 'CloudTrail_20131101'
   const scope = `Credential=${ACCOUNT}/20260101/us-east-1/${service}/aws4_request`
@@ -75,7 +75,7 @@ const storage = (): S3Client =>
     credentials: { accessKeyId: ACCOUNT, secretAccessKey: 'x' },
   })
 
-/** A call that stands in the files of trails under this description. */
+/** Creates a key. The description identifies the call in a trail's log files. */
 const createKey = async (Description: string): Promise<string> => {
   const { KeyMetadata } = (await json('kms', 'CreateKey', { Description })) as Readonly<{
     KeyMetadata: { Arn: string }
@@ -88,7 +88,7 @@ const makeBucket = async (Bucket: string): Promise<void> => {
   await storage().send(new PutBucketPolicyCommand({ Bucket, Policy: bucketPolicy(Bucket) }))
 }
 
-/** With a bucket of its name. */
+/** Creates a trail and a bucket with the same name. */
 const makeTrail = async (Name: string, more: Members = {}): Promise<void> => {
   await makeBucket(Name)
   await json('cloudtrail', 'CreateTrail', { Name, S3BucketName: Name, EnableLogFileValidation: true, ...more })
@@ -100,7 +100,7 @@ const keysIn = async (Bucket: string, kind: string): Promise<ReadonlyArray<strin
   return Contents.map(({ Key = '' }) => Key).filter((key) => key.includes(`/${kind}/`) && key.endsWith('.gz'))
 }
 
-/** All log files together. */
+/** The concatenated text of all log files. */
 const logged = async (Bucket: string): Promise<string> => {
   const texts: string[] = []
   for (const Key of await keysIn(Bucket, 'CloudTrail')) {
@@ -118,7 +118,7 @@ const remove = async (Bucket: string, Key: string): Promise<void> => {
 }
 
 test.serial(
-  'aws cloudtrail validate-logs accepts the files, also after kill -9, and names what was changed',
+  'aws cloudtrail validate-logs accepts the files after kill -9, and reports files that were tampered with',
   async (t) => {
     const aws = requireTool(t, 'aws')
     if (aws === undefined) return
@@ -157,7 +157,7 @@ test.serial(
     t.true(found.text.includes(`${changed}\tINVALID: hash value doesn't match`), found.text)
     t.true(found.text.includes(`${removed}\tINVALID: not found`), found.text)
 
-    // Validation calls the endpoint, and so makes another digest. The last one has no other that names it.
+    // Validation calls the endpoint, which causes another digest. No other digest references the last one.
     const [first = '', second = ''] = await until(
       () => keysIn('audit', 'CloudTrail-Digest'),
       (keys) => keys.length > 2,
@@ -170,41 +170,44 @@ test.serial(
   },
 )
 
-test.serial('a trail under a KMS key needs the key’s permission, and waits while the key is disabled', async (t) => {
-  const KeyId = await createKey('for the trail')
-  await makeBucket('other')
-  const refused = await json('cloudtrail', 'CreateTrail', { Name: 'other', S3BucketName: 'other', KmsKeyId: KeyId })
-  t.is(refused['__type'], 'InsufficientEncryptionPolicyException')
+test.serial(
+  'a trail with a KMS key needs permission in the key policy, and pauses delivery while the key is disabled',
+  async (t) => {
+    const KeyId = await createKey('for the trail')
+    await makeBucket('other')
+    const refused = await json('cloudtrail', 'CreateTrail', { Name: 'other', S3BucketName: 'other', KmsKeyId: KeyId })
+    t.is(refused['__type'], 'InsufficientEncryptionPolicyException')
 
-  const Statement = [
-    { Effect: 'Allow', Principal: { AWS: `arn:aws:iam::${ACCOUNT}:root` }, Action: 'kms:*', Resource: '*' },
-    { Effect: 'Allow', Principal: service, Action: 'kms:GenerateDataKey*', Resource: '*' },
-  ]
-  await json('kms', 'PutKeyPolicy', { KeyId, Policy: JSON.stringify({ Version: '2012-10-17', Statement }) })
-  await makeTrail('sealed', { KmsKeyId: KeyId })
-  t.deepEqual(
-    (await historyOf(home, KeyId)).dependants.filter(({ kind }) => kind === 'trail'),
-    [{ kind: 'trail', name: arnOf('sealed') }],
-  )
-  await createKey('while it works')
-  await until(
-    () => logged('sealed'),
-    (text) => text.includes('while it works'),
-  )
+    const Statement = [
+      { Effect: 'Allow', Principal: { AWS: `arn:aws:iam::${ACCOUNT}:root` }, Action: 'kms:*', Resource: '*' },
+      { Effect: 'Allow', Principal: service, Action: 'kms:GenerateDataKey*', Resource: '*' },
+    ]
+    await json('kms', 'PutKeyPolicy', { KeyId, Policy: JSON.stringify({ Version: '2012-10-17', Statement }) })
+    await makeTrail('sealed', { KmsKeyId: KeyId })
+    t.deepEqual(
+      (await historyOf(home, KeyId)).dependants.filter(({ kind }) => kind === 'trail'),
+      [{ kind: 'trail', name: arnOf('sealed') }],
+    )
+    await createKey('while it works')
+    await until(
+      () => logged('sealed'),
+      (text) => text.includes('while it works'),
+    )
 
-  const status = () => json('cloudtrail', 'GetTrailStatus', { Name: 'sealed' })
-  await json('kms', 'DisableKey', { KeyId })
-  await createKey('while it is disabled')
-  await until(status, ({ LatestDeliveryError: error }) => error === 'KMS.DisabledException')
-  await json('kms', 'EnableKey', { KeyId })
-  await until(
-    () => logged('sealed'),
-    (text) => text.includes('while it is disabled'),
-  )
-  t.is((await status())['LatestDeliveryError'], undefined)
-})
+    const status = () => json('cloudtrail', 'GetTrailStatus', { Name: 'sealed' })
+    await json('kms', 'DisableKey', { KeyId })
+    await createKey('while it is disabled')
+    await until(status, ({ LatestDeliveryError: error }) => error === 'KMS.DisabledException')
+    await json('kms', 'EnableKey', { KeyId })
+    await until(
+      () => logged('sealed'),
+      (text) => text.includes('while it is disabled'),
+    )
+    t.is((await status())['LatestDeliveryError'], undefined)
+  },
+)
 
-test.serial('calls about single objects stand in trails that select them, not in the event history', async (t) => {
+test.serial('object-level calls appear in trails that select them, but not in the event history', async (t) => {
   await makeTrail('data')
   await storage().send(new CreateBucketCommand({ Bucket: 'orders' }))
   const DataResources = [{ Type: 'AWS::S3::Object', Values: ['arn:aws:s3:::orders/'] }]
@@ -220,7 +223,7 @@ test.serial('calls about single objects stand in trails that select them, not in
   t.deepEqual(await json('cloudtrail', 'LookupEvents', { LookupAttributes: [attribute] }), { Events: [] })
 })
 
-test.serial('the deletion of a key at its date is an event of KMS itself', async (t) => {
+test.serial('the scheduled deletion of a key is recorded as a service event of KMS', async (t) => {
   const KeyId = await createKey('to be deleted')
   await json('kms', 'ScheduleKeyDeletion', { KeyId, PendingWindowInDays: 7 })
   await home.hsmlab('clock', 'forward', '8d')

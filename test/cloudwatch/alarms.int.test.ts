@@ -8,10 +8,10 @@ import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import { firesAndClears, optionsOf, unhealthy } from './alarms-setup.ts'
 
-/** Wide enough for the jumps of the Region's time in these tests. */
+/** A time range that covers the clock jumps in these tests. */
 const around = () => ({ StartTime: new Date(Date.now() - 3_600_000), EndTime: new Date(Date.now() + 3_600_000) })
 
-test('an alarm fires while a zone is dead and clears afterwards, and alarms and data outlast kill -9', async (t) => {
+test('an alarm fires while a zone is down and then clears, and alarms and data survive kill -9', async (t) => {
   const product = await startProduct(t)
   await firesAndClears(t, product)
   const MetricData = [{ MetricName: 'Orders', Value: 7 }]
@@ -35,7 +35,7 @@ test('an alarm fires while a zone is dead and clears afterwards, and alarms and 
   await succeeds(t, product, 'replay', '--verify')
 })
 
-test('both AWS CLIs list the metrics of the HSMs and put alarms, whose flaws are findings', async (t) => {
+test('both AWS CLIs list HSM metrics and put alarms, and defective alarms are reported as findings', async (t) => {
   if (!hasTools(t, 'aws', 'aws logs tail')) return
   const product = await startProduct(t)
   const clusterId = (await product.status()).clusters[0]?.clusterId ?? ''
@@ -62,7 +62,7 @@ test('both AWS CLIs list the metrics of the HSMs and put alarms, whose flaws are
   t.notRegex(text, /hsm-lost/)
 })
 
-test('a metric filter counts the failed logins after it, once also across a restart, and feeds an alarm', async (t) => {
+test('a metric filter counts each later failed login once, even across a restart, and triggers an alarm', async (t) => {
   if (!hasTools(t, 'aws')) return
   const product = await startProduct(t)
   const group = ['--log-group-name', `/aws/cloudhsm/${(await product.status()).clusters[0]?.clusterId}`]
@@ -118,7 +118,7 @@ test('KMS counts successful and throttled calls by key', async (t) => {
   await succeeds(t, product, 'chaos', 'aws', 'kms:Encrypt', '--error', 'ThrottlingException')
   await t.throwsAsync(kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext }), { name: 'ThrottlingException' })
 
-  // A read right after a collection does not collect again, and lacks the calls since.
+  // A read directly after a collection does not collect again, so it can miss the latest calls.
   const Metrics = await until(
     async () => (await cloudwatch.listMetrics({ Namespace: 'AWS/KMS' })).Metrics ?? [],
     (listed) => listed.some(({ MetricName }) => MetricName === 'CloudHSMKeyStoreThrottle'),

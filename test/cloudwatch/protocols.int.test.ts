@@ -44,7 +44,7 @@ const ALARM: PutMetricAlarmInput = {
 
 for (const [title, protocol, account] of PROTOCOLS) {
   const credentials = { accessKeyId: account, secretAccessKey: 'any' }
-  // The SDK compresses large bodies, but over CBOR it then sends the length that they had before.
+  // The SDK compresses large bodies, but over CBOR it then sends the uncompressed length.
   const disableRequestCompression = title === 'CBOR'
   const client = new CloudWatch({
     endpoint: product.endpoint,
@@ -84,7 +84,7 @@ for (const [title, protocol, account] of PROTOCOLS) {
     t.deepEqual((await client.listMetrics({ Dimensions: last.Dimensions })).Metrics, [last])
   })
 
-  test(`over ${title}, an alarm is described with every member that was put`, async (t) => {
+  test(`over ${title}, DescribeAlarms returns every member that was put`, async (t) => {
     const Tags = [{ Key: 'team', Value: 'blue' }]
     const AlarmNames = [ALARM.AlarmName!]
     await client.putMetricAlarm({ ...ALARM, Tags })
@@ -119,7 +119,7 @@ for (const [title, protocol, account] of PROTOCOLS) {
   })
 }
 
-test('a body that is damaged, or too large when it is decompressed, is refused with the cause', async (t) => {
+test('a compressed body that is corrupt or expands beyond the limit is rejected with the reason', async (t) => {
   const send = async (body: Uint8Array, more = {}) => {
     const headers = {
       ...signedFor('monitoring'),

@@ -36,7 +36,7 @@ const putAlarms = async ({ ready: { endpoint } }: Product): Promise<void> => {
   }
 }
 
-/** The fault is shorter than the controller needs to miss an HSM. */
+/** The fault ends before the controller can detect the HSM's failure. */
 const RIGHT = `name: alarms
 duration: 2s
 load: [{ name: signers, kind: sign-p256, rate: 5/s }]
@@ -62,7 +62,7 @@ const passes = (t: ExecutionContext, { assertions }: Report): void =>
     [],
   )
 
-test.serial('a scenario shows which alarms fire and clear, and says why the wrong ones fail', async (t) => {
+test.serial('a scenario reports which alarms fire and clear, and explains why defective alarms fail', async (t) => {
   const product = await startProduct(t)
   await putAlarms(product)
   const junit = product.file('junit.xml')
@@ -97,20 +97,23 @@ test.serial('a scenario shows which alarms fire and clear, and says why the wron
   )
 })
 
-test.serial('at the URL of a product over NATS a scenario moves the time only when it is allowed to', async (t) => {
-  const product = await startOverNats(t)
-  if (product === undefined) return
-  await putAlarms(product)
-  await writeFile(product.file('alarms.yaml'), RIGHT)
-  const { HSMLAB_API_URL: HSMLAB_URL, HSMLAB_API_TOKEN } = product.env
-  const options = { cwd: product.folder, env: { ...process.env, HSMLAB_URL, HSMLAB_API_TOKEN } }
-  const chaosRun = (...args: ReadonlyArray<string>) =>
-    run(NODE, [bin('hsmlab'), 'chaos', 'run', 'alarms.yaml', ...args], options)
+test.serial(
+  'a scenario run against the URL of an instance over NATS advances the clock only with permission',
+  async (t) => {
+    const product = await startOverNats(t)
+    if (product === undefined) return
+    await putAlarms(product)
+    await writeFile(product.file('alarms.yaml'), RIGHT)
+    const { HSMLAB_API_URL: HSMLAB_URL, HSMLAB_API_TOKEN } = product.env
+    const options = { cwd: product.folder, env: { ...process.env, HSMLAB_URL, HSMLAB_API_TOKEN } }
+    const chaosRun = (...args: ReadonlyArray<string>) =>
+      run(NODE, [bin('hsmlab'), 'chaos', 'run', 'alarms.yaml', ...args], options)
 
-  const refused = await chaosRun()
-  t.is(refused.status, 2)
-  t.regex(refused.text, /cannot be undone.*--move-time/)
-  const allowed = await chaosRun('--move-time')
-  t.is(allowed.status, 0, allowed.text)
-  passes(t, JSON.parse(await readFile(product.file('hsmlab-reports/alarms.json'), 'utf8')) as Report)
-})
+    const refused = await chaosRun()
+    t.is(refused.status, 2)
+    t.regex(refused.text, /cannot be undone.*--move-time/)
+    const allowed = await chaosRun('--move-time')
+    t.is(allowed.status, 0, allowed.text)
+    passes(t, JSON.parse(await readFile(product.file('hsmlab-reports/alarms.json'), 'utf8')) as Report)
+  },
+)

@@ -72,7 +72,7 @@ const arnOf = (name: Name, account = ACCOUNT): string => `arn:aws:iam::${account
 const byIdentity =
   /^User: arn:aws:iam::111122223333:user\/\w+ is not authorized to perform: kms:\w+ on resource: .* because no identity-based policy allows the kms:\w+ action$/
 
-test('identity policies decide by the conditions of KMS', async (t) => {
+test('identity policies can use the condition keys of KMS', async (t) => {
   const { as, denied, KeyId } = await start(t)
   const [owner, clerk, tidy] = [as('owner'), as('clerk'), as('tidy')]
   const seal = async (EncryptionContext: Record<string, string>): Promise<kms.DecryptCommand> => {
@@ -103,7 +103,7 @@ test('identity policies decide by the conditions of KMS', async (t) => {
   t.is(scheduled.KeyState, 'PendingDeletion')
 })
 
-test('a key policy decides alone where it does not trust its account, and its Deny is the last word', async (t) => {
+test('a key policy that does not trust its account overrides identity policies, and its Deny always wins', async (t) => {
   const { as, denied, KeyId } = await start(t)
   const [owner, nobody] = [as('owner'), as('nobody')]
   const put = (...Statement: ReadonlyArray<object>) =>
@@ -126,7 +126,7 @@ test('a key policy decides alone where it does not trust its account, and its De
   await denied(nobody.send(encrypt()), /with an explicit deny in a resource-based policy$/)
 })
 
-test('a grant lets a user do what no policy allows, within its constraints and until it is retired', async (t) => {
+test('a grant allows operations without a policy, within its constraints and until it is retired', async (t) => {
   const { as, denied, KeyId } = await start(t)
   const [owner, nobody] = [as('owner'), as('nobody')]
   const grant = await owner.send(
@@ -162,6 +162,6 @@ test('another account needs the key policy and a policy of its own', async (t) =
   await owner.send(new kms.PutKeyPolicyCommand({ KeyId, Policy }))
   t.is((await guest.send(encrypt())).KeyId, KeyId)
   await denied(visitor.send(encrypt()), /user\/visitor is not authorized to perform: kms:Encrypt/)
-  // Even with kms:* these stay with the key's own account.
+  // Even with kms:*, only the key's own account may call these operations.
   await denied(guest.send(new kms.DisableKeyCommand({ KeyId })), /is not authorized to perform: kms:DisableKey/)
 })

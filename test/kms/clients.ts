@@ -18,10 +18,10 @@ type Body = Readonly<Record<string, unknown>>
 type Response = { statusCode: number; body: Readable }
 type Seen = Readonly<{ operation: string; status: number; body: Body }>
 
-/** An error is one that the operation knows, with its status. */
+/** Checks a response against the model. An error must be declared by the operation, and have the declared status. */
 const faultsOf = (model: ServiceModel, { operation, status, body }: Seen): ReadonlyArray<string> => {
   const known = model.operations[operation]
-  // Newer than botocore.
+  // The operation is newer than botocore's model.
   if (known === undefined) return []
   const { __type: error, ...members } = body
   if (error === undefined) return known.output === undefined ? [] : deviations(model, known.output, members)
@@ -32,7 +32,7 @@ const faultsOf = (model: ServiceModel, { operation, status, body }: Seen): Reado
   return status === expected ? [] : [`${JSON.stringify(error)} has the status ${status}`]
 }
 
-/** AWS's SDK, which holds every answer against the model before it reads it. */
+/** An AWS SDK client that validates every response against the model before parsing it. */
 export const checkedClient = (
   t: Pick<ExecutionContext, 'deepEqual'>,
   endpoint: string,

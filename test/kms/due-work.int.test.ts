@@ -7,7 +7,7 @@ import { checkedClient, importInto } from './clients.ts'
 const HELLO = Buffer.from('hello')
 const DAY_MILLIS = 86_400_000
 
-test('hsmlab clock forward rotates keys and ends imported material on their days', async (t) => {
+test('hsmlab clock forward rotates keys and expires imported material on the due dates', async (t) => {
   const home = await makeHome(t)
   const { ready } = await up(t, home, '--empty')
   const client = checkedClient(t, ready.endpoint, undefined)
@@ -48,7 +48,7 @@ test('hsmlab clock forward rotates keys and ends imported material on their days
   t.is((await encrypt(imported)).KeyId, imported)
 })
 
-test('a disabled key is not rotated, and makes up for it once when it is enabled', async (t) => {
+test('a disabled key is not rotated, and catches up with one rotation when it is enabled', async (t) => {
   const home = await makeHome(t)
   const client = checkedClient(t, (await up(t, home, '--empty')).ready.endpoint, undefined)
   const KeyId = (await client.send(new kms.CreateKeyCommand({}))).KeyMetadata?.Arn

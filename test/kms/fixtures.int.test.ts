@@ -33,7 +33,7 @@ kms:
 ${indented(PEM, 6)}
 `
 
-test('fixtures are there after every start, and a second start changes nothing', async (t) => {
+test('fixtures exist after every start, and a restart does not change them', async (t) => {
   const home = await makeHome(t)
   const path = home.file('fixtures.yaml')
   await writeFile(path, FILE)
@@ -87,7 +87,7 @@ buckets:
   - { name: invoices, kmsKey: alias/drawn, versioning: true }
 `
 
-test('keys without material and ids, keys in the key store and buckets are made once', async (t) => {
+test('fixture keys without material or ids, key store keys and buckets are created only once', async (t) => {
   const [home, elsewhere] = [await makeHome(t), await makeHome(t)]
   const path = home.file('fixtures.yaml')
   await writeFile(path, WITHOUT_IDS)
@@ -132,7 +132,7 @@ test('keys without material and ids, keys in the key store and buckets are made 
   await programs.openssl('dgst', '-sha256', '-verify', await programs.exportKey('0a'), '-signature', 'signature', path)
 })
 
-test('material of the wrong length is told what its spec takes', async (t) => {
+test('the error for key material of the wrong length states the length that the key spec requires', async (t) => {
   const home = await makeHome(t)
   await writeFile(home.file('short.yaml'), `kms: [{ alias: alias/short, material: ${'ab'.repeat(16)} }]`)
   const { text } = await home.hsmlab('up', '--empty', '--port', '0', '--no-console', '--fixtures', 'short.yaml')

@@ -9,7 +9,7 @@ import { checkedClient } from './clients.ts'
 const ID = '11112222-3333-4444-5555-666677778888'
 const MATERIAL = Buffer.alloc(32, 7)
 
-test('two products with the same fixtures decrypt the ciphertexts of each other', async (t) => {
+test("two instances with the same fixtures decrypt each other's ciphertexts", async (t) => {
   const home = await makeHome(t)
   const path = home.file('fixtures.json')
   await writeFile(
@@ -25,7 +25,7 @@ test('two products with the same fixtures decrypt the ciphertexts of each other'
   t.is(Buffer.from(opened?.Plaintext ?? []).toString(), 'hello')
 })
 
-test('over NATS a start has its mode, its switches, its keys in the key store and its buckets', async (t) => {
+test('an instance over NATS applies its mode, switches, key store keys and buckets at startup', async (t) => {
   const path = (await makeHome(t)).file('fixtures.yaml')
   await writeFile(path, '{ kms: [{ alias: alias/orders, origin: AWS_CLOUDHSM }], buckets: [uploads] }')
   const product = await startOverNats(t, '--mode', 'NON_FIPS', '--copy-object', '--fixtures', path)

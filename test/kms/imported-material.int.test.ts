@@ -35,7 +35,7 @@ const importedKey = async (MultiRegion: boolean) => {
   }
 }
 
-test('a rotated key needs all of its materials, and ends with the first that expires', async (t) => {
+test('a rotated key needs all its materials, and becomes unusable when any of them expires', async (t) => {
   const { home, KeyId, firstId, described } = await importedKey(false)
   const { KeyMaterialId: secondId } = await importInto(home, KeyId, SECOND, NEW)
   await home.rotateKeyOnDemand({ KeyId })
@@ -52,7 +52,7 @@ test('a rotated key needs all of its materials, and ends with the first that exp
   t.is(Rotations?.[0]?.KeyMaterialDescription, 'first')
 })
 
-test('one material waits for a rotation, until it is deleted', async (t) => {
+test('only one material can be pending rotation, until it is deleted', async (t) => {
   const { home, KeyId, described, materials } = await importedKey(false)
   await t.throwsAsync(home.rotateKeyOnDemand({ KeyId }), INVALID_STATE)
   const { KeyMaterialId } = await importInto(home, KeyId, SECOND, NEW)
@@ -63,7 +63,7 @@ test('one material waits for a rotation, until it is deleted', async (t) => {
   await t.notThrowsAsync(importInto(home, KeyId, THIRD, NEW))
 })
 
-test('the type and the id of an import must fit its material', async (t) => {
+test('the import type and the material id must match the imported material', async (t) => {
   const { home, KeyId, firstId: KeyMaterialId } = await importedKey(false)
   await t.throwsAsync(importInto(home, KeyId, FIRST, NEW), INCORRECT)
   await t.throwsAsync(importInto(home, KeyId, FIRST, { KeyMaterialId: 'a'.repeat(64) }), INCORRECT)
@@ -74,7 +74,7 @@ test('the type and the id of an import must fit its material', async (t) => {
   await t.throwsAsync(home.replicateKey({ KeyId: empty, ReplicaRegion: 'eu-west-1' }), INVALID_STATE)
 })
 
-test('a new replica needs every material of its primary key, in any order, and takes no other', async (t) => {
+test('a new replica needs every material of its primary key, in any order, and rejects other material', async (t) => {
   const { home, away, KeyId, described, materials } = await importedKey(true)
   const { CiphertextBlob } = await home.encrypt({ KeyId, Plaintext })
   const { KeyMaterialId: secondId } = await importInto(home, KeyId, SECOND, NEW)

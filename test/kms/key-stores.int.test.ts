@@ -37,7 +37,7 @@ const describe = async ({ client }: Lab, CustomKeyStoreId: string): Promise<kms.
   return CustomKeyStores?.[0] ?? {}
 }
 
-/** The state in which a connection or its end comes to rest. */
+/** Connects a key store, and returns its final connection state. */
 const connect = async (lab: Lab, CustomKeyStoreId: string): Promise<string> => {
   await lab.client.send(new kms.ConnectCustomKeyStoreCommand({ CustomKeyStoreId }))
   const store = await until(

@@ -3,7 +3,7 @@ import test from 'ava'
 import { makeHome } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 
-test('a scenario breaks the key store of KMS, and sees it work again', async (t) => {
+test('a scenario breaks a KMS custom key store and verifies that it recovers', async (t) => {
   const home = await makeHome(t)
   const file = join(root, 'chaos/kms-user-missing.yaml')
   const { status, text } = await home.hsmlab('chaos', 'run', file, '--fresh', '--report', home.folder)

@@ -45,7 +45,7 @@ const refused = async (t: ExecutionContext, call: Promise<unknown>, name: string
   if (message !== undefined) t.regex(error?.message ?? '', message)
 }
 
-test('a symmetric key encrypts, and its ciphertext names it and binds its encryption context', async (t) => {
+test('the ciphertext of a symmetric key identifies the key and is bound to its encryption context', async (t) => {
   const client = clientFor(t)
   const { Arn: arn = '', KeyId: id = '' } = await create(client, { Description: 'first' })
   const EncryptionContext = { order: '7', name: 'Käthe' }
@@ -166,7 +166,7 @@ test('RSA keys decrypt what OpenSSL encrypted', async (t) => {
   await refused(t, client.send(symmetric), 'InvalidKeyUsageException', /incompatible with key spec RSA_2048/)
 })
 
-test('keys agree on a secret with OpenSSL, and make the MACs that it makes', async (t) => {
+test('shared secrets and MACs match those that OpenSSL computes', async (t) => {
   const client = clientFor(t)
   const { KeyId } = await create(client, { KeySpec: 'ECC_NIST_P384', KeyUsage: 'KEY_AGREEMENT' })
   const { PublicKey } = await client.send(new kms.GetPublicKeyCommand({ KeyId }))
@@ -189,7 +189,7 @@ test('keys agree on a secret with OpenSSL, and make the MACs that it makes', asy
   await refused(t, client.send(wrong), 'KMSInvalidMacException')
 })
 
-test('imported material is used, deleted, and only the same comes back', async (t) => {
+test('after imported material is deleted, only the same material can be imported again', async (t) => {
   const client = clientFor(t)
   const { KeyId, KeyState } = await create(client, { Origin: 'EXTERNAL' })
   t.is(KeyState, 'PendingImport')
@@ -280,7 +280,7 @@ test('a rotated key decrypts what it encrypted before', async (t) => {
   await refused(t, client.send(unfit), 'UnsupportedOperationException')
 })
 
-test('of several faults, the one that AWS names is named', async (t) => {
+test('a request with several errors gets the error that AWS reports first', async (t) => {
   const client = clientFor(t)
   const { KeyId } = await create(client)
   const { CiphertextBlob } = await client.send(new kms.EncryptCommand({ KeyId, Plaintext: HELLO }))
@@ -292,7 +292,7 @@ test('of several faults, the one that AWS names is named', async (t) => {
   await refused(t, client.send(new kms.RotateKeyOnDemandCommand({ KeyId: mac.KeyId })), 'DisabledException')
 })
 
-test('a multi-Region key opens in one Region what it sealed in another', async (t) => {
+test('a multi-Region key decrypts in one Region what it encrypted in another', async (t) => {
   const [east, west] = [clientFor(t), clientFor(t, { region: 'us-west-2' })]
   const { KeyId = '', MultiRegionConfiguration } = await create(east, { MultiRegion: true })
   t.regex(KeyId, /^mrk-[0-9a-f]{32}$/)
@@ -402,7 +402,7 @@ test('states, policies, tags, aliases, grants and key pairs', async (t) => {
   await refused(t, client.send(new kms.ListKeysCommand({ Marker: 'x' })), 'InvalidMarkerException')
 })
 
-test("the ARN of another account's managed alias makes no key in either account", async (t) => {
+test("using the ARN of another account's managed alias creates no key in either account", async (t) => {
   const client = clientFor(t, { accessKeyId: '707070707070' })
   const other = clientFor(t, { accessKeyId: '808080808080' })
   const describe = (account: string) =>

@@ -7,7 +7,7 @@ import { requireTool } from '../support/tools.ts'
 
 const PAGE = 'docs/kms.md'
 
-test('the AWS CLI encrypts at once, as the page shows it', async (t) => {
+test('the AWS CLI encrypts without any setup, as the manual shows', async (t) => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   const product = await startProduct(t)

@@ -6,7 +6,7 @@ import { requireTool } from '../support/tools.ts'
 
 const PAGE = 'docs/kms.md'
 
-test('the AWS CLI makes a key store, as the page shows it', async (t) => {
+test('the AWS CLI creates a key store, as the manual shows', async (t) => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   const product = await startProduct(t)

@@ -9,7 +9,7 @@ for (const [mode, shared] of [
   ['with', withIam],
   ['without', withoutIam],
 ] as const) {
-  test(`${mode} an IAM file, an account that the key policy trusts makes grants, attaches volumes and reads the rotation`, async (t) => {
+  test(`${mode} an IAM file, an account that the key policy trusts can create grants, attach volumes and read the rotation status`, async (t) => {
     const lab = await shared()
     const KeyId = await lab.newKey({}, allow('kms:*', to(PARTNER)))
     const { kms, ec2 } = lab.as('guest')

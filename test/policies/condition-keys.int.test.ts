@@ -24,7 +24,7 @@ const comparison = (value: Value): readonly [string, string] => {
   return typeof value === 'string' ? ['StringEquals', value] : value
 }
 
-/** A condition that holds where all keys have these values. */
+/** A condition that is true if all keys have these values. */
 const conditionOf = (values: ReadonlyArray<readonly [string, Value]>) => {
   const condition: Record<string, Record<string, string>> = {}
   for (const [key, value] of values) {
@@ -39,7 +39,7 @@ const holds = async (t: ExecutionContext, lab: Lab, { values, attempt }: Probe):
   const expected = Object.entries(values)
   t.is(await under(...expected, ['aws:SecureTransport', ['Bool', 'false']]), 'allowed')
   if ((await under(...expected)) === 'denied') return
-  // One at a time, to name the key that is wrong.
+  // Try each key separately, so that a failure names the wrong key.
   for (const one of expected) t.is(await under(one), 'denied', one[0])
   t.fail('the keys do not have their values in the same request')
 }
@@ -49,22 +49,22 @@ const warningsOf = ({ logger }: Lab, owner: string): ReadonlyArray<unknown> =>
     .filter(({ level, fields }) => level === 'warn' && fields['policyOf'] === owner)
     .map(({ fields }) => fields['keys'])
 
-// The first test: the logger keeps only its last lines.
-test.serial('the start warns of keys without a value in the IAM file', async (t) => {
+// This test must run first, because the logger retains only its last lines.
+test.serial('startup warns about unsupported condition keys in the IAM file', async (t) => {
   t.deepEqual(warningsOf(await withIam(), roleArn('member')), ['aws:PrincipalOrgID'])
 })
 
 for (const probe of PROBES) {
-  test.serial(`a Deny holds by the condition keys of ${probe.title}`, async (t) => holds(t, await withIam(), probe))
+  test.serial(`a Deny matches the condition keys of ${probe.title}`, async (t) => holds(t, await withIam(), probe))
 }
 
 for (const probe of OPEN_PROBES) {
-  test.serial(`without an IAM file a Deny holds by the condition keys of ${probe.title}`, async (t) =>
+  test.serial(`without an IAM file, a Deny matches the condition keys of ${probe.title}`, async (t) =>
     holds(t, await withoutIam(), probe),
   )
 }
 
-test('each key that the table gives a value has one in a request of these tests', (t) => {
+test('every supported condition key in the table is covered by a probe', (t) => {
   const shown = PROBES.flatMap(({ values }) => Object.entries(values)).flatMap(([key, value]) =>
     value === undefined ? [] : [key],
   )
@@ -75,7 +75,7 @@ test('each key that the table gives a value has one in a request of these tests'
   )
 })
 
-test('the manual lists the keys of the table', (t) => {
+test('the manual lists the condition keys of the table', (t) => {
   const page = readFileSync(join(root, 'docs/iam.md'), 'utf8')
   const listedUnder = (heading: string): ReadonlyArray<string> => {
     const section = page.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`)) ?? ''
@@ -91,13 +91,13 @@ const using = (keys: ReadonlyArray<string>) => ({
 })
 const named = (keys: ReadonlyArray<string>) => keys.map((key) => (isPrefix(key) ? `${key}name` : key))
 
-test.serial('the log warns of each key without a value in a key policy, and of no other', async (t) => {
+test.serial('the log warns about exactly the unsupported condition keys in a key policy', async (t) => {
   const lab = await withIam()
   const statement = deny('kms:Sign', { ...to(ACCOUNT), ...using(named([...KEYS_WITH_VALUE, ...KEYS_WITHOUT_VALUE])) })
   t.deepEqual(warningsOf(lab, await lab.newKey({}, statement)), [named(KEYS_WITHOUT_VALUE).join(', ')])
 })
 
-test.serial('the log warns of keys without a value in bucket policies and session policies', async (t) => {
+test.serial('the log warns about unsupported condition keys in bucket policies and session policies', async (t) => {
   const lab = await withoutIam()
   const Bucket = await lab.newBucket()
   await lab.putPolicy(Bucket, deny('s3:GetObject', using(['s3:x-amz-server-side-encription', 's3:prefix'])))
@@ -112,7 +112,7 @@ test.serial('the log warns of keys without a value in bucket policies and sessio
   ])
 })
 
-test.serial('the start warns of keys without a value in stored policies', async (t) => {
+test.serial('startup warns about unsupported condition keys in stored policies', async (t) => {
   const home = await makeHome(t)
   const first = await up(t, home, '--empty')
   const { kms, s3 } = clientsOf(first.ready.endpoint, { accessKeyId: ACCOUNT, secretAccessKey: 'x' })
@@ -131,7 +131,7 @@ test.serial('the start warns of keys without a value in stored policies', async 
   t.regex(log, /arn:aws:s3:::stored.*aws:SourceVpc\b/)
 })
 
-test.serial('without an IAM file a key policy sees the time and the id of a caller of another account', async (t) => {
+test.serial('without an IAM file, a key policy can test the time and the id of a cross-account caller', async (t) => {
   const lab = await withoutIam()
   const { kms } = lab.as('guest')
   const Condition = {

@@ -6,7 +6,7 @@ const STARTED = Math.floor(Date.now() / 1000) - 1
 const SINCE = ['DateGreaterThan', String(STARTED)] as const
 const TIME = { 'aws:CurrentTime': SINCE, 'aws:EpochTime': ['NumericGreaterThan', String(STARTED)] } as const
 
-/** The Deny is in the policy of a bucket that lets everybody in. */
+/** Puts the Deny into a bucket policy that otherwise allows everyone. */
 const byBucket = (
   title: string,
   values: Probe['values'],
@@ -34,7 +34,7 @@ const TAGS = {
   SourceIdentity: 'alice',
 }
 
-/** Those that do not depend on an IAM file. */
+/** The probes that do not need an IAM file. */
 export const OPEN_PROBES: ReadonlyArray<Probe> = [
   listAs(
     "a role's request",

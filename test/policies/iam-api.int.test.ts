@@ -49,7 +49,7 @@ const newPolicy = async ({ owner }: Lab, ...statements: ReadonlyArray<Statement>
 
 const lists = ({ kms }: Clients): Promise<string> => verdict(kms.listKeys())
 
-test('a key that the API made signs calls until it is inactive or deleted', async (t) => {
+test('an access key created through the API works until it is deactivated or deleted', async (t) => {
   const lab = await withIam()
   const { UserName, AccessKeyId, user, arn, id } = await newUser(lab, '/team/')
   const identity = await user.sts('GetCallerIdentity')
@@ -66,7 +66,7 @@ test('a key that the API made signs calls until it is inactive or deleted', asyn
   t.regex(await told(user.sts('GetCallerIdentity')), /^InvalidClientTokenId/)
 })
 
-test('inline policies, default versions, groups and the boundary of a user decide at once', async (t) => {
+test('changes to inline policies, default versions, groups and permissions boundaries apply immediately', async (t) => {
   const lab = await withIam()
   const { iam } = lab.owner
   const { UserName, user } = await newUser(lab)
@@ -97,7 +97,7 @@ test('inline policies, default versions, groups and the boundary of a user decid
   t.is(await lists(user), 'allowed')
 })
 
-test('key policies and grants reach users and roles that have a path', async (t) => {
+test('key policies and grants apply to users and roles that have a path', async (t) => {
   const lab = await withIam()
   const { user, arn } = await newUser(lab, '/team/')
   const role = await newRole(lab, to(arn), { Path: '/apps/' })
@@ -135,7 +135,7 @@ test('AssumeRole follows the principals and conditions of the trust policy', asy
   t.deepEqual(await who(mfa, { SerialNumber: `arn:aws:iam::${ACCOUNT}:mfa/owner`, TokenCode: '123456' }), ['owner'])
 })
 
-test('a session has the policies of its role, lasts as long as the role allows, and ends with it', async (t) => {
+test("a session has its role's policies and maximum duration, and becomes invalid when the role is deleted", async (t) => {
   const lab = await withIam()
   const RoleName = await newRole(lab, to(ACCOUNT))
   const attachment = { RoleName, PolicyArn: managed('AWSKeyManagementServicePowerUser') }
@@ -153,7 +153,7 @@ test('a session has the policies of its role, lasts as long as the role allows, 
   t.regex(await told(session.sts('GetCallerIdentity')), /^InvalidClientTokenId/)
 })
 
-test('the API shows what the file defines, and does not change it', async (t) => {
+test('entities from the IAM file are visible but read-only in the API', async (t) => {
   const { iam } = (await withIam()).owner
   t.true(all(await iam('ListRoles'), 'RoleName').includes('admin'))
   t.is(element(await iam('GetUser'), 'Arn'), userArn('owner'))
@@ -166,7 +166,7 @@ test('the API shows what the file defines, and does not change it', async (t) =>
   t.regex(await told(iam('GetUser', { UserName: 'guest' })), /^NoSuchEntity/)
 })
 
-test('without an IAM file the key of a user names that user, and policies refuse nothing', async (t) => {
+test('without an IAM file, an access key identifies its user and policies are not enforced', async (t) => {
   const lab = await withoutIam()
   const { UserName, user, arn } = await newUser(lab)
   await lab.owner.iam('PutUserPolicy', { UserName, PolicyName: 'none', PolicyDocument: policy(deny('*')) })
@@ -176,7 +176,7 @@ test('without an IAM file the key of a user names that user, and policies refuse
   t.is(await lists(await lab.assume(role, { DurationSeconds: '7200' }, lab.as('guest'))), 'allowed')
 })
 
-test('what is in use cannot be deleted, and what is missing or malformed is refused', async (t) => {
+test('IAM rejects the deletion of entities in use, missing entities and malformed input', async (t) => {
   const lab = await withoutIam()
   const { iam } = lab.owner
   const [RoleName, PolicyArn] = [await newRole(lab, to(ACCOUNT)), await newPolicy(lab, allow('kms:*'))]
@@ -230,7 +230,7 @@ test('what is in use cannot be deleted, and what is missing or malformed is refu
     t.regex(await told(iam(operation, members)), expected, operation)
 })
 
-test('every AWS managed policy is listed once over the pages, and IAM can read its document', async (t) => {
+test('pagination lists every AWS managed policy once, and each policy document parses', async (t) => {
   const { iam } = (await withoutIam()).owner
   const seen: string[] = []
   let Marker = ''

@@ -6,7 +6,7 @@ import { clientsOf, element } from './lab.ts'
 
 const ROOT = { accessKeyId: 'AKIAROOT000000000000', secretAccessKey: 'the secret of root' }
 
-test('users and keys outlive a restart, and replay, why and CloudTrail show them without the secret', async (t) => {
+test('users and access keys survive a restart, and replay, why and CloudTrail show them without the secret', async (t) => {
   const home = await makeHome(t)
   const trustPolicy = { Statement: { Effect: 'Allow', Action: 'sts:AssumeRole', ...to(userArn('ci')) } }
   const roles = { trusting: { policies: [], trustPolicy }, plain: { policies: [] } }

@@ -29,7 +29,7 @@ export const clientsOf = (endpoint: string, credentials: Credentials, region = R
   const s3 = new S3({ ...options, forcePathStyle: true })
   const { host, hostname, protocol } = new URL(endpoint)
 
-  /** For services whose client is not installed. Resolves to the body of the answer, and rejects with that of an error. */
+  /** For services whose SDK client is not installed. Resolves to the response body, or rejects with the body of an error response. */
   const post = async (signingService: string, more: Members, body: string): Promise<string> => {
     const request = { method: 'POST', protocol, hostname, path: '/', headers: { host, ...more }, body }
     const { headers } = await (await kms.config.signer()).sign(request, { signingService })
@@ -55,7 +55,7 @@ export const clientsOf = (endpoint: string, credentials: Credentials, region = R
         { 'content-type': 'application/x-amz-json-1.1', 'x-amz-target': `CloudTrail_20131101.${operation}` },
         JSON.stringify(input),
       ),
-    /** A URL for GET that was signed so many seconds ago. */
+    /** A presigned GET URL that was signed `ageSeconds` ago. */
     presign: async (path: string, ageSeconds = 0): Promise<string> => {
       const headers = { host, 'X-Amz-Content-Sha256': 'UNSIGNED-PAYLOAD' }
       const signer = await kms.config.signer()
@@ -112,7 +112,7 @@ const startLab = async (hasIam: boolean) => {
       await owner.s3.createBucket({ Bucket, ...input })
       return Bucket
     },
-    /** The statements are about the bucket and its objects, and about everybody unless they name a principal. */
+    /** The statements cover the bucket and its objects. Their default principal is `*`. */
     putPolicy: (Bucket: string, ...statements: ReadonlyArray<Statement>) => {
       const Resource = [`arn:aws:s3:::${Bucket}`, `arn:aws:s3:::${Bucket}/*`]
       return owner.s3.putBucketPolicy({
@@ -124,7 +124,7 @@ const startLab = async (hasIam: boolean) => {
 }
 export type Lab = Awaited<ReturnType<typeof startLab>>
 
-/** One product for the tests of a file. Without IAM, the users are the root users of their accounts. */
+/** One instance, shared by the tests of a file. Without IAM, the users are the root users of their accounts. */
 export const shareLab = (test: Pick<TestFn, 'after'>, hasIam = true): (() => Promise<Lab>) => {
   let lab: Promise<Lab> | undefined
   test.after.always(async () => (await lab)?.close())

@@ -2,14 +2,14 @@ import type { ConditionKey } from '@hsmlab/policy'
 import { allow, deny, type Statement } from '@hsmlab/aws-front/testing'
 import { type Clients, type Lab } from './lab.ts'
 
-/** What a condition key is in a request: a text, a comparison with another operator, or `undefined` for no value. */
+/** The expected value of a condition key: a string, a comparison with another operator, or `undefined` if the key is absent. */
 export type Value = string | readonly [operator: string, value: string] | undefined
 
 /** A request, and the values that its condition keys have. */
 export type Probe = Readonly<{
   title: string
   values: Readonly<{ [Key in ConditionKey]?: Value }>
-  /** Makes the request under a Deny that has this condition. */
+  /** Sends the request while a Deny with this condition is in force. */
   attempt: (lab: Lab, condition: Statement) => Promise<unknown>
 }>
 

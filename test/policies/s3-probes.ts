@@ -184,7 +184,7 @@ const WRITES: ReadonlyArray<Probe> = [
       s3
         .putBucketAcl({ Bucket, ...Object.fromEntries(Object.keys(GRANTS).map((member) => [member, 'id=a'])) })
         .catch((error: Error) => {
-          // Policies are asked first. Then hsmlab refuses all grants.
+          // Policies are evaluated first. After that, hsmlab rejects all ACL grants.
           if (error.name !== 'NotImplemented') throw error
         }),
   ),

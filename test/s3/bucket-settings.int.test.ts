@@ -8,7 +8,7 @@ import { requireTool } from '../support/tools.ts'
 
 const product = shareProduct(test, '--empty')
 
-test('boto3 finds and changes the settings of a bucket, and its policy decides who gets what', async (t) => {
+test('boto3 reads and changes bucket settings, and the bucket policy controls access', async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
   const { ready } = await product()
@@ -25,7 +25,7 @@ test('boto3 finds and changes the settings of a bucket, and its policy decides w
       object_lock_configuration: ['ObjectLockConfigurationNotFoundError', 404],
     },
     usual: ['FULL_CONTROL', [{ ObjectOwnership: 'BucketOwnerEnforced' }], true, 'BucketOwner', null, null],
-    // The block of public access refuses the policy, then lets it in, then takes its effect away.
+    // Block Public Access first rejects the policy, then accepts it, then disables its effect.
     strangers: [403, denied, 'accepted', 'hello', 403, 403, 404, true, 403],
     'other account': [denied, 'accepted', denied],
     'only KMS': [denied, 'accepted'],
@@ -54,7 +54,7 @@ test('boto3 finds and changes the settings of a bucket, and its policy decides w
   })
 })
 
-test('S3 Control has the tags of a bucket, at a host name that begins with the account', async (t) => {
+test('S3 Control serves bucket tags at a host name that starts with the account id', async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
   const { stdout, stderr } = await run(python, [
@@ -79,7 +79,7 @@ test('S3 Control has the tags of a bucket, at a host name that begins with the a
   })
 })
 
-test('objects expire by the clock of the Region', async (t) => {
+test("objects expire according to the Region's clock", async (t) => {
   const { ready, asked } = await product()
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' }
   const client = new s3.S3Client({ endpoint: ready.endpoint, region: 'us-east-1', credentials, forcePathStyle: true })

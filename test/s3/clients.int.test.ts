@@ -51,7 +51,7 @@ test('aws s3 sends a large file in parts, and curl fetches it by a presigned URL
   t.regex(refused.stdout.toString(), /<Message>Request has expired<\/Message>[^]*403$/)
 })
 
-test('SDK v3 uploads parts from streams, each with its checksum, and reads them as one', async (t) => {
+test('SDK v3 streams parts with checksums, and reads them back as one object', async (t) => {
   const client = await clientFor(t)
   const object = { Bucket, Key: 'in parts' }
   const parts = [randomBytes(5 * MIB), randomBytes(MIB)]
@@ -74,7 +74,7 @@ test('SDK v3 uploads parts from streams, each with its checksum, and reads them 
   t.is(sha256((await Body?.transformToByteArray()) ?? new Uint8Array(0)), sha256(Buffer.concat(parts)))
 })
 
-test('curl sends a file by a presigned URL of botocore', async (t) => {
+test('curl uploads a file to a URL that botocore presigned', async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined || !hasTools(t, 'curl')) return
   const client = await clientFor(t)
@@ -100,7 +100,7 @@ print(s3_client(sys.argv[2]).generate_presigned_url('put_object', members))`
   t.is(ContentType, 'text/x-test')
 })
 
-test('a body that is not the one of its checksum is not stored', async (t) => {
+test('a body that does not match its checksum is not stored', async (t) => {
   const client = await clientFor(t)
   const wrong = { Bucket, Key: 'wrong', Body: 'one', ChecksumSHA256: sha256(Buffer.from('another')) }
   const error = await t.throwsAsync(client.send(new s3.PutObjectCommand(wrong)))
@@ -108,7 +108,7 @@ test('a body that is not the one of its checksum is not stored', async (t) => {
   await t.throwsAsync(client.send(new s3.HeadObjectCommand({ Bucket, Key: 'wrong' })), { name: 'NotFound' })
 })
 
-test('a checksum that follows the body is compared, whoever names it', async (t) => {
+test('a trailing checksum is verified, whichever header announces it', async (t) => {
   const client = await clientFor(t)
   const { ready } = await product()
   const scope = 'Credential=000000000000/20261224/us-east-1/s3/aws4_request'

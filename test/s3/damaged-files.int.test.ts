@@ -7,7 +7,7 @@ import { startProduct } from '../support/product.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { bucketWith, s3At } from './sdk.ts'
 
-/** Files that have bytes. */
+/** The non-empty files in a folder. */
 const filesIn = async (folder: string): Promise<ReadonlyArray<string>> => {
   const paths = (await readdir(folder, { recursive: true })).map((name) => join(folder, name))
   const stats = await Promise.all(paths.map((path) => stat(path)))
@@ -66,7 +66,7 @@ test('audit verify names the bucket and key, or the volume, of each file that is
   const made = await callQuery(endpoint, 'ec2', { Action: 'CreateVolume', AvailabilityZone: 'us-east-1a', SnapshotId })
   const [volumeId] = /vol-[\da-f]{17}/.exec(made) ?? []
 
-  // As hsmlab 0.2.0 wrote them: without a sum at their end.
+  // Remove the trailing checksum, to get the file format of hsmlab 0.2.0.
   for (const path of [files.old, files.oldFlipped, files.oldKms]) await cut(path, 4)
   const sound = await product.hsmlab('audit', 'verify')
   t.is(sound.status, 0, sound.text)

@@ -77,7 +77,7 @@ test.serial('aws s3 copies, syncs, moves, lists and removes files, large ones to
   await done('s3', 'sync', 'tree', 's3://files/tree')
   await done('s3', 'mv', 's3://files/tree/a b', 's3://files/moved/a b')
   await done('s3', 'cp', 's3://files/large', 'copy')
-  // `deepEqual` takes a minute for so many bytes.
+  // `deepEqual` takes a minute for a buffer of this size.
   t.true(large.equals(await read('copy')))
   const list = await done('s3', 'ls', '--recursive', 's3://files/')
   t.deepEqual(
@@ -103,7 +103,7 @@ test.serial('an object is unreadable while its KMS key is disabled', async (t) =
   await done('kms', 'disable-key', '--key-id', keyArn)
   t.regex(await refusal('get-object', ...object, 'out'), /\(KMS\.DisabledException\).* is disabled/)
   t.regex(await refusal('put-object', ...object, '--body', 'secret', ...encrypted), /KMS\.DisabledException/)
-  // HEAD shows no bytes, so it needs no key.
+  // HEAD returns no content, so it does not need the key.
   t.like(await api('head-object', ...object), { ContentLength: 8 })
   await done('kms', 'enable-key', '--key-id', keyArn)
   await api('get-object', ...object, 'out')
@@ -129,7 +129,7 @@ const filledIn = async (now: Lab): Promise<number> => {
   return contents.filter(({ length }) => length > 0).length
 }
 
-test.serial('after kill -9 in the middle of a PUT the object before it is there, whole', async (t) => {
+test.serial('after kill -9 during a PUT, the previous object is intact', async (t) => {
   const s3 = open(t)
   if (s3 === undefined) return
   const { lab: now, api, write, read } = s3
@@ -156,7 +156,7 @@ test.serial('after kill -9 in the middle of a PUT the object before it is there,
   t.is(status, 0, text)
 })
 
-test.serial('a full disk refuses a PUT and leaves what was there', async (t) => {
+test.serial('a PUT fails on a full disk, and the previous object is intact', async (t) => {
   const s3 = open(t)
   if (s3 === undefined) return
   if (s3.lab.disk === undefined) return leaveOut(t, 'only root can mount a small file system')

@@ -11,7 +11,7 @@ const PIECES = [
   ['%', '%20', '%2F', '+', '?', '#', '=', ';', ',', '*', '/', '.', 'a', '007', '1e3', 'true', 'null', '__proto__'],
 ].flat()
 
-test('odd object keys survive the paths and queries of the HTTP server', async (t) => {
+test('unusual object keys survive the paths and queries of the HTTP server', async (t) => {
   const s3 = s3At((await product()).ready.endpoint)
   const keys = [...PIECES.map((piece) => `a${piece}b`), '../a//b', 'report ', ' tmp']
   const Bucket = await bucketWith(s3, ...keys)
@@ -19,7 +19,7 @@ test('odd object keys survive the paths and queries of the HTTP server', async (
   for (const Prefix of keys) t.is((await s3.listObjectsV2({ Bucket, Prefix })).Prefix, Prefix)
 })
 
-test('odd names come back unchanged through forms and their XML answers', async (t) => {
+test('unusual names survive a round trip through form requests and XML responses', async (t) => {
   const { endpoint } = (await product()).ready
   const headers = { ...signedFor('ec2'), 'content-type': 'application/x-www-form-urlencoded' }
   const ec2 = (form: Record<string, string>) =>
@@ -42,7 +42,7 @@ test('odd names come back unchanged through forms and their XML answers', async 
   t.regex((await tag('\u0001')).body, /InvalidParameterValue.*\ufffd.*must not contain control characters/)
 })
 
-test('headers in Latin-1 come back unchanged, and others are refused as on AWS', async (t) => {
+test('Latin-1 headers are returned unchanged, and other characters are rejected as on AWS', async (t) => {
   const { endpoint } = (await product()).ready
   const s3 = s3At(endpoint)
   const Bucket = await bucketWith(s3)

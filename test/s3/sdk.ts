@@ -4,7 +4,7 @@ import { S3 } from '@aws-sdk/client-s3'
 // The SDK would warn of Node 20 in every test.
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
-/** AWS's SDK for an account. It does not try again. */
+/** An S3 client for an account, with retries disabled. */
 export const s3At = (endpoint: string, accessKeyId = '000000000000'): S3 =>
   new S3({
     endpoint,
@@ -14,7 +14,7 @@ export const s3At = (endpoint: string, accessKeyId = '000000000000'): S3 =>
     maxAttempts: 1,
   })
 
-/** Makes a bucket with these objects, and answers its name. */
+/** Creates a bucket with these objects, and returns its name. */
 export const bucketWith = async (s3: S3, ...keys: ReadonlyArray<string>): Promise<string> => {
   const Bucket = `b-${randomUUID()}`
   await s3.createBucket({ Bucket })

@@ -4,7 +4,7 @@ import { makeHome, up } from '../support/product.ts'
 import { canary, looksEverywhere } from '../support/secrets/look-everywhere.ts'
 import { findSecrets, planted } from '../support/secrets/needles.ts'
 
-test('what is looked for is found, however it is encoded and wherever it stands', (t) => {
+test('the search finds a planted secret in every encoding and at every offset', (t) => {
   for (const bytes of [randomBytes(16), randomBytes(32), Buffer.from(canary())]) {
     const secret = { name: 'planted', bytes }
     for (const haystack of planted(secret)) t.true(findSecrets([secret], [haystack]).length > 0, haystack.name)
@@ -22,7 +22,7 @@ test('what is looked for is found, however it is encoded and wherever it stands'
   }
 })
 
-test.serial('embedded, no password and no key stands in a file or an answer', async (t) => {
+test.serial('an embedded instance leaks no password or key into files or responses', async (t) => {
   const home = await makeHome(t)
   const product = { ...home, ...(await up(t, home)) }
   await looksEverywhere(t, product, undefined, () => [])

@@ -4,7 +4,7 @@ import { overNats, startNats } from '../support/nats.ts'
 import { makeHome, up } from '../support/product.ts'
 import { looksEverywhere } from '../support/secrets/look-everywhere.ts'
 
-test.serial('over NATS no password and no key stands in a file, a message or an answer', async (t) => {
+test.serial('an instance over NATS leaks no password or key into files, messages or responses', async (t) => {
   const server = await startNats(t)
   if (server === undefined) return
   const { heard } = await eavesdrop(t, server)

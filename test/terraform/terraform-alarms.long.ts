@@ -12,7 +12,7 @@ const RUN_MILLIS_MAX = 600_000
 
 for (const version of [5, 6] as const) {
   test.serial(
-    `provider ${version} applies the recommended alarms without drift, and each fires for its cause alone`,
+    `provider ${version} applies the recommended alarms without drift, and each alarm fires only for its own fault`,
     async (t) => {
       t.timeout(2 * RUN_MILLIS_MAX)
       const ready = await withProvider(t, version, '--strict')

@@ -7,7 +7,7 @@ import { run } from '../support/run.ts'
 import { withProvider } from '../support/terraform.ts'
 
 for (const version of [5, 6] as const)
-  test(`provider ${version} makes client instances with key pair, rules and log group, changes them in place, and leaves nothing`, async (t) => {
+  test(`provider ${version} creates client instances with key pair, rules and log group, updates them in place, and destroys everything`, async (t) => {
     const ready = await withProvider(t, version, '--empty')
     const client = ready && sdkFor(t, ready.product.ready.endpoint)
     if (ready === undefined || client === undefined) return

@@ -3,10 +3,10 @@ import { followPage } from '../support/page.ts'
 import { withTerraform } from '../support/terraform.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** The provider looks at a new cluster, or HSM, only after half a minute: four times on the page. */
+/** The provider waits half a minute before it polls a cluster or an HSM, and the manual's example waits four times. */
 const PAGE_MILLIS_MAX = 280_000
 
-test('Terraform makes a cluster with an HSM, which then signs, and removes both', async (t) => {
+test('Terraform creates a cluster with an HSM that can sign, and destroys both', async (t) => {
   const [ready, aws] = [await withTerraform(t, '--empty'), requireTool(t, 'aws')]
   if (ready === undefined || aws === undefined) return
   const exports = Object.entries(ready.surroundings).map(([name, value]) => `export ${name}='${value}'`)

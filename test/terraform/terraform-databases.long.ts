@@ -7,7 +7,7 @@ import { run } from '../support/run.ts'
 import { withTerraform } from '../support/terraform.ts'
 import { requireTool } from '../support/tools.ts'
 
-test('Terraform makes databases of RDS and Redshift with subnet groups and snapshots, finds no drift, and destroys them', async (t) => {
+test('Terraform creates RDS and Redshift databases with subnet groups and snapshots, finds no drift, and destroys them', async (t) => {
   if (requireTool(t, 'postgres') === undefined) return
   const ready = await withTerraform(t, '--empty')
   if (ready === undefined) return
@@ -25,7 +25,7 @@ test('Terraform makes databases of RDS and Redshift with subnet groups and snaps
   }
   await does(0, /successfully initialized/, 'init')
   await does(0, /7 added, 0 changed, 0 destroyed/, 'apply', '-auto-approve')
-  // Status 2 would be a difference.
+  // Exit status 2 would mean drift.
   await does(0, /No changes\./, 'plan', '-detailed-exitcode')
   await does(0, /7 destroyed/, 'destroy', '-auto-approve')
 })

@@ -5,7 +5,7 @@ import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { withTerraform } from '../support/terraform.ts'
 
-test('Terraform makes an instance with an encrypted volume and a snapshot, finds no drift, and destroys them', async (t) => {
+test('Terraform creates an instance with an encrypted volume and a snapshot, finds no drift, and destroys them', async (t) => {
   const ready = await withTerraform(t, '--empty')
   if (ready === undefined) return
   const { terraform, product, surroundings } = ready
@@ -20,7 +20,7 @@ test('Terraform makes an instance with an encrypted volume and a snapshot, finds
   }
   await does(0, /successfully initialized/, 'init')
   await does(0, /8 added, 0 changed, 0 destroyed/, 'apply', '-auto-approve')
-  // Status 2 would be a difference.
+  // Exit status 2 would mean drift.
   await does(0, /No changes\./, 'plan', '-detailed-exitcode')
   await does(0, /0 added, 1 changed, 0 destroyed/, 'apply', '-auto-approve', '-var', 'size=2')
   await does(0, /8 destroyed/, 'destroy', '-auto-approve', '-var', 'size=2')

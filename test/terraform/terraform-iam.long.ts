@@ -7,7 +7,7 @@ import { withProvider } from '../support/terraform.ts'
 
 for (const version of [5, 6] as const) {
   test.serial(
-    `provider ${version} makes roles, users, groups and policies, finds no drift, changes and destroys them`,
+    `provider ${version} creates roles, users, groups and policies, finds no drift, changes and destroys them`,
     async (t) => {
       const ready = await withProvider(t, version, '--empty')
       if (ready === undefined) return
@@ -23,7 +23,7 @@ for (const version of [5, 6] as const) {
       }
       await does(0, /successfully initialized/, 'init')
       await does(0, /15 added, 0 changed, 0 destroyed[^]*:role\/hsm\/client ci client client/, 'apply', '-auto-approve')
-      // Status 2 would be a difference.
+      // Exit status 2 would mean drift.
       await does(0, /No changes\./, 'plan', '-detailed-exitcode')
       await does(0, /0 added, 10 changed, 0 destroyed/, 'apply', '-auto-approve', '-var', 'stage=two')
       await does(0, /No changes\./, 'plan', '-detailed-exitcode', '-var', 'stage=two')

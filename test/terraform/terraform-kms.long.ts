@@ -6,7 +6,7 @@ import { run } from '../support/run.ts'
 import { withTerraform } from '../support/terraform.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** The short story of Terraform, which `.ci/run` runs. */
+/** The short Terraform test, which `.ci/run` runs. */
 
 const KMS = `
 provider "aws" {}
@@ -47,7 +47,7 @@ resource "aws_kms_key" "hsm" {
 }
 `
 
-test('Terraform makes keys, a key store and a key in it, and finds no drift', async (t) => {
+test('Terraform creates keys, a key store and a key in it, and finds no drift', async (t) => {
   const prepared = await withTerraform(t)
   if (prepared === undefined) return
   const aws = requireTool(t, 'aws')

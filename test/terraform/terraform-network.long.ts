@@ -20,7 +20,7 @@ test('Terraform applies an ordinary network, finds no drift, changes tags, destr
     return text
   }
   const apply = (shows: RegExp, ...more: ReadonlyArray<string>) => does(shows, 'apply', '-auto-approve', ...more)
-  /** Status 2 would be a difference. */
+  /** Exit status 2 would mean drift. */
   const isSame = (...more: ReadonlyArray<string>) => does(/No changes\./, 'plan', '-detailed-exitcode', ...more)
   const later = ['-var', 'stage=production'] as const
 

@@ -8,7 +8,7 @@ import { run } from '../support/run.ts'
 import { withProvider } from '../support/terraform.ts'
 import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
 
-/** The provider waits for keys and their policies to spread, as they must on AWS. */
+/** The provider waits for keys and their policies to propagate, as it must on AWS. */
 const APPLY_MILLIS_MAX = 600_000
 
 const prepare = async (t: ExecutionContext) => {
@@ -27,7 +27,7 @@ const prepare = async (t: ExecutionContext) => {
   return { terraform, product, cwd, env, aws }
 }
 
-/** What a destroy must leave nothing of. */
+/** These lists must have nothing left over after a destroy. */
 const LISTS = [
   ['cloudhsmv2', 'describe-clusters', '--query', "Clusters[?State!='DELETED']"],
   ['ec2', 'describe-vpcs', '--query', 'Vpcs[?!IsDefault]'],
@@ -42,7 +42,7 @@ const LISTS = [
   ['cloudtrail', 'describe-trails', '--query', 'trailList'],
 ]
 
-test('provider 6 applies a cluster in eu-west-1 with all that stands beside it, finds no drift, and destroys it', async (t) => {
+test('provider 6 applies a cluster and its related resources in eu-west-1, finds no drift, and destroys them', async (t) => {
   t.timeout(3 * APPLY_MILLIS_MAX)
   const prepared = await prepare(t)
   if (prepared === undefined) return
@@ -69,7 +69,7 @@ resource "aws_s3_bucket" "one" {
 }
 `
 
-/** The test's own files take the place of the machine's, for one shell. No name server is asked. */
+/** Mounts the test's files over the machine's for one shell, so that no DNS server is queried. */
 const WITH_HOSTS = `
 mount --bind hosts /etc/hosts && mount --bind /dev/null /etc/resolv.conf && eval "$("$1" "$2" env)" && "$3" init >/dev/null &&
   echo "$AWS_ENDPOINT_URL_S3_CONTROL" && "$3" apply -auto-approve -var 'tags={a="1",b="2"}' &&

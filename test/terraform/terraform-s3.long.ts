@@ -14,7 +14,7 @@ const clientOf = (t: ExecutionContext, endpoint: string) => {
   return client
 }
 
-test('Terraform keeps its state in a bucket, sets up another one, finds no drift, and destroys it', async (t) => {
+test('Terraform stores its state in one bucket, creates another bucket, finds no drift, and destroys it', async (t) => {
   const ready = await withTerraform(t, '--empty')
   if (ready === undefined) return
   const { terraform, product, surroundings } = ready
@@ -33,7 +33,7 @@ test('Terraform keeps its state in a bucket, sets up another one, finds no drift
 
   await does(0, /successfully initialized/, 'init')
   await does(0, /9 added, 0 changed, 0 destroyed/, 'apply', '-auto-approve')
-  // Status 2 would be a difference.
+  // Exit status 2 would mean drift.
   await does(0, /No changes\./, 'plan', '-detailed-exitcode')
   const sealed = await client.send(new s3.HeadObjectCommand({ Bucket: 'orders-of-the-shop', Key: 'docs/readme.txt' }))
   t.like(sealed, { ServerSideEncryption: 'aws:kms', BucketKeyEnabled: true })
@@ -64,7 +64,7 @@ terraform {
 resource "terraform_data" "large" { input = sensitive(file("large")) }
 `
 
-test('Terraform keeps a state of more than 10 MB, which it uploads in parts', async (t) => {
+test('Terraform stores a state of more than 10 MB with a multipart upload', async (t) => {
   const ready = await withTerraform(t, '--empty')
   if (ready === undefined) return
   const { terraform, product, surroundings } = ready

@@ -8,22 +8,22 @@ import type { TrailState } from './trails/state.ts'
 
 export type CloudTrailPorts = HasClock & HasRandom & HasLogger & HasCryptoEngine & HasCompression
 
-/** What the operations of CloudTrail work with. */
+/** The dependencies of CloudTrail's operations. */
 export type CloudTrail = Readonly<{
   env: CloudTrailPorts
-  /** Trails, and what they have delivered. */
+  /** The trails and their delivered files. */
   log: ServiceLog<TrailState, TrailEvent>
   events: EventReader
   /** The Region's time in microseconds. */
   now: () => number
-  /** The age from which LookupEvents shows an event. */
+  /** LookupEvents returns only events that are at least this old. */
   lookupDelayMicros: number
   /** `--strict`. */
   strict: boolean
   callService: CallService
   /** Seals the private keys that sign digests. */
   sealingKey: Uint8Array
-  /** Looks soon whether there is something to deliver. */
+  /** Schedules a check for events to deliver. */
   wake: () => void
 }>
 

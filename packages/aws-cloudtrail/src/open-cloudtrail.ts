@@ -31,7 +31,7 @@ export type CloudTrailEnv = ServiceEnv &
   Readonly<{
     storageOf: (log: string) => LogStorage
     uniqueId: UniqueId
-    /** Those on the logs of the other services of the Region. */
+    /** The causes in the logs of the Region's other services. */
     causes: ReadonlyArray<Cause>
     controllerCauses: AskCauses
   }>
@@ -48,7 +48,7 @@ export const models: ReadonlyArray<ServiceModel> = [MODEL]
 /** "Working with CloudTrail event history". */
 const LOOKUP_DELAY_MICROS = 15 * 60_000_000
 
-/** Calls are recorded while the log of trails is damaged too. */
+/** Calls are recorded even while the log of trails is damaged. */
 export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<RunningCloudTrail> => {
   const { clock, random, engine, rootKey, now, uniqueId, callService, strict = false, isRealTime = false } = env
   const causes = [...env.causes, ...log.causes()]
@@ -92,7 +92,7 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
     calls: (before) => newestCalls(cloudtrail.events, before),
     start: () => {
       delivering.wake()
-      // It must not wait for a controller that is away.
+      // Startup must not wait for an unreachable controller.
       void recovering.from(env.controllerCauses)
     },
     close: async () => {

@@ -4,7 +4,7 @@ import { type AwsError, awsError } from '@hsmlab/aws-front'
 export type Refused = E.Either<AwsError, never>
 export const refuse = (code: string, message: string): Refused => E.left(awsError(code, message))
 
-/** SDKs try again. */
+/** SDKs retry after this error. */
 export const logUnavailable: Refused = E.left(
   awsError(
     'InternalFailure',

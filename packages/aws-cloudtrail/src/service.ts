@@ -10,10 +10,10 @@ import { tagRows } from './trails/tag-rows.ts'
 import { trailRows } from './trails/trail-rows.ts'
 import { UNSUPPORTED } from './unsupported.ts'
 
-/** A Region keeps its key. */
+/** The validity period of a signing key. It is long, because a Region never rotates its key. */
 const KEY_YEARS_MICROS = 20 * 365 * DAY_MICROS
 
-/** LookupEvents has errors of its own for these limits. */
+/** LookupEvents checks these limits itself, because it has specific errors for them. */
 const UNLIMITED = { MaxResults: { type: 'integer' }, LookupAttributeValue: { type: 'string' } } as const
 
 /** Two lookups a second for an account and Region ("LookupEvents", AWS CloudTrail API Reference). */

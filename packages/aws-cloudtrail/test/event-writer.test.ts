@@ -29,7 +29,7 @@ const setUp = () => {
   return { clock, batches, dropped, writer, fill: (full: boolean) => void (isFull = full) }
 }
 
-test('reads wait for each other; a change takes them along in their order', async (t) => {
+test('read-only calls are batched, and a change flushes them in order', async (t) => {
   const { clock, batches, writer } = setUp()
   void writer.add(['read 1'], false)
   void writer.add(['read 2'], false)
@@ -42,7 +42,7 @@ test('reads wait for each other; a change takes them along in their order', asyn
   t.deepEqual(batches.slice(1), ['read 3'])
 })
 
-test('what a full disk does not take waits in memory, and nobody waits for it', async (t) => {
+test('while the disk is full, records are queued in memory and callers are not blocked', async (t) => {
   const { clock, batches, writer, fill } = setUp()
   fill(true)
   await writer.add(['change'], true)
@@ -54,7 +54,7 @@ test('what a full disk does not take waits in memory, and nobody waits for it', 
   t.deepEqual(batches.join('\n'), 'change\nread')
 })
 
-test('long lines come in several batches, and closing writes the rest', async (t) => {
+test('long lines are split into several batches, and close flushes the rest', async (t) => {
   const { batches, writer } = setUp()
   const long = 'x'.repeat(200_000)
   for (let i = 0; i < 3; i += 1) void writer.add([long], false)
@@ -62,7 +62,7 @@ test('long lines come in several batches, and closing writes the rest', async (t
   t.deepEqual(batches, [long, long, long])
 })
 
-test('calls that find no room while the disk is full are told once it takes records again', async (t) => {
+test('calls dropped while the disk is full are reported once writes succeed again', async (t) => {
   const { clock, dropped, writer, fill } = setUp()
   fill(true)
   let written = 0

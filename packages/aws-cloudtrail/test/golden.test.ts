@@ -10,7 +10,7 @@ const folder = new URL('../../test/golden/', import.meta.url)
 
 goldenTests(test, CLOUDTRAIL, folder)
 
-test('the golden log of events has a batch of calls and a lost one, and is written the same today', (t) => {
+test('the encoding of a batch of calls and of a lost batch matches the golden log', (t) => {
   const hex = readFileSync(new URL('events-v1.hex', folder), 'utf8').trim().split('\n')
   const [calls, lost] = hex.map((line) => Uint8Array.from(Buffer.from(line, 'hex')))
   const fact = eventFold.facts.decode(calls!)

@@ -34,7 +34,7 @@ const attribute = (AttributeKey: string, AttributeValue: string) => ({
   LookupAttributes: [{ AttributeKey, AttributeValue }],
 })
 
-test('the newest management events come first; data events are not among them', async (t) => {
+test('LookupEvents returns management events newest first, and no data events', async (t) => {
   const { names } = await withCalls(t)
   t.deepEqual(await names(), ['ListSafes', 'OpenSafe', 'OpenSafe', 'ListSafes', 'OpenSafe'])
 })
@@ -52,7 +52,7 @@ test('events are found by each attribute', async (t) => {
   t.is((await names(attribute('Username', 'ali'))).length, 0)
 })
 
-test('a range of time has its ends', async (t) => {
+test('a time range includes its start and its end', async (t) => {
   const { names, startedAt } = await withCalls(t)
   const at = (minutes: number) => startedAt + minutes * 60 * SECOND
   t.deepEqual(await names({ StartTime: at(1), EndTime: at(2) }), ['OpenSafe', 'ListSafes'])
@@ -60,7 +60,7 @@ test('a range of time has its ends', async (t) => {
   t.deepEqual(await names({ EndTime: at(0) }), ['OpenSafe'])
 })
 
-test('pages follow each other without a gap, whatever is called meanwhile, and belong to their query', async (t) => {
+test('pagination has no gaps while new calls arrive, and a token works only for its own query', async (t) => {
   const { found, ask, record } = await withCalls(t)
   const first = await found({ MaxResults: 2 })
   await record('OpenSafe')
@@ -79,14 +79,14 @@ test('pages follow each other without a gap, whatever is called meanwhile, and b
   t.is(await ask('LookupEvents', { NextToken: forged }), 'InvalidNextTokenException')
 })
 
-test('another account or Region sees nothing', async (t) => {
+test('events are not visible in another account or Region', async (t) => {
   const { names } = await withCalls(t)
   const { accountRegion } = alice
   t.deepEqual(await names({}, { ...alice, accountRegion: { ...accountRegion, region: 'eu-west-1' } }), [])
   t.deepEqual(await names({}, { ...alice, accountRegion: { ...accountRegion, account: '444455556666' } }), [])
 })
 
-test('the history ends after 90 days of the Region’s time', async (t) => {
+test('events leave the history after 90 days of the Region’s time', async (t) => {
   const { names, forward } = await withCalls(t)
   forward(89 * DAY)
   t.is((await names()).length, 5)
@@ -94,7 +94,7 @@ test('the history ends after 90 days of the Region’s time', async (t) => {
   t.deepEqual(await names(), [])
 })
 
-test('queries that AWS refuses are refused', async (t) => {
+test('LookupEvents rejects the queries that AWS rejects', async (t) => {
   const { ask } = await withCalls(t)
   const one = { AttributeKey: 'EventName', AttributeValue: 'x' }
   t.is(await ask('LookupEvents', { LookupAttributes: [one, one] }), 'InvalidLookupAttributesException')
@@ -103,7 +103,7 @@ test('queries that AWS refuses are refused', async (t) => {
   t.is(await ask('LookupEvents', { MaxResults: 51 }), 'InvalidMaxResultsException')
 })
 
-test('a change is there as soon as it is answered; a read within 100 ms', async (t) => {
+test('a change is in the history when its call returns, and a read-only call within 100 ms', async (t) => {
   const lab = world()
   await lab.open(true)
   t.teardown(lab.close)

@@ -7,7 +7,7 @@ import { lookupEvents } from '../src/events/lookup-events.ts'
 import type { EventReader } from '../src/events/event-reader.ts'
 import { alice } from './world.ts'
 
-/** As release 0.2.0 stored it: under the name of its operation. */
+/** Release 0.2.0 stored events under the name of the operation. */
 const OLD: TrailRecord = {
   eventVersion: '1.11',
   userIdentity: { type: 'Root' },
@@ -28,7 +28,7 @@ const OLD: TrailRecord = {
   eventCategory: 'Management',
 }
 
-test('an event of an older release is found under both names, and its record stays as it is', async (t) => {
+test('an event of an older release is found by its event name and its operation name, and is returned unchanged', async (t) => {
   const text = JSON.stringify(OLD)
   const read = async (_from: number, visit: Parameters<EventReader['forwards']>[1]) =>
     E.right(void visit({ position: 0, text }))
@@ -45,7 +45,7 @@ test('an event of an older release is found under both names, and its record sta
   }
 })
 
-test("a selector takes an event by CloudTrail's name, and by that of its operation unless hsmlab is strict", (t) => {
+test("a selector matches CloudTrail's event name, and outside strict mode also the operation name", (t) => {
   const takes = (name: string, eventName: string, strict: boolean): boolean => {
     const text = JSON.stringify([{ FieldSelectors: [{ Field: 'eventName', Equals: [name] }] }])
     return selectsOf({ selectors: { isAdvanced: true, text } }, strict)({ ...OLD, eventName })
@@ -57,7 +57,7 @@ test("a selector takes an event by CloudTrail's name, and by that of its operati
   }
 })
 
-test('descriptions, tags and encryption contexts name no resources', (t) => {
+test('ids in descriptions, tags and encryption contexts are not listed as resources', (t) => {
   const requestParameters = {
     volumeId: 'vol-1',
     description: 'vol-2',
@@ -69,7 +69,7 @@ test('descriptions, tags and encryption contexts name no resources', (t) => {
   ])
 })
 
-test('the short name of an ARN is the name that its service takes', (t) => {
+test('the short name of an ARN is the name that its service accepts', (t) => {
   const names = [
     's3:::orders',
     'kms:r:1:alias/a/b',

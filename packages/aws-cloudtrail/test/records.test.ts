@@ -78,7 +78,7 @@ const call = (more: Partial<CallRecord> = {}): CallRecord => ({
 const records = (more?: Partial<CallRecord>) =>
   recordsOf(env, call(more), AT).map((record) => JSON.parse(recordLine(record)) as Readonly<Record<string, unknown>>)
 
-test('a change has the members that AWS documents', (t) => {
+test('the record of a change has the members that AWS documents', (t) => {
   const [{ eventID, ...record } = {}] = records({ outcome: E.right({ ValidTo: AT }) })
   t.regex(String(eventID), /^[0-9a-f-]{36}$/)
   t.deepEqual(record, {
@@ -109,7 +109,7 @@ test('a change has the members that AWS documents', (t) => {
   })
 })
 
-test('secrets, bytes and hidden members are left out, also deep within lists', (t) => {
+test('secrets, blobs and hidden members are omitted, also inside nested lists', (t) => {
   const input = {
     Secret: 'a',
     Hidden: 'b',
@@ -123,13 +123,13 @@ test('secrets, bytes and hidden members are left out, also deep within lists', (
   t.like(records({ input: secrets }), [{ requestParameters: null }])
 })
 
-test('a read shows no answer', (t) => {
+test('the record of a read-only call has no response elements', (t) => {
   t.like(records({ operation: 'ListSafes', outcome: E.right({ AWSAccountId: ACCOUNT }) }), [
     { readOnly: true, responseElements: null },
   ])
 })
 
-test('a refusal of IAM is AccessDenied, and long messages are shortened', (t) => {
+test('an IAM denial is recorded as AccessDenied, and long messages are truncated', (t) => {
   const outcome = E.left({ code: 'AccessDeniedException', message: 'x'.repeat(2000) })
   t.like(records({ outcome }), [{ errorCode: 'AccessDenied', errorMessage: 'x'.repeat(1024), responseElements: null }])
 })
@@ -142,7 +142,7 @@ test('a call without a known caller has no record', (t) => {
   t.deepEqual(records({ caller: undefined }), [])
 })
 
-test('the session of a role names its role, and the service that calls for it', (t) => {
+test('the record of a role session names the role and the service that called on its behalf', (t) => {
   const identity = { account: ACCOUNT, kind: 'role', name: 'deploy', sessionName: 'ci' } as const
   const caller: Caller = { ...alice, identity, isTemporary: true, issuedAtMicros: AT - (AT % 1_000_000) }
   t.like(records({ caller, via: 's3.amazonaws.com', request: undefined }), [
@@ -163,7 +163,7 @@ test('the session of a role names its role, and the service that calls for it', 
   ])
 })
 
-test('a service in its own name is an AWSService', (t) => {
+test('a service principal is recorded as an AWSService', (t) => {
   const caller = serviceCaller('cloudtrail.amazonaws.com', { accountRegion, sourceArn: 'arn:aws:cloudtrail:::trail/x' })
   t.like(records({ caller, request: undefined }), [
     {
@@ -181,7 +181,7 @@ const foreign: ReadonlyArray<Ask> = [
 ]
 const guarded: Service = { ...safes, trail: { typeOf: () => 'AWS::Safes::Safe' } }
 
-test('the use of another account’s key stands in both accounts, tied by one id', (t) => {
+test('the use of another account’s key is recorded in both accounts with a shared event id', (t) => {
   const [own, theirs, ...more] = records({ service: guarded, asks: foreign })
   t.deepEqual(more, [])
   t.like(own, { recipientAccountId: ACCOUNT, userIdentity: { type: 'IAMUser' } })
@@ -191,7 +191,7 @@ test('the use of another account’s key stands in both accounts, tied by one id
   t.deepEqual(own?.['resources'], [{ accountId: OWNER, type: 'AWS::Safes::Safe', ARN }])
 })
 
-test('a refused use of another account’s key stands with the caller alone', (t) => {
+test('a denied use of another account’s key is recorded only in the caller’s account', (t) => {
   const outcome = E.left({ code: 'AccessDeniedException', message: 'no' })
   t.like(records({ service: guarded, asks: foreign, outcome }), [{ recipientAccountId: ACCOUNT }])
   t.is(records({ service: guarded, asks: foreign, outcome }).length, 1)

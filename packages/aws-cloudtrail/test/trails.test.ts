@@ -5,7 +5,7 @@ import { ACCOUNT, alice, type World, world } from './world.ts'
 
 const ARN = `arn:aws:cloudtrail:us-east-1:${ACCOUNT}:trail/audit`
 const TRAIL = { Name: 'audit', S3BucketName: 'logs', EnableLogFileValidation: true }
-/** Longer than both files take. */
+/** Long enough for a log file and its digest to be delivered. */
 const WHILE_MILLIS = 15_000
 
 const open = async (t: ExecutionContext): Promise<World> => {
@@ -15,7 +15,7 @@ const open = async (t: ExecutionContext): Promise<World> => {
   return lab
 }
 
-/** With a trail that logs. */
+/** A test setup with a trail that is logging. */
 const logging = async (t: ExecutionContext, trail: Input = TRAIL): Promise<World> => {
   const lab = await open(t)
   t.not(typeof (await lab.ask('CreateTrail', trail)), 'string')
@@ -43,7 +43,7 @@ const eventsIn = (lab: World): ReadonlyArray<string> =>
 const digestsIn = (lab: World) =>
   filesIn(lab, 'CloudTrail-Digest').map((file) => ({ ...file, digest: JSON.parse(file.text) as Digest }))
 
-test('events come in a log file; a signed digest names it, and the digest before', async (t) => {
+test('events are delivered in a log file, and a signed digest references that file and the previous digest', async (t) => {
   const lab = await logging(t)
   for (const name of ['OpenSafe', 'ListSafes']) {
     void lab.record(name)
@@ -77,7 +77,7 @@ test('events come in a log file; a signed digest names it, and the digest before
   }
 })
 
-test('delivery’s own calls wait for the next file, and an idle product comes to rest', async (t) => {
+test('delivery’s own calls do not trigger another file, so an idle instance stops delivering', async (t) => {
   const lab = await logging(t)
   void lab.record()
   await lab.clock.advance(WHILE_MILLIS)
@@ -91,7 +91,7 @@ test('delivery’s own calls wait for the next file, and an idle product comes t
   t.deepEqual(eventsIn(lab), ['OpenSafe', 'ListSafes', 'OpenSafe'])
 })
 
-test('in real time log files take minutes, and each hour has its digest, with events or without', async (t) => {
+test('in real time, log files take minutes and a digest is delivered every hour even without events', async (t) => {
   const lab = world({ isRealTime: true })
   await lab.open(true)
   t.teardown(lab.close)
@@ -109,7 +109,7 @@ test('in real time log files take minutes, and each hour has its digest, with ev
   )
 })
 
-test('a bucket that refuses shows in the status, and gets its files later', async (t) => {
+test('a failed delivery appears in the trail status and is retried', async (t) => {
   const lab = await logging(t)
   lab.refuse({ code: 'AccessDenied', message: 'no' })
   void lab.record()
@@ -121,7 +121,7 @@ test('a bucket that refuses shows in the status, and gets its files later', asyn
   t.like(await lab.ask('GetTrailStatus', { Name: 'audit' }), { LatestDeliveryError: undefined })
 })
 
-test('after a restart the files go on where they ended', async (t) => {
+test('after a restart, delivery resumes where it stopped', async (t) => {
   const lab = await logging(t)
   void lab.record()
   await lab.clock.advance(WHILE_MILLIS)
@@ -159,7 +159,7 @@ const selected = async (t: ExecutionContext, selectors: Input): Promise<Readonly
   return eventsIn(lab)
 }
 
-test('selectors choose the events', async (t) => {
+test('a trail delivers only the events that its selectors match', async (t) => {
   t.deepEqual(await selected(t, { EventSelectors: [{ ReadWriteType: 'WriteOnly' }] }), ['OpenSafe'])
   const field = (Field: string, ...Equals: ReadonlyArray<string>) => ({ Field, Equals })
   const management = { FieldSelectors: [field('eventCategory', 'Management'), field('readOnly', 'true')] }
@@ -170,7 +170,7 @@ test('selectors choose the events', async (t) => {
   t.deepEqual(await selected(t, { AdvancedEventSelectors: [others] }), ['OpenSafe'])
 })
 
-test('files lie under the prefix, log files under the key of the trail, digests under S3’s own', async (t) => {
+test('files are stored under the prefix, with the trail’s KMS key for log files and SSE-S3 for digests', async (t) => {
   const lab = await logging(t, { ...TRAIL, S3KeyPrefix: 'audit/logs', KmsKeyId: 'alias/audit' })
   void lab.record()
   await lab.clock.advance(WHILE_MILLIS)
@@ -209,7 +209,7 @@ for (const [what, operation, input, code] of [
   })
 }
 
-test('only its own Region changes a trail; others see it if it is for all Regions', async (t) => {
+test('a multi-Region trail is visible in other Regions, but only its home Region can change it', async (t) => {
   const lab = await logging(t, { ...TRAIL, IsMultiRegionTrail: true })
   const abroad = { ...alice, accountRegion: { ...alice.accountRegion, region: 'eu-west-1' } }
   t.is(await lab.ask('StopLogging', { Name: ARN }, abroad), 'InvalidHomeRegionException')
@@ -217,7 +217,7 @@ test('only its own Region changes a trail; others see it if it is for all Region
   t.deepEqual(await lab.ask('DescribeTrails', { includeShadowTrails: false }, abroad), { trailList: [] })
 })
 
-test('IAM is told the tags of a trail and those of the request', async (t) => {
+test('IAM conditions receive the tags of the trail and of the request', async (t) => {
   const lab = world()
   await lab.open(true)
   const asks = async (name: string, input: Input) =>

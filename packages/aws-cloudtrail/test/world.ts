@@ -47,7 +47,7 @@ const bytesOf = async (body: unknown): Promise<Buffer> => {
 
 export type Put = Readonly<{ text: string; input: Input }>
 
-/** CloudTrail on disks in memory, beside an S3 that keeps what it is given. Files are not compressed. */
+/** CloudTrail on in-memory disks, with a stub S3 that stores every object. Files are not compressed. */
 export const world = ({ isRealTime = false } = {}) => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
   const random = seededRandom('cloudtrail')
@@ -110,7 +110,7 @@ export const world = ({ isRealTime = false } = {}) => {
 
   return {
     clock,
-    /** What S3 was given, by its key. */
+    /** The objects written to S3, by key. */
     bucket,
     open,
     close: () => close(),
@@ -118,7 +118,7 @@ export const world = ({ isRealTime = false } = {}) => {
     trail,
     refuse: (error: AwsError | undefined) => void (refusal = error),
     forward: (micros: number) => void (aheadMicros += micros),
-    /** Calls an operation of CloudTrail. Answers the error's code where it refuses. */
+    /** Calls a CloudTrail operation. Returns the output, or the error code. */
     ask: async (name: string, input: Input = {}, caller = alice): Promise<Input | string> => {
       const answer = await trail().services[0]?.rows[name]?.run(input, { caller, requestId: 'r2' })
       if (answer === undefined) throw new Error(`there is no ${name}`)

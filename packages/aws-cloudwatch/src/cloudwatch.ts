@@ -3,14 +3,14 @@ import type { AlarmEvent } from './alarms/events.ts'
 import type { AlarmsState } from './alarms/state.ts'
 import type { History } from './metrics/history.ts'
 
-/** What the operations of CloudWatch work with. */
+/** The dependencies of CloudWatch's operations. */
 export type CloudWatch = Readonly<{
   log: ServiceLog<AlarmsState, AlarmEvent>
   /** The Region's time in microseconds. */
   now: () => number
-  /** The data points. Those of AWS's services are at most a second old. */
+  /** The data points. The metrics of AWS services were collected at most a second ago. */
   history: () => Promise<History>
-  /** Changes the data points. False: the change is not on the disk. */
+  /** Changes the data points. Returns false if the change could not be written to the disk. */
   store: (change: (history: History) => void) => Promise<boolean>
 }>
 

@@ -19,24 +19,24 @@ export type CloudWatchEnv = ServiceEnv &
   Readonly<{
     historyDisk: HistoryDisk
     metricSources: MetricSources
-    /** Rejects for bytes that are no gzip, or hold more than `sizeMax` bytes. */
+    /** Rejects if the bytes are not valid gzip, or expand to more than `sizeMax` bytes. */
     gunzip: (bytes: Uint8Array, sizeMax: number) => Promise<Uint8Array>
   }>
 
 export type RunningCloudWatch = RunningService &
   Readonly<{
-    /** What the API shows. */
+    /** The data points that the API returns. */
     history: () => Promise<History>
-    /** The figures of the console's charts. Changes reach the disk within a minute. */
+    /** The data points of the console's charts. Changes reach the disk within a minute. */
     charts: () => Promise<History>
   }>
 
 export const models: ReadonlyArray<ServiceModel> = [MODEL]
 
-/** A fault that lasts so long shows in the metrics. */
+/** The collection interval. A fault that lasts at least this long appears in the metrics. */
 const COLLECT_SECONDS = 5
 const FRESH_MILLIS = 1000
-/** Of PutMetricData. */
+/** The request size limit of PutMetricData. */
 const BODY_SIZE_MAX = 1_048_576
 
 /** "Logging Amazon CloudWatch API calls with AWS CloudTrail". */
@@ -90,7 +90,7 @@ export const open = async (env: CloudWatchEnv, log: CloudWatch['log']): Opening<
     services: [api],
     history,
     charts: async () => (await stored.get()).charts,
-    // Evaluations are no dates at which `hsmlab clock forward` has to stop: `run` makes up for them.
+    // `hsmlab clock forward` need not stop at each evaluation, because `run` catches up on them.
     due: {
       nextDue: () => undefined,
       wakeAt: () => (roundDown(secondsOf(now()), COLLECT_SECONDS) + COLLECT_SECONDS) * 1e6,

@@ -22,7 +22,7 @@ const told = (changes: Partial<AlarmSettings>): string =>
     .map(({ kind, message, cure }) => `${kind}: ${message} ${cure}`)
     .join('\n')
 
-test('sound alarms have no flaw', (t) => {
+test('correct alarms have no defects', (t) => {
   for (const changes of [
     {},
     dimensions({}),
@@ -39,7 +39,7 @@ test('sound alarms have no flaw', (t) => {
   }
 })
 
-test('invented names get the metric that was meant', (t) => {
+test('an invented metric name is reported with the real metric as a suggestion', (t) => {
   for (const MetricName of ['HsmState', 'HsmStatus', 'HsmCount', 'HSMAvailability', 'HSMUnhealthy', 'HsmUnhelthy']) {
     t.regex(told({ MetricName }), /^no-metric: AWS\/CloudHSM has no metric \w+\. Did you mean HsmUnhealthy\?/)
   }
@@ -49,21 +49,21 @@ test('invented names get the metric that was meant', (t) => {
   t.regex(told({ Namespace: 'AWS/KMS', MetricName: 'SuccessfulRequests' }), /Did you mean SuccessfulRequest\?/)
 })
 
-test('wrong dimensions are named', (t) => {
+test('wrong dimensions are reported', (t) => {
   t.regex(told(dimensions({ ClusterID: 'cluster-a' })), /no dimension ClusterID\. Did you mean ClusterId\?/)
   t.regex(told(dimensions({ HsmId: 'hsm-a' })), /does not exist with HsmId\. It is published with ClusterId; or/)
   t.regex(told(dimensions({ ClusterId: 'cluster-b' })), /no cluster cluster-b in us-east-1\. Did you mean cluster-a\?/)
   t.regex(told(dimensions({ ClusterId: 'cluster-a', HsmId: 'hsm-b' })), /no HSM hsm-b\. An HSM that is replaced/)
 })
 
-test('a rule that is the wrong way round, or never holds, is named', (t) => {
+test('a rule that is inverted or can never fire is reported', (t) => {
   t.regex(told({ ComparisonOperator: 'LessThanThreshold' }), /^wrong-rule: .* holds while all HSMs are healthy/)
   t.regex(told({ ComparisonOperator: 'GreaterThanThreshold' }), /> 1 never holds/)
   t.regex(told({ Statistic: 'Minimum' }), /only when all HSMs are unhealthy/)
   t.regex(told({ MetricName: 'HsmUsersAvailable', Threshold: 15 }), /Did you mean Minimum <= 15\?/)
 })
 
-test('metrics without data here are told apart', (t) => {
+test('metrics that exist on AWS but have no data in hsmlab are reported as no-data', (t) => {
   t.regex(told({ MetricName: 'HsmTemperature' }), /^no-data: .*hsm1\.medium/)
   t.regex(told({ Period: 10 }), /^no-data: .*one value a minute/)
 })

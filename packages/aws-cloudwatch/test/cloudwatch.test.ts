@@ -30,7 +30,7 @@ const sums = async ({ call, now }: World, metric: typeof ORDERS) => {
   return Datapoints.map(({ Sum }) => Sum)
 }
 
-test('an alarm fires after its periods and clears, each at its own minute of one jump of the time', async (t) => {
+test('within one time jump, an alarm fires and clears at the correct minutes', async (t) => {
   const world = await cloudWatchWorld()
   const { call, forward, now, stateOf } = world
   setHealth(world, 0)
@@ -54,7 +54,7 @@ test('an alarm fires after its periods and clears, each at its own minute of one
   )
 })
 
-test('a fault within a minute shows in that minute', async (t) => {
+test('a fault shorter than a minute appears in the data point of that minute', async (t) => {
   const world = await cloudWatchWorld()
   for (const value of [0, 1, 0]) {
     setHealth(world, value)
@@ -64,7 +64,7 @@ test('a fault within a minute shows in that minute', async (t) => {
   t.deepEqual(await sums(world, UNHEALTHY), [1, 0, 0])
 })
 
-test('a countdown goes on through a jump of the time', async (t) => {
+test('a countdown keeps falling during a time jump', async (t) => {
   const world = await cloudWatchWorld()
   const id = { ...OWNER, namespace: 'Shop', name: 'Orders', dimensions: [], unit: 'Seconds' }
   world.gauges.push({ of: [id], value: 1000, kind: 'countdown' })
@@ -72,7 +72,7 @@ test('a countdown goes on through a jump of the time', async (t) => {
   t.deepEqual(await sums(world, ORDERS), [1070, 1010, 1000])
 })
 
-test('an alarm on sparse data fires and runs out of data within one jump', async (t) => {
+test('an alarm on sparse data fires and returns to INSUFFICIENT_DATA within one time jump', async (t) => {
   const world = await cloudWatchWorld()
   await world.call('PutMetricAlarm', { ...ALARM, ...ORDERS })
   await order(world, 5)
@@ -82,7 +82,7 @@ test('an alarm on sparse data fires and runs out of data within one jump', async
   ])
 })
 
-test('a state that was set lasts until the next evaluation, and an update keeps state and tags', async (t) => {
+test('SetAlarmState lasts until the next evaluation, and an update keeps the state and the tags', async (t) => {
   const world = await cloudWatchWorld()
   const { call, stateOf } = world
   setHealth(world, 0)
@@ -97,7 +97,7 @@ test('a state that was set lasts until the next evaluation, and an update keeps 
   t.is(await stateOf('lost'), 'OK')
 })
 
-test('a percentile of few samples is ignored on request', async (t) => {
+test('an alarm can be configured to ignore percentiles of too few samples', async (t) => {
   const world = await cloudWatchWorld()
   const alarm = { ...ALARM, ...ORDERS, Statistic: undefined, ExtendedStatistic: 'p99' }
   await world.call('PutMetricAlarm', alarm)
@@ -106,7 +106,7 @@ test('a percentile of few samples is ignored on request', async (t) => {
   t.deepEqual(await world.forward(60), ['The alarm lost went from INSUFFICIENT_DATA to ALARM.'])
 })
 
-test('data points outlast a restart, and the time between has none', async (t) => {
+test('data points survive a restart, and the downtime has no data', async (t) => {
   const world = await cloudWatchWorld()
   setHealth(world, 1)
   await order(world, 5)
@@ -122,7 +122,7 @@ test('data points outlast a restart, and the time between has none', async (t) =
   )
 })
 
-test('data points that a full disk has refused are written when there is room', async (t) => {
+test('data points that could not be written to a full disk are written once there is space', async (t) => {
   const world = await cloudWatchWorld()
   world.points.isFull = true
   await t.throwsAsync(order(world, 5), { message: /^InternalServiceError: .*disk is full/ })
@@ -131,7 +131,7 @@ test('data points that a full disk has refused are written when there is room', 
   t.deepEqual(await sums(world, ORDERS), [5])
 })
 
-test('damaged data points are dropped, and alarms stay', async (t) => {
+test('damaged data points are dropped without affecting the alarms', async (t) => {
   const world = await cloudWatchWorld()
   await world.call('PutMetricAlarm', ALARM)
   await order(world, 5)
@@ -145,7 +145,7 @@ test('damaged data points are dropped, and alarms stay', async (t) => {
   t.deepEqual([await sums(world, ORDERS), await world.stateOf('lost')], [[7], 'INSUFFICIENT_DATA'])
 })
 
-test('lists and data come in pages', async (t) => {
+test('lists and metric data are paginated', async (t) => {
   const { call, now } = await cloudWatchWorld()
   const MetricData = Array.from({ length: 600 }, (_, i) => [
     { MetricName: 'Orders', Dimensions: [{ Name: 'Shop', Value: String(i) }], Value: 1 },
@@ -171,7 +171,7 @@ test('lists and data come in pages', async (t) => {
   t.like(rest.MetricDataResults?.[0], { Values: [3, 4], StatusCode: 'Complete' })
 })
 
-test('alarms that AWS refuses are refused', async (t) => {
+test('PutMetricAlarm rejects the alarms that AWS rejects', async (t) => {
   const { call } = await cloudWatchWorld()
   const ofMetrics = { ...ALARM, Namespace: undefined, MetricName: undefined, Statistic: undefined, Period: undefined }
   const m = { Id: 'm', MetricStat: { Metric: UNHEALTHY, Period: 60, Stat: 'Sum' } }

@@ -7,7 +7,7 @@ import { OWNER } from './world.ts'
 const ID = { ...OWNER, namespace: 'Shop', name: 'Orders', dimensions: [], unit: 'None' }
 const one = (value: number) => samplesOf([[value, 1]])
 
-test('held values read as if each minute had a point of its own', (t) => {
+test('a repeated value is read as one data point per minute', (t) => {
   const hold = fc.record({
     move: fc.integer({ min: -2, max: 4 }),
     times: fc.integer({ min: 1, max: 5 }),
@@ -38,7 +38,7 @@ test('held values read as if each minute had a point of its own', (t) => {
   fc.assert(property, { seed: 1, numRuns: 300 })
 })
 
-test('a gauge that stands still needs one point, whose beginning expires', (t) => {
+test('a constant gauge is stored as one point, which expiry trims at its start', (t) => {
   const history = memoryHistory()
   for (let at = 0; at < 6000; at += 60) history.hold(ID, { at, step: 60, times: 1, samples: one(3) })
   history.expire(KEPT_SECONDS + 600)
@@ -47,7 +47,7 @@ test('a gauge that stands still needs one point, whose beginning expires', (t) =
   t.deepEqual(history.seriesOf(ID), [])
 })
 
-test('beyond its limit a history forgets the oldest values', (t) => {
+test('a history that exceeds its limit deletes the oldest values', (t) => {
   const history = memoryHistory()
   const hundred = samplesOf(Array.from({ length: 100 }, (_, value) => [value, 1] as const))
   for (let at = 0; at < 3000; at += 1) history.add(ID, at, hundred)
@@ -56,7 +56,7 @@ test('beyond its limit a history forgets the oldest values', (t) => {
   t.deepEqual([points.minKey(), points.maxKey()], [3000 - points.size, 2999])
 })
 
-test('percentiles go by the nearest rank, and negative values have none', (t) => {
+test('percentiles use the nearest rank, and are undefined if a value is negative', (t) => {
   const samples = samplesOf(Array.from({ length: 100 }, (_, i) => [100 - i, 1] as const))
   t.deepEqual(
     ['p0', 'p7', 'p50', 'p99', 'p99.9', 'p100'].map((name) => statisticNamed(name)?.(samples)),

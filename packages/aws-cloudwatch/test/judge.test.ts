@@ -19,7 +19,7 @@ const EXAMPLES = [
 ] as const
 
 for (const [DatapointsToAlarm, points, states] of EXAMPLES) {
-  test(`${DatapointsToAlarm} out of 3 with the data points ${points} is judged as AWS documents`, (t) => {
+  test(`${DatapointsToAlarm} out of 3 with the data points ${points} is evaluated as AWS documents`, (t) => {
     const breaches = points.split('').map((point) => (point === '-' ? undefined : point === 'X'))
     const judged = (['missing', 'ignore', 'breaching', 'notBreaching'] as const).map((TreatMissingData) =>
       stateFor({ EvaluationPeriods: 3, DatapointsToAlarm, TreatMissingData }, breaches),

@@ -53,7 +53,7 @@ for (const [expression, expected] of [
   test(`${expression} gives ${expected}`, (t) => t.is(resultOf(expression), expected))
 }
 
-test('a wrong expression is refused with its cause', (t) => {
+test('an invalid expression is rejected with the reason', (t) => {
   t.regex(resultOf('a +'), /^Error in expression 'e': it ends too early/)
   t.regex(resultOf('a b'), /b is not expected/)
   t.regex(resultOf('a + c'), /no query with the Id c/)

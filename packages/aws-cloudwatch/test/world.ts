@@ -9,7 +9,7 @@ import type { Operations } from '../src/model.ts'
 export const OWNER = { account: '000000000000', region: 'us-east-1' }
 const CALL = { caller: { accountRegion: OWNER } } as Call
 
-/** CloudWatch on disks in memory. The Region's time stands 10 s after a full hour until it is moved. */
+/** CloudWatch on in-memory disks. The Region's clock is frozen 10 s after a full hour until a test advances it. */
 export const cloudWatchWorld = async () => {
   const random = seededRandom('cloudwatch')
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
@@ -55,7 +55,7 @@ export const cloudWatchWorld = async () => {
     gauges,
     points,
     call,
-    /** Moves the Region's time, and answers what has happened. */
+    /** Advances the Region's clock, and returns the messages about alarm state changes. */
     forward: (seconds: number) => {
       ahead += seconds * 1e6
       return service.due!.run()

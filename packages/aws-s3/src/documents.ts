@@ -6,8 +6,8 @@ const KIB = 1024
 type Rules = Pick<OperationModel, 'documentSizeMax' | 'refusesUnknown' | 'status'>
 
 /**
- * AWS states a size for CORS alone, and counts for the others; these sizes have room for those counts. Where a document says what is
- * to be deleted, a misspelled element must not be ignored: an empty filter matches every object.
+ * AWS documents a size limit only for CORS, and item counts for the other documents; these sizes are large enough for those counts.
+ * Documents that cause deletions reject unknown elements, because a misspelled filter would be empty and match every object.
  */
 const RULES: Readonly<Partial<Record<keyof Operations, Rules>>> = {
   // 10,000 parts, each with its checksum.
@@ -23,7 +23,7 @@ const RULES: Readonly<Partial<Record<keyof Operations, Rules>>> = {
   PutBucketTagging: { status: 204 },
 }
 
-/** The model with the limits of the XML documents that requests bring, and with AWS's statuses. */
+/** Adds the size limits of XML request bodies, and AWS's actual status codes, to the model. */
 export const withDocumentRules = <Model extends Pick<ServiceModel, 'operations'>>(model: Model): Model => {
   const ruled = Object.entries(model.operations).map(([name, operation]) => [
     name,

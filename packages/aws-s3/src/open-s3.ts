@@ -19,7 +19,7 @@ export type S3Env = ServiceEnv & HasCallService & HasChecksums & HasByteFiles
 
 export type RunningS3 = RunningService &
   Readonly<{
-    /** For fixtures of tests. */
+    /** Creates a bucket from a fixtures file. */
     makeBucket: (bucket: GivenBucket) => Promise<Outcome<void>>
   }>
 

@@ -2,10 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
 import type { StoreFailure } from '@hsmlab/ports'
 
-/** Errors of S3 in the words of the service ("Error responses", Amazon S3 API Reference). */
+/** S3's errors, with AWS's messages ("Error responses", Amazon S3 API Reference). */
 
 export type Refused = E.Either<AwsError, never>
-/** `members`: what the error tells beside its message. */
+/** `members`: additional elements of the error response. */
 export const refuse = (code: string, message: string, status = 400, members?: AwsError['members']): Refused =>
   E.left({ ...awsError(code, message, status), members })
 
@@ -31,7 +31,7 @@ export const preconditionFailed = (condition: string): Refused =>
     ...awsError('PreconditionFailed', 'At least one of the pre-conditions you specified did not hold', 412),
     members: { Condition: condition },
   })
-/** An answer without a body. */
+/** This response has no body. */
 export const notModified = (headers: Readonly<Record<string, string>>): Refused =>
   E.left({ ...awsError('NotModified', 'Not Modified', 304), headers })
 export const invalidArgument = (message: string, name: string, value: string): Refused =>
@@ -42,6 +42,6 @@ const REASONS: Readonly<Partial<Record<StoreFailure['_tag'], string>>> = {
   StoreMissing: 'a file is missing',
 }
 
-/** The files of objects cannot be written or read. SDKs try again. */
+/** An object's file cannot be written or read. SDKs retry after this error. */
 export const filesFailed = ({ _tag }: StoreFailure): Refused =>
   refuse('InternalError', `S3 cannot use its files: ${REASONS[_tag] ?? "see the product's log"}.`, 500)

@@ -1,6 +1,6 @@
 import type { ServiceModel, Shape } from '@hsmlab/aws-front'
 
-/** Botocore's models do not have the names of the root elements of answers. The Amazon S3 API Reference shows them. */
+/** The root elements of responses, from the Amazon S3 API Reference. Botocore's models lack these names. */
 const ROOTS: Readonly<Record<string, string>> = {
   CompleteMultipartUploadOutput: 'CompleteMultipartUploadResult',
   CreateMultipartUploadOutput: 'InitiateMultipartUploadResult',
@@ -32,7 +32,7 @@ const LOCATION: Shape = {
   members: { LocationConstraint: { shape: 'BucketLocationConstraint', locationName: '#text' } },
 }
 
-/** The model with the root elements that S3's answers have. */
+/** Adds the root elements of S3's responses to the model. */
 export const withRootElements = <Model extends Pick<ServiceModel, 'shapes'>>(model: Model): Model => {
   const shapes = { ...model.shapes, GetBucketLocationOutput: LOCATION }
   const named = Object.entries(shapes).map(([name, shape]): readonly [string, Shape] => {

@@ -10,14 +10,14 @@ import type { S3State } from './state/state.ts'
 
 export type S3Ports = HasClock & HasRandom & HasLogger & HasCryptoEngine & HasChecksums
 
-/** What the operations of S3 work with. */
+/** The dependencies of S3's operations. */
 export type S3 = Readonly<{
   env: S3Ports
   log: ServiceLog<S3State, S3Event>
   files: ObjectFiles
   dropFailed: DropFailed
   keys: DataKeys
-  /** Archived objects cannot be read, and tags have few characters, as on AWS. */
+  /** As on AWS, archived objects cannot be read, and tags are limited to certain characters. */
   strict: boolean
   /** The Region's time in microseconds. */
   now: () => number

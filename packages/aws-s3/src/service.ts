@@ -29,9 +29,9 @@ import { uploadRows } from './uploads/upload-rows.ts'
 
 const SHAPES = {
   ...MODEL.shapes,
-  // The model's pattern wants a slash, which Terraform sends encoded.
+  // The model's pattern requires a slash, but Terraform sends the slash encoded.
   CopySource: { type: 'string' },
-  // Wrong values of these have errors of their own.
+  // The operations validate these members themselves, because S3 has specific errors for them.
   BucketLocationConstraint: { type: 'string' },
   Tag: { ...MODEL.shapes['Tag'], type: 'structure', members: { Key: { shape: 'Value' }, Value: { shape: 'Value' } } },
 } as const
@@ -56,13 +56,13 @@ const rowsOf = (s3: S3): Table<Operations> =>
     ...uploadListRows(s3),
   })
 
-/** Amazon S3: a row for each operation that it has here. */
+/** Amazon S3, with a row for each supported operation. */
 export const s3Service = (s3: S3): Service => {
   const bucketOf = (name: string): BucketFacts | undefined => {
     const bucket = s3.log.state().buckets.get(name)
     return bucket && { region: bucket.region, cors: corsRulesOf(bucket) }
   }
-  // Without the others, a request for one of them would be taken for `ListObjects` or `PutObject`.
+  // The model includes unsupported operations too. Otherwise their requests would be routed to `ListObjects` or `PutObject`.
   const model = withDocumentRules(
     withRootElements({ ...MODEL, shapes: SHAPES, operations: { ...MODEL.operations, ...OTHERS } }),
   )

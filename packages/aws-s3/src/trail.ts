@@ -5,7 +5,7 @@ import { MODEL } from './model.ts'
 import { placeOf } from './objects/copy-source.ts'
 import type { S3 } from './s3.ts'
 
-/** Calls about objects whose path names none. */
+/** Object-level operations whose path has no object key. */
 const ABOUT_OBJECTS = [
   'DeleteObjects',
   'HeadBucket',
@@ -29,7 +29,7 @@ const withBucketName = (view: TrailView): TrailView => {
   return { ...view, requestParameters: named }
 }
 
-/** The object that a call is about, or the prefix of many, and its bucket; then the same of the source of a copy. */
+/** Adds the call's resources: the object or prefix, its bucket, and for a copy also the source object and bucket. */
 const withObjects =
   ({ log }: Pick<S3, 'log'>): Rule =>
   (view, { input }) => {
@@ -51,7 +51,7 @@ const withObjects =
     return withBucketName({ ...view, resources, owners, ...(region !== undefined && { region }) })
   }
 
-/** "Amazon S3 CloudTrail events": calls about objects are data events, and the owner of the bucket gets them too. */
+/** Object-level calls are data events, which the bucket owner receives too ("Amazon S3 CloudTrail events"). */
 export const s3Trail = (s3: Pick<S3, 'log'>): TrailRules => {
   const operations = Object.entries(MODEL.operations)
   const data = new Set(

@@ -38,6 +38,6 @@ const visitsWith = async (count: number) => {
   return visits
 }
 
-test('pages and calls read as many entries at ten times the objects, versions, uploads and buckets', async (t) => {
+test('a call reads no more entries when there are ten times as many objects, versions, uploads and buckets', async (t) => {
   t.deepEqual(await visitsWith(200), await visitsWith(20))
 })

@@ -20,7 +20,7 @@ test('DeleteObjects removes the keys that it names, and none that differ in whit
   t.deepEqual(await keys(), ['report', 'two\nlines'])
 })
 
-test('references, CDATA, comments, prefixes, a byte order mark and indentation are read as XML says', async (t) => {
+test('references, CDATA, comments, prefixes, a byte order mark and indentation are parsed as XML specifies', async (t) => {
   const { send, keys } = await open("it's", '€<a>', '&lt;', '<', 'ab')
   const document = `\ufeff<?xml version="1.0" encoding="utf-8"?>\r\n<s3:Delete xmlns:s3="http://s3.amazonaws.com/doc/2006-03-01/">
     <s3:Quiet>\n true\n </s3:Quiet>
@@ -33,7 +33,7 @@ test('references, CDATA, comments, prefixes, a byte order mark and indentation a
   t.deepEqual(await keys(), ['<'])
 })
 
-test("an upload is completed with ETags as AWS's SDK for Go writes them", async (t) => {
+test("CompleteMultipartUpload accepts ETags in the format of AWS's SDK for Go", async (t) => {
   const { s3, Bucket, send, keys } = await open()
   const { UploadId } = await s3.createMultipartUpload({ Bucket, Key: 'state' })
   const { ETag = '' } = await s3.uploadPart({ Bucket, Key: 'state', UploadId, PartNumber: 1, Body: 'x' })
@@ -71,20 +71,20 @@ for (const [what, document, reason] of MALFORMED) {
   })
 }
 
-test('a lifecycle filter that would match more than was meant is refused', async (t) => {
+test('a malformed lifecycle filter that would match too many objects is rejected', async (t) => {
   const { send } = await open()
   const wrong = ['tmp/', '<Prefx>tmp/</Prefx>', '<Prefix>a</Prefix><Prefix>b</Prefix>', '<Prefix>a</Prefix><And></And>']
   for (const filter of wrong) t.regex(await send('PUT', '?lifecycle', expiring(filter)), /MalformedXML/, filter)
 })
 
-test('a lifecycle prefix that ends with a blank expires only the keys that have it', async (t) => {
+test('a lifecycle prefix with a trailing space expires only the keys with that space', async (t) => {
   const { send, keys } = await open('tmp file', 'tmpfile')
   await send('PUT', '?lifecycle', expiring('<Prefix>tmp </Prefix>'))
   await (await shared()).forwardDays(3)
   t.deepEqual(await keys(), ['tmpfile'])
 })
 
-test('each document has its limit, which is checked before it is parsed', async (t) => {
+test('the size limit of each document is checked before parsing', async (t) => {
   const { send } = await open()
   const limits = [
     ['PUT', '?cors', 65_536],
@@ -99,7 +99,7 @@ test('each document has its limit, which is checked before it is parsed', async 
   }
 })
 
-test('the largest documents that AWS allows fit', async (t) => {
+test('the largest documents that AWS allows are accepted', async (t) => {
   const { s3, Bucket } = await open()
   await s3.putBucketVersioning({ Bucket, VersioningConfiguration: { Status: 'Enabled' } })
   const Objects = Array.from({ length: 1000 }, (_, at) => ({

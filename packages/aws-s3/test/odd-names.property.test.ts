@@ -9,7 +9,7 @@ const PIECES = [
   ['&', '&amp;', '&#39;', '<', '>', '<a/>', ']]>', '<![CDATA[', '<!--', '"', "'", '\\', '$&'],
   ['%', '%20', '%2F', '+', '?', '#', '=', ';', ',', '*', '/', '.', 'a', '007', '1e3', 'true', 'null', '__proto__'],
 ].flat()
-/** The SDK's own parser drops white space that has a line feed and nothing else. */
+/** The SDK's parser drops text that is only white space and contains a line feed. */
 const names = fc
   .array(fc.constantFrom(...PIECES), { minLength: 1, maxLength: 5 })
   .map((pieces) => pieces.join(''))
@@ -21,7 +21,7 @@ const RUNS = {
   examples: [['report '], [' tmp'], ['two\nlines'], ["it's"], ['a\rb']] as Array<[string]>,
 }
 
-test('odd names come back unchanged through every path, query, header and document of S3', async (t) => {
+test('unusual names survive a round trip through every path, query, header and document of S3', async (t) => {
   const { bucketWith, keysIn } = await shared()
   const { s3, Bucket } = await bucketWith()
   const roundTrip = async (Key: string): Promise<void> => {

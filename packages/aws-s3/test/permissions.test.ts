@@ -42,7 +42,7 @@ for (const [action, members] of [
   })
 }
 
-test("a bucket policy that requires the owner's ACL of s3:PutObject allows that ACL", async (t) => {
+test("a bucket policy that allows s3:PutObject only with the owner's ACL also allows setting that ACL", async (t) => {
   const lab = await withoutIam()
   const Bucket = await lab.newBucket()
   const put = () => verdict(lab.as('guest').s3.putObject({ Bucket, Key, Body: 'a', ...OWNERS }))
@@ -66,7 +66,7 @@ test('a copy with the tags of its source needs the permissions to read and to wr
   }
 })
 
-test('writing or deleting if an ETag matches needs s3:GetObject', async (t) => {
+test('a write or delete with If-Match needs s3:GetObject', async (t) => {
   const lab = await withIam()
   const { Bucket, ETag } = await stored(lab)
   const { s3 } = allBut(lab, 's3:GetObject')
@@ -85,7 +85,7 @@ test('a bucket policy that denies s3:DeleteObjectVersion protects objects withou
   t.is(await deleteIn((await stored(lab)).Bucket), 'allowed')
 })
 
-test('HeadObject shows tags and locks only to callers that may read them', async (t) => {
+test('HeadObject returns tags and locks only to callers that may read them', async (t) => {
   const lab = await withIam()
   const { Bucket } = await stored(lab)
   const shownWithout = async (action: string) => {
@@ -126,7 +126,10 @@ test('each setting of a new bucket needs its own permission', async (t) => {
   }
 })
 
-/** Begins an upload as the owner. The result continues it: a part, a copied part, the list of parts, the completion. */
+/**
+ * Starts an upload as the owner. The returned function continues it: it uploads a part, copies a part, lists the parts and completes the
+ * upload.
+ */
 const begin = async ({ owner }: Lab, Bucket: string, input: Partial<CreateMultipartUploadCommandInput> = {}) => {
   const { UploadId } = await owner.s3.createMultipartUpload({ Bucket, Key, ...input })
   const upload = { Bucket, Key, UploadId }
@@ -151,7 +154,7 @@ for (const Condition of [
   { StringNotEquals: { 's3:x-amz-server-side-encryption': 'aws:kms' } },
   { Null: { 's3:x-amz-server-side-encryption-aws-kms-key-id': 'true' } },
 ]) {
-  test(`parts are judged by the encryption that their upload began with: ${Object.keys(Condition)[0]}`, async (t) => {
+  test(`policy conditions on parts use the encryption headers of CreateMultipartUpload: ${Object.keys(Condition)[0]}`, async (t) => {
     const lab = await withoutIam()
     const Bucket = await withSource(lab)
     const plain = await begin(lab, Bucket)
@@ -160,12 +163,12 @@ for (const Condition of [
     t.deepEqual(await plain(lab.owner), ['denied', 'denied', 'allowed', 'denied'])
     const encrypted = await begin(lab, Bucket, { ServerSideEncryption: 'aws:kms', SSEKMSKeyId: KEY_ARN })
     t.deepEqual(await encrypted(lab.owner), ALLOWED)
-    // A client that missed the answer completes again.
+    // A client that missed the response repeats the completion.
     t.is((await encrypted(lab.owner)).at(-1), 'allowed')
   })
 }
 
-test('a policy that forbids encryption headers lets parts pass under the default encryption', async (t) => {
+test('a policy that denies encryption headers allows the parts of an upload with default encryption', async (t) => {
   const lab = await withoutIam()
   const Bucket = await withSource(lab)
   await lab.putPolicy(
@@ -175,7 +178,7 @@ test('a policy that forbids encryption headers lets parts pass under the default
   t.deepEqual(await (await begin(lab, Bucket))(lab.owner), ALLOWED)
 })
 
-test('a policy that requires If-None-Match of new objects lets parts pass, and not their completion', async (t) => {
+test('a policy that requires If-None-Match allows uploading parts, but denies an unconditional completion', async (t) => {
   const lab = await withoutIam()
   const Bucket = await withSource(lab)
   const Condition = { Null: { 's3:if-none-match': 'true' }, Bool: { 's3:ObjectCreationOperation': 'true' } }

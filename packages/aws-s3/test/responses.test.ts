@@ -1,7 +1,7 @@
 import test from 'ava'
 import { KEY_ARN, shareLab } from './support/s3-lab.ts'
 
-/** The expected answers are those that LocalStack's tests have recorded of AWS. */
+/** The expected values come from the AWS responses recorded in LocalStack's tests. */
 
 const shared = shareLab(test)
 const DAY_MILLIS = 86_400_000
@@ -9,7 +9,7 @@ const Key = 'k'
 
 const setUp = async (...keys: ReadonlyArray<string>) => (await shared()).bucketWith(...keys)
 
-test('a copy in place brings an object under the key of its bucket, and back', async (t) => {
+test("copying an object to itself switches it to the bucket's KMS key, and back", async (t) => {
   const { s3, Bucket } = await setUp(Key)
   const copy = () => s3.copyObject({ Bucket, Key, CopySource: `${Bucket}/${Key}` })
   await t.throwsAsync(copy(), { name: 'InvalidRequest' })
@@ -21,7 +21,7 @@ test('a copy in place brings an object under the key of its bucket, and back', a
   t.like(await copy(), { ServerSideEncryption: 'AES256' })
 })
 
-test('a list does not show the folder that holds its marker', async (t) => {
+test('a listing omits the common prefix that contains its marker', async (t) => {
   const { s3, Bucket } = await setUp('a/1', 'a/2', 'b/1')
   const asked = { Bucket, Delimiter: '/' }
   const lists = [
@@ -32,7 +32,7 @@ test('a list does not show the folder that holds its marker', async (t) => {
   for (const { CommonPrefixes } of lists) t.deepEqual(CommonPrefixes, [{ Prefix: 'b/' }])
 })
 
-test('answers tell the first rule that ends an object or an upload', async (t) => {
+test('responses name the first lifecycle rule that expires an object or aborts an upload', async (t) => {
   const { s3, Bucket } = await setUp('other')
   const usual = { Status: 'Enabled', Filter: { Prefix: Key } } as const
   const Rules = [
@@ -56,7 +56,7 @@ test('If-Modified-Since with a date in the future is ignored', async (t) => {
   t.like(refusal, { $metadata: { httpStatusCode: 304 } })
 })
 
-test('versions and delete markers are named as by AWS', async (t) => {
+test('responses identify versions and delete markers as AWS does', async (t) => {
   const { s3, Bucket } = await setUp(Key)
   const foreign = { Key, VersionId: 'a'.repeat(32) }
   await t.throwsAsync(s3.getObject({ Bucket, ...foreign }), { name: 'InvalidArgument' })

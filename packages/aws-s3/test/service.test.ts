@@ -5,7 +5,7 @@ import { memoryS3 } from './support/memory-s3.ts'
 const Body = new TextEncoder().encode('some bytes')
 const object = { Bucket: 'bucket', Key: 'key' }
 
-test('a service stores bytes from memory if the policy of the bucket lets it in', async (t) => {
+test('an AWS service can store an in-memory body if the bucket policy allows it', async (t) => {
   const { open, account } = memoryS3()
   const { ask, close } = await open(true)
   await ask('CreateBucket', { Bucket: 'bucket' })
@@ -26,7 +26,7 @@ test('a service stores bytes from memory if the policy of the bucket lets it in'
   await close()
 })
 
-test('a bucket key saves calls of KMS', async (t) => {
+test('a bucket key reduces the number of KMS calls', async (t) => {
   const { open, asked } = memoryS3()
   const { ask, close } = await open(true)
   await ask('CreateBucket', { Bucket: 'bucket' })
@@ -41,7 +41,7 @@ test('a bucket key saves calls of KMS', async (t) => {
   await close()
 })
 
-test('an upload that is completed twice is one object, and its unused parts are gone', async (t) => {
+test('completing an upload twice creates one object, and unused parts are removed', async (t) => {
   const { open, files } = memoryS3()
   const { ask, close } = await open(true)
   await ask('CreateBucket', { Bucket: 'bucket' })
@@ -63,7 +63,7 @@ test('an upload that is completed twice is one object, and its unused parts are 
   t.is(files.kept.size, 1)
 })
 
-test('files that no record names are removed when S3 is opened, and replaced ones at once', async (t) => {
+test('unreferenced files are removed at startup, and replaced files immediately', async (t) => {
   const { open, files } = memoryS3()
   const first = await open(true)
   await first.ask('CreateBucket', { Bucket: 'bucket' })
@@ -78,7 +78,7 @@ test('files that no record names are removed when S3 is opened, and replaced one
   await second.close()
 })
 
-test('a PUT that the log cannot take leaves no file once the log can be written again', async (t) => {
+test('the file of a PUT whose log write failed is removed once the log is writable again', async (t) => {
   const { open, files, setFull } = memoryS3()
   const { ask, close } = await open(true)
   await ask('CreateBucket', { Bucket: 'bucket' })

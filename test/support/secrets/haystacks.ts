@@ -17,7 +17,7 @@ export const filesIn = async (folder: string): Promise<ReadonlyArray<Haystack>> 
   )
 }
 
-/** All that was said on the bus, one subject a pile. */
+/** All messages on the bus, in one haystack for each subject. */
 export const saidOnBus = (heard: ReadonlyArray<Heard>): ReadonlyArray<Haystack> => {
   const bySubject = new Map<string, Buffer[]>()
   for (const { subject, data, headers } of heard) {
@@ -25,12 +25,12 @@ export const saidOnBus = (heard: ReadonlyArray<Heard>): ReadonlyArray<Haystack> 
     said.push(data, Buffer.from(`\n${headers === undefined ? '' : [...headers].join()}\n`))
     bySubject.set(subject, said)
   }
-  // Subjects are piles, too: an inbox that bears a secret would be one.
+  // Subject names are searched too, because an inbox name could contain a secret.
   const subjects = { name: 'the subjects', bytes: Buffer.from([...bySubject.keys()].join('\n')) }
   return [...[...bySubject].map(([name, said]) => ({ name, bytes: Buffer.concat(said) })), subjects]
 }
 
-/** All that commands printed. */
+/** The output of all commands. */
 export const printed = (commands: ReadonlyArray<Ran>): Haystack => ({
   name: 'what commands printed',
   bytes: Buffer.concat(commands.flatMap(({ stdout, stderr }) => [stdout, Buffer.from(stderr)])),

@@ -20,10 +20,7 @@ const sealAndOpen = async (client: KMSClient, KeyId: string, Plaintext: Uint8Arr
   await client.send(new DecryptCommand({ CiphertextBlob }))
 }
 
-/**
- * What callers of KMS trust it with: what they encrypt, the keys and random bytes that they get, the material that they
- * import, and a password of `kmsuser`.
- */
+/** Uses KMS, and returns the secrets involved: plaintexts, data keys, random bytes, imported material, and a password of `kmsuser`. */
 export const useKms = async (t: ExecutionContext, product: Product): Promise<ReadonlyArray<Secret>> => {
   const client = checkedClient(t, product.ready.endpoint, undefined)
   const [letter, order, material] = [randomBytes(32), randomBytes(32), randomBytes(32)]

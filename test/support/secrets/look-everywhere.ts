@@ -15,7 +15,7 @@ import { findSecrets, type Secret } from './needles.ts'
 import { type OpenedHsm, openHsms, rawPrivateKey, sealingKeyOf } from './opened-hsm.ts'
 import { connectProgram, mechanism } from '@hsmlab/scenario/program'
 
-/** Letters and digits that stand nowhere else; 8 to 32 characters are a password, and no colon. */
+/** A unique string that is also a valid password: 8 to 32 characters, without a colon. */
 export const canary = (): string => `C${randomBytes(15).toString('hex').slice(0, 23)}`
 
 const PASSWORDS = {
@@ -42,13 +42,13 @@ const cli = async ({ product, ran }: Bench, as: As | undefined, ...args: Argumen
   return done
 }
 
-/** Passwords that are right, wrong, malformed and changed, at every interface. */
+/** Sends correct, wrong, malformed and changed passwords to every interface. */
 const usePasswords = async (t: ExecutionContext, bench: Bench): Promise<void> => {
   const { programs, ran } = bench
   const named = ['--username', 'alice', '--role', 'crypto-user', '--password']
   const change = ['user', 'change-password', ...named]
   const admin = ['--username', 'admin', '--role', 'admin', '--password', PASSWORDS["the admin's own"]]
-  // Users are never repaired: an HSM that does not answer at the moment would go without alice.
+  // Users are never resynchronized, so an HSM that is unreachable now would never get alice.
   await agreement(bench.product, 3)
   for (const [as, ...args] of [
     [ADMIN, 'user', 'change-password', ...admin],
@@ -78,7 +78,7 @@ const usePasswords = async (t: ExecutionContext, bench: Bench): Promise<void> =>
 
 type Used = Readonly<{ plain: Buffer; encrypted: Buffer; publicKeys: ReadonlyMap<string, KeyObject> }>
 
-/** Keys of alice, and what real programs did with them. */
+/** Creates keys as alice, and uses them with real programs. */
 const useKeys = async (t: ExecutionContext, bench: Bench): Promise<Used> => {
   const { programs, product, ran } = bench
   const login = ['--login', '--pin', ALICE.pin]
@@ -119,10 +119,7 @@ const useKeys = async (t: ExecutionContext, bench: Bench): Promise<Used> => {
   return { plain, encrypted: Buffer.from(encrypted as Uint8Array), publicKeys }
 }
 
-/**
- * A backup of everything is taken, kept and restored; an HSM goes and comes back. Resolves to the key under which the
- * HSM that is gone for good had sealed what it kept.
- */
+/** Creates and restores a backup, and takes an HSM away and back. Resolves to the sealing key of the HSM that was permanently removed. */
 const shakeCluster = async (t: ExecutionContext, { product }: Bench): Promise<Secret> => {
   const [first, , third] = await hsmsOf(product)
   const sealingKey = await sealingKeyOf(product.data, third?.availabilityZone ?? '', third?.hsmId ?? '')
@@ -142,7 +139,7 @@ const privateKeyOf = (material: KeyMaterial): KeyObject | undefined => {
   return createPrivateKey({ key, format: 'der', type: 'sec1' })
 }
 
-/** What of a private key is secret. */
+/** The secret components of a private key. */
 const partsOf = (name: string, key: KeyObject): ReadonlyArray<Secret> => {
   const { d, p, q, dp, dq, qi } = key.export({ format: 'jwk' })
   return Object.entries({ d, p, q, dp, dq, qi }).flatMap(([part, text]) =>
@@ -162,7 +159,7 @@ const recordOf = ({ state }: OpenedHsm, label: string): KeyRecord => {
 const samePublicKey = (key: KeyObject | undefined, other: KeyObject | undefined): boolean =>
   key !== undefined && other !== undefined && createPublicKey(key).equals(other)
 
-/** The keys of alice as one HSM holds them, each proven to be the one that programs used. */
+/** Alice's keys as one HSM stores them. Each key is verified to be the key that the programs used. */
 const keysIn = (t: ExecutionContext, hsm: OpenedHsm, { plain, encrypted, publicKeys }: Used): ReadonlyArray<Secret> => {
   const aes = hsm.materialOf(recordOf(hsm, 'aes'))
   if (aes._tag !== 'secret') throw new Error('the AES key is none')
@@ -182,7 +179,7 @@ const keysIn = (t: ExecutionContext, hsm: OpenedHsm, { plain, encrypted, publicK
   ]
 }
 
-/** What an HSM keeps for itself, each proven to be what it claims. */
+/** The HSM's internal secrets. Each is verified to be the real secret. */
 const ownSecrets = (t: ExecutionContext, hsm: OpenedHsm): ReadonlyArray<Secret> => {
   const { hsmId, identity, identityKey, staticKey, maskingKey, clusterKey, verifierOf } = hsm
   for (const [type, raw, shown] of [
@@ -209,7 +206,7 @@ const ownSecrets = (t: ExecutionContext, hsm: OpenedHsm): ReadonlyArray<Secret> 
   ]
 }
 
-/** Lives a product's life, stops it, opens its HSMs and looks for everything that is secret in everything it left. */
+/** Exercises an instance, stops it, extracts the secrets from its HSMs, and searches all its output for them. */
 export const looksEverywhere = async (
   t: ExecutionContext,
   product: Product,
@@ -219,7 +216,7 @@ export const looksEverywhere = async (
   const programs = systemPrograms(t, product)
   if (programs === undefined) return
   const bench: Bench = { product, programs, ran: [] }
-  // It logs in with the admin's first password.
+  // `useKms` logs in with the admin's initial password.
   const ofAws = [...(await useKms(t, product)), ...(await useS3(t, product))]
   await usePasswords(t, bench)
   const used = await useKeys(t, bench)
@@ -237,7 +234,7 @@ export const looksEverywhere = async (
     { name: `the sealing key of ${hsmId}`, bytes: sealingKey },
     { name: `the MAC key of ${hsmId}`, bytes: macKey },
   ])
-  // Three HSMs hold the same keys: each is looked for once.
+  // The three HSMs have the same keys, so remove the duplicates.
   const unique = [...passwords, ...inside, ...ofAws, destroyed].filter(
     ({ bytes }, i, all) => all.findIndex((each) => each.bytes.equals(bytes)) === i,
   )
@@ -253,7 +250,7 @@ export const looksEverywhere = async (
   const size = everywhere.reduce((sum, { bytes }) => sum + bytes.length, 0)
   t.log(`${unique.length} secrets, ${disk.length} files, ${heard().length} messages, ${Math.round(size / 1e6)} MB`)
   t.deepEqual(findSecrets(unique, everywhere), [])
-  // A person who copies an HSM's folder with its device.key has the HSM: that file stands for tamper-protected memory.
+  // The device.key file simulates tamper-protected memory. Anyone who copies it with the HSM's folder has the HSM's secrets.
   const isDeviceKey = (name: string): boolean => name.endsWith('/device.key')
   t.deepEqual(
     findSecrets(

@@ -1,12 +1,12 @@
-/** Something that nobody may find anywhere. `name` tells which, and no more. */
+/** A value that must not appear anywhere. `name` identifies it without revealing it. */
 export type Secret = Readonly<{ name: string; bytes: Buffer }>
 
 type Needle = Readonly<{ name: string; encoding: string; bytes: Buffer }>
 
-/** A secret that is shorter could be found by chance. */
+/** A shorter secret could match by chance. */
 const SIZE_MIN = 12
 
-/** The digits of base64 that the secret alone decides, when it stands `shift` bytes behind a multiple of three. */
+/** The base64 characters that depend only on the secret, when it starts `shift` bytes after a multiple of three. */
 const base64At = (bytes: Buffer, shift: number): string => {
   const text = Buffer.concat([Buffer.alloc(shift), bytes]).toString('base64')
   return text.slice(Math.ceil((shift * 8) / 6), Math.floor(((shift + bytes.length) * 8) / 6))
@@ -14,7 +14,7 @@ const base64At = (bytes: Buffer, shift: number): string => {
 
 const urlSafe = (base64: string): string => base64.replaceAll('+', '-').replaceAll('/', '_')
 
-/** The ways in which a secret that leaks would lie there. */
+/** The encodings in which a leaked secret could appear. */
 const encodingsOf = (bytes: Buffer): Readonly<Record<string, Buffer | string>> => {
   const hex = bytes.toString('hex')
   const base64 = [0, 1, 2].map((shift) => base64At(bytes, shift))
@@ -25,7 +25,7 @@ const encodingsOf = (bytes: Buffer): Readonly<Record<string, Buffer | string>> =
     'hex with colons': hex.replaceAll(/..(?!$)/g, '$&:'),
     ...Object.fromEntries(base64.map((text, shift) => [`base64 at ${shift}`, text])),
     ...Object.fromEntries(base64.map((text, shift) => [`base64url at ${shift}`, urlSafe(text)])),
-    // How JSON shows a Buffer, and a Uint8Array.
+    // JSON's encodings of a Buffer and of a Uint8Array.
     'a JSON array': bytes.join(','),
     'a JSON object': JSON.stringify(Uint8Array.from(bytes)).slice(1, -1),
   }
@@ -43,10 +43,10 @@ const needlesOf = ({ name, bytes }: Secret): ReadonlyArray<Needle> => {
   return needles.filter(isNew)
 }
 
-/** A pile of bytes, and what it is called. */
+/** Named bytes to search. */
 export type Haystack = Readonly<{ name: string; bytes: Buffer }>
 
-/** Where which secret lies, and how it is encoded. */
+/** Reports each secret that is found, with its location and encoding. */
 export const findSecrets = (
   secrets: ReadonlyArray<Secret>,
   haystacks: ReadonlyArray<Haystack>,
@@ -59,7 +59,7 @@ export const findSecrets = (
   )
 }
 
-/** Every encoding of a secret in noise of its own, to see that each is found. */
+/** Embeds each encoding of a secret in separate noise, to test that the search finds it. */
 export const planted = (secret: Secret): ReadonlyArray<Haystack> =>
   needlesOf(secret).map(({ encoding, bytes }) => ({
     name: encoding,

@@ -10,7 +10,7 @@ import { decodeKeyMaterial, type KeyMaterial, openMaskedObject } from '@hsmlab/c
 import { blankHsm, decodeHsmFact, evolveHsm, type HsmIdentity, type HsmState, type KeyRecord } from '@hsmlab/domain/hsm'
 import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
 
-/** What an HSM keeps to itself, read from a stopped one with its device key. */
+/** The internal secrets of a stopped HSM, decrypted with its device key. */
 export type OpenedHsm = Readonly<{
   hsmId: string
   deviceKeys: Readonly<{ macKey: Buffer; sealingKey: Buffer }>
@@ -29,7 +29,7 @@ export type OpenedHsm = Readonly<{
 const NONCE_SIZE = 12
 const TAG_SIZE = 16
 
-/** AES-256-GCM, nonce in front and tag behind, as docs and events say; by Node alone. */
+/** AES-256-GCM with the nonce first and the tag last, as documented. It uses only Node's crypto, not hsmlab's code. */
 const unseal = (key: Buffer, purpose: string, sealed: string): Buffer => {
   const bytes = Buffer.from(sealed, 'base64')
   const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, NONCE_SIZE))
@@ -49,7 +49,7 @@ const present = <A>(value: A | undefined, what: string): A => {
 
 const homeIn = (data: string, zone: string, hsmId: string) => levelStorage(join(data, 'hsm', zone)).home(hsmId)
 
-/** The key under which an HSM seals what it keeps; `undefined`: it was zeroised. */
+/** The key that seals an HSM's stored data, or `undefined` if the HSM was zeroised. */
 export const sealingKeyOf = async (data: string, zone: string, hsmId: string): Promise<Buffer | undefined> => {
   const { sealingKey } = right(await readDeviceKeys(homeIn(data, zone, hsmId).deviceKey)())
   return sealingKey === undefined ? undefined : Buffer.from(sealingKey)

@@ -10,7 +10,7 @@ import type { ExecutionContext } from 'ava'
 import type { Product } from '../product.ts'
 import type { Secret } from './needles.ts'
 
-/** What callers of S3 trust it with: the bytes of objects, and the keys that they send along. */
+/** Uses S3, and returns the secrets involved: object contents and SSE-C keys. */
 export const useS3 = async (t: ExecutionContext, product: Product): Promise<ReadonlyArray<Secret>> => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
   const { endpoint } = product.ready

@@ -14,7 +14,7 @@ const timeOf = (
   of: 'oldestAt' | 'newestAt',
 ) => (files.length === 0 ? null : eventTime(choose(...files.map((file) => file[of]))))
 
-/** Puts the next digest of a chain into the bucket. `endAt`: whole seconds, later than the end of the digest before. */
+/** Writes the next digest of a chain to the bucket. `endAt` must be a whole second, later than the end of the previous digest. */
 export const deliverDigest = async (
   cloudtrail: CloudTrail,
   trail: Trail,

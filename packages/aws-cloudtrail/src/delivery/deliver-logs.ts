@@ -11,7 +11,7 @@ import { logFileKey } from './names.ts'
 import { CLOUDTRAIL, hashOf, putFile } from './put-file.ts'
 import { selectsOf } from './selects.ts'
 
-/** A file ends with the batch that takes it over so many characters. */
+/** A file is closed after the batch that makes it longer than this. */
 const FILE_CHARACTERS = 10_000_000
 
 type Draft = { readonly lines: string[]; readonly position: number; oldestAt: number; newestAt: number }
@@ -19,11 +19,11 @@ type Draft = { readonly lines: string[]; readonly position: number; oldestAt: nu
 type Found = Readonly<{
   /** By Region. */
   drafts: ReadonlyMap<string, Draft>
-  /** The batch behind the last one that was read. */
+  /** The position after the last batch that was read. */
   next: number
   /** The first batch with an event for the trail. */
   first: number
-  /** All events come from delivery itself: they wait for the next file, or files would follow each other for ever. */
+  /** True if delivery itself caused all the events. They wait for the next file, or each file would trigger another one. */
   isOwn: boolean
 }>
 
@@ -58,12 +58,11 @@ const collect = async ({ events, strict }: CloudTrail, trail: Trail, from: numbe
   return E.isLeft(read) ? logUnavailable : E.right({ drafts, next, first: first ?? next, isOwn })
 }
 
-/** `more`: there are events for another file. `next`: where to look for them. */
+/** `more`: enough events remain for another file. `next`: the position of the first batch to read for it. */
 export type DeliveredLogs = Readonly<{ more: boolean; next: number }>
 
 /**
- * Puts the events that no file has yet into the bucket: a file for each Region. `from`: the first batch that may have an event for
- * the trail.
+ * Writes the undelivered events to the bucket, in one file for each Region. `from`: the first batch that may have an event for the trail.
  */
 export const deliverLogs = async (
   cloudtrail: CloudTrail,

@@ -5,11 +5,11 @@ import type { Trail } from '../trails/state.ts'
 import { deliverDigest } from './deliver-digest.ts'
 import { deliverLogs } from './deliver-logs.ts'
 
-/** How long events and log files wait. */
+/** The intervals between log files and between digests. */
 export type Pace = Readonly<{
   logMillis: number
   digestMillis: number
-  /** A digest comes also when there is no log file for it. */
+  /** If true, a digest is delivered even for a period without log files. */
   hasEmptyDigests: boolean
 }>
 
@@ -18,29 +18,31 @@ export const FAST: Pace = { logMillis: 2000, digestMillis: 4000, hasEmptyDigests
 export const REAL: Pace = { logMillis: 300_000, digestMillis: 3_600_000, hasEmptyDigests: true }
 
 export interface Deliveries {
-  /** There may be something to deliver. */
+  /** Schedules a check for events to deliver. */
   readonly wake: () => void
   readonly close: () => Promise<void>
 }
 
 const SECOND = 1_000_000
-/** A bucket that refuses is asked less often. Any call wakes delivery sooner: it may have changed the bucket. */
+/**
+ * After a failed delivery, the interval grows by this factor. Any API call triggers an earlier retry, because it may have fixed the bucket.
+ */
 const RETRY_FACTOR = 10
 
-/** Delivers the files of all trails that log. Without events it comes to rest. */
+/** Delivers the files of all trails that are logging. Sets no timer while there is nothing to deliver. */
 export const deliveries = (cloudtrailOf: () => CloudTrail, pace: Pace): Deliveries => {
   let cancel: (() => void) | undefined
   let plannedAt = 0
   let running: Promise<void> | undefined
   let isClosed = false
   let isWoken = false
-  /** By trail: the first batch that may have an event for it. Those before it were read. */
+  /** By trail: the first batch that may have an event for the trail. Earlier batches have been read. */
   const looked = new Map<string, number>()
 
   const failed = async (trail: Trail, what: 'log' | 'digest', error: string): Promise<void> => {
     const cloudtrail = cloudtrailOf()
     const before = what === 'log' ? trail.logs : trail.digests
-    // Told once: a bucket that is gone would fill the logs.
+    // Report a repeated error only once, or a deleted bucket would fill the logs.
     if (before?.error === error) return
     cloudtrail.env.logger.log('info', 'CloudTrail: a delivery failed, trying again', { trail: trail.arn, what, error })
     await change(cloudtrail, () => decided([{ type: 'DeliveryFailed', arn: trail.arn, what, error }], undefined))
@@ -64,7 +66,7 @@ export const deliveries = (cloudtrailOf: () => CloudTrail, pace: Pace): Deliveri
     return true
   }
 
-  /** Answers after how many milliseconds the next digest of the trail is due; `undefined`: nothing waits for one. */
+  /** Returns the milliseconds until the trail's next digest is due, or `undefined` if no digest is pending. */
   const deliverDigests = async (arn: string): Promise<number | undefined> => {
     const trail = trailNow(arn)
     if (trail === undefined || !trail.settings.isValidated) return undefined
@@ -100,7 +102,7 @@ export const deliveries = (cloudtrailOf: () => CloudTrail, pace: Pace): Deliveri
     return soonest
   }
 
-  /** Looks, and plans the next look. */
+  /** Delivers the files that are due, and schedules the next run. */
   const run = async (): Promise<void> => {
     isWoken = false
     let next: number | undefined
@@ -114,7 +116,7 @@ export const deliveries = (cloudtrailOf: () => CloudTrail, pace: Pace): Deliveri
     if (isWoken) plan(pace.logMillis)
     else if (next !== undefined) plan(next)
   }
-  /** A look that is planned sooner stays. */
+  /** Does not postpone a run that is already scheduled earlier. */
   const plan = (millis: number): void => {
     const { clock } = cloudtrailOf().env
     const at = clock.monotonicMillis() + millis

@@ -17,8 +17,8 @@ const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'
 const UNIQUE_LENGTH = 16
 
 /**
- * "Finding your CloudTrail log files". The time is that of the oldest event, and the last part follows from the place of the
- * events in the log. So a file whose delivery was cut short is written again under its name.
+ * "Finding your CloudTrail log files". The time is that of the oldest event, and the suffix is derived from the events' position in the
+ * log. So an interrupted delivery is repeated under the same name.
  */
 export const logFileKey = (
   { sha256 }: Pick<CryptoEngine, 'sha256'>,

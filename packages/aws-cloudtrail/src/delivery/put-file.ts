@@ -21,20 +21,20 @@ type File = Readonly<{
   key: string
   text: string
   metadata?: Readonly<Record<string, string>>
-  /** Under the trail's KMS key, if it has one. AWS encrypts digests with S3's own keys. */
+  /** Whether to encrypt the file with the trail's KMS key, if there is one. AWS encrypts digests with SSE-S3. */
   isUnderKey: boolean
 }>
 
 type Owner = Pick<Trail, 'arn' | 'account' | 'region' | 'settings'>
 
-/** Calls S3 in CloudTrail's own name: the bucket's policy has to allow it. */
+/** Calls S3 as the CloudTrail service principal, which the bucket policy must allow. */
 export const s3Client = ({ env, callService }: Pick<CloudTrail, 'env' | 'callService'>): Client<S3Operations, Owner> =>
   typedClient<S3Operations, Owner>((operation, input, { arn, account, region }) => {
     const caller = serviceCaller(CLOUDTRAIL, { accountRegion: { account, region }, sourceArn: arn })
     return callService('S3', operation, input, { caller, requestId: requestId(env.random) })
   })
 
-/** Puts a file under gzip into the trail's bucket. */
+/** Writes a gzipped file to the trail's bucket. */
 export const putFile = async (
   cloudtrail: Pick<CloudTrail, 'env' | 'callService'>,
   trail: Owner,

@@ -9,7 +9,7 @@ type Selects = (record: TrailRecord) => boolean
 const isOfType = ({ readOnly }: TrailRecord, type: EventSelector['ReadWriteType'] = 'All'): boolean =>
   type === 'All' || readOnly === (type === 'ReadOnly')
 
-/** Of basic selectors, one has to take the event. */
+/** An event is selected if any basic selector matches it. */
 const basic =
   (selectors: ReadonlyArray<EventSelector>): Selects =>
   (record) =>
@@ -38,7 +38,7 @@ const valuesOf = (record: TrailRecord, field: string, strict: boolean): Readonly
       return [record.eventSource]
     case 'eventName': {
       const name = eventNameOf(record)
-      // A trail that names the operation must not lose its events in silence.
+      // Also match the operation's name, so that a trail that selects by that name does not silently lose events.
       const operation = strict ? undefined : operationLoggedAs(name)
       return operation === undefined ? [name] : [name, operation]
     }
@@ -73,7 +73,7 @@ const holds = (field: AdvancedFieldSelector, values: ReadonlyArray<string>): boo
   )
 }
 
-/** Of an advanced selector, all fields have to hold. */
+/** An advanced selector matches if all its field conditions hold. */
 const advanced =
   (selectors: ReadonlyArray<AdvancedEventSelector>, strict: boolean): Selects =>
   (record) =>
@@ -81,7 +81,7 @@ const advanced =
       fields.every((field) => holds(field, valuesOf(record, field.Field, strict))),
     )
 
-/** Whether a trail wants an event. Its account and Region are another matter. */
+/** Whether a trail's selectors match an event. The caller checks the account and the Region. */
 export const selectsOf = ({ selectors }: Pick<Trail, 'selectors'>, strict: boolean): Selects => {
   if (selectors === undefined) return ({ managementEvent }) => managementEvent
   const given = parseJson(selectors.text) as unknown

@@ -26,7 +26,7 @@ const unseal = ({ env, sealingKey }: Sealing, { region, sealedPrivateKey }: Sign
   return secret
 }
 
-/** The key that signs the digests of a Region. Each Region has one, made when it is first needed. */
+/** The key that signs the digests of a Region. It is generated on first use. */
 export const signingKeyOf = async (cloudtrail: CloudTrail, region: string): Promise<Outcome<SigningKey>> => {
   const { env, log } = cloudtrail
   const known = log.state().signingKeys.get(region)

@@ -1,7 +1,7 @@
 /** gzip (RFC 1952), off the event loop. */
 export interface Compression {
   readonly gzip: (bytes: Uint8Array) => Promise<Uint8Array>
-  /** Rejects for bytes that are no gzip. */
+  /** Rejects if the bytes are not valid gzip. */
   readonly gunzip: (bytes: Uint8Array) => Promise<Uint8Array>
 }
 

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { FactCodec } from '@hsmlab/event-sourcing'
 import type { StateFold } from '@hsmlab/event-store'
 
-/** Records of calls, one a line, under gzip. */
+/** Gzipped call records, one per line. */
 export type Batch = Readonly<{ lines: Uint8Array }>
 
 const TIME_BYTES = 8
@@ -11,12 +11,12 @@ const TIME_BYTES = 8
 export const timeOfBatch = (payload: Uint8Array): number =>
   new DataView(payload.buffer, payload.byteOffset, TIME_BYTES).getFloat64(0)
 
-/** Under gzip; empty where a batch was lost. */
+/** The gzipped lines of a batch. They are empty if the batch was lost. */
 export const linesOfBatch = (payload: Uint8Array): Uint8Array => payload.subarray(TIME_BYTES)
 
 export const isLostBatch = (payload: Uint8Array): boolean => payload.length === TIME_BYTES
 
-/** Stands for a batch that was lost. It has the time of the one before, because batches are found by their times. */
+/** A placeholder for a lost batch. It has the time of the previous batch, because lookups search batches by time. */
 export const emptyBatchAfter = (payload: Uint8Array | undefined): Uint8Array =>
   payload === undefined ? new Uint8Array(TIME_BYTES) : payload.slice(0, TIME_BYTES)
 
@@ -33,11 +33,11 @@ const facts: FactCodec<Batch> = {
       : E.right({ at: timeOfBatch(payload), event: { lines: linesOfBatch(payload) } }),
 }
 
-/** The log is only read where it is asked about: nothing of it stays in memory. */
+/** The log is read on demand, so the fold has no state. */
 export const eventFold: StateFold<undefined, Batch> = {
   empty: () => undefined,
   evolve: () => undefined,
   facts,
-  // A snapshot says only up to where the start need not read.
+  // A snapshot only marks the position up to which startup can skip the log.
   snapshots: { version: 1, stringify: () => 'null', revive: () => undefined },
 }

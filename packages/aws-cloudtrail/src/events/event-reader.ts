@@ -4,10 +4,10 @@ import { payloadOf, type ReadFailure, type StateLog } from '@hsmlab/event-store'
 import type { HasCompression } from './compression.ts'
 import { type Batch, linesOfBatch, timeOfBatch } from './event-fold.ts'
 
-/** Records of calls that were written together, one a line, oldest first. `position`: of the batch in the log. */
+/** Call records that were written together, one per line, oldest first. `position` is the batch's position in the log. */
 export type ReadBatch = Readonly<{ position: number; text: string }>
 
-/** The lines of a batch, unless it lacks one of the texts that all wanted lines have: most batches are passed over unread. */
+/** The lines of a batch, or none if the batch lacks one of the required substrings. This skips most batches without parsing them. */
 export const linesWith = ({ text }: ReadBatch, marks: ReadonlyArray<string>): ReadonlyArray<string> =>
   marks.every((mark) => text.includes(mark)) ? text.split('\n') : []
 
@@ -15,17 +15,17 @@ type Read<A> = Promise<E.Either<ReadFailure, A>>
 
 /** The records of calls, read from the log. */
 export interface EventReader {
-  /** How many batches there are. */
+  /** The number of batches. */
   readonly end: () => number
   /** The first batch that was written at or after a moment, in microseconds of the Region's time. */
   readonly firstSince: (atMicros: number) => Read<number>
-  /** Batches before `end`, the newest first, until `visit` answers false. */
+  /** Visits the batches before `end`, newest first, until `visit` returns false. */
   readonly backwards: (end: number, visit: (batch: ReadBatch) => boolean) => Read<void>
-  /** Batches from `from` on, the oldest first, until `visit` answers false. */
+  /** Visits the batches from `from` on, oldest first, until `visit` returns false. */
   readonly forwards: (from: number, visit: (batch: ReadBatch) => boolean) => Read<void>
 }
 
-/** So many batches are read at once, at first and at most. */
+/** The initial and the maximum number of batches in one read. */
 const RUN = { first: 4, most: 32 }
 
 export const eventReader = (

@@ -7,40 +7,40 @@ import type { Batch } from './event-fold.ts'
 
 type Waiting = Readonly<{
   lines: ReadonlyArray<string>
-  /** Told when the lines are on the disk, or cannot be written now. */
+  /** Called when the lines are on the disk, or when a write has failed. */
   done?: () => void
-  /** Told when they are on the disk, or given up. */
+  /** Called when the lines are on the disk, or have been dropped. */
   written?: (() => void) | undefined
 }>
 
-/** `since`: when the log first took nothing, in microseconds of the machine's clock. */
+/** `since`: when writes to the log began to fail, in microseconds of the machine's clock. */
 export type Dropped = Readonly<{ calls: number; since: number }>
 
 export interface EventWriter {
   /**
-   * Takes the lines of one call. `isUrgent`: writes them at once; the promise resolves when they are on the disk. Otherwise
-   * they are there within 100 ms. `written` is called when they are, however long a full disk has kept them waiting.
+   * Queues the lines of one call. With `isUrgent`, they are written at once, and the promise resolves when they are on the disk. Otherwise
+   * they are written within 100 ms. `written` is called after the write, however long a full disk has delayed it.
    */
   readonly add: (lines: ReadonlyArray<string>, isUrgent: boolean, written?: () => void) => Promise<void> | void
-  /** Writes lines as a batch of their own, with the time `atMicros` if no later batch is there. Answers whether the log took them. */
+  /** Writes lines as a separate batch, with the time `atMicros` unless the log has a later batch. Returns whether the write succeeded. */
   readonly write: (lines: ReadonlyArray<string>, atMicros?: number) => Promise<boolean>
-  /** Writes what waits. */
+  /** Flushes the queued lines. */
   readonly close: () => Promise<void>
 }
 
-/** So that reads are on the disk within 100 ms. */
+/** Short enough that the records of read-only calls reach the disk within 100 ms. */
 const WAIT_MILLIS = 75
-/** Three bytes each at most: one record of a log takes 1 MiB. No line is longer. */
+/** A log record holds 1 MiB, and a character needs at most three bytes. No line is longer than this. */
 const BATCH_CHARACTERS = 300_000
-/** While the log takes nothing, because the disk is full, so many calls wait in memory. */
+/** The maximum number of calls that are queued in memory while the disk is full. */
 const WAITING_MAX = 100_000
 const RETRY_MILLIS = 1000
 
-/** Writes records of calls to their log, many at a time. */
+/** Writes call records to their log in batches. */
 export const eventWriter = (
   { clock, logger, compression }: HasClock & HasLogger & HasCompression,
   log: Pick<StateLog<undefined, Batch>, 'submit'>,
-  /** Told of calls that were dropped while the log took nothing, once it takes some again. */
+  /** Reports the calls that were dropped while writes failed. It is called once a write succeeds again. */
   onDropped: (dropped: Dropped) => Promise<unknown>,
 ): EventWriter => {
   let waiting: Waiting[] = []
@@ -65,7 +65,7 @@ export const eventWriter = (
     return waiting.splice(0, taken)
   }
 
-  /** Writes one batch after the other, as long as somebody waits for one. Answers when to go on. */
+  /** Writes batches in sequence while a caller is waiting for one. Returns the delay before the next write. */
   const writeAll = async (): Promise<number> => {
     do {
       const taken = takeBatch()
@@ -73,7 +73,7 @@ export const eventWriter = (
       const isWritten = lines.length === 0 || (await write(lines))
       for (const { done } of taken) done?.()
       if (!isWritten) {
-        // Nobody waits for a disk that takes nothing, however far back the lines are.
+        // The write failed, so release all waiting callers, also those later in the queue.
         for (const { done } of waiting) done?.()
         const lost = Math.max(0, waiting.length - WAITING_MAX)
         dropped = { calls: (dropped?.calls ?? 0) + lost, since: dropped?.since ?? clock.wallMicros() }
@@ -93,7 +93,7 @@ export const eventWriter = (
   const run = async (): Promise<void> => {
     const millis = await writeAll()
     isRunning = false
-    // Somebody may have come since the last batch was taken.
+    // An urgent call may have been queued during the last write.
     if (isAwaited()) begin()
     else if (waiting.length > 0) later(millis)
   }

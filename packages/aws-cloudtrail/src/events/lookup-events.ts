@@ -12,12 +12,12 @@ import { type EventReader, linesWith, type ReadBatch } from './event-reader.ts'
 /** "Viewing events with CloudTrail event history". */
 const HISTORY_DAYS = 90
 const RESULTS_MAX = 50
-/** A query that finds little answers after about 300,000 events, with a token for the rest: clients follow it. */
+/** A query with few matches returns after scanning about 300,000 events, with a token that clients use to continue. */
 const SEARCHED_CHARACTERS = 300_000_000
-/** A batch is written after its events, and events tell whole seconds. */
+/** A batch is written later than its events, and event times are truncated to whole seconds. */
 const SLACK_MICROS = 10_000_000
 
-/** IAM user, session of a role, or service. */
+/** The name of the IAM user, role session or service. */
 const userNameIn = ({ userIdentity: identity }: TrailRecord): string | undefined => {
   const { type, userName, arn, invokedBy } = identity
   if (type === 'Root') return 'root'
@@ -36,7 +36,7 @@ const VALUES: Readonly<Record<LookupAttribute['AttributeKey'], (record: TrailRec
   AccessKeyId: ({ userIdentity }) => [userIdentity['accessKeyId']],
 }
 
-/** A text that the line of each record with this attribute has, if there is one. */
+/** A substring that the line of every record with this attribute contains, if there is such a substring. */
 const markOf = ({ AttributeKey: key, AttributeValue: value }: LookupAttribute): string | undefined => {
   const text = JSON.stringify(value)
   if (key === 'ReadOnly' || key === 'ResourceType') return undefined
@@ -45,14 +45,14 @@ const markOf = ({ AttributeKey: key, AttributeValue: value }: LookupAttribute): 
   return key === 'Username' || key === 'ResourceName' ? text.slice(1) : text
 }
 
-/** Texts that the line of a wanted record has: most lines are passed over by them, unread. */
+/** Substrings that the line of every matching record contains. They let the search skip most lines without parsing them. */
 const marksOf = ({ accountRegion }: Caller, attribute: LookupAttribute | undefined): ReadonlyArray<string> => [
   ...[(attribute && markOf(attribute)) ?? []].flat(),
   `"recipientAccountId":"${accountRegion.account}"`,
   `"awsRegion":"${accountRegion.region}"`,
 ]
 
-/** Keys and roles stand under their ARNs, all others under their names or ids ("Resource", AWS CloudTrail API Reference). */
+/** Keys and roles are listed by ARN, and other resources by name or id ("Resource", AWS CloudTrail API Reference). */
 const resourcesOf = (record: TrailRecord): ReadonlyArray<Resource> => {
   const named = namedResources(record)
   const hasKeyArn = named.some(({ type, name }) => type === KMS_KEY && name.startsWith('arn:'))
@@ -80,10 +80,10 @@ const eventOf = (record: TrailRecord, line: string): Event => {
   }
 }
 
-/** Where a page ends: at a line of a batch. Lines before it belong to the next page. */
+/** The batch and the line at which a page ends. Earlier lines belong to the next page. */
 type Place = Readonly<{ position: number; line: number }>
 
-/** The query that a token belongs to, without the size of its pages. */
+/** The query that a token belongs to, without the page size. */
 const queryOf = ({ accountRegion }: Caller, input: LookupEventsRequest): string => {
   const { LookupAttributes: attributes = [], StartTime: from = null, EndTime: to = null } = input
   const asked = attributes.map(({ AttributeKey: key, AttributeValue: value }) => [key, value])

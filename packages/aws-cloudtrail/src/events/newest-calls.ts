@@ -2,12 +2,15 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ReadFailure } from '@hsmlab/event-store'
 import type { EventReader } from './event-reader.ts'
 
-/** Records of calls as lines of JSON, the newest first. `before`: where the next, older page begins, if there is one. */
+/** Call records as JSON lines, newest first. `before`: the position of the next, older page, if there is one. */
 export type CallPage = Readonly<{ calls: ReadonlyArray<string>; before?: number }>
 
 const CALLS_MIN = 200
 
-/** At least 200 records, of all accounts and Regions, data events too; those of batches before `before`, or the newest. */
+/**
+ * Reads a page of at least 200 records, from the batches before `before` or from the end of the log. It covers all accounts and Regions,
+ * and includes data events.
+ */
 export const newestCalls = async (
   reader: EventReader,
   before = reader.end(),

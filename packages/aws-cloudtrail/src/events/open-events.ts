@@ -24,22 +24,22 @@ type Env = Pick<ServiceEnv, 'clock' | 'logger' | 'engine' | 'rootKey' | 'now'>
 type Options = Readonly<{
   /** Losses are written to the log of trails. */
   trails: CloudTrail['log']
-  /** So many batches the log has had at least, by what other logs say. */
+  /** The minimum number of batches that the log has had, according to other logs. */
   lengthKnown: number
   /** Verifies from the first record, not from the newest snapshot. */
   readsAll?: boolean
 }>
 
-/** False: the log of trails cannot be written. */
+/** Returns false if the log of trails cannot be written. */
 export const noteLoss = async (log: CloudTrail['log'], loss: Loss): Promise<boolean> =>
   E.isRight(await change({ log }, () => decided([{ type: 'HistoryLost', ...loss }], undefined)))
 
-/** Empty batches that are appended at once. */
+/** The number of empty batches in one append. */
 const RUN = 10_000
 const NO_LINES = new Uint8Array(0)
 const LOSS_UNRECORDED: Opened = E.left({ _tag: 'StoreUnavailable', cause: 'the loss cannot be recorded' })
 
-/** Makes the log as long as it was, because other logs name places in it. False: it cannot be written. */
+/** Pads the log to its former length, because other logs refer to positions in it. Returns false if the log cannot be written. */
 export const pad = async (log: EventsLog, length: number): Promise<boolean> => {
   for (let left = length - log.store.durableHead().revision; left > 0; left -= RUN) {
     const events = Array.from({ length: Math.min(left, RUN) }, () => ({ lines: NO_LINES }))
@@ -54,7 +54,7 @@ const padded = async (log: EventsLog, length: number): Promise<Opened> => {
   return LOSS_UNRECORDED
 }
 
-/** A log can be sound and still too short: somebody has put back an older copy, with its head file. */
+/** An intact log can still be too short, if an older copy was restored together with its head file. */
 const withWholeLength = async ({ now }: Env, log: EventsLog, { trails, lengthKnown }: Options): Promise<Opened> => {
   const { revision: length } = log.store.durableHead()
   if (length >= lengthKnown || trails.isDamaged()) return E.right(log)
@@ -67,13 +67,13 @@ const withWholeLength = async ({ now }: Env, log: EventsLog, { trails, lengthKno
   return LOSS_UNRECORDED
 }
 
-/** Why a log of events that has `length` batches is not whole. */
+/** The message for an event log that has only `length` batches, fewer than expected. */
 export const shortLogText = (length: number, lengthKnown: number): string =>
   `The log of cloudtrail-events is an older copy: it has ${length} of ${lengthKnown} records.`
 
 /**
- * Opens the log of events. A damaged history is no reason not to start: its sound records are kept. The loss is recorded first, so
- * that no crash can hide it.
+ * Opens the event log. A damaged history does not prevent startup: its intact records are salvaged. The loss is recorded first, so that a
+ * crash cannot hide it.
  */
 export const openEvents = async (env: Env, storage: LogStorage, options: Options): Promise<Opened> => {
   const { logger, engine, rootKey, now } = env

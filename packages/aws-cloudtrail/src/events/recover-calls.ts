@@ -10,7 +10,10 @@ import { type EventsLog, pad } from './open-events.ts'
 
 type Writing = Readonly<{ log: EventsLog; writer: Pick<EventWriter, 'write'> }>
 
-/** The records that a cause holds, marked as recovered. Their `responseElements` may be missing, so the ids stand beside them. */
+/**
+ * The records stored in a cause, flagged as recovered. Their `responseElements` may be missing, so the ids of the changed resources are
+ * added.
+ */
 const recordsIn = ({ records, changes }: Cause): ReadonlyArray<TrailRecord> =>
   records.split('\n').map((line) => {
     const record = parseJson(line) as unknown as TrailRecord
@@ -18,8 +21,8 @@ const recordsIn = ({ records, changes }: Cause): ReadonlyArray<TrailRecord> =>
   })
 
 /**
- * Writes the records of calls whose changes are on a service's log, and which a crash kept from the history. Answers how many there
- * were; `undefined`: the history cannot be read or written now.
+ * Writes the records of calls whose changes reached a service's log, but which are missing from the history because of a crash. Returns
+ * their number, or `undefined` if the history cannot be read or written now.
  */
 const recoverCalls = async (
   events: EventReader,
@@ -34,7 +37,7 @@ const recoverCalls = async (
   })
   if (E.isLeft(read)) return undefined
   for (const cause of missing.values()) {
-    // The next start looks for it from its position on, also in a history that was lost meanwhile.
+    // The next start searches for the record from the cause's position on, even if the history was lost meanwhile.
     if (!(await pad(log, cause.position))) return undefined
     const records = recordsIn(cause)
     // Lookups find a batch by its time.
@@ -43,13 +46,13 @@ const recoverCalls = async (
   return missing.size
 }
 
-/** Answers the causes on a log whose calls may lack their records; `undefined`: its owner does not answer now. */
+/** Returns the causes in a log whose calls may lack records, or `undefined` if the log's service is unreachable. */
 export type AskCauses = () => Promise<ReadonlyArray<Cause> | undefined>
 
 const RETRY_MILLIS = 1000
 
 export interface Recovery {
-  /** Recovers the calls of these causes. Resolves after the first attempt; others follow until one succeeds. */
+  /** Recovers the calls of these causes. Resolves after the first attempt, and retries in the background until it succeeds. */
   readonly from: (ask: AskCauses) => Promise<void>
   readonly close: () => void
 }
@@ -80,7 +83,7 @@ export const recovery = ({ env, events, wake }: CloudTrail, writing: Writing, op
   return {
     from: (ask) => {
       const name = `recovery ${(count += 1)}`
-      // Until this is done, no new cause may say that the earlier calls have their records.
+      // Until recovery is done, a new cause must not claim that all earlier calls are recorded.
       open.set(name, 0)
       return attempt(name, ask)
     },

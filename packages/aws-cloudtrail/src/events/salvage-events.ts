@@ -12,9 +12,9 @@ import type { DiskReplacement } from '@hsmlab/ports'
 import { emptyBatchAfter, timeOfBatch } from './event-fold.ts'
 
 /**
- * `lost`: batches of events that could not be read. They were written after `from` and before `to`, in microseconds; `to` is left
- * out where nothing sound follows them. `isLossUnknown`: more may be missing at the end. `length`: of the new log.
- * `keptIn`: where the damaged files are.
+ * `lost`: the number of unreadable batches. They were written after `from` and before `to`, in microseconds; `to` is omitted if no intact
+ * batch follows them. `isLossUnknown`: more batches may be missing at the end. `length`: the length of the new log. `keptIn`: the folder
+ * with the damaged files.
  */
 export type Salvage = Readonly<{
   lost: number
@@ -26,8 +26,8 @@ export type Salvage = Readonly<{
 }>
 
 /**
- * Makes a new log of events from all that is sound of a damaged one; `replacement.finish` puts it in its place. An empty batch
- * stands for each that is lost, so that trails find their place.
+ * Builds a new event log from the intact batches of a damaged log; `replacement.finish` swaps it in. Each lost batch is replaced by an
+ * empty batch, so that the trails' positions stay valid.
  */
 export const salvageEvents = async (
   env: SalvageEnv & Readonly<{ replacement: DiskReplacement }>,

@@ -26,7 +26,7 @@ type Named = Pick<TrailRecord, 'eventSource' | 'eventName'>
 export const eventNameOf = ({ eventSource, eventName }: Named): string =>
   (eventSource === S3 ? S3_EVENT_NAMES.get(eventName) : undefined) ?? eventName
 
-/** The operation that is logged under this name, if it has another name. */
+/** The operation that is logged under this event name, if the two names differ. */
 export const operationLoggedAs = (eventName: string): string | undefined => {
   for (const [operation, name] of S3_EVENT_NAMES) if (name === eventName) return operation
   return undefined

@@ -17,7 +17,7 @@ type Model = Pick<ServiceModel, 'shapes'>
 type Hidden = ReadonlySet<string>
 const NOTHING: Hidden = new Set()
 
-/** Bytes, and what AWS's model calls sensitive, are never shown. */
+/** Blobs, and members that AWS's model marks as sensitive, are never logged. */
 const shown = (model: Model, shapeName: string, value: unknown, hidden: Hidden): Json | undefined => {
   if (value === undefined || value === null) return undefined
   const shape = shapeOf(model, shapeName)
@@ -70,8 +70,8 @@ const hiddenIn = ({ rows }: Service, operation: string): Hidden => {
 }
 
 /**
- * The input or output of a call as CloudTrail writes it: names in lowerCamelCase, without the members that the operation's row
- * hides. `null`: nothing is left.
+ * The input or output of a call as CloudTrail writes it: names in lowerCamelCase, without the members that the operation's row hides.
+ * Returns `null` if no member remains.
  */
 export const membersShown = (
   service: Service,

@@ -10,7 +10,7 @@ const TRAIL = 'AWS::CloudTrail::Trail'
 
 type Types = ReadonlyArray<readonly [RegExp, string]>
 
-/** By the prefix of an id. */
+/** Resource types by id prefix. */
 const ID_TYPES: ReadonlyMap<string, string | undefined> = new Map([
   ['acl', 'AWS::EC2::NetworkAcl'],
   ['eipalloc', 'AWS::EC2::EIP'],
@@ -31,7 +31,7 @@ const ID_TYPES: ReadonlyMap<string, string | undefined> = new Map([
   ['hsm', undefined],
 ])
 
-/** By the service and the path of a member. Each of them may also hold an ARN. */
+/** Resource types by service and member path. Each of these members may also contain an ARN. */
 const MEMBER_TYPES: Types = [
   [/^s3\.bucketName$|^cloudtrail\.s3BucketName$/, BUCKET],
   [/^cloudtrail\.(name|trailName|trailNameList)$/, TRAIL],
@@ -52,7 +52,7 @@ const MEMBER_TYPES: Types = [
   [/^kms\.(keyId|(source|destination|target)KeyId|aliasName)$|kms(Master)?Key(Id|Arn)$/i, KMS_KEY],
 ]
 
-/** By the service and the resource of an ARN. */
+/** Resource types by the service and resource fields of an ARN. */
 const ARN_TYPES: Types = [
   [/^cloudtrail:trail\//, TRAIL],
   [/^iam:role\//, 'AWS::IAM::Role'],
@@ -65,9 +65,9 @@ const ARN_TYPES: Types = [
   [/^redshift:subnetgroup:/, 'AWS::Redshift::ClusterSubnetGroup'],
 ]
 
-/** Members that refer to a resource. Descriptions, tags and filters do not, whatever they hold. */
+/** Members that refer to a resource. Descriptions, tags and filters never count, even if they contain an id. */
 const REFERS = /(Ids?|IdList|Arns?|ARN|\.resources|\.resourceName|\.groups|\.securityGroup)$/
-/** Their names are the caller's own. */
+/** Maps whose keys the caller chooses. */
 const FREE_MEMBERS = /[cC]ontext(Equals|Subset)?$|^(tags|metadata)$/
 const ARN = /^arn:[^:]*:([^:]*):[^:]*:[^:]*:(.+)$/
 
@@ -101,7 +101,7 @@ const resourcesIn = (path: string, value: Json | undefined): ReadonlyArray<Named
   )
 }
 
-/** The resources that a record names: in `resources`, in the request and in the answer. Each name comes once. */
+/** The resources that a record names in `resources`, in the request and in the response, without duplicates. */
 export const namedResources = (
   record: Pick<TrailRecord, 'eventSource' | 'resources' | 'requestParameters' | 'responseElements'>,
 ): ReadonlyArray<NamedResource> => {

@@ -16,20 +16,20 @@ import { membersShown } from './members.ts'
 import { isRead, recordOfEvent, type RecordsEnv, recordsOf } from './records-of.ts'
 import { recordLine, type TrailRecord } from './trail-record.ts'
 
-/** Writes down calls, and what services do by themselves. */
+/** Records API calls, and the automatic actions of services. */
 export interface Recorder {
   /**
-   * Notes a call that is about to run. If it may change something, the result has the cause that its changes are to carry: from that
-   * its record is recovered after a crash. `record` must follow.
+   * Registers a call that is about to run. For a call that may change state, the result has the cause to store with its changes, from which
+   * the record is recovered after a crash. The caller must call `record` afterwards.
    */
   readonly begin: (call: BegunCall) => Begun | undefined
-  /** Keeps the record of a call. For a change, the promise resolves when the record is on the disk. */
+  /** Stores the record of a call. For a change, the promise resolves when the record is on the disk. */
   readonly record: (call: CallRecord) => Promise<void> | void
-  /** Runs a change that a service makes by itself, and keeps its record if `change` answers true. */
+  /** Runs an automatic action of a service, and stores its record if `change` returns true. */
   readonly recordEvent: (event: ServiceEvent, change: (cause: CauseOf) => Promise<boolean>) => Promise<void>
 }
 
-/** Where the log ended when each call began whose record is not on the disk yet, by its event id; the oldest first. */
+/** The calls whose records are not on the disk yet, oldest first. Maps the event id to the length of the log when the call began. */
 export type OpenCalls = Map<string, number>
 
 /** Most decisions reply with the operation's output. */
@@ -68,9 +68,9 @@ export const recorder = (
     record: (call) => {
       const { service, operation, caller, eventId } = call
       if (operation === undefined || caller === undefined) return undefined
-      // Only trails see data events, and nobody waits for them.
+      // Only trails receive data events, so skip the record if no trail selects them.
       if (eventId === undefined && isData(call) && !someWantsData(log.state())) return undefined
-      // What delivery itself does waits for the next file.
+      // Delivery's own calls do not trigger a delivery. They go into the next file.
       if (caller.identity.kind !== 'service' || caller.identity.name !== CLOUDTRAIL) wake()
       const written = eventId === undefined ? undefined : () => void open.delete(eventId)
       return writer.add(

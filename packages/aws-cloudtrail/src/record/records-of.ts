@@ -21,7 +21,7 @@ import type { IdentityOf } from './user-identity.ts'
 
 export type RecordsEnv = HasRandom & Readonly<{ identityOf: IdentityOf }>
 
-/** Names of operations that change nothing. Services name the others in their `TrailRules`. */
+/** The prefixes of read-only operations. Services list further read-only operations in their `TrailRules`. */
 const READ = /^(BatchGet|Describe|Filter|Get|Head|List|Lookup|Search|Select|Test|Verify)/
 
 export const isRead = ({ trail }: Service, operation: string): boolean =>
@@ -29,7 +29,7 @@ export const isRead = ({ trail }: Service, operation: string): boolean =>
 
 let second = { at: -1, text: '' }
 
-/** In whole seconds. Most events have the time of the one before. */
+/** Formats the time in whole seconds. The result is cached, because consecutive events usually share it. */
 export const eventTime = (atMicros: number): string => {
   const at = Math.floor(atMicros / 1_000_000)
   if (at !== second.at) second = { at, text: String(writeTimestamp(at * 1_000_000, 'iso8601')) }
@@ -65,13 +65,13 @@ const viewOf = (record: CallRecord, operation: string): TrailView => {
   return input === undefined ? view : (service.trail?.shows?.[operation]?.(view, ended) ?? view)
 }
 
-/** CloudTrail's own word for a call that IAM refused. */
+/** CloudTrail has its own error code for a call that IAM denied. */
 const errorOf = ({ code, message }: AwsError) => ({
   errorCode: /^(CloudHsm)?AccessDenied(Exception)?$/.test(code) ? 'AccessDenied' : code,
   errorMessage: message === '' ? undefined : shortened(message),
 })
 
-/** A socket for both families shows IPv4 addresses within IPv6 ones (RFC 4291 §2.5.5.2). */
+/** A dual-stack socket reports IPv4 clients as IPv4-mapped IPv6 addresses (RFC 4291 §2.5.5.2). */
 const addressOf = ({ sourceIp = '127.0.0.1' }: HttpHead): string => sourceIp.replace(/^::ffff:(?=\d+\.)/, '')
 
 type Origin = Pick<TrailRecord, 'sourceIPAddress' | 'userAgent' | 'tlsDetails'>
@@ -89,7 +89,7 @@ const originOf = ({ via, request }: CallRecord, { identity }: Caller): Origin =>
   }
 }
 
-/** Whose keys were used. */
+/** The accounts that own the keys that the call used. */
 const keyOwners = ({ asks, outcome }: CallRecord): ReadonlyArray<string> => {
   const owners: string[] = []
   for (const { policies } of E.isLeft(outcome) ? [] : asks) {
@@ -99,8 +99,9 @@ const keyOwners = ({ asks, outcome }: CallRecord): ReadonlyArray<string> => {
 }
 
 /**
- * The records of a call that ended at `atMicros` of the Region's time. A call with a key or an object of another account has one
- * for each account ("Cross-account access", AWS KMS Developer Guide; "Amazon S3 CloudTrail events"). A call whose caller is not known has none.
+ * The records of a call that finished at `atMicros` of the Region's time. A call that uses another account's key or object has a record for
+ * each account ("Cross-account access", AWS KMS Developer Guide; "Amazon S3 CloudTrail events"). A call from an unknown caller has no
+ * record.
  */
 export const recordsOf = (
   { random, identityOf }: RecordsEnv,
@@ -158,7 +159,7 @@ export const recordsOf = (
   ]
 }
 
-/** The record of something that a service did by itself. */
+/** The record of an automatic action of a service. */
 export const recordOfEvent = (event: ServiceEvent, eventID: string, atMicros: number): TrailRecord => ({
   eventVersion: EVENT_VERSION,
   userIdentity: { accountId: event.accountRegion.account, invokedBy: 'AWS Internal' },

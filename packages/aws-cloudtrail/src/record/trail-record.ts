@@ -1,6 +1,6 @@
 import type { TrailObject, TrailResource } from '@hsmlab/aws-front'
 
-/** One event as it stands in log files ("CloudTrail record contents"). Members that are `undefined` are left out there. */
+/** One event in the format of log files ("CloudTrail record contents"). Members that are `undefined` are omitted from the file. */
 export type TrailRecord = Readonly<{
   eventVersion: string
   userIdentity: TrailObject
@@ -23,7 +23,7 @@ export type TrailRecord = Readonly<{
   eventType: 'AwsApiCall' | 'AwsServiceEvent'
   managementEvent: boolean
   recipientAccountId: string
-  /** Ties the copies that the accounts of the caller and of the key get. */
+  /** Links the record in the caller's account to the record in the key's account. */
   sharedEventID?: string | undefined
   eventCategory: 'Management' | 'Data'
   tlsDetails?: TrailObject | undefined
@@ -42,7 +42,7 @@ export const shortened = (text: string): string => text.slice(0, MESSAGE_MAX)
 
 const fits = (value: unknown, max: number): boolean => JSON.stringify(value).length <= max
 
-/** The record as a line of JSON. Parts that are longer than AWS allows are left out. */
+/** The record as a line of JSON. Members that exceed AWS's size limits are omitted. */
 export const recordLine = (record: TrailRecord): string => {
   const whole = JSON.stringify(record)
   if (whole.length <= ADDITIONAL_MAX) return whole

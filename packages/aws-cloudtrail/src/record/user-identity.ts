@@ -1,10 +1,10 @@
 import { type Caller, type Identity, identityArn, type TrailObject, writeTimestamp } from '@hsmlab/aws-front'
 import { partitionOf } from '@hsmlab/policy'
 
-/** The unique id of a user or role, the same at each start: `AIDA…`, `AROA…`. */
+/** The unique id of a user or role, such as `AIDA…` or `AROA…`. It is stable across restarts. */
 export type UniqueId = (prefix: 'AIDA' | 'AROA', arn: string) => string
 
-/** The name that AssumeRole gave the session. A role's long-lived keys, which AWS does not have, name none. */
+/** The session name from AssumeRole. hsmlab also allows long-lived keys for a role, and those have no session name. */
 const sessionOf = ({ sessionName = 'hsmlab' }: Identity): string => sessionName
 
 const sessionContext = (issuer: TrailObject, issuedAtMicros: number | undefined): TrailObject => ({
@@ -45,7 +45,7 @@ const ofKind = ({ identity, accountRegion, issuedAtMicros }: Caller, accessKeyId
 
 const KNOWN_MAX = 1000
 
-/** Who called. `via`: the service that called on the caller's behalf. */
+/** Builds the `userIdentity` of a record. `via`: the service that called on the caller's behalf. */
 export type IdentityOf = (caller: Caller, via: string | undefined) => TrailObject
 
 /** "CloudTrail userIdentity element". */
@@ -54,7 +54,7 @@ export const userIdentities = (idOf: UniqueId): IdentityOf => {
   return (caller, via) => {
     const { accessKeyId = '', accountRegion, identity, issuedAtMicros = 0 } = caller
     const { account, kind, name, path = '', sessionName = '' } = identity
-    // Most calls come from one of a few callers.
+    // Cached, because most calls come from a few callers.
     const key = `${kind} ${account} ${path}${name} ${sessionName} ${accessKeyId} ${accountRegion.region} ${issuedAtMicros} ${via ?? ''}`
     const before = known.get(key)
     if (before !== undefined) return before

@@ -13,7 +13,7 @@ export type Wish = Omit<UpdateTrailRequest, 'Name'>
 const PREFIX_LENGTH_MAX = 200
 const BUCKET = /^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/
 
-/** The log group that a request names, on top of the current one. `undefined`: the request changes nothing. */
+/** Merges the request's log group settings into the current ones. Returns `undefined` if the request changes nothing. */
 export const logGroupOf = (wish: Wish, before: Trail['logGroup']): Outcome<Trail['logGroup']> => {
   const { groupArn: groupBefore = '', roleArn: roleBefore = '' } = before ?? {}
   const { CloudWatchLogsLogGroupArn: groupArn = groupBefore, CloudWatchLogsRoleArn: role = roleBefore } = wish
@@ -27,7 +27,7 @@ export const logGroupOf = (wish: Wish, before: Trail['logGroup']): Outcome<Trail
     : E.right({ groupArn, roleArn })
 }
 
-/** The ARN of the key that a user names, if the user may see it. */
+/** Resolves a key id or alias to the key's ARN, with the caller's permissions. */
 const keyArnOf = async ({ callService }: CloudTrail, call: Call, keyId: string): Promise<Outcome<string>> => {
   if (keyId === '') return E.right('')
   const found = await kmsClient(callService)('DescribeKey', { KeyId: keyId }, { ...call, via: CLOUDTRAIL })
@@ -44,7 +44,7 @@ const keyArnOf = async ({ callService }: CloudTrail, call: Call, keyId: string):
     : refuse('KmsKeyDisabledException', `${key.Arn} is ${key.KeyState}. CloudTrail needs an enabled key.`)
 }
 
-/** The settings that a request asks for, on top of the current ones. */
+/** Merges the request's settings into the current ones. */
 export const settingsOf = async (
   cloudtrail: CloudTrail,
   call: Call,
@@ -89,7 +89,7 @@ const bucketRefusal = ({ code, message }: AwsError, { bucket, kmsKeyArn }: Trail
 
 type Owner = Pick<Trail, 'arn' | 'account' | 'region' | 'settings'>
 
-/** Whether CloudTrail may write to the bucket. As on AWS, an empty file shows it. */
+/** Checks that CloudTrail may write to the bucket. As on AWS, it writes an empty file as a test. */
 export const tryBucket = async (cloudtrail: CloudTrail, owner: Owner): Promise<Outcome<void>> => {
   const { settings, account } = owner
   const read = await s3Client(cloudtrail)('GetBucketAcl', { Bucket: settings.bucket }, owner)

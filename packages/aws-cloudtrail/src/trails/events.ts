@@ -1,11 +1,11 @@
 import * as t from 'io-ts'
 import { Base64Codec, type EventOf, struct, type TableFacts, tableFacts, upcast } from '@hsmlab/event-sourcing'
 
-/** Trails are named by ARNs. Moments are microseconds of the Region's time. */
+/** Trails are identified by ARNs. Times are microseconds of the Region's time. */
 
 const Tags = t.readonlyArray(t.strict({ key: t.string, value: t.string }))
 
-/** What a user chooses. `prefix` and `kmsKeyArn` are empty where there is none. */
+/** The settings that a user chooses. `prefix` and `kmsKeyArn` are empty if unset. */
 const Settings = t.strict({
   bucket: t.string,
   prefix: t.string,
@@ -37,8 +37,8 @@ const Digest = t.strict({
 export type DeliveredDigest = t.TypeOf<typeof Digest>
 
 /**
- * Records of calls that are gone. They were written after `fromMicros` (0: the beginning) and before `toMicros`.
- * `batches`: as many as are known to be lost. `keptIn`: the folder with the damaged files; empty: there are none.
+ * Lost call records. They were written after `fromMicros` (0 means the beginning) and before `toMicros`. `batches`: the number of batches
+ * known to be lost. `keptIn`: the folder with the damaged files, or empty if there are none.
  */
 const Loss = t.strict({ why: t.string, batches: t.number, fromMicros: t.number, toMicros: t.number, keptIn: t.string })
 export type Loss = t.TypeOf<typeof Loss>
@@ -53,19 +53,18 @@ const RepairV1 = t.strict({
 })
 
 /**
- * `lost`, `dropped`: records that were damaged, and sound ones that were left out. `isLossUnknown`: any number of further records
- * may be lost.
- * `isStateKept`: a snapshot has the effect of the lost records. `keptIn`: the folder with the old log.
+ * `lost`: the number of damaged records. `dropped`: the number of intact records that were discarded. `isLossUnknown`: any number of
+ * further records may be lost. `isStateKept`: a snapshot has the effect of the lost records. `keptIn`: the folder with the old log.
  */
 const Repair = struct(RepairV1.type.props, { isLossUnknown: t.literal(true), isStateKept: t.literal(true) })
 export type Repair = t.TypeOf<typeof Repair>
 
 const EVENTS = {
-  /** It stands in this log, where it outlasts the next loss. */
+  /** Stored in this log, so that it survives another loss of the history. */
   HistoryLost: Loss,
-  /** `hsmlab repair` has replaced the log of a service, or of the controller. It stands here for the same reason. */
+  /** `hsmlab repair` has replaced the log of a service or of the controller. Stored in this log, so that it survives another repair. */
   LogRepaired: Repair,
-  /** The log of events had so many batches when it was closed: an older copy has fewer. */
+  /** The number of batches in the event log when it was closed. It reveals an older copy, which has fewer. */
   HistoryClosed: t.strict({ length: t.number }),
   TrailCreated: t.strict({
     arn: t.string,
@@ -76,7 +75,7 @@ const EVENTS = {
     tags: Tags,
   }),
   TrailUpdated: t.strict({ arn: t.string, settings: Settings }),
-  /** The log group that a trail names, and its role. Both are empty where there is none. */
+  /** The trail's log group and the role for writing to it. Both are empty if unset. */
   TrailLogGroupSet: t.strict({ arn: t.string, groupArn: t.string, roleArn: t.string }),
   TrailDeleted: t.strict({ arn: t.string }),
   TrailTagged: t.strict({ arn: t.string, tags: Tags }),
@@ -86,14 +85,14 @@ const EVENTS = {
   /** `from`: the first batch of events that belongs to the trail. */
   LoggingStarted: t.strict({ arn: t.string, from: t.number }),
   LoggingStopped: t.strict({ arn: t.string }),
-  /** `next`: the first batch of events that no file has yet. */
+  /** `next`: the first batch of events that is not delivered yet. */
   LogFilesDelivered: t.strict({
     arn: t.string,
     files: t.readonlyArray(t.strict({ region: t.string, file: File })),
     next: t.number,
   }),
   DigestDelivered: t.strict({ arn: t.string, region: t.string, digest: Digest }),
-  /** `error`: S3's code. */
+  /** `error`: S3's error code. */
   DeliveryFailed: t.strict({ arn: t.string, what: t.keyof({ log: null, digest: null }), error: t.string }),
   /** The key that signs the digests of a Region. */
   SigningKeyMade: t.strict({
@@ -108,7 +107,7 @@ type Codecs = typeof EVENTS
 export type TrailEventOf<Type extends keyof Codecs> = EventOf<Codecs, Type>
 export type TrailEvent = EventOf<Codecs, keyof Codecs>
 
-/** How the facts of trails lie on their log. */
+/** The encoding of trail events in their log. */
 export const trailFacts: TableFacts<TrailEvent> = tableFacts('a fact of CloudTrail', EVENTS, {
   LogRepaired: [upcast(1, RepairV1, (repair) => repair)],
 })

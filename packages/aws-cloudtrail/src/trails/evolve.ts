@@ -12,7 +12,7 @@ const changeTrail = ({ trails }: TrailState, arn: string, change: (trail: Trail)
 export const chainOf = ({ chains, digestsFrom }: Trail, region: string): Chain =>
   chains.get(region) ?? { beganAt: digestsFrom, files: [] }
 
-/** Files wait for a digest only where the trail wants digests. */
+/** Delivered files are queued for a digest only if the trail has log file validation enabled. */
 const withFiles = (trail: Trail, { files }: TrailEventOf<'LogFilesDelivered'>): Trail['chains'] => {
   const chains = new Map(trail.chains)
   if (!trail.settings.isValidated) return chains
@@ -33,7 +33,7 @@ const evolveTrail = (state: TrailState, at: number, event: TrailEvent): void => 
     case 'TrailUpdated':
       return changeTrail(state, event.arn, ({ settings, chains }) => ({
         settings: event.settings,
-        // Without digests the chain ends. A new one begins when they are wanted again.
+        // Disabling validation ends the digest chain, and enabling it starts a new chain.
         ...(settings.isValidated === event.settings.isValidated ? { chains } : { chains: new Map(), digestsFrom: at }),
       }))
     case 'TrailLogGroupSet': {
@@ -109,7 +109,7 @@ const evolveDelivery = (state: TrailState, at: number, event: TrailEvent): void 
   }
 }
 
-/** Changes `state` by one fact, and answers it. */
+/** Applies one fact to `state` in place, and returns `state`. */
 export const evolveTrails = (state: TrailState, { at, event }: Fact<TrailEvent>): TrailState => {
   evolveTrail(state, at, event)
   evolveDelivery(state, at, event)

@@ -48,7 +48,7 @@ export const findTrail = ({ trails }: TrailState, caller: Caller, nameOrArn: str
     : E.right(trail)
 }
 
-/** The same for changes, which only the trail's own Region takes. */
+/** Like `findTrail`, but for changes, which only the trail's home Region accepts. */
 export const findOwnTrail = (state: TrailState, caller: Caller, nameOrArn: string): Outcome<Trail> => {
   const found = findTrail(state, caller, nameOrArn)
   if (E.isLeft(found) || found.right.region === caller.accountRegion.region) return found

@@ -3,15 +3,15 @@ import type { DeliveredDigest, DeliveredFile, Loss, Repair, TrailEventOf, TrailS
 
 /** The files of one Region that a trail delivers, and the digests that name them. */
 export type Chain = Readonly<{
-  /** Where the next digest begins. */
+  /** The start time of the next digest. */
   beganAt: number
   /** Log files that no digest names yet. */
   files: ReadonlyArray<DeliveredFile>
-  /** `undefined`: the first digest since logging started is still to come. */
+  /** `undefined` until the first digest after the start of logging. */
   last?: DeliveredDigest | undefined
 }>
 
-/** The newest delivery, good or bad. */
+/** The latest delivery attempt, successful or not. */
 export type Delivery = Readonly<{ succeededAt?: number; attemptedAt: number; error?: string | undefined }>
 
 export type Trail = Omit<TrailEventOf<'TrailCreated'>, 'type' | 'tags'> &
@@ -20,14 +20,14 @@ export type Trail = Omit<TrailEventOf<'TrailCreated'>, 'type' | 'tags'> &
     tags: ReadonlyArray<Tag>
     /** JSON, as the user gave it. `undefined`: all management events. */
     selectors?: Readonly<{ isAdvanced: boolean; text: string }> | undefined
-    /** It is shown, and gets no events. */
+    /** The API returns this setting, but no events are sent to the log group. */
     logGroup?: Readonly<{ groupArn: string; roleArn: string }> | undefined
     isLogging: boolean
     startedAt?: number
     stoppedAt?: number
-    /** The first batch of events that no file has yet. */
+    /** The first batch of events that is not delivered yet. */
     next: number
-    /** When digests began; they end with logging, and when the user wants none. */
+    /** When the digest chains began. They end when logging stops or validation is disabled. */
     digestsFrom: number
     /** By Region. */
     chains: ReadonlyMap<string, Chain>
@@ -42,11 +42,11 @@ export type TrailState = {
   readonly trails: Map<string, Trail>
   /** By Region. */
   readonly signingKeys: Map<string, SigningKey>
-  /** What the history has lost, and when that was noticed. */
+  /** The losses in the event history, and when each was detected. */
   readonly losses: Array<Loss & Readonly<{ atMicros: number }>>
   /** The logs of services that were repaired or reset. */
   readonly repairs: Array<Repair & Readonly<{ atMicros: number }>>
-  /** Batches that the history had at the last stop. */
+  /** The number of batches in the history at the last shutdown. */
   historyLength: number
 }
 
@@ -58,12 +58,12 @@ export const emptyState = (): TrailState => ({
   historyLength: 0,
 })
 
-/** Whether a trail may select data events: without selectors it does not. */
+/** Whether any trail may select data events. A trail without selectors does not. */
 export const someWantsData = ({ trails }: TrailState): boolean => {
   for (const { isLogging, selectors } of trails.values()) if (isLogging && selectors !== undefined) return true
   return false
 }
 
-/** So many batches the history has had at least. */
+/** The minimum number of batches that the history has had. */
 export const historyLengthKnown = ({ trails, historyLength }: TrailState): number =>
   Math.max(historyLength, ...[...trails.values()].map(({ next }) => next))

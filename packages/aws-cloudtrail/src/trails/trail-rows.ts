@@ -17,7 +17,7 @@ import type { TrailEvent, TrailSettings } from './events.ts'
 import { checkName, findOwnTrail, findTrail, trailArn } from './find-trail.ts'
 import type { Delivery, Trail, TrailState } from './state.ts'
 
-/** "Quotas in AWS CloudTrail": trails of a Region. */
+/** Trails per Region ("Quotas in AWS CloudTrail"). */
 const TRAILS_MAX = 5
 
 const NEW: TrailSettings = {
@@ -54,7 +54,7 @@ const whole = (trail: Trail): TrailShape => ({
   HasInsightSelectors: false,
 })
 
-/** Trails of the account that are of this Region, or of all. */
+/** The account's trails in this Region, and with `withShadows` also its multi-Region trails. */
 const trailsHere = ({ trails }: TrailState, { accountRegion }: Caller, withShadows = true): ReadonlyArray<Trail> =>
   [...trails.values()].filter(
     ({ account, region, settings }) =>

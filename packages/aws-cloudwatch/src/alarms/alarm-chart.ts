@@ -7,7 +7,7 @@ import type { Alarm } from './state.ts'
 
 const PERIODS = { least: 30, most: 400 } as const
 
-/** What the alarm holds against its threshold, in the periods up to the one with the moment `at`. Times are seconds. */
+/** The values that the alarm compares with its threshold, up to the period that contains `at`. Times are in seconds. */
 export const alarmChart = (
   history: History,
   { settings, account, region }: Alarm,

@@ -6,15 +6,14 @@ import { COMPARISONS, queriesOf, watchedOf } from './rule.ts'
 import type { Alarm } from './state.ts'
 
 /**
- * Why an alarm that AWS accepts will not do its job, and what was probably meant.
- *
- * - `no-metric`: AWS publishes nothing under this name and these dimensions.
- * - `no-data`: AWS may publish it, but nothing here does.
- * - `wrong-rule`: it fires while all is well, or never.
+ * Why an alarm that AWS accepts will not work, and what its author probably meant.
+ * - `no-metric`: AWS publishes no metric with this name and these dimensions.
+ * - `no-data`: AWS may publish the metric, but hsmlab does not.
+ * - `wrong-rule`: the alarm fires on a healthy system, or never fires.
  */
 export type AlarmDefect = Readonly<{ kind: 'no-metric' | 'no-data' | 'wrong-rule'; message: string; cure: string }>
 
-/** The clusters that exist, with the HSMs that they have now. */
+/** An existing cluster and its current HSMs. */
 export type ClusterHsms = Readonly<{
   clusterId: string
   account: string
@@ -27,7 +26,7 @@ const near = (word: string, candidates: ReadonlyArray<string>): string | undefin
   return candidates[plain.indexOf(closest(word.toLowerCase(), plain) ?? '')]
 }
 
-/** Names that people invent, by what they say. The first that fits counts. */
+/** Maps patterns of invented metric names to the real metric. The first match wins. */
 const MEANT: ReadonlyArray<readonly [RegExp, name: string, note?: string]> = [
   [/user/i, 'HsmUsersAvailable'],
   [/session.*key|key.*session/i, 'HsmKeysSessionOccupied'],
@@ -143,7 +142,7 @@ const ruleFlaw = ({ settings }: Alarm): AlarmDefect | undefined => {
   return { kind: 'wrong-rule', message: `${rule} holds only when all HSMs are unhealthy.`, cure }
 }
 
-/** What is wrong with an alarm on the metrics of CloudHSM or KMS. Without `clusters`, the ids in its dimensions are not judged. */
+/** The defects of an alarm on CloudHSM or KMS metrics. Without `clusters`, the ids in its dimensions are not checked. */
 export const alarmDefectsOf = (alarm: Alarm, clusters?: ReadonlyArray<ClusterHsms>): ReadonlyArray<AlarmDefect> => {
   const flaws = queriesOf(alarm.settings).map(({ MetricStat }) => MetricStat && metricFlaw(alarm, MetricStat, clusters))
   const all = [...flaws, ruleFlaw(alarm)].filter((flaw) => flaw !== undefined)

@@ -10,7 +10,7 @@ import { checkSettings } from './check-settings.ts'
 import type { AlarmEvent } from './events.ts'
 import { type Alarm, alarmArn, type AlarmsState } from './state.ts'
 
-/** In all accounts and Regions: each is evaluated every minute. */
+/** The limit covers all accounts and Regions together, because every alarm is evaluated each minute. */
 const ALARMS_MAX = 5000
 
 export const onAlarm = ({ log }: CloudWatch, operation: string, arn: string, more: Partial<Ask> = {}): Ask => ({
@@ -33,7 +33,7 @@ const byArn = ({ alarms }: AlarmsState, arn: string, { caller }: Call): Outcome<
   return alarm === undefined ? refuse('ResourceNotFoundException', `There is no alarm ${arn}.`) : E.right(alarm)
 }
 
-/** As on AWS, names without an alarm are passed over. */
+/** As on AWS, unknown alarm names are ignored. */
 const onEach = (
   cloudwatch: CloudWatch,
   operation: string,
@@ -53,7 +53,7 @@ const switched =
   ({ arn, settings }: Alarm): ReadonlyArray<AlarmEvent> =>
     settings.ActionsEnabled === isEnabled ? [] : [{ type: 'AlarmActionsSwitched', arn, isEnabled }]
 
-/** The operations that change alarms, and those on their tags. */
+/** The operations that change alarms, and the tag operations. */
 export const alarmRows = (cloudwatch: CloudWatch): Table<Operations> => ({
   PutMetricAlarm: {
     asks: ({ AlarmName, Tags = [] }, { caller }) =>

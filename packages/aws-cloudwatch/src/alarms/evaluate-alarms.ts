@@ -7,14 +7,14 @@ import { EXTRA_PERIODS, judge } from './judge.ts'
 import { periodOf } from './rule.ts'
 import type { Alarm } from './state.ts'
 
-/** An alarm with a period below a minute is evaluated so often. */
+/** The evaluation interval of alarms whose period is shorter than a minute. */
 const FAST_SECONDS = 10
-/** Evaluations of one alarm when the time jumps. */
+/** The maximum number of evaluations of one alarm after a time jump. */
 const CATCH_UP_MAX = 120
 
 /**
- * When an alarm is evaluated after `since` and until `now`, in seconds. In a long jump of the time, nothing changes once the data
- * from before it has left the evaluation range. So the rest of the jump is skipped.
+ * The times at which an alarm is evaluated after `since` and until `now`, in seconds. In a long time jump, the state cannot change once the
+ * earlier data has left the evaluation range, so the rest of the jump is skipped.
  */
 const momentsFor = ({ settings, putAt, stateAt }: Alarm, since: number, now: number): ReadonlyArray<number> => {
   const period = periodOf(settings)
@@ -41,7 +41,7 @@ const changesOf = (history: History, alarm: Alarm, since: number, now: number): 
   })
 }
 
-/** Makes the evaluations of all alarms that are due after `since` and until `now`, in seconds. Answers a sentence for each change. */
+/** Runs all alarm evaluations that are due after `since` and until `now`, in seconds. Returns a message for each state change. */
 export const evaluateAlarms = async (
   log: CloudWatch['log'],
   history: History,
@@ -53,7 +53,7 @@ export const evaluateAlarms = async (
     .alarms.valuesArray()
     .flatMap((alarm) => changesOf(history, alarm, since, now))
     .sort((one, other) => one.at - other.at)
-  // All are submitted before the first answer, so no call changes an alarm in between.
+  // All changes are submitted before any is awaited, so no API call can change an alarm in between.
   const told = changes.map(async ({ at, event, sentence }) => {
     const written = await log.submit(() => E.right({ events: [event], reply: sentence, at: at * 1e6 }))
     return E.isRight(written) ? [sentence] : []

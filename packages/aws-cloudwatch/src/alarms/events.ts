@@ -26,7 +26,7 @@ const Query = struct(
   },
 )
 
-/** What PutMetricAlarm was given, under AWS's names: DescribeAlarms has to repeat every member. */
+/** The input of PutMetricAlarm, with AWS's member names, because DescribeAlarms must return every member. */
 export const AlarmSettings = struct(
   {
     AlarmName: t.string,
@@ -61,10 +61,10 @@ export const AlarmSettings = struct(
 export type AlarmSettings = t.TypeOf<typeof AlarmSettings>
 
 const EVENTS = {
-  /** Makes an alarm, or replaces its settings. */
+  /** Creates an alarm, or replaces its settings. */
   AlarmPut: t.strict({ arn: t.string, account: t.string, region: t.string, settings: AlarmSettings }),
   AlarmDeleted: t.strict({ arn: t.string }),
-  /** By an evaluation, or by SetAlarmState. `reasonData` is JSON. */
+  /** Caused by an evaluation or by SetAlarmState. `reasonData` is JSON. */
   AlarmStateChanged: struct({ arn: t.string, state: AlarmState, reason: t.string }, { reasonData: t.string }),
   AlarmActionsSwitched: t.strict({ arn: t.string, isEnabled: t.boolean }),
   AlarmTagged: t.strict({ arn: t.string, tags: Tags }),

@@ -13,8 +13,8 @@ export const EXTRA_PERIODS = 2
 type Rule = Pick<AlarmSettings, 'EvaluationPeriods' | 'DatapointsToAlarm' | 'TreatMissingData'>
 
 /**
- * "How alarm state is evaluated when data is missing" (Amazon CloudWatch User Guide). `breaches` has each period of the evaluation
- * range, the oldest first; `undefined` is missing data. Answers `undefined` where the alarm keeps its state.
+ * "How alarm state is evaluated when data is missing" (Amazon CloudWatch User Guide). `breaches` has an entry for each period of the
+ * evaluation range, oldest first, with `undefined` for missing data. Returns `undefined` if the alarm keeps its state.
  */
 export const stateFor = (rule: Rule, breaches: ReadonlyArray<boolean | undefined>): AlarmState | undefined => {
   const { EvaluationPeriods: periods, DatapointsToAlarm: needed = periods, TreatMissingData = 'missing' } = rule
@@ -24,7 +24,7 @@ export const stateFor = (rule: Rule, breaches: ReadonlyArray<boolean | undefined
   if (TreatMissingData === 'breaching') return breaching + periods - real.length >= needed ? 'ALARM' : 'OK'
   if (TreatMissingData === 'notBreaching' || breaching < real.length) return 'OK'
   if (TreatMissingData === 'ignore') return undefined
-  // All data breaches, but there is too little of it. It counts once the oldest is as old as the periods that are needed.
+  // All data points breach, but there are too few. The alarm fires once the oldest breach is at least `needed` periods old.
   return breaching > 0 && breaches.length - breaches.indexOf(true) >= needed ? 'ALARM' : 'INSUFFICIENT_DATA'
 }
 
@@ -66,7 +66,7 @@ const reasonFor = (
   ].join(' ')
 }
 
-/** Evaluates an alarm on the periods that end at `to`, in seconds. `undefined`: it stays in the state `current`. */
+/** Evaluates an alarm on the periods that end at `to`, in seconds. Returns `undefined` if the alarm stays in the state `current`. */
 export const judge = (history: History, alarm: Alarm, current: AlarmState, to: number): Verdict | undefined => {
   const { settings, account, region } = alarm
   const { EvaluationPeriods, ComparisonOperator, Threshold: threshold } = settings

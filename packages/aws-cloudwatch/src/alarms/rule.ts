@@ -2,14 +2,14 @@ import { MINUTE } from '../metrics/metric.ts'
 import type { MetricDataQuery } from '../model.ts'
 import type { AlarmSettings } from './events.ts'
 
-/** An alarm on one metric is one with a single query. */
+/** An alarm on a single metric is treated as an alarm with one query. */
 export const queriesOf = (settings: AlarmSettings): ReadonlyArray<MetricDataQuery> => {
   const { Metrics, Namespace, MetricName, Dimensions, Period = MINUTE, Unit, Statistic, ExtendedStatistic } = settings
   const Stat = Statistic ?? ExtendedStatistic ?? ''
   return Metrics ?? [{ Id: 'm', MetricStat: { Metric: { Namespace, MetricName, Dimensions }, Period, Stat, Unit } }]
 }
 
-/** The query whose result is held against the threshold. */
+/** The query whose result is compared with the threshold. */
 export const watchedOf = (settings: AlarmSettings): MetricDataQuery | undefined =>
   queriesOf(settings).find(({ ReturnData = true }) => ReturnData)
 

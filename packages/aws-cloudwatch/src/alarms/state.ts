@@ -4,7 +4,7 @@ import { type Fact, invariant } from '@hsmlab/event-sourcing'
 import { partitionOf } from '@hsmlab/policy'
 import type { AlarmEvent, AlarmSettings, AlarmState } from './events.ts'
 
-/** Moments are microseconds of the Region's time. */
+/** Times are microseconds of the Region's time. */
 export type Alarm = AccountRegion &
   Readonly<{
     arn: string
@@ -17,7 +17,7 @@ export type Alarm = AccountRegion &
     stateAt: number
   }>
 
-/** An entry of the alarms' history. `number` counts all of them. */
+/** An entry of the alarm history. `number` is a sequence number across all alarms. */
 export type AlarmChange = Readonly<{ number: number; arn: string; at: number }> &
   (
     | Readonly<{ kind: 'Create' | 'Update' | 'Delete' }>
@@ -27,7 +27,7 @@ export type AlarmChange = Readonly<{ number: number; arn: string; at: number }> 
 export type AlarmsState = {
   /** By ARN. */
   readonly alarms: SortedMap<string, Alarm>
-  /** The last `CHANGES_MAX`, by their numbers. */
+  /** The latest `CHANGES_MAX` entries, by sequence number. */
   readonly changes: SortedMap<number, AlarmChange>
 }
 

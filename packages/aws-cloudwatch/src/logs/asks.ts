@@ -17,7 +17,7 @@ const groupNameOf = (identifier: string): string =>
 const groupsIn = ({ logGroupName: name, logGroupIdentifier: one = '', logGroupIdentifiers: several }: Named) =>
   name === undefined ? (several ?? [one]).map(groupNameOf) : [name]
 
-/** Every action is about a stream of a group. AWS leaves empty what the request does not name. */
+/** The resource of every action is a log stream ARN. AWS leaves a field empty if the request does not name it. */
 export const asksAboutGroups = (operation: string, accountRegion: AccountRegion, input: Named): ReadonlyArray<Ask> =>
   groupsIn(input).map((group) => ({
     action: `logs:${operation}`,

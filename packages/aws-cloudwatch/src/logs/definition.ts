@@ -15,7 +15,7 @@ export type LogGroupsDefinition = ServiceDefinition<
   GroupsSummary
 >
 
-/** The log groups that people make, and their settings. The events in the groups of clusters are the audit sink's. */
+/** The log groups that users create, and their settings. The audit sink stores the events of the clusters' groups. */
 export const LOG_GROUPS: LogGroupsDefinition = {
   name: 'log-groups',
   title: 'CloudWatch Logs',

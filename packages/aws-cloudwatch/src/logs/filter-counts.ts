@@ -21,7 +21,7 @@ type Env = Readonly<{
   madeGroups: () => GroupsState | undefined
 }>
 
-/** What takes longer is counted at a later call. */
+/** The time limit for one call. Records that are not read by then are counted in a later call. */
 const PATIENCE_MILLIS = 1000
 
 const countsOf = (
@@ -42,7 +42,10 @@ const countsOf = (
   )
 }
 
-/** Applies the metric filters to the audit records that are new at each call. Records from before its own start do not count. */
+/**
+ * Each call applies the metric filters to the audit records that are new since the previous call. Records from before startup are not
+ * counted.
+ */
 export const filterCounts = ({
   clock,
   audit,
@@ -50,7 +53,7 @@ export const filterCounts = ({
   madeGroups,
 }: Env): (() => Promise<ReadonlyArray<FilterCount>>) => {
   const startMillis = Math.floor(clock.wallMicros() / 1000)
-  /** The records of each HSM that were read. */
+  /** The number of records read so far, by HSM. */
   const places = new Map<string, number>()
   const counted: FilterCount[] = []
 

@@ -10,7 +10,7 @@ import { type LogEvent, PAGE_BYTES_MAX, PAGE_EVENTS_MAX, sizeOf } from './log-ev
 import { invalidToken } from './page.ts'
 import { type Outcome, readForward } from './read-events.ts'
 
-/** How far each stream has been searched: what comes into one later, and with an earlier time, is not missed. */
+/** The search position in each stream. With a position per stream, an event that arrives late with an earlier time is not missed. */
 const Places = t.readonlyArray(t.tuple([HsmIdCodec, t.number]))
 type Places = ReadonlyMap<HsmId, number>
 
@@ -32,7 +32,7 @@ type Found = {
   at: number
 }
 
-/** Takes the earliest events of all streams; each stream's own order is kept. */
+/** Merges the streams by time, and preserves the order within each stream. */
 const merge = (found: ReadonlyArray<Found>, limit: number): ReadonlyArray<LogEvent> => {
   const page: LogEvent[] = []
   let bytes = 0
@@ -41,7 +41,7 @@ const merge = (found: ReadonlyArray<Found>, limit: number): ReadonlyArray<LogEve
     for (const each of found) {
       const event = each.events[each.at]
       if (event === undefined) {
-        // More of this stream may be as early as what the others still have.
+        // Stop here, because unread events of this stream may precede the remaining events of other streams.
         if (each.next < each.stream.records) return page
         continue
       }
@@ -58,7 +58,7 @@ const merge = (found: ReadonlyArray<Found>, limit: number): ReadonlyArray<LogEve
   return page
 }
 
-/** A page of the events of several streams that match, by their time. Without a `nextToken` it is the last. */
+/** A page of the matching events of several streams, ordered by time. The last page has no `nextToken`. */
 export const searchStreams = async (
   audit: AuditReader,
   streams: ReadonlyArray<AuditStream>,

@@ -8,14 +8,14 @@ type Term = Readonly<{ sign: Sign; text: string }>
 
 const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError('InvalidParameterException', message))
 
-/** What a term is that begins so. */
+/** The unsupported kinds of terms, by their first character. */
 const NOT_OFFERED: Readonly<Record<string, string>> = {
   '{': 'JSON filter patterns',
   '[': 'space-delimited filter patterns',
   '%': 'regular expressions in filter patterns',
 }
 
-/** A sign, then a phrase in quotation marks, or a word; or a quotation mark without its other. */
+/** An optional `?` or `-`, followed by a quoted phrase, a word, or an unmatched quotation mark. */
 const TERM = /([?-]?)(?:"([^"]*)"|([^\s"]+|"))/g
 
 const readTerms = (pattern: string): E.Either<AwsError, ReadonlyArray<Term>> => {
@@ -31,9 +31,9 @@ const readTerms = (pattern: string): E.Either<AwsError, ReadonlyArray<Term>> => 
 }
 
 /**
- * The patterns for unstructured events ("Filter pattern syntax for metric filters, subscription filters, filter log
- * events, and Live Tail"): all words and quoted phrases have to be there, those behind `-` must not; of terms behind `?`
- * one is enough, and where there are others too they are ignored.
+ * Parses a pattern for unstructured events ("Filter pattern syntax for metric filters, subscription filters, filter log events, and Live
+ * Tail"). All plain words and quoted phrases must occur, and terms with `-` must not. One of the terms with `?` must occur, but they are
+ * ignored if the pattern also has other terms.
  */
 export const readFilterPattern = (pattern: string): E.Either<AwsError, Matches> => {
   const terms = readTerms(pattern)

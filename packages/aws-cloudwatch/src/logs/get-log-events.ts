@@ -8,7 +8,7 @@ import { type Outcome, readBackward, readForward } from './read-events.ts'
 /** Where a page begins, and in which direction it is read. */
 type Place = Readonly<{ direction: 'f' | 'b'; place: number }>
 
-/** Tokens look as AWS's do. */
+/** Tokens have the same format as on AWS. */
 const TOKEN = /^([fb])\/(\d{56})\/s$/
 
 const tokenOf = (direction: Place['direction'], place: number): string =>
@@ -31,8 +31,8 @@ export type EventsRequest = Readonly<{
 export type EventsPage = Readonly<{ events: ReadonlyArray<LogEvent>; forward: string; backward: string }>
 
 /**
- * A page of one stream. Without a token it is the newest, or with `startFromHead` the oldest; a token gives what comes
- * after or before the page that it came with, and itself again where there is nothing.
+ * A page of one stream. Without a token it is the newest page, or with `startFromHead` the oldest. A token selects the next or the previous
+ * page. If that page is empty, the response repeats the token.
  */
 export const readPage = async (
   audit: AuditReader,

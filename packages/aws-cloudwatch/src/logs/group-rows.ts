@@ -23,7 +23,7 @@ import {
 import type { Operations } from './model.ts'
 import type { GroupEvent, GroupSettings, GroupsState, MadeGroup } from './state.ts'
 
-/** What the operations that change log groups work with. */
+/** The dependencies of the operations that change log groups. */
 export type Groups = HasCallService &
   Readonly<{ log: ServiceLog<GroupsState, GroupEvent>; clusterGroups: ClusterGroups; strict: boolean }>
 
@@ -47,7 +47,7 @@ const checkTags = (before: ReadonlyArray<Tag>, tags: ReadonlyArray<Tag>): Outcom
   return exceedsTagLimit(before, tags) ? invalid(`A log group has at most ${TAGS_MAX} tags.`) : E.right(undefined)
 }
 
-/** CloudWatch Logs uses a key in its own name ("Encrypt log data in CloudWatch Logs using AWS KMS"). */
+/** CloudWatch Logs uses the key as a service principal ("Encrypt log data in CloudWatch Logs using AWS KMS"). */
 const checkKey = async ({ callService }: Groups, arn: string, keyArn: string, call: Call): Promise<Outcome<void>> => {
   const { accountRegion } = call.caller
   if (parseArn(keyArn)?.service !== 'kms') return invalid('kmsKeyId must be the ARN of a KMS key.')
@@ -63,7 +63,7 @@ const checkKey = async ({ callService }: Groups, arn: string, keyArn: string, ca
     : invalid(`${why} ${message}`)
 }
 
-/** Only the names of clusters' groups need the audit sink. */
+/** Queries the audit sink only if the name is that of a cluster's group. */
 export const ofClusters = async (groups: Groups, identifier: string, { caller }: Call): ReturnType<ClusterGroups> =>
   identifier.includes(CLUSTER_PREFIX) ? groups.clusterGroups(caller.accountRegion) : E.right([])
 
@@ -80,7 +80,7 @@ const decideOn = async (
 
 type Changeable = Pick<MadeGroup, 'arn' | 'settings' | 'tags' | 'filters'>
 
-/** The group of a cluster enters the log with its first change. */
+/** A cluster's group is first written to the event log when a user changes it. */
 export const changeGroup = (
   groups: Groups,
   identifier: string,
@@ -102,7 +102,7 @@ const createGroup = async (groups: Groups, input: Operations['CreateLogGroup']['
   const checked = E.isLeft(fit) || keyArn === '' ? fit : await checkKey(groups, arn, keyArn, call)
   if (E.isLeft(checked)) return checked
   const settings = { retentionDays: 0, keyArn, isProtected: input.deletionProtectionEnabled === true }
-  // On AWS an HSM takes minutes, so a file that makes both gets the group first. Here the HSM may be quicker.
+  // On AWS an HSM takes minutes to create, so a template that creates both gets the group first. In hsmlab the HSM may be first.
   return decideOn(groups, name, call, (group) =>
     (groups.strict ? group : group?.made) === undefined
       ? decided([{ type: 'LogGroupCreated', arn, name, groupClass, settings, tags }], {})
@@ -110,9 +110,9 @@ const createGroup = async (groups: Groups, input: Operations['CreateLogGroup']['
   )
 }
 
-/** Makes, changes and deletes log groups. */
+/** Creates, changes and deletes log groups. */
 export const groupRows = (groups: Groups): Table<Operations> => {
-  /** The operations on tags name a group without `:*`, and all others with it. */
+  /** The tag operations use the group's ARN without `:*`, and all other operations with it. */
   const askAbout = (
     action: string,
     identifier: string,

@@ -1,10 +1,10 @@
 import { auditText, type ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
 
-/** An audit record as CloudWatch Logs gives it. `place` is its sequence number. */
+/** An audit record as CloudWatch Logs returns it. `place` is its sequence number. */
 export type LogEvent = Readonly<{ hsmId: HsmId; place: number; timestamp: number; message: string; eventId: string }>
 
-/** What a response of events may have, by the service's count: a message and 26 bytes ("CloudWatch Logs quotas"). */
+/** The maximum size of a page of events. Each event counts as its message plus 26 bytes ("CloudWatch Logs quotas"). */
 export const PAGE_BYTES_MAX = 1_048_576
 export const PAGE_EVENTS_MAX = 10_000
 const OVERHEAD_BYTES = 26
@@ -14,7 +14,7 @@ export const sizeOf = ({ message }: LogEvent): number => message.length + OVERHE
 
 const CHARACTERS = '234567abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
 
-/** Every HSM has its own number. */
+/** Derives a distinct number from each HSM id. */
 const numberOf = (hsmId: HsmId): bigint => {
   let number = 0n
   for (const character of hsmId.slice('hsm-'.length)) {
@@ -23,7 +23,7 @@ const numberOf = (hsmId: HsmId): bigint => {
   return number
 }
 
-/** 56 digits, as AWS's: milliseconds, place and HSM, so that ids follow the time. */
+/** An event id has 56 digits, as on AWS: milliseconds, sequence number and HSM. So ids sort by time. */
 const eventIdOf = (hsmId: HsmId, timestamp: number, place: number): string =>
   [
     String(timestamp).padStart(14, '0'),

@@ -9,8 +9,8 @@ import { auditUnavailable } from './read-events.ts'
 import type { GroupsState, MadeGroup } from './state.ts'
 
 /**
- * The group of a cluster has a stream for each HSM that it ever had ("Viewing HSM audit logs in CloudWatch Logs"). `made`: somebody
- * has made the group, or changed it.
+ * A cluster's group has a stream for each HSM that the cluster ever had ("Viewing HSM audit logs in CloudWatch Logs"). `made` is set if a
+ * user has created or changed the group.
  */
 export type LogGroup = Readonly<{
   name: string
@@ -19,14 +19,14 @@ export type LogGroup = Readonly<{
   made?: MadeGroup | undefined
 }>
 
-/** The groups of an account's clusters in one Region. Left: the audit sink or the controller is away. */
+/** The groups of an account's clusters in one Region. Fails if the audit sink or the controller is unreachable. */
 export type ClusterGroups = (accountRegion: AccountRegion) => Promise<Outcome<ReadonlyArray<LogGroup>>>
 
 /** All groups of an account in one Region. */
 export interface OwnGroups {
   /** By name or ARN. */
   readonly find: (identifier: string) => LogGroup | undefined
-  /** In the order of their names. */
+  /** Sorted by name. */
   readonly startingWith: (prefix: string) => Listing<LogGroup>
 }
 
@@ -39,7 +39,10 @@ export const recordsIn = ({ streams }: LogGroup): number => streams.reduce((sum,
 
 const byName = ({ hsmId: a }: AuditStream, { hsmId: b }: AuditStream): number => (a < b ? -1 : 1)
 
-/** A group comes with its first event and outlives its cluster. `clusterIds`: all clusters that the account ever had there. */
+/**
+ * A cluster's group appears with its first event, and outlives the cluster. `clusterIds`: all clusters that the account ever had in the
+ * Region.
+ */
 export const clusterGroupsOf =
   (
     audit: AuditReader,
@@ -97,7 +100,7 @@ export const noSuchGroup: E.Either<AwsError, never> = E.left(
   awsError('ResourceNotFoundException', 'The specified log group does not exist.'),
 )
 
-/** The group that a request names, in one way of two. */
+/** The group that a request names, either in `logGroupName` or in `logGroupIdentifier`. */
 export const chooseLogGroup = (
   groups: OwnGroups,
   {

@@ -12,7 +12,7 @@ import { filtersBut, type MadeGroup, type MetricFilter } from './state.ts'
 /** "CloudWatch Logs quotas". */
 const FILTERS_MAX = 100
 
-/** Only the groups of clusters get events. So in other groups, patterns with fields are kept as they are. */
+/** Only the groups of clusters receive events. So other groups accept patterns with fields without parsing them. */
 const check = ({ logGroupName, filterPattern, metricTransformations }: PutMetricFilterRequest): Outcome<unknown> => {
   const hasFields = /^\s*[{[]/.test(filterPattern)
   for (const { metricNamespace, metricValue, dimensions = {} } of metricTransformations) {
@@ -28,7 +28,7 @@ const check = ({ logGroupName, filterPattern, metricTransformations }: PutMetric
 const shownFilters = ({ name: logGroupName, filters = [] }: MadeGroup) =>
   filters.map(({ settings, at }) => ({ ...settings, logGroupName, creationTime: Math.floor(at / 1000) }))
 
-/** Puts, lists, tries and deletes metric filters. `filter-counts.ts` applies them. */
+/** Puts, lists, tests and deletes metric filters. `filter-counts.ts` applies them. */
 export const metricFilterRows = (groups: Groups): Table<Operations> => ({
   PutMetricFilter: {
     asks: (input, { caller }) => asksAboutGroups('PutMetricFilter', caller.accountRegion, input),

@@ -12,7 +12,7 @@ import type { LogGroup as AwsLogGroup, LogStream, Operations } from './model.ts'
 import { logsPage } from './page.ts'
 import type { Outcome } from './read-events.ts'
 
-/** What an operation does: its input is valid by the model. */
+/** The handler of an operation. Its input has been validated against the model. */
 export type Run<Name extends keyof Operations> = (
   audit: AuditReader,
   groups: OwnGroups,

@@ -8,7 +8,7 @@ export const invalidToken: E.Either<AwsError, never> = E.left(
 
 const PAGE_SIZE_DEFAULT = 50
 
-/** A page in the terms of CloudWatch Logs. `list` tells the tokens of one list from those of others. */
+/** Paginates with the member names and errors of CloudWatch Logs. `list` binds a token to one list. */
 export const logsPage = <Item>(
   list: string,
   listing: Listing<Item>,

@@ -7,13 +7,13 @@ import { type LogEvent, logEventOf, PAGE_BYTES_MAX, sizeOf } from './log-event.t
 
 export type Outcome<A> = Promise<E.Either<AwsError, A>>
 
-/** The audit sink is away, or cannot read its log: the SDKs ask again. */
+/** The audit sink is unreachable, or cannot read its log. SDKs retry after this error. */
 export const auditUnavailable = awsError('ServiceUnavailableException', 'The audit log cannot be read now.', 503)
 
-/** What a page takes: events that are wanted, so many at most. */
+/** The filter and the maximum number of events for a page. */
 export type Wanted = Readonly<{ isWanted: (event: LogEvent) => boolean; limit: number }>
 
-/** Records that are read at a time. */
+/** The number of records in one read. */
 export const WINDOW = 2000
 
 export const eventsBetween = async (
@@ -30,7 +30,7 @@ export const eventsBetween = async (
   return E.isLeft(read) ? E.left(auditUnavailable) : E.right(events)
 }
 
-/** So many of `events`, from the first on, as a page may have. The first always has room. */
+/** The longest prefix of `events` that fits in a page. The first event always fits. */
 const thatFit = (events: ReadonlyArray<LogEvent>, limit: number): ReadonlyArray<LogEvent> => {
   let bytes = 0
   const end = events.findIndex((event, i) => {
@@ -41,8 +41,8 @@ const thatFit = (events: ReadonlyArray<LogEvent>, limit: number): ReadonlyArray<
 }
 
 /**
- * The first wanted events from place `from` on. `next`: from where the reading goes on; the length of the stream when
- * there is nothing more.
+ * The first matching events from position `from` on. `next` is the position to continue from, or the length of the stream if nothing is
+ * left.
  */
 export const readForward = async (
   audit: AuditReader,
@@ -62,7 +62,7 @@ export const readForward = async (
   return E.right({ events: found, next: Math.max(records, from) })
 }
 
-/** The last wanted events before place `before`, in their order. */
+/** The last matching events before position `before`, oldest first. */
 export const readBackward = async (
   audit: AuditReader,
   { hsmId }: AuditStream,

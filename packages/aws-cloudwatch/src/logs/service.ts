@@ -11,7 +11,7 @@ export type LogsEnv = Readonly<{
   /** Reads the HSMs' audit records. */
   audit: AuditReader
   clusterGroups: ClusterGroups
-  /** The groups that people made. Left out, there are none. */
+  /** The groups that users created. Defaults to none. */
   madeGroups?: (() => GroupsState | undefined) | undefined
 }>
 

@@ -5,11 +5,11 @@ import { type EventOf, type Fact, struct, type TableFacts, tableFacts } from '@h
 
 const Tags = t.readonlyArray(t.strict({ key: t.string, value: t.string }))
 
-/** `retentionDays` is 0 and `keyArn` is empty where there is none. */
+/** `retentionDays` is 0 and `keyArn` is empty if unset. */
 const Settings = t.strict({ retentionDays: t.number, keyArn: t.string, isProtected: t.boolean })
 export type GroupSettings = t.TypeOf<typeof Settings>
 
-/** What PutMetricFilter was given, under AWS's names. */
+/** The input of PutMetricFilter, with AWS's member names. */
 const FilterSettings = struct(
   {
     filterName: t.string,
@@ -23,7 +23,7 @@ const FilterSettings = struct(
   },
   { applyOnTransformedLogs: t.boolean },
 )
-/** The audit records that each HSM had when the filter was put. They do not count. */
+/** The number of audit records that each HSM had when the filter was put. The filter skips those records. */
 const Places = t.readonly(t.record(t.string, t.number))
 
 /** `at`: microseconds of the Region's time. */
@@ -35,7 +35,7 @@ export type MetricFilter = Readonly<{
 
 /** Groups are named by their ARNs, without `:*`. */
 const EVENTS = {
-  /** Also for the group of a cluster, when somebody first changes it. */
+  /** Also written for a cluster's group, when a user first changes it. */
   LogGroupCreated: t.strict({ arn: t.string, name: t.string, groupClass: t.string, settings: Settings, tags: Tags }),
   LogGroupChanged: t.strict({ arn: t.string, settings: Settings }),
   LogGroupTagged: t.strict({ arn: t.string, tags: Tags }),
@@ -62,9 +62,9 @@ export type MadeGroup = Readonly<{
 }>
 
 export type GroupsState = Readonly<{
-  /** By ARN, so that those of an account in a Region stand together, in the order of their names. */
+  /** By ARN, so that the groups of one account and Region are adjacent and sorted by name. */
   groups: SortedMap<string, MadeGroup>
-  /** Deleted groups of clusters, with the audit records that they had. One more record brings a group back. */
+  /** The deleted groups of clusters, with their number of audit records at deletion. A new record recreates the group. */
   deleted: Map<string, number>
 }>
 

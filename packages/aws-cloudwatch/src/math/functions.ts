@@ -5,17 +5,17 @@ import { fault } from './parse.ts'
 /** Values by the start of their period, the oldest first. */
 export type TimeSeries = Readonly<{ label: string; period: number; points: ReadonlyMap<number, number> }>
 
-/** A text is an argument such as `REPEAT`. */
+/** A string is a keyword argument such as `REPEAT`. */
 export type Value = number | string | TimeSeries | ReadonlyArray<TimeSeries>
 
 export type Scope = Readonly<{
   /** The start of every period in the range. */
   moments: (period: number) => ReadonlyArray<number>
-  /** Of a series that is made of no other. */
+  /** The period of a series that is not derived from another series. */
   period: number
-  /** The metrics of the request whose ids contain a text. */
+  /** The request's metrics whose ids contain `text`. */
   metrics: (text: string) => ReadonlyArray<TimeSeries>
-  /** Counts work on data points, and throws when a request has had its share. */
+  /** Counts processed data points, and throws when the request exceeds its limit. */
   spend: (points: number) => void
 }>
 
@@ -31,7 +31,7 @@ const singleIn = (value: Value | undefined): number | TimeSeries =>
 
 type ValueAt = (at: number, place: number) => number | undefined
 
-/** A value that is no finite number, as after a division by zero, is dropped. */
+/** Drops values that are not finite, such as the result of a division by zero. */
 const made = ({ spend }: Scope, like: Omit<TimeSeries, 'points'>, moments: ReadonlyArray<number>, valueAt: ValueAt) => {
   spend(moments.length + 1)
   const points = new Map<number, number>()
@@ -83,7 +83,7 @@ export const operate = (scope: Scope, name: string, left: Value, right: Value): 
 
 type MathFunction = (scope: Scope, operands: ReadonlyArray<Value>) => Value
 
-/** A function of one series, which also takes an array of them. */
+/** Lifts a function of one series so that it also accepts an array of series. */
 const ofEach =
   (apply: (scope: Scope, series: TimeSeries, others: ReadonlyArray<Value>) => TimeSeries): MathFunction =>
   (scope, [first, ...others]) =>
@@ -102,7 +102,7 @@ const ofChange = (apply: (change: number, seconds: number) => number): MathFunct
     })
   })
 
-/** Of one series it is a number, and of an array a series. `missing`: what a series without a value counts as. */
+/** An aggregate gives a number for one series, and a series for an array. `missing`: the value used where a series has no data point. */
 const across =
   (reduce: (values: ReadonlyArray<number>) => number, missing?: number): MathFunction =>
   (scope, [first]) => {

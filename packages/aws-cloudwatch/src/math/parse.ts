@@ -6,7 +6,7 @@ export type Expression =
   | Readonly<{ kind: 'call'; name: string; operands: ReadonlyArray<Expression> }>
   | Readonly<{ kind: 'operator'; name: string; left: Expression; right: Expression }>
 
-/** What is wrong with an expression. It is thrown within `math`, and `runQueries` returns its message. */
+/** An error in an expression. It is thrown only inside `math/`, and `runQueries` returns its message. */
 export class MathFault extends Error {}
 
 export const fault = (message: string): never => {
@@ -15,7 +15,7 @@ export const fault = (message: string): never => {
 
 const TOKEN = /(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?|\w+|"[^"]*"|'[^']*'|[<>=!]=|&&|\|\||\S/g
 
-/** The operators that bind least come first. */
+/** The operators by precedence, lowest first. */
 const LEVELS = [
   ['OR', '||'],
   ['AND', '&&'],

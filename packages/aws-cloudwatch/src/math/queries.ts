@@ -14,7 +14,7 @@ type Span = Omit<Range, 'period'>
 
 /** Data points that one request may read and compute. */
 const WORK_MAX = 3_000_000
-/** Operands within operands, through all expressions that refer to each other. */
+/** The maximum nesting depth of operands, including the expressions that they refer to. */
 const DEPTH_MAX = 1200
 
 export const periodFault = (period: number): string | undefined =>
@@ -22,7 +22,7 @@ export const periodFault = (period: number): string | undefined =>
     ? undefined
     : 'The parameter Period must be 1, 5, 10, 20, 30 or a multiple of 60.'
 
-/** The samples of a query's metric in each period. Without a unit, those of all units count. */
+/** The samples of a query's metric in each period. A query without a unit includes the samples of all units. */
 export const samplesFor = (
   history: History,
   scope: AccountRegion,
@@ -76,7 +76,7 @@ const evaluateAll = (history: History, owner: AccountRegion, queries: ReadonlyAr
   const read = (query: MetricDataQuery, stat: MetricStat): TimeSeries => {
     const statistic = statisticNamed(stat.Stat)
     const points = new Map<number, number>()
-    // No account shares its metrics with another one.
+    // hsmlab has no cross-account sharing of metrics.
     const isOwn = (query.AccountId ?? owner.account) === owner.account
     for (const [at, samples] of isOwn ? samplesFor(history, owner, stat, span) : []) {
       const value = statistic?.(samples)
@@ -126,7 +126,7 @@ const evaluateAll = (history: History, owner: AccountRegion, queries: ReadonlyAr
   return valueOf
 }
 
-/** The results of the queries that return data, for a span in seconds. Left: what is wrong with one of them. */
+/** The results of the queries that return data, for a time span in seconds. Fails with a message if a query is invalid. */
 export const runQueries = (
   history: History,
   owner: AccountRegion,

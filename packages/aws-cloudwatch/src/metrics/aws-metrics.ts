@@ -1,4 +1,4 @@
-/** A metric that AWS publishes. `dimensions`: the sets with which it exists. `absent`: why hsmlab has no data for it. */
+/** A metric that AWS publishes. `dimensions`: its valid sets of dimensions. `absent`: why hsmlab has no data for it. */
 export type AwsMetric = Readonly<{ dimensions: ReadonlyArray<ReadonlyArray<string>>; absent?: string }>
 
 export const CLOUDHSM_NAMESPACE = 'AWS/CloudHSM'

@@ -3,7 +3,7 @@ import { type History, samplesIn } from './history.ts'
 import { prefixOf } from './metric.ts'
 import { samplesOf, statisticNamed, STATISTICS_TEXT } from './statistics.ts'
 
-/** The figures of the console's charts in a history of their own. All times are whole seconds. */
+/** The values of the console's charts, which are stored in a separate history. All times are whole seconds. */
 
 type Figure = Readonly<{ name: string; line: string; values: ReadonlyArray<readonly [number, number]> }>
 type Asked = Readonly<{
@@ -20,7 +20,7 @@ const PERIODS_MAX = 400
 const LINES_MAX = 8
 const DIGITS = 7
 
-/** Stores one sample, which stands for `step` seconds from `at` on. */
+/** Stores one sample that covers `step` seconds from `at` on. */
 export const holdFigures = (history: History, at: number, step: number, figures: ReadonlyArray<Figure>): void => {
   for (const { name, line, values } of figures) {
     if (values.length === 0) continue
@@ -32,7 +32,7 @@ export const holdFigures = (history: History, at: number, step: number, figures:
 const refuse = (message: string): E.Either<Refused, never> => E.left({ code: 'InvalidParams', message })
 const highestOf = ({ values }: Line): number => Math.max(...values.map((value) => value ?? -Infinity))
 
-/** For each query, the lines with the highest figures, in the order of their names. Left: the question is beyond a limit. */
+/** For each query, the lines with the highest values, sorted by name. Fails if the request exceeds a limit. */
 export const readCharts = (
   history: History,
   { queries, spans, periodSeconds: period }: Asked,

@@ -3,32 +3,35 @@ import type { History } from './history.ts'
 import { keyOf, MINUTE, roundDown, type SeriesId, secondsOf } from './metric.ts'
 import { type Samples, samplesOf } from './statistics.ts'
 
-/** The present value of something, such as the sessions of one HSM. It is one sample a minute of each metric in `of`. */
+/** A current value, such as the session count of one HSM. It adds one sample per minute to each metric in `of`. */
 export type Gauge = Readonly<{
-  /** The first one tells it from all other gauges. */
+  /** The first series identifies the gauge. */
   of: readonly [SeriesId, ...ReadonlyArray<SeriesId>]
   value: number
-  /** `peak`: a minute has the highest value that was seen in it. `countdown`: it falls by 1 a second. Else the last value counts. */
+  /**
+   * `peak`: each minute records its highest value. `countdown`: the value falls by 1 per second. By default a minute records its last
+   * value.
+   */
   kind?: 'peak' | 'countdown' | undefined
 }>
 
-/** What has happened since the last call. Without `atMicros`, it counts for the minute of that call. */
+/** Samples that occurred since the previous collection. Without `atMicros`, they count for the minute of that collection. */
 export type Occurred = Readonly<{ id: SeriesId; samples: Samples; atMicros?: number | undefined }>
 
-/** Where the metrics of AWS's services come from. */
+/** The sources of the metrics of AWS services. */
 export type MetricSources = Readonly<{
   gauges: () => Promise<ReadonlyArray<Gauge>>
   occurred: () => Promise<ReadonlyArray<Occurred>>
 }>
 
 export interface Collector {
-  /** Reads all sources. Answers the time up to which the history is complete, in seconds. Call it once at a time. */
+  /** Reads all sources. Returns the time up to which the history is complete, in seconds. Calls must not overlap. */
   readonly collect: (history: History) => Promise<number>
-  /** Before a stop. */
+  /** Call this before shutdown. */
   readonly finish: (history: () => Promise<History>) => Promise<void>
 }
 
-/** A countdown gets data points for so much of the time that was skipped. */
+/** After a time jump, a countdown is backfilled for at most this long. */
 const COUNTDOWN_SECONDS = 6 * 3600
 
 type Env = HasClock & Readonly<{ now: () => number; metricSources: MetricSources }>
@@ -46,7 +49,7 @@ const holdAll = (history: History, gauges: Iterable<Gauge>, at: number, times: n
     history.hold(id, { at, step: MINUTE, times, samples: samplesOf(values) })
 }
 
-/** When the Region's time is moved forward, the gauges are taken to have stood still meanwhile. While hsmlab is down they have no data. */
+/** When the Region's clock is advanced, gauges are assumed to be constant during the jump. They have no data while hsmlab is stopped. */
 export const collector = ({ clock, now, metricSources }: Env): Collector => {
   const aheadSeconds = (): number => Math.round((now() - clock.wallMicros()) / 1e6)
   let last = { at: secondsOf(now()), ahead: aheadSeconds() }

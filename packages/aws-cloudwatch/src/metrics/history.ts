@@ -4,7 +4,7 @@ import { merged, repeated, type Samples } from './statistics.ts'
 
 /** All times here are whole seconds since 1970, in the Region's time. */
 
-/** The same samples `times` times, `step` seconds apart, from `at` on. So a gauge that stands still needs one point. */
+/** The same samples repeated `times` times, `step` seconds apart, starting at `at`. So a constant gauge needs only one point. */
 export type Point = Readonly<{ at: number; step: number; times: number; samples: Samples }>
 
 export type Series = Readonly<{ number: number; id: SeriesId; points: SortedMap<number, Point> }>
@@ -16,21 +16,21 @@ export const KEPT_SECONDS = 15 * 86_400
 /** A point counts once for each distinct value in it. */
 export const KEPT_VALUES = 250_000
 
-/** The data points of many metrics, in memory. One series gets either `add` or `hold`. */
+/** The data points of many metrics, in memory. Use either `add` or `hold` for a series, never both. */
 export interface History {
-  /** Adds samples to those of the moment `at`. */
+  /** Merges samples into the point at `at`. */
   readonly add: (id: SeriesId, at: number, samples: Samples) => void
   /** Replaces everything from `point.at` on. */
   readonly hold: (id: SeriesId, point: Point) => void
   /** The series whose keys begin with `prefix`, in the order of their keys, from the key `from` on. */
   readonly seriesIn: (prefix: string, from?: string) => Iterable<Series>
-  /** One for each unit. */
+  /** The series of a metric, one for each unit. */
   readonly seriesOf: (metric: MetricId) => ReadonlyArray<Series>
-  /** Forgets what is older than `KEPT_SECONDS`. */
+  /** Deletes the points that are older than `KEPT_SECONDS`. */
   readonly expire: (now: number) => void
 }
 
-/** Hears that the point at `at` was set or removed. A series without points is gone. */
+/** Called when the point at `at` is set or removed. A series without points has been deleted. */
 export type OnChange = (series: Series, at: number) => void
 
 const lastAtOf = ({ at, step, times }: Point): number => at + step * (times - 1)
@@ -40,7 +40,7 @@ export const newestAtOf = ({ points }: Series): number => {
   return newest === undefined ? 0 : lastAtOf(newest)
 }
 
-/** The samples of each period that has some, by the period's start, the oldest first. */
+/** The samples of each non-empty period, by the period's start, oldest first. */
 export const samplesIn = (all: ReadonlyArray<Series>, { from, to, period }: Range): ReadonlyMap<number, Samples> => {
   const periods = new Map<number, Samples[]>()
   for (const { points } of all) {
@@ -68,7 +68,7 @@ const isSame = (one: Samples, other: Samples): boolean => JSON.stringify(one) ==
 /** Long names count against the limit too. */
 const KEY_LENGTH_PER_VALUE = 200
 
-/** A history that begins with the series `kept`. Beyond `KEPT_VALUES` it forgets its oldest tenth. */
+/** A history that starts with the series in `kept`. When it exceeds `KEPT_VALUES`, it deletes its oldest tenth. */
 export const memoryHistory = (kept: ReadonlyArray<Series> = [], onChange: OnChange = () => undefined): History => {
   const all = sortedMap<string, Series>()
   let [size, numbers] = [0, 0]

@@ -1,6 +1,6 @@
 export type Dimension = Readonly<{ Name: string; Value: string }>
 
-/** A metric is its account, Region, namespace, name and exact set of dimensions. */
+/** A metric is identified by its account, Region, namespace, name and exact set of dimensions. */
 export type MetricId = Readonly<{
   account: string
   region: string
@@ -9,7 +9,7 @@ export type MetricId = Readonly<{
   dimensions: ReadonlyArray<Dimension>
 }>
 
-/** Values with different units are kept apart. */
+/** Each unit of a metric has a separate series. */
 export type SeriesId = MetricId & Readonly<{ unit: string }>
 
 export const MINUTE = 60
@@ -17,7 +17,7 @@ export const MINUTE = 60
 export const secondsOf = (micros: number): number => Math.floor(micros / 1e6)
 export const roundDown = (seconds: number, step: number): number => Math.floor(seconds / step) * step
 
-/** The beginning of the keys of all metrics that have these first parts. */
+/** The common key prefix of all metrics with these leading fields. */
 export const prefixOf = (...parts: ReadonlyArray<string>): string => parts.map((part) => JSON.stringify(part)).join('')
 
 export const dimensionsKey = (dimensions: ReadonlyArray<Dimension> = []): string =>
@@ -26,6 +26,6 @@ export const dimensionsKey = (dimensions: ReadonlyArray<Dimension> = []): string
     .toSorted()
     .join('')}]`
 
-/** Equal for equal metrics, in whatever order their dimensions are named. No key begins with another one. */
+/** The key does not depend on the order of the dimensions. No key is a prefix of another key. */
 export const keyOf = ({ account, region, namespace, name, dimensions }: MetricId): string =>
   prefixOf(account, region, namespace, name) + dimensionsKey(dimensions)

@@ -9,7 +9,7 @@ export type Samples = Readonly<{
   values?: ReadonlyArray<Counted> | undefined
 }>
 
-/** With more distinct values than this, they are rounded for percentiles: to three digits, and if need be to two. */
+/** Above this number of distinct values, they are rounded for percentiles: to three significant digits, or to two if necessary. */
 const VALUES_MAX = 300
 
 const tallied = (values: ReadonlyArray<Counted>, digits?: number): ReadonlyArray<Counted> => {
@@ -50,7 +50,7 @@ export const merged = (all: ReadonlyArray<Samples>): Samples => {
   }
 }
 
-/** `undefined`: these samples do not have the statistic. */
+/** Returns `undefined` if the statistic cannot be computed from these samples. */
 export type Statistic = (samples: Samples) => number | undefined
 
 const PLAIN = new Map<string, Statistic>([
@@ -61,11 +61,11 @@ const PLAIN = new Map<string, Statistic>([
   ['Maximum', ({ max }) => max],
 ])
 
-/** `p99.9` is 0.999. `undefined`: the name is no percentile. */
+/** Parses `p99.9` as 0.999. Returns `undefined` if the name is not a percentile. */
 export const percentileIn = (name: string): number | undefined =>
   /^p(?:100|\d{1,2}(?:\.\d{1,10})?)$/i.test(name) ? Number(name.slice(1)) / 100 : undefined
 
-/** By the nearest rank. As on AWS, samples with a negative value have no percentiles. */
+/** Uses the nearest-rank method. As on AWS, samples with a negative value have no percentiles. */
 const percentile =
   (share: number): Statistic =>
   ({ values = [], count, min, max }) => {
@@ -77,7 +77,7 @@ const percentile =
 
 export const STATISTICS_TEXT = `${[...PLAIN.keys()].join(', ')} and percentiles such as p99`
 
-/** `undefined`: hsmlab has no statistic of this name. */
+/** Returns `undefined` if hsmlab does not support the statistic. */
 export const statisticNamed = (name: string): Statistic | undefined => {
   const share = percentileIn(name)
   return share === undefined ? PLAIN.get(name) : percentile(share)

@@ -5,16 +5,16 @@ import { mutex, parseJsonBytes, struct, utf8Bytes, utf8Text } from '@hsmlab/even
 import type { Disk, HasLogger, KeyValueStore, StoreEntry, StoreFailure, StoreOperation } from '@hsmlab/ports'
 import { type History, memoryHistory, type Series } from './history.ts'
 
-/** Where data points lie. They are measurements and no changes of state, so they are on no event log. */
+/** The storage of data points. They are measurements, not state changes, so they are not in an event log. */
 export type HistoryDisk = Pick<Disk, 'open'> & Readonly<{ remove: () => Promise<void> }>
 
-/** `aws` is what CloudWatch's API shows. `charts` has the console's figures, which must not crowd those out. */
+/** `aws` has the data of CloudWatch's API. `charts` has the console's data, which is separate so that it cannot evict the API's data. */
 export type Histories = Readonly<Record<'aws' | 'charts', History>>
 
 export interface StoredHistories {
   /** Reads the disk at the first call. */
   readonly get: () => Promise<Histories>
-  /** Writes what has changed. False: the disk has failed, and the next call tries again. */
+  /** Writes the changes to the disk. Returns false if that fails; the next call retries. */
   readonly flush: () => Promise<boolean>
   readonly close: () => Promise<void>
 }
@@ -46,7 +46,7 @@ const operationOf = (key: string, value: object | undefined): StoreOperation =>
     ? { type: 'del', key: utf8Bytes(key) }
     : { type: 'put', key: utf8Bytes(key), value: utf8Bytes(JSON.stringify(value)) }
 
-/** Left: the store cannot be read, or holds something else. */
+/** Fails if the store cannot be read or has invalid content. */
 const readSeries = async (store: KeyValueStore): Promise<E.Either<StoreFailure, ReadonlyMap<string, Series>>> => {
   const all = new Map<string, Series>()
   const take = ({ key, value }: StoreEntry): boolean => {
@@ -69,7 +69,7 @@ export const storedHistories = ({ logger }: HasLogger, disk: HistoryDisk): Store
   const inTurn = mutex()
   let store: KeyValueStore | undefined
   let histories: Promise<Histories> | undefined
-  /** What is in memory must not be written over a store whose content is unknown. */
+  /** Nothing is written until the store has been read, so that unknown content is not overwritten. */
   let isRead = false
 
   const closeStore = async (): Promise<void> => {

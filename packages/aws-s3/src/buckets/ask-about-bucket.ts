@@ -9,7 +9,7 @@ import { bucketArn } from './find-bucket.ts'
 
 const read = new WeakMap<Bucket, ResourcePolicy | undefined>()
 
-/** The policy of a bucket; `undefined`: it has none. */
+/** The bucket's policy, or `undefined` if it has none. */
 export const policyOf = (bucket: Bucket): ResourcePolicy | undefined => {
   if (!read.has(bucket)) {
     const { policy: text } = bucket.settings
@@ -19,7 +19,7 @@ export const policyOf = (bucket: Bucket): ResourcePolicy | undefined => {
   return read.get(bucket)
 }
 
-/** Without what the block of public access takes away: a policy for everybody lets in AWS's services alone. */
+/** The bucket policy after Block Public Access is applied: a public policy grants access only to AWS services. */
 const effectivePolicyOf = (bucket: Bucket): ResourcePolicy | undefined => {
   const policy = policyOf(bucket)
   const isRestricted =
@@ -32,8 +32,8 @@ const effectivePolicyOf = (bucket: Bucket): ResourcePolicy | undefined => {
 }
 
 /**
- * The permission that an operation needs on a bucket, or on the object with `key`. Without the bucket there is none to ask for:
- * the operation says that it is missing.
+ * The permission that an operation needs on a bucket, or on the object with `key`. A missing bucket needs no permission, because the
+ * operation then reports that it is missing.
  */
 export const askAboutBucket = (
   { log }: Pick<S3, 'log'>,
@@ -56,7 +56,7 @@ export const askAboutBucket = (
   ]
 }
 
-/** The same question, for which the statements of the bucket's policy that `counts` picks hold too, whatever actions they name. */
+/** Extends a permission check, so that the bucket policy's statements that `counts` selects also apply, regardless of their actions. */
 export const alsoUnder = (ask: Ask, counts: (statement: ResourcePolicy[number]) => boolean): Ask => {
   const resource = ask.policies?.resource
   if (resource?.policy === undefined) return ask

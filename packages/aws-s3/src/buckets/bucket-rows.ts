@@ -13,10 +13,10 @@ import { isBucketName } from './bucket-name.ts'
 
 const DEFAULT_REGION = 'us-east-1'
 const BUCKETS_PAGE = 10_000
-/** An older name of the same Region ("CreateBucketConfiguration", Amazon S3 API Reference). */
+/** The Region that the legacy location `EU` means ("CreateBucketConfiguration", Amazon S3 API Reference). */
 const EU = 'eu-west-1'
 
-/** Where a new bucket lies: the endpoint of us-east-1 makes buckets in every Region, the others in their own. */
+/** The Region of a new bucket. The us-east-1 endpoint creates buckets in any Region, and other endpoints only in their own. */
 const regionOf = ({ CreateBucketConfiguration: asked }: Input<'CreateBucket'>, endpoint: string) => {
   const given = asked?.LocationConstraint ?? ''
   const region = given === 'EU' ? EU : given
@@ -25,7 +25,7 @@ const regionOf = ({ CreateBucketConfiguration: asked }: Input<'CreateBucket'>, e
     return region === endpoint ? E.right(region) : refuse('IllegalLocationConstraintException', message)
   }
   if (given === '') return E.right(DEFAULT_REGION)
-  // The list does not have us-east-1.
+  // The model's enum does not include us-east-1.
   return MODEL.shapes['BucketLocationConstraint']?.enum?.includes(given) === true
     ? E.right(region)
     : refuse('InvalidLocationConstraint', 'The specified location-constraint is not valid', 400, {
@@ -44,7 +44,7 @@ function* bucketsOf(
   }
 }
 
-/** Buckets themselves; `bucket-settings` has what they can be told. */
+/** The operations on buckets themselves. Those on bucket settings are in `settings/`. */
 export const bucketRows = (
   s3: S3,
 ): Rows<'CreateBucket' | 'DeleteBucket' | 'HeadBucket' | 'ListBuckets' | 'GetBucketLocation'> => ({

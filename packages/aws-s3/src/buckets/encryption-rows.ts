@@ -5,14 +5,14 @@ import type { Rows, S3 } from '../s3.ts'
 import { changes, reads, removes } from '../settings/setting-row.ts'
 import type { Bucket } from '../state/state.ts'
 
-/** New buckets take no keys of clients ("Blocking or unblocking SSE-C for a general purpose bucket", Amazon S3 User Guide). */
+/** New buckets block SSE-C ("Blocking or unblocking SSE-C for a general purpose bucket", Amazon S3 User Guide). */
 export const DEFAULT_RULE: ServerSideEncryptionRule = {
   ApplyServerSideEncryptionByDefault: { SSEAlgorithm: 'AES256' },
   BucketKeyEnabled: false,
   BlockedEncryptionTypes: { EncryptionType: ['SSE-C'] },
 }
 
-/** How the bucket encrypts objects whose requests say nothing. */
+/** The bucket's default encryption, for requests without encryption headers. */
 export const encryptionRuleOf = ({ settings }: Bucket): ServerSideEncryptionRule =>
   (settings.encryption as ServerSideEncryptionConfiguration | undefined)?.Rules[0] ?? DEFAULT_RULE
 

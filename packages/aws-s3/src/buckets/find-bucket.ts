@@ -5,7 +5,7 @@ import type { Bucket, S3State } from '../state/state.ts'
 
 export const bucketArn = (name: string): string => `arn:aws:s3:::${name}`
 
-/** `ExpectedBucketOwner`: the account that the bucket belongs to, says the request. */
+/** Finds a bucket, and checks its owner against the request's `ExpectedBucketOwner`. */
 export const findBucket = (
   { buckets }: S3State,
   { Bucket: name, ExpectedBucketOwner: owner }: Readonly<{ Bucket: string; ExpectedBucketOwner?: string | undefined }>,

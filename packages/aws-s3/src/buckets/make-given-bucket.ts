@@ -5,7 +5,7 @@ import type { S3Event } from '../state/events.ts'
 import { isBucketName } from './bucket-name.ts'
 import { DEFAULT_RULE } from './encryption-rows.ts'
 
-/** A bucket of the fixtures of tests. `kmsKey` encrypts objects whose requests name no key. */
+/** A bucket from a fixtures file. `kmsKey` is its default encryption key. */
 export type GivenBucket = Readonly<{
   name: string
   account: string
@@ -18,7 +18,7 @@ const encryptionWith = (KMSMasterKeyID: string) => ({
   Rules: [{ ...DEFAULT_RULE, ApplyServerSideEncryptionByDefault: { SSEAlgorithm: 'aws:kms', KMSMasterKeyID } }],
 })
 
-/** Makes the bucket and its settings in one change. A bucket that its account has already stays as it is. */
+/** Creates the bucket and its settings atomically. If the account already has the bucket, nothing changes. */
 export const makeGivenBucket = (s3: S3, given: GivenBucket): Promise<Outcome<void>> =>
   change(s3, ({ buckets }) => {
     const { name: bucket, account: owner, region, versioning, kmsKey } = given

@@ -6,8 +6,8 @@ import type { Bucket } from '../state/state.ts'
 import { findBucket } from './find-bucket.ts'
 
 /**
- * Changes a setting of a bucket. `next` decides on the newest state what it is to be, in the form of S3's API; Right(undefined): the
- * bucket has it no more.
+ * Changes a bucket setting. `next` computes the new value from the latest state, in the format of S3's API. `Right(undefined)` removes the
+ * setting.
  */
 export const setBucket = (
   s3: S3,

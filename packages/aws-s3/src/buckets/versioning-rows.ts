@@ -5,7 +5,7 @@ import { malformedXml, refuse } from '../refusals.ts'
 import type { Rows, S3 } from '../s3.ts'
 import { changes, reads } from '../settings/setting-row.ts'
 
-/** Whether a bucket keeps versions, and how long it protects them. */
+/** The operations on a bucket's versioning and Object Lock configuration. */
 export const versioningRows = (
   s3: S3,
 ): Rows<

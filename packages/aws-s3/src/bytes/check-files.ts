@@ -15,14 +15,14 @@ type Env = HasByteFiles &
   Pick<HasChecksums, 'startChecksum'> &
   Readonly<{ engine: Pick<Primitives, 'hkdfSha256' | 'aesGcm'>; rootKey: Uint8Array }>
 
-/** `uploadId`: the file is a part of an upload that is not complete. */
+/** `uploadId` is set if the file is a part of an incomplete upload. */
 export type ObjectHolder = Readonly<{ bucket: string; key: string; versionId?: string; uploadId?: string }>
 
 type Piece = Readonly<{ file: string; size: number; seal: Seal | undefined }>
 
 const READ_BYTES = 1 << 20
 
-/** Files of hsmlab 0.2.0 have no sum. Those under S3's own key can be opened instead. */
+/** Files written by hsmlab 0.2.0 have no checksum. Those that use SSE-S3 are verified by decrypting them instead. */
 const checkChunks = async (
   { engine, rootKey }: Env,
   { read }: ReadableFile,
@@ -40,7 +40,7 @@ const checkChunks = async (
 
 const checkOpen = async (env: Env, opened: ReadableFile, piece: Piece): Promise<FileState> => {
   const end = sealedSize(piece.size, piece.seal?.type === 'aws:kms:dsse' ? 2 : 1)
-  // With the last byte of the chunks, and one more than there should be.
+  // Reads the last byte of the chunks, the checksum, and one more byte to detect trailing data.
   const tail = await opened.read(end - 1, SUM_BYTES + 2)
   if (E.isLeft(tail)) return stateAfter(tail.left)
   if (tail.right.length === 1) return piece.seal === undefined ? checkChunks(env, opened, piece) : 'unchecked'

@@ -1,7 +1,7 @@
 import type { AesGcm, Primitives } from '@hsmlab/crypto'
 import { invariant, utf8Bytes } from '@hsmlab/event-sourcing'
 
-/** Bytes of an object in each chunk of a file but the last. */
+/** The plaintext size of each chunk of a file, except the last chunk. */
 export const CHUNK_BYTES = 65_536
 const TAG_BYTES = 16
 const NONCE_BYTES = 12
@@ -10,15 +10,15 @@ const NO_SALT = new Uint8Array(0)
 
 /** Seals and opens the chunks of one file. */
 export type ChunkForm = Readonly<{
-  /** Bytes of a chunk on the disk, when it is not the last. */
+  /** The size of a full chunk on the disk. */
   sealedBytes: number
-  /** Pieces that follow one another on the disk. */
+  /** Returns buffers to write in sequence. */
   seal: (index: number, isLast: boolean, chunk: Uint8Array) => ReadonlyArray<Uint8Array>
-  /** `undefined`: these bytes are no such chunk of this file. */
+  /** Returns `undefined` if the bytes do not authenticate as this chunk of this file. */
   open: (index: number, isLast: boolean, sealed: Uint8Array) => Uint8Array | undefined
 }>
 
-/** Bytes that the chunks of `size` bytes take on the disk, under so many data keys. */
+/** The size on the disk of `size` bytes of plaintext, with `layers` layers of encryption. */
 export const sealedSize = (size: number, layers: number): number =>
   size + Math.ceil(size / CHUNK_BYTES) * TAG_BYTES * layers
 
@@ -29,9 +29,8 @@ const nonceOf = (index: number): Uint8Array => {
 }
 
 /**
- * AES-256-GCM under a key that only this file has: it follows from the data key and the file's id. The nonce is the chunk's
- * position, and the associated data tells the last chunk. So a chunk that stands elsewhere, and a file that ends early, are
- * noticed. Each data key after the first adds a layer.
+ * AES-256-GCM with a per-file key, derived from the data key and the file's id. The nonce is the chunk's index, and the associated data
+ * flags the last chunk. So reordered chunks and truncated files are detected. Each additional data key adds a layer of encryption.
  */
 export const chunkForm = (
   { hkdfSha256, aesGcm }: Pick<Primitives, 'hkdfSha256' | 'aesGcm'>,

@@ -8,12 +8,12 @@ const joined = (parts: ReadonlyArray<Uint8Array>): Uint8Array => {
   return only !== undefined && parts.length === 1 ? only : joinBytes(parts)
 }
 
-/** A promise: the next part has to wait for it. */
+/** If the callback returns a promise, the next piece waits for it. */
 export type TellPart = (part: Uint8Array) => void | Promise<void>
 
 /**
- * Cuts what comes in parts of any size into whole chunks; the last may be shorter, and is empty only if all is. `tell` hears each
- * part first.
+ * Splits a stream into chunks of a fixed size. The last chunk may be shorter, and is empty only for an empty stream. The callback receives
+ * each incoming piece first.
  */
 export async function* chunksOf(source: AsyncIterable<Uint8Array>, tell: TellPart): AsyncGenerator<Chunk> {
   let waiting: Uint8Array[] = []
@@ -23,7 +23,7 @@ export async function* chunksOf(source: AsyncIterable<Uint8Array>, tell: TellPar
     if (pause !== undefined) await pause
     let rest = part
     while (rest.length > 0) {
-      // Only when more follows is it known that a whole chunk is not the last.
+      // A full chunk is held back until more data arrives, because it may be the last chunk.
       if (size === CHUNK_BYTES) {
         yield { bytes: joined(waiting), isLast: false }
         ;[waiting, size] = [[], 0]

@@ -4,8 +4,8 @@ import type { HasChecksums, RunningChecksum } from '@hsmlab/ports'
 export const SUM_BYTES = 4
 
 /**
- * A file ends with the CRC-32 of its id and its sealed chunks. The tags of the chunks show damage too, but only to those who have the
- * data key: `hsmlab audit verify` has none of KMS's, and no client's.
+ * A file ends with the CRC-32 of its id and its sealed chunks. The GCM tags also detect damage, but they need the data key, which `hsmlab
+ * audit verify` does not have for SSE-KMS and SSE-C.
  */
 export const startFileSum = async (
   { startChecksum }: Pick<HasChecksums, 'startChecksum'>,

@@ -13,10 +13,10 @@ import { CHUNK_BYTES, chunkForm, sealedSize } from './chunk-form.ts'
 import { chunksOf, type TellPart } from './chunks-of.ts'
 import { startFileSum } from './file-sum.ts'
 
-/** Chunks that go to the disk, or come from it, at once: a megabyte. */
+/** The number of chunks in one disk read or write: one megabyte. */
 const BATCH_CHUNKS = 16
 
-/** `file` is missing where there are no bytes. */
+/** An empty object has no `file`. */
 export type StoredBytes = Readonly<{ file?: string; size: number }>
 type DataKeys = ReadonlyArray<Uint8Array>
 
@@ -25,8 +25,8 @@ type Slice = Readonly<{ file: string; size: number; from: number; to: number }>
 
 export interface ObjectFiles {
   /**
-   * Stores bytes under data keys. They are on the disk when it answers, and count for nothing until the log names the file.
-   * `tell` hears them as they come. Rejects with the error of the source.
+   * Encrypts and stores bytes. The file is on the disk when the promise resolves, but belongs to no object until the log references it. The
+   * callback receives the bytes as they arrive. Rejects if the source throws.
    */
   readonly store: (
     source: AsyncIterable<Uint8Array>,
@@ -34,8 +34,8 @@ export interface ObjectFiles {
     tell: TellPart,
   ) => Promise<E.Either<StoreFailure, StoredBytes>>
   /**
-   * The bytes of stored pieces one after the other, from `from` (inclusive) to `to` (exclusive). The first ones are read at once:
-   * Left if that fails. Files that are dropped meanwhile stay until all is read.
+   * Streams the concatenated pieces, from `from` (inclusive) to `to` (exclusive). The first bytes are read eagerly, and the result is a
+   * Left if that fails. Files that are dropped meanwhile are removed only after the read.
    */
   readonly read: (
     pieces: ReadonlyArray<StoredBytes>,
@@ -43,7 +43,7 @@ export interface ObjectFiles {
     from: number,
     to: number,
   ) => Promise<E.Either<StoreFailure, AsyncIterable<Uint8Array>>>
-  /** Removes files that the log names no more. */
+  /** Removes files that the log no longer references. */
   readonly drop: (files: Iterable<string>) => void
   readonly close: () => Promise<void>
 }
@@ -60,7 +60,9 @@ const slicesOf = (pieces: ReadonlyArray<StoredBytes>, from: number, to: number):
   })
 }
 
-/** Goes on with what has begun. One that nobody reads can be ended too, unlike a generator that never began. */
+/**
+ * Continues an iterator whose first item was already read. Unlike a generator that never started, it cleans up even if it is closed unread.
+ */
 const withFirst = (
   first: IteratorResult<Uint8Array, void>,
   others: AsyncGenerator<Uint8Array, void>,

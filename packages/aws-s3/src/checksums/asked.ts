@@ -5,24 +5,24 @@ import { CHECKSUM_KINDS, type ChecksumKind } from '@hsmlab/ports'
 import { refuse } from '../refusals.ts'
 import type { Checksum } from '../state/events.ts'
 
-/** Each kind has a member of its own in S3's API. */
+/** Each checksum algorithm has its own member in S3's API. */
 type MemberOf<Kind extends ChecksumKind> = `Checksum${Kind}`
 export type ChecksumMembers = Readonly<{ [Kind in ChecksumKind as MemberOf<Kind>]?: string | undefined }>
 
 export type ChecksumAsked = ChecksumMembers &
   Readonly<{ ChecksumAlgorithm?: ChecksumKind | undefined; ContentMD5?: string | undefined }>
 
-/** What S3 computes for clients that choose nothing ("Checking object integrity", Amazon S3 User Guide). */
+/** The algorithm that S3 uses if the client chooses none ("Checking object integrity", Amazon S3 User Guide). */
 const DEFAULT_KIND = 'CRC64NVME'
 
 export const memberOf = <Kind extends ChecksumKind>(kind: Kind): MemberOf<Kind> => `Checksum${kind}`
 
-/** Of a composite checksum, `-` and the number of parts follow the value. */
+/** A composite checksum ends with `-` and the number of parts. */
 export const isComposite = (checksum: Checksum | undefined): boolean => checksum?.value.includes('-') === true
 
 export const withoutPartCount = ({ kind, value }: Checksum): Checksum => ({ kind, value: value.replace(/-\d+$/, '') })
 
-/** A checksum as answers have it. */
+/** A checksum as response members. */
 export const shownChecksum = (
   checksum: Checksum | undefined,
 ): ChecksumMembers & Readonly<{ ChecksumType?: 'COMPOSITE' | 'FULL_OBJECT' }> =>
@@ -33,7 +33,7 @@ export const shownChecksum = (
         ChecksumType: isComposite(checksum) ? 'COMPOSITE' : 'FULL_OBJECT',
       }
 
-/** The checksum that a request names with its value, if any. */
+/** The checksum value that a request provides, if any. */
 export const givenChecksum = (asked: ChecksumMembers): Outcome<Checksum | undefined> => {
   const given = CHECKSUM_KINDS.flatMap((kind) => {
     const value = asked[memberOf(kind)]
@@ -57,14 +57,14 @@ const BYTES: Readonly<Record<ChecksumKind, number>> = {
   XXHASH128: 16,
 }
 
-/** Whether the value can be a checksum of its kind. */
+/** Whether the value has the right format for its algorithm. */
 export const isWellFormed = ({ kind, value }: Checksum): boolean =>
   Base64Codec.is(value) && fromBase64(value).length === BYTES[kind]
 
-/** The kind to compute while the bytes come. */
+/** The algorithm to compute while the body arrives. */
 export const kindOf = (asked: ChecksumAsked, given: Checksum | undefined): ChecksumKind =>
   given?.kind ?? asked.ChecksumAlgorithm ?? DEFAULT_KIND
 
-/** What a client sends after the bytes. Call it when they have been read. */
+/** The checksum in the request's trailer. Call this after the body has been read. */
 export const trailingChecksum = ({ trailers }: Pick<Call, 'trailers'>, kind: ChecksumKind): string | undefined =>
   trailers?.()[`x-amz-checksum-${kind.toLowerCase()}`]

@@ -1,9 +1,9 @@
 /**
- * The CRC of bytes that follow one another, from the CRC of each run: zlib's `crc32_combine`, for any polynomial. Node does not
- * offer zlib's.
+ * Computes the CRC of concatenated blocks from the CRC of each block: zlib's `crc32_combine`, for any polynomial. Node does not expose
+ * zlib's function.
  */
 
-/** Bits and the polynomial with its bits reversed. */
+/** The width in bits, and the reflected polynomial. */
 export type CrcForm = Readonly<{ bits: number; polynomial: bigint }>
 
 export const CRC_FORMS = {
@@ -12,7 +12,7 @@ export const CRC_FORMS = {
   CRC64NVME: { bits: 64, polynomial: 0x9a6c9329ac4bc9b5n },
 } as const satisfies Readonly<Record<string, CrcForm>>
 
-/** The product of two polynomials modulo that of the CRC. The highest bit is x⁰. */
+/** The product of two polynomials modulo the CRC's polynomial. The highest bit is x⁰. */
 const product = ({ bits, polynomial }: CrcForm, a: bigint, b: bigint): bigint => {
   let sum = 0n
   let shifted = b
@@ -23,7 +23,7 @@ const product = ({ bits, polynomial }: CrcForm, a: bigint, b: bigint): bigint =>
   return sum
 }
 
-/** x to the power of 8 · `bytes`: what zero bytes do to a CRC. */
+/** x to the power of 8 · `bytes`, which is the effect of appending that many zero bytes. */
 const shiftBy = (form: CrcForm, bytes: number): bigint => {
   const one = 1n << BigInt(form.bits - 1)
   let [power, result] = [one >> 8n, one]
@@ -34,6 +34,6 @@ const shiftBy = (form: CrcForm, bytes: number): bigint => {
   return result
 }
 
-/** `size`: bytes of the run that the second CRC is of. */
+/** `size`: the length in bytes of the second block. */
 export const combineCrc = (form: CrcForm, first: bigint, second: bigint, size: number): bigint =>
   product(form, shiftBy(form, size), first) ^ second

@@ -8,7 +8,7 @@ const numberOf = (bytes: Uint8Array): bigint => bytes.reduce((sum, byte) => (sum
 const bytesOf = (value: bigint, bits: number): Uint8Array =>
   Uint8Array.from({ length: bits / 8 }, (_, i) => Number((value >> BigInt(bits - 8 * (i + 1))) & 0xffn))
 
-/** Kinds whose checksum of a whole object follows from those of its parts. */
+/** For CRCs, the checksum of the full object can be computed from the checksums of its parts. */
 export const isCrc = (kind: ChecksumKind): kind is keyof typeof CRC_FORMS => kind in CRC_FORMS
 
 type Summed = Pick<Part, 'size' | 'checksum'>
@@ -26,7 +26,7 @@ export const digestOfDigests = async (
   return running.digest()
 }
 
-/** The checksum of an object of several parts ("Multipart upload checksums", Amazon S3 User Guide). Each part has one. */
+/** The checksum of a multipart object ("Multipart upload checksums", Amazon S3 User Guide). Every part must have a checksum. */
 export const checksumOfParts = async (
   startChecksum: StartChecksum,
   kind: ChecksumKind,

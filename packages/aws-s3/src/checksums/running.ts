@@ -1,9 +1,9 @@
 import type { ChecksumKind, HasChecksums, RunningChecksums } from '@hsmlab/ports'
 
-/** From so many bytes on, another thread is quicker, copying included. */
+/** From this size on, a worker thread is faster, including the cost of copying. */
 const ASIDE_BYTES_MIN = 1024 ** 2
 
-/** Sums `size` bytes, as far as it is known how many will come. */
+/** Starts incremental checksums. `size` is the expected number of bytes, if known. */
 export const startChecksums = async (
   { startChecksum, startAside }: HasChecksums,
   asked: Iterable<ChecksumKind>,

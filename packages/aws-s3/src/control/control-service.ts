@@ -9,7 +9,7 @@ import { tagRows } from './tag-rows.ts'
 
 const TEXT: Shape = { type: 'string' }
 
-/** The model's pattern does not fit the ARN of a bucket, and a wrong tag has an error of its own. */
+/** Relaxes the model: its pattern does not match a bucket ARN, and an invalid tag has a specific error. */
 const SHAPES = { ...MODEL.shapes, S3ResourceArn: { ...TEXT, max: 1011 }, TagKeyString: TEXT, TagValueString: TEXT }
 
 const TAGS_PATH = '/v20180820/tags/'
@@ -18,7 +18,7 @@ const ONLY_TAGS = s3Error(
   'hsmlab has only the tags of buckets in AWS S3 Control: ListTagsForResource, TagResource and UntagResource. To send its calls to AWS instead, set AWS_ENDPOINT_URL_S3_CONTROL, or give its address to aws --endpoint-url.',
 )
 
-/** Signatures are those of S3. The host name begins with the account, and names no bucket. */
+/** Requests are signed as for S3. The host name starts with the account id, not with a bucket. */
 const controlEdge = ({ env }: S3): Edge => ({
   ...s3Edge({ ...env, bucketOf: () => undefined }),
   locate: (head) => head,
@@ -26,7 +26,7 @@ const controlEdge = ({ env }: S3): Edge => ({
   explain: (error) => error,
 })
 
-/** AWS S3 Control, as far as it is about the tags of buckets. Terraform's provider 6 reads them for every bucket. */
+/** The bucket tag operations of AWS S3 Control. Version 6 of Terraform's provider reads the tags of every bucket this way. */
 export const controlService = (s3: S3): Service => {
   const model = { ...MODEL, shapes: SHAPES, xmlNamespace: 'http://awss3control.amazonaws.com/doc/2018-08-20/' }
   const options = { denied: 'AccessDenied', edge: controlEdge(s3), trail: { typeOf: () => 'AWS::S3::Bucket' } }

@@ -12,11 +12,11 @@ import { withConditionValues } from '../settings/condition-values.ts'
 import { tagsOf } from '../settings/tags.ts'
 import type { ListTagsForResourceRequest as Asked, Operations } from './model.ts'
 
-/** The errors are those that LocalStack's tests have recorded of AWS. */
+/** The errors match the AWS responses recorded in LocalStack's tests. */
 
 const ARN_START = bucketArn('')
 
-/** The ARN of another resource gives a name that no bucket has. */
+/** The ARN of any other resource results in a name that matches no bucket. */
 const placeOf = ({ ResourceArn: arn, AccountId }: Asked): Parameters<typeof findBucket>[1] => ({
   Bucket: arn.startsWith(ARN_START) ? arn.slice(ARN_START.length) : '',
   ExpectedBucketOwner: AccountId,
@@ -49,7 +49,7 @@ const changeTags = async (
   return asResource(await setBucket(s3, placeOf(asked), 'tags', (bucket) => stored(next(fromAwsTags(tagsOf(bucket))))))
 }
 
-/** The tags of GetBucketTagging and PutBucketTagging, one by one. */
+/** Reads and changes individual tags of the tag set that GetBucketTagging and PutBucketTagging use. */
 export const tagRows = (s3: S3): Table<Operations> => {
   const asks = (action: keyof Operations, asked: Asked, call: Call, more: Partial<Ask> = {}): ReadonlyArray<Ask> =>
     askAboutBucket(s3, action, placeOf(asked).Bucket).map((ask) =>

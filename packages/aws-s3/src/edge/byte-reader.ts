@@ -1,12 +1,12 @@
-/** Reads lines and counted bytes from chunks of any size. */
+/** Reads lines and byte ranges from a stream with chunks of any size. */
 export interface ByteReader {
-  /** The next line without its end; `undefined`: the source has ended. Throws `tooLong` for one that does not end. */
+  /** The next line without its line ending, or `undefined` at the end of the stream. Throws `tooLong` if the line exceeds the limit. */
   readonly line: (tooLong: () => Error) => Promise<string | undefined>
-  /** The next bytes, at most `sizeMax`; `undefined`: the source has ended. */
+  /** Up to `sizeMax` bytes, or `undefined` at the end of the stream. */
   readonly some: (sizeMax: number) => Promise<Uint8Array | undefined>
 }
 
-/** A line has a size and a signature, or one trailing field. */
+/** A line holds either a chunk size with its signature, or one trailer field. */
 const LINE_LENGTH_MAX = 8192
 const [CR, LF] = [13, 10]
 const NOTHING = new Uint8Array(0)

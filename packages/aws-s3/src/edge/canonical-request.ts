@@ -24,7 +24,7 @@ const queryOf = (text: string, write: (part: string) => string): string =>
     .map(([name, value]) => `${name}=${value}`)
     .join('&')
 
-/** A place encodes each part of a path. Slashes stay, also encoded slashes in a name. */
+/** Each path segment is encoded separately. Slashes are preserved, including encoded slashes in a key. */
 const pathsOf = (path: string): ReadonlyArray<string> => {
   const parts = path.split('/').map(again).join('/')
   return path === parts ? [path] : [parts, path]
@@ -40,8 +40,8 @@ const headerLines = ({ headers }: HttpHead, names: ReadonlyArray<string>): strin
   names.map((name) => `${name}:${(headers[name] ?? '').trim().replace(/ +/g, ' ')}\n`).join('')
 
 /**
- * The canonical requests that a client may have signed. SDKs encode paths and queries as AWS documents it; curl signs them as it
- * sends them. Both bind every byte of the request.
+ * The canonical requests that a client may have signed. SDKs encode paths and queries as AWS documents; curl signs them as it sends them.
+ * Both forms cover every byte of the request.
  */
 export const canonicalRequests = (head: HttpHead, { signedHeaders, payload }: S3Signature): ReadonlyArray<string> => {
   const headers = headerLines(head, signedHeaders)

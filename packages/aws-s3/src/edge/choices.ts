@@ -3,7 +3,7 @@ import { CHECKSUM_KINDS, type HttpHead } from '@hsmlab/ports'
 import { MODEL } from '../model.ts'
 import { s3Error } from './s3-error.ts'
 
-/** Headers and parameters that choose among a few values. The messages are those of AWS's recorded answers. */
+/** Validates headers and parameters with enumerated values. The messages match recorded AWS responses. */
 
 type Headers = HttpHead['headers']
 
@@ -19,7 +19,7 @@ const ARGUMENTS: ReadonlyArray<readonly [name: string, shape: string, message: s
 
 const isOf = (shape: string, value: string): boolean => MODEL.shapes[shape]?.enum?.includes(value) === true
 
-/** The headers as the model spells their values. Some clients name their checksum only as a trailer. */
+/** Normalizes header values to the model's spelling. Some clients name their checksum algorithm only as a trailer. */
 export const withChoicesSpelled = (headers: Headers): Headers => {
   const trailing = /x-amz-checksum-(\w+)/i.exec(headers['x-amz-trailer'] ?? '')?.[1]
   const spelled = IN_ANY_CASE.flatMap((name) => {

@@ -6,12 +6,12 @@ import { type ByteReader, byteReader } from './byte-reader.ts'
 import { s3Error } from './s3-error.ts'
 import type { Signing } from './verify-signature.ts'
 
-/** Signatures of chunks continue the signature of the request. */
+/** Chunk signatures form a chain that starts with the request's signature. */
 export type ChunkSigning = Readonly<{ signing: Signing; seed: string }>
 
 export type ChunkedOptions = Readonly<{
   hashes: Pick<CryptoEngine, 'sha256' | 'startHash'>
-  /** Left out: signatures are not verified. */
+  /** If omitted, signatures are not verified. */
   signed?: ChunkSigning | undefined
   /** `x-amz-decoded-content-length`. */
   size: number
@@ -44,7 +44,7 @@ const notSigned = (): Error =>
     ),
   )
 
-/** Checks the signature of each part of a body, which includes that of the part before. */
+/** Verifies the signature of each chunk, which also covers the previous signature. */
 const signatureChain = ({ signing, seed }: ChunkSigning) => {
   let last = seed
   return (algorithm: string, given: string | undefined, ...hashes: ReadonlyArray<string>): void => {
@@ -54,7 +54,7 @@ const signatureChain = ({ signing, seed }: ChunkSigning) => {
   }
 }
 
-/** The fields after the last chunk. Some clients end their values with a line of its own. */
+/** Reads the trailer fields after the last chunk. Some clients add an extra line break after a value. */
 const readTrailers = async (reader: ByteReader): Promise<ReadonlyMap<string, string>> => {
   const fields = new Map<string, string>()
   for (let line = await reader.line(wrongTrailer); line !== undefined; line = await reader.line(wrongTrailer)) {
@@ -67,8 +67,8 @@ const readTrailers = async (reader: ByteReader): Promise<ReadonlyMap<string, str
 }
 
 /**
- * Decodes a body of `aws-chunked` while it arrives ("Transferring Payload in Multiple Chunks", "Including Trailing Headers").
- * Chunks may have any size. They are handed on before their signature is checked: a caller that stores them must wait for the end.
+ * Decodes an `aws-chunked` body as it arrives ("Transferring Payload in Multiple Chunks", "Including Trailing Headers"). Chunks may have
+ * any size. They are yielded before their signature is checked, so a caller must not commit them until the stream ends.
  */
 export const chunkedBody = (
   source: AsyncIterable<Uint8Array>,

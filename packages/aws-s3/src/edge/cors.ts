@@ -1,7 +1,7 @@
 import { fitsPattern, isHeaderValue } from '@hsmlab/aws-front'
 import type { HttpHead, HttpResponse } from '@hsmlab/ports'
 
-/** One rule of a bucket's CORS configuration, as PutBucketCors takes it. */
+/** One rule of a bucket's CORS configuration, in the format of PutBucketCors. */
 export type CorsRule = Readonly<{
   AllowedOrigins: ReadonlyArray<string>
   AllowedMethods: ReadonlyArray<string>
@@ -17,7 +17,7 @@ const allows = (rule: CorsRule, { origin, method, headers }: Question): boolean 
   rule.AllowedOrigins.some((pattern) => fitsPattern(pattern, origin)) &&
   headers.every((name) => (rule.AllowedHeaders ?? []).some((pattern) => fitsPattern(pattern.toLowerCase(), name)))
 
-/** "Using cross-origin resource sharing (CORS)": the first rule that fits decides. */
+/** The first matching rule applies ("Using cross-origin resource sharing (CORS)"). */
 const headersBy = (rule: CorsRule, { origin, headers }: Question): Readonly<Record<string, string>> => {
   const isForAll = rule.AllowedOrigins.includes('*')
   const exposed = (rule.ExposeHeaders ?? []).filter(isHeaderValue)
@@ -36,7 +36,7 @@ const headersBy = (rule: CorsRule, { origin, headers }: Question): Readonly<Reco
 export const allowsPage = (rules: ReadonlyArray<CorsRule>, origin: string, method: string): boolean =>
   rules.some((rule) => allows(rule, { origin, method, headers: [] }))
 
-/** The headers that let a page of another origin read an answer; none without `Origin`, or if no rule fits. */
+/** The headers that allow a cross-origin page to read the response. There are none if `Origin` is missing or no rule matches. */
 export const corsHeaders = (rules: ReadonlyArray<CorsRule>, { method, headers }: HttpHead): HttpResponse['headers'] => {
   const origin = headers['origin']
   if (origin === undefined) return {}
@@ -45,7 +45,7 @@ export const corsHeaders = (rules: ReadonlyArray<CorsRule>, { method, headers }:
   return rule === undefined ? {} : headersBy(rule, question)
 }
 
-/** The headers by which a browser is told that it may send a request; `undefined`: no rule allows it. */
+/** The headers of a successful preflight response, or `undefined` if no rule allows the request. */
 export const preflightHeaders = (
   rules: ReadonlyArray<CorsRule>,
   { headers }: HttpHead,

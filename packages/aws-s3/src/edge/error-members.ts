@@ -1,7 +1,7 @@
 import { type AwsError, type Found, readQuery } from '@hsmlab/aws-front'
 import type { HttpHead } from '@hsmlab/ports'
 
-/** Errors that name the request's bucket, and those that name its upload, in AWS's recorded answers. */
+/** The errors that include the bucket name or the upload id, according to recorded AWS responses. */
 const OF_BUCKET: ReadonlySet<string> = new Set([
   'BucketAlreadyExists',
   'BucketAlreadyOwnedByYou',
@@ -19,7 +19,7 @@ const OF_BUCKET: ReadonlySet<string> = new Set([
 ])
 const OF_UPLOAD: ReadonlySet<string> = new Set(['InvalidPart', 'InvalidPartOrder', 'NoSuchUpload'])
 
-/** The members of an error that follow from the request. Those of the operation come first. */
+/** The error members that are derived from the request. Members set by the operation take precedence. */
 export const errorMembers = (
   { code, members }: AwsError,
   found: Found | undefined,

@@ -6,7 +6,7 @@ import { OLD_SIGNATURE, type S3Signature } from './read-signature.ts'
 import { s3Error } from './s3-error.ts'
 import { type Hashes, signingFor, verifySignature } from './verify-signature.ts'
 
-/** AWS accepts fifteen minutes between the clocks. */
+/** AWS accepts a clock skew of fifteen minutes. */
 const SKEW_MICROS = 15 * 60_000_000
 
 const microsOf = (time: string): number =>
@@ -14,7 +14,7 @@ const microsOf = (time: string): number =>
 
 const textOf = (micros: number): string => String(writeTimestamp(Math.floor(micros / 1_000_000) * 1_000_000, 'iso8601'))
 
-/** Why a presigned URL is not good at this moment. */
+/** The error for a presigned URL that is not valid at `now`. */
 const expiryOf = (signature: S3Signature, now: number): AwsError | undefined => {
   const { time, isOld = false, expiresSeconds = isOld ? 0 : undefined } = signature
   if (expiresSeconds === undefined) return undefined
@@ -44,11 +44,11 @@ const signingOf = ({ time, payload, expiresSeconds, isOld }: S3Signature, now: n
 
 export type Identified = Readonly<{
   caller: Caller
-  /** Left out: signatures are not verified. */
+  /** If omitted, signatures are not verified. */
   chunks?: ChunkSigning
 }>
 
-/** Who has signed a request. */
+/** Identifies the caller from the request's signature. */
 export const identify = (
   access: Access,
   hashes: Hashes,

@@ -21,7 +21,7 @@ const isChunked = ({ headers }: HttpHead, payload: string): boolean =>
   payload.startsWith('STREAMING-') ||
   (headers['x-amz-decoded-content-length'] !== undefined && listed(headers['content-encoding']).includes(CODING))
 
-/** Passes a body on, and throws at its end if it is another one than the client has hashed. */
+/** Streams a body, and throws at the end if it does not match the client's hash. */
 async function* hashed(
   source: AsyncIterable<Uint8Array>,
   { startHash }: Hashes,
@@ -48,7 +48,7 @@ async function* hashed(
 
 const NO_TRAILERS = (): Readonly<Record<string, string>> => ({})
 
-/** The body that a client means. `signing`: signatures are verified. */
+/** The body without its `aws-chunked` encoding. Signatures are verified if `signing` is set. */
 export const decodedBody = (
   hashes: Hashes,
   incoming: HttpIncoming,
@@ -72,7 +72,7 @@ export const decodedBody = (
     const announced = listed(headers['x-amz-trailer']).map((name) => name.toLowerCase())
     return E.right(chunkedBody(body, { hashes, signed, size: Number(length), announced }))
   }
-  // S3 wants to know the size of an object before it takes it.
+  // S3 requires the size of an object in advance.
   if (headers['transfer-encoding'] !== undefined) {
     return E.left(
       s3Error('NotImplemented', 'A header you provided implies functionality that is not implemented', {
@@ -88,13 +88,13 @@ export const decodedBody = (
 
 const ALGORITHM = 'x-amz-sdk-checksum-algorithm'
 
-/** SDKs name the checksum that will follow the body twice; others name it as a trailer alone. */
+/** SDKs announce a trailing checksum in two headers. Other clients announce it only as a trailer. */
 const trailingAlgorithm = ({ headers }: HttpHead): Readonly<Record<string, string>> => {
   const [, kind] = /(?:^|[ ,])x-amz-checksum-([a-z\d]+)/i.exec(headers['x-amz-trailer'] ?? '') ?? []
   return kind === undefined || headers[ALGORITHM] !== undefined ? {} : { [ALGORITHM]: kind.toUpperCase() }
 }
 
-/** Headers as they would be without `aws-chunked`, which is no property of an object. */
+/** Removes `aws-chunked` from the headers, because it describes the transfer and not the object. */
 export const withoutCoding = (head: HttpHead): HttpHead['headers'] => {
   const { headers } = head
   const size = headers['x-amz-decoded-content-length']

@@ -11,7 +11,7 @@ const notAllowed = (why: string, { path, headers }: HttpHead): AwsError => ({
   },
 })
 
-/** Answers a browser that asks before it sends a request from a page of another origin ("OPTIONS object"). */
+/** Handles a browser's CORS preflight request ("OPTIONS object"). */
 export const preflight = (head: HttpHead, rules: ReadonlyArray<CorsRule>): E.Either<AwsError, HttpResponse> => {
   if (head.headers['origin'] === undefined) {
     return E.left(awsError('BadRequest', 'Insufficient information. Origin request header needed.', 400))

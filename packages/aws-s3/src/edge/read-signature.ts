@@ -16,7 +16,7 @@ const OLD_REGION = 'us-east-1'
 const WEEK_SECONDS = 604_800
 const TIME = /^\d{8}T\d{6}Z$/
 
-/** What a request to S3 says of its signature. Nothing of it is verified yet. */
+/** The parsed signature of an S3 request. It is not verified yet. */
 export type S3Signature = Readonly<{
   accessKeyId: string
   sessionToken: string | undefined
@@ -25,11 +25,11 @@ export type S3Signature = Readonly<{
   time: string
   signedHeaders: ReadonlyArray<string>
   signature: string
-  /** The hash of the body, or a word for bodies that have none. */
+  /** The hash of the body, or a keyword such as `UNSIGNED-PAYLOAD`. */
   payload: string
-  /** Of presigned URLs: for how long they are good. */
+  /** The validity period of a presigned URL. */
   expiresSeconds?: number
-  /** Version 2, of a presigned URL that is good until `time`. It has no Region. */
+  /** Set for a presigned URL with Signature Version 2, which has no Region and is valid until `time`. */
   isOld?: true
 }>
 
@@ -47,7 +47,7 @@ const wrongQuery = (message: string): E.Either<AwsError, never> =>
 const timeOf = (micros: number): string =>
   String(writeTimestamp(Math.floor(micros / 1_000_000) * 1_000_000, 'iso8601')).replace(/[-:]/g, '')
 
-/** s3cmd signs for the Region `US`, and signs again for the one that this error names. */
+/** s3cmd first signs for the Region `US`, and retries with the Region in this error. */
 const wrongRegion = (header: string, Region: string): AwsError => {
   const signed = /Credential=[^/]*\/\d{8}\/([^/]{0,64})/.exec(header)?.[1] ?? ''
   const message = `The authorization header is malformed; the region '${signed}' is wrong; expecting '${Region}'`
@@ -100,7 +100,7 @@ const inQuery = (query: Parameters, { headers }: HttpHead): Read => {
   if (!TIME.test(time)) return wrongQuery("X-Amz-Date must be in the ISO8601 Long Format \"yyyyMMdd'T'HHmmss'Z'\"")
   const problem = expiryProblem(expires)
   if (problem !== undefined) return wrongQuery(problem)
-  // The same parts as in a header, so that one function checks both.
+  // Rebuilds an Authorization header, so that one function validates both forms.
   const header = `${ALGORITHM} Credential=${given('X-Amz-Credential')}, SignedHeaders=${given('X-Amz-SignedHeaders')}, Signature=${given('X-Amz-Signature')}`
   const read = readAuthorization(header, 's3')
   if (E.isLeft(read)) return wrongQuery(read.left.message)
@@ -119,7 +119,10 @@ const inQuery = (query: Parameters, { headers }: HttpHead): Read => {
   })
 }
 
-/** The AWS CLI (version 1) and boto3 still presign so in the oldest Regions ("Authenticating Requests (AWS Signature Version 2)"). */
+/**
+ * The AWS CLI (version 1) and boto3 still presign with Version 2 in the oldest Regions ("Authenticating Requests (AWS Signature Version
+ * 2)").
+ */
 const inOldQuery = (query: Parameters): Read => {
   const [accessKeyId, signature] = [query.get('AWSAccessKeyId') ?? '', query.get('Signature') ?? '']
   const until = readTimestamp(query.get('Expires') ?? '')
@@ -139,7 +142,10 @@ const inOldQuery = (query: Parameters): Read => {
   })
 }
 
-/** Reads the signature of a request to S3. `undefined`: it has none. `bucketRegion`: of its bucket, if there is one. */
+/**
+ * Parses the signature of an S3 request, or returns `undefined` if it is unsigned. `bucketRegion`: the Region of the request's bucket, if
+ * that exists.
+ */
 export const readSignature = (head: HttpHead, bucketRegion = OLD_REGION): Read => {
   const { headers, query: text } = head
   const query = readQuery(text)

@@ -21,14 +21,14 @@ import { readSignature, type S3Signature } from './read-signature.ts'
 import { s3Error } from './s3-error.ts'
 import type { Hashes } from './verify-signature.ts'
 
-/** What the edge needs to know of a bucket. */
+/** The bucket properties that the HTTP layer needs. */
 export type BucketFacts = Readonly<{ region: string; cors: ReadonlyArray<CorsRule> }>
 
 export type S3EdgeEnv = HasClock & Readonly<{ engine: Hashes; bucketOf: (name: string) => BucketFacts | undefined }>
 
-/** For operations that name no limit of their own. 50 tags of the greatest length fit, and 100 grants. */
+/** The default size limit of a request document. It is enough for 50 tags of maximum length, or 100 grants. */
 const DOCUMENT_SIZE_MAX = 131_072
-/** "Creating object key names": in UTF-8. */
+/** Measured in UTF-8 ("Creating object key names"). */
 export const KEY_BYTES_MAX = 1024
 const NOTHING = new Uint8Array(0)
 const NO_RULES: ReadonlyArray<CorsRule> = []
@@ -40,7 +40,7 @@ const locate = <Head extends HttpHead>(head: Head): Head => {
 
 const bucketIn = ({ path }: HttpHead): string => path.split('/', 2)[1] ?? ''
 
-/** The bytes of a name: one for each escape. */
+/** The length of the key in bytes. Each percent escape counts as one byte. */
 const keyBytes = (path: string): number => path.replace(/^\/[^/]*\/?/, '').replace(/%[\da-f]{2}/gi, 'x').length
 
 const pathProblem = ({ path }: HttpHead): AwsError | undefined => {
@@ -58,7 +58,7 @@ const pathProblem = ({ path }: HttpHead): AwsError | undefined => {
 
 const ENCRYPTION = 'x-amz-server-side-encryption'
 
-/** How an object is encrypted is said when it is written. */
+/** Encryption headers are valid only in requests that write an object. */
 const encryptionProblem = ({ method, headers }: HttpHead): AwsError | undefined => {
   const value = headers[ENCRYPTION]
   if (value === undefined || (method !== 'GET' && method !== 'HEAD')) return undefined
@@ -66,7 +66,7 @@ const encryptionProblem = ({ method, headers }: HttpHead): AwsError | undefined 
   return s3Error('InvalidArgument', `${ENCRYPTION} header is not supported for this operation.`, members)
 }
 
-/** `response-content-disposition` and its like become headers of the answer. The first message is AWS's. */
+/** Parameters such as `response-content-disposition` become response headers. The first message is AWS's. */
 const overrideProblem = ({ query = '' }: HttpHead): AwsError | undefined => {
   for (const [name, value] of query.includes('response-') ? readQuery(query) : []) {
     if (!name.startsWith('response-') || isHeaderValue(value)) continue
@@ -78,7 +78,7 @@ const overrideProblem = ({ query = '' }: HttpHead): AwsError | undefined => {
   return undefined
 }
 
-/** Where the bucket is can be asked in every Region, and so can be whether its name is free. */
+/** Every Region answers requests for a bucket's location, and requests to create a bucket. */
 const isForEveryRegion = ({ method, path, query = '' }: HttpHead): boolean =>
   /^location(=|&|$)/.test(query) || (method === 'PUT' && query === '' && /^\/[^/]*\/?$/.test(path))
 
@@ -99,7 +99,7 @@ const FORMS = s3Error('NotImplemented', 'hsmlab does not take uploads by forms. 
 const hasBody = ({ headers }: HttpHead): boolean =>
   Number(headers['content-length'] ?? 0) > 0 || headers['transfer-encoding'] !== undefined
 
-/** Reads a document, as opposed to an object. Throws what the stream throws. */
+/** Buffers a request document (objects are streamed instead). Rethrows errors of the stream. */
 const readDocument = async (
   { incoming, documentSizeMax: sizeMax = DOCUMENT_SIZE_MAX }: Arrival,
   stream: AsyncIterable<Uint8Array>,
@@ -117,10 +117,7 @@ const readDocument = async (
     : E.right(body)
 }
 
-/**
- * HTTP as Amazon S3 speaks it: buckets in host names, signatures over paths that are encoded once, presigned URLs, bodies in
- * signed chunks, and pages of other origins.
- */
+/** S3's HTTP layer: buckets in host names, signatures over singly encoded paths, presigned URLs, signed chunked bodies, and CORS. */
 export const s3Edge = ({ clock, engine, bucketOf }: S3EdgeEnv): Edge => {
   const rulesOf = (located: HttpHead) => bucketOf(bucketIn(located))?.cors ?? NO_RULES
 
@@ -166,7 +163,7 @@ export const s3Edge = ({ clock, engine, bucketOf }: S3EdgeEnv): Edge => {
       return isBrowserForm(located) ? E.left(FORMS) : undefined
     },
     allowsPage: (located, origin) => {
-      // A copy reads another bucket, and the page may read the copy.
+      // A copy reads from a source bucket, and the web page could then read the copy.
       const [, source] = /^\/?(.*?)(?:\/|%2f|$)/i.exec(located.headers['x-amz-copy-source'] ?? '') ?? []
       const readsOther = source !== undefined && source !== '' && source !== bucketIn(located)
       if (readsOther && !allowsPage(bucketOf(source)?.cors ?? NO_RULES, origin, 'GET')) return false

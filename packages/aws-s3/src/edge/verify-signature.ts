@@ -12,7 +12,7 @@ export type Hashes = Pick<CryptoEngine, 'sha256' | 'hmacSha256' | 'startHash'>
 
 const scopeOf = ({ time, region }: S3Signature): string => `${time.slice(0, 8)}/${region}/s3/aws4_request`
 
-/** Signs the parts of one request: its head, then each chunk of its body. */
+/** Computes the signatures of one request: for its head, then for each chunk of its body. */
 export interface Signing {
   /** The signature of `lines` under an algorithm: `AWS4-HMAC-SHA256-PAYLOAD`. */
   readonly sign: (algorithm: string, ...lines: ReadonlyArray<string>) => string
@@ -29,7 +29,7 @@ export const signingFor = (hashes: Hashes, secretAccessKey: string, signature: S
   }
 }
 
-/** Headers of AWS that a client could add to somebody else's presigned URL. */
+/** Unsigned AWS headers, which a client could have added to someone else's presigned URL. */
 const unsignedHeaders = ({ headers }: HttpHead, { signedHeaders }: S3Signature): ReadonlyArray<string> =>
   Object.keys(headers).filter(
     (name) => name.startsWith('x-amz-') && name !== 'x-amz-content-sha256' && !signedHeaders.includes(name),
@@ -46,7 +46,7 @@ export const verifySignature = (
   if (!signedHeaders.includes('host')) {
     return E.left(s3Error('AccessDenied', 'The Host header must be signed.', { HeadersNotSigned: 'host' }))
   }
-  // Old releases of curl leave it out.
+  // Old releases of curl omit this header.
   if (head.headers['x-amz-content-sha256'] === undefined && signature.expiresSeconds === undefined) {
     return E.left(s3Error('InvalidRequest', 'Missing required header for this request: x-amz-content-sha256'))
   }

@@ -7,7 +7,7 @@ import { accessDenied, refuse } from '../refusals.ts'
 import type { Bucket } from '../state/state.ts'
 import { type CustomerKey, type CustomerKeyAsked, readCustomerKey } from './customer-key.ts'
 
-/** How an object is to be encrypted. `AES256`: under keys of S3's own. */
+/** How an object is to be encrypted. `AES256` means SSE-S3. */
 export type Wanted =
   | Readonly<{ type: 'AES256' }>
   | Readonly<{
@@ -52,7 +52,7 @@ const readContext = (text: string | undefined): Outcome<Readonly<Record<string, 
     : E.right(read as Readonly<Record<string, string>>)
 }
 
-/** What a request asks for, else what the bucket does by default. */
+/** The encryption that a request specifies, or else the bucket's default. */
 export const encryptionWanted = async (
   env: HasChecksums,
   bucket: Bucket,

@@ -4,7 +4,7 @@ import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { HasChecksums, HasCryptoEngine, HasRandom } from '@hsmlab/ports'
 import { refuse } from '../refusals.ts'
 
-/** A key that the client keeps, and sends with each request about its object (SSE-C). */
+/** A customer-provided key (SSE-C), which the client sends with each request for the object. */
 export type CustomerKey = Readonly<{ key: Uint8Array; keyMd5: string }>
 
 export type CustomerKeyAsked = Readonly<{
@@ -18,7 +18,7 @@ const SALT_BYTES = 16
 
 const bytesOf = (text: string): Uint8Array | undefined => (Base64Codec.is(text) ? fromBase64(text) : undefined)
 
-/** Reads the three headers. Right(undefined): there are none. */
+/** Parses the three SSE-C headers. Returns `Right(undefined)` if they are absent. */
 export const readCustomerKey = async (
   { startChecksum }: HasChecksums,
   { SSECustomerAlgorithm: algorithm, SSECustomerKey: keyText, SSECustomerKeyMD5: md5 }: CustomerKeyAsked,
@@ -50,7 +50,7 @@ type Engine = HasCryptoEngine['engine']
 const proofWith = ({ hmacSha256 }: Engine, salt: Uint8Array, key: Uint8Array): string =>
   toBase64(Uint8Array.of(...salt, ...hmacSha256(key, salt)))
 
-/** Tells later whether a key is the same, and does not tell the key. */
+/** A value that verifies the key in later requests without revealing the key. */
 export const proofOf = ({ engine, random }: HasCryptoEngine & HasRandom, key: Uint8Array): string =>
   proofWith(engine, random.bytes(SALT_BYTES), key)
 

@@ -15,13 +15,13 @@ const S3 = 's3.amazonaws.com'
 const BUCKET_KEY_MILLIS = 300_000
 const BUCKET_KEYS_MAX = 1000
 
-/** The keys for the files of an object, and how they are found again. */
+/** The data keys of an object's files, and the stored information for recovering them. */
 export type Sealed = Readonly<{ dataKeys: ReadonlyArray<Uint8Array>; seal?: Seal }>
 type Place = Readonly<{ bucket: string; key: string }>
 
 export interface DataKeys {
   readonly make: (wanted: Wanted, place: Place, call: Call) => Promise<Outcome<Sealed>>
-  /** The keys of an object again. `customer`: the key that came with the request. */
+  /** Recovers the data keys of an object. `customer`: the SSE-C key of the request. */
   readonly find: (
     seal: Seal | undefined,
     place: Place,
@@ -30,7 +30,7 @@ export interface DataKeys {
   ) => Promise<Outcome<Sealed['dataKeys']>>
 }
 
-/** KMS's errors as S3 passes them on. */
+/** Translates a KMS error into the error that S3 returns. */
 const passedOn = ({ code, message, status }: AwsError): AwsError => {
   if (code.startsWith('AccessDenied')) return awsError('AccessDenied', message, 403)
   return (status ?? 400) >= 500
@@ -44,7 +44,7 @@ type Kept = Readonly<{ plaintext: Uint8Array; dataKey: Base64; keyArn: string; u
 export const ownDataKey = ({ hkdfSha256 }: Pick<Primitives, 'hkdfSha256'>, rootKey: Uint8Array): Uint8Array =>
   hkdfSha256(rootKey, new Uint8Array(0), utf8Bytes('hsmlab s3 objects'), 32)
 
-/** Data keys come from KMS, under the name of the caller. Those of buckets are kept for a while. */
+/** Gets data keys from KMS on behalf of the caller. Bucket keys are cached for a limited time. */
 export const dataKeys = (
   env: HasClock & HasRandom & HasCryptoEngine,
   rootKey: Uint8Array,
@@ -66,7 +66,7 @@ export const dataKeys = (
     if (kept.size >= BUCKET_KEYS_MAX && oldest !== undefined) kept.delete(oldest)
     kept.set(name, { ...key, until: clock.monotonicMillis() + BUCKET_KEY_MILLIS })
   }
-  /** Each requester fetches the key of a bucket at least once. */
+  /** The cache key includes the requester, so each requester fetches a bucket key from KMS at least once. */
   const nameFor = ({ caller }: Call, ...parts: ReadonlyArray<string>): string =>
     [identityArn(caller.identity), ...parts].join('\n')
 
@@ -162,7 +162,7 @@ type Shown = Readonly<{
   SSECustomerKeyMD5?: string
 }>
 
-/** How an object is encrypted, as answers have it. */
+/** The response members that describe an object's encryption. */
 export const shownSeal = (seal: Seal | undefined): Shown => {
   if (seal === undefined) return { ServerSideEncryption: 'AES256' }
   if (seal.type === 'customer') return { SSECustomerAlgorithm: 'AES256', SSECustomerKeyMD5: seal.keyMd5 }

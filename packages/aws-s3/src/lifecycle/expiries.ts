@@ -3,7 +3,7 @@ import type { Upload } from '../state/state.ts'
 import type { Version } from '../state/versions.ts'
 import { midnightAfterDays } from './dates.ts'
 
-/** Something that a rule removes at a date, in microseconds. `versionId` left out: the object, as a client deletes it. */
+/** A deletion that a rule schedules for `at`, in microseconds. Without `versionId`, it acts like a DeleteObject without a version id. */
 export type Expiry = Readonly<{ at: number; versionId?: string }>
 
 type Known = Readonly<{ key: string; size?: number; tags?: ReadonlyArray<Readonly<{ key: string; value: string }>> }>
@@ -18,7 +18,7 @@ const fitsFilter = (filter: LifecycleRuleFilter, known: Known): boolean => {
   return key.startsWith(Prefix) && size > above && size < below && tags.every((tag) => hasTag(known, tag))
 }
 
-/** Whether a rule is switched on, and is about an object. */
+/** Whether a rule is enabled and matches an object. */
 const applies = ({ Status, Prefix, Filter = { Prefix } }: LifecycleRule, known: Known): boolean =>
   Status === 'Enabled' && fitsFilter(Filter, known)
 
@@ -29,7 +29,7 @@ const expiryOfNewest = ({ Expiration }: LifecycleRule, [newest, ...older]: Reado
   const { Days: days, Date: date, ExpiredObjectDeleteMarker: removesMarkers = false } = Expiration
   const at = days === undefined ? date : midnightAfterDays(newest.at, days)
   if (newest.isMarker !== true) return at === undefined ? [] : [{ at }]
-  // A marker that hides nothing any more.
+  // A delete marker expires only if no older version remains.
   if (older.length > 0) return []
   const goes = removesMarkers ? newest.at : at
   return goes === undefined ? [] : [{ at: goes, versionId: idOf(newest) }]
@@ -43,13 +43,13 @@ const expiriesOfOlder = (
   const { NoncurrentDays: days, NewerNoncurrentVersions: kept = 0 } = rule ?? {}
   if (days === undefined) return []
   return versions.slice(1).flatMap((version, i) => {
-    // A version is old since the next one was put.
+    // A version becomes noncurrent when the next version is written.
     const replacedAt = versions[i]?.at ?? version.at
     return i < kept || !isAbout(version) ? [] : [{ at: midnightAfterDays(replacedAt, days), versionId: idOf(version) }]
   })
 }
 
-/** All that rules will remove of the versions of one key, the newest version first. */
+/** The deletions that the rules schedule for the versions of one key, newest version first. */
 export const expiriesOf = (
   rules: ReadonlyArray<LifecycleRule>,
   key: string,
@@ -62,7 +62,7 @@ export const expiriesOf = (
     return [...(newest !== undefined && about(newest) ? expiryOfNewest(rule, versions) : []), ...older]
   })
 
-/** When rules abort an upload that nobody completes. */
+/** When the rules abort an incomplete multipart upload. */
 export const abortionOf = (
   rules: ReadonlyArray<LifecycleRule>,
   { key, at }: Pick<Upload, 'key' | 'at'>,

@@ -12,7 +12,6 @@ const RULES_MAX = 1000
 const ID_LENGTH_MAX = 255
 const USUAL_SIZE = 'all_storage_classes_128K'
 
-/** As GetBucketLifecycleConfiguration tells it. */
 type Lifecycle = Output<'GetBucketLifecycleConfiguration'>
 
 export const lifecycleRulesOf = ({ settings }: Bucket): ReadonlyArray<LifecycleRule> =>
@@ -71,7 +70,7 @@ const checked = (rules: ReadonlyArray<LifecycleRule>): Outcome<ReadonlyArray<Lif
   return problem ?? E.right(rules)
 }
 
-/** When objects expire. */
+/** The operations on a bucket's lifecycle configuration. */
 export const lifecycleRows = (
   s3: S3,
 ): Rows<'GetBucketLifecycleConfiguration' | 'PutBucketLifecycleConfiguration' | 'DeleteBucketLifecycle'> => ({

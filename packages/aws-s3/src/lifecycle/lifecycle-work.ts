@@ -9,7 +9,7 @@ import { midnightFrom } from './dates.ts'
 import { abortionOf, type Expiry, expiriesOf } from './expiries.ts'
 import { lifecycleRulesOf } from './lifecycle-rows.ts'
 
-/** Deletions that wait for the disk together. */
+/** The number of deletions that are submitted to the log together. */
 const BATCH = 100
 
 type Due = Expiry & Readonly<{ key: string }>
@@ -62,7 +62,7 @@ const clean = async (s3: S3, bucket: Bucket): Promise<ReadonlyArray<string>> => 
   ]
 }
 
-/** Removes objects and uploads when the rules of their buckets say so. It looks every midnight. */
+/** Applies the lifecycle rules of all buckets to objects and uploads. It runs every midnight. */
 export const lifecycleTasks = (s3: S3): DueTasks => {
   let lookedAt = s3.now()
   const withRules = (): ReadonlyArray<Bucket> =>

@@ -27,7 +27,7 @@ export const shownExpiration = (
     : { Expiration: `expiry-date="${writeTimestamp(first.at, 'rfc822')}", rule-id="${first.ruleId}"` }
 }
 
-/** When a rule aborts an upload that is not completed. */
+/** The response members that say when a rule will abort an incomplete upload. */
 export const shownAbortion = (
   bucket: Bucket | undefined,
   upload: Pick<Upload, 'key' | 'at'>,

@@ -14,7 +14,7 @@ import { walk, type Walk } from './walk.ts'
 type Page = Readonly<{
   objects: ReadonlyArray<Readonly<{ key: string; version: ObjectVersion }>>
   commonPrefixes: ReadonlyArray<string>
-  /** The last entry, if others follow. */
+  /** The last entry of the page, if the list is truncated. */
   next: string | undefined
 }>
 

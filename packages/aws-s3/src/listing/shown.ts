@@ -9,7 +9,7 @@ import type { ObjectVersion } from '../state/versions.ts'
 
 const PAGE_MAX = 1000
 
-/** A page has at most a thousand entries, however many the client wants. */
+/** A page has at most 1,000 entries, even if the client requests more. */
 export const pageSize = (asked: number | undefined, name: string): Outcome<number> => {
   const most = asked ?? PAGE_MAX
   return most < 0
@@ -17,7 +17,7 @@ export const pageSize = (asked: number | undefined, name: string): Outcome<numbe
     : E.right(Math.min(most, PAGE_MAX))
 }
 
-/** With `encoding-type=url`, keys of any character pass through XML. S3 leaves `/` as it is. */
+/** `encoding-type=url` encodes keys, so that XML can carry any character. S3 does not encode `/`. */
 export const encoderFor =
   (type: 'url' | undefined) =>
   (text: string): string =>
@@ -25,7 +25,7 @@ export const encoderFor =
 
 export const ownerOf = ({ owner }: Bucket) => ({ ID: canonicalIdOf(owner) })
 
-/** An object in a list. */
+/** The list entry of an object. */
 export const shownObject = ({ at, etag, size, headers, checksum }: ObjectVersion) => ({
   LastModified: at,
   ETag: quoted(etag),

@@ -12,7 +12,7 @@ import { walk } from './walk.ts'
 type Entry = Readonly<{ key: string; version: Version; isLatest: boolean }> | Readonly<{ commonPrefix: string }>
 type Asked = Readonly<{ prefix: string; delimiter: string; keyMarker: string; idMarker: string }>
 
-/** All versions of all keys, the newest of each first, from behind the markers on. */
+/** All versions after the markers, by key, and newest first within a key. */
 function* entriesOf({ objects }: Bucket, { prefix, delimiter, keyMarker, idMarker }: Asked): Generator<Entry> {
   const isAfterShown = idMarker !== ''
   for (const found of walk(objects, { prefix, delimiter, after: keyMarker, isAfterShown })) {
@@ -29,7 +29,7 @@ function* entriesOf({ objects }: Bucket, { prefix, delimiter, keyMarker, idMarke
 
 const shownVersion = (version: ObjectVersion) => {
   const { StorageClass, ...shown } = shownObject(version)
-  // The model has one name here; S3 answers with all of them.
+  // The model allows only `STANDARD` here, but S3 returns every storage class.
   return { ...shown, StorageClass: StorageClass as 'STANDARD' }
 }
 

@@ -3,19 +3,19 @@ import { afterPrefix, inByteOrder, textOf } from '../state/key-order.ts'
 
 export type Walk = Readonly<{
   prefix: string
-  /** Keys with it behind the prefix are shown as one common prefix. Empty: none are. */
+  /** Keys that contain the delimiter after the prefix are grouped into a common prefix. An empty delimiter disables grouping. */
   delimiter: string
-  /** Shows what follows this key or common prefix. */
+  /** The listing starts after this key or common prefix. */
   after: string
-  /** `after` itself is shown too: some of its versions are still to come. */
+  /** Also lists `after` itself, because some of its versions were not listed yet. */
   isAfterShown?: boolean
 }>
 
 export type Found<Value> = Readonly<{ key: string; value: Value }> | Readonly<{ commonPrefix: string }>
 
 /**
- * The keys of a bucket as S3 lists them. A common prefix costs one step, however many keys it stands for. Keys stay `inByteOrder`
- * within: prefixes and delimiters mean the same there, because no character of UTF-8 begins within another one.
+ * Iterates over a bucket's keys in the order of S3's listings. A common prefix costs one step, however many keys it has. The function works
+ * on the `inByteOrder` form of keys. Prefixes and delimiters match correctly in that form, because UTF-8 is self-synchronizing.
  */
 export function* walk<Value>(
   tree: SortedMap<string, Value>,
@@ -26,7 +26,7 @@ export function* walk<Value>(
     const at = delimiter === '' ? -1 : key.indexOf(delimiter, prefix.length)
     return at < 0 ? undefined : key.slice(0, at + delimiter.length)
   }
-  // A common prefix is shown only if it comes after the marker, so one that holds the marker is passed over.
+  // A common prefix is listed only if it sorts after the marker, so the prefix that contains the marker is skipped.
   const passed = last.startsWith(prefix) ? commonOf(last) : undefined
   const start = passed === undefined ? last : afterPrefix(passed)
   let next =

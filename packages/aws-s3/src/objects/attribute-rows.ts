@@ -8,7 +8,7 @@ import { askAboutObject } from './object-asks.ts'
 import { locateObject } from './read-object.ts'
 import { shownVersionId } from './find-version.ts'
 
-/** A part in a list. */
+/** The list entry of a part. */
 export const shownPart = ({ number, size, checksum }: Part) => ({
   PartNumber: number,
   Size: size,
@@ -17,7 +17,7 @@ export const shownPart = ({ number, size, checksum }: Part) => ({
 
 const partsOf = ({ parts, checksum }: ObjectVersion, asked: Input<'GetObjectAttributes'>, most: number) => {
   if (parts === undefined) return {}
-  // Parts are listed for their checksums.
+  // Individual parts are listed only if the object has a composite checksum.
   if (!isComposite(checksum)) return { ObjectParts: { TotalPartsCount: parts.length } }
   const marker = asked.PartNumberMarker ?? 0
   const following = parts.filter(({ number }) => number > marker)

@@ -19,7 +19,7 @@ export type LocatedVersion = Readonly<{
   shownId: Readonly<{ VersionId?: string }>
 }>
 
-/** The version that a request is about. */
+/** Finds the version that a request refers to. */
 export const locateVersion = (state: S3State, asked: Asked): Outcome<LocatedVersion> => {
   const found = findBucket(state, asked)
   if (E.isLeft(found)) return found
@@ -31,7 +31,7 @@ export const locateVersion = (state: S3State, asked: Asked): Outcome<LocatedVers
 
 type Place = Readonly<{ bucket: string; key: string; versionId?: string }>
 
-/** Changes the metadata of a version. `next` decides on the newest state. */
+/** Changes the metadata of a version. `next` computes the change from the latest state. */
 export const changeVersion = (
   s3: S3,
   asked: Asked,

@@ -12,7 +12,7 @@ type ReadConditions = Readonly<{
 
 const SECOND_MICROS = 1_000_000
 
-/** `"…"`, as answers have it. */
+/** Responses have the ETag in double quotes. */
 export const quoted = (etag: string): string => `"${etag}"`
 export const unquoted = (etag: string): string => etag.trim().replace(/^(W\/)?"(.*)"$/, '$2')
 
@@ -22,7 +22,7 @@ const names = (condition: string, etag: string): boolean =>
 /** HTTP has dates in whole seconds. */
 const secondsOf = (micros: number): number => Math.floor(micros / SECOND_MICROS)
 
-/** The first condition that does not hold. A match of the ETag outweighs the date (RFC 9110 §13.2.2). */
+/** The first condition that fails. An ETag condition takes precedence over a date condition (RFC 9110 §13.2.2). */
 const failedOf = (
   { IfMatch, IfNoneMatch, IfModifiedSince, IfUnmodifiedSince }: ReadConditions,
   { etag, at }: Pick<ObjectVersion, 'etag' | 'at'>,
@@ -42,20 +42,20 @@ const failedOf = (
   return undefined
 }
 
-/** Whether a client still wants to read an object. */
+/** Checks the preconditions of a read. */
 export const checkRead = (conditions: ReadConditions, version: ObjectVersion, now: number): Outcome<void> => {
   const failed = failedOf(conditions, version, now)
   if (failed === undefined) return E.right(undefined)
   return failed.isOnlyOld ? notModified({ etag: quoted(version.etag) }) : preconditionFailed(failed.name)
 }
 
-/** Whether an object may be copied. */
+/** Checks the preconditions on the source of a copy. */
 export const checkCopy = (conditions: ReadConditions, version: ObjectVersion, now: number): Outcome<void> => {
   const failed = failedOf(conditions, version, now)
   return failed === undefined ? E.right(undefined) : preconditionFailed(`x-amz-copy-source-${failed.name}`)
 }
 
-/** Whether a client still wants to write over `current` ("Conditional writes", Amazon S3 User Guide). */
+/** Checks the preconditions for overwriting `current` ("Conditional writes", Amazon S3 User Guide). */
 export const checkWrite = (
   { IfMatch, IfNoneMatch }: Pick<ReadConditions, 'IfMatch' | 'IfNoneMatch'>,
   current: Version | undefined,

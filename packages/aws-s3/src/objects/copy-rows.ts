@@ -17,7 +17,7 @@ import { storeBody } from './store-body.ts'
 
 type Asked = Input<'CopyObject'>
 
-/** What the copy says of itself: the source's headers, metadata and tags, unless the request replaces them. */
+/** A copy gets the source's headers, metadata and tags, unless the request replaces them. */
 const descriptionOfCopy = (
   bucket: Bucket,
   { version }: CopySource,

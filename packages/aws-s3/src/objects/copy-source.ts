@@ -23,12 +23,12 @@ export type CopySource = Readonly<{
   bucket: Bucket
   key: string
   version: ObjectVersion
-  /** The headers that tell which version was copied. */
+  /** The response headers that identify the copied version. */
   shown: Readonly<{ CopySourceVersionId?: string }>
   read: (range: ByteRange) => Promise<Outcome<AsyncIterable<Uint8Array>>>
 }>
 
-/** `bucket/key`, encoded as in an address, with `?versionId=` behind it. */
+/** Parses a URL-encoded `bucket/key` with an optional `?versionId=`. */
 export const placeOf = (text: string): Outcome<Place> => {
   const [, bucket, key, versionId] = SOURCE.exec(text) ?? []
   try {
@@ -37,7 +37,7 @@ export const placeOf = (text: string): Outcome<Place> => {
       return E.right(versionId === undefined ? place : { ...place, VersionId: decodeURIComponent(versionId) })
     }
   } catch {
-    // A percent sign that encodes nothing.
+    // The text has an invalid percent escape.
   }
   return invalidArgument(
     'Copy Source must mention the source bucket and key: sourcebucket/sourcekey',
@@ -46,7 +46,7 @@ export const placeOf = (text: string): Outcome<Place> => {
   )
 }
 
-/** The permissions on the source of a copy. `withTags`: its tags are copied too, if it has some. */
+/** The permissions needed on the source of a copy. `withTags`: the source's tags are copied too, if it has any. */
 export const asksToCopy = (s3: S3, { CopySource }: Asked, withTags = false): ReadonlyArray<Ask> => {
   const place = placeOf(CopySource)
   if (E.isLeft(place)) return []

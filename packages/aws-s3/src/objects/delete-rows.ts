@@ -28,7 +28,7 @@ const actionOf = ({ VersionId }: Readonly<{ VersionId?: string | undefined }>): 
 
 const idOf = (versionId: string | undefined) => (versionId === undefined || versionId === 'null' ? {} : { versionId })
 
-/** Removes one version for good. */
+/** Deletes one version permanently. */
 const removeVersion = (found: Bucket, asked: Asked, versions: Versions | undefined, now: number): Decided => {
   const { Bucket: bucket, Key: key, VersionId = 'null', BypassGovernanceRetention: mayBypass = false } = asked
   const checked = checkVersionId(found, VersionId)
@@ -42,7 +42,7 @@ const removeVersion = (found: Bucket, asked: Asked, versions: Versions | undefin
   return E.right({ events: [event], reply, removed: [version] })
 }
 
-/** Without versions the object goes; with them a marker hides it. */
+/** Deletes the object in an unversioned bucket, and adds a delete marker in a versioned bucket. */
 const hideObject = (s3: S3, { settings, ...bucket }: Bucket, asked: Asked, versions: Versions | undefined): Decided => {
   const place = { bucket: asked.Bucket, key: asked.Key }
   const nulls = versionsOf(versionIn(versions))
@@ -66,7 +66,7 @@ const checkConditions = (asked: Asked, newest: Version | undefined): Outcome<voi
   return isOther ? preconditionFailed('x-amz-if-match-last-modified-time') : E.right(undefined)
 }
 
-/** Deletes an object as a client does. */
+/** Deletes an object with the semantics of DeleteObject. */
 export const deleteObject = async (s3: S3, asked: Asked): Promise<Outcome<Deleted>> => {
   let removed: ReadonlyArray<Version> = []
   const done = await change(s3, (state) => {
@@ -87,7 +87,7 @@ export const deleteObject = async (s3: S3, asked: Asked): Promise<Outcome<Delete
   return done
 }
 
-/** Without versioning, a Deny of the bucket's policy for either action holds ("DeleteObject", Amazon S3 API Reference). */
+/** In an unversioned bucket, a bucket policy's Deny for either delete action applies ("DeleteObject", Amazon S3 API Reference). */
 const underEitherDeny = ({ log }: S3, { Bucket }: Asked, ask: Ask): Ask =>
   log.state().buckets.get(Bucket)?.settings.versioning === undefined
     ? alsoUnder(
@@ -113,7 +113,7 @@ export const deleteRows = (s3: S3): Rows<'DeleteObject' | 'DeleteObjects'> => ({
     run: (input) => deleteObject(s3, input),
   },
   DeleteObjects: {
-    /** Each object is asked for by itself, and refused by itself. */
+    /** Permissions are checked, and errors reported, separately for each object. */
     asks: () => [],
     about: ({ Bucket, Delete }) => ({ bucket: Bucket, keys: Delete.Objects.length }),
     run: async (input, call) => {

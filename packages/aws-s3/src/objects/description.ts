@@ -34,7 +34,7 @@ type Asked = Pick<
   | 'ObjectLockLegalHoldStatus'
 >
 
-/** What a request says of a new object. `now`: the Region's time, from which the bucket's retention counts. */
+/** The headers, metadata, tags and locks of a new object. `now`: the Region's time, from which the bucket's default retention counts. */
 export const descriptionIn = (bucket: Bucket, asked: Asked, now: number): Outcome<Description> => {
   const { Metadata: metadata = {}, Expires: expires, StorageClass: storageClass = 'STANDARD' } = asked
   const size = Object.entries(metadata).reduce((sum, pair) => sum + utf8Bytes(pair.join('')).length, 0)
@@ -67,7 +67,7 @@ export const descriptionIn = (bucket: Bucket, asked: Asked, now: number): Outcom
   })
 }
 
-/** What was said of an object, as answers have it. */
+/** An object's headers, metadata, tag count and locks as response members. */
 export const shownDescription = ({ headers, expires, metadata, tags, retention, isHeld }: Description) => ({
   ContentType: DEFAULT_TYPE,
   ...headers,

@@ -7,7 +7,7 @@ import { inByteOrder } from '../state/key-order.ts'
 import { filesOf, type S3State } from '../state/state.ts'
 import { versionsOf } from '../state/versions.ts'
 
-/** Where the log would name the files. */
+/** The object or upload that would reference the files. */
 type Place = Readonly<{ bucket: string; key: string; uploadId?: string | undefined }>
 
 const isNamed = ({ buckets, uploads }: S3State, { bucket, key, uploadId = '' }: Place, file: string): boolean => {
@@ -16,10 +16,10 @@ const isNamed = ({ buckets, uploads }: S3State, { bucket, key, uploadId = '' }: 
   return inVersions || filesOf({ parts: uploads.get(uploadId)?.parts.values() ?? [] }).includes(file)
 }
 
-/** Removes the files of changes that did not come about. */
+/** Removes the files of a failed change. */
 export type DropFailed = (outcome: Outcome<unknown>, place: Place, files: ReadonlyArray<string>) => void
 
-/** After a failed write the log may have the change or not. It knows when it has been opened again. */
+/** After a failed write, the change may or may not be in the log. That is known only after the log has been reopened. */
 export const dropFailed = (
   log: Pick<ServiceLog<S3State, S3Event>, 'state' | 'onDurable' | 'unconfirmed'>,
   files: Pick<ObjectFiles, 'drop'>,

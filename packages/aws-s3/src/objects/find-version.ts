@@ -8,7 +8,7 @@ import { newestOf, type ObjectVersion, type Version, versionIn, type Versions } 
 
 const VERSION_ID = /^[\w.-]{1,1024}$/
 
-/** Refuses a text that cannot be the id of a version in this bucket. */
+/** Rejects a version id that cannot be valid in this bucket. */
 export const checkVersionId = ({ settings }: Bucket, versionId = 'null'): Outcome<void> =>
   versionId === 'null' || (settings.versioning !== undefined && VERSION_ID.test(versionId))
     ? E.right(undefined)
@@ -16,11 +16,11 @@ export const checkVersionId = ({ settings }: Bucket, versionId = 'null'): Outcom
 
 export const versionsAt = ({ objects }: Bucket, key: string): Versions | undefined => objects.get(inByteOrder(key))
 
-/** The name of a version in answers, for buckets that keep versions. */
+/** The `VersionId` response member, which only versioned buckets return. */
 export const shownVersionId = ({ settings }: Bucket, { versionId }: Version): Readonly<{ VersionId?: string }> =>
   settings.versioning === undefined ? {} : { VersionId: versionId ?? 'null' }
 
-/** A delete marker has neither bytes nor tags. */
+/** A delete marker has neither content nor tags. */
 export const IS_MARKER: AwsError = {
   ...awsError('MethodNotAllowed', 'The specified method is not allowed against this resource.', 405),
   members: { ResourceType: 'DeleteMarker' },
@@ -29,7 +29,7 @@ export const IS_MARKER: AwsError = {
 const asMarker = (error: AwsError, { versionId = 'null' }: Version): E.Either<AwsError, never> =>
   E.left({ ...error, headers: { 'x-amz-delete-marker': 'true', 'x-amz-version-id': versionId } })
 
-/** A version with its bytes; the newest, if the request names none. */
+/** Finds a version that is not a delete marker. The default is the newest version. */
 export const findVersion = (bucket: Bucket, key: string, versionId: string | undefined): Outcome<ObjectVersion> => {
   const checked = checkVersionId(bucket, versionId)
   if (E.isLeft(checked)) return checked

@@ -9,7 +9,7 @@ import { refuseArchived } from './archive.ts'
 import { askAboutObject } from './object-asks.ts'
 import { headersOf, type Located, locateObject } from './read-object.ts'
 
-/** Headers that only a caller with a further permission gets ("GetObject" and "HeadObject", Amazon S3 API Reference). */
+/** Headers that are returned only if the caller has an additional permission ("GetObject" and "HeadObject", Amazon S3 API Reference). */
 const GUARDED = [
   ['GetObjectTagging', ['TagCount']],
   ['GetObjectRetention', ['ObjectLockMode', 'ObjectLockRetainUntilDate']],
@@ -55,7 +55,7 @@ export const getRows = (s3: S3): Rows<'GetObject' | 'HeadObject'> => ({
       if (E.isLeft(bytes)) return filesFailed(bytes.left)
       const size = range.to - range.from
       if (size > CHUNK_BYTES) return E.right({ ...headers, Body: bytes.right })
-      // The front sends it in one piece with the headers.
+      // The front sends a buffered body in the same write as the headers.
       const Body = (await wholeOf(bytes.right, size)) as unknown as AsyncIterable<Uint8Array>
       return E.right({ ...headers, Body })
     },

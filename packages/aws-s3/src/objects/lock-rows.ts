@@ -14,7 +14,7 @@ const none = refuse(
 )
 const guarded = refuse('AccessDenied', 'Access Denied because object protected by object lock.', 403)
 
-/** A retention may grow. Only governance mode may shrink, for callers that may bypass it. */
+/** A retention can always be extended. It can be shortened only in governance mode, by a caller that may bypass it. */
 const mayReplace = (before: Retention | undefined, next: Retention | undefined, now: number, mayBypass: boolean) => {
   if (before === undefined || before.until <= now) return true
   const isLonger = next !== undefined && next.until >= before.until

@@ -24,7 +24,7 @@ const missing = refuse('InvalidRequest', 'Bucket is missing Object Lock Configur
 export const needsLock = ({ settings }: Bucket): Outcome<void> =>
   settings.objectLock === undefined ? missing : E.right(undefined)
 
-/** Mode and date come together, and the date lies ahead. */
+/** The mode and the date must be given together, and the date must be in the future. */
 export const retentionAsked = (
   mode: Retention['mode'] | undefined,
   until: number | undefined,
@@ -45,12 +45,12 @@ export const retentionAsked = (
 const byDefault = ({ settings }: Bucket, now: number): Retention | undefined => {
   const { Rule: rule } = (settings.objectLock ?? {}) as ObjectLockConfiguration
   const { Mode: mode, Days: days, Years: years } = rule?.DefaultRetention ?? {}
-  // Earlier releases stored any period.
+  // Earlier releases did not limit the stored period.
   const kept = Math.min(retentionDays(days, years), RETENTION_DAYS_MAX)
   return mode === undefined ? undefined : { mode, until: now + kept * DAY_MICROS }
 }
 
-/** How a new object is protected: as the request says, else as the bucket does by default. */
+/** The Object Lock settings of a new object: from the request, or else the bucket's default. */
 export const lockAsked = (
   bucket: Bucket,
   { ObjectLockMode: mode, ObjectLockRetainUntilDate: until, ObjectLockLegalHoldStatus: hold }: Asked,

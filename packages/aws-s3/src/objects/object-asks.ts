@@ -28,7 +28,7 @@ export const requestTagValues = (tags: Tags): ConditionValues => ({
   ...tagValues('s3:RequestObjectTag/', tags),
 })
 
-/** A day that has begun counts as a whole one. */
+/** The remaining retention is rounded up to whole days. */
 export const retentionValues = ({ now }: S3, mode: string | undefined, until: number | undefined): ConditionValues => ({
   's3:object-lock-mode': mode,
   ...(until !== undefined && {
@@ -37,7 +37,7 @@ export const retentionValues = ({ now }: S3, mode: string | undefined, until: nu
   }),
 })
 
-/** Comparing the ETag of an object reads it ("How to prevent object overwrites with conditional writes"). */
+/** A condition on the ETag needs read permission ("How to prevent object overwrites with conditional writes"). */
 export const asksToCompare = (
   s3: S3,
   { Bucket, Key, IfMatch = '*' }: Place & Readonly<{ IfMatch?: string | undefined }>,
@@ -61,8 +61,8 @@ type Write = Place &
   >
 
 /**
- * The permissions for a new object: its ACL, its tags and its lock need their own ("Required permissions for Amazon S3 API
- * operations"). `createsObject` false: the request only begins an upload. `copiesTags`: the object gets the tags of another.
+ * The permissions for writing an object. Its ACL, tags and lock each need an additional permission ("Required permissions for Amazon S3 API
+ * operations"). `createsObject` is false if the request only starts an upload. `copiesTags`: the tags are copied from another object.
  */
 export const asksToWrite = (
   s3: S3,
@@ -80,7 +80,7 @@ export const asksToWrite = (
   })
   const ask = (action: string, isNeeded = true): ReadonlyArray<Ask> =>
     isNeeded ? askAboutBucket(s3, action, Bucket, Key, { context }) : []
-  // The bucket policies that AWS gives for CloudTrail allow `s3:PutObject` alone.
+  // Services are exempt, because AWS's documented bucket policies for CloudTrail allow only `s3:PutObject`.
   const acl = ask('PutObjectAcl', (ACL !== undefined || hasGrants(input)) && caller.identity.kind !== 'service')
   return [
     ...ask('PutObject'),

@@ -22,7 +22,7 @@ export const putRows = (s3: S3): Rows<'PutObject'> => ({
       const found = findBucket(s3.log.state(), input)
       if (E.isLeft(found)) return found
       const bucket = found.right
-      // Refused before the bytes come, if it can be.
+      // Check the preconditions early, to fail before the body is received.
       const early = checkWrite(input, newestOf(versionsAt(bucket, key)))
       if (E.isLeft(early)) return early
       const described = descriptionIn(bucket, input, s3.now())
@@ -37,7 +37,7 @@ export const putRows = (s3: S3): Rows<'PutObject'> => ({
       const version = { bucket: name, key, ...described.right, ...(seal && { seal }), ...stored.right }
       const put = await putVersion(s3, version, (_bucket, newest) => checkWrite(input, newest))
       if (E.isLeft(put)) return put
-      // Unlike a copy, it does not name the version `null`.
+      // Unlike CopyObject, PutObject does not return the version id `null`.
       const { VersionId, ...shown } = put.right
       return E.right({
         ETag: quoted(stored.right.etag),

@@ -11,11 +11,11 @@ import { versionsAt, shownVersionId } from './find-version.ts'
 
 const ID_BYTES = 24
 
-/** 32 characters that are safe in addresses. */
+/** 32 random URL-safe characters. */
 const drawVersionId = ({ env }: Pick<S3, 'env'>): string =>
   toBase64(env.random.bytes(ID_BYTES)).replaceAll('+', '.').replaceAll('/', '_')
 
-/** The id of a version that is put now; `undefined`: the one that S3 calls `null`. */
+/** The id of a new version. `undefined` stands for S3's `null` version. */
 export const nextVersionId = (s3: Pick<S3, 'env'>, { settings }: Bucket): string | undefined =>
   settings.versioning === 'Enabled' ? drawVersionId(s3) : undefined
 
@@ -23,8 +23,8 @@ type Stored = Omit<S3EventOf<'ObjectStored'>, 'type' | 'versionId'>
 type Put = Readonly<{ VersionId?: string; Expiration?: string }>
 
 /**
- * Names the stored bytes of an object in the log: from then on it is there, whole. `check` may refuse, on the newest state. Files
- * that nothing names afterwards are removed, those of a refused object among them.
+ * Commits an object's stored files to the log, which makes the object visible atomically. `check` can reject the change, based on the
+ * latest state. Files that are unreferenced afterwards are removed, including those of a rejected object.
  */
 export const putVersion = async (
   s3: S3,
@@ -47,7 +47,7 @@ export const putVersion = async (
     return decided([event], { ...shownVersionId(bucket, version), ...shownExpiration(bucket, stored.key, version) })
   })
   if (E.isRight(done)) s3.files.drop(replaced)
-  // The parts of an upload that is not completed stay for the next attempt.
+  // If completing an upload fails, its parts are kept for the next attempt.
   else if (stored.uploadId === undefined) s3.dropFailed(done, stored, filesOf(stored))
   return done
 }

@@ -8,8 +8,8 @@ export type ByteRange = Readonly<{ from: number; to: number }>
 const RANGE = /^bytes=(\d*)-(\d*)$/
 
 /**
- * The part of an object that a header such as `bytes=0-99` or `bytes=-5` names; `undefined`: all of it. S3 answers one range;
- * several, and an invalid range, it passes over.
+ * Parses a Range header such as `bytes=0-99` or `bytes=-5`. `undefined` means the whole object. S3 supports only a single range, and
+ * ignores multiple or malformed ranges.
  */
 export const rangeIn = (header: string | undefined, size: number): Outcome<ByteRange | undefined> => {
   const [, first = '', last = ''] = RANGE.exec(header ?? '') ?? []
@@ -24,7 +24,7 @@ export const rangeIn = (header: string | undefined, size: number): Outcome<ByteR
   })
 }
 
-/** The bytes that UploadPartCopy takes of its source. Its range has both ends, and lies within the source. */
+/** The source range of UploadPartCopy. It must have both a start and an end, and be within the source. */
 export const copiedRange = (header: string | undefined, size: number): Outcome<ByteRange> => {
   if (header === undefined) return E.right({ from: 0, to: size })
   const wrong = (message: string): Outcome<never> => invalidArgument(message, 'x-amz-copy-source-range', header)

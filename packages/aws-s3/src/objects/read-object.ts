@@ -23,7 +23,7 @@ export type Located = Readonly<{
   range: ByteRange | undefined
 }>
 
-/** One part of a multipart object; other objects have the one part 1. */
+/** The byte range of one part. An object that is not multipart has only part 1. */
 const partRange = ({ parts, size }: ObjectVersion, number: number): Outcome<ByteRange | undefined> => {
   if (parts === undefined && number === 1) return E.right(size === 0 ? undefined : { from: 0, to: size })
   let from = 0
@@ -38,8 +38,8 @@ const partRange = ({ parts, size }: ObjectVersion, number: number): Outcome<Byte
 }
 
 /**
- * Finds the object that a GET or HEAD names, and the keys of its bytes. Refuses if its conditions do not hold. `asksKms` false:
- * without keys that only KMS can tell.
+ * Finds the object of a GET or HEAD request and its data keys, and checks the preconditions. If `asksKms` is false, keys that need a KMS
+ * call are not fetched.
  */
 export const locateObject = async (s3: S3, asked: Asked, call: Call, asksKms = true): Promise<Outcome<Located>> => {
   const found = findBucket(s3.log.state(), asked)
@@ -69,7 +69,7 @@ export const headersOf = (asked: Asked, { bucket, version, range }: Omit<Located
   const { size, etag, at, parts, checksum, seal } = version
   const isWhole = range === undefined || (range.from === 0 && range.to === size)
   const part = parts?.find(({ number }) => number === asked.PartNumber)
-  // Only a composite checksum is told by part.
+  // A part's checksum is returned only if the object's checksum is composite.
   const shown =
     part !== undefined && isComposite(checksum)
       ? { ...shownChecksum(part.checksum), ChecksumType: 'COMPOSITE' as const }

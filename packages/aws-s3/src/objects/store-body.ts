@@ -16,10 +16,10 @@ import { filesOf } from '../state/state.ts'
 const PUT_BYTES_MAX = 5 * 1024 ** 3
 const MD5_BYTES = 16
 
-/** Bytes on the disk that no log names yet. */
+/** A body that is on the disk, but not referenced by the log yet. */
 export type StoredBody = StoredBytes & Readonly<{ etag: string; checksum: Checksum }>
 
-/** Callers within the product may have all bytes in memory. */
+/** Internal callers may pass the whole body as a buffer. */
 export type Body = AsyncIterable<Uint8Array> | Uint8Array | undefined
 
 async function* partsOf(body: Body): AsyncGenerator<Uint8Array> {
@@ -31,13 +31,13 @@ async function* partsOf(body: Body): AsyncGenerator<Uint8Array> {
 type Asked = ChecksumAsked &
   Readonly<{
     ContentLength?: number | undefined
-    /** The checksum that is kept; left out: the one that the client sent. */
+    /** The algorithm of the stored checksum. The default is the algorithm that the client used. */
     keptKind?: ChecksumKind | undefined
   }>
 
 /**
- * Stores the bytes of a request, and compares them with the checksums that the client sent. Objects under keys of S3's own have
- * the MD5 as their ETag; that of others is drawn ("ETag", Amazon S3 API Reference).
+ * Stores a request's body, and verifies the checksums that the client sent. The ETag is the MD5 for SSE-S3 objects, and random for other
+ * objects ("ETag", Amazon S3 API Reference).
  */
 export const storeBody = async (
   { env, files }: Pick<S3, 'env' | 'files'>,

@@ -8,7 +8,7 @@ export type Tags = ReadonlyArray<Readonly<{ key: string; value: string }>>
 
 const OBJECT_TAGS_MAX = 10
 
-/** What AWS takes in a tag: letters, digits, white space and a few signs. */
+/** AWS allows letters, digits, white space and a few symbols in a tag. */
 export const isTagText = (text: string): boolean => /^[\p{L}\p{N}\s_.:/=+\-@]*$/u.test(text) && fitsXml(text)
 
 const invalidKey = ({ key }: Tags[number]): Refused =>
@@ -56,7 +56,7 @@ type MayHaveTags = Readonly<{
   CreateBucketConfiguration?: Readonly<{ Tags?: ReadonlyArray<AwsTag> }>
 }>
 
-/** For strict mode. Left: a tag of the request has a character that AWS refuses. */
+/** In strict mode, rejects tags with characters that AWS does not allow. */
 export const checkTagCharacters = ({ Tagging, CreateBucketConfiguration }: MayHaveTags): Outcome<Tags> => {
   const tags =
     typeof Tagging === 'string'

@@ -3,7 +3,7 @@ import { refuse } from '../refusals.ts'
 import type { Rows, S3 } from '../s3.ts'
 import { reads } from './setting-row.ts'
 
-/** Settings that no bucket has here. Terraform and inventory tools ask for all of them. */
+/** Bucket settings that are always unset in hsmlab. Terraform and inventory tools read all of them. */
 export const absentRows = (
   s3: S3,
 ): Rows<

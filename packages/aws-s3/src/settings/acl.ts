@@ -9,20 +9,20 @@ import type { Bucket } from '../state/state.ts'
 /** Since April 2023 new buckets have no ACLs ("Controlling ownership of objects and disabling ACLs"). */
 const USUAL: OwnershipControls = { Rules: [{ ObjectOwnership: 'BucketOwnerEnforced' }] }
 
-/** `null`: they were taken away. */
+/** Returns `null` if the ownership controls were deleted. */
 export const ownershipOf = ({ settings }: Bucket): OwnershipControls | null =>
   settings.ownershipControls === undefined ? USUAL : (settings.ownershipControls as OwnershipControls | null)
 
 const hasAcls = (bucket: Bucket): boolean => ownershipOf(bucket)?.Rules[0]?.ObjectOwnership !== 'BucketOwnerEnforced'
 
-/** The owner may do everything, and everybody else is let in by policies alone. */
+/** The owner has full control. Other principals get access only through policies. */
 export const ownersAcl = (account: string): Required<AccessControlPolicy> => {
   const ID = canonicalIdOf(account)
   const grant: Grant = { Grantee: { ID, Type: 'CanonicalUser' }, Permission: 'FULL_CONTROL' }
   return { Owner: { ID }, Grants: [grant] }
 }
 
-/** What a request says of ACLs. */
+/** The ACL members of a request. */
 export type AclAsked = Readonly<{
   ACL?: string | undefined
   AccessControlPolicy?: AccessControlPolicy | undefined
@@ -43,7 +43,7 @@ const isOwners = ({ owner }: Bucket, { Grants = [] }: AccessControlPolicy): bool
   Grants.length > 0 &&
   Grants.every(({ Grantee, Permission }) => Grantee?.ID === canonicalIdOf(owner) && Permission === 'FULL_CONTROL')
 
-/** Accepts ACLs that let in the owner alone. */
+/** Accepts only ACLs that grant access to the owner and nobody else. */
 export const checkedAcl = (bucket: Bucket, asked: AclAsked): Outcome<undefined> => {
   const { ACL: canned, AccessControlPolicy: given } = asked
   const isForOwner = canned === OWNERS_ACL || (canned === undefined && (given === undefined || isOwners(bucket, given)))
@@ -53,7 +53,7 @@ export const checkedAcl = (bucket: Bucket, asked: AclAsked): Outcome<undefined> 
     : refuse('AccessControlListNotSupported', 'The bucket does not allow ACLs')
 }
 
-/** Why a new object may not have the ACL that its request asks for. */
+/** The error for a new object whose requested ACL is not allowed. */
 export const aclProblem = ({ log }: Pick<S3, 'log'>, asked: AclAsked & Readonly<{ Bucket?: string; Key?: string }>) => {
   const bucket = asked.Key === undefined ? undefined : log.state().buckets.get(asked.Bucket ?? '')
   const checked = bucket === undefined ? E.right(undefined) : checkedAcl(bucket, asked)

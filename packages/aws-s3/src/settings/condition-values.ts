@@ -4,7 +4,7 @@ import type { S3 } from '../s3.ts'
 
 type Input = Readonly<Record<string, unknown>>
 
-/** Condition keys by the members of requests that give their values, for the actions that have them ("Condition keys for Amazon S3"). */
+/** For each group of actions, the condition keys and the request members that supply their values ("Condition keys for Amazon S3"). */
 const KEYS: ReadonlyArray<readonly [actions: RegExp, keys: Readonly<Record<string, ConditionKey>>]> = [
   [
     /^s3:(Put|CreateBucket)/,
@@ -40,7 +40,7 @@ const memberValues = (action: string, input: Input): ConditionValues =>
       .map(([member, key]) => [key, input[member] as string | number | undefined]),
   )
 
-/** Services of AWS sign in a header. */
+/** AWS services sign their requests in the Authorization header. */
 const signatureValues = ({ signing, identity }: Caller): ConditionValues =>
   signing === undefined && identity.kind !== 'service'
     ? {}
@@ -51,12 +51,12 @@ const signatureValues = ({ signing, identity }: Caller): ConditionValues =>
         's3:x-amz-content-sha256': signing?.payload,
       }
 
-/** The question with what S3's condition keys are in this request. */
+/** Adds the request's values of S3's condition keys to a permission check. */
 export const withConditionValues = ({ env }: Pick<S3, 'env'>, ask: Ask, input: Input, { caller }: Call): Ask => ({
   ...ask,
   clock: env.clock,
   context: () => ({
-    // As of requests by HTTPS: policies that ask for TLS let everybody in, see `aws:SecureTransport`.
+    // Every request counts as HTTPS, so that policies that require TLS allow it. See `aws:SecureTransport`.
     's3:TlsVersion': '1.3',
     's3:ResourceAccount': ask.policies?.resource?.account ?? caller.identity.account,
     ...signatureValues(caller),
@@ -65,7 +65,7 @@ export const withConditionValues = ({ env }: Pick<S3, 'env'>, ask: Ask, input: I
   }),
 })
 
-/** The refusal of permissions that an operation asks for while it runs. `undefined`: the caller has them all. */
+/** Checks permissions while an operation runs. Returns the denial, or `undefined` if the caller has all of them. */
 export const refusalIn = (s3: S3, asks: ReadonlyArray<Ask>, input: Input, call: Call): Denied | undefined =>
   asks
     .map((ask) => call.caller.refusalOf(withConditionValues(s3, ask, input, call)))

@@ -34,7 +34,6 @@ const checked = (rules: ReadonlyArray<CORSRule>): Outcome<ReadonlyArray<CORSRule
   return problem === undefined ? E.right(rules) : refuse('InvalidRequest', problem)
 }
 
-/** What pages of other origins may do. */
 export const corsRulesOf = ({ settings }: Bucket): ReadonlyArray<CORSRule> =>
   (settings.cors as ReadonlyArray<CORSRule> | undefined) ?? []
 

@@ -10,7 +10,7 @@ import { checkedBucketTags } from './tags.ts'
 
 const hasAcl = (input: Input<'CreateBucket'>): boolean => (input.ACL ?? 'private') !== 'private' || hasGrants(input)
 
-/** Each setting that CreateBucket brings needs its own permission ("CreateBucket", Amazon S3 API Reference). */
+/** Each setting in a CreateBucket request needs its own permission ("CreateBucket", Amazon S3 API Reference). */
 export const asksToCreate = (input: Input<'CreateBucket'>): ReadonlyArray<Ask> => {
   const { LocationConstraint: location, Tags = [] } = input.CreateBucketConfiguration ?? {}
   const requestTags = fromAwsTags(Tags)
@@ -24,7 +24,7 @@ export const asksToCreate = (input: Input<'CreateBucket'>): ReadonlyArray<Ask> =
   ].map((action) => ({ action: `s3:${action}`, resource: bucketArn(input.Bucket), requestTags, context }))
 }
 
-/** The settings that CreateBucket itself brings. */
+/** The events for the settings in a CreateBucket request. */
 export const settingsCreatedWith = (input: Input<'CreateBucket'>): Outcome<ReadonlyArray<S3Event>> => {
   const { Bucket: bucket, ObjectOwnership: ownership, CreateBucketConfiguration } = input
   if (hasAcl(input)) {

@@ -11,7 +11,7 @@ import { refusalIn, withConditionValues } from './condition-values.ts'
 type Input = Readonly<Record<string, unknown>>
 type Row = Operation<Input, unknown>
 
-/** Who may not list a bucket does not learn which objects it lacks ("GetObject", Amazon S3 API Reference). */
+/** A caller that may not list a bucket must not learn that an object is missing ("GetObject", Amazon S3 API Reference). */
 const withoutHints = (s3: S3, input: Input, call: Call, outcome: Outcome<unknown>): Outcome<unknown> => {
   if (E.isRight(outcome) || outcome.left.code !== 'NoSuchKey') return outcome
   const source = typeof input['CopySource'] === 'string' ? placeOf(input['CopySource']) : undefined
@@ -26,8 +26,8 @@ const withoutHints = (s3: S3, input: Input, call: Call, outcome: Outcome<unknown
 }
 
 /**
- * The same rows, judged as S3 judges them: permissions can have conditions about the request, objects get no ACL that lets others
- * in, and a missing object is revealed only to callers that may list the bucket.
+ * Adds S3's access control to the rows: permission checks get the request's condition values, object ACLs must not grant access to others,
+ * and a missing object is revealed only to callers that may list the bucket.
  */
 export const judgedRows = <Table extends object>(s3: S3, table: Table): Table =>
   Object.fromEntries(

@@ -6,7 +6,7 @@ import { type Rows, type S3, settled } from '../s3.ts'
 import { checkedAcl, ownersAcl, ownershipOf } from './acl.ts'
 import { changes, reads } from './setting-row.ts'
 
-/** Who owns the objects of a bucket. */
+/** The operations on a bucket's ownership controls. */
 export const ownershipRows = (
   s3: S3,
 ): Rows<'GetBucketOwnershipControls' | 'PutBucketOwnershipControls' | 'DeleteBucketOwnershipControls'> => ({
@@ -28,7 +28,7 @@ export const ownershipRows = (
   DeleteBucketOwnershipControls: changes(s3, 'DeleteBucketOwnershipControls', 'ownershipControls', () => E.right(null)),
 })
 
-/** ACLs of buckets and objects: all of them let in the owner alone. */
+/** The operations on bucket and object ACLs. Every ACL grants access only to the owner. */
 export const aclRows = (s3: S3): Rows<'GetBucketAcl' | 'PutBucketAcl' | 'GetObjectAcl' | 'PutObjectAcl'> => ({
   GetBucketAcl: reads(s3, 'GetBucketAcl', ({ owner }) => E.right(ownersAcl(owner))),
   PutBucketAcl: changes(s3, 'PutBucketAcl', 'acl', (input, bucket) => checkedAcl(bucket, input)),

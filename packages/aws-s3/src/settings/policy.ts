@@ -65,7 +65,7 @@ const alsoForRoot = <Of extends PolicyName>({ log }: S3, { asks, ...row }: Row<O
 
 const noPolicy = refuse('NoSuchBucketPolicy', 'The bucket policy does not exist', 404)
 
-/** Stored policies get their warning at each start. */
+/** Repeats the warnings about stored policies at each startup. */
 export const warnOfStoredPolicies = ({ log, env }: S3): void => {
   for (const bucket of log.state().buckets.values())
     warnOfKeys(env.logger, bucketArn(bucket.name), policyOf(bucket) ?? [])

@@ -3,7 +3,7 @@ import type { Bucket } from '../state/state.ts'
 
 type Block = Readonly<Record<keyof PublicAccessBlockConfiguration, boolean>>
 
-/** Members that are left out are as `usual`. */
+/** Omitted members default to `usual`. */
 export const wholeBlock = (given: PublicAccessBlockConfiguration, usual: boolean): Block => ({
   BlockPublicAcls: given.BlockPublicAcls ?? usual,
   IgnorePublicAcls: given.IgnorePublicAcls ?? usual,
@@ -11,7 +11,10 @@ export const wholeBlock = (given: PublicAccessBlockConfiguration, usual: boolean
   RestrictPublicBuckets: given.RestrictPublicBuckets ?? usual,
 })
 
-/** `null`: the block was taken away. New buckets have all of it ("Blocking public access to your Amazon S3 storage"). */
+/**
+ * Returns `null` if the configuration was deleted. New buckets block all public access ("Blocking public access to your Amazon S3
+ * storage").
+ */
 export const blockSetIn = ({ settings }: Bucket): PublicAccessBlockConfiguration | null =>
   settings.publicAccessBlock === undefined ? wholeBlock({}, true) : settings.publicAccessBlock
 

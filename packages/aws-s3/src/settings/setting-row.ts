@@ -10,7 +10,7 @@ import type { Bucket } from '../state/state.ts'
 type OfBucket = Readonly<{ Bucket: string; ExpectedBucketOwner?: string | undefined }>
 type BucketName = { [Each in Name]: Input<Each> extends OfBucket ? Each : never }[Name]
 
-/** Permissions that are not called like their operation ("Actions, resources, and condition keys for Amazon S3"). */
+/** IAM actions whose name differs from the operation's ("Actions, resources, and condition keys for Amazon S3"). */
 const ACTIONS: Readonly<Partial<Record<Name, string>>> = {
   DeleteBucketCors: 'PutBucketCORS',
   DeleteBucketEncryption: 'PutEncryptionConfiguration',
@@ -38,7 +38,7 @@ const asksFor =
   ({ Bucket }) =>
     askAboutBucket(s3, ACTIONS[operation] ?? operation, Bucket)
 
-/** A row that tells a setting. */
+/** A row that returns a setting. */
 export const reads = <Of extends BucketName>(
   s3: S3,
   operation: Of,
@@ -51,7 +51,7 @@ export const reads = <Of extends BucketName>(
   },
 })
 
-/** A row that changes a setting. `undefined` takes it away; `null` says that the bucket is to have none, not even the usual one. */
+/** A row that changes a setting. `undefined` resets the setting to its default, and `null` removes the default too. */
 export const changes = <Of extends BucketName>(
   s3: S3,
   operation: Of,
@@ -62,6 +62,6 @@ export const changes = <Of extends BucketName>(
   run: (input) => setBucket(s3, input, setting, (bucket) => valueOf(input, bucket)),
 })
 
-/** A row that takes a setting away. */
+/** A row that deletes a setting. */
 export const removes = <Of extends BucketName>(s3: S3, operation: Of, setting: BucketSetting): Row<Of> =>
   changes(s3, operation, setting, () => E.right(undefined))

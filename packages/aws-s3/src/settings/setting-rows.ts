@@ -7,7 +7,7 @@ import { policyRows } from './policy.ts'
 import { publicAccessRows } from './public-access.ts'
 import { tagRows as bucketTagRows } from './tags.ts'
 
-/** The settings of a bucket beside its encryption and versioning. */
+/** The operations on bucket settings, except encryption and versioning. */
 export const settingRows = (s3: S3) => ({
   ...absentRows(s3),
   ...aclRows(s3),

@@ -7,7 +7,7 @@ import { versionsOf } from './versions.ts'
 const keyArnOf = (seal: Seal | undefined): string | undefined =>
   seal === undefined || seal.type === 'customer' ? undefined : seal.keyArn
 
-/** Every version of an object, and every multipart upload, under a KMS key. */
+/** Every object version and multipart upload that is encrypted with a KMS key. */
 export function* s3Dependants({ buckets, uploads }: S3State): Generator<Dependant> {
   for (const { name: bucket, objects } of buckets.values()) {
     for (const [key, versions] of objects.entries()) {

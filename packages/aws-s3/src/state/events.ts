@@ -3,26 +3,26 @@ import { Base64Codec, type EventOf, oneOf, struct, type TableFacts, tableFacts }
 import { CHECKSUM_KINDS } from '@hsmlab/ports'
 
 /**
- * Buckets and objects are named as in S3's API. Moments are microseconds of the Region's time. A version without `versionId` is
- * the one that S3 calls `null`.
+ * Buckets and objects are named as in S3's API. Times are microseconds of the Region's time. A version without `versionId` is S3's `null`
+ * version.
  */
 
 const Texts = t.readonly(t.record(t.string, t.string))
 const yes = t.literal(true)
 
-/** `value`: in Base64. Of a composite checksum, that of the parts' checksums, `-` and the number of parts. */
+/** `value` is in Base64. A composite checksum is the checksum of the parts' checksums, followed by `-` and the number of parts. */
 const Checksum = t.strict({ kind: oneOf(...CHECKSUM_KINDS), value: t.string })
 export type Checksum = t.TypeOf<typeof Checksum>
 
-/** Where the key of an object's bytes comes from; left out: from the Region's root key. */
+/** The source of an object's data key. Without a seal, the key is derived from the Region's root key. */
 const Seal = t.union([
   t.intersection([
-    /** `dataKey`: as KMS encrypted it. */
+    /** `dataKey` is the ciphertext from KMS. */
     t.strict({ type: oneOf('aws:kms', 'aws:kms:dsse'), keyArn: t.string, dataKey: Base64Codec }),
-    /** `context`: the one that the client gave, without S3's own. `hasBucketKey`: the data key is that of the bucket. */
+    /** `context`: the client's encryption context, without the entry that S3 adds. `hasBucketKey`: the data key is an S3 Bucket Key. */
     t.exact(t.partial({ context: Texts, hasBucketKey: yes })),
   ]),
-  /** The client has the key. `proof` tells whether another one is the same. */
+  /** SSE-C: only the client has the key. `proof` verifies the key in later requests. */
   t.strict({ type: t.literal('customer'), keyMd5: t.string, proof: Base64Codec }),
 ])
 export type Seal = t.TypeOf<typeof Seal>
@@ -32,7 +32,7 @@ export type Retention = t.TypeOf<typeof Retention>
 
 const Tags = t.readonlyArray(t.strict({ key: t.string, value: t.string }))
 
-/** What a client says of an object beside its bytes. `headers`: by their names in S3's API, such as `ContentType`. */
+/** The metadata that a client sets on an object. `headers` uses the member names of S3's API, such as `ContentType`. */
 const Description = t.exact(
   t.partial({
     headers: Texts,
@@ -46,7 +46,7 @@ const Description = t.exact(
 )
 export type Description = t.TypeOf<typeof Description>
 
-/** `file`: names the file of its bytes; left out: there are none. */
+/** `file` is the name of the file with the part's content. An empty part has no file. */
 const Part = struct({ number: t.number, size: t.number, etag: t.string }, { file: t.string, checksum: Checksum })
 export type Part = t.TypeOf<typeof Part>
 
@@ -70,9 +70,9 @@ const EVENTS = {
   /** `owner`: the account. */
   BucketCreated: struct({ bucket: t.string, owner: t.string, region: t.string }, { hasObjectLock: yes }),
   BucketDeleted: t.strict({ bucket: t.string }),
-  /** `value`: as S3's API has it. Left out: the bucket has no such setting any more. */
+  /** `value` has the format of S3's API. It is omitted if the setting was removed. */
   BucketSet: struct({ bucket: t.string, setting: oneOf(...BUCKET_SETTINGS) }, { value: t.unknown }),
-  /** Its bytes lie in `file`, or in those of its `parts`. `uploadId`: the multipart upload that this ends. */
+  /** The content is in `file`, or in the files of `parts`. `uploadId`: the multipart upload that this event completes. */
   ObjectStored: t.intersection([
     Place,
     t.strict({ size: t.number, etag: t.string }),
@@ -82,7 +82,7 @@ const EVENTS = {
   DeleteMarkerPut: Place,
   VersionDeleted: Place,
   ObjectTagged: t.intersection([Place, t.strict({ tags: Tags })]),
-  /** Without `retention`: it is no longer retained. */
+  /** Without `retention`, the version's retention is removed. */
   ObjectRetained: t.intersection([Place, t.exact(t.partial({ retention: Retention }))]),
   ObjectHeld: t.intersection([Place, t.strict({ isHeld: t.boolean })]),
   UploadStarted: t.intersection([
@@ -98,5 +98,5 @@ type Codecs = typeof EVENTS
 export type S3EventOf<Type extends keyof Codecs> = EventOf<Codecs, Type>
 export type S3Event = EventOf<Codecs, keyof Codecs>
 
-/** How the facts of S3 lie on its log. */
+/** The encoding of S3's events in its log. */
 export const s3Facts: TableFacts<S3Event> = tableFacts('a fact of S3', EVENTS)

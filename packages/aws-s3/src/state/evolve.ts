@@ -78,7 +78,7 @@ const retained = (
 const held = ({ isHeld: _before, ...version }: ObjectVersion, isHeld: boolean): ObjectVersion =>
   isHeld ? { ...version, isHeld } : version
 
-/** Total: a fact on the log is applied, never questioned. It changes `state`. */
+/** Applies a fact to `state` in place. It never fails and never validates the fact. */
 export const evolveS3 = (state: S3State, { at, event }: Fact<S3Event>): S3State => {
   switch (event.type) {
     case 'BucketCreated': {

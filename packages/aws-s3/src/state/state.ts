@@ -2,7 +2,7 @@ import type { Index, SortedMap } from '@hsmlab/aws-kit'
 import type { BucketSetting, Part, S3EventOf } from './events.ts'
 import { type Versions, versionsOf } from './versions.ts'
 
-/** `parts`: by their numbers. `wasTaken`: an object had its key when it began. */
+/** `parts` is indexed by part number. `wasTaken`: an object with this key existed when the upload started. */
 export type Upload = Omit<S3EventOf<'UploadStarted'>, 'type'> &
   Readonly<{ at: number; wasTaken?: true; parts: SortedMap<number, StoredPart> }>
 export type StoredPart = Part & Readonly<{ at: number }>
@@ -12,15 +12,15 @@ export type Bucket = Omit<S3EventOf<'BucketCreated'>, 'type' | 'bucket'> &
     name: string
     createdAt: number
     settings: Readonly<Partial<Record<BucketSetting, unknown>>>
-    /** By their keys `inByteOrder`. */
+    /** Indexed by the `inByteOrder` form of the key. */
     objects: SortedMap<string, Versions>
     /** An index: the keys of the objects that no delete marker hides. */
     visible: SortedMap<string, true>
-    /** An index: the ids of the multipart uploads by their keys `inByteOrder`, the oldest first. */
+    /** An index from the `inByteOrder` form of a key to the ids of its multipart uploads, oldest first. */
     uploadIds: SortedMap<string, Set<string>>
   }>
 
-/** The whole of S3, in all accounts and Regions. One process folds it; nobody else holds its maps. */
+/** The state of S3 in all accounts and Regions. The fold changes it in place, and its maps are not shared with other processes. */
 export type S3State = {
   readonly buckets: Map<string, Bucket>
   readonly uploads: Map<string, Upload>
@@ -38,13 +38,13 @@ export const checksumTypeOf = ({ checksumKind, isComposite }: Upload): 'COMPOSIT
 export const uploadsOf = ({ uploads }: S3State, { uploadIds }: Bucket): ReadonlyArray<Upload> =>
   uploadIds.valuesArray().flatMap((ids) => [...ids].flatMap((id) => uploads.get(id) ?? []))
 
-/** The files that hold the bytes of a version or an upload. */
+/** The files with the content of a version or an upload. */
 export const filesOf = (of: Readonly<{ file?: string; parts?: Iterable<Part> }>): ReadonlyArray<string> => [
   ...(of.file === undefined ? [] : [of.file]),
   ...[...(of.parts ?? [])].flatMap(({ file }) => file ?? []),
 ]
 
-/** All files that the state names. */
+/** All files that the state references. */
 export const namedFiles = ({ buckets, uploads }: S3State): ReadonlySet<string> => {
   const named = new Set<string>()
   const add = (of: Parameters<typeof filesOf>[0]): void => {

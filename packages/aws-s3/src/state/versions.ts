@@ -11,12 +11,12 @@ export type Version = ObjectVersion | DeleteMarker
 /** Two or more versions of one object. A newer version has a lower rank. `ranks`: by version id. */
 type History = Readonly<{ byRank: SortedMap<number, Version>; ranks: Map<string, number> }>
 
-/** Most objects have one version, which stands alone to save memory. */
+/** Most objects have a single version, which is stored without a `History` to save memory. */
 export type Versions = Version | History
 
 export const isHistory = (versions: Versions): versions is History => 'byRank' in versions
 
-/** `null` names the version that was put while the bucket kept no versions. */
+/** The id `null` belongs to the version that was written while versioning was off. */
 const idOf = ({ versionId = 'null' }: Version): string => versionId
 
 export const newestOf = (versions: Versions | undefined): Version | undefined =>
@@ -29,7 +29,7 @@ export const versionIn = (versions: Versions | undefined, versionId = 'null'): V
   return rank === undefined ? undefined : versions.byRank.get(rank)
 }
 
-/** The versions that are older than one, the newest first. All of them, if there is no such version. */
+/** The versions older than `versionId`, newest first. Yields all versions if that id does not exist. */
 export function* versionsAfter(versions: Versions, versionId: string | undefined): Generator<Version> {
   if (!isHistory(versions)) {
     if (idOf(versions) !== versionId) yield versions
@@ -45,7 +45,7 @@ export const versionsOf = (versions: Versions | undefined): ReadonlyArray<Versio
   return isHistory(versions) ? versions.byRank.valuesArray() : [versions]
 }
 
-/** Removes a version. Like the next two functions it changes a history in place, and answers what to keep. */
+/** Removes a version. Like the next two functions, it changes a history in place and returns the value to store. */
 export const withoutVersion = (versions: Versions | undefined, versionId = 'null'): Versions | undefined => {
   if (versions === undefined || !isHistory(versions)) return versionIn(versions, versionId) ? undefined : versions
   const rank = versions.ranks.get(versionId)
@@ -54,7 +54,7 @@ export const withoutVersion = (versions: Versions | undefined, versionId = 'null
   return versions.ranks.size > 1 ? versions : newestOf(versions)
 }
 
-/** Adds the newest version. It replaces one with the same id: there is one `null` at most. */
+/** Adds the newest version. It replaces a version with the same id, so there is at most one `null` version. */
 export const withNewest = (versions: Versions | undefined, version: Version): Versions => {
   const older = withoutVersion(versions, version.versionId)
   if (older === undefined) return version

@@ -12,7 +12,7 @@ import type { Checksum, Part } from '../state/events.ts'
 import { checksumTypeOf, type Upload } from '../state/state.ts'
 import { DEFAULT_KIND } from './part-rows.ts'
 
-/** "Amazon S3 multipart upload limits": of all parts but the last. */
+/** The minimum size of every part except the last ("Amazon S3 multipart upload limits"). */
 const PART_BYTES_MIN = 5 * 1024 ** 2
 
 type Completion = Input<'CompleteMultipartUpload'>
@@ -31,7 +31,7 @@ const tooSmall = ({ number, size, etag }: Part): E.Either<AwsError, never> =>
     members: { ProposedSize: size, MinSizeAllowed: PART_BYTES_MIN, PartNumber: number, ETag: etag },
   })
 
-/** Left: the client means another part, or does not name the checksum that the upload needs. */
+/** Fails if the request's entry does not match the uploaded part, or lacks the checksum that the upload requires. */
 const checkPart = (
   { checksumKind, isComposite }: Upload,
   { number, etag, checksum }: Part,
@@ -51,7 +51,10 @@ const checkPart = (
     : refuse('BadDigest', `The ${other.toLowerCase()} you specified for part ${number} did not match what we received.`)
 }
 
-/** Left: the request has another checksum for the whole object. An upload without a kind of checksum ignores it. */
+/**
+ * Fails if the request's checksum differs from that of the full object. An upload without a checksum algorithm ignores the request's
+ * checksum.
+ */
 const checkWhole = (
   { checksumKind: kind, isComposite }: Upload,
   asked: Completion,
@@ -60,7 +63,7 @@ const checkWhole = (
   const given = givenChecksum(asked)
   if (E.isLeft(given)) return given
   if (given.right === undefined || (kind === undefined && given.right.kind !== checksum.kind)) return E.right(undefined)
-  // Without a type, S3 takes a CRC32 or CRC32C for a composite one. Clients may leave out the number of parts.
+  // Without a checksum type, S3 treats a CRC32 or CRC32C as composite. Clients may omit the number of parts.
   const isTypeMissing = isComposite !== true && checksum.kind !== DEFAULT_KIND && asked.ChecksumType === undefined
   const isSame =
     given.right.kind === checksum.kind && withoutPartCount(given.right).value === withoutPartCount(checksum).value
@@ -72,7 +75,7 @@ const checkWhole = (
   )
 }
 
-/** The parts that a client chose, as they were uploaded. */
+/** The uploaded parts that the request lists. */
 const chosenParts = (upload: Upload, asked: ReadonlyArray<CompletedPart>): Outcome<ReadonlyArray<Part>> => {
   const chosen: Part[] = []
   for (const one of asked) {
@@ -96,7 +99,7 @@ const chosenParts = (upload: Upload, asked: ReadonlyArray<CompletedPart>): Outco
 
 export type Completed = Readonly<{ parts: ReadonlyArray<Part>; size: number; etag: string; checksum: Checksum }>
 
-/** The object that the parts of an upload make. */
+/** Assembles the object from the parts of an upload. */
 export const completeUpload = async (
   { env }: Pick<S3, 'env'>,
   upload: Upload,

@@ -6,7 +6,7 @@ import type { S3State, Upload } from '../state/state.ts'
 
 type Asked = Readonly<{ Bucket: string; Key: string; UploadId: string; ExpectedBucketOwner?: string | undefined }>
 
-/** The multipart upload that a request is about. */
+/** Finds the multipart upload that a request refers to. */
 export const findUpload = (state: S3State, asked: Asked): Outcome<Upload> => {
   const found = findBucket(state, asked)
   if (E.isLeft(found)) return found

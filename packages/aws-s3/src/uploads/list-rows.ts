@@ -20,7 +20,7 @@ const storageClassOf = ({ headers }: Upload): string => headers?.['StorageClass'
 
 type Entry = Readonly<{ upload: Upload }> | Readonly<{ commonPrefix: string }>
 
-/** The uploads behind the markers: by key, and of each key the oldest first. */
+/** The uploads after the markers, by key, and oldest first within a key. */
 function* entriesOf({ uploads }: S3State, { uploadIds }: Bucket, asked: Walk, idMarker: string): Generator<Entry> {
   for (const found of walk(uploadIds, { ...asked, isAfterShown: idMarker !== '' })) {
     if ('commonPrefix' in found) {
@@ -93,7 +93,7 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
       const { items: shown, last } = takePage(entriesOf(s3.log.state(), found.right, asked, idMarker), size.right)
       const encoded = encoderFor(type)
       const owner = ownerOf(found.right)
-      // Also of the last page.
+      // The last page has next markers too.
       const next = shown.at(-1) ?? { commonPrefix: '' }
       return settled(
         s3,

@@ -22,12 +22,12 @@ import { findUpload } from './find-upload.ts'
 import { asksToContinue } from './upload-access.ts'
 
 const PARTS_MAX = 10_000
-/** Of uploads whose client chose none. */
+/** Used if the client chose no algorithm for the upload. */
 export const DEFAULT_KIND: ChecksumKind = 'CRC64NVME'
 
 type Asked = Parameters<typeof findUpload>[1] & CustomerKeyAsked & Readonly<{ PartNumber: number; CopySource?: string }>
 
-/** The keys under which the upload began. Parts that the client encrypts bring the same key again. */
+/** The data keys from the start of the upload. With SSE-C, each part must provide the same key again. */
 const keysOf = async (s3: S3, upload: Upload, asked: Asked, call: Call): Promise<Outcome<Sealed>> => {
   const customer = await readCustomerKey(s3.env, asked)
   if (E.isLeft(customer)) return customer
@@ -47,7 +47,10 @@ const keysOf = async (s3: S3, upload: Upload, asked: Asked, call: Call): Promise
   return E.isLeft(keys) ? keys : E.right({ dataKeys: keys.right, ...(seal && { seal }) })
 }
 
-/** Uploads for which the client chose a checksum take no other one. A composite one needs that of each part that is sent. */
+/**
+ * If the upload has a checksum algorithm, parts must not use another one. For a composite checksum, every uploaded part must provide its
+ * checksum.
+ */
 const checkKind = ({ checksumKind, isComposite }: Upload, asked: ChecksumAsked & Asked): Outcome<void> => {
   const given = givenChecksum(asked)
   if (E.isLeft(given)) return given
@@ -63,7 +66,7 @@ const checkKind = ({ checksumKind, isComposite }: Upload, asked: ChecksumAsked &
 
 type Stored = Readonly<{ part: Part; upload: Upload }>
 
-/** Stores one part. `open` gives its bytes once the upload was found. */
+/** Stores one part. `open` provides its body, and is called after the upload has been found. */
 const storePart = async (
   s3: S3,
   asked: Asked & ChecksumAsked & Readonly<{ ContentLength?: number | undefined }>,
@@ -100,7 +103,10 @@ const storePart = async (
   return done
 }
 
-/** The checksum of the upload's kind. Without a kind, it is the one that came with the part: it was verified, and is not kept. */
+/**
+ * The part's checksum in the upload's algorithm. If the upload has no algorithm, the response repeats the client's checksum, which is
+ * verified but not stored.
+ */
 const shownSum = ({ part, upload }: Stored, asked: ChecksumAsked, call: Call): ChecksumMembers => {
   if (upload.checksumKind !== undefined) return { [memberOf(upload.checksumKind)]: part.checksum?.value }
   const given = givenChecksum(asked)

@@ -8,7 +8,7 @@ import type { Description } from '../state/events.ts'
 import type { Upload } from '../state/state.ts'
 import { findUpload } from './find-upload.ts'
 
-/** An upload keeps the encryption headers that it began with among its others. */
+/** An upload stores the encryption headers of its first request together with its other headers. */
 export const withEncryptionHeaders = (
   described: Description,
   { ServerSideEncryption, SSEKMSKeyId }: Input<'CreateMultipartUpload'>,
@@ -17,13 +17,13 @@ export const withEncryptionHeaders = (
   return Object.keys(asked).length === 0 ? described : { ...described, headers: { ...described.headers, ...asked } }
 }
 
-/** The headers of the object that an upload becomes. */
+/** The headers of the object that results from an upload. */
 export const withoutEncryptionHeaders = (headers: Description['headers']): Pick<Description, 'headers'> => {
   const { ServerSideEncryption: _type, SSEKMSKeyId: _keyId, ...others } = headers ?? {}
   return Object.keys(others).length === 0 ? {} : { headers: others }
 }
 
-/** A client may repeat the completion of an upload that is gone. The object tells its encryption then. */
+/** A client may repeat CompleteMultipartUpload after the upload is gone. The encryption settings are then read from the object. */
 const completedAs = ({ log }: S3, { Bucket, Key }: Place): Pick<Description, 'headers' | 'seal'> => {
   const located = locateVersion(log.state(), { Bucket, Key })
   if (E.isLeft(located)) return {}
@@ -33,8 +33,8 @@ const completedAs = ({ log }: S3, { Bucket, Key }: Place): Pick<Description, 'he
 }
 
 /**
- * The permission for a part, or for the completion (`createsObject`). Only the request that begins an upload can name its
- * encryption, so conditions see the headers of that one ("UploadPart", Amazon S3 API Reference).
+ * The permission for uploading a part, or for completing the upload (`createsObject`). Only the request that starts an upload can specify
+ * its encryption, so conditions use the headers of that request ("UploadPart", Amazon S3 API Reference).
  */
 export const asksToContinue = (
   s3: S3,

@@ -24,7 +24,7 @@ import { asksToContinue, checkKmsKey, withEncryptionHeaders, withoutEncryptionHe
 
 const ID_BYTES = 32
 
-/** Whether the checksum of the object is made of those of its parts ("Checksum types", Amazon S3 User Guide). */
+/** Whether the object's checksum is a checksum of its parts' checksums ("Checksum types", Amazon S3 User Guide). */
 const isComposite = ({
   ChecksumAlgorithm: kind,
   ChecksumType: type,
@@ -49,7 +49,7 @@ const isComposite = ({
 
 type Completion = Input<'CompleteMultipartUpload'>
 
-/** A conditional upload must be the only change of its object since it began ("CompleteMultipartUpload", API Reference). */
+/** A conditional upload fails if the object has changed since the upload started ("CompleteMultipartUpload", API Reference). */
 const checkUndisturbed = (
   { at, wasTaken }: Upload,
   { IfMatch, IfNoneMatch }: Completion,
@@ -76,7 +76,7 @@ const shownCompletion = (
   ...shownId,
 })
 
-/** A client that did not get the answer asks again. `undefined`: the newest version was not made of these parts. */
+/** Handles the retry of a client that missed the response. Returns `undefined` if the newest version does not consist of these parts. */
 const completedBefore = (s3: S3, asked: Completion): Outcome<Output<'CompleteMultipartUpload'>> | undefined => {
   const located = locateVersion(s3.log.state(), { Bucket: asked.Bucket, Key: asked.Key })
   if (E.isLeft(located)) return undefined

@@ -34,7 +34,7 @@ const read = async (objects: Objects, pieces: ReadonlyArray<StoredBytes>, from: 
   return new Uint8Array(Buffer.concat(parts))
 }
 
-/** Around the borders of chunks. */
+/** Sizes near chunk boundaries. */
 const size = fc.oneof(
   fc.integer({ min: 0, max: 3 }),
   fc.integer({ min: -2, max: 2 }).map((more) => CHUNK_BYTES + more),
@@ -44,7 +44,7 @@ const part = fc.constantFrom(1000, 40_000, CHUNK_BYTES, 3 * CHUNK_BYTES)
 const share = fc.double({ min: 0, max: 1, noNaN: true })
 
 testProp(
-  'any range of what was stored comes back, in one layer of encryption or two, from one file or several',
+  'any stored range is read back, with one or two encryption layers and from one or several files',
   [fc.array(size, { minLength: 1, maxLength: 3 }), part, share, share, fc.boolean()],
   async (t, sizes, partSize, one, other, hasLayers) => {
     const { objects } = open()
@@ -54,13 +54,13 @@ testProp(
     for (const bytes of all) pieces.push(await stored(objects, bytes, keys, partSize))
     const whole = new Uint8Array(Buffer.concat(all))
     const [from = 0, to = 0] = [one, other].map((at) => Math.round(at * whole.length)).sort((a, b) => a - b)
-    // `deepEqual` is slow for so many bytes.
+    // `deepEqual` is slow for large buffers.
     t.is(Buffer.compare(await read(objects, pieces, from, to, keys), whole.slice(from, to)), 0)
   },
   { seed: 20_261_224, numRuns: 20 },
 )
 
-test('chunks in another order, of another file, or without the last one are not taken', async (t) => {
+test('reordered chunks, chunks of another file and truncated files are rejected', async (t) => {
   const { files, objects } = open()
   const bytes = random.bytes(3 * CHUNK_BYTES)
   const [first, second] = [await stored(objects, bytes), await stored(objects, bytes)]
@@ -84,7 +84,7 @@ test('chunks in another order, of another file, or without the last one are not 
   t.is(Buffer.compare(await read(objects, [first], 0, bytes.length), bytes), 0)
 })
 
-test('a file that is dropped while somebody reads it stays until that has ended', async (t) => {
+test('a file that is dropped during a read is removed only after the read', async (t) => {
   const { files, objects } = open()
   const bytes = random.bytes(2 * CHUNK_BYTES)
   const piece = await stored(objects, bytes)
@@ -98,7 +98,7 @@ test('a file that is dropped while somebody reads it stays until that has ended'
   t.is(files.kept.size, 0)
 })
 
-test('a full disk and a client that is gone leave no file', async (t) => {
+test('a full disk or a disconnected client leaves no file behind', async (t) => {
   const { files, objects } = open()
   files.fail({ _tag: 'StoreFull' })
   t.like(await objects.store(inParts(random.bytes(10), 10), [KEY], () => undefined), { left: { _tag: 'StoreFull' } })

@@ -3,7 +3,9 @@ import { fc, testProp } from '@fast-check/ava'
 import test from 'ava'
 import { combineCrc, CRC_FORMS } from '../../src/checksums/combine.ts'
 
-/** Of the ASCII text `123456789`: the check values in the catalogue of parametrised CRC algorithms (CRC-32/ISO-HDLC, CRC-32/ISCSI, CRC-64/NVME). */
+/**
+ * The CRCs of the ASCII text `123456789`, from the catalogue of parametrised CRC algorithms (CRC-32/ISO-HDLC, CRC-32/ISCSI, CRC-64/NVME).
+ */
 const CHECK = { CRC32: 0xcbf43926n, CRC32C: 0xe3069283n, CRC64NVME: 0xae8b14860a799888n }
 
 const crcOf = ({ bits, polynomial }: (typeof CRC_FORMS)[keyof typeof CRC_FORMS], bytes: Uint8Array): bigint => {
@@ -16,7 +18,7 @@ const crcOf = ({ bits, polynomial }: (typeof CRC_FORMS)[keyof typeof CRC_FORMS],
   return crc ^ ones
 }
 
-test('the CRC of two runs is that of the whole, for each polynomial', (t) => {
+test('combining the CRCs of two blocks gives the CRC of their concatenation, for each polynomial', (t) => {
   const whole = Buffer.from('123456789')
   for (const [name, form] of Object.entries(CRC_FORMS)) {
     for (const at of [0, 1, 5, 9]) {
@@ -28,7 +30,7 @@ test('the CRC of two runs is that of the whole, for each polynomial', (t) => {
 })
 
 testProp(
-  "it agrees with zlib's CRC32 for runs of any length",
+  "a combined CRC32 matches zlib's for blocks of any length",
   [fc.uint8Array({ maxLength: 300 }), fc.uint8Array({ maxLength: 5000 })],
   (t, first, second) => {
     const combined = combineCrc(CRC_FORMS.CRC32, BigInt(crc32(first)), BigInt(crc32(second)), second.length)

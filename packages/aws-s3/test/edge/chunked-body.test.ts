@@ -87,7 +87,7 @@ const decoded = async ({ head, body, partSize = 1000, announced = [] }: Sent) =>
   return { text: Buffer.concat(parts).toString(), trailers: trailers() }
 }
 
-test('the heads of both examples are signed as the S3 API Reference has them', (t) => {
+test('the seed signatures of both examples match the S3 API Reference', (t) => {
   t.deepEqual(signed(plain).verified, E.right(undefined))
   t.deepEqual(signed(trailing).verified, E.right(undefined))
   t.true(E.isLeft(signed({ ...plain, path: '/examplebucket/chunkobject.txt' }).verified))
@@ -128,7 +128,7 @@ for (const [what, sent, code] of [
   ['no last chunk', { head: plain, body: bodyWith(PLAIN).subarray(0, -91) }, 'IncompleteBody'],
   ['a size that is no number', { head: plain, body: Buffer.from('x\r\n') }, 'InvalidRequest'],
 ] as const) {
-  test(`a body with ${what} is refused at its end`, async (t) => {
+  test(`a body with ${what} is rejected at the end of the stream`, async (t) => {
     const error = await t.throwsAsync(decoded(sent), { instanceOf: RefusedBody })
     t.is(error?.error.code, code)
   })

@@ -20,12 +20,12 @@ const marker = (day: number): Version => ({ at: day * DAY + NOON, versionId: `v$
 const due = (one: LifecycleRule, versions: ReadonlyArray<Version>, key = 'logs/a') =>
   expiriesOf([one], key, versions).map(({ at, versionId }) => [at / DAY, versionId])
 
-test('an object expires at the midnight after its days', (t) => {
+test("an object expires at the first midnight after the rule's number of days", (t) => {
   t.deepEqual(due(rule({ Expiration: { Days: 3 } }), [version(10)]), [[14, undefined]])
   t.deepEqual(due(rule({ Expiration: { Date: 20 * DAY } }), [version(10)]), [[20, undefined]])
 })
 
-test('a rule is about the objects that its filter names', (t) => {
+test('a rule applies only to the objects that match its filter', (t) => {
   const expires = { Expiration: { Days: 1 } }
   const tags = [{ key: 'stage', value: 'test' }]
   const And = { Prefix: 'logs/', Tags: [{ Key: 'stage', Value: 'test' }], ObjectSizeGreaterThan: 9 }
@@ -36,7 +36,7 @@ test('a rule is about the objects that its filter names', (t) => {
   t.is(due(rule({ ...expires, Status: 'Disabled' }), [version(1)]).length, 0)
 })
 
-test('old versions expire by the date of the version that replaced them, and the newest of them may stay', (t) => {
+test('noncurrent versions expire relative to their replacement date, and a rule can retain the newest ones', (t) => {
   const versions = [version(9), version(5), version(1)]
   const NoncurrentVersionExpiration = { NoncurrentDays: 2 }
   t.deepEqual(due(rule({ NoncurrentVersionExpiration }), versions), [
@@ -47,13 +47,13 @@ test('old versions expire by the date of the version that replaced them, and the
   t.deepEqual(due(rule(keepsOne), versions), [[8, 'v1']])
 })
 
-test('a delete marker goes when it hides nothing any more', (t) => {
+test('a delete marker expires when no older version remains', (t) => {
   const one = rule({ Expiration: { ExpiredObjectDeleteMarker: true } })
   t.deepEqual(due(one, [marker(4), version(1)]), [])
   t.deepEqual(due(one, [marker(4)]), [[4.5, 'v4']])
 })
 
-test('an upload that nobody completes ends at the midnight after its days', (t) => {
+test("an incomplete upload is aborted at the first midnight after the rule's number of days", (t) => {
   const one = rule({ AbortIncompleteMultipartUpload: { DaysAfterInitiation: 7 }, Filter: { Prefix: 'big/' } })
   const upload = { uploadId: 'u', bucket: 'b', at: NOON, parts: sortedMap<number, StoredPart>() }
   t.is(abortionOf([one], { ...upload, key: 'big/a' }), 8 * DAY)

@@ -5,7 +5,7 @@ import { inByteOrder } from '../../src/state/key-order.ts'
 
 const SEED = { seed: 20_261_224, numRuns: 300 }
 
-/** Short keys of few characters share many prefixes. Those above U+FFFF come before others in UTF-16, and after them in UTF-8. */
+/** Short keys from a small alphabet share many prefixes. Characters above U+FFFF sort before U+FFEE in UTF-16, and after it in UTF-8. */
 const key = fc.array(fc.constantFrom('a', 'b', '/', '//', '..', 'é', '\uffee', '😀'), { minLength: 1, maxLength: 5 })
 const keys = fc.array(
   key.map((parts) => parts.join('')),
@@ -16,7 +16,7 @@ const delimiter = fc.constantFrom('', '/', 'b', '//', '😀')
 
 const byBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b))
 
-/** What S3's documentation says, with no regard to speed. */
+/** A simple, slow reference implementation of S3's documented listing. */
 const listed = (all: ReadonlyArray<string>, start: string, cut: string): ReadonlyArray<string> => {
   const matching = [...new Set(all)].filter((each) => each.startsWith(start)).sort(byBytes)
   const shown = matching.map((each) => {
@@ -33,7 +33,7 @@ const treeOf = (all: ReadonlyArray<string>) => {
 }
 
 testProp(
-  'keys are listed in the order of their bytes, and prefixes once',
+  'keys are listed in byte order, and each common prefix is listed once',
   [keys, prefix, delimiter],
   (t, all, start, cut) => {
     const found = [...walk(treeOf(all), { prefix: start, delimiter: cut, after: '' })]
@@ -44,7 +44,7 @@ testProp(
 )
 
 testProp(
-  'pages of any size are the list together',
+  'the concatenated pages equal the full list, for any page size',
   [keys, prefix, delimiter, fc.integer({ min: 1, max: 4 })],
   (t, all, start, cut, size) => {
     const tree = treeOf(all)

@@ -10,17 +10,17 @@ const HUNDRED: ReadonlyArray<readonly [string, number, number]> = [
   ['bytes=-500', 0, 100],
 ]
 
-test('a range names bytes from the start or from the end', (t) => {
+test('a range counts bytes from the start or from the end', (t) => {
   for (const [header, from, to] of HUNDRED) t.deepEqual(rangeIn(header, 100), E.right({ from, to }), header)
 })
 
-test('several ranges, and what is no range, mean the whole object', (t) => {
+test('multiple ranges or a malformed range select the whole object', (t) => {
   for (const header of [undefined, 'bytes=0-1,3-4', 'bytes=5-1', 'bytes=-', 'lines=0-1', 'bytes=a-b']) {
     t.deepEqual(rangeIn(header, 100), E.right(undefined), header)
   }
 })
 
-test('a range behind the end cannot be satisfied', (t) => {
+test('a range that starts after the end is not satisfiable', (t) => {
   for (const [header, size] of [
     ['bytes=100-', 100],
     ['bytes=0-0', 0],

@@ -13,7 +13,7 @@ import {
 const steps = fc.array(fc.tuple(fc.boolean(), fc.constantFrom('a', 'b', 'c', 'null')), { maxLength: 30, size: 'max' })
 
 testProp(
-  'versions behave as a list with the newest first',
+  'a version history behaves like a list with the newest version first',
   [steps],
   (t, all) => {
     let versions: Versions | undefined

@@ -24,7 +24,7 @@ const owner: Caller = {
   refusalOf: () => undefined,
 }
 
-/** S3 on a disk and with files in memory. Its KMS has one key, and counts how often it is asked. */
+/** S3 with an in-memory disk and files. Its stub KMS has one key and counts its calls. */
 export const memoryS3 = () => {
   const [disk, files, random] = [memoryDisk(), memoryFiles(), seededRandom('s3')]
   const asked: string[] = []
@@ -67,7 +67,7 @@ export const memoryS3 = () => {
     if (E.isLeft(opened)) throw new Error(opened.left._tag)
     const { services, close, due } = opened.right
     const service = services[0]!
-    /** The answer, or the error's code. */
+    /** Returns the output, or the error code. */
     const ask = async (operation: string, input: Input, caller: Caller = owner): Promise<string | Input> => {
       const call: Call = { caller, requestId: 'test' }
       const row = service.rows[operation]

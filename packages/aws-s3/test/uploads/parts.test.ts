@@ -2,11 +2,11 @@ import type { CompletedPart, CreateMultipartUploadRequest, S3 } from '@aws-sdk/c
 import test from 'ava'
 import { shareLab } from '../support/s3-lab.ts'
 
-/** The expected answers are those that LocalStack's tests have recorded of AWS. */
+/** The expected values come from the AWS responses recorded in LocalStack's tests. */
 
 const shared = shareLab(test)
 const Key = 'file'
-/** Of `abc`. */
+/** The CRC32 of `abc`. */
 const CRC32 = 'NSRBwg=='
 const SHA256 = 'ungWv48Bz+pBQUDeXa4iI7ADYaOWF3qctBD/YfIAFa0='
 
@@ -23,7 +23,7 @@ const begin = async (s3: S3, Bucket: string, more: Partial<CreateMultipartUpload
 
 const setUp = async (...keys: ReadonlyArray<string>) => (await shared()).bucketWith(...keys)
 
-test('a copied part has both ends of its range, within its source', async (t) => {
+test('the range of a copied part must have a start and an end within the source', async (t) => {
   const { s3, Bucket } = await setUp()
   await s3.putObject({ Bucket, Key: 'source', Body: '0123456789' })
   const { upload } = await begin(s3, Bucket)
@@ -37,7 +37,7 @@ test('a copied part has both ends of its range, within its source', async (t) =>
   t.is((await s3.listParts(upload)).Parts?.[0]?.Size, 9)
 })
 
-test('a composite checksum needs that of each part, and is told by part', async (t) => {
+test('a composite checksum requires a checksum for each part, and GetObject returns it per part', async (t) => {
   const { s3, Bucket } = await setUp()
   const { completion } = await begin(s3, Bucket, { ChecksumAlgorithm: 'SHA256' })
   const whole = completion({ ChecksumSHA256: SHA256 })
@@ -55,7 +55,7 @@ test('a composite checksum needs that of each part, and is told by part', async 
   t.like(head, { ChecksumSHA256: SHA256, ChecksumType: 'COMPOSITE' })
 })
 
-test('a checksum of the full object is verified with its type', async (t) => {
+test('a full-object checksum is verified together with its checksum type', async (t) => {
   const { s3, Bucket } = await setUp()
   const full = { ChecksumType: 'FULL_OBJECT' } as const
   await t.throwsAsync(s3.createMultipartUpload({ Bucket, Key, ...full }), { name: 'InvalidRequest' })
@@ -72,7 +72,7 @@ test('a checksum of the full object is verified with its type', async (t) => {
   t.deepEqual(ObjectParts, { TotalPartsCount: 1 })
 })
 
-test('an upload without a checksum repeats that of a part, and does not keep it', async (t) => {
+test("an upload without a checksum algorithm echoes a part's checksum but does not store it", async (t) => {
   const { s3, Bucket } = await setUp()
   const { upload, part, completion } = await begin(s3, Bucket)
   t.like(part, { ChecksumCRC32: CRC32, ChecksumCRC64NVME: undefined })
