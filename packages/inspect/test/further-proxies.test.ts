@@ -31,7 +31,7 @@ const usesLog = (log: string, program: string): LogSource => {
 
 const TWO = [usesLog('key-uses', 'near'), usesLog('key-uses-2', 'far')]
 
-test('a story has the uses of every client proxy, and names one that does not answer', async (t) => {
+test('a key history includes the uses of every client proxy, and reports an unreachable proxy', async (t) => {
   const all = logs([...TWO, absentLog('key-uses-3', serviceAway)])
   const { lines, broken } = await countedLines(all, [], {}, () => ({ key: 'k', sinceMicros: 0 }))
   t.deepEqual(
@@ -41,7 +41,7 @@ test('a story has the uses of every client proxy, and names one that does not an
   t.regex(broken[0]?.message ?? '', /^The service client-proxy-3 does not answer/)
 })
 
-test('the log of each client proxy is verified and proved by itself', async (t) => {
+test('the log of each client proxy is verified and proved separately', async (t) => {
   t.deepEqual(Object.keys((await verifyRegion(logs(TWO))).verdicts), ['key-uses', 'key-uses-2'])
   const { log } = parseReference('key-uses-2/0') ?? {}
   const entries: string[] = []

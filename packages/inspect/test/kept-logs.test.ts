@@ -10,7 +10,7 @@ type Call = LocalClient<ControlMethods>['call']
 
 const noMac = (): Uint8Array => new Uint8Array(32)
 
-/** The controller's log with these payloads, as the product streams it. */
+/** The controller's log with these payloads, as an instance streams it. */
 const logOf = (payloads: ReadonlyArray<string>): ReadonlyArray<string> => {
   let head = emptyLog(HASHES, 'controller')
   return payloads.map((payload) => {
@@ -28,7 +28,7 @@ const serving = (shown: { log: ReadonlyArray<string>; asked: number[] }): Call =
     return E.right({ length: shown.log.length })
   }) as unknown as Call
 
-test('records are read once, and checked; a log with another past is read anew', async (t) => {
+test('records are read and checked once, and a log whose records changed is read again', async (t) => {
   const shown = { log: logOf(['a', 'b']), asked: [] as number[] }
   const kept = keptLogs(HASHES, serving(shown))
   const seen: string[] = []

@@ -26,7 +26,7 @@ const recordsOf = async (count: number): Promise<ReadonlyArray<string>> => {
   return records
 }
 
-/** Reads an HSM's log that had 3 records at the cut and has `now`. The HSM stops after it has streamed `stopsAfter` records. */
+/** Reads an HSM's log that had 3 records at the cut and has since grown to `now`. The HSM stops after streaming `stopsAfter` records. */
 const read = async ({ now = 5, stopsAfter = Infinity, length = undefined as number | undefined }) => {
   const records = await recordsOf(now)
   const call = async (method: string, { to }: { to?: number }, receive: (event: object) => void) => {
@@ -42,11 +42,11 @@ const read = async ({ now = 5, stopsAfter = Infinity, length = undefined as numb
   return answer !== undefined && E.isLeft(answer) ? answer.left.code : payloads
 }
 
-test('a reading ends at the cut although the log has grown', async (t) => {
+test('a read stops at the cut although the log has grown', async (t) => {
   t.deepEqual(await read({}), [0, 1, 2])
 })
 
-test('a reading with a length goes beyond the cut', async (t) => {
+test('a read with an explicit length continues beyond the cut', async (t) => {
   t.deepEqual(await read({ length: 4 }), [0, 1, 2, 3])
   t.deepEqual(await read({ length: Infinity }), [0, 1, 2, 3, 4])
 })
@@ -55,6 +55,6 @@ test('a log that is shorter than at the cut is damaged', async (t) => {
   t.is(await read({ now: 2 }), 'LogDamaged')
 })
 
-test('the log of an HSM that stops during the reading is continued from its disk', async (t) => {
+test('if an HSM stops during a read, the rest of its log is read from its disk', async (t) => {
   t.deepEqual(await read({ stopsAfter: 2 }), [0, 1, 2])
 })

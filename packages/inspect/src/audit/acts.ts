@@ -1,17 +1,17 @@
 import type { HsmId } from '@hsmlab/domain'
 import type { AuditOpcode, AuditRecord, ChainedAuditRecord } from '@hsmlab/domain/hsm'
 
-/** An audit record, and who was behind it. */
+/** An audit record with the user who caused it. */
 export type AuditAct = Readonly<{
   record: AuditRecord
-  /** Who was logged in on the session, or tried to. */
+  /** The user who was logged in on the session, or who tried to log in. */
   by?: string
-  /** Whose account it was about, where that is another matter. */
+  /** The user whose account was affected, for operations on accounts. */
   about?: string
 }>
 
 const ENDS: ReadonlyArray<AuditOpcode> = ['CN_LOGOUT', 'CN_APP_FINALIZE', 'CN_CLOSE_SESSION']
-/** The user in these records is the one who acts. */
+/** In these records, the named user is the acting user. */
 const OWN: ReadonlyArray<AuditOpcode> = [
   'CN_LOGIN',
   ...ENDS,
@@ -22,8 +22,8 @@ const OWN: ReadonlyArray<AuditOpcode> = [
 ]
 
 /**
- * Finds who was behind each record of one HSM, in the order of its log. Records of keys name a session only: its login says
- * whose it was. A restart ends all sessions.
+ * Finds the acting user of each record of one HSM, in log order. Key records contain only a session, so the user comes from that session's
+ * login. A restart closes all sessions.
  */
 const actsOfHsm = (records: ReadonlyArray<AuditRecord>): ReadonlyArray<AuditAct> => {
   const users = new Map<number, string>()
@@ -44,7 +44,7 @@ const actsOfHsm = (records: ReadonlyArray<AuditRecord>): ReadonlyArray<AuditAct>
   })
 }
 
-/** All records in the order of time, each with the people behind it. */
+/** All records in chronological order, each with its acting user. */
 export const auditActs = (chained: ReadonlyArray<ChainedAuditRecord>): ReadonlyArray<AuditAct> => {
   const logs = new Map<HsmId, AuditRecord[]>()
   for (const { record } of chained) {

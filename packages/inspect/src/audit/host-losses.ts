@@ -6,7 +6,7 @@ import { withProduct } from '../logs/with-logs.ts'
 import type { AsyncResult } from '../problem.ts'
 import { departuresIn } from '../replay/departures.ts'
 
-/** The data that was lost with hosts: from the running operator, otherwise from its data folder. */
+/** Lists the data that was lost with hosts. Queries the operator if it is running, and reads its data folder otherwise. */
 export const hostLossesOf = (product: ProductAddress): AsyncResult<ReadonlyArray<HostLoss>> =>
   withProduct(
     product,
@@ -17,7 +17,7 @@ export const hostLossesOf = (product: ProductAddress): AsyncResult<ReadonlyArray
     readHostLosses,
   )
 
-/** Whether nothing is lost for good. The HSMs give a new audit sink all records back, unless an HSM had left its cluster before. */
+/** Whether all lost data was recovered. The HSMs resend all records to a new audit sink, unless an HSM had already left its cluster. */
 export const areRecovered = async (logs: Logs, losses: ReadonlyArray<HostLoss>): Promise<boolean> => {
   if (losses.length === 0) return true
   const departures = [...(await departuresIn(logs)).values()]

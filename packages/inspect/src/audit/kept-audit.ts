@@ -11,13 +11,13 @@ import { type KeptAudit, storedAudit } from './stored-audit.ts'
 /** Selects the records of one HSM or of all, from a sequence number on. */
 export type AuditSelection = Readonly<{ hsmId?: HsmId; from?: number }>
 
-/** While the operator answers, what is away is the audit sink. */
+/** If the operator itself responds, the unreachable service must be the audit sink. */
 export const namingSink = async <A>(control: ControlClient, answer: E.Either<Problem, A>): AsyncResult<A> =>
   E.isLeft(answer) && isAway(answer.left) && E.isRight(await control.call('env', {}))
     ? E.left(serviceAway('audit-sink', 'the audit log'))
     : answer
 
-/** Asks the running product for the records that it has now. Those of each HSM are in the order of its log. */
+/** Fetches the current records from the running instance. The records of each HSM are in log order. */
 export const collectAudit = async (
   control: ControlClient,
   selection: AuditSelection,
@@ -39,6 +39,6 @@ const runningAudit = async (control: ControlClient): AsyncResult<KeptAudit> => {
   return E.right({ records: records.right, heads, forked, repairs: repairs.right.repairs })
 }
 
-/** The whole audit log: from the running product, otherwise from the disk. */
+/** Reads the whole audit log from the running instance, or from disk if the instance is stopped. */
 export const keptAudit = (product: ProductAddress): AsyncResult<KeptAudit> =>
   withProduct(product, async (control) => namingSink(control, await runningAudit(control)), storedAudit)

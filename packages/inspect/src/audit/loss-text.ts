@@ -13,7 +13,7 @@ import {
 
 const timeOf = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
 
-/** What CloudTrail has lost, when that was noticed, and why. */
+/** Describes a loss of CloudTrail events, with its cause and the time when it was detected. */
 export const callLossText = ({ atMicros, why, batches, fromMicros, toMicros, keptIn }: CallLoss): string => {
   const period =
     fromMicros === 0 ? `before ${timeOf(toMicros)}` : `between ${timeOf(fromMicros)} and ${timeOf(toMicros)}`
@@ -40,7 +40,7 @@ const LOSS_UNKNOWN = 'The total loss is unknown: without an intact head file, th
 
 const records = (count: number): string => (count === 1 ? '1 record' : `${count} records`)
 
-/** What a repair costs. */
+/** Describes the data that a repair discards. */
 export const repairLossText = (repair: Omit<LogRepair, 'atMicros' | 'keptIn'>): string => {
   const { isReset, lost, dropped, isLossUnknown = false, isStateKept = false } = repair
   const atLeast = isLossUnknown ? 'at least ' : ''
@@ -76,11 +76,11 @@ export const hostLossText = ({ atMicros, service, kind, missing, lastSeenMicros,
   }
 }
 
-/** Its log is damaged, so the clusters are not known. */
+/** The controller stops when its log is damaged. The clusters are then unknown. */
 export const isControllerStopped = ({ logProblems = [] }: ProductStatus): boolean =>
   logProblems.some(({ log, kind }) => log === 'controller' && kind === 'damaged')
 
-/** One full disk is told once. */
+/** A full disk is reported only once, even if it affects several logs. */
 const problemTexts = (problems: ReadonlyArray<LogProblem>): ReadonlyArray<string> => {
   const full = problems.filter(({ kind }) => kind === 'disk-full').map(({ log }) => log)
   const disk = `The disk is full. These logs cannot be written: ${full.join(', ')}.\n  Reads go on. Make room on the disk, or delete objects, volumes or databases.`
@@ -90,7 +90,7 @@ const problemTexts = (problems: ReadonlyArray<LogProblem>): ReadonlyArray<string
   ]
 }
 
-/** A paragraph for each problem of a log, and each loss and repair of the history, for `up` and `status`. */
+/** One paragraph for each log problem, data loss and repair. `up` and `status` print them. */
 export const lossTexts = ({
   auditLost = [],
   auditRepairs = [],

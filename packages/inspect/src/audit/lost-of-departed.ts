@@ -7,8 +7,8 @@ import { departuresIn } from '../replay/departures.ts'
 import type { KeptAudit } from './stored-audit.ts'
 
 /**
- * Records that a repair of the audit log has cut off from HSMs that had left before it, and so could not be asked again. Where all
- * of an HSM's records and signatures are gone, only its own log on the disk still tells that there were any.
+ * Finds the records that an audit log repair removed for HSMs that had already left their cluster and could not resend them. If all records
+ * and signatures of an HSM are gone, its own event log on disk is the only evidence that they existed.
  */
 export const lostOfDeparted = async (logs: Logs, { records, repairs }: KeptAudit): Promise<ReadonlyArray<AuditGap>> => {
   const repairedAt = repairs.at(-1)?.atMicros

@@ -12,22 +12,22 @@ import { type AllUses, allUsesIn } from '../key-history/all-uses.ts'
 import { type AuditAct, auditActs } from './acts.ts'
 import { keptAudit } from './kept-audit.ts'
 
-/** What HSMs recorded in a period, and how keys were used in it. Its ends are microseconds of the Region's time. */
+/** The audit records and key uses of a period. The bounds are in microseconds of the Region's time. */
 export type AuditPeriod = Readonly<{
   fromMicros: number
-  /** Excluded. */
+  /** Exclusive. */
   toMicros: number
   acts: ReadonlyArray<AuditAct>
   uses: AllUses
-  /** The last label of a key, by an HSM that had it and its handle. Audit records have no labels. */
+  /** Looks up the last label of a key by HSM and handle. Audit records contain no labels. */
   labels: (hsmId: string, handle: number) => string | undefined
-  /** How complete each HSM's whole log is, and its newest checkpoint. */
+  /** The completeness of each HSM's whole log, and its newest checkpoint. */
   logs: Checkpoints['logs']
-  /** Where the product keeps these logs, on its own host. */
+  /** The folder of these logs on the instance's host. */
   folder: string
 }>
 
-/** Reads a period; without ends, from the first record until now. It signs a checkpoint of each HSM's log. */
+/** Reads a period, by default from the first record until now. Also signs a checkpoint of each HSM's log. */
 export const auditPeriod = async (
   product: ProductAddress,
   period: Period,

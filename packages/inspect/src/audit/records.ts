@@ -28,7 +28,7 @@ const periodTest = async (
   })
 }
 
-/** The audit records of a data folder in the order of time, whether the product runs or not. */
+/** The audit records of a data folder in chronological order. The instance may be running or stopped. */
 export const auditRecords = async (
   product: ProductAddress,
   selection: AuditSelection = {},
@@ -44,12 +44,12 @@ export const auditRecords = async (
 }
 
 export type AuditFollower = Readonly<{
-  /** How many of the newest records to begin with. */
+  /** The number of existing records to deliver first. */
   newest: number
-  /** Of which time they are. */
+  /** Limits the records to this period. */
   period?: Period
   see: (record: ChainedAuditRecord) => void
-  /** Is called once, before new records are waited for. Calling `stop` ends the following. */
+  /** Called once, before waiting for new records. Call `stop` to stop following. */
   onFollowing: (stop: () => void) => void
 }>
 
@@ -74,14 +74,12 @@ const followFrom = async (
       see(chained)
     }
   })
-  // Following ends when the product ends, or when `stop` closes the connection.
+  // The connection closes when the instance exits or when `stop` is called. Neither is an error.
   if (E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.connectionClosed) return namingSink(control, answer)
   return E.right(undefined)
 }
 
-/**
- * Passes on the newest records of the running product, then each new one, until `stop` is called or the product ends.
- */
+/** Streams the newest records of the running instance and then each new record, until `stop` is called or the instance exits. */
 export const followAudit = async (
   product: ProductAddress,
   selection: AuditSelection,

@@ -32,7 +32,7 @@ const HINT = 'Start hsmlab with: hsmlab up. It keeps the intact records, and get
 
 const problem = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
 
-/** Adds the records that follow a gap, unless the audit log has taken in a longer part of the HSM's log since. */
+/** Adds the records that follow a gap, unless the audit log has since received a longer section of the HSM's log. */
 const withKept = (
   records: ReadonlyArray<ChainedAuditRecord>,
   kept: ReadonlyArray<ChainedAuditRecord>,
@@ -43,7 +43,7 @@ const withKept = (
   return [...records, ...behindGaps.sort((a, b) => a.record.sequence - b.record.sequence)]
 }
 
-/** The audit log in a data folder, read from the disk. Reading changes nothing. */
+/** Reads the audit log of a data folder from disk, without modifying it. */
 export const storedAudit = async (dataDirectory: string): AsyncResult<KeptAudit> => {
   const paths = instancePaths(dataDirectory)
   if ((await servicesElsewhere(dataDirectory)).includes('audit-sink')) {

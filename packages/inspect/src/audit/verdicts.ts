@@ -31,8 +31,8 @@ const isSigned = ({ head, identityKey, signature }: SignedAuditHead): boolean =>
 }
 
 /**
- * Checks a part of one HSM's records, in the order of their numbers, against each other and the heads that reach into it. Use it for logs too
- * long to have in memory: give the last record of one part again with the next.
+ * Checks a batch of one HSM's records, in sequence order, against each other and against the heads that cover them. Use this for logs that
+ * do not fit in memory: repeat the last record of each batch at the start of the next.
  */
 export const verifyAuditBatch = (
   hsmId: HsmId,
@@ -42,7 +42,7 @@ export const verifyAuditBatch = (
   const [first, last] = [batch[0]?.record.sequence ?? 0, batch.at(-1)?.record.sequence ?? -1]
   const own = heads.filter(({ head }) => head.hsmId === hsmId && head.length > first && head.length <= last + 1)
   const signed = own.filter(isSigned).map(({ head }) => head)
-  // What comes before the part is not missing.
+  // Records before this batch do not count as missing.
   const isBefore = (finding: AuditFinding): boolean =>
     finding._tag === 'RecordsRemoved' && finding.from === 0 && first > 0
   return {
@@ -51,7 +51,7 @@ export const verifyAuditBatch = (
   }
 }
 
-/** Checks each HSM's records against its heads. An HSM whose records are all missing is known by its heads. */
+/** Checks each HSM's records against its heads. An HSM whose records are all missing is still detected through its heads. */
 export const auditVerdicts = ({ records, heads, forked }: Omit<KeptAudit, 'repairs'>): ReadonlyArray<AuditVerdict> => {
   const hsmIds = new Set([...records.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
   return [...hsmIds].sort().map((hsmId) => {

@@ -15,10 +15,10 @@ import { foldLog } from '../replay/fold.ts'
 type Holder = ObjectHolder | BlockHolder
 export type FilesVerdict = FilesChecked<Holder>
 
-/** Told how many files of a service are checked. */
+/** Receives the number of a service's files that have been checked. */
 export type OnFilesProgress = (what: string, done: number, total: number) => void
 
-/** The files that a log names now; `undefined`: the log cannot be read, which its own verdict says. */
+/** The files that a log currently refers to. `undefined` if the log is unreadable, which the log's own verdict reports. */
 const filesNamedBy = async (
   dataDirectory: string,
   source: LogSource,
@@ -36,7 +36,7 @@ const filesNamedBy = async (
   return E.isLeft(ebs) ? undefined : blockFilesIn({ ...env, files, random: systemRandom }, ebs.right.state)
 }
 
-/** Reads every file in a data folder that the log of S3 or of EBS names. */
+/** Reads every file in a data folder that the S3 log or the EBS log refers to. */
 export const verifyStoredFiles = async (
   dataDirectory: string,
   source: LogSource,
@@ -51,7 +51,7 @@ export const verifyStoredFiles = async (
   })
 }
 
-/** Has the running region do the same. `undefined`: the log is damaged, which its own verdict says. */
+/** Lets the running region verify its files. `undefined` if the log is damaged, which the log's own verdict reports. */
 export const verifyServedFiles = async (
   control: ControlClient,
   log: string,

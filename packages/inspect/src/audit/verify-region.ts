@@ -27,7 +27,10 @@ export type LogVerdict = Readonly<{
   losses?: ReadonlyArray<CallLoss>
 }>
 
-/** Data folders of earlier versions lack some of these logs. The controller's is named only when it is damaged or cannot be read. Further client proxies add `key-uses-2` and so on. */
+/**
+ * Data folders of earlier versions lack some of these logs. The controller's log is listed only if it is damaged or unreadable. Additional
+ * client proxies add `key-uses-2` and so on.
+ */
 export type RegionVerdicts = Readonly<
   Partial<Record<ListedService['name'] | typeof EVENTS_LOG | typeof KEY_USES_LOG | 'controller', LogVerdict>>
 >
@@ -54,7 +57,7 @@ const verifyUses = async (source: LogSource): Promise<LogVerdict> => {
   return losses.length === 0 ? { records } : { records, damage: losses.map(usesLossText).join('\n') }
 }
 
-/** The log of trails knows how long the log of events has been, and what that has lost. */
+/** The log of trails records the length that the event log has reached, and the event log's losses. */
 const verifyEvents = async (events: LogSource, state: TrailState | undefined): Promise<LogVerdict> => {
   let lost = 0
   const verdict = await verifyLog(events, (payload) => void (lost += Number(isLostBatch(payload))))
@@ -62,7 +65,7 @@ const verifyEvents = async (events: LogSource, state: TrailState | undefined): P
   const { losses } = state
   const known = historyLengthKnown(state)
   const isShort = verdict.records < known && verdict.unread === undefined
-  // hsmlab 0.2.0 left no record of a repair but the empty batches.
+  // In hsmlab 0.2.0, empty batches were the only trace of a repair.
   const unrecorded = lost > 0 && losses.length === 0
   return {
     ...(unrecorded && { damage: `An earlier repair has lost ${lost} of its records.` }),
@@ -72,7 +75,10 @@ const verifyEvents = async (events: LogSource, state: TrailState | undefined): P
   }
 }
 
-/** Reads the region's logs, and those of key uses. Their hash chains and MACs are checked on the way. `logRepairs`: what `hsmlab repair` has replaced. */
+/**
+ * Reads the region's logs and the key use logs, and checks their hash chains and MACs. `logRepairs` lists the logs that `hsmlab repair` has
+ * replaced.
+ */
 export const verifyRegion = async (
   logs: Logs,
 ): Promise<Readonly<{ verdicts: RegionVerdicts; logRepairs: ReadonlyArray<LogRepair> }>> => {

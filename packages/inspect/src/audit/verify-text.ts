@@ -29,7 +29,7 @@ const logText = (
   return unread === undefined ? `${log}  ${records} records: ${state}` : `${log}  NOT CHECKED: ${unread}`
 }
 
-/** `--json` has all of them. */
+/** The `--json` output lists all defects. */
 const DEFECTS_LISTED_MAX = 100
 
 const holderText = (defect: FileDefect): string => {
@@ -38,7 +38,7 @@ const holderText = (defect: FileDefect): string => {
     return `volume ${defect.volumeId}, ${defect.block === undefined ? 'its data key' : `block ${defect.block}`}`
   const { bucket, key, versionId, uploadId } = defect
   const which = uploadId === undefined ? versionId && `version ${versionId}` : `upload ${uploadId}`
-  // Keys may have control characters.
+  // Object keys may contain control characters.
   return [`bucket ${bucket}`, `key ${JSON.stringify(key)}`, ...(which === undefined ? [] : [which])].join(', ')
 }
 

@@ -12,8 +12,8 @@ import { type FilesVerdict, type OnFilesProgress, verifyServedFiles, verifyStore
 import { type RegionVerdicts, verifyRegion } from './verify-region.ts'
 
 /**
- * `sound`: nothing is missing, altered or forged on any HSM, in the logs of the region or in their files, and no history was ever
- * lost. `repairs`: when the audit log was damaged and rebuilt. `auditLost`: what HSMs could not give back after that.
+ * `sound` is true if nothing is missing, altered or forged on any HSM, in the region's logs or in their files, and no history was ever
+ * lost. `repairs` lists when the audit log was damaged and rebuilt. `auditLost` lists the records that HSMs could not resend afterwards.
  */
 export type AuditReport = RegionVerdicts &
   Readonly<{
@@ -21,13 +21,13 @@ export type AuditReport = RegionVerdicts &
     hsms: ReadonlyArray<AuditVerdict>
     repairs: ReadonlyArray<AuditRepair>
     auditLost: ReadonlyArray<AuditGap>
-    /** Logs that `hsmlab repair` has replaced; left out where there are none. */
+    /** Logs that `hsmlab repair` has replaced. Omitted if there are none. */
     logRepairs?: ReadonlyArray<LogRepair>
-    /** Data that was lost with hosts; left out where there is none. */
+    /** Data that was lost with hosts. Omitted if there is none. */
     hostLosses?: ReadonlyArray<HostLoss>
-    /** Logs whose services are out of reach. With any of them, the report is not sound. */
+    /** Logs whose services are unreachable. If there are any, `sound` is false. */
     unreached?: ReadonlyArray<BrokenLog>
-    /** Services that do not answer, and whose logs were checked in the data folder. */
+    /** Unreachable services whose logs were checked in the data folder instead. */
     readFromFolder?: ReadonlyArray<string>
     objects?: FilesVerdict | undefined
     blocks?: FilesVerdict | undefined

@@ -1,10 +1,10 @@
 import { type FieldValue, type Item, ITEM_KINDS } from './item.ts'
 import { readPolicy, type StatementChange, statementChanges } from './policy-diff.ts'
 
-/** `from` is missing where there was no value, and `to` where there is none. A changed `password` has neither. */
+/** `from` is missing if the field was added, and `to` if it was removed. A changed `password` has neither. */
 export type FieldChange = Readonly<{ name: string; from?: FieldValue; to?: FieldValue }>
 
-/** What was added has all its fields with `to`, and what was removed with `from`. `statements`: of its policy. */
+/** An added item lists all its fields with `to`, and a removed item with `from`. `statements` lists the changes to its policy. */
 export type Change = Pick<Item, 'kind' | 'id' | 'within' | 'name'> &
   Readonly<{
     change: 'added' | 'removed' | 'changed'
@@ -19,7 +19,7 @@ const fieldChanges = (before: Item['fields'], after: Item['fields']): ReadonlyAr
     return [{ name, ...(from !== undefined && { from }), ...(to !== undefined && { to }) }]
   })
 
-/** A new HSM brings only copies of verifiers that were there. */
+/** A new HSM only has copies of existing verifiers, which is not a password change. */
 const hasNewPassword = ({ verifiers: known = [] }: Item, { verifiers = [] }: Item): boolean =>
   verifiers.some((verifier) => !known.includes(verifier))
 
@@ -46,7 +46,7 @@ const identityOf = ({ kind, within = '', id }: Pick<Item, 'kind' | 'within' | 'i
 const inOrder = (a: Change, b: Change): number =>
   ITEM_KINDS.indexOf(a.kind) - ITEM_KINDS.indexOf(b.kind) || (identityOf(a) < identityOf(b) ? -1 : 1)
 
-/** What differs between two moments, in the order of `ITEM_KINDS`. */
+/** The changes between two moments, in the order of `ITEM_KINDS`. */
 export const changesBetween = (before: ReadonlyArray<Item>, after: ReadonlyArray<Item>): ReadonlyArray<Change> => {
   const left = new Map(before.map((item) => [identityOf(item), item]))
   const present = after.flatMap((item) => {

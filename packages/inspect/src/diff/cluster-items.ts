@@ -12,7 +12,7 @@ import { hsmAlgorithm } from '../inventory/algorithms.ts'
 import { handleText, hexOf, labelText } from '../keys/hsm-key.ts'
 import { type FieldValue, type Item, tagFields } from './item.ts'
 
-/** HSMs do not synchronize users and settings. CloudHSM CLI has this word for what they disagree on. */
+/** HSMs do not synchronize users and settings. Values that differ are reported as `inconsistent`, as in CloudHSM CLI. */
 const agreed = <A>(all: ReadonlyArray<A>, read: (each: A) => FieldValue): FieldValue | undefined => {
   const [first, ...others] = all.map(read)
   return others.every((other) => JSON.stringify(other) === JSON.stringify(first)) ? first : 'inconsistent'
@@ -59,7 +59,7 @@ const isNewer = (one: KeyRecord, other: KeyRecord): boolean =>
     ? (latestStamp(one) ?? '') > (latestStamp(other) ?? '')
     : one.generation > other.generation
 
-/** The newest copy of each key counts, and so does a deletion that some HSM has missed: synchronization ends there. */
+/** Uses the newest copy of each key, and applies a deletion even if some HSM missed it. Synchronization converges on that state. */
 const keyItems = (within: string, hsms: ReadonlyArray<HsmState>): ReadonlyArray<Item> => {
   const newest = new Map<number, KeyRecord>()
   for (const { keys } of hsms) {
@@ -90,13 +90,13 @@ const clusterItem = (cluster: Cluster, hsms: ReadonlyArray<HsmState>): Item => (
   },
 })
 
-/** An HSM that is being made, or has lost its keys, does not speak for its cluster. */
+/** Excludes HSMs that are still being created or have lost their keys. */
 const membersOf = (cluster: Cluster, states: ReadonlyMap<string, HsmState>): ReadonlyArray<HsmState> =>
   hsmsOf(cluster)
     .flatMap(({ hsmId, state }) => (state === 'ACTIVE' || state === 'DEGRADED' ? (states.get(hsmId) ?? []) : []))
     .filter(({ phase }) => phase !== 'BLANK' && phase !== 'ZEROIZED')
 
-/** Clusters with their HSMs, users and keys. `states`: of the HSMs, by their ids. */
+/** Clusters with their HSMs, users and keys. `states` maps HSM ids to their states. */
 export const clusterItems = (plane: ControlPlane, states: ReadonlyMap<string, HsmState>): ReadonlyArray<Item> =>
   allClusters(plane).flatMap((cluster) => {
     const { clusterId: within } = cluster

@@ -21,7 +21,7 @@ import { clusterItems } from './cluster-items.ts'
 import type { Item } from './item.ts'
 import { bucketItems, kmsItems } from './region-items.ts'
 
-/** The moments are microseconds of the Region's time. What a `broken` log holds is not compared. */
+/** The times are in microseconds of the Region's time. The contents of a `broken` log are not compared. */
 export type Diff = Readonly<{
   fromMicros: number
   toMicros: number
@@ -29,7 +29,7 @@ export type Diff = Readonly<{
   broken: ReadonlyArray<BrokenLog>
 }>
 
-/** `micros`: the Region's time there. */
+/** A point in history at which a replay stops. `micros` is the Region's time at that point. */
 type Stop = Readonly<{ micros: number; endOf: (source: LogSource) => FoldEnd }>
 
 const stopAt = async (logs: Logs, place: Place | undefined): AsyncResult<Stop> => {
@@ -38,7 +38,7 @@ const stopAt = async (logs: Logs, place: Place | undefined): AsyncResult<Stop> =
   return E.isLeft(moment) ? moment : E.right({ micros: moment.right.regionMicros, endOf: endAt(place, moment.right) })
 }
 
-/** The states of a log at two stops, from one reading. */
+/** Computes the states of a log at two stops in a single pass. */
 const foldTwice = async <State, Event>(
   fold: StateFold<State, Event>,
   source: LogSource,
@@ -100,8 +100,8 @@ const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined
 }
 
 /**
- * What differs between two places in the history of a data folder. `undefined` is the present. The product may be running or
- * stopped. Fails if `from` is later than `to`.
+ * Compares two points in the history of a data folder. `undefined` means now. The instance may be running or stopped. Fails if `from` is
+ * later than `to`.
  */
 export const replayDiff = (
   product: ProductAddress,

@@ -3,18 +3,18 @@ export type ItemKind = (typeof ITEM_KINDS)[number]
 
 export type FieldValue = string | number | boolean | ReadonlyArray<string>
 
-/** Something that exists at one moment, with all that is compared. */
+/** A resource at one moment, with all fields that are compared. */
 export type Item = Readonly<{
   kind: ItemKind
   id: string
-  /** What holds it: the cluster of an HSM, a user or a key, or the KMS key of a grant. */
+  /** The parent resource: the cluster of an HSM, a user or a key, or the KMS key of a grant. */
   within?: string
-  /** What people know it by: a label, or aliases. */
+  /** The display name: a label or aliases. */
   name?: string | undefined
   fields: Readonly<Record<string, FieldValue | undefined>>
   /** The JSON text of a key's or a bucket's policy. */
   policy?: string | undefined
-  /** What the HSMs keep of a user's password. It is compared, and never shown. */
+  /** The verifiers of a user's password on the HSMs. They are compared but never printed. */
   verifiers?: ReadonlyArray<string>
 }>
 

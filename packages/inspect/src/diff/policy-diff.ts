@@ -2,7 +2,7 @@ import { isObject, parseJson } from '@hsmlab/event-sourcing'
 
 type Members = Readonly<Record<string, unknown>>
 
-/** A statement that came, went, or changed under its `sid`. `members` names what differs in a changed one, such as `Action`. */
+/** A statement that was added, removed, or changed under the same `sid`. `members` lists the changed members, such as `Action`. */
 export type StatementChange = Readonly<{
   change: 'added' | 'removed' | 'changed'
   sid?: string
@@ -23,7 +23,7 @@ export const readPolicy = (text: string | undefined): Policy => {
   }
 }
 
-/** The same text for values that mean the same: the order of members and of lists does not count, nor brackets around one value. */
+/** A canonical text for comparing values. It ignores the order of members and list items, and brackets around a single value. */
 const meaningOf = (value: unknown): string => {
   if (Array.isArray(value)) return [...new Set(value.map(meaningOf))].sort().join(',')
   if (!isObject(value)) return JSON.stringify(String(value))
@@ -44,7 +44,7 @@ const changed = (from: Members, to: Members): StatementChange => {
   return { change: 'changed', ...sidOf(to), members, from, to }
 }
 
-/** Statements are paired by their `Sid`. One without it that changes is removed and added. */
+/** Statements are paired by their `Sid`. A changed statement without a `Sid` is reported as removed and added. */
 export const statementChanges = (before: Policy, after: Policy): ReadonlyArray<StatementChange> => {
   const gone = new Set(onlyIn(before.statements, after.statements))
   const bySid = new Map([...gone].map((statement) => [sidOf(statement).sid, statement]))

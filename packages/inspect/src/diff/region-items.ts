@@ -69,7 +69,7 @@ export const kmsItems = (state: KmsState): ReadonlyArray<Item> => {
 
 const dashed = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
 
-/** Buckets with their policies. Their other settings are JSON, as S3's API has them. */
+/** Buckets with their policies. Their other settings are JSON, in the format of the S3 API. */
 export const bucketItems = ({ buckets }: S3State): ReadonlyArray<Item> =>
   [...buckets.values()].map(({ name, owner, region, settings: { policy, ...settings } }) => ({
     kind: 'bucket',

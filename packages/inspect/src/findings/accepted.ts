@@ -5,7 +5,7 @@ import { type FileProblem, oddCharacterIn, readText } from '@hsmlab/user-files'
 import type { Acceptance, Finding, FindingsReport } from './finding.ts'
 import { RULE_NAMES, RULES } from './rules.ts'
 
-/** Ids are often pasted from a list or from JSON: with a dash before them, in quotes, or with a comma behind them. */
+/** Ids are often pasted from a list or from JSON, so a leading dash, quotes and a trailing comma are allowed. */
 const ENTRY = /^(?:[-*]\s+)?(?:"(.*)"|'(.*)'|`(.*)`|(.*?)),?$/su
 
 const acceptanceOf = (text: string, index: number): Acceptance => {
@@ -21,15 +21,15 @@ const problemsOf = ({ line, pattern }: Acceptance): ReadonlyArray<FileProblem> =
   const [odd, near] = [oddCharacterIn(rule), closest(rule.toLowerCase().slice(0, 64), RULE_NAMES)]
   const hint =
     near === undefined ? 'a line is RULE, RULE/NAME or an id, and # begins a comment' : `did you mean ${near}?`
-  // The line is not repeated: a file that was named by mistake may hold secrets.
+  // The error does not quote the line, because a file that was passed by mistake may contain secrets.
   return [
     { line, message: `this line begins with no rule${odd === undefined ? '' : ` (it has a ${odd.name})`}: ${hint}` },
   ]
 }
 
 /**
- * Reads a file of accepted findings. A line is a rule, a finding's id, or `RULE/NAME`; `*` and `?` are wildcards after the
- * rule. A comment after `#` gives the reason. Left: every line that names no rule, or why the file is no text.
+ * Reads a file of accepted findings. A line is a rule, a finding's id, or `RULE/NAME`; `*` and `?` are wildcards after the rule. A comment
+ * after `#` gives the reason. Fails with every line that names no rule, or if the file is not text.
  */
 export const readAccepted = (bytes: Uint8Array): E.Either<ReadonlyArray<FileProblem>, ReadonlyArray<Acceptance>> => {
   const text = readText(bytes)
@@ -44,7 +44,7 @@ export const readAccepted = (bytes: Uint8Array): E.Either<ReadonlyArray<FileProb
 
 const isWild = ({ pattern }: Acceptance): boolean => /[*?]/.test(pattern)
 
-/** Separates the findings that `entries` accept, and finds the entries that accept none. */
+/** Separates the findings that `entries` accept, and lists the entries that match no finding. */
 export const withAccepted = (
   all: ReadonlyArray<Finding>,
   entries: ReadonlyArray<Acceptance>,

@@ -8,7 +8,7 @@ const RULE_OF: Readonly<Record<AlarmDefect['kind'], RuleName>> = {
   'no-data': 'alarm-without-data',
 }
 
-/** One finding for each kind of flaw that an alarm has. */
+/** One finding for each kind of defect in an alarm. */
 export const alarmFindings = (alarm: Alarm, defects: ReadonlyArray<AlarmDefect>): ReadonlyArray<Finding> => {
   const { arn, settings, putAt } = alarm
   return [...new Set(defects.map(({ kind }) => kind))].map((kind) => {

@@ -26,7 +26,7 @@ const settingsOf = async (file: string, tool: ClientTool): Promise<ClientSetting
   }
 }
 
-/** What the settings of all clients in a data folder's `etc/` say. */
+/** Reads the settings of all clients in a data folder's `etc/`. */
 export const clientSettingsIn = async (dataDirectory: string): Promise<ClientSettings> => {
   const read = await Promise.all(TOOLS.map((tool) => settingsOf(clientConfigurationPath(dataDirectory, tool), tool)))
   const all = read.flatMap((each) => each ?? [])

@@ -17,7 +17,7 @@ const userSubject = ({ clusterId }: ClusterFacts, username: string): Subject => 
   clusterId,
 })
 
-/** The HSM's last record about the user. A user of its backup has the record of the restore. */
+/** The HSM's last record about the user. For a user restored from a backup, this is the record of the restore. */
 const userEvidence = (hsm: HsmFacts, username: string, text: string): Evidence =>
   evidenceOf(hsm.userRecords.get(username) ?? hsm.began, text)
 
@@ -86,7 +86,7 @@ const quorumFix = (cluster: ClusterFacts): Remediation => {
   const lines = [line('user'), ...(quorum.approvals < 2 ? [line('quorum')] : [])]
   if (signers.length >= 2)
     return approvedFix(cluster, anyAdmin(cluster), 'Ask for the approval of two admins.', lines, quorum)
-  // A quorum that too few admins can sign would end all management of users.
+  // If too few admins could sign for the quorum, users could no longer be managed at all.
   const login: Login = { ...anyAdmin(cluster), hasMfa: true }
   const text = 'First give two admins MFA, which registers their keys for approvals. Then ask for the approval of both.'
   return cloudhsmFix(cluster, login, text, lines)
@@ -136,7 +136,7 @@ const DIFFERENCES: ReadonlyArray<readonly [string, (user: UserFacts) => unknown]
   ['key for approvals', ({ signingKey }) => signingKey],
 ]
 
-/** "Keep HSM users in sync": a command that missed an HSM is repeated. */
+/** The fix repeats the command that missed an HSM ("Keep HSM users in sync"). */
 const consistencyFix = (cluster: ClusterFacts, username: string, accounts: ReadonlyArray<UserFacts>): Remediation => {
   const roles = [...new Set(accounts.toSorted((a, b) => b.changedAt - a.changedAt).map(({ role }) => role))]
   const [role = 'crypto-user'] = roles

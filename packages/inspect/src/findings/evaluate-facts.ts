@@ -9,7 +9,7 @@ import { RULE_NAMES, SEVERITIES } from './rules.ts'
 import { countText, listText, secondText } from './texts.ts'
 
 export type EvaluationOptions = Readonly<{
-  /** The crypto users that may own trusted keys. Without names, each one may as whom no application has used a key. */
+  /** The crypto users that may own trusted keys. By default, these are all users under which no application has used a key. */
   keyManagers?: ReadonlyArray<string> | undefined
   accepted?: ReadonlyArray<Acceptance> | undefined
   waivedChecks?: ReadonlyArray<WaivedCheck> | undefined

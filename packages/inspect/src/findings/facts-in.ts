@@ -14,7 +14,7 @@ import { hsmKeyFactsIn, hsmUsesIn } from './hsm-key-facts.ts'
 import { hsmUsers } from './hsm-users.ts'
 import { kmsFactsIn } from './kms-facts.ts'
 
-/** `at`: the moment that is asked about; without it, now. */
+/** `at` is the point in history to evaluate. The default is now. */
 export type FactsOptions = Readonly<{ at?: Place | undefined; progress?: Progress | undefined }>
 
 const livingClusters = async ({ sources }: Logs, end: Moment | undefined): AsyncResult<ReadonlyArray<Cluster>> => {
@@ -41,8 +41,8 @@ const alarmsIn = async (
 }
 
 /**
- * Reads what the rules and the inventory need. Its cost is linear in the logs. Fails if the controller's log cannot be read, or
- * `at` is no place in the history. Other damaged logs count up to their damage, and are named in `broken`.
+ * Collects the input of the rules and the inventory, in time linear in the size of the logs. Fails if the controller's log is unreadable or
+ * `at` is outside the history. Other damaged logs are read up to the damage and listed in `broken`.
  */
 export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {}): AsyncResult<Facts> => {
   const cutMicros = Date.now() * 1000

@@ -19,19 +19,19 @@ export type HsmKeyFacts = Readonly<{
   shares: Shares
   isDeleted: boolean
   made: RecordRef
-  /** Missing: it was generated, or no log tells how it came. */
+  /** Missing if the key was generated, or if no log records its origin. */
   origin?: KeyOrigin['by'] | undefined
   /** The attributes that it had on any HSM, oldest first. */
   versions: ReadonlyArray<RecordRef & Readonly<{ mutable: MutableAttributes }>>
-  /** Each time that it left the HSMs, wrapped under the key with the handle `under`. */
+  /** Every export of the key from the HSMs. `under` is the handle of the wrapping key. */
   exports: ReadonlyArray<RecordRef & Readonly<{ under: number }>>
-  /** The last time that something wrapped under it was unwrapped unprotected: as an extractable key, or as a session key that left again. */
+  /** The last time that this key unwrapped a key unsafely: as an extractable key, or as a session key that was then exported again. */
   unsafeUnwrap?: RecordRef | undefined
   otherHalf?: number | undefined
   lastUse?: UseRef | undefined
-  /** False: it is older than the counting of uses, or than a loss of counts. So it may have uses that no log has. */
+  /** False if the key was created before use counting began or before counts were lost. Some uses may then be missing from the logs. */
   hasAllUses: boolean
-  /** The KMS key whose material it is. */
+  /** The KMS key that uses this key as its key material. */
   kmsArn?: string | undefined
 }>
 
@@ -44,7 +44,7 @@ export type UserFacts = Readonly<{
   changedAt: number
 }>
 
-/** An HSM that serves in its cluster. */
+/** An HSM that is in service in its cluster. */
 export type HsmFacts = Readonly<{
   hsmId: string
   zone: string
@@ -52,9 +52,9 @@ export type HsmFacts = Readonly<{
   /** The client's time of each deletion. */
   deletedUsers: ReadonlyMap<string, number>
   quorum: QuorumPolicy['values']
-  /** When it began to serve. */
+  /** The record with which the HSM entered service. */
   began: RecordRef
-  /** The last record that made, changed, locked or deleted each user. */
+  /** The last record that created, changed, locked or deleted each user. */
   userRecords: ReadonlyMap<string, RecordRef>
   quorumRecord: RecordRef | undefined
 }>
@@ -65,19 +65,19 @@ export type ClusterFacts = Readonly<{
   account: string
   region: string
   hsmType: string
-  /** Those of its subnets. */
+  /** The zones of the cluster's subnets. */
   zones: ReadonlyArray<string>
-  /** Those in which it has HSMs. */
+  /** The zones in which the cluster has HSMs. */
   servedZones: ReadonlyArray<string>
-  /** Commands need not name it. */
+  /** Whether this is the only cluster, so that commands need no cluster id. */
   isOnlyOne: boolean
-  /** Those whose logs can be read. */
+  /** The HSMs whose logs are readable. */
   hsms: ReadonlyArray<HsmFacts>
   /** The names of the admins on any of its HSMs. */
   admins: ReadonlyArray<string>
-  /** By handle, the deleted ones too. */
+  /** All keys by handle, including deleted keys. */
   keys: ReadonlyMap<number, HsmKeyFacts>
-  /** By crypto user: the first use that a program other than CloudHSM CLI made as that user. */
+  /** For each crypto user, the first key use by a program other than CloudHSM CLI. */
   applications: ReadonlyMap<string, RecordRef & Readonly<{ program: string }>>
 }>
 
@@ -94,7 +94,7 @@ export type KmsKeyFacts = Readonly<{
   /** Calls that tried to use it after its deletion was scheduled: the first few, and their number. */
   attempts: ReadonlyArray<UseRef>
   attemptCount: number
-  /** What would be lost with it. Known only while it is pending deletion. */
+  /** The resources that would be lost with the key. Set only while the key is pending deletion. */
   dependants: ReadonlyArray<string>
 }>
 
@@ -104,7 +104,7 @@ export type StoreFacts = Readonly<{ store: KeyStore; cause: RecordRef }>
 /** The settings of one client for one cluster, in which the key availability check is off. */
 export type WaivedCheck = Readonly<{ tool: ClientTool; file: string; clusterId: string | undefined }>
 
-/** All that the rules and the inventory know of a data folder at one moment. Times are the Region's. */
+/** The input of the rules and the inventory: the state of a data folder at one moment. Times are in the Region's time. */
 export type Facts = Readonly<{
   atMicros: number
   usesCountedSinceMicros: number | undefined

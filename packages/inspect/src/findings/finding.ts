@@ -1,11 +1,11 @@
 import type { BrokenLog } from '../replay/departures.ts'
 import { type RuleName, RULES, type Severity } from './rules.ts'
 
-/** A record that shows a finding. `atMicros`: microseconds since 1970. */
+/** A log record that supports a finding. `atMicros` is in microseconds since 1970. */
 export type Evidence = Readonly<{
   text: string
   atMicros?: number | undefined
-  /** What `hsmlab audit prove` takes. Missing: no provable log has the fact, as with a client's settings file. */
+  /** The argument for `hsmlab audit prove`. Missing if the fact is in no provable log, such as a client's settings file. */
   reference?: string | undefined
 }>
 
@@ -15,7 +15,7 @@ export type Remediation = Readonly<{
   commands: ReadonlyArray<string>
   /** Lines for the prompt of `cloudhsm-cli interactive`, which the last command opens. A login with MFA needs it. */
   typed?: ReadonlyArray<string>
-  /** No command takes back what has happened: only replacing the key helps. */
+  /** No command can undo the exposure, so the key must be replaced. */
   needsNewKey?: true
 }>
 
@@ -23,9 +23,9 @@ export type Subject = Readonly<{
   kind: 'hsm-key' | 'kms-key' | 'user' | 'cluster' | 'key-store' | 'client' | 'alarm'
   /** Unique in a data folder, and never changes. */
   id: string
-  /** What people call it: a label, an alias, a user's name. It is users' text. */
+  /** The display name: a label, an alias or a user name. This is user input. */
   name: string
-  /** Of a key: what `hsmlab audit key` takes. */
+  /** For keys only: the argument for `hsmlab audit key`. */
   key?: string
   clusterId?: string
 }>
@@ -38,7 +38,7 @@ export type Finding = Readonly<{
   title: string
   subject: Subject
   message: string
-  /** Who could make use of it, or whom it would hit. */
+  /** Who could exploit the finding, or who would be affected. */
   who: string
   evidence: ReadonlyArray<Evidence>
   mend: Remediation
@@ -47,23 +47,23 @@ export type Finding = Readonly<{
 /** A line of the file of accepted findings. The first `line` is 1. */
 export type Acceptance = Readonly<{ line: number; pattern: string; reason: string }>
 
-/** What `hsmlab audit findings --json` prints. Times are microseconds since 1970. */
+/** The output of `hsmlab audit findings --json`. Times are microseconds since 1970. */
 export type FindingsReport = Readonly<{
-  /** The moment that was judged, in the Region's time. */
+  /** The moment that was evaluated, in the Region's time. */
   atMicros: number
-  /** Missing: uses by PKCS#11 were not counted until then. */
+  /** Missing if PKCS#11 uses had not been counted up to that moment. */
   usesCountedSinceMicros?: number | undefined
-  /** Those that are not accepted, the most severe first. */
+  /** The findings that are not accepted, most severe first. */
   findings: ReadonlyArray<Finding>
   accepted: ReadonlyArray<Finding & Readonly<{ acceptedBy: Acceptance }>>
   /** Lines of the file that match no finding. */
   stale: ReadonlyArray<Acceptance>
-  /** What could not be judged, and why. */
+  /** The checks that could not be evaluated, with the reasons. */
   notes: ReadonlyArray<string>
   broken: ReadonlyArray<BrokenLog>
 }>
 
-/** One finding names no more records than this. `hsmlab audit key` has all of them. */
+/** The maximum number of records listed for a finding. `hsmlab audit key` shows all records. */
 export const EVIDENCE_MAX = 10
 
 type Details = Pick<Finding, 'message' | 'who' | 'evidence' | 'mend'> & Readonly<{ severity?: Severity }>

@@ -18,7 +18,7 @@ import { evaluateFacts, type EvaluationOptions } from './evaluate-facts.ts'
 
 export type FindingsOptions = FactsOptions & Pick<EvaluationOptions, 'keyManagers' | 'accepted'>
 
-/** The settings of all client proxies. `isWhole` false: one of them is out of reach. */
+/** The settings of all client proxies. `isWhole` is false if a proxy is unreachable. */
 const settingsOf = async (
   product: ProductAddress,
   { sources, readFromFolder = [] }: Logs,
@@ -36,7 +36,7 @@ const settingsOf = async (
   return E.right({ proxies: [...here, ...proxies], isWhole: silent <= here.length })
 }
 
-/** A mistyped name would turn the true key manager's keys into findings. */
+/** A mistyped name would cause false findings for the keys of the real key manager. */
 const unknownManager = ({ clusters }: Facts, keyManagers: ReadonlyArray<string>): Problem | undefined => {
   const known = clusters.flatMap(({ hsms, keys }) => [
     ...hsms.flatMap(({ users }) => [...users].flatMap(([name, { role }]) => (role === 'crypto-user' ? [name] : []))),
@@ -70,16 +70,16 @@ const findingsAtCut = (product: ProductAddress, options: FindingsOptions): Async
     return E.right({ ...report, notes: [...report.notes, ...notes] })
   })
 
-/** A command for users reaches the HSMs one after the other. It has reached all that answer within this time. */
+/** A user management command reaches the HSMs one after the other. Within this time it reaches all HSMs that respond. */
 const USER_COMMAND_MILLIS = 2000
 
-/** Whether the finding may be a command for users that was still on its way to some HSMs at `atMicros`. */
+/** Whether the finding may be caused by a user management command that had not yet reached all HSMs at `atMicros`. */
 const mayBeInFlight = ({ rule, evidence }: Finding, atMicros: number): boolean =>
   rule === 'users-out-of-step' && evidence.some((each) => atMicros - (each.atMicros ?? 0) < USER_COMMAND_MILLIS * 1000)
 
 /**
- * What is unsafe in a data folder, now or `at` a place in its history. The product may be running or stopped. Fails as `factsIn`
- * does, and with `UserUnknown` for a key manager that no cluster has now.
+ * Finds the security problems of a data folder, now or `at` a point in its history. The instance may be running or stopped. Fails like
+ * `factsIn`, and with `UserUnknown` if a key manager does not currently exist in any cluster.
  */
 export const findings = async (product: ProductAddress, options: FindingsOptions = {}): AsyncResult<FindingsReport> => {
   const first = await findingsAtCut(product, options)
@@ -89,12 +89,12 @@ export const findings = async (product: ProductAddress, options: FindingsOptions
   await setTimeout(USER_COMMAND_MILLIS)
   const second = await findingsAtCut(product, options)
   if (E.isLeft(second)) return second
-  // A command that has ended meanwhile has left other evidence.
+  // If the command has completed in the meantime, the evidence differs.
   const isConfirmed = (each: Finding): boolean =>
     !doubtful.includes(each) || second.right.findings.some(({ evidence }) => isDeepStrictEqual(evidence, each.evidence))
   return E.right({ ...first.right, findings: first.right.findings.filter(isConfirmed) })
 }
 
-/** All keys of a data folder, now or `at` a place in its history. It fails as `factsIn` does. */
+/** Lists all keys of a data folder, now or `at` a point in its history. Fails like `factsIn`. */
 export const inventory = async (product: ProductAddress, options: FactsOptions = {}): AsyncResult<Inventory> =>
   E.map(inventoryOf)(await withAllLogs(product, (logs) => factsIn(logs, options)))

@@ -2,7 +2,7 @@ import { shellWord } from '@hsmlab/user-files'
 import type { ClusterFacts } from './facts.ts'
 import type { Remediation } from './finding.ts'
 
-/** A word that the shell replaces. With `:?` it stops where the variable is missing, so no wrong password is tried. */
+/** A shell variable reference. `:?` aborts the command if the variable is unset, so no login with a wrong password is attempted. */
 const variable = (name: string): string => `"\${${name}:?}"`
 
 export const NEW_PASSWORD = variable('NEW_PASSWORD')
@@ -18,14 +18,14 @@ const loginsOf = ({ hsms }: ClusterFacts, role: Login['role'], username: string)
 export const loginOf = (cluster: ClusterFacts, role: Login['role'], username: string): Login =>
   loginsOf(cluster, role, username)[0] ?? { username, role, hasMfa: false }
 
-/** The admin who can log in on the most HSMs, without MFA if there is such a one. */
+/** The admin who can log in on the most HSMs, preferably an admin without MFA. */
 export const anyAdmin = (cluster: ClusterFacts): Login => {
   const rank = (logins: ReadonlyArray<Login>): number => logins.length * 2 + (logins[0]?.hasMfa === false ? 1 : 0)
   const [best] = cluster.admins.map((name) => loginsOf(cluster, 'admin', name)).sort((a, b) => rank(b) - rank(a))
   return best?.[0] ?? { username: 'admin', role: 'admin', hasMfa: false }
 }
 
-/** Runs commands of CloudHSM CLI as a user. `lines` hold no users' text but users' names, which need no quotes. */
+/** A fix that runs CloudHSM CLI commands as a user. The only user input allowed in `lines` is user names, which need no quoting. */
 export const cloudhsmFix = (
   { clusterId, isOnlyOne, hsms }: ClusterFacts,
   { username, role, hasMfa }: Login,
@@ -39,13 +39,13 @@ export const cloudhsmFix = (
     const login = `CLOUDHSM_ROLE=${role} CLOUDHSM_PIN=${username}:${variable('PASSWORD')}`
     return { text, commands: lines.map((line) => `${login} cloudhsm-cli ${line}${cluster}`) }
   }
-  // The prompt knows no variables, and asks for a password that is left out.
+  // The interactive prompt does not expand variables, but prompts for an omitted password.
   const typed = lines.map((line) => line.replace(/ --(?:change-)?password \S+/, ''))
   const login = `login --username ${username} --role ${role} mfa-token-sign --token ${username}.token`
   return { text, commands: [`cloudhsm-cli interactive${cluster}`], typed: [login, ...typed] }
 }
 
-/** The same for commands that may need the approval of others. `service`: of the quorum token. */
+/** Like `cloudhsmFix`, for commands that may need quorum approval. `service` is the service of the quorum token. */
 export const approvedFix = (
   cluster: ClusterFacts,
   login: Login,
@@ -62,7 +62,7 @@ export const approvedFix = (
         lines.map((line) => `${line} --approval approval.json`),
       )
 
-/** A command of the AWS CLI. It names the endpoint, so that it can never reach AWS. */
+/** An AWS CLI command. It sets the endpoint explicitly, so that it can never reach AWS. */
 export const awsCommand = (region: string, ...args: ReadonlyArray<string>): string =>
   ['aws', ...[...args, '--region', region].map(shellWord), '--endpoint-url', variable('AWS_ENDPOINT_URL')].join(' ')
 

@@ -8,15 +8,15 @@ import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
 import type { ClusterFacts, HsmKeyFacts, RecordRef, UseRef } from './facts.ts'
 import { isExposed } from './key-exposure.ts'
 
-/** People manage keys with it. Every other program is an application. */
+/** The tool for managing keys. Every other program counts as an application. */
 const MANAGEMENT_TOOL = 'cloudhsm-cli'
 
-/** What the log of uses and the audit logs say of uses. Times are the Region's. */
+/** Key uses according to the key use log and the audit logs. Times are in the Region's time. */
 export type HsmUses = Readonly<{
   countedSinceMicros: number | undefined
   /** All uses after this moment are on record. */
   wholeSinceMicros: number
-  /** By the identity of a key, which its copies in other clusters share. */
+  /** The last use of each key, by key identity. Copies in other clusters have the same identity. */
   last: ReadonlyMap<string, UseRef>
   applications: ReadonlyMap<string, ClusterFacts['applications']>
   broken: ReadonlyArray<BrokenLog>
@@ -24,7 +24,7 @@ export type HsmUses = Readonly<{
 
 const recordRefOf = ({ atMicros, reference, by }: HsmKeyStep): RecordRef => ({ atMicros, reference, by })
 
-/** The audit logs have wraps, unwraps and derivations, also from before uses were counted. */
+/** The audit logs record wraps, unwraps and derivations, including those from before use counting began. */
 const auditedUses = (index: KeyIndex, note: (key: HsmKey | undefined, use: UseRef) => void): void => {
   for (const key of index.hsmKeys) {
     for (const step of key.steps) {
@@ -51,7 +51,7 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
       if (operation === 'lost' || minuteMicros > endMicros) return
       const ref = { atMicros: inRegion(minuteMicros), reference: referenceTo(log, number), by: user }
       const key = index.hsmKey(clusterId, handle)
-      // A count has only its minute, in which the key may have been made.
+      // A count carries only the start of its minute, which may be before the key was created.
       const atMicros = Math.max(ref.atMicros, key?.made?.atMicros ?? 0)
       if (refusal === undefined) note(key, { ...ref, atMicros, operation })
       if (program === MANAGEMENT_TOOL || applications.get(clusterId)?.has(user) === true) return
@@ -73,7 +73,7 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
   }
 }
 
-/** Its own steps, after those that it had in other clusters before a backup or a replication brought it here. */
+/** The key's steps, preceded by its steps in other clusters before it was restored or replicated to this cluster. */
 const lifeOf = (key: HsmKey, relatives: ReadonlyArray<HsmKey>): ReadonlyArray<HsmKeyStep> => {
   const cameAt = key.steps[0]?.atMicros ?? Infinity
   const before = relatives.flatMap((other) =>
@@ -82,7 +82,10 @@ const lifeOf = (key: HsmKey, relatives: ReadonlyArray<HsmKey>): ReadonlyArray<Hs
   return [...before.sort((a, b) => a.atMicros - b.atMicros), ...key.steps]
 }
 
-/** By the identity of the key that wraps: of a pair, the public one. A session key leaves no attributes in a log, so only its wraps tell. */
+/**
+ * Indexed by the identity of the wrapping key, which is the public key of a pair. The attributes of session keys are not logged, so an
+ * unsafe session key is detected only when it is wrapped.
+ */
 const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<string, RecordRef> => {
   const last = new Map<string, RecordRef>()
   for (const { clusterId, made, steps } of index.hsmKeys) {
@@ -102,7 +105,7 @@ const unsafeUnwraps = (index: KeyIndex): ReadonlyMap<string, RecordRef> => {
   return last
 }
 
-/** Makes the facts of token keys. `hasHsms` false: the cluster keeps its keys in a backup only. */
+/** Builds the facts of token keys. `hasHsms` is false if the cluster's keys exist only in a backup. */
 export const hsmKeyFactsIn = (
   index: KeyIndex,
   uses: HsmUses,

@@ -52,7 +52,10 @@ const extractable = (cluster: ClusterFacts, key: HsmKeyFacts): Finding =>
       ownerFix(cluster, key, 'Let only trusted keys wrap it.', [setAttribute(key, 'wrap-with-trusted', true)]),
   })
 
-/** A session key leaves no attributes in a log, nor does the original in its copy. But never-extractable tells. */
+/**
+ * The logs show neither the attributes of a session key nor those of a copy's original. CKA_NEVER_EXTRACTABLE still reveals that the key
+ * was once extractable.
+ */
 const wasExposedUnseen = ({ fixed, origin, versions: [first] }: HsmKeyFacts): boolean =>
   origin !== 'derive' &&
   fixed.CKA_LOCAL &&
@@ -104,7 +107,7 @@ const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: HsmKeyFacts['
 
 type ExtractionPath = Readonly<{ trusted: HsmKeyFacts; opening: Opening }>
 
-/** By crypto user, the trusted keys that he may use and whose wraps can be opened. Public keys are under `''`. */
+/** For each crypto user, the usable trusted keys whose wrapped output can be decrypted. Public keys are listed under `''`. */
 const extractionPaths = (
   context: RuleContext,
   trustedKeys: ReadonlyArray<HsmKeyFacts>,
@@ -142,7 +145,7 @@ const throughTrusted = (cluster: ClusterFacts, key: HsmKeyFacts, { trusted, open
   })
 }
 
-/** A pair is one key here. KMS's keys are judged as such. */
+/** A key pair counts as one key. Keys that back KMS keys are evaluated by the KMS rules. */
 export const seemsUnused = ({ keys }: ClusterFacts, key: HsmKeyFacts): boolean => {
   const other = keys.get(key.otherHalf ?? 0)
   // A public key is mostly read and used outside the HSMs, which no log shows.

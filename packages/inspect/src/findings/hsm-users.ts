@@ -12,13 +12,13 @@ type Followed = {
 /** Follows the users and policies of all HSMs, while the key index reads their logs. */
 export interface HsmUsers {
   readonly watch: WatchHsms
-  /** `undefined`: the HSM does not serve. */
+  /** `undefined` if the HSM is not in service. */
   readonly factsOf: (hsmId: string, zone: string) => HsmFacts | undefined
 }
 
 const isAboutKeys = (event: HsmEvent): boolean => 'record' in event || 'tombstone' in event || 'publicRecord' in event
 
-/** The user whose account the event has changed. Of refused logins only the one counts that locks the user. */
+/** The user whose account the event changed. A failed login counts only if it locks the user. */
 const changedUser = (event: HsmEvent, wasLocked: boolean, { users }: HsmState): string | undefined => {
   switch (event.type) {
     case 'UserCreated':

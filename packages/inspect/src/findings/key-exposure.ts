@@ -9,11 +9,11 @@ type Attributes = Pick<HsmKeyFacts, 'fixed' | 'mutable'>
 
 export const isPublic = ({ fixed }: HsmKeyFacts): boolean => fixed.CKA_CLASS === 'CKO_PUBLIC_KEY'
 
-/** Whether C_GetAttributeValue gives the key's value, with these attributes. */
+/** Whether C_GetAttributeValue returns the value of a key with these attributes. */
 export const isReadable = ({ fixed }: Attributes, { CKA_EXTRACTABLE }: MutableAttributes): boolean =>
   fixed.CKA_CLASS === 'CKO_SECRET_KEY' && !fixed.CKA_SENSITIVE && CKA_EXTRACTABLE
 
-/** Whether its owner gets the key's value without any trusted key, with these attributes. */
+/** Whether the owner of a key with these attributes can obtain its value without a trusted key. */
 export const isExposed = (key: Attributes, mutable = key.mutable): boolean =>
   isReadable(key, mutable) || (mutable.CKA_EXTRACTABLE && !mutable.CKA_WRAP_WITH_TRUSTED)
 
@@ -22,7 +22,7 @@ const ORIGINS = { import: 'imported', unwrap: 'unwrapped', derive: 'derived', co
 export const originText = ({ origin, fixed }: HsmKeyFacts): string =>
   origin === undefined ? (fixed.CKA_LOCAL ? 'generated' : 'imported') : ORIGINS[origin]
 
-/** The first record after which the key's attributes were so. `state`: that in words. */
+/** The first record after which the key's attributes matched. `state` describes the matching attributes. */
 export const firstWith = (
   key: HsmKeyFacts,
   isSo: (mutable: MutableAttributes) => boolean,
@@ -39,7 +39,7 @@ export const filterOf = ({ handle }: HsmKeyFacts): string => `--filter key-refer
 export const setAttribute = (key: HsmKeyFacts, name: string, value: boolean): string =>
   `key set-attribute ${filterOf(key)} --name ${name} --value ${value}`
 
-/** Commands of the key's owner that change it. */
+/** A fix in which the key's owner changes the key. */
 export const ownerFix = (
   cluster: ClusterFacts,
   key: HsmKeyFacts,
@@ -51,14 +51,14 @@ export const ownerFix = (
     approvals: key.fixed.quorum?.manage ?? 0,
   })
 
-/** Makes the key unextractable. `undefined`: HSMs of the cluster's type cannot. */
+/** A fix that makes the key unextractable. `undefined` if the cluster's HSM type does not support this. */
 export const sealingFix = (cluster: ClusterFacts, key: HsmKeyFacts, text: string): Remediation | undefined => {
   if (!key.mutable.CKA_MODIFIABLE) return newKeyFix('The key has modifiable false.')
   if (rulesOfType(cluster.hsmType).settled.includes('CKA_EXTRACTABLE')) return undefined
   return ownerFix(cluster, key, text, [setAttribute(key, 'extractable', false)])
 }
 
-/** Only its owner takes a key out. But an admin can set the owner's password. */
+/** Only the owner can export a key, but an admin can reset the owner's password. */
 export const ownerText = ({ owner, fixed }: HsmKeyFacts): string => {
   const approvals = fixed.quorum === undefined ? '' : `, with ${fixed.quorum.manage} approvals for a wrap`
   return `${owner}, who owns it${approvals}; any program with that password; an admin who sets that password`

@@ -14,7 +14,7 @@ import { EVIDENCE_MAX } from './finding.ts'
 
 const OF_KMS = '"eventSource":"kms.amazonaws.com"'
 
-/** What CloudTrail says of one key. `callers`: who has last made each change, by its operation. */
+/** The CloudTrail data about one key. `callers` maps each modifying operation to its last caller. */
 type Calls = {
   readonly scheduledMicros: number
   readonly callers: Map<string, string>
@@ -38,7 +38,10 @@ const useRefOf = ({ record, reference, atMicros }: TrailEventAt): UseRef => ({
   operation: record.eventName,
 })
 
-/** The key of a successful use with one key and one account, as nearly all events are. Parsing them all takes much longer. */
+/**
+ * Extracts the key from a successful use with one key and one account. Nearly all events are of this kind, and parsing them fully is much
+ * slower.
+ */
 const keyOfPlainUse = (text: string): string | undefined => {
   const name = /"eventName":"(\w+)"/.exec(text)?.[1] ?? ''
   if (!isCryptographic(name) || name === 'ReEncrypt' || text.includes('"errorCode":')) return undefined
@@ -63,7 +66,7 @@ const keyFacts = (history: KmsKeyHistory, { kms }: KeyIndex, calls: Calls): Omit
     const step = lastStep(history, type)
     return step && { atMicros: step.atMicros, reference: step.reference, by: calls.callers.get(operation) }
   }
-  // KMS itself knows the last use that CloudTrail has lost.
+  // KMS also stores the last use, in case CloudTrail has lost it.
   const noted = key.lastUse && { atMicros: key.lastUse.usedAt, operation: key.lastUse.operation }
   return {
     key,
@@ -81,7 +84,7 @@ const keyFacts = (history: KmsKeyHistory, { kms }: KeyIndex, calls: Calls): Omit
 
 const CONNECTION = /^KeyStore(?:Created|Failed|Disconnect(?:ing|ed))$/
 
-/** The key stores that are not connected, each with the record that made it so. */
+/** The key stores that are not connected, each with the record that caused this state. */
 const storesIn = async (
   { sources }: Logs,
   { kms }: KeyIndex,
@@ -103,7 +106,7 @@ const storesIn = async (
   return stores.map((store) => ({ store, cause: refs.get(store.storeId) ?? { atMicros: store.createdAt } }))
 }
 
-/** Joins KMS's keys with CloudTrail and with the data under them. It reads CloudTrail once, if KMS has any key. */
+/** Joins the KMS keys with their CloudTrail events and the data that they encrypt. Reads CloudTrail once, and only if KMS has keys. */
 export const kmsFactsIn = async (
   logs: Logs,
   index: KeyIndex,

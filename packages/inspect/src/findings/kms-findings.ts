@@ -15,7 +15,7 @@ const onKey = ({ key }: KmsKeyFacts, operation: string, ...args: ReadonlyArray<s
 
 const membersOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {})
 
-/** The policy with a condition on the account in the statements at these places, as one line of ASCII. */
+/** Adds an account condition to the statements at these indexes. Returns the policy as one line of ASCII. */
 const narrowed = (policy: string, places: ReadonlyArray<number>, account: string): string => {
   const document = membersOf(parseJson(policy))
   const statements = [document['Statement']].flat().map((statement, place) => {
@@ -58,7 +58,7 @@ const openPolicy = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
   ]
 }
 
-/** Only such keys can rotate by themselves. A replica follows its primary key. */
+/** Applies only to keys that support automatic rotation. A replica follows its primary key. */
 const rotationOff = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
   const { origin, spec, rotation, region, primaryRegion = region } = facts.key
   const canRotate = origin === 'AWS_KMS' && spec === 'SYMMETRIC_DEFAULT' && primaryRegion === region

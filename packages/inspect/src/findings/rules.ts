@@ -2,10 +2,10 @@ export const SEVERITIES = ['high', 'medium', 'low'] as const
 export type Severity = (typeof SEVERITIES)[number]
 
 export type Rule = Readonly<{
-  /** Of its findings, unless one of them says otherwise. */
+  /** The default severity of the rule's findings. */
   severity: Severity
   title: string
-  /** Who published the rule. */
+  /** The publisher of the rule. */
   source: string
 }>
 
@@ -18,7 +18,7 @@ const KMS = 'AWS KMS Developer Guide'
 const METRICS = 'The metrics in the AWS CloudHSM User Guide and the AWS KMS Developer Guide'
 const OWN = 'hsmlab'
 
-/** Findings of one severity are listed in this order. Files of accepted findings have these names, so they never change. */
+/** Findings of the same severity are listed in this order. Files of accepted findings refer to these names, so they must never change. */
 export const RULES = {
   'readable-key': { severity: 'high', title: "A key's value can be read", source: published(1) },
   'extractable-key': { severity: 'high', title: 'A key can be wrapped under any key', source: published(1) },

@@ -9,7 +9,7 @@ const RANKS: Readonly<Record<Severity, Readonly<{ level: string; score: string }
   low: { level: 'note', score: '2.0' },
 }
 
-/** In a message, brackets make a link and braces a placeholder (SARIF 2.1.0 §3.11.5, §3.11.6). */
+/** In a message, brackets denote a link and braces a placeholder (SARIF 2.1.0 §3.11.5, §3.11.6). */
 const messageOf = (text: string) => ({ text: text.replaceAll(/[\\[\]]/g, '\\$&').replaceAll(/[{}]/g, '$&$&') })
 
 const ruleOf = (id: RuleName) => {
@@ -35,7 +35,7 @@ const textOf = ({ message, who, evidence, mend: fix }: Finding): string =>
     ...(fix.typed ?? []),
   ].join('\n')
 
-/** Each run of CI has new clusters, handles and ARNs. So a code host knows a finding again by its rule and name. */
+/** Each CI run has new clusters, handles and ARNs, so the fingerprint of a finding uses its rule and name. */
 const fingerprints = (): ((finding: Finding) => string) => {
   const seen = new Map<string, number>()
   return ({ rule, subject }) => {
@@ -46,7 +46,7 @@ const fingerprints = (): ((finding: Finding) => string) => {
   }
 }
 
-/** `uri`: the file at which a code host shows the findings. It shows none without a file. */
+/** `uri` is the file to which a code host attaches the findings. Code hosts do not show findings without a file. */
 export type SarifOptions = Readonly<{ version: string; uri: string }>
 
 /** The findings that are not accepted, as a log of SARIF 2.1.0. */

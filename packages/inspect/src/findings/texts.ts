@@ -4,7 +4,7 @@ import type { Evidence, Subject } from './finding.ts'
 
 const NAMES_MAX = 5
 
-/** `a, b and c`. Of a long list only the first few are named. */
+/** Formats names as `a, b and c`. A long list is truncated. */
 export const listText = (names: ReadonlyArray<string>): string => {
   const listed =
     names.length > NAMES_MAX + 1 ? [...names.slice(0, NAMES_MAX), `${names.length - NAMES_MAX} more`] : names

@@ -9,12 +9,12 @@ import { evidenceOf, hsmKeyName, hsmKeySubject, listText } from './texts.ts'
 /** A rule for trusted keys that a key breaks. `cause` follows the key's name in a sentence. */
 type Weakness = Readonly<{ rule: RuleName; cause: string; evidence: ReadonlyArray<Evidence>; who?: string }>
 
-/** `keyManagers`: the crypto users that were named as such. Without names, each one is who has no application. */
+/** `keyManagers` lists the crypto users that were declared as key managers. If it is empty, every user without an application counts. */
 export type RuleContext = Readonly<{ cluster: ClusterFacts; keyManagers: ReadonlyArray<string> }>
 
 const OTHER_USES = ['CKA_ENCRYPT', 'CKA_DECRYPT', 'CKA_SIGN', 'CKA_VERIFY', 'CKA_DERIVE'] as const
 
-/** The key that opens what `key` has wrapped. `undefined`: that is a private key which the HSMs never had. */
+/** The key that unwraps the output of `key`. `undefined` if that is a private key that was never in the HSMs. */
 const openerOf = ({ keys }: ClusterFacts, key: HsmKeyFacts): HsmKeyFacts | undefined =>
   isPublic(key) ? keys.get(key.otherHalf ?? 0) : key
 
@@ -73,7 +73,7 @@ const originWeakness = (key: HsmKeyFacts): Weakness | undefined =>
         who: `${key.owner}, and whoever has the key that it came from`,
       }
 
-/** Which of the published rules 2 to 5 the key breaks, by its whole life. */
+/** Which of the published rules 2 to 5 the key has broken at any time in its history. */
 export const weaknessesOf = (context: RuleContext, key: HsmKeyFacts): ReadonlyArray<Weakness> => {
   const opener = openerOf(context.cluster, key)
   const weaknesses = [
@@ -85,16 +85,16 @@ export const weaknessesOf = (context: RuleContext, key: HsmKeyFacts): ReadonlyAr
   return weaknesses.filter((weakness) => weakness !== undefined)
 }
 
-/** Whether all keys that it unwraps stay in the HSMs, or are again for trusted keys only. */
+/** Whether every key that this key unwraps is unextractable, or can again be wrapped only with trusted keys. */
 const guardsUnwrapped = ({ CKA_UNWRAP_TEMPLATE: text }: MutableAttributes): boolean => {
   const { CKA_EXTRACTABLE, CKA_WRAP_WITH_TRUSTED, CKA_SENSITIVE } = text === undefined ? {} : fromTemplateText(text)
   return CKA_EXTRACTABLE === false || (CKA_WRAP_WITH_TRUSTED === true && CKA_SENSITIVE === true)
 }
 
-/** How a key that is wrapped under a trusted key can be opened. `cause` follows the trusted key's name in a sentence. */
+/** A method to recover a key that is wrapped under a trusted key. `cause` follows the trusted key's name in a sentence. */
 export type Opening = Readonly<{ cause: string; evidence: ReadonlyArray<Evidence>; who: string; unwraps?: HsmKeyFacts }>
 
-/** How somebody can open today what `key` wraps. `undefined`: nobody can but a key manager. */
+/** How a key wrapped under `key` can currently be recovered. `undefined` if only a key manager can do so. */
 export const openingOf = (context: RuleContext, key: HsmKeyFacts): Opening | undefined => {
   const opener = openerOf(context.cluster, key)
   const isFromOutside = ['imported', 'unwrapped'].includes(originText(key))
@@ -116,7 +116,7 @@ export const openingOf = (context: RuleContext, key: HsmKeyFacts): Opening | und
   return { ...because(cause, usersOf(opener), 'CKA_UNWRAP'), unwraps: opener }
 }
 
-/** An admin takes the trust back. */
+/** A fix in which an admin revokes the trust. */
 export const distrustFix = (cluster: ClusterFacts, key: HsmKeyFacts): Remediation => {
   const name = hsmKeyName(key)
   if (!key.mutable.CKA_MODIFIABLE) return newKeyFix(`${name} has modifiable false, so it stays trusted.`)

@@ -1,4 +1,4 @@
-/** Finished HTML or SVG. All other text is escaped when it is inserted. */
+/** HTML or SVG that is already escaped. All other text is escaped when it is inserted. */
 export type Markup = Readonly<{ markup: string }>
 type Part = Markup | ReadonlyArray<Markup> | string | number
 

@@ -7,12 +7,12 @@ export type Algorithm = Readonly<{
   family: 'AES' | '3DES' | 'HMAC' | 'RSA' | 'EC' | 'Ed25519' | 'ML-DSA' | 'ML-KEM'
   /** The family with its size, curve or parameter set: `AES-256`, `EC secp384r1`, `ML-DSA-65`. */
   name: string
-  /** Of a secret key, a modulus or a curve. For ML-DSA and ML-KEM it is the size of the public key. */
+  /** The size of the secret key, modulus or curve. For ML-DSA and ML-KEM it is the size of the public key. */
   bits: number
   curve?: string
-  /** Shor's algorithm finds the private key from the public one. */
+  /** Whether Shor's algorithm can compute the private key from the public key. */
   isQuantumVulnerable: boolean
-  /** NIST's security category against quantum computers, from 1 to 5; 0: it meets none. Missing: NIST names none. */
+  /** NIST's post-quantum security category, from 1 to 5, or 0 if the algorithm meets none. Missing if NIST assigns none. */
   nistCategory?: number
 }>
 
@@ -26,7 +26,7 @@ const LATTICES = {
   'ML-KEM-1024': [1568, 5],
 } as const
 
-/** NIST defines the categories 1, 3 and 5 by the search for a key of AES. */
+/** NIST defines the categories 1, 3 and 5 by the cost of an AES key search. */
 const AES_CATEGORIES: Readonly<Record<number, number>> = { 128: 1, 192: 3, 256: 5 }
 
 const BROKEN = { isQuantumVulnerable: true, nistCategory: 0 } as const

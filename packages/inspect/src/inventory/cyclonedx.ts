@@ -2,7 +2,7 @@ import { secondText } from '../findings/texts.ts'
 import type { Algorithm } from './algorithms.ts'
 import type { Inventory, InventoryKey } from './inventory.ts'
 
-/** A key of RSA or on a curve fits several primitives, and one algorithm stands for all such keys. */
+/** RSA and EC keys can serve several primitives, and all keys of an algorithm share one algorithm entry. */
 const PRIMITIVES: Readonly<Record<Algorithm['family'], string>> = {
   AES: 'block-cipher',
   '3DES': 'block-cipher',
@@ -14,7 +14,7 @@ const PRIMITIVES: Readonly<Record<Algorithm['family'], string>> = {
   'ML-KEM': 'kem',
 }
 
-/** KMS's states as those of NIST SP 800-57. */
+/** Maps KMS key states to the key states of NIST SP 800-57. */
 const STATES: Readonly<Record<string, string>> = {
   Enabled: 'active',
   PendingImport: 'pre-activation',
@@ -78,7 +78,7 @@ const keyComponent = (key: InventoryKey) => ({
   }),
 })
 
-/** The inventory as a bill of materials of CycloneDX 1.6. It has no key's value. `uuid` identifies this one document. */
+/** The inventory as a CycloneDX 1.6 bill of materials. It contains no key material. `uuid` identifies the document. */
 export const inventoryCycloneDx = (
   { atMicros, keys, broken }: Inventory,
   { version, uuid }: Readonly<{ version: string; uuid: string }>,

@@ -10,9 +10,9 @@ import { type Algorithm, hsmAlgorithm, kmsAlgorithm } from './algorithms.ts'
 export type InventoryKey = Readonly<{
   /** Unique in a data folder: `CLUSTER/HANDLE`, or the ARN. */
   id: string
-  /** What `hsmlab audit key` takes: the handle, or the ARN. */
+  /** The argument for `hsmlab audit key`: the handle or the ARN. */
   key: string
-  /** The label, or an alias. It is users' text. */
+  /** The label or an alias. This is user input. */
   name: string
   service: 'cloudhsm' | 'kms'
   /** The cluster that holds it, and its handle there. A key of a key store is listed once, as a key of KMS. */
@@ -20,10 +20,10 @@ export type InventoryKey = Readonly<{
   handle?: string
   type: 'secret-key' | 'private-key' | 'public-key'
   algorithm: Algorithm
-  /** What it may do: `sign`, `encrypt` and so on. */
+  /** The permitted operations: `sign`, `encrypt` and so on. */
   uses: ReadonlyArray<string>
   origin: string
-  /** As KMS names it. A key of an HSM is always `Enabled`. */
+  /** The key state, in KMS's terms. An HSM key is always `Enabled`. */
   state: string
   /** The crypto user, or the account. */
   owner: string
@@ -31,11 +31,11 @@ export type InventoryKey = Readonly<{
   createdBy?: string | undefined
   ageDays: number
   lastUse?: UseRef | undefined
-  /** False: it is older than the counting of uses. Without a `lastUse`, it may still have been used. */
+  /** False if the key was created before use counting began. It may then have been used even without a `lastUse`. */
   hasAllUses: boolean
 }>
 
-/** What `hsmlab audit inventory --json` prints. */
+/** The output of `hsmlab audit inventory --json`. */
 export type Inventory = Readonly<{
   atMicros: number
   usesCountedSinceMicros?: number | undefined
@@ -101,7 +101,7 @@ const ofKms = (facts: KmsKeyFacts): Listed => {
   }
 }
 
-/** All token keys of the clusters and all keys of KMS, each group in the order of its making. */
+/** All token keys of the clusters and all KMS keys, each group in order of creation. */
 export const inventoryOf = ({ atMicros, usesCountedSinceMicros, clusters, kmsKeys, broken }: Facts): Inventory => {
   const held = clusters.flatMap((cluster) =>
     [...cluster.keys.values()]

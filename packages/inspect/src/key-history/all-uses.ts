@@ -8,7 +8,7 @@ import { byTime } from './build-key-history.ts'
 import { totalsOf } from './totals.ts'
 import { calledLines, countedLines } from './use-lines.ts'
 
-/** What programs and callers of KMS did with all keys. `names`: the labels and aliases of keys, by the `key` of their lines. */
+/** The uses of all keys by programs and KMS callers. `names` maps the `key` of a line to the key's label or alias. */
 export type AllUses = Pick<KeyHistory, 'lines' | 'totals' | 'usesCountedSinceMicros' | 'gaps' | 'broken'> &
   Readonly<{ names: ReadonlyMap<string, string> }>
 

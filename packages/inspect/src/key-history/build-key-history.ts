@@ -10,7 +10,7 @@ import { hsmLines, keyText } from './hsm-lines.ts'
 import type { KeyHistory, HistoryDependant, HistoryLine } from './history.ts'
 import { totalsOf } from './totals.ts'
 
-/** What the logs beyond the index add to a story. */
+/** The fields of a key history that come from logs outside the key index. */
 export type Beyond = Pick<KeyHistory, 'lines' | 'dependants' | 'usesCountedSinceMicros' | 'gaps' | 'broken'>
 
 const wrappedKeys = (index: KeyIndex, { hsm }: FoundKey): ReadonlyArray<HistoryDependant> => {
@@ -29,11 +29,11 @@ const numberIn = (reference: Reference): number => Number(reference.slice(refere
 
 const isEvent = ({ reference }: HistoryLine): boolean => reference.startsWith('cloudtrail/')
 
-/** Events of CloudTrail that were written together have one time: their numbers tell their order. */
+/** CloudTrail events that were written together have the same time, so their numbers decide the order. */
 export const byTime = (a: HistoryLine, b: HistoryLine): number =>
   a.atMicros - b.atMicros || (isEvent(a) && isEvent(b) ? numberIn(a.reference) - numberIn(b.reference) : 0)
 
-/** Puts a story together. The lines of `beyond` are those of the span already. */
+/** Assembles a key history. The lines of `beyond` must already be limited to the span. */
 export const buildKeyHistory = (index: KeyIndex, key: FoundKey, span: Span, beyond: Beyond): KeyHistory => {
   const ofHsms = hsmLines(index, key.hsm).filter(({ atMicros }) => isWithin(span, atMicros))
   const lines = ofHsms.concat(beyond.lines).sort(byTime)
@@ -52,7 +52,7 @@ export const buildKeyHistory = (index: KeyIndex, key: FoundKey, span: Span, beyo
 
 const NOTHING: Beyond = { lines: [], dependants: [], usesCountedSinceMicros: null, gaps: [], broken: [] }
 
-/** The story of a key from the logs of the HSMs alone, without its uses. It runs in a browser too. */
+/** The history of a key from the HSM logs alone, without its uses. This also runs in a browser. */
 export const hsmKeyHistoryIn = async (logs: Logs, name: string): AsyncResult<KeyHistory> => {
   const index = await keyIndexIn(logs)
   return E.map((key: FoundKey) => buildKeyHistory(index, key, {}, NOTHING))(findKey(index, name))

@@ -10,7 +10,7 @@ const textIn = (members: TrailRecord['userIdentity'] | null, name: string): stri
   return typeof value === 'string' ? value : undefined
 }
 
-/** Who called, and the service that called KMS for them. */
+/** The caller, and the service that called KMS on the caller's behalf. */
 export const callerOf = ({ userIdentity }: Pick<TrailRecord, 'userIdentity'>): Pick<HistoryLine, 'by' | 'through'> => {
   const [arn, service] = [textIn(userIdentity, 'arn'), textIn(userIdentity, 'invokedBy')]
   return { by: arn ?? service ?? '', through: service === undefined || service === 'AWS Internal' ? 'KMS' : service }
@@ -23,7 +23,7 @@ const kindOf = ({ errorCode, eventName, readOnly }: TrailRecord): HistoryLine['k
   return readOnly ? 'read' : 'change'
 }
 
-/** The ARNs of the keys that a call of KMS is about. A call for a key that is gone names it only in its request. */
+/** The ARNs of the keys that a KMS call refers to. A deleted key appears only in the request parameters. */
 export const keyArnsOf = (record: TrailRecord): ReadonlyArray<string> => {
   const { eventSource, resources = [], requestParameters, awsRegion, recipientAccountId } = record
   if (eventSource !== 'kms.amazonaws.com') return []
@@ -37,7 +37,7 @@ export const keyArnsOf = (record: TrailRecord): ReadonlyArray<string> => {
   ]
 }
 
-/** A call of KMS as a line about the key `key`. */
+/** Converts a KMS call to a history line for `key`. */
 export const callLine = ({ record, reference, atMicros }: TrailEventAt, key: string): HistoryLine => {
   const { eventName: what, errorCode, errorMessage } = record
   const { by, through } = callerOf(record)

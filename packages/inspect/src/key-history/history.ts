@@ -8,21 +8,21 @@ import type { BrokenLog } from '../replay/departures.ts'
 export type HistoryLine = Readonly<{
   atMicros: number
   reference: Reference
-  /** An `export` takes a key out: this one, its public half, or another one under it. A `read` shows only its description. */
+  /** An `export` exports this key, its public key, or another key wrapped under it. A `read` returns only the key's metadata. */
   kind: 'change' | 'export' | 'use' | 'refusal' | 'read'
-  /** The `name` of one of the story's keys. */
+  /** The `name` of one of the history's keys. */
   key: string
-  /** A user of the HSMs, or the ARN of a caller. Empty where no one acted. */
+  /** An HSM user or the ARN of a caller. Empty for automatic actions. */
   by: string
   /** An HSM, a program, KMS, or the AWS service that called KMS for the caller. */
   through: string
   what: string
   detail: string
-  /** More than 1 only for uses by programs: these are counted by the minute, which begins at `atMicros`. */
+  /** Greater than 1 only for uses by programs, which are counted per minute. The minute begins at `atMicros`. */
   count: number
 }>
 
-/** All uses, or all refusals, that are alike. `reference` names the last of them. */
+/** The total of a group of identical uses or refusals. `reference` points to the last record of the group. */
 export type HistoryTotal = Omit<HistoryLine, 'atMicros'> & Readonly<{ firstMicros: number; lastMicros: number }>
 
 export type HistoryHsmKey = Readonly<{
@@ -37,7 +37,7 @@ export type HistoryHsmKey = Readonly<{
   algorithm: string
   owner: string
   sharedWith: ReadonlyArray<string>
-  /** Those with a number or with true or false. A session key has none. */
+  /** The numeric and boolean attributes. Empty for a session key. */
   attributes: Readonly<Record<string, boolean | number>>
   /** The HSMs that have it now. */
   hsms: ReadonlyArray<string>
@@ -53,39 +53,39 @@ export type HistoryKmsKey = Readonly<{
   spec: string
   usage: string
   origin: string
-  /** As DescribeKey has it, or `Deleted`. */
+  /** The state as DescribeKey returns it, or `Deleted`. */
   state: string
   policy: string
   grants: ReadonlyArray<Readonly<{ grantId: string; grantee: string; operations: ReadonlyArray<string> }>>
   deletedAtMicros?: number
 }>
 
-/** Something that would be lost with the key. A wrapped key has the record of its last wrapping. */
+/** A resource that would be lost with the key. For a wrapped key, it includes the record of the last wrap. */
 export type HistoryDependant = Readonly<{
   kind: Dependant['kind'] | 'wrapped key'
   name: string
   reference?: Reference
 }>
 
-/** `fromMicros` 0: from the beginning. */
+/** A period with lost records. `fromMicros` is 0 if the gap starts at the beginning of the log. */
 export type HistoryGap = Readonly<{ log: string; why: string; fromMicros: number; toMicros: number }>
 
-/** One key's story. A KMS key and its key in the HSMs, the halves of a pair, and copies in other clusters are one story. */
+/** The history of one key. A KMS key and its HSM key, both halves of a pair, and copies in other clusters share one history. */
 export type KeyHistory = Readonly<{
   keys: ReadonlyArray<HistoryKmsKey | HistoryHsmKey>
-  /** The period of `lines` and `totals`; its end is excluded. Keys and dependants are as they are now. */
+  /** The period of `lines` and `totals`, with an exclusive end. Keys and dependants show the current state. */
   fromMicros?: number
   toMicros?: number
   /** Oldest first. */
   lines: ReadonlyArray<HistoryLine>
   totals: ReadonlyArray<HistoryTotal>
   dependants: ReadonlyArray<HistoryDependant>
-  /** Since when uses by programs are on record; `null`: this data folder has no such record. */
+  /** The time since which uses by programs are recorded. `null` if this data folder does not record them. */
   usesCountedSinceMicros: number | null
-  /** Names of other keys that have or had the name that was asked for. */
+  /** Other keys that have or had the requested name. */
   namesakes: ReadonlyArray<string>
-  /** Times of which a repaired log has lost records. */
+  /** Periods for which a repaired log has lost records. */
   gaps: ReadonlyArray<HistoryGap>
-  /** Logs that could not be read whole. The story lacks what they have lost. */
+  /** Logs that could not be read completely. Their unread records are missing from the history. */
   broken: ReadonlyArray<BrokenLog>
 }>

@@ -72,7 +72,7 @@ const describe = (event: HsmKeyEvent, other: (handle: number) => string): Descri
   }
 }
 
-/** What the HSMs have on record of these keys. A record about both halves of a pair is one line. */
+/** The history lines of these keys from the HSM logs. A record about both halves of a pair becomes one line. */
 export const hsmLines = (index: KeyIndex, keys: ReadonlyArray<HsmKey>): ReadonlyArray<HistoryLine> => {
   const lines = new Map<string, HistoryLine>()
   for (const { clusterId, handle, steps } of keys) {

@@ -67,8 +67,8 @@ const keyHistoryIn = async (logs: Logs, name: string, period: Period): AsyncResu
 }
 
 /**
- * One key's story, from the logs of a data folder. The product may be running or stopped. `name`: see `findKey`. Logs are
- * streamed: memory holds the keys and the story. Left: there is no such key or several, or the period is empty.
+ * Builds the history of one key from the logs of a data folder. The instance may be running or stopped. See `findKey` for `name`. Logs are
+ * streamed, so only the keys and the history are held in memory. Fails if the name is unknown or ambiguous, or if the period is empty.
  */
 export const keyHistory = (
   product: ProductAddress,

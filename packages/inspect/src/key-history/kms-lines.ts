@@ -2,10 +2,10 @@ import type { KmsKeyHistory, KmsKeyStep } from '../keys/kms-keys.ts'
 import { callerOf } from './call-line.ts'
 import type { HistoryLine } from './history.ts'
 
-/** `calls`: the operations that have this effect. */
+/** `calls` lists the KMS operations that can cause the event. */
 type Description = Readonly<{ what: string; calls: ReadonlyArray<string>; detail?: string }>
 
-/** `undefined`: the event is not about one key. */
+/** Returns `undefined` if the event is not about a single key. */
 const describe = (event: KmsKeyStep['event']): Description | undefined => {
   switch (event.type) {
     case 'KeyCreated':
@@ -70,11 +70,14 @@ const describe = (event: KmsKeyStep['event']): Description | undefined => {
 /** A call that changed the key, with its id in CloudTrail. */
 export type ChangeCall = Readonly<{ line: HistoryLine; eventId: string }>
 
-/** An event names the second in which its call ended, a moment after the change. */
+/** A CloudTrail event carries the second in which its call completed, shortly after the change. */
 const CALL_BEFORE_MICROS = 1_000_000
 const CALL_AFTER_MICROS = 10_000_000
 
-/** Hands out each call once. Changes that 0.2.0 wrote do not name their call, so theirs is found by operation and time. */
+/**
+ * Finds the call that caused a change, and returns each call only once. Changes written by 0.2.0 do not identify their call, so they are
+ * matched by operation and time.
+ */
 const callFinder = (calls: ReadonlyArray<ChangeCall>) => {
   const left = new Map(calls.map((call) => [call.eventId, call]))
   let first = 0
@@ -95,8 +98,8 @@ const callFinder = (calls: ReadonlyArray<ChangeCall>) => {
 }
 
 /**
- * The changes of a KMS key. One that a call made has the time and the reference of that call's event. Others have the record in KMS's log:
- * those of fixtures, and what KMS does by itself. `calls`: oldest first.
+ * The changes of a KMS key. A change caused by a call has the time and reference of that call's CloudTrail event. Fixtures and automatic
+ * changes refer to the record in the KMS log instead. `calls` must be sorted oldest first.
  */
 export const kmsLines = (
   { key, steps }: KmsKeyHistory,

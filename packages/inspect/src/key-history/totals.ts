@@ -1,6 +1,6 @@
 import type { HistoryLine, HistoryTotal } from './history.ts'
 
-/** Adds up the uses, and the refusals, that are alike. `lines`: oldest first. */
+/** Sums up identical uses and identical refusals. `lines` must be sorted oldest first. */
 export const totalsOf = (lines: ReadonlyArray<HistoryLine>): ReadonlyArray<HistoryTotal> => {
   const totals = new Map<string, { readonly firstMicros: number; last: HistoryLine; count: number }>()
   for (const line of lines) {

@@ -13,7 +13,7 @@ import type { KeyHistory, HistoryGap, HistoryLine } from './history.ts'
 
 const MINUTE_MICROS = 60_000_000
 
-/** `key`: how lines name it. No line begins before `sinceMicros`, when the key was made. */
+/** `key` is the key's name in history lines. No line starts before `sinceMicros`, the key's creation time. */
 export type CountedKey = Readonly<{ key: string; sinceMicros: number }>
 
 export type Counted = Pick<KeyHistory, 'lines' | 'usesCountedSinceMicros' | 'gaps' | 'broken'>
@@ -21,7 +21,7 @@ export type Counted = Pick<KeyHistory, 'lines' | 'usesCountedSinceMicros' | 'gap
 const overlapping = (span: Span, gaps: ReadonlyArray<HistoryGap>): ReadonlyArray<HistoryGap> =>
   gaps.filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1))
 
-/** The uses by programs in a span, of the keys for which `keyOf` has an answer. */
+/** The uses by programs within a span, for the keys that `keyOf` selects. */
 export const countedLines = async (
   logs: Logs,
   moves: ReadonlyArray<TimeMove>,
@@ -70,14 +70,17 @@ const trailGaps = async ({ sources }: Logs): AsyncResult<ReadonlyArray<HistoryGa
   return E.right(losses.map(({ why, fromMicros, toMicros }) => ({ log: CLOUDTRAIL.name, why, fromMicros, toMicros })))
 }
 
-/** Passes on the calls of KMS whose events contain `substring`, a line for each of their keys. Answers what the span lacks. */
+/**
+ * Visits the KMS calls whose events contain `substring`, with one line for each key of a call. Returns the gaps in the span and the
+ * unreadable logs.
+ */
 export const calledLines = async (
   logs: Logs,
   substring: string,
   span: Span,
   visit: (line: HistoryLine, eventId: string) => void,
 ): Promise<Pick<KeyHistory, 'gaps' | 'broken'>> => {
-  // A million lines have few different texts.
+  // Strings are interned, because a million lines contain only a few distinct texts.
   const texts = new Map<string, string>()
   const shared = (text: string): string => texts.get(text) ?? (texts.set(text, text), text)
   const scanned = await scanTrail(logs, { substring }, (event) => {

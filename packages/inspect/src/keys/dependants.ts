@@ -8,7 +8,7 @@ import type { Moment } from '../replay/moment.ts'
 
 export type Dependants = Readonly<{ dependants: ReadonlyArray<Dependant>; broken: ReadonlyArray<BrokenLog> }>
 
-/** What the Region's services have encrypted under the KMS keys that `isWanted` selects by ARN, at `end` or now. */
+/** The resources that the Region's services have encrypted under the KMS keys that `isWanted` selects by ARN, at `end` or now. */
 export const dependantsOf = async (
   { sources }: Logs,
   isWanted: (keyArn: string) => boolean,

@@ -5,7 +5,7 @@ import { handleText, hexOf, type HsmKey, labelOf, labelText } from './hsm-key.ts
 import type { KeyIndex } from './key-index.ts'
 import type { KmsKeyHistory } from './kms-keys.ts'
 
-/** What people call one key: a KMS key with its key in the HSMs, both halves of a pair, and copies in other clusters. */
+/** One logical key: a KMS key with its HSM key, both halves of a pair, and copies in other clusters. */
 export type WholeKey = Readonly<{ kms: KmsKeyHistory | undefined; hsm: ReadonlyArray<HsmKey> }>
 
 /** `namesakes`: the other keys that have or had the name. */
@@ -59,7 +59,7 @@ const kmsMatch = ({ key, aliases, steps }: KmsKeyHistory, name: string): number 
 const exists = ({ kms, hsm }: WholeKey): boolean =>
   kms === undefined ? hsm.some(({ holders }) => holders.length > 0) : kms.deletedAtMicros === undefined
 
-/** A name that only this key has. */
+/** A name that identifies this key uniquely. */
 const uniqueName = ({ kms, hsm: [key] }: WholeKey): string =>
   kms?.key.arn ?? `${key?.clusterId ?? ''}/${handleText(key?.handle ?? 0)}`
 
@@ -89,8 +89,8 @@ const unknown = ({ hsmKeys, kmsKeys, broken }: KeyIndex, name: string): Problem 
 }
 
 /**
- * Finds a key, also a deleted one, by label, CKA_ID, handle, KMS key id, alias or ARN. `CLUSTER/NAME` looks in one cluster. A name
- * of today wins over a former one, and a key that exists over one that is gone. Left: `KeyUnknown` or `KeyAmbiguous`.
+ * Finds a key, including a deleted key, by label, CKA_ID, handle, KMS key id, alias or ARN. `CLUSTER/NAME` searches one cluster. Current
+ * names take precedence over former names, and existing keys over deleted keys. Fails with `KeyUnknown` or `KeyAmbiguous`.
  */
 export const findKey = (index: KeyIndex, typed: string): E.Either<Problem, FoundKey> => {
   const name = typed.normalize()

@@ -9,7 +9,7 @@ import {
 import type { AttributeChange, HsmKeyEvent, Made, ShareChange } from './hsm-key.ts'
 import { type Reference, referenceTo } from './reference.ts'
 
-/** What one fact of an HSM says of one key. `record`: the key from now on. Without `event` it has no audit record. */
+/** The effect of one HSM fact on one key. `record` is the key's new state. `event` is missing if there is no audit record. */
 export type Sighting = Readonly<{
   handle: number
   event?: HsmKeyEvent | undefined
@@ -18,14 +18,14 @@ export type Sighting = Readonly<{
   isDeleted?: true
 }>
 
-/** `by`: who was logged in on the session. */
+/** `by` is the user who was logged in on the session. */
 export type Sightings = Readonly<{
   sightings: ReadonlyArray<Sighting>
   reference: Reference | undefined
   by: string | undefined
 }>
 
-/** Follows the facts of one HSM from its first. */
+/** Processes the facts of one HSM from the start of its log. */
 export interface HsmFollower {
   readonly follow: (fact: HsmFact) => Sightings
   readonly clusterId: () => string

@@ -5,7 +5,7 @@ import type { Reference } from './reference.ts'
 
 export type HowMade = 'generate' | KeyOrigin['by']
 
-/** `through`: the key that unwrapped it, or that it was derived or copied from. A session key has no `record`. */
+/** `through` is the unwrapping key, or the key that this key was derived or copied from. A session key has no `record`. */
 export type Made = Tagged<'Made', { how: HowMade; through?: number; record?: KeyRecord }>
 
 export type AttributeChange = Readonly<{
@@ -15,7 +15,7 @@ export type AttributeChange = Readonly<{
 }>
 export type ShareChange = Readonly<{ username: string; isShared: boolean }>
 
-/** What a user did to a key. `record`: the key afterwards. */
+/** A user's operation on a key. `record` is the key's state afterwards. */
 export type HsmKeyEvent =
   | Made
   /** A session key became a token key. */
@@ -24,15 +24,15 @@ export type HsmKeyEvent =
   | Tagged<'Restored', { backupId: string }>
   | Tagged<'Changed', { changes: ReadonlyArray<AttributeChange>; record: KeyRecord }>
   | Tagged<'Shared', { shares: ReadonlyArray<ShareChange>; record: KeyRecord }>
-  /** It left the HSM under another key. */
+  /** The key was exported, wrapped under another key. */
   | Tagged<'Wrapped', { under: number }>
-  /** Another key left the HSM under this one. */
+  /** Another key was exported, wrapped under this key. */
   | Tagged<'WrappedOther', { handle: number }>
   | Tagged<'Copied', { handle: number }>
   | Tagged<'Deleted'>
   | Tagged<'Zeroized'>
 
-/** `atMicros`: the Region's time. `by`: who was logged in. `reference`: the HSM's audit record. */
+/** `atMicros` is in the Region's time. `by` is the logged-in user. `reference` points to the HSM's audit record. */
 export type HsmKeyStep<Event = HsmKeyEvent> = Readonly<{
   atMicros: number
   hsmId: string
@@ -41,21 +41,21 @@ export type HsmKeyStep<Event = HsmKeyEvent> = Readonly<{
   event: Event
 }>
 
-/** A key of one cluster, also a deleted one or a session key. Each half of a pair is one. */
+/** A key of one cluster, including deleted keys and session keys. Each half of a pair is a separate `HsmKey`. */
 export type HsmKey = Readonly<{
   clusterId: string
   handle: number
   otherHalf: number | undefined
-  /** The same in all clusters that have this key from one backup, or by replication. */
+  /** The same in all clusters that received this key from a backup or by replication. */
   identity: string
-  /** How it came to be, maybe in another cluster. `undefined`: the log of that HSM cannot be read. */
+  /** The key's creation, possibly in another cluster. `undefined` if the creating HSM's log is unreadable. */
   made: HsmKeyStep<Made> | undefined
-  /** As it is now, or was last. `undefined`: a session key. */
+  /** The current or last state. `undefined` for a session key. */
   record: KeyRecord | undefined
-  /** The HSMs of the cluster that have it. */
+  /** The HSMs of the cluster that hold the key. */
   holders: ReadonlyArray<string>
   deletedAtMicros: number | undefined
-  /** Oldest first. What HSMs synchronize by themselves has no audit record, and no step. */
+  /** Oldest first. Automatic synchronization between HSMs has no audit record, and so adds no step. */
   steps: ReadonlyArray<HsmKeyStep>
 }>
 

@@ -15,7 +15,7 @@ type Gathered = {
   readonly holders: string[]
   otherHalf?: number
   record?: KeyRecord
-  /** The first deletion of each generation counts: an HSM that was away learns of it later. */
+  /** The first deletion of each generation. An HSM that was offline records the same deletion later. */
   deleted?: Readonly<{ atMicros: number; generation: number }>
 }
 
@@ -34,7 +34,7 @@ const note = (key: Gathered, { record, otherHalf, isDeleted }: Sighting, atMicro
   }
 }
 
-/** Clones of a cluster give out the same handles, so the key's value counts too. */
+/** Clones of a cluster assign the same handles, so the identity also depends on the key's value. */
 const identityOf = ({ clusterId, handle, record }: Gathered): string => {
   if (record === undefined) return `${clusterId} ${handle}`
   const { CKA_MODULUS, CKA_EC_POINT, CKA_CHECK_VALUE } = record.fixed
@@ -43,7 +43,7 @@ const identityOf = ({ clusterId, handle, record }: Gathered): string => {
 
 const isMade = (step: HsmKeyStep): step is HsmKeyStep<Made> => step.event._tag === 'Made'
 
-/** A key that came from a backup or a clone learns from the original how it was made. */
+/** A key from a backup or a clone inherits the creation step of the original key. */
 const finished = (gathered: ReadonlyArray<Gathered>): ReadonlyArray<HsmKey> => {
   const originals = new Map(gathered.filter(({ steps }) => steps.some(isMade)).map((key) => [identityOf(key), key]))
   return gathered.map((key) => {
@@ -71,14 +71,14 @@ export type HsmKeys = Readonly<{
   broken: ReadonlyArray<BrokenLog>
 }>
 
-/** Sees each fact of each HSM, with its audit record and its time on the Region's clock. */
+/** Receives each fact of each HSM, with its audit record and its time on the Region's clock. */
 export type WatchHsms = (
   hsmId: string,
   fact: HsmFact,
   ref: Readonly<{ atMicros: number; reference: string | undefined; by: string | undefined }>,
 ) => void
 
-/** Every key that an HSM has ever had, up to `end`. A damaged log counts up to its damage, and is named in `broken`. */
+/** Every key that any HSM has held, up to `end`. A damaged log is read up to the damage and listed in `broken`. */
 export const hsmKeysIn = async (
   logs: Logs,
   moves: ReadonlyArray<TimeMove>,
@@ -123,7 +123,7 @@ export const hsmKeysIn = async (
     if (departure !== undefined && departure.atMicros <= (end?.regionMicros ?? Infinity)) continue
     for (const handle of hsm.held()) keyAt(hsm.clusterId(), handle).holders.push(hsmId)
   }
-  // A backup also brings the tombstones of keys that this cluster never had.
+  // A backup also contains tombstones of keys that this cluster never held.
   const known = [...keys.values()].filter(({ record, steps }) => record !== undefined || steps.length > 0)
   return { keys: finished(known), clusterOf, broken }
 }

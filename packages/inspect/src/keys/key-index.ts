@@ -7,19 +7,19 @@ import { hexOf, type HsmKey } from './hsm-key.ts'
 import { hsmKeysIn, type WatchHsms } from './hsm-keys.ts'
 import { type KmsKeyHistory, kmsKeysIn } from './kms-keys.ts'
 
-/** Every key that ever was, with its steps. All times are the Region's. */
+/** Every key that ever existed, with its steps. All times are in the Region's time. */
 export type KeyIndex = Readonly<{
   hsmKeys: ReadonlyArray<HsmKey>
   kmsKeys: ReadonlyArray<KmsKeyHistory>
-  /** KMS at the end, with its grants and key stores. */
+  /** The final state of KMS, with its grants and key stores. */
   kms: KmsState
   hsmKey: (clusterId: string, handle: number) => HsmKey | undefined
-  /** The KMS key whose material this key of an HSM is. */
+  /** The KMS key that uses this HSM key as its key material. */
   kmsKeyOf: (key: HsmKey) => KmsKeyHistory | undefined
   /** The id of each HSM's cluster. */
   clusterOf: ReadonlyMap<string, string>
   moves: ReadonlyArray<TimeMove>
-  /** Logs that could not be read to their ends. */
+  /** Logs that could not be read completely. */
   broken: ReadonlyArray<BrokenLog>
 }>
 
@@ -39,7 +39,8 @@ export const keyIndexIn = async (logs: Logs, end?: Moment, watch?: WatchHsms): P
     const first = made?.event.record ?? record
     return first === undefined ? undefined : backed.get(`${handle} ${hexOf(first.mutable.CKA_ID)}`)
   }
-  // Without the controller's log, the Region's time and the departures of HSMs are unknown. Zones stand for their HSMs.
+  // Without the controller's log, the Region's time and the departures of HSMs are unknown. An unreachable zone is listed in place of its
+  // HSMs.
   const absent = logs.sources.flatMap(({ log, absent: why }) =>
     why !== undefined && (log === 'controller' || isOfHsms(log)) ? [{ log, ...why }] : [],
   )

@@ -12,7 +12,7 @@ export type Call = Pick<TrailRecord, 'eventID' | 'userIdentity'>
 /** The key lost an alias: it was deleted, or it points to another key now. */
 export type AliasLost = Readonly<{ type: 'AliasLost'; name: string; toArn: string | undefined }>
 
-/** `atMicros`: the Region's time. `call`: its cause, where the log has one. */
+/** `atMicros` is in the Region's time. `call` is the API call that caused the step, if the log records it. */
 export type KmsKeyStep = Readonly<{
   atMicros: number
   reference: Reference
@@ -20,13 +20,13 @@ export type KmsKeyStep = Readonly<{
   event: KmsEvent | AliasLost
 }>
 
-/** A key of KMS, also a deleted one. `key`: as it is now, or was last. */
+/** A KMS key, which may be deleted. `key` is its current or last state. */
 export type KmsKeyHistory = Readonly<{
   key: KmsKey
   /** Names, such as `alias/payroll`. */
   aliases: ReadonlyArray<string>
   deletedAtMicros: number | undefined
-  /** Oldest first. Uses are not among them: CloudTrail has those. */
+  /** Oldest first. Uses are not included, because CloudTrail records them. */
   steps: ReadonlyArray<KmsKeyStep>
 }>
 
@@ -36,7 +36,7 @@ export type KmsKeys = Readonly<{
   broken: ReadonlyArray<BrokenLog>
 }>
 
-/** The first of the CloudTrail records that a change carries with it. */
+/** The first CloudTrail record that is stored with a change. */
 export const callOf = (records: string | undefined): Call | undefined => {
   const [line = ''] = records?.split('\n') ?? []
   if (line === '') return undefined
@@ -51,7 +51,7 @@ const lostAlias = ({ aliases }: KmsState, event: KmsEvent): readonly [string, Al
   return [before.keyArn, { type: 'AliasLost', name: before.name, toArn }]
 }
 
-/** Every key that KMS has ever had, up to `end`. A damaged log counts up to its damage, and is named in `broken`. */
+/** Every key that KMS has ever held, up to `end`. A damaged log is read up to the damage and listed in `broken`. */
 export const kmsKeysIn = async ({ sources }: Logs, end?: Moment): Promise<KmsKeys> => {
   let state = KMS.empty()
   const steps = new Map<string, KmsKeyStep[]>()

@@ -2,8 +2,8 @@ import { HsmIdCodec } from '@hsmlab/domain'
 import { isUsesLog } from '../logs/log-names.ts'
 
 /**
- * Names one provable record as `LOG/N`, counted from 0: `hsm-abcdefghijk/23` is the HSM's audit record with that sequence
- * number, `cloudtrail/7` an event, `kms/7` a change in KMS, and `key-uses/7` a count, or `key-uses-2/7` of a further client proxy.
+ * Identifies a provable record as `LOG/N`, counted from 0. `hsm-abcdefghijk/23` is that HSM's audit record 23, `cloudtrail/7` a CloudTrail
+ * event, `kms/7` a change in KMS, and `key-uses/7` a use count. Additional client proxies use `key-uses-2/7` and so on.
  */
 export type Reference = string
 
@@ -17,7 +17,7 @@ export const referenceTo = (log: string, index: number): Reference => `${log}/${
 
 export type ReferencedRecord = Readonly<{ log: string; index: number }>
 
-/** `undefined`: the text is no reference. */
+/** Returns `undefined` if the text is not a reference. */
 export const parseReference = (text: string): ReferencedRecord | undefined => {
   const [, log = '', index = ''] = /^([a-z0-9-]+)\/(\d{1,15})$/.exec(text) ?? []
   return isProvableLog(log) ? { log, index: Number(index) } : undefined

@@ -7,15 +7,15 @@ import { type Reference, referenceTo } from './reference.ts'
 
 const NEWLINE = 0x0a
 
-/** The last four bytes of gzip say how long the content is (RFC 1952 §2.3.1). With that, zlib fills one buffer. */
+/** The last four bytes of gzip data hold the uncompressed size (RFC 1952 §2.3.1). With that size, zlib needs only one buffer. */
 const unpack = (packed: Uint8Array): Buffer => {
   const size = new DataView(packed.buffer, packed.byteOffset).getUint32(packed.length - 4, true)
   return gunzipSync(packed, { chunkSize: Math.max(size + 1, 64) })
 }
 
 /**
- * Passes on CloudTrail's events as their JSON in UTF-8, oldest first, with their numbers. With a `substring`, only the events that
- * contain that text. `writtenMicros`: when the event reached the log, in the Region's time.
+ * Visits CloudTrail events as UTF-8 JSON, oldest first, with their numbers. `substring` selects the events that contain that text.
+ * `writtenMicros` is the Region's time at which the event was written to the log.
  */
 export const trailLines = async (
   { sources }: Logs,
@@ -44,10 +44,10 @@ export const trailLines = async (
   return read ?? E.right(undefined)
 }
 
-/** An event of CloudTrail. `atMicros`: the Region's time, within the second that the event names. */
+/** A CloudTrail event. `atMicros` is in the Region's time, within the second of the event's timestamp. */
 export type TrailEventAt = Readonly<{ record: TrailRecord; reference: Reference; atMicros: number }>
 
-/** Parses what `trailLines` passes on. */
+/** Parses an event from `trailLines`. */
 export const trailEventAt = (line: Buffer, index: number, writtenMicros: number): TrailEventAt => {
   const record = JSON.parse(line.toString()) as TrailRecord
   const second = Date.parse(record.eventTime) * 1000
@@ -56,8 +56,8 @@ export const trailEventAt = (line: Buffer, index: number, writtenMicros: number)
 }
 
 /**
- * Passes on CloudTrail's events whose JSON contains `substring`, oldest first. Of a call between accounts, only the caller's copy.
- * `takes` sees each of them first, and true saves the parsing: the event is not passed on.
+ * Visits the CloudTrail events whose JSON contains `substring`, oldest first. For a cross-account call, only the caller's copy is visited.
+ * `takes` receives each event first. If it returns true, the event is neither parsed nor visited.
  */
 export const scanTrail = (
   logs: Logs,

@@ -9,13 +9,13 @@ import { type AsyncResult, isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
 /**
- * How often a program has used a key in the minute that begins at `minuteMicros` of the machine's clock. A minute may have several
- * counts, which add up. `handle` 0 stands for all session keys. `user` is empty if nobody was logged in. The operation `lost`, with
- * the count 0 and no cluster, keeps the number of a record that was lost or tells of a loss.
+ * How often a program used a key in the minute that begins at `minuteMicros` on the machine's clock. Several counts for the same minute add
+ * up. `handle` 0 stands for all session keys. `user` is empty if nobody was logged in. The operation `lost`, with count 0 and no cluster,
+ * is a placeholder for a record that was lost or that reports a loss.
  */
 export type KeyUse = Omit<Count, 'operation'> & Readonly<{ operation: Count['operation'] | 'lost' }>
 
-/** A loss of counts. `usesLossText` tells it. */
+/** A loss of counts. `usesLossText` formats it. */
 export type UseLoss = NoticedLoss & Readonly<{ log: LogName }>
 
 /** `countedSinceMicros`: by the machine's clock; `undefined`: the data folder has no log of uses. */
@@ -26,7 +26,7 @@ export type VisitUse = (use: KeyUse, index: number, entry: () => Uint8Array, log
 
 const LOST: KeyUse = { minuteMicros: 0, clusterId: '', handle: 0, user: '', program: '', operation: 'lost', count: 0 }
 
-/** Passes every count of one client proxy's log to `visit`, oldest first. Fails if the log is damaged or cannot be read. */
+/** Visits every count in one client proxy's log, oldest first. Fails if the log is damaged or unreadable. */
 export const readUsesOf = async (source: LogSource, visit: VisitUse): AsyncResult<UsesRead> => {
   const { log } = source
   let countedSinceMicros: number | undefined
@@ -64,7 +64,10 @@ export const readUsesOf = async (source: LogSource, visit: VisitUse): AsyncResul
   return unreadable === undefined ? E.right({ countedSinceMicros, losses }) : E.left(unreadable)
 }
 
-/** The same for all client proxies, one after the other. Counting began with the first. `broken`: the logs that fail. */
+/**
+ * Visits the counts of all client proxies, one log after the other. The first proxy's log determines when counting began. `broken` lists
+ * the logs that could not be read.
+ */
 export const readAllUses = async (
   { sources }: Logs,
   visit: VisitUse,
@@ -81,7 +84,7 @@ export const readAllUses = async (
   return { countedSinceMicros, losses: reads.flatMap(({ losses }) => losses), broken }
 }
 
-/** The same, failing with the first log that cannot be read. */
+/** Like `readAllUses`, but fails if any log is unreadable. */
 export const readUses = async (logs: Logs, visit: VisitUse): AsyncResult<UsesRead> => {
   const { broken, ...read } = await readAllUses(logs, visit)
   return broken[0] === undefined ? E.right(read) : E.left(broken[0])

@@ -9,11 +9,11 @@ type Call = LocalClient<ControlMethods>['call']
 
 type KeptLog = { readonly payloads: Uint8Array[]; readonly verifier: ReturnType<typeof recordVerifier> }
 
-/** The logs of the product, read whole once, and then only their new records. */
+/** A cache of the instance's logs. Each log is read once in full, and then only its new records are read. */
 export interface KeptLogs {
   /**
-   * Reads what has come since. `see` gets each new record. Resolves to the logs that have other records than before: what was seen of
-   * them is void. `offered`: what the product has just said of its logs.
+   * Reads the new records and passes each to `see`. Returns the logs whose earlier records have changed: the caller must discard what it
+   * derived from them. `offered` is a list of logs that was just fetched from the instance.
    */
   readonly update: (
     see: (log: LogName, payload: Uint8Array) => void,
@@ -39,11 +39,11 @@ const sourceOf = (log: LogName, { payloads }: KeptLog): LogSource => ({
   live: undefined,
 })
 
-/** Reads the logs from the running product. */
+/** Reads the logs from the running instance. */
 export const keptLogs = (env: HasSha256, call: Call, isWanted: (log: LogName) => boolean = foldsToState): KeptLogs => {
   const kept = new Map<LogName, KeptLog>()
 
-  /** False: the log has other records than the ones that are kept. */
+  /** Returns false if the log no longer matches the cached records. */
   const readOn = async (
     log: LogName,
     { payloads, verifier }: KeptLog,
@@ -80,7 +80,7 @@ export const keptLogs = (env: HasSha256, call: Call, isWanted: (log: LogName) =>
         const mine = before === undefined || changed.has(log) ? begin(env, log) : before
         kept.set(log, mine)
         if (mine.payloads.length === length || (await readOn(log, mine, length, see))) continue
-        // The next update reads it from its beginning.
+        // The next update reads this log from the start.
         kept.delete(log)
         changed.add(log)
       }

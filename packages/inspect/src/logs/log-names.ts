@@ -5,23 +5,23 @@ import { REGION_LOGS } from '@hsmlab/region/services'
 
 const [PROXY, HSM_NODE] = ['client-proxy', 'hsm-node-']
 
-/** `key-uses`, or the log of a further client proxy: `key-uses-2`, `key-uses-3`, … */
+/** `key-uses`, or the log of an additional client proxy: `key-uses-2`, `key-uses-3`, … */
 export const isUsesLog = (log: LogName): boolean => /^key-uses(?:-[1-9]\d{0,8})?$/.test(log)
 
-/** The log of an HSM, or the name of a zone, which stands for the logs of its HSMs while they are out of reach. */
+/** An HSM's log, or a zone name. A zone name is a placeholder for the logs of that zone's HSMs while they are unreachable. */
 export const isOfHsms = (log: LogName): boolean => HsmIdCodec.is(log) || AvailabilityZoneCodec.is(log)
 
 /** The name that is bound into a log's hash chain. A client proxy does not know its number. */
 export const identityOf = (log: LogName): string => (isUsesLog(log) ? KEY_USES_LOG : log)
 
-/** The title of the service that keeps a log. The name of an HSM does not tell its zone. */
+/** The title of the service that owns a log. An HSM's id does not identify its zone. */
 export const serviceOf = (log: LogName): string => {
   if (isUsesLog(log)) return log.replace(KEY_USES_LOG, PROXY)
   if (isOfHsms(log)) return HsmIdCodec.is(log) ? 'hsm-node' : `${HSM_NODE}${log}`
   return REGION_LOGS.includes(log) ? 'region' : log
 }
 
-/** The logs that a service keeps, by its title. */
+/** The logs that the service with this title owns. */
 export const logsOf = (service: string): ReadonlyArray<LogName> => {
   if (service === 'region') return REGION_LOGS
   if (service === 'controller') return [service]

@@ -29,7 +29,7 @@ export const keptElsewhere = (service: string, what: string): Problem => ({
 /** `why` is `serviceAway` or `keptElsewhere`. */
 export const problemOfLog = (log: LogName, why: typeof serviceAway): Problem => why(serviceOf(log), whatOf(log))
 
-/** Stands in for a log that is out of reach, so that no answer looks complete without it. */
+/** A placeholder for an unreachable log, so that results without that log are reported as incomplete. */
 export const absentLog = (log: LogName, why: typeof serviceAway): LogSource => {
   const absent = problemOfLog(log, why)
   return { log, absent, read: async () => E.left(absent), live: undefined }

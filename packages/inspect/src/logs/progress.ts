@@ -1,9 +1,9 @@
 import type { Logs, LogSource } from './log-source.ts'
 
-/** Told how many records of a log are read. `total` is unknown while the product is stopped. */
+/** Receives the number of records read from a log. `total` is unknown while the instance is stopped. */
 export type Progress = (log: string, done: number, total: number | undefined) => void
 
-/** The same logs, which tell `progress` of their reading. */
+/** Wraps the logs so that reading them reports to `progress`. */
 export const withProgress = (logs: Logs, progress: Progress | undefined): Logs => {
   if (progress === undefined) return logs
   const telling = (source: LogSource): LogSource => ({

@@ -23,7 +23,7 @@ const readFrom =
     const to = Math.min(length, Number.MAX_SAFE_INTEGER)
     let damage: E.Either<Problem, never> | undefined
     let wanted = true
-    /** Takes the events of one stream, which begins with the first record. Records that an earlier stream brought are skipped. */
+    /** Handles the events of one stream, which starts at the first record. Records that an earlier stream delivered are skipped. */
     const receiver = () => {
       let next = 0
       return ({ records }: Readonly<{ records: ReadonlyArray<Base64> }>): void => {

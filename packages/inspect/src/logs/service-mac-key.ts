@@ -8,7 +8,7 @@ import { ClientProxyKeys, ControllerKeys, type LogName, RegionKeys } from '@hsml
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { isUsesLog } from './log-names.ts'
 
-/** The MAC key of a log of the controller, the region or a client proxy, from `keys/`. `undefined`: it cannot be read. */
+/** Reads the MAC key for a log of the controller, the region or a client proxy from `keys/`. `undefined` if it is unreadable. */
 export const serviceMacKey = async (dataDirectory: string, log: LogName): Promise<Uint8Array | undefined> => {
   const paths = instancePaths(dataDirectory)
   if (log === 'controller') {

@@ -36,7 +36,7 @@ const storedLog = (
         macKey: key,
         identity: log,
         replay: {
-          fromSnapshot: () => false, // Every record is wanted.
+          fromSnapshot: () => false, // Snapshots are skipped, because the caller needs every record.
           record: (position, record) => {
             if (wanted && position < length) wanted = visit(position, payloadOf(record))
           },
@@ -61,14 +61,14 @@ const hsmLogs = async (folder: string, env: HasSha256): Promise<ReadonlyArray<Lo
   })
 }
 
-/** The logs that the key file of a service names. */
+/** The logs that are listed in a service's key file. */
 const logsMade = async (dataDirectory: string, service: string): Promise<ReadonlyArray<string>> => {
   const read = await readServiceKeys(instancePaths(dataDirectory).keyFile(service), LogsKept)
   // Logs that exist are still found by their folders. Reading them then fails, because the MAC key is in this file.
   return E.isLeft(read) ? [] : read.right.logs
 }
 
-/** The logs in a data folder, by the titles of their services. What a service left behind when it moved away does not count. */
+/** The logs in a data folder, by service title. Logs left behind by a service that moved to another host are ignored. */
 export const logsInFolder = async (
   dataDirectory: string,
   env: HasSha256,
@@ -76,7 +76,7 @@ export const logsInFolder = async (
   const paths = instancePaths(dataDirectory)
   const source = (log: LogName, folder: string): LogSource =>
     storedLog(env, log, levelDisk(folder), () => serviceMacKey(dataDirectory, log))
-  // Folders of earlier versions lack some. One that is gone is a log that cannot be read.
+  // Data folders of earlier versions lack some logs. A log that was created but is now missing counts as unreadable.
   const made = [...(await logsMade(dataDirectory, 'region')), ...(await logsMade(dataDirectory, 'client-proxy'))]
   const ofRegion = REGION_LOGS.filter((log) => made.includes(log) || existsSync(paths.regionLog(log)))
   const hasUses = made.includes(KEY_USES_LOG) || existsSync(paths.keyUses)
@@ -92,7 +92,7 @@ export const logsInFolder = async (
   return logs
 }
 
-/** The logs of a stopped product, read from the disk. Reading changes nothing. */
+/** Reads the logs of a stopped instance from disk, without modifying them. */
 export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncResult<Logs> => {
   const elsewhere = await servicesElsewhere(dataDirectory)
   if (!existsSync(instancePaths(dataDirectory).controller) && !elsewhere.includes('controller')) {

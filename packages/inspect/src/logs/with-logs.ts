@@ -16,7 +16,7 @@ import { problemOfLog, serviceAway } from './out-of-reach.ts'
 import { runningLogs } from './running-logs.ts'
 import { logsInFolder, storedLogs } from './stored-logs.ts'
 
-/** Asks the running product with `running`. Only where a data folder's product is stopped, `stopped` reads that folder. */
+/** Calls `running` if the instance is running. Calls `stopped` only for a data folder whose instance is stopped. */
 export const withProduct = async <A>(
   product: ProductAddress,
   running: (control: ControlClient) => AsyncResult<A>,
@@ -31,7 +31,7 @@ export const withProduct = async <A>(
   }
 }
 
-/** The logs of a service that does not answer come from the data folder, if they are there. */
+/** Reads the logs of an unreachable service from the data folder, if the folder has them. */
 const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> => {
   const away = new Set(logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : serviceOf(log))))
   if (away.size === 0) return logs
@@ -41,16 +41,16 @@ const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> =
   return { ...logs, sources: [...others, ...[...found.values()].flat()], readFromFolder: [...found.keys()] }
 }
 
-/** `control`: the connection, if the product runs. */
+/** `control` is the connection to the instance, if it is running. */
 type Use<A> = (logs: Logs, control?: ControlClient) => AsyncResult<A>
 
-/** Many readers take what a log has up to its first failure. That must not be a moment at which a service went away. */
+/** Many readers use a log up to its first failure. If a service disconnects during a read, the whole result must fail instead. */
 const useRunning = async <A>(product: ProductAddress, control: ControlClient, use: Use<A>): AsyncResult<A> => {
   let lost: Problem | undefined
   const call: ControlClient['call'] = async (method, params, receive) => {
     const answer = await control.call(method, params, receive)
     if (E.isRight(answer) || !('log' in params) || !isAway(answer.left)) return answer
-    // The operator passes on that its own connection to a service was closed.
+    // The error may also mean that the operator lost its own connection to a service, so check whether the operator responds.
     const operator = lost === undefined ? await control.call('env', {}) : E.left(lost)
     lost = E.isLeft(operator) ? operator.left : problemOfLog(params.log, serviceAway)
     return E.left(lost)
@@ -63,8 +63,8 @@ const useRunning = async <A>(product: ProductAddress, control: ControlClient, us
 }
 
 /**
- * Passes the logs of a product to `use`. Its services stream them while it runs; otherwise they are read from the
- * disk. They can be read until `use` resolves. Fails if a service goes away meanwhile.
+ * Passes the logs of an instance to `use`. They are streamed by the services if the instance is running, and read from disk otherwise. They
+ * stay readable until `use` resolves. Fails if a service becomes unreachable in the meantime.
  */
 export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): AsyncResult<A> =>
   withProduct(
@@ -76,6 +76,6 @@ export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): AsyncResul
     },
   )
 
-/** The same without the records of AWS calls and the counts of key uses, which fold to nothing. */
+/** Like `withAllLogs`, but without the logs of AWS calls and key uses, which produce no state. */
 export const withLogs = <A>(product: ProductAddress, use: (logs: Logs) => AsyncResult<A>): AsyncResult<A> =>
   withAllLogs(product, (logs) => use({ ...logs, sources: logs.sources.filter(({ log }) => foldsToState(log)) }))

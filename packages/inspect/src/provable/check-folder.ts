@@ -31,7 +31,7 @@ const treeOfEntries = async (folder: string, size: number): Promise<E.Either<str
   return E.right(tree)
 }
 
-/** Checks that the folder of a log holds what its checkpoint says. `unsigned`: why a checkpoint proves nothing. */
+/** Checks that a log's folder matches its checkpoint. `unsigned` returns the reason if a checkpoint's signature is not trusted. */
 export const checkFolder = async (
   path: string,
   unsigned: (head: NotedCheckpoint) => string | undefined,

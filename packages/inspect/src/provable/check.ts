@@ -28,7 +28,7 @@ import { type TrustedKeys, trustedKeys } from './trusted-keys.ts'
 
 const { sha256 } = HASHES.primitives
 
-/** `keysFrom`: the file beside the checked ones that the keys were taken from. It may be forged together with them. */
+/** `keysFrom` is set if the keys came from a file next to the checked files. That file could be forged together with them. */
 export type CheckReport = Readonly<{ sound: boolean; checked: ReadonlyArray<Checked>; keysFrom?: string }>
 
 type Read =
@@ -38,7 +38,7 @@ type Read =
   | Readonly<{ kind: 'story'; path: string; source: string }>
   | Readonly<{ kind: 'unreadable'; path: string; why: string }>
 
-/** The folder of a log, or of several. */
+/** Finds the log folders at `path`, which may hold one log or several. */
 const logFolders = async (path: string): Promise<ReadonlyArray<string>> => {
   if (existsSync(join(path, 'checkpoint'))) return [path]
   const names = (await readdir(path)).sort()
@@ -65,7 +65,7 @@ const readOne = async (path: string): Promise<ReadonlyArray<Read>> => {
   return [{ kind: 'checkpoint', path, head: head.right }]
 }
 
-/** Why the checkpoint proves nothing; `undefined`: the log's key has signed it. */
+/** Why the checkpoint is not trusted. `undefined` if the log's key has signed it. */
 const unsigned = ({ keys }: TrustedKeys, { checkpoint: { origin }, note }: NotedCheckpoint): string | undefined => {
   const key = keys.get(origin)
   if (key === undefined) return `is of the log ${origin}, whose key was not given`
@@ -133,12 +133,10 @@ const check = async (read: Read, keys: TrustedKeys, heads: ReadonlyArray<Checkpo
   return { path, sound: true, message: `is signed by ${checkpoint.origin}: ${checkpoint.size} records` }
 }
 
-/**
- * Checks checkpoints, proofs, stories and folders of logs with nothing but their files. `key`: a key of a log, or a file with keys.
- */
+/** Checks checkpoints, proofs, key histories and log folders offline. `key` is a log's key or a file of keys. */
 export const checkProofs = async (paths: ReadonlyArray<string>, key: string | undefined): AsyncResult<CheckReport> => {
   const read = (await Promise.all(paths.map(readOne))).flat()
-  // A story brings its key.
+  // A key history bundle contains its own key.
   const needKeys = key !== undefined || read.some(({ kind }) => kind !== 'story' && kind !== 'unreadable')
   const keys = needKeys ? await trustedKeys(key, paths) : E.right<Problem, TrustedKeys>({ keys: new Map() })
   if (E.isLeft(keys)) return keys

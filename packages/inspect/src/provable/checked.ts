@@ -1,16 +1,16 @@
 import type { AuditRecord } from '@hsmlab/domain/hsm'
 import type { Json } from '@hsmlab/event-sourcing'
 
-/** What came of one file or folder. */
+/** The result of checking one file or folder. */
 export type Checked = Readonly<{
   path: string
   sound: boolean
-  /** Ends the sentence that the path begins. */
+  /** Completes a sentence whose subject is the path. */
   message: string
-  /** What a proof of an HSM's log proves. */
+  /** The proven record, for a proof from an HSM's log. */
   record?: AuditRecord
-  /** What a proof of another log proves. */
+  /** The proven entry, for a proof from any other log. */
   entry?: Json
-  /** A story was checked with this key from its own file. The key may be forged together with the story. */
+  /** Set if a key history was checked with the key from its own file. That key could be forged together with the history. */
   ownKey?: string
 }>

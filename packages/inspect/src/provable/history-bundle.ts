@@ -45,14 +45,14 @@ const referencesOf = ({ lines, dependants }: Bundle['story']): ReadonlyArray<Ref
   ...new Set([...lines, ...dependants].flatMap(({ reference }) => reference ?? [])),
 ]
 
-/** The text that is signed: without it, anybody could change a line and keep its proof. */
+/** The text to sign. Without a signature over the whole history, anybody could change a line and keep its proof. */
 const statementOf = (history: unknown): string =>
   `${SIGNER}\n${toBase64(sha256(utf8Bytes(canonicalJson(history as Json))))}\n`
 
-/** `key` verifies it. `unproved`: why some lines have no proof, each reason once. */
+/** `key` verifies the bundle. `unproved` lists the distinct reasons why some lines have no proof. */
 export type HistoryBundle = Readonly<{ text: string; key: string; proofs: number; unproved: ReadonlyArray<string> }>
 
-/** A story, signed, with a proof for each of its records. Left: also where it has more than 50,000. */
+/** Signs a key history and adds a proof for each of its records. Fails if the history has more than 50,000 records. */
 export const bundleHistory = async (
   dataDirectory: string,
   history: KeyHistory,
@@ -88,7 +88,7 @@ export const bundleHistory = async (
 
 export const isBundle = (source: string): boolean => source.trimStart().startsWith('{')
 
-/** Why the proof does not show this record; `undefined`: it does. `signed`: checkpoints that are verified already. */
+/** Why the proof is invalid for this record, or `undefined` if it is valid. `signed` holds the checkpoints that are already verified. */
 const proofErrorOf = (reference: Reference, text: string | undefined, { publicKey }: NoteKey, signed: Set<string>) => {
   if (text === undefined) return 'has no proof'
   const proof = parseProof(text)
@@ -108,8 +108,8 @@ const proofErrorOf = (reference: Reference, text: string | undefined, { publicKe
 }
 
 /**
- * Checks a story's signature and the proof of every line. One key signs all logs of a data folder, so any of `trusted` will do.
- * Without them, the key in the file counts, and the result names it.
+ * Checks a key history's signature and the proof of every line. One key signs all logs of a data folder, so any key in `trusted` is enough.
+ * Without `trusted`, the key in the file is used and reported in the result.
  */
 export const checkBundle = (path: string, source: string, trusted: ReadonlyArray<NoteKey> | undefined): Checked => {
   const fail = (message: string): Checked => ({ path, sound: false, message })

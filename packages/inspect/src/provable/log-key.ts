@@ -6,7 +6,7 @@ import { instancePaths, readFileIfAny, tryFile, writeSecretFile } from '@hsmlab/
 import type { Sign, VerifyEd25519 } from '@hsmlab/transparency-log'
 import type { AsyncResult } from '../problem.ts'
 
-/** The Ed25519 key of a data folder that signs the checkpoints of all its logs, and stories. */
+/** The Ed25519 key of a data folder. It signs the checkpoints of all logs, and key histories. */
 export type LogKey = Readonly<{ publicKey: Uint8Array; sign: Sign }>
 
 /** SubjectPublicKeyInfo of an Ed25519 key up to the key itself (RFC 8410 §4). */
@@ -23,7 +23,7 @@ const keyOf = (pem: string): LogKey => {
   return { publicKey: der.subarray(ED25519_SPKI_PREFIX.length), sign: (message) => sign(null, message, key) }
 }
 
-/** Of two commands that make the first key at the same time, both use the one that was there first. */
+/** If two commands create the key concurrently, both use the key that was written first. */
 const makeKey = async (path: string): Promise<void> => {
   const { privateKey } = generateKeyPairSync('ed25519')
   const draft = `${path}.${process.pid}`
@@ -37,7 +37,7 @@ const makeKey = async (path: string): Promise<void> => {
   }
 }
 
-/** Reads the key, PKCS#8 in PEM, and makes it at the first call. */
+/** Reads the key (PKCS#8 in PEM), and generates it on first use. */
 export const logKey = async (dataDirectory: string): AsyncResult<LogKey> => {
   const { keys } = instancePaths(dataDirectory)
   const path = join(keys, 'audit-log.pem')

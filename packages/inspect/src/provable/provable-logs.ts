@@ -18,9 +18,9 @@ import type { AsyncResult } from '../problem.ts'
 /** The records that can be proved, as the entries of a transparency log: the reference `NAME/N` is entry N. */
 export type ProvableLog = Readonly<{
   name: string
-  /** What is missing or altered in an HSM's audit log. Its entries end before the first of them. */
+  /** Missing or altered records in an HSM's audit log. The entries stop before the first such record. */
   findings: ReadonlyArray<AuditFinding>
-  /** Passes on all entries in their order. */
+  /** Visits all entries in order. */
   read: (visit: (entry: Uint8Array, index: number) => void) => AsyncResult<unknown>
 }>
 
@@ -32,7 +32,7 @@ const soundRecords = (records: ReadonlyArray<ChainedAuditRecord>, end: number) =
   return ordered.slice(0, broken < 0 ? undefined : broken)
 }
 
-/** The audit logs of all HSMs, judged as `hsmlab audit verify` does. */
+/** The audit logs of all HSMs, with the same checks as `hsmlab audit verify`. */
 export const hsmLogs = (kept: KeptAudit): ReadonlyArray<ProvableLog> =>
   auditVerdicts(kept).map(({ hsmId, findings }) => ({
     name: hsmId,
@@ -64,7 +64,7 @@ type StoredFact = Readonly<{ at: number; type: string; version: number; data: Js
 
 const SEALED: ReadonlySet<string> = new Set(['sealed', 'sealedPassword'])
 
-/** It is made from the stored bytes and not from the decoded event, so that no later codec changes it. */
+/** The entry is built from the stored bytes and not from the decoded event, so that a later codec cannot change it. */
 const kmsEntry = (payload: Uint8Array): Uint8Array => {
   const open = (name: string, value: unknown): unknown => (SEALED.has(name) ? undefined : value)
   const { at, type, version, data, cause } = JSON.parse(utf8Text(payload) ?? '{}', open) as StoredFact
@@ -91,6 +91,6 @@ const otherLog = (logs: Logs, source: LogSource): ReadonlyArray<ProvableLog> => 
   }
 }
 
-/** CloudTrail's events, the changes in KMS and the counts of uses, as far as the data folder has them. */
+/** The logs of CloudTrail events, KMS changes and use counts, if the data folder has them. */
 export const otherLogs = (logs: Logs): ReadonlyArray<ProvableLog> =>
   logs.sources.flatMap((source) => otherLog(logs, source))

@@ -10,7 +10,7 @@ import type { AsyncResult } from '../problem.ts'
 import { logOfOrigin, type PublishedLog } from './publish.ts'
 import { type Signed, signLogs } from './sign-logs.ts'
 
-/** The text of a proof, for a file. Its checkpoint has `records` records. `hsmId`: the log, if it is an HSM's. */
+/** A proof in its file format. `records` is the size of its checkpoint. `hsmId` is set for an HSM's log. */
 export type Proof = Readonly<{ log: string; hsmId?: string; records: number; proof: string }>
 
 const problem = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
@@ -37,7 +37,7 @@ const inclusion = (signed: ReadonlyArray<Signed>, { log, index }: ReferencedReco
   return E.right(proofOf(log, records, inclusionProofText({ index, hashes, extra, checkpoint })))
 }
 
-/** Proves that each record is in its log, or says why it cannot. A proof has its record with it. Each log is read once. */
+/** Returns an inclusion proof or an error for each record. A proof contains its record. Each log is read once. */
 export const proveRecords = async (
   dataDirectory: string,
   records: ReadonlyArray<ReferencedRecord>,
@@ -50,7 +50,7 @@ export const proveRecords = async (
   return E.right(new Map(records.map((each) => [referenceTo(each.log, each.index), inclusion(signed.right, each)])))
 }
 
-/** The same for one record. */
+/** Like `proveRecords`, for a single record. */
 export const proveRecordIn = async (
   dataDirectory: string,
   record: ReferencedRecord,
@@ -71,7 +71,7 @@ const checkpointIn = ({ path, text }: CheckpointFile): E.Either<Problem, GivenCh
   return E.right({ path, text, checkpoint: parsed.right.checkpoint })
 }
 
-/** Left also where the file is no checkpoint, so that no other file is sent to an operator. */
+/** Fails if the file is not a checkpoint, so that no other file is ever sent to an operator. */
 export const readCheckpointFile = async (path: string): AsyncResult<CheckpointFile> => {
   const read = await readNamedFile(path)
   if (E.isLeft(read)) return problem('CheckpointUnreadable', read.left)

@@ -29,18 +29,18 @@ import type { ProvableLog } from './provable-logs.ts'
 
 const { sha256 } = HASHES.primitives
 
-/** A log with a signed checkpoint over all its sound records. */
+/** A log with a signed checkpoint over all its intact records. */
 export type PublishedLog = Readonly<{
   name: string
   folder: string
   records: number
   /** The signed note. */
   checkpoint: string
-  /** By which others verify it. */
+  /** The public key that verifies the checkpoint. */
   key: string
   findings: ReadonlyArray<AuditFinding>
   tree: MerkleTree
-  /** Those that were asked for, by their numbers. */
+  /** The requested entries, by index. */
   entries: ReadonlyMap<number, Uint8Array>
 }>
 
@@ -53,12 +53,12 @@ export const logOfOrigin = (origin: string): string | undefined => {
   return isProvableLog(name) ? name : undefined
 }
 
-/** Where the provable logs of a data folder lie. */
+/** The folder that holds the provable logs of a data folder. */
 export const provableFolder = (dataDirectory: string): string => join(instancePaths(dataDirectory).root, 'audit-log')
 
 const FILE_MODE = 0o644
 
-/** It blocks, because it is called while a log is streamed. */
+/** Writes synchronously, because it is called while a log is streamed. */
 const writeTile = (folder: string, { path, content }: LogFile): void => {
   const file = join(folder, path)
   const draft = `${file}.${process.pid}`
@@ -67,10 +67,7 @@ const writeTile = (folder: string, { path, content }: LogFile): void => {
   renameSync(draft, file)
 }
 
-/**
- * How many records a checkpoint has; 0 without one. Left: why none may be signed after it. A log never signs what
- * contradicts an earlier checkpoint.
- */
+/** The number of records in an earlier checkpoint, or 0 if there is none. Fails if a new checkpoint would contradict it. */
 const sizeOf = (text: string | undefined, tree: MerkleTree, key: NoteKey): E.Either<string, number> => {
   if (text === undefined) return E.right(0)
   const last = parseCheckpoint(text)
@@ -87,7 +84,7 @@ const sizeOf = (text: string | undefined, tree: MerkleTree, key: NoteKey): E.Eit
 /** `exported`: the last checkpoint that was exported with its tiles. `signed`: the newest one. */
 type Earlier = Readonly<{ exported?: string | undefined; signed?: string | undefined }>
 
-/** The earlier checkpoints by the name of their log. Left: why they cannot be read. */
+/** The earlier checkpoints by log name, or the reason why they are unreadable. */
 export type EarlierCheckpoints = ReadonlyMap<string, E.Either<string, Earlier>>
 
 const unwritten = (message: string): Problem => ({ code: 'CheckpointUnwritten', message })

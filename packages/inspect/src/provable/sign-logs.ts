@@ -42,7 +42,7 @@ const signEach = async (
   return E.isLeft(written) ? written : E.right(signed)
 }
 
-/** The same for the logs of a data folder, running or stopped. A log that it lacks is not among the results. */
+/** Like `signEach`, for the logs of a running or stopped instance. Logs that do not exist are omitted from the results. */
 export const signLogs = async (
   dataDirectory: string,
   options: SignOptions = {},

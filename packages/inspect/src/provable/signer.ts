@@ -22,15 +22,15 @@ export type CheckpointedLog = Omit<PublishedLog, 'tree' | 'entries'>
 /** The new checkpoint of a log, or why there is none. */
 export type Checkpointed = Omit<Signed, 'published'> & Readonly<{ published: E.Either<Problem, CheckpointedLog> }>
 
-/** `folder`: where the product keeps its provable logs, on its own host. */
+/** `folder` holds the provable logs on the instance's host. */
 export type Checkpoints = Readonly<{ folder: string; logs: ReadonlyArray<Checkpointed> }>
 
-/** A signed story, and what it lacks. */
+/** A signed key history, with its gaps and unreadable logs. */
 export type BundledHistory = HistoryBundle & Pick<KeyHistory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
 
 const File = t.strict({ path: t.string, text: t.string })
 
-/** It names what to sign, and brings nothing to sign: the signer reads the logs itself. */
+/** A signing request contains no data to sign, only a selection. The signer reads the logs itself. */
 const Question = t.union([
   struct({ type: t.literal('checkpoints') }, { only: t.readonlyArray(t.string) }),
   t.strict({ type: t.literal('record'), log: t.string, index: t.number }),
@@ -87,13 +87,13 @@ const signIn = (
   }
 }
 
-/** Answers the operator's method `sign` in its data folder. The result is what the caller expects as JSON. */
+/** Implements the operator's `sign` method for a data folder. The result is sent to the caller as JSON. */
 export const answerSigning = async (dataDirectory: string, question: unknown): AsyncResult<object> =>
   Question.is(question)
     ? E.map((signed: object) => ({ signed }))(await signIn(dataDirectory, question))
     : E.left({ code: 'InvalidArgument', message: 'The operator does not know what to sign.' })
 
-/** The signing key never leaves its data folder, so a product on the network is asked to sign. */
+/** The signing key never leaves its data folder, so a remote instance does the signing itself. */
 const sign = <Asked extends Question>(
   product: ProductAddress,
   question: Asked,
@@ -113,14 +113,14 @@ const sign = <Asked extends Question>(
   })
 }
 
-/** Signs checkpoints of all logs, or of those in `only`, and exports them. A log that the product lacks is not among the results. */
+/** Signs and exports checkpoints of all logs, or of the logs in `only`. Logs that do not exist are omitted from the results. */
 export const checkpointLogs = (
   product: ProductAddress,
   only?: ReadonlyArray<string>,
   progress?: Progress,
 ): AsyncResult<Checkpoints> => sign(product, { type: 'checkpoints', ...(only !== undefined && { only }) }, progress)
 
-/** Proves that a record is in its log. The proof has the record with it. */
+/** Proves that a record is in its log. The proof contains the record. */
 export const proveRecord = (
   product: ProductAddress,
   record: ReferencedRecord,
@@ -136,7 +136,7 @@ export const proveGrowth = async (product: ProductAddress, since: string, until?
   return sign(product, { type: 'growth', since: older.right, ...(newer !== undefined && { until: newer.right }) })
 }
 
-/** One key's story, signed, with a proof for each of its records. Fails as `keyHistory` does, and above 50,000 records. */
+/** The signed history of one key, with a proof for each record. Fails like `keyHistory`, and above 50,000 records. */
 export const bundleKeyHistory = async (
   product: ProductAddress,
   name: string,

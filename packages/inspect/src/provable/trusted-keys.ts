@@ -9,7 +9,7 @@ import type { AsyncResult } from '../problem.ts'
 
 const { sha256 } = HASHES.primitives
 
-/** By their names, which are those of the logs. `foundIn`: the file, where nobody named a key. */
+/** Verifier keys by log name. `foundIn` is the default key file, if the user specified no key. */
 export type TrustedKeys = Readonly<{ keys: ReadonlyMap<string, NoteKey>; foundIn?: string }>
 
 const problem = (message: string): E.Either<Problem, never> => E.left({ code: 'KeyUnusable', message })

@@ -40,5 +40,5 @@ export const withDepartures = async (
   })
 }
 
-/** Whether the log belongs to the controller or to an HSM that is still in its cluster. */
+/** Whether the log is still in use, which means that it does not belong to an HSM that has left its cluster. */
 export const isCurrent = ({ departure }: BrokenLog): boolean => departure === undefined

@@ -30,7 +30,7 @@ export const unreadableRecord = (log: string, position: number): Problem => ({
   message: `Record ${position} of the log of ${log} cannot be read. A newer version of hsmlab may have written it.`,
 })
 
-/** Replays a log from its first record, with the functions that the running product uses. */
+/** Replays a log from its first record, with the same functions as the running instance. */
 export const foldLog = async <State, Event>(
   fold: StateFold<State, Event>,
   source: LogSource,
@@ -43,7 +43,7 @@ export const foldLog = async <State, Event>(
   return E.isRight(folded) ? folded : E.left(unreadableRecord(source.log, folded.left.position))
 }
 
-/** How a log folds, and its state as text. Two states are equal if and only if their texts are. */
+/** The fold of a log, and a canonical text of its state. Two states are equal if and only if their texts are equal. */
 type Kind = StateFold<unknown, unknown> & Readonly<{ canonical: (state: unknown) => string }>
 
 const CONTROLLER = { ...controllerFold, canonical: canonicalControlPlane } as Kind

@@ -12,7 +12,7 @@ import { foldLog, hsmFold } from './fold.ts'
 import type { Moment } from './moment.ts'
 import { hasRegionTime, momentOf, type Place } from './place.ts'
 
-/** The bits of a key handle above these are the lane of the HSM that made the key. */
+/** The bits of a key handle above this unit identify the HSM that created the key (its `lane`). */
 const LANE_UNIT = 2 ** 24
 
 const byText = (a: string, b: string): number => (a < b ? -1 : 1)
@@ -35,7 +35,7 @@ const keysOf = ({ identity, keys }: HsmState) =>
       label: utf8Text(fromBase64(mutable.CKA_LABEL)) ?? '',
       /** The key may leave the HSMs, wrapped in another one. */
       isExtractable: mutable.CKA_EXTRACTABLE,
-      /** This HSM made the key; the others hold copies. */
+      /** Whether this HSM created the key. The other HSMs hold replicas. */
       isMadeHere: Math.floor(handle / LANE_UNIT) === identity?.lane,
     }))
 
@@ -78,14 +78,14 @@ const replayedClusters = (plane: ControlPlane) =>
   }))
 export type ReplayedCluster = ReturnType<typeof replayedClusters>[number]
 
-/** A service of the Region after `records` records of its log, by the name of that log. Missing: the log was empty then. */
+/** The state of each regional service after `records` records, by log name. A service is missing if its log was still empty. */
 type ReplayedServices = {
   readonly [Service in ListedService as Service['name']]?: Readonly<{ records: number }> &
     ReturnType<Service['summary']>
 }
 export type Replayed<Name extends ListedService['name']> = NonNullable<ReplayedServices[Name]>
 
-/** Clusters, HSMs and the Region's services at one place in history. One broken log does not hide the others. */
+/** Clusters, HSMs and the Region's services at one point in history. A broken log does not affect the other logs. */
 export type History = ReplayedServices &
   Readonly<{
     clusters: ReadonlyArray<ReplayedCluster>
@@ -101,7 +101,7 @@ const replayAll = async (logs: Logs, endOf: (source: LogSource) => FoldEnd): Pro
   const broken: BrokenLog[] = []
   for (const source of logs.sources) {
     const { log } = source
-    /** The owner of a log without a record did not exist yet. */
+    /** If the log has no records yet, its owner did not exist at that time. */
     const replay = async <State, Event>(
       fold: StateFold<State, Event>,
       use: (state: State, records: number) => unknown,
@@ -119,7 +119,7 @@ const replayAll = async (logs: Logs, endOf: (source: LogSource) => FoldEnd): Pro
   return { clusters, hsms, ...services, broken: await withDepartures(logs, broken) }
 }
 
-/** The log that `place` names ends at its position; the others end at the moment of that position. */
+/** The log named in `place` is replayed up to that position. The other logs are replayed up to the time of that position. */
 export const endAt =
   (place: Place, { regionMicros, machineMicros }: Moment) =>
   ({ log }: LogSource): FoldEnd => {

@@ -1,4 +1,4 @@
-/** Replays and checks what the caller brings: without a data folder, and in a browser too. */
+/** Replay and verification of logs that the caller supplies. This needs no data folder, and also runs in a browser. */
 export { verifyAuditBatch } from '../audit/verdicts.ts'
 export { keptLogs } from '../logs/kept-logs.ts'
 export { hsmAlgorithm } from '../inventory/algorithms.ts'

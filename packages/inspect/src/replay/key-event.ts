@@ -10,13 +10,13 @@ export type KeyChangeMade = Readonly<{
 }>
 
 type Changed = Readonly<{
-  /** `undefined`: the session key became a token key. */
+  /** `undefined` if the change turned a session key into a token key. */
   change: KeyChangeMade | undefined
-  /** Attributes and shares of concurrent changes that lost against this one. */
+  /** Attributes and shares of concurrent changes that this change overrode. */
   superseded: ReadonlyArray<string>
 }>
 
-/** Something that happened to a key on one HSM. Sealed bytes are left out. */
+/** An event of a key on one HSM, without the sealed bytes. */
 export type KeyEvent =
   | Tagged<'Generated', { owner: string; otherHalf?: KeyHandle }>
   | Tagged<'Created', { owner: string; origin: KeyOrigin }>
@@ -46,7 +46,7 @@ const latestChange = (record: KeyRecord): KeyChangeMade | undefined => {
   }
 }
 
-/** What a record of an HSM's log means for the key `handle`. `undefined`: the record does not concern it. */
+/** Converts a record of an HSM's log to an event of the key `handle`. `undefined` if the record is not about that key. */
 export const keyEventOf = ({ event }: HsmFact, handle: KeyHandle): KeyEvent | undefined => {
   switch (event.type) {
     case 'KeyGenerated':

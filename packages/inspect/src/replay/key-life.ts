@@ -18,9 +18,7 @@ export type KeyStep = Readonly<{
   reference?: Reference
 }>
 
-/**
- * Everything that happened to one key, on all HSMs, in the order of their clocks. No steps: no log mentions the key.
- */
+/** All events of one key on all HSMs, ordered by the HSMs' clocks. `steps` is empty if no log mentions the key. */
 export type KeyLife = Readonly<{ steps: ReadonlyArray<KeyStep>; broken: ReadonlyArray<BrokenLog> }>
 
 /** Looks for the key in the logs of all HSMs. */
@@ -38,7 +36,7 @@ export const keyLifeIn = async (logs: Logs, handle: KeyHandle): AsyncResult<KeyL
       if (E.isLeft(fact)) return false
       const { reference } = hsm.follow(fact.right)
       const event = keyEventOf(fact.right, handle)
-      // A zeroized HSM concerns only the keys that it held.
+      // Zeroizing an HSM affects only the keys that it held.
       if (event === undefined || (event._tag === 'HsmZeroized' && !isKnown)) return true
       isKnown = true
       steps.push({

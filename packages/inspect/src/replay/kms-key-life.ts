@@ -12,10 +12,10 @@ export type KmsKeyStep = Readonly<{
   what: string
   detail: string
 }>
-/** `arn` is missing: KMS never had such a key. */
+/** `arn` is missing if KMS never had such a key. */
 export type KmsKeyLife = Readonly<{ arn?: string; steps: ReadonlyArray<KmsKeyStep> }>
 
-/** Everything that happened to one key of KMS. `name`: its ARN, its id or an alias. */
+/** All events of one KMS key. `name` is its ARN, its id or an alias. */
 export const kmsKeyLifeIn = async (logs: Logs, name: string): AsyncResult<KmsKeyLife> => {
   const source = logs.sources.find(({ log }) => log === 'kms')
   if (source === undefined) return E.right({ steps: [] })

@@ -3,15 +3,15 @@ import { decodeControlFact } from '@hsmlab/domain/cluster'
 import type { Logs } from '../logs/log-source.ts'
 
 /**
- * One moment on both clocks, in microseconds since 1970. The controller's records have the Region's time, which
- * `hsmlab clock forward` moves. Those of HSMs have the machine's.
+ * One moment on both clocks, in microseconds since 1970. The controller's records use the Region's time, which `hsmlab clock forward`
+ * advances. HSM records use the machine's time.
  */
 export type Moment = Readonly<{ regionMicros: number; machineMicros: number }>
 
-/** From the Region's time `atMicros` on, it is ahead of the machine's clock by `aheadMicros`. */
+/** From `atMicros` in the Region's time, the Region's clock is `aheadMicros` ahead of the machine's clock. */
 export type TimeMove = Readonly<{ atMicros: number; aheadMicros: number }>
 
-/** Reads from the controller's log how the Region's time was moved, oldest first. */
+/** Reads the jumps of the Region's clock from the controller's log, oldest first. */
 export const timeMovesIn = async ({ sources }: Logs): Promise<ReadonlyArray<TimeMove>> => {
   const moves: TimeMove[] = []
   const controller = sources.find(({ log }) => log === 'controller')
@@ -28,7 +28,7 @@ export const timeMovesIn = async ({ sources }: Logs): Promise<ReadonlyArray<Time
 
 const movedAt = ({ atMicros, aheadMicros }: TimeMove): number => atMicros - aheadMicros
 
-/** A moment that the Region's time jumped over is that of the jump. */
+/** A time that the Region's clock skipped maps to the moment of the jump. */
 export const momentAtRegionTime = (moves: ReadonlyArray<TimeMove>, regionMicros: number): Moment => {
   const last = moves.findLastIndex(({ atMicros }) => atMicros <= regionMicros)
   const next = moves[last + 1]

@@ -5,7 +5,7 @@ import { fromBase64, type Tagged, utf8Text } from '@hsmlab/event-sourcing'
 import type { LogName } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 
-/** Something that people who watch a cluster want to know of. Copies and repairs of keys are left out. */
+/** An event that is worth showing to somebody who monitors a cluster. Key replication and key repairs are omitted. */
 export type What =
   | Tagged<'KeyMade', { handle: number; label: string; owner: string }>
   | Tagged<'KeyDeleted', { handle: number }>
@@ -14,7 +14,7 @@ export type What =
   | Tagged<'ClusterCreated' | 'ClusterActivated' | 'ClusterDeleted' | 'BackupTaken', { clusterId: string }>
   | Tagged<'HsmCreated' | 'HsmDeleted' | 'HsmReplaced' | 'HsmDegraded' | 'HsmRecovered', { hsmId: string }>
 
-/** `atMicros`: microseconds of Unix time, by the clock of the HSM or the controller. `log`: who wrote it down. */
+/** `atMicros` is in microseconds of Unix time, by the clock of the HSM or the controller. `log` is the log that recorded the event. */
 export type NotableEvent = Readonly<{ atMicros: number; log: LogName; what: What }>
 
 /** Empty when it is not UTF-8. */
@@ -68,13 +68,13 @@ const onController = ({ event }: ControlFact): What | undefined => {
   }
 }
 
-/** What a fact of an HSM's log tells. `undefined`: nothing of interest. */
+/** The notable event for a fact of an HSM's log, if there is one. */
 export const hsmNotableEvent = (log: LogName, fact: HsmFact): NotableEvent | undefined => {
   const what = onHsm(fact)
   return what === undefined ? undefined : { atMicros: fact.at, log, what }
 }
 
-/** What one record of a log tells. `undefined`: nothing of interest, or nothing that this version understands. */
+/** The notable event for a log record. `undefined` if the record is not notable, or if this version cannot decode it. */
 export const notableEventIn = (log: LogName, payload: Uint8Array): NotableEvent | undefined => {
   if (REGION_LOGS.includes(log)) return undefined
   if (log === 'controller') {

@@ -8,11 +8,11 @@ import { kindOf } from './fold.ts'
 import { type Moment, momentAtMachineTime, momentAtRegionTime, timeMovesIn } from './moment.ts'
 import { microsOf, type When } from './when.ts'
 
-/** A place in history: a moment, or the first `length` records of one log. */
+/** A point in history: a time, or the first `length` records of one log. */
 export type Place =
   Readonly<{ _tag: 'time'; atMicros: When }> | Readonly<{ _tag: 'position'; log: LogName; length: number }>
 
-/** Their records have the Region's time; those of HSMs the machine's. */
+/** These logs use the Region's time. HSM logs use the machine's time. */
 export const hasRegionTime = (log: LogName): boolean => log === 'controller' || serviceNamed(log) !== undefined
 
 const timeOf = ({ log }: LogSource, payload: Uint8Array): number => {
@@ -20,7 +20,7 @@ const timeOf = ({ log }: LogSource, payload: Uint8Array): number => {
   return E.isRight(fact) ? fact.right.at : 0
 }
 
-/** The moment of a place. That of a position is the time of its last record. A given time is the Region's. */
+/** Converts a place to a moment. A position maps to the time of its last record. A given time is in the Region's time. */
 export const momentOf = async (logs: Logs, place: Place): AsyncResult<Moment> => {
   const moves = await timeMovesIn(logs)
   if (place._tag === 'time') return E.right(momentAtRegionTime(moves, microsOf(place.atMicros, moves)))

@@ -12,17 +12,17 @@ import type { Place } from './place.ts'
 import { type ReplayReport, verifyLogs } from './verify.ts'
 
 /**
- * Clusters, HSMs, users and keys of a data folder as they were at `place`; without a place, as they are now. All logs
- * are replayed from their first record. The product may be running or stopped.
+ * The clusters, HSMs, users and keys of a data folder at `place`, by default now. All logs are replayed from their first record. The
+ * instance may be running or stopped.
  */
 export const historyAt = (product: ProductAddress, place?: Place): AsyncResult<History> =>
   withLogs(product, (logs) => historyIn(logs, place))
 
-/** The life of one key on all HSMs of a data folder. The product may be running or stopped. */
+/** The events of one key on all HSMs of a data folder. The instance may be running or stopped. */
 export const keyLife = (product: ProductAddress, handle: KeyHandle): AsyncResult<KeyLife> =>
   withLogs(product, (logs) => keyLifeIn(logs, handle))
 
-/** The key that has or had a name; see `findKey`. Of a pair, the private key. `arn`: it is a key of KMS. */
+/** Finds the key that has or had a name (see `findKey`). For a pair, returns the private key. `arn` is set for a KMS key. */
 export const keyNamed = (
   product: ProductAddress,
   name: string,
@@ -34,11 +34,9 @@ export const keyNamed = (
     return E.right(kms === undefined ? { handle: hsm[0]?.handle as KeyHandle } : { arn: kms.key.arn })
   })
 
-/** The life of one key of KMS, by its ARN, its id or an alias. */
+/** The events of one KMS key, by its ARN, its id or an alias. */
 export const kmsKeyLife = (product: ProductAddress, name: string): AsyncResult<KmsKeyLife> =>
   withLogs(product, (logs) => kmsKeyLifeIn(logs, name))
 
-/**
- * Replays all logs of a data folder. While the product runs, each state is compared with the live one, byte for byte.
- */
+/** Replays all logs of a data folder. If the instance is running, each state is compared with the live state, byte for byte. */
 export const verifyReplay = (product: ProductAddress): AsyncResult<ReplayReport> => withLogs(product, verifyLogs)

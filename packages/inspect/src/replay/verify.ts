@@ -11,19 +11,16 @@ export type ReplayedState = Readonly<{ log: string; records: number; stateBytes:
 
 /**
  * The result for one log.
- * - `same`: the replayed state is the live state. `different`: they differ from byte `differsAt` on.
- * - `unchecked`: the log is sound, but its owner does not run, so there is no live state.
- * - `broken`: the log cannot be replayed. `gone`: the same, but its HSM has left the cluster.
+ * - `same`: the replayed state equals the live state. `different`: they differ from byte `differsAt` on.
+ * - `unchecked`: the log is intact, but its owner is not running, so there is no live state.
+ * - `broken`: the log cannot be replayed. `gone`: like `broken`, but the HSM has left the cluster.
  */
 export type ReplayVerdict =
   | (ReplayedState & Readonly<{ state: 'same' | 'unchecked' }>)
   | (ReplayedState & Readonly<{ state: 'different'; differsAt: number }>)
   | (BrokenLog & Readonly<{ state: 'broken' | 'gone' }>)
 
-/**
- * `same`: no log is broken, and no state differs. `compared`: the product runs, so there were live states to compare
- * with.
- */
+/** `same`: no log is broken, and no state differs. `compared`: the instance is running, so there were live states to compare with. */
 export type ReplayReport = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<ReplayVerdict> }> &
   Pick<Logs, 'readFromFolder'>
 
@@ -37,7 +34,7 @@ const firstDifference = (a: Uint8Array, b: Uint8Array): number | undefined => {
   return shorter
 }
 
-/** Asks for the live state first. The log only grows, so it holds all records of that state. */
+/** Fetches the live state first. The log only grows, so it then contains all records of that state. */
 const verifyLog = async (source: LogSource): Promise<ReplayVerdict> => {
   const { log } = source
   const asked = await source.live?.()
@@ -53,7 +50,7 @@ const verifyLog = async (source: LogSource): Promise<ReplayVerdict> => {
   return differsAt === undefined ? { ...replayed, state: 'same' } : { ...replayed, state: 'different', differsAt }
 }
 
-/** A broken log counts against the cluster only while its HSM is part of it. */
+/** A broken HSM log is an error only while the HSM is still in its cluster. */
 const withGone = async (logs: Logs, checked: ReadonlyArray<ReplayVerdict>): Promise<ReadonlyArray<ReplayVerdict>> => {
   const broken = await withDepartures(
     logs,

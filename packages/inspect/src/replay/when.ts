@@ -2,10 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Problem } from '@hsmlab/protocol/local'
 import { momentAtMachineTime, type TimeMove } from './moment.ts'
 
-/** Microseconds since 1970 on the Region's clock, or how to find them from its present time, as for `2h` or `yesterday`. */
+/** A time in microseconds since 1970 on the Region's clock, or a function of the current time for inputs like `2h` or `yesterday`. */
 export type When = number | ((nowMicros: number) => number)
 
-/** `to` is excluded. */
+/** `to` is exclusive. */
 export type Period = Readonly<{ from?: When | undefined; to?: When | undefined }>
 
 export const regionNow = (moves: ReadonlyArray<TimeMove>): number =>
@@ -19,7 +19,7 @@ export type Span = Readonly<{ fromMicros?: number; toMicros?: number }>
 
 const timeText = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
 
-/** Left: the period is empty. */
+/** Fails if the period is empty. */
 export const spanOf = ({ from, to }: Period, moves: ReadonlyArray<TimeMove>): E.Either<Problem, Span> => {
   const [fromMicros, toMicros] = [from, to].map((when) => (when === undefined ? undefined : microsOf(when, moves)))
   const end = toMicros ?? regionNow(moves)
@@ -30,6 +30,6 @@ export const spanOf = ({ from, to }: Period, moves: ReadonlyArray<TimeMove>): E.
   return E.right({ ...(fromMicros !== undefined && { fromMicros }), ...(toMicros !== undefined && { toMicros }) })
 }
 
-/** Whether something that begins `atMicros`, and lasts `forMicros`, falls into the span. */
+/** Whether the interval that starts at `atMicros` and lasts `forMicros` overlaps the span. */
 export const isWithin = ({ fromMicros = 0, toMicros = Infinity }: Span, atMicros: number, forMicros = 1): boolean =>
   atMicros + forMicros > fromMicros && atMicros < toMicros

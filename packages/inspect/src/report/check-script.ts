@@ -1,4 +1,4 @@
-/** Checks the folder of a log without hsmlab, with Python 3 and OpenSSL 3. The report shows it. */
+/** A script that checks a log's folder without hsmlab, using Python 3 and OpenSSL 3. It is printed in the report. */
 export const CHECK_SCRIPT = `# python3 check.py FOLDER KEY
 import base64, hashlib, pathlib, subprocess, sys, tempfile
 

@@ -1,6 +1,6 @@
 import { visible } from './format.ts'
 
-/** With these, spreadsheets take a cell for a formula (OWASP, "CSV Injection"). */
+/** Spreadsheets treat a cell that starts with one of these characters as a formula (OWASP, "CSV Injection"). */
 const BEGINS_FORMULA = /^\s*[=+\-@＝＋－＠]/u
 
 const cellText = (cell: string | number): string => {
@@ -9,7 +9,7 @@ const cellText = (cell: string | number): string => {
   return `${BEGINS_FORMULA.test(escaped) ? "'" : ''}${escaped.replaceAll('"', '""')}`
 }
 
-/** One line of RFC 4180, with every cell in quotes. An apostrophe in front keeps a text from being a formula. */
+/** One RFC 4180 line with every cell quoted. A leading apostrophe prevents a text from being treated as a formula. */
 export const csvLine = (cells: ReadonlyArray<string | number>): string =>
   `${cells.map((cell) => `"${cellText(cell)}"`).join(',')}\r\n`
 

@@ -9,11 +9,11 @@ import type {
 } from '../key-history/history.ts'
 import { timeText } from './format.ts'
 
-/** The parts of a story as words, for the terminal and for the report. */
+/** One section of a key history as a table of text, for the terminal and for the report. */
 
 export type Table = Readonly<{
   title: string
-  /** What to say if there are no rows. */
+  /** The text to show if there are no rows. */
   empty?: string
   columns: ReadonlyArray<string>
   rows: ReadonlyArray<ReadonlyArray<string>>
@@ -23,7 +23,7 @@ const NAMESAKES_MAX = 5
 
 const deletedText = (micros: number | undefined): string => (micros === undefined ? '' : `deleted ${timeText(micros)}`)
 
-/** Where records are missing, no rows do not mean that nothing happened. */
+/** If records are missing, an empty table does not mean that nothing happened. */
 const emptyText = (history: KeyHistory): string => {
   const isUncounted =
     history.keys[0]?.kind === 'hsm' && (history.usesCountedSinceMicros === null || isSessionKey(history))
@@ -73,14 +73,14 @@ const kmsKeySummary = ({
   ),
 ]
 
-/** The name of a key, and what it is now. */
+/** The name of a key and a summary of its current state. */
 export const keySummary = (key: HistoryHsmKey | HistoryKmsKey): readonly [string, string] =>
   key.kind === 'hsm' ? hsmKeySummary(key) : kmsKeySummary(key)
 
-/** `arn:aws:sts::111122223333:assumed-role/billing/carol` is `111122223333:assumed-role/billing/carol`. */
+/** Shortens `arn:aws:sts::111122223333:assumed-role/billing/carol` to `111122223333:assumed-role/billing/carol`. */
 const whoText = (by: string): string => by.replace(/^arn:[^:]*:(iam|sts)::/, '') || '-'
 
-/** Says which half of a pair a line is about. */
+/** For a key pair, adds which of the two keys a line refers to. */
 const whatOf = ({ keys }: KeyHistory): ((line: Pick<HistoryLine, 'key' | 'what'>) => string) => {
   const publicKeys = keys.filter(isPublic).map(({ name }) => name)
   const hasOthers = publicKeys.length < keys.length
@@ -127,7 +127,7 @@ export const totalTable = (history: KeyHistory, kind: 'use' | 'refusal'): Table 
 export const changesOf = ({ lines }: KeyHistory): ReadonlyArray<HistoryLine> =>
   lines.filter(({ kind }) => kind === 'change' || kind === 'export')
 
-/** A KMS key decides for its key in the HSMs. A public key protects nothing. */
+/** If there is a KMS key, its state overrides that of its HSM key. Public keys are ignored, because they protect no data. */
 const isGone = ({ keys }: KeyHistory): boolean =>
   (keys[0]?.kind === 'kms' ? keys.slice(0, 1) : keys).every(
     (key) => key.deletedAtMicros !== undefined || (keys.length > 1 && isPublic(key)),
@@ -152,7 +152,7 @@ export const countedText = ({ usesCountedSinceMicros: since, broken }: Limits): 
     : `Uses by PKCS#11 are counted since ${timeText(since)}, by the minute. This is beyond AWS: CloudHSM logs none.`
 }
 
-/** What the answer lacks. */
+/** Warnings about gaps and unreadable logs. */
 export const lackTexts = ({ gaps, broken }: Limits): ReadonlyArray<string> => [
   ...gaps.map(({ log, why, ...span }) => `INCOMPLETE: ${log} has lost records. ${periodText(span)}. ${why}`),
   ...broken.map(({ message }) => `INCOMPLETE: ${message}`),

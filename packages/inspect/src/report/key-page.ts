@@ -12,7 +12,7 @@ import {
 } from './key-history-tables.ts'
 import { notes, pageOf, person, htmlTable } from './markup.ts'
 
-/** The report on one key. `name`: as it was asked for. `madeAt`: microseconds since 1970. */
+/** The report on one key. `name` is the name that the user gave. `madeAt` is in microseconds since 1970. */
 export const keyPage = (history: KeyHistory, name: string, madeAt: number, csvName: string): string => {
   const keys = history.keys
     .map(keySummary)

@@ -3,7 +3,7 @@ import { STYLE } from '../html/style.ts'
 import { visible } from './format.ts'
 import type { Table } from './key-history-tables.ts'
 
-/** Browsers and printers become slow with more. The CSV file has every record. */
+/** More rows slow down browsers and printers. The CSV file has every record. */
 const ROWS_MAX = 2000
 
 const PRINT = `
@@ -13,11 +13,11 @@ section.card{border:0;padding:0;overflow:visible;break-inside:auto}tr{break-insi
 pre{white-space:pre-wrap;overflow-wrap:anywhere;font-size:7.5pt}.figures{grid-template-columns:repeat(5,1fr)}}
 td{overflow-wrap:break-word}td.time,td.user{white-space:nowrap}td.key{max-width:19em;overflow-wrap:anywhere}`
 
-/** Text of people keeps to its own direction. */
+/** Isolates user input, so that its text direction does not affect the surrounding text. */
 export const person = (text: string | undefined): Markup =>
   text === undefined ? NOTHING : html`<bdi>${visible(text)}</bdi>`
 
-/** `count`: how many rows there are, if `rows` has only the first of them. */
+/** `count` is the total number of rows, if `rows` is truncated. */
 export const table = (
   columns: ReadonlyArray<string>,
   rows: ReadonlyArray<Markup>,
@@ -64,7 +64,7 @@ export const htmlTable = ({ title, empty = 'nothing', columns, rows }: Table): M
 export const notes = (texts: ReadonlyArray<string>): ReadonlyArray<Markup> =>
   texts.map((text) => html`<p>${person(text)}</p>`)
 
-/** One page that needs no other file, for a browser or a printer. */
+/** A self-contained page for a browser or a printer. */
 export const pageOf = (title: string, body: Markup): string => {
   const page = html`<!doctype html>
     <html lang="en">

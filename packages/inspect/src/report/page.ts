@@ -11,7 +11,7 @@ import { countedText, lackTexts, TOTAL_COLUMNS, totalCells } from './key-history
 import { notes, pageOf, person, table, htmlTable } from './markup.ts'
 import { type Action, type Summary, summaryOf } from './summary.ts'
 
-/** What the page says of itself. Times are microseconds since 1970. */
+/** The metadata of the report page. Times are microseconds since 1970. */
 export type PageFacts = Readonly<{ madeAt: number; csvName: string; usesCsvName: string; folder: string }>
 
 const when = ({ firstMicros, lastMicros }: Action): Markup => {
@@ -21,7 +21,7 @@ const when = ({ firstMicros, lastMicros }: Action): Markup => {
 
 const count = ({ records, hsms }: Action): string => `${records}${hsms > 1 ? ` on ${hsms} HSMs` : ''}`
 
-/** A key is named in the first of its rows. */
+/** Only the first row of each key shows the key's name. */
 const keyRow = (action: Action, place: number, all: ReadonlyArray<Action>): Markup => {
   const isFirst = all[place - 1]?.key !== action.key
   const name = html`${person(action.label)}<br /><code>${keyText(action.key ?? 0)}</code>`
@@ -67,7 +67,7 @@ const standingRow =
     </tr>`
   }
 
-/** The least and the greatest; too many arguments end a call. */
+/** The minimum and maximum. Spreading a long array into `Math.min` would overflow the stack. */
 const bounds = (values: ReadonlyArray<number>): ReadonlyArray<number> => {
   const sorted = values.toSorted((a, b) => a - b)
   return [sorted[0] ?? 0, sorted.at(-1) ?? 0]

@@ -2,7 +2,7 @@ import type { AuditOpcode } from '@hsmlab/domain/hsm'
 import type { AuditAct } from '../audit/acts.ts'
 import type { AuditPeriod } from '../audit/period.ts'
 
-/** Acts that are alike: one user did one thing to one key or user, on one HSM or several. */
+/** A group of identical acts: the same operation by one user on one key or user, on one or several HSMs. */
 export type Action = Readonly<{
   by: string
   opcode: AuditOpcode
@@ -15,7 +15,7 @@ export type Action = Readonly<{
   lastMicros: number
 }>
 
-/** What programs do all the time, and says nothing of keys and users. */
+/** Frequent operations of programs that affect neither keys nor users. */
 const ROUTINE: ReadonlyArray<AuditOpcode> = [
   'CN_ENCRYPT_SESSION_V2',
   'CN_CLOSE_SESSION',
@@ -56,9 +56,9 @@ const actionOf = (
 }
 
 export type Summary = Readonly<{
-  /** Key by key, in the order in which they first appear. */
+  /** Grouped by key, in the order in which the keys first appear. */
   toKeys: ReadonlyArray<Action>
-  /** By time. */
+  /** In chronological order. */
   others: ReadonlyArray<Action>
   refusals: ReadonlyArray<AuditAct>
   users: number

@@ -1,15 +1,15 @@
 import type { LogName } from '@hsmlab/protocol/local'
 import type { NotableEvent, What } from '../replay/notable-events.ts'
 
-/** Something that happened. HSMs that wrote the same down share an entry. `atMicros`: microseconds of Unix time. */
+/** An event on the timeline. HSMs that recorded the same event share one entry. `atMicros` is in microseconds of Unix time. */
 export type LineEvent = Readonly<{ atMicros: number; what: What; logs: ReadonlyArray<LogName> }>
 
-/** Everything of interest that happened, from all logs. */
+/** The notable events of all logs. */
 export interface EventLine {
   readonly add: (notable: NotableEvent) => void
-  /** This log has other records than before. */
+  /** Discards the events of a log whose earlier records have changed. */
   readonly forget: (log: LogName) => void
-  /** In the order of time. The same array comes again as long as nothing is new. */
+  /** In chronological order. Returns the same array until there are new events. */
   readonly all: () => ReadonlyArray<LineEvent>
 }
 
@@ -29,7 +29,7 @@ export const eventLine = (): EventLine => {
   const merge = (): ReadonlyArray<LineEvent> => {
     const merged: { atMicros: number; what: What; logs: LogName[] }[] = []
     const last = new Map<string, (typeof merged)[number]>()
-    // Sorted in place: the next time most of it is in order already.
+    // Sorted in place, so that the array is mostly sorted the next time.
     happenings.sort((a, b) => a.atMicros - b.atMicros)
     for (const { atMicros, what, log } of happenings) {
       const name = `${what._tag} ${subjectOf(what)}`

@@ -11,28 +11,28 @@ export type HsmLogOptions = Readonly<{
   env: HasSha256
   call: LocalClient<ControlMethods>['call']
   share: ShareRecord
-  /** Gets each fact once. The newest come first if the log is long. */
+  /** Receives each fact once. For a long log, the newest facts arrive first. */
   see: (log: HsmId, fact: HsmFact) => void
   sizes?: ReadingSizes | undefined
 }>
 
-/** Reads the log of one HSM from the running product. Of a long log it has the present at once, and the past bit by bit. */
+/** Reads the log of one HSM from the running instance. For a long log, it loads the current state first and older records incrementally. */
 export interface HsmLogReader {
-  /** Reads the new records up to `length`. False: the log has other records than before, and needs a new reader. */
+  /** Reads the new records up to `length`. Returns false if earlier records have changed; the log then needs a new reader. */
   readonly readNew: (length: number) => Promise<boolean>
-  /** Reads some of the past. False as above. */
+  /** Reads a batch of older records. Returns false if earlier records have changed. */
   readonly readPast: () => Promise<boolean>
-  /** Records that have been read, from the first one on, and how many there are. */
+  /** The number of records read from the start of the log, and the total. */
   readonly progress: () => Readonly<{ read: number; total: number }>
-  /** The state at a moment. Read it at once, as the next call may change it. `undefined`: this part was not read yet. */
+  /** The state at a moment. Use it immediately, because the next call may mutate it. `undefined` if those records are not loaded yet. */
   readonly at: (atMicros?: number) => FoldedHsm | undefined
   readonly keyFacts: () => ReadonlyArray<PlacedFact>
 }
 
 export type ReadingSizes = Readonly<{
-  /** A log with fewer records is read faster than its HSM can write its state. */
+  /** A log with fewer records is read in full, which is faster than having the HSM serialize its state. */
   long: number
-  /** Facts that are told with the present of a long log. */
+  /** The number of recent facts that are loaded with the current state of a long log. */
   recent: number
   /** Records in one request. */
   page: number
@@ -45,16 +45,16 @@ type Ahead = Readonly<{ timeline: HsmTimeline; reportedFrom: number }>
 export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogOptions, log: HsmId): HsmLogReader => {
   const past = hsmTimeline(share)
   const verifier = recordVerifier(env, undefined, emptyLog(env, log))
-  /** The newest records with the state before them, until the past has come to them. */
+  /** The newest records and the state before them. Dropped once the older records have been read up to this point. */
   let ahead: Ahead | undefined
   let isAheadTried = false
   let isPresentKnown = false
   let reported = { from: Infinity, to: Infinity }
-  /** A newer version wrote the next record. What came before can still be shown. */
+  /** Set if a newer version wrote the next record. The earlier records can still be shown. */
   let isUnreadable = false
   let total = 0
 
-  /** Visits records until one is refused. */
+  /** Visits records until `visit` returns false. */
   const stream = async (from: number, to: number, visit: (record: Uint8Array) => boolean): Promise<boolean> => {
     let isWanted = true
     // After a failed call, the next read resumes at the last record received.
@@ -88,7 +88,7 @@ export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogOpt
     return isRead ? { timeline: hsmTimeline(share, { records: length, state, atMicros }), reportedFrom } : undefined
   }
 
-  /** False: the record is not the one that follows. */
+  /** Returns false if the record does not continue the log. */
   const addToPast = (record: Uint8Array): boolean => {
     if (isUnreadable) return true
     const position = past.length()
@@ -101,7 +101,7 @@ export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogOpt
     return true
   }
 
-  /** Reads one page of the past. */
+  /** Reads one page of older records. */
   const readPage = async (): Promise<boolean> => {
     const before = past.length()
     if (before >= total || isUnreadable) return true
@@ -137,7 +137,7 @@ export const hsmLogReader = ({ env, call, share, see, sizes = SIZES }: HsmLogOpt
   }
 
   let turn: Promise<unknown> = Promise.resolve()
-  /** One reading at a time. */
+  /** Serializes reads. */
   const inTurn = <A>(work: () => Promise<A>): Promise<A> => {
     const done = turn.then(work)
     turn = done

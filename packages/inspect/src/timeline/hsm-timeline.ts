@@ -8,33 +8,33 @@ export type PlacedFact = Readonly<{ position: number; fact: HsmFact }>
 /** The state after the first `records` records of a log. */
 export type FoldedHsm = Readonly<{ records: number; state: HsmState }>
 
-/** Where a timeline begins that does not know the start of its log. `atMicros`: the time of the last record before it. */
+/** The initial state of a timeline that starts in the middle of a log. `atMicros` is the time of the last record before it. */
 export type TimelineBase = FoldedHsm & Readonly<{ atMicros: number }>
 
-/** The log of one HSM, folded once. It finds the state at any moment again without folding all of it. */
+/** The log of one HSM, folded once. The state at any moment can then be computed without folding the whole log again. */
 export interface HsmTimeline {
-  /** Takes the next record of the log. */
+  /** Appends the next record of the log. */
   readonly add: (fact: HsmFact) => void
   /** Number of records up to now, those before the base included. */
   readonly length: () => number
   /**
-   * The state at a moment in microseconds of Unix time, or now. The next call may change it, so read it at once.
-   * `undefined`: the moment is before the base.
+   * The state at a moment in microseconds of Unix time, by default now. Use it immediately, because the next call may mutate it.
+   * `undefined` if the moment is before the base.
    */
   readonly at: (atMicros?: number) => FoldedHsm | undefined
-  /** What happened to keys, in the order of the log. Of what left no trace in the state, the oldest is forgotten. */
+  /** The facts about keys, in log order. The oldest facts that did not change the state are discarded. */
   readonly keyFacts: () => ReadonlyArray<PlacedFact>
 }
 
-/** Changes between two copies of the state. With many keys there are more, as copies cost memory. */
+/** The number of changes between two copies of the state. It is higher with many keys, because copies cost memory. */
 const CHANGES_BETWEEN_COPIES = 1000
 const KEYS_PER_CHANGE = 4
-/** Uses of keys that are remembered. Up to twice as many are kept. */
+/** The minimum number of key uses to retain. Up to twice as many are retained. */
 const USES_KEPT = 20_000
 
 const OF_KEYS = /^(?:Key|SessionKey|Certificate)/
 
-/** Applies the fact. False: the state is as before. */
+/** Applies the fact. Returns false if the state did not change. */
 const apply = (state: HsmState, fact: HsmFact): boolean => {
   const { event } = fact
   if (isForAuditOnly(event)) return false
@@ -49,7 +49,7 @@ const apply = (state: HsmState, fact: HsmFact): boolean => {
   return user() !== before
 }
 
-/** `share` keeps one object for the copies that HSMs have of a key. */
+/** `share` deduplicates the copies of a key across HSMs. */
 export const hsmTimeline = (
   share: ShareRecord,
   base?: TimelineBase,
@@ -60,19 +60,19 @@ export const hsmTimeline = (
   const newest = base === undefined ? blankHsm() : copyHsmState(base.state)
   const changes: PlacedFact[] = []
   let uses: PlacedFact[] = []
-  /** States before the change with the number `next`. */
+  /** Each copy is the state before the change at index `next`. */
   const copies = [{ next: 0, state: copyHsmState(newest) }]
-  /** What was asked last: the next question is often about a moment soon after. */
+  /** The last requested state. The next request is often for a slightly later moment. */
   let cursor: { next: number; state: HsmState } | undefined
 
   const copyNow = (): void => {
     const last = copies.at(-1)?.next ?? 0
     if (changes.length - last < Math.max(betweenCopies, newest.keys.size / KEYS_PER_CHANGE)) return
-    // Nobody repeats a command in the past.
+    // Past states never receive commands, so they need no table of repeated commands.
     copies.push({ next: changes.length, state: { ...copyHsmState(newest), commands: new Map() } })
   }
 
-  /** How many changes lie before a position. */
+  /** The number of changes before a log position. */
   const changesBefore = (position: number): number => {
     let [low, high] = [0, changes.length]
     while (low < high) {

@@ -16,34 +16,34 @@ import { type HsmLogReader, hsmLogReader, type ReadingSizes } from './hsm-log-re
 import type { FoldedHsm } from './hsm-timeline.ts'
 import { shareRecords } from './shared-records.ts'
 
-/** What has come since the last time. `changed`: these logs have other records than before. */
+/** The result of an update. `changed` lists the logs whose earlier records have changed. */
 export type HistoryUpdate = Readonly<{ changed: ReadonlySet<LogName>; isNew: boolean }>
 
 /** The Region at a moment. */
 export type KeptMoment = Readonly<{
-  /** `timeMoves`: all moves of the Region's time, later ones too. */
+  /** `timeMoves` lists all jumps of the Region's clock, including later jumps. */
   region: Pick<History, 'clusters' | 'kms'> & Readonly<{ timeMoves: ReadonlyArray<TimeMove> }>
   hsms: ReadonlyArray<Readonly<{ hsmId: HsmId }> & FoldedHsm>
-  /** False: the past was not read so far back yet. */
+  /** False if the records of that time are not loaded yet. */
   isRead: boolean
 }>
 
-/** The history of a running product, read once and kept. */
+/** The cached history of a running instance. */
 export interface KeptHistory {
   /** Reads the new records. */
   readonly update: () => Promise<HistoryUpdate>
-  /** Reads some of the past. False: all of it is known. */
+  /** Reads a batch of older records. Returns false once all records are loaded. */
   readonly readPast: () => Promise<boolean>
-  /** Records of HSMs that were read, from the first ones on, and how many there are. */
+  /** The number of HSM records read from the start of the logs, and the total. */
   readonly progress: () => Readonly<{ read: number; total: number }>
   /**
-   * Shows a moment to `read`. `atMicros`: microseconds of Unix time, by the machine's clock. Without it: now. The states of HSMs change
-   * afterwards, so `read` must copy what it keeps.
+   * Passes the state at a moment to `read`. `atMicros` is in microseconds of Unix time on the machine's clock, by default now. The HSM
+   * states are mutated afterwards, so `read` must copy any data that it retains.
    */
   readonly at: <A>(atMicros: number | undefined, read: (moment: KeptMoment) => A) => Promise<A>
-  /** With the machine's time, also those of the controller. */
+  /** All events use the machine's time, including the controller's events. */
   readonly events: () => ReadonlyArray<LineEvent>
-  /** Everything that happened to one key, on all HSMs, in the order of their clocks. */
+  /** All events of one key on all HSMs, ordered by the HSMs' clocks. */
   readonly keyLife: (handle: KeyHandle) => ReadonlyArray<KeyStep>
   /** The logs of the controller and of the Region's services. */
   readonly regionLogs: () => Logs
@@ -52,24 +52,24 @@ export interface KeptHistory {
 export type KeptHistoryOptions = Readonly<{
   env: HasSha256
   call: LocalClient<ControlMethods>['call']
-  /** Gets each fact of an HSM once. */
+  /** Receives each fact of an HSM once. */
   see?: (log: HsmId, fact: HsmFact) => void
   sizes?: ReadingSizes
 }>
 
 const isOfRegion = (log: LogName): boolean => !HsmIdCodec.is(log) && foldsToState(log)
 
-/** Logs that a moment consists of, beside those of HSMs. */
+/** The logs that a moment is built from, in addition to the HSM logs. */
 const REGION_VIEW_LOGS: ReadonlySet<LogName> = new Set<LogName>(['controller', 'kms'])
 
 export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): KeptHistory => {
   const region = keptLogs(env, call, isOfRegion)
   const readers = new Map<HsmId, HsmLogReader>()
-  /** HSMs that have a log. Without the readers of all of them, no moment is whole. */
+  /** The HSMs that have a log. A moment is complete only when each of them has a reader. */
   let hsmIds: ReadonlyArray<HsmId> | undefined
   const share = shareRecords()
   const line = eventLine()
-  /** Logs that turned out to have other records while their past was read. */
+  /** Logs whose records turned out to have changed while their older records were read. */
   const lost = new Set<LogName>()
 
   const seeFact = (log: HsmId, fact: HsmFact): void => {
@@ -160,7 +160,7 @@ export const keptHistory = ({ env, call, see, sizes }: KeptHistoryOptions): Kept
           let isKnown = false
           return reader.keyFacts().flatMap(({ position, fact }): ReadonlyArray<KeyStep> => {
             const event = keyEventOf(fact, handle)
-            // A zeroized HSM concerns only the keys that it held.
+            // Zeroizing an HSM affects only the keys that it held.
             if (event === undefined || (event._tag === 'HsmZeroized' && !isKnown)) return []
             isKnown = true
             return [{ atMicros: fact.at, hsmId, position, event }]

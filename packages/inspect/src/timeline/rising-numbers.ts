@@ -1,11 +1,11 @@
 const FIRST_CAPACITY = 1024
 
-/** Numbers that never fall, in eight bytes each. */
+/** A list of non-decreasing numbers, stored in eight bytes each. */
 export interface RisingNumbers {
-  /** A number below the last one counts as the last one. */
+  /** A value below the previous value is stored as the previous value. */
   readonly push: (value: number) => void
   readonly length: () => number
-  /** How many of them are not above `value`. */
+  /** The number of entries that are less than or equal to `value`. */
   readonly countUpTo: (value: number) => number
 }
 

@@ -3,14 +3,14 @@ import type { Base64 } from '@hsmlab/event-sourcing'
 
 const NOTHING = '' as Base64
 
-/** Gives the same object for the same key record, whichever HSM wrote it down. */
+/** Returns the same object for equal key records, regardless of which HSM recorded them. */
 export type ShareRecord = (record: KeyRecord) => KeyRecord
 
-/** Sealed bytes are left out: nobody here can open them. */
+/** Sealed bytes are dropped, because readers of the log cannot decrypt them. */
 export const shareRecords = (): ShareRecord => {
   const known = new Map<string, KeyRecord>()
   return (record) => {
-    // The MAC covers all the rest.
+    // The MAC covers all other fields.
     const name = `${record.handle} ${record.mac}`
     const shared = known.get(name) ?? { ...record, sealed: NOTHING, mac: NOTHING }
     known.set(name, shared)

@@ -25,7 +25,7 @@ const chained = (hsmId: HsmId, sequence: number, timeMicros: number): ChainedAud
   hash: '',
 })
 
-test('an HSM whose clock went back keeps its own order', (t) => {
+test('the records of an HSM stay in order when its clock goes back', (t) => {
   const mine = [chained(first, 0, 30), chained(first, 1, 10), chained(first, 2, 40)]
   const others = [chained(second, 0, 20), chained(second, 1, 35)]
   t.deepEqual(

@@ -16,7 +16,7 @@ const evaluated = (text: string) => {
 
 const acceptedBy = (text: string): ReadonlyArray<string> => evaluated(text).accepted.map(({ subject }) => subject.name)
 
-test('a line accepts by rule, name, pattern or id', (t) => {
+test('a line accepts findings by rule, name, pattern or id', (t) => {
   t.is(acceptedBy('extractable-key').length, 3)
   t.deepEqual(acceptedBy('extractable-key/pay roll'), ['pay roll'])
   t.deepEqual(acceptedBy('extractable-key/pay'), [])
@@ -27,7 +27,7 @@ test('a line accepts by rule, name, pattern or id', (t) => {
   t.deepEqual(acceptedBy('extractable-through-trusted-key/*'), [])
 })
 
-test('a file is read as people save and paste it', (t) => {
+test('a file of accepted findings may contain pasted and editor-formatted text', (t) => {
   const forms = [
     `\u{feff}${FIRST_ID}\r\n`,
     `- ${FIRST_ID}`,
@@ -39,7 +39,7 @@ test('a file is read as people save and paste it', (t) => {
   for (const text of ['', '\n', '# none yet\n']) t.is(evaluated(text).findings.length, 3)
 })
 
-test('a finding names the line that accepts it, and lines that accept none are stale', (t) => {
+test('an accepted finding refers to its line, and lines that match nothing are stale', (t) => {
   const { accepted, stale } = evaluated(
     '# ours\nextractable-key/pay* # for backups\nextractable-key/gone\nextractable-key/pay r*',
   )
@@ -47,7 +47,7 @@ test('a finding names the line that accepts it, and lines that accept none are s
   t.deepEqual(stale, [{ line: 3, pattern: 'extractable-key/gone', reason: '' }])
 })
 
-test('a line without a rule is refused with its number, and is not repeated', (t) => {
+test('a line without a rule is rejected with its line number but not quoted', (t) => {
   t.deepEqual(
     readAccepted(utf8Bytes('one-admin\nextractible-key/a\nPASSWORD=hunter2')),
     E.left([

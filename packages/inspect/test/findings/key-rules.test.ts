@@ -31,7 +31,7 @@ test('an unsafe trusted key exposes no key that its wrap template excludes', (t)
   t.deepEqual(namesOf([GUARDED, vault]), ['trusted-key-with-other-uses/vault'])
 })
 
-test('a trusted public key is judged by its private key', (t) => {
+test('a trusted public key is evaluated by the attributes of its private key', (t) => {
   const half = { fixed: { CKA_CLASS: 'CKO_PUBLIC_KEY' }, mutable: { ...TRUSTED, CKA_EXTRACTABLE: true } } as const
   const pairWith = (CKA_DECRYPT: boolean) => [
     GUARDED,
@@ -47,7 +47,7 @@ test('a trusted public key is judged by its private key', (t) => {
   ])
 })
 
-test('once key managers are named, no other user is one', (t) => {
+test('when key managers are specified, no other user counts as a key manager', (t) => {
   const keys = [keyFacts(1, 'vault', { mutable: TRUSTED })]
   t.regex(evaluateFacts(factsWith(keys)).notes.join(), /^Taken as key managers.*: user1\./)
   t.deepEqual(namesOf(keys, ['user1']), [])
@@ -62,12 +62,12 @@ test('a wrap stays a finding when its unsafe trusted key is deleted', (t) => {
   t.deepEqual(namesOf([wrapped, vault(true)]), ['exported-key/guarded'])
 })
 
-test('an unextractable copy of an extractable key was once extractable', (t) => {
+test('an unextractable copy of an extractable key is reported as once extractable', (t) => {
   const copy = keyFacts(1, 'copy', { origin: 'copy', fixed: { CKA_NEVER_EXTRACTABLE: false }, mutable: NO_USES })
   t.deepEqual(namesOf([copy]), ['once-extractable-key/copy'])
 })
 
-test('a mend fits the type of HSM, the quorum of the key, and the number of clusters', (t) => {
+test("a fix depends on the HSM type, the key's quorum and the number of clusters", (t) => {
   const findingOf = (...facts: Parameters<typeof factsWith>) => evaluateFacts(factsWith(...facts)).findings[0]
   const onHsm1 = findingOf([keyFacts(1, 'plain')], { hsmType: 'hsm1.medium', isOnlyOne: false })
   t.regex(onHsm1?.mend.commands.join() ?? '', /--name wrap-with-trusted --value true --cluster-id cluster-aaaaaaaaaaa$/)
@@ -102,7 +102,7 @@ const resultsOf = (keys: ReadonlyArray<HsmKeyFacts>): ReadonlyArray<Result> => {
   return (log as Readonly<{ runs: [{ results: ReadonlyArray<Result> }] }>).runs[0].results
 }
 
-test("SARIF's fingerprints survive new handles, and tell keys of one label apart", (t) => {
+test('SARIF fingerprints ignore handles, and differ for keys with the same label', (t) => {
   const fingerprintsOf = (first: number) =>
     resultsOf([keyFacts(first, 'twin'), keyFacts(first + 1, 'twin')]).map(
       ({ partialFingerprints }) => partialFingerprints,
@@ -112,7 +112,7 @@ test("SARIF's fingerprints survive new handles, and tell keys of one label apart
   t.notDeepEqual(one, other)
 })
 
-test('a label makes no link and no placeholder in SARIF', (t) => {
+test('a label cannot inject a link or a placeholder into SARIF', (t) => {
   const [result] = resultsOf([keyFacts(1, String.raw`\[a](b){0}`)])
   t.true(result?.message.text.startsWith(String.raw`The key \\\[a\](b){{0}} can`))
 })

@@ -11,12 +11,12 @@ const bucket = (Statement: unknown, Version = '2012-10-17'): Item => ({
   policy: JSON.stringify({ Version, Statement }),
 })
 
-test('a policy that is only written in another way has not changed', (t) => {
+test('a reformatted policy is not reported as changed', (t) => {
   const rewritten = { Resource: ['*'], Action: READ.Action.toReversed(), Principal: '*', Effect: 'Allow', Sid: 'Read' }
   t.deepEqual(changesBetween([bucket([READ])], [bucket(rewritten)]), [])
 })
 
-test('statements are paired by their Sid, once, and those without one are removed and added', (t) => {
+test('statements are paired once by Sid, and a changed statement without Sid is removed and added', (t) => {
   const { Sid: _, ...nameless } = READ
   const denying = { ...READ, Effect: 'Deny', Condition: { Bool: { 'aws:SecureTransport': false } } }
   const after = [{ ...nameless, Resource: 'other' }, denying, { ...READ, Action: 's3:*' }]
@@ -33,7 +33,7 @@ test('statements are paired by their Sid, once, and those without one are remove
   )
 })
 
-test('a new password is told without its verifier, and a copy on a new HSM is none', (t) => {
+test('a password change is reported without the verifier, and a copy on a new HSM is not a change', (t) => {
   const user = (...verifiers: ReadonlyArray<string>): Item => ({
     kind: 'user',
     id: 'u',

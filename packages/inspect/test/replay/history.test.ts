@@ -39,7 +39,7 @@ const at = async (place?: Place): Promise<History> => {
 
 const labels = ({ hsms }: History) => hsms.map(({ keys }) => keys.map(({ label }) => label))
 
-test('the history has every key of every HSM, and which HSM made it', async (t) => {
+test('the history lists every key of every HSM, and the HSM that created it', async (t) => {
   const { hsms, clusters, broken } = await at()
   t.deepEqual([clusters, broken], [[], []])
   t.deepEqual(hsms[0]?.keys[0], {
@@ -61,12 +61,12 @@ test('the history has every key of every HSM, and which HSM made it', async (t) 
   )
 })
 
-test('at a moment each log ends with its last record before it', async (t) => {
+test('replaying to a time stops each log at its last record before that time', async (t) => {
   t.deepEqual(labels(await at({ _tag: 'time', atMicros: 30 })), [['old'], ['old']])
   t.deepEqual((await at({ _tag: 'time', atMicros: 10 })).hsms.length, 1, 'the second HSM did not exist yet')
 })
 
-test('at a position the named log ends there, and the others at its moment', async (t) => {
+test('replaying to a position stops that log there, and the other logs at the same time', async (t) => {
   const history = await at({ _tag: 'position', log: SECOND, length: 2 })
   t.deepEqual(labels(history), [['old'], ['old']])
   const later = await at({ _tag: 'position', log: FIRST, length: 3 })
@@ -80,7 +80,7 @@ test('a position beyond the end, or in a log that does not exist, is refused', a
   t.is(E.isLeft(unknown) ? unknown.left.code : '', 'LogUnknown')
 })
 
-test('a broken log leaves the others readable, and says when its HSM left the cluster', async (t) => {
+test("a broken log is reported with its HSM's departure, and the other logs are still replayed", async (t) => {
   const problem = { code: 'LogDamaged', message: 'damaged' }
   const found = await historyIn(
     logs([

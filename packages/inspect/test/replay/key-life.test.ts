@@ -18,7 +18,7 @@ const shared: HsmEvent = {
   superseded: ['CKA_LABEL'],
 }
 
-test('the life of a key is told in the order of time, without the sealed key', async (t) => {
+test("a key's events are listed chronologically, without the sealed key", async (t) => {
   const life = await keyLifeIn(
     logs([
       hsmLog(FIRST, [
@@ -71,7 +71,7 @@ test('the life of a key is told in the order of time, without the sealed key', a
   )
 })
 
-test('a zeroized HSM that never held the key is no part of its life', async (t) => {
+test('zeroizing an HSM that never held the key adds no event to the key', async (t) => {
   const life = await keyLifeIn(
     logs([
       hsmLog(FIRST, [

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { momentAtMachineTime, momentAtRegionTime } from '../../src/replay/moment.ts'
 
-/** At 100 by the machine's clock the Region's time went to 150, and at 120 to 400. */
+/** The Region's clock jumped to 150 at machine time 100, and to 400 at machine time 120. */
 const MOVES = [
   { atMicros: 150, aheadMicros: 50 },
   { atMicros: 400, aheadMicros: 280 },
@@ -14,7 +14,7 @@ for (const [regionMicros, machineMicros] of [
   [300, 120],
   [410, 130],
 ] as const) {
-  test(`${regionMicros} in the Region is ${machineMicros} on the machine`, (t) =>
+  test(`Region time ${regionMicros} converts to machine time ${machineMicros}`, (t) =>
     t.deepEqual(momentAtRegionTime(MOVES, regionMicros), { regionMicros, machineMicros }))
 }
 
@@ -23,6 +23,6 @@ for (const [machineMicros, regionMicros] of [
   [110, 160],
   [130, 410],
 ] as const) {
-  test(`${machineMicros} on the machine is ${regionMicros} in the Region`, (t) =>
+  test(`machine time ${machineMicros} converts to Region time ${regionMicros}`, (t) =>
     t.deepEqual(momentAtMachineTime(MOVES, machineMicros), { regionMicros, machineMicros }))
 }

@@ -24,7 +24,7 @@ const verified = async (live: Uint8Array | undefined) => {
   return report.right
 }
 
-test('the live state is compared with the replay of as many records', async (t) => {
+test('the live state is compared with a replay of the same number of records', async (t) => {
   const { same, compared, logs: verdicts } = await verified(await stateAfter(2))
   t.true(same && compared)
   t.deepEqual(
@@ -33,7 +33,7 @@ test('the live state is compared with the replay of as many records', async (t) 
   )
 })
 
-test('the first byte that differs is named', async (t) => {
+test('a mismatch reports the first byte that differs', async (t) => {
   const live = await stateAfter(2)
   live[7] = (live[7] ?? 0) ^ 1
   const { same, logs: verdicts } = await verified(live)

@@ -27,7 +27,7 @@ const foldedAt = (facts: ReadonlyArray<HsmFact>, atMicros: number) => {
 }
 
 testProp(
-  'a timeline has the state of any moment, in whatever order moments are asked for',
+  'a timeline returns the correct state for moments requested in any order',
   [log, moments],
   (t, events, asked) => {
     const facts = [provisioned(FIRST, 7), ...events].map((each, i): HsmFact => ({ at: i, event: each }))

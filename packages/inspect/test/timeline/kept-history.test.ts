@@ -23,7 +23,7 @@ const recordsOf = (facts: ReadonlyArray<HsmFact>): ReadonlyArray<string> => {
   })
 }
 
-/** A product with one HSM. `asked` has the ranges of records that were read. */
+/** A fake instance with one HSM. `asked` collects the record ranges that were read. */
 const serving = (shown: { events: ReadonlyArray<HsmEvent>; asked: string[] }): Call =>
   (async (method: string, params: { from: number; to: number }, receive?: (event: unknown) => void) => {
     const facts = factsOf(shown.events)
@@ -44,7 +44,7 @@ const countKeys = ({ hsms, isRead }: KeptMoment) =>
 const keep = (shown: Parameters<typeof serving>[0]) =>
   keptHistory({ env: HASHES, call: serving(shown), sizes: { long: 10, recent: 3, page: 8 } })
 
-test('of a long log the present is there at once, and the past comes bit by bit', async (t) => {
+test('a long log loads its current state first and its older records incrementally', async (t) => {
   const shown = { events: [provisioned(FIRST, 7), ...keys], asked: [] as string[] }
   const kept = keep(shown)
   await kept.update()
@@ -70,14 +70,14 @@ test('of a long log the present is there at once, and the past comes bit by bit'
   )
 })
 
-test('no moment is known before the logs of all HSMs are', async (t) => {
+test('no moment is available until the logs of all HSMs are loaded', async (t) => {
   const kept = keep({ events: [provisioned(FIRST, 7), ...keys.slice(0, 4)], asked: [] })
   t.is(await kept.at(50, countKeys), 'not read')
   await kept.update()
   t.deepEqual(await kept.at(50, countKeys), [[5, 4]])
 })
 
-test('a log with another past is read anew', async (t) => {
+test('a log whose earlier records changed is read again', async (t) => {
   const shown = { events: [provisioned(FIRST, 7), ...keys.slice(0, 4)], asked: [] as string[] }
   const kept = keep(shown)
   await kept.update()
