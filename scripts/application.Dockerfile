@@ -1,4 +1,4 @@
-# An example of a program's image. docker-compose.yml runs it, and mounts hsmlab's client where programs for CloudHSM look for it.
+# An example application image. docker-compose.yml runs it, and mounts hsmlab's client where programs for CloudHSM look for it.
 ARG BASE_IMAGE=debian:trixie-slim
 
 FROM ${BASE_IMAGE}

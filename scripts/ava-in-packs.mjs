@@ -1,8 +1,8 @@
 import ava from 'real-ava'
 
 /**
- * Stands for ava in a pack: the tests of several files in one process (scripts/bundle-tests.mjs). Each title gets the name of its
- * file, and the tests run one after the other.
+ * Replaces ava inside a pack, which runs the tests of several files in one process (scripts/bundle-tests.mjs). Each title is prefixed with
+ * its file name, and the tests run serially.
  */
 
 const declarations = []
@@ -17,7 +17,7 @@ const always = (hook) => void declarations.push(() => ava.after.always(hook))
 
 export default Object.assign(test, { serial: test, before, after: { always } })
 
-/** `files`: names with the functions that import them. ava takes tests only until it has begun, so they wait until all are there. */
+/** `files`: file names and the functions that import them. ava accepts no tests after it has started, so all files are imported first. */
 export const runPack = async (files) => {
   for (const [name, load] of files) {
     file = name

@@ -1,12 +1,12 @@
 import { stripVTControlCharacters } from 'node:util'
 
 /**
- * Reads ava's output. A test that cannot run here logs `left out: REASON` (`leaveOut` of @hsmlab/ports/programs), and ava
- * counts it as passed. The result has it under `leftOut` alone, with its first reason.
+ * Parses ava's output. A test that cannot run here logs `left out: REASON` (`leaveOut` of @hsmlab/ports/programs), and ava counts it as
+ * passed. The result lists such a test only under `leftOut`, with its first reason.
  */
 export const readAvaOutput = (output) => {
   const result = { passed: 0, failed: 0, leftOut: [] }
-  // ava repeats the failures below this line. Its marks depend on whether the terminal has Unicode.
+  // ava repeats the failures below this line. Its symbols depend on whether the terminal supports Unicode.
   const [list] = stripVTControlCharacters(output).split(/^ {2}─$/m)
   for (const [, mark, logs] of list.matchAll(/^ {2}([✔√✘×]) .*\n((?:(?: {4}[ℹi] | {6}).*\n)*)/gm)) {
     const reason = /^ {4}[ℹi] left out: (.*)$/m.exec(logs)?.[1]

@@ -8,11 +8,11 @@ import { isFromGit, show } from './progress.mjs'
 import { root, sources } from './sources.mjs'
 
 /**
- * Builds what has changed, and says so on standard error before each step that takes a while. The compiler needs half a second
+ * Builds the changed parts, and prints a line on standard error before each slow step. The compiler needs half a second
  * to find that nothing has changed, so each step records its inputs (docs/decisions/0019-the-build-does-not-use-turbo.md).
  *   --prepare  for npm, after an installation and before it packs: also builds the ready-made C libraries and the types of the
  *              package. Does nothing where the compiler is not installed.
- *   --start    for `npm start`: says at the end that hsmlab starts.
+ *   --start    for `npm start`: prints a final line that hsmlab is starting.
  */
 
 const COMPILER = join(root, 'node_modules/typescript/bin/tsc')
@@ -31,7 +31,7 @@ const foldersIn = (group) => readdirSync(join(root, group)).map((name) => posix.
 
 const PROJECTS = ['packages', 'services'].flatMap(foldersIn)
 
-/** Resolves to whether the script succeeded. Its failure fails the build. */
+/** Resolves to whether the script succeeded. A failed script fails the build. */
 const run = async (...args) => {
   const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'inherit', 'pipe'] })
   createInterface(child.stderr).on('line', show)
@@ -41,12 +41,12 @@ const run = async (...args) => {
 }
 
 const stamps = sources().map((path) => {
-  // An editor's temporary file may be gone by now.
+  // An editor's temporary file may have been deleted by now.
   const { mtimeMs, size } = statSync(join(root, path), { throwIfNoEntry: false }) ?? {}
   return `${path} ${mtimeMs} ${size}\n`
 })
 
-/** A step is fresh while its outputs exist, and its inputs have the times and sizes of its last success. */
+/** A step is up to date if its outputs exist, and its inputs have the same times and sizes as at its last success. */
 const step = (name, inputs, outputs, action) => {
   const record = join(root, `packages/cli/dist/${name}-from`)
   const state = createHash('sha256').update(inputs.join('')).digest('hex')
@@ -73,7 +73,7 @@ const compiling = step(
       return run(COMPILER, '-b', '--noCheck', ...PROJECTS)
     }
     say('compiling what has changed; the first time takes about 20 seconds')
-    // The compiler does not notice that an installation has changed the dependencies, and would repeat its earlier errors.
+    // The compiler does not detect dependencies that an installation has changed, and would repeat its earlier errors.
     return run(COMPILER, '-b', ...(isPreparing ? ['--force'] : []))
   },
 )
@@ -94,9 +94,9 @@ const bundling = step(
   },
 )
 
-/** These scripts compare digests of their own, because an installed package runs them too. */
+/** These scripts do their own up-to-date check with digests, because an installed package runs them too. */
 const buildLibraries = async () => {
-  // A compiler for C or Java may have been installed since.
+  // A C or Java compiler may have been installed since the last build.
   if (!bundling.isFresh || !LIBRARIES.every(exists)) {
     // The libraries for this machine are not packed.
     for (const script of [...(isFromGit ? [] : C_BUILDS), 'packages/jce-provider/build.mjs']) await run(script)

@@ -5,17 +5,19 @@ import { build } from 'esbuild'
 import { withDirectImports } from './direct-imports.mjs'
 
 /**
- * Bundles the compiled tests of `npm test` into dist/tests. ava starts a process for each file, which takes a second of processor
- * time, and another one to load hundreds of small modules. So the tests of single modules become one file for each package,
- * a pack. The `.int` and `.sim` tests, and those in test/, keep a process each, and share what they import.
- * Source maps let a failure name its line in the TypeScript source. Usage: node scripts/bundle-tests.mjs [packages/NAME]
+ * Bundles the compiled tests of `npm test` into dist/tests. ava starts a process for each file, which costs a second of processor time,
+ * plus another second to load hundreds of small modules. So the unit tests of each package are bundled into one file, called a pack. The
+ * `.int` and `.sim` tests, and those in test/, each keep their own process and share their imported code. Source maps let a failure show
+ * its line in the TypeScript source.
+ *
+ * Usage: node scripts/bundle-tests.mjs [packages/NAME]
  */
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const OUT = 'dist/tests'
 const [onlyPackage] = process.argv.slice(2)
 
-/** The compiler leaves the tests behind whose source was removed. */
+/** The compiler does not delete compiled tests whose source was removed. */
 const hasSource = (path) => existsSync(join(root, path.replace('dist/', '').replace(/js$/, 'ts')))
 
 const filesIn = (folder, ending) =>
@@ -37,7 +39,7 @@ const children = onlyPackage === undefined ? filesIn('test/dist', '-child.js') :
 const isAlone = (path) => path.startsWith('test/') || /\.(int|sim)\.test\.js$/.test(path)
 const packageOf = (path) => path.slice(0, path.indexOf('/dist/'))
 
-/** `packages/aws-kms/all.test.js` imports the package's tests, and ava is scripts/ava-in-packs.mjs there. */
+/** `packages/aws-kms/all.test.js` imports the package's tests, with scripts/ava-in-packs.mjs in place of ava. */
 const packing = {
   name: 'packing',
   setup: (bundler) => {
@@ -54,7 +56,7 @@ const packing = {
   },
 }
 
-/** Tests and sources find files beside them by their own address. Only children are taken from the bundle. */
+/** Tests and sources locate neighbouring files by their own URL, so that URL is preserved. Only child programs run from the bundle. */
 const keepAddresses = {
   name: 'keep-addresses',
   setup: (bundler) =>
@@ -91,7 +93,7 @@ const common = {
   },
 }
 
-/** These are native, or read files of their own. */
+/** These packages are native, or read their own files. */
 const OUTSIDE = ['fast-check', 'classic-level', 'playwright-core', 'axe-core', 'typescript', 'esbuild']
 
 const packs = new Set(tests.filter((path) => !isAlone(path)).map(packageOf))
@@ -102,7 +104,7 @@ await Promise.all([
     ...common,
     entryPoints: [...tests.filter(isAlone), ...children],
     outbase: '.',
-    // ava knows its tests by its own copy.
+    // ava registers tests only through its own module instance.
     external: [...OUTSIDE, 'ava', '@fast-check/ava'],
     plugins: [keepAddresses],
   }),

@@ -4,13 +4,13 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * Writes the types of `hsmlab/testing` into one file: an installed hsmlab has neither its packages nor the
- * libraries that these use. It takes some ten seconds, so a file that was made from the same types is left as it is.
+ * Bundles the types of `hsmlab/testing` into one file, because an installed hsmlab has neither the workspace packages nor their libraries.
+ * This takes about ten seconds, so it is skipped if the types are unchanged.
  */
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const TYPES = join(root, 'packages/testing/dist/types')
-/** For `import` and for `require`: the compiler tells by the name which of them a file is about. */
+/** One file for `import` and one for `require`. The compiler distinguishes them by their extension. */
 const FILES = ['index.d.ts', 'index.d.cts'].map((name) => join(TYPES, name))
 
 const packages = readdirSync(join(root, 'packages'))

@@ -14,7 +14,7 @@ const BUNDLE = 'packages/cli/dist/bundle'
 const START = 'packages/cli/bin/start.mjs'
 const TESTING = 'packages/testing/dist/src/index.js'
 
-/** What the commands of `hsmlab install-client` consist of: it copies these files. */
+/** The programs that `hsmlab install-client` copies. */
 const CLIENT_COMMANDS = [
   'cloudhsm-cli',
   'configure-cli',
@@ -50,7 +50,7 @@ const launchers = {
   ...Object.fromEntries(services.map((service) => [`services/${service}/dist/bundle/main.js`, service])),
 }
 
-/** The name that esbuild has for a file: from the root, and with `/` on all systems. */
+/** esbuild's name for a file: relative to the root, and with `/` on all systems. */
 const nameOf = (path) => native.relative(root, path).replaceAll(native.sep, '/')
 
 const common = {
@@ -61,11 +61,11 @@ const common = {
   logLevel: 'warning',
   metafile: true,
   write: false,
-  // A fifth of the package would be blanks. Names stay, so that errors can be read.
+  // Whitespace would be a fifth of the package. Names are not minified, so that stack traces stay readable.
   minifyWhitespace: true,
 }
 
-/** The native part of classic-level is found by the path of one file. That file stays outside. */
+/** classic-level locates its native addon relative to one file, so that file is not bundled. */
 const nativeOutside = {
   name: 'native-outside',
   setup: (bundler) =>
@@ -83,7 +83,7 @@ const bundlePrograms = (sourceMaps) =>
     outdir: BUNDLE,
     plugins: [nativeOutside, directImports],
     splitting: true,
-    // No comment names the maps, or Node would copy them into the coverage file of every process.
+    // No comment links to the source maps, or Node would copy them into the coverage file of every process.
     sourcemap: sourceMaps && 'external',
     sourcesContent: false,
     format: 'esm',
@@ -127,7 +127,7 @@ const withoutOperations = {
     ),
 }
 
-/** Options of whatever browsers load. */
+/** Options for all code that browsers load. */
 export const forBrowsers = {
   ...common,
   platform: 'browser',
@@ -139,7 +139,7 @@ export const forBrowsers = {
   plugins: [withoutOperations, directImports],
 }
 
-/** The page of the console. Browsers load it from the product itself. */
+/** The console's page, which hsmlab itself serves to browsers. */
 const bundleConsole = () =>
   build({
     ...forBrowsers,
@@ -161,7 +161,7 @@ const clientFiles = ({ outputs }) => {
   return JSON.stringify([...found].map((path) => relative(BUNDLE, path)))
 }
 
-/** Leaves unchanged files in place: a running product loads some of them later. */
+/** Leaves unchanged files in place, because a running instance loads some of them lazily. */
 const replaceFiles = (files) => {
   for (const [name, content] of files) {
     const path = native.join(root, name)

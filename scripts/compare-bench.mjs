@@ -9,7 +9,8 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
 /**
- * Takes the figures of `hsmlab bench` for this checkout and for another built one, side by side. docs/benchmarks.md tells how.
+ * Runs the measurements of `hsmlab bench` for this checkout and for another built checkout, side by side. See docs/benchmarks.md.
+ *
  * Usage: node scripts/compare-bench.mjs [--products N] OTHER_CHECKOUT [PART ...]
  */
 
@@ -18,7 +19,7 @@ const ROUNDS = 3
 const MILLIS = 1000
 /** The just-in-time compiler needs this long for each kind of call. */
 const WARM_UP_MILLIS = 2000
-/** Over NATS four processes have to compile, and each sees fewer calls. */
+/** Over NATS, four processes have to warm up, and each sees fewer calls. */
 const NATS_WARM_UP_MILLIS = 20_000
 
 const { values, positionals } = parseArgs({
@@ -27,7 +28,7 @@ const { values, positionals } = parseArgs({
 })
 const [other, ...asked] = positionals
 
-/** The measuring code of a checkout, which starts the product of that checkout. */
+/** Loads the benchmark code of a checkout, which starts that checkout's hsmlab. */
 const sideAt = async (root) => {
   const bench = join(root, 'packages/cli/dist/src/hsmlab/bench')
   const names = ['targets', 'load', 'heal', 'measure-product', 'measure-large', 'measure-publish', '../control']
@@ -47,19 +48,22 @@ const figures = new Map()
 let [sides, load, folder, turns, folders] = [[], undefined, '', 0, 0]
 const newFolder = () => join(folder, String((folders += 1)))
 
-/** `pair`: figures by name, of this checkout and of the other. A name that ends with `/s` is a rate; of the others less is better. */
+/**
+ * `pair`: the figures of this checkout and of the other, by name. A name that ends with `/s` is a rate. For all other figures, lower is
+ * better.
+ */
 const note = ([own, others]) => {
   for (const name of Object.keys(own)) figures.set(name, [...(figures.get(name) ?? []), [own[name], others[name]]])
 }
 
-/** Runs `measure` for both sides. They take turns in going first. */
+/** Runs `measure` for both sides in sequence, alternating which side goes first. */
 const inTurn = async (measure, subjects = sides) => {
   const pair = []
   for (const i of (turns += 1) % 2 === 0 ? [0, 1] : [1, 0]) pair[i] = await measure(subjects[i])
   return pair
 }
 
-/** Runs `measure` for both sides at the same time. They take turns in starting first. */
+/** Runs `measure` for both sides concurrently, alternating which side starts first. */
 const atOnce = async (measure, subjects = sides) => {
   const order = (turns += 1) % 2 === 0 ? [0, 1] : [1, 0]
   const results = await Promise.all(order.map((i) => measure(subjects[i])))
@@ -75,7 +79,7 @@ const withDescendants = (pid) => [
 
 const CORES = /: (\S+)/.exec(execFileSync('taskset', ['-cp', String(process.pid)], { encoding: 'utf8' }))[1]
 
-/** Runs `measure` with all processes on one core. The cores of a virtual machine differ in speed by half from second to second. */
+/** Runs `measure` with all processes on one core, because the speed of a virtual machine's cores varies by half from second to second. */
 const onOneCore = async (measure) => {
   const allow = (cores) => withDescendants(process.pid).map((pid) => spawnSync('taskset', ['-acp', cores, String(pid)]))
   allow(String(Number.parseInt(CORES)))
@@ -143,7 +147,7 @@ const startOn = async (side, data) => {
 const tell = ({ side, product }, method, input) =>
   side.withControl(product.data, (control) => control.call(method, input))
 
-/** Gives the lost zone back on both sides. The side that is done first signs, so that the other does not get the whole core. */
+/** Restores the lost zone on both sides. The side that finishes first keeps signing, so that the other does not get the whole core. */
 const healMillis = (products) => {
   let healing = products.length
   return atOnce(async ({ side, product }) => {
@@ -160,7 +164,7 @@ const healMillis = (products) => {
   }, products)
 }
 
-/** One thread signs while `zone` is lost. Nobody signs while it returns: each new login would leave the HSMs behind each other. */
+/** One thread signs while `zone` is lost. Nothing signs while the zone returns, because each new login would make the HSMs lag again. */
 const longestCall =
   (loss, zone) =>
   ({ side, product }) =>
@@ -191,8 +195,8 @@ const convergence = (keys) => async () => {
 }
 
 /**
- * A program that measures the replay of one side. Its clock is its processor time, and it looks there only together with the
- * other side, so that both replay the same log at the same time.
+ * A program that measures the replay of one side. Its clock is its processor time. Each reading of the clock waits for the other side, so
+ * that both replay the same log at the same time.
  */
 const REPLAY_IN_STEP = `
   import { readSync, writeSync } from 'node:fs'
@@ -220,7 +224,7 @@ const replaySpeeds = async (dataFolders) => {
   )
 }
 
-/** Each part measures one new product of each side. */
+/** Each benchmark measures one new instance of each side. */
 const PARTS = {
   start: async () => {
     const millis = (name, products) => products.map(({ readyMillis }) => ({ [name]: readyMillis }))
@@ -285,7 +289,7 @@ const PARTS = {
     withNats(async (serverOf) => {
       const publish = async (side) => {
         const access = { servers: [serverOf(side).url], monitors: [serverOf(side).monitor] }
-        // Older checkouts take the two lists one by one.
+        // Older checkouts take the two lists as separate arguments.
         const where = side.measurePublish.length === 3 ? Object.values(access) : [access]
         const { single, inRuns } = await side.measurePublish(...where, MILLIS)
         return { 'feed, one by one /s': single, 'feed, in runs /s': inRuns }
@@ -313,7 +317,7 @@ const median = (numbers) => {
   return (sorted[Math.floor((sorted.length - 1) / 2)] + sorted[Math.ceil((sorted.length - 1) / 2)]) / 2
 }
 
-/** Speed of this checkout over the other's: the median of the pairs, and the ranks between which it lies in nine of ten runs. */
+/** The speed of this checkout relative to the other: the median of the pairs, and its 90 % confidence interval by ranks. */
 const lineOf = ([name, pairs]) => {
   const ratios = pairs.map(([own, others]) => (name.endsWith('/s') ? own / others : others / own)).sort((a, b) => a - b)
   const rank = Math.max(0, Math.round(ratios.length / 2 - 0.82 * Math.sqrt(ratios.length)) - 1)

@@ -4,14 +4,14 @@ import { fileURLToPath } from 'node:url'
 import { init, parse } from 'es-module-lexer'
 
 /**
- * Points imports from our packages at the files that define the names. esbuild takes an import from an index for an import of
- * everything behind it, so `hsmlab status` would load the ciphers for the sake of one codec. `sideEffects: false` does not change that.
- * Our files do nothing on import.
+ * Rewrites imports from our packages to point at the files that define the names. esbuild treats an import from an index as an import of
+ * everything behind it, so `hsmlab status` would load the ciphers to get one codec. `sideEffects: false` does not change that. The rewrite
+ * is safe because our files do nothing on import.
  */
 
 await init()
 
-/** The compiled file that `specifier` names in `file`. `undefined`: it is not ours. */
+/** The compiled file that `specifier` resolves to in `file`, or `undefined` for third-party code. */
 const ourFile = (specifier, file) => {
   if (specifier.startsWith('@hsmlab/')) return fileURLToPath(import.meta.resolve(specifier))
   return specifier.startsWith('.') ? join(dirname(file), specifier) : undefined
@@ -33,7 +33,7 @@ const originOf = (file, name) => {
   return next === undefined ? { file, name } : originOf(next, reexport.importName)
 }
 
-/** The text of a compiled file with direct imports. Its lines keep their numbers. */
+/** The text of a compiled file with direct imports. Line numbers are preserved. */
 export const withDirectImports = (text, path) =>
   text.replaceAll(/^import \{([^}\n]+)\} from ["'](@hsmlab\/[^"']+)["'];/gm, (_, list, specifier) =>
     list

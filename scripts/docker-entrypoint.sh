@@ -1,6 +1,6 @@
 #!/bin/sh
-# What `docker run IMAGE …` starts: hsmlab with these arguments, and `up` if there are none or only options. Node's are a
-# script, after options or without, and code: docker-compose.yml names the script of each service.
+# The entry point of `docker run IMAGE …`. Runs hsmlab with the arguments, or `hsmlab up` if there are none or only options.
+# A script (with or without Node options) or inline code is passed to Node: docker-compose.yml names each service's script.
 set -eu
 
 names_script() {
@@ -21,7 +21,7 @@ case "${1:-up}" in
 esac
 [ $# -gt 0 ] || set -- up
 
-# Docker publishes ports of the container's own addresses, and other containers see nothing of this one but the volume.
+# Docker publishes ports of the container's own addresses, and other containers can see only this container's volume.
 export HSMLAB_HOST="${HSMLAB_HOST-0.0.0.0}" HSMLAB_SHARE="${HSMLAB_SHARE-/hsmlab}"
 export HSMLAB_CONSOLE_HOST="${HSMLAB_CONSOLE_HOST-$HSMLAB_HOST}"
 exec hsmlab "$@"

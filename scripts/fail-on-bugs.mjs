@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { randomUUID } from 'node:crypto'
 
 /**
- * ava loads this before each file of tests. The file fails if a product that it started has logged a bug, even where a client
- * tried again and no test noticed.
+ * ava loads this before each test file. The file fails if an instance that it started has logged a bug, even if a client retried and no
+ * test noticed.
  */
 
 const path = join(tmpdir(), `hsmlab-bugs-${randomUUID()}`)

@@ -4,9 +4,8 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
 /**
- * Whether what runs in this container does its work, for docker. Of a service: asks at its socket (HSMLAB_HEALTH_SOCKET)
- * whether it is connected to the bus. Of the whole product: asks
- * `/health` at the AWS endpoint.
+ * Docker's health check. For a single service, asks its socket (HSMLAB_HEALTH_SOCKET) whether it is connected to the bus. For a whole
+ * instance, requests `/health` from the AWS endpoint.
  */
 
 const LIMIT_MILLIS = 20_000

@@ -4,8 +4,8 @@ import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * What `npm run test:long` can run. A part has an `id` (`subject/name`) and the `args` of a Node process. `findings` reads the
- * lines for the summary from its output.
+ * The parts that `npm run test:long` can run. A part has an `id` (`subject/name`) and the `args` of a Node process. `findings` extracts the
+ * summary lines from its output.
  */
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)))
@@ -50,7 +50,7 @@ const scenarioParts = () =>
 
 const whole = (value) => Math.round(value).toLocaleString('en-US')
 
-/** Beside other parts it takes one core. */
+/** The simulation uses only one core while other parts run. */
 const simulation = (isAlone) => {
   const seed = randomInt(2 ** 40)
   const seconds = process.env.HSMLAB_LONG_SECONDS ?? '1800'
@@ -99,11 +99,11 @@ const LONGEST = [
   'testing/ci-containers',
 ]
 
-/** A name chooses a part by its id or by the name in it; `subject/` chooses all parts of a subject. */
+/** A name selects a part by its full id or by the name after the slash. `subject/` selects all parts of a subject. */
 export const isNamed = ({ id }, name) =>
   name === id || name === basename(id) || (name.endsWith('/') && id.startsWith(name))
 
-/** All parts in the order of their start. Scenarios come last: they measure pauses, and by then the heavy parts have ended. */
+/** All parts in start order. Scenarios come last because they measure pauses, and the heavy parts have finished by then. */
 export const longParts = (jobs) => {
   const all = [simulation(jobs === 1), plantedBugs(), ...fileParts(), ...scenarioParts()]
   return [...new Set([...LONGEST.flatMap((name) => all.filter((part) => isNamed(part, name))), ...all])]

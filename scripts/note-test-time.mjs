@@ -3,12 +3,12 @@ import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import test from 'ava'
 
-/** ava loads this before each file of tests. It notes the time of the file for scripts/test-times.mjs. */
+/** ava loads this before each test file. It records the file's run time for scripts/test-times.mjs. */
 
 const TESTS = fileURLToPath(new URL('../dist/tests', import.meta.url))
 const TICKS_A_SECOND = 100
 
-/** Of this process, and of the programs that it started and waited for: fields 14 to 17 of proc_pid_stat(5). */
+/** The processor time of this process and of the children that it waited for: fields 14 to 17 of proc_pid_stat(5). */
 const processorSeconds = () => {
   if (!existsSync('/proc/self/stat')) return 0
   const fields = readFileSync('/proc/self/stat', 'latin1').split(') ').at(-1).split(' ')

@@ -12,7 +12,7 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const SOURCE = 'packages/console/src'
 export const PLAYGROUND = join(root, 'packages/console/dist/playground')
 
-/** The disks of a cluster that is ready: building one takes a browser some seconds. */
+/** The disks of a ready cluster. They are prebuilt, because building a cluster takes a browser several seconds. */
 const clusterImage = async () => {
   const world = newWorld(ground, 'playground', 'real')
   const options = { syncPeriodMillis: 1000, waivedFor: [], hasSecondProxy: false, snapshots: false }
@@ -20,7 +20,7 @@ const clusterImage = async () => {
   return writeImage(image())
 }
 
-/** The page, which names the files that its script imports: a browser then asks for all of them at once. */
+/** The page lists the files that its script imports, so that a browser requests them all at once. */
 const pageWith = ({ outputs }) => {
   const named = (name) => Object.entries(outputs).find(([path]) => path.endsWith(`/${name}`))?.[1]
   const importsOf = (name) =>

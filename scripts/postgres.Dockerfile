@@ -5,7 +5,7 @@ FROM ${NODE_IMAGE}
 RUN [ -d /usr/lib/postgresql ] || { \
       apt-get update && apt-get install --yes --no-install-recommends postgresql && rm -rf /var/lib/apt/lists/*; \
     }
-# PostgreSQL finds `share` from its programs' path. The compiler of queries is left out for its size, and so are the
+# PostgreSQL finds `share` from its programs' path. The JIT compiler is left out for its size, and so are the
 # libraries that Node or glibc bring.
 WORKDIR /opt/postgresql
 RUN mkdir lib share libraries \

@@ -2,7 +2,7 @@ import { openSync, writeSync } from 'node:fs'
 import { basename } from 'node:path'
 import { root } from './sources.mjs'
 
-/** How the build says what it is doing. */
+/** Progress output of the build. */
 
 /** For an installation from git, npm builds in a folder of this name in its cache, and packs the result. */
 export const isFromGit = basename(root).startsWith('git-clone')
@@ -15,12 +15,15 @@ const openTerminal = () => {
   }
 }
 
-/** There npm shows the output of a script only if it fails, also with --foreground-scripts. The terminal is still at hand. */
+/**
+ * In that case npm shows a script's output only if the script fails, even with --foreground-scripts. The terminal can still be opened
+ * directly.
+ */
 const terminal = isFromGit && process.env.npm_config_loglevel !== 'silent' ? openTerminal() : undefined
 
-/** Writes a line to standard error, and to the terminal where npm hides that. */
+/** Writes a line to standard error, and also to the terminal if npm hides standard error. */
 export const show = (line) => {
   console.error(line)
-  // The line begins on npm's spinner.
+  // Overwrites npm's spinner.
   if (terminal !== undefined) writeSync(terminal, `\r${line}\r\n`)
 }

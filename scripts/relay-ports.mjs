@@ -1,6 +1,6 @@
 import { connect, createServer } from 'node:net'
 
-/** Passes the TCP connections of a range of ports to the same ports of another container: HOST FIRST LAST. */
+/** Forwards a range of TCP ports to the same ports of another container. Arguments: HOST FIRST LAST. */
 
 const [host, first, last] = process.argv.slice(2)
 

@@ -6,7 +6,7 @@ import { dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { root } from './sources.mjs'
 
-/** docs/decisions/0033-a-release-runs-no-script.md says why a release is not what `npm pack` makes. */
+/** docs/decisions/0033-a-release-runs-no-script.md explains why a release differs from the output of `npm pack`. */
 
 const HELP = `Usage: npm run release -- [--out DIR] [--json]
 
@@ -23,9 +23,9 @@ Exits with 1 if a part cannot be built, and writes no tarball then. Exits with 2
 
 const JAR = 'packages/jce-provider/dist/cloudhsm-jce.jar'
 const MANUAL = ['README.md', 'CHANGELOG.md', 'SECURITY.md', 'docs', 'examples']
-/** What the package has only to compile its libraries at installation. `install-client` and `bench` need the rest in C. */
+/** Files that are needed only to compile the libraries at installation. `install-client` and `bench` need the other C files. */
 const FOR_COMPILING = /^(scripts\/|packages\/(pkcs11-module|adapter-postgres)\/(\w[\w-]*\.mjs$|native\/(?!include\/)))/
-/** Of package.json. */
+/** The fields of package.json that a release keeps. */
 const KEPT = [
   'name',
   'version',
@@ -39,7 +39,7 @@ const KEPT = [
   'dependencies',
 ]
 
-/** What is loaded at run time, and the licences of what the binaries contain. The rest of classic-level is bundled. */
+/** The files that are loaded at run time, and the licences of the code in the binaries. The rest of classic-level is bundled. */
 const LOADED = {
   'classic-level': [
     'binding.js',
@@ -65,7 +65,7 @@ const readArguments = () => {
   }
 }
 
-/** The standard output of a command, which says itself what goes wrong. */
+/** Returns the standard output of a command. The command prints its own errors. */
 const run = (command, words, cwd = root) => {
   const { error, status, stdout } = spawnSync(command, words, { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 2] })
   if (status === 0) return stdout
@@ -115,7 +115,7 @@ const copyDependencies = (stage) => {
   }
 }
 
-/** Only what git knows: an example that has been run leaves state and secrets in its folder. */
+/** Copies only files that git tracks, because running an example leaves state and secrets in its folder. */
 const copyManual = (stage) => {
   const paths = run('git', ['ls-files', '-z', '--', ...MANUAL])
     .split('\0')
@@ -124,7 +124,7 @@ const copyManual = (stage) => {
   return paths
 }
 
-/** A link to a source or a test, which the release lacks, names that file instead. */
+/** Replaces links to sources and tests, which the release lacks, with the file's name. */
 const mendLinks = (stage, page) => {
   const mended = (whole, text, link) => {
     if (link === undefined || /^(https?:|#)/.test(link)) return whole
@@ -161,7 +161,7 @@ if (help) {
   )
 } else {
   try {
-    // npm runs its scripts in the root, wherever it was typed.
+    // npm runs its scripts in the root, whichever folder it was started in.
     const made = release(out === undefined ? join(root, 'dist/release') : resolve(process.env.INIT_CWD ?? '', out))
     const text = `Made ${made.tarball} (${(made.bytes / 1e6).toFixed(1)} MB) and ${made.checksumFile}
 Try it with: node scripts/tour.mjs ${made.tarball}`

@@ -2,8 +2,8 @@ import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { join } from 'node:path'
 
 /**
- * Puts the image's client into the volume that users' containers mount at /opt/cloudhsm, set up for the client proxy of
- * docker-compose.yml. `cpSync` removes a file before it writes it, so programs that have loaded a library go on.
+ * Copies the image's client into the volume that users' containers mount at /opt/cloudhsm, configured for the client proxy of
+ * docker-compose.yml. `cpSync` removes a file before it writes it, so programs that have loaded a library keep running.
  */
 
 const [CLIENT, VOLUME] = ['/opt/cloudhsm', '/programs']

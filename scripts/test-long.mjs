@@ -61,7 +61,7 @@ const chooseParts = ({ names, except, jobs }) => {
 
 const clock = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`
 
-/** A part that failed may have printed nothing that can be read. Its log has the rest. */
+/** The output of a failed part may be unparsable. Its log has the details. */
 const findingsOf = (part, stdout) => {
   try {
     return part.findings?.(stdout) ?? []
@@ -70,7 +70,7 @@ const findingsOf = (part, stdout) => {
   }
 }
 
-/** A part that is not a file of ava counts as one test. */
+/** A part that is not an ava file counts as one test. */
 const countsOf = (part, stdout, isGood) => {
   if (!part.isAva) return { passed: Number(isGood), failed: Number(!isGood), leftOut: [] }
   const counts = readAvaOutput(stdout)
@@ -101,7 +101,7 @@ const runPart = async (part) => {
   return { ...counts, id: part.id, log, findings }
 }
 
-/** Two docker daemons with their containers starve each other, so parts with docker take turns. */
+/** Two Docker daemons with their containers starve each other, so parts that need Docker run one at a time. */
 const runAll = async (parts, jobs) => {
   const waiting = [...parts]
   const results = []
@@ -109,7 +109,7 @@ const runAll = async (parts, jobs) => {
   const job = async () => {
     for (;;) {
       const index = waiting.findIndex(({ usesDocker }) => !(usesDocker && isDockerInUse))
-      // What still waits needs docker, and the job that has docker will run it.
+      // All remaining parts need Docker, and the job that is using Docker will run them.
       if (index === -1) return
       const [part] = waiting.splice(index, 1)
       if (part.usesDocker) isDockerInUse = true

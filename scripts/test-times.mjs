@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 
-/** Prints the time of each file of the last `npm test`, the most costly first. Usage: node scripts/test-times.mjs [COUNT] */
+/** Prints the time of each file of the last `npm test`, slowest first. Usage: node scripts/test-times.mjs [COUNT] */
 
 const TIMES = new URL('../dist/tests/times.jsonl', import.meta.url)
 if (!existsSync(TIMES)) {

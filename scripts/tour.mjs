@@ -27,7 +27,7 @@ const powershell = (program) => ({
   },
   entering: (line) => `hsmlab env --format powershell | Invoke-Expression; ${line}`,
   variable: (name) => `$env:${name}`,
-  // PowerShell keeps a bare -- from a script, and npm installs hsmlab as one.
+  // PowerShell does not pass a bare -- to a script, and npm installs hsmlab as a script.
   dashes: "'--'",
 })
 
@@ -48,7 +48,7 @@ const SHELLS = {
   pwsh: powershell('pwsh'),
 }
 
-/** Each makes a key, signs with it, and has the signature verified. */
+/** Each signer creates a key, signs with it, and verifies the signature. */
 const SIGNERS = {
   'pkcs11-tool': ({ type, write, shell }, label, id) => {
     const p11 = `pkcs11-tool --module ${shell.variable('HSMLAB_PKCS11_MODULE')} --login --pin user1:password1`
@@ -58,7 +58,7 @@ const SIGNERS = {
     type(`${p11} --read-object --type pubkey --id ${id} -o ${label}.der`)
     type(`openssl dgst -sha256 -verify ${label}.der -keyform DER -signature signature document`, /Verified OK/)
   },
-  // As in docs/integrations/java.md. Java checks the signature of a request before it prints that.
+  // As in docs/integrations/java.md. Java verifies the signature of a certificate request before it prints the request.
   keytool: ({ type, write, env }, label) => {
     const library = JSON.stringify(env.HSMLAB_PKCS11_MODULE)
     const signing = 'attributes(generate, CKO_PRIVATE_KEY, *) = {\nCKA_SIGN = true\n}'
@@ -92,7 +92,7 @@ const readArguments = () => {
   }
 }
 
-/** A shell in `folder`. No variable of the caller leads to another product, or to AWS. */
+/** A shell in `folder`, without the caller's variables that point to another instance or to AWS. */
 const terminalIn = (folder, shell) => {
   const inherited = Object.entries(process.env).filter(([name]) => !/^(PATH$|HSMLAB_|CLOUDHSM_|AWS_)/i.test(name))
   const env = {
@@ -103,10 +103,10 @@ const terminalIn = (folder, shell) => {
     const [program, words, options] = shell.start(line)
     const settings = { cwd: folder, env, encoding: 'utf8', timeout: STEP_MILLIS_MAX, stdio: ['ignore', 'pipe', 'pipe'] }
     const { error, status, stdout, stderr } = spawnSync(program, words, { ...settings, ...options })
-    // A command may end well, and leave a process behind that holds its output open.
+    // A command may succeed, but leave a process behind that holds its output open.
     return { status: error?.code ?? status, text: `${stdout ?? ''}${stderr ?? ''}${error?.message ?? ''}` }
   }
-  /** Throws unless the command succeeds, and prints what is `expected`. */
+  /** Throws unless the command succeeds and its output matches `expected`. */
   const type = (line, expected = /^/) => {
     console.log(`$ ${line}`)
     const { status, text } = attempt(line)
@@ -124,7 +124,7 @@ const install = ({ type, write }, tarball) => {
   console.log(`tour: installed in ${((performance.now() - start) / 1000).toFixed(1)} s`)
 }
 
-/** Each line gets a shell of its own, so the variables are taken over from the one that has set them. */
+/** Each line runs in a new shell, so the variables are copied from the shell that set them. */
 const enter = ({ shell, env, attempt, write }) => {
   write('variables.cjs', "console.log('\\n' + JSON.stringify(process.env))\n")
   console.log(`$ ${shell.entering('…')}`)
@@ -175,7 +175,7 @@ if (values.help) {
   if (!existsSync(positionals[0])) refuse(`${positionals[0]} does not exist`)
   if (!Object.hasOwn(SHELLS, values.shell)) refuse(`there is no shell ${String(values.shell)}`)
   if (!Object.hasOwn(SIGNERS, values.signer)) refuse(`there is no signer ${String(values.signer)}`)
-  // Home folders often have a blank in their path.
+  // Home folders often have a space in their path.
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab tour '))
   try {
     await tour(terminalIn(folder, SHELLS[values.shell]), resolve(positionals[0]), SIGNERS[values.signer])

@@ -6,8 +6,8 @@ import { setTimeout } from 'node:timers/promises'
 import { root, sources } from './sources.mjs'
 
 /**
- * `npm run watch [-- COMMAND…]`: builds after each change of a source, bundles included. After each good build it runs COMMAND,
- * such as a test, to its end.
+ * `npm run watch [-- COMMAND…]`: rebuilds, including the bundles, after each source change. After each successful build it runs COMMAND,
+ * such as a test, and waits for it.
  */
 
 /** An editor or git changes several files in a row. */

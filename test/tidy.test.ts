@@ -3,21 +3,21 @@ import { basename, join } from 'node:path'
 import test from 'ava'
 import { dependenciesOf, filesUnder, importsOf, packages, read, referencesOf, root } from './support/repository.ts'
 
-/** What compiler, linter, formatter and `turbo boundaries` do not know of the house. */
+/** Repository conventions that the compiler, linter, formatter and `turbo boundaries` do not check. */
 
 const LINES_MAX = 450
 const sources = ['packages', 'services', 'test', 'scripts']
   .flatMap(filesUnder)
   .filter((path) => /\.(ts|mjs|c|h)$/.test(path) || path.startsWith('scripts/'))
 
-/** Tables that a script makes from AWS's models. */
+/** Tables that a script generates from AWS's models. */
 const isMade = (path: string): boolean => /^\/\*\*[\s*]*Made by `scripts\//.test(read(path))
 
 const sorted = (paths: Iterable<string>): ReadonlyArray<string> => [...new Set(paths)].toSorted()
 const has = (path: string): boolean => existsSync(join(root, path))
 
 for (const folder of packages) {
-  test(`${folder}: the compiler's references are the dependencies`, (t) => {
+  test(`${folder}: the tsconfig references match the dependencies`, (t) => {
     const { source, test: ofTests } = dependenciesOf(folder)
     t.deepEqual(sorted(referencesOf(folder)), sorted(source))
     // `@hsmlab/event-store/testing` is compiled with the tests of its package.
@@ -31,7 +31,7 @@ for (const folder of packages) {
     t.true(!usesPrograms || referencesOf(tests).includes('packages/ports/test'))
   })
 
-  test(`${folder}: a README says what it is for`, (t) => {
+  test(`${folder}: has a README that describes its purpose`, (t) => {
     t.true(has(join(folder, 'README.md')), 'README.md is missing')
     t.regex(read(join(folder, 'README.md')), /^# \S[^\n]*\n\n\S/)
   })
@@ -44,7 +44,7 @@ test('the compiler builds every package, its tests, and the end-to-end tests', (
   )
 })
 
-test('the end-to-end tests refer to every package that they import', (t) => {
+test('the tsconfig of the end-to-end tests references every package that they import', (t) => {
   const references = new Set(referencesOf('test'))
   t.deepEqual(
     importsOf('test').filter((folder) => !references.has(folder)),
@@ -57,7 +57,7 @@ const aggregates = filesUnder('packages/domain/src')
   .map((path) => basename(join(path, '..')))
 
 for (const aggregate of aggregates) {
-  test(`the aggregate ${aggregate} has its tests, and a log that version 1 wrote`, (t) => {
+  test(`the aggregate ${aggregate} has tests and a golden log of version 1`, (t) => {
     const folder = join('packages/domain/test', aggregate)
     t.true(has(join(folder, `${aggregate}.test.ts`)), `${aggregate}.test.ts is missing`)
     t.true(has(join(folder, `${aggregate}.property.test.ts`)), `${aggregate}.property.test.ts is missing`)
@@ -74,7 +74,7 @@ test('every package and docker-compose.yml have the version of the root package'
   t.is(/HSMLAB_VERSION: (\S+)/.exec(read('docker-compose.yml'))?.[1], versionOf('.'))
 })
 
-test('the lock file holds versions and checksums, and no addresses', (t) => {
+test('the lock file has versions and checksums, but no registry URLs', (t) => {
   const lock = read('package-lock.json')
   t.notRegex(lock, /"resolved": "https?:/)
   t.notRegex(lock, /registry/)
@@ -85,7 +85,7 @@ test(`no source file is longer than ${LINES_MAX} lines`, (t) => {
   t.deepEqual(long, [])
 })
 
-test('no test is left out or run alone, and nothing is put off', (t) => {
+test('no test is skipped or exclusive, and no source has a to-do marker', (t) => {
   const putOff = /\b(\w*[tT]est\w*|t\.\w+)(\.serial)?\.(skip|only|todo|failing)\b|\b(TO[D]O|FIX[M]E|X[X]X)\b/
   const found = sources.filter((path) => putOff.test(read(path)))
   t.deepEqual(found, [])
@@ -93,7 +93,7 @@ test('no test is left out or run alone, and nothing is put off', (t) => {
 
 const testSources = sources.filter((path) => /(^|\/)test\/.*\.ts$/.test(path) && path !== 'test/tidy.test.ts')
 
-/** Each of these lets a test do nothing without a word. ava itself fails a test that returns without an assertion. */
+/** Each of these patterns lets a test skip silently. ava itself fails a test that returns without an assertion. */
 const SILENT_SKIPS: Readonly<Record<string, RegExp>> = {
   'a stand-in for the test function':
     /\bas (unknown as )?(Test|Serial)Fn\b| \? test(\.serial)? : | \? .* : test(\.serial)?$/m,
@@ -102,7 +102,7 @@ const SILENT_SKIPS: Readonly<Record<string, RegExp>> = {
   'a test that passes itself for lack of something': /\.pass\(.*left out|=== undefined\) return (void )?t\.pass\(/,
 }
 
-test('a test that cannot run says so through leaveOut', (t) => {
+test('a test that cannot run reports that through leaveOut', (t) => {
   const found = testSources
     .filter((path) => path !== 'packages/ports/test/programs.ts')
     .flatMap((path) =>
@@ -113,11 +113,11 @@ test('a test that cannot run says so through leaveOut', (t) => {
   t.deepEqual(found, [], 'use leaveOut of @hsmlab/ports/programs, or move a slow test to a .long.ts file')
 })
 
-/** They say where things are, how large a long test is, or its seed. None of them chooses tests. */
+/** These variables set paths, or the size or seed of a long test. None of them selects tests. */
 const VARIABLES =
   /^(PATH|CC|CI|AWS_\w+|NODE_EXTRA_CA_CERTS|NODE_V8_COVERAGE|HSMLAB_(TOOLS|VECTORS|FINDINGS|KEYS|POWER_CUTS|DAMAGE_SEED|REGISTRY_CA_CERTS))$/
 
-test('no variable of the environment switches tests on or off', (t) => {
+test('no environment variable switches tests on or off', (t) => {
   const found = testSources.flatMap((path) =>
     [...read(path).matchAll(/process\.env\['(\w+)'\](?! = )/g)]
       .filter(([, name = '']) => !VARIABLES.test(name))
@@ -126,10 +126,10 @@ test('no variable of the environment switches tests on or off', (t) => {
   t.deepEqual(found, [])
 })
 
-test('tests stand only in files that npm run test:all or npm run test:long runs', (t) => {
+test('every test is in a file that npm run test:all or npm run test:long runs', (t) => {
   const declaresTests = /^import \w+.* from 'ava'$/m
   const withoutTypes = (path: string): string => read(path).replaceAll(/^import type .*$/gm, '')
-  // A contract declares its tests for the file that calls it. knip names one that nobody calls.
+  // A contract suite declares its tests for the file that calls it. knip reports unused suites.
   const isRun = /\.(test|long)\.ts$|\/test\/contract\//
   t.deepEqual(
     testSources.filter((path) => !isRun.test(path) && declaresTests.test(withoutTypes(path))),
@@ -148,10 +148,10 @@ test('npm test runs at least one end-to-end file of each subject, and its list n
   )
 })
 
-/** They find programs, and start them for all other tests. */
+/** These helpers find and start programs for all other tests. */
 const PROGRAM_HELPERS = ['packages/ports/test/programs.ts', 'test/support/tools.ts', 'test/support/aws-cli/index.ts']
 
-test('tests start programs only through the helper that leaves them out where a program is missing', (t) => {
+test('tests start programs only through the helper that skips the test if a program is missing', (t) => {
   const startsByItself = /['"`](node:)?child[_]process['"`]|\bas (unknown as )?(Program|CommandLine)\b/
   const withoutTypes = (path: string): string => read(path).replaceAll(/^import type [^']*'.*'$/gm, '')
   const found = sources.filter(
@@ -164,7 +164,7 @@ test('tests start programs only through the helper that leaves them out where a 
   )
 })
 
-test('no placeholder stands where code should be', (t) => {
+test('the code contains no placeholders', (t) => {
   const placeholders = sources.filter(
     (path) => basename(path) === 'placeholder.ts' || read(path).trim() === 'export {}',
   )

@@ -17,8 +17,9 @@ const says = (t: ExecutionContext, name: Parameters<typeof findTool>[0], args: R
   if (tool !== undefined) t.regex(output(tool, args), what)
 }
 
-test('the nats-server here can sync its writes', (t) => says(t, 'nats-server', ['--version'], /v2\.(1[0-9]|[2-9]\d)\./))
-test('the aws here sends the mode of a cluster', (t) =>
+test('the installed nats-server can sync its writes', (t) =>
+  says(t, 'nats-server', ['--version'], /v2\.(1[0-9]|[2-9]\d)\./))
+test('the installed AWS CLI sends the mode of a cluster', (t) =>
   says(t, 'aws', ['cloudhsmv2', 'create-cluster', '--generate-cli-skeleton', 'input'], /"Mode"/))
 test('pkcs11-tool signs', (t) => says(t, 'pkcs11-tool', ['--help'], /--sign/))
 
@@ -27,7 +28,7 @@ test('openssl loads its pkcs11 engine', (t) => {
   if (openssl !== undefined && engine !== undefined) t.regex(output(openssl, ['engine', '-t', 'pkcs11']), /available/)
 })
 
-test('the Debian 13 root has a pkcs11-tool and an openssl of its own', (t) => {
+test('the Debian 13 root has its own pkcs11-tool and openssl', (t) => {
   const root = requireTool(t, 'trixie')
   if (root === undefined) return
   t.regex(output(...inTrixie(root, tmpdir(), ['opensc-tool', '--info'])), /OpenSC 0\.26/)
@@ -39,7 +40,7 @@ test('the Debian 13 root has a pkcs11-tool and an openssl of its own', (t) => {
   )
 })
 
-/** SoftHSM behind `p11-kit server`: a socket like the product's own. */
+/** Starts SoftHSM behind `p11-kit server`, which gives a socket like hsmlab's. */
 const startSoftHsm = async (t: ExecutionContext, p11Kit: Program, util: Program, module: string) => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-softhsm-'))
   t.teardown(() => rm(folder, { recursive: true, force: true }))

@@ -11,18 +11,18 @@ timeline:
     command: cd lab && terraform init -input=false && terraform apply -auto-approve -var cluster_id=$HSMLAB_CLUSTER_ID
     timeout: 10m
 
-  # An HSM is away while a user is made. Users are not repaired, so it comes back with one user less.
+  # An HSM is down while a user is created. Users are not repaired, so the HSM returns without that user.
   - { at: 1s, name: outage, fault: kill-hsm, hsm: hsm-3 }
   - { at: 1s, do: create-user, user: dave, expect: anything }
   - { at: 2s, name: its-return, heal: outage }
   - { at: 3s, name: user-repair, do: delete-user, user: dave, expect: anything }
 
-  # A healthy HSM hears nothing of a new key.
+  # A healthy HSM does not receive a new key.
   - { at: 4s, name: partition, fault: cut, places: hsm-3, from: [hsm-1, hsm-2, proxy] }
   - { at: 4s, do: create-key, key: t1 }
   - { at: 5s, heal: partition }
 
-  # Three keys are too many here: of both kinds, then token keys, then session keys.
+  # Three keys exceed the thresholds here: first mixed keys, then token keys, then session keys.
   - { at: 6s, do: create-key, key: t2 }
   - { at: 6s, name: mixed-keys, do: create-key, key: s1, session: true }
   - { at: 7s, name: fewer-mixed-keys, do: delete-key, key: s1 }
@@ -42,7 +42,7 @@ timeline:
   - { at: 12s, name: users, do: create-user, user: carol }
   - { at: 13s, name: fewer-users, do: delete-user, user: carol }
 
-  # The program that made the keys has the third connection.
+  # The program that created the keys has the third connection.
   - { at: 14s, do: log-in, user: alice }
   - { at: 14s, name: logins, do: log-in, user: bob }
   - { at: 15s, do: log-out, user: alice }

@@ -84,7 +84,7 @@ resource "aws_cloudwatch_metric_alarm" "all_keys" {
   }
 }
 
-# The metric counts the room that is left, so it falls as users are made.
+# The metric counts the remaining user slots, so it falls as users are created.
 resource "aws_cloudwatch_metric_alarm" "users" {
   alarm_name          = "${var.name_prefix}-users"
   alarm_description   = "An HSM of ${var.cluster_id} is near its limit of users."

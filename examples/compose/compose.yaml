@@ -1,8 +1,8 @@
-# hsmlab's composition, and an application beside it. It needs Compose 2.20 or newer.
+# hsmlab's Compose services, plus an application. It needs Compose 2.20 or newer.
 name: hsmlab-example
 
 include:
-  - path: ../../docker-compose.yml # In your project: where you keep hsmlab's repository.
+  - path: ../../docker-compose.yml # In your project: the path of hsmlab's repository.
     env_file: hsmlab.env
 
 services:
@@ -17,7 +17,7 @@ services:
     environment:
       CLOUDHSM_PIN: user1:password1
     volumes:
-      - programs:/opt/cloudhsm:ro # hsmlab's client, set up for this cluster, in the place of AWS's.
+      - programs:/opt/cloudhsm:ro # hsmlab's client, configured for this cluster, instead of AWS's.
     ports:
       - '127.0.0.1::8080'
     networks: [programs]

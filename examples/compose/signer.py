@@ -1,4 +1,4 @@
-"""Signs with a key in CloudHSM, by PyKCS11. POST /sign answers with the ECDSA signature of its body, in hex."""
+"""Signs with a key in CloudHSM, using PyKCS11. POST /sign returns the ECDSA signature of its body, in hex."""
 
 import hashlib
 import os
@@ -33,7 +33,7 @@ class Signer:
         return self.session.generateKeyPair(public, private, p11.MechanismECGENERATEKEYPAIR)[1]
 
     def sign(self, message):
-        """A call that is under way on a lost HSM fails. Each further attempt begins with a new session."""
+        """A call that is in flight on a lost HSM fails. Each retry opens a new session."""
         for attempt in range(1, ATTEMPTS + 1):
             try:
                 if self.key is None:

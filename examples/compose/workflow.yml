@@ -1,4 +1,4 @@
-# A job of GitHub Actions for a checkout of hsmlab's repository. It goes into .github/workflows.
+# A GitHub Actions job for a checkout of hsmlab's repository. Put it into .github/workflows.
 name: zones
 on: push
 permissions:

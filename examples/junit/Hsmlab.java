@@ -6,11 +6,11 @@ import java.net.http.HttpResponse;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** hsmlab's HTTP API, as `hsmlab run` or `hsmlab env` has named it in the environment. All faults end with each test. */
+/** A client for hsmlab's HTTP API, configured by the environment of `hsmlab run` or `hsmlab env`. Heals all faults after each test. */
 final class Hsmlab implements AfterEachCallback {
   private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  /** Sends JSON, and answers with JSON. A refusal fails the test with its reason. */
+  /** Sends JSON and returns JSON. A rejected request fails the test with its reason. */
   String call(String method, String path, String body) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(System.getenv("HSMLAB_API_URL") + "/v1/" + path))

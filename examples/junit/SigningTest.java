@@ -27,7 +27,7 @@ class SigningTest {
     Security.addProvider(new CloudHsmProvider());
   }
 
-  /** Token keys are on all HSMs. A session key would end with its own. */
+  /** Token keys are on all HSMs. A session key would be lost with its HSM. */
   private static KeyPair newKey() throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", CloudHsmProvider.PROVIDER_NAME);
     var ofPublic = new KeyAttributesMapBuilder().put(KeyAttribute.TOKEN, true).put(KeyAttribute.VERIFY, true);

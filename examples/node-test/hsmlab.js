@@ -1,4 +1,4 @@
-/** One request to hsmlab's HTTP API, as `hsmlab run` or `hsmlab env` has named it. It throws the reason of a refusal. */
+/** Calls the HTTP API of the instance that `hsmlab run` or `hsmlab env` selected. Throws the reason if it is rejected. */
 export const hsmlab = async (method, path, body) => {
   const { HSMLAB_API_URL, HSMLAB_API_TOKEN } = process.env
   const answer = await fetch(`${HSMLAB_API_URL}/v1/${path}`, {

@@ -1,4 +1,4 @@
-"""Fixtures for a product that `hsmlab run` or `hsmlab env` has named in the environment."""
+"""Fixtures for the hsmlab instance that `hsmlab run` or `hsmlab env` selected."""
 
 import json
 import os
@@ -9,7 +9,7 @@ import pytest
 
 
 def call(method, path, body=None):
-    """One request to hsmlab's HTTP API. A refusal fails the test with its reason."""
+    """Calls hsmlab's HTTP API. A rejected request fails the test with its reason."""
     request = urllib.request.Request(
         f"{os.environ['HSMLAB_API_URL']}/v1/{path}",
         method=method,
@@ -25,6 +25,6 @@ def call(method, path, body=None):
 
 @pytest.fixture
 def hsmlab():
-    """The API. All faults end with the test."""
+    """The API client. All faults are healed after the test."""
     yield call
     call("DELETE", "faults")

@@ -1,4 +1,4 @@
-"""Each attempt begins at the start: a session, a login, and a look for the key before it is made."""
+"""Each attempt starts over: it opens a session, logs in, and searches for the key before generating it."""
 
 from cryptoki import find_key, log_in, make_key, open_session, sign
 from retry import retry

@@ -1,4 +1,4 @@
-"""Bug: it repeats C_GenerateKeyPair without looking. If only the answer was lost, the key is made twice."""
+"""Bug: it retries C_GenerateKeyPair without searching for the key. If only the response was lost, the key is generated twice."""
 
 from cryptoki import find_key, log_in, make_key, open_session, sign
 from retry import retry

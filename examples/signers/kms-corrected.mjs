@@ -1,4 +1,4 @@
-// A request that takes a second is given up, and the SDK sends it again.
+// A request times out after one second, and the SDK retries it.
 import { KMS } from '@aws-sdk/client-kms'
 
 const kms = new KMS({ requestHandler: { requestTimeout: 1000, throwOnRequestTimeout: true } })

@@ -1,4 +1,4 @@
-// Bug: AWS's SDK for JavaScript has no time-out by default, so a request without an answer is awaited for ever.
+// Bug: AWS's SDK for JavaScript has no timeout by default, so a request without a response hangs forever.
 import { KMS } from '@aws-sdk/client-kms'
 
 const kms = new KMS()

@@ -31,7 +31,7 @@ const addHsm = async (product: Product, aws: CloudHSMV2Client, count: number): P
   )
 }
 
-test('a cluster of 28 HSMs serves requests, converges and recovers', async (t) => {
+test('a cluster of 28 HSMs replicates a key, and converges again after a restart', async (t) => {
   const product = await startProduct(t, ...QUOTA)
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
   const aws = new CloudHSMV2Client({ endpoint: product.ready.endpoint, region: 'us-east-1', credentials })

@@ -25,7 +25,8 @@ const SIGNERS = {
 }
 
 for (const [name, causes] of Object.entries(SIGNERS)) {
-  const title = causes.length === 0 ? 'has no finding' : `has its bug found, and repeated ${REPETITIONS} times`
+  const title =
+    causes.length === 0 ? 'has no finding' : `has a bug that explore finds and reproduces ${REPETITIONS} times`
   test.serial(`${name} ${title}`, async (t) => {
     if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
     const home = await privateHome(t)

@@ -39,20 +39,20 @@ const LOG = 'installed/run/cloudhsm-TOOL.log'
 
 export const CASES: ReadonlyArray<Case> = [
   {
-    title: 'the options of the installed file hold, and not those of the data folder',
+    title: 'the installed file takes precedence over the file in the data folder',
     files: { installed: { signs: true, logging: { log_level: 'error' } }, data: {} },
     outcome: both('signs'),
     logs: { [LOG]: 'absent' },
   },
   {
-    title: 'a refusal is in the log beside the installed file, which begins anew each day',
+    title: 'a refusal is written to the log of the installed client, which is rotated daily',
     files: { installed: {} },
     hasOldLog: true,
     outcome: both(ONE_HSM),
     logs: { [LOG]: REFUSED, [`${LOG}.2026-01-31`]: /^old\n$/ },
   },
   {
-    title: 'an installed file that nobody has changed gives way to that of HSMLAB_DATA',
+    title: 'the file in HSMLAB_DATA takes precedence over an unchanged installed file',
     files: { data: { signs: true, logging: { log_level: 'debug' } } },
     outcome: both('signs'),
     logs: { 'data/run/cloudhsm-TOOL.log': DONE, [LOG]: 'absent' },
@@ -64,7 +64,8 @@ export const CASES: ReadonlyArray<Case> = [
     logs: { [LOG]: /Z ERROR / },
   },
   {
-    title: 'CLOUDHSM_CONFIG_FILENAME comes first, also as Windows saves it, and paths count from above its folder',
+    title:
+      'CLOUDHSM_CONFIG_FILENAME takes precedence, may be saved on Windows, and has paths relative to the parent of its folder',
     files: {
       installed: {},
       named: {
@@ -77,22 +78,22 @@ export const CASES: ReadonlyArray<Case> = [
     logs: { 'named/new/folder/TOOL.log': DONE, [LOG]: 'absent' },
   },
   {
-    title: 'a named file that is missing is an error',
+    title: 'a missing CLOUDHSM_CONFIG_FILENAME is an error',
     files: { installed: { signs: true }, named: 'missing' },
     outcome: both(/named\/etc\/cloudhsm-\S+\.cfg:? (does not exist|(there is )?no such file)/i),
   },
   {
-    title: 'a file that is not JSON is named',
+    title: 'a file that is not JSON is reported',
     files: { installed: { signs: true, saved: (text) => text.slice(0, 30) } },
     outcome: both(/installed\/etc\/cloudhsm-\S+\.cfg(:\d+: | is not JSON)/),
   },
   {
-    title: 'a wrong value is named with its file and line',
+    title: 'an invalid value is reported with its file and line',
     files: { installed: { signs: true, logging: { log_level: 'loud' } } },
     outcome: both(/installed\/etc\/cloudhsm-\S+\.cfg:3: .*debug or trace/),
   },
   {
-    title: 'a file without a server leads to the nearest data folder',
+    title: 'a file without a server falls back to the nearest data folder',
     files: { named: { signs: true, hasNoServer: true } },
     isDataNearby: true,
     outcome: { socket: 'signs', network: /named\/etc\/cloudhsm-\S+\.cfg names no server\. Set .* configure-\S+ -a/ },
@@ -105,7 +106,7 @@ export const CASES: ReadonlyArray<Case> = [
     logs: { [LOG]: 'absent' },
   },
   {
-    title: 'a log file that cannot be written is named, and the program goes on',
+    title: 'an unwritable log file is reported, and the program continues',
     files: { installed: { signs: true, logging: { log_file: 'etc', log_level: 'debug' } } },
     outcome: both('signs'),
     says: /the log file \S+installed\/etc cannot be written/,

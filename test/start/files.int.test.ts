@@ -15,7 +15,7 @@ load:
   - { name: signers, kind: sign-p256 }
 `
 
-test('a scenario file is accepted in any common encoding, or rejected with a one-line cause', async (t) => {
+test('a scenario file is accepted however an editor saved it, or rejected with a one-line cause', async (t) => {
   const home = await makeHome(t)
   const forms: ReadonlyArray<readonly [string, string | Uint8Array, string]> = [
     ['plain', SCENARIO, ': can be run'],

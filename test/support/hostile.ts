@@ -38,7 +38,7 @@ const p11Frame = (code: number, body: Buffer, claimed = body.length): Buffer =>
 const p11Call = (number: number, signature: string, values: Buffer): Buffer =>
   Buffer.concat([u32(number), u32(signature.length), Buffer.from(signature), values])
 
-/** Malformed streams. Each begins with a protocol version byte. */
+/** Malformed streams. In p11-kit's protocol, the first byte is the protocol version. */
 export const hostileP11Streams = (): ReadonlyArray<readonly [string, ReadonlyArray<Uint8Array>]> => {
   const hello = Buffer.of(randomInt(256))
   const random = Array.from({ length: 12 }, () => randomBytes(randomInt(1, 5000)))

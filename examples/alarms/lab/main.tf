@@ -1,4 +1,4 @@
-# The alarms with thresholds that a few keys and users reach. This folder has its own state, apart from the one for AWS.
+# The alarms with low thresholds, which a few keys and users reach. This folder has its own state, separate from the state for AWS.
 
 variable "cluster_id" {
   type = string

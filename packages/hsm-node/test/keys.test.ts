@@ -6,7 +6,7 @@ import { OPERATION } from '@hsmlab/protocol'
 import { realCluster } from './real-cluster.ts'
 import { freshId, loggedEvents, rawChannel } from './raw-channel.ts'
 
-test('a key that is asked for again is the one that was made, on another session and after a restart too', async (t) => {
+test('a retried key generation returns the original key, even on another session or after a restart', async (t) => {
   const cluster = await realCluster()
   const { settled, clock } = cluster
   let raw = await rawChannel(cluster, 0)
@@ -30,7 +30,7 @@ test('a key that is asked for again is the one that was made, on another session
   await cluster.close()
 })
 
-test('session keys that are asked for again are the ones that were made, and destroying one twice is done once', async (t) => {
+test('retrying the generation or destruction of a session key logs it only once', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -49,7 +49,7 @@ test('session keys that are asked for again are the ones that were made, and des
   await cluster.close()
 })
 
-test('a session key is nothing to other sessions, of the same user too', async (t) => {
+test('a session key is invisible to other sessions, even those of the same user', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -63,7 +63,7 @@ test('a session key is nothing to other sessions, of the same user too', async (
   await cluster.close()
 })
 
-test('the two halves of a pair live on the token both, or in the session both', async (t) => {
+test('a key pair cannot mix a token key and a session key', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -75,7 +75,7 @@ test('the two halves of a pair live on the token both, or in the session both', 
   await cluster.close()
 })
 
-test('a key is shared with crypto users that there are, whatever they are called, on every HSM and after a restart', async (t) => {
+test('a key can be shared only with existing crypto users, and a share with any username replicates and survives a restart', async (t) => {
   const cluster = await realCluster()
   const { admin, settled, clock } = cluster
   const odd = '__proto__' as Username
@@ -100,7 +100,7 @@ test('a key is shared with crypto users that there are, whatever they are called
   await cluster.close()
 })
 
-test('pages of keys fit into frames, and all keys are on them', async (t) => {
+test('search results are split into pages that fit into frames and include every key', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -136,7 +136,7 @@ test('pages of keys fit into frames, and all keys are on them', async (t) => {
 
 type Role = 'nobody' | 'admin' | 'owner' | 'other' | 'shared'
 
-test('who may do what with a key', async (t) => {
+test('each role may perform exactly its permitted operations on keys and users', async (t) => {
   const cluster = await realCluster()
   const { admin, settled } = cluster
   for (const name of ['user2', 'user3'] as Username[]) {
@@ -214,7 +214,7 @@ test('who may do what with a key', async (t) => {
   await cluster.close()
 })
 
-test('a deletion that another user brings deletes nothing that stands here, and a stranger cannot invent one', async (t) => {
+test('a replicated deletion is refused if it comes from another user or its tombstone is forged', async (t) => {
   const cluster = await realCluster()
   const { settled, admin } = cluster
   await settled(admin.createUser('user2' as Username, 'crypto-user', new TextEncoder().encode('password1')))

@@ -3,14 +3,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import { realCluster } from './real-cluster.ts'
 import { rawChannel } from './raw-channel.ts'
 
-test('an HSM in limited-write mode signs and makes session keys only, after a restart too, until it is told otherwise', async (t) => {
+test('limited-write mode allows only signing and session keys, and survives a restart until it is lifted', async (t) => {
   const cluster = await realCluster()
   const { settled, clock } = cluster
   const install = async (version: number, more: object) =>
     t.true(
       E.isRight(await settled(cluster.hsms[0]!.installMembership(...cluster.membershipOf(version, [0, 1, 2], more)))),
     )
-  /** What becomes of a new token key, a new session key and a signature with a key that was there before. */
+  /** The results of creating a token key, creating a session key, and signing with an existing key. */
   const outcomes = async (handle: number) => {
     const raw = await rawChannel(cluster, 0)
     const session = await raw.loggedIn()

@@ -3,7 +3,7 @@ import { subject } from '@hsmlab/ports'
 import { decodeLogRun, subjects } from '@hsmlab/protocol'
 import { type RealCluster, realCluster } from './real-cluster.ts'
 
-/** The positions that the feed has of one HSM's log, from the beginning. */
+/** The positions of all records of one HSM's log that are in the feed. */
 const publishedOf = async ({ bus, clock, members }: RealCluster, zone: number): Promise<ReadonlyArray<number>> => {
   const positions: number[] = []
   const stream = subject(subjects.log('cluster-aaaaaaaaaaa', members[zone]!))
@@ -18,9 +18,9 @@ const publishedOf = async ({ bus, clock, members }: RealCluster, zone: number): 
 
 const upTo = (length: number): ReadonlyArray<number> => Array.from({ length }, (_, i) => i)
 
-test('what the feed has lost is published again, while the HSM runs and without news on its log', async (t) => {
+test('an idle HSM republishes the records that the feed has lost', async (t) => {
   const cluster = await realCluster()
-  await cluster.clock.advance(200) // What it has written last is gathered, and gone to the feed.
+  await cluster.clock.advance(200) // Lets the newest records be batched and published.
   const lengths = cluster.hsms.map(({ store }) => store.durableHead().revision)
   cluster.bus.loseFeed()
   t.deepEqual(await publishedOf(cluster, 0), [])
@@ -29,7 +29,7 @@ test('what the feed has lost is published again, while the HSM runs and without 
   await cluster.close()
 })
 
-test('a feed that has everything is left alone', async (t) => {
+test('nothing is republished to a complete feed', async (t) => {
   const cluster = await realCluster()
   await cluster.clock.advance(6000)
   const before = await publishedOf(cluster, 0)

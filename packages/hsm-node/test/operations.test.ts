@@ -72,10 +72,10 @@ const requests = (handle: KeyHandle, commandId: CommandId): Requests => {
   }
 }
 
-/** These judge a record or a signature before the login. Other tests show their refusals. */
+/** These operations validate a record or a signature before they check the login. Other tests cover their refusals. */
 const VALIDATED_BEFORE_LOGIN: ReadonlyArray<OperationName> = ['insertKey', 'adoptKey', 'adoptUser', 'registerQuorumKey']
 
-test('an HSM refuses each operation on a session without the login that the table asks for', async (t) => {
+test('an HSM refuses each operation on a session that lacks the required login', async (t) => {
   const cluster = await realCluster()
   const raw = await rawChannel(cluster, 0)
   const owner = await raw.loggedIn()

@@ -19,7 +19,7 @@ const PEER: Member = {
   identityKey: toBase64(keys.publicKey),
 }
 
-/** A peer whose log is as long as it says, and a bus that leads to it. */
+/** A fake peer that signs any log length that the test chooses, and a bus that reaches it. */
 const lab = () => {
   const logger = memoryLogger()
   const heads = peerHeads({ engine, logger, random }, 'hsm-aaaaaaaaaaa' as HsmId)
@@ -47,14 +47,14 @@ const lab = () => {
   }
 }
 
-test('a peer that signs a longer log than before is believed', async (t) => {
+test("a peer's signed head is accepted when its log has grown", async (t) => {
   const { says, accusations } = lab()
   t.is((await says(3))?.length, 3)
   t.is((await says(5, 1))?.length, 5)
   t.is(accusations(), 0)
 })
 
-test('a peer whose log is shorter than it signed before, or another one, went back', async (t) => {
+test('a peer that signs a shorter or different log than before is reported as rolled back', async (t) => {
   for (const [length, fill] of [
     [3, 0],
     [5, 1],
@@ -66,7 +66,7 @@ test('a peer whose log is shorter than it signed before, or another one, went ba
   }
 })
 
-test('what a peer said before is not what it says now, and accuses nobody', async (t) => {
+test('a replayed head of a peer is ignored, and is not reported as a rollback', async (t) => {
   const { says, reportedBefore, accusations } = lab()
   await says(3)
   t.is(await reportedBefore(), undefined)

@@ -7,7 +7,7 @@ import { encodeLogRequest, OPERATION, subjects } from '@hsmlab/protocol'
 import { type RealCluster, realCluster } from './real-cluster.ts'
 import { freshId, rawChannel } from './raw-channel.ts'
 
-/** Sees every request on the bus, and answers in its place when it gives a promise. */
+/** Intercepts every request on the bus. If `see` returns a promise, that promise replaces the reply. */
 const tapRequests = (
   { bus }: RealCluster,
   see: (to: string, message: Uint8Array) => Promise<never> | undefined,
@@ -23,7 +23,7 @@ const tapRequests = (
 
 const timeOut = Promise.resolve(E.left({ _tag: 'RequestTimedOut' })) as Promise<never>
 
-/** A key that only the first HSM has. */
+/** Creates a key that only the first HSM has. */
 const makeAlone = async (cluster: RealCluster): Promise<void> => {
   const raw = await rawChannel(cluster, 0)
   const session = await raw.loggedIn()
@@ -31,7 +31,7 @@ const makeAlone = async (cluster: RealCluster): Promise<void> => {
   raw.close()
 }
 
-test('an HSM that leaves hands over to the peers that answer, and does not wait for a zone that is away', async (t) => {
+test('a leaving HSM hands its keys over to the reachable peers without waiting for a lost zone', async (t) => {
   const cluster = await realCluster()
   const { hsms, cut, soon } = cluster
   await cluster.clock.advance(1000)
@@ -48,7 +48,7 @@ test('an HSM that leaves hands over to the peers that answer, and does not wait 
   await cluster.close()
 })
 
-test('an HSM that is no member any more serves nobody, and what only it holds goes to one that is', async (t) => {
+test('a removed HSM serves no requests, and a member takes over the keys that only it has', async (t) => {
   const cluster = await realCluster()
   const { hsms, hsmIds, cut, clock, settled } = cluster
   const raw = await rawChannel(cluster, 2)
@@ -77,7 +77,7 @@ test('an HSM that is no member any more serves nobody, and what only it holds go
   await cluster.close()
 })
 
-test('an HSM that reaches no peer hands over to nobody', async (t) => {
+test('a handover fails while no peer is reachable, and succeeds later', async (t) => {
   const cluster = await realCluster()
   cluster.cut.add(1).add(2)
   const { value } = await cluster.soon(cluster.hsms[0]!.handOver())
@@ -88,7 +88,7 @@ test('an HSM that reaches no peer hands over to nobody', async (t) => {
   await cluster.close()
 })
 
-test('an HSM does not serve before each peer that answers was heard to the end', async (t) => {
+test('a joining HSM does not serve until it has fully synchronized with each reachable peer', async (t) => {
   const cluster = await realCluster()
   const { hsms, members, open, settled, clock } = cluster
   await settled(hsms[2]!.crash())
@@ -128,7 +128,7 @@ test('two HSMs that join at once both serve', async (t) => {
   await cluster.close()
 })
 
-test('whoever shouts that an HSM leaves brings about a round or two, and no more', async (t) => {
+test('a flood of handover requests triggers only a few sync rounds', async (t) => {
   const cluster = await realCluster()
   const { bus, hsmIds, members, clock } = cluster
   let questions = 0
@@ -143,7 +143,7 @@ test('whoever shouts that an HSM leaves brings about a round or two, and no more
   await cluster.close()
 })
 
-test('how far a peer has come is what it signs now: what it said before accuses nobody', async (t) => {
+test("a replayed or altered head neither changes a peer's known position nor is reported as a rollback", async (t) => {
   const cluster = await realCluster()
   const { bus, hsms, hsmIds, members, clock, settled, logged } = cluster
   const peer = hsmIds[1]!
@@ -178,7 +178,7 @@ test('how far a peer has come is what it signs now: what it said before accuses 
   await cluster.close()
 })
 
-test('a copy that no HSM of the cluster made is taken from nobody', async (t) => {
+test('an altered key record is refused', async (t) => {
   const cluster = await realCluster()
   await makeAlone(cluster)
   const raw = await rawChannel(cluster, 0)
@@ -198,7 +198,7 @@ test('a copy that no HSM of the cluster made is taken from nobody', async (t) =>
     const refused = await cluster.settled(other.json('insertKey', there, { commandId: freshId(), record: altered }))
     t.is(refused.ckr, 'CKR_FUNCTION_FAILED')
   }
-  // JSON has numbers that are none.
+  // In JSON, 1e999 parses as Infinity.
   const endless = JSON.stringify({ commandId: freshId(), record }).replace('"generation":1', '"generation":1e999')
   t.not((await cluster.settled(other.post(OPERATION.insertKey, there, utf8Bytes(endless)))).ckr, 0)
   t.is(cluster.hsms[1]?.describe().keys ?? 1, 0)

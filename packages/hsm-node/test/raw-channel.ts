@@ -21,7 +21,7 @@ import { payloadOf } from '@hsmlab/event-store'
 import type { RealCluster } from './real-cluster.ts'
 import { shakeHands } from './shake-hands.ts'
 
-/** A reply as a test reads it: `ckr` by its name, the body decoded. */
+/** A decoded reply, with `ckr` as a name. */
 export type RawReply<A> = Readonly<{ ckr: string; hsmReturn: number; reply: A | undefined; message: string }>
 
 const nothing = (): undefined => undefined
@@ -35,10 +35,10 @@ const parse = (body: Uint8Array): unknown => {
 }
 
 let commands = 0
-/** A command id that was not given before. */
+/** Returns a new, unique command id. */
 export const freshId = () => `test-${commands++}` as RequestOf<'deleteUser'>['commandId']
 
-/** A channel to one HSM with nothing of a client behind it: it sends what a test says, and nothing by itself. */
+/** A channel to one HSM without any client logic. It sends only the requests of the test. */
 export const rawChannel = async (cluster: RealCluster, zone: number) => {
   const { bus, settled } = cluster
   const { hsmId, availabilityZone } = cluster.members[zone] ?? { hsmId: 'hsm-none', availabilityZone: 'none' }
@@ -61,7 +61,7 @@ export const rawChannel = async (cluster: RealCluster, zone: number) => {
       message: ckr === 0 ? '' : (utf8Text(body) ?? ''),
     })
 
-  /** Sends an operation now. */
+  /** Sends an operation immediately. */
   const json = <Name extends OperationName>(
     name: Name,
     session: number,
@@ -90,7 +90,7 @@ export const rawChannel = async (cluster: RealCluster, zone: number) => {
   const openSession = async (): Promise<number> =>
     (await settled(json('openSession', 0, { application: 'raw' }))).reply?.session ?? 0
 
-  /** A session on which the user is logged in. */
+  /** Opens a session and logs the user in. */
   const loggedIn = async (role: Role = 'crypto-user', username = 'user1', password = 'password1') => {
     const session = await openSession()
     const { ckr } = await settled(withPassword('login', session, role, username, password))
@@ -147,7 +147,7 @@ export const rawChannel = async (cluster: RealCluster, zone: number) => {
 
 export type RawChannel = Awaited<ReturnType<typeof rawChannel>>
 
-/** The events of an HSM's log as they lie on the disk. */
+/** The events of an HSM's log, as stored on the disk. */
 export const loggedEvents = async (cluster: RealCluster, zone: number): Promise<ReadonlyArray<HsmEvent>> => {
   const events: HsmEvent[] = []
   await cluster.hsms[zone]?.store.read(0, Infinity, (_position, record) => {

@@ -14,7 +14,7 @@ import { createHsm, openHsm } from '../src/device/open-hsm.ts'
 const CLUSTER_ID = 'cluster-aaaaaaaaaaa' as ClusterId
 const CERTIFICATE = 'certificate of the cluster'
 const CA = 'certificate of the customer'
-/** The bus as one HSM has it, while its zone is on the network; cut off, nothing comes in or goes out. */
+/** One HSM's view of the bus. While its zone is cut off, no message passes in either direction. */
 const busOf = (bus: Bus, isCut: () => boolean): Bus => ({
   ...bus,
   send: (to: Subject, message: Uint8Array) => {
@@ -36,7 +36,7 @@ const right = <A>(either: E.Either<unknown, A>): A => {
 
 const memoryCell = () => memoryDisk().nvram
 
-/** Three HSM devices on disks in memory, in three AZs, activated and with a crypto user; and a client. */
+/** Starts three activated HSMs on in-memory disks in three AZs, with a crypto user and a client. */
 export const realCluster = async (
   seed = 1,
   diskOf: (zone: number) => Disk = memoryDisk,
@@ -112,7 +112,7 @@ export const realCluster = async (
     const { identityKey } = (JSON.parse(state) as { identity: Pick<Member, 'identityKey'> }).identity
     members[zone] = { hsmId: hsmIds[zone]!, availabilityZone: zones[zone]!, eniIp, lane: zone + 1, identityKey }
   }
-  /** The controller's word, with the HSMs of these zones as members. */
+  /** A membership as the controller issues it, with the HSMs of these zones as members. */
   const membershipOf = (
     version: number,
     of: ReadonlyArray<number>,

@@ -7,7 +7,7 @@ import { passesSelfTest } from '../src/device/self-test.ts'
 
 const engine = quickEngine({ random: seededRandom(1) })
 
-test('a sound crypto processor passes its self-test, and one that computes wrongly does not', (t) => {
+test('a working crypto processor passes its self-test, and a faulty one fails it', (t) => {
   t.true(passesSelfTest({ engine }))
   t.false(passesSelfTest({ engine: { ...engine, digest: () => E.right(new Uint8Array(32)) } }))
   t.false(passesSelfTest({ engine: { ...engine, digest: () => refuse('CKR_DEVICE_ERROR', 'It is broken.') } }))

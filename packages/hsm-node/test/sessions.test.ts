@@ -13,7 +13,7 @@ const RSA = {
 }
 const WRONG = 'wrong-password'
 
-test('a user that is deleted while it logs in is logged in nowhere', async (t) => {
+test("a user cannot be deleted while the user's login is being written", async (t) => {
   let held: ReturnType<typeof gate> | undefined
   const disks = [0, 1, 2].map((zone) => {
     const disk = memoryDisk()
@@ -40,7 +40,7 @@ test('a user that is deleted while it logs in is logged in nowhere', async (t) =
   await cluster.close()
 })
 
-test('two logins at once on one session log in one user', async (t) => {
+test('of two concurrent logins on one session, only one succeeds', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -54,7 +54,7 @@ test('two logins at once on one session log in one user', async (t) => {
   await cluster.close()
 })
 
-test('a session that was closed while its user logged in is not logged in, and a wrong password counts all the same', async (t) => {
+test('a login fails if its session is closed meanwhile, but a wrong password is still counted', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -66,11 +66,11 @@ test('a session that was closed while its user logged in is not logged in, and a
   }
   const before = (await loggedEvents(cluster, 0)).map(({ type }) => type)
   t.is(before.filter((type) => type === 'LoginRefused').length, 1)
-  t.is(before.filter((type) => type === 'LoginSucceeded').length, 1) // The admin's, by the lab.
+  t.is(before.filter((type) => type === 'LoginSucceeded').length, 1) // The admin's login during the cluster's setup.
   await cluster.close()
 })
 
-test('a name with a role that it has not counts against nobody', async (t) => {
+test("logins with the wrong role do not count towards a user's lockout", async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -83,7 +83,7 @@ test('a name with a role that it has not counts against nobody', async (t) => {
   await cluster.close()
 })
 
-test('more wrong passwords at once than are allowed get no more answers than one after the other', async (t) => {
+test('concurrent wrong passwords do not get more attempts than the lockout allows', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -98,7 +98,7 @@ test('more wrong passwords at once than are allowed get no more answers than one
   await cluster.close()
 })
 
-test('what a session makes for a user that has logged out meanwhile is not made, for nobody', async (t) => {
+test('a key is not created if its user logs out during the generation', async (t) => {
   const cluster = await realCluster()
   const { settled, clock, engine } = cluster
   const raw = await rawChannel(cluster, 0)
@@ -128,7 +128,7 @@ test('what a session makes for a user that has logged out meanwhile is not made,
   await cluster.close()
 })
 
-test('a user is listed when it is on the disk', async (t) => {
+test('a new user is listed only once it is durable', async (t) => {
   let held: ReturnType<typeof gate> | undefined
   const disks = [0, 1, 2].map((zone) => {
     const disk = memoryDisk()

@@ -33,10 +33,10 @@ const opening = ({ engine }: Lab, { clusterId, hsmId, staticKey }: Named) => {
   return { shake, proxyId, message }
 }
 
-/** The first message of a handshake, as somebody on the bus can hear and repeat it. */
+/** The first message of a handshake, which an eavesdropper on the bus could replay. */
 export const handshakeMessage = (lab: Lab, named: Named): Uint8Array => opening(lab, named).message
 
-/** A channel with an HSM; `undefined`: it took none. */
+/** Opens a channel to an HSM. Returns `undefined` if the HSM does not accept it. */
 export const shakeHands = async (lab: Lab, named: Named) => {
   const { bus, engine, settled } = lab
   const { shake, proxyId, message } = opening(lab, named)
@@ -69,7 +69,7 @@ const framed = (bus: Bus, hsm: HsmPlace, proxyId: Uint8Array, header: Uint8Array
   }
   const replyTo = (requestId: number): Promise<SessionReply> =>
     new Promise((resolve) => waiting.set(requestId, resolve))
-  /** Sends now, in a frame of its own; resolves with the reply. */
+  /** Sends a request immediately in its own frame, and resolves to the reply. */
   const postAs = (requestId: number, operation: number, session: number, body: Uint8Array): Promise<SessionReply> => {
     const replied = replyTo(requestId)
     sendFrame([{ requestId, operation, session, body }])

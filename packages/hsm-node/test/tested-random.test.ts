@@ -6,7 +6,7 @@ import { testedRandom } from '../src/device/tested-random.ts'
 
 const engine = quickEngine({ random: seededRandom(1) })
 
-/** A generator that gives the same again and again while it is stuck. */
+/** A generator that returns the same bytes while it is stuck. */
 const lab = () => {
   const sound = seededRandom(2)
   const state = { stuck: false, drawn: 0, alarms: 0 }
@@ -19,7 +19,7 @@ const lab = () => {
   return { state, random: testedRandom({ random: source, engine }, () => (state.alarms += 1)) }
 }
 
-test('a generator that repeats itself raises one alarm, and gives no nonce twice from then on', (t) => {
+test('a stuck generator raises one alarm, and no nonce repeats after that', (t) => {
   const { state, random } = lab()
   random.bytes(32)
   state.stuck = true
@@ -29,7 +29,7 @@ test('a generator that repeats itself raises one alarm, and gives no nonce twice
   t.is(random.bytes(100).length, 100)
 })
 
-test('it is sound again when two draws differ', (t) => {
+test('a stuck generator is healthy again when two draws differ', (t) => {
   const { state, random } = lab()
   state.stuck = true
   random.bytes(12)
@@ -41,14 +41,14 @@ test('it is sound again when two draws differ', (t) => {
   t.is(state.alarms, 1)
 })
 
-test('one that never repeated itself is not asked for more than is wanted', (t) => {
+test('checking a healthy generator draws no extra bytes', (t) => {
   const { state, random } = lab()
   random.bytes(12)
   t.true(random.isHealthy())
   t.is(state.drawn, 1)
 })
 
-test('short draws may be equal', (t) => {
+test('equal short draws raise no alarm', (t) => {
   const { state, random } = lab()
   state.stuck = true
   t.deepEqual(random.bytes(4), random.bytes(4))

@@ -3,10 +3,10 @@ import type { Ground } from './cluster/world.ts'
 import { simulationEngine } from './engine/simulation-engine.ts'
 import { standInEngines } from './engine/stand-in-engine.ts'
 
-/** For pauses and times outside of simulations. */
+/** For yielding and measuring real time outside a simulation. */
 export { eventLoopTurn, systemClock } from '@hsmlab/adapter-node'
 
-/** Node's event loop, stray rejections and engines. No other file of this package needs Node. */
+/** Node's event loop, unhandled rejections and crypto engines. No other file of this package needs Node. */
 export const ground: Ground = {
   turn: promisesSettled,
   strays: hearStrayRejections,

@@ -1,7 +1,7 @@
-/** Answers kept at a time. */
+/** The maximum number of cached results. */
 const REMEMBERED_MAX = 1000
 
-/** Caches the answers of a pure function that is called often with the same arguments. */
+/** Memoizes a pure function that is often called with the same arguments. */
 export const remembered = <Answer>(compute: () => Answer, known: Map<string, Answer>, question: string): Answer => {
   const answer = known.get(question)
   if (answer !== undefined) return answer

@@ -1,6 +1,6 @@
 import type { Plan, Step } from './history/steps.ts'
 
-/** Tells whether a shortened history still fails in the same way. */
+/** Whether a shortened history still fails in the same way. */
 export type StillFails = (plan: Plan) => Promise<boolean>
 
 const without = (steps: ReadonlyArray<Step>, from: number, count: number): ReadonlyArray<Step> => [
@@ -9,8 +9,8 @@ const without = (steps: ReadonlyArray<Step>, from: number, count: number): Reado
 ]
 
 /**
- * The shortest history found that still fails: steps are left out in runs of half their number, then a quarter, down to
- * single ones, as long as something can go (delta debugging; Zeller and Hildebrandt, 2002). At most `trialsMax` runs.
+ * Returns the shortest history found that still fails. Removes chunks of half the steps, then a quarter, down to single steps, until
+ * nothing more can be removed (delta debugging; Zeller and Hildebrandt, 2002). Runs at most `trialsMax` trials.
  */
 export const shrinkPlan = async (plan: Plan, stillFails: StillFails, trialsMax: number): Promise<Plan> => {
   let shortest = plan

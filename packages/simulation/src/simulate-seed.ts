@@ -8,9 +8,9 @@ import type { Plan } from './history/steps.ts'
 import { shrinkPlan } from './shrink.ts'
 
 export type SeedOptions = Readonly<{
-  /** Run twice: the same seed must give the same history (P8). */
+  /** Runs the seed twice, to check that it gives the same history (P8). */
   isRepeated: boolean
-  /** Shorter histories to try after a failure. */
+  /** The number of shorter histories to try after a failure. */
   shrinkTrials: number
   /** Breaks the cluster on purpose, for tests of the checks. */
   cluster?: Partial<ClusterOptions>
@@ -18,20 +18,20 @@ export type SeedOptions = Readonly<{
 
 export type SimulationFailure = Readonly<{
   seed: number
-  /** The first violation comes first. */
+  /** In order of detection. */
   violations: ReadonlyArray<string>
-  /** The shortest history found that fails like this, one line for each step. */
+  /** The shortest history found with the same failure, one line for each step. */
   history: ReadonlyArray<string>
 }>
 
-/** The result of one seed. Figures leave out the runs that shorten a failure. */
+/** The result of one seed. The counts exclude the runs that shrink a failure. */
 export type SeedReport = Readonly<{
   seed: number
   histories: number
-  /** Operations that programs tried. */
+  /** The number of operations that programs attempted. */
   commands: number
   faults: number
-  /** Events of the virtual clock. */
+  /** The number of virtual clock events. */
   steps: number
   virtualMillis: number
   elapsedMillis: number
@@ -43,7 +43,7 @@ const violationText = ({ promise, what }: Violation): string => `${promise}: ${w
 type Run = (plan: Plan) => Promise<HistoryResult>
 type Shrunk = Readonly<{ plan: Plan; result: HistoryResult }>
 
-/** Shortening a failure ends after this time. */
+/** Shrinking a failure stops after this time. */
 const SHRINK_MILLIS_MAX = 60_000
 
 /** The shortest history found within a minute that breaks the same promise. */
@@ -81,7 +81,7 @@ const failureOf = async (
 
 const sum = (numbers: ReadonlyArray<number>): number => numbers.reduce((total, each) => total + each, 0)
 
-/** Runs the history of one seed, or runs it twice and compares. A history that breaks a promise is shortened. */
+/** Runs the history of one seed, or runs it twice and compares the runs. A history that breaks a promise is shrunk. */
 export const simulateSeed = async (seed: number, options: SeedOptions): Promise<SeedReport> => {
   const run: Run = (plan) => runHistory(ground, plan, options.cluster, options.isRepeated)
   const plan = planHistory(seed)

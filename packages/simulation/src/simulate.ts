@@ -2,30 +2,30 @@ import type { ClusterOptions } from './cluster/build-cluster.ts'
 import { eventLoopTurn, systemClock } from './ground.ts'
 import { type SeedOptions, type SeedReport, simulateSeed, type SimulationFailure } from './simulate-seed.ts'
 
-/** One of this many histories is run twice. */
+/** One in this many histories is run twice. */
 const REPEAT_EVERY = 16
 const FAILURES_MAX = 5
 const SHRINK_TRIALS_MAX = 200
 
 export type SimulationProgress = Readonly<{ done: number; runs: number; seed: number; failures: number }>
 
-/** Runs one seed in this thread or another one. */
+/** Runs one seed, in this thread or in a worker. */
 export type RunSeed = (seed: number, options: SeedOptions) => Promise<SeedReport>
 
 export type SimulateOptions = Readonly<{
-  /** The first seed. Each run adds one. */
+  /** The first seed. Later runs use consecutive seeds. */
   seed: number
   runs: number
   /** After this time no further seed starts. */
   millisMax?: number
   onProgress?: (progress: SimulationProgress) => void
-  /** Checked between two histories. An AbortSignal fits. */
+  /** Checked between histories. An AbortSignal can be passed. */
   signal?: Readonly<{ aborted: boolean }>
-  /** Shorter histories to try after each failure; default 200. */
+  /** The number of shorter histories to try after each failure. Default: 200. */
   shrinkTrials?: number
-  /** The run ends after this many failures; default 5. */
+  /** The run stops after this many failures. Default: 5. */
   failuresMax?: number
-  /** Seeds that run at the same time. More than one needs a `runSeed` that uses other threads. */
+  /** The number of seeds that run concurrently. A value above 1 needs a `runSeed` that uses worker threads. */
   concurrency?: number
   runSeed?: RunSeed
   /** Breaks the cluster on purpose, for tests of the checks. */
@@ -33,15 +33,15 @@ export type SimulateOptions = Readonly<{
 }>
 
 export type SimulationReport = Readonly<{
-  /** Completed seeds. */
+  /** The number of completed seeds. */
   runs: number
-  /** Seeds that were run twice. */
+  /** The number of seeds that were run twice. */
   repeated: number
   /** Sorted by seed. */
   failures: ReadonlyArray<SimulationFailure>
-  /** The signal or too many failures ended the run early. */
+  /** Whether the signal or too many failures stopped the run early. */
   stopped: boolean
-  /** Sums over all runs, except the runs that shorten failures. */
+  /** Totals over all runs, except the runs that shrink failures. */
   commands: number
   faults: number
   steps: number
@@ -67,8 +67,8 @@ const total = (reports: ReadonlyArray<SeedReport>, of: (report: SeedReport) => n
   reports.reduce((sum, report) => sum + of(report), 0)
 
 /**
- * Runs `runs` histories of a cluster of three, each drawn from its own seed: programs make, use and delete keys and
- * users while processes die, networks break and disks fail; afterwards the promises of the product are checked.
+ * Runs `runs` histories of a three-HSM cluster, each drawn from its own seed. Programs create, use and delete keys and users while
+ * processes crash, networks break and disks fail. Afterwards, hsmlab's promises are checked.
  */
 export const simulate = async (options: SimulateOptions): Promise<SimulationReport> => {
   const { seed: firstSeed, runs, millisMax = Infinity, onProgress, signal, concurrency = 1 } = options
@@ -83,7 +83,7 @@ export const simulate = async (options: SimulateOptions): Promise<SimulationRepo
     begun >= runs || failures.length >= failuresMax || signal?.aborted === true || elapsed() >= millisMax
 
   const runWorker = async (): Promise<void> => {
-    await eventLoopTurn() // Lets signals and the progress display run.
+    await eventLoopTurn() // Yields, so that signal handlers and the progress display can run.
     if (isOver()) return
     const seed = firstSeed + begun
     const isRepeated = begun % REPEAT_EVERY === 0

@@ -8,7 +8,7 @@ import type { Plan } from '../src/history/steps.ts'
 
 /** Fixed seeds. `hsmlab simulate` is for long runs. */
 const SEEDS = [1, 2, 3, 4]
-/** New seeds for every run. */
+/** The number of new random seeds in every run. */
 const FRESH = 3
 
 for (const seed of SEEDS) {

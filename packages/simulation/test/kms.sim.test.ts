@@ -4,7 +4,7 @@ import { runKmsHistory } from '../src/kms/kms-history.ts'
 
 const SEEDS = 8
 
-test('whatever KMS encrypted can be decrypted, although HSMs and KMS itself die', async (t) => {
+test('every KMS ciphertext can be decrypted after crashes of HSMs and of KMS', async (t) => {
   let [handedOut, refused] = [0, 0]
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const history = await runKmsHistory(ground, `kms ${seed}`)

@@ -5,16 +5,16 @@ import { isFirstOfItsPromise, plantedBugTests } from './mutants/planted-bug-test
 plantedBugTests(test, isFirstOfItsPromise)
 
 /** Planted exceptions: one in a timer of an HSM, one in a promise without a handler. */
-const FALLS = [
+const EXCEPTIONS = [
   { how: 'thrown', search: 'let isNeeded = false;', replacement: "throw new Error('it falls');" },
   {
-    how: 'rejected where nobody handles it',
+    how: 'rejected without a handler',
     search: 'let isNeeded = false;',
     replacement: "void Promise.reject(new Error('it falls')); let isNeeded = false;",
   },
 ]
-for (const { how, search, replacement } of FALLS) {
-  test(`what is ${how} is a failure of its seed`, async (t) => {
+for (const { how, search, replacement } of EXCEPTIONS) {
+  test(`an error that is ${how} fails its seed`, async (t) => {
     const mutant = { name: how, module: 'hsm-node/dist/src/channel/heartbeats.js', search, replacement }
     const { seed, promises, what } = await noticed(mutant, 1, 1)
     t.is(seed, 1)

@@ -8,7 +8,7 @@ import { type Fault, type Operation, type Plan, STEADY_AES, type Step } from '..
 
 const [A, B, C] = ZONES
 
-/** An operation or a fault, and its time. Its position is its number. */
+/** An operation or a fault, and its time. Its index in the list is its step id. */
 type Happening = readonly [at: number, who: ProgramName, operation: Operation] | readonly [at: number, fault: Fault]
 
 const stepOf = (happening: Happening, id: number): Step =>
@@ -18,7 +18,7 @@ const stepOf = (happening: Happening, id: number): Step =>
 
 const planOf = (syncPeriodMillis: number, faultsEndAt: number, ...happenings: ReadonlyArray<Happening>): Plan => ({
   cryptography: 'stand-in',
-  seed: 1, // For decisions that the plan leaves open. Tests that need another seed set it.
+  seed: 1, // Seeds the decisions that the plan leaves open. Some tests override it.
   syncPeriodMillis,
   faultsEndAt,
   faultyZone: undefined,
@@ -28,7 +28,7 @@ const planOf = (syncPeriodMillis: number, faultsEndAt: number, ...happenings: Re
   steps: happenings.map(stepOf).sort((a, b) => a.at - b.at),
 })
 
-test('after an HSM returns, no application can use a key there that another one deleted', async (t) => {
+test('a key that one application deleted cannot be used by another on an HSM that returns', async (t) => {
   const keys = [0, 1, 2]
   const plan = planOf(
     5000,
@@ -47,7 +47,7 @@ test('after an HSM returns, no application can use a key there that another one 
         millis: 2900,
       },
     ],
-    // Each call asks another HSM first. The HSM that was away has not compared its keys yet.
+    // Each call tries a different HSM first. The returning HSM has not compared its keys yet.
     ...keys.map((key): Happening => [3300 + 20 * key, 'app-2', { type: 'crypt', key }]),
   )
   const { violations, journal } = await runHistory(ground, plan)
@@ -55,7 +55,7 @@ test('after an HSM returns, no application can use a key there that another one 
   t.is(journal.records.filter(({ outcome }) => outcome._tag === 'ok').length, 9)
 })
 
-test('an HSM does not run on a stopped log, whenever its disk fails during the start', async (t) => {
+test('an HSM whose disk fails at any point of its start does not run on the stopped log', async (t) => {
   for (const moment of [3, 5, 7, 9]) {
     const plan = planOf(
       200,
@@ -108,7 +108,7 @@ test('the log of a stopped HSM can be rolled back only if it has grown since', a
 })
 
 // Seed 4717.
-test('the check of the audit log leaves out records that are not on the disk yet', async (t) => {
+test('the audit log check ignores records that are not on the disk yet', async (t) => {
   const plan = planOf(
     200,
     3410,
@@ -121,46 +121,46 @@ test('the check of the audit log leaves out records that are not on the disk yet
   t.deepEqual((await runHistory(ground, { ...plan, seed: 4717, fromNothing: true })).violations, [])
 })
 
-// An HSM that was away was asked for its keys before the deletion, and answered after it.
-test('no application uses a key that was deleted while it looked for its holders: the history of seed 50451', async (t) => {
+// A returning HSM was asked for its keys before the deletion, and replied after it.
+test('a key that is deleted while an application locates it is not used (seed 50451)', async (t) => {
   t.deepEqual((await runHistory(ground, planHistory(50451))).violations, [])
 })
 
-// With four HSMs, two that were away satisfy the availability check. Neither knew of the deletion.
-test('no application finds a key that was deleted while HSMs were away: the history of seed 128328898', async (t) => {
+// With four HSMs, two returning HSMs satisfied the availability check. Neither knew of the deletion.
+test('a key that was deleted while HSMs were offline is not found (seed 128328898)', async (t) => {
   t.deepEqual((await runHistory(ground, planHistory(128_328_898))).violations, [])
 })
 
 // The proxy died before the tombstone reached the third HSM. After its restart, it lists that HSM's copy until the next sync.
-test('a deletion holds when the proxy dies right after it: the history of seed 974216558552', async (t) => {
+test('a key stays deleted when the proxy dies right after the deletion (seed 974216558552)', async (t) => {
   t.deepEqual((await runHistory(ground, planHistory(974_216_558_552))).violations, [])
 })
 
-// A program that is logged in on one HSM only finds fewer keys. A login may be lost behind a narrow link. A lost hand-over
-// request delays the end.
+// In these seeds recovery is slow: a program that is logged in on only one HSM finds fewer keys, a login is lost on a low-bandwidth link,
+// or a handover request is lost.
 for (const seed of [910_000_237, 910_000_676, 910_001_577, 2_709_134_165, 933_952_892_619]) {
-  test(`what takes its time to heal is waited for: the history of seed ${seed}`, async (t) => {
+  test(`the checks wait for a slow recovery (seed ${seed})`, async (t) => {
     t.deepEqual((await runHistory(ground, planHistory(seed))).violations, [])
   })
 }
 
 // A replaced HSM returned and served the address of its successor.
 for (const seed of [1013, 1079]) {
-  test(`an HSM that comes back after it was replaced keeps its successor from nothing: the history of seed ${seed}`, async (t) => {
+  test(`a replaced HSM that returns does not block its successor (seed ${seed})`, async (t) => {
     t.deepEqual((await runHistory(ground, planHistory(seed))).violations, [])
   })
 }
 
-// The controller was cut off from all HSMs, took them for silent, and replaced a serving one.
-test('a controller that is cut off replaces no HSM: the history of seed 2401406271', async (t) => {
+// The controller was cut off from all HSMs, considered them unresponsive, and replaced a working HSM.
+test('a controller that is cut off replaces no HSM (seed 2401406271)', async (t) => {
   t.deepEqual((await runHistory(ground, planHistory(2_401_406_271))).violations, [])
 })
 
-// A lost handshake blocked the controller for longer than HSMs may be silent, so it missed a serving one.
-test('a controller whose cut ends soon reaches all HSMs: the history of seed 933952892255', async (t) => {
+// A lost handshake blocked the controller for longer than the HSM timeout, so it considered a working HSM unresponsive.
+test('the controller reaches all HSMs after a short cut (seed 933952892255)', async (t) => {
   t.deepEqual((await runHistory(ground, planHistory(933_952_892_255))).violations, [])
 })
 
-test('the outcome of a change is unknown when the HSM that made it is lost: the history of seed 933952888036', async (t) => {
+test('the outcome of a change counts as unknown when the HSM that executed it is lost (seed 933952888036)', async (t) => {
   t.deepEqual((await runHistory(ground, planHistory(933_952_888_036))).violations, [])
 })

@@ -28,7 +28,7 @@ test('a failure that needs no step shrinks to an empty history', async (t) => {
   t.deepEqual(idsOf(await shrinkPlan(planOf(10), contains(), 500)), [])
 })
 
-test('the number of tries is limited', async (t) => {
+test('the number of shrinking trials is limited', async (t) => {
   let trials = 0
   const shortest = await shrinkPlan(
     planOf(64),

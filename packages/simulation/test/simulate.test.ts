@@ -11,7 +11,7 @@ const NOTHING_DONE = {
   failure: undefined,
 }
 
-test('progress is reported after each history, and the sums are right', async (t) => {
+test('progress is reported after each history, with correct totals', async (t) => {
   const progress: number[] = []
   const report = await simulate({ seed: 21, runs: 2, onProgress: ({ done }) => void progress.push(done) })
   t.deepEqual(progress, [1, 2])
@@ -39,7 +39,7 @@ test('a seed whose thread dies is reported as a failure, and the other seeds sti
   )
 })
 
-test('a failure comes with its seed and the shortest history that was found', async (t) => {
+test('a failure is reported with its seed and the shortest history found', async (t) => {
   // Every write is acknowledged, and none reaches the disk.
   const lying = { brokenDisk: { syncLie: 1, cellSyncLie: 1 } }
   const report = await simulate({ seed: 8, runs: 10, failuresMax: 1, shrinkTrials: 3, cluster: lying })

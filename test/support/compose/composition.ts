@@ -26,10 +26,10 @@ export type Composition = Home &
     docker: Command
     dockerd: Docker
     compose: Command
-    /** Kills the containers of a zone with SIGKILL. The next function starts them again. */
+    /** Kills the containers of a zone with SIGKILL. `startZone` starts them again. */
     killZone: (zone: Zone) => Promise<void>
     startZone: (zone: Zone) => Promise<void>
-    /** Silently disconnects a zone from the network between zones. The next function reconnects it. */
+    /** Silently disconnects a zone from the network between zones. `joinZone` reconnects it. */
     cutZone: (zone: Zone) => Promise<void>
     joinZone: (zone: Zone) => Promise<void>
   }>

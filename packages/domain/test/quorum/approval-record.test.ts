@@ -11,7 +11,7 @@ const ADMIN_TOKEN = {
   token: '0l2LZkmAHZyAc1hPhyckOoVW33aGrgG77qmDHWQ3CJ8=' as Base64,
 }
 
-test('the records of a token are laid out as in the token file that AWS prints', (t) => {
+test("approval records have the same layout as in AWS's example token file", (t) => {
   const published = fromBase64(ADMIN_TOKEN.approvalData)
   const requester = 'admin' as Username
   const records = approvalRecords(published)

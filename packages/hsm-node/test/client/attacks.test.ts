@@ -84,7 +84,7 @@ test('re-importing cannot make a key extractable or escape an unwrap template', 
   await cluster.close()
 })
 
-test('a wrapping key with a template wraps the keys that it describes, and no others', async (t) => {
+test('a wrapping key with a template wraps only the keys that match the template', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
   const owner = await cluster.loggedIn()

@@ -2,10 +2,10 @@ import type { Clock } from '@hsmlab/ports'
 import { copying } from '@hsmlab/ports/memory'
 import { type Rng, rngFrom } from '../random/rng.ts'
 
-/** The place of a process: an Availability Zone, or a place outside of all zones. */
+/** The location of a process: an Availability Zone, or a named location outside all zones. */
 export type Zone = string
 
-/** Faults of the links between zones: chances from 0 to 1, delays in milliseconds. */
+/** Faults of the links between zones. Probabilities are from 0 to 1, and delays are in milliseconds. */
 export type LinkFaults = Readonly<{
   loss: number
   duplicate: number
@@ -17,7 +17,7 @@ export type LinkFaults = Readonly<{
   replay: number
   /** Chance that a bit of a message changes. */
   alter: number
-  /** Bytes that a link sends in a millisecond. Further messages wait in line. */
+  /** Bytes that a link sends per millisecond. Further messages are queued. */
   bandwidth: number
 }>
 
@@ -26,7 +26,7 @@ const LINE_MILLIS_MAX = 2000
 
 const REPLAY_MILLIS = [20, 3000] as const
 
-/** Links without faults inside one Region. */
+/** The settings of fault-free links inside one Region. */
 const CALM: LinkFaults = {
   loss: 0,
   duplicate: 0,
@@ -38,23 +38,23 @@ const CALM: LinkFaults = {
   bandwidth: Infinity,
 }
 
-/** Every zone. */
+/** Matches every zone. */
 export const EVERYWHERE = '*'
 
 /** The network between zones. Each direction of a link has its own random numbers. */
 export interface Network {
   /** Changes the named faults on all links. */
   readonly setFaults: (faults: Partial<LinkFaults>) => void
-  /** Cuts the way from `from` to `to` until the result is called. */
+  /** Cuts the link from `from` to `to`. Returns a function that restores it. */
   readonly cut: (from: Zone, to: Zone) => () => void
   readonly isCut: (from: Zone, to: Zone) => boolean
-  /** Removes all faults but cuts. */
+  /** Removes all faults except cuts. */
   readonly calm: () => void
   /** Removes all faults and cuts. */
   readonly heal: () => void
-  /** The delays in milliseconds of all copies of a message. Empty: the message is lost. */
+  /** The delay in milliseconds of each copy of a message. An empty list means that the message is lost. */
   readonly transit: (from: Zone, to: Zone, size: number) => ReadonlyArray<number>
-  /** The receiver's copy of a message, with a changed bit if the fault strikes. */
+  /** The receiver's copy of a message, with one bit flipped if the `alter` fault occurs. */
   readonly deliverable: (from: Zone, to: Zone, message: Uint8Array) => Uint8Array
   readonly counts: () => Readonly<
     Record<'sent' | 'lost' | 'doubled' | 'overtaken' | 'cutOff' | 'replayed' | 'altered', number>
@@ -86,7 +86,7 @@ export const seededNetwork = (clock: Clock, seed: string): Network => {
     return false
   }
 
-  /** Milliseconds that a message waits for the link, and takes to be sent. */
+  /** The queueing and transmission time of a message, in milliseconds. */
   const queueing = (link: Link, now: number, size: number): number => {
     if (faults.bandwidth === Infinity) return 0
     link.freeAt = Math.max(link.freeAt, now) + size / faults.bandwidth

@@ -9,9 +9,9 @@ import { type Delivery, happenIn, type Participant, pause } from './wire.ts'
 /** The bus of one process. */
 export type Endpoint = Bus &
   Readonly<{
-    /** The process dies: it no longer sends or receives, and gets no answers. */
+    /** Kills the process: it no longer sends or receives, and gets no replies. */
     die: () => void
-    /** Pauses the process until the result is called. */
+    /** Pauses the process. Returns a function that resumes it. */
     pause: () => () => void
     /** Runs a task in the process, after its pause if it is paused. */
     happen: (run: () => void) => void
@@ -33,8 +33,8 @@ export type SeededBusOptions = Readonly<{
 const unseen = (): void => undefined
 
 /**
- * The bus of the simulation. Messages take time on the virtual clock, and may be lost, duplicated, reordered or cut off. The
- * same seed gives the same faults. Without faults the bus keeps the contract of `Bus`.
+ * The simulation's bus. Messages take time on the virtual clock, and may be lost, duplicated, reordered or cut off. The same seed gives the
+ * same faults. Without faults, the bus satisfies the contract of `Bus`.
  */
 export const seededBus = ({ clock, seed, delivered = unseen }: SeededBusOptions): SeededBus => {
   const network = seededNetwork(clock, seed)

@@ -3,7 +3,7 @@ import { happenIn, type Participant, type Wire } from './wire.ts'
 
 type Listener = Readonly<{ participant: Participant; receive: (message: Uint8Array) => void }>
 
-/** Messages without an answer. Each copy has its own delay, or is lost. */
+/** One-way messages. Each copy has its own delay, or is lost. */
 export const seededDatagrams = (wire: Wire): ((participant: Participant) => Datagrams) => {
   const listenersAt = new Map<Subject, Set<Listener>>()
 

@@ -4,7 +4,7 @@ import { memoryBus } from '@hsmlab/ports/memory'
 import type { Zone } from './network.ts'
 import { happenIn, type Participant, type Wire } from './wire.ts'
 
-/** The place of the feed. A process that is cut off from it can neither publish nor follow. */
+/** The location of the feed. A process that is cut off from it can neither publish nor follow. */
 const FEED_ZONE: Zone = 'feed'
 
 /** Faults of the feed. */
@@ -19,7 +19,7 @@ export interface FeedFaults {
 const PUBLISH_MILLIS = 1000
 /** A follower that is cut off tries again after this time, in milliseconds. */
 const RETRY_MILLIS = 50
-/** Approximate size of a question or an answer without content. */
+/** Approximate size of an empty request or reply. */
 const WORD_BYTES = 64
 const KEPT_THOUGH_REFUSED = 0.3
 

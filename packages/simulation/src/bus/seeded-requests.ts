@@ -6,13 +6,13 @@ import { happenIn, type Participant, type Wire } from './wire.ts'
 type Server = Readonly<{ participant: Participant; answer: (message: Uint8Array) => Promise<Uint8Array> }>
 type Result = E.Either<RequestFailure, Uint8Array>
 
-/** Share of lost messages that also break the connection, so that the asker learns of the loss. */
+/** Share of lost messages that also break the connection, so that the caller learns of the loss. */
 const BROKEN_CONNECTION = 0.2
 
 /** Time until the bus reports a missing server or a broken connection, in milliseconds. */
 const BUS_MILLIS = 0.2
 
-/** Requests. Question and answer may be lost, duplicated or late. A duplicated question is answered twice. */
+/** Request-reply messaging. Requests and replies may be lost, duplicated or late. A duplicated request gets two replies. */
 export const seededRequests = (wire: Wire): ((participant: Participant) => Requests) => {
   const { clock, network, rng } = wire
   const servers = new Map<Subject, Server>()
@@ -37,7 +37,7 @@ export const seededRequests = (wire: Wire): ((participant: Participant) => Reque
     try {
       reply = await answer(question)
     } catch {
-      return // A server that rejects answers nothing: the asker times out.
+      return // A server that rejects sends no reply, so the caller times out.
     }
     if (!participant.alive || reply.length > MESSAGE_BYTES_MAX) return
     carry(participant, asker, reply, (bytes) => {

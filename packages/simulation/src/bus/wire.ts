@@ -2,9 +2,7 @@ import type { Clock, Subject } from '@hsmlab/ports'
 import type { Rng } from '../random/rng.ts'
 import type { Network, Zone } from './network.ts'
 
-/**
- * One process on the bus. A dead process gets no messages and no answers. The tasks of a paused process wait in order.
- */
+/** One process on the bus. A dead process gets no messages or replies. The tasks of a paused process are queued in order. */
 export type Participant = {
   readonly name: string
   readonly zone: Zone
@@ -20,7 +18,7 @@ export const happenIn = (participant: Participant, run: () => void): void => {
   else run()
 }
 
-/** Pauses the process, as SIGSTOP does, until the result is called. */
+/** Pauses the process, as SIGSTOP does. Returns a function that resumes it. */
 export const pause = (participant: Participant): (() => void) => {
   participant.isPaused = true
   return () => {

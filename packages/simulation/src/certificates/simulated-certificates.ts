@@ -49,7 +49,7 @@ const isIssuedBy = (certificate: Certificate, anchorKey: Base64): boolean =>
   certificate.issuer === anchorKey &&
   ed25519.verify(fromBase64(certificate.signature), statementOf(certificate), fromBase64(anchorKey))
 
-/** r s, each of 32 bytes, of an ECDSA signature in DER. */
+/** Converts a DER-encoded ECDSA signature to `r` and `s`, 32 bytes each. */
 const bareSignature = (der: Uint8Array): Uint8Array | undefined =>
   unlessThrown(() => p256.Signature.fromBytes(der, 'der').toBytes('compact'))
 
@@ -67,7 +67,7 @@ const verifySignature = (
   return verified !== false && !(verified instanceof Promise) && E.isRight(verified)
 }
 
-/** Caches verifications: clients verify the same certificate at each connection, in most histories of one cluster. */
+/** Caches verifications, because clients verify the same certificate on every connection, and most histories share one cluster. */
 const issued = new Map<string, boolean>()
 
 /**
@@ -129,11 +129,11 @@ export const simulatedHardware: HardwareIssuer = {
   certifyListener: () => HARDWARE_TEXT,
 }
 
-/** The customer: a CA that certifies cluster keys. */
+/** The customer's CA, which certifies cluster keys. */
 export interface SimulatedCa {
   /** The CA certificate for clients. */
   readonly trustAnchor: string
-  /** Signs a CSR. The certificate is valid from yesterday for ten years. `undefined`: the text is no CSR. */
+  /** Signs a CSR. The certificate is valid from yesterday for ten years. Returns `undefined` if the text is not a CSR. */
   readonly sign: (clusterCsr: string, nowMicros: number) => string | undefined
 }
 

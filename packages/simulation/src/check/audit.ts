@@ -17,7 +17,7 @@ import type { Violation } from './violation.ts'
 
 const broken = (what: string): Violation => ({ promise: 'P6', what })
 
-/** The audit records that follow from the log of an HSM. */
+/** The audit records that the log of an HSM must produce. */
 const expectedRecords = ({ facts }: HsmLogFacts): ReadonlyArray<AuditRecord> => {
   const records: AuditRecord[] = []
   let cursor: AuditCursor = firstAuditCursor

@@ -6,11 +6,11 @@ import { losesStorage, type Plan, setsClocks } from '../history/steps.ts'
 import type { Holdings } from './holdings.ts'
 import type { Violation } from './violation.ts'
 
-/** A changeable part of a key, as text. */
+/** A mutable property of a key, as text. */
 type Slot = Readonly<{
   name: string
   isWritten: (record: WorkRecord, key: number) => boolean
-  /** The value after a write. Without a step: the value at the key's creation. */
+  /** The value after `write`, or the key's initial value if `write` is undefined. */
   valueOf: (write: WorkRecord | undefined, key: number) => string
   standing: (holdings: Holdings, handle: KeyHandle) => string | undefined
 }>
@@ -34,8 +34,8 @@ const SHARE: Slot = {
 }
 
 /**
- * Whether `later` must win over `earlier`. This holds through one proxy, which passes on the highest stamp it has seen, and
- * through two proxies while the clocks of the HSMs agree. A write without an answer may still take effect.
+ * Whether `later` must win over `earlier`. The order is guaranteed within one proxy, which forwards the highest stamp it has seen, and
+ * across two proxies while the HSMs' clocks agree. An unacknowledged write may still take effect.
  */
 const winsOver =
   (plan: Plan, earlier: WorkRecord) =>
@@ -46,7 +46,7 @@ const winsOver =
     return later.invokedAt > earlier.returnedAt && (isSameProxy || !setsClocks(plan))
   }
 
-/** P1 of changes: the final value comes from the last change, or from one that was concurrent with it. */
+/** P1 for key changes: the final value comes from the last change, or from a change that was concurrent with it. */
 export const checkChanges = (
   plan: Plan,
   { keys, records }: Journal,

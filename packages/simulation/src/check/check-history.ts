@@ -23,8 +23,8 @@ import { showsSecret } from './secrets.ts'
 import type { Violation } from './violation.ts'
 
 /**
- * P1 of users: the HSMs that acknowledged a user keep it. Users are not repaired, so only one HSM may have had the user. If
- * that HSM lost its storage or was replaced, the user may be missing.
+ * P1 for users: the HSMs that acknowledged a user keep it. Users are not repaired, so a user may exist on a single HSM. If that HSM lost
+ * its storage or was replaced, the user may be missing.
  */
 const checkUsers = (plan: Plan, { records }: Journal, holdings: ReadonlyArray<Holdings>): ReadonlyArray<Violation> => {
   if (losesStorage(plan) || deletesHsm(plan) || replacesSilent(plan)) return []
@@ -39,12 +39,12 @@ const checkUsers = (plan: Plan, { records }: Journal, holdings: ReadonlyArray<Ho
 }
 
 /**
- * P2: while only one AZ has faults, single-part operations with keys on all HSMs do not fail. In strict mode those
- * on the lost HSM do.
+ * P2: while only one AZ has faults, single-part operations on fully replicated keys do not fail. In strict mode, operations on the lost HSM
+ * do fail.
  */
 const checkSteadyUse = (plan: Plan, { records }: Journal): ReadonlyArray<Violation> => {
   const { faultyZone } = plan
-  // P2 needs three HSMs in three zones. While one is deleted there may be two.
+  // P2 needs three HSMs in three zones. Only two may remain while an HSM is deleted.
   if (faultyZone === undefined || deletesHsm(plan)) return []
   return records.flatMap(({ step, outcome }): ReadonlyArray<Violation> => {
     const { operation } = step
@@ -59,10 +59,10 @@ const checkSteadyUse = (plan: Plan, { records }: Journal): ReadonlyArray<Violati
   })
 }
 
-/** Return values that no fault of the cluster explains: they show a defect of the product. */
+/** Return values that no cluster fault can explain. They indicate a bug in hsmlab. */
 const UNNAMED: ReadonlyArray<string> = ['CKR_GENERAL_ERROR', 'CKR_HOST_MEMORY', 'CKR_ARGUMENTS_BAD']
 
-/** Violations that programs and processes found themselves. */
+/** Violations that programs and processes detected during the run. */
 export const checkFailures = ({ world }: Cluster, { records, wrong }: Journal): ReadonlyArray<Violation> => [
   ...wrong.map(({ step, what }): Violation => ({ promise: 'P3', what: `step ${step}: ${what}` })),
   ...records.flatMap(({ step, outcome }): ReadonlyArray<Violation> => {
@@ -74,7 +74,7 @@ export const checkFailures = ({ world }: Cluster, { records, wrong }: Journal): 
     .map(({ message, fields }): Violation => ({ promise: 'P7', what: `${message}: ${JSON.stringify(fields)}` })),
 ]
 
-/** P5: no secret in the clear on disks and in log lines. Messages and nonces are checked while the history runs. */
+/** P5: no secret appears in plaintext on disks or in log lines. Messages and nonces are checked while the history runs. */
 const checkSecrecy = ({ world, machines, controller, audit }: Cluster): ReadonlyArray<Violation> => {
   const disks = [
     ...machines.flatMap((machine) => [...machine.disks()]),
@@ -113,11 +113,11 @@ const findingOf = async (hsm: Hsm): Promise<E.Either<Violation, Finding>> => {
 export type Seen = Readonly<{
   samples: ReadonlyArray<Sample>
   audited: ReadonlyMap<string, number>
-  /** The places of the HSMs at the beginning. */
+  /** The locations of the HSMs at the start. */
   addresses: ReadonlyArray<string>
 }>
 
-/** One of this many seeds also damages a log at the end, which takes a tenth of the time of a history. */
+/** One in this many seeds also damages a log at the end, which adds a tenth to the run time of a history. */
 const DAMAGED_EVERY = 4
 
 /** Checks all promises, two sync periods after the faults have ended. */

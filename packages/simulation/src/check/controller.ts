@@ -17,7 +17,7 @@ const checkRequests = ({ controller, operator }: Cluster): ReadonlyArray<Violati
   ].map((what) => ({ promise: 'P1', what }))
 }
 
-/** P4: the controller's log, folded again, gives its live state. */
+/** P4: replaying the controller's log gives its live state. */
 const checkControllerReplay = async ({ controller }: Cluster): Promise<ReadonlyArray<Violation>> => {
   const running = controller.controller()
   if (running === undefined) return []

@@ -9,7 +9,7 @@ import type { Violation } from './violation.ts'
 
 const OWNER = { macKey: AUDIT_MAC_KEY, identity: AUDIT_LOG_IDENTITY }
 
-/** P1: an older copy of a log is not taken for the log. Few histories roll one back, so it is done to a copy here. */
+/** P1: a rolled-back log is detected. Few histories roll a log back, so this check rolls back a copy. */
 const checkRollBack = async ({ world }: Cluster, intact: DiskImage): Promise<ReadonlyArray<Violation>> => {
   const disk = seededDisk({ random: numbersFrom(`${world.seed}/roll-back`) })
   disk.restore(intact)

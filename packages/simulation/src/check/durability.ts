@@ -24,8 +24,8 @@ const changeOf = ({ step: { id, operation } }: WorkRecord, { keys }: Journal) =>
 }
 
 /**
- * P1 and P2 when a change was acknowledged: it was on the disks of as many HSMs as the availability check requires. HSMs that
- * lost their storage or were deleted later are not counted.
+ * P1 and P2: each acknowledged change was on the disks of as many HSMs as the availability check requires. HSMs that later lost their
+ * storage or were deleted are not counted.
  */
 export const checkDurability = (
   plan: Plan,

@@ -60,8 +60,8 @@ const checkKept = (key: number, { views }: MadeKey, fate: Fate, holdings: Readon
   )
 
 /**
- * Once a deletion is acknowledged, no new operation may use the key. No search may find it until the proxy restarts: a search
- * lists the keys of every HSM, and only the proxy's memory hides the copy on an HSM that has missed the deletion.
+ * Once a deletion is acknowledged, no new operation may use the key. No search may find it either, until the proxy restarts: a search lists
+ * the keys of every HSM, and only the proxy's memory hides the copy on an HSM that missed the deletion.
  */
 const checkUnused = (
   key: number,
@@ -86,7 +86,7 @@ const checkUnused = (
   return [...used, ...seen]
 }
 
-/** Splits the journal by proxy, and by start of the proxy where two of the HSMs are no majority. */
+/** Splits the journal by proxy. If two HSMs may not be a majority, also splits it at each restart of the proxy. */
 const throughOne = (plan: Plan, { records, uses, ...journal }: Journal): ReadonlyArray<Journal> => {
   const { waived } = plan
   const incarnations =
@@ -106,8 +106,8 @@ const throughOne = (plan: Plan, { records, uses, ...journal }: Journal): Readonl
 }
 
 /**
- * P1 and P3 of acknowledged keys. Without the availability check a key may be on one HSM only, and be lost with its storage.
- * Lost storage may also have held one of the two tombstones that keep a deleted key from being used.
+ * P1 and P3 for acknowledged keys. Without the availability check, a key may be on a single HSM and be lost with its storage. Lost storage
+ * may also have held one of the two tombstones that prevent the use of a deleted key.
  */
 export const checkKeys = (
   plan: Plan,

@@ -3,7 +3,7 @@ import type { Hsm } from '@hsmlab/hsm-node'
 import { payloadOf } from '@hsmlab/event-store'
 import { decodeHsmFact, type HsmFact } from '@hsmlab/domain/hsm'
 
-/** The log of a running HSM from its beginning, or why it cannot be read. */
+/** Reads the whole log of a running HSM, or returns the reason why it cannot be read. */
 export const readFacts = async ({ store }: Hsm): Promise<E.Either<string, ReadonlyArray<HsmFact>>> => {
   const facts: HsmFact[] = []
   let unreadable: string | undefined

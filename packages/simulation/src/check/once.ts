@@ -3,7 +3,7 @@ import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type { HsmLogFacts } from './durability.ts'
 import type { Violation } from './violation.ts'
 
-/** The key that an event created; of a pair, the private key. Copies do not count. */
+/** The key that an event created, or the private key of a pair. Copies do not count. */
 const madeBy = (event: HsmEvent): KeyRecord | undefined => {
   if (event.type === 'KeyGenerated' || event.type === 'KeyCreated') return event.record
   return event.type === 'KeyPairGenerated' ? event.privateRecord : undefined
@@ -29,7 +29,7 @@ const checkCommands = ({ hsmId, facts }: HsmLogFacts): ReadonlyArray<Violation> 
   })
 }
 
-/** The cluster executes a command once: each step labels its key differently. */
+/** The cluster executes a command once. Each step gives its key a unique label, so a duplicate label reveals a second execution. */
 const checkMade = (logs: ReadonlyArray<HsmLogFacts>): ReadonlyArray<Violation> => {
   const made = new Map<string, number>()
   for (const { facts } of logs) {
@@ -45,7 +45,7 @@ const checkMade = (logs: ReadonlyArray<HsmLogFacts>): ReadonlyArray<Violation> =
   )
 }
 
-/** A certificate that was stored twice has two handles. */
+/** A certificate that was stored twice would appear under two handles. */
 const checkCertificates = (logs: ReadonlyArray<HsmLogFacts>): ReadonlyArray<Violation> => {
   const handles = new Map<string, number>()
   return logs.flatMap(({ facts }) =>

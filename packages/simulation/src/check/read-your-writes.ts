@@ -10,7 +10,7 @@ const NO_SUCH_KEY: ReadonlyArray<string> = ['CKR_OBJECT_HANDLE_INVALID', 'CKR_KE
 const isDeletionOf = (key: number) => (record: WorkRecord) =>
   record.step.operation.type === 'delete' && record.step.operation.key === key && record.outcome._tag !== 'skipped'
 
-/** `later` began after `earlier` was acknowledged, through the same start of the same proxy. */
+/** Whether `later` began after `earlier` was acknowledged, through the same proxy and without a restart in between. */
 const follows = (earlier: WorkRecord, later: WorkRecord): boolean =>
   earlier.outcome._tag === 'ok' &&
   later.invokedAt > (earlier.returnedAt ?? Infinity) &&
@@ -18,8 +18,8 @@ const follows = (earlier: WorkRecord, later: WorkRecord): boolean =>
   earlier.incarnation === later.incarnation
 
 /**
- * P2 of new keys: while only one AZ has faults, a proxy finds the keys that were created through it. With more faults only
- * one HSM in reach may have the key, and the availability check hides it.
+ * P2 for new keys: while only one AZ has faults, a proxy finds the keys that were created through it. With more faults, the key may be on
+ * only one reachable HSM, and the availability check hides it.
  */
 export const checkReadYourWrites = (plan: Plan, journal: Journal): ReadonlyArray<Violation> => {
   if (plan.faultyZone === undefined || deletesHsm(plan)) return []
@@ -43,7 +43,7 @@ export const checkReadYourWrites = (plan: Plan, journal: Journal): ReadonlyArray
   })
 }
 
-/** After all faults, a program of each proxy finds every acknowledged key, and no deleted one. */
+/** After all faults have ended, one program per proxy must find every acknowledged key and no deleted key. */
 export const readAtTheEnd = async (
   { proxies }: Cluster,
   plan: Plan,

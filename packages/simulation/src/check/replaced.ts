@@ -10,7 +10,7 @@ import type { HsmLogFacts } from './durability.ts'
 import type { Holdings } from './holdings.ts'
 import type { Violation } from './violation.ts'
 
-/** The places of HSMs: zone, network interface and address. */
+/** The locations of the HSMs: zone, network interface and address. */
 export const addressesOf = ({ controller }: Pick<Cluster, 'controller'>): ReadonlyArray<string> => {
   const cluster = controller.cluster()
   const hsms = cluster === undefined ? [] : hsmsOf(cluster)
@@ -27,7 +27,7 @@ export const checkAddresses = (
   return [{ promise: 'P2', what: `HSMs were at ${before.join(', ')}, and are at ${after.join(', ')}` }]
 }
 
-/** The records on a disk that no HSM has open, up to the first unreadable one. */
+/** The records on a disk that no HSM has open, up to the first unreadable record. */
 const factsOn = (disk: SeededDisk): ReadonlyArray<HsmFact> => {
   const facts: HsmFact[] = []
   for (const { value } of disk.stored()) {
@@ -61,7 +61,7 @@ const lastHeld = ({ facts }: HsmLogFacts): HsmState => {
 const isKnown = (older: Readonly<Record<string, string>>, newer: Readonly<Record<string, string>>): boolean =>
   Object.entries(older).every(([hsmId, stamp]) => (newer[hsmId] ?? '') >= stamp)
 
-/** The content of a former member that this HSM lacks. */
+/** The content of a former member that is missing on this HSM. */
 const lostBy = (held: HsmState, { state }: Holdings): ReadonlyArray<string> => {
   const isDeleted = (handle: KeyHandle): boolean => state.tombstones.has(handle)
   const lost: string[] = []
@@ -82,8 +82,8 @@ const lostBy = (held: HsmState, { state }: Holdings): ReadonlyArray<string> => {
 }
 
 /**
- * P1: before the keys of a former member were destroyed, the other HSMs had taken in all its content, and it accepted no
- * changes after that. Lost storage is left out.
+ * P1: before a former member's keys were destroyed, the other HSMs replicated all its content, and it accepted no changes after that. HSMs
+ * that lost their storage are exempt.
  */
 export const checkRemains = (
   plan: Plan,

@@ -15,7 +15,7 @@ const difference = (replayed: string, live: string): string => {
   return `replayed …${around(replayed)}…, live …${around(live)}…`
 }
 
-/** P4: folding the log of an HSM again gives its live state at the end and at every sampled position. */
+/** P4: replaying the log of an HSM gives its live state at the end and at every sampled position. */
 export const checkReplay = (
   live: Sample,
   facts: ReadonlyArray<HsmFact>,
@@ -43,7 +43,7 @@ export const checkReplay = (
   return violations
 }
 
-/** P4: folding from a snapshot gives the same state as folding the whole log. */
+/** P4: replaying from a snapshot gives the same state as replaying the whole log. */
 const checkShortcut = (
   hsmId: HsmId,
   { revision, state }: Sample,

@@ -1,6 +1,6 @@
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 
-/** Secret words of programs. They must not appear outside of an HSM. */
+/** Secret strings that programs use. They must not appear outside an HSM. */
 export const SECRETS = {
   program: 'password1',
   first: 'password-1',
@@ -9,14 +9,14 @@ export const SECRETS = {
   key: 'value of a key',
 }
 
-/** The words in plain text, and the part of their base64 text that follows from the word alone. */
+/** Each secret in plaintext, and the prefix of its base64 encoding that does not depend on the following bytes. */
 const NEEDLES: ReadonlyArray<Uint8Array> = Object.values(SECRETS).flatMap((word) => [
   utf8Bytes(word),
   utf8Bytes(toBase64(utf8Bytes(word)).slice(0, Math.floor((word.length * 8) / 6))),
 ])
-/** The search compares this many bytes of every word first. */
+/** The search first compares this many bytes of every secret. */
 const WINDOW = Math.min(...NEEDLES.map(({ length }) => length))
-/** How far the search window may move, by its last byte. */
+/** How far the search window may shift, indexed by its last byte. */
 const SHIFTS = new Uint8Array(256).fill(WINDOW)
 const IS_END = new Uint8Array(256)
 for (const needle of NEEDLES) {
@@ -34,7 +34,7 @@ const startsAt = (bytes: Uint8Array, at: number, needle: Uint8Array): boolean =>
 const endsWindow = (bytes: Uint8Array, end: number): boolean =>
   NEEDLES.some((needle) => startsAt(bytes, end - WINDOW + 1, needle))
 
-/** Whether `bytes` contain a secret word in the clear (P5). Horspool's algorithm, for all words at once. */
+/** Whether `bytes` contain a secret in plaintext (P5). Uses Horspool's algorithm for all secrets at once. */
 export const showsSecret = (bytes: Uint8Array): boolean => {
   for (let end = WINDOW - 1; end < bytes.length;) {
     const byte = bytes[end] ?? 0

@@ -6,14 +6,14 @@ import { rngFrom, numbersFrom } from '../random/rng.ts'
 import { mortalDisk, type Process, startProcess } from './process.ts'
 import type { World } from './world.ts'
 
-/** The place of the audit sink, outside of the Availability Zones. */
+/** The location of the audit sink, outside the Availability Zones. */
 const AUDIT_ZONE = 'audit'
 
-/** As in the embedded cluster. */
+/** The same period as in the embedded cluster. */
 const PERIOD_MILLIS = 500
 export const AUDIT_MAC_KEY = new Uint8Array(32).fill(5)
 
-/** The computer of the audit sink, which follows the logs of all HSMs. */
+/** The machine of the audit sink, which follows the logs of all HSMs. */
 export interface AuditMachine {
   readonly disk: SeededDisk
   readonly sink: () => AuditSink | undefined

@@ -3,7 +3,7 @@ import type { HsmEnv, HsmNodeOptions } from '@hsmlab/hsm-node'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { DeviceStorage, HasBus, HasClock, HasRandom } from '@hsmlab/ports'
 
-/** What stands between simulated processes and their ports, such as the faults of `hsmlab chaos`. */
+/** Wrappers around the ports of simulated processes, such as the fault injection of `hsmlab chaos`. */
 export type Between = Readonly<{
   /** Called for each start of a zone's hsm-node. */
   hsmNode: (

@@ -31,23 +31,23 @@ export type ClusterOptions = Readonly<{
   syncPeriodMillis: number
   /** Programs that waive the availability check. */
   waivedFor: ReadonlyArray<ProgramName>
-  /** Calls of all programs fail when their HSM is lost. */
+  /** Strict mode: calls fail when the HSM that executes them is lost. */
   strict?: boolean | undefined
   /** Adds a second proxy with its own program. */
   hasSecondProxy: boolean
   /** HSMs start from snapshots if there are any. Records before the snapshot are not verified then. */
   snapshots: boolean
-  /** The controller replaces HSMs after this silence, in milliseconds. Default: never. */
+  /** The controller replaces an HSM that has been unresponsive for this many milliseconds. Default: never. */
   replaceAfterMillis?: number | undefined
   /** Permanent faults of all log disks. */
   brokenDisk?: Partial<DiskFaults>
   between?: Between
 }>
 
-/** The keys by which processes know each other. They survive every process. */
+/** The keys with which processes authenticate each other. They survive restarts. */
 type Trust = Readonly<{
   controllerKeys: ControllerKeys
-  /** In the order of the places. */
+  /** In the order of the HSMs' zones. */
   hsmNodeKeys: readonly [X25519KeyPair, X25519KeyPair, X25519KeyPair]
   /** The certificate of the customer's CA. */
   trustAnchor: string
@@ -58,13 +58,13 @@ export type ClusterImage = Readonly<{
   trust: Trust
   controller: ControllerImage
   machines: ReadonlyArray<MachineImage>
-  /** When it was taken, in microseconds since 1970. */
+  /** The time of the image, in microseconds since 1970. */
   wallMicros: number
 }>
 
 const CHEAP: Pick<HsmSettings, 'passwordIterations' | 'clusterKey'> = { passwordIterations: 1, clusterKey: 'ec' }
 
-/** Records between snapshots: few, so that some HSMs start from one. */
+/** Records between snapshots. The number is low, so that some HSMs start from a snapshot. */
 const SNAPSHOT_AFTER_RECORDS = 15
 
 const POLL_MILLIS = 50

@@ -14,7 +14,7 @@ import type { World } from './world.ts'
 export type Cluster = Readonly<{
   world: World
   machines: ReadonlyArray<Machine>
-  /** One, or two. */
+  /** One or two proxies. */
   proxies: ReadonlyArray<Proxy>
   controller: ControllerMachine
   operator: Operator
@@ -23,7 +23,7 @@ export type Cluster = Readonly<{
   findings: Violation[]
 }>
 
-/** A proxy by its name. The second one may not exist. */
+/** Finds a proxy by name. The second proxy may not exist. */
 export const proxyNamed = ({ proxies }: Pick<Cluster, 'proxies'>, name: ProxyName): Proxy | undefined =>
   proxies.find((proxy) => proxy.name === name)
 
@@ -42,7 +42,7 @@ export const placementsOf = ({
   })
 }
 
-/** The controller has finished: all members serve, and all former members are decommissioned. */
+/** Whether the controller has finished its work: all members serve, and all former members are decommissioned. */
 export const isSettled = (cluster: Pick<Cluster, 'machines' | 'controller'>): boolean => {
   const described = cluster.controller.controller() === undefined ? undefined : cluster.controller.cluster()
   if (described === undefined || described.phase !== 'ACTIVE' || described.backupDue) return false
@@ -65,11 +65,11 @@ export const servingHsms = (cluster: Pick<Cluster, 'machines' | 'controller'>): 
 export const durableHeads = ({ machines }: Cluster): ReadonlyMap<string, number> =>
   new Map(machines.flatMap((machine) => [...machine.durableHeads()]))
 
-/** Records of each HSM's log that the audit sink has read. The last ones may not be on its disk yet. */
+/** The number of records that the audit sink has read from each HSM's log. The newest may not be on its disk yet. */
 export const auditedLengths = ({ audit }: Pick<Cluster, 'audit'>): ReadonlyMap<string, number> =>
   new Map([...(audit.sink()?.state.logs.values() ?? [])].map(({ hsmId, length }) => [hsmId, length]))
 
-/** The audit sink has read all durable records of the running HSMs. */
+/** Whether the audit sink has read all durable records of the running HSMs. */
 export const auditIsComplete = (cluster: Cluster): boolean => {
   if (cluster.audit.sink() === undefined) return false
   const lengths = auditedLengths(cluster)

@@ -13,21 +13,21 @@ import type { World } from './world.ts'
 /** Account and Region of the cluster. */
 export const CUSTOMER: AccountRegion = { account: '000000000000', region: 'us-east-1' }
 
-/** A dead controller is started again after this time. The start fails while another process has the log open. */
+/** A dead controller is restarted after this time. The start fails while another process has the log open. */
 const RETRY_MILLIS = 50
 
-/** Shorter times than in the product, because a history lasts seconds. */
+/** Shorter times than hsmlab's defaults, because a history lasts only seconds. */
 const SETTINGS = {
   ...DEFAULT_CONTROLLER_SETTINGS,
   giveUpMillis: 5000,
   retryMillis: { ...DEFAULT_CONTROLLER_SETTINGS.retryMillis, most: 1000 },
 }
 
-/** Time between polls if HSMs are replaced after a second of silence. */
+/** Faster polling, for histories in which an HSM is replaced after one second without a response. */
 const FAST_POLLS = { pollMillis: 100, describeMillis: 150, silenceMillis: 200 }
 
 export type ControllerKeys = Readonly<{
-  /** The channel to the hsm-nodes. */
+  /** The key pair for the channel to the hsm-nodes. */
   channel: X25519KeyPair
   /** Signs memberships. */
   signing: Ed25519KeyPair
@@ -39,7 +39,7 @@ export type ControllerOptions = Readonly<{
   hsmNodes: ReadonlyMap<AvailabilityZone, Uint8Array>
   /** Content of its disks; default: empty. */
   image: ControllerImage | undefined
-  /** An HSM is replaced after this silence, in milliseconds; default: never. */
+  /** An HSM is replaced when it has been unresponsive for this many milliseconds. Default: never. */
   replaceAfterMillis: number | undefined
 }>
 
@@ -48,17 +48,17 @@ export type ControllerImage = Readonly<{ log: DiskImage; vault: DiskImage }>
 
 /** The machine of the controller. */
 export interface ControllerMachine {
-  /** The controller. `undefined`: it does not run, or has not opened its log yet. */
+  /** The controller, or `undefined` if it is not running or has not opened its log yet. */
   readonly controller: () => Controller | undefined
-  /** The cluster on the durable log. While the controller is dead: its last known state. */
+  /** The cluster's state in the durable log, or its last known state while the controller is dead. */
   readonly cluster: () => Cluster | undefined
   readonly start: () => void
   readonly killProcess: () => void
   readonly losePower: () => void
   readonly pause: () => () => void
-  /** Starts second controllers on the same log until the result is called. */
+  /** Keeps starting a second controller on the same log. Returns a function that stops these attempts. */
   readonly startSecond: () => () => void
-  /** Number of refused second controllers. */
+  /** How often a second controller was refused. */
   readonly refusedSeconds: () => number
   readonly setFaults: (faults: Partial<DiskFaults>) => void
   readonly disks: () => ReadonlyArray<SeededDisk>
@@ -142,7 +142,7 @@ export const newControllerMachine = (
     stop(vault)
   }
 
-  /** After a failed write the controller reopens its log. In between a second controller may open it. */
+  /** After a failed write, the controller closes and reopens its log. A second controller may open it in between. */
   const wasReopened = (): boolean => ['full', 'error'].some((fault) => fault in log.faultCounts())
 
   /** While the first controller has its log open, the second one must be refused. */

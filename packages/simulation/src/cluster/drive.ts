@@ -4,10 +4,10 @@ import type { World } from './world.ts'
 
 /** Time between two checks of a condition, in milliseconds. Checking all HSMs is expensive. */
 const LOOK_MILLIS = 50
-/** Limit of virtual time, ten minutes. A cluster is ready after seconds. */
+/** The limit of virtual time: ten minutes. A cluster is normally ready within seconds. */
 const WAIT_MILLIS_MAX = 600_000
 
-/** Lets time pass until `done` is true. False: that took longer than `millisMax`. */
+/** Advances the virtual clock until `done` is true. Returns false if that takes longer than `millisMax`. */
 export const pass = async ({ clock }: World, millisMax: number, done: () => boolean): Promise<boolean> => {
   const deadline = clock.monotonicMillis() + millisMax
   while (!done()) {
@@ -17,7 +17,7 @@ export const pass = async ({ clock }: World, millisMax: number, done: () => bool
   return true
 }
 
-/** Lets time pass until `promise` resolves. Throws if that takes too long. */
+/** Advances the virtual clock until `promise` resolves. Throws if that takes too long. */
 export const drive = async <A>(world: World, promise: Promise<A>): Promise<A> => {
   let result: E.Either<unknown, A> | undefined
   promise.then(

@@ -14,7 +14,7 @@ const isStoreImage = (value: unknown): value is StoreImage => isObject(value) &&
 const isWritten = (value: unknown): value is Written =>
   isObject(value) && ('$bytes' in value || '$map' in value || '$entries' in value)
 
-/** All disks of a cluster as JSON. */
+/** Serializes all disks of a cluster as JSON. */
 export const writeImage = (image: ClusterImage): string =>
   JSON.stringify(image, (_key, value: unknown): unknown => {
     if (value instanceof Uint8Array) return { $bytes: toBase64(value) }
@@ -28,7 +28,7 @@ const storeImageOf = (entries: ReadonlyArray<Readonly<{ key: Uint8Array; value: 
   return newStoreImage(bytes)
 }
 
-/** Reads what `writeImage` wrote. */
+/** Parses the output of `writeImage`. */
 export const readImage = (text: string): ClusterImage =>
   JSON.parse(text, (_key, value: unknown): unknown => {
     if (!isWritten(value)) return value

@@ -24,12 +24,15 @@ type Device = Readonly<{ log: SeededDisk; deviceKey: SeededDisk }>
 export type MachineImage = ReadonlyMap<string, Readonly<{ log: DiskImage; deviceKey: DiskImage }>>
 
 /**
- * `gone`: all files are lost, device keys included. `emptied`, `deleted`: the stores are. `rotten`: one bit is changed.
- * `holed`: entries are missing in the middle. `rolled-back`: the stores are as at the beginning of the history.
+ * - `gone`: all files are lost, including device keys.
+ * - `emptied`, `deleted`: the stores are emptied or deleted.
+ * - `rotten`: one bit is flipped.
+ * - `holed`: entries are missing in the middle.
+ * - `rolled-back`: the stores are reset to the start of the history.
  */
 export type Damage = 'gone' | 'emptied' | 'deleted' | 'rotten' | 'holed' | 'rolled-back'
 
-/** False: there was nothing to damage. */
+/** Returns false if there was nothing to damage. */
 const damageDisk = (disk: SeededDisk, how: Damage, older: DiskImage | undefined): boolean => {
   switch (how) {
     case 'gone':
@@ -50,7 +53,7 @@ const damageDisk = (disk: SeededDisk, how: Damage, older: DiskImage | undefined)
   }
 }
 
-/** The fixed facts about a machine. */
+/** The configuration of a machine. */
 export type MachineOptions = Readonly<{
   zone: AvailabilityZone
   hsmNodeKey: X25519KeyPair
@@ -68,15 +71,15 @@ export interface Machine {
   readonly hsmNode: () => HsmNode | undefined
   /** Boots a stopped machine. `hsmNode` is defined once it has booted. */
   readonly start: () => void
-  /** Kills the process. The machine keeps its disk cache. */
+  /** Kills the process. The machine's disk cache survives. */
   readonly killProcess: () => void
   readonly losePower: () => void
-  /** Pauses the process until the result is called. If it dies in between it stays dead. */
+  /** Pauses the process, and returns a function that resumes it. A process that dies in between stays dead. */
   readonly pause: () => () => void
-  /** Cuts the power and damages the log disks of the HSMs. False: there was nothing to damage. */
+  /** Cuts the power and damages the log disks of the HSMs. Returns false if there was nothing to damage. */
   readonly damage: (how: Damage) => boolean
   readonly image: () => MachineImage
-  /** Keeps a copy of the disks, for a later roll-back. */
+  /** Saves a copy of the disks for a later rollback. */
   readonly remember: () => void
   /** Writes an image to the disks of a machine that has never run. */
   readonly restore: (image: MachineImage) => void
@@ -86,9 +89,9 @@ export interface Machine {
   readonly durableHeads: () => ReadonlyMap<string, number>
   /** Moves the wall clock by a positive or negative number of microseconds. */
   readonly shiftWall: (micros: number) => void
-  /** Stops the wall clock until the result is called. It stays behind by that time. */
+  /** Stops the wall clock, and returns a function that restarts it. The clock does not catch up afterwards. */
   readonly freezeWall: () => () => void
-  /** Slows the disks down by this factor. 1: normal speed. */
+  /** Slows the disks down by this factor. 1 is normal speed. */
   readonly setDiskSlowness: (factor: number) => void
 }
 
@@ -99,7 +102,7 @@ export const newMachine = (world: World, options: MachineOptions): Machine => {
   const { zone } = options
   const devices = new Map<string, Device>()
   const heads = new Map<string, number>()
-  /** As `heads`, with the last known length for an HSM that stopped by itself. */
+  /** Like `heads`, but with the last known length for an HSM that stopped by itself. */
   const reached = new Map<string, number>()
   let remembered: Readonly<{ image: MachineImage; heads: ReadonlyMap<string, number> }> | undefined
   let slowness = 1
@@ -192,7 +195,7 @@ export const newMachine = (world: World, options: MachineOptions): Machine => {
     start: () => {
       if (process !== undefined) return
       incarnation += 1
-      // The name seeds the random numbers of the process. Another name gives other histories.
+      // This name seeds the random numbers of the process, so changing it changes every history.
       process = startProcess(world, `rack ${zone}`, zone, { incarnation, wallShiftMicros: shift })
       void boot(process)
     },
@@ -212,7 +215,7 @@ export const newMachine = (world: World, options: MachineOptions): Machine => {
     },
     image,
     remember: () => {
-      // Records under way may already be on the disk.
+      // In-flight records may already be on the disk.
       const head = (hsmId: HsmId): number => hsmNode?.hsm(hsmId)?.store.speculativeHead().revision ?? Infinity
       remembered = { image: image(), heads: new Map(hsmNode?.hsmIds().map((hsmId) => [hsmId, head(hsmId)])) }
     },

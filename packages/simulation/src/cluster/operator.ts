@@ -12,13 +12,13 @@ const ANSWER_MILLIS = 20
 
 /** A customer who creates and deletes HSMs through the API. */
 export interface Operator {
-  /** Creates an HSM. Gives up if the controller dies before its answer, because the outcome is unknown then. */
+  /** Creates an HSM. Gives up if the controller dies before it responds, because the outcome is then unknown. */
   readonly createHsm: (zone: AvailabilityZone) => void
   /** Deletes the oldest healthy HSM of the zone. */
   readonly deleteHsm: (zone: AvailabilityZone) => void
-  /** Deletes `lost` and creates another HSM in its zone. Tries until both have succeeded. */
+  /** Deletes `lost` and creates another HSM in its zone. Retries until both have succeeded. */
   readonly replaceHsm: (lost: HsmId, zone: AvailabilityZone) => void
-  /** All requests are done. */
+  /** Whether all requests have finished. */
   readonly isIdle: () => boolean
   /** Acknowledged requests. */
   readonly acknowledged: () => Readonly<{ created: ReadonlyArray<HsmId>; deleted: ReadonlyArray<HsmId> }>
@@ -31,7 +31,7 @@ export const newOperator = ({ clock }: World, machine: ControllerMachine): Opera
   const deleted: HsmId[] = []
   let underWay = 0
 
-  /** Repeats the open requests until none is left. A controller that died has not answered. */
+  /** Retries the pending requests until none is left. A request stays pending if the controller dies. */
   const persist = async (ask: (api: Api) => Promise<void> | undefined, times: number): Promise<void> => {
     underWay += 1
     for (let asked = 0; asked < times;) {

@@ -9,7 +9,7 @@ export const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c'].map((zone) => zo
   AvailabilityZone,
 ]
 
-/** The place of applications, proxies and the operator, outside of the Availability Zones. */
+/** The location of applications, proxies and the operator, outside the Availability Zones. */
 export const CLIENT_ZONE = 'clients'
 export const SECOND_CLIENT_ZONE = 'clients-2'
 export const CONTROL_ZONE = 'control'

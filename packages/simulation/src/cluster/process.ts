@@ -5,7 +5,7 @@ import type { Zone } from '../bus/network.ts'
 import type { Endpoint } from '../bus/seeded-bus.ts'
 import { randomOf, type World } from './world.ts'
 
-/** The ports of one process. They stop with it. */
+/** The ports of one process. They stop working when the process dies. */
 export type Process = Readonly<{
   bus: Endpoint
   clock: Clock
@@ -13,18 +13,18 @@ export type Process = Readonly<{
   engine: CryptoEngine
   logger: Logger
   isAlive: () => boolean
-  /** Pauses the process as SIGSTOP does. The result resumes it as SIGCONT does. */
+  /** Pauses the process as SIGSTOP does. Returns a function that resumes it as SIGCONT does. */
   pause: () => () => void
   /** Resolves when the process is not paused. */
   awake: () => Promise<void>
-  /** Kills the process as SIGKILL does: no more timers, messages or answers. */
+  /** Kills the process as SIGKILL does: it gets no more timers, messages or replies. */
   kill: () => void
 }>
 
 export type ProcessOptions = Readonly<{
-  /** Number of the start. Each start has its own random numbers. */
+  /** Counts the starts of the process. Each start has its own random numbers. */
   incarnation: number
-  /** Error of its wall clock, in microseconds. */
+  /** The offset of the process's wall clock, in microseconds. */
   wallShiftMicros: () => number
 }>
 
@@ -62,7 +62,7 @@ const never = <Result>(): Promise<Result> => new Promise(() => undefined)
 
 type Mortal = Pick<Process, 'isAlive' | 'awake'>
 
-/** Runs `task` for a process: later if it is paused, and without a result if it is dead. */
+/** Runs `task` for a process. The task is deferred while the process is paused, and never resolves if the process is dead. */
 const mortal =
   ({ isAlive, awake }: Mortal) =>
   <Failure, Result>(task: TE.TaskEither<Failure, Result>): TE.TaskEither<Failure, Result> =>

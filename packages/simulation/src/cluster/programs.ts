@@ -3,14 +3,14 @@ import type { Program } from './proxy.ts'
 
 export const PASSWORD = SECRETS.program
 
-/** A crypto user who gets shared keys and never logs in. */
+/** A crypto user with whom keys are shared. This user never logs in. */
 export const FRIEND = 'user2'
 
 export type ProxyName = 'proxy' | 'proxy-2'
 
 /**
- * Two programs of one crypto user share a proxy with the administrator's tool. In some histories a third program of that
- * user has its own proxy at another place.
+ * Two programs of one crypto user share a proxy with the administrator's tool. In some histories, a third program of that user has its own
+ * proxy in another location.
  */
 export const PROGRAMS = [
   { proxy: 'proxy', name: 'app-1', role: 'crypto-user', username: 'user1', password: PASSWORD },

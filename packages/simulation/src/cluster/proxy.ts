@@ -33,24 +33,24 @@ export type ProxyOptions = Readonly<{
 /** A client proxy that can be killed and restarted. Its programs log in by themselves. */
 export interface Proxy {
   readonly name: ProxyName
-  /** Number of the current start. */
+  /** Counts the starts of the proxy. */
   readonly incarnation: () => number
   readonly start: () => void
   readonly kill: () => void
-  /** Pauses the process until the result is called. */
+  /** Pauses the process. Returns a function that resumes it. */
   readonly pause: () => () => void
   readonly client: () => ClusterClient | undefined
   /** `undefined` while the proxy does not run. */
   readonly application: (program: string) => Application | undefined
-  /** Starts `count` more programs at once. Each logs in, finds all keys and ends. */
+  /** Starts `count` more programs at once. Each logs in, lists all keys and exits. */
   readonly herd: (count: number) => () => void
-  /** All its programs are logged in. */
+  /** Whether all programs of the proxy are logged in. */
   readonly isLoggedIn: () => boolean
 }
 
 type Running = Readonly<{ process: Process; client: ClusterClient; applications: ReadonlyMap<string, Application> }>
 
-/** Tries to log in until it succeeds. Each call ends after 10 s at most. */
+/** Retries the login until it succeeds. Each attempt times out after 10 s. */
 const logIn = async (application: Application, program: Program, isWanted: () => boolean): Promise<void> => {
   while (isWanted()) {
     const result = await application.login(program.role, program.username, utf8Bytes(program.password))

@@ -2,7 +2,7 @@
 export interface TraceHash {
   readonly addBytes: (bytes: Uint8Array) => void
   readonly addText: (text: string) => void
-  /** Adds a frequent text: in full the first time, then as a number. */
+  /** Adds a frequently repeated string: in full the first time, and as a number afterwards. */
   readonly addName: (name: string) => void
   readonly addNumber: (value: number) => void
   /** 16 hexadecimal digits. */
@@ -11,7 +11,7 @@ export interface TraceHash {
 
 const unheard = (): void => undefined
 
-/** Computes nothing, for a history that is not compared. */
+/** A no-op hash for histories that are not compared. */
 export const noTrace: TraceHash = {
   addBytes: unheard,
   addText: unheard,

@@ -7,17 +7,17 @@ import type { NonceWatch } from '../engine/stand-in-engine.ts'
 import { simulatedCertificates } from '../certificates/simulated-certificates.ts'
 import { noTrace, type TraceHash } from './trace-hash.ts'
 
-/** The real environment of a simulation. */
+/** The services that a simulation needs from the real runtime. */
 export type Ground = Readonly<{
   /** Resolves when all started promises have settled. */
   turn: () => Promise<void>
-  /** Reports unhandled rejections until the result is called. */
+  /** Reports unhandled rejections. Returns a function that stops the reporting. */
   strays: (hear: (cause: unknown) => void) => () => Promise<void>
   /** Engines for the processes of one world. Results depend only on `random` and the arguments. */
   engines: Readonly<Record<Cryptography, (watch: NonceWatch) => (random: Random) => CryptoEngine>>
 }>
 
-/** `real`: real cryptography, repeatable. `stand-in`: checksums, in a fraction of the time. */
+/** `real`: real but deterministic cryptography. `stand-in`: checksums, which are much faster. */
 export type Cryptography = 'real' | 'stand-in'
 
 /** Time, network and random numbers, shared by all processes of one history. */
@@ -31,10 +31,10 @@ export type World = Readonly<{
   /** An engine for verification only. */
   verifier: CryptoEngine
   cryptography: Cryptography
-  /** Secrets in messages, and misuse of keys and nonces. */
+  /** Detected secrets in messages, and misuse of keys and nonces. */
   misuse: string[]
   trace: TraceHash
-  /** Number of events of the clock so far. */
+  /** The number of virtual clock events so far. */
   steps: () => number
 }>
 

@@ -8,15 +8,15 @@ import { EVERYTHING, flipBit, loseRun } from './tamper.ts'
 /** Chance of each fault per operation, from 0 to 1. */
 export type DiskFaults = Readonly<{
   /**
-   * A batch fails because the disk is full; then there is space again. As with LevelDB, the store accepts, shows and
-   * acknowledges later batches, but has lost them at the next opening.
+   * A batch fails because the disk is temporarily full. As with LevelDB, the store acknowledges later batches and returns them in reads,
+   * but loses them when it is reopened.
    */
   full: number
-  /** A batch fails in its sync, and so do all later ones. It may be on the disk at the next opening. */
+  /** The sync of a batch fails, and so do all later batches. The batch may still be on the disk when the store is reopened. */
   error: number
-  /** A batch is acknowledged and stays in the cache until a later sync. */
+  /** A batch is acknowledged, but stays in the cache until a later sync. */
   syncLie: number
-  /** The cell is acknowledged and stays in the cache until the next write. */
+  /** A write to the cell is acknowledged, but stays in the cache until the next write. */
   cellSyncLie: number
   /** The cell cannot be written. */
   cellError: number
@@ -30,7 +30,7 @@ export type SeededDiskOptions = Readonly<{
   /** Numbers in [0, 1). Each disk has its own stream, so that other faults do not change it. */
   random: () => number
   faults?: Partial<DiskFaults>
-  /** Waits for the time of a disk operation; default: no time. */
+  /** Simulates the latency of a disk operation. Default: no latency. */
   wait?: (step: DiskStep) => Promise<void>
 }>
 
@@ -42,22 +42,22 @@ export type FaultCounts = Readonly<Record<string, number>>
 
 /** A disk that fails at random and on command. The same random numbers give the same faults. */
 export interface SeededDisk extends Disk {
-  /** Changes the named chances. */
+  /** Changes the given fault probabilities. */
   readonly setFaults: (faults: Partial<DiskFaults>) => void
-  /** The next batch or cell has this fault. */
+  /** Injects this fault into the next write of a batch or of the cell. */
   readonly failNext: (fault: 'full' | 'error' | 'syncLie' | 'cellSyncLie' | 'cellError') => void
-  /** The process dies. The cache reaches the disk. Operations under way never answer. */
+  /** Kills the process. The cache is written to the disk, and in-flight operations never complete. */
   readonly killProcess: () => void
-  /** The machine loses power. A random part of the cache reaches the disk. Operations under way never answer. */
+  /** Cuts the power. A random part of the cache is written to the disk, and in-flight operations never complete. */
   readonly losePower: () => void
-  /** Flips one bit of a stored key or value. False: the store is empty. */
+  /** Flips one bit of a stored key or value. Returns false if the store is empty. */
   readonly rot: (where?: 'key' | 'value') => boolean
-  /** Deletes entries in the middle, as a flipped bit in LevelDB's log does. False: there are too few. */
+  /** Deletes entries in the middle, as a flipped bit in LevelDB's log does. Returns false if there are too few entries. */
   readonly loseMiddle: () => boolean
   readonly deleteStore: () => void
   readonly emptyStore: () => void
   readonly image: () => DiskImage
-  /** All entries of the store. Do not keep or change them. */
+  /** All entries of the store. Callers must not retain or modify them. */
   readonly stored: () => ReadonlyArray<StoreEntry>
   /** Restores an older copy, or a part of it. The disk must not be open. */
   readonly restore: (image: DiskImage, what?: 'store' | 'cell' | 'both') => void
@@ -71,7 +71,7 @@ const RUN_LENGTH = 64
 
 type Answer<Result> = E.Either<StoreFailure, Result>
 
-/** Never resolves: the process that asked is dead. */
+/** Never resolves, because the calling process is dead. */
 const never = <Result>(): Promise<Result> => new Promise(() => undefined)
 
 const atOnce = (): Promise<void> => Promise.resolve()
@@ -79,7 +79,7 @@ const atOnce = (): Promise<void> => Promise.resolve()
 type Machine = {
   readonly chance: Chance
   readonly count: (fault: string) => void
-  /** Whether the fault strikes, by command or at random. */
+  /** Whether the fault occurs now, either injected or at random. */
   readonly strikes: (fault: keyof DiskFaults) => boolean
   readonly wait: (step: DiskStep) => Promise<void>
   process: number
@@ -89,7 +89,7 @@ type Machine = {
   isOpen: boolean
 }
 
-/** One opening of the store. `view`: the entries that the process sees, lost ones included. */
+/** Opens the store once. `view` has the entries that the process sees, including those that will be lost. */
 const openHandle = (machine: Machine, storeImage: StoreImage): KeyValueStore => {
   const { process } = machine
   const view = storeImage.contents()
@@ -177,7 +177,7 @@ const cellOf = (machine: Machine): Nvram => ({
   },
 })
 
-/** The disk of a simulated machine. Without faults it keeps the contract of `Disk`. */
+/** The disk of a simulated machine. Without faults, it satisfies the contract of `Disk`. */
 export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: SeededDiskOptions): SeededDisk => {
   let faults: DiskFaults = { ...NO_FAULTS, ...initial }
   const ordered = new Set<keyof DiskFaults>()
@@ -201,7 +201,7 @@ export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: Seed
     isOpen: false,
   }
 
-  /** The process is dead. Its lock and its view are gone. */
+  /** Releases the lock and discards the view of a dead process. */
   const endProcess = (): void => {
     machine.process += 1
     machine.isOpen = false

@@ -11,10 +11,10 @@ export interface StoreImage {
   readonly cache: (batch: Batch) => void
   /** Writes the whole cache to the disk, in order. */
   readonly sync: () => void
-  /** Loses power. Only the first `survivors` batches of the cache reach the disk. A torn batch is lost. */
+  /** Simulates a power loss. Only the first `survivors` batches of the cache reach the disk. A torn batch is lost. */
   readonly losePower: (survivors: number) => void
   readonly cachedBatches: () => number
-  /** Changes an entry on the disk without the store's knowledge. */
+  /** Modifies an entry directly on the disk, bypassing the store. */
   readonly tamper: (change: (bytes: OrderedBytes) => void) => void
   readonly copy: () => StoreImage
 }

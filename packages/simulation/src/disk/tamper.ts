@@ -12,7 +12,7 @@ const withFlippedBit = (bytes: Uint8Array, chance: Chance): Uint8Array => {
   return flipped
 }
 
-/** Flips one bit in a key or value. False: there are no entries. */
+/** Flips one bit in a key or value. Returns false if there are no entries. */
 export const flipBit = (bytes: OrderedBytes, chance: Chance, where: 'key' | 'value'): boolean => {
   const entries = bytes.range(EVERYTHING).filter((candidate) => candidate[where].length > 0)
   const entry: StoreEntry | undefined = entries[chance.below(entries.length)]
@@ -26,7 +26,7 @@ export const flipBit = (bytes: OrderedBytes, chance: Chance, where: 'key' | 'val
   return true
 }
 
-/** Removes neighbouring entries, but neither the first nor the last one. False: there are fewer than three. */
+/** Removes consecutive entries, but never the first or the last. Returns false if there are fewer than three. */
 export const loseRun = (bytes: OrderedBytes, chance: Chance): boolean => {
   const entries = bytes.range(EVERYTHING)
   if (entries.length < 3) return false

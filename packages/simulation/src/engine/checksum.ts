@@ -1,8 +1,8 @@
 import { sharedRoom } from '@hsmlab/ports/memory'
 
 /**
- * A checksum with four 32-bit words that depend on every input byte. It is fast, but not cryptographic. The module holds
- * its state, which saves an object for each checksum: take the result before you begin another one.
+ * A checksum of four 32-bit words that depend on every input byte. It is fast, but not cryptographic. The state is module-level to avoid an
+ * allocation per checksum, so finish one checksum before starting the next.
  */
 let a = 0
 let b = 0
@@ -37,7 +37,7 @@ const begin = (context: number): void => {
 
 const BLOCK_BYTES = 16
 
-/** Mixes each word of a block into its own word of the state. Without a dependency this takes a third of the time. */
+/** Mixes each word of a block into its own word of the state. The words are independent, which makes this three times as fast. */
 const addBlocks = (bytes: Uint8Array, end: number): void => {
   let [first, second, third, fourth] = [a, b, c, d]
   for (let i = 0; i < end; i += BLOCK_BYTES) {
@@ -80,7 +80,7 @@ const takeIn = (context: number, parts: ReadonlyArray<Uint8Array>): void => {
   for (const part of parts) add(part)
 }
 
-/** `length` bytes that depend on `context`, `length`, and the content and borders of all `parts`. */
+/** Returns `length` bytes that depend on `context`, `length`, and the content and boundaries of all `parts`. */
 export const checksum = (length: number, context: number, ...parts: ReadonlyArray<Uint8Array>): Uint8Array => {
   takeIn(context, parts)
   settle(length)
@@ -93,14 +93,14 @@ export const checksum = (length: number, context: number, ...parts: ReadonlyArra
   return bytes
 }
 
-/** The same as a number of 53 bits. */
+/** Like `checksum`, but returns a 53-bit number. */
 export const checksumNumber = (context: number, ...parts: ReadonlyArray<Uint8Array>): number => {
   takeIn(context, parts)
   settle(0)
   return (next(0) >>> 0) * 0x20_0000 + (next(1) >>> 11)
 }
 
-/** A shared buffer: sealed texts are small and short-lived. */
+/** Allocates from a shared buffer, because ciphertexts are small and short-lived. */
 export const room: (length: number) => Uint8Array = sharedRoom()
 
 /** Writes `bytes` to `target`, masked by a stream from `context` and `parts`. Masking twice restores them. */

@@ -5,13 +5,13 @@ import type { Random } from '@hsmlab/ports'
 /** RFC 7748 §4.1: a private key times this point is its public key. */
 const X25519_BASE_POINT = Uint8Array.of(9, ...new Uint8Array(31))
 
-/** The noble engine alone. Tests compare the faster engine with it. */
+/** The unmodified noble engine. Tests compare the faster engine with it. */
 export const pureEngine = (random: Random): CryptoEngine => nobleEngine({ random, rsaKeys: RSA_FIXTURES })
 
 /**
- * The noble engine, with faster `primitives` for deterministic operations: hashes, AEAD, X25519 and Ed25519. Random ones (keys,
- * nonces, salts, hedged ECDSA) stay with noble and draw from `random`. So both engines give the same history, and this one takes
- * a fraction of the time.
+ * The noble engine, with faster `primitives` for the deterministic operations: hashes, AEAD, X25519 and Ed25519. Randomized operations
+ * (keys, nonces, salts, hedged ECDSA) still use noble and draw from `random`. Both engines therefore give the same history, but this engine
+ * is much faster.
  */
 export const simulationEngine =
   ({ sha256, hmacSha256, hkdfSha256, aesGcm, x25519, ed25519, ...rest }: Primitives) =>

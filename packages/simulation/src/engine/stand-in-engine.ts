@@ -15,7 +15,7 @@ import type { Random } from '@hsmlab/ports'
 import { checksum, checksumNumber, masked, maskInto, room } from './checksum.ts'
 import { publicPoint } from './public-point.ts'
 
-/** Names the purpose of each checksum, so that two purposes never give the same bytes. */
+/** Domain separation: checksums for different purposes never give the same bytes. */
 const FOR = { hash: 1, mac: 2, expand: 3, stream: 4, tag: 5, pair: 6, signature: 7, password: 8, wrap: 9, cipher: 10 }
 
 const TAG_BYTES = 16
@@ -27,8 +27,8 @@ const CURVE = 'secp256r1'
 const EMPTY = new Uint8Array(0)
 
 /**
- * Called when one key seals two texts under one nonce, which breaks real AES-GCM, and when a channel accepts a repeated or an
- * older frame.
+ * Called when a key encrypts two plaintexts with the same nonce, which breaks real AES-GCM, or when a channel accepts a repeated or older
+ * frame.
  */
 export type NonceWatch = (misuse: string) => void
 
@@ -37,7 +37,7 @@ type Watch = Readonly<{
   misused: NonceWatch
 }>
 
-/** Remembers the sealed text for each key and nonce, over all processes of one world. */
+/** Tracks the text that each key and nonce encrypted, across all processes of one world. */
 const sealedNonces = (watch: NonceWatch): Watch => {
   const known = new Map<number, number>()
   const sealed: Watch['sealed'] = (key, nonce, tag) => {
@@ -50,7 +50,7 @@ const sealedNonces = (watch: NonceWatch): Watch => {
   return { sealed, misused: watch }
 }
 
-/** The frame counter in a nonce, after four zeros (Noise rev. 34 §5.1, §12.4). 0: the nonce is of another kind. */
+/** The frame counter in a nonce, after four zero bytes (Noise rev. 34 §5.1, §12.4). Returns 0 for other kinds of nonces. */
 const frameCounter = (nonce: Uint8Array): number => {
   if (nonce[0] !== 0 || nonce[1] !== 0 || nonce[2] !== 0 || nonce[3] !== 0) return 0
   let counter = 0
@@ -120,7 +120,7 @@ const signatures = (random: Random): CryptoBackend['ed25519'] => {
   }
 }
 
-/** The number of padding zeros, a tag, and the masked plaintext with its padding. As long as in RFC 5649. */
+/** The output is the number of padding zeros, a tag, and the masked, padded plaintext. Its length is the same as in RFC 5649. */
 const keyWrap: Pick<CryptoBackend, 'aesKeyWrapPadded' | 'aesKeyUnwrapPadded'> = {
   aesKeyWrapPadded: (key, plaintext) => {
     const padding = (8 - (plaintext.length % 8)) % 8
@@ -138,14 +138,14 @@ const keyWrap: Pick<CryptoBackend, 'aesKeyWrapPadded' | 'aesKeyUnwrapPadded'> = 
   },
 }
 
-/** Below the order of P-256, whose first 32 bits are ones. */
+/** Returns a scalar below the order of P-256, whose first 32 bits are all ones. */
 const newScalar = (random: Random): Uint8Array => {
   const scalar = random.bytes(KEY_BYTES)
   scalar[0] = (scalar[0] ?? 0) & 0x7f
   return scalar
 }
 
-/** Signatures by checksums. The public point is real, because the product checks that it is on the curve. */
+/** Uses checksums as signatures. The public point is real, because hsmlab checks that it is on the curve. */
 const ec = (hash: CryptoBackend['hash']): Pick<CryptoBackend, 'openEcPrivate' | 'openEcPublic'> => {
   const signatureOf = (point: Uint8Array, digest: Uint8Array) => checksum(SIGNATURE_BYTES, FOR.signature, point, digest)
   return {

@@ -26,14 +26,14 @@ const cutAll = (network: Network, links: ReadonlyArray<readonly [Zone, Zone]>): 
   return () => heals.forEach((heal) => heal())
 }
 
-/** Starts the HSM of a running hsm-node again. */
+/** Restarts the HSM of a running hsm-node. */
 export const restartHsm = ({ machine, place, hsm }: Placement): void => {
   if (hsm() === undefined) void machine.hsmNode()?.restartHsm(place.hsmId)
 }
 
 /**
- * Damages storage for good. The machine restarts at once, and must not run its HSM. The controller replaces a broken HSM by
- * itself. It does not notice lost storage: the operator replaces that HSM when `undo` is called.
+ * Damages storage permanently. The machine restarts at once, and must not run its HSM. The controller replaces a broken HSM automatically,
+ * but does not detect lost storage. The operator replaces that HSM when `undo` is called.
  */
 const loseStorage = (cluster: Cluster, zone: AvailabilityZone, how: Damage | 'zeroised'): Undo => {
   const { machines, operator, findings } = cluster
@@ -56,7 +56,7 @@ const loseStorage = (cluster: Cluster, zone: AvailabilityZone, how: Damage | 'ze
   }
 }
 
-/** Starts and ends a fault in turn, every `slice` milliseconds, until the result is called. */
+/** Toggles a fault every `slice` milliseconds. Returns a function that stops it. */
 const onAndOff = ({ world }: Cluster, slice: number, begin: () => Undo): Undo => {
   let end: Undo | undefined = begin()
   let isOver = false
@@ -82,7 +82,7 @@ const pausable = (cluster: Cluster, who: AvailabilityZone | ProxyName | 'control
   return proxy ?? cluster.machines.find(({ zone }) => zone === who)
 }
 
-/** Starts a fault. The result ends it. */
+/** Starts a fault. Returns a function that ends it. */
 export const applyFault = (cluster: Cluster, fault: Fault): Undo => {
   const { world, audit, controller, operator } = cluster
   const { network, feed } = world.bus
@@ -180,7 +180,7 @@ export const applyFault = (cluster: Cluster, fault: Fault): Undo => {
   }
 }
 
-/** Ends all faults, and starts all stopped processes. Wrong clocks stay wrong. */
+/** Ends all faults, and restarts all stopped processes. Skewed clocks are not corrected. */
 export const healEverything = (cluster: Cluster): void => {
   const { world, machines, controller, proxies, audit } = cluster
   world.bus.network.heal()

@@ -96,7 +96,7 @@ const passOn = async (application: Application, tag: number): ClientResult<KeyVi
     : application.unwrapKey(handle, KWP, wrapped.right, { ...KIND, ...USAGE, CKA_TOKEN: false }, { tag })
 }
 
-/** Makes session keys and uses them at once. No promise covers their later life. */
+/** Creates session keys and uses them immediately. No promise covers their later use. */
 const makeSessionKey: Performer = async (performance) => {
   const { application, step } = performance
   const tag = step.id + 1
@@ -170,7 +170,7 @@ const getKey = async (performance: Performance, key: number, { views: [view] }: 
   return DONE
 }
 
-/** Deletes both keys of a pair, the second one only after the first. */
+/** Deletes a key. For a pair, deletes the second key only after the first is deleted. */
 const deleteKey = async (application: Application, key: MadeKey): Promise<Result> => {
   for (const { handle } of key.views) {
     const deleted = await application.destroyKey(handle)
@@ -179,7 +179,7 @@ const deleteKey = async (application: Application, key: MadeKey): Promise<Result
   return DONE
 }
 
-/** The key itself, or the public key of a pair. */
+/** Changes a key, or the public key of a pair. */
 const changeKey = async (application: Application, { views: [view] }: MadeKey, change: KeyChange): Promise<Result> =>
   view === undefined ? NOTHING_TO_DO : nothingOf(await application.changeKey(view.handle, change))
 
@@ -200,7 +200,7 @@ const findAll: Performer = async ({ application, step: { id }, journal: { found 
   return DONE
 }
 
-/** Executes a step. `nothing to do`: the creation of its key was never acknowledged. */
+/** Executes a step. Returns `nothing to do` if the creation of its key was never acknowledged. */
 export const perform: Performer = async (performance) => {
   const { application, step, journal } = performance
   const { operation, id } = step

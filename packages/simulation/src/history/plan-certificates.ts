@@ -2,10 +2,10 @@ import type { ProgramName } from '../cluster/programs.ts'
 import type { Rng } from '../random/rng.ts'
 import type { WorkStep } from './steps.ts'
 
-/** Share of histories with certificates, and their number. */
+/** Share of histories with certificates, and the number of certificates in them. */
 const STORED = 0.35
 const CERTIFICATES = [1, 4] as const
-/** Operations with each certificate, most of them soon after it was stored. */
+/** The most operations per certificate. Most of them happen soon after it is stored. */
 const USES_MAX = 5
 const SOON_MILLIS = 600
 const DELETED = 0.4
@@ -13,7 +13,7 @@ const DELETED = 0.4
 export type CertificatePlanOptions = Readonly<{
   durationMillis: number
   programs: readonly [ProgramName, ...ReadonlyArray<ProgramName>]
-  /** Number of the first step. Further steps count on. */
+  /** The id of the first step. Later steps get consecutive ids. */
   firstId: number
 }>
 

@@ -2,11 +2,11 @@ import type { ProgramName } from '../cluster/programs.ts'
 import type { Rng } from '../random/rng.ts'
 import { STEADY_AES, type Operation, type WorkStep } from './steps.ts'
 
-/** Share of histories with changes of attributes and shares, and their number. Few keys make changes collide. */
+/** Share of histories that change attributes and shares, and the number of changes. They use few keys, so that changes collide. */
 const CHANGED = 0.6
 const CHANGES = [3, 14] as const
 const KEYS_MAX = 2
-/** Share of changes that follow another one within this time. */
+/** Share of changes that closely follow another change, and the longest delay between the two. */
 const HASTY = 0.5
 const HASTE_MILLIS = 40
 const LABELS = 0.7

@@ -4,13 +4,13 @@ import { CONTROL_ZONE, ZONES } from '../cluster/places.ts'
 import type { Rng } from '../random/rng.ts'
 import type { Fault } from './steps.ts'
 
-/** A fault and its time, before it gets its number. */
+/** A fault and its time, before it is assigned a step id. */
 export type Happening = Readonly<{ at: number; fault: Fault }>
 
-/** Share of histories with faults of the controller, and their largest number. */
+/** Share of histories with controller faults, and the most faults in one history. */
 const CONTROLLER_SUFFERS = 0.3
 const TROUBLES_MAX = 3
-/** Share of histories with a fourth HSM, the share of these in which an HSM is then deleted, and the time until then. */
+/** Share of histories that add a fourth HSM, the share of those that then delete an HSM, and the delay before the deletion. */
 const GROWS = 0.2
 const SHRINKS = 0.7
 const SHRINKS_AFTER_MILLIS = 2000
@@ -52,11 +52,11 @@ const planGrowth = (rng: Rng, durationMillis: number): ReadonlyArray<Happening> 
 
 export type ControllerPlanOptions = Readonly<{
   durationMillis: number
-  /** Whether storage is lost. Then no HSM is deleted, because it might have the only copy of a key. */
+  /** False if the history loses storage. No HSM is deleted then, because it might have the only copy of a key. */
   mayGrow: boolean
 }>
 
-/** Draws faults of the controller, and requests of its customer. */
+/** Draws controller faults, and customer requests to the controller. */
 export const planController = (
   rng: Rng,
   { durationMillis, mayGrow }: ControllerPlanOptions,

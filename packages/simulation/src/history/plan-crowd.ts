@@ -2,10 +2,10 @@ import type { Rng } from '../random/rng.ts'
 import type { Happening } from './plan-controller.ts'
 import type { Fault } from './steps.ts'
 
-/** Share of histories with too much load. */
+/** Share of histories with overload. */
 const CROWDED = 0.15
 
-/** Draws too many programs at once, or links with little bandwidth. */
+/** Draws an overload: too many programs at once, or low-bandwidth links. */
 export const planCrowd = (rng: Rng, durationMillis: number): ReadonlyArray<Happening> => {
   if (!rng.happens(CROWDED)) return []
   return Array.from({ length: 1 + rng.below(2) }, () => {

@@ -15,12 +15,12 @@ export type FaultPlanOptions = Readonly<{
 }>
 
 const COUNT = [1, 6] as const
-/** Share of faults that strike soon after an operation began, and the longest time between both. */
+/** Share of faults that start soon after an operation begins, and the longest delay between the two. */
 const AIMED = 0.6
 const AIM_MILLIS = 60
-/** Share of histories that lose the storage of one AZ for good. */
+/** Share of histories that permanently lose the storage of one AZ. */
 const STORAGE_LOST = 0.15
-/** Microseconds: a few seconds, or more days than HSMs accept from each other. */
+/** Clock jumps in microseconds: a few seconds, or more days than the skew that HSMs tolerate. */
 const CLOCK_JUMPS: readonly [number, ...number[]] = [5_000_000, 5_000_000, 3 * 86_400_000_000]
 const DAMAGES: readonly [Damage | 'zeroised', ...Damage[]] = [
   'zeroised',
@@ -32,7 +32,7 @@ const DAMAGES: readonly [Damage | 'zeroised', ...Damage[]] = [
   'rolled-back',
 ]
 
-/** Chance of each kind of fault to be in a history. A history with few kinds tests each more often. */
+/** The probability that a history enables a given kind of fault. A history with few kinds tests each kind more often. */
 const ENABLED = 0.5
 
 type Draw = (rng: Rng, zone: AvailabilityZone) => Fault
@@ -119,7 +119,7 @@ const GLOBAL: ReadonlyArray<Draw> = [
   (rng) => ({ type: 'pause', who: 'proxy', slice: rng.pick([undefined, 30]), millis: outage(rng) }),
   (rng) => ({ type: 'kill-audit', millis: outage(rng) }),
   () => ({ type: 'lose-feed' }),
-  // As long as JetStream may need to elect a new leader.
+  // The long outage matches the time that JetStream may need to elect a new leader.
   (rng) => ({ type: 'feed-down', millis: rng.happens(0.3) ? Math.round(rng.between(4000, 9000)) : outage(rng) }),
 ]
 

@@ -3,15 +3,15 @@ import { CLIENT_ZONE, ZONES } from '../cluster/places.ts'
 import type { Rng } from '../random/rng.ts'
 import type { FaultStep, WorkStep } from './steps.ts'
 
-/** Share of histories with lost answers. */
+/** Share of histories with lost replies. */
 const LIKELIHOOD = 0.3
-/** Number of attempts. Each hits the right one of three zones by chance. */
+/** Number of attempts. Each picks one of three zones at random, and may miss the HSM that executes the command. */
 const TIMES = [2, 4] as const
-/** The cut begins this long before the question. */
+/** The cut begins this long before the request. */
 const LEAD_MILLIS = 2
 /** The cut lasts until the process is dead. */
 const CUT_MILLIS = 80
-/** The process dies after it has executed the command, and returns soon. */
+/** The process dies after it has executed the command, and restarts soon. */
 const DEATH_MILLIS = [10, 50] as const
 const AWAY_MILLIS = [1, 30] as const
 
@@ -19,8 +19,8 @@ const isChange = ({ operation: { type } }: WorkStep): boolean =>
   type === 'make-aes' || type === 'make-pair' || type === 'delete'
 
 /**
- * An HSM executes a command, its answer is lost, and it restarts. The client repeats the command over another channel. It must
- * get the first result, and the HSM must not execute the command twice.
+ * An HSM executes a command, its reply is lost, and it restarts. The client retries the command over another channel. The client must get
+ * the original result, and the HSM must not execute the command twice.
  */
 export const planLostAnswers = (
   rng: Rng,

@@ -8,7 +8,7 @@ const SECOND_PROXY = 0.3
 const SECOND_SHARE = 0.35
 const SUFFERS = 0.5
 
-/** In some histories, gives a part of the work to the program with its own proxy. */
+/** In some histories, assigns some of the steps to the program that has its own proxy. */
 export const withSecondProxy = (rng: Rng, steps: ReadonlyArray<Step>): ReadonlyArray<Step> => {
   if (!rng.happens(SECOND_PROXY)) return steps
   return steps.map((step) =>
@@ -18,7 +18,7 @@ export const withSecondProxy = (rng: Rng, steps: ReadonlyArray<Step>): ReadonlyA
   )
 }
 
-/** Draws faults of the second proxy only. The first one still reaches all HSMs. */
+/** Draws faults that affect only the second proxy. The first proxy still reaches all HSMs. */
 export const planSecondProxyFaults = (rng: Rng, durationMillis: number): ReadonlyArray<Happening> => {
   if (!rng.happens(SUFFERS)) return []
   return Array.from({ length: 1 + rng.below(2) }, () => {

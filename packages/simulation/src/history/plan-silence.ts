@@ -5,18 +5,18 @@ import type { Rng } from '../random/rng.ts'
 import type { Happening } from './plan-controller.ts'
 import type { Fault } from './steps.ts'
 
-/** Share of histories in which the controller replaces silent HSMs, and the silence that it accepts. */
+/** Share of histories in which the controller replaces unresponsive HSMs, and its timeout for them. */
 const REPLACING = 0.12
 const REPLACE_AFTER_MILLIS = [300, 900] as const
-/** An HSM is silent for this much longer than the controller accepts. */
+/** An HSM stays unresponsive for this much longer than the controller's timeout. */
 const SILENT_LONGER_MILLIS = [400, 2500] as const
 const AGAIN = 0.3
-/** Before its silence, clients reach only this HSM for this long. So it alone has their latest changes. */
+/** Before an HSM becomes unresponsive, clients reach only that HSM for this long, so no other HSM has their latest changes. */
 const ALONE_MILLIS = 700
 
 export type Silence = Readonly<{ replaceAfterMillis: number | undefined; happenings: ReadonlyArray<Happening> }>
 
-/** Draws a fault that silences an HSM for the controller. If `isAlone` is false, clients may still reach it. */
+/** Draws a fault that makes an HSM unreachable for the controller. If `isAlone` is false, clients may still reach it. */
 const silence = (rng: Rng, zone: AvailabilityZone, millis: number, isAlone: boolean): Fault => {
   const unheard: Fault = {
     type: 'cut',
@@ -27,7 +27,7 @@ const silence = (rng: Rng, zone: AvailabilityZone, millis: number, isAlone: bool
     millis,
   }
   const killed: Fault = { type: 'kill', zones: [zone], millis }
-  // Clients would copy their changes to the other HSMs as soon as they reach them, so they lose power too.
+  // The clients lose power too. Otherwise they would replicate their changes as soon as they reach the other HSMs.
   const lostWithClients: Fault = { type: 'lose-power', zones: [zone], proxy: true, millis }
   return rng.pick<Fault>([
     isAlone ? lostWithClients : unheard,
@@ -61,7 +61,7 @@ export type SilencePlanOptions = Readonly<{
   mayBeReplaced: boolean
 }>
 
-/** In some histories an HSM is silent until it is replaced, and then returns. */
+/** In some histories, an HSM is unresponsive until it is replaced, and then returns. */
 export const planSilence = (rng: Rng, { durationMillis, faultyZone, mayBeReplaced }: SilencePlanOptions): Silence => {
   if (!mayBeReplaced || !rng.happens(REPLACING)) return { replaceAfterMillis: undefined, happenings: [] }
   const replaceAfterMillis = Math.round(rng.between(REPLACE_AFTER_MILLIS[0], REPLACE_AFTER_MILLIS[1]))

@@ -19,10 +19,10 @@ import {
   type WorkStep,
 } from './steps.ts'
 
-/** One of this many seeds uses real cryptography. */
+/** One in this many seeds uses real cryptography. */
 const REAL_EVERY = 40
 const DURATION_MILLIS = [1_500, 5_000] as const
-/** Number of operations, without echoes. */
+/** Number of operations, not counting those that `echoes` adds. */
 const OPERATIONS = [150, 200] as const
 /** Share of histories with faults in one AZ only. */
 const ONE_FAULTY_ZONE = 0.25
@@ -33,7 +33,7 @@ const WAIVED = 0.25
 /** Share of histories in strict mode. */
 const STRICT = 0.15
 
-/** Share of new and deleted keys that both applications try at once, even after the end of all faults. */
+/** Share of created and deleted keys that both applications try to use immediately, even after all faults have ended. */
 const ECHOED = 0.6
 const ECHO_AFTER_END_MILLIS = 500
 
@@ -47,7 +47,7 @@ const oneOf = (rng: Rng, ids: ReadonlyArray<number>, otherwise: number): number 
 /** Changes of keys are drawn separately. */
 type Drawn = Exclude<Operation['type'], 'label' | 'share'>
 
-/** Weights of the operations. Cheap ones are more frequent. */
+/** Weights of the operations. Cheap operations are more frequent. */
 const TABLE: ReadonlyArray<readonly [weight: number, type: Drawn]> = [
   [14, 'make-aes'],
   [2, 'make-pair'],
@@ -135,12 +135,12 @@ const planWork = (rng: Rng, durationMillis: number): ReadonlyArray<WorkStep> => 
   return [...drawn, ...inTime.map((echo, i) => ({ ...echo, id: drawn.length + i }))]
 }
 
-/** Keys deleted during a fault that each application tries again. */
+/** The most keys deleted during a fault that each application tries to use afterwards. */
 const RETURNS_MAX = 4
-/** Longest time between the end of the fault and that attempt. The returning HSM has not learned of the deletion yet. */
+/** The longest delay between the end of the fault and that attempt, so that the returning HSM has not learned of the deletion yet. */
 const RETURN_MILLIS = 250
 
-/** Operations right after a fault: with keys that were deleted during it, and searches for all keys. */
+/** Operations right after a fault: uses of keys that were deleted during the fault, and searches for all keys. */
 const planReturns = (rng: Rng, work: ReadonlyArray<WorkStep>, faults: ReadonlyArray<FaultStep>) =>
   faults.flatMap(({ at, fault }): ReadonlyArray<Omit<WorkStep, 'id'>> => {
     if (!('millis' in fault)) return []
@@ -155,7 +155,7 @@ const planReturns = (rng: Rng, work: ReadonlyArray<WorkStep>, faults: ReadonlyAr
     )
   })
 
-/** Higher than the numbers of all other steps, which stay the same. */
+/** Higher than all other step ids, so that those ids do not change. */
 const LOST_ANSWERS_FROM = 10_000
 const CERTIFICATES_FROM = 20_000
 

@@ -7,13 +7,13 @@ export type Outcome =
   | Readonly<{ _tag: 'failed'; ckr: string; message: string }>
   /** The step could not run: its key did not exist, or the proxy was down. */
   | Readonly<{ _tag: 'skipped' }>
-  /** The proxy died before it answered. */
+  /** The proxy died before it replied. */
   | Readonly<{ _tag: 'abandoned' }>
 
 /** An operation, as its program saw it. Times are in milliseconds after the cluster was ready. */
 export type WorkRecord = {
   readonly step: WorkStep
-  /** Number of the start of the program's proxy. */
+  /** Identifies the start of the proxy that handled the operation. */
   readonly incarnation: number
   readonly invokedAt: number
   returnedAt: number | undefined
@@ -25,7 +25,7 @@ export type WorkRecord = {
 /** An acknowledged token key: its handle, or the handles of its public and private key. */
 export type MadeKey = Readonly<{ views: ReadonlyArray<KeyView> }>
 
-/** An error that a program found itself, such as a wrong signature or another key under a handle. */
+/** An error that a program detected, such as a wrong signature or a handle that refers to the wrong key. */
 export type Wrong = Readonly<{ step: number; what: string }>
 
 /** A successful call with a key. Times are in milliseconds after the cluster was ready. */
@@ -39,9 +39,9 @@ export type Use = Readonly<{
 /** All actions and results of the programs in one history. */
 export type Journal = Readonly<{
   records: WorkRecord[]
-  /** By the number of the step that made the key. */
+  /** Indexed by the id of the step that created the key. */
   keys: Map<number, MadeKey>
-  /** Handles that a search found, by the number of its step. */
+  /** The handles that each search found, indexed by its step id. */
   found: Map<number, ReadonlyArray<number>>
   uses: Use[]
   wrong: Wrong[]

@@ -36,25 +36,25 @@ export type HistoryResult = Readonly<{
   journal: Journal
   /** Log lines of all processes, oldest first. */
   logLines: ReadonlyArray<LogLine>
-  /** Events of the virtual clock. */
+  /** The number of virtual clock events. */
   steps: number
   virtualMillis: number
 }>
 
 /**
- * After the faults, all calls must be answered and all HSMs must serve within this time. A leaving HSM waits up to 30 s for
- * a dead peer that should take over its keys.
+ * After the faults, all calls must complete and all HSMs must serve within this time. A leaving HSM waits up to 30 s for a dead peer that
+ * should take over its keys.
  */
 const LIVENESS_MILLIS = 45_000
 /**
- * Then a program of each proxy must find all keys within this time. It tries again and again, because a login whose answer
- * is lost ends only after 5 s.
+ * After that, one program per proxy must find all keys within this time. It retries, because a login whose reply is lost times out only
+ * after 5 s.
  */
 const READ_MILLIS = 8000
 const READ_AGAIN_MILLIS = 200
-/** An anti-entropy round that began during a fault may wait for two lost answers. */
+/** An anti-entropy round that began during a fault may wait for two lost replies. */
 const ROUND_UNDER_WAY_MILLIS = 2_100
-/** The next round may wait behind messages on a narrow link. */
+/** The next round may be queued behind other messages on a low-bandwidth link. */
 const IN_LINE_MILLIS = 2_000
 /** After the last change the audit sink must have all records within this time. */
 const AUDIT_MILLIS = 5000
@@ -90,7 +90,7 @@ const startWork = (cluster: Cluster, journal: Journal, now: () => number, step: 
   void run()
 }
 
-/** Marks open calls of dead proxies: nobody gets their answers. */
+/** Marks the pending calls of dead proxies as abandoned. */
 const abandon = (cluster: Cluster, journal: Journal): void => {
   for (const record of journal.records) {
     const isAlive = proxyNamed(cluster, proxyOf(record.step.program))?.client() !== undefined
@@ -105,7 +105,7 @@ const sampleStates = (cluster: Cluster, seed: number, samples: Sample[]): (() =>
   let stopped = false
   const take = async (hsm: Hsm): Promise<void> => {
     const live = await hsm.canonicalState()
-    // No state: the HSM has stopped with its log.
+    // An HSM that stopped because its log failed has no state to sample.
     if (E.isRight(live)) samples.push({ hsmId: hsm.hsmId, ...live.right })
   }
   const sample = (): void => {
@@ -132,7 +132,7 @@ const isQuiet = (cluster: Cluster, journal: Journal): boolean => {
   )
 }
 
-/** The state of each HSM according to the controller, and according to the HSM. */
+/** Describes the state of each HSM as the controller sees it, and as the HSM itself reports it. */
 const unsettled = (cluster: Cluster): string => {
   const described = cluster.controller.cluster()
   const placements = new Map(
@@ -169,7 +169,7 @@ const letKeysConverge = async (cluster: Cluster, syncPeriodMillis: number): Prom
   })
 }
 
-/** Repeats the search: programs log in on the HSMs that just returned a little later. */
+/** Retries the search, because programs take a moment to log in to HSMs that have just returned. */
 const readUntilRight = async (cluster: Cluster, plan: Plan, journal: Journal): Promise<ReadonlyArray<Violation>> => {
   const { world } = cluster
   for (let waited = 0; ; waited += READ_AGAIN_MILLIS) {
@@ -244,7 +244,7 @@ const thrownViolation = (cause: unknown): Violation => ({
   what: `something was thrown: ${cause instanceof Error ? (cause.stack ?? cause.message) : String(cause)}`,
 })
 
-/** Runs one history and checks all promises. Every exception on the way is a violation too. */
+/** Runs one history and checks all promises. Any exception also counts as a violation. */
 export const runHistory = async (
   ground: Ground,
   plan: Plan,

@@ -4,16 +4,16 @@ import type { Damage } from '../cluster/machine.ts'
 import { type ProgramName, proxyOf, type ProxyName } from '../cluster/programs.ts'
 import type { Cryptography } from '../cluster/world.ts'
 
-/** Names of the keys that all HSMs have from the beginning. Other keys are named by the step that made them. */
+/** Ids of the keys that all HSMs have from the start. Other keys are identified by the step that created them. */
 export const STEADY_AES = -1
 export const STEADY_PAIR = -2
 
-/** An operation of a program. Keys and users are named by the step that made them. */
+/** An operation of a program. Keys and users are identified by the step that created them. */
 export type Operation =
   | Readonly<{ type: 'make-aes' }>
   | Readonly<{ type: 'make-pair' }>
   | Readonly<{ type: 'make-session-key' }>
-  /** A certificate object: read, labelled, found and deleted like a key. */
+  /** Creates a certificate object, which is read, labelled, found and deleted like a key. */
   | Readonly<{ type: 'make-certificate' }>
   | Readonly<{ type: 'sign'; key: number }>
   | Readonly<{ type: 'crypt'; key: number }>
@@ -27,38 +27,38 @@ export type Operation =
   | Readonly<{ type: 'change-password'; user: number }>
   | Readonly<{ type: 'delete-user'; user: number }>
 
-/** A fault. `millis`: its duration. */
+/** A fault. `millis` is its duration. */
 export type Fault =
   /** Kills the processes of these zones, and starts them again. */
   | Readonly<{ type: 'kill'; zones: ReadonlyArray<AvailabilityZone>; millis: number }>
-  /** Cuts the power of machines. A part of the unsynced writes is lost. */
+  /** Cuts the power of machines. Some unsynced writes are lost. */
   | Readonly<{ type: 'lose-power'; zones: ReadonlyArray<AvailabilityZone>; proxy: boolean; millis: number }>
-  /** One HSM of an hsm-node that lives: what `chaos kill-hsm` does. */
+  /** Crashes one HSM while its hsm-node keeps running, as `chaos kill-hsm` does. */
   | Readonly<{ type: 'crash-hsm'; zone: AvailabilityZone; millis: number }>
-  /** Pauses a process, as SIGSTOP does. `slice`: pauses and resumes it again and again, in milliseconds. */
+  /** Pauses a process, as SIGSTOP does. With `slice`, alternately pauses and resumes it every `slice` milliseconds. */
   | Readonly<{
       type: 'pause'
       who: AvailabilityZone | ProxyName | 'controller'
       slice: number | undefined
       millis: number
     }>
-  /** Cuts the way from `from` to `to`. `*`: everywhere. */
+  /** Cuts the links from `from` to `to`. `*` matches every zone. */
   | Readonly<{ type: 'cut'; links: ReadonlyArray<readonly [from: Zone, to: Zone]>; millis: number }>
-  /** The same, on and off every `slice` milliseconds. */
+  /** Like `cut`, but toggled every `slice` milliseconds. */
   | Readonly<{ type: 'flap'; links: ReadonlyArray<readonly [from: Zone, to: Zone]>; slice: number; millis: number }>
   | Readonly<{ type: 'networkFaults'; faults: Partial<LinkFaults>; millis: number }>
-  /** Every write finds the disk full. */
+  /** Every write fails because the disk is full. */
   | Readonly<{ type: 'disk-full'; zone: AvailabilityZone; millis: number }>
   | Readonly<{ type: 'disk-error'; zone: AvailabilityZone; millis: number }>
   | Readonly<{ type: 'disk-slow'; zones: ReadonlyArray<AvailabilityZone>; factor: number; millis: number }>
   /**
-   * Permanent damage to the storage of one AZ, or an HSM that zeroised itself. The controller replaces a broken HSM. After
-   * `millis` the operator replaces one whose storage is gone.
+   * Permanently damages the storage of one AZ, or zeroizes its HSM. The controller replaces a broken HSM. After `millis`, the operator
+   * replaces an HSM whose storage is gone.
    */
   | Readonly<{ type: 'lose-storage'; zone: AvailabilityZone; how: Damage | 'zeroised'; millis: number }>
   | Readonly<{ type: 'lose-feed' }>
   | Readonly<{ type: 'feed-down'; millis: number }>
-  /** More programs log in through the first proxy at once, find all keys, and end. */
+  /** Additional programs log in through the first proxy at once, list all keys, and exit. */
   | Readonly<{ type: 'herd'; programs: number; millis: number }>
   | Readonly<{ type: 'kill-proxy'; who: ProxyName; millis: number }>
   | Readonly<{ type: 'kill-audit'; millis: number }>
@@ -66,7 +66,7 @@ export type Fault =
   | Readonly<{ type: 'controller-disk'; how: 'full' | 'error'; millis: number }>
   /** Starts a second controller on the log of the first one, which runs or is paused. */
   | Readonly<{ type: 'second-controller'; paused: boolean; millis: number }>
-  /** No fault: the customer creates or deletes an HSM. */
+  /** Not a fault: the customer creates or deletes an HSM. */
   | Readonly<{ type: 'create-hsm'; zone: AvailabilityZone }>
   | Readonly<{ type: 'delete-hsm'; zone: AvailabilityZone }>
   | Readonly<{ type: 'freeze-clock'; zone: AvailabilityZone; millis: number }>
@@ -77,14 +77,14 @@ export type WorkStep = Readonly<{ kind: 'work'; id: number; at: number; program:
 export type FaultStep = Readonly<{ kind: 'fault'; id: number; at: number; fault: Fault }>
 export type Step = WorkStep | FaultStep
 
-/** All decisions made before a history begins. Later ones are drawn from `seed` too. */
+/** All decisions that are made before a history begins. Later decisions are also drawn from `seed`. */
 export type Plan = Readonly<{
   seed: number
   cryptography: Cryptography
   syncPeriodMillis: number
   /** End of all faults, in milliseconds after the cluster was ready. */
   faultsEndAt: number
-  /** The only AZ with faults, if there is one. Operations with steady keys may pause then, but not fail. */
+  /** The only AZ with faults, if any. Operations with steady keys may then be delayed, but must not fail. */
   faultyZone: AvailabilityZone | undefined
   /** The history builds its own cluster instead of starting the shared one. */
   fromNothing: boolean
@@ -92,7 +92,7 @@ export type Plan = Readonly<{
   waived: boolean
   /** The programs run as under `hsmlab up --strict`. */
   strict?: boolean
-  /** The controller replaces HSMs after this silence, in milliseconds. */
+  /** The controller replaces an HSM that has been unresponsive for this many milliseconds. */
   replaceAfterMillis: number | undefined
   steps: ReadonlyArray<Step>
 }>
@@ -101,11 +101,11 @@ export type Plan = Readonly<{
 export const hasSecondProxy = ({ steps }: Pick<Plan, 'steps'>): boolean =>
   steps.some((step) => step.kind === 'work' && proxyOf(step.program) === 'proxy-2')
 
-/** Whether there may be more than three HSMs: two that know of a deletion are no majority then. */
+/** Whether there may be more than three HSMs. Two HSMs that know of a deletion are then not a majority. */
 export const createsHsm = ({ steps }: Plan): boolean =>
   steps.some((step) => step.kind === 'fault' && step.fault.type === 'create-hsm')
 
-/** Whether silent HSMs are replaced. Their keys may come back later. */
+/** Whether unresponsive HSMs are replaced. Their keys may reappear later. */
 export const replacesSilent = ({ replaceAfterMillis }: Plan): boolean => replaceAfterMillis !== undefined
 
 /** Whether the clocks of the HSMs may differ. */
@@ -114,10 +114,10 @@ export const setsClocks = ({ steps }: Plan): boolean =>
     (step) => step.kind === 'fault' && (step.fault.type === 'shift-clock' || step.fault.type === 'freeze-clock'),
   )
 
-/** Whether an HSM is deleted. Users that only it had are lost, and so is its log. */
+/** Whether an HSM is deleted. Its log is then lost, as are users that existed only on that HSM. */
 export const deletesHsm = ({ steps }: Plan): boolean =>
   steps.some((step) => step.kind === 'fault' && step.fault.type === 'delete-hsm')
 
-/** Whether changes that only one HSM had may be lost for good. */
+/** Whether changes that only one HSM had may be lost permanently. */
 export const losesStorage = ({ steps }: Plan): boolean =>
   steps.some((step) => step.kind === 'fault' && step.fault.type === 'lose-storage')

@@ -11,20 +11,20 @@ const STEPS = 60
 const STEP_MILLIS = [50, 1500] as const
 const SETTLED_MILLIS = 60_000
 
-/** A ciphertext that a caller of KMS got. */
+/** A ciphertext that KMS returned to a caller. */
 type HandedOut = Readonly<{ plaintext: Uint8Array; sealed: unknown }>
 
 export type KmsHistory = Readonly<{
-  /** What must never happen. */
+  /** Broken promises. The list must be empty. */
   violations: ReadonlyArray<string>
   handedOut: number
-  /** Calls that KMS refused while something was broken. */
+  /** The number of calls that KMS rejected during faults. */
   refused: number
 }>
 
 /**
- * KMS over a cluster whose HSMs lose power and are cut off, and which dies itself. Whatever it encrypted must be decrypted in the
- * end, because no key was deleted.
+ * Runs KMS on a cluster whose HSMs lose power and are cut off, while KMS itself crashes too. No key is deleted, so every ciphertext must
+ * decrypt at the end.
  */
 export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHistory> => {
   const world = newWorld(ground, seed, 'stand-in')
@@ -51,7 +51,7 @@ export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHi
     else handedOut.push({ plaintext, sealed: answer.right['CiphertextBlob'] })
   }
 
-  /** The error, or `undefined` for the right plaintext. */
+  /** Returns the error, or `undefined` if the plaintext is correct. */
   const decrypt = async ({ plaintext, sealed }: HandedOut): Promise<string | undefined> => {
     const answer = await kms.call('Decrypt', { CiphertextBlob: sealed })
     if (answer === undefined) return 'KMS does not run'
@@ -65,7 +65,7 @@ export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHi
     const one = handedOut[rng.below(handedOut.length)]
     const error = one && (await decrypt(one))
     if (error !== undefined) refused += 1
-    // Callers throw such a ciphertext away.
+    // This error would make a caller discard the ciphertext.
     if (error === 'InvalidCiphertextException') violations.push('KMS called its own ciphertext invalid')
   }
 
@@ -110,7 +110,7 @@ export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHi
 
   for (let step = 0; step < STEPS; step += 1) {
     const actions = [encrypt, encrypt, encrypt, decryptOne, decryptOne, createKey, rotate] as const
-    // A call whose process dies never ends, so nobody waits for it.
+    // Calls are not awaited, because a call never resolves if its process dies.
     if (rng.happens(0.25)) breakSomething()
     else void rng.pick(actions)()
     await world.clock.advance(rng.between(...STEP_MILLIS))

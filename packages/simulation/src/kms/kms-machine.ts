@@ -12,13 +12,13 @@ import { PASSWORD } from '../cluster/programs.ts'
 import { type SeededDisk, seededDisk } from '../disk/seeded-disk.ts'
 import { rngFrom, numbersFrom } from '../random/rng.ts'
 
-/** The place of KMS, outside of the Availability Zones. */
+/** The location of KMS, outside the Availability Zones. */
 export const KMS_ZONE = 'region'
 
 const ROOT_KEY = new Uint8Array(32).fill(7)
 const GROUP = 'sg-cluster'
 
-/** What clients of the cluster need to trust it. */
+/** The trust anchors that clients need for the cluster. */
 export type KmsTrust = Readonly<{ trustAnchor: string; controllerKey: Uint8Array }>
 
 type Members = Readonly<Record<string, unknown>>
@@ -29,13 +29,13 @@ export interface KmsMachine {
   readonly killProcess: () => void
   readonly losePower: () => void
   readonly isOpen: () => boolean
-  /** Never resolves if the machine dies meanwhile. `undefined`: KMS does not run. */
+  /** Resolves to `undefined` if KMS is not running. Never resolves if the machine dies during the call. */
   readonly call: (operation: string, input: Members) => Promise<Outcome<Members> | undefined>
   /** The reason why its log could not be opened. */
   readonly failure: () => string | undefined
 }
 
-/** EC2 and CloudHSM, as far as KMS asks them. */
+/** Stubs for the calls that KMS makes to EC2 and CloudHSM. */
 const awsOf =
   ({ controller }: Cluster): CallAws =>
   (_accountRegion, _service, operation) => {
@@ -80,7 +80,7 @@ export const newKmsMachine = async (
   cluster: Cluster,
   { trustAnchor, controllerKey }: KmsTrust,
 ): Promise<KmsMachine> => {
-  // An import takes real time, which must not pass within a history.
+  // Loaded in advance, because an import takes real time, which must not pass during a history.
   const code = await KMS.load()
   const { world } = cluster
   const rng = rngFrom(`${world.seed}/disk/kms/time`)
@@ -144,7 +144,7 @@ export const newKmsMachine = async (
     call: async (operation, input) => {
       const row = kms?.services[0]?.rows[operation]
       if (row === undefined) return undefined
-      // Here KMS makes the keys of aliases at their first use.
+      // In this step, KMS creates the key of an alias on first use.
       const asks = await row.asks?.(input, CALL)
       return asks !== undefined && 'code' in asks ? E.left(asks) : row.run(input, CALL)
     },

@@ -52,7 +52,7 @@ const sendMany = async (seed: string, spoil: (bus: ReturnType<typeof open>['bus'
   return got
 }
 
-test('a calm bus delivers everything once and in order', async (t) => {
+test('a bus without faults delivers every message once and in order', async (t) => {
   const got = await sendMany('calm', () => undefined)
   t.deepEqual(got, [...Array(200).keys()])
 })
@@ -85,7 +85,7 @@ test('faults happen as often as configured, and the same seed gives the same fau
   )
 })
 
-test('a cut holds in its direction until it is mended', async (t) => {
+test('a cut blocks one direction until it is healed', async (t) => {
   const { clock, bus } = open()
   const [a, b] = [bus.join('a', 'a'), bus.join('b', 'b')]
   const got: string[] = []

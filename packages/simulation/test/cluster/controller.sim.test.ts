@@ -65,7 +65,7 @@ test('an HSM that loses power while it restores a backup is created with all its
   t.true(conditions.size > 1, [...conditions].join(', '))
 })
 
-test('the controller replaces a broken HSM, and the operator one whose storage is gone', async (t) => {
+test('the controller replaces a broken HSM, and the operator replaces an HSM that lost its storage', async (t) => {
   const { cluster, members, settle } = await open('replaced')
   const before = members().map(({ hsmId }) => hsmId)
   void placementsOf(cluster)[1]?.hsm()?.zeroize()
@@ -81,7 +81,7 @@ test('the controller replaces a broken HSM, and the operator one whose storage i
   t.false(after.some(({ hsmId }) => hsmId === before[0] || hsmId === before[1]))
 })
 
-test('the log of a paused controller refuses a second one, and the first one goes on', async (t) => {
+test('a second controller cannot open the log of a paused controller, which then resumes normally', async (t) => {
   const { cluster, advance } = await open('second')
   const goOn = cluster.controller.pause()
   const end = cluster.controller.startSecond()
@@ -94,7 +94,7 @@ test('the log of a paused controller refuses a second one, and the first one goe
   t.true(cluster.controller.refusedSeconds() > 5)
 })
 
-test('all HSMs of a cluster are deleted, however soon one request follows the other', async (t) => {
+test('all HSMs of a cluster are deleted, however quickly the requests follow each other', async (t) => {
   for (const gap of [0, 2, 5, 10, 15, 20, 30, 50]) {
     const { world, cluster, members, advance } = await open(`all go ${gap}`)
     for (const zone of ZONES) {

@@ -16,7 +16,7 @@ const planOf = (steps: ReadonlyArray<Step>): Plan => ({
   steps,
 })
 
-test('many programs on narrow links, through two proxies, are all served in the end', async (t) => {
+test('many programs on low-bandwidth links through two proxies are all eventually served', async (t) => {
   const { violations, journal } = await runHistory(
     ground,
     planOf([

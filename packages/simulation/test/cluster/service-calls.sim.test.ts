@@ -119,7 +119,7 @@ const history = async (seed: string, cryptography: Cryptography) => {
   return { ...outcome, violations: [...outcome.violations, ...world.misuse] }
 }
 
-test('under faults every call ends, no change runs twice, answers come whole and in order, and no secret is seen', async (check) => {
+test('under faults, calls complete, changes run at most once, replies arrive intact and in order, and no secret leaks', async (check) => {
   let [answered, refused] = [0, 0]
   for (let seed = 1; seed <= 30; seed += 1) {
     const ran = await history(`calls ${seed}`, seed === 1 ? 'real' : 'stand-in')
@@ -131,7 +131,7 @@ test('under faults every call ends, no change runs twice, answers come whole and
   check.true(answered > refused && refused > 0)
 })
 
-test('a call that takes a minute is waited for, and one to a paused service is given up', async (check) => {
+test('a one-minute call completes, but a call to a paused service times out', async (check) => {
   const { world, caller, service } = house('slow')
   const { call } = caller()
   check.deepEqual(await drive(world, call('change', change(1, 60_000))), E.right({ id: 1 }))
@@ -142,7 +142,7 @@ test('a call that takes a minute is waited for, and one to a paused service is g
   check.like(answer, { left: { code: 'ServiceAway' } })
 })
 
-test('a question is answered by the next process of a service that restarts', async (check) => {
+test('a read-only call is answered by the new process after a service restarts', async (check) => {
   const { world, caller, service, start } = house('restart')
   const { call } = caller()
   await drive(world, call('change', change(1)))
@@ -158,13 +158,13 @@ test('a caller without the pinned key changes nothing', async (check) => {
   check.is(runs.size, 0)
 })
 
-test('a request that is too long for the bus is refused by name', async (check) => {
+test('a request that is too large for the bus is rejected with that reason', async (check) => {
   const { world, caller } = house('long')
   const answer = await drive(world, caller().call('change', { ...change(1), secret: 'x'.repeat(1_000_000) }))
   check.like(answer, { left: { code: 'LineTooLong' } })
 })
 
-test('over a rough network a client proxy gets the CA of a cluster from the controller, and never another one', async (check) => {
+test('a client proxy gets the correct cluster CA from the controller despite network faults', async (check) => {
   const world = newWorld(ground, 'anchors', 'stand-in')
   const options = { syncPeriodMillis: 500, waivedFor: [], hasSecondProxy: false, snapshots: true }
   const { cluster, image } = await drive(world, buildCluster(world, options))

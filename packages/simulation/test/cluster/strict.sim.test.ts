@@ -10,7 +10,7 @@ test('a paused zone fails calls in strict mode only, and the cluster keeps its p
   const work = Array.from({ length: 12 }, (_, id): Step => ({
     kind: 'work',
     id,
-    // The first call looks up the holders of the key.
+    // The first call looks up which HSMs have the key.
     at: id === 0 ? 0 : 100 + 5 * id,
     program: 'app-1',
     operation: id % 4 === 3 ? { type: 'make-aes' } : { type: 'crypt', key: STEADY_AES },

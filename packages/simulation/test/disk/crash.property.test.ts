@@ -19,7 +19,7 @@ const letRun = async (turns: number): Promise<void> => {
   for (let i = 0; i < turns; i++) await Promise.resolve()
 }
 
-/** Appends a command with one to three records. True: it was acknowledged. */
+/** Appends a command with one to three records. Returns whether it was acknowledged. */
 const appendOne = async (
   log: EventStore,
   acknowledged: Acknowledged,
@@ -58,7 +58,7 @@ const missingFrom = async (log: EventStore, acknowledged: Acknowledged): Promise
 const crash = fc.record({ afterTurns: fc.nat({ max: 90 }), how: fc.constantFrom('power', 'kill', 'close') })
 const manyCrashes = fc.array(crash, { minLength: 1, maxLength: 8, size: 'max' })
 
-/** Opens a log again and again, with a crash at another point each time. Returns what was lost, or why it did not open. */
+/** Opens a log repeatedly, and crashes at a different point each time. Returns the lost records, or the reason why the log did not open. */
 const liveThrough = async (disk: SeededDisk, crashes: ReadonlyArray<{ afterTurns: number; how: string }>) => {
   const acknowledged: Acknowledged = new Map()
   for (const [life, { afterTurns, how }] of crashes.entries()) {
@@ -104,7 +104,7 @@ testProp(
 )
 
 testProp(
-  'writes that a faulty disk lost or changed are detected and named',
+  'writes that a faulty disk lost or changed are detected and reported',
   [fc.nat(), manyCrashes],
   async (t, seed, crashes) => {
     const disk = seededDisk({ random: numbersFrom(seed), faults: { syncLie: 0.2, rot: 0.01 } })
@@ -117,7 +117,7 @@ testProp(
   { numRuns: 25 },
 )
 
-test('the faults do happen, and are detected', async (t) => {
+test('the injected disk faults occur and are detected', async (t) => {
   const outcomes = new Set<string>()
   for (let seed = 0; seed < 60; seed++) {
     const disk = seededDisk({ random: numbersFrom(seed), faults: { syncLie: 0.3 } })

@@ -17,7 +17,7 @@ const write = async (store: KeyValueStore, n: number) =>
 
 const opened = async (disk: SeededDisk, create = false): Promise<KeyValueStore> => right(await disk.open(create)())
 
-/** Keys in the store of `disk`, which is opened and closed for it. */
+/** Opens the store of `disk`, reads its keys, and closes it. */
 const keysIn = async (disk: SeededDisk): Promise<ReadonlyArray<number>> => {
   const store = await opened(disk)
   const found: Array<number> = []
@@ -92,7 +92,7 @@ test('a killed process loses no completed write', async (t) => {
   t.deepEqual(await keysIn(disk), [1, 2])
 })
 
-test('a dead process gets no answers and writes nothing', async (t) => {
+test('operations of a dead process never complete and write nothing', async (t) => {
   const disk = seededDisk({ random: numbersFrom(1) })
   const store = await opened(disk, true)
   right(await write(store, 1))
@@ -138,7 +138,7 @@ test('the disk can flip a bit, lose entries in the middle, and restore a copy', 
   t.deepEqual(await disk.open(false)(), E.left({ _tag: 'StoreMissing' }))
 })
 
-test('the same numbers give the same faults', async (t) => {
+test('the same random numbers give the same faults', async (t) => {
   const run = async (): Promise<string> => {
     const disk = seededDisk({ random: numbersFrom(11), faults: { full: 0.1, error: 0.1, syncLie: 0.3 } })
     const answers: Array<string> = []

@@ -17,15 +17,19 @@ const withFlippedBit = (original: Uint8Array, at: number): Uint8Array => {
   return altered
 }
 
-testProp('a sealed text opens, and any changed bit is noticed', [key, nonce, bytes, bytes, fc.nat()], (t, ...drawn) => {
-  const [secret, iv, associated, plaintext, at] = drawn
-  const aead = engine.aesGcm(secret)
-  const sealed = aead.seal(iv, associated, plaintext)
-  t.deepEqual(aead.open(iv, associated, sealed), plaintext)
-  t.is(aead.open(iv, associated, withFlippedBit(sealed, at)), undefined)
-  t.is(aead.open(withFlippedBit(iv, at), associated, sealed), undefined)
-  t.is(engine.aesGcm(withFlippedBit(secret, at)).open(iv, associated, sealed), undefined)
-})
+testProp(
+  'a ciphertext decrypts, and any flipped bit is detected',
+  [key, nonce, bytes, bytes, fc.nat()],
+  (t, ...drawn) => {
+    const [secret, iv, associated, plaintext, at] = drawn
+    const aead = engine.aesGcm(secret)
+    const sealed = aead.seal(iv, associated, plaintext)
+    t.deepEqual(aead.open(iv, associated, sealed), plaintext)
+    t.is(aead.open(iv, associated, withFlippedBit(sealed, at)), undefined)
+    t.is(aead.open(withFlippedBit(iv, at), associated, sealed), undefined)
+    t.is(engine.aesGcm(withFlippedBit(secret, at)).open(iv, associated, sealed), undefined)
+  },
+)
 
 testProp(
   'a wrapped key unwraps completely or not at all',
@@ -68,7 +72,7 @@ test('an EC key signs, and its public key verifies', async (t) => {
   t.true(E.isLeft(await engine.verify(open.right, ecdsa, Uint8Array.of(1, 2), signature.right)))
 })
 
-test('sealing two texts with one key and nonce is noticed; sealing one text twice is not', (t) => {
+test('reusing a nonce for a different plaintext is detected, but reusing it for the same plaintext is allowed', (t) => {
   const reused: string[] = []
   const watched = standInEngines((what) => void reused.push(what))(seededRandom('watched'))
   const aead = watched.aesGcm(new Uint8Array(32))

@@ -3,17 +3,17 @@ import { countFinds } from './noticed.ts'
 import { PLANTED_BUGS } from './planted-bugs.ts'
 
 /**
- * Prints for each planted bug how many seeds it takes to notice it, on average from a random seed, as
- * `name: average`. Exits with 1 when one takes clearly more than `AVERAGE_MAX`.
+ * Prints `name: average` for each planted bug: the average number of seeds needed to detect it, starting from a random seed. Exits with 1
+ * if a bug needs clearly more than `AVERAGE_MAX`.
  *
- *     averages.js [FINDS [NAME ...]]
+ * Usage: averages.js [FINDS [NAME ...]]
  */
 
 const AVERAGE_MAX = 50
 const [wanted = '16', ...names] = process.argv.slice(2)
 const findsMax = Number(wanted)
 
-/** Finds are random. A bug whose true average is `AVERAGE_MAX` needs more seeds than this in about one run of 400. */
+/** Detection is random. A bug whose true average is `AVERAGE_MAX` needs more seeds than this in about one run of 400. */
 const seedsMax = Math.ceil(AVERAGE_MAX * (findsMax + 3 * Math.sqrt(findsMax) + 2))
 
 for (const { mutant } of PLANTED_BUGS) {

@@ -18,7 +18,7 @@ const planting = ({ name, module, search, replacement }: Mutant): Plugin => ({
   },
 })
 
-/** Bundles the script `from` with a planted bug into the file `to`. Rejects if the bug fits nowhere. */
+/** Bundles the script `from` with a planted bug into the file `to`. Rejects if the bug's search text is not found. */
 export const bundleWith = async (mutant: Mutant, from: string, to: string): Promise<void> => {
   await build({
     entryPoints: [from],

@@ -9,10 +9,10 @@ const script = (name: string): string => fileURLToPath(new URL(`./${name}.js`, i
 
 export type Found = Readonly<{ seed?: number; promises: ReadonlyArray<string>; what?: string }>
 
-/** A planted bug may cause an endless loop. Its process is then ended, and the search fails. */
+/** A planted bug may cause an endless loop. Its process is killed after this time, and the search fails. */
 const HANG_MILLIS = 30 * 60_000
 
-/** Runs a script with a planted bug in a process of its own. */
+/** Runs a script with a planted bug in a separate process. */
 const withMutant = async (mutant: Mutant, name: string, numbers: ReadonlyArray<number>): Promise<unknown> => {
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-mutant-'))
   try {
@@ -25,12 +25,12 @@ const withMutant = async (mutant: Mutant, name: string, numbers: ReadonlyArray<n
   }
 }
 
-/** Runs seeds from `first` until a check notices the planted bug. */
+/** Runs seeds from `first` until a check detects the planted bug. */
 export const noticed = async (mutant: Mutant, first: number, seedsMax: number): Promise<Found> =>
   (await withMutant(mutant, 'run-mutant', [first, seedsMax])) as Found
 
 type Counts = Readonly<{ seeds: number; finds: number }>
 
-/** Runs seeds from `first` until checks have noticed the planted bug `findsMax` times. */
+/** Runs seeds from `first` until the checks have detected the planted bug `findsMax` times. */
 export const countFinds = async (mutant: Mutant, first: number, seedsMax: number, findsMax: number): Promise<Counts> =>
   (await withMutant(mutant, 'count-finds', [first, seedsMax, findsMax])) as Counts

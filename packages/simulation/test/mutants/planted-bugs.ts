@@ -1,15 +1,15 @@
 import type { Mutant } from './mutant.ts'
 
-/** A bug, by name: the promise that it breaks, and the seeds within which the simulation has to notice. */
+/** A named bug, the promise that it breaks, and the seeds within which the simulation must detect it. */
 export type PlantedBug = Readonly<{
   title: string
   promise: string
-  /** A seed near which it is noticed soon, so that the test is quick. */
+  /** A starting seed from which the bug is detected soon, so that the test is quick. */
   first: number
   mutant: Mutant
 }>
 
-/** From `first` on. */
+/** The number of seeds to try, starting at `first`. */
 export const SEEDS_MAX = 20
 
 const HSM = 'hsm-node/dist/src'
@@ -19,7 +19,7 @@ const AUDIT_SINK = 'audit-sink/dist/src'
 
 export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
-    title: 'an HSM that answers before its log is on the disk',
+    title: 'an HSM that replies before its log is durable',
     promise: 'P1',
     first: 2,
     mutant: {
@@ -30,7 +30,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an HSM that forgets what was deleted',
+    title: 'an HSM that loses tombstones',
     promise: 'P1',
     first: 1,
     mutant: {
@@ -41,7 +41,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'a copy that wins over a tombstone',
+    title: 'a replica that wins over a tombstone',
     promise: 'P3',
     first: 39,
     mutant: {
@@ -52,7 +52,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'HSMs that do not compare their keys',
+    title: 'a cluster whose HSMs do not compare their keys',
     promise: 'P3',
     first: 7,
     mutant: {
@@ -63,7 +63,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'a client that is content with one copy',
+    title: 'a client that accepts a key on a single HSM',
     promise: 'P1',
     first: 4,
     mutant: {
@@ -74,7 +74,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'a client of which one application goes on using what another one deleted',
+    title: 'a client that lets one application use a key that another deleted',
     promise: 'P3',
     first: 92,
     mutant: {
@@ -85,7 +85,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an audit sink that does not ask for what it missed',
+    title: 'an audit sink that does not fetch missed records',
     promise: 'P6',
     first: 11,
     mutant: {
@@ -96,7 +96,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an HSM that gives handles anew after its restart',
+    title: 'an HSM that reuses handles after a restart',
     promise: 'P3',
     first: 1,
     mutant: {
@@ -107,7 +107,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an HSM that starts from a snapshot and leaves out what came after it',
+    title: 'an HSM that ignores the records after its snapshot',
     promise: 'P4',
     first: 1,
     mutant: {
@@ -118,7 +118,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an HSM that does not hold its log against its head file',
+    title: 'an HSM that does not check its log against its head file',
     promise: 'P1',
     first: 32,
     mutant: {
@@ -131,7 +131,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an audit sink that takes in a run that does not follow',
+    title: 'an audit sink that accepts records after a gap',
     promise: 'P6',
     first: 11,
     mutant: {
@@ -142,7 +142,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an HSM that seals everything under one nonce',
+    title: 'an HSM that reuses one nonce',
     promise: 'P5',
     first: 1,
     mutant: {
@@ -153,7 +153,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an audit sink that takes one record where a fact has several',
+    title: "an audit sink that stores only one of an event's audit records",
     promise: 'P6',
     first: 1,
     mutant: {
@@ -164,7 +164,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an HSM that publishes what is not on its disk yet',
+    title: 'an HSM that publishes records before they are durable',
     promise: 'P6',
     first: 3,
     mutant: {
@@ -176,7 +176,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'a client that asks again under a new command id',
+    title: 'a client that retries with a new command id',
     promise: 'P1',
     first: 55,
     mutant: {
@@ -187,7 +187,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an HSM that forgets the commands that it has done',
+    title: 'an HSM that forgets executed commands',
     promise: 'P1',
     first: 54,
     mutant: {
@@ -198,7 +198,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'an HSM that forgets at its start the commands that it has done',
+    title: 'an HSM that forgets executed commands when it restarts',
     promise: 'P4',
     first: 1,
     mutant: {
@@ -209,7 +209,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'a channel that takes frames that it had before',
+    title: 'a channel that accepts replayed frames',
     promise: 'P5',
     first: 26,
     mutant: {
@@ -220,7 +220,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'a log that is read without a look at its MACs',
+    title: 'a log reader that does not verify MACs',
     promise: 'P6',
     first: 4,
     mutant: {
@@ -231,7 +231,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'HSMs of which the older change of a key wins',
+    title: 'a merge in which the older change of a key wins',
     promise: 'P1',
     first: 2,
     mutant: {
@@ -242,7 +242,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'a controller that has a replaced HSM zeroised before others have taken in what it holds',
+    title: 'a controller that zeroizes a replaced HSM before its keys are replicated',
     promise: 'P1',
     first: 555_005,
     mutant: {
@@ -254,7 +254,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'HSMs of which the older change of a certificate wins',
+    title: 'a merge in which the older change of a certificate wins',
     promise: 'P1',
     first: 1011,
     mutant: {
