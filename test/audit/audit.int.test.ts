@@ -11,7 +11,7 @@ import { requireTool } from '../support/tools.ts'
 
 const shared = shareProduct(test)
 
-test.serial('the audit log is in the text of CloudHSM, complete and in order for each HSM', async (t) => {
+test.serial("the audit log has CloudHSM's text format, and is complete and ordered for each HSM", async (t) => {
   const product = await shared()
   const { hsmlab, cloudhsmCli } = product
   await makeKey(t, product, 'first')
@@ -52,7 +52,7 @@ type Signed = Readonly<{
   logs: ReadonlyArray<Readonly<{ hsmId: string; folder: string; records: number; key: string; sound: boolean }>>
 }>
 
-test.serial("the verifier of Go's module log accepts checkpoints, proofs and tiles", async (t) => {
+test.serial("Go's transparency log verifier accepts checkpoints, proofs and tiles", async (t) => {
   const verifier = requireTool(t, 'tlog-check')
   if (verifier === undefined) return
   const product = await shared()

@@ -36,7 +36,7 @@ const restart = async (t: ExecutionContext, home: Home, options: Arguments): Pro
   ...(await up(t, home, ...options)),
 })
 
-/** The HSMs that `audit verify` accuses. */
+/** The HSMs for which `audit verify` reports a defect. */
 const accusedBy = async (home: Home): Promise<ReadonlyArray<string>> =>
   (await home.asked<AuditReport>('audit', 'verify')).hsms.flatMap(({ hsmId, findings }) =>
     findings.length > 0 ? hsmId : [],
@@ -52,7 +52,7 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
     await load.stop()
     await startWriteLoad(t, product)
     await product.kill()
-    // Services in processes of their own hold their logs until they have noticed the kill.
+    // Services in separate processes keep their logs locked until they detect the kill.
     const { status, text } = await until(
       () => product.hsmlab('audit', 'verify'),
       (ran) => !/NOT CHECKED|in use/.test(ran.text),

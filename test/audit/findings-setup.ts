@@ -27,7 +27,7 @@ export const cliOf =
 export const reportOf = (home: Home, ...args: Arguments): Promise<FindingsReport> =>
   home.asked<FindingsReport>('audit', 'findings', ...args)
 
-/** As a line of an accepted file names it. */
+/** The name of a finding in a file of accepted findings. */
 const nameOf = ({ rule, subject }: Finding): string => (subject.kind === 'cluster' ? rule : `${rule}/${subject.name}`)
 
 export const namesOf = ({ findings }: FindingsReport, rule = /./): ReadonlyArray<string> =>
@@ -91,7 +91,7 @@ export const KNOWN_KEY = Buffer.alloc(32, 7)
 
 type Technique = 'read' | 'known' | 'decrypt' | 'unwrap'
 
-/** The IV comes first, and the tag last. */
+/** Decrypts a wrapped key, which starts with the IV and ends with the tag. */
 const opened = (wrapped: Buffer): ReadonlyArray<Buffer> => {
   const decipher = createDecipheriv('aes-256-gcm', KNOWN_KEY, wrapped.subarray(0, 12)).setAuthTag(wrapped.subarray(-16))
   try {
@@ -101,7 +101,7 @@ const opened = (wrapped: Buffer): ReadonlyArray<Buffer> => {
   }
 }
 
-/** By label, the ways in which PyKCS11 got a value as this user. A key that stayed in the HSMs has none. */
+/** The methods by which PyKCS11 extracted each key as this user, by label. The list is empty for a key that could not be extracted. */
 export const extractAs = async (
   t: ExecutionContext,
   { env }: Product,
@@ -126,7 +126,7 @@ export const extractAs = async (
 
 type Ajv = Readonly<{ validate: (schema: object, value: unknown) => boolean; errors: unknown }>
 
-/** What the schema of SARIF 2.1.0 finds wrong; `null`: nothing. It is written in draft 4, whose keywords it uses as draft 7 does. */
+/** Validates against the SARIF 2.1.0 schema, and returns `null` if the log is valid. The schema is draft 4, but compatible with draft 7. */
 export const sarifErrors = (log: unknown): unknown => {
   const {
     $schema: _draft,
@@ -143,7 +143,7 @@ type CycloneDx = Readonly<{
   JsonStrictValidator: new (version: string) => { validate: (text: string) => Promise<unknown> }
 }>
 
-/** What CycloneDX's own validator finds wrong; `null`: nothing. */
+/** Validates with CycloneDX's own validator, and returns `null` if the text is valid. */
 export const cycloneDxErrors = (text: string): Promise<unknown> => {
   const { JsonStrictValidator } = require('@cyclonedx/cyclonedx-library/Validation') as CycloneDx
   return new JsonStrictValidator('1.6').validate(text)

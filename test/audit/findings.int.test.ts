@@ -31,7 +31,7 @@ const OPEN_POLICY = JSON.stringify({
   ],
 })
 
-test.serial("KMS's findings go when their commands are run", async (t) => {
+test.serial('KMS findings disappear when their fix commands are run', async (t) => {
   if (!hasTools(t, 'aws', 'bash')) return
   const product = await startProduct(t)
   const client = new kms.KMSClient(settingsOf(product))
@@ -92,7 +92,7 @@ test.serial("KMS's findings go when their commands are run", async (t) => {
   t.like(JSON.parse(Policy), { Statement: [{ Action: 'kms:*' }, { Sid: "it's $(open) für `all`" }] })
 })
 
-test.serial('users that missed an HSM, and a cluster in one zone, are found and mended', async (t) => {
+test.serial('inconsistent users and a single-zone cluster are reported, and their fixes work', async (t) => {
   if (!hasTools(t, 'aws', 'bash')) return
   const product = await startProduct(t)
   const cli = cliOf(t, product)
@@ -127,7 +127,7 @@ test.serial('users that missed an HSM, and a cluster in one zone, are found and 
   t.deepEqual(namesOf(await reportOf(product), /step|zone/), [])
 })
 
-test.serial('the page of findings works as it is written', async (t) => {
+test.serial('the commands in the documentation of findings work as written', async (t) => {
   const product = await startProduct(t)
   for (const heading of ['Find and mend', 'Accept findings', 'List all keys']) {
     await followSection(t, product, 'docs/findings.md', heading)
@@ -135,60 +135,63 @@ test.serial('the page of findings works as it is written', async (t) => {
   }
 })
 
-test.serial('a released data folder is judged while stopped, and its old keys are not called unused', async (t) => {
-  if (!hasTools(t, 'tar')) return
-  const home = await unpacked(t, '0.2.0')
-  const stopped = await reportOf(home)
-  const extractable = ['away', 'released-ec', 'released-rsa'].map((label) => `extractable-key/${label}`)
-  t.deepEqual(namesOf(stopped, /key$/), [...extractable, 'unused-key/alias/signer'])
-  t.regex(stopped.notes.join(), /were not counted in this history, so 4 keys/)
+test.serial(
+  'a stopped data folder of an earlier release is evaluated, and its old keys are not reported as unused',
+  async (t) => {
+    if (!hasTools(t, 'tar')) return
+    const home = await unpacked(t, '0.2.0')
+    const stopped = await reportOf(home)
+    const extractable = ['away', 'released-ec', 'released-rsa'].map((label) => `extractable-key/${label}`)
+    t.deepEqual(namesOf(stopped, /key$/), [...extractable, 'unused-key/alias/signer'])
+    t.regex(stopped.notes.join(), /were not counted in this history, so 4 keys/)
 
-  const statusOf = async (...args: ReadonlyArray<string>) => (await home.hsmlab('audit', 'findings', ...args)).status
-  await writeFile(
-    home.file('accepted'),
-    Buffer.from('\u{feff}extractable-key/released-* # old\r\nextractable-key/away\r\none-zone\r\n', 'utf16le'),
-  )
-  t.is(await statusOf('--fail-on', 'high'), 4)
-  t.is(await statusOf('--fail-on', 'never'), 0)
-  t.is(await statusOf('--fail-on', 'medium', '--accepted', 'accepted'), 4)
-  const accepting = await home.hsmlab(
-    'audit',
-    'findings',
-    '--fail-on',
-    'high',
-    '--accepted',
-    'accepted',
-    '--sarif',
-    'out.sarif',
-  )
-  t.is(accepting.status, 0)
-  t.regex(accepting.text, /^accepted:3: one-zone matches no finding\.[^]* 3 accepted\.$/m)
-  const sarif = JSON.parse(await readFile(home.file('out.sarif'), 'utf8')) as object
-  t.is(sarifErrors(sarif), null)
-  t.not(sarifErrors({ ...sarif, runs: [{ results: [] }] }), null)
-  t.like(sarif, {
-    runs: [
-      {
-        results: [
-          {
-            ruleId: 'one-admin',
-            level: 'warning',
-            locations: [{ physicalLocation: { artifactLocation: { uri: 'accepted' } } }],
-          },
-        ],
-      },
-    ],
-  })
-  t.like(await home.hsmlab('audit', 'findings', '--key-manager', 'user2'), {
-    status: 1,
-    stderr: 'hsmlab: The key manager user2 is no crypto user of any cluster. Did you mean user1?\n',
-  })
+    const statusOf = async (...args: ReadonlyArray<string>) => (await home.hsmlab('audit', 'findings', ...args)).status
+    await writeFile(
+      home.file('accepted'),
+      Buffer.from('\u{feff}extractable-key/released-* # old\r\nextractable-key/away\r\none-zone\r\n', 'utf16le'),
+    )
+    t.is(await statusOf('--fail-on', 'high'), 4)
+    t.is(await statusOf('--fail-on', 'never'), 0)
+    t.is(await statusOf('--fail-on', 'medium', '--accepted', 'accepted'), 4)
+    const accepting = await home.hsmlab(
+      'audit',
+      'findings',
+      '--fail-on',
+      'high',
+      '--accepted',
+      'accepted',
+      '--sarif',
+      'out.sarif',
+    )
+    t.is(accepting.status, 0)
+    t.regex(accepting.text, /^accepted:3: one-zone matches no finding\.[^]* 3 accepted\.$/m)
+    const sarif = JSON.parse(await readFile(home.file('out.sarif'), 'utf8')) as object
+    t.is(sarifErrors(sarif), null)
+    t.not(sarifErrors({ ...sarif, runs: [{ results: [] }] }), null)
+    t.like(sarif, {
+      runs: [
+        {
+          results: [
+            {
+              ruleId: 'one-admin',
+              level: 'warning',
+              locations: [{ physicalLocation: { artifactLocation: { uri: 'accepted' } } }],
+            },
+          ],
+        },
+      ],
+    })
+    t.like(await home.hsmlab('audit', 'findings', '--key-manager', 'user2'), {
+      status: 1,
+      stderr: 'hsmlab: The key manager user2 is no crypto user of any cluster. Did you mean user1?\n',
+    })
 
-  await up(t, home)
-  const running = await reportOf(home)
-  t.deepEqual(running.findings, stopped.findings)
-  t.regex(running.notes.join(), /are counted since .* 4 keys/)
-})
+    await up(t, home)
+    const running = await reportOf(home)
+    t.deepEqual(running.findings, stopped.findings)
+    t.regex(running.notes.join(), /are counted since .* 4 keys/)
+  },
+)
 
 test.serial("the inventory has every kind of key, and CycloneDX's validator accepts it", async (t) => {
   const product = await startProduct(t, '--mode', 'NON_FIPS')

@@ -66,7 +66,7 @@ const isValueOf = async (product: Product, owner: string, label: string, value: 
 }
 
 test.serial(
-  'PyKCS11 extracts exactly the keys that are reported as extractable, and none after the mends',
+  'PyKCS11 extracts exactly the keys that are reported as extractable, and none after the fixes',
   async (t) => {
     if (!hasClient(t)) return
     const product = await startProduct(t)
@@ -143,7 +143,7 @@ test.serial(
     t.deepEqual(namesOf(after, /^trusted/), [])
     t.deepEqual(await extracted(), {})
 
-    // Today's attributes are sound. Only the history tells what has happened.
+    // The current attributes are safe. Only the history shows the earlier exposure.
     t.deepEqual(namesOf(after, /^(exported|once)/), [
       'exported-key/of-alice',
       'exported-key/of-bob',
@@ -167,7 +167,7 @@ test.serial(
   },
 )
 
-test.serial('a cluster is mended until it has no findings, and then PyKCS11 extracts no key', async (t) => {
+test.serial('after all findings of a cluster are fixed, PyKCS11 extracts no key', async (t) => {
   if (!hasClient(t)) return
   const product = await startProduct(t)
   const people = approversIn(t, product)
@@ -226,33 +226,39 @@ test.serial('a cluster is mended until it has no findings, and then PyKCS11 extr
   t.deepEqual(namesOf(await reportOf(product)), [])
 })
 
-test.serial('a trusted key is judged by its whole life, and by the programs that log in as its owner', async (t) => {
-  if (!hasClient(t)) return
-  const product = await startProduct(t)
-  const { cli, set, aes } = stepsOn(t, product)
-  await aes(USER1, 'reformed', 'wrap=true decrypt=true sign=false verify=false')
-  await set(USER1, 'reformed', 'decrypt', false)
-  await set(USER1, 'reformed', 'extractable', false)
-  await set(ADMIN, 'reformed', 'trusted', true)
-  await aes(USER1, 'guarded', 'wrap-with-trusted=true')
-  // CloudHSM CLI is no application.
-  await cli(USER1, 'key wrap aes-no-pad --payload-filter attr.label=guarded --wrapping-filter attr.label=reformed')
-  const byLife = ['trusted-key-extractable/reformed', 'trusted-key-with-other-uses/reformed']
-  t.deepEqual(namesOf(await reportOf(product), /^trusted/), byLife)
+test.serial(
+  'a trusted key is evaluated by its whole history, and by the programs that log in as its owner',
+  async (t) => {
+    if (!hasClient(t)) return
+    const product = await startProduct(t)
+    const { cli, set, aes } = stepsOn(t, product)
+    await aes(USER1, 'reformed', 'wrap=true decrypt=true sign=false verify=false')
+    await set(USER1, 'reformed', 'decrypt', false)
+    await set(USER1, 'reformed', 'extractable', false)
+    await set(ADMIN, 'reformed', 'trusted', true)
+    await aes(USER1, 'guarded', 'wrap-with-trusted=true')
+    // CloudHSM CLI does not count as an application.
+    await cli(USER1, 'key wrap aes-no-pad --payload-filter attr.label=guarded --wrapping-filter attr.label=reformed')
+    const byLife = ['trusted-key-extractable/reformed', 'trusted-key-with-other-uses/reformed']
+    t.deepEqual(namesOf(await reportOf(product), /^trusted/), byLife)
 
-  const waysOut = async () => [...((await extractAs(t, product, 'user1')).get('guarded')?.keys() ?? [])]
-  t.deepEqual(await waysOut(), [])
-  // That program has used a key as user1.
-  const report = await until(
-    () => reportOf(product),
-    (each) => namesOf(each, /^trusted/).length === 3,
-  )
-  t.regex(findingNamed(report, 'extractable-through-trusted-key/guarded').message, /can be changed to decrypt by user1/)
-  await set(USER1, 'reformed', 'decrypt', true)
-  t.deepEqual(await waysOut(), ['decrypt'])
-  const owned = findingNamed(report, 'trusted-key-of-application/reformed')
-  t.regex(owned.message, /belongs to user1, as whom .+ logs in/)
-  t.true(owned.evidence.some(({ reference }) => reference?.startsWith('key-uses/')))
-  await runFix(t, product, owned)
-  t.deepEqual(namesOf(await reportOf(product), /^trusted|through/), [])
-})
+    const waysOut = async () => [...((await extractAs(t, product, 'user1')).get('guarded')?.keys() ?? [])]
+    t.deepEqual(await waysOut(), [])
+    // That program has used a key as user1.
+    const report = await until(
+      () => reportOf(product),
+      (each) => namesOf(each, /^trusted/).length === 3,
+    )
+    t.regex(
+      findingNamed(report, 'extractable-through-trusted-key/guarded').message,
+      /can be changed to decrypt by user1/,
+    )
+    await set(USER1, 'reformed', 'decrypt', true)
+    t.deepEqual(await waysOut(), ['decrypt'])
+    const owned = findingNamed(report, 'trusted-key-of-application/reformed')
+    t.regex(owned.message, /belongs to user1, as whom .+ logs in/)
+    t.true(owned.evidence.some(({ reference }) => reference?.startsWith('key-uses/')))
+    await runFix(t, product, owned)
+    t.deepEqual(namesOf(await reportOf(product), /^trusted|through/), [])
+  },
+)

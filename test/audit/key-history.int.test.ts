@@ -21,7 +21,7 @@ const Plaintext = Buffer.from('x')
 
 type Bundle = { key: string; story: KeyHistory; proofs: Record<string, string> }
 
-test.serial('docs/audit.md answers who used a key, and proves it', async (t) => {
+test.serial('the commands in docs/audit.md show and prove who used a key', async (t) => {
   await followSection(t, await startProduct(t), 'docs/audit.md', 'Who used this key?', {
     tools: ['aws', 'pkcs11-tool'],
     preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,
@@ -29,7 +29,7 @@ test.serial('docs/audit.md answers who used a key, and proves it', async (t) => 
 })
 
 test.serial(
-  'the story of an HSM key has its changes, shares, exports, uses and refusals, under all its names',
+  'the history of an HSM key lists its changes, shares, exports, uses and refusals under any of its names',
   async (t) => {
     const product = await shared()
     const cli = async (...args: Arguments) => {
@@ -91,7 +91,7 @@ test.serial(
     t.like(kek.totals, [{ kind: 'use', by: 'user1', what: 'wrap', count: 1 }])
     t.regex((await product.hsmlab('replay', '--key', 'kek')).text, /generated +by user1 +reference hsm-\w+\/\d+/)
 
-    // Each reference names the record of its own line.
+    // Each reference points to the record of its own line.
     const opcodes = {
       generated: 'GENERATE_KEY',
       changed: 'MODIFY_OBJECT',
@@ -107,7 +107,7 @@ test.serial(
 )
 
 test.serial(
-  'a name of several keys is refused with their own names, and a key that exists wins over a deleted one',
+  'an ambiguous name is refused with the candidates, and an existing key takes precedence over a deleted key',
   async (t) => {
     const product = await shared()
     const generate = ['key', 'generate-symmetric', 'aes', '--label', 'twin', '--key-length-bytes', '16']
@@ -132,7 +132,7 @@ test.serial('a bundle is checked without the data folder, and any change to it i
   const client = as(t, product)
   await client.send(new kms.EncryptCommand({ KeyId: 'alias/hsmlab', Plaintext }))
   const { KeyMetadata } = await client.send(new kms.DescribeKeyCommand({ KeyId: 'alias/hsmlab' }))
-  // Its event is longer than an entry of a tile may be.
+  // This call's event exceeds the maximum size of a tile entry.
   const EncryptionContext = Object.fromEntries(Array.from({ length: 80 }, (_, i) => [`k${i}`, 'x'.repeat(1000)]))
   await client
     .send(new kms.EncryptCommand({ KeyId: 'alias/hsmlab', Plaintext, EncryptionContext }))
@@ -141,7 +141,7 @@ test.serial('a bundle is checked without the data folder, and any change to it i
   const elsewhere = await makeHome(t)
   const path = elsewhere.file('story.json')
   const { key } = await product.asked<{ key: string }>('audit', 'key', 'alias/hsmlab', '--bundle', path)
-  // A link is written to and stays, as /dev/stdout must.
+  // Writing to a symbolic link must not replace it, or /dev/stdout would break.
   await symlink(path, elsewhere.file('link'))
   t.is((await product.hsmlab('audit', 'key', 'alias/hsmlab', '--bundle', elsewhere.file('link'))).status, 0)
   t.true((await lstat(elsewhere.file('link'))).isSymbolicLink())
@@ -174,7 +174,7 @@ test.serial('a bundle is checked without the data folder, and any change to it i
   t.regex(await withProof(bundle.proofs[one]?.replace('extra eyJ', 'extra eyK')), /^4 .* has a changed record/)
 })
 
-test.serial("the verifier of Go's module log accepts the proofs, growth and tiles of every kind of log", async (t) => {
+test.serial("Go's transparency log verifier accepts the proofs, growth and tiles of every kind of log", async (t) => {
   const verifier = requireTool(t, 'tlog-check')
   if (verifier === undefined) return
   const product = await shared()
@@ -204,54 +204,51 @@ test.serial("the verifier of Go's module log accepts the proofs, growth and tile
   t.is((await product.hsmlab('audit', 'check', join(product.data, 'audit-log'))).status, 0)
 })
 
-test.serial(
-  'a deleted KMS key is found by its alias, in a period of the moved clock, also when hsmlab is stopped',
-  async (t) => {
-    const product = await startProduct(t)
-    const [client, guest] = [as(t, product), as(t, product, '444455556666')]
-    const { KeyId, Arn } = (await client.send(new kms.CreateKeyCommand({}))).KeyMetadata ?? {}
-    await client.send(new kms.CreateAliasCommand({ AliasName: 'alias/old', TargetKeyId: KeyId }))
-    await t.throwsAsync(guest.send(new kms.EncryptCommand({ KeyId: Arn, Plaintext })))
-    const GranteePrincipal = 'arn:aws:iam::444455556666:root'
-    await client.send(new kms.CreateGrantCommand({ KeyId, GranteePrincipal, Operations: ['Encrypt'] }))
-    await guest.send(new kms.EncryptCommand({ KeyId: Arn, Plaintext }))
-    await client.send(new kms.ScheduleKeyDeletionCommand({ KeyId, PendingWindowInDays: 7 }))
-    await product.hsmlab('clock', 'forward', '8d')
-    await t.throwsAsync(client.send(new kms.EncryptCommand({ KeyId, Plaintext })))
-    const whole = await until(
-      () => historyOf(product, 'alias/old'),
-      ({ totals }) => totals.length === 3,
-    )
-    const root = 'arn:aws:iam::000000000000:root'
-    t.deepEqual(actsIn(whole), [
-      `${root} created`,
-      `${root} alias added`,
-      `${GranteePrincipal} Encrypt`,
-      `${root} granted`,
-      `${GranteePrincipal} Encrypt`,
-      `${root} deletion scheduled`,
-      'AWS Internal deleted',
-      `${root} Encrypt`,
-    ])
-    t.deepEqual(
-      whole.totals.map(({ detail }) => detail.split(':')[0]),
-      ['AccessDenied', '', 'NotFoundException'],
-    )
-    t.deepEqual(actsIn(await historyOf(product, Arn ?? '', '--from', '2d', '--to', '1h')), ['AWS Internal deleted'])
+test.serial('a deleted KMS key is found by its alias after a clock jump, also when hsmlab is stopped', async (t) => {
+  const product = await startProduct(t)
+  const [client, guest] = [as(t, product), as(t, product, '444455556666')]
+  const { KeyId, Arn } = (await client.send(new kms.CreateKeyCommand({}))).KeyMetadata ?? {}
+  await client.send(new kms.CreateAliasCommand({ AliasName: 'alias/old', TargetKeyId: KeyId }))
+  await t.throwsAsync(guest.send(new kms.EncryptCommand({ KeyId: Arn, Plaintext })))
+  const GranteePrincipal = 'arn:aws:iam::444455556666:root'
+  await client.send(new kms.CreateGrantCommand({ KeyId, GranteePrincipal, Operations: ['Encrypt'] }))
+  await guest.send(new kms.EncryptCommand({ KeyId: Arn, Plaintext }))
+  await client.send(new kms.ScheduleKeyDeletionCommand({ KeyId, PendingWindowInDays: 7 }))
+  await product.hsmlab('clock', 'forward', '8d')
+  await t.throwsAsync(client.send(new kms.EncryptCommand({ KeyId, Plaintext })))
+  const whole = await until(
+    () => historyOf(product, 'alias/old'),
+    ({ totals }) => totals.length === 3,
+  )
+  const root = 'arn:aws:iam::000000000000:root'
+  t.deepEqual(actsIn(whole), [
+    `${root} created`,
+    `${root} alias added`,
+    `${GranteePrincipal} Encrypt`,
+    `${root} granted`,
+    `${GranteePrincipal} Encrypt`,
+    `${root} deletion scheduled`,
+    'AWS Internal deleted',
+    `${root} Encrypt`,
+  ])
+  t.deepEqual(
+    whole.totals.map(({ detail }) => detail.split(':')[0]),
+    ['AccessDenied', '', 'NotFoundException'],
+  )
+  t.deepEqual(actsIn(await historyOf(product, Arn ?? '', '--from', '2d', '--to', '1h')), ['AWS Internal deleted'])
 
-    const csv = (await product.hsmlab('audit', 'key', 'old', '--csv')).stdout.toString().trimEnd().split('\r\n')
-    t.is(csv.length, whole.lines.length + 1)
-    await product.hsmlab('audit', 'report', '--key', 'old', '--out', 'key.html')
-    await product.hsmlab('audit', 'report', '--out', 'all.html')
-    for (const file of ['key.html', 'key.csv', 'all.html', 'all-uses.csv']) {
-      t.regex(await readFile(product.file(file), 'utf8'), /444455556666:root/, file)
-    }
+  const csv = (await product.hsmlab('audit', 'key', 'old', '--csv')).stdout.toString().trimEnd().split('\r\n')
+  t.is(csv.length, whole.lines.length + 1)
+  await product.hsmlab('audit', 'report', '--key', 'old', '--out', 'key.html')
+  await product.hsmlab('audit', 'report', '--out', 'all.html')
+  for (const file of ['key.html', 'key.csv', 'all.html', 'all-uses.csv']) {
+    t.regex(await readFile(product.file(file), 'utf8'), /444455556666:root/, file)
+  }
 
-    await product.stop()
-    t.deepEqual(await historyOf(product, KeyId ?? ''), whole)
-    await rm(join(product.data, 'cloudtrail-events'), { recursive: true })
-    const damaged = await product.hsmlab('audit', 'key', 'old')
-    t.is(damaged.status, 4)
-    t.regex(damaged.text, /INCOMPLETE: .*cloudtrail-events[^]* kms\/\d+ +000000000000:root +KMS +granted/)
-  },
-)
+  await product.stop()
+  t.deepEqual(await historyOf(product, KeyId ?? ''), whole)
+  await rm(join(product.data, 'cloudtrail-events'), { recursive: true })
+  const damaged = await product.hsmlab('audit', 'key', 'old')
+  t.is(damaged.status, 4)
+  t.regex(damaged.text, /INCOMPLETE: .*cloudtrail-events[^]* kms\/\d+ +000000000000:root +KMS +granted/)
+})

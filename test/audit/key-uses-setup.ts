@@ -24,7 +24,7 @@ export const sumsOf = (uses: ReadonlyArray<KeyUse>): Readonly<Record<string, num
   return sums
 }
 
-/** Makes a key pair, and resolves to what signs with it. pkcs11-tool passes a long message in parts. */
+/** Generates a key pair, and returns a function that signs with it. pkcs11-tool passes a long message in parts. */
 export const signer = async (
   home: Home,
   programs: Programs,
@@ -49,7 +49,7 @@ export const signer = async (
 export const ownModule = (t: ExecutionContext, product: Product): Programs | undefined =>
   systemPrograms(t, product, 'libhsmlab_pkcs11.so')
 
-/** The records on the disk. Asking for the lengths of the logs writes no counts. */
+/** The number of records on disk. Querying the log lengths does not flush pending counts. */
 const lengthIn = async ({ data }: Home): Promise<number> => {
   const control = await connectControl(data)
   if (E.isLeft(control)) throw new Error(control.left.message)
@@ -73,7 +73,7 @@ export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray
     (length) => length === 2,
   )
   await product.kill()
-  // A client proxy in a process of its own holds the log until it has noticed the end.
+  // A client proxy in a separate process keeps the log locked until it detects the exit.
   t.is(
     await until(
       () => signatures(product).catch(() => undefined),

@@ -26,7 +26,7 @@ const usesDuring = async (home: Home, work: () => Promise<unknown>): Promise<Rea
 }
 
 test.serial(
-  'each operation of pkcs11-tool is one use, in one part or many, and a refusal has its reason',
+  'each single-part or multi-part operation of pkcs11-tool is one use, and a refusal has its reason',
   async (t) => {
     const product = await shared()
     const programs = ownModule(t, product)
@@ -74,7 +74,7 @@ test.serial(
   },
 )
 
-test.serial("programs are counted over the network, and through p11-kit's library without their name", async (t) => {
+test.serial("uses are counted over the network, and without a program name through p11-kit's library", async (t) => {
   const product = await shared()
   const [remote, local] = [await remotePrograms(t, product, address), systemPrograms(t, product)]
   if (remote === undefined || local === undefined) return
@@ -83,7 +83,7 @@ test.serial("programs are counted over the network, and through p11-kit's librar
   t.deepEqual(sumsOf(uses), { 'user1 pkcs11-tool sign': 1, 'user1 pkcs11 sign': 1 })
 })
 
-test.serial('cloudhsm-cli is counted under the wrapping key, and KMS is left to CloudTrail', async (t) => {
+test.serial('wraps by cloudhsm-cli are counted for the wrapping key, and uses by KMS are not counted', async (t) => {
   const product = await shared()
   const reference = await makeKey(t, product, 'wrapper')
   await makeKey(t, product, 'payload')
@@ -169,42 +169,45 @@ test.serial("a test's own client is counted, and all session keys count as one",
   t.deepEqual([sumsOf(uses), new Set(uses.map(({ handle }) => handle))], [{ 'user1 tests sign': 3 }, new Set([0])])
 })
 
-test.serial('counts outlive kill -9, a full disk and a stop, and signing goes on', (t) => outlivesFaults(t))
+test.serial('counts survive kill -9, a full disk and a stop, and signing continues', (t) => outlivesFaults(t))
 
-test.serial('a saved state has the latest uses; damage stops nothing, and is told for good', async (t) => {
-  const product = await shared()
-  const programs = ownModule(t, product)
-  if (programs === undefined) return
-  await (
-    await signer(product, programs, '05')
-  )()
-  await product.hsmlab('save', 'state.tgz')
-  const home = await makeHome(t)
-  const restored = await up(t, home, '--from', product.file('state.tgz'))
-  t.deepEqual(await usesIn(home), await usesIn(product))
-  const there = ownModule(t, { ...home, ...restored })
-  if (there === undefined) return
-  await (
-    await signer(home, there, '06')
-  )()
-  const before = await usesIn(home)
-  t.regex((await home.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
-  t.like(await home.hsmlab('replay', '--verify'), { status: 0 })
-  await restored.stop()
+test.serial(
+  'a saved state has the latest uses, and a damaged use log is reported permanently without stopping the instance',
+  async (t) => {
+    const product = await shared()
+    const programs = ownModule(t, product)
+    if (programs === undefined) return
+    await (
+      await signer(product, programs, '05')
+    )()
+    await product.hsmlab('save', 'state.tgz')
+    const home = await makeHome(t)
+    const restored = await up(t, home, '--from', product.file('state.tgz'))
+    t.deepEqual(await usesIn(home), await usesIn(product))
+    const there = ownModule(t, { ...home, ...restored })
+    if (there === undefined) return
+    await (
+      await signer(home, there, '06')
+    )()
+    const before = await usesIn(home)
+    t.regex((await home.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
+    t.like(await home.hsmlab('replay', '--verify'), { status: 0 })
+    await restored.stop()
 
-  await alterRecord(join(home.data, 'key-uses'))
-  await t.throwsAsync(usesIn(home), { message: /hsmlab repair key-uses/ })
-  t.regex((await home.hsmlab('repair', '--yes')).text, /^Repaired key-uses\./)
-  const after = await usesIn(home)
-  t.is(after.length, before.length + 1)
-  t.true(before.every((use, index) => after[index]?.operation === 'lost' || after[index]?.handle === use.handle))
+    await alterRecord(join(home.data, 'key-uses'))
+    await t.throwsAsync(usesIn(home), { message: /hsmlab repair key-uses/ })
+    t.regex((await home.hsmlab('repair', '--yes')).text, /^Repaired key-uses\./)
+    const after = await usesIn(home)
+    t.is(after.length, before.length + 1)
+    t.true(before.every((use, index) => after[index]?.operation === 'lost' || after[index]?.handle === use.handle))
 
-  await rm(join(home.data, 'key-uses'), { recursive: true })
-  const damaged = await up(t, home)
-  t.regex((await home.hsmlab('status')).text, /Uses of keys before \S+ may be missing/)
-  const verified = await home.hsmlab('audit', 'verify')
-  t.regex(verified.text, /^key-uses {2}NOT INTACT\n.*\n.*references from key-uses\/0 on name other records/m)
-  t.is(verified.status, 4)
-  await damaged.stop()
-  t.true((await home.asked<{ removed: string[] }>('reset', '--yes')).removed.includes('key-uses'))
-})
+    await rm(join(home.data, 'key-uses'), { recursive: true })
+    const damaged = await up(t, home)
+    t.regex((await home.hsmlab('status')).text, /Uses of keys before \S+ may be missing/)
+    const verified = await home.hsmlab('audit', 'verify')
+    t.regex(verified.text, /^key-uses {2}NOT INTACT\n.*\n.*references from key-uses\/0 on name other records/m)
+    t.is(verified.status, 4)
+    await damaged.stop()
+    t.true((await home.asked<{ removed: string[] }>('reset', '--yes')).removed.includes('key-uses'))
+  },
+)

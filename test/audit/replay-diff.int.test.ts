@@ -63,7 +63,7 @@ test.serial('users, keys, attributes and shares are compared, once for the clust
     { name: 'label', from: 'kept', to: 'renamed' },
     { name: 'shared-users', from: [], to: ['user2'] },
   ])
-  // The HSM that is away still has the key.
+  // The offline HSM still has the key.
   const second = (await changesOf(product, middle, 'now')).filter(({ kind }) => kind !== 'hsm')
   t.deepEqual(titlesOf(second), ['changed user user2', 'removed key gone'])
   t.deepEqual(second[0]?.fields, [{ name: 'password' }])
@@ -123,25 +123,28 @@ test.serial('keys of KMS, aliases, grants and the statements of policies are com
   t.regex(text, /\+ statement "Read": \{"Effect":"Allow"/)
 })
 
-test.serial('an HSM that leaves takes no user and no key with it, also for a stopped product', async (t) => {
-  const product = await shared()
-  const client = new CloudHSMV2Client(settingsOf(product))
-  t.teardown(() => client.destroy())
-  const HsmId = (await hsmsOf(product))[0]?.hsmId ?? ''
-  const from = now()
-  await client.send(new DeleteHsmCommand({ ClusterId: product.ready.clusters[0]?.clusterId, HsmId }))
-  await until(
-    () => hsmsOf(product),
-    ({ length }) => length === 2,
-  )
-  const to = now()
-  await product.stop()
-  t.deepEqual(titlesOf(await changesOf(product, from, to)), [`removed hsm ${HsmId}`])
-  t.true((await changesOf(product, '0', '0s')).every(({ change }) => change === 'added'))
-  t.regex((await product.hsmlab('replay', '--diff', to, to)).text, /^Nothing is different\.$/m)
-})
+test.serial(
+  'removing an HSM is not reported as removing users or keys, also when the instance is stopped',
+  async (t) => {
+    const product = await shared()
+    const client = new CloudHSMV2Client(settingsOf(product))
+    t.teardown(() => client.destroy())
+    const HsmId = (await hsmsOf(product))[0]?.hsmId ?? ''
+    const from = now()
+    await client.send(new DeleteHsmCommand({ ClusterId: product.ready.clusters[0]?.clusterId, HsmId }))
+    await until(
+      () => hsmsOf(product),
+      ({ length }) => length === 2,
+    )
+    const to = now()
+    await product.stop()
+    t.deepEqual(titlesOf(await changesOf(product, from, to)), [`removed hsm ${HsmId}`])
+    t.true((await changesOf(product, '0', '0s')).every(({ change }) => change === 'added'))
+    t.regex((await product.hsmlab('replay', '--diff', to, to)).text, /^Nothing is different\.$/m)
+  },
+)
 
-test.serial('places that cannot be compared are refused with the cause', async (t) => {
+test.serial('points in history that cannot be compared are refused with a reason', async (t) => {
   const { hsmlab } = await shared()
   for (const [places, cause] of [
     [['now', '2h'], /FROM \(\S+\) is later than TO/],

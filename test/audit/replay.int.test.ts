@@ -48,7 +48,7 @@ test.serial('replay shows the state at a time or a position, and the history of 
   await hsmlab('chaos', 'kill-hsm', lost?.hsmId ?? '')
   const deleted = await cloudhsmCli(USER1, 'key', 'delete', '--filter', `key-reference=${reference}`)
   t.is(deleted.status, 0, deleted.text)
-  // What happened to an HSM that is off is told from its disk.
+  // The log of a powered-off HSM is read from its disk.
   const meanwhile = await asked<Verified>('replay', '--verify')
   t.true(meanwhile.same && meanwhile.compared)
   t.deepEqual(
@@ -69,7 +69,7 @@ test.serial('replay shows the state at a time or a position, and the history of 
     today.hsms.map(({ deletedKeys }) => deletedKeys),
     [1, 1, 1],
   )
-  // A right password counts from zero again, on the HSMs that heard it.
+  // A correct password resets the failure count on the HSMs that received it.
   for (const { hsmId, users } of today.hsms) {
     const failures = users.find(({ username }) => username === 'user1')?.failures
     t.is(failures, hsmId === lost?.hsmId ? 1 : 0)
@@ -116,7 +116,7 @@ test.serial(
       running.logs.map(({ state }) => state),
       LOGS.map(() => 'same'),
     )
-    // While others write, too.
+    // Verification also works during concurrent writes.
     const [, verified] = await Promise.all([
       Promise.all(['a', 'b', 'c'].map((label) => makeKey(t, product, label))),
       asked<Verified>('replay', '--verify'),

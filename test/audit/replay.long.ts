@@ -14,7 +14,7 @@ type AuditVerdicts = Readonly<{
   >
 }>
 
-/** A stopped product with some history, and one of its HSMs. */
+/** A stopped instance with some history, and one of its HSMs. */
 const audited = async (
   t: ExecutionContext,
 ): Promise<Home & Readonly<{ hsmId: HsmId; copy: (name: string) => Promise<Home> }>> => {
@@ -54,7 +54,7 @@ test.serial('audit verify detects changes made with the keys of the audit sink',
   t.is((await untouched.hsmlab('audit', 'verify')).status, 0)
 })
 
-test.serial('audit tail prints new records until the product stops', async (t) => {
+test.serial('audit tail prints new records until the instance stops', async (t) => {
   const product = await startProduct(t)
   const tail: Arguments = ['audit', 'tail', '-n', '0', '--json']
   const following = product.hsmlab(...tail)

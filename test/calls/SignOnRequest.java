@@ -6,7 +6,7 @@ import java.security.PrivateKey;
 import java.security.Security;
 import java.security.Signature;
 
-/** Signs once for each line of its input, and prints how it went. The line `find` looks the key up first. */
+/** Signs once for each input line, and prints the result. The line `find` looks the key up first. */
 public class SignOnRequest {
   public static void main(String[] arguments) throws Exception {
     Security.addProvider(new CloudHsmProvider());

@@ -7,7 +7,7 @@ import { PIN, type Product } from '../support/product.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { addresses, operatorOf } from './operator.ts'
 
-// The SDK would warn of Node 20 in every test.
+// Otherwise the SDK prints a warning about Node 20 in every test.
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
 const product = shareProduct(test, '--empty')
@@ -21,7 +21,7 @@ const settings = ({ ready: { endpoint } }: Product, maxAttempts: number) => ({
 
 const CREATE_FAILS = { fault: 'aws', action: 'kms:CreateKey', error: 'KMSInternalException', nth: 1 } as const
 
-test.serial("the SDK's retry makes a second key when only the answer was lost", async (t) => {
+test.serial("the SDK's retry creates a second key when only the response was lost", async (t) => {
   const home = await product()
   const { only, record } = await operatorOf(t, home)
   const kms = new KMSClient(settings(home, 3))
@@ -37,7 +37,7 @@ test.serial("the SDK's retry makes a second key when only the answer was lost", 
   }
 })
 
-test.serial('a recording says why a call was refused', async (t) => {
+test.serial('a recording includes the reason why a call was refused', async (t) => {
   const home = await product()
   const { record } = await operatorOf(t, home)
   const tooMany = new GenerateRandomCommand({ NumberOfBytes: 5000 })
@@ -46,7 +46,7 @@ test.serial('a recording says why a call was refused', async (t) => {
   t.regex(call?.reason ?? '', /1024/)
 })
 
-test.serial("S3's calls of KMS are not counted, and only faults without a count strike them", async (t) => {
+test.serial("S3's calls to KMS are not counted, and are affected only by faults without a count", async (t) => {
   const home = await product()
   const { only, record } = await operatorOf(t, home)
   const s3 = new S3Client({ ...settings(home, 1), forcePathStyle: true })
@@ -64,7 +64,7 @@ test.serial("S3's calls of KMS are not counted, and only faults without a count 
   t.is(await get(), Body.length)
 })
 
-test.serial('over NATS, one recording has the calls of both APIs in order, and faults strike them', async (t) => {
+test.serial('over NATS, one recording has the calls of both APIs in order, and faults apply to both', async (t) => {
   const home = await startOverNats(t)
   const programs = home && systemPrograms(t, home)
   if (home === undefined || programs === undefined) return

@@ -5,13 +5,13 @@ import { type Fault, type LocalError, type ProgramCall, wholeRecording } from '@
 import type { Home } from '../support/product.ts'
 
 export type Operator = Readonly<{
-  /** Ends all faults, and sets these. */
+  /** Replaces all active faults with these. */
   only: (...faults: ReadonlyArray<Fault>) => Promise<void>
   /** The calls that programs make during `work`. */
   record: (work: () => Promise<unknown>) => Promise<ReadonlyArray<ProgramCall>>
 }>
 
-/** The operator's socket for one test. Its faults end with the test. */
+/** A connection to the operator for one test. Injected faults are healed when the test ends. */
 export const operatorOf = async (t: ExecutionContext, { data }: Home): Promise<Operator> => {
   const given = <A>(answer: E.Either<LocalError, A>): A =>
     E.isLeft(answer) ? t.fail(answer.left.message) : answer.right
@@ -34,6 +34,6 @@ export const operatorOf = async (t: ExecutionContext, { data }: Home): Promise<O
   }
 }
 
-/** `C_Sign 2 OK` for each call. */
+/** Formats each call like `C_Sign 2 OK`. */
 export const addresses = (calls: ReadonlyArray<ProgramCall>): ReadonlyArray<string> =>
   calls.map(({ name, nth, result = '' }) => `${name} ${nth} ${result}`)

@@ -21,7 +21,7 @@ const address = ownAddress()
 const started = shareProduct(test, '--listen', address)
 
 let prepared: Promise<Product> | undefined
-/** The product with the key pair `ec`, and a digest to sign. */
+/** An instance with the key pair `ec` and a digest to sign. */
 const product = (t: ExecutionContext): Promise<Product> =>
   (prepared ??= started().then(async (home) => {
     await makeReference(t, home, 'ec', 'ec')
@@ -39,7 +39,7 @@ const WAYS: Readonly<Record<string, (t: ExecutionContext, home: Product) => Prom
 }
 
 for (const [index, [way, programsOf]] of Object.entries(WAYS).entries()) {
-  test.serial(`through ${way}, pkcs11-tool meets each fault at the call that its recording names`, async (t) => {
+  test.serial(`through ${way}, each fault hits the pkcs11-tool call that the recording identifies`, async (t) => {
     const home = await product(t)
     const programs = await programsOf(t, home)
     if (programs === undefined) return
@@ -93,7 +93,7 @@ for _ in range(4):
     else:
         print(len(digest.update(b"a").final()))`
 
-test.serial('a repeated Init call, which the module would answer itself, returns its own fault', async (t) => {
+test.serial('a fault also applies to a repeated Init call that the module normally handles locally', async (t) => {
   if (!hasTools(t, 'pytest with PyKCS11', 'libhsmlab_pkcs11.so')) return
   const home = await product(t)
   const { only } = await operatorOf(t, home)
@@ -102,7 +102,7 @@ test.serial('a repeated Init call, which the module would answer itself, returns
   t.is(stdout.toString(), '32\n32\nrefused\n32\n')
 })
 
-/** What comes of some signatures in a row under one fault. */
+/** The results of several consecutive signatures under one fault. */
 const outcomes = async (sign: () => Promise<string>, count: number): Promise<string> => {
   const all: string[] = []
   for (let i = 0; i < count; i += 1) all.push(await sign())
@@ -112,7 +112,7 @@ const outcomes = async (sign: () => Promise<string>, count: number): Promise<str
 const LIBRARIES = { engine: 'libcloudhsm_openssl_engine.so', provider: 'libcloudhsm_openssl_provider.so' } as const
 
 for (const [kind, name] of Object.entries(LIBRARIES)) {
-  test.serial(`a TLS server with the OpenSSL ${kind} loses the struck handshakes, and no others`, async (t) => {
+  test.serial(`a TLS server with the OpenSSL ${kind} fails only the handshakes that a fault hits`, async (t) => {
     const library = requireTool(t, name)
     if (library === undefined || !hasTools(t, 'openssl')) return
     const home = await product(t)
@@ -176,7 +176,7 @@ test.serial('a Java program gets an exception for each fault, and signs again af
   t.is(await ask('find'), 'signed')
 })
 
-test.serial('the timeline of a scenario names these faults', async (t) => {
+test.serial('the timeline of a scenario lists PKCS#11 call faults', async (t) => {
   const home = await product(t)
   const { record } = await operatorOf(t, home)
   const scenario = `name: struck
@@ -194,7 +194,7 @@ assertions: [successRate: { atLeast: 100% }]
   t.is(calls.filter(({ struck }) => struck === true).length, 3)
 })
 
-test.serial('the command sets a fault, counts anew when it is repeated, and names a mistyped word', async (t) => {
+test.serial('the command sets a fault, resets its count when repeated, and reports a mistyped argument', async (t) => {
   const home = await product(t)
   const programs = systemPrograms(t, home)
   if (programs === undefined) return

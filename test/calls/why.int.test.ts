@@ -13,101 +13,95 @@ import { until } from '../support/until.ts'
 const refusals = async ({ asked }: Home): Promise<ReadonlyArray<Refusal>> =>
   (await asked<Readonly<{ refusals: ReadonlyArray<Refusal> }>>('why', '--last', '400')).refusals
 
-test.serial(
-  "what pkcs11-tool meets of CloudHSM's rules has cause and cure, in its log and in hsmlab why",
-  async (t) => {
-    const product = await startProduct(t)
-    const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
-    if (programs === undefined) return
-    t.is((await product.hsmlab('why')).text, 'Nothing was refused since hsmlab started.\n')
-    const { tool, asUser, openssl } = programs
-    await product.configure('configure-pkcs11', '--log-file', product.file('log'))
-    await asUser('--keypairgen', '--key-type', 'rsa:2048', '--id', '01', '--usage-decrypt')
-    await asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--id', '02', '--label', 'agree', '--usage-derive')
-    await asUser('--keygen', '--key-type', 'AES:32', '--id', '03', '--usage-wrap', '--sensitive', '--extractable')
-    await openssl(
-      ...'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key -subj /CN=x -outform DER -out crt'.split(
-        ' ',
-      ),
-    )
-    await openssl(...'pkey -in key -pubout -outform DER -out pub'.split(' '))
-    await writeFile(product.file('in'), Buffer.alloc(32))
-    const cases = [
-      [
-        '--write-object crt --type cert --id 04',
-        /C_CreateObject: CKR_TEMPLATE_INCONSISTENT: .* storage is off.* --enable-certificate-storage/,
-      ],
-      [
-        '--decrypt -m RSA-PKCS --id 01 -i in',
-        /C_DecryptInit: CKR_MECHANISM_INVALID: .* FIPS mode.* CKM_RSA_PKCS_OAEP.* --mode NON_FIPS/,
-      ],
-      [
-        '--derive -m ECDH1-DERIVE --id 02 -i pub',
-        /C_DeriveKey: CKR_MECHANISM_PARAM_INVALID: .* without a KDF.* --enable-ecdh-without-kdf/,
-      ],
-      ['--keygen --key-type DES3:24', /C_GenerateKey: CKR_FUNCTION_FAILED: .* FIPS mode.* CKM_DES3_KEY_GEN/],
-      [
-        '--wrap -m AES-KEY-WRAP --id 03 --application-id 03',
-        /C_WrapKey: CKR_MECHANISM_INVALID: .* --aes-key-wrap-mapping/,
-      ],
-      [
-        '--sign -m ECDSA --id 02 -i in',
-        /C_SignInit: CKR_KEY_FUNCTION_NOT_PERMITTED: The key "agree" has CKA_SIGN false.* --name sign/,
-      ],
-      ['--set-id 05 --id 02 --type privkey', /C_SetAttributeValue: CKR_FUNCTION_NOT_SUPPORTED: .* key set-attribute/],
-      ['--read-object --type secrkey --id 03', /C_GetAttributeValue: CKR_ATTRIBUTE_SENSITIVE: .* CKA_SENSITIVE false/],
-    ] as const
-    for (const [args] of cases) await tool('--login', '--pin', PIN, ...args.split(' '), '-o', 'out')
-    const log = await readFile(product.file('log'), 'utf8')
-    const why = (await refusals(product))
-      .map(({ call, code, cause, cure }) => `${call}: ${code}: ${cause} ${cure}`)
-      .join('\n')
-    for (const [, reason] of cases) for (const text of [log, why]) t.regex(text, reason)
-  },
-)
+test.serial("pkcs11-tool's refusals appear with cause and fix in its log and in hsmlab why", async (t) => {
+  const product = await startProduct(t)
+  const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
+  if (programs === undefined) return
+  t.is((await product.hsmlab('why')).text, 'Nothing was refused since hsmlab started.\n')
+  const { tool, asUser, openssl } = programs
+  await product.configure('configure-pkcs11', '--log-file', product.file('log'))
+  await asUser('--keypairgen', '--key-type', 'rsa:2048', '--id', '01', '--usage-decrypt')
+  await asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--id', '02', '--label', 'agree', '--usage-derive')
+  await asUser('--keygen', '--key-type', 'AES:32', '--id', '03', '--usage-wrap', '--sensitive', '--extractable')
+  await openssl(
+    ...'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key -subj /CN=x -outform DER -out crt'.split(
+      ' ',
+    ),
+  )
+  await openssl(...'pkey -in key -pubout -outform DER -out pub'.split(' '))
+  await writeFile(product.file('in'), Buffer.alloc(32))
+  const cases = [
+    [
+      '--write-object crt --type cert --id 04',
+      /C_CreateObject: CKR_TEMPLATE_INCONSISTENT: .* storage is off.* --enable-certificate-storage/,
+    ],
+    [
+      '--decrypt -m RSA-PKCS --id 01 -i in',
+      /C_DecryptInit: CKR_MECHANISM_INVALID: .* FIPS mode.* CKM_RSA_PKCS_OAEP.* --mode NON_FIPS/,
+    ],
+    [
+      '--derive -m ECDH1-DERIVE --id 02 -i pub',
+      /C_DeriveKey: CKR_MECHANISM_PARAM_INVALID: .* without a KDF.* --enable-ecdh-without-kdf/,
+    ],
+    ['--keygen --key-type DES3:24', /C_GenerateKey: CKR_FUNCTION_FAILED: .* FIPS mode.* CKM_DES3_KEY_GEN/],
+    [
+      '--wrap -m AES-KEY-WRAP --id 03 --application-id 03',
+      /C_WrapKey: CKR_MECHANISM_INVALID: .* --aes-key-wrap-mapping/,
+    ],
+    [
+      '--sign -m ECDSA --id 02 -i in',
+      /C_SignInit: CKR_KEY_FUNCTION_NOT_PERMITTED: The key "agree" has CKA_SIGN false.* --name sign/,
+    ],
+    ['--set-id 05 --id 02 --type privkey', /C_SetAttributeValue: CKR_FUNCTION_NOT_SUPPORTED: .* key set-attribute/],
+    ['--read-object --type secrkey --id 03', /C_GetAttributeValue: CKR_ATTRIBUTE_SENSITIVE: .* CKA_SENSITIVE false/],
+  ] as const
+  for (const [args] of cases) await tool('--login', '--pin', PIN, ...args.split(' '), '-o', 'out')
+  const log = await readFile(product.file('log'), 'utf8')
+  const why = (await refusals(product))
+    .map(({ call, code, cause, cure }) => `${call}: ${code}: ${cause} ${cure}`)
+    .join('\n')
+  for (const [, reason] of cases) for (const text of [log, why]) t.regex(text, reason)
+})
 
-test.serial(
-  'cloudhsm-cli keeps the text of AWS, prints the cure beside it, and --follow shows each refusal once',
-  async (t) => {
-    const product = await startProduct(t)
-    const failToLogIn = () => product.cloudhsmCli({ ...USER1, pin: 'user1:not-the-password' }, 'key', 'list')
-    const ran = await failToLogIn()
-    t.is(dataOf(ran), 'RET_USER_LOGIN_FAILURE')
-    t.regex(ran.stderr, /^hint: Check the password/)
+test.serial("cloudhsm-cli prints AWS's error text with a hint, and --follow shows each refusal once", async (t) => {
+  const product = await startProduct(t)
+  const failToLogIn = () => product.cloudhsmCli({ ...USER1, pin: 'user1:not-the-password' }, 'key', 'list')
+  const ran = await failToLogIn()
+  t.is(dataOf(ran), 'RET_USER_LOGIN_FAILURE')
+  t.regex(ran.stderr, /^hint: Check the password/)
 
-    const following = launch(NODE, [bin('hsmlab'), 'why', '--follow', '--json', '--data', product.data])
-    t.teardown(() => killGroup(following))
-    let printed = ''
-    following.stdout.on('data', (chunk: Buffer) => (printed += chunk.toString()))
-    const lines = (count: number) =>
-      until(
-        async () => printed.split('\n').slice(0, -1),
-        ({ length }) => length >= count,
-      )
-    await lines(1)
-    await failToLogIn()
-    await lines(2)
-    const { kms } = clientsOf(product.ready.endpoint, { accessKeyId: 'test', secretAccessKey: 'test' })
-    await t.throwsAsync(kms.describeKey({ KeyId: 'alias/nothing' }))
-    t.like(
-      (await lines(3)).map((line) => JSON.parse(line) as Refusal),
-      [
-        { client: 'cloudhsm-cli', call: 'login', code: 'CKR_PIN_INCORRECT', count: 1 },
-        { call: 'login', count: 2 },
-        { client: 'AWS', call: 'kms:DescribeKey', code: 'NotFoundException' },
-      ],
+  const following = launch(NODE, [bin('hsmlab'), 'why', '--follow', '--json', '--data', product.data])
+  t.teardown(() => killGroup(following))
+  let printed = ''
+  following.stdout.on('data', (chunk: Buffer) => (printed += chunk.toString()))
+  const lines = (count: number) =>
+    until(
+      async () => printed.split('\n').slice(0, -1),
+      ({ length }) => length >= count,
     )
-    t.false(printed.includes('not-the-password'))
+  await lines(1)
+  await failToLogIn()
+  await lines(2)
+  const { kms } = clientsOf(product.ready.endpoint, { accessKeyId: 'test', secretAccessKey: 'test' })
+  await t.throwsAsync(kms.describeKey({ KeyId: 'alias/nothing' }))
+  t.like(
+    (await lines(3)).map((line) => JSON.parse(line) as Refusal),
+    [
+      { client: 'cloudhsm-cli', call: 'login', code: 'CKR_PIN_INCORRECT', count: 1 },
+      { call: 'login', count: 2 },
+      { client: 'AWS', call: 'kms:DescribeKey', code: 'NotFoundException' },
+    ],
+  )
+  t.false(printed.includes('not-the-password'))
 
-    t.regex(
-      (await product.hsmlab('why')).text,
-      /login {2}CKR_PIN_INCORRECT {2}\(cloudhsm-cli, 2 times\)\n {2}Cause: .*\n {2}Cure: /,
-    )
-  },
-)
+  t.regex(
+    (await product.hsmlab('why')).text,
+    /login {2}CKR_PIN_INCORRECT {2}\(cloudhsm-cli, 2 times\)\n {2}Cause: .*\n {2}Cure: /,
+  )
+})
 
 test.serial(
-  'over NATS, hsmlab why joins the refusals of all services, and names a service that does not answer',
+  'over NATS, hsmlab why merges the refusals of all services, and reports an unreachable service',
   async (t) => {
     const product = await startOverNats(t)
     if (product === undefined) return
@@ -121,7 +115,7 @@ test.serial(
 )
 
 test.serial(
-  'for AccessDenied, hsmlab why names the policy and the statement, or what no statement allows',
+  'for AccessDenied, hsmlab why names the denying policy and statement, or the missing permission',
   async (t) => {
     const home = await makeHome(t)
     const keyOf = (name: string) => ({
@@ -180,7 +174,7 @@ test.serial(
 )
 
 test.serial(
-  'a command that fails because the disks of the HSMs are full says so, and works when there is room',
+  'a command reports full HSM disks as the cause of its failure, and succeeds once there is space',
   async (t) => {
     const product = await startProduct(t)
     for (const zone of ['a', 'b', 'c']) await product.hsmlab('chaos', 'disk-full', `us-east-1${zone}`)

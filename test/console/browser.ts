@@ -6,7 +6,7 @@ import type { Owner } from '../support/product.ts'
 import { sharedOwner } from '../support/shared-product.ts'
 import { requireTool } from '../support/tools.ts'
 
-/** A browser asks its maker for many things at its start; a test's network has nobody who answers. */
+/** Disables the browser's startup requests to its vendor, which the test network cannot reach. */
 const QUIET = [
   '--disable-quic',
   '--no-first-run',
@@ -21,12 +21,12 @@ export const openBrowser = async (t: Owner, path: string, ...flags: ReadonlyArra
   return browser
 }
 
-/** Closes all pages: each looks at its cluster for as long as it is open. */
+/** Closes all pages, because an open page keeps polling its cluster. */
 const closePages = async (browser: Browser | undefined): Promise<void> => {
   await Promise.all((browser?.contexts() ?? []).map((context) => context.close()))
 }
 
-/** One browser for the tests of a file. The result gives it, or undefined where Chromium is missing. */
+/** Shares one browser among the tests of a file. The returned function gives the browser, or `undefined` if Chromium is missing. */
 export const shareBrowser = (test: Pick<TestFn, 'after' | 'afterEach'>) => {
   const owner = sharedOwner(test)
   let opened: Promise<Browser> | undefined
@@ -39,7 +39,7 @@ export const shareBrowser = (test: Pick<TestFn, 'after' | 'afterEach'>) => {
 
 export type Sizes = Readonly<{ width?: number; height?: number; scheme?: 'light' | 'dark' }>
 
-/** A page, and what went wrong in it so far. */
+/** Opens a page and collects its errors. */
 export const openPage = async (
   browser: Browser,
   url: string,
@@ -56,7 +56,7 @@ export const openPage = async (
   return { page, errors }
 }
 
-/** Notes each frame in which a text appears. The result reads their times, in milliseconds of Unix time. */
+/** Records each frame in which a text appears. The returned function reads the times, in milliseconds of Unix time. */
 export const timesOfText = async (page: Page, text: string): Promise<() => Promise<ReadonlyArray<number>>> => {
   await page.evaluate(`{
     globalThis.timesOfText = []
@@ -72,15 +72,15 @@ export const timesOfText = async (page: Page, text: string): Promise<() => Promi
   return () => page.evaluate('new Promise((resolve) => requestAnimationFrame(() => resolve(timesOfText)))')
 }
 
-/** The page, or its view, can be scrolled sideways. */
+/** Whether the page or its view scrolls horizontally. */
 export const isTooWide = (page: Page): Promise<boolean> =>
   page.evaluate("[...document.querySelectorAll('html, main, footer')].some((box) => box.scrollWidth > box.clientWidth)")
 
 type AxeWindow = typeof globalThis & Readonly<{ axe: typeof axe }>
 
-/** What keeps people with a screen reader, a keyboard or weak eyes from the page ("axe-core", rules of WCAG 2.2 AA). */
+/** The accessibility violations that axe-core finds with the rules of WCAG 2.2 AA. */
 export const barriers = async (page: Page): Promise<ReadonlyArray<string>> => {
-  // The page's policy lets no script in but its own; the debugger may.
+  // The page's Content Security Policy blocks other scripts, but does not apply to the debugger.
   await page.evaluate(axe.source)
   return page.evaluate(async () => {
     const found = await (globalThis as AxeWindow).axe.run()

@@ -8,7 +8,7 @@ import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser
 const browserFor = shareBrowser(test)
 
 test.serial(
-  'a lost zone shows in the charts, also after a reload, and a wrong alarm says what was meant',
+  'a lost zone appears in the charts, also after a reload, and a misconfigured alarm shows a hint',
   async (t) => {
     const browser = await browserFor(t)
     if (browser === undefined) return
@@ -55,7 +55,7 @@ test.serial(
 const PERIOD_SECONDS = 5
 const PERIODS = 200
 
-/** The first line of the chart of keys, as the page asks for it. */
+/** Fetches the first series of the key chart, as the page does. */
 const keysFrom = async ({ ready }: Running, from: number): Promise<ReadonlyArray<number | null>> => {
   const { origin, hash } = new URL(ready.console)
   const queries = [{ name: 'keys', statistic: 'Maximum' }]
@@ -69,18 +69,15 @@ const keysFrom = async ({ ready }: Running, from: number): Promise<ReadonlyArray
   return result.results[0]?.lines[0]?.values ?? []
 }
 
-test.serial(
-  'the history of the charts outlasts a restart, and a fault with an end does not delay the stop',
-  async (t) => {
-    const product = await startProduct(t)
-    const from = Math.floor(Date.now() / 1000 / PERIOD_SECONDS) * PERIOD_SECONDS
-    const before = await until(
-      () => keysFrom(product, from),
-      (values) => values.includes(0),
-    )
-    await product.hsmlab('chaos', 'kill-az', 'us-east-1c', '--for', '1h')
-    t.is((await product.hsmlab('down')).status, 0)
-    const after = await keysFrom(await up(t, product), from)
-    t.is(after[before.indexOf(0)], 0)
-  },
-)
+test.serial('chart history survives a restart, and a timed fault does not delay shutdown', async (t) => {
+  const product = await startProduct(t)
+  const from = Math.floor(Date.now() / 1000 / PERIOD_SECONDS) * PERIOD_SECONDS
+  const before = await until(
+    () => keysFrom(product, from),
+    (values) => values.includes(0),
+  )
+  await product.hsmlab('chaos', 'kill-az', 'us-east-1c', '--for', '1h')
+  t.is((await product.hsmlab('down')).status, 0)
+  const after = await keysFrom(await up(t, product), from)
+  t.is(after[before.indexOf(0)], 0)
+})

@@ -25,7 +25,7 @@ test.before(async () => {
 
 type Place = Pick<Product, 'folder' | 'data'>
 
-/** A shell as docs/console.md prepares it. It ends at the first command that fails. */
+/** A shell that is set up as in docs/console.md. It exits at the first command that fails. */
 const shellWith = (t: ExecutionContext, command: string, { folder, data }: Place) => {
   const aws = command.includes('aws ') ? `PATH='${dirname(toolOf(t, 'aws'))}':"$PATH"` : ''
   const env = { ...(data === product.data ? product.env : process.env), HSMLAB_DATA: data }
@@ -40,14 +40,14 @@ const shellWith = (t: ExecutionContext, command: string, { folder, data }: Place
   return { shell, seen, ended }
 }
 
-/** The command ends with `status`, and has printed `shown`. */
+/** Checks that the command exits with `status` and prints `expected`. */
 const ends = async (t: ExecutionContext, command: string, shown: RegExp, status = 0): Promise<void> => {
   const { seen, ended } = shellWith(t, command, product)
   t.deepEqual(await ended, [status, null], `${command}\n${seen.output}`)
   t.regex(seen.output, shown, command)
 }
 
-/** For a command that goes on: it prints `shown`, and then gets Ctrl-C. */
+/** Checks that a long-running command prints `expected`, and then sends it Ctrl-C. */
 const begins = async (t: ExecutionContext, command: string, shown: RegExp, place: Place = product): Promise<void> => {
   const { shell, seen, ended } = shellWith(t, `exec ${command}`, place)
   await until(
@@ -64,7 +64,7 @@ const createKmsKey = async (): Promise<string> =>
 
 const nowMicros = (): number => Date.now() * 1000
 
-/** How each command is tried, in this order. The compiler asks for a row for each new one. */
+/** The test of each command, in execution order. The type requires a row for every command. */
 const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Promise<void>>> = {
   UP: async (t) => {
     const home = await makeHome(t)
@@ -111,7 +111,7 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
     await begins(t, exercise === undefined ? '' : commands.learn(exercise), /○/)
   },
   prepareExercise: async (t) => {
-    // For the others it is the command of `learn`.
+    // For the other exercises, the command is the same as for `learn`.
     const shared = EXERCISES.filter(({ own }) => own === undefined)
     for (const command of new Set(shared.map((each) => commands.prepareExercise(each, product.data)))) {
       await ends(t, `unset AWS_ENDPOINT_URL\n${command}\necho "$AWS_ENDPOINT_URL"`, /^http:/)
@@ -129,12 +129,12 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
     const tried: Finding[] = []
     for (const finding of findings) {
       const { rule, subject, mend: fix } = finding
-      // One mend may end another finding of the same key.
+      // One fix may also resolve another finding of the same key.
       const isLikeOne = tried.some((other) => other.rule === rule || (subject.key && other.subject.key === subject.key))
       if (isLikeOne || fix.commands.length === 0) continue
       tried.push(finding)
       const command = `PASSWORD=password1 NEW_PASSWORD=password1\n${commands.fixCommand(fix)}`
-      // It waits for a signature, which only the admin's own key can make.
+      // This fix waits for a signature that only the admin's own key can produce.
       if (rule === 'admin-without-mfa') await ends(t, command, /No signed token file/, 1)
       else await ends(t, command, /^/)
     }
@@ -165,11 +165,11 @@ for (const [name, trial] of Object.entries(TRIALS)) {
 }
 
 const SOURCES = 'packages/console/src'
-/** A program with a word after it, but for sentences about hsmlab; or a way around the type of commands. */
+/** Matches a program name with an argument (but not prose about hsmlab), or a cast that bypasses the command type. */
 const COMMAND =
   /(?<!alias\/)\bhsmlab (?!(?:does|said|keeps|started)\b)[a-z$-]|\b(?:cloudhsm-cli|aws|npx|npm|configure-\w+|pkcs11-tool) [a-z$-]|\$\{AWS\}|as ShownCommand/
 
-test('no other file of the console has a command', (t) => {
+test('no other source file of the console contains a command', (t) => {
   const files = readdirSync(join(root, SOURCES), { recursive: true, encoding: 'utf8' }).filter((name) =>
     /\.tsx?$/.test(name),
   )

@@ -5,7 +5,7 @@ import { requireTool } from '../support/tools.ts'
 
 const ROUNDS = 11
 
-/** The aim is less than 200 ms. The figures depend on the machine's load, so they are printed and not judged. */
+/** The target is under 200 ms. The results depend on the machine's load, so they are printed but not asserted. */
 test('the console shows each lost zone, and the test prints how long that took', async (t) => {
   const path = requireTool(t, 'chromium')
   if (path === undefined) return

@@ -15,7 +15,7 @@ load:
 `
 const LABELS = ['tls-www', 'code-signing', 'invoices-2027', 'webhooks']
 
-/** Makes the picture of the README: programs sign, and one zone has lost its power. */
+/** Takes the screenshot for the README: programs are signing, and one zone has lost power. */
 test('the console shows a lost zone while programs sign, for the picture of the README', async (t) => {
   const path = requireTool(t, 'chromium')
   if (path === undefined) return

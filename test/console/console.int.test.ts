@@ -30,7 +30,7 @@ load:
   - { name: signers, kind: sign-p256, sessions: 2, rate: 100/s }
 `
 
-test.serial('a zone is killed by mouse, signing goes on, and the zone comes back', async (t) => {
+test.serial('a zone can be killed and healed with the mouse while signing continues', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
 
@@ -53,7 +53,7 @@ test.serial('a zone is killed by mouse, signing goes on, and the zone comes back
   await page.getByText('No call fails.').waitFor()
   await zone.getByRole('button', { name: /^Heal/ }).click()
   await page.getByText('3 of 3 HSMs answer').waitFor()
-  // On a busy machine no call may have been on its way to the HSM.
+  // On a busy machine, no call may have been in flight to the HSM.
   await until(async () => {
     const isSeen = (await product.hsmlab('calls')).text.includes('Another HSM was asked')
     if (!isSeen) await product.hsmlab('chaos', 'restart-az', 'us-east-1b')
@@ -72,7 +72,7 @@ test.serial('a zone is killed by mouse, signing goes on, and the zone comes back
   t.deepEqual(errors, [])
 })
 
-test.serial('the keyboard breaks and heals an HSM, and goes back to a Region without HSMs', async (t) => {
+test.serial('the keyboard can break and heal an HSM, and move the time back to before the first HSM', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page, errors } = await openPage(browser, product.ready.console)
@@ -94,7 +94,7 @@ test.serial('the keyboard breaks and heals an HSM, and goes back to a Region wit
   t.deepEqual(errors, [])
 })
 
-test.serial('a refused login is counted in the metrics, and listed with its cure', async (t) => {
+test.serial('a refused login is counted in the metrics, and listed with its fix', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page, errors } = await openPage(browser, product.ready.console)
@@ -126,7 +126,7 @@ test.serial('HTML in a key label is shown as text', async (t) => {
   t.deepEqual(errors, [])
 })
 
-test.serial('a page of another origin learns nothing and changes nothing', async (t) => {
+test.serial('a page from another origin can neither read nor change anything', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const stranger = createServer((_request, response) => response.end('<!doctype html><title>stranger</title>'))
@@ -146,7 +146,7 @@ test.serial('a page of another origin learns nothing and changes nothing', async
     },
     [origin, hash.slice('#token='.length)] as const,
   )
-  // The second is a question that needs no permission of the browser: its answer cannot be read.
+  // The second request needs no CORS preflight, but its response is opaque.
   t.deepEqual(result, ['refused', 'opaque'])
   t.is((await product.hsmlab('status')).status, 0, 'the product still runs')
 })

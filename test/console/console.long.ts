@@ -11,7 +11,7 @@ const owner = sharedOwner(test)
 
 let product: Product
 test.before(async () => {
-  // Not a default port: another product could take that during the restart.
+  // Avoid the default port, which another instance could take during the restart.
   product = await startProduct(owner, '--console-port', String(await freePort()))
 })
 
@@ -60,7 +60,7 @@ test.serial('the steps of an exercise are marked as done after clicks and comman
   await page.getByRole('button', { name: /^Kill the zone/ }).click()
   await zone.getByText('down', { exact: true }).waitFor()
   const step = (title: string) => page.getByRole('listitem').filter({ hasText: title })
-  // A signature in the first seconds after the fault does not count: it may have been under way.
+  // A signature in the first seconds after the fault does not count, because it may have been in flight.
   await until(async () => {
     t.is((await asUser1(SIGN)).status, 0)
     return step('See that signing continues').getByRole('img', { name: 'done' }).isVisible()
@@ -90,16 +90,19 @@ test.serial('a scenario starts from the page, and its report opens in place', as
   t.deepEqual(errors, [])
 })
 
-test.serial('a scenario that needs a product of its own gets one, and leaves this one alone', async (t) => {
-  const browser = await browserFor(t)
-  if (browser === undefined) return
-  const { page } = await openPage(browser, product.ready.console)
-  await page.getByRole('link', { name: 'Scenarios' }).click()
-  await page.getByRole('button', { name: 'Run kms-user-logged-in', exact: true }).click()
-  await page.getByRole('region', { name: 'kms-user-logged-in' }).getByText('passed', { exact: true }).waitFor()
-  await page.getByText('hsmlab chaos run kms-user-logged-in --fresh').waitFor()
-  t.notRegex((await product.hsmlab('audit', 'show')).text, /kmsuser/)
-})
+test.serial(
+  "a scenario that needs its own instance starts one, and does not affect the console's instance",
+  async (t) => {
+    const browser = await browserFor(t)
+    if (browser === undefined) return
+    const { page } = await openPage(browser, product.ready.console)
+    await page.getByRole('link', { name: 'Scenarios' }).click()
+    await page.getByRole('button', { name: 'Run kms-user-logged-in', exact: true }).click()
+    await page.getByRole('region', { name: 'kms-user-logged-in' }).getByText('passed', { exact: true }).waitFor()
+    await page.getByText('hsmlab chaos run kms-user-logged-in --fresh').waitFor()
+    t.notRegex((await product.hsmlab('audit', 'show')).text, /kmsuser/)
+  },
+)
 
 test.serial('every view passes the accessibility checks, in a wide and a narrow window', async (t) => {
   const browser = await browserFor(t)
@@ -147,7 +150,7 @@ test.serial('more tabs can be open than a browser has connections', async (t) =>
     const page = await context.newPage()
     await page.goto(product.ready.console)
     await page.getByText('3 of 3 HSMs answer').waitFor()
-    // A browser without a window hides no tab.
+    // A headless browser never hides a tab.
     await page.evaluate(
       "Object.defineProperty(document, 'hidden', { value: true }).dispatchEvent(new Event('visibilitychange'))",
     )
@@ -155,36 +158,33 @@ test.serial('more tabs can be open than a browser has connections', async (t) =>
   t.is(context.pages().length, 7)
 })
 
-// Last, because it ends the shared product.
-test.serial(
-  'the page shows the past and new calls after the clock was moved, and goes on after a restart',
-  async (t) => {
-    const browser = await browserFor(t)
-    if (browser === undefined) return
-    const { page } = await openPage(browser, product.ready.console)
-    await product.hsmlab('clock', 'forward', '2d')
-    await makeKey(t, product, 'two-days-later')
-    await page.getByRole('button', { name: /Key two-days-later created/ }).click()
-    await page.getByRole('link', { name: 'Keys' }).click()
-    await page.getByRole('row', { name: /two-days-later/ }).waitFor()
-    await page.getByRole('button', { name: 'Live', exact: true }).click()
-    await page.getByRole('link', { name: 'AWS calls' }).click()
-    const scope = 'Credential=test/20260101/us-east-1/cloudhsm/aws4_request'
-    const headers = {
-      authorization: `AWS4-HMAC-SHA256 ${scope}, SignedHeaders=host, Signature=${'0'.repeat(64)}`,
-      'x-amz-target': 'BaldrApiService.DescribeBackups',
-      'content-type': 'application/x-amz-json-1.1',
-    }
-    await fetch(product.ready.endpoint, { method: 'POST', headers, body: '{}' })
-    await page.getByRole('row', { name: /DescribeBackups/ }).waitFor()
+// This test must be last, because it stops the shared instance.
+test.serial('the page shows past and new calls after a clock jump, and reconnects after a restart', async (t) => {
+  const browser = await browserFor(t)
+  if (browser === undefined) return
+  const { page } = await openPage(browser, product.ready.console)
+  await product.hsmlab('clock', 'forward', '2d')
+  await makeKey(t, product, 'two-days-later')
+  await page.getByRole('button', { name: /Key two-days-later created/ }).click()
+  await page.getByRole('link', { name: 'Keys' }).click()
+  await page.getByRole('row', { name: /two-days-later/ }).waitFor()
+  await page.getByRole('button', { name: 'Live', exact: true }).click()
+  await page.getByRole('link', { name: 'AWS calls' }).click()
+  const scope = 'Credential=test/20260101/us-east-1/cloudhsm/aws4_request'
+  const headers = {
+    authorization: `AWS4-HMAC-SHA256 ${scope}, SignedHeaders=host, Signature=${'0'.repeat(64)}`,
+    'x-amz-target': 'BaldrApiService.DescribeBackups',
+    'content-type': 'application/x-amz-json-1.1',
+  }
+  await fetch(product.ready.endpoint, { method: 'POST', headers, body: '{}' })
+  await page.getByRole('row', { name: /DescribeBackups/ }).waitFor()
 
-    await page.getByRole('link', { name: 'Region' }).click()
-    await product.kill()
-    await page.getByText('This is the last known state.').waitFor()
-    await up(t, product, '--console-port', new URL(product.ready.console).port)
-    await makeKey(t, product, 'after-the-restart')
-    await page.getByText('Key after-the-restart created').waitFor()
-    await page.getByText('3 of 3 HSMs answer').waitFor()
-    t.false(await page.getByText('This is the last known state.').isVisible())
-  },
-)
+  await page.getByRole('link', { name: 'Region' }).click()
+  await product.kill()
+  await page.getByText('This is the last known state.').waitFor()
+  await up(t, product, '--console-port', new URL(product.ready.console).port)
+  await makeKey(t, product, 'after-the-restart')
+  await page.getByText('Key after-the-restart created').waitFor()
+  await page.getByText('3 of 3 HSMs answer').waitFor()
+  t.false(await page.getByText('This is the last known state.').isVisible())
+})

@@ -16,7 +16,7 @@ let product: Product
 let arn: string
 let bucket: string
 
-/** A key of KMS in the HSMs, with an object under it. It is disabled at last, and refuses a call. */
+/** Creates a KMS key in the HSMs and an object encrypted under it. The key is then disabled, and refuses a call. */
 test.before(async () => {
   product = await startProduct(owner)
   const kms = <A>(operation: string, input: object): Promise<A> =>
@@ -59,39 +59,42 @@ test.serial("AWS calls show key and caller, an alias finds its key's calls, and 
   t.deepEqual(errors, [])
 })
 
-test.serial('the page of a KMS key has the story of the command, its key in the HSMs, and its object', async (t) => {
-  const browser = await browserFor(t)
-  if (browser === undefined) return
-  const { page, errors } = await openPage(browser, product.ready.console)
-  await go(page, 'KMS')
-  await page.getByRole('link', { name: ALIAS }).click()
-  await region(page, 'Dependants').getByText(`${bucket}/may.csv`).waitFor()
-  const { lines, keys } = await product.asked<KeyHistory>('audit', 'key', ALIAS)
-  t.deepEqual(
-    await region(page, 'History').getByRole('button').allInnerTexts(),
-    lines.map(({ reference }) => reference),
-  )
-  t.regex(await region(page, 'Uses').innerText(), /s3.amazonaws.com\s+GenerateDataKey[^]*DisabledException/)
-  t.regex(await region(page, /^Key 0x/).innerText(), /AES-256[^]*kmsuser/)
-  await page.getByText('Key policy').click()
-  await page.getByText('"kms:*"').waitFor()
-  await region(page, 'History').getByRole('button').first().click()
-  await page.getByText(`hsmlab audit prove ${lines[0]?.reference}`).waitFor()
-  t.deepEqual(await barriers(page), [])
-  await page.setViewportSize({ width: 390, height: 844 })
-  t.false(await isTooWide(page))
+test.serial(
+  'the page of a KMS key shows the same history as the command, with its HSM key and its object',
+  async (t) => {
+    const browser = await browserFor(t)
+    if (browser === undefined) return
+    const { page, errors } = await openPage(browser, product.ready.console)
+    await go(page, 'KMS')
+    await page.getByRole('link', { name: ALIAS }).click()
+    await region(page, 'Dependants').getByText(`${bucket}/may.csv`).waitFor()
+    const { lines, keys } = await product.asked<KeyHistory>('audit', 'key', ALIAS)
+    t.deepEqual(
+      await region(page, 'History').getByRole('button').allInnerTexts(),
+      lines.map(({ reference }) => reference),
+    )
+    t.regex(await region(page, 'Uses').innerText(), /s3.amazonaws.com\s+GenerateDataKey[^]*DisabledException/)
+    t.regex(await region(page, /^Key 0x/).innerText(), /AES-256[^]*kmsuser/)
+    await page.getByText('Key policy').click()
+    await page.getByText('"kms:*"').waitFor()
+    await region(page, 'History').getByRole('button').first().click()
+    await page.getByText(`hsmlab audit prove ${lines[0]?.reference}`).waitFor()
+    t.deepEqual(await barriers(page), [])
+    await page.setViewportSize({ width: 390, height: 844 })
+    t.false(await isTooWide(page))
 
-  await region(page, 'Key in KMS')
-    .getByRole('link', { name: keys[1]?.name ?? '' })
-    .click()
-  await page.locator('code', { hasText: `/${keys[1]?.name}` }).waitFor()
-  await page.getByRole('heading', { name: `Key ${ALIAS}` }).waitFor()
-  await page.getByLabel('To', { exact: true }).fill('2001-01-01T00:00')
-  await page.getByText('Nothing in this period.').waitFor()
-  t.deepEqual(errors, [])
-})
+    await region(page, 'Key in KMS')
+      .getByRole('link', { name: keys[1]?.name ?? '' })
+      .click()
+    await page.locator('code', { hasText: `/${keys[1]?.name}` }).waitFor()
+    await page.getByRole('heading', { name: `Key ${ALIAS}` }).waitFor()
+    await page.getByLabel('To', { exact: true }).fill('2001-01-01T00:00')
+    await page.getByText('Nothing in this period.').waitFor()
+    t.deepEqual(errors, [])
+  },
+)
 
-test.serial('every view that names a key leads to its page, also when it is deleted', async (t) => {
+test.serial('every view that names a key links to its page, even for a deleted key', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   await makeKey(t, product, 'gone')
@@ -114,7 +117,7 @@ test.serial('every view that names a key leads to its page, also when it is dele
   t.deepEqual(errors, [])
 })
 
-test.serial('the findings are those of the command, and lead to their keys', async (t) => {
+test.serial("the findings match the command's output, and link to their keys", async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   await makeKey(t, product, 'loose')
@@ -132,7 +135,7 @@ test.serial('the findings are those of the command, and lead to their keys', asy
   t.deepEqual(errors, [])
 })
 
-test.serial('an audit record never stands under the heading of another one', async (t) => {
+test.serial('an audit record is never shown under the heading of another record', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page } = await openPage(browser, product.ready.console)
@@ -140,7 +143,7 @@ test.serial('an audit record never stands under the heading of another one', asy
   const record = region(page, 'Record')
   await page.getByRole('button', { name: 'CN_GENERATE_KEY' }).first().click()
   await record.locator('pre', { hasText: 'CN_GENERATE_KEY' }).waitFor()
-  // From now on the text of a record never comes.
+  // From here on, requests for a record's text get no response.
   await page.route('**/door', (route) =>
     route.request().postData()?.includes('"audit"') === true ? undefined : route.continue(),
   )

@@ -11,7 +11,7 @@ import { root } from '../support/repository.ts'
 import { sharedOwner } from '../support/shared-product.ts'
 import { barriers, isTooWide, openPage, shareBrowser, timesOfText } from './browser.ts'
 
-/** All tests look at the files that one build wrote, behind a server that knows nothing but files. */
+/** All tests use the files of one build, served by a static file server. */
 const FILES = join(root, 'packages/console/dist/playground')
 const FOLDER = '/some/folder/'
 const BYTES_MAX = 500 * 1024
@@ -59,7 +59,7 @@ test.serial('a link shows how a zone is lost, and signing goes on', async (t) =>
   t.deepEqual(errors, [])
 })
 
-/** The aim is three seconds. The figure depends on the machine's load, so it is printed and not judged. */
+/** The target is three seconds. The result depends on the machine's load, so it is printed but not asserted. */
 test.serial('a visitor without a link sees a zone fail', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
@@ -89,7 +89,7 @@ test.serial('a link gives the same history twice', async (t) => {
   t.is(await noticedAt(browser), first)
 })
 
-test.serial('what is broken and healed by mouse comes into the link', async (t) => {
+test.serial('faults injected and healed with the mouse are added to the link', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page, errors } = await openPage(browser, `${address}?seed=7`)
@@ -103,7 +103,7 @@ test.serial('what is broken and healed by mouse comes into the link', async (t) 
   t.deepEqual(errors, [])
 })
 
-test.serial('a key has its page without a server, and the findings say what they need', async (t) => {
+test.serial('the key page works without a server, and the findings view explains that it needs one', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page, errors } = await openPage(browser, `${address}?seed=7#keys`)
@@ -119,7 +119,7 @@ test.serial('a key has its page without a server, and the findings say what they
   t.deepEqual(errors, [])
 })
 
-test.serial('the playground can be used with a keyboard, a screen reader and weak eyes, wide and narrow', async (t) => {
+test.serial('the playground passes the accessibility checks in a wide and a narrow window', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   for (const sizes of [{}, { scheme: 'dark', width: 390, height: 844 }] as const) {

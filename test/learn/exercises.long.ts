@@ -9,17 +9,20 @@ import { bin, startProduct } from '../support/product.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
-/** What bash, hsmlab, cloudhsm-cli and aws say to a wrong command. Some steps are meant to be refused, so a status does not tell. */
+/**
+ * The messages of bash, hsmlab, cloudhsm-cli and aws for a mistyped command. The exit status is no help, because some steps are meant to
+ * fail.
+ */
 const MISTYPED = /command not found|syntax error|^error: |^usage: /im
 
-/** A command that goes on until somebody stops it has a terminal of its own. */
+/** A command that runs until it is stopped gets its own terminal. */
 const asTyped = (command: string): string =>
   command.includes('do :; done')
     ? `( ${command} ) > signed.txt &\nuntil grep -q signature signed.txt; do sleep 1; done`
     : command
 
 for (const { name, steps, own } of EXERCISES) {
-  test.serial(`the commands of ${name} tick off all its steps`, async (t) => {
+  test.serial(`the commands of ${name} complete all its steps`, async (t) => {
     if (!hasTools(t, 'aws', 'openssl', 'bash')) return
     const product = await startProduct(t)
     const options = { cwd: product.folder, env: { ...process.env, HSMLAB_DATA: product.data } }
@@ -56,7 +59,7 @@ for (const { name, steps, own } of EXERCISES) {
   })
 }
 
-/** Does what the next steps of three exercises wait for, with keys of its own. */
+/** A scenario that performs the actions that three exercises wait for, but with its own keys. */
 const LOOK_ALIKE = `name: look-alike
 duration: 8s
 load: [{ name: signers, kind: sign-p256, rate: 20/s }]
@@ -66,7 +69,7 @@ timeline:
   - { at: 4s, fault: kill-az, zone: us-east-1c, for: 2s }
 `
 
-test.serial('neither the ready-made cluster nor a scenario ticks a step', async (t) => {
+test.serial('neither the ready-made cluster nor a scenario completes a step', async (t) => {
   if (!hasTools(t, 'bash')) return
   const product = await startProduct(t)
   const begun = async (): Promise<ReadonlyArray<string>> => {

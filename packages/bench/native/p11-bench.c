@@ -103,7 +103,7 @@ typedef struct {
 static functions_t *p11;
 static const char *pin, *module_path;
 static operation_t operation;
-/* Calls a second; 0: as many as there can be. */
+/* Calls per second. 0 means unlimited. */
 static double rate;
 static board_t *board;
 
@@ -137,7 +137,7 @@ static void load(void) {
   }
   must("C_GetFunctionList", get_function_list(&p11));
   initialize();
-  /* p11-kit's client says yes and shows no slot when the server had no time for it: many come at once. */
+  /* Under many concurrent connections, p11-kit's client may report success with no slots because the server timed out. */
   ulong_t count = 0;
   for (int i = 0; i < CONNECTIONS_TRIED_MAX && count == 0; i++) {
     must("C_GetSlotList", p11->get_slot_list(1, NULL, &count));
@@ -158,7 +158,7 @@ static ulong_t open_session(void) {
   return session;
 }
 
-/* The private key, or the secret one, of this type; 0: there is none. */
+/* Finds the private or secret key of this type. Returns 0 if there is none. */
 static ulong_t find_key(ulong_t session, ulong_t type) {
   ulong_t class = type == CKK_EC || type == CKK_RSA ? CKO_PRIVATE_KEY : CKO_SECRET_KEY, key = 0, count = 0;
   char label[] = "p11-bench";
@@ -176,7 +176,7 @@ static void make_pair(ulong_t session, ulong_t type) {
   byte_t p256[] = { 0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07 }, f4[] = { 1, 0, 1 };
   char label[] = "p11-bench";
   ulong_t bits = 2048, public_key, private_key;
-  /* A key's URI has no word for its type: this tells the two apart. */
+  /* A PKCS#11 URI cannot select by key type, so the id distinguishes the two keys. */
   byte_t id = type == CKK_EC ? 1 : 2;
   attribute_t curve = { CKA_EC_PARAMS, p256, sizeof p256 }, size = { CKA_MODULUS_BITS, &bits, sizeof bits };
   attribute_t for_public[] = { { CKA_TOKEN, &yes, 1 },
@@ -238,7 +238,7 @@ static void *churn_main(void *left) {
   return NULL;
 }
 
-/* Makes the logs longer, and leaves no key. Many threads share the log's syncs. */
+/* Grows the logs without leaving any key. Many threads are used, so that they share the log's syncs. */
 static void churn(long count) {
   pthread_t threads[CHURNERS];
   _Atomic long left = count;
@@ -258,7 +258,7 @@ static ulong_t sign(ulong_t session, ulong_t key, ulong_t type, byte_t *message,
   return code == CKR_OK ? p11->sign(session, message, length, signature, &room) : code;
 }
 
-/* With zeros in its place CloudHSM makes the IV itself, and writes it there. */
+/* If the IV is all zeros, CloudHSM generates an IV and writes it into that buffer. */
 static ulong_t encrypt(ulong_t session, ulong_t key, byte_t *message) {
   byte_t iv[GCM_IV_BYTES] = { 0 }, ciphertext[GCM_BYTES + GCM_TAG_BYTES];
   ulong_t room = sizeof ciphertext;
@@ -290,7 +290,7 @@ static ulong_t once(ulong_t session, ulong_t key, byte_t *message) {
   return 0;
 }
 
-/* Waits for the next call of all workers together, and says when it was due. */
+/* Waits for the next call in the schedule that all workers share. Returns the time when the call was due. */
 static uint64_t next_due_ns(void) {
   uint64_t call = atomic_fetch_add(&board->calls, 1);
   uint64_t due = atomic_load(&board->start_ns) + (uint64_t)((double)call * 1e9 / rate);
@@ -299,7 +299,7 @@ static uint64_t next_due_ns(void) {
   return due;
 }
 
-/* A session of its own, then operation after operation until the deadline. */
+/* Opens a session and repeats the operation until the deadline. */
 static void work(result_t *result) {
   ulong_t session = open_session();
   ulong_t key = operation == INFO ? 0 : find_key(session, KEY_TYPES[operation]);
@@ -309,9 +309,9 @@ static void work(result_t *result) {
   must("first operation", once(session, key, message));
 
   atomic_fetch_add(&board->ready, 1);
-  /* Not more often: many polling workers would leave no processor to the starting ones. */
+  /* Poll slowly, so that the waiting workers leave processor time for the workers that are still starting. */
   while (atomic_load(&board->go) == 0) usleep(1000);
-  /* Waits end when they are over, not up to 50 microseconds later. */
+  /* Remove the default timer slack, which delays each wake-up by up to 50 microseconds. */
   prctl(PR_SET_TIMERSLACK, 1);
   uint64_t deadline = atomic_load(&board->deadline_ns), from = clock_ns(CLOCK_MONOTONIC);
   while (from < deadline) {
@@ -363,7 +363,7 @@ static void run_processes(int workers, long milliseconds) {
     if (fork() != 0) continue;
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() != parent) _exit(1);
-    /* One login after the other: SoftHSM writes its token at each, and other processes cannot read it meanwhile. */
+    /* Log in one at a time: SoftHSM writes its token at each login, and other processes cannot read it meanwhile. */
     while (atomic_load(&board->ready) < i) usleep(1000);
     load();
     work(&board->results[i]);

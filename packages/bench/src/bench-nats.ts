@@ -1,16 +1,16 @@
 import { findNatsServer, startNatsServer, withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 
-/** The NATS servers of a run. `words` and `variables` tell the same as `access` to an `hsmlab` that is started. */
+/** The NATS servers of a run. `args` and `variables` pass the settings in `access` to a new `hsmlab` process. */
 export type BenchNats = Readonly<{
   access: NatsAccess
   words: ReadonlyArray<string>
   variables: Readonly<Record<string, string>>
-  /** Of a server that the run has started. */
+  /** Set if the run started the server itself. */
   serverPid?: number | undefined
 }>
 
-/** Starts a server for the run. `undefined`: none is installed. */
+/** Starts a NATS server for the run. Returns `undefined` if none is installed. */
 export const startBenchNats = async (): Promise<(BenchNats & Readonly<{ stop: () => Promise<void> }>) | undefined> => {
   const binary = findNatsServer()
   if (binary === undefined) return undefined

@@ -15,7 +15,7 @@ import { BenchFailure } from './run-tool.ts'
 
 export type BenchRunningOptions = Readonly<{
   dataDirectory: string
-  /** Given: docker stops its zones, instead of faults of the product. */
+  /** If set, zones are stopped with Docker instead of with injected faults. */
   composition?: Composition
   /** Measure each zone only once. */
   quick: boolean
@@ -50,7 +50,7 @@ const measure = async (
   return E.right(figures)
 }
 
-/** Measures the loss of a zone on the running product. It leaves two key pairs there. */
+/** Measures the loss of a zone on a running instance. It leaves two key pairs in the cluster. */
 export const benchRunning = async (
   options: BenchRunningOptions,
   say: (text: string) => void,

@@ -57,7 +57,7 @@ const MANY_KEYS: ReadonlyArray<ClusterSize> = [
 ]
 
 const NO_NATS = 'No nats-server (2.10.23 or newer) is installed, and --nats names none'
-/** The ratios over NATS change from second to second, so they take more and shorter rounds. */
+/** The ratios over NATS fluctuate from second to second, so they are measured in more and shorter rounds. */
 const DISTRIBUTED_ROUNDS = 7
 
 const stopper =
@@ -208,11 +208,11 @@ const inFolder = async <A>(
   }
 }
 
-/** Measures a new product in a temporary folder. */
+/** Benchmarks a new instance in a temporary folder. */
 export const bench = (options: BenchOptions, say: Say): Promise<E.Either<LocalError, Figures>> =>
   inFolder((folder, closers) => measure(options, folder, closers, say))
 
-/** Measures only how a new product over NATS compares with an embedded one. */
+/** Only compares a new instance over NATS with an embedded instance. */
 export const benchDistributed = (options: BenchOptions, say: Say): Promise<E.Either<LocalError, DistributedFigures>> =>
   inFolder(async (folder, closers) => {
     const machine = watchMachine()

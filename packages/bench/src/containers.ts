@@ -2,7 +2,7 @@ import { type Composition, dockerFaults } from '@hsmlab/scenario'
 import { got } from './heal.ts'
 import { faultOf, type Loss, type ZoneBreaker } from './measure-product.ts'
 
-/** Kills zones of a product in containers, or disconnects them from the network between zones. */
+/** Kills zones of a containerized instance, or disconnects them from the network between zones. */
 export const byDocker = (loss: Loss, composition: Composition) => (): ZoneBreaker => {
   const faults = dockerFaults(composition)
   return {

@@ -23,9 +23,9 @@ export type Rate = Readonly<{
 }>
 
 /**
- * Full TLS 1.3 handshakes per second of nginx. Its key is in our own module or in SoftHSM2, each behind OpenSSL's engine for
- * PKCS#11; or behind the engine or the provider `cloudhsm`; or in a file. `ratio`: own module to SoftHSM2. `engineRatio`:
- * engine `cloudhsm` to own module. Ratios are medians of each round's ratio.
+ * Full TLS 1.3 handshakes per second of nginx. The key is in our own module or in SoftHSM2 (both through OpenSSL's PKCS#11 engine), behind
+ * the `cloudhsm` engine or provider, or in a file. `ratio` compares our module with SoftHSM2, and `engineRatio` the `cloudhsm` engine with
+ * our module. Both are medians of the ratios of the rounds.
  */
 export type HandshakeRate = Readonly<{
   key: TlsKey
@@ -51,9 +51,8 @@ export type HalfLoad = Readonly<{ perSecond: number; p50Micros: number; p99Micro
 export type NetworkCost = Readonly<{ socketMicros: number; networkMicros: number; addedMicros: number; failed: number }>
 
 /**
- * The longest call of a signing loop, for each loss of a zone. `pausesMillis`: while the zone was lost.
- * `returnsMillis`: from its return until all HSMs held the same keys, and one more loop. `failed`: failed calls in
- * total.
+ * The longest call of a signing loop, for each loss of a zone. `pausesMillis` covers the time while the zone was down. `returnsMillis`
+ * covers the time from its return until all HSMs held the same keys, plus one more loop. `failed` is the total of failed calls.
  */
 export type ZoneLoss = Readonly<{
   pausesMillis: ReadonlyArray<number>
@@ -70,12 +69,15 @@ export type ReplaySpeed = Readonly<{ events: number; sessions: number; mixed: nu
 /** Processor time to count one use of a key, and to write one key's count. */
 export type CountingCost = Readonly<{ useMicros: number; writeMicros: number }>
 
-/** `hsmlab audit key` among `events` of CloudTrail, of which `uses` are the key's. `peakBytes`: the command's resident memory. */
+/**
+ * The cost of `hsmlab audit key` with `events` CloudTrail events, of which `uses` are about the key. `peakBytes` is the command's resident
+ * memory.
+ */
 export type StorySpeed = Readonly<{ events: number; uses: number; millis: number; peakBytes: number }>
 
 /**
- * Calls of KMS over HTTP. `keys`: material in KMS, or in the HSMs. `ratio` compares with a Node server that only parses and
- * answers JSON. It is the median of each round's ratio.
+ * KMS calls over HTTP. `keys` is the location of the key material: KMS or the HSMs. `ratio` compares with a Node server that only parses
+ * and returns JSON. It is the median of each round's ratio.
  */
 export type KmsRate = Readonly<{
   operation: string
@@ -86,8 +88,8 @@ export type KmsRate = Readonly<{
 }>
 
 /**
- * Objects of S3 over HTTP, one after the other. `ratio` compares with a Node server that writes bodies to files, syncs them and
- * reads them again. It is the median of each round's ratio.
+ * Sequential S3 requests over HTTP. `ratio` compares with a Node server that writes bodies to files, syncs them and reads them again. It is
+ * the median of each round's ratio.
  */
 export type S3Rate = Readonly<{
   operation: 'PUT' | 'GET'
@@ -97,7 +99,7 @@ export type S3Rate = Readonly<{
   ratio: number
 }>
 
-/** Transactions of pgbench in RDS from eight connections. `ratio` compares with a database whose files are plain. */
+/** pgbench transactions in RDS over eight connections. `ratio` compares with an unencrypted database. */
 export type DatabaseRate = Readonly<{ mode: 'write' | 'read'; perSecond: number; ratio: number }>
 
 /** The figures of a cluster with many keys. */
@@ -118,15 +120,18 @@ export type ManyKeys = Readonly<{
   residentBytes: number
 }>
 
-/** Of the embedded product, and of the processes over NATS. `hsmNodes`: all three together. 0: not known. */
+/** Processor times of the embedded instance and of each process over NATS. `hsmNodes` is the sum of all three nodes. 0 means unknown. */
 export type ProcessorTimes = Readonly<{ embedded: number; proxy: number; server: number; hsmNodes: number }>
 
-/** What goes on without load. The frames between clients and three HSMs are nearly all heartbeats. */
+/** Background activity without load. Nearly all frames between the clients and the three HSMs are heartbeats. */
 export type Upkeep = Readonly<{ framesPerSecond: number; processorMicrosPerSecond: ProcessorTimes }>
 
-/** P-256 signatures over NATS, after a warm-up. Ratios are medians of each round's ratio. `processorMicros`: of one signature. */
+/** P-256 signatures over NATS, after a warm-up. Ratios are medians of each round's ratio. `processorMicros` is per signature. */
 export type Distributed = Readonly<{
-  /** Median latencies. `bareMicros`: a NATS request to another process. `ratio`: over NATS to the sum of the other two. */
+  /**
+   * Median latencies. `bareMicros` is a plain NATS request to another process. `ratio` divides the latency over NATS by the sum of the
+   * other two.
+   */
   oneThread: Readonly<{
     bareMicros: number
     embeddedMicros: number
@@ -134,7 +139,7 @@ export type Distributed = Readonly<{
     ratio: number
     processorMicros: ProcessorTimes
   }>
-  /** `ratio`: over NATS to embedded. */
+  /** `ratio` divides the rate over NATS by the embedded rate. */
   eightThreads: Readonly<{
     embeddedPerSecond: number
     overNatsPerSecond: number
@@ -166,20 +171,23 @@ export type OwnProgram = Readonly<{
   exploreRunsPerMinute: number
 }>
 
-/** Shares of one core, from 0 to 1, of an idle product with three HSMs. `metrics`: the part of `whole` that collects metrics. */
+/**
+ * The processor usage of an idle instance with three HSMs, as a fraction of one core. `metrics` is the share of `whole` spent on collecting
+ * metrics.
+ */
 export type IdleCost = Readonly<{ seconds: number; whole: number; metrics: number }>
 
 export type Machine = Readonly<{
   cores: number
   processor: string
   node: string
-  /** The load average of the minute before. */
+  /** The load average of the minute before the run. */
   loadBefore: number
   /** The share of processor time that the host took from this virtual machine, if known. */
   stolen?: number
 }>
 
-/** The figures for the loss of zones on a running product. */
+/** The results of zone losses on a running instance. */
 export type RunningFigures = Readonly<{ machine: Machine; zoneLoss: ZoneLoss; zoneCut: ZoneLoss }>
 
 export type DistributedFigures = Readonly<{
@@ -205,7 +213,7 @@ export type Figures = Readonly<{
   ownProgram: OwnProgram
   /** A zone loses power. */
   zoneLoss: ZoneLoss
-  /** All messages of a zone are lost without an error. */
+  /** All messages of a zone are silently dropped. */
   zoneCut: ZoneLoss
   kms: ReadonlyArray<KmsRate>
   s3: ReadonlyArray<S3Rate>

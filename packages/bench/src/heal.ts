@@ -11,7 +11,7 @@ export const got = <A>(what: string, answer: E.Either<Readonly<{ message: string
   throw new BenchFailure(`${what}: ${answer.left.message}`)
 }
 
-/** Waits until every HSM answers, all hold the same keys, and none is behind. */
+/** Waits until all HSMs respond, hold the same keys, and have caught up. */
 export const untilHealed = async (control: ControlClient): Promise<void> => {
   const begun = performance.now()
   while (performance.now() - begun < HEALED_WITHIN_MILLIS) {

@@ -5,7 +5,7 @@ import { opensslEngine, opensslProvider } from '@hsmlab/pkcs11-module'
 import type { KeyPlace, TlsKey } from './nginx.ts'
 import { runTool } from './run-tool.ts'
 
-/** The running product whose keys the load generator has made. */
+/** A running instance that holds the load generator's keys. */
 type Holder = Readonly<{ data: string; socket: string; pin: string }>
 
 /** The CKA_ID of each key, set by p11-bench.c. */
@@ -38,7 +38,7 @@ export const keyInFile: KeyPlace = {
   },
 }
 
-/** A file that refers to a key in the HSMs. */
+/** Writes a key file that refers to a key in the HSMs. */
 const writeReference = async ({ data, pin }: Holder, path: string, key: TlsKey): Promise<void> => {
   const env = { HSMLAB_DATA: data, CLOUDHSM_ROLE: 'crypto-user', CLOUDHSM_PIN: pin }
   const filter = ['--filter', `attr.id=${IDS[key]}`, 'attr.class=private-key']
@@ -49,7 +49,7 @@ const writeReference = async ({ data, pin }: Holder, path: string, key: TlsKey):
   )
 }
 
-/** `words` and `env` choose the library. */
+/** `args` and `env` select the OpenSSL library. */
 const referred = (
   holder: Holder,
   place: Omit<KeyPlace, 'prepare'>,
@@ -86,7 +86,7 @@ const libraryIn = async (folder: string, library: string): Promise<string> => {
   return folder
 }
 
-/** The engine `cloudhsm`; `undefined`: it does not load here. */
+/** Uses the `cloudhsm` engine. Returns `undefined` if the engine does not load on this machine. */
 export const keyOfEngine = async (folder: string, holder: Holder): Promise<KeyPlace | undefined> => {
   const library = opensslEngine()
   if (library === undefined) return undefined
@@ -95,7 +95,7 @@ export const keyOfEngine = async (folder: string, holder: Holder): Promise<KeyPl
   return referred(holder, place, ['-engine', 'cloudhsm'], 'openssl.cnf')
 }
 
-/** The provider `cloudhsm`; `undefined`: it does not load here. */
+/** Uses the `cloudhsm` provider. Returns `undefined` if the provider does not load on this machine. */
 export const keyOfProvider = async (folder: string, holder: Holder): Promise<KeyPlace | undefined> => {
   const library = opensslProvider()
   if (library === undefined) return undefined

@@ -6,7 +6,7 @@ export type KmsCall = Readonly<{ operation: string; input: Readonly<Record<strin
 
 const END_OF_HEADERS = '\r\n\r\n'
 
-/** As the AWS CLI sends it. The signature is not verified. */
+/** Builds a request like the AWS CLI's. The signature is not verified. */
 const requestOf = (port: number, { operation, input }: KmsCall): string => {
   const body = JSON.stringify(input)
   const scope = '000000000000/20260101/us-east-1/kms/aws4_request'
@@ -22,7 +22,7 @@ const requestOf = (port: number, { operation, input }: KmsCall): string => {
   ].join('\r\n')
 }
 
-/** The body of a whole answer. `undefined`: more of it is to come. */
+/** The body of a complete response. `undefined` if the response is still incomplete. */
 const bodyOf = (answer: string): string | undefined => {
   const end = answer.indexOf(END_OF_HEADERS)
   const length = Number(/content-length: (\d+)/i.exec(answer)?.[1])
@@ -30,7 +30,7 @@ const bodyOf = (answer: string): string | undefined => {
   return end >= 0 && body.length >= length ? body : undefined
 }
 
-/** Repeats a request on one connection while `mayGoOn`. Resolves to the last body. */
+/** Repeats a request on one connection while `mayGoOn` returns true. Resolves to the last body. */
 const caller = async (port: number, call: KmsCall, mayGoOn: () => boolean): Promise<string> => {
   const socket = connect({ port, host: '127.0.0.1', noDelay: true })
   await once(socket, 'connect')
@@ -51,7 +51,7 @@ const caller = async (port: number, call: KmsCall, mayGoOn: () => boolean): Prom
   })
 }
 
-/** One call. Resolves to its answer. */
+/** Sends one call and resolves to its response. */
 export const askKms = async (port: number, call: KmsCall): Promise<Readonly<Record<string, unknown>>> =>
   JSON.parse(await caller(port, call, () => false)) as Readonly<Record<string, unknown>>
 

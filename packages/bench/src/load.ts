@@ -44,7 +44,7 @@ export const NAMES: Readonly<Record<Operation, string>> = {
 
 /** The load generator: an ordinary C program that loads a PKCS#11 module. */
 export type LoadGenerator = Readonly<{
-  /** Its path. */
+  /** The path of the executable. */
   program: string
   /** Creates the keys for `run`. */
   makeKeys: (target: Target) => Promise<void>

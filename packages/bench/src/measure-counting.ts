@@ -16,7 +16,7 @@ const microsEach = async (times: number, work: () => Promise<void>): Promise<num
   return (user + system) / times
 }
 
-/** Measures the counting of key uses alone, in this process: its cost is too small to show in a rate of signatures. */
+/** Measures the counting of key uses in isolation, because its cost is too small to show in a signature rate. */
 export const measureCounting = async (folder: string): Promise<CountingCost> => {
   const env = { primitives: opensslPrimitives(), clock: systemClock, logger: quiet }
   const uses = await openKeyUses({ ...env, ...levelLogStorage(folder), create: true }, new Uint8Array(32))

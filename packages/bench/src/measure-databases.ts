@@ -9,17 +9,17 @@ import { type DatabaseRate, median } from './figures.ts'
 import { BenchFailure, runTool } from './run-tool.ts'
 import type { Product } from './targets.ts'
 
-/** pgbench's scale: 150 MB of rows, which are read from the disk and written to it again and again. */
+/** pgbench's scale factor. It gives 150 MB of rows, which are repeatedly read from and written to disk. */
 const SCALE = 10
 const CLIENTS = ['--client=8', '--jobs=2']
 const LOOK_MILLIS = 200
 const USER = 'bench'
 
-/** Of the same PostgreSQL as the databases, so that they understand each other. */
+/** Uses pgbench from the same PostgreSQL installation as the databases, so that the versions are compatible. */
 const findPgbench = async (): Promise<string | undefined> =>
   (await installedPostgres()).map(({ folder }) => join(folder, 'pgbench')).find((path) => existsSync(path))
 
-/** Makes a database with pgbench's tables. Answers its URL. */
+/** Creates a database with pgbench's tables, and returns its URL. */
 const prepare = async (endpoint: string, pgbench: string, isEncrypted: boolean): Promise<string> => {
   const ask = rdsClient(endpoint)
   const password = randomBytes(12).toString('hex')
@@ -50,9 +50,7 @@ const prepare = async (endpoint: string, pgbench: string, isEncrypted: boolean):
 
 const MODES = { write: [], read: ['--select-only'] } as const
 
-/**
- * Transactions of pgbench on an encrypted database, and on a plain one in turn. Empty where pgbench is not installed.
- */
+/** Runs pgbench alternately on an encrypted and an unencrypted database. The result is empty if pgbench is not installed. */
 export const measureDatabases = async (
   { endpoint }: Pick<Product, 'endpoint'>,
   { rounds, seconds }: Readonly<{ rounds: number; seconds: number }>,
@@ -68,7 +66,7 @@ export const measureDatabases = async (
   for (const mode of ['write', 'read'] as const) {
     const measured: Array<Readonly<{ own: number; bare: number }>> = []
     for (let round = 0; round < rounds; round += 1) {
-      // The second one finds a warmer machine, and each is second in turn.
+      // The second run benefits from warm caches, so the order alternates.
       const first = await rateOf(round % 2 === 0 ? encrypted : plain, MODES[mode])
       const second = await rateOf(round % 2 === 0 ? plain : encrypted, MODES[mode])
       measured.push(round % 2 === 0 ? { own: first, bare: second } : { own: second, bare: first })

@@ -9,7 +9,7 @@ import { processorMicros, servicePids } from './processor-time.ts'
 import { startServer, stopServer } from './run-tool.ts'
 import { HSMLAB, type Product } from './targets.ts'
 
-/** Both have the keys of the load generator. */
+/** Both instances hold the load generator's keys. */
 export type Products = Readonly<{ embedded: Product; overNats: Product }>
 type Rounds = Readonly<{ rounds: number; millis: number }>
 type Timed<A> = Readonly<{ result: A; micros: ProcessorTimes }>
@@ -18,11 +18,11 @@ type Round = Readonly<{ bareMicros: number; embedded: Timed<Load>; overNats: Tim
 /** About the size of a frame with one signature. */
 const MESSAGE = new Uint8Array(112)
 const THREADS = 8
-/** Each of the three HSM nodes compiles its code by itself, and sees only a third of the calls. */
+/** Each of the three HSM nodes has its own JIT compiler, and receives only a third of the calls. */
 const WARM_UP_CALLS = 30_000
 const WARM_UP_STEPS_MAX = 10
 const STEP_MILLIS = 1000
-/** A proxy becomes idle two seconds after its last program. */
+/** A proxy becomes idle two seconds after its last program disconnects. */
 const UNTIL_IDLE_MILLIS = 3000
 const UPKEEP_MILLIS = 3000
 const FRAMES = ['hsmlab.hsm.*.*.frames', 'hsmlab.proxy.*.*.frames']
@@ -129,7 +129,7 @@ export const measureDistributed = async (
     }
     return done
   }
-  /** Frames are counted afterwards, because the server works for a further subscriber. */
+  /** Frames are counted afterwards, because an extra subscriber adds load to the server. */
   const upkeep = async (): Promise<Upkeep> => {
     const { micros } = await timed(() => after(UPKEEP_MILLIS))
     const counted = client.count(FRAMES)

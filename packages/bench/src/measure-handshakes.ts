@@ -5,7 +5,7 @@ import { BenchFailure, runTool } from './run-tool.ts'
 
 const VISITORS = 3
 const WARM_UP_SECONDS = 1
-/** `openssl s_time` ends within a second after its time. Thirty that warm up on a busy machine take much longer. */
+/** `openssl s_time` normally exits within a second of its time limit. Thirty warm-up processes on a busy machine take much longer. */
 const LATE_MILLIS = 60_000
 
 /** The number of connections in the output of `openssl s_time`. */
@@ -42,13 +42,13 @@ const warmUp = async (servers: ReadonlyArray<TlsServer>): Promise<void> => {
 
 export type HandshakeRounds = Readonly<{ rounds: number; seconds: number }>
 
-/** `own`: keys in the product, through OpenSSL's engine for PKCS#11. The others are compared with it. */
+/** `own` means keys in hsmlab, used through OpenSSL's PKCS#11 engine. It is the baseline for the other places. */
 export const TLS_PLACES = ['own', 'softHsm', 'engine', 'provider', 'file'] as const
 export type TlsPlace = (typeof TLS_PLACES)[number]
 
 type Servers = Readonly<Partial<Record<TlsPlace, TlsServer>>>
 
-/** Each server in turn, because the speed of a machine changes between rounds. */
+/** Alternates between the servers, because the machine's speed changes between rounds. */
 const measureKey = async (
   servers: Servers,
   key: TlsKey,

@@ -5,21 +5,21 @@ import { processorMicros } from './processor-time.ts'
 import type { Product } from './targets.ts'
 
 const PERIOD_MILLIS = FIGURE_SECONDS * 1000
-/** The collecting of metrics falls into this window, which opens a little before each multiple of the period. */
+/** Metrics are collected within this window, which opens shortly before each multiple of the period. */
 const WINDOW_MILLIS = 1000
 const EARLY_MILLIS = 100
 
 /**
- * Measures the processor time of a product that nobody uses. CloudWatch and the console's charts collect their metrics when the clock
- * shows a multiple of the period, so their share is what those windows cost more than the time between them. They write once a minute:
- * fewer `seconds` may miss that.
+ * Measures the processor time of an idle instance. CloudWatch and the console's charts collect metrics at each multiple of the period, so
+ * their share is the extra cost of those windows over the time between them. They write once a minute, which a run of fewer `seconds` may
+ * miss.
  */
 export const measureIdle = async ({ pid }: Pick<Product, 'pid'>, seconds: number): Promise<IdleCost> => {
   const microsAt = async (millis: number): Promise<number> => {
     await after(Math.max(0, millis - Date.now()))
     return processorMicros([pid])
   }
-  // One period passes first, for the work of the start.
+  // Skip one period, so that startup work is not counted.
   const begin = (Math.ceil(Date.now() / PERIOD_MILLIS) + 1) * PERIOD_MILLIS - EARLY_MILLIS
   const end = begin + Math.ceil(seconds / FIGURE_SECONDS) * PERIOD_MILLIS
   const before = await microsAt(begin)

@@ -4,11 +4,11 @@ import { startServer, stopServer } from './run-tool.ts'
 import type { Product } from './targets.ts'
 
 const CALLERS = [1, 8]
-/** Until Node has compiled the code of both servers. */
+/** Long enough for Node to JIT-compile both servers. */
 const WARM_UP_MILLIS = 3000
 const PLAINTEXT = Buffer.alloc(32, 'plain').toString('base64')
 
-/** A server that parses JSON and answers JSON, and does nothing else. It prints its port. */
+/** A baseline server that only parses and returns JSON. It prints its port. */
 const BARE_SERVER = `
 const answer = JSON.stringify({ KeyId: 'x'.repeat(75), CiphertextBlob: 'x'.repeat(200) })
 const headers = { 'content-type': 'application/x-amz-json-1.1', 'content-length': answer.length }
@@ -49,7 +49,7 @@ const callsOf = async (port: number): Promise<ReadonlyArray<Row>> => {
   ]
 }
 
-/** Measures KMS over HTTP beside the bare server, one after the other in each round. */
+/** Measures KMS over HTTP and the baseline server alternately. */
 export const measureKms = async (
   { endpoint }: Product,
   { rounds, millis }: Readonly<{ rounds: number; millis: number }>,

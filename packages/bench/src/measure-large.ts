@@ -10,7 +10,7 @@ import { BenchFailure } from './run-tool.ts'
 import { type Product, startProduct } from './targets.ts'
 
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
-/** The most HSMs in one cluster ("AWS CloudHSM quotas"). */
+/** The maximum number of HSMs in a cluster ("AWS CloudHSM quotas"). */
 const HSMS = 28
 const QUOTA = '28'
 const POLL_MILLIS = 20

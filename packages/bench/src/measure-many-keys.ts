@@ -11,12 +11,12 @@ const BIN = findAbove(import.meta.url, 'packages/cli/bin/hsmlab.mjs')
 const ZONE = 'us-east-1c' as AvailabilityZone
 /** Number of programs that create keys at the same time, so that their log writes share syncs. */
 const MAKERS = 8
-/** Its creation and its end. */
+/** One record for the key's creation and one for its destruction. */
 const RECORDS_PER_SESSION_KEY = 2
 const FIND_MILLIS = 1000
 const LIST_MILLIS = 5000
 
-/** The keys of a cluster, and the least number of records in the logs of all its HSMs. */
+/** The number of keys in a cluster, and the minimum total of records in its HSM logs. */
 export type ClusterSize = Readonly<{ keys: number; records: number }>
 
 const sizeOf = (product: Product): Promise<ClusterSize> =>
@@ -26,13 +26,13 @@ const sizeOf = (product: Product): Promise<ClusterSize> =>
     return E.right({ keys, records: hsms.reduce((sum, { position = 0 }) => sum + position, 0) })
   }).then((size) => got('status', size))
 
-/** Shares `count` jobs among the makers. */
+/** Distributes `count` jobs among the key-creating programs. */
 const byMakers = async (count: number, make: (share: number) => Promise<void>): Promise<void> => {
   const shares = Array.from({ length: MAKERS }, (_, maker) => Math.floor((count + maker) / MAKERS))
   await Promise.all(shares.filter((share) => share > 0).map(make))
 }
 
-/** Creates keys while a zone is lost, and measures how long its HSM needs to copy them after its return. */
+/** Creates keys while a zone is down, and measures how long its HSM takes to replicate them after the zone returns. */
 const healed = (load: LoadGenerator, product: Product, more: number): Promise<number> =>
   withControl(product.data, async (control) => {
     got('chaos', await control.call('chaosInject', { fault: { fault: 'kill-az', zone: ZONE } }))
@@ -58,7 +58,7 @@ const replayed = async (data: string): Promise<number> => {
   return performance.now() - begun
 }
 
-/** Measures each of `sizes`, in rising order. The product is restarted for each. */
+/** Measures each of `sizes` in ascending order. The instance is restarted for each size. */
 export const measureManyKeys = async (
   load: LoadGenerator,
   folder: string,
@@ -70,7 +70,7 @@ export const measureManyKeys = async (
     const rows: ManyKeys[] = []
     for (const wanted of sizes) {
       const before = await sizeOf(product)
-      // Session keys count for the quota too, so they come before the last token keys.
+      // Session keys also count towards the quota, so they are created before the last token keys.
       const churned = Math.ceil((wanted.records - before.records) / RECORDS_PER_SESSION_KEY)
       await byMakers(churned, (share) => load.churn(product, share))
       const healMillis = await healed(load, product, wanted.keys - before.keys)

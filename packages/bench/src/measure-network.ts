@@ -7,7 +7,7 @@ import { startProduct } from './targets.ts'
 
 const HOST = '127.0.0.1'
 
-/** A folder that knows of the product only what a client on another host does. */
+/** Creates a folder with only the configuration that a client on another host would have. */
 const remoteFolder = async (folder: string, data: string, port: number): Promise<string> => {
   const cluster = { hsm_ca_file: join(data, 'customerCA.crt'), servers: [{ hostname: HOST, port, enable: true }] }
   await mkdir(join(folder, 'etc'), { recursive: true })
@@ -15,7 +15,7 @@ const remoteFolder = async (folder: string, data: string, port: number): Promise
   return folder
 }
 
-/** Compares the two ways in turn, because the speed of a machine changes between rounds. */
+/** Alternates between the two transports, because the machine's speed changes between rounds. */
 export const compareWays = async (
   load: LoadGenerator,
   { socket, network }: Readonly<{ socket: Target; network: Target }>,

@@ -6,7 +6,7 @@ import { runTool } from './run-tool.ts'
 import { HSMLAB, startProduct } from './targets.ts'
 
 const JOBS = 2
-/** Waits 0.1 s, and makes keys: enough calls to fill the time of the measurement with faults. */
+/** Waits 0.1 s and creates keys. This gives enough calls to inject faults for the whole measurement. */
 const PROGRAM = 'sleep 0.1 && "$0" "$HSMLAB_PKCS11_MODULE" "$1" fill 10'
 
 const measureStarts = async (folder: string, starts: number): Promise<ReadonlyArray<number>> => {

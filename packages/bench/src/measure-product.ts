@@ -12,7 +12,7 @@ import { type Product, startProduct } from './targets.ts'
 const KEYS_FILLED = 2000
 const SETTLE_MILLIS = 1000
 
-/** Starts the product in new folders, then again in the last folder, where it keeps running. */
+/** Starts instances in new folders, and then restarts in the last folder. That instance keeps running. */
 export const measureStarts = async (
   folder: string,
   times: number,
@@ -43,7 +43,7 @@ const zonesInTurn = (count: number): ReadonlyArray<AvailabilityZone> =>
     .flat()
     .slice(0, count)
 
-/** How a zone is lost: without power, or with all its messages lost without an error. */
+/** How a zone fails: it loses power, or all its messages are silently dropped. */
 export type Loss = 'kill-az' | 'cut'
 
 /** Stops zones, and brings them back. */
@@ -55,7 +55,7 @@ export type ZoneBreaker = Readonly<{
 export const faultOf = (loss: Loss, zone: AvailabilityZone): Fault =>
   loss === 'cut' ? { fault: 'cut', places: [zone] } : { fault: 'kill-az', zone }
 
-/** Uses the faults of the product. */
+/** Breaks zones with hsmlab's injected faults. */
 export const byChaos =
   (loss: Loss) =>
   (control: ControlClient): ZoneBreaker => ({

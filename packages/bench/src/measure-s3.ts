@@ -8,7 +8,7 @@ import { askS3, type S3Call, s3Rate } from './s3-load.ts'
 import type { Product } from './targets.ts'
 
 const SIZES = [1024, 64 * 1024 ** 2]
-/** Until Node has compiled the code of both servers. */
+/** Long enough for Node to JIT-compile both servers. */
 const WARM_UP_MILLIS = 1000
 
 /** A server that writes bodies to files, syncs them, and reads them again. It works in its folder and prints its port. */
@@ -44,7 +44,7 @@ const rowsOf = (keyId: string): ReadonlyArray<Row> => {
   })
 }
 
-/** Measures writing and reading of objects beside the bare server, one after the other in each round. */
+/** Measures object writes and reads on S3 and on the baseline server alternately. */
 export const measureS3 = async (
   { endpoint }: Pick<Product, 'endpoint'>,
   folder: string,

@@ -12,18 +12,18 @@ import { got } from './replay-speed.ts'
 import { BenchFailure, runTool } from './run-tool.ts'
 import { HSMLAB, type Product, startProduct } from './targets.ts'
 
-/** As many as CloudTrail writes together under load. */
+/** The typical size of a CloudTrail batch under load. */
 const BATCH_EVENTS = 200
-/** One event of so many is about the key. */
+/** One in this many events is about the measured key. */
 const OWN_SHARE = 100
 const KEY = 'alias/hsmlab'
 const PRINT_PEAK_MEMORY = `data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))`
 
-/** Encrypts with a key, and answers the event that CloudTrail has of it. */
+/** Encrypts with a key, and returns the resulting CloudTrail event. */
 const eventOfUse = async ({ endpoint, data }: Product, KeyId: string): Promise<string> => {
   const port = Number(new URL(endpoint).port)
   await askKms(port, { operation: 'Encrypt', input: { KeyId, Plaintext: 'AA==' } })
-  // A change waits until all events before it are written.
+  // A change is acknowledged only after all earlier events are written.
   await askKms(port, { operation: 'CreateKey', input: {} })
   const audit = (...args: ReadonlyArray<string>) =>
     runTool(process.execPath, [HSMLAB, 'audit', ...args, '--data', data])
@@ -32,7 +32,7 @@ const eventOfUse = async ({ endpoint, data }: Product, KeyId: string): Promise<s
   return Buffer.from(/^extra (.*)$/m.exec(proof)?.[1] ?? '', 'base64').toString()
 }
 
-/** The ids are new, so that the events take as much room as real ones. */
+/** Each copy gets new ids, so that the events take as much space as real events. */
 const repeated = (event: string): string =>
   event.replace(/"requestID":"[^"]*","eventID":"[^"]*"/, `"requestID":"${randomUUID()}","eventID":"${randomUUID()}"`)
 
@@ -49,7 +49,7 @@ const appendEvents = async (data: string, events: number, own: string, other: st
   got('closing a log', await store.close()())
 }
 
-/** Times `hsmlab audit key` on a running product whose CloudTrail has `events` copies of two real events. */
+/** Times `hsmlab audit key` on a running instance whose CloudTrail has `events` copies of two real events. */
 export const measureStory = async (folder: string, events: number): Promise<StorySpeed> => {
   let product = await startProduct(folder)
   try {

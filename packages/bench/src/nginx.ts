@@ -10,9 +10,9 @@ export type KeyHolder = Readonly<{ module: string; pin: string; env: Readonly<Re
 export type TlsKey = 'ecdsa' | 'rsa'
 export const TLS_KEYS: ReadonlyArray<TlsKey> = ['ecdsa', 'rsa']
 
-/** Where nginx has its private keys. */
+/** The location of nginx's private keys. */
 export type KeyPlace = Readonly<{
-  /** Variables of nginx and its workers. */
+  /** Environment variables for nginx and its workers. */
   env: Readonly<Record<string, string>>
   /** OpenSSL's configuration. It is written to `openssl.cnf`. */
   openssl: string
@@ -34,7 +34,7 @@ const keyUri = (key: TlsKey): string => `pkcs11:id=${IDS[key]};type=private`
 /** The temporary folders of nginx. Its default folders belong to the nginx service of this machine. */
 const TEMPORARY = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
 
-/** The missing tools for `startNginx`. */
+/** Names the tools that `startNginx` needs but cannot find. */
 export const missingForTls = async (): Promise<string | undefined> => {
   if (NGINX === undefined) return 'nginx'
   try {
@@ -58,7 +58,7 @@ PIN = ${pin}
 init = 1
 `
 
-/** Keys in a PKCS#11 module, through OpenSSL's engine for such modules. */
+/** Keys in a PKCS#11 module, used through OpenSSL's PKCS#11 engine. */
 export const keysInModule = (holder: KeyHolder): KeyPlace => ({
   env: holder.env,
   openssl: engineConfiguration(holder),

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { unlessThrown } from '@hsmlab/event-sourcing'
 
-/** A process or thread that has ended reads as nothing. */
+/** Returns an empty text if the process or thread has exited. */
 const read = (path: string): string => unlessThrown(() => readFileSync(`/proc/${path}`, 'latin1')) ?? ''
 const list = (path: string): ReadonlyArray<string> => unlessThrown(() => readdirSync(`/proc/${path}`)) ?? []
 

@@ -21,7 +21,7 @@ export const got = <A>(what: string, answer: E.Either<Readonly<{ _tag: string }>
   throw new BenchFailure(`${what}: ${answer.left._tag}`)
 }
 
-/** All payloads in the logs of the HSMs. The product is stopped. */
+/** All payloads in the HSM logs. The instance must be stopped. */
 const ownPayloads = async (data: string): Promise<ReadonlyArray<Uint8Array>> => {
   const payloads: Uint8Array[] = []
   const read = await withLogs(data, async ({ sources }) => {
@@ -41,7 +41,7 @@ const ownPayloads = async (data: string): Promise<ReadonlyArray<Uint8Array>> => 
 
 const typeOf = (payload: Uint8Array): HsmEvent['type'] => got('an event', decodeHsmFact(payload)).event.type
 
-/** The payload at an index. After the last one it starts again. */
+/** The payload at an index, wrapping around at the end. */
 const at = (payloads: ReadonlyArray<Uint8Array>, index: number): Uint8Array =>
   payloads[index % payloads.length] ?? new Uint8Array()
 
@@ -68,7 +68,7 @@ const fold = async (folder: string): Promise<number> => {
   return (EVENTS * 1000) / (performance.now() - begun)
 }
 
-/** Mixes one of `rare` with nine of `common`. */
+/** Interleaves one payload from `rare` with every nine from `common`. */
 const mix = (rare: ReadonlyArray<Uint8Array>, common: ReadonlyArray<Uint8Array>): ReadonlyArray<Uint8Array> =>
   rare.flatMap((each, i) => [each, ...Array.from({ length: 9 }, (_, j) => at(common, 9 * i + j))])
 

@@ -9,7 +9,7 @@ export type S3Call = Readonly<{
   headers?: Readonly<Record<string, string>>
 }>
 
-/** As a client sends it. The signature is not verified. */
+/** Headers like a real client's. The signature is not verified. */
 const signedHeaders = (): Readonly<Record<string, string>> => {
   const date = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, '')
   const scope = `000000000000/${date.slice(0, 8)}/us-east-1/s3/aws4_request`
@@ -20,7 +20,7 @@ const signedHeaders = (): Readonly<Record<string, string>> => {
   }
 }
 
-/** One request. Resolves when the whole answer has been read. */
+/** Sends one request, and resolves when the whole response has been read. */
 export const askS3 = (port: number, agent: Agent, { method, path, body, headers }: S3Call): Promise<void> =>
   new Promise((resolve, reject) => {
     const length = { 'content-length': body?.length ?? 0 }
@@ -48,7 +48,7 @@ export const askS3 = (port: number, agent: Agent, { method, path, body, headers 
     sent.end(body)
   })
 
-/** Requests per second on one connection, each after the answer to the one before. */
+/** Sequential requests per second on one connection. */
 export const s3Rate = async (port: number, call: S3Call, millis: number): Promise<number> => {
   const agent = new Agent({ keepAlive: true, maxSockets: 1 })
   let calls = 0

@@ -15,7 +15,7 @@ const SOFTHSM_MODULES = [
 ]
 const SOFTHSM_PIN = '1234'
 
-/** The measured product, in its own process. */
+/** The instance under test, in its own process. */
 export type Product = Target &
   Readonly<{
     pid: number
@@ -29,7 +29,7 @@ export type Product = Target &
     stop: () => Promise<void>
   }>
 
-/** Starts the product on `data`. `readyMillis` counts from the start of its process. */
+/** Starts an instance on `data`. `readyMillis` counts from the start of its process. */
 export const startProduct = async (
   data: string,
   more: ReadonlyArray<string> = [],
@@ -64,7 +64,7 @@ export const startProduct = async (
 /** A SoftHSM2 token. `inProcess` is for a program that loads SoftHSM2 itself. */
 export type SoftHsm = Target & Readonly<{ inProcess: KeyHolder; stop: () => Promise<void> }>
 
-/** Starts SoftHSM2 with a new token behind `p11-kit server`. `undefined`: one of the two is not installed. */
+/** Starts SoftHSM2 with a new token behind `p11-kit server`. Returns `undefined` if either is not installed. */
 export const startSoftHsm = async (folder: string): Promise<SoftHsm | undefined> => {
   const module = SOFTHSM_MODULES.find((path) => existsSync(path))
   if (module === undefined || !existsSync('/usr/bin/p11-kit')) return undefined

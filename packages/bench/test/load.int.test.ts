@@ -9,7 +9,7 @@ import { measureHandshakes } from '../src/measure-handshakes.ts'
 import { keysInModule, missingForTls } from '../src/nginx.ts'
 import { startSoftHsm } from '../src/targets.ts'
 
-test('calls come at the rate that was asked for, and nginx shakes hands with the keys that made them', async (t) => {
+test('the load generator keeps the requested rate, and nginx completes handshakes with its keys', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-bench-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
   const softHsm = p11KitModule() === undefined ? undefined : await startSoftHsm(join(folder, 'softhsm'))
@@ -17,7 +17,7 @@ test('calls come at the rate that was asked for, and nginx shakes hands with the
   t.teardown(softHsm.stop)
   const load = await loadGenerator(folder)
   await load.makeKeys(softHsm)
-  // A busy machine may do fewer.
+  // A busy machine may complete fewer calls.
   const { done, failed } = await load.run(softHsm, 'ecdsa', 'threads', 4, 500, 100)
   t.true(done > 0 && done <= 50, `${done} calls`)
   t.is(failed, 0)

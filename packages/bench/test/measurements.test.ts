@@ -5,7 +5,7 @@ import { fullLoad, measureHalfLoad } from '../src/measure-half-load.ts'
 import { connectionsIn } from '../src/measure-handshakes.ts'
 import { compareWays } from '../src/measure-network.ts'
 
-test('the cost of TCP is the difference within a round', async (t) => {
+test('the cost of TCP is computed from the latency difference within each round', async (t) => {
   const near = [100, 300, 200]
   const far = [150, 310, 230]
   const run: LoadGenerator['run'] = async ({ socket }) => ({
@@ -28,7 +28,7 @@ test('the cost of TCP is the difference within a round', async (t) => {
   t.deepEqual(network, { socketMicros: 200, networkMicros: 230, addedMicros: 30, failed: 6 })
 })
 
-test('half load is half of what eight threads reached through our own module', async (t) => {
+test('half load is half the rate of eight threads through our own module', async (t) => {
   const embedded = { perSecond: 1, p50Micros: 1, p99Micros: 1 }
   const rate = (workers: number, perSecond: number): Rate => ({
     operation: 'ecdsa',
@@ -66,7 +66,7 @@ test('half load is half of what eight threads reached through our own module', a
   t.deepEqual(asked, [4501, 4501, 4501])
 })
 
-test('connections are read from what openssl s_time prints, and anything else is a failure', (t) => {
+test('the connection count is parsed from openssl s_time, and other output is an error', (t) => {
   const printed =
     'Collecting connection statistics for 2 seconds\ntttt\n\n1358 connections in 0.70s; 1940.00 connections/user sec, bytes read 0\n1358 connections in 3 real seconds, 0 bytes read per connection\n'
   t.is(connectionsIn(printed), 1358)

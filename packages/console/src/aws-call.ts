@@ -5,18 +5,18 @@ import { OWN_USER_AGENT } from '@hsmlab/protocol/local'
 export type AwsCall = Pick<TrailRecord, 'eventName' | 'errorCode' | 'errorMessage'> &
   Readonly<{
     id: string
-    /** What a search looks through, in lower case. */
+    /** The searchable text, in lower case. */
     text: string
-    /** Its time, by the Region's clock. */
+    /** The time of the call on the Region's clock. */
     regionMicros: number
     service: string
-    /** `alice through S3`. */
+    /** For example `alice through S3`. */
     caller: string
-    /** Its KMS keys: their ARNs, or else the ids or aliases that the call has. */
+    /** The KMS keys of the call: their ARNs if known, otherwise the ids or aliases in the request. */
     keys: ReadonlyArray<string>
-    /** The alias by which it names its key. */
+    /** The alias that the request uses for its key. */
     alias: string | undefined
-    /** No user sent it. */
+    /** Whether hsmlab itself sent the call. */
     isOwn: boolean
     /** The whole record. */
     line: string
@@ -27,13 +27,13 @@ type Identity = Readonly<Partial<Record<'type' | 'arn' | 'userName' | 'accountId
 const KEY_STORES = 'cks.kms.amazonaws.com'
 const TITLES: Readonly<Record<string, string>> = { cks: 'KMS', cloudtrail: 'CloudTrail', redshift: 'Redshift' }
 
-/** `S3` of `s3.amazonaws.com`. */
+/** Converts `s3.amazonaws.com` to `S3`. */
 const titleOf = (host: string): string => {
   const [name = ''] = host.split('.')
   return host.includes('.') ? (TITLES[name] ?? name.toUpperCase()) : host
 }
 
-/** A session of a role is `role/session`. */
+/** A role session is shown as `role/session`. */
 const callerOf = ({ type, arn, userName, accountId = '', invokedBy }: Identity): string => {
   const account = accountId === 'anonymous' ? accountId : `account ${accountId}`
   const name = userName ?? arn?.replace(/^.*:([\w-]+\/)?/, '') ?? (type === 'AWSAccount' ? account : undefined)
@@ -41,7 +41,9 @@ const callerOf = ({ type, arn, userName, accountId = '', invokedBy }: Identity):
   return name === undefined || invokedBy === KEY_STORES ? titleOf(invokedBy) : `${name} through ${titleOf(invokedBy)}`
 }
 
-/** The start of hsmlab, and the routine of its services. A service that is refused may need the user's help. */
+/**
+ * Detects hsmlab's startup calls and routine calls of its services. Refused service calls stay visible, because the user may have to act.
+ */
 const isOwn = ({ userAgent, eventName, errorCode, readOnly }: TrailRecord, { type, invokedBy }: Identity): boolean => {
   // Releases before 0.3.0 sent no user agent.
   if (userAgent === OWN_USER_AGENT || (userAgent === '-' && eventName === 'DescribeClusters')) return true
@@ -50,7 +52,7 @@ const isOwn = ({ userAgent, eventName, errorCode, readOnly }: TrailRecord, { typ
 
 const isAlias = (name: string): boolean => shortNameOf(name).startsWith('alias/')
 
-/** `line`: a record of CloudTrail, as JSON. */
+/** Parses a CloudTrail record from its JSON. */
 export const callOf = (line: string): AwsCall => {
   const record = JSON.parse(line) as TrailRecord
   const { eventID, eventTime, eventSource, errorCode, errorMessage } = record
@@ -83,7 +85,7 @@ export const callOf = (line: string): AwsCall => {
     caller,
     keys,
     alias,
-    // The events of a key are never hidden.
+    // Calls that involve a key are never hidden.
     isOwn: keys.length === 0 && isOwn(record, identity),
     eventName,
     errorCode,
@@ -92,7 +94,7 @@ export const callOf = (line: string): AwsCall => {
   }
 }
 
-/** The aliases of keys, by their ARNs and by their ids: first those that they have now, then those that `calls` gave them. */
+/** The aliases of keys, by key ARN and key id. Current aliases come first, followed by the aliases seen in `calls`. */
 export const aliasesOfKeys = (
   keys: ReadonlyArray<Readonly<{ arn: string; aliases: ReadonlyArray<string> }>>,
   calls: ReadonlyArray<AwsCall>,

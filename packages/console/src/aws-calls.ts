@@ -4,12 +4,12 @@ import { type AwsCall, callOf } from './aws-call.ts'
 import { keepPolling } from './keep-polling.ts'
 import type { Call } from './operator/http-calls.ts'
 
-/** Calls without a gap, the newest first. `before`: where the next older page begins, if there is one. */
+/** A contiguous range of calls, newest first. `before` is the start of the next older page, if there is one. */
 export type AwsCalls = Readonly<{ calls: ReadonlyArray<AwsCall>; before?: number | undefined }>
 
-/** A record takes some 2 KB. */
+/** A record takes about 2 KB. */
 export const CALLS_MAX = 50_000
-/** Pages that one look reads to reach the calls that are known. */
+/** The maximum number of pages that one poll reads to reach the calls that are already loaded. */
 const NEW_PAGES_MAX = 25
 
 const readPage = async (call: Call, before?: number): Promise<E.Either<string, AwsCalls>> => {
@@ -18,7 +18,7 @@ const readPage = async (call: Call, before?: number): Promise<E.Either<string, A
   return E.right({ calls: page.right.calls.map(callOf), before: page.right.before })
 }
 
-/** Adds the calls since the last look. Where there are too many, the list begins anew with them. */
+/** Adds the calls since the last poll. If there are too many, they replace the list. */
 export const withNewer = async (call: Call, known: AwsCalls): Promise<E.Either<string, AwsCalls>> => {
   const newest = known.calls.length < 2 * CALLS_MAX ? known.calls[0]?.id : undefined
   const calls: AwsCall[] = []
@@ -42,13 +42,13 @@ export const withOlder = async (call: Call, known: AwsCalls): Promise<E.Either<s
 
 export const NOT_READ: AwsCalls = { calls: [] }
 export const awsCalls = signal(NOT_READ)
-/** Why they cannot be read. */
+/** The error of the last read. */
 export const awsCallsProblem = signal<string | undefined>(undefined)
 
 const POLL_MILLIS = 1000
 const BETWEEN_PAGES_MILLIS = 20
 
-/** Looks for new calls while somebody looks at the list, and for older ones while its end can be seen. The result ends that. */
+/** Polls for new calls, and for older calls while the end of the list is visible. Returns a function that stops polling. */
 export const watchAwsCalls = (call: Call, isAtEnd: () => boolean): (() => void) =>
   keepPolling(async (isWatched) => {
     const newer = await withNewer(call, awsCalls.peek())

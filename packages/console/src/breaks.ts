@@ -1,10 +1,10 @@
 import type { Fault, HsmStatus } from '@hsmlab/protocol/local'
 
 export type Target = Pick<HsmStatus, 'hsmId' | 'availabilityZone'>
-/** `effect` fits every duration that the menu offers. */
+/** The `effect` text must be true for every duration that the menu offers. */
 type Entry = Readonly<{ text: string; effect: string; fault: (target: Target) => Fault }>
 
-/** What can be done to an HSM from here. The command line has more. */
+/** The faults that the console can inject into an HSM. The command line offers more. */
 export const BREAKS: ReadonlyArray<Entry> = [
   { text: 'Kill the HSM', effect: 'It loses its power', fault: ({ hsmId }) => ({ fault: 'kill-hsm', hsm: hsmId }) },
   {

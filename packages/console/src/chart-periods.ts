@@ -1,17 +1,19 @@
 import { FIGURE_SECONDS } from '@hsmlab/protocol/local'
 
 const PERIODS_MAX = 240
-/** A time bar that is zoomed in further has too few samples. */
+/** The shortest range of a chart. A shorter range would have too few samples. */
 const SECONDS_MIN = 60
 
-/** `times`: where each period begins, in the machine's time. `spans`: the same periods in the Region's time. All are seconds. */
+/**
+ * `times` holds the start of each period in the machine's time, and `spans` the same periods in the Region's time. All values are seconds.
+ */
 export type Periods = Readonly<{
   times: ReadonlyArray<number>
   spans: ReadonlyArray<Readonly<{ from: number; periods: number }>>
   periodSeconds: number
 }>
 
-/** The periods of a chart between two moments of the machine. Where the Region's time was moved, a new span begins. */
+/** The periods of a chart between two machine times. Each jump of the Region's clock starts a new span. */
 export const periodsBetween = (
   fromMicros: number,
   toMicros: number,

@@ -6,7 +6,7 @@ import { status } from './live.ts'
 import { faultsOf } from './faults-in-view.ts'
 import { isLive } from './time.ts'
 
-/** An HSM at the moment that is shown. `condition`: its state in a word. Logs tell nothing of its lag and its digest. */
+/** An HSM at the selected time. `condition` is its state as one word. Lag and digest are not available for past times. */
 export type DrawnHsm = Pick<
   HsmStatus,
   'hsmId' | 'availabilityZone' | 'eniIp' | 'keys' | 'position' | 'lag' | 'digest'
@@ -69,7 +69,7 @@ const drawn = (
   return { clusterId, state, hsmType, mode, zones, hsms: zones.flatMap((zone) => zone.hsms) }
 }
 
-/** The clusters of the moment that is shown: now as they answer, earlier as the logs tell. `undefined`: not known. */
+/** The clusters at the selected time: from the live status for the present, and from the logs for the past. `undefined` if unknown. */
 export const clustersInView = computed<ReadonlyArray<DrawnCluster> | undefined>(() => {
   if (isLive.value) {
     if (status.value?.controllerAway === true) return undefined

@@ -38,7 +38,7 @@ export const listBackups = (): CommandView => commandView(`${AWS} cloudhsmv2 des
 export const listGrants = (keyArn: string): CommandView =>
   commandView(`${AWS} kms list-grants --key-id ${shellWord(keyArn)}`)
 
-/** `regionMicros`: by the Region's clock. */
+/** `regionMicros` is in the Region's time. */
 export const replayAt = (regionMicros: number): CommandView =>
   commandView(`hsmlab replay --at ${exactly(regionMicros)}`)
 
@@ -55,7 +55,7 @@ export const restoreBackup = ({
 export const makeCluster = (dataDirectory: string): CommandView =>
   commandView(`${enterProduct(dataDirectory)}\n${createCluster('hsm2m.medium --mode FIPS')}`)
 
-/** `seconds` 0: until it is healed. */
+/** With `seconds` 0, the fault lasts until it is healed. */
 export const injectFault = (fault: Fault, seconds: number): CommandView =>
   commandView(
     `hsmlab chaos ${faultArguments(fault)}${seconds === 0 || FAULTS[fault.fault].atOnce ? '' : ` --for ${seconds}s`}`,
@@ -69,7 +69,7 @@ export const learn = ({ name }: Exercise): CommandView => commandView(`hsmlab le
 export const prepareExercise = (exercise: Exercise, dataDirectory: string): CommandView =>
   commandView(preparation(exercise, dataDirectory).command)
 
-/** The command of a step, the one that shows its outcome, or both. */
+/** The command of a step, the command that shows its outcome, or both. */
 export const ofStep = (step: Step, ...parts: ReadonlyArray<'command' | 'look'>): CommandView =>
   commandView(parts.flatMap((part) => step[part] ?? []).join('\n'))
 
@@ -79,7 +79,7 @@ export const auditKey = (name: string, fromMicros?: number, toMicros?: number): 
 
 export const prove = (reference: string): CommandView => commandView(`hsmlab audit prove ${shellWord(reference)}`)
 
-/** `regionMicros`: by the Region's clock. */
+/** `regionMicros` is in the Region's time. */
 export const listFindings = (regionMicros?: number): CommandView =>
   commandView(`hsmlab audit findings${timeOption('at', regionMicros)}`)
 

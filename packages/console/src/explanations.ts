@@ -1,7 +1,7 @@
 import { type Fault, FAULTS } from '@hsmlab/protocol/local'
 import { STATUS } from './commands.ts'
 
-/** What the product's words mean, in a line each. States are spelled as AWS and the command line print them. */
+/** One-line explanations of hsmlab's terms. States are spelled as AWS and the command line print them. */
 const EXPLANATIONS = {
   cluster: {
     CREATE_IN_PROGRESS: 'AWS prepares the cluster. It can get its first HSM soon.',
@@ -54,9 +54,9 @@ const EXPLANATIONS = {
 
 export type Subject = keyof typeof EXPLANATIONS
 
-/** One line about a word. `undefined`: it needs none. */
+/** The explanation of a term, or `undefined` if it needs none. */
 export const explanationOf = (subject: Subject, word: string): string | undefined =>
   (EXPLANATIONS[subject] as Readonly<Record<string, string>>)[word]
 
-/** The line that `hsmlab chaos --help` has of the fault. */
+/** The fault's summary from `hsmlab chaos --help`. */
 export const faultExplanation = ({ fault }: Fault): string => FAULTS[fault].summary

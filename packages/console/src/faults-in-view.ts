@@ -4,7 +4,7 @@ import { faults, type SomeFault } from './live.ts'
 import { span } from './time-text.ts'
 import { moment, viewedMicros } from './time.ts'
 
-/** The faults that are on at the moment that is shown. */
+/** The faults that are active at the selected time. */
 export const faultsInView = computed<ReadonlyArray<SomeFault>>(() => {
   const at = moment.value
   return faults.value.filter(({ sinceMicros, endedMicros }) =>
@@ -15,7 +15,7 @@ export const faultsInView = computed<ReadonlyArray<SomeFault>>(() => {
 export const namesAny = ({ fault }: SomeFault, places: ReadonlyArray<string>): boolean =>
   placesNamedBy(fault).some((place) => places.includes(place))
 
-/** The faults that name the HSM or its zone. */
+/** The faults that target the HSM or its zone. */
 export const faultsOf = (hsm: Readonly<{ hsmId: string; availabilityZone: string }>): ReadonlyArray<SomeFault> =>
   faultsInView.value.filter((each) => namesAny(each, [hsm.hsmId, hsm.availabilityZone]))
 

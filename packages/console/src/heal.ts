@@ -2,14 +2,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import type { Call } from './operator/http-calls.ts'
 
-/** Why the last healing was refused. */
+/** The error of the last heal request. */
 export const healProblem = signal<string | undefined>(undefined)
 
 export const heal = async (call: Call, faults: ReadonlyArray<Readonly<{ id: string }>>): Promise<void> => {
   healProblem.value = undefined
   for (const { id } of faults) {
     const done = await call('chaosHeal', { id })
-    // A fault may end by itself just before the click.
+    // A fault may expire just before the click.
     if (E.isLeft(done) && done.left.code !== 'NothingToHeal') healProblem.value = done.left.message
   }
 }

@@ -2,7 +2,7 @@ import { computed } from '@preact/signals'
 import { historyView } from './history/past.ts'
 import type { Holder } from './components/holders.tsx'
 
-/** The HSMs that take part in a cluster at the moment that is shown, in the order of their zones. */
+/** The HSMs that belong to a cluster at the selected time, sorted by zone. */
 export const holders = computed<ReadonlyArray<Holder>>(() => {
   const read = new Set(historyView.value?.hsms.map(({ hsmId }) => hsmId))
   return (historyView.value?.clusters ?? []).flatMap(({ clusterId, hsms }) =>
@@ -13,7 +13,7 @@ export const holders = computed<ReadonlyArray<Holder>>(() => {
   )
 })
 
-/** A sentence about HSMs that had no power since the page was opened, with a blank before it. */
+/** A sentence, with a leading space, about HSMs that have been powered off since the page was opened. */
 export const unreadText = computed(() => {
   const zones = holders.value.flatMap(({ availabilityZone, isUnread }) => (isUnread ? [availabilityZone] : []))
   return zones.length === 0 ? '' : ` The log in ${zones.join(' and ')} can be read when its HSM is back.`

@@ -1,4 +1,4 @@
-/** Does the work again when it was wanted while it was under way. So an older answer never overtakes a newer one. */
+/** Runs `work` serially. A call during a run schedules one more run, so an older response never overwrites a newer one. */
 export const inTurns = (work: () => Promise<void>): (() => void) => {
   let isBusy = false
   let isWanted = false

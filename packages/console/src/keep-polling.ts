@@ -1,4 +1,4 @@
-/** Calls `poll` again and again; it answers the milliseconds until the next time. The result ends that. */
+/** Calls `poll` repeatedly. `poll` returns the milliseconds until the next call. Returns a function that stops polling. */
 export const keepPolling = (poll: (isWatched: () => boolean) => Promise<number>): (() => void) => {
   let isWatched = true
   const loop = async (): Promise<void> => {

@@ -8,17 +8,17 @@ import { moment } from './time.ts'
 
 const POLL_MILLIS = 300
 
-/** Everything that exercises know of, in the order of time. */
+/** All actions that are relevant to exercises, in chronological order. */
 const actions = signal<ReadonlyArray<Action>>([])
 
-/** As the worker has told last: it answers only with news. */
+/** The worker's last result. The worker sends actions only when they have changed. */
 let fromLogs: ReadonlyArray<Action> = []
 
 const isSame = (one: ReadonlyArray<Action>, other: ReadonlyArray<Action>): boolean =>
   one.length === other.length &&
   one.every(({ atMicros, untilMicros }, i) => atMicros === other[i]?.atMicros && untilMicros === other[i].untilMicros)
 
-/** Looks what was done while somebody looks at the exercises. The result ends that. */
+/** Polls for actions while the exercises are open. Returns a function that stops polling. */
 export const watchActions = (ask: Ask): (() => void) =>
   keepPolling(async () => {
     fromLogs = (await ask({ kind: 'actions' })) ?? fromLogs
@@ -27,7 +27,7 @@ export const watchActions = (ask: Ask): (() => void) =>
     return POLL_MILLIS
   })
 
-/** Everything that was done up to the moment that is shown. */
+/** The actions up to the selected time. */
 export const actionsInView = computed<ReadonlyArray<Action>>(() => {
   const until = moment.value ?? Infinity
   return actions.value.filter(({ atMicros }) => atMicros <= until)

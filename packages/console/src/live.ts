@@ -4,13 +4,13 @@ import type { ActiveFault, EndedFault, HsmStatus, LocalError, ProductStatus } fr
 import { type Call, TOKEN_REFUSED } from './operator/http-calls.ts'
 import { inTurns } from './in-turns.ts'
 
-/** What the product last said of itself. */
+/** The latest status of the instance. */
 export const status = signal<ProductStatus | undefined>(undefined)
 export const connection = signal<'connecting' | 'live' | 'lost' | 'refused'>('connecting')
 
 export type SomeFault = ActiveFault & Partial<EndedFault>
 
-/** Faults on purpose, running and over, in the order in which they began. */
+/** The injected faults, both active and past, in the order in which they started. */
 export const faults = signal<ReadonlyArray<SomeFault>>([])
 
 const AGAIN_MILLIS = 1000
@@ -21,7 +21,7 @@ const see = (seen: ProductStatus): void =>
     connection.value = 'live'
   })
 
-/** Watches until the tab is hidden. `undefined`: it was hidden. */
+/** Streams the status. Returns `undefined` when the tab is hidden. */
 const watch = async (call: Call): Promise<LocalError | undefined> => {
   const hidden = new AbortController()
   const hide = (): void => hidden.abort()
@@ -39,8 +39,8 @@ const lookOnce = async (call: Call): Promise<LocalError | undefined> => {
 }
 
 /**
- * Follows the product for as long as the page is open, over its restarts too. A hidden tab keeps no connection: a browser has only
- * six for all tabs of a server.
+ * Follows the instance's status while the page is open, also across restarts. A hidden tab closes its connection, because a browser allows
+ * only six connections per server across all tabs.
  */
 export const follow = async (call: Call): Promise<never> => {
   for (;;) {
@@ -50,7 +50,7 @@ export const follow = async (call: Call): Promise<never> => {
   }
 }
 
-/** Asks for the faults whenever the status tells of other ones. */
+/** Fetches the faults whenever the status shows that they have changed. */
 export const followFaults = (call: Call): void => {
   const list = inTurns(async () => {
     const answer = await call('chaosList', {})
@@ -66,7 +66,7 @@ export const followFaults = (call: Call): void => {
   })
 }
 
-/** Answered and unanswered calls of an HSM since its client proxy started. */
+/** The successful and failed calls to an HSM since its client proxy started. */
 export const callsOf = ({ traffic }: HsmStatus): Readonly<{ done: number; failed: number }> => ({
   done: traffic?.latencies.reduce((sum, count) => sum + count, 0) ?? 0,
   failed: traffic?.failed ?? 0,

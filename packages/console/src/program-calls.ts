@@ -4,14 +4,14 @@ import type { RecordedCall } from '@hsmlab/protocol/local'
 import { keepPolling } from './keep-polling.ts'
 import type { Call } from './operator/http-calls.ts'
 
-/** The last calls of each kind that programs made. `undefined`: not known yet. */
+/** The latest calls of each kind from programs. `undefined` until they are loaded. */
 export const programCalls = signal<ReadonlyArray<RecordedCall> | undefined>(undefined)
-/** Why they cannot be shown. */
+/** The error of the last poll. */
 export const callsProblem = signal<string | undefined>(undefined)
 
 const POLL_MILLIS = 1000
 
-/** Looks for new calls while somebody looks at them. The result ends that. */
+/** Polls for new calls. Returns a function that stops polling. */
 export const watchProgramCalls = (call: Call): (() => void) =>
   keepPolling(async () => {
     const answer = await call('calls', {})

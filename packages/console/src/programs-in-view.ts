@@ -4,7 +4,7 @@ import { status } from './live.ts'
 import { nameOfPrograms, type Second, secondsOf } from './rates.ts'
 import { isLive } from './time.ts'
 
-/** The client proxy asks for itself under these names. */
+/** The client proxy uses these names for its own calls. */
 const isOwn = ({ name }: ProgramTraffic): boolean => name === 'slot' || name === 'door'
 
 export type ProgramsView = ProgramTraffic & Readonly<{ seconds: ReadonlyArray<Second> }>

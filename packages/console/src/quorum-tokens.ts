@@ -26,7 +26,7 @@ const poll = async (call: Call): Promise<void> => {
   quorumTokens.value = [...found.values()]
 }
 
-/** Looks for tokens while somebody looks at them. The result ends that. */
+/** Polls for quorum tokens. Returns a function that stops polling. */
 export const watchQuorumTokens = (call: Call): (() => void) =>
   keepPolling(async () => {
     await poll(call)

@@ -3,14 +3,14 @@ import { binMillis, type HsmTraffic, type ProgramTraffic } from '@hsmlab/protoco
 import { callsOf, connection, status } from './live.ts'
 import { moment, readClock } from './time.ts'
 
-/** One second of an HSM's traffic. `medianMillis` is missing when nothing was asked. */
+/** One second of an HSM's traffic. `medianMillis` is missing if there were no calls. */
 export type Second = Readonly<{ atMicros: number; calls: number; failed: number; medianMillis?: number }>
 
 const SECONDS_MAX = 240
 
 export const nameOfPrograms = ({ name, username = 'nobody' }: ProgramTraffic): string => `${name} as ${username}`
 
-/** By the id of the HSM or the name of the programs, the newest last. */
+/** The samples by HSM id or program name, newest last. */
 const rates = signal<ReadonlyMap<string, ReadonlyArray<Second>>>(new Map())
 
 /** When this page began to measure. */
@@ -40,11 +40,11 @@ const counters = (): ReadonlyMap<string, Counted> => {
   ])
 }
 
-/** A single call is not rounded away. The counters of a client proxy that has started again begin at 0. */
+/** A single call is never rounded down to 0. The counters of a restarted client proxy start again at 0. */
 const perSecond = (count: number, seconds: number): number =>
   count <= 0 ? 0 : Math.max(1, Math.round(count / seconds))
 
-/** `seconds`: the cluster's time between the two. */
+/** `seconds` is the cluster time between the two samples. */
 const secondOf = (was: Counted, is: Counted, atMicros: number, seconds: number): Second => {
   const median = medianOf(was.traffic, is.traffic)
   return {
@@ -55,7 +55,7 @@ const secondOf = (was: Counted, is: Counted, atMicros: number, seconds: number):
   }
 }
 
-/** What was counted of an HSM or of programs before they came. */
+/** The initial counters for a new HSM or program. */
 const NOTHING: Counted = { done: 0, failed: 0 }
 
 /** Compares the counters once a second. */
@@ -80,9 +80,9 @@ export const measureRates = (): void => {
   }, 1000)
 }
 
-/** The seconds of an HSM or of programs, up to the moment that is shown. */
+/** The samples of an HSM or of programs, up to the selected time. */
 export const secondsOf = (name: string): ReadonlyArray<Second> =>
   (rates.value.get(name) ?? []).filter(({ atMicros }) => atMicros <= (moment.value ?? Infinity))
 
-/** The last of them. `undefined`: this page has not measured then. */
+/** The last sample up to the selected time. `undefined` if this page was not measuring then. */
 export const newestOf = (name: string): Second | undefined => secondsOf(name).at(-1)

@@ -5,7 +5,7 @@ import { historyView } from './history/past.ts'
 import { dateAndClock } from './time-text.ts'
 import { isLive, viewedMicros } from './time.ts'
 
-/** The page has the machine's time. AWS's services have the Region's, which `hsmlab clock forward` moves ahead. */
+/** The page uses the machine's time. AWS services use the Region's time, which `hsmlab clock forward` advances. */
 
 const moves = computed(() => historyView.value?.timeMoves ?? [])
 
@@ -14,15 +14,15 @@ export const viewedRegionMicros = computed(() => atRegionTime(viewedMicros.value
 export const atRegionTime = (machineMicros: number): number =>
   momentAtMachineTime(moves.value, machineMicros).regionMicros
 
-/** `undefined`: the present is shown. */
+/** `undefined` while the present is shown. */
 export const pastRegionMicros = computed(() => (isLive.value ? undefined : viewedRegionMicros.value))
 
 export const atMachineTime = (regionMicros: number): number =>
   momentAtRegionTime(moves.value, regionMicros).machineMicros
 
-/** The date and time that the page shows for a moment of the Region. */
+/** Formats a Region time as the date and time that the page shows. */
 export const timeOf = (regionMicros: number): string => dateAndClock(atMachineTime(regionMicros))
 
-/** `now` in the present. In the past, the command that replays the moment. */
+/** Returns `now` while the present is shown, and otherwise the command that replays the selected time. */
 export const commandOfMoment = (now: CommandView): CommandView =>
   isLive.value ? now : replayAt(viewedRegionMicros.value)

@@ -23,7 +23,7 @@ export const VIEWS = [
 export type View = (typeof VIEWS)[number]
 
 export const view = signal<View>('region')
-/** What the view is about: a name of a key, or the name of an exercise. */
+/** The subject of the view: the name of a key or of an exercise. */
 export const subject = signal('')
 
 const isView = (text: string): text is View => VIEWS.some((name) => name === text)
@@ -40,7 +40,7 @@ const decoded = (text: string): string => {
 /** ARNs and aliases stay readable. */
 const encoded = (text: string): string => encodeURIComponent(text).replaceAll('%3A', ':').replaceAll('%2F', '/')
 
-/** `#key/0x0000611d82000005?at=2026-12-22T14:12:50.000000Z`: the view, its subject and the moment. */
+/** Parses the view, its subject and the time from a fragment like `#key/0x0000611d82000005?at=2026-12-22T14:12:50.000000Z`. */
 const read = (): void => {
   const [, name = '', about = '', at = ''] = /^#?(\w*)(?:\/([^?]+))?(?:\?at=(.+))?$/.exec(location.hash) ?? []
   batch(() => {
@@ -55,10 +55,10 @@ export const hrefOf = (name: View, about = ''): string => {
   return `#${name}${about === '' ? '' : `/${encoded(about)}`}${at}`
 }
 
-/** Browsers drop or refuse changes of the address that come faster, as those of a dragged handle do. */
+/** Browsers drop or reject more frequent URL changes, which dragging the slider would cause. */
 const WRITE_MILLIS = 350
 
-/** Keeps the address and the state of the page alike, so that an address shows another person the same. */
+/** Keeps the URL and the page state in sync, so that a shared URL opens the same view. */
 export const followAddress = (): void => {
   let known = location.hash
   read()
@@ -68,7 +68,7 @@ export const followAddress = (): void => {
   })
   const address = computed(() => hrefOf(view.value, subject.value))
   const write = inTurns(async () => {
-    // Another address was entered, and `read` has yet to hear of it.
+    // The user may have entered another URL that `read` has not processed yet.
     if (location.hash !== known || known === address.peek()) return
     history.replaceState(null, '', address.peek())
     known = location.hash

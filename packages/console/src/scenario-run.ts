@@ -7,10 +7,10 @@ import type { Call } from './operator/http-calls.ts'
 export type Scenario = ResultOf<ControlMethods['scenarios']>['scenarios'][number]
 
 export const scenarios = signal<ReadonlyArray<Scenario>>([])
-/** Why they cannot be listed. */
+/** The error from listing the scenarios. */
 export const scenariosProblem = signal<string | undefined>(undefined)
 
-/** The scenario that runs or has run last, with what it said so far. */
+/** The current or last scenario run, with its output so far. */
 export type Run = Readonly<{ name: string; lines: ReadonlyArray<string>; report?: Report; problem?: string }>
 export const lastRun = signal<Run | undefined>(undefined)
 

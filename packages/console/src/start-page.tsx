@@ -9,7 +9,7 @@ import { measureRates } from './rates.ts'
 import { followAddress } from './route.ts'
 import { Page } from './views/page.tsx'
 
-/** Shows the cluster that answers `call`. `notice` stands above all views. */
+/** Renders the console for the cluster behind `call`. `notice` appears above all views. */
 export const startPage = (call: Call, ask: Ask, notice?: ComponentChildren): void => {
   followAddress()
   followFaults(call)

@@ -7,13 +7,13 @@ export const nameOf = (label: string, handle: number): string => (label === '' ?
 
 const LABEL_MAX = 32
 
-/** Long labels, such as the ARNs of KMS, keep their beginning and their end. */
+/** Long labels, such as KMS ARNs, are shortened in the middle. */
 const shortName = (label: string, handle: number): string => {
   const letters = Array.from(nameOf(label, handle))
   return (letters.length <= LABEL_MAX ? letters : [...letters.slice(0, 11), '…', ...letters.slice(-12)]).join('')
 }
 
-/** What happened, in a few words. */
+/** A short description of an event. */
 export const sentence = (what: What, labelOf: (handle: number) => string = () => ''): string => {
   switch (what._tag) {
     case 'KeyMade':
@@ -51,7 +51,7 @@ export const sentence = (what: What, labelOf: (handle: number) => string = () =>
 
 export type Mark = 'key' | 'refused' | 'fault' | 'healed' | 'other'
 
-/** The mark that stands for it in the list and on the time bar. */
+/** The marker for an event in the list and on the time bar. */
 export const markOf = (what: What): Mark => {
   if (what._tag === 'KeyMade' || what._tag === 'KeyDeleted') return 'key'
   return what._tag === 'LoginRefused' ? 'refused' : 'other'

@@ -8,12 +8,12 @@ const SPAN_MICROS_MIN = 1000
 
 export const beginMicros = computed(() => reading.value.firstMicros ?? status.value?.startedAtMicros ?? now.value)
 
-/** The length of the time that the bar shows. `undefined`: the whole history. */
+/** The duration that the bar shows. `undefined` means the whole history. */
 export const spanMicros = signal<number | undefined>(undefined)
-/** Its end, while the past is shown. It stays while the handle is dragged. */
+/** The end of the bar while the past is shown. It stays fixed while the slider is dragged. */
 const endMicros = signal(0)
 
-/** What the time bar shows. */
+/** The time range of the bar. */
 export const range = computed<Readonly<{ from: number; to: number }>>(() => {
   const span = spanMicros.value
   const present = Math.max(now.value, moment.value ?? 0)
@@ -22,7 +22,7 @@ export const range = computed<Readonly<{ from: number; to: number }>>(() => {
   return { from: to - span, to }
 })
 
-/** Brings the moment into the middle of the bar. */
+/** Centres the bar on the selected time. */
 export const centre = (): void => {
   const span = spanMicros.peek() ?? 0
   const at = moment.peek() ?? now.peek()
@@ -34,13 +34,13 @@ export const isZoomed = computed(() => spanMicros.value !== undefined)
 export const zoom = (direction: 'in' | 'out'): void => {
   const { from, to } = range.peek()
   const span = Math.max(SPAN_MICROS_MIN, (to - from) * (direction === 'in' ? 1 / ZOOM_STEP : ZOOM_STEP))
-  // Nearly all of the history is all of it: it has grown since the last step.
+  // A span that covers nearly the whole history becomes the whole history, which has grown since the last zoom step.
   const isAll = direction === 'out' && 2 * span > now.peek() - beginMicros.peek()
   spanMicros.value = isAll ? undefined : span
   centre()
 }
 
-/** Lets the bar show so many microseconds around the moment. `undefined`: the whole history. */
+/** Sets the bar to this many microseconds around the selected time. `undefined` means the whole history. */
 export const showSpan = (micros: number | undefined): void => {
   spanMicros.value = micros
   centre()
@@ -48,7 +48,7 @@ export const showSpan = (micros: number | undefined): void => {
 
 let wasLive = true
 
-// The bar follows a moment that leaves it. It stays where it is when the handle leaves the present.
+// The bar scrolls when the selected time leaves its range. It stays fixed when the slider moves from the present into the past.
 effect(() => {
   const at = moment.value
   if (wasLive) endMicros.value = now.peek()

@@ -1,14 +1,14 @@
-/** Times as people and commands read them. All are microseconds of Unix time. */
+/** Time formats for people and for commands. All inputs are microseconds of Unix time. */
 
 const two = (value: number): string => String(value).padStart(2, '0')
 
-/** `14:32:01`, in the time of the reader's machine. */
+/** `14:32:01`, in the browser's time zone. */
 export const clock = (micros: number): string => {
   const time = new Date(micros / 1000)
   return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}`
 }
 
-/** `2026-12-22`, in the time of the reader's machine. */
+/** `2026-12-22`, in the browser's time zone. */
 export const date = (micros: number): string => {
   const day = new Date(micros / 1000)
   return `${day.getFullYear()}-${two(day.getMonth() + 1)}-${two(day.getDate())}`
@@ -24,11 +24,11 @@ export const timeZone = (micros: number): string => {
 /** `2026-12-22 14:32:01`. */
 export const dateAndClock = (micros: number): string => `${date(micros)} ${clock(micros)}`
 
-/** `2026-12-22T14:32:01.123456Z`, as `hsmlab replay --at` takes it. */
+/** `2026-12-22T14:32:01.123456Z`, the format of `hsmlab replay --at`. */
 export const exactly = (micros: number): string =>
   `${new Date(Math.floor(micros / 1000)).toISOString().slice(0, -1)}${String(Math.floor(micros % 1000)).padStart(3, '0')}Z`
 
-/** Reads what `exactly` writes. `undefined`: the text is no time. */
+/** Parses the output of `exactly`. Returns `undefined` for any other text. */
 export const readMicros = (text: string): number | undefined => {
   const micros = Date.parse(text) * 1000
   return Number.isNaN(micros) ? undefined : micros + Number(/\.\d{3}(\d{3})Z$/.exec(text)?.[1] ?? 0)

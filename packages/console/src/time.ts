@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals'
 
-/** The moment that all views show, in microseconds of Unix time. `undefined`: now. */
+/** The selected time that all views show, in microseconds of Unix time. `undefined` means now. */
 export const moment = signal<number | undefined>(undefined)
 export const isLive = computed(() => moment.value === undefined)
 
@@ -8,14 +8,14 @@ let clockMicros = (): number => Date.now() * 1000
 /** The cluster's time, in microseconds of Unix time. */
 export const readClock = (): number => clockMicros()
 
-/** The cluster's time, once a second: for what gets older while nothing happens. */
+/** The cluster's time, updated once a second, for ages and other values that change without an event. */
 export const now = signal(readClock())
 const tick = (): void => {
   now.value = readClock()
 }
 setInterval(tick, 1000)
 
-/** For a cluster whose time is not that of this machine. */
+/** Replaces the clock, for a cluster that does not use this machine's time. */
 export const setClock = (micros: () => number): void => {
   clockMicros = micros
   tick()

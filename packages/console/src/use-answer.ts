@@ -4,7 +4,7 @@ import type { LocalError } from '@hsmlab/protocol/local'
 import { inTurns } from './in-turns.ts'
 import { connection } from './live.ts'
 
-/** `answer` and `problem` always belong to the present question. Until one of them comes, both are `undefined`. */
+/** `answer` and `problem` always belong to the current request. Both are `undefined` until it completes. */
 export type Answered<A> = Readonly<{
   answer: A | undefined
   problem: string | undefined
@@ -14,12 +14,12 @@ export type Answered<A> = Readonly<{
 
 type Last<A> = Readonly<{ question: string; round: number; result: E.Either<LocalError, A> }>
 
-/** A dragged handle of the time bar must not ask for each of its moments. */
+/** Debounces requests while the slider of the time bar is dragged. */
 const SETTLE_MILLIS = 200
 
 /**
- * The answer to `question`, which names all that the heading above the answer says. When `version` changes, and after a restart of
- * the product, it is asked again, and the last answer stays meanwhile.
+ * Fetches the response for `question`, which must identify everything that the heading above the response shows. It is fetched again when
+ * `version` changes or the instance restarts. The previous response stays visible in the meantime.
  */
 export const useAnswer = <A>(
   question: string,

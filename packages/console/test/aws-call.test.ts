@@ -18,7 +18,7 @@ const call = (more: object): AwsCall =>
     }),
   )
 
-test('a call names the caller behind a service, and a search finds it', (t) => {
+test('a call through a service shows the original caller, and is searchable by that name', (t) => {
   const invokedBy = 's3.amazonaws.com'
   const callers = [
     { type: 'IAMUser', userName: 'alice', invokedBy },
@@ -34,7 +34,7 @@ test('a call names the caller behind a service, and a search finds it', (t) => {
   t.true(callers[1]?.text.includes('bob'))
 })
 
-test("hsmlab's own calls are told from those of users, and no call with a key is one", (t) => {
+test("hsmlab's own calls are marked as such, unless they involve a key", (t) => {
   const describe = { eventSource: 'cloudhsm.amazonaws.com', eventName: 'DescribeClusters' }
   const service = { userIdentity: { type: 'AWSService', invokedBy: 'cloudtrail.amazonaws.com' } }
   const own = [
@@ -48,7 +48,7 @@ test("hsmlab's own calls are told from those of users, and no call with a key is
     t.false(call(each).isOwn)
 })
 
-test('a key has its aliases of now, and then those that calls gave it', (t) => {
+test("a key's current aliases are listed before the aliases seen in calls", (t) => {
   const calls = [call({ resources, requestParameters: { keyId: 'alias/old' } }), call({ resources })]
   t.deepEqual(
     calls.map(({ keys }) => keys),

@@ -14,7 +14,7 @@ const lineOf = (id: number): string =>
     userIdentity: {},
   })
 
-/** A product whose CloudTrail has `count` calls. */
+/** A fake instance whose CloudTrail has `count` calls. */
 const serving = (count: number): Call =>
   (async (_method: string, { before = count }: { before?: number }) => {
     const from = Math.max(0, before - PAGE)
@@ -26,7 +26,7 @@ const read = async (reading: Promise<E.Either<string, AwsCalls>>): Promise<AwsCa
   E.getOrElse((): AwsCalls => NOT_READ)(await reading)
 const idsOf = ({ calls }: AwsCalls): string => calls.map(({ id }) => id).join(' ')
 
-test('calls that come faster than a page leave no gap, and older ones follow in order', async (t) => {
+test('more than a page of new calls leaves no gap, and older calls load in order', async (t) => {
   const first = await read(withNewer(serving(5), NOT_READ))
   t.is(idsOf(first), '4 3 2')
   t.is(await read(withNewer(serving(5), first)), first)
@@ -34,7 +34,7 @@ test('calls that come faster than a page leave no gap, and older ones follow in 
   t.is(idsOf(await read(withOlder(serving(12), later))), '11 10 9 8 7 6 5 4 3 2 1 0')
 })
 
-test('after a flood of calls the list begins anew, and leads on to the older ones', async (t) => {
+test('too many new calls replace the list, and older calls can still be loaded', async (t) => {
   const flooded = await read(withNewer(serving(1000), await read(withNewer(serving(5), NOT_READ))))
   t.is(flooded.calls[0]?.id, '999')
   t.is(flooded.before, 1000 - flooded.calls.length)

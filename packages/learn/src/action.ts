@@ -14,11 +14,11 @@ type KmsKey = { arn: string }
 type Store = { storeId: string }
 type SomeFault = { id: string; fault: Fault; text: string }
 
-/** What steps of exercises can wait for. Secrets stay out: actions are shown, and pass between threads. */
+/** The kinds of action that an exercise step can wait for. They contain no secrets, because they are displayed and sent between threads. */
 type Kinds = {
-  /** An AWS call that changed the things with these ids. `isOwn`: hsmlab sent it, at its start or for a scenario. */
+  /** An AWS call that changed the resources with these ids. `isOwn` is true if hsmlab sent it, at startup or for a scenario. */
   Asked: { operation: string; ids: ReadonlyArray<string>; isOwn: boolean }
-  /** `name`: its tag `Name`. */
+  /** `name` is the cluster's `Name` tag. */
   ClusterStarted: Cluster & { name: string | undefined; hsmType: string; backupId: string | undefined }
   ClusterInitialized: Cluster
   ClusterActivated: Cluster
@@ -44,14 +44,14 @@ type Kinds = {
   CallRefused: { operation: string; code: string; keyArns: ReadonlyArray<string> }
   FaultBegan: SomeFault
   FaultEnded: SomeFault
-  /** The last signature is not older than `lastMicros`. `label`: that of the key, if its making is known. */
+  /** The last signature is not older than `lastMicros`. `label` is the key's label, if the key's creation is known. */
   Signed: { handle: number; lastMicros: number; label?: string }
 }
 export type Kind = keyof Kinds
 export type WhatOf<Name extends Kind> = Tagged<Name, Kinds[Name]>
 export type What = { [Name in Kind]: WhatOf<Name> }[Kind]
 
-/** `untilMicros`: it lasted until then. Times are microseconds of Unix time, by the machine's clock. */
+/** `untilMicros` is the end of an action with a duration. Times are microseconds of Unix time on the machine's clock. */
 export type Action = Readonly<{ atMicros: number; untilMicros?: number; log?: LogName; what: What }>
 
 const keyOf = ({ handle, fixed, mutable }: KeyRecord) => ({
@@ -111,7 +111,7 @@ const onController = (event: ControlEvent): What | undefined => {
   }
 }
 
-/** KMS writes uses down some seconds later. */
+/** KMS records uses a few seconds after they happen. */
 const usesIn = ({ event }: Fact<KmsEvent>): ReadonlyArray<Action> =>
   event.type === 'KeysUsed'
     ? event.uses.map(({ arn, operation, usedAt }) => ({
@@ -144,7 +144,7 @@ const onS3 = ({ event }: Fact<S3Event>): What | undefined => {
   return { _tag: 'ObjectStored', bucket, key, keyArn: seal?.type === 'customer' ? undefined : seal?.keyArn }
 }
 
-/** The members of a record of CloudTrail that tell who asked for what. */
+/** The fields of a CloudTrail record that identify the operation and the client. */
 type Request = Readonly<{ eventName: string; userAgent: string }>
 
 const askedIn = (cause: Cause | undefined): What | undefined => {
@@ -155,13 +155,13 @@ const askedIn = (cause: Cause | undefined): What | undefined => {
   return { _tag: 'Asked', operation: eventName, ids, isOwn: userAgent === OWN_USER_AGENT }
 }
 
-/** What a fact of an HSM's log tells of exercises. */
+/** Converts a fact of an HSM's log to an action, if it is relevant to exercises. */
 export const hsmAction = (log: LogName, { at, event }: HsmFact): Action | undefined => {
   const what = onHsm(event)
   return what === undefined ? undefined : { atMicros: at, log, what }
 }
 
-/** What one record of a log tells of exercises. The time is that of the log's own clock. */
+/** Converts a log record to actions. Their times use the log's own clock. */
 export const actionsIn = (log: LogName, payload: Uint8Array): ReadonlyArray<Action> => {
   const actionsOf = ({ at, cause }: Fact<unknown>, done: What | undefined): ReadonlyArray<Action> =>
     [askedIn(cause), done].flatMap((what) => (what === undefined ? [] : [{ atMicros: at, log, what }]))

@@ -1,6 +1,6 @@
 import type { Action, Kind, What } from './action.ts'
 
-/** What an AWS call brings about, at once or some time later. */
+/** The actions that each AWS call causes, immediately or later. */
 const RESULTS: Readonly<Record<string, ReadonlyArray<Kind>>> = {
   CreateCluster: ['ClusterStarted'],
   CreateHsm: ['BackupTaken', 'HsmCreated'],
@@ -18,8 +18,8 @@ const idOf = (what: What): string | undefined => {
 }
 
 /**
- * Leaves out the changes of clusters and key stores that no user asked for: those of scenarios, and what hsmlab does by itself, such
- * as daily backups and the replacement of an HSM. `actions` are in the order of time.
+ * Removes the cluster and key store changes that no user requested: changes by scenarios, and automatic changes such as daily backups and
+ * HSM replacements. `actions` must be in chronological order.
  */
 export const byUsers = (actions: ReadonlyArray<Action>): ReadonlyArray<Action> => {
   const awaited = new Set<string>()

@@ -13,14 +13,14 @@ import { signatureReader } from './signatures.ts'
 
 type SomeFault = Omit<EndedFault, 'endedMicros'> & Readonly<Partial<Pick<EndedFault, 'endedMicros'>>>
 
-/** Exercises are about what somebody has just done. */
+/** Exercises need only recent actions. */
 const ACTIONS_MAX = 2000
 
-/** Reads the actions of logs, which keys signed, and which AWS calls were refused. */
+/** Collects actions from the logs, including signatures and refused AWS calls. */
 export interface ActionReader {
-  /** Records that were read before are not read again. The same array comes again as long as nothing is new. */
+  /** Reads only new records. Returns the same array until there are new actions. */
   readonly read: (logs: Logs) => Promise<ReadonlyArray<Action>>
-  /** This log has other records than before. */
+  /** Discards the actions of a log whose earlier records have changed. */
   readonly forget: (log: LogName) => void
 }
 
@@ -92,7 +92,7 @@ const ofFault = ({ id, fault, text, sinceMicros, endedMicros }: SomeFault): Read
     : [{ atMicros: endedMicros, what: { _tag: 'FaultEnded', id, fault, text } } as const]),
 ]
 
-/** All actions in the order of time. The faults of scenarios and benchmarks are left out. */
+/** All actions in chronological order. Faults injected by scenarios and benchmarks are omitted. */
 export const inOrder = (fromLogs: ReadonlyArray<Action>, faults: ReadonlyArray<SomeFault>): ReadonlyArray<Action> => {
   const labels = new Map(fromLogs.flatMap(({ what }) => (what._tag === 'KeyMade' ? [[what.handle, what.label]] : [])))
   const labelled = fromLogs.map((action): Action => {

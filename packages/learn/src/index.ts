@@ -1,4 +1,4 @@
-/** Exercises that tick themselves off. Pure: the console and `hsmlab learn` bring the logs. */
+/** Exercises whose steps are completed automatically. This package is pure: the console and `hsmlab learn` supply the logs. */
 export { type Action, hsmAction, type What } from './action.ts'
 export { AS_ADMIN, AWS, createCluster, enterProduct, isOwnProduct, preparation } from './exercises/commands.ts'
 export { EXERCISES } from './exercises/index.ts'

@@ -2,32 +2,32 @@ import type { Fault } from '@hsmlab/protocol/local'
 import type { Action, Kind, What, WhatOf } from './action.ts'
 import { byUsers } from './by-users.ts'
 
-/** What a step may look at beside the action itself. */
+/** The context that a step can inspect in addition to the action. */
 export type Before = Readonly<{
-  /** The actions that ticked the steps before it. */
+  /** The actions that completed the earlier steps. */
   ticked: ReadonlyArray<Action>
-  /** The users' faults that were on. */
+  /** The active faults that users have injected. */
   faults: ReadonlyArray<Fault>
 }>
 
 export type Step = Readonly<{
   title: string
-  /** What to do, and what it shows. */
+  /** The instruction, and what the step demonstrates. */
   text: string
-  /** To paste into a shell. Several lines are pasted together. */
+  /** The command to paste into a shell. It may have several lines. */
   command: string
-  /** Shows the outcome. */
+  /** A command that shows the outcome. */
   look?: string
-  /** What happened, if this action is what the step waits for. */
+  /** Returns a note if this action completes the step. */
   done: (action: Action, before: Before) => string | undefined
 }>
 
 export type Exercise = Readonly<{
   name: string
   title: string
-  /** One sentence: what the exercise shows. */
+  /** One sentence about what the exercise demonstrates. */
   about: string
-  /** It needs a product of its own: in this data folder, started with these options. */
+  /** Set if the exercise needs its own instance, with this data folder and these options. */
   own?: Readonly<{ folder: string; options?: string }>
   steps: ReadonlyArray<Step>
 }>
@@ -36,22 +36,22 @@ export type Exercise = Readonly<{
 export type StepDone = Readonly<{ atMicros: number; note: string }>
 export type Progress = Readonly<{ exercise: Exercise; done: ReadonlyArray<StepDone> }>
 
-/** What was done, if it is of this kind. */
+/** The action's details, if it is of this kind. */
 export const whatOf = <Name extends Kind>(action: Action | undefined, kind: Name): WhatOf<Name> | undefined => {
   const is = (what: What): what is WhatOf<Name> & What => what._tag === kind
   return action !== undefined && is(action.what) ? action.what : undefined
 }
 
-/** The name of a step's command, with or without the random number after it. */
+/** Whether a name is the one in a step's command, with or without a random numeric suffix. */
 const isNamed = (found: string | undefined, name: string): boolean => found?.replace(/[-_]\d+$/, '') === name
 
-/** The key that was made, if it has the label of the step's command. Keys of other programs tick no step. */
+/** The created key, if it has the label from the step's command. Keys of other programs complete no step. */
 export const keyMade = (action: Action, label: string): WhatOf<'KeyMade'> | undefined => {
   const made = whatOf(action, 'KeyMade')
   return isNamed(made?.label, label) ? made : undefined
 }
 
-/** The ARN of the KMS key that was made, if it has the description of the step's command. */
+/** The ARN of the created KMS key, if it has the description from the step's command. */
 export const kmsKeyMade = (action: Action, description: string): string | undefined => {
   const made = whatOf(action, 'KmsKeyMade')
   return made?.description === description ? made.arn : undefined
@@ -69,13 +69,13 @@ export const signedWith = (action: Action, label: string): WhatOf<'Signed'> | un
   return isNamed(signed?.label, label) ? signed : undefined
 }
 
-/** The cluster that was begun, if it has the tag `Name` of the step's command. */
+/** The new cluster, if it has the `Name` tag from the step's command. */
 export const clusterStarted = (action: Action, name: string): WhatOf<'ClusterStarted'> | undefined => {
   const started = whatOf(action, 'ClusterStarted')
   return started?.name === name ? started : undefined
 }
 
-/** What was done, if it is of this kind and concerns the cluster that an earlier step has begun. */
+/** The action's details, if it is of this kind and affects the cluster that an earlier step created. */
 export const onCluster = <Name extends Kind>(
   action: Action,
   kind: Name,
@@ -85,14 +85,14 @@ export const onCluster = <Name extends Kind>(
     ? whatOf(action, kind)
     : undefined
 
-/** The error code of a refused Decrypt or GetObject, if it concerns the KMS key that an earlier step has made. */
+/** The error code of a refused Decrypt or GetObject, if it involves the KMS key that an earlier step created. */
 export const readRefused = (action: Action, made: Action | undefined): string | undefined => {
   const refused = whatOf(action, 'CallRefused')
   const isOfKey = refused?.keyArns.includes(whatOf(made, 'KmsKeyMade')?.arn ?? '') === true
   return isOfKey && /^(GetObject|Decrypt)$/.test(refused.operation) ? refused.code : undefined
 }
 
-/** People begin again when a step went wrong. The newest attempts are followed, and the one that got furthest. */
+/** Users often start over after a mistake, so the newest attempts and the furthest attempt are tracked. */
 const ATTEMPTS_MAX = 8
 
 type Attempt = { readonly done: StepDone[]; readonly ticked: Action[] }
@@ -104,14 +104,14 @@ const furthest = (attempts: ReadonlyArray<Attempt>): Attempt | undefined =>
   )
 
 /**
- * Ticks the steps off in their order: each by the first action after that of the step before. `actions` are in the order of
- * time.
+ * Completes the steps in order. Each step is completed by the first matching action after the previous step. `actions` must be in
+ * chronological order.
  */
 export const progressOf = (exercise: Exercise, actions: ReadonlyArray<Action>): Progress => {
   const attempts: Attempt[] = []
   let running: ReadonlyArray<WhatOf<'FaultBegan'>> = []
   let faults: ReadonlyArray<Fault> = []
-  /** What lasts can tick a step that begins to wait in the middle of it. */
+  /** An action with a duration can also complete a step that becomes current while the action is in progress. */
   let lasting: ReadonlyArray<Action> = []
 
   const tick = ({ done, ticked }: Attempt, action: Action, atMicros: number): boolean => {

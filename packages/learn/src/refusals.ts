@@ -4,14 +4,14 @@ import type { Action } from './action.ts'
 
 type Call = LocalClient<ControlMethods>['call']
 
-/** The members of a record of CloudTrail that tell of a refusal. */
+/** The fields of a CloudTrail record that describe a refusal. */
 type Refused = Readonly<{ eventName: string; eventTime: string; errorCode: string; userAgent: string }>
 
-/** Records tell whole seconds. */
+/** CloudTrail timestamps have a resolution of one second. */
 const SECOND_MICROS = 1_000_000
 const PAGES_MAX = 10
 const REFUSALS_MAX = 500
-/** A refused call may name its key in the message alone. */
+/** A refused call may mention its key only in the error message. */
 const KEY_ARNS = /arn:[\w-]+:kms:[\w-]+:\d+:key\/[\w-]+/g
 
 const refusalIn = (line: string): ReadonlyArray<Action> => {
@@ -28,7 +28,10 @@ const refusalIn = (line: string): ReadonlyArray<Action> => {
   return [{ atMicros, untilMicros: atMicros + SECOND_MICROS, what }]
 }
 
-/** Reads which of the users' newest AWS calls were refused, by the Region's time. The same array comes again as long as nothing is new. */
+/**
+ * Reads the refusals among the users' latest AWS calls, with times on the Region's clock. Returns the same array until there are new
+ * refusals.
+ */
 export const refusalReader = (call: Call): (() => Promise<ReadonlyArray<Action>>) => {
   let newest: string | undefined
   let refusals: ReadonlyArray<Action> = []

@@ -1,11 +1,11 @@
 import type { ProductStatus } from '@hsmlab/protocol/local'
 import type { History } from '@hsmlab/inspect/replay'
 
-/** A word of a cell. `by`: it names something that is yours, or that is AWS's. */
+/** A piece of text in a cell. `by` is set if the text names a responsibility of the customer or of AWS. */
 export type Part = Readonly<{ text: string; by?: 'you' | 'aws' }>
 export type Cell = ReadonlyArray<Part>
 
-/** One thing that somebody must do. `figure`: how it stands in the running product. */
+/** One operational duty. `figure` is its current status in the running instance. */
 export type Responsibility = Readonly<{ title: string; figure: string; cloudHsm: Cell; keyStore: Cell; kms: Cell }>
 
 export type Figures = Readonly<{
@@ -16,7 +16,7 @@ export type Figures = Readonly<{
   auditRecords: number
 }>
 
-/** The three services that are compared, and the way to each. */
+/** The three services that are compared, and how each is accessed. */
 export const SERVICES = [
   { name: 'CloudHSM', about: 'your program calls the HSM' },
   { name: 'KMS key store in CloudHSM', about: 'your program calls KMS, KMS your HSM' },
@@ -33,7 +33,7 @@ const listed = (texts: Iterable<string>): string => [...new Set(texts)].join(', 
 
 const KMS_USER = 'kmsuser'
 
-/** Who is responsible for what, with the figures of the running product. */
+/** The table of responsibilities, with figures from the running instance. */
 export const responsibilities = ({
   status,
   history,

@@ -10,11 +10,11 @@ type Call = LocalClient<ControlMethods>['call']
 
 /** A count is written 2 seconds after its first use, or a little later on a busy machine. */
 const COUNTING_MICROS = 3_000_000
-/** Records that are read of a log at once: the newest. */
+/** The maximum number of records per read of a log. Older records are skipped. */
 const RECORDS_MAX = 10_000
 const SPELLS_MAX = 2000
 
-/** A time in which one key signed without a pause. The times are those of its first and last record. */
+/** A period in which one key signed continuously, from its first record to its last. */
 type Spell = { readonly handle: number; readonly firstMicros: number; lastMicros: number }
 
 const actionOf = ({ handle, firstMicros, lastMicros }: Spell): Action => ({
@@ -23,7 +23,7 @@ const actionOf = ({ handle, firstMicros, lastMicros }: Spell): Action => ({
   what: { _tag: 'Signed', handle, lastMicros: lastMicros - COUNTING_MICROS },
 })
 
-/** Reads from the client proxies' counts when each key signed. The same array comes again as long as nothing is new. */
+/** Derives when each key signed from the client proxies' use counts. Returns the same array until there are new signatures. */
 export const signatureReader = (call: Call): (() => Promise<ReadonlyArray<Action>>) => {
   const lengths = new Map<LogName, number>()
   const spells: Spell[] = []
@@ -44,10 +44,10 @@ export const signatureReader = (call: Call): (() => Promise<ReadonlyArray<Action
   const readOn = async (log: LogName, length: number): Promise<void> => {
     const known = lengths.get(log) ?? 0
     if (known === length) return
-    // A log that is shorter than before is another one.
+    // A log that has become shorter was replaced.
     const first = Math.max(known < length ? known : 0, length - RECORDS_MAX)
-    // Reading writes the open counts. They are read along, or each look would cause the next.
-    // After a failure, the next poll resumes at the last record received.
+    // Reading flushes the pending counts to the log. Read those too, or each poll would trigger another. After a failure, the next poll
+    // resumes at the last record received.
     void (await call('streamLog', { log, from: first, to: length + RECORDS_MAX }, ({ from, records }) => {
       for (const record of records) see(record)
       lengths.set(log, from + records.length)

@@ -6,7 +6,7 @@ import { type Action, EXERCISES, inOrder, progressOf, type What } from '../src/i
 const [A, B, C] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'] as unknown as readonly [HsmId, HsmId, HsmId]
 const SECOND = 1_000_000
 
-/** An action for each second. */
+/** Builds one action per second. */
 const inTurn = (...all: ReadonlyArray<What | readonly [HsmId, What]>): ReadonlyArray<Action> =>
   all.map((each, i) => {
     const atMicros = (i + 1) * SECOND
@@ -63,7 +63,7 @@ const refused = (operation: string, arn = key.arn): What => ({
   keyArns: [arn],
 })
 
-/** What ticks all steps of each exercise. */
+/** For each exercise, the actions that complete all its steps. */
 const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
   'make-a-cluster': inTurn(
     ...started('learn-cluster', 'hsm2m.medium'),
@@ -132,14 +132,14 @@ const WHOLE: Readonly<Record<string, ReadonlyArray<Action>>> = {
 }
 
 for (const { name, steps } of EXERCISES) {
-  test(`${name} is done when its steps have happened, and not one action earlier`, (t) => {
+  test(`${name} is complete after its last action, and not earlier`, (t) => {
     const actions = WHOLE[name] ?? []
     t.is(notesOf(name, actions).length, steps.length)
     t.is(notesOf(name, actions.slice(0, -1)).length, steps.length - 1)
   })
 }
 
-test('a program that signs all the time is seen to go on when a zone is lost', (t) => {
+test('a continuously signing program completes the step that waits for a signature after a zone loss', (t) => {
   const until = (seconds: number): Action => ({
     atMicros: SECOND,
     untilMicros: (seconds + 3) * SECOND,
@@ -150,17 +150,17 @@ test('a program that signs all the time is seen to go on when a zone is lost', (
   t.is(notesOf('lose-a-zone', [until(9), lost]).length, 2)
 })
 
-test('a zone that is away already need not be taken away again', (t) => {
+test('a zone that is already down completes the step that asks to stop it', (t) => {
   t.is(notesOf('lose-a-zone', inTurn(began('us-east-1a'), steady, steady)).length, 3)
   t.is(notesOf('lose-a-zone', inTurn(began('us-east-1a'), ended('us-east-1a'), steady, steady)).length, 1)
 })
 
-test('a key made before or after the zone was away does not count', (t) => {
+test('a key created before or after the zone outage does not count', (t) => {
   const actions = inTurn(steady, began('us-east-1a'), steady, ended('us-east-1a'), [A, made(2, 'away')])
   t.is(notesOf('lose-a-zone', actions).length, 3)
 })
 
-test('whoever begins again with another key is not held up by the first one', (t) => {
+test('starting over with another key is not blocked by the first attempt', (t) => {
   const again = inTurn(
     [A, made(1, 'contract-11', true)],
     [B, copied(1)],
@@ -175,14 +175,14 @@ test('whoever begins again with another key is not held up by the first one', (t
   t.regex(notesOf('sign-a-file', [...again, ...rest])[0] ?? '', /contract-22/)
 })
 
-test('commands for AWS stay with the product: the shell refuses them without its address', (t) => {
+test("the shell rejects AWS commands when hsmlab's endpoint is not set", (t) => {
   const commands = EXERCISES.flatMap(({ steps }) => steps.flatMap(({ command, look = '' }) => [command, look]))
   const calls = commands.flatMap((command) => command.match(/(?<![\w./:-])aws +\S+( \S+)?/g) ?? [])
   t.true(calls.length > 10)
   t.deepEqual(new Set(calls), new Set(['aws --endpoint-url ${AWS_ENDPOINT_URL:?}']))
 })
 
-test('keys, users, signatures and clusters of other programs tick no step', (t) => {
+test('keys, users, signatures and clusters of other programs complete no step', (t) => {
   const others = inTurn(
     [A, made(1, 'tls', true)],
     kmsKey('payroll'),
@@ -216,7 +216,7 @@ test('a step waits for its own key, zone, cluster or key store', (t) => {
   )
 })
 
-test('what hsmlab asks for, or does unasked, ticks no step on clusters and key stores', (t) => {
+test('cluster and key store changes by hsmlab itself complete no step', (t) => {
   const own = (action: Action): Action =>
     action.what._tag === 'Asked' ? { ...action, what: { ...action.what, isOwn: true } } : action
   const ticks = (name: string): number => notesOf(name, (WHOLE[name] ?? []).map(own)).length
@@ -225,7 +225,7 @@ test('what hsmlab asks for, or does unasked, ticks no step on clusters and key s
   t.is(notesOf('restore-a-backup', inTurn(...backupBefore, made(5, 'precious'), backupTaken)).length, 1)
 })
 
-test('the faults of a scenario tick no step', (t) => {
+test('the faults of a scenario complete no step', (t) => {
   const faults = ['us-east-1b', 'us-east-1c'].map((id) => ({ id, fault: killed(id), text: id, sinceMicros: SECOND }))
   const scripted = faults.map((fault) => ({ ...fault, by: 'scenario' as const }))
   t.is(notesOf('key-on-one-hsm', inOrder([], faults)).length, 1)

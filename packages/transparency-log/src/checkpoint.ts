@@ -23,10 +23,10 @@ export const readHash = (text: string): Uint8Array | undefined => {
 /** The text of the note that the log signs. */
 export const checkpointText = ({ origin, size, root }: Checkpoint): string => `${origin}\n${size}\n${toBase64(root)}\n`
 
-/** A checkpoint, and the note that it came in. */
+/** A checkpoint, and the signed note that contains it. */
 export type NotedCheckpoint = Readonly<{ checkpoint: Checkpoint; note: SignedNote }>
 
-/** Left: the error in its form. Signatures are not verified. Lines after the third are left to others. */
+/** Parses a checkpoint, or returns the syntax error. Signatures are not verified. Extension lines after the third line are ignored. */
 export const parseCheckpoint = (source: string): E.Either<string, NotedCheckpoint> => {
   const note = parseNote(source)
   if (E.isLeft(note)) return note

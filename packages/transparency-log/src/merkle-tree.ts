@@ -1,9 +1,9 @@
 import { invariant, joinBytes } from '@hsmlab/event-sourcing'
 
-/** SHA-256, of 32 bytes. */
+/** SHA-256, with a result of 32 bytes. */
 export type Sha256 = (bytes: Uint8Array) => Uint8Array
 
-/** The hashed input begins with its kind, so that no entry passes for a node. */
+/** Hashed input starts with a type byte, so that a leaf cannot be mistaken for a node. */
 const LEAF = Uint8Array.of(0)
 const NODE = Uint8Array.of(1)
 
@@ -28,19 +28,22 @@ export interface MerkleTree {
   readonly rootAt: (size: number) => Uint8Array
   /** The hashes that lead from the entry to the root at `size`, the leaf's neighbour first (RFC 9162 §2.1.3.1). */
   readonly inclusionProof: (index: number, size: number) => ReadonlyArray<Uint8Array>
-  /** The hashes that show the tree of `older` entries inside that of `newer` (RFC 9162 §2.1.4.1). Empty where one has none. */
+  /**
+   * The hashes that prove that the tree of `older` entries is a prefix of the tree of `newer` entries (RFC 9162 §2.1.4.1). Empty if the
+   * older tree is empty.
+   */
   readonly consistencyProof: (older: number, newer: number) => ReadonlyArray<Uint8Array>
   /** Hashes of whole subtrees of 2 ** `level` entries, in their order. */
   readonly subtrees: (level: number, from: number, to: number) => ReadonlyArray<Uint8Array>
 }
 
-/** A tree that takes entries one by one. */
+/** A tree to which entries can be appended. */
 export type GrowingTree = MerkleTree & Readonly<{ append: (entry: Uint8Array) => void }>
 
 const HASH_BYTES = 32
 const PAGE_HASHES = 4096
 
-/** The hashes of one level, in pages: an array for each hash would take five times the memory. */
+/** Stores the hashes of one level in pages. A separate array for each hash would need five times the memory. */
 const hashList = () => {
   const pages: Uint8Array[] = []
   let length = 0
@@ -58,7 +61,7 @@ const hashList = () => {
   return { at, push, length: () => length }
 }
 
-/** Keeps the hashes of all whole subtrees, 64 bytes for each entry, and not the entries. */
+/** Stores the hashes of all complete subtrees (64 bytes per entry), but not the entries. */
 export const merkleTree = (sha256: Sha256, entries: Iterable<Uint8Array> = []): GrowingTree => {
   const levels: Array<ReturnType<typeof hashList>> = []
   const size = (): number => levels[0]?.length() ?? 0
@@ -79,7 +82,7 @@ export const merkleTree = (sha256: Sha256, entries: Iterable<Uint8Array> = []): 
     return Array.from({ length: Math.min(to, hashes.length()) - from }, (_, i) => hashes.at(from + i))
   }
 
-  /** Of the entries from `from` on, `to` excluded. */
+  /** The hash of the entries from `from` up to `to` (exclusive). */
   const hashOf = (from: number, to: number): Uint8Array => {
     const count = to - from
     if (count === 0) return sha256(new Uint8Array(0))

@@ -5,19 +5,19 @@ import { type NotedCheckpoint, parseCheckpoint, readCount, readHash } from './ch
 type Hashes = ReadonlyArray<Uint8Array>
 
 /**
- * That an entry is in a log, as C2SP's "Transparency Log Proofs" writes it. `extra` comes along unproven: here it is the
- * entry, which its hash then proves. `checkpoint` is the text of the signed note.
+ * A proof that an entry is in a log, in the format of C2SP's "Transparency Log Proofs". The format does not authenticate `extra`. Here it
+ * holds the entry, which is authenticated by its leaf hash. `checkpoint` is the text of the signed note.
  */
 export type InclusionProof = Readonly<{ index: number; hashes: Hashes; extra: Uint8Array; checkpoint: string }>
 
 /**
- * That a log has only grown since it had `older` entries. The form is that of a request to a witness (C2SP, "Transparency Log
- * Witnesses", add-checkpoint), so that witnesses take it as it is.
+ * A proof that a log has only grown since it had `older` entries. It has the format of a witness request (C2SP, "Transparency Log
+ * Witnesses", add-checkpoint), so witnesses accept it unchanged.
  */
 export type ConsistencyProof = Readonly<{ older: number; hashes: Hashes; checkpoint: string }>
 
 const INCLUSION = 'c2sp.org/tlog-proof@v1'
-/** No tree of 64 bits needs more. */
+/** A tree with a 64-bit size never needs more hashes. */
 const HASHES_MAX = 63
 
 const lines = (hashes: Hashes): string => hashes.map((hash) => `${toBase64(hash)}\n`).join('')
@@ -37,14 +37,14 @@ const readHashes = (texts: ReadonlyArray<string>): Hashes | undefined => {
   return hashes.length === texts.length && hashes.length <= HASHES_MAX ? hashes : undefined
 }
 
-/** What a line says after its first word; `undefined`: it begins with another one. */
+/** The rest of a line after `word`. `undefined` if the line starts with a different word. */
 const after = (word: string, line: string | undefined): string | undefined =>
   line?.startsWith(`${word} `) === true ? line.slice(word.length + 1) : undefined
 
-/** Whether a text begins as a proof does. */
+/** Whether a text starts like a proof. */
 export const isProof = (source: string): boolean => source.startsWith(`${INCLUSION}\n`) || /^old \d+\n/.test(source)
 
-/** Left: the error in its form. Nothing is verified. */
+/** Parses a proof, or returns the syntax error. The proof is not verified. */
 export const parseProof = (source: string): E.Either<string, ParsedProof> => {
   const end = source.indexOf('\n\n')
   const head = end < 0 ? E.left('it ends before its checkpoint') : parseCheckpoint(source.slice(end + 2))

@@ -4,9 +4,9 @@ import { Base64Codec, fromBase64, joinBytes, toBase64, utf8Bytes } from '@hsmlab
 import { isEqual } from './bytes.ts'
 import type { Sha256 } from './merkle-tree.ts'
 
-/** A text in lines, and who signed it, as C2SP's "Note" (signed-note) has it. */
+/** A text and its signatures, in the format of C2SP's "Note" (signed-note). */
 export type SignedNote = Readonly<{
-  /** With the line end of its last line. */
+  /** Includes the final newline. */
   text: string
   signatures: ReadonlyArray<NoteSignature>
 }>
@@ -14,7 +14,7 @@ export type SignedNote = Readonly<{
 /** `bytes`: 4 bytes of key id, then the signature. */
 export type NoteSignature = Readonly<{ name: string; bytes: Uint8Array }>
 
-/** An Ed25519 key, and the name that stands beside its signatures. `publicKey`: 32 bytes (RFC 8032). */
+/** An Ed25519 key, and the name that appears in its signature lines. `publicKey` has 32 bytes (RFC 8032). */
 export type NoteKey = Readonly<{ name: string; publicKey: Uint8Array }>
 
 export type Sign = (message: Uint8Array) => Uint8Array
@@ -25,20 +25,20 @@ const KEY_ID_SIZE = 4
 const SIGNATURES_MAX = 100
 const SIGNATURE_LINE = /^— (\S+) (\S+)$/u
 
-/** The first bytes of SHA-256 over name, line end, type and public key. */
+/** The first bytes of the SHA-256 of the name, a newline, the type and the public key. */
 const keyIdOf = (sha256: Sha256, { name, publicKey }: NoteKey): Uint8Array =>
   sha256(joinBytes([utf8Bytes(`${name}\n`), Uint8Array.of(ED25519), publicKey])).slice(0, KEY_ID_SIZE)
 
-/** Neither spaces nor plus signs. */
+/** A key name contains neither whitespace nor plus signs. */
 const isKeyName = (name: string): boolean => /^[^\s+]+$/u.test(name)
 
-/** The text by which others know the key: `<name>+<key id>+<type and key>` ("verifier key" of Go's package note). */
+/** The public form of a key: `<name>+<key id>+<type and key>` ("verifier key" in Go's package note). */
 export const verifierKey = (sha256: Sha256, key: NoteKey): string => {
   const id = bytesToHex(keyIdOf(sha256, key))
   return `${key.name}+${id}+${toBase64(joinBytes([Uint8Array.of(ED25519), key.publicKey]))}`
 }
 
-/** `undefined`: it is no verifier key of Ed25519, or its parts do not belong together. */
+/** Returns `undefined` if the text is not an Ed25519 verifier key, or if its key id does not match. */
 export const readVerifierKey = (sha256: Sha256, text: string): NoteKey | undefined => {
   const [, name = '', , encoded = ''] = /^([^\s+]+)\+([0-9a-f]{8})\+(\S+)$/u.exec(text.trim()) ?? []
   const bytes = Base64Codec.is(encoded) ? fromBase64(encoded) : new Uint8Array(0)
@@ -52,13 +52,13 @@ const signatureLine = ({ name, bytes }: NoteSignature): string => `— ${name} $
 export const noteText = ({ text, signatures }: SignedNote): string =>
   `${text}\n${signatures.map(signatureLine).join('')}`
 
-/** `text` ends with a line end, and has no control characters but line ends. */
+/** `text` must end with a newline, and must contain no other control characters. */
 export const signNote = (sha256: Sha256, text: string, key: NoteKey, sign: Sign): SignedNote => ({
   text,
   signatures: [{ name: key.name, bytes: joinBytes([keyIdOf(sha256, key), sign(utf8Bytes(text))]) }],
 })
 
-/** Left: the error in its form. Signatures are not verified. */
+/** Parses a note, or returns the syntax error. Signatures are not verified. */
 export const parseNote = (source: string): E.Either<string, SignedNote> => {
   // eslint-disable-next-line no-control-regex
   if (/[\u0000-\u0009\u000b-\u001f]/u.test(source)) return E.left('it has control characters')
@@ -76,7 +76,7 @@ export const parseNote = (source: string): E.Either<string, SignedNote> => {
   return E.right({ text: source.slice(0, end + 1), signatures })
 }
 
-/** Whether this key signed the note. Signatures of other keys are not looked at. */
+/** Whether this key signed the note. Signatures of other keys are ignored. */
 export const isSignedBy = (
   sha256: Sha256,
   verify: VerifyEd25519,

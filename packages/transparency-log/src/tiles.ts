@@ -1,15 +1,15 @@
 import { invariant, joinBytes } from '@hsmlab/event-sourcing'
 import type { MerkleTree } from './merkle-tree.ts'
 
-/** A file of a log, as C2SP's "Tiled Transparency Logs" lays it out. `path` counts from the log's folder. */
+/** A file in the layout of C2SP's "Tiled Transparency Logs". `path` is relative to the log's folder. */
 export type LogFile = Readonly<{ path: string; content: Uint8Array }>
 
 const TILE_WIDTH = 256
 const TILE_HEIGHT = 8
-/** An entry's length stands before it in two bytes. */
+/** Each entry has a two-byte length prefix. */
 export const ENTRY_SIZE_MAX = 65_535
 
-/** `1234067` is `x001/x234/067`. */
+/** Converts `1234067` to `x001/x234/067`. */
 const indexPath = (index: number): string => {
   const groups: string[] = []
   for (let rest = index; groups.length === 0 || rest > 0; rest = Math.floor(rest / 1000)) {
@@ -18,7 +18,7 @@ const indexPath = (index: number): string => {
   return groups.map((group, place) => (place < groups.length - 1 ? `x${group}` : group)).join('/')
 }
 
-/** Where a tile, or a bundle of entries, of so many hashes or entries lies. */
+/** The path of a tile or entry bundle that holds `width` hashes or entries. */
 export const tilePath = (level: number | 'entries', index: number, width: number): string =>
   `tile/${level}/${indexPath(index)}${width === TILE_WIDTH ? '' : `.p/${width}`}`
 
@@ -27,7 +27,7 @@ const withLength = (entry: Uint8Array): ReadonlyArray<Uint8Array> => {
   return [Uint8Array.of(entry.length >> 8, entry.length & 0xff), entry]
 }
 
-/** The tiles in which a tree of `size` hashes at a level has not been the same as at `before`. */
+/** The tiles of one level that changed when the level grew from `before` to `size` hashes. */
 const changedTiles = (
   size: number,
   before: number,
@@ -41,7 +41,7 @@ const changedTiles = (
   return tiles
 }
 
-/** The tiles of hashes that the tree has, and did not have with its first `before` entries. */
+/** The hash tiles that were added or changed since the tree had `before` entries. */
 export function* hashTilesSince(tree: MerkleTree, before: number): Generator<LogFile> {
   for (let level = 0, span = 1; span <= tree.size; level += 1, span *= TILE_WIDTH) {
     for (const { index, from, to } of changedTiles(Math.floor(tree.size / span), Math.floor(before / span))) {
@@ -54,8 +54,8 @@ export function* hashTilesSince(tree: MerkleTree, before: number): Generator<Log
 }
 
 /**
- * Packs the bundles of entries that a log has with `size` entries, and did not have with `before`. Give the result all
- * entries in their order: it answers a file whenever one is complete.
+ * Packs the entry bundles that were added or changed when a log grew from `before` to `size` entries. Call the returned function with every
+ * entry in order. It returns a file whenever a bundle is complete.
  */
 export const entryBundler = (
   size: number,
@@ -74,7 +74,7 @@ export const entryBundler = (
   }
 }
 
-/** The entries of a bundle. `undefined`: it ends inside one. */
+/** The entries of a bundle. `undefined` if the bundle is truncated. */
 export const entriesOf = (bundle: Uint8Array): ReadonlyArray<Uint8Array> | undefined => {
   const entries: Uint8Array[] = []
   for (let at = 0; at < bundle.length;) {
@@ -87,6 +87,6 @@ export const entriesOf = (bundle: Uint8Array): ReadonlyArray<Uint8Array> | undef
   return entries
 }
 
-/** Where the bundles with the first `size` entries lie, in their order. */
+/** The paths of the bundles that hold the first `size` entries, in order. */
 export const bundlePaths = (size: number): ReadonlyArray<string> =>
   changedTiles(size, 0).map(({ index, from, to }) => tilePath('entries', index, to - from))

@@ -4,7 +4,7 @@ import { nodeHash, type Sha256 } from './merkle-tree.ts'
 const half = (value: number): number => Math.floor(value / 2)
 const isOdd = (value: number): boolean => value % 2 === 1
 
-/** The head of a tree: how many entries it has, and its hash. */
+/** The head of a tree: its number of entries and its root hash. */
 export type TreeHead = Readonly<{ size: number; root: Uint8Array }>
 
 /** Whether the entry with this leaf hash is number `index` of the tree (RFC 9162 §2.1.3.2). */

@@ -22,7 +22,7 @@ const tree = merkleTree(sha256, entries)
 const headAt = (size: number): TreeHead => ({ size, root: tree.rootAt(size) })
 const leafOf = (index: number): Uint8Array => leafHash(sha256, entries[index] ?? Buffer.from(''))
 
-/** Two sizes that the tree had, the smaller one first. Small trees have the odd shapes. */
+/** Two sizes of the tree, the smaller first. Small trees cover the edge cases. */
 const sizes = fc
   .oneof(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: entries.length }))
   .chain((newer) => fc.tuple(fc.integer({ min: 1, max: newer }), fc.constant(newer)))
@@ -31,7 +31,7 @@ const altered = (hashes: ReadonlyArray<Uint8Array>, place: number): ReadonlyArra
   hashes.map((hash, i) => (i === place % hashes.length ? sha256(hash) : hash))
 
 testProp(
-  'each entry is proven in each tree that has it, and no other entry passes for it',
+  'an inclusion proof verifies for its entry at every tree size, and for no other entry',
   [sizes],
   (t, [number, size]) => {
     const index = number - 1
@@ -46,7 +46,7 @@ testProp(
 )
 
 testProp(
-  'each tree is proven to continue each earlier one, and no other',
+  'a consistency proof verifies against every earlier tree, and against no other tree',
   [sizes],
   (t, [older, newer]) => {
     const proof = tree.consistencyProof(older, newer)
@@ -78,7 +78,7 @@ testProp(
 )
 
 testProp(
-  'no text makes the reader of proofs fail',
+  'the proof parser never throws on arbitrary text',
   [fc.string({ unit: 'binary' })],
   (t, noise) => {
     t.true(E.isLeft(parseProof(noise)))

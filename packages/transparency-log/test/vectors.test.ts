@@ -9,7 +9,7 @@ const sha256 = (bytes: Uint8Array): Uint8Array => createHash('sha256').update(by
 const hex = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString('hex')
 const hexes = (hashes: ReadonlyArray<Uint8Array>): ReadonlyArray<string> => hashes.map(hex)
 
-/** The tree that implementations of RFC 6962 test with (google/certificate-transparency, merkle_tree_test.cc). */
+/** The standard test tree of RFC 6962 implementations (google/certificate-transparency, merkle_tree_test.cc). */
 const ENTRIES = ['', '00', '10', '2021', '3031', '40414243', '5051525354555657', '606162636465666768696a6b6c6d6e6f']
 const ROOTS = [
   'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855',
@@ -31,7 +31,7 @@ test('the published tree has its published hash at every size', (t) => {
   t.deepEqual(hexes(ROOTS.map((_, size) => tree.rootAt(size))), ROOTS)
 })
 
-test('proofs are those of the figure in RFC 9162, "Example"', (t) => {
+test('proofs match the figure in RFC 9162, "Example"', (t) => {
   const leaf = (index: number): Uint8Array => leafHash(sha256, Buffer.from(ENTRIES[index] ?? '', 'hex'))
   const over = (...hashes: ReadonlyArray<Uint8Array>): Uint8Array =>
     sha256(Buffer.concat([Uint8Array.of(1), ...hashes]))
@@ -60,7 +60,7 @@ const verifyEd25519 = (publicKey: Uint8Array, message: Uint8Array, signature: Ui
   return verify(null, message, createPublicKey({ key: der, format: 'der', type: 'spki' }), signature)
 }
 
-/** Of the documentation of Go's package golang.org/x/mod/sumdb/note. */
+/** From the documentation of Go's package golang.org/x/mod/sumdb/note. */
 const PETER = 'PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW'
 const SIGNED = `If you think cryptography is the answer to your problem,
 then you don't know what your problem is.
@@ -68,7 +68,7 @@ then you don't know what your problem is.
 — PeterNeumann x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=
 `
 
-test('a published note bears the signature of its published key, and of no other text', (t) => {
+test('a published note verifies with its published key, and an altered text does not', (t) => {
   const key = readVerifierKey(sha256, PETER)
   const note = parseNote(SIGNED)
   const other = parseNote(SIGNED.replace('answer', 'cause'))
@@ -80,7 +80,7 @@ test('a published note bears the signature of its published key, and of no other
   t.is(readVerifierKey(sha256, PETER.replace('c74f', 'c74e')), undefined)
 })
 
-test('the checkpoint of the specification is read', (t) => {
+test('the example checkpoint of the specification is parsed', (t) => {
   const text = `example.com/behind-the-sofa
 20852163
 CsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=
@@ -97,7 +97,7 @@ CsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=
   t.deepEqual(parseCheckpoint(text.slice(0, 90)), E.left('no signature follows the text'))
 })
 
-test('tiles lie where the specification puts them', (t) => {
+test('tile paths follow the specification', (t) => {
   t.is(tilePath(0, 1_234_067, 256), 'tile/0/x001/x234/067')
   t.is(tilePath('entries', 273, 112), 'tile/entries/273.p/112')
 })

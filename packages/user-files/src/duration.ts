@@ -1,4 +1,4 @@
-/** By the first letter of the unit, except for `ms`. */
+/** Milliseconds per unit, keyed by the unit's first letter, except for `ms`. */
 const UNIT_MILLIS: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1000,
@@ -13,8 +13,8 @@ export const DURATION_PATTERN =
   /^(?:\d{1,9}(?:\.\d{1,6})? ?(?:ms|[smhdw]|(?:sec|second|min|minute|hr|hour|day|week)s?) ?){1,6}$/
 
 /**
- * Reads a duration such as `500ms`, `1.5s`, `1h30m` or `2 days`, in any case. Returns milliseconds, which may have a fraction.
- * `undefined`: the text is no duration. A number without a unit is none.
+ * Parses a duration such as `500ms`, `1.5s`, `1h30m` or `2 days`, ignoring case. Returns milliseconds, which may be fractional. Returns
+ * `undefined` for any other text, including a number without a unit.
  */
 export const readDuration = (typed: string): number | undefined => {
   const text = typed.trim().toLowerCase().replaceAll(/\s+/g, ' ')

@@ -1,4 +1,4 @@
-/** Blanks that look like a space and are none. */
+/** Characters that look like an ordinary space. */
 const BLANKS: Readonly<Record<string, string>> = {
   '\u{85}': 'next-line character',
   '\u{a0}': 'no-break space',
@@ -21,7 +21,7 @@ const BLANKS: Readonly<Record<string, string>> = {
   '\u{3000}': 'ideographic space',
 }
 
-/** What cannot be seen at all. */
+/** Invisible characters. */
 const UNSEEN: Readonly<Record<string, string>> = {
   '\u{ad}': 'soft hyphen',
   '\u{200b}': 'zero-width space',
@@ -37,7 +37,7 @@ const UNSEEN: Readonly<Record<string, string>> = {
   '\u{feff}': 'byte order mark',
 }
 
-/** What word processors and chats make of signs that were typed. */
+/** Typographic characters that word processors and chat programs substitute for ASCII. */
 const TYPESET: Readonly<Record<string, string>> = {
   ...Object.fromEntries([...'“”„‟«»″'].map((sign) => [sign, `typographic quotation mark ${sign}`])),
   ...Object.fromEntries([...'‘’‚‛′'].map((sign) => [sign, `typographic apostrophe ${sign}`])),
@@ -53,9 +53,7 @@ const ODD = new RegExp(classOf(NAMES), 'u')
 const ODD_BLANK = new RegExp(classOf({ ...BLANKS, ...UNSEEN }), 'u')
 const UNSEEN_ONLY = new RegExp(classOf(UNSEEN), 'gu')
 
-/**
- * The first character of a line that looks like another one, and what stands before it. `undefined` when there is none.
- */
+/** Finds the first look-alike character in a line, and the text before it. `undefined` if there is none. */
 export const oddCharacterIn = (line: string): Readonly<{ name: string; before: string }> | undefined => {
   const found = ODD.exec(line)
   return found === null
@@ -63,14 +61,14 @@ export const oddCharacterIn = (line: string): Readonly<{ name: string; before: s
     : { name: NAMES[found[0]] ?? 'odd character', before: line.slice(0, found.index).trim() }
 }
 
-/** The same text with plain spaces in a run of blanks; what has no width leaves none. */
+/** Replaces unusual spaces with plain spaces, and removes zero-width characters. */
 const plain = (run: string): string => run.replaceAll(UNSEEN_ONLY, '').replaceAll(/[^\t]/gu, ' ')
 
 const BLANK = `[ \\t${Object.keys({ ...BLANKS, ...UNSEEN }).join('')}]`
 /** A run of blanks, with the quoted value that follows it, if any. */
 const RUN = new RegExp(`(${BLANK}+)("(?:[^"\\\\\\n]|\\\\.)*"|'[^'\\n]*')?`, 'gu')
 
-/** Replaces odd blanks beside the signs of YAML with plain spaces. Blanks between words or in quotes are the user's text, and stay. */
+/** Replaces unusual spaces next to YAML syntax with plain spaces. Spaces between words or in quotes are user text, and are preserved. */
 export const withPlainYamlSpaces = (text: string): string =>
   text.replaceAll(RUN, (whole: string, run: string, quoted: string | undefined, at: number) => {
     if (!ODD_BLANK.test(run)) return whole
@@ -78,7 +76,7 @@ export const withPlainYamlSpaces = (text: string): string =>
     return '\n:-,?{['.includes(before) || '\n}],#'.includes(after) ? plain(run) + (quoted ?? '') : whole
   })
 
-/** Plain spaces outside of JSON's strings. Every character keeps its place. */
+/** Replaces unusual spaces outside JSON strings with plain spaces. All offsets are preserved. */
 export const withPlainJsonSpaces = (text: string): string =>
   ODD_BLANK.test(text)
     ? text.replaceAll(new RegExp(`"(?:[^"\\\\\\n]|\\\\.)*"?|${ODD_BLANK.source}`, 'gu'), (part) =>

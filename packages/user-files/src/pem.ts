@@ -1,14 +1,14 @@
-/** One block of a PEM file (RFC 7468): its label, and its base64 text without blanks. */
+/** One block of a PEM file (RFC 7468): its label, and its base64 text without whitespace. */
 export type PemBlock = Readonly<{ label: string; base64: string }>
 
-// Blanks of any kind, so that line ends, indentation and a file in one line do not matter.
+// Accepts any whitespace, so that line endings, indentation and single-line files all work.
 const BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\s]*)-----END \1-----/g
 
-/** The blocks of a text, in order; what stands around them is not looked at. */
+/** The PEM blocks of a text, in order. Text around them is ignored. */
 export const pemBlocks = (text: string): ReadonlyArray<PemBlock> =>
   [...text.matchAll(BLOCK)].map(([, label = '', body = '']) => ({ label, base64: body.replaceAll(/\s/g, '') }))
 
-/** Lines of 64 characters, a line feed after each. */
+/** Formats a block in lines of 64 characters, each ending in a line feed. */
 export const pemText = ({ label, base64 }: PemBlock): string =>
   [`-----BEGIN ${label}-----`, ...(base64.match(/.{1,64}/g) ?? []), `-----END ${label}-----`, ''].join('\n')
 
@@ -25,6 +25,9 @@ const KINDS: ReadonlyArray<readonly [beginning: RegExp, kind: string]> = [
   [/^\s*[A-Za-z0-9+/=\s]{64,}$/, 'base64 without the lines -----BEGIN …----- and -----END …-----'],
 ]
 
-/** What a text is that is not what was wanted; `undefined` where nobody can tell. None of it is repeated: it may be secret. */
+/**
+ * Describes what an unexpected text contains, or returns `undefined` if it is not recognized. The text is never quoted, because it may be
+ * secret.
+ */
 export const pemKind = (text: string): string | undefined =>
   KINDS.find(([beginning]) => beginning.test(text.replace(/^\u{feff}/u, '')))?.[1]

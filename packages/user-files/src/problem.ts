@@ -5,5 +5,5 @@ export type FileProblem = Readonly<{ line: number; message: string }>
 export const problemText = (file: string, problems: ReadonlyArray<FileProblem>): string =>
   problems.map(({ line, message }) => `${file}:${line}: ${message}`).join('\n')
 
-/** The line in which a character of a text stands. */
+/** The line number of an offset in a text. */
 export const lineOf = (text: string, offset: number): number => text.slice(0, offset).split('\n').length

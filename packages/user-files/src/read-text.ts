@@ -8,7 +8,7 @@ const LINE_FEED = 0x0a
 
 const problem = (line: number, message: string): E.Either<FileProblem, never> => E.left({ line, message })
 
-/** The first line that is no UTF-8. */
+/** The first line that is not valid UTF-8. */
 const foreignLine = (bytes: Uint8Array): number => {
   let line = 1
   for (let from = 0; from < bytes.length; line += 1) {
@@ -35,9 +35,8 @@ const decoded = (bytes: Uint8Array): E.Either<FileProblem, string> => {
 }
 
 /**
- * The text of a file that somebody brought, as editors, Windows and web pages leave it, in UTF-8 or UTF-16: without byte
- * order mark and code fences, its lines ended by `\n`. Left: why it is no text that can be understood. An empty file is refused
- * unless `mayBeEmpty`.
+ * Decodes a user's file from UTF-8 or UTF-16. Removes the byte order mark and code fences, and normalizes line endings to LF. Fails if the
+ * file is not readable text. An empty file is refused unless `mayBeEmpty` is set.
  */
 export const readText = (bytes: Uint8Array, { mayBeEmpty = false } = {}): E.Either<FileProblem, string> => {
   const whole = decoded(bytes)

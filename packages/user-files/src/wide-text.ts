@@ -1,9 +1,9 @@
-/** Encodings with more than one byte for each letter of English. */
+/** Encodings that use more than one byte for ASCII characters. */
 export type WideForm = 'UTF-16LE' | 'UTF-16BE' | 'UTF-32'
 
 /**
- * Which of them a file has, by its byte order mark, or by where its zeros stand, since what people bring begins with two
- * characters of ASCII (RFC 4627 §3). Windows PowerShell's `>` and Notepad's "Unicode" write UTF-16LE with a mark.
+ * Detects the encoding from the byte order mark, or from the positions of zero bytes, since these files start with two ASCII characters
+ * (RFC 4627 §3). Windows PowerShell's `>` and Notepad's "Unicode" write UTF-16LE with a byte order mark.
  */
 export const wideFormOf = (bytes: Uint8Array): WideForm | undefined => {
   const [a, b, c, d] = bytes
@@ -16,10 +16,10 @@ export const wideFormOf = (bytes: Uint8Array): WideForm | undefined => {
   return zeros === 'x0x0' ? 'UTF-16LE' : zeros === '0x0x' ? 'UTF-16BE' : undefined
 }
 
-/** So many arguments every JavaScript engine takes. */
+/** Every JavaScript engine accepts this many arguments in one call. */
 const UNITS_AT_ONCE = 8192
 
-/** `undefined`: half a character stands somewhere in it, or at its end. */
+/** Returns `undefined` if the text contains an incomplete character. */
 export const utf16Text = (bytes: Uint8Array, form: 'UTF-16LE' | 'UTF-16BE'): string | undefined => {
   if (bytes.length % 2 !== 0) return undefined
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
@@ -31,6 +31,6 @@ export const utf16Text = (bytes: Uint8Array, form: 'UTF-16LE' | 'UTF-16BE'): str
     parts.push(String.fromCharCode(...units))
   }
   const text = parts.join('')
-  // With `u` a whole pair of surrogates is one character, and not in this class.
+  // With the `u` flag, a surrogate pair is one character, so only lone surrogates match.
   return /[\ud800-\udfff]/u.test(text) ? undefined : text
 }

@@ -4,8 +4,8 @@ import type { FileProblem } from './problem.ts'
 const FENCE = /^ {0,3}```/
 
 /**
- * The text between the code fences that come along when a file is copied out of a web page or a chat (CommonMark §4.5).
- * The lines keep their numbers. Fences elsewhere leave open what belongs to the file.
+ * Removes the code fences around a file that was copied from a web page or a chat (CommonMark §4.5). Line numbers are preserved. A fence
+ * with other text around it is an error, because the file's content is then ambiguous.
  */
 export const withoutFence = (text: string): E.Either<FileProblem, string> => {
   if (!text.includes('```')) return E.right(text)

@@ -33,17 +33,17 @@ for (const [source, found] of [
   ['{\n  "a": 1,\n  "b": 2,\n  "a": 3\n}', '4: the member a is a duplicate: the first is in line 2'],
   ['['.repeat(200_000), '1: it is nested too deep'],
 ] as const) {
-  test(`what is wrong is told with its line: ${JSON.stringify(source.slice(0, 40))}`, (t) => {
+  test(`an error is reported with its line: ${JSON.stringify(source.slice(0, 40))}`, (t) => {
     t.is(problem(source), found)
   })
 }
 
-test('odd spaces between members are spaces, and those in texts are text', (t) => {
+test('unusual spaces count as whitespace between members, and are preserved in strings', (t) => {
   const read = readJson('{\u{a0}"a":\u{202f}"b\u{a0}c"\u{200b}}')
   t.deepEqual(E.isRight(read) && read.right.value, { a: 'b\u{a0}c' })
 })
 
-test('no message repeats what the file holds', (t) => {
+test("no error message quotes the file's content", (t) => {
   t.notRegex(problem('{ "secretAccessKey": hunter2 }'), /hunter2/)
 })
 
@@ -63,11 +63,7 @@ const isJson = (text: string): boolean => {
   }
 }
 
-testProp(
-  'what JSON.parse takes is read, but for members that stand there twice; all else is refused',
-  [broken],
-  (t, text) => {
-    const found = problem(text)
-    t.is(found === 'read' || found.includes('is a duplicate'), isJson(text), found)
-  },
-)
+testProp('the parser accepts the same texts as JSON.parse, except for duplicate members', [broken], (t, text) => {
+  const found = problem(text)
+  t.is(found === 'read' || found.includes('is a duplicate'), isJson(text), found)
+})

@@ -17,7 +17,7 @@ for (const [how, saved] of [
   })
 }
 
-test('the missing end of the last line stays missing', (t) => {
+test('no final newline is added', (t) => {
   t.deepEqual(readText(utf8('a\nb')), E.right('a\nb'))
 })
 
@@ -31,13 +31,13 @@ test('code fences around the text are left out, and the lines keep their numbers
   t.deepEqual(readText(utf8('\n```\nname: a')), E.right('\n\nname: a\n'))
 })
 
-test('a code fence with other text around it is named with its line', (t) => {
+test('a code fence with other text around it is reported with its line', (t) => {
   const message = 'this line is a code fence (```): keep only the lines that belong to it'
   t.deepEqual(readText(utf8('Here it is:\n```yaml\nname: a\n```\n')), refused(2, message))
   t.deepEqual(readText(utf8('```\nname: a\n```\nEnjoy!\n')), refused(3, message))
 })
 
-test('a code fence deep in a text belongs to it', (t) => {
+test('a code fence in the middle of a text is preserved', (t) => {
   const text = 'description: |\n    ```\n    x\n    ```\n'
   t.deepEqual(readText(utf8(text)), E.right(text))
 })
@@ -57,24 +57,24 @@ for (const [how, saved] of [
   })
 }
 
-test('half a character of UTF-16 is refused', (t) => {
+test('an incomplete UTF-16 character is refused', (t) => {
   const damaged = refused(1, 'is UTF-16 that is damaged or cut off, save it as UTF-8')
   t.deepEqual(readText(littleEndian('\u{feff}ab').subarray(0, 5)), damaged)
   t.deepEqual(readText(littleEndian('\u{feff}a\ud83d')), damaged)
 })
 
-test('UTF-32 is named, with and without a byte order mark', (t) => {
+test('UTF-32 is reported by name, with and without a byte order mark', (t) => {
   const named = refused(1, 'is UTF-32, save it as UTF-8')
   t.deepEqual(readText(Uint8Array.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])), named)
   t.deepEqual(readText(Uint8Array.from([0, 0, 0, 0x61])), named)
 })
 
-test('a letter of Latin-1 is named with its line', (t) => {
+test('a Latin-1 character is reported with its line', (t) => {
   t.deepEqual(readText(Buffer.from('a: 1\nb: für\nc: 3\n', 'latin1')), refused(2, OLD_ENCODING))
   t.deepEqual(readText(Buffer.from('a: 1\nb: für', 'latin1')), refused(2, OLD_ENCODING))
 })
 
-test('an empty file and a binary one are named as such', (t) => {
+test('empty files and binary files are reported as such', (t) => {
   t.deepEqual(readText(utf8('')), refused(1, 'is empty'))
   t.deepEqual(readText(utf8('\u{feff}\r\n \n')), refused(1, 'is empty'))
   t.deepEqual(readText(utf8('name: a\nb\0c')), refused(2, 'this line has a NUL byte: this is not a text file'))

@@ -5,6 +5,6 @@ import type { Home, Arguments } from '../product.ts'
 export const historyOf = (home: Home, ...args: Arguments): Promise<KeyHistory> =>
   home.asked<KeyHistory>('audit', 'key', ...args)
 
-/** Who did what, a text for each line. Descriptions and copies between HSMs are left out. */
+/** Summarizes the user and the operation of each line. Metadata reads and replication between HSMs are omitted. */
 export const actsIn = ({ lines }: KeyHistory): ReadonlyArray<string> =>
   lines.filter(({ kind, what }) => kind !== 'read' && what !== 'replicated').map(({ by, what }) => `${by} ${what}`)

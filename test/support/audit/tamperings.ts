@@ -1,7 +1,7 @@
 import type { HsmId } from '@hsmlab/domain'
 import { chainAuditRecord, type ChainedAuditRecord, emptyAuditHead } from '@hsmlab/domain/hsm'
 
-/** Chains records anew, as if they had always been so. */
+/** Recomputes the hash chain, so that the changed records look original. */
 const rechained = (hsmId: HsmId, records: ReadonlyArray<ChainedAuditRecord>): ReadonlyArray<ChainedAuditRecord> => {
   let head = emptyAuditHead(hsmId)
   return records.map(({ record }) => {

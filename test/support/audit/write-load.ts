@@ -15,13 +15,13 @@ export type Acknowledged = Readonly<{ wraps: number; encryptions: number }>
 
 export type WriteLoad = Readonly<{
   acknowledged: () => Acknowledged
-  /** Repeats `work` beside the rest of the load. */
+  /** Repeats `work` concurrently with the rest of the load. */
   add: (work: (round: number) => Promise<unknown>) => void
   /** Rejects if a writer has failed. */
   stop: () => Promise<void>
 }>
 
-/** Several writers for each log, so that records are always on their way to the disk. */
+/** Several writers for each log, so that writes are always in flight. */
 const WRITERS = 3
 
 /** Writes to the logs of HSMs, key uses, KMS, S3 and CloudTrail until it is stopped. Needs PyKCS11 and the module. */

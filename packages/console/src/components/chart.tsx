@@ -4,7 +4,7 @@ import UPlot from 'uplot'
 import { clock, date } from '../time-text.ts'
 
 export type Line = Readonly<{ name: string; values: ReadonlyArray<number | null> }>
-/** Without `to` it is a moment. `colour`: a variable of the style sheet. */
+/** A time range, or a point in time if `to` is missing. `colour` is a CSS variable. */
 export type Mark = Readonly<{ from: number; to?: number; colour: string; text: string }>
 
 /** All times are seconds of Unix time. */
@@ -13,10 +13,10 @@ type Drawn = Readonly<{
   lines: ReadonlyArray<Line>
   unit: string
   marks: ReadonlyArray<Mark>
-  /** The legend has the figures of this moment, while the cursor is elsewhere. */
+  /** The legend shows the values at this time while the cursor is outside the chart. */
   at: number
   threshold?: number
-  /** Hears of a click. */
+  /** Called with the time that was clicked. */
   pick?: (at: number) => void
 }>
 
@@ -87,7 +87,7 @@ const optionsOf = (drawn: () => Drawn, width: number, point: (index: number | un
   }
 }
 
-/** Lines over time, with a legend that has their figures. All charts of a page share one cursor. */
+/** A line chart with a legend that shows the values. All charts on a page share one cursor. */
 export const Chart = (drawn: Drawn): JSX.Element => {
   const { times, lines, unit, marks, at, threshold } = drawn
   const box = useRef<HTMLDivElement>(null)
@@ -107,7 +107,7 @@ export const Chart = (drawn: Drawn): JSX.Element => {
     made.over.addEventListener('click', ({ offsetX }) => newest.current.pick?.(made.posToVal(offsetX, 'x')))
     const sizes = new ResizeObserver(() => made.setSize({ width: element.clientWidth, height: HEIGHT }))
     sizes.observe(element)
-    // A canvas does not follow the style sheet by itself.
+    // A canvas must be redrawn when the colour scheme changes.
     const scheme = matchMedia('(prefers-color-scheme: dark)')
     const redraw = (): void => made.redraw(false)
     scheme.addEventListener('change', redraw)
@@ -120,7 +120,7 @@ export const Chart = (drawn: Drawn): JSX.Element => {
   }, [lines.length])
   useEffect(() => plot.current?.setData(data), [lines, marks])
   const place = times.findLastIndex((time) => time <= at)
-  // The newest periods may wait for their sample.
+  // The newest periods may not have a sample yet.
   const ready = [place, place - 1, place - 2].find((i) => lines.some(({ values }) => typeof values[i] === 'number'))
   const index = pointed ?? ready ?? place
   const time = times[index]

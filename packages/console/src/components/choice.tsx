@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 
 export type Option<Value> = Readonly<{ value: Value; text: string; count?: number }>
 
-/** Buttons of which one is pressed. */
+/** A group of buttons with exactly one selected. */
 export const Choice = <Value extends string | number>({
   options,
   chosen,

@@ -12,7 +12,7 @@ const copy = async (text: string): Promise<void> => {
   }, 1500)
 }
 
-/** The command that gives the same in a terminal. */
+/** Shows the equivalent terminal command. */
 export const Command = ({ text }: Readonly<{ text: CommandView }>): JSX.Element => (
   <div class="cli">
     <code>{text}</code>

@@ -7,13 +7,13 @@ import { clock } from '../time-text.ts'
 const WIDTH = 240
 const HEIGHT = 100
 
-/** Seconds that a curve shows: more, the longer this page has measured. */
+/** The number of seconds that a curve shows. It grows with the time that this page has been measuring. */
 const spanOf = (endMicros: number): number => {
   const measured = (endMicros - (measuringSince.value ?? endMicros)) / 1e6
   return [30, 60, 120].find((seconds) => measured <= seconds) ?? 240
 }
 
-/** Calls a second before `endMicros`, up to `top`. Faults of the place `where` tint the time for which they lasted. */
+/** Plots the calls per second before `endMicros`, on a scale up to `top`. Periods with a fault at `where` are tinted. */
 export const Curve = ({
   seconds,
   top,

@@ -4,7 +4,7 @@ import { clock } from '../time-text.ts'
 import { moment } from '../time.ts'
 import { Command } from './command.tsx'
 
-/** How a view begins: the state in one sentence, and the command that says the same. */
+/** The header of a view: a one-sentence summary and the equivalent command. */
 export const Head = ({
   title,
   command,

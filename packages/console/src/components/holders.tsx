@@ -1,15 +1,15 @@
 import type { JSX } from 'preact'
 
-/** `isUnread`: the page does not have its log. */
+/** `isUnread` is true if the page has not loaded the HSM's log. */
 export type Holder = Readonly<{ hsmId: string; clusterId: string; availabilityZone: string; isUnread: boolean }>
 
-/** The HSMs of the clusters in which one `has` something. All, if none has it. */
+/** All HSMs of the clusters that have an HSM in `has`. Returns every HSM if none is in `has`. */
 export const besides = (hsms: ReadonlyArray<Holder>, has: ReadonlySet<string>): ReadonlyArray<Holder> => {
   const clusters = new Set(hsms.flatMap(({ hsmId, clusterId }) => (has.has(hsmId) ? [clusterId] : [])))
   return clusters.size === 0 ? hsms : hsms.filter(({ clusterId }) => clusters.has(clusterId))
 }
 
-/** One square for each HSM, with the letter of its zone: filled where it `has` the key or record. */
+/** One square for each HSM, labelled with its zone letter. The square is filled if the HSM `has` the key or record. */
 export const Holders = ({
   hsms,
   has,

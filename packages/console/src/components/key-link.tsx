@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { hrefOf } from '../route.ts'
 
-/** Leads to the page of a key. `name`: its reference, ARN, id or alias. */
+/** A link to the page of a key. `name` is the key's reference, ARN, id or alias. */
 export const KeyLink = ({
   name,
   children = name,
@@ -15,7 +15,7 @@ export const KeyLink = ({
 const KEY_NAME =
   /(arn:[\w-]+:kms:[\w-]+:\d+:(?:key|alias)\/[\w/-]+|\balias\/[\w/-]+|\b(?:cluster-\w+\/)?0x[\da-f]{16}\b)/
 
-/** A text of the product, in which the names of keys are links. */
+/** Renders a message from hsmlab with its key names as links. */
 export const WithKeyLinks = ({ text }: Readonly<{ text: string }>): JSX.Element => (
   <>{text.split(KEY_NAME).map((part, i) => (i % 2 === 0 ? part : <KeyLink key={i} name={part} />))}</>
 )

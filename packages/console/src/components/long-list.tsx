@@ -2,18 +2,18 @@ import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { ComponentChildren, JSX } from 'preact'
 
-/** Height of a row in pixels at the usual size of type; the style sheet has the same. */
+/** The height of a row in rem. The style sheet uses the same value. */
 const ROW_REM = 2
 const MORE = 10
-/** Browsers draw no box higher than some 33 million pixels. */
+/** Browsers limit the height of an element to about 33 million pixels. */
 const ROWS_MAX = 500_000
 
 const remPixels = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize)
 
-/** Rows of a list, from one place on. */
+/** The rows of a list starting at index `from`. */
 export type Slice<Item> = Readonly<{ items: ReadonlyArray<Item>; from: number; total: number }>
 
-/** A table of any length: only the rows that can be seen are in the page. */
+/** A virtualized table: only the visible rows are rendered. */
 export const LongList = <Item,>({
   slice: { items, from, total },
   heads,
@@ -27,7 +27,7 @@ export const LongList = <Item,>({
   row: (item: Item) => JSX.Element
   empty: ComponentChildren
   label: string
-  /** Hears which rows can be seen. */
+  /** Called with the range of visible rows. */
   see?: (first: number, count: number) => void
 }>): JSX.Element => {
   const box = useRef<HTMLDivElement>(null)
@@ -44,7 +44,7 @@ export const LongList = <Item,>({
     top.value = box.current?.scrollTop ?? 0
     height.value = box.current?.clientHeight ?? height.peek()
   }
-  // A list that got shorter has scrolled, and a tall window shows more rows.
+  // Measure again, because a list that shrinks also scrolls, and a tall window shows more rows.
   useLayoutEffect(measure, [total])
   useLayoutEffect(() => see?.(first, count), [first, count, total])
   return (

@@ -12,7 +12,7 @@ export const titleOf = (place: CallPlace): string => PLACES.find((each) => each.
 
 const EXACT_BELOW = 10_000
 
-/** Microseconds; long times without the fraction that nobody needs. */
+/** Formats microseconds, without the fraction for long durations. */
 export const microsText = (micros: number): string => {
   const digits = micros < EXACT_BELOW ? 1 : 0
   return micros.toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: digits })
@@ -20,20 +20,20 @@ export const microsText = (micros: number): string => {
 
 const TICKS = 5
 
-/** Round times along the axis: 0, 50, 100 … */
+/** Round values for the axis ticks: 0, 50, 100 … */
 const ticksOf = (micros: number): ReadonlyArray<number> => {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, micros / TICKS)))
   const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => micros / each <= TICKS) ?? power * 10
   return Array.from({ length: Math.floor(micros / step) + 1 }, (_, i) => i * step)
 }
 
-/** Shares of the width below which the number of a step has no room, on a wide page and on a narrow one. */
+/** The smallest fraction of the width that fits a step's number, on a wide page and on a narrow page. */
 const ROOM = { wide: 0.025, narrow: 0.09 } as const
 
 const classOf = (step: CallStep, share: number): string =>
   [step.failure === undefined ? '' : 'lost', share < ROOM.narrow ? 'small' : ''].join(' ')
 
-/** One lane for each place, with the steps where they lie in time. The table of steps says the same in words. */
+/** One row for each component, with its steps on a time axis. The table of steps is the text alternative. */
 export const Waterfall = ({
   steps,
   micros,

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { explanationOf, type Subject } from '../explanations.ts'
 
-/** Whether the page adds a line to words that need one. */
+/** Whether the page shows explanations of technical terms. */
 const isExplaining = signal(false)
 
 export const ExplainButton = (): JSX.Element => (
@@ -16,11 +16,11 @@ export const ExplainButton = (): JSX.Element => (
   </button>
 )
 
-/** A line that says more, while somebody wants it. */
+/** An explanation, shown only while explanations are switched on. */
 export const Line = ({ text }: Readonly<{ text: string | undefined }>): JSX.Element | undefined =>
   isExplaining.value && text !== undefined ? <small class="why">{text}</small> : undefined
 
-/** The line about a word of the product. */
+/** The explanation of one of hsmlab's terms. */
 export const Why = ({ subject, word }: Readonly<{ subject: Subject; word: string }>): JSX.Element => (
   <Line text={explanationOf(subject, word)} />
 )

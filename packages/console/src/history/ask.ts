@@ -2,7 +2,7 @@ import type { Answered, Answers, Begin, Question } from './questions.ts'
 
 export type Ask = <Kind extends Question['kind']>(question: Extract<Question, { kind: Kind }>) => Promise<Answers[Kind]>
 
-/** Starts the worker that keeps the logs. */
+/** Starts the worker that caches and replays the logs. */
 export const openHistory = (begin: Begin): Ask => {
   const worker = new Worker(new URL('worker.js', import.meta.url), { type: 'module' })
   const waiting = new Map<number, (answer: unknown) => void>()

@@ -28,17 +28,17 @@ export type AuditKind = 'all' | 'refused'
 export type AuditQuery = ListQuery<AuditKind> & Readonly<{ atMicros?: number }>
 export type AuditPage = Page<AuditRow, AuditKind> & Readonly<{ verdicts: ReadonlyArray<AuditVerdict> }>
 
-/** Records that one request reads. More would keep the worker from other answers. */
+/** The number of records per request. A larger batch would block the worker's other responses. */
 const BATCH_SIZE = 2000
 /** Larger than any sequence number. */
 const HSM_UNIT = 2 ** 40
 
-/** `unread`: the number of older records not read yet. `problem`: why the last read failed. */
+/** `unread` is the number of older records not yet read. `problem` is the error of the last read. */
 export type AuditReading = Readonly<{ isNew: boolean; unread: number; problem: string | undefined }>
 
-/** The audit log of all HSMs, the newest records first. It is read while somebody looks at it. */
+/** The audit log of all HSMs, newest first. It is read only while its view is open. */
 export interface AuditLog {
-  /** Reads the new records, and some older records if the last page wanted them. */
+  /** Reads the new records, and a batch of older records if the last page needed them. */
   readonly readOn: () => Promise<AuditReading>
   readonly page: (query: AuditQuery) => AuditPage
 }
@@ -67,13 +67,13 @@ const itemsUntil = (
   }
 }
 
-/** `batch`: records of an HSM that one request reads. */
+/** `batch` is the number of records per request and HSM. */
 export const auditLog = (call: Call, labelOf: (handle: number) => string, batch = BATCH_SIZE): AuditLog => {
   const words: StringTable = stringTable()
   const streams = new Map<HsmId, AuditStream>()
   let order: ReadonlyArray<HsmId> = []
   let heads: ReadonlyArray<SignedAuditHead> = []
-  /** Somebody looks at the end of the list, or searches. The first part is read in any case. */
+  /** Set when the user scrolls to the end of the list or searches. The first batch is always read. */
   let isOlderWanted = false
   let problem: string | undefined
   let list: Readonly<{ name: string; items: ReadonlyArray<number> }> | undefined
@@ -131,7 +131,7 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, batch 
     return []
   }
 
-  /** HSMs and the lengths that they have signed. One that is new has signed nothing yet. */
+  /** The signed log length of each HSM. A new HSM has not signed anything yet. */
   const lengths = async (): Promise<ReadonlyMap<HsmId, number>> => {
     const [signed, logs] = [await call('auditHeads', {}), await call('logs', {})]
     problem = [signed, logs].find((result) => result._tag === 'Left')?.left.message
@@ -157,7 +157,7 @@ export const auditLog = (call: Call, labelOf: (handle: number) => string, batch 
     readOn: async () => {
       let isNew = false
       const all = await lengths()
-      // A page may want more while these are read.
+      // A page may request older records again during this read.
       const withOlder = isOlderWanted
       isOlderWanted &&= all.size === 0
       for (const [hsmId, length] of all) isNew = (await readStream(hsmId, length, withOlder)) || isNew

@@ -3,11 +3,11 @@ import type { AuditRecord, ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { verifyAuditBatch } from '@hsmlab/inspect/replay'
 import type { SignedAuditHead } from '@hsmlab/protocol/local'
 
-/** What a list tells of a record. There may be a million, so each takes some 30 bytes. */
+/** The fields that the list shows, stored by column. A record takes about 30 bytes, because there may be a million. */
 type Columns = Readonly<Record<'times' | 'words' | 'keys' | 'responses', number[]>>
 const columns = (): Columns => ({ times: [], words: [], keys: [], responses: [] })
 
-/** Keeps a word once, and gives its number. */
+/** Stores each string once and identifies it by a number. */
 export interface StringTable {
   readonly numberOf: (word: string) => number
   readonly at: (place: number) => string
@@ -27,16 +27,16 @@ export const stringTable = (): StringTable => {
   }
 }
 
-/** `operation`: the opcode and the user's name, with a line end between them. */
+/** `operation` is the opcode and the user name, separated by a newline. */
 export type ShortRecord = Readonly<{ atMicros: number; operation: string; keyHandle?: number; responseCode: number }>
 
-/** The audit records of one HSM, from `low` up to `high` (exclusive). Both ends grow. */
+/** The audit records of one HSM, from `low` up to `high` (exclusive). The range grows at both ends. */
 export interface AuditStream {
   readonly low: () => number
   readonly high: () => number
-  /** Takes the records that follow, and the heads that were signed. */
+  /** Appends newer records and their signed heads. */
   readonly addNewer: (records: ReadonlyArray<ChainedAuditRecord>, heads: ReadonlyArray<SignedAuditHead>) => void
-  /** Takes those before `low`. */
+  /** Prepends the records before `low`. */
   readonly addOlder: (records: ReadonlyArray<ChainedAuditRecord>, heads: ReadonlyArray<SignedAuditHead>) => void
   readonly at: (sequence: number) => ShortRecord
   readonly timeOf: (sequence: number) => number

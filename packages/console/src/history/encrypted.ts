@@ -1,9 +1,9 @@
 import { dependantsOf, type Logs, momentAtMachineTime } from '@hsmlab/inspect/replay'
 
-/** `objects`: how many versions and uploads of a bucket are under the key. */
+/** `objects` is the number of a bucket's object versions and uploads that are encrypted under the key. */
 export type Encrypted = Readonly<{ kind: string; name: string; objects: number }>
 
-/** Buckets, volumes, databases, snapshots and trails, by the ARN of their KMS key. `regionMicros` missing: now. */
+/** Buckets, volumes, databases, snapshots and trails, by the ARN of their KMS key. `regionMicros` defaults to now. */
 export const encryptedIn = async (
   logs: Logs,
   regionMicros: number | undefined,

@@ -7,13 +7,13 @@ import type { Ask } from './ask.ts'
 import type { Marks } from './marks.ts'
 import { news, reading } from './past.ts'
 
-/** Lines of "What happened". */
+/** The number of lines under "What happened". */
 export const EVENTS_MAX = 14
 
-/** The last events before the moment that is shown, the newest first. */
+/** The last events before the selected time, newest first. */
 export const lastEvents = signal<ReadonlyArray<LineEvent>>([])
 
-/** Marks for the time bar, and the range that they are for. */
+/** The markers of the time bar, and the time range that they cover. */
 export const marks = signal<Readonly<{ from: number; to: number; places: Marks }>>({ from: 0, to: 1, places: {} })
 
 /** Keeps the marks and the last events up to date. */

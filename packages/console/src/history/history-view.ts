@@ -1,7 +1,7 @@
 import type { KeptMoment } from '@hsmlab/inspect/replay'
 import { type ClusterView, clusterViews } from './user-views.ts'
 
-/** An HSM at a moment. `records`: those in its log. `keys`, `users`: how many it has. */
+/** An HSM at a moment, with the number of its log records, keys and users. */
 export type HsmView = Readonly<{
   hsmId: string
   clusterId: string | undefined
@@ -11,7 +11,7 @@ export type HsmView = Readonly<{
   users: number
 }>
 
-/** The Region at a moment. Keys are asked for page by page, as there may be thousands. */
+/** The Region at a moment. Keys are fetched separately in pages, because there may be thousands. */
 export type HistoryView = KeptMoment['region'] &
   Readonly<{ hsms: ReadonlyArray<HsmView>; inClusters: ReadonlyArray<ClusterView> }>
 
@@ -24,12 +24,12 @@ const hsmOf = ({ hsmId, records, state }: KeptMoment['hsms'][number]): HsmView =
   users: state.users.size,
 })
 
-/** Without HSMs that had left their cluster: their logs stay readable for a while. */
+/** Removes the HSMs that had already left their cluster. Their logs stay readable for a while. */
 export const withMembers = (moment: KeptMoment): KeptMoment => {
   const members = new Set(moment.region.clusters.flatMap(({ hsms }) => hsms.map(({ hsmId }) => hsmId)))
   return { ...moment, hsms: moment.hsms.filter(({ hsmId }) => members.has(hsmId)) }
 }
 
-/** `undefined`: the past was not read so far back yet. */
+/** Returns `undefined` if the records of that time are not loaded yet. */
 export const historyViewOf = ({ region, hsms, isRead }: KeptMoment): HistoryView | undefined =>
   isRead ? { ...region, hsms: hsms.map(hsmOf), inClusters: clusterViews(hsms) } : undefined

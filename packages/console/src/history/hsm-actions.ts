@@ -3,14 +3,14 @@ import type { HsmFact } from '@hsmlab/domain/hsm'
 import { type Action, hsmAction } from '@hsmlab/learn'
 import type { LogName } from '@hsmlab/protocol/local'
 
-/** Exercises are about what somebody has just done. Up to twice as many are kept of each HSM. */
+/** Exercises need only recent actions. Up to twice this number is retained for each HSM. */
 const ACTIONS_KEPT = 2000
 
-/** What the logs of HSMs tell of exercises. */
+/** Collects the actions in HSM logs that are relevant to exercises. */
 export interface HsmActions {
   readonly see: (log: HsmId, fact: HsmFact) => void
   readonly forget: (log: LogName) => void
-  /** The same array comes again as long as nothing is new. */
+  /** Returns the same array until there are new actions. */
   readonly all: () => ReadonlyArray<Action>
 }
 
@@ -23,7 +23,7 @@ export const hsmActions = (): HsmActions => {
       if (action === undefined) return
       const own = actions.get(log) ?? []
       own.push(action)
-      // The past of a long log is read after its newest records.
+      // The older records of a long log are read after its newest records.
       actions.set(
         log,
         own.length > 2 * ACTIONS_KEPT ? own.sort((a, b) => a.atMicros - b.atMicros).slice(-ACTIONS_KEPT) : own,

@@ -3,17 +3,17 @@ import { inTurns } from '../in-turns.ts'
 import type { Ask } from './ask.ts'
 import { news } from './past.ts'
 
-/** Labels of keys that views have asked for. Empty: not known yet, or none. */
+/** The labels that views have requested. A label is empty if it is not loaded yet or the key has none. */
 const labels = signal<ReadonlyMap<number, string>>(new Map())
 
-/** The label of a key. A view that shows it is drawn again when the label is known. */
+/** The label of a key. A view that shows it is rendered again when the label arrives. */
 export const labelOf = (handle: number): string => {
   const label = labels.value.get(handle)
   if (label === undefined) queueMicrotask(() => (labels.value = new Map(labels.peek()).set(handle, '')))
   return label ?? ''
 }
 
-/** Asks for labels when a view wants another one, and when the logs have grown. */
+/** Fetches labels whenever a view requests a new label or the logs grow. */
 export const followLabels = (ask: Ask): void => {
   const refresh = inTurns(async () => {
     const unknown = [...labels.peek()].flatMap(([handle, label]) => (label === '' ? [handle] : []))

@@ -5,7 +5,7 @@ import { CLASSES } from '../key-classes.ts'
 import { reference } from '../texts.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'
 
-/** A key as the HSMs hold it at the moment that is shown. A deleted one is on none of them. */
+/** A key as the HSMs hold it at the selected time. No HSM holds a deleted key. */
 export type KeyRow = Readonly<{
   /** The reference of the key, as the command line writes it. */
   id: string
@@ -16,7 +16,7 @@ export type KeyRow = Readonly<{
   class: string
   hsmIds: ReadonlyArray<string>
   isDeleted: boolean
-  /** Some HSM of its cluster lacks it. */
+  /** Whether the key is missing on some HSM of its cluster. */
   isPartly: boolean
 }>
 
@@ -35,7 +35,7 @@ type Entry = Readonly<{
 }>
 
 const UNKNOWN: Named = { label: '', owner: '', type: '', class: '', text: '' }
-/** The bits of a handle above these are the lane of the HSM that made the key. Those below count its keys. */
+/** The bits of a handle above this unit identify the HSM that created the key (its `lane`). The lower bits count that HSM's keys. */
 const LANE_UNIT = 2 ** 24
 
 const nameKey = ({ handle, owner, fixed, mutable }: KeyRecord): Named => {
@@ -68,13 +68,13 @@ const rowOf = ({ handle, named, hsmIds, isPartly }: Entry): KeyRow => {
   return { id: reference(handle), handle, ...words, hsmIds, isDeleted: hsmIds.length === 0, isPartly }
 }
 
-/** Finds and sorts keys for the page, which gets only the keys that it shows. */
+/** Filters and sorts keys in the worker, so that the page receives only the visible keys. */
 export interface KeyList {
-  /** Remembers when a key was made, and its name for the time after its deletion. */
+  /** Records when a key was created, and remembers its name in case it is deleted. */
   readonly see: (fact: HsmFact) => void
-  /** The label that a key was made with. Empty: it has none, or is not known yet. */
+  /** The label that a key was created with. Empty if it has none or is not loaded yet. */
   readonly labelOf: (handle: number) => string
-  /** `name` of the moment: the same one stands for the same keys. */
+  /** `name` identifies the moment: equal names must mean equal keys. */
   readonly page: (moment: KeptMoment, name: string, query: KeyQuery) => KeyPage
 }
 

@@ -1,13 +1,13 @@
 import { eventsUpTo, type LineEvent } from '@hsmlab/inspect/replay'
 import { type Mark, markOf } from '../texts.ts'
 
-/** For each kind of mark, where on the bar it stands: from 0 to 1. */
+/** The positions of each kind of marker on the bar, from 0 to 1. */
 export type Marks = Readonly<Partial<Record<Mark, ReadonlyArray<number>>>>
 
-/** Marks nearer to each other than this part of the bar become one. */
+/** The bar has this many slots. Markers in the same slot are merged. */
 const PLACES = 400
 
-/** The events of `line` between two moments, merged until a bar has room for them. */
+/** The markers for the events of `line` between two times, merged to fit on the bar. */
 export const marksBetween = (line: ReadonlyArray<LineEvent>, fromMicros: number, toMicros: number): Marks => {
   const marks: Partial<Record<Mark, number[]>> = {}
   const last = new Map<Mark, number>()

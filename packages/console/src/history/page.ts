@@ -1,4 +1,4 @@
-/** What a long list shows: items of a kind that match a search, from one place on. */
+/** A request for one page of a long list: the items of a kind that match a search, from an offset. */
 export type ListQuery<Kind extends string> = Readonly<{
   search: string
   which: Kind
@@ -8,7 +8,7 @@ export type ListQuery<Kind extends string> = Readonly<{
   chosen: string
 }>
 
-/** `total`: how many match. `counts`: how many there are of each kind. `chosen`: the one that was asked for, else the first. */
+/** `total` is the number of matches, and `counts` the number of items of each kind. `chosen` is the requested item, or else the first. */
 export type Page<Row, Kind extends string> = Readonly<{
   total: number
   counts: Readonly<Record<Kind, number>>
@@ -18,7 +18,7 @@ export type Page<Row, Kind extends string> = Readonly<{
 }>
 
 export type Listing<Item, Row, Kind extends string> = Readonly<{
-  /** What a search looks through, in lower case. */
+  /** The searchable text, in lower case. */
   textOf: (item: Item) => string
   idOf: (item: Item) => string
   isOf: Readonly<Record<Kind, (item: Item) => boolean>>
@@ -27,7 +27,7 @@ export type Listing<Item, Row, Kind extends string> = Readonly<{
 
 type Found<Item, Kind extends string> = Readonly<{ found: ReadonlyArray<Item>; counts: Readonly<Record<Kind, number>> }>
 
-/** Answers pages of a list of any length. Scrolling does not search again. */
+/** Serves pages of a list of any length. The search result is cached, so scrolling does not repeat the search. */
 export const listPages = <Item, Row, Kind extends string>({ textOf, idOf, isOf, rowOf }: Listing<Item, Row, Kind>) => {
   let kept: (Readonly<{ items: ReadonlyArray<Item>; asked: string }> & Found<Item, Kind>) | undefined
 

@@ -6,25 +6,25 @@ import type { Ask } from './ask.ts'
 import type { Update } from './questions.ts'
 import type { HistoryView } from './history-view.ts'
 
-/** Clusters, HSMs and users at the moment that is shown. `undefined`: not known yet. */
+/** Clusters, HSMs and users at the selected time. `undefined` until they are loaded. */
 export const historyView = signal<HistoryView | undefined>(undefined)
 
 /** The moment of `historyView`. */
 const replayedMoment = signal<number | undefined>(undefined)
-/** The views still have the state of another moment than their heading names. */
+/** Whether the views still show the state of a different time than their heading. */
 export const isBehind = computed(() => historyView.value !== undefined && replayedMoment.value !== moment.value)
 
-/** How much of the logs was read. */
+/** The progress of reading the logs. */
 export const reading = signal<Update>({ isNew: false, read: 0, total: 0 })
 export const isReading = computed(() => reading.value.read < reading.value.total)
 
-/** Grows whenever the logs tell more than before: lists ask again. */
+/** Incremented whenever new records are loaded, so that lists refresh. */
 export const news = signal(0)
 
-/** A record can be read when it is on the disk: at most this long after its time. */
+/** The maximum delay between a record's timestamp and the time when it can be read from disk. */
 const LATE_MICROS = 5_000_000
 
-/** Number of records in all logs that the status tells of. */
+/** The total number of records in the logs that the status reports. */
 const records = computed(() => {
   const hsms = status.value?.clusters.flatMap((cluster) => cluster.hsms) ?? []
   return hsms.reduce((sum, { position = 0 }) => sum + position, status.value?.controllerPosition ?? 0)
@@ -43,13 +43,13 @@ export const followHistory = (ask: Ask): void => {
     const result = await ask({ kind: 'update' })
     reading.value = result
     if (result.isNew) news.value += 1
-    // The past does not change, but its records may have come only now.
+    // The past does not change, but its records may have only just arrived.
     const isRecent = (moment.peek() ?? Infinity) > readUntilMicros - LATE_MICROS
     if (historyView.peek() === undefined || (isRecent && result.isNew)) replay()
     readUntilMicros = askedMicros
   })
   effect(() => {
-    // The status does not tell when the logs of KMS and S3 grow.
+    // Poll every second, because the status does not report when the KMS and S3 logs grow.
     void now.value
     if (records.value > 0) update()
   })

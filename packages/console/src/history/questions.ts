@@ -7,48 +7,48 @@ import type { KeyPage, KeyQuery } from './key-list.ts'
 import type { HistoryView } from './history-view.ts'
 import type { Marks } from './marks.ts'
 
-/** A moment in microseconds of Unix time. Missing: now. */
+/** A time in microseconds of Unix time. The default is now. */
 type At = Readonly<{ atMicros?: number }>
 
-/** What the page asks the worker that keeps the logs. */
+/** A request from the page to the history worker. */
 export type Question =
-  /** Read the new records, and some of the past. */
+  /** Read the new records and a batch of older records. */
   | Readonly<{ kind: 'update' }>
   /** Clusters, HSMs and users at a moment. */
   | (Readonly<{ kind: 'history' }> & At)
   | (Readonly<{ kind: 'keys' }> & At & KeyQuery)
   | Readonly<{ kind: 'keyLife'; handle: number }>
-  /** From the logs of the HSMs alone. */
+  /** The history of a key, from the HSM logs alone. */
   | (Readonly<{ kind: 'keyStory' }> & ParamsOf<HistoryMethods['keyStory']>)
-  /** The labels that these keys were made with. */
+  /** The labels that these keys were created with. */
   | Readonly<{ kind: 'labels'; handles: ReadonlyArray<number> }>
-  /** Read new audit records, and some older ones if the last page wanted them. */
+  /** Read the new audit records, and older records if the last page needed them. */
   | Readonly<{ kind: 'readAudit' }>
   | (Readonly<{ kind: 'audit' }> & AuditQuery)
-  /** Marks for a bar over this time. */
+  /** The markers of the time bar for this range. */
   | Readonly<{ kind: 'marks'; fromMicros: number; toMicros: number }>
-  /** The last events before a moment, the newest first. `username`: those of one user. */
+  /** The last events before a time, newest first. `username` selects the events of one user. */
   | Readonly<{ kind: 'events'; atMicros: number; count: number; username?: string }>
-  /** The time of the next event, or of the one before. */
+  /** The time of the next or previous event. */
   | Readonly<{ kind: 'neighbour'; atMicros: number; isForward: boolean }>
-  /** What is encrypted under each KMS key, at a moment of the Region's time. */
+  /** The resources encrypted under each KMS key, at a time on the Region's clock. */
   | Readonly<{ kind: 'encrypted'; regionMicros: number | undefined }>
-  /** What the logs tell of exercises. */
+  /** The actions in the logs that are relevant to exercises. */
   | Readonly<{ kind: 'actions' }>
   | (Readonly<{ kind: 'responsibilities' }> & Omit<Figures, 'history'>)
 
-/** `isNew`: other questions have other answers now. `read` of `total` records of HSMs are known. */
+/** `isNew` is true if earlier responses are now stale. `read` of `total` HSM records are loaded. */
 export type Update = Readonly<{ isNew: boolean; read: number; total: number; firstMicros?: number }>
 
 export type Answers = Readonly<{
   update: Update
-  /** `undefined`: the past was not read so far back yet. */
+  /** `undefined` if the records of that time are not loaded yet. */
   history: HistoryView | undefined
-  /** `undefined`: as above. */
+  /** `undefined` if the records of that time are not loaded yet. */
   keys: KeyPage | undefined
   keyLife: ReadonlyArray<KeyStep>
   keyStory: Awaited<AsyncResult<KeyHistory>>
-  /** Without keys that have none. */
+  /** Keys without a label are omitted. */
   labels: ReadonlyArray<readonly [handle: number, label: string]>
   readAudit: AuditReading
   audit: AuditPage
@@ -56,7 +56,7 @@ export type Answers = Readonly<{
   marks: Marks
   events: ReadonlyArray<LineEvent>
   neighbour: number | undefined
-  /** `undefined`: they are the same as before. */
+  /** `undefined` if the actions have not changed. */
   actions: ReadonlyArray<Action> | undefined
   responsibilities: ReturnType<typeof responsibilities>
 }>

@@ -6,18 +6,18 @@ import { userView } from '@hsmlab/protocol'
 type HsmAt = KeptMoment['hsms'][number]
 type Agreed = number | 'inconsistent'
 
-/** A user of a cluster as `cloudhsm-cli user list` shows it, and the HSMs that know it. */
+/** A user of a cluster as `cloudhsm-cli user list` shows it, and the HSMs that have this user. */
 export type UserView = Omit<ClusterUser, 'isLoggedIn'> &
   Readonly<{
     hsmIds: ReadonlyArray<string>
-    /** The most logins that one HSM has refused since the last one that succeeded. */
+    /** The highest number of failed logins on any HSM since the last successful login. */
     failures: number
   }>
 
 export type ClusterView = Readonly<{
   clusterId: string
   users: ReadonlyArray<UserView>
-  /** How many admins must approve. 1: nobody else. */
+  /** The number of admins who must approve. 1 means that no other admin is needed. */
   quorum: Readonly<Record<AdminService, Agreed>>
   /** For how many seconds tokens are valid, before and after their approval. */
   timeouts: Readonly<Record<keyof TokenTimeouts, Agreed>>

@@ -14,7 +14,7 @@ import { marksBetween } from './marks.ts'
 import type { Answers, Asked, Begin, Question } from './questions.ts'
 import { historyViewOf, withMembers } from './history-view.ts'
 
-/** Keeps the logs and replays them beside the page, which stays quick meanwhile. */
+/** This worker caches and replays the logs, so that the page stays responsive. */
 
 type Asks<Kind extends Question['kind']> = Extract<Question, { kind: Kind }>
 type Answerer = (question: Question) => Promise<unknown>
@@ -57,14 +57,14 @@ const answererFor = (call: Call): Answerer => {
       actions.see(log, fact)
     },
   })
-  /** Grows with the logs. */
+  /** Incremented when the logs grow. */
   let version = 0
   let hasRead = false
-  /** Actions that the page has. */
+  /** The actions that were last sent to the page. */
   let reported: readonly [unknown, unknown] = [undefined, undefined]
 
   let isReading = false
-  /** Reads the past beside the answers. When all is read, keys are named and sorted anew. */
+  /** Reads older records in the background. When all are loaded, the keys are labelled and sorted again. */
   const readPast = async (): Promise<void> => {
     if (isReading) return
     isReading = true

@@ -9,7 +9,7 @@ import {
   type ResultOf,
 } from '@hsmlab/protocol/local'
 
-/** `until` ends a call whose answer goes on. */
+/** `until` cancels a streaming call. */
 export type Call = <Name extends keyof ControlMethods>(
   method: Name,
   params: ParamsOf<ControlMethods[Name]>,
@@ -17,10 +17,10 @@ export type Call = <Name extends keyof ControlMethods>(
   until?: AbortSignal,
 ) => Promise<E.Either<LocalError, ResultOf<ControlMethods[Name]>>>
 
-/** The code of the error when the server does not take the token. */
+/** The error code for a token that the server rejects. */
 export const TOKEN_REFUSED = 'TokenRefused'
 
-/** Asks the methods of the operator's socket over HTTP: one request for each call, whose answer comes in lines. */
+/** Calls the operator's methods over HTTP. Each call is one request, and its response is streamed line by line. */
 export const httpCalls = (token: string): Call => {
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
   return async (method, params, receive, until) => {
@@ -34,7 +34,7 @@ export const httpCalls = (token: string): Call => {
           client.receive(part.value)
         }
       } catch {
-        // The server is gone; the call ends with that.
+        // The server is unreachable, so the call fails with a closed connection.
       }
       client.ended()
     }

@@ -3,8 +3,8 @@ const KEPT = 'hsmlab-token'
 const tokenInAddress = (): string | undefined => /(?:^#|&)token=([\w.~+/=-]+)/.exec(location.hash)?.[1]
 
 /**
- * The token that the server wants with every question. It comes with the address that `hsmlab open` prints, stays in this browser, and
- * is taken out of the address: people send addresses to each other.
+ * Returns the token that the server requires for every request. It arrives in the URL that `hsmlab open` prints. It is stored in the
+ * browser and removed from the URL, because people share URLs.
  */
 export const takeToken = (): string => {
   const given = tokenInAddress()
@@ -14,14 +14,14 @@ export const takeToken = (): string => {
   return given
 }
 
-/** Loads the page again when a token comes later: pasted into this tab, which loads nothing by itself, or opened in another one. */
+/** Reloads the page when a token arrives later: either pasted into this tab's URL, which causes no reload, or opened in another tab. */
 export const awaitToken = (): void => {
   window.addEventListener('hashchange', (event) => {
     const given = tokenInAddress()
     if (given === undefined) return
     event.stopImmediatePropagation()
     localStorage.setItem(KEPT, given)
-    // The view and the moment that somebody came for.
+    // Restore the view and time that the user originally opened.
     history.replaceState(null, '', event.oldURL)
     location.reload()
   })

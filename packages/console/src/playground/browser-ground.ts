@@ -1,7 +1,7 @@
 import type { Clock } from '@hsmlab/ports'
 import { type Ground, pureEngine } from '@hsmlab/simulation/cluster'
 
-/** Resolves after all promises that can settle. Timers of browsers take some milliseconds; messages do not. */
+/** Resolves after all pending microtasks. It uses a message, because browser timers have a delay of several milliseconds. */
 const turnByMessage = (): (() => Promise<void>) => {
   const { port1, port2 } = new MessageChannel()
   const waiting: Array<() => void> = []
@@ -14,7 +14,7 @@ const turnByMessage = (): (() => Promise<void>) => {
     })
 }
 
-/** The event loop of a browser, and noble's engine. */
+/** The browser's event loop, and the noble cryptography engine. */
 export const browserGround = (): Ground => ({
   turn: turnByMessage(),
   strays: () => async () => undefined,

@@ -3,10 +3,10 @@ import { type FaultyHsmNode, type FaultyService, faultyHsmNode, faultyService } 
 import type { FaultState } from '@hsmlab/protocol/local'
 import type { Between } from '@hsmlab/simulation/cluster'
 
-/** The certificate of an HSM that pretends to belong to somebody else. */
+/** The certificate that an HSM presents to simulate a cluster of another customer. */
 const FOREIGN_CERTIFICATE = 'a certificate of another customer'
 
-/** Puts the faults of `hsmlab chaos` between simulated processes and their ports. */
+/** Injects the faults of `hsmlab chaos` between simulated processes and their ports. */
 export const faultsBetween = (): Readonly<{ between: Between; set: (state: FaultState) => void }> => {
   const hsmNodes = new Map<AvailabilityZone, FaultyHsmNode>()
   let proxy: FaultyService | undefined

@@ -13,11 +13,11 @@ import { readDuration } from '@hsmlab/user-files'
 export type Action = Readonly<{ atMillis: number }> &
   (Readonly<{ fault: Fault; forMillis?: number }> | Readonly<{ heal: string }>)
 
-/** What makes a history. `speed`: simulated seconds in one second. */
+/** The parameters that determine a simulation run. `speed` is simulated seconds per real second. */
 export type Link = Readonly<{ seed: string; speed: number; actions: ReadonlyArray<Action> }>
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4] as const
-/** Servers take addresses of some thousand characters. */
+/** Servers limit URLs to a few thousand characters. */
 export const ACTIONS_MAX = 50
 const SEED = /^[\w-]{1,40}$/
 const EVERYTHING = 'all'
@@ -28,7 +28,7 @@ const readMillis = (word = ''): number | undefined => {
 }
 const secondsOf = (millis: number): string => `${millis / 1000}s`
 
-/** Reads a fault in the words of `hsmlab chaos`: `kill-az us-east-1a`, `latency us-east-1a --millis 40`. */
+/** Parses a fault from the arguments of `hsmlab chaos`: `kill-az us-east-1a`, `latency us-east-1a --millis 40`. */
 const readWords = ([name = '', ...query]: ReadonlyArray<string>): E.Either<string, Fault> => {
   if (!isFaultName(name)) return readFault({ fault: name })
   const { target, required, optional } = faultKind(name)
@@ -46,7 +46,7 @@ const readWords = ([name = '', ...query]: ReadonlyArray<string>): E.Either<strin
   return readFault(given)
 }
 
-/** Reads `1s kill-az us-east-1a --for 20s` or `8.5s heal us-east-1a`. Left: the error message. */
+/** Parses `1s kill-az us-east-1a --for 20s` or `8.5s heal us-east-1a`, or returns an error message. */
 export const readAction = (text: string): E.Either<string, Action> => {
   const [at, ...query] = text.trim().split(/\s+/)
   const atMillis = readMillis(at)
@@ -66,13 +66,13 @@ export const writeAction = (action: Action): string => {
   return `${at} ${faultArguments(action.fault)}${lasts}`
 }
 
-/** The part of a fault to heal, as the operator's methods take it. */
+/** Selects the faults to heal, in the form that the operator's methods expect. */
 export const whichOf = (heal: string): Readonly<{ what?: string }> => (heal === EVERYTHING ? {} : { what: heal })
 
-/** What a visitor sees who brings no history: a zone that is lost, and comes back. */
+/** The default for a URL without parameters: a zone fails and recovers. */
 const FIRST_VISIT = '?do=0.5s+kill-az+us-east-1b+--for+20s'
 
-/** Reads `?seed=7&speed=2&do=1s+kill-az+us-east-1a`. `problems`: parts that were left out, in sentences. */
+/** Parses `?seed=7&speed=2&do=1s+kill-az+us-east-1a`. `problems` has a sentence for each parameter that was ignored. */
 export const readLink = (search: string): Readonly<{ link: Link; problems: ReadonlyArray<string> }> => {
   const given = new URLSearchParams(search === '' ? FIRST_VISIT : search)
   const problems: string[] = []

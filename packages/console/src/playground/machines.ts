@@ -18,7 +18,7 @@ import { type FaultState, LOG_EVENT_RECORDS_MAX } from '@hsmlab/protocol/local'
 import type { Cluster, Machine } from '@hsmlab/simulation/cluster'
 import { UP } from '../commands.ts'
 
-/** The handles of the operator over simulated machines. Looking at a machine takes no simulated time and changes no history. */
+/** The operator's handles for simulated machines. Inspecting a machine takes no simulated time and does not affect the run. */
 
 type Disk = ReturnType<Machine['disks']> extends ReadonlyMap<string, infer Each> ? Each : never
 
@@ -26,7 +26,7 @@ const BOOT_LOOK_MILLIS = 10
 
 const NO_LOG = E.left({ code: 'SwitchedOff', message: 'This log is not open.' })
 
-/** Reads records from the disk itself: the store would take simulated time. */
+/** Reads records directly from the disk, because the store would consume simulated time. */
 export const readDisk = async (
   disk: Disk | undefined,
   length: number | undefined,
@@ -84,7 +84,7 @@ export const machineHandle = (
 
 type AuditSink = NonNullable<ReturnType<Cluster['audit']['sink']>>
 
-/** Keeps the audit records that the sink has and gets. */
+/** Caches the sink's existing and new audit records. */
 export const keepAudit = async (sink: AuditSink): Promise<AuditHandle> => {
   const local = localAuditReader(sink)
   const records: ChainedAuditRecord[] = []
@@ -97,7 +97,7 @@ export const keepAudit = async (sink: AuditSink): Promise<AuditHandle> => {
       records.push(each)
     }
   }
-  // Records that come during the reading wait for the older ones.
+  // Records that arrive during the read are queued behind the older records.
   let waiting: ChainedAuditRecord[] | undefined = []
   sink.onRecords((found) => {
     if (waiting === undefined) keep(found)
@@ -112,7 +112,7 @@ export const keepAudit = async (sink: AuditSink): Promise<AuditHandle> => {
   waiting = undefined
   return auditHandlers(sink, {
     ...local,
-    // The sink reads its disk, which takes simulated time.
+    // Served from the cache, because the sink would read its disk, which takes simulated time.
     read: async ({ hsmId, from = 0, to = Infinity }, visit) => {
       const isWanted = ({ record }: ChainedAuditRecord): boolean =>
         (hsmId === undefined || record.hsmId === hsmId) && record.sequence >= from && record.sequence < to

@@ -7,7 +7,7 @@ import type { FromSimulation, ToSimulation } from './messages.ts'
 import { Notice } from './notice.tsx'
 import { portCalls } from './port-calls.ts'
 
-/** The page without a server: a simulated cluster in a worker answers its calls. */
+/** The playground needs no server: a simulated cluster in a worker handles the page's calls. */
 
 const read = readLink(location.search)
 const link = signal<Link>(read.link)
@@ -17,7 +17,7 @@ let nowMicros = 0
 const simulation = new Worker(new URL('simulation.js', import.meta.url), { type: 'module', name: location.search })
 const post = (message: ToSimulation, transfer: Transferable[] = []): void => simulation.postMessage(message, transfer)
 
-/** Keeps the address like the history, so that it shows another person the same. */
+/** Updates the URL with each action, so that sharing the URL reproduces the run. */
 const change = (changed: Partial<Link>): void => {
   link.value = { ...link.value, ...changed }
   history.replaceState(null, '', writeLink(link.value) + location.hash)

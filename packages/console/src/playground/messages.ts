@@ -1,17 +1,17 @@
 import type { Action } from './link.ts'
 
-/** What the page tells the worker with the simulated cluster. */
+/** A message from the page to the simulation worker. */
 export type ToSimulation =
   | Readonly<{ speed: number }>
   /** A channel for one call of the operator's methods. */
   | Readonly<{ call: MessagePort }>
-  /** Where another thread sends its channels. */
+  /** A port on which another thread sends its call channels. */
   | Readonly<{ gate: MessagePort }>
 
 export type FromSimulation =
-  /** What the clocks of the cluster show, in microseconds of Unix time. */
+  /** The cluster's current time, in microseconds of Unix time. */
   | Readonly<{ nowMicros: number }>
-  /** Something was done that is not in the link yet. */
+  /** A user action that must be added to the link. */
   | Readonly<{ action: Action }>
-  /** What went wrong, in sentences. */
+  /** An error message for the user. */
   | Readonly<{ problem: string }>

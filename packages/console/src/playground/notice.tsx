@@ -7,7 +7,7 @@ import { type Link, SPEEDS, writeLink } from './link.ts'
 
 const OPTIONS = SPEEDS.map((value) => ({ value, text: `${value}x` }))
 
-/** What this page is, how to get the product itself, and the parts of the link. */
+/** Explains the playground and how to get hsmlab, and shows the parameters of the link. */
 export const Notice = ({
   link,
   problems,

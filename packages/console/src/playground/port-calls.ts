@@ -10,7 +10,7 @@ import {
 } from '@hsmlab/protocol/local'
 import type { Call } from '../operator/http-calls.ts'
 
-/** The lines of the operator's socket between two threads of a browser: one channel for each call, as HTTP has a request. */
+/** The operator's line protocol between two browser threads. Each call has its own channel, like an HTTP request. */
 
 const connectionOf = (port: MessagePort): LocalConnection => ({
   send: async (line) => port.postMessage(line),
@@ -22,7 +22,7 @@ const hear = (port: MessagePort, peer: LocalPeer): void => {
   port.start()
 }
 
-/** Where new channels are sent to. */
+/** The target to which new channels are sent. */
 export type Gate = Readonly<{ postMessage: (message: unknown, transfer: Transferable[]) => void }>
 
 export const portCalls =
@@ -37,6 +37,6 @@ export const portCalls =
     return answer
   }
 
-/** Answers one call. */
+/** Serves one call. */
 export const servePort = (handlers: LocalHandlers<ControlMethods>, port: MessagePort): void =>
   hear(port, serveLocal(CONTROL_METHODS, { handlers, ended: () => undefined }, connectionOf(port)))

@@ -12,7 +12,7 @@ const KEYS_MAX = 6
 
 const labelled = (label: string) => ({ CKA_TOKEN: true, CKA_LABEL: toBase64(utf8Bytes(label)) })
 
-/** Signs some 25 times a second, with a key that it makes first. */
+/** Generates a key, and then signs about 25 times per second. */
 export const signForever = async (application: Application, clock: Clock, label: string): Promise<never> => {
   const options = { mechanism: CKM.CKM_EC_KEY_PAIR_GEN, tag: 0 }
   const ownLabel = labelled(label)
@@ -34,7 +34,7 @@ export const signForever = async (application: Application, clock: Clock, label:
   }
 }
 
-/** Makes a key now and then, and deletes the oldest. */
+/** Periodically generates a key and deletes the oldest key. */
 export const renewKeysForever = async (application: Application, clock: Clock, label: string): Promise<never> => {
   const keys: KeyHandle[] = []
   for (let count = 1; ; count += 1) {

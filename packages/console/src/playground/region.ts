@@ -5,22 +5,22 @@ import { type Action, ACTIONS_MAX, type Link, whichOf, writeAction } from './lin
 import { renewKeysForever, signForever } from './programs.ts'
 import { refuse, type SimulatedClusterOptions, startSimulatedCluster } from './simulated-cluster.ts'
 
-/** A simulated cluster that answers the methods of the operator's socket. */
+/** A simulated cluster that implements the operator's methods. */
 export interface SimulatedRegion {
   readonly handlers: LocalHandlers<ControlMethods>
-  /** Lets time pass to a whole number of milliseconds since the cluster was ready, and does the actions that are due. */
+  /** Advances time to a whole number of milliseconds since the cluster was ready, and runs the actions that are due. */
   readonly advanceTo: (millis: number) => Promise<void>
   readonly nowMillis: () => number
-  /** What the clocks of the cluster show, in microseconds of Unix time. */
+  /** The cluster's current time, in microseconds of Unix time. */
   readonly nowMicros: () => number
 }
 
 export type RegionOptions = Omit<SimulatedClusterOptions, 'seed'> &
   Readonly<{
     link: Pick<Link, 'seed' | 'actions'>
-    /** Told of actions that were not in the link. */
+    /** Called for each user action that was not in the link. */
     onAction: (action: Action) => void
-    /** Told, in sentences, which actions of the link were refused. */
+    /** Called with a message for each action of the link that was refused. */
     onProblem: (problem: string) => void
   }>
 
@@ -29,7 +29,7 @@ const FULL = E.left({
   message: `The link of this page holds ${ACTIONS_MAX} actions. Begin another history, or open a terminal: ${UP}`,
 })
 
-/** Runs the history of a link. The same disks, seed and actions give the same history. */
+/** Runs the simulation that a link describes. The same disks, seed and actions give the same history. */
 export const openRegion = async ({
   link,
   onAction,
@@ -37,7 +37,7 @@ export const openRegion = async ({
   ...options
 }: RegionOptions): Promise<SimulatedRegion> => {
   const { clock, chaos, handlers, application } = await startSimulatedCluster({ ...options, seed: link.seed })
-  // Whole milliseconds: an action comes at the same moment, however often the time has stopped before it.
+  // Whole milliseconds ensure that an action runs at the same time, however often the simulation paused before it.
   const readyAt = Math.ceil(clock.monotonicMillis())
   await clock.advance(readyAt - clock.monotonicMillis())
   void signForever(application('app-1'), clock, 'orders')
@@ -55,11 +55,11 @@ export const openRegion = async ({
   }
 
   const planned: Action[] = [...link.actions]
-  /** Actions of the user. They are done when the time stops next. */
+  /** Pending user actions. They run at the next pause of the simulation. */
   const asked: Array<() => void> = []
   let count = planned.length
 
-  /** Waits until the time stops, and notes the action at that time. False: the link is full. */
+  /** Waits for the next pause, and records the action at that time. Returns false if the link is full. */
   const noted = (actionAt: (atMillis: number) => Action): Promise<boolean> =>
     new Promise((resolve) => {
       asked.push(() => {

@@ -56,7 +56,7 @@ export type SimulatedClusterOptions = Readonly<{
   ground: Ground
   image: ClusterImage
   seed: string
-  /** For pauses between two looks at the cluster. */
+  /** The real clock, for the delay between two polls of the cluster. */
   wallClock: Clock
 }>
 
@@ -85,7 +85,7 @@ const controllerOf = ({ world, controller }: Cluster): ControllerHandle => {
   }
 }
 
-/** Starts a cluster from its disks, and answers for it as the operator of the product does. */
+/** Starts a cluster from its disks, and serves the same methods as the operator of a real instance. */
 export const startSimulatedCluster = async ({
   ground,
   image,
@@ -167,7 +167,7 @@ export const startSimulatedCluster = async ({
     facts: {
       version: '',
       pid: 0,
-      // The folder in the commands that the page shows: that of a cluster started with hsmlab up.
+      // The page's commands use the default data folder of `hsmlab up`.
       dataDirectory: '.hsmlab',
       startedAtMicros: world.clock.wallMicros(),
       variables: () => [],

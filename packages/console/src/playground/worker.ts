@@ -7,12 +7,12 @@ import type { FromSimulation, ToSimulation } from './messages.ts'
 import { servePort } from './port-calls.ts'
 import { openRegion } from './region.ts'
 
-/** Runs the simulated cluster beside the page, and answers its calls. The name of the worker is the link. */
+/** This worker runs the simulated cluster and serves the page's calls. The worker's name carries the link. */
 
-/** The longest run between two pauses, in which questions are answered. */
+/** The longest time that the simulation runs before it pauses to serve calls. */
 const SLICE_MILLIS = 50
 const FRAME_MILLIS = 16
-/** Time that a slow machine or a hidden page may catch up on. */
+/** The maximum backlog of time that a slow machine or a hidden tab may catch up on. */
 const BEHIND_MILLIS_MAX = 3000
 
 const openedAt = performance.now()
@@ -37,7 +37,7 @@ const region = open()
 const run = async (): Promise<never> => {
   const { advanceTo, nowMillis, nowMicros } = await region
   let lookedAt = openedAt
-  // Simulated time that should have passed. It begins when the page was opened.
+  // The simulated time that should have passed since the page was opened.
   let due = 0
   for (;;) {
     const now = performance.now()

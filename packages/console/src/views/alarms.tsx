@@ -16,7 +16,7 @@ const LOOK_MICROS = 2_000_000
 const CHANGES_MAX = 10
 const HEADS = [{ text: 'Name' }, { text: 'State' }, { text: 'Defects' }, { text: 'Rule', isOptional: true }]
 
-/** The alarm with the state that it had at a moment of the Region. `undefined`: now. */
+/** The alarm with its state at a Region time. `undefined` means now. */
 const alarmAt = (alarm: AlarmView, atMicros: number | undefined): AlarmView => {
   const next = alarm.changes.find((change) => change.atMicros > (atMicros ?? Infinity))
   if (next === undefined) return alarm
@@ -85,7 +85,7 @@ const Pane = ({ alarm, call }: Readonly<{ alarm: AlarmView; call: Call }>): JSX.
   </section>
 )
 
-/** CloudWatch's alarms: their states, their rules, and why one cannot do its job. */
+/** The CloudWatch alarms with their states, rules and configuration problems. */
 export const Alarms = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const { answer, problem, isReading } = useAnswer('', () => call('alarms', {}), Math.floor(now.value / LOOK_MICROS))
   const past = pastRegionMicros.value

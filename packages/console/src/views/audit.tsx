@@ -20,15 +20,15 @@ import { counted, reference } from '../texts.ts'
 import { PageList } from './page-list.tsx'
 
 const page = signal<AuditPage | undefined>(undefined)
-/** Older records that were not read yet. `undefined`: nothing was read yet. */
+/** The number of older records not yet read. `undefined` before the first read. */
 const unread = signal<number | undefined>(undefined)
 const readProblem = signal<string | undefined>(undefined)
 
 const POLL_MILLIS = 1000
-/** The list asks for its rows again before more records are read. */
+/** This pause lets the list refresh its rows before more records are read. */
 const BETWEEN_BATCHES_MILLIS = 100
 
-/** Reads the log while somebody looks at it: new records once a second, and older records as far as the list needs them. */
+/** Reads the log while the view is open: new records once a second, and older records when the list needs them. */
 const watchAudit = (ask: Ask): (() => void) =>
   keepPolling(async () => {
     const result = await ask({ kind: 'readAudit' })
@@ -144,7 +144,7 @@ const Completeness = (): JSX.Element => (
   </section>
 )
 
-/** Who did what to users and keys, what was refused, and whether the log is complete. */
+/** The audit log: operations on users and keys, refusals, and whether the log is complete. */
 export const Audit = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element => {
   useEffect(() => watchAudit(ask), [ask])
   return (

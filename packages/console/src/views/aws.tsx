@@ -25,7 +25,7 @@ const calls = computed(() => {
 const own = computed(() => calls.value.filter(({ isOwn }) => isOwn).length)
 const aliases = computed(() => aliasesOfKeys(historyView.value?.kms?.keys ?? [], calls.value))
 
-/** An alias finds the calls of its key, however they name it. */
+/** Adds the key's aliases to the searchable text, so that an alias finds calls that use the key's id or ARN. */
 const withAliases = (call: AwsCall): AwsCall => {
   const names = call.keys.flatMap((key) => aliases.value.get(key) ?? [])
   return names.length === 0 ? call : { ...call, text: `${call.text} ${names.join(' ').toLowerCase()}` }

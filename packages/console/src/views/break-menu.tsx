@@ -25,7 +25,7 @@ const MENU = 'break'
 /** Pixels between the menu and its button, and the edges of the window. */
 const GAP = 8
 
-/** Opens the menu for one HSM: under its button, or over it where the window has no room. */
+/** Opens the menu for one HSM below its button, or above it if the window has no room. */
 export const openBreakMenu = (hsm: Target, button: Element): void => {
   target.value = hsm
   refused.value = ''
@@ -35,7 +35,7 @@ export const openBreakMenu = (hsm: Target, button: Element): void => {
   const { top, bottom, right } = button.getBoundingClientRect()
   const isUnder = bottom + menu.offsetHeight + 4 * GAP < innerHeight
   const isOver = !isUnder && menu.offsetHeight + 4 * GAP < top
-  // The edge at the button is fixed: the height changes with the command that is shown.
+  // Anchor the edge next to the button, because the menu's height depends on the displayed command.
   menu.style.top = isOver ? 'auto' : `${isUnder ? bottom + GAP : GAP}px`
   menu.style.bottom = isOver ? `${innerHeight - top + GAP}px` : 'auto'
   menu.style.left = `${Math.max(GAP, right - menu.offsetWidth)}px`
@@ -50,7 +50,7 @@ const inject = async (call: Call, fault: Fault): Promise<void> => {
   else refused.value = done.left.message
 }
 
-/** Faults for an HSM or its zone, with the command of each before it is done. */
+/** The menu of faults for an HSM or its zone. It previews the command for each fault. */
 export const BreakMenu = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const hsm = target.value ?? { hsmId: '' as HsmId, availabilityZone: '' as Target['availabilityZone'] }
   const faults = BREAKS.map((entry) => ({ ...entry, fault: entry.fault(hsm) }))

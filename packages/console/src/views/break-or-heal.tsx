@@ -11,7 +11,7 @@ export const BreakOrHeal = ({ hsm, call }: Readonly<{ hsm: DrawnHsm; call: Call 
   const isHit = mine.length > 0
   const isKilled = mine.some(({ fault }) => fault.fault === 'kill-hsm' || fault.fault === 'kill-az')
   const open = ({ currentTarget }: Readonly<{ currentTarget: Element }>): void => openBreakMenu(hsm, currentTarget)
-  // The last button changes its word, and so keeps the focus of the keyboard.
+  // The last button only changes its label, so that it keeps the keyboard focus.
   return (
     <span class="buttons">
       {isHit && !isKilled && (

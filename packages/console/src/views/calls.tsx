@@ -13,7 +13,7 @@ import { clock } from '../time-text.ts'
 import { isLive, viewedMicros } from '../time.ts'
 import { nameOf, reference } from '../texts.ts'
 
-/** What stays the same when a newer call takes the place of this one. */
+/** A row key that stays stable when a newer call of the same kind replaces this call. */
 const keyOf = ({ kind, name, mechanism = '', code = '', id }: RecordedCall): string =>
   [kind, name, mechanism, code, kind === 'asked-again' ? id : ''].filter((part) => part !== '').join('-')
 
@@ -105,7 +105,7 @@ const leadText = (calls: ReadonlyArray<RecordedCall>): string => {
   return `The usual ${usual.name} takes ${durationText(usual.micros)} from the program into an HSM and back.`
 }
 
-/** Calls of programs, step by step: where the time goes on the way to an HSM and back. */
+/** The calls of programs step by step, with the time spent on the round trip to an HSM. */
 export const Calls = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   useEffect(() => watchProgramCalls(call), [])
   const calls = (programCalls.value ?? []).filter(({ atMicros }) => isLive.value || atMicros <= viewedMicros.value)

@@ -6,7 +6,7 @@ import { Line } from '../components/why.tsx'
 import { endText, faultsInView } from '../faults-in-view.ts'
 import { isLive } from '../time.ts'
 
-/** The injected faults at the shown moment, each with its end. */
+/** The injected faults at the selected time, each with its end time. */
 export const Faults = ({ call }: Readonly<{ call: Call }>): JSX.Element => (
   <section>
     <h2>Faults on purpose</h2>

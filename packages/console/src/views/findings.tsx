@@ -78,7 +78,7 @@ const summaryOf = ({ findings, notes }: FindingsReport, omitted: number): string
     ...notes,
   ].join(' ')
 
-/** What is unsafe, with its evidence and the command that mends it. */
+/** The security findings, each with its evidence and the command that fixes it. */
 export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const atMicros = pastRegionMicros.value
   const { answer, problem, isReading, askAgain } = useAnswer(String(atMicros), (until) =>

@@ -32,7 +32,7 @@ const lines = computed<ReadonlyArray<Line>>(() => {
     .slice(0, EVENTS_MAX)
 })
 
-/** The last events before the moment that is shown. Each leads to its moment, and to its key. */
+/** The last events before the selected time. Each event links to its time and its key. */
 export const Happened = (): JSX.Element => (
   <section>
     <h2>What happened</h2>

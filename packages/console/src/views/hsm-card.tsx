@@ -18,7 +18,7 @@ const Row = ({ name, children }: Readonly<{ name: string; children: ComponentChi
   </>
 )
 
-/** One HSM: its state, what it holds, its traffic, and how to break it. */
+/** One HSM with its state, contents, traffic and fault buttons. */
 export const HsmCard = ({ hsm, top, call }: Readonly<{ hsm: DrawnHsm; top: number; call: Call }>): JSX.Element => {
   const { hsmId, availabilityZone, eniIp, condition, tone, keys, position, lag, digest, users } = hsm
   const seconds = secondsOf(hsmId)

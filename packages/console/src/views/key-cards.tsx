@@ -5,7 +5,7 @@ import { Why } from '../components/why.tsx'
 import { timeOf } from '../region-time.ts'
 import { counted } from '../texts.ts'
 
-/** Left out where it is empty. */
+/** A labelled value. Renders nothing if the value is empty. */
 const Fact = ({ name, children }: Readonly<{ name: string; children: ComponentChildren }>): JSX.Element | undefined =>
   children === '' || children === false ? undefined : (
     <>
@@ -62,7 +62,7 @@ const KmsCard = ({
   </section>
 )
 
-/** `wrap-with-trusted` of CKA_WRAP_WITH_TRUSTED. */
+/** Converts CKA_WRAP_WITH_TRUSTED to `wrap-with-trusted`. */
 const cliNameOf = (attribute: string): string => attribute.replace('CKA_', '').toLowerCase().replaceAll('_', '-')
 
 const HsmCard = ({ it, kmsKey }: Readonly<{ it: HistoryHsmKey; kmsKey: HistoryKmsKey | undefined }>): JSX.Element => {
@@ -114,7 +114,7 @@ const Dependants = ({ history, omitted }: Readonly<{ history: KeyHistory; omitte
   </section>
 )
 
-/** The keys of a story as they are now, and what depends on them. */
+/** The current state of the keys in a key history, and the resources that depend on them. */
 export const KeyCards = ({
   history,
   omittedDependants,

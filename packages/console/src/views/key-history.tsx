@@ -29,7 +29,7 @@ const Table = ({
   </div>
 )
 
-/** Who did what, and through what. */
+/** The user, the operation, and the program or service that was used. */
 const Deed = ({ kind, by, through, what, detail }: HistoryLine | HistoryTotal): JSX.Element => (
   <>
     <td class="who">{by}</td>

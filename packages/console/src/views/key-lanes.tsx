@@ -16,7 +16,7 @@ const ENDS: ReadonlySet<KeyEvent['_tag']> = new Set(['Deleted', 'SessionKeyDestr
 
 type Period = readonly [fromMicros: number, toMicros: number]
 
-/** When an HSM held the key. */
+/** The periods in which an HSM held the key. */
 const periodsOf = (steps: ReadonlyArray<KeyStep>, endMicros: number): ReadonlyArray<Period> =>
   steps.flatMap(({ atMicros, event }, i) =>
     BEGINS.has(event._tag)
@@ -24,7 +24,7 @@ const periodsOf = (steps: ReadonlyArray<KeyStep>, endMicros: number): ReadonlyAr
       : [],
   )
 
-/** A line for each HSM while it held the key, over the faults of that HSM. The key's page says the same in words. */
+/** One row for each HSM, showing when it held the key and when it had faults. The key's page has the same facts as text. */
 export const KeyLanes = ({ handle, ask }: Readonly<{ handle: number; ask: Ask }>): JSX.Element | undefined => {
   const { answer: life = [] } = useAnswer(
     String(handle),

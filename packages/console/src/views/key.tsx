@@ -20,7 +20,7 @@ type HistoryResult = Readonly<{ story: KeyHistory; omitted: ResultOf<HistoryMeth
 
 const NOTHING_OMITTED: HistoryResult['omitted'] = { keys: 0, grants: 0, lines: 0, totals: 0, dependants: 0 }
 
-/** The playground has no server: its page reads the logs of the HSMs itself. */
+/** The playground has no server, so the page reads the HSM logs itself. */
 const storyOf = async (
   call: Call,
   ask: Ask,
@@ -54,13 +54,13 @@ const TimeField = ({ label, text }: Readonly<{ label: string; text: Signal<strin
   </label>
 )
 
-/** Of a `TimeField`, in the Region's time. */
+/** Parses the value of a `TimeField` to the Region's time. */
 const microsIn = (text: string): number | undefined => {
   const millis = Date.parse(text)
   return Number.isNaN(millis) ? undefined : Math.max(0, atRegionTime(millis * 1000))
 }
 
-/** What the story lacks, and what else the name may mean. */
+/** Notes on gaps in the history, and on other keys with the same name. */
 const Remarks = ({ story: { broken, gaps, namesakes }, omitted }: HistoryResult): JSX.Element => (
   <>
     {broken.map(({ log, message }) => (
@@ -87,7 +87,7 @@ const Remarks = ({ story: { broken, gaps, namesakes }, omitted }: HistoryResult)
   </>
 )
 
-/** One key of the HSMs or of KMS, also a deleted one: what it is, what depends on it, and its story. */
+/** One HSM key or KMS key, which may be deleted, with its attributes, dependants and history. */
 export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; ask: Ask }>): JSX.Element => {
   const [from, to] = [useSignal(''), useSignal('')]
   const fromMicros = microsIn(from.value)

@@ -74,7 +74,7 @@ const Pane = ({ row, ask }: Readonly<{ row: KeyRow; ask: Ask }>): JSX.Element =>
   </section>
 )
 
-/** Which keys there are, and on which HSMs. */
+/** The list of keys, with the HSMs that hold them. */
 export const Keys = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
   <>
     <Head title="Keys" command={commandOfMoment(REPLAY)}>

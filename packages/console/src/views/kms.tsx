@@ -28,10 +28,10 @@ const rows = computed(() =>
 
 type Row = (typeof rows.value)[number]
 
-/** AWS's word for keys whose material is in a CloudHSM cluster. */
+/** `AWS_CLOUDHSM` is the origin of keys whose material is in a CloudHSM cluster. */
 const isInHsms = ({ origin }: Row): boolean => origin === 'AWS_CLOUDHSM'
 
-/** A key may have thousands. The command lists all. */
+/** A key may have thousands of grants. The command lists them all. */
 const GRANTS_MAX = 50
 
 const HEADS = [
@@ -67,7 +67,7 @@ const Stores = (): JSX.Element => (
 
 type Grant = Row['grants'][number]
 
-/** `stage=test`, for the context that a call must give. */
+/** Formats the encryption context that a call must supply, such as `stage=test`. */
 const pairs = (context: Readonly<Record<string, string>>): string =>
   Object.entries(context)
     .map(([name, value]) => `${name}=${value}`)
@@ -102,7 +102,7 @@ const GrantRow = ({ grant }: Readonly<{ grant: Grant }>): JSX.Element => {
   )
 }
 
-/** Who else may use the key. */
+/** The grants that allow other principals to use the key. */
 const Grants = ({ row }: Readonly<{ row: Row }>): JSX.Element => (
   <section class="card pane" aria-label={`Grants of ${row.name}`}>
     <h2>Grants</h2>
@@ -119,7 +119,7 @@ const Grants = ({ row }: Readonly<{ row: Row }>): JSX.Element => (
 
 /** The key's page lists more. */
 const ENCRYPTED_MAX = 50
-/** The logs of S3, EBS and the databases are replayed for each look. */
+/** Each refresh replays the logs of S3, EBS and the databases, so it runs rarely. */
 const LOOK_MICROS = 10_000_000
 
 /** `2 buckets, 1 volume`. */
@@ -143,7 +143,7 @@ const Encrypts = ({ all }: Readonly<{ all: ReadonlyArray<Encrypted> }>): JSX.Ele
   </section>
 )
 
-/** The keys of KMS with what they encrypt, and its key stores in CloudHSM clusters. */
+/** The KMS keys with the resources that they encrypt, and the key stores in CloudHSM clusters. */
 export const Kms = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
   const regionMicros = pastRegionMicros.value
   const { answer: encrypted } = useAnswer(

@@ -50,7 +50,7 @@ const List = ({ selected }: Readonly<{ selected: string }>): JSX.Element => (
   </nav>
 )
 
-/** What was done. Where that concerns a key, it leads there. */
+/** The note of a completed step, with links to the keys that it mentions. */
 const Note = ({ atMicros, note }: StepDone): JSX.Element => {
   const what = actionsInView.value.find((action) => action.atMicros === atMicros)?.what
   const key = what && ('handle' in what ? reference(what.handle) : 'arn' in what ? what.arn : undefined)
@@ -116,9 +116,9 @@ const ExerciseView = ({ selected, call }: Readonly<{ selected: Progress; call: C
   )
 }
 
-/** Exercises that tick themselves off beside the running cluster. */
+/** Exercises whose steps are completed automatically, shown next to the running cluster. */
 export const Learn = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element | undefined => {
-  /** The exercise that is open while the address names no exercise: it stays when its last step is done. */
+  /** The open exercise if the URL names none. It stays open after its last step is completed. */
   const opened = useSignal('')
   const first = progress.value.find((each) => stateOf(each, false) !== 'done') ?? progress.value[0]
   const isKnown = actionsInView.value.length > 0

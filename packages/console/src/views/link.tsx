@@ -3,14 +3,14 @@ import { newestOf } from '../rates.ts'
 import type { DrawnHsm } from '../clusters-in-view.ts'
 import { faultsOf } from '../faults-in-view.ts'
 
-/** A line is as wide as its traffic. */
+/** The width of a line grows with its traffic. */
 export const widthOf = (calls: number): string => `${(1.5 + Math.log2(1 + calls) / 2).toFixed(1)}px`
 
-/** Dashed where nothing answers; violet where somebody wanted that. */
+/** The line is dashed if the HSM does not respond, and violet if an injected fault is the cause. */
 const lookOf = (hsm: DrawnHsm): string =>
   `link ${hsm.isAnswering ? '' : 'off'} ${faultsOf(hsm).length > 0 ? 'hit' : ''}`
 
-/** The way from the client proxy to one HSM. */
+/** The connection from the client proxy to one HSM. */
 export const ProxyLink = ({ hsm }: Readonly<{ hsm: DrawnHsm }>): JSX.Element => {
   const second = newestOf(hsm.hsmId)
   return (
@@ -26,7 +26,7 @@ export const ProxyLink = ({ hsm }: Readonly<{ hsm: DrawnHsm }>): JSX.Element => 
   )
 }
 
-/** The way from KMS to one HSM. It does not lead through the client proxy. */
+/** The connection from KMS to one HSM. It bypasses the client proxy. */
 export const StoreLink = ({ hsm }: Readonly<{ hsm: DrawnHsm }>): JSX.Element => (
   <div class={lookOf(hsm)}>
     <i />

@@ -5,7 +5,7 @@ import { LongList, type Slice } from '../components/long-list.tsx'
 
 export type Identified = Readonly<{ id: string }>
 
-/** What views say of their list. */
+/** The texts that a view supplies for its list. */
 export type ListTexts<Item, Kind> = Readonly<{
   heads: Parameters<typeof LongList>[0]['heads']
   cells: (item: Item, choose: () => void) => ComponentChildren
@@ -13,13 +13,13 @@ export type ListTexts<Item, Kind> = Readonly<{
   hint: string
   label: string
   besideSearch?: ComponentChildren
-  /** More items may come. */
+  /** Whether more items are still loading. */
   isReading?: boolean
-  /** The first one shows all. */
+  /** The first option must show all items. */
   kinds: ReadonlyArray<Option<Kind>>
 }>
 
-/** A search above a long list, beside a pane for the chosen item. */
+/** A search field above a long list, next to a pane for the selected item. */
 export const ListFrame = <Item extends Identified, Kind extends string>({
   slice,
   chosen,

@@ -16,7 +16,7 @@ import { moment, now, viewedMicros } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
 import { ALARM_COLOURS } from './alarms.tsx'
 
-/** `name`: of the figure that the operator samples. With several `statistics`, each is a line. */
+/** `name` is the metric that the operator samples. Each of the `statistics` is drawn as one line. */
 type ChartSpec = Readonly<{ name: string; title: string; unit: string; statistics: ReadonlyArray<string> }>
 
 const rate = (name: string, title: string): ChartSpec => ({ name, title, unit: '/s', statistics: ['Average'] })
@@ -47,7 +47,7 @@ const LOOK_MICROS = 2_000_000
 
 type Results = ResultOf<ChartMethods['charts']>['results']
 
-/** The zone says more to people than the id of an HSM. */
+/** People recognize an HSM more easily by its zone than by its id. */
 const withZone = (name: string): string => {
   const zone = holders.value.find(({ hsmId }) => hsmId === name)?.availabilityZone
   return zone === undefined ? name : `${zone} ${name}`
@@ -83,7 +83,7 @@ const pick = (at: number): void => {
   moment.value = Math.min(Math.round(at * 1e6), now.peek())
 }
 
-/** The stored figures of the product, over the time that the time bar shows. */
+/** The instance's stored metrics for the range of the time bar. */
 export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const { from, to } = range.value
   const { times, ...periods } = periodsBetween(from, to, atRegionTime)

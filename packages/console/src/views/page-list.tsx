@@ -8,10 +8,10 @@ import type { Option } from '../components/choice.tsx'
 import { moment } from '../time.ts'
 import { type Identified, ListFrame, type ListTexts } from './list-frame.tsx'
 
-/** Rows that one page has. Those beside the ones that can be seen are there when somebody scrolls. */
+/** The number of rows per page. It includes rows outside the visible area, so that scrolling needs no wait. */
 const ROWS = 200
 
-/** A list of any length that a worker keeps: the page has only the visible rows and their neighbours. */
+/** A list of any length whose items stay in a worker. The page holds only the visible rows and their neighbours. */
 export const PageList = <Row extends Identified, Kind extends string, More>({
   ask,
   page,
@@ -21,11 +21,11 @@ export const PageList = <Row extends Identified, Kind extends string, More>({
 }: Omit<ListTexts<Row, Kind>, 'kinds'> &
   Readonly<{
     ask: (query: ListQuery<Kind> & Readonly<{ atMicros?: number }>) => Promise<(Page<Row, Kind> & More) | undefined>
-    /** Has the last answer, for other parts of the view too. */
+    /** Holds the last response, so that the rest of the view can use it too. */
     page: Signal<(Page<Row, Kind> & More) | undefined>
-    /** The first one shows all. */
+    /** The first option must show all items. */
     kinds: ReadonlyArray<Omit<Option<Kind>, 'count'>>
-    /** Keeps the id of the chosen item, for a list that an address can lead into. */
+    /** Holds the id of the selected item, for lists whose items can be opened by URL. */
     chosen?: Signal<string>
   }>): JSX.Element => {
   const search = useSignal('')
@@ -50,7 +50,7 @@ export const PageList = <Row extends Identified, Kind extends string, More>({
   )
   useSignalEffect(() => {
     void [search.value, kind.value, from.value, chosenId.value, moment.value, news.value]
-    // Without an answer, this part of the past was not read yet.
+    // An empty response means that this time is not loaded yet, so retry when more records are read.
     if (page.value === undefined) void reading.value.read
     refresh()
   })

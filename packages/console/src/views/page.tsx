@@ -34,7 +34,7 @@ const PROBLEMS = {
   refused: `This browser has no token of this hsmlab. Open the address that this command prints: ${PRINT_ADDRESS}`,
 } as const
 
-/** The present, in all views. Screen readers tell when it changes. */
+/** The current health, shown in all views. Screen readers announce changes. */
 const Health = (): JSX.Element | undefined => {
   if (connection.value !== 'live') return undefined
   if (status.value?.controllerAway === true) return <span class="dot mid">controller down</span>

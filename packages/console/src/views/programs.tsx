@@ -8,7 +8,7 @@ import { type ProgramsView, programsInView } from '../programs-in-view.ts'
 import { isLive, viewedMicros } from '../time.ts'
 import { widthOf } from './link.tsx'
 
-/** How they connect, as people call it. */
+/** Display names for the kinds of connection. */
 const KINDS: Readonly<Record<string, string>> = { pkcs11: 'PKCS#11' }
 
 const OneKind = ({ program }: Readonly<{ program: ProgramsView }>): JSX.Element => {

@@ -13,7 +13,7 @@ import { quorumTokens, type SpreadToken, watchQuorumTokens } from '../quorum-tok
 import { isLive } from '../time.ts'
 import { reference } from '../texts.ts'
 
-/** A number on which the HSMs agree, or the product's word for one on which they do not. */
+/** A number on which the HSMs agree, or `inconsistent`. */
 const Agreed = ({ value, unit = '' }: Readonly<{ value: number | 'inconsistent'; unit?: string }>): JSX.Element =>
   value === 'inconsistent' ? <span class="bad">inconsistent</span> : <>{`${value}${unit}`}</>
 
@@ -70,7 +70,7 @@ const Tokens = (): JSX.Element => (
   </>
 )
 
-/** How many admins must approve what one of them does, and who waits for approvals now. */
+/** The quorum values for admin operations, and the tokens that currently wait for approval. */
 export const Quorum = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   useEffect(() => watchQuorumTokens(call), [call])
   return (

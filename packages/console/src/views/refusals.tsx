@@ -17,7 +17,7 @@ const POLL_MILLIS = 1000
 
 type Row = Refusal & Found
 
-/** A refusal that happens again stays the same row. */
+/** A repeated refusal keeps the same row. */
 const rowOf = (refusal: Refusal): Row => {
   const { client, call, code, caller = '', resource = '', cause } = refusal
   const id = [client, call, code, caller, resource, cause].join(' ')

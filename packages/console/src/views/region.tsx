@@ -96,7 +96,7 @@ const NoCluster = (): JSX.Element => (
 const regionsOf = (clusters: ReadonlyArray<DrawnCluster>): string =>
   [...new Set(clusters.flatMap(({ zones }) => zones.map(({ name }) => name.slice(0, -1))))].join(', ') || 'Region'
 
-/** Programs, zones, HSMs and key stores with the ways between them, faults on purpose, and what happened. */
+/** The overview: programs, zones, HSMs, key stores and their connections, with injected faults and recent events. */
 export const Region = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const clusters = clustersInView.value
   return (

@@ -37,7 +37,7 @@ const useAuditRecords = (call: Call): number => {
   return records.value
 }
 
-/** CloudHSM, KMS key stores and KMS side by side, with the figures of the running product. */
+/** Compares CloudHSM, KMS key stores and KMS, with figures from the running instance. */
 export const Responsibilities = ({
   call,
   ask,

@@ -22,7 +22,7 @@ const TONES = { passed: '', failed: 'bad', interrupted: 'mid', held: '', broken:
 
 const milliseconds = (millis: number | undefined): string => (millis === undefined ? '–' : `${Math.round(millis)} ms`)
 
-/** What a scenario found: the same as its page, in the console's own form. */
+/** The result of a scenario. It has the same content as the HTML report, in the console's layout. */
 const Found = ({ report }: Readonly<{ report: Report }>): JSX.Element => (
   <>
     <table>
@@ -67,7 +67,7 @@ const Found = ({ report }: Readonly<{ report: Report }>): JSX.Element => (
 const Result = ({ run }: Readonly<{ run: Run }>): JSX.Element => {
   const { name, lines, report, problem } = run
   const box = useRef<HTMLElement>(null)
-  // Its button may be far down in the list.
+  // Scroll to the run, because its start button may be far down the list.
   useEffect(() => {
     box.current?.scrollIntoView({ block: 'nearest' })
   }, [name])
@@ -122,7 +122,7 @@ const Topic = ({
   </>
 )
 
-/** Scenarios with a report: what an application sees while something breaks. */
+/** Runs scenarios and shows their reports on how an application is affected by faults. */
 export const Scenarios = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   useEffect(() => void listScenarios(call), [connection.value])
   const run = lastRun.value

@@ -2,10 +2,10 @@ import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { type Identified, ListFrame, type ListTexts } from './list-frame.tsx'
 
-/** `text`: what the search looks through, in lower case. */
+/** `text` is the searchable text, in lower case. */
 export type Found = Identified & Readonly<{ text: string }>
 
-/** A long list of items that the page has, with a search and a pane for the chosen one. */
+/** A long list of items held by the page, with a search field and a pane for the selected item. */
 export const SearchList = <Item extends Found, Kind extends string>({
   items,
   isOf,
@@ -15,7 +15,7 @@ export const SearchList = <Item extends Found, Kind extends string>({
   Readonly<{
     items: ReadonlyArray<Item>
     isOf: (item: Item, kind: Kind) => boolean
-    /** Hears whether the end of the list can be seen. */
+    /** Called with whether the end of the list is visible. */
     seeEnd?: (isSeen: boolean) => void
   }>): JSX.Element => {
   const all = words.kinds[0]?.value

@@ -32,7 +32,7 @@ const Hsm = ({ hsm, call }: Readonly<{ hsm: DrawnHsm; call: Call }>): JSX.Elemen
   )
 }
 
-/** The cluster beside an exercise: all its calls, and each HSM with the button that breaks it. */
+/** A compact view of the cluster next to an exercise: the total call rate, and each HSM with its fault button. */
 export const SmallCluster = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const seconds = programSeconds.value
   const calls = seconds.at(-1)?.calls ?? 0

@@ -5,10 +5,10 @@ import { programSeconds } from '../programs-in-view.ts'
 import { isLive } from '../time.ts'
 import { counted } from '../texts.ts'
 
-/** Programs that call now and then should not make the sentence change all the time. */
+/** Several seconds are counted, so that occasional calls do not make the summary flicker. */
 const SECONDS_COUNTED = 5
 
-/** What programs got. A request that the client proxy gave to another HSM has not failed for them. */
+/** The results as programs saw them. A request that the client proxy retried on another HSM does not count as failed. */
 const Outcome = (): JSX.Element => {
   const seconds = programSeconds.value.slice(-SECONDS_COUNTED)
   const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
@@ -28,7 +28,7 @@ const answeringText = (clusters: ReadonlyArray<DrawnCluster>): string => {
   return `${part} answer and hold the same keys${clusters.length > 1 ? ' within each cluster' : ''}.`
 }
 
-/** How the Region is, in a sentence or two. */
+/** The state of the Region in one or two sentences. */
 export const Summary = (): JSX.Element => {
   const clusters = clustersInView.value
   if (!isLive.value) {

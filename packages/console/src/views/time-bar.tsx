@@ -11,7 +11,7 @@ import type { Mark } from '../texts.ts'
 
 const SPEEDS = [1, 10, 100, 1000] as const
 const TICKS = 6
-/** Steps between two times under the bar, in seconds. */
+/** The possible intervals between two tick labels, in seconds. */
 const STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 10_800, 43_200, 86_400, 604_800]
 
 const speed = signal<number>(100)
@@ -28,7 +28,7 @@ const ticks = computed(() => {
   const { from, to } = range.value
   const step = (STEPS.find((seconds) => (to - from) / 1e6 / seconds <= TICKS) ?? 2_419_200) * 1e6
   const first = Math.ceil(from / step) * step
-  // Times at the ends would be cut off.
+  // Skip labels near the ends, where they would be cut off.
   return Array.from({ length: Math.max(0, Math.ceil((to - first) / step)) }, (_, i) => first + i * step).filter(
     (micros) => Math.abs(fractionOf(micros) - 0.5) < 0.43,
   )
@@ -56,9 +56,9 @@ const stepOnce = async (ask: Ask, isForward: boolean): Promise<void> => {
   const from = moment.value
   const atMicros = from ?? Infinity
   const logged = await ask({ kind: 'neighbour', atMicros, isForward })
-  // Somebody has chosen another moment meanwhile.
+  // The user has selected another time in the meantime.
   if (moment.value !== from) return
-  // A moment is one microsecond after its event.
+  // An event is selected as the time one microsecond after it.
   const others = faults.value
     .flatMap(({ sinceMicros, endedMicros }) => [sinceMicros, endedMicros ?? sinceMicros])
     .filter((micros) => (isForward ? micros > atMicros : micros < atMicros - 1))
@@ -69,7 +69,7 @@ const stepOnce = async (ask: Ask, isForward: boolean): Promise<void> => {
 
 let stepping: Promise<void> = Promise.resolve()
 
-/** Goes to the next event or to the one before. Quick clicks wait for each other. */
+/** Jumps to the next or previous event. Rapid clicks are processed in order. */
 const step = (ask: Ask, isForward: boolean): void => {
   stepping = stepping.then(() => stepOnce(ask, isForward))
 }
@@ -140,7 +140,7 @@ const Controls = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => (
 )
 
 const STOPS = 10_000
-/** Parts of the bar that a key moves the handle by. */
+/** The fraction of the bar by which each keyboard key moves the slider. */
 const KEYS: Readonly<Record<string, number>> = {
   ArrowLeft: -0.01,
   ArrowDown: -0.01,
@@ -158,7 +158,7 @@ const moveByKey = (event: KeyboardEvent): void => {
   go(viewedMicros.value + part * (range.value.to - range.value.from))
 }
 
-/** Faults that are on at the same time stand in two rows. */
+/** Overlapping faults are drawn in two rows. */
 const FaultBars = (): JSX.Element => {
   let firstRowEnd = -Infinity
   return (
@@ -181,7 +181,7 @@ const FaultBars = (): JSX.Element => {
   )
 }
 
-/** The events of the time that the bar shows, merged until they have room. */
+/** The events in the bar's range, merged to fit. */
 const Marks = (): JSX.Element => (
   <>
     {Object.entries(marks.value.places).map(([mark, places]) =>
@@ -192,7 +192,7 @@ const Marks = (): JSX.Element => (
   </>
 )
 
-/** The whole history. Its handle chooses the moment that all views show. */
+/** The time bar. Its slider selects the time that all views show. */
 export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
   const { from, to } = range.value
   const at = viewedMicros.value
@@ -220,7 +220,7 @@ export const TimeBar = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
           aria-valuetext={isLive.value ? 'live' : dateAndClock(at)}
           onKeyDown={moveByKey}
           onChange={({ currentTarget: { valueAsNumber } }) => {
-            // A handle that is let go at an end shows what lies beyond it.
+            // Releasing the slider at either end scrolls the bar.
             if (valueAsNumber === 0 || valueAsNumber === STOPS) centre()
           }}
           onInput={({ currentTarget }) => {

@@ -31,7 +31,7 @@ const rows = computed<ReadonlyArray<Row>>(() =>
   ),
 )
 
-/** What HSMs say differently of the user. */
+/** The user's properties on which the HSMs disagree. */
 const differences = ({ coverage, role, locked, mfa, quorum }: Row): ReadonlyArray<string> =>
   Object.entries({ coverage, role, locked, mfa, quorum }).flatMap(([name, value]) =>
     value === 'inconsistent' ? [name] : [],
@@ -95,7 +95,7 @@ const Pane = ({ row, ask }: Readonly<{ row: Row; ask: Ask }>): JSX.Element => {
   )
 }
 
-/** Who may log in to the HSMs, on which of them, and who must approve what. */
+/** The HSM users, the HSMs that have them, and the quorum settings. */
 export const Users = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.Element => (
   <>
     <Head title="Users" command={commandOfMoment(LIST_USERS)}>

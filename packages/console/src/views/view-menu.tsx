@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { hrefOf, type View, view } from '../route.ts'
 
-/** The views with their titles, by what people come for. */
+/** The views with their titles, grouped by task. */
 const GROUPS: Readonly<Record<string, Readonly<Partial<Record<View, string>>>>> = {
   Watch: { region: 'Region', metrics: 'Metrics', alarms: 'Alarms' },
   Debug: { calls: 'HSM calls', aws: 'AWS calls', refusals: 'Refusals' },

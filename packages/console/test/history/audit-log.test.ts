@@ -24,7 +24,7 @@ const signed = (head: AuditHead): SignedAuditHead => {
   return { head, identityKey, signature }
 }
 
-/** The log of an HSM that wrote down a login every `everyMicros`. Each tenth was refused. */
+/** The log of an HSM that recorded a login every `everyMicros`. Every tenth login was refused. */
 const logOf = (hsmId: HsmId, length: number, everyMicros: number) => {
   const records: ChainedAuditRecord[] = []
   let head = emptyAuditHead(hsmId)
@@ -66,7 +66,7 @@ const query = { search: '', which: 'all', from: 0, count: 3, chosen: '' } as con
 const times = ({ rows }: Readonly<{ rows: ReadonlyArray<Readonly<{ atMicros: number }>> }>) =>
   rows.map(({ atMicros }) => atMicros)
 
-test('the newest records of a long log are there first, and the older ones follow', async (t) => {
+test('the newest records of a long log are loaded before the older records', async (t) => {
   const log = auditLog(serving([logOf(FIRST, 25, 10), logOf(SECOND, 10, 50)]), () => '', 20)
   t.is((await log.readOn()).unread, 5)
   const first = log.page(query)
@@ -95,7 +95,7 @@ test('records are searched, counted and shown up to a moment', async (t) => {
   t.is(log.page({ ...query, chosen: `${FIRST} 7` }).chosen?.sequence, 7)
 })
 
-test('a record that was changed is a flaw, whichever part has it', async (t) => {
+test('an altered record is reported as a defect in any batch', async (t) => {
   const { records, head } = logOf(FIRST, 25, 10)
   const forge = (at: number) =>
     records.map((chained, i) => (i === at ? { ...chained, record: { ...chained.record, userName: 'eve' } } : chained))

@@ -8,7 +8,7 @@ const refused = (atMicros: number): LineEvent => ({
   logs: [],
 })
 
-test('a bar has room for some hundred marks of each kind, however many events there are', (t) => {
+test('the bar shows at most a few hundred markers of each kind, however many events there are', (t) => {
   const line = Array.from({ length: 100_000 }, (_, i) => refused(i))
   const all = marksBetween(line, 0, 99_999)
   t.is(all.refused?.length, 401)

@@ -5,7 +5,7 @@ import { ACTIONS_MAX, readAction, readLink, writeAction, writeLink } from '../..
 
 const zone = 'us-east-1a' as AvailabilityZone
 
-test('an action is written in the words of hsmlab chaos, with its time', (t) => {
+test('an action is written as a time followed by the arguments of hsmlab chaos', (t) => {
   const texts = {
     '1s kill-az us-east-1a': { atMillis: 1000, fault: { fault: 'kill-az', zone } },
     '1.25s kill-az us-east-1a --for 20s': { atMillis: 1250, fault: { fault: 'kill-az', zone }, forMillis: 20_000 },
@@ -19,7 +19,7 @@ test('an action is written in the words of hsmlab chaos, with its time', (t) => 
   }
 })
 
-test('a link says which of its parts were left out, and why', (t) => {
+test('invalid parameters of a link are ignored and reported with a reason', (t) => {
   const { link, problems } = readLink(
     '?seed=a%20b&speed=9&do=kill-az+us-east-1a&do=1s+kil-az+x&do=2s+heal&do=1s+feed-down',
   )
@@ -35,14 +35,14 @@ test('a link says which of its parts were left out, and why', (t) => {
   t.regex(problems.join('\n'), /“1s kil-az x” was left out\. There is no fault kil-az\./)
 })
 
-test('without a link a zone is lost at once', (t) => {
+test('a URL without parameters starts with a zone failure', (t) => {
   const { link, problems } = readLink('')
   t.deepEqual(problems, [])
   t.is(writeLink(link), '?seed=1&speed=1&do=0.5s+kill-az+us-east-1b+--for+20s')
   t.deepEqual(readLink('?seed=1').link.actions, [])
 })
 
-test('a link that was written is read again', (t) => {
+test('writing and parsing a link round-trips', (t) => {
   const written = '?seed=7&speed=2&do=1s+kill-az+us-east-1a&do=8.5s+heal+f1'
   t.is(writeLink(readLink(written).link), written)
   const long = `?${'do=1s+heal&'.repeat(ACTIONS_MAX + 1)}`

@@ -62,7 +62,7 @@ const chaosOf = async ({ status }: LocalHandlers<ControlMethods>) => {
 }
 
 test.serial(
-  'what a user does is in the link, and the link gives the same history, however often somebody looks',
+  'user actions are recorded in the link, which reproduces the same history however often it is polled',
   async (t) => {
     const first = await open('?seed=7&do=1s+kill-az+us-east-1a')
     await first.region.advanceTo(1000)
@@ -89,7 +89,7 @@ test.serial(
   },
 )
 
-test.serial('every fault of the Break menu is possible, and programs go on signing', async (t) => {
+test.serial('every fault of the Break menu can be injected while programs keep signing', async (t) => {
   const { region } = await open('?seed=8')
   const { status, chaosInject, chaosHeal } = region.handlers
   const seen = async () => {
@@ -126,7 +126,7 @@ test.serial('every fault of the Break menu is possible, and programs go on signi
   t.true((signing?.done ?? 0) > 50, JSON.stringify(signing))
 })
 
-test.serial('what needs a server says how to get one, and what a link cannot do is told', async (t) => {
+test.serial('features that need a server and refused link actions produce an explanation', async (t) => {
   const { region, problems } = await open('?seed=8&do=0s+kill-az+us-east-9z&do=0s+aws+kms:Decrypt+--latency+1s')
   const answer = await region.handlers.clock({}, sink)
   t.regex(E.isLeft(answer) ? answer.left.message : '', /hsmlab up/)

@@ -5,22 +5,22 @@ export const AS_USER = 'CLOUDHSM_ROLE=crypto-user CLOUDHSM_PIN=user1:password1 c
 export const AS_ADMIN = 'CLOUDHSM_ROLE=admin CLOUDHSM_PIN=admin:password1 cloudhsm-cli'
 
 /**
- * The AWS CLI, at the product. The shell refuses the command where the variable is missing: it would go to the learner's own account
- * on AWS otherwise.
+ * The AWS CLI, pointed at hsmlab. The shell rejects the command if the variable is unset, so it cannot reach the learner's real AWS
+ * account.
  */
 export const AWS = 'aws --endpoint-url ${AWS_ENDPOINT_URL:?}'
 
-/** Lets a shell use the product of a data folder. */
+/** The commands that point a shell at the instance of a data folder. */
 export const enterProduct = (dataDirectory: string): string => {
   const word = /^[\w@%+=:,./-]+$/.test(dataDirectory) ? dataDirectory : `'${dataDirectory.replaceAll("'", `'\\''`)}'`
   return `eval "$(hsmlab env --data ${word})"`
 }
 
-/** The product of this data folder is the one that was started for the exercise. */
+/** Whether this data folder belongs to the instance that was started for the exercise. */
 export const isOwnProduct = ({ own }: Exercise, dataDirectory: string): boolean =>
   dataDirectory.split(/[\\/]/).at(-1) === own?.folder
 
-/** What to do before the first step. `dataDirectory`: of the product that tells it. */
+/** The setup before the first step. `dataDirectory` belongs to the instance that shows the exercise. */
 export const preparation = (exercise: Exercise, dataDirectory: string): Readonly<{ text: string; command: string }> => {
   if (exercise.own === undefined || isOwnProduct(exercise, dataDirectory)) {
     return { text: 'Run this first in the shell for the commands:', command: enterProduct(dataDirectory) }
@@ -31,7 +31,7 @@ export const preparation = (exercise: Exercise, dataDirectory: string): Readonly
   }
 }
 
-/** `name`: the tag by which the exercise knows its cluster. */
+/** `name` is the tag that identifies the exercise's cluster. */
 export const createCluster = (hsmType: string, name?: string): string =>
   `cluster=$(${AWS} cloudhsmv2 create-cluster --hsm-type ${hsmType} \\
 ${name === undefined ? '' : `  --tag-list Key=Name,Value=${name} \\\n`}  --subnet-ids $(${AWS} ec2 describe-subnets --query 'Subnets[].SubnetId' --output text) \\
@@ -39,7 +39,7 @@ ${name === undefined ? '' : `  --tag-list Key=Name,Value=${name} \\\n`}  --subne
 show() { ${AWS} cloudhsmv2 describe-clusters --filters clusterIds=$cluster --query "Clusters[0].$1" --output text; }
 until [ "$(show State)" = UNINITIALIZED ]; do sleep 1; done`
 
-/** `index`: the number of HSMs that the cluster has. */
+/** `index` is the number of HSMs that the cluster already has. */
 export const createHsm = (zone: string, index: number): string =>
   `${AWS} cloudhsmv2 create-hsm --cluster-id $cluster --availability-zone ${zone}
 until [ "$(show 'Hsms[${index}].State')" = ACTIVE ]; do sleep 1; done`

@@ -1,5 +1,5 @@
 import type { Fault } from '@hsmlab/protocol/local'
 
-/** Whether the faults take the power of each of these zones. */
+/** Whether the faults power off all of these zones. */
 export const areKilled = (faults: ReadonlyArray<Fault>, ...zones: ReadonlyArray<string>): boolean =>
   zones.every((zone) => faults.some((fault) => fault.fault === 'kill-az' && fault.zone === zone))

@@ -10,7 +10,7 @@ import { readTheAudit } from './read-the-audit.ts'
 import { restoreABackup } from './restore-a-backup.ts'
 import { signAFile } from './sign-a-file.ts'
 
-/** In the order in which people learn them. */
+/** The exercises in their recommended order. */
 export const EXERCISES: ReadonlyArray<Exercise> = [
   makeACluster,
   signAFile,

@@ -2,7 +2,7 @@ import { type Exercise, keyMade, signedWith, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 import { areKilled } from './faults.ts'
 
-/** Not a zone of the exercise with two lost zones: neither ticks the other's steps. */
+/** The exercise with two lost zones uses other zones, so that neither exercise completes the other's steps. */
 const ZONE = 'us-east-1a'
 
 export const loseAZone: Exercise = {

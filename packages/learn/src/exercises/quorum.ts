@@ -1,7 +1,7 @@
 import { type Exercise, userCreated, whatOf } from '../progress.ts'
 import { AS_ADMIN } from './commands.ts'
 
-/** Signs all tokens of a file as AWS's pages tell: with `openssl pkeyutl`. */
+/** Signs all tokens in a file with `openssl pkeyutl`, as the AWS documentation describes. */
 const SIGNER = `cat > sign.mjs <<'END'
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'

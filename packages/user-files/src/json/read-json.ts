@@ -4,10 +4,10 @@ import { type Json, unlessThrown } from '@hsmlab/event-sourcing'
 import { oddCharacterIn, withPlainJsonSpaces } from '../odd-characters.ts'
 import { type FileProblem, lineOf } from '../problem.ts'
 
-/** What a JSON file says, and where. */
+/** A parsed JSON file with the line numbers of its values. */
 export type JsonFile = Readonly<{
   value: Json
-  /** The line of the value at this path, or of the nearest one around it. List items go by their index. */
+  /** The line of the value at this path, or of its nearest parent. List items are addressed by index. */
   lineAt: (path: ReadonlyArray<string>) => number
 }>
 
@@ -28,7 +28,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
   InvalidCharacter: 'a string contains a control character such as a tab: write \\t',
 }
 
-/** Never with the text itself: it may be a secret. */
+/** The message never quotes the text, which may be a secret. */
 const problemOf = (text: string, { error, offset }: ParseError): FileProblem => {
   const before = text.slice(0, offset).trimEnd()
   if (before.endsWith(',') && '}]'.includes(text[offset] ?? '-')) {
@@ -44,7 +44,7 @@ const problemOf = (text: string, { error, offset }: ParseError): FileProblem => 
   return { line, message: odd === undefined ? message : `${message} (there is a ${odd.name} in this line)` }
 }
 
-/** The first member that an object has twice: of such a pair, JSON readers take either. */
+/** Finds the first duplicate member of an object. JSON parsers differ on which duplicate they use. */
 const twiceIn = (text: string, root: Node): FileProblem | undefined => {
   const open = [root]
   for (let node = open.pop(); node !== undefined; node = open.pop()) {
@@ -81,8 +81,8 @@ const parsed = (text: string, errors: ParseError[]): Node | undefined =>
   unlessThrown(() => parseTree(text, errors, { disallowComments: true }))
 
 /**
- * Reads JSON as RFC 8259 has it, as AWS reads its policies and settings: no comments, no comma after the last member, no
- * member twice. Left: the first thing that is wrong, and its line.
+ * Parses strict JSON (RFC 8259), as AWS does for policies and settings: no comments, trailing commas or duplicate members. Fails with the
+ * first error and its line.
  */
 export const readJson = (source: string): E.Either<FileProblem, JsonFile> => {
   const text = withPlainJsonSpaces(source)

@@ -15,8 +15,8 @@ const withOddCharacter = (lines: ReadonlyArray<string>, { line, message }: FileP
 }
 
 /**
- * Reads a YAML file as people save it, and gives it to `decode`. A text that is valid as written is never changed. Otherwise, no-break and
- * other unusual spaces count as spaces where YAML needs one. Left: the errors, in the order of their lines.
+ * Parses a YAML file and passes it to `decode`. A text that is valid as written is never changed. Otherwise, no-break and other unusual
+ * spaces count as spaces where YAML needs one. Fails with the errors in line order.
  */
 export const decodeYaml = <A>(source: string, decode: (yaml: ReadYaml) => Decoded<A>): Decoded<A> => {
   const attempt = (text: string): Decoded<A> => {

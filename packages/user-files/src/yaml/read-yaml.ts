@@ -21,7 +21,7 @@ const lineIn = (document: Document, lines: LineCounter, path: ReadonlyArray<stri
   return 1
 }
 
-/** Reads YAML 1.2, and with it JSON. Left: the first error. Later ones are mostly its consequences. */
+/** Parses YAML 1.2, which includes JSON. Fails with the first error only, because later errors mostly follow from it. */
 export const readYaml = (source: string): E.Either<FileProblem, ReadYaml> => {
   const lines = new LineCounter()
   const document = parseDocument(source, { lineCounter: lines, prettyErrors: false })
