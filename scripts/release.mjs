@@ -125,15 +125,15 @@ const copyManual = (stage) => {
 }
 
 /** Replaces links to sources and tests, which the release lacks, with the file's name. */
-const mendLinks = (stage, page) => {
-  const mended = (whole, text, link) => {
+const fixLinks = (stage, page) => {
+  const fixed = (whole, text, link) => {
     if (link === undefined || /^(https?:|#)/.test(link)) return whole
     const path = join(dirname(page), link.split('#')[0])
     if (existsSync(join(stage, path)) && !path.startsWith('packages/')) return whole
     return text === `\`${path}\`` ? `${text} in the repository` : `${text} (\`${path}\` in the repository)`
   }
   const text = readFileSync(join(stage, page), 'utf8')
-  writeFileSync(join(stage, page), text.replaceAll(/^```.*?^```$|\[([^[\]]+)\]\(([^)\s]+)\)/gms, mended))
+  writeFileSync(join(stage, page), text.replaceAll(/^```.*?^```$|\[([^[\]]+)\]\(([^)\s]+)\)/gms, fixed))
 }
 
 const release = (out) => {
@@ -144,7 +144,7 @@ const release = (out) => {
   process.on('exit', () => rmSync(stage, { recursive: true, force: true }))
   const paths = new Set([...copyProgram(stage), ...copyManual(stage)])
   copyDependencies(stage)
-  for (const path of paths) if (path.endsWith('.md') && !FOR_COMPILING.test(path)) mendLinks(stage, path)
+  for (const path of paths) if (path.endsWith('.md') && !FOR_COMPILING.test(path)) fixLinks(stage, path)
   const { filename, size } = pack(stage, '--pack-destination', out)
   const tarball = join(out, filename)
   const sha256 = createHash('sha256').update(readFileSync(tarball)).digest('hex')

@@ -12,16 +12,21 @@ const output = (command: Program, args: ReadonlyArray<string>, env: NodeJS.Proce
   return `${stdout}${stderr}`
 }
 
-const says = (t: ExecutionContext, name: Parameters<typeof findTool>[0], args: ReadonlyArray<string>, what: RegExp) => {
+const prints = (
+  t: ExecutionContext,
+  name: Parameters<typeof findTool>[0],
+  args: ReadonlyArray<string>,
+  what: RegExp,
+) => {
   const tool = requireTool(t, name)
   if (tool !== undefined) t.regex(output(tool, args), what)
 }
 
 test('the installed nats-server can sync its writes', (t) =>
-  says(t, 'nats-server', ['--version'], /v2\.(1[0-9]|[2-9]\d)\./))
+  prints(t, 'nats-server', ['--version'], /v2\.(1[0-9]|[2-9]\d)\./))
 test('the installed AWS CLI sends the mode of a cluster', (t) =>
-  says(t, 'aws', ['cloudhsmv2', 'create-cluster', '--generate-cli-skeleton', 'input'], /"Mode"/))
-test('pkcs11-tool signs', (t) => says(t, 'pkcs11-tool', ['--help'], /--sign/))
+  prints(t, 'aws', ['cloudhsmv2', 'create-cluster', '--generate-cli-skeleton', 'input'], /"Mode"/))
+test('pkcs11-tool signs', (t) => prints(t, 'pkcs11-tool', ['--help'], /--sign/))
 
 test('openssl loads its pkcs11 engine', (t) => {
   const [openssl, engine] = [requireTool(t, 'openssl'), requireTool(t, 'openssl pkcs11 engine')]

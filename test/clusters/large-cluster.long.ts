@@ -69,8 +69,9 @@ const makeKeys = async (t: ExecutionContext, { ready }: Product, count: number):
 test('a cluster with the maximum number of keys converges, recovers and replays its logs', async (t) => {
   const product = await startProduct(t)
   let begun = performance.now()
-  const share = (lane: number): number => Math.floor(KEYS / CONNECTIONS) + (lane < KEYS % CONNECTIONS ? 1 : 0)
-  await Promise.all(Array.from({ length: CONNECTIONS }, (_, lane) => makeKeys(t, product, share(lane))))
+  const share = (connection: number): number =>
+    Math.floor(KEYS / CONNECTIONS) + (connection < KEYS % CONNECTIONS ? 1 : 0)
+  await Promise.all(Array.from({ length: CONNECTIONS }, (_, connection) => makeKeys(t, product, share(connection))))
   const made = seconds(begun)
   await agreement(product, 3)
   t.deepEqual(

@@ -15,8 +15,8 @@ const verifyMlDsa = async (t: ExecutionContext, { folder, file }: ProductWithAws
   if (root === undefined) return undefined
   const shared = await mkdtemp(join(folder, 'ml-dsa-'))
   for (const name of ['pub.pem', 'message', 'signature']) await copyFile(file(name), join(shared, name))
-  const words = 'openssl pkeyutl -verify -pubin -inkey /mnt/pub.pem -in /mnt/message -sigfile /mnt/signature'
-  const [command, args] = inTrixie(root, shared, words.split(' '))
+  const commandLine = 'openssl pkeyutl -verify -pubin -inkey /mnt/pub.pem -in /mnt/message -sigfile /mnt/signature'
+  const [command, args] = inTrixie(root, shared, commandLine.split(' '))
   return (await run(command, args)).text
 }
 

@@ -51,11 +51,11 @@ const interrupt = async (
   signal: NodeJS.Signals,
 ): Promise<unknown> => {
   const child = launch(...commandLine(containers, ['all-at-once.yaml']), { cwd, env: containers.env })
-  let said = ''
-  child.stderr.on('data', (chunk: Buffer) => (said += chunk.toString()))
+  let errorOutput = ''
+  child.stderr.on('data', (chunk: Buffer) => (errorOutput += chunk.toString()))
   const ended = once(child, 'exit')
   await until(
-    async () => said,
+    async () => errorOutput,
     (text) => text.includes('pause-az'),
   )
   t.deepEqual(await harmsOf(containers), STRUCK)

@@ -35,8 +35,8 @@ const containersAreConfined = async (t: ExecutionContext, { docker }: Compositio
   const format = '{{.Name}} {{.Config.User}} {{.HostConfig.ReadonlyRootfs}} {{.HostConfig.CapDrop}}'
   const names = (await docker('ps', '--quiet')).stdout.toString().trim().split('\n')
   t.is(names.length, 11)
-  const shown = (await docker('inspect', '--format', format, ...names)).stdout.toString().trim().split('\n')
-  for (const line of shown) t.regex(line, /^\S+ 1000:1000 true \[ALL\]$/)
+  const inspected = (await docker('inspect', '--format', format, ...names)).stdout.toString().trim().split('\n')
+  for (const line of inspected) t.regex(line, /^\S+ 1000:1000 true \[ALL\]$/)
 }
 
 test('docker compose starts a cluster that serves the AWS CLI and the console, and survives the loss of a zone', async (t) => {

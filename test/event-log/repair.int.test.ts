@@ -15,7 +15,7 @@ test.after.always(async () => {
 })
 
 /** A stopped instance. In S3's log, records 0 and 1 create the buckets `orders` and `drafts`, and 2 to 4 their objects. */
-let sound: Home
+let undamaged: Home
 let KeyId: string
 test.before(async () => {
   const product = await startProduct({ teardown: (end) => void ends.push(end) })
@@ -27,12 +27,12 @@ test.before(async () => {
   await s3.putObject({ Bucket: 'orders', Key: 'c', Body: 'third' })
   await ec2('CreateVolume', { AvailabilityZone: 'us-east-1a', Size: '1' })
   await product.stop()
-  sound = product
+  undamaged = product
 })
 
 const copyOfIntact = async (t: ExecutionContext): Promise<Home> => {
   const home = await makeHome(t)
-  await cp(sound.data, home.data, { recursive: true })
+  await cp(undamaged.data, home.data, { recursive: true })
   return home
 }
 
@@ -79,7 +79,7 @@ test.serial('a flipped bit stops only S3, and repair keeps its intact records', 
 test.serial(
   'the controller restores a damaged record from its copy, and status reports a record that both copies lost',
   async (t) => {
-    const records = await valuesOf(join(sound.data, 'controller'))
+    const records = await valuesOf(join(undamaged.data, 'controller'))
     const position = records.findIndex((record) => record.includes('ClusterInitializationStarted'))
     const home = await copyOfIntact(t)
     await flipBit(home, 'controller', position)

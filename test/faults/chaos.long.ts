@@ -41,7 +41,7 @@ test.serial(
     await aws.send(new DeleteHsmCommand({ ClusterId: ready.clusters[0]?.clusterId ?? '', HsmId: hsms[2]?.hsmId ?? '' }))
     await until(
       () => hsmsOf(product),
-      (shown) => shown.length === 2,
+      (listed) => listed.length === 2,
     )
     await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--id', '01', '--private', '--usage-sign')
     await programs.asUser('--generate-random', '32', '--output-file', file('digest'))

@@ -69,10 +69,10 @@ const logOf = ({ data }: Home): string => readFileSync(join(data, 'hsmlab.log'),
 const hsmsOf = async (home: Home): Promise<ReadonlyArray<HsmStatus>> => (await home.status()).clusters[0]?.hsms ?? []
 
 /** Waits until the log file reports the HSM's damage. The other HSMs must have every key and create new ones. */
-const namesAndServes = async (t: ExecutionContext, stopped: Stopped, said: RegExp): Promise<void> => {
+const reportsAndServes = async (t: ExecutionContext, stopped: Stopped, logPattern: RegExp): Promise<void> => {
   await until(
     async () => logOf(stopped),
-    (log) => said.test(log) && log.includes(stopped.hsmId),
+    (log) => logPattern.test(log) && log.includes(stopped.hsmId),
   )
   const list = await stopped.cloudhsmCli(USER1, 'key', 'list')
   t.deepEqual(
@@ -83,13 +83,13 @@ const namesAndServes = async (t: ExecutionContext, stopped: Stopped, said: RegEx
 }
 
 /** Asserts that hsmlab starts, reports the damage, serves from the other HSMs, and replaces the damaged HSM. */
-const servesAndReplaces = async (t: ExecutionContext, stopped: Stopped, said: RegExp): Promise<void> => {
+const servesAndReplaces = async (t: ExecutionContext, stopped: Stopped, logPattern: RegExp): Promise<void> => {
   await up(t, stopped)
-  await namesAndServes(t, stopped, said)
+  await reportsAndServes(t, stopped, logPattern)
   const keys = stopped.labels.length + 1
   const hsms = await until(
     () => hsmsOf(stopped),
-    (shown) => shown.length === 3 && shown.every((hsm) => hsm.state === 'ACTIVE' && hsm.keys === keys),
+    (listed) => listed.length === 3 && listed.every((hsm) => hsm.state === 'ACTIVE' && hsm.keys === keys),
   )
   t.is(new Set(hsms.map(({ digest }) => digest)).size, 1)
   t.false(hsms.some(({ hsmId }) => hsmId === stopped.hsmId))
@@ -97,18 +97,18 @@ const servesAndReplaces = async (t: ExecutionContext, stopped: Stopped, said: Re
 }
 
 /** Asserts that hsmlab starts, shows the HSM as degraded with the cause, and serves from the other HSMs. */
-const servesWithout = async (t: ExecutionContext, stopped: Stopped, said: RegExp): Promise<void> => {
+const servesWithout = async (t: ExecutionContext, stopped: Stopped, logPattern: RegExp): Promise<void> => {
   await up(t, stopped)
   const hsms = await until(
     () => hsmsOf(stopped),
-    (shown) => shown.some(({ state }) => state === 'DEGRADED'),
+    (listed) => listed.some(({ state }) => state === 'DEGRADED'),
   )
   t.deepEqual(
     hsms.filter(({ state }) => state !== 'ACTIVE').map(({ hsmId }) => hsmId as string),
     [stopped.hsmId],
   )
   t.true(hsms.every(({ hsmId, digest }) => (hsmId === stopped.hsmId) === (digest === undefined)))
-  await namesAndServes(t, stopped, said)
+  await reportsAndServes(t, stopped, logPattern)
 }
 
 test.serial('an HSM with a flipped bit in a table file is reported and replaced while the others serve', async (t) => {

@@ -22,7 +22,7 @@ test.serial(
     t.is(refused.status, 1, refused.text)
     const hsms = await until(
       () => hsmsOf(home),
-      (shown) => shown.some(({ state }) => state === 'DEGRADED'),
+      (statuses) => statuses.some(({ state }) => state === 'DEGRADED'),
     )
     t.regex((await home.hsmlab('status')).text, /hsm-\w+: .*The disk that holds hsm-\w+'s log is full/)
     // The keys of an HSM that cannot run are unknown.

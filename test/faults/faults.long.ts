@@ -22,7 +22,7 @@ const startSigners = async (t: ExecutionContext, product: Product): Promise<Read
 }
 
 /** Injects the fault in `args`, signs and creates a key, heals, and waits until the HSMs converge. No client may see a failure. */
-const suffers = async (
+const survivesFault = async (
   t: ExecutionContext,
   product: Product,
   signers: ReadonlyArray<Signer>,
@@ -68,7 +68,7 @@ test.serial(
       ['wrong-certificate', String(first)],
       ['self-test-failure', String(second)],
     ]) {
-      await suffers(t, product, signers, ...args)
+      await survivesFault(t, product, signers, ...args)
     }
     t.deepEqual(await wrongNow(product), [])
     await replayGivesTheLiveState(t, product)
@@ -95,7 +95,7 @@ test.serial('an HSM stops responding while its random generator repeats values',
 const replaced = async (t: ExecutionContext, product: Home, lost: HsmStatus | undefined): Promise<void> => {
   const hsms = await until(
     () => hsmsOf(product),
-    (shown) => shown.length === 3 && !shown.some(({ hsmId }) => hsmId === lost?.hsmId),
+    (listed) => listed.length === 3 && !listed.some(({ hsmId }) => hsmId === lost?.hsmId),
   )
   const another = hsms.find(({ availabilityZone }) => availabilityZone === lost?.availabilityZone)
   t.is(another?.eniIp, lost?.eniIp)
@@ -129,8 +129,8 @@ test.serial('a tampered or corrupted HSM is replaced, and never returns a wrong 
     text,
   )
   t.is(text.match(/^hsm-.*byte for byte the live state$/gm)?.length, 3)
-  const told = await product.asked<Readonly<{ broken: ReadonlyArray<Readonly<{ log: string }>> }>>('replay')
-  t.deepEqual(told.broken.map(({ log }) => log).toSorted(), damaged.toSorted())
+  const replayReport = await product.asked<Readonly<{ broken: ReadonlyArray<Readonly<{ log: string }>> }>>('replay')
+  t.deepEqual(replayReport.broken.map(({ log }) => log).toSorted(), damaged.toSorted())
 })
 
 test.serial(
@@ -176,11 +176,11 @@ test.serial(
     const product = await startOverNats(t)
     if (product === undefined) return
     const signers = await startSigners(t, product)
-    await suffers(t, product, signers, 'cut', 'us-east-1a', '--one-way')
-    await suffers(t, product, signers, 'latency', 'us-east-1b', '--millis', '30')
-    await suffers(t, product, signers, 'pause-az', 'us-east-1c')
-    await suffers(t, product, signers, 'kill-service', 'controller')
-    await suffers(t, product, signers, 'pause-service', 'audit')
+    await survivesFault(t, product, signers, 'cut', 'us-east-1a', '--one-way')
+    await survivesFault(t, product, signers, 'latency', 'us-east-1b', '--millis', '30')
+    await survivesFault(t, product, signers, 'pause-az', 'us-east-1c')
+    await survivesFault(t, product, signers, 'kill-service', 'controller')
+    await survivesFault(t, product, signers, 'pause-service', 'audit')
     await succeeds(t, product, 'chaos', 'lose-feed')
     await makeKey(t, product, 'after the feed was lost')
     await agreement(product, 3)

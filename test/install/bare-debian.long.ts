@@ -20,7 +20,7 @@ const CERTIFICATES = '/etc/ssl/certs/ca-certificates.crt'
 
 type Ended = Readonly<{ status: number | null; text: string }>
 
-type Started = Readonly<{ said: () => string; ended: Promise<Ended> }>
+type Started = Readonly<{ printed: () => string; ended: Promise<Ended> }>
 
 const begin = (command: Program, args: ReadonlyArray<string>, env: NodeJS.ProcessEnv = process.env): Started => {
   const child = launch(command, args, { env })
@@ -29,7 +29,7 @@ const begin = (command: Program, args: ReadonlyArray<string>, env: NodeJS.Proces
   child.stderr.on('data', (chunk: Buffer) => (text += chunk.toString()))
   child.stdin.end()
   const ended = once(child, 'close').then(([status]) => ({ status: status as number | null, text }))
-  return { said: () => text, ended }
+  return { printed: () => text, ended }
 }
 
 /** Waits for the command without a timeout, and asserts that it succeeded. */
@@ -82,8 +82,8 @@ test('npm ci, npm start and npm test work on a bare Debian as the README describ
   await succeeds(t, there('npm ci'))
   const product = there('npm start -- --port 0')
   await until(
-    async () => product.said(),
-    (said) => /^hsmlab \S+ is ready/m.test(said),
+    async () => product.printed(),
+    (printed) => /^hsmlab \S+ is ready/m.test(printed),
   )
   t.regex(
     await succeeds(t, there('node_modules/.bin/hsmlab env')),

@@ -1,6 +1,6 @@
 /** Test cases for the settings rules in docs/client.md. Every client runs each case over the socket and over the network. */
 
-export type Way = 'socket' | 'network'
+export type Transport = 'socket' | 'network'
 
 /** The folder of a settings file: the installed client, the data folder, or that of `CLOUDHSM_CONFIG_FILENAME`. */
 export type Where = 'installed' | 'data' | 'named'
@@ -23,9 +23,9 @@ export type Case = Readonly<{
   /** The installed client has a log file from 31 January 2026. */
   hasOldLog?: true
   /** `signs`, or the expected error message. */
-  outcome: Readonly<Record<Way, 'signs' | RegExp>>
+  outcome: Readonly<Record<Transport, 'signs' | RegExp>>
   /** Expected on standard error, whatever the outcome. */
-  says?: RegExp
+  errorOutput?: RegExp
   /** Expected log files, by a path that starts with a `Where`. `TOOL` stands for the client's name in file names. */
   logs?: Readonly<Record<string, RegExp | 'absent'>>
 }>
@@ -102,13 +102,13 @@ export const CASES: ReadonlyArray<Case> = [
     title: 'the log type term writes to standard error',
     files: { installed: { logging: { log_type: 'term' } } },
     outcome: both(ONE_HSM),
-    says: /ERROR .*available on at least 2 HSMs/,
+    errorOutput: /ERROR .*available on at least 2 HSMs/,
     logs: { [LOG]: 'absent' },
   },
   {
     title: 'an unwritable log file is reported, and the program continues',
     files: { installed: { signs: true, logging: { log_file: 'etc', log_level: 'debug' } } },
     outcome: both('signs'),
-    says: /the log file \S+installed\/etc cannot be written/,
+    errorOutput: /the log file \S+installed\/etc cannot be written/,
   },
 ]

@@ -14,7 +14,7 @@ import { type CommandLine, run } from '../support/run.ts'
 import { shareProduct } from '../support/shared-product.ts'
 import { hasTools, type ToolName, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
-import { type Case, CASES, type Settings, type Way, type Where } from './client-settings-cases.ts'
+import { type Case, CASES, type Settings, type Transport, type Where } from './client-settings-cases.ts'
 
 const address = ownAddress()
 const product = shareProduct(test, '--listen', address)
@@ -87,21 +87,21 @@ const prepare = async (t: ExecutionContext): Promise<Product> => {
 let prepared: Promise<Product> | undefined
 
 /** The address is ignored over the socket. `logging` comes first, so that its line numbers are fixed. */
-const textOf = ({ data }: Product, way: Way, tool: ClientTool, settings: Settings): string | Buffer => {
+const textOf = ({ data }: Product, transport: Transport, tool: ClientTool, settings: Settings): string | Buffer => {
   const { signs = false, hasNoServer, logging, saved = String } = settings
-  const servers = hasNoServer ? [] : [{ hostname: way === 'network' ? address : HOSTNAME_PLACEHOLDER }]
+  const servers = hasNoServer ? [] : [{ hostname: transport === 'network' ? address : HOSTNAME_PLACEHOLDER }]
   const options = { disable_key_availability_check: signs }
   const cluster = { hsm_ca_file: join(data, 'customerCA.crt'), servers, options }
   return saved(JSON.stringify({ logging, clusters: [{ cluster }] }, undefined, 2).replace('TOOL', tool))
 }
 
 /** The network cases use a data folder that has settings but no running instance, as on another host. */
-const pathOf = (home: Product, way: Way, tool: ClientTool, path: string): string =>
-  home.file((way === 'network' ? path.replace(/^data/, 'remote') : path).replace('TOOL', tool))
+const pathOf = (home: Product, transport: Transport, tool: ClientTool, path: string): string =>
+  home.file((transport === 'network' ? path.replace(/^data/, 'remote') : path).replace('TOOL', tool))
 
 /** Writes the files of a case, and removes those of the previous case. Resolves to the client's environment. */
-const layOut = async (home: Product, way: Way, tool: ClientTool, one: Case): Promise<NodeJS.ProcessEnv> => {
-  const at = (path: string): string => pathOf(home, way, tool, path)
+const layOut = async (home: Product, transport: Transport, tool: ClientTool, one: Case): Promise<NodeJS.ProcessEnv> => {
+  const at = (path: string): string => pathOf(home, transport, tool, path)
   const fileIn = (where: string): string => at(`${where}/etc/cloudhsm-TOOL.cfg`)
   for (const old of ['named', 'remote', 'data/etc', 'data/run', 'installed/run', 'work']) {
     await rm(home.file(old), { recursive: true, force: true })
@@ -112,14 +112,14 @@ const layOut = async (home: Product, way: Way, tool: ClientTool, one: Case): Pro
     const settings = one.files[where]
     if (settings === undefined || settings === 'missing') continue
     await mkdir(dirname(fileIn(where)), { recursive: true })
-    await writeFile(fileIn(where), textOf(home, way, tool, settings))
+    await writeFile(fileIn(where), textOf(home, transport, tool, settings))
   }
   if (one.hasOldLog) {
     await writeFile(at('installed/run/cloudhsm-TOOL.log'), 'old\n')
     await utimes(at('installed/run/cloudhsm-TOOL.log'), new Date(), new Date('2026-01-31T12:00:00Z'))
   }
-  if (way === 'socket' && one.isDataNearby) await symlink(home.data, home.file('work/.hsmlab'))
-  const isDataNamed = way === 'socket' ? !one.isDataNearby : 'data' in one.files
+  if (transport === 'socket' && one.isDataNearby) await symlink(home.data, home.file('work/.hsmlab'))
+  const isDataNamed = transport === 'socket' ? !one.isDataNearby : 'data' in one.files
   return {
     PATH: process.env['PATH'],
     OPENSSL_ENGINES: at('installed/engines'),
@@ -133,30 +133,30 @@ const layOut = async (home: Product, way: Way, tool: ClientTool, one: Case): Pro
   }
 }
 
-const check = async (t: ExecutionContext, home: Product, way: Way, { tool, signs }: Client, one: Case) => {
-  const env = await layOut(home, way, tool, one)
+const check = async (t: ExecutionContext, home: Product, transport: Transport, { tool, signs }: Client, one: Case) => {
+  const env = await layOut(home, transport, tool, one)
   const [command, ...args] = await signs(t, home.file)
   const { status, stderr, text } = await run(command, args, { cwd: home.file('work'), env, input: 'a letter' })
-  const outcome = one.outcome[way]
-  const told = `${one.title}\n${text}`
-  t.is(status === 0, outcome === 'signs', told)
+  const outcome = one.outcome[transport]
+  const description = `${one.title}\n${text}`
+  t.is(status === 0, outcome === 'signs', description)
   if (outcome !== 'signs') t.regex(text, outcome, one.title)
-  if (one.says !== undefined) t.regex(stderr, one.says, one.title)
+  if (one.errorOutput !== undefined) t.regex(stderr, one.errorOutput, one.title)
   for (const [path, expected] of Object.entries(one.logs ?? {})) {
-    const log = await readFile(pathOf(home, way, tool, path), 'utf8').catch(() => 'absent')
-    if (expected === 'absent') t.is(log, expected, told)
-    else t.regex(log, expected, told)
+    const log = await readFile(pathOf(home, transport, tool, path), 'utf8').catch(() => 'absent')
+    if (expected === 'absent') t.is(log, expected, description)
+    else t.regex(log, expected, description)
   }
 }
 
 for (const client of CLIENTS) {
-  for (const way of ['socket', 'network'] as const) {
+  for (const transport of ['socket', 'network'] as const) {
     test.serial(
-      `the client of configure-${client.tool} finds its settings and writes its logs as documented, over the ${way}`,
+      `the client of configure-${client.tool} finds its settings and writes its logs as documented, over the ${transport}`,
       async (t) => {
         if (!hasTools(t, 'libhsmlab_pkcs11.so', ...client.needs)) return
         const home = await (prepared ??= prepare(t))
-        for (const one of CASES) await check(t, home, way, client, one)
+        for (const one of CASES) await check(t, home, transport, client, one)
       },
     )
   }

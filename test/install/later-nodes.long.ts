@@ -19,8 +19,8 @@ for (const release of ['node 24', 'node 26'] as const) {
     await home.hsmlab('down')
 
     const env = { ...process.env, HSMLAB_DATA: home.data, CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin }
-    const by = async (name: 'hsmlab' | 'cloudhsm-cli', ...said: ReadonlyArray<string>): Promise<string> => {
-      const { status, text } = await run(node, [bin(name), ...said], { cwd: home.folder, env })
+    const by = async (name: 'hsmlab' | 'cloudhsm-cli', ...commandArgs: ReadonlyArray<string>): Promise<string> => {
+      const { status, text } = await run(node, [bin(name), ...commandArgs], { cwd: home.folder, env })
       t.is(status, 0, text)
       return text
     }

@@ -45,10 +45,10 @@ test('a search that cannot run exits with code 2 and prints the cause', async (t
     [['--check', 'false', '--', 'true'], /Without any fault the check fails \(exit 1\)/],
     [['--', 'true'], /made no PKCS#11 call and no AWS call/],
   ] as const
-  for (const [args, said] of cases) {
+  for (const [args, expectedError] of cases) {
     const { status, stderr } = await home.hsmlab('chaos', 'explore', '--empty', ...args)
     t.is(status, 2)
-    t.regex(stderr, said)
+    t.regex(stderr, expectedError)
   }
 })
 

@@ -32,16 +32,16 @@ test('run --from starts a saved state, and up --from refuses damaged files', asy
   const changed = Buffer.from(bytes)
   changed.writeUInt8(bytes.readUInt8(bytes.length - 6) ^ 1, bytes.length - 6)
   const bad = { 'is damaged': changed, incomplete: bytes.subarray(0, -200), 'not a file of hsmlab save': 'port: 4590' }
-  for (const [said, content] of Object.entries(bad)) {
+  for (const [expectedError, content] of Object.entries(bad)) {
     await writeFile(home.file('bad'), content)
-    await refuses(t, home, said)
+    await refuses(t, home, expectedError)
   }
 })
 
-const refuses = async (t: ExecutionContext, home: Home, said: string): Promise<void> => {
+const refuses = async (t: ExecutionContext, home: Home, expectedError: string): Promise<void> => {
   const { status, text } = await home.hsmlab('up', '--port', '0', '--from', 'bad', '--data', home.data)
   t.is(status, 1)
-  t.true(text.includes(said), text)
+  t.true(text.includes(expectedError), text)
   t.deepEqual(
     (await readdir(home.data)).filter((name) => name !== '.gitignore'),
     [],
@@ -55,9 +55,9 @@ test('tar archives with unknown files, links, path traversal or a newer format a
   const cwd = home.file('source')
   const manifest = (format: number) =>
     writeFile(join(cwd, 'hsmlab-state.json'), JSON.stringify({ format, version: '9.0.0', dataDirectory: '/x' }))
-  const refusesArchive = async (said: string, ...paths: Arguments): Promise<void> => {
+  const refusesArchive = async (expectedError: string, ...paths: Arguments): Promise<void> => {
     await run(tar, ['-czPf', home.file('bad'), ...paths], { cwd })
-    await refuses(t, home, said)
+    await refuses(t, home, expectedError)
   }
   await mkdir(cwd)
   await manifest(1)

@@ -8,9 +8,10 @@ import { connectControl, isRunning } from '@hsmlab/adapter-node/local'
 import { NODE } from '@hsmlab/ports/programs'
 import type { Report } from '@hsmlab/scenario'
 import { until } from '../support/until.ts'
-import { bin, type Home, makeHome, startProduct } from '../support/product.ts'
+import { bin, type Home, makeHome } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
+import { shareProduct } from '../support/shared-product.ts'
 import { requireTool } from '../support/tools.ts'
 
 const SDK = JSON.stringify(join(root, 'node_modules/@aws-sdk/client-kms'))
@@ -141,31 +142,33 @@ test.serial("a run's instance and child processes stop with the run, even after 
   t.deepEqual(found, { command: false, product: false, folder: false })
 })
 
-test.serial(
-  'a non-strict instance rejects a strict run, and the console rejects scenarios with commands or URLs',
-  async (t) => {
-    const product = await startProduct(t)
-    const refused = await chaosRun(product, THROTTLED, '--data', product.data, '--', 'true')
-    t.is(refused.status, 2)
-    t.regex(refused.text, /hsmlab up --strict, or add --fresh or --no-strict/)
+const productOfAll = shareProduct(test)
 
-    const control = await connectControl(product.data)
-    if (E.isLeft(control)) return t.fail(control.left.message)
-    t.teardown(control.right.close)
-    const touch = `command: [touch, ${JSON.stringify(product.file('ran'))}]`
-    for (const lines of [
-      `program: { ${touch} }`,
-      `timeline: [{ at: 0s, do: run, ${touch} }]`,
-      `load: [{ name: a, kind: command, ${touch} }]`,
-      `load: [{ name: a, kind: http, url: '${product.ready.endpoint}' }]`,
-    ]) {
-      await writeFile(product.file('mine.yaml'), `name: x\nduration: 1s\nstrict: false\n${lines}`)
-      const answer = await control.right.call('runScenario', { name: product.file('mine.yaml') }, () => undefined)
-      t.regex(E.isLeft(answer) ? answer.left.message : 'it ran', /does not start from the console/)
-    }
-    t.false(existsSync(product.file('ran')))
-  },
-)
+test.serial('a non-strict instance rejects a strict scenario', async (t) => {
+  const product = await productOfAll()
+  const refused = await chaosRun(product, THROTTLED, '--data', product.data, '--', 'true')
+  t.is(refused.status, 2)
+  t.regex(refused.text, /hsmlab up --strict, or add --fresh or --no-strict/)
+})
+
+test.serial('the console rejects scenarios that run commands or request URLs', async (t) => {
+  const product = await productOfAll()
+  const control = await connectControl(product.data)
+  if (E.isLeft(control)) return t.fail(control.left.message)
+  t.teardown(control.right.close)
+  const touch = `command: [touch, ${JSON.stringify(product.file('ran'))}]`
+  for (const lines of [
+    `program: { ${touch} }`,
+    `timeline: [{ at: 0s, do: run, ${touch} }]`,
+    `load: [{ name: a, kind: command, ${touch} }]`,
+    `load: [{ name: a, kind: http, url: '${product.ready.endpoint}' }]`,
+  ]) {
+    await writeFile(product.file('mine.yaml'), `name: x\nduration: 1s\nstrict: false\n${lines}`)
+    const answer = await control.right.call('runScenario', { name: product.file('mine.yaml') }, () => undefined)
+    t.regex(E.isLeft(answer) ? answer.left.message : 'it ran', /does not start from the console/)
+  }
+  t.false(existsSync(product.file('ran')))
+})
 
 test('chaos check accepts the built-in scenarios, and validates AWS action names', async (t) => {
   const home = await makeHome(t)

@@ -75,7 +75,7 @@ const backupCount = async ({ ready }: Product): Promise<number> => {
 }
 
 /** Checks the key histories before the current version has started on the folder. */
-const keysHaveStories = async (t: ExecutionContext, home: Home, release: string): Promise<void> => {
+const keysHaveHistories = async (t: ExecutionContext, home: Home, release: string): Promise<void> => {
   const gone = await historyOf(home, 'gone')
   t.deepEqual(actsIn(gone), ['user1 generated', 'user1 deleted', 'user1 deleted', 'user1 deleted'])
   t.is(gone.usesCountedSinceMicros === null, release < '0.3.0')
@@ -113,7 +113,7 @@ export const opensWhole = async (t: ExecutionContext, release: string, args: Arg
   if (!hasTools(t, 'tar')) return
   const home = await unpacked(t, release)
   await succeeds(t, home, 'replay', '--verify')
-  await keysHaveStories(t, home, release)
+  await keysHaveHistories(t, home, release)
   const product = { ...home, ...(await up(t, home, ...args)) }
   await hasAllData(t, product, release)
 

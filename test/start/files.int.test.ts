@@ -26,13 +26,13 @@ test('a scenario file is accepted however an editor saved it, or rejected with a
     ['quoted', SCENARIO.replace('quick', '“quick”'), ':1: name must be a name'],
     ['empty', '', ':1: is empty'],
   ]
-  for (const [name, saved, told] of forms) {
+  for (const [name, saved, expectedText] of forms) {
     const file = home.file(`${name}.yaml`)
     await writeFile(file, saved)
     const { text, status } = await home.hsmlab('chaos', 'check', file)
-    t.true(text.startsWith(`${file}${told}`), text)
+    t.true(text.startsWith(`${file}${expectedText}`), text)
     t.is(text.trim().split('\n').length, 1, text)
-    t.is(status, told.endsWith('run') ? 0 : 2)
+    t.is(status, expectedText.endsWith('run') ? 0 : 2)
   }
 })
 
@@ -41,7 +41,7 @@ test('an IAM file with a comment, a trailing comma or an unknown operator fails 
   const file = home.file('iam.json')
   const condition = '"Condition": { "IpAdress": { "aws:SourceIp": "10.0.0.0/8" } }'
   const statement = `{ "Effect": "Allow", "Action": "*", "Resource": "*",\n${condition} }`
-  for (const [saved, told] of [
+  for (const [saved, expectedText] of [
     ['// mine\n{ "accounts": {} }', ':1: JSON does not allow comments'],
     ['{\n"accounts": {},\n}', ':2: JSON does not allow a trailing comma'],
     [
@@ -52,7 +52,7 @@ test('an IAM file with a comment, a trailing comma or an unknown operator fails 
     await writeFile(file, saved)
     const { text, status } = await home.hsmlab('up', '--iam', file, '--port', '0')
     t.is(status, 1)
-    t.true(text.includes(`${file}${told}`), text)
+    t.true(text.includes(`${file}${expectedText}`), text)
   }
 })
 

@@ -8,7 +8,7 @@ import { type Program, SH } from '@hsmlab/ports/programs'
 import { killGroup, launch, type Ran, run } from './run.ts'
 import { toolOf } from './tools.ts'
 
-type Words = ReadonlyArray<string>
+type Arguments = ReadonlyArray<string>
 
 /** A network namespace on the test's virtual switch, with a disk that other hosts cannot see. */
 export type Host = Readonly<{
@@ -17,9 +17,9 @@ export type Host = Readonly<{
   disk: string
   /** The path at which the test sees a file of the host's disk. */
   file: (name: string) => string
-  run: (command: Program, args: Words, env?: NodeJS.ProcessEnv) => Promise<Ran>
+  run: (command: Program, args: Arguments, env?: NodeJS.ProcessEnv) => Promise<Ran>
   /** Starts a program that runs until `kill`. */
-  start: (command: Program, args: Words, env?: NodeJS.ProcessEnv) => ReturnType<typeof launch>
+  start: (command: Program, args: Arguments, env?: NodeJS.ProcessEnv) => ReturnType<typeof launch>
   /** Sends SIGKILL to every program that `start` has started. */
   kill: () => Promise<void>
   /** Silently drops all packets from and to other hosts. */
@@ -35,7 +35,7 @@ const DROP_ALL = ['input', 'output']
   .join('; ')
 
 /** Starts a process that keeps new namespaces alive until the test ends. */
-const keep = async (t: ExecutionContext, script: string, ...args: Words): Promise<string> => {
+const keep = async (t: ExecutionContext, script: string, ...args: Arguments): Promise<string> => {
   const ready = `${script} && echo up && exec cat`
   const keeper = launch(toolOf(t, 'unshare'), [
     '--net',
@@ -49,8 +49,8 @@ const keep = async (t: ExecutionContext, script: string, ...args: Words): Promis
     ...args,
   ])
   t.teardown(() => killGroup(keeper))
-  const [said] = (await Promise.race([once(keeper.stdout, 'data'), once(keeper.stderr, 'data')])) as [Buffer]
-  if (said.toString() !== 'up\n') throw new Error(`no namespaces: ${said.toString()}`)
+  const [firstOutput] = (await Promise.race([once(keeper.stdout, 'data'), once(keeper.stderr, 'data')])) as [Buffer]
+  if (firstOutput.toString() !== 'up\n') throw new Error(`no namespaces: ${firstOutput.toString()}`)
   return String(keeper.pid)
 }
 
@@ -78,7 +78,7 @@ export const ownHosts = async (t: ExecutionContext): Promise<() => Promise<Host>
     const keeper = await keep(t, `${plug} && "$1" addr add ${address}/24 dev eth0 && "$1" link set eth0 up`, ip, disk)
     await must(run(nsenter, ['--target', hub, '--net', ip, 'link', 'set', port, 'master', 'switch', 'up']))
 
-    const inside = (command: Program, args: Words, more: NodeJS.ProcessEnv = {}) => {
+    const inside = (command: Program, args: Arguments, more: NodeJS.ProcessEnv = {}) => {
       const enter = ['--target', keeper, '--net', '--mount', SH, '-c', 'cd "$0" && exec "$@"', disk]
       const env = { ...process.env, HOME: disk, TMPDIR: disk, HSMLAB_DATA: join(disk, 'data'), ...more }
       return [nsenter, [...enter, command, ...args], { env }] as const

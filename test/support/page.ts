@@ -12,7 +12,7 @@ import { hasTools, type ModuleName, requireTool, type ToolName, toolOf } from '.
 const PAGE_MILLIS_MAX = 180_000
 
 /** A command of a page, and the output lines that the page shows for it. */
-type Step = Readonly<{ command: string; shown: ReadonlyArray<string> }>
+type Step = Readonly<{ command: string; documented: ReadonlyArray<string> }>
 
 /** A command extends to the end of its here-document, or over lines that end in `\`. The remaining lines are output. */
 const stepOf = (text: string): Step => {
@@ -21,7 +21,7 @@ const stepOf = (text: string): Step => {
   const isLast = (line: string): boolean =>
     endOfDocument === undefined ? !line.endsWith('\\') : line === endOfDocument
   const length = lines.findIndex(isLast) + 1
-  return { command: lines.slice(0, length).join('\n'), shown: lines.slice(length) }
+  return { command: lines.slice(0, length).join('\n'), documented: lines.slice(length) }
 }
 
 const stepsOf = (block: string): ReadonlyArray<Step> => block.split(/^\$ /m).slice(1).map(stepOf)
@@ -31,19 +31,19 @@ const readSteps = (page: string): ReadonlyArray<Step> =>
   [...page.matchAll(/^```console\n(.*?)^```$/gms)].flatMap(([, block = '']) => stepsOf(block))
 
 /** `…` matches any text. */
-const patternOf = (shown: string): RegExp =>
+const patternOf = (documented: string): RegExp =>
   new RegExp(
-    `^${shown
+    `^${documented
       .split('…')
       .map((text) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`))
       .join('.*')}$`,
   )
 
 /** Matches the page's lines against the output in order, and returns the first line that is missing. */
-const firstMissing = (shown: ReadonlyArray<string>, output: string): string | undefined => {
+const firstMissing = (documented: ReadonlyArray<string>, output: string): string | undefined => {
   const lines = output.split('\n').map((line) => line.trimEnd())
   let next = 0
-  return shown.find((line) => {
+  return documented.find((line) => {
     const found = lines.findIndex((printed, i) => i >= next && patternOf(line.trimEnd()).test(printed))
     if (found >= 0) next = found + 1
     return found < 0
@@ -130,11 +130,11 @@ const followText = async (
   clearTimeout(late)
 
   let last = 'nothing was typed'
-  for (const [i, { command, shown }] of steps.entries()) {
+  for (const [i, { command, documented }] of steps.entries()) {
     const output = await readFile(join(folder, `.step-${i}`), 'utf8').catch(() => undefined)
     if (output === undefined) break
     last = `${command}\nprints\n${output}`
-    t.is(firstMissing(shown, output), undefined, last)
+    t.is(firstMissing(documented, output), undefined, last)
   }
   t.is(status, 0, last)
   return true

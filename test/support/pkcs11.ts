@@ -5,7 +5,7 @@ import { type Home, PIN, type Running, type Arguments } from './product.ts'
 import { type Ran, run } from './run.ts'
 import { hasTools, inTrixie, type ModuleName, requireTool, type ToolName, toolOf } from './tools.ts'
 
-type Tool = (...words: Arguments) => Promise<Ran>
+type Tool = (...toolArgs: Arguments) => Promise<Ran>
 
 /** Real PKCS#11 programs that are connected to an instance. Unless noted otherwise, a failed call fails the test. */
 export type Programs = Readonly<{
@@ -15,9 +15,9 @@ export type Programs = Readonly<{
   succeeds: Tool
   /** Like `succeeds`, but logged in. */
   asUser: Tool
-  openssl: (...words: Arguments) => Promise<string>
+  openssl: (...toolArgs: Arguments) => Promise<string>
   /** Runs another tool that the test has required, with the instance's environment. The command may fail. */
-  command: (name: ToolName, ...words: Arguments) => Promise<Ran>
+  command: (name: ToolName, ...toolArgs: Arguments) => Promise<Ran>
   /** The path of the PKCS#11 module, as the programs see it. */
   module: string
   /** Path of a file in the test's folder, as the programs see it. */
@@ -38,9 +38,9 @@ const environment = ({ env, data }: Reachable, folder: string): NodeJS.ProcessEn
 
 const checked =
   (t: ExecutionContext, tool: Tool): Tool =>
-  async (...words) => {
-    const ran = await tool(...words)
-    t.is(ran.status, 0, `${words.join(' ')}\n${ran.text}`)
+  async (...toolArgs) => {
+    const ran = await tool(...toolArgs)
+    t.is(ran.status, 0, `${toolArgs.join(' ')}\n${ran.text}`)
     return ran
   }
 
@@ -51,10 +51,10 @@ const SPKI_PREFIXES: Readonly<Record<string, string>> = {
 }
 
 /** pkcs11-tool 0.23 cannot export public keys above P-256, so this builds the key from the tool's listing. */
-const spkiOf = (shown: string): Buffer | undefined => {
-  const prefix = SPKI_PREFIXES[/EC_PARAMS: +([0-9a-f]+)/.exec(shown)?.[1] ?? '']
+const spkiOf = (listing: string): Buffer | undefined => {
+  const prefix = SPKI_PREFIXES[/EC_PARAMS: +([0-9a-f]+)/.exec(listing)?.[1] ?? '']
   // A DER OCTET STRING of less than 128 bytes.
-  const point = /EC_POINT: +04[0-9a-f]{2}(04[0-9a-f]+)/.exec(shown)?.[1]
+  const point = /EC_POINT: +04[0-9a-f]{2}(04[0-9a-f]+)/.exec(listing)?.[1]
   return prefix === undefined || point === undefined ? undefined : Buffer.from(prefix + point, 'hex')
 }
 
@@ -65,10 +65,10 @@ const programs = (
   module: string,
   command: Programs['command'],
 ): Programs => {
-  const tool: Tool = (...words) => command('pkcs11-tool', '--module', module, ...words)
+  const tool: Tool = (...toolArgs) => command('pkcs11-tool', '--module', module, ...toolArgs)
   const succeeds = checked(t, tool)
-  const asUser: Tool = (...words) => succeeds('--login', '--pin', PIN, ...words)
-  const opensslSucceeds = checked(t, (...words) => command('openssl', ...words))
+  const asUser: Tool = (...toolArgs) => succeeds('--login', '--pin', PIN, ...toolArgs)
+  const opensslSucceeds = checked(t, (...toolArgs) => command('openssl', ...toolArgs))
   return {
     tool,
     command,
@@ -76,12 +76,14 @@ const programs = (
     succeeds,
     asUser,
     seen,
-    openssl: async (...words) => (await opensslSucceeds(...words)).text,
+    openssl: async (...toolArgs) => (await opensslSucceeds(...toolArgs)).text,
     exportKey: async (id) => {
       const { text } = await succeeds('--list-objects', '--type', 'pubkey')
       const der = `${id}.der`
-      const shown = text.split(/^(?=Public Key Object)/m).find((object) => new RegExp(`ID: +${id}$`, 'm').test(object))
-      const spki = spkiOf(shown ?? '')
+      const listing = text
+        .split(/^(?=Public Key Object)/m)
+        .find((object) => new RegExp(`ID: +${id}$`, 'm').test(object))
+      const spki = spkiOf(listing ?? '')
       if (spki !== undefined) await writeFile(file(der), spki)
       else await succeeds('--read-object', '--type', 'pubkey', '--id', id, '--output-file', seen(der))
       const pem = `${id}.pem`
@@ -100,7 +102,7 @@ export const systemPrograms = (
   const module = requireTool(t, name)
   if (module === undefined || !hasTools(t, 'pkcs11-tool', 'openssl')) return undefined
   const options = { cwd: product.folder, env: environment(product, product.folder) }
-  return programs(t, product, product.file, module, (name, ...words) => run(toolOf(t, name), words, options))
+  return programs(t, product, product.file, module, (name, ...toolArgs) => run(toolOf(t, name), toolArgs, options))
 }
 
 const TRIXIE_MODULE = '/usr/lib/x86_64-linux-gnu/pkcs11/p11-kit-client.so'
@@ -116,8 +118,8 @@ export const debian13Programs = (t: ExecutionContext, product: Reachable): Progr
     product,
     (name) => `/mnt/${name}`,
     TRIXIE_MODULE,
-    (name, ...words) => {
-      const [command, args] = inTrixie(root, product.folder, [name, ...words])
+    (name, ...toolArgs) => {
+      const [command, args] = inTrixie(root, product.folder, [name, ...toolArgs])
       return run(command, args, { env })
     },
   )

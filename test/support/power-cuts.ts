@@ -10,7 +10,7 @@ import { dataOf, type Home, up, USER1 } from './product.ts'
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
 
 /** Number of clients that create keys concurrently. */
-const LANES = 2
+const CLIENTS = 2
 /** The longest delay between an acknowledgement and the power cut, so that the cut hits the next key in flight. */
 const LATER_MILLIS_MAX = 400
 
@@ -50,8 +50,8 @@ export const cutPowerAgainAndAgain = async (
     const product = await up(t, home)
     const wanted = acknowledged.length + keys
     let isOver = false
-    const lanes = Array.from({ length: LANES }, (_, lane) =>
-      makeKeys(home, `cut-${cut}-${lane}`, acknowledged, () => isOver),
+    const clients = Array.from({ length: CLIENTS }, (_, client) =>
+      makeKeys(home, `cut-${cut}-${client}`, acknowledged, () => isOver),
     )
     await until(
       () => Promise.resolve(acknowledged.length),
@@ -65,7 +65,7 @@ export const cutPowerAgainAndAgain = async (
     await writeFile(unsynced, 'gone')
     await disk.cutPower()
     t.not(await readFile(unsynced, 'utf8').catch(() => ''), 'gone')
-    await Promise.all(lanes)
+    await Promise.all(clients)
 
     const again = await up(t, home)
     await agreement(home, 3)

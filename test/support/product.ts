@@ -118,22 +118,22 @@ export const exportsOf = (text: string): NodeJS.ProcessEnv =>
 /** Resolves to the instance's ready message. Rejects with its output if it exits first or reports a failed start. */
 const untilReady = (child: ChildProcess, said: Running['said']): Promise<Ready> =>
   new Promise((resolve, reject) => {
-    const give = (why: string): void => reject(new Error(`${why}: ${JSON.stringify(said())}`))
+    const fail = (why: string): void => reject(new Error(`${why}: ${JSON.stringify(said())}`))
     const late = setTimeout(() => {
       killGroup(child)
-      give('the product is not ready in time')
+      fail('the product is not ready in time')
     }, READY_MILLIS_MAX)
     child.once('exit', (status) => {
       clearTimeout(late)
-      give(`the product ended with ${status}`)
+      fail(`the product ended with ${status}`)
     })
     child.stdout?.on('data', () => {
       const { output } = said()
       if (!output.endsWith('}\n')) return
       clearTimeout(late)
-      const told = JSON.parse(output) as Ready | Readonly<{ error: unknown }>
-      if ('error' in told) give('the product did not start')
-      else resolve(told)
+      const message = JSON.parse(output) as Ready | Readonly<{ error: unknown }>
+      if ('error' in message) fail('the product did not start')
+      else resolve(message)
     })
   })
 

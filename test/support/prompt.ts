@@ -63,9 +63,9 @@ export const openPrompt = async (t: ExecutionContext, { folder, data }: Home): P
         await sees(question)
         type(typeof answer === 'string' ? answer : await answer())
       }
-      const said = await sees(PROMPT)
-      const envelope = /^\{\r?\n[^]*?^\}/m.exec(said)
-      if (envelope === null) throw new Error(`no envelope: ${said}`)
+      const response = await sees(PROMPT)
+      const envelope = /^\{\r?\n[^]*?^\}/m.exec(response)
+      if (envelope === null) throw new Error(`no envelope: ${response}`)
       return JSON.parse(envelope[0]) as Envelope
     },
     screen: () => screen,

@@ -28,7 +28,7 @@ export const sendRaw = (endpoint: string, { method, path, headers, body = '' }: 
     const all = { ...headers, 'content-length': bytes.length }
     const asked = request(endpoint, { method, path, headers: all }, (answer) => {
       text(answer).then(
-        (said) => resolve({ status: answer.statusCode ?? 0, headers: answer.headers, body: said }),
+        (responseBody) => resolve({ status: answer.statusCode ?? 0, headers: answer.headers, body: responseBody }),
         reject,
       )
     })

@@ -34,9 +34,9 @@ const fullDisk = (disk: Disk, isFull: (batch: number) => boolean): Disk => {
 
 const lab = () => {
   const clock = virtualClock({ settle: () => new Promise((resolve) => void setImmediate(resolve)) })
-  const sound = seededRandom('rack')
+  const working = seededRandom('rack')
   const generator = { isStuck: false }
-  const random = { bytes: (count: number) => (generator.isStuck ? new Uint8Array(count) : sound.bytes(count)) }
+  const random = { bytes: (count: number) => (generator.isStuck ? new Uint8Array(count) : working.bytes(count)) }
   const engine = quickEngine({ random })
   const unasked = () => {
     throw new Error('nobody asks for certificates here')

@@ -33,13 +33,13 @@ const lab = () => {
   const busTo = (answer: (question: Uint8Array) => Uint8Array) =>
     ({ request: (_to: string, question: Uint8Array) => TE.right(answer(question)) }) as unknown as Bus
   return {
-    accusations: () => logger.lines.filter(({ message }) => message.includes('another history')).length,
-    says: (length: number, fill = 0) =>
+    rollbackReports: () => logger.lines.filter(({ message }) => message.includes('another history')).length,
+    signHead: (length: number, fill = 0) =>
       heads.ask(
         busTo((question) => (older = answerTo(question, length, fill))),
         PEER,
       ),
-    reportedBefore: () =>
+    replayHead: () =>
       heads.ask(
         busTo(() => older ?? new Uint8Array(0)),
         PEER,
@@ -48,10 +48,10 @@ const lab = () => {
 }
 
 test("a peer's signed head is accepted when its log has grown", async (t) => {
-  const { says, accusations } = lab()
-  t.is((await says(3))?.length, 3)
-  t.is((await says(5, 1))?.length, 5)
-  t.is(accusations(), 0)
+  const { signHead, rollbackReports } = lab()
+  t.is((await signHead(3))?.length, 3)
+  t.is((await signHead(5, 1))?.length, 5)
+  t.is(rollbackReports(), 0)
 })
 
 test('a peer that signs a shorter or different log than before is reported as rolled back', async (t) => {
@@ -59,16 +59,16 @@ test('a peer that signs a shorter or different log than before is reported as ro
     [3, 0],
     [5, 1],
   ] as const) {
-    const { says, accusations } = lab()
-    await says(5)
-    await says(length, fill)
-    t.is(accusations(), 1)
+    const { signHead, rollbackReports } = lab()
+    await signHead(5)
+    await signHead(length, fill)
+    t.is(rollbackReports(), 1)
   }
 })
 
 test('a replayed head of a peer is ignored, and is not reported as a rollback', async (t) => {
-  const { says, reportedBefore, accusations } = lab()
-  await says(3)
-  t.is(await reportedBefore(), undefined)
-  t.is(accusations(), 0)
+  const { signHead, replayHead, rollbackReports } = lab()
+  await signHead(3)
+  t.is(await replayHead(), undefined)
+  t.is(rollbackReports(), 0)
 })

@@ -8,12 +8,12 @@ const engine = quickEngine({ random: seededRandom(1) })
 
 /** A generator that returns the same bytes while it is stuck. */
 const lab = () => {
-  const sound = seededRandom(2)
+  const working = seededRandom(2)
   const state = { stuck: false, drawn: 0, alarms: 0 }
   const source: Random = {
     bytes: (count) => {
       state.drawn += 1
-      return state.stuck ? new Uint8Array(count).fill(7) : sound.bytes(count)
+      return state.stuck ? new Uint8Array(count).fill(7) : working.bytes(count)
     },
   }
   return { state, random: testedRandom({ random: source, engine }, () => (state.alarms += 1)) }

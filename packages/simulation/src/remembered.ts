@@ -2,11 +2,11 @@
 const REMEMBERED_MAX = 1000
 
 /** Memoizes a pure function that is often called with the same arguments. */
-export const remembered = <Answer>(compute: () => Answer, known: Map<string, Answer>, question: string): Answer => {
-  const answer = known.get(question)
+export const remembered = <Result>(compute: () => Result, cache: Map<string, Result>, key: string): Result => {
+  const answer = cache.get(key)
   if (answer !== undefined) return answer
   const computed = compute()
-  if (known.size >= REMEMBERED_MAX) known.clear()
-  known.set(question, computed)
+  if (cache.size >= REMEMBERED_MAX) cache.clear()
+  cache.set(key, computed)
   return computed
 }

@@ -35,13 +35,13 @@ export type Composition = Home &
   }>
 
 /** The health checks and the last log lines of unhealthy containers. */
-const complaints = async (docker: Command): Promise<string> => {
+const unhealthyReport = async (docker: Command): Promise<string> => {
   const names = (await docker('ps', '--all', '--filter', 'health=unhealthy', '--format', '{{.Names}}')).text.trim()
-  const told = names.split('\n').map(async (name) => {
+  const reports = names.split('\n').map(async (name) => {
     const health = await docker('inspect', '--format', '{{json .State.Health}}', name)
     return `${name}: ${health.text}${(await docker('logs', '--tail', '20', name)).text}`
   })
-  return (await Promise.all(told)).join('\n')
+  return (await Promise.all(reports)).join('\n')
 }
 
 /** `env`: all variables of docker and docker-compose. */
@@ -78,7 +78,7 @@ export const startContainers = async (
   const compose = commandWith(toolOf(t, 'docker-compose'), env, root)
   t.teardown(async () => void (await compose('down', '--timeout', '1', '--volumes')))
   await compose('up', '--detach', '--no-build').catch(async (cause: unknown) => {
-    throw new Error(`${String(cause)}\n${await complaints(dockerd.docker)}`)
+    throw new Error(`${String(cause)}\n${await unhealthyReport(dockerd.docker)}`)
   })
   return { dockerd, compose, env }
 }

@@ -69,7 +69,7 @@ const NO_FAULTS: DiskFaults = { full: 0, error: 0, syncLie: 0, cellSyncLie: 0, c
 const unavailable: E.Either<StoreFailure, never> = E.left({ _tag: 'StoreUnavailable' })
 const RUN_LENGTH = 64
 
-type Answer<Result> = E.Either<StoreFailure, Result>
+type StoreResult<Result> = E.Either<StoreFailure, Result>
 
 /** Never resolves, because the calling process is dead. */
 const never = <Result>(): Promise<Result> => new Promise(() => undefined)
@@ -97,7 +97,7 @@ const openHandle = (machine: Machine, storeImage: StoreImage): KeyValueStore => 
 
   const refused = (): boolean => condition === 'broken' || condition === 'closed'
 
-  const writeAndSync = async (given: Parameters<StoreImage['cache']>[0]): Promise<Answer<void>> => {
+  const writeAndSync = async (given: Parameters<StoreImage['cache']>[0]): Promise<StoreResult<void>> => {
     await machine.wait('write')
     if (machine.process !== process) return await never()
     if (refused()) return unavailable
@@ -124,7 +124,7 @@ const openHandle = (machine: Machine, storeImage: StoreImage): KeyValueStore => 
     return E.right(undefined)
   }
 
-  const read = async <Result>(look: (bytes: OrderedBytes) => Result): Promise<Answer<Result>> => {
+  const read = async <Result>(look: (bytes: OrderedBytes) => Result): Promise<StoreResult<Result>> => {
     await machine.wait('read')
     if (machine.process !== process) return await never()
     if (condition === 'closed') return unavailable
@@ -218,7 +218,7 @@ export const seededDisk = ({ random, faults: initial = {}, wait = atOnce }: Seed
     return changed
   }
 
-  const open = async (create: boolean, process: number): Promise<Answer<KeyValueStore>> => {
+  const open = async (create: boolean, process: number): Promise<StoreResult<KeyValueStore>> => {
     await machine.wait('open')
     if (machine.process !== process) return await never()
     if (machine.isOpen) return E.left({ _tag: 'StoreLocked' })

@@ -13,9 +13,9 @@ let d = 0
 const wordAt = (bytes: Uint8Array, i: number): number =>
   (bytes[i] ?? 0) | ((bytes[i + 1] ?? 0) << 8) | ((bytes[i + 2] ?? 0) << 16) | ((bytes[i + 3] ?? 0) << 24)
 
-/** Invertible in `word`, and in `lane`. */
-const mixed = (lane: number, word: number, factor: number): number => {
-  const product = Math.imul(lane ^ word, factor)
+/** Invertible in `word`, and in `accumulator`. */
+const mixed = (accumulator: number, word: number, factor: number): number => {
+  const product = Math.imul(accumulator ^ word, factor)
   return product ^ (product >>> 15)
 }
 

@@ -25,7 +25,7 @@ const METHODS = {
 const ROUGH = { loss: 0.15, duplicate: 0.2, reorder: 0.3, replay: 0.2, alter: 0.05, delayMax: 300 }
 
 /** A service that counts how often each change has run, and its caller. Both can be killed and started. */
-const house = (seed: string, cryptography: Cryptography = 'stand-in') => {
+const serviceAndCaller = (seed: string, cryptography: Cryptography = 'stand-in') => {
   const world = newWorld(ground, seed, cryptography)
   const [serviceKey, callerKey] = [world.verifier.x25519.generate(), world.verifier.x25519.generate()]
   const runs = new Map<number, number>()
@@ -71,7 +71,7 @@ const house = (seed: string, cryptography: Cryptography = 'stand-in') => {
 const change = (id: number, millis = 0) => ({ id, secret: SECRETS.first, millis })
 
 const history = async (seed: string, cryptography: Cryptography) => {
-  const { world, runs, start, caller, service } = house(seed, cryptography)
+  const { world, runs, start, caller, service } = serviceAndCaller(seed, cryptography)
   const { network } = world.bus
   const rng = rngFrom(seed)
   const { call } = caller()
@@ -132,7 +132,7 @@ test('under faults, calls complete, changes run at most once, replies arrive int
 })
 
 test('a one-minute call completes, but a call to a paused service times out', async (check) => {
-  const { world, caller, service } = house('slow')
+  const { world, caller, service } = serviceAndCaller('slow')
   const { call } = caller()
   check.deepEqual(await drive(world, call('change', change(1, 60_000))), E.right({ id: 1 }))
   service()?.pause()
@@ -143,7 +143,7 @@ test('a one-minute call completes, but a call to a paused service times out', as
 })
 
 test('a read-only call is answered by the new process after a service restarts', async (check) => {
-  const { world, caller, service, start } = house('restart')
+  const { world, caller, service, start } = serviceAndCaller('restart')
   const { call } = caller()
   await drive(world, call('change', change(1)))
   service()?.kill()
@@ -152,14 +152,14 @@ test('a read-only call is answered by the new process after a service restarts',
 })
 
 test('a caller without the pinned key changes nothing', async (check) => {
-  const { world, caller, runs } = house('stranger', 'real')
+  const { world, caller, runs } = serviceAndCaller('stranger', 'real')
   const answer = await drive(world, caller(world.verifier.x25519.generate()).call('change', change(1)))
   check.like(answer, { left: { code: 'ServiceAway' } })
   check.is(runs.size, 0)
 })
 
 test('a request that is too large for the bus is rejected with that reason', async (check) => {
-  const { world, caller } = house('long')
+  const { world, caller } = serviceAndCaller('long')
   const answer = await drive(world, caller().call('change', { ...change(1), secret: 'x'.repeat(1_000_000) }))
   check.like(answer, { left: { code: 'LineTooLong' } })
 })

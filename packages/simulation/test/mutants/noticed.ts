@@ -18,8 +18,8 @@ const withMutant = async (mutant: Mutant, name: string, numbers: ReadonlyArray<n
   try {
     const program = join(folder, `${name}.mjs`)
     await bundleWith(mutant, script(name), program)
-    const words = [program, ...numbers.map(String)]
-    return JSON.parse((await execute(NODE, words, { timeout: HANG_MILLIS })).stdout)
+    const args = [program, ...numbers.map(String)]
+    return JSON.parse((await execute(NODE, args, { timeout: HANG_MILLIS })).stdout)
   } finally {
     await rm(folder, { recursive: true, force: true })
   }
