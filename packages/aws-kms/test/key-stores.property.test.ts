@@ -1,5 +1,6 @@
 import { fc, testProp } from '@fast-check/ava'
-import type { Call } from '@hsmlab/aws-front'
+import test from 'ava'
+import { type AwsError, awsError, type Call } from '@hsmlab/aws-front'
 import { openService } from '@hsmlab/aws-kit'
 import type { Application, ClusterClient } from '@hsmlab/client'
 import { RSA_FIXTURES } from '@hsmlab/crypto/noble'
@@ -34,8 +35,11 @@ const clock: Clock = {
 }
 
 const awsIn =
-  (trouble: () => Trouble): CallAws =>
+  (trouble: () => Trouble, errors: ReadonlyMap<string, AwsError>, succeeded: string[]): CallAws =>
   async (_accountRegion, _service, operation) => {
+    const error = errors.get(operation)
+    if (error !== undefined) return E.left(error)
+    succeeded.push(operation)
     const inside = { IpProtocol: '-1', UserIdGroupPairs: [{ GroupId: 'sg-1' }] }
     const Hsms = ['a', 'b'].map((zone) => ({ AvailabilityZone: zone, State: 'ACTIVE' }))
     const cluster = {
@@ -92,17 +96,21 @@ const clientIn = (trouble: Trouble): ClusterClient => {
 
 const open = async () => {
   let trouble: Trouble = 'none'
+  /** Errors that CloudHSM and EC2 return, by operation. */
+  const errors = new Map<string, AwsError>()
+  const succeeded: string[] = []
+  const warnings: string[] = []
   const random = seededRandom('key stores')
   const opened = await openService(
     KMS,
     {
       clock,
       random,
-      logger: memoryLogger(),
+      logger: { ...memoryLogger(), log: (level, message) => void (level === 'warn' && warnings.push(message)) },
       engine: quickEngine({ random, rsaKeys: RSA_FIXTURES }),
       rootKey: new Uint8Array(32),
       now: clock.wallMicros,
-      callAws: awsIn(() => trouble),
+      callAws: awsIn(() => trouble, errors, succeeded),
       openClient: () => clientIn(trouble),
       isIssuedBy: () => true,
       readyMade: async () => undefined,
@@ -127,19 +135,19 @@ const open = async () => {
     if (answer === undefined) throw new Error(`there is no ${operation}`)
     return E.isLeft(answer) ? answer.left.code : answer.right
   }
-  type Shown = Readonly<{ CustomKeyStoreId: string; ConnectionState: string; ConnectionErrorCode?: string }>
-  const shown = async (): Promise<Shown | undefined> => {
+  type StoreView = Readonly<{ CustomKeyStoreId: string; ConnectionState: string; ConnectionErrorCode?: string }>
+  const describeStore = async (): Promise<StoreView | undefined> => {
     const described = await ask('DescribeCustomKeyStores', {})
-    return typeof described === 'string' ? undefined : (described['CustomKeyStores'] as ReadonlyArray<Shown>)[0]
+    return typeof described === 'string' ? undefined : (described['CustomKeyStores'] as ReadonlyArray<StoreView>)[0]
   }
   /** Waits until the store is neither connecting nor disconnecting, and returns its description. */
-  const rested = async (): Promise<Shown | undefined> => {
-    const store = await shown()
+  const settledStore = async (): Promise<StoreView | undefined> => {
+    const store = await describeStore()
     if (store?.ConnectionState !== 'CONNECTING' && store?.ConnectionState !== 'DISCONNECTING') return store
     await new Promise((resolve) => void setImmediate(resolve))
-    return rested()
+    return settledStore()
   }
-  return { ask, rested, close, meet: (next: Trouble) => void (trouble = next) }
+  return { ask, settledStore, close, errors, succeeded, warnings, setTrouble: (next: Trouble) => void (trouble = next) }
 }
 
 const STEPS = ['create', 'connect', 'disconnect', 'update', 'createKey', 'delete'] as const
@@ -163,11 +171,11 @@ testProp(
     ),
   ],
   async (t, steps) => {
-    const { ask, rested, close, meet } = await open()
+    const { ask, settledStore, close, setTrouble } = await open()
     let state: 'absent' | 'DISCONNECTED' | 'CONNECTED' | 'FAILED' = 'absent'
     let keys = 0
     for (const [step, trouble] of steps) {
-      const CustomKeyStoreId = (await rested())?.CustomKeyStoreId ?? 'cks-none'
+      const CustomKeyStoreId = (await settledStore())?.CustomKeyStoreId ?? 'cks-none'
       const expect = async (operation: string, input: object, isTaken: boolean, refusal = WRONG_STATE) => {
         const answer = await ask(operation, input)
         const wanted =
@@ -183,13 +191,13 @@ testProp(
           break
         }
         case 'connect':
-          meet(trouble)
+          setTrouble(trouble)
           await expect('ConnectCustomKeyStore', named, state === 'DISCONNECTED' || state === 'CONNECTED')
           if (state === 'DISCONNECTED') {
             state = trouble === 'none' ? 'CONNECTED' : 'FAILED'
-            t.is((await rested())?.ConnectionErrorCode, TROUBLE[trouble])
+            t.is((await settledStore())?.ConnectionErrorCode, TROUBLE[trouble])
           }
-          meet('none')
+          setTrouble('none')
           break
         case 'disconnect':
           await expect('DisconnectCustomKeyStore', named, state === 'CONNECTED' || state === 'FAILED')
@@ -211,9 +219,60 @@ testProp(
           )
           if (state === 'DISCONNECTED' && keys === 0) state = 'absent'
       }
-      t.is((await rested())?.ConnectionState ?? 'absent', state)
+      t.is((await settledStore())?.ConnectionState ?? 'absent', state)
     }
     await close()
   },
   SEED,
 )
+
+const UNAVAILABLE = awsError('Unavailable', 'EC2 is unavailable.', 503)
+
+/** A connected key store. `disconnect` returns the store's final description. */
+const connected = async () => {
+  const kms = await open()
+  await kms.ask('CreateCustomKeyStore', CREATE)
+  const named = { CustomKeyStoreId: (await kms.settledStore())?.CustomKeyStoreId }
+  await kms.ask('ConnectCustomKeyStore', named)
+  await kms.settledStore()
+  const disconnect = async () => {
+    await kms.ask('DisconnectCustomKeyStore', named)
+    return kms.settledStore()
+  }
+  return { ...kms, disconnect }
+}
+
+test('a disconnect fails while EC2 is unavailable, and a second one deletes the security group', async (t) => {
+  const { errors, succeeded, disconnect, close } = await connected()
+  t.teardown(close)
+  errors.set('DeleteSecurityGroup', UNAVAILABLE)
+  t.like(await disconnect(), { ConnectionState: 'FAILED', ConnectionErrorCode: 'INTERNAL_ERROR' })
+  errors.clear()
+  t.like(await disconnect(), { ConnectionState: 'DISCONNECTED' })
+  t.is(succeeded.at(-1), 'DeleteSecurityGroup')
+})
+
+test('a disconnect ignores network interfaces that are already deleted', async (t) => {
+  const { errors, warnings, disconnect, close } = await connected()
+  t.teardown(close)
+  errors.set('DeleteNetworkInterface', awsError('InvalidNetworkInterfaceID.NotFound', 'It does not exist.'))
+  t.like(await disconnect(), { ConnectionState: 'DISCONNECTED' })
+  t.deepEqual(warnings, [])
+})
+
+test('a disconnect succeeds with a warning if EC2 refuses to delete the security group', async (t) => {
+  const { errors, warnings, disconnect, close } = await connected()
+  t.teardown(close)
+  errors.set('DeleteSecurityGroup', awsError('DependencyViolation', 'It has a dependent object.'))
+  t.like(await disconnect(), { ConnectionState: 'DISCONNECTED' })
+  t.deepEqual(warnings, ['KMS: the network resources of a key store could not be deleted'])
+})
+
+test('CreateCustomKeyStore reports an invalid configuration for a missing security group, but not for an EC2 outage', async (t) => {
+  const { ask, errors, close } = await open()
+  t.teardown(close)
+  errors.set('DescribeSecurityGroups', awsError('InvalidGroup.NotFound', 'It does not exist.'))
+  t.is(await ask('CreateCustomKeyStore', CREATE), 'CloudHsmClusterInvalidConfigurationException')
+  errors.set('DescribeSecurityGroups', UNAVAILABLE)
+  t.is(await ask('CreateCustomKeyStore', CREATE), 'Unavailable')
+})

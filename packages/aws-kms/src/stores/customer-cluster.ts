@@ -38,6 +38,8 @@ export const describeCluster = async (
 export const activeZones = ({ Hsms = [] }: Cluster): ReadonlySet<string> =>
   new Set(Hsms.filter(({ State }) => State === 'ACTIVE').map(({ AvailabilityZone: zone }) => present(zone)))
 
+const isNotFound = ({ code }: AwsError): boolean => code.endsWith('.NotFound')
+
 const FIRST_PORT = 2223
 const LAST_PORT = 2225
 
@@ -61,6 +63,7 @@ export const configurationFault = async (
   }
   const input = { GroupIds: [SecurityGroup] }
   const described = await ec2Client(callAws)('DescribeSecurityGroups', input, accountRegion)
+  if (E.isLeft(described) && !isNotFound(described.left)) return described
   const groups = E.isRight(described) ? present(described.right.SecurityGroups) : []
   const group = groups.find(({ GroupId: id }) => id === SecurityGroup)
   const rules = `${FIRST_PORT}-${LAST_PORT}`
@@ -79,7 +82,7 @@ const codeOf = ({ code }: AwsError): ConnectionErrorCode => {
   return code.startsWith('InvalidSubnetID') ? 'SUBNET_NOT_FOUND' : 'INTERNAL_ERROR'
 }
 
-type Made = E.Either<ConnectionErrorCode, Attachment>
+type Attached = E.Either<ConnectionErrorCode, Attachment>
 
 /** Creates the security group of a key store, and one network interface in each subnet of the cluster. */
 export const attach = async (
@@ -87,7 +90,7 @@ export const attach = async (
   accountRegion: AccountRegion,
   storeId: string,
   cluster: Cluster,
-): Promise<Made> => {
+): Promise<Attached> => {
   const ec2 = ec2Client(callAws)
   const group = await ec2(
     'CreateSecurityGroup',
@@ -100,8 +103,9 @@ export const attach = async (
   )
   if (E.isLeft(group)) return E.left(codeOf(group.left))
   const groupId = present(group.right.GroupId)
-  const fail = async (error: AwsError, interfaces: Attachment['interfaces']): Promise<Made> => {
-    await detach(callAws, accountRegion, { groupId, interfaces })
+  const fail = async (error: AwsError, interfaces: Attachment['interfaces']): Promise<Attached> => {
+    // The cleanup is best effort. The caller gets the error that made it necessary.
+    void (await detach(callAws, accountRegion, { groupId, interfaces }))
     return E.left(codeOf(error))
   }
   const pair = { UserIdGroupPairs: [{ GroupId: cluster.SecurityGroup }] }
@@ -126,15 +130,17 @@ export const attach = async (
   return E.right({ groupId, interfaces })
 }
 
-/** Ignores resources that are already deleted. */
+/** Tries to delete every resource of an attachment, and returns the first error. A resource that is already deleted is no error. */
 export const detach = async (
   callAws: CallAws,
   accountRegion: AccountRegion,
   { groupId, interfaces }: Attachment,
-): Promise<void> => {
+): Promise<Outcome<void>> => {
   const ec2 = ec2Client(callAws)
+  const outcomes: Array<Outcome<unknown>> = []
   for (const { eniId } of interfaces) {
-    await ec2('DeleteNetworkInterface', { NetworkInterfaceId: eniId }, accountRegion)
+    outcomes.push(await ec2('DeleteNetworkInterface', { NetworkInterfaceId: eniId }, accountRegion))
   }
-  await ec2('DeleteSecurityGroup', { GroupId: groupId }, accountRegion)
+  outcomes.push(await ec2('DeleteSecurityGroup', { GroupId: groupId }, accountRegion))
+  return outcomes.filter(E.isLeft).find(({ left }) => !isNotFound(left)) ?? E.right(undefined)
 }

@@ -4,7 +4,7 @@ import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Kms } from '../kms.ts'
 import { refuse } from '../refusals.ts'
-import type { OpenClient } from './key-stores.ts'
+import type { OpenClient } from './store-sessions.ts'
 import { drawPassword, KMS_USER } from './kmsuser.ts'
 import { connectStore, createStore, type StoreRowsEnv } from './store-rows.ts'
 

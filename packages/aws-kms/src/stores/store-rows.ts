@@ -13,7 +13,7 @@ import type { Input, Output, Row } from '../rows.ts'
 import type { KmsEvent } from '../state/events.ts'
 import type { ConnectionState, KeyStore, KmsState } from '../state/state.ts'
 import { activeZones, type CallAws, configurationFault, describeCluster } from './customer-cluster.ts'
-import { sealPassword } from './key-stores.ts'
+import { sealPassword } from './store-sessions.ts'
 
 /** Custom key stores per account and Region ("AWS KMS quotas"). */
 const STORES_MAX = 10

@@ -1,0 +1,86 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Application, ClusterClient } from '@hsmlab/client'
+import type { ClientPlace } from '@hsmlab/domain/cluster'
+import { utf8Bytes } from '@hsmlab/event-sourcing'
+import type { Kms } from '../kms.ts'
+import type { Attachment, ConnectionErrorCode } from '../state/events.ts'
+import type { KeyStore } from '../state/state.ts'
+import { logIn, openKmsApplication } from './kmsuser.ts'
+
+/** Connects to a cluster from these network locations. Without any location, the client can reach all HSMs. */
+export type OpenClient = (
+  cluster: Readonly<{ clusterId: string; trustAnchor: string }>,
+  places: ReadonlyArray<ClientPlace>,
+) => ClusterClient
+
+type Session = Readonly<{ client: ClusterClient; application: Application }>
+
+type Opened = E.Either<ConnectionErrorCode, Session>
+
+/** The sessions in which KMS is logged in as `kmsuser`, at most one for each key store. */
+export interface StoreSessions {
+  /** Replaces the store's session with a new one, and logs in with `enter`. */
+  readonly open: (store: KeyStore, enter: typeof logIn) => Promise<Opened>
+  /** The store's session. After a restart KMS logs in again, and concurrent calls share that login. */
+  readonly sessionOf: (store: KeyStore) => Session | Promise<Opened>
+  readonly close: (storeId: string) => Promise<void>
+  readonly closeAll: () => Promise<void>
+}
+
+const passwordName = (storeId: string): string => `password of ${storeId}`
+export const sealPassword = ({ vault }: Pick<Kms, 'vault'>, storeId: string, password: string) =>
+  vault.seal(passwordName(storeId), utf8Bytes(password))
+
+const placesOf = (attachment: Attachment | undefined, account: string, securityGroup?: string) =>
+  (attachment?.interfaces ?? []).map(({ subnetId, address }): ClientPlace => ({
+    subnetId,
+    address,
+    account,
+    groups: [attachment?.groupId ?? '', securityGroup ?? 'cluster'],
+  }))
+
+export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSessions => {
+  const sessions = new Map<string, Session>()
+  const opening = new Map<string, Promise<Opened>>()
+
+  const passwordsOf = ({ storeId, sealedPasswords }: KeyStore): ReadonlyArray<Uint8Array> =>
+    sealedPasswords.map((sealed) => kmsOf().vault.open(passwordName(storeId), sealed))
+
+  const close = async (storeId: string): Promise<void> => {
+    const session = sessions.get(storeId)
+    sessions.delete(storeId)
+    await session?.application.close()
+    await session?.client.close()
+  }
+
+  const open = async (store: KeyStore, enter: typeof logIn): Promise<Opened> => {
+    const { storeId, clusterId, trustAnchor, attachment, account } = store
+    await close(storeId)
+    const client = openClient({ clusterId, trustAnchor }, placesOf(attachment, account))
+    const application = openKmsApplication(client)
+    const entered = await enter(application, passwordsOf(store))
+    if (E.isRight(entered)) {
+      const session = { client, application }
+      sessions.set(storeId, session)
+      return E.right(session)
+    }
+    await application.close()
+    await client.close()
+    return entered
+  }
+
+  const sessionOf = (store: KeyStore): Session | Promise<Opened> => {
+    const session = sessions.get(store.storeId)
+    if (session?.application.loggedIn() !== undefined) return session
+    const before = opening.get(store.storeId)
+    if (before !== undefined) return before
+    const next = open(store, logIn).finally(() => opening.delete(store.storeId))
+    opening.set(store.storeId, next)
+    return next
+  }
+
+  const closeAll = async (): Promise<void> => {
+    await Promise.all([...sessions.keys()].map(close))
+  }
+  return { open, sessionOf, close, closeAll }
+}
