@@ -83,14 +83,14 @@ test('records of key usage have the key and the encryption context, but no plain
   const encryptionContext = { order: '7' }
   const algorithm = { encryptionAlgorithm: 'SYMMETRIC_DEFAULT' }
   const both = { sourceEncryptionAlgorithm: 'SYMMETRIC_DEFAULT', destinationEncryptionAlgorithm: 'SYMMETRIC_DEFAULT' }
-  const shown = {
+  const expectedParameters = {
     Encrypt: { keyId: KeyId, encryptionContext, ...algorithm },
     Decrypt: { encryptionContext, ...algorithm },
     ReEncrypt: { destinationKeyId: KeyId, sourceEncryptionContext: encryptionContext, ...both },
     GenerateDataKey: { keyId: KeyId, keySpec: 'AES_256' },
     GenerateDataKeyWithoutPlaintext: { keyId: KeyId, numberOfBytes: 32 },
   }
-  for (const [operation, requestParameters] of Object.entries(shown)) {
+  for (const [operation, requestParameters] of Object.entries(expectedParameters)) {
     const record = await recordOf(operation)
     t.deepEqual(record['requestParameters'], requestParameters, operation)
     t.like(record, { responseElements: null, readOnly: true, resources: [ofKey(Arn)] }, operation)

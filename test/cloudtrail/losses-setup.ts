@@ -14,7 +14,7 @@ export const remove = (path: string): Promise<void> => rm(path, { recursive: tru
 type Damage = readonly [string, (folder: string, older: string) => Promise<unknown>, RegExp]
 
 /** A stopped instance with calls from two runs. The last call is read-only, so no other log has a trace of it. */
-export const shareSound = (test: TestFn): (() => Promise<Home>) => {
+export const shareIntact = (test: TestFn): (() => Promise<Home>) => {
   const owner = sharedOwner(test)
   const make = async (): Promise<Home> => {
     const first = await startProduct(owner, '--empty')
@@ -27,15 +27,15 @@ export const shareSound = (test: TestFn): (() => Promise<Home>) => {
     await second.stop()
     return first
   }
-  let sound: Promise<Home> | undefined
-  return () => (sound ??= make())
+  let intact: Promise<Home> | undefined
+  return () => (intact ??= make())
 }
 
 /** Declares one test for each kind of damage. */
-export const damageTests = (test: TestFn, sound: () => Promise<Home>, damages: ReadonlyArray<Damage>): void => {
-  for (const [what, damage, told] of damages) {
+export const damageTests = (test: TestFn, intact: () => Promise<Home>, damages: ReadonlyArray<Damage>): void => {
+  for (const [what, damage, message] of damages) {
     test.serial(`when the history ${what}, up, status and audit verify report the loss permanently`, async (t) => {
-      const kept = await sound()
+      const kept = await intact()
       const home = await makeHome(t)
       t.teardown(() => home.hsmlab('down'))
       await cp(kept.data, home.data, { recursive: true })
@@ -47,10 +47,10 @@ export const damageTests = (test: TestFn, sound: () => Promise<Home>, damages: R
         return text
       }
       await verify()
-      t.regex((await home.hsmlab('up', '--detach', '--empty', '--port', '0', '--no-console')).text, told)
-      t.regex((await home.hsmlab('status')).text, told)
+      t.regex((await home.hsmlab('up', '--detach', '--empty', '--port', '0', '--no-console')).text, message)
+      t.regex((await home.hsmlab('status')).text, message)
       await home.hsmlab('down')
-      t.regex(await verify(), told)
+      t.regex(await verify(), message)
 
       const { ready } = await up(t, home, '--empty')
       await callJson(ready.endpoint, 'kms', 'CreateKey', { Description: 'later' })

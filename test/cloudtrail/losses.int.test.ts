@@ -5,18 +5,18 @@ import { alterRecord } from '../event-log/damage-oracle.ts'
 import { until } from '../support/until.ts'
 import { makeHome, startProduct, up } from '../support/product.ts'
 import { callJson } from './calls.ts'
-import { damageTests, remove, shareSound } from './losses-setup.ts'
+import { damageTests, remove, shareIntact } from './losses-setup.ts'
 
-const sound = shareSound(test)
+const intact = shareIntact(test)
 
-damageTests(test, sound, [
+damageTests(test, intact, [
   ['is removed', remove, /has lost records of calls before 20\S+ \(at least \d+ batches\)\.\n.*There is no log/],
   ['has a flipped bit', (folder) => alterRecord(folder), /has lost records of calls .*\n.*\n.*kept in/],
 ])
 
 test.serial('a second loss does not hide the first', async (t) => {
   const home = await makeHome(t)
-  await cp((await sound()).data, home.data, { recursive: true })
+  await cp((await intact()).data, home.data, { recursive: true })
   t.is((await home.hsmlab('audit', 'verify')).status, 0)
   for (const count of [1, 2]) {
     await remove(join(home.data, 'cloudtrail-events'))
@@ -28,7 +28,7 @@ test.serial('a second loss does not hide the first', async (t) => {
 
 test.serial("audit verify reports a service's log whose folder is missing", async (t) => {
   const home = await makeHome(t)
-  await cp((await sound()).data, home.data, { recursive: true })
+  await cp((await intact()).data, home.data, { recursive: true })
   await remove(join(home.data, 'kms'))
   const { status, text } = await home.hsmlab('audit', 'verify')
   t.is(status, 4)

@@ -1,9 +1,9 @@
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
-import { damageTests, remove, shareSound } from './losses-setup.ts'
+import { damageTests, remove, shareIntact } from './losses-setup.ts'
 
-damageTests(test, shareSound(test), [
+damageTests(test, shareIntact(test), [
   ['loses its records', (folder) => remove(join(folder, 'log')), /has lost records .*\n.*is gone/],
   [
     'loses its head file',

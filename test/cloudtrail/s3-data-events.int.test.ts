@@ -42,10 +42,10 @@ test('a trail on a bucket records copies into it, listings, DeleteObjects, and a
   }
   const records = await until(delivered, (all) => all.some(({ eventName }) => eventName === 'DeleteObjects'))
   const named = (name: string) => records.filter(({ eventName }) => eventName === name)
-  const told = records.map(({ eventName, userIdentity }) => `${eventName} by ${String(userIdentity['accountId'])}`)
+  const summaries = records.map(({ eventName, userIdentity }) => `${eventName} by ${String(userIdentity['accountId'])}`)
   const ofOwner = ['CopyObject', 'CreateMultipartUpload', 'DeleteObjects', 'ListObjects', 'UploadPartCopy']
   const reads = [GUEST, GUEST, 'anonymous'].map((account) => `GetObject by ${account}`)
-  t.deepEqual(told.sort(), [...ofOwner.map((name) => `${name} by ${OWNER}`), ...reads].sort())
+  t.deepEqual(summaries.sort(), [...ofOwner.map((name) => `${name} by ${OWNER}`), ...reads].sort())
   t.like(named('CopyObject'), [
     { resources: [{ ARN: `${arn}/file` }, { ARN: arn }, { ARN: `arn:aws:s3:::${other}/file` }] },
   ])

@@ -143,12 +143,12 @@ test.serial(
       (keys) => keys.length > 1,
     )
 
-    const sound = await validated()
-    t.is(sound.status, 0, sound.text)
-    t.regex(sound.text, /(\d+)\/\1 digest files valid\n(\d+)\/\2 log files valid/)
-    t.notRegex(sound.text, /No log files were delivered/)
+    const intact = await validated()
+    t.is(intact.status, 0, intact.text)
+    t.regex(intact.text, /(\d+)\/\1 digest files valid\n(\d+)\/\2 log files valid/)
+    t.notRegex(intact.text, /No log files were delivered/)
 
-    const valid = sound.text.matchAll(/Log file\ts3:\/\/audit\/(\S+)\tvalid/g)
+    const valid = intact.text.matchAll(/Log file\ts3:\/\/audit\/(\S+)\tvalid/g)
     const [changed = '', removed = ''] = [...valid].map(([, key = '']) => key)
     await replace('audit', changed, '{"Records":[]}')
     await remove('audit', removed)

@@ -39,11 +39,11 @@ test('both AWS CLIs list HSM metrics and put alarms, and defective alarms are re
   if (!hasTools(t, 'aws', 'aws logs tail')) return
   const product = await startProduct(t)
   const clusterId = (await product.status()).clusters[0]?.clusterId ?? ''
-  const flawed = [
+  const defective = [
     ['aws', { AlarmName: 'invented', MetricName: 'HsmState' }],
     ['aws logs tail', { AlarmName: 'upside-down', ComparisonOperator: 'LessThanThreshold' }],
   ] as const
-  for (const [tool, changes] of flawed) {
+  for (const [tool, changes] of defective) {
     const aws = async (...args: ReadonlyArray<string>): Promise<string> => {
       const options = ['--endpoint-url', product.ready.endpoint, '--output', 'text', 'cloudwatch']
       return (await run(toolOf(t, tool), [...options, ...args], { env: product.env })).text.trim()

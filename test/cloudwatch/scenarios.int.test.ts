@@ -85,10 +85,10 @@ test.serial('a scenario reports which alarms fire and clear, and explains why de
   t.regex(stuck ?? '', /^it fired after .*, but was still in ALARM 30 s after the healing/)
   t.regex(noisy ?? '', /^upside-down was in ALARM before any fault/)
 
-  const story = report.events.filter(
+  const timeline = report.events.filter(
     ({ kind, alarm }) => ['fault', 'heal'].includes(kind) || alarm?.name === 'hsm-lost',
   )
-  t.deepEqual(story.map(({ kind, alarm }) => alarm?.state ?? kind).slice(-4), ['fault', 'ALARM', 'heal', 'OK'])
+  t.deepEqual(timeline.map(({ kind, alarm }) => alarm?.state ?? kind).slice(-4), ['fault', 'ALARM', 'heal', 'OK'])
   t.true(report.calls.listed.every(({ at }) => at <= (report.events.at(-1)?.at ?? 0)))
   t.regex(page, /<title>hsm-lost in ALARM, /)
   t.regex(

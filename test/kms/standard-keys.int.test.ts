@@ -311,14 +311,24 @@ test('a multi-Region key decrypts in one Region what it encrypted in another', a
   t.is(scheduled.KeyState, 'PendingReplicaDeletion')
 })
 
-test('states, policies, tags, aliases, grants and key pairs', async (t) => {
+/** A client and a new symmetric key with one tag. */
+const withKey = async (t: ExecutionContext) => {
   const client = clientFor(t)
   const { KeyId = '', Arn: arn = '' } = await create(client, { Tags: [{ TagKey: 'stage', TagValue: 'test' }] })
   const encrypt = (id = KeyId) => client.send(new kms.EncryptCommand({ KeyId: id, Plaintext: HELLO }))
+  return { client, KeyId, arn, encrypt }
+}
+
+test('a disabled key cannot encrypt until it is enabled', async (t) => {
+  const { client, KeyId, arn, encrypt } = await withKey(t)
   await client.send(new kms.DisableKeyCommand({ KeyId }))
   await refused(t, encrypt(), 'DisabledException', new RegExp(`^${arn} is disabled\\.$`))
   await client.send(new kms.EnableKeyCommand({ KeyId }))
+  t.is((await encrypt()).KeyId, arn)
+})
 
+test('an alias resolves to its current target key', async (t) => {
+  const { client, KeyId, arn, encrypt } = await withKey(t)
   const AliasName = 'alias/orders'
   await client.send(new kms.CreateAliasCommand({ AliasName, TargetKeyId: KeyId }))
   t.is((await encrypt(AliasName)).KeyId, arn)
@@ -340,14 +350,20 @@ test('states, policies, tags, aliases, grants and key pairs', async (t) => {
   await client.send(new kms.DeleteAliasCommand({ AliasName }))
   const managed = await client.send(new kms.DescribeKeyCommand({ KeyId: 'alias/aws/s3' }))
   t.is(managed.KeyMetadata?.KeyManager, 'AWS')
+})
 
+test('tags can be added and removed', async (t) => {
+  const { client, KeyId } = await withKey(t)
   await client.send(new kms.TagResourceCommand({ KeyId, Tags: [{ TagKey: 'team', TagValue: 'Käse' }] }))
   await client.send(new kms.UntagResourceCommand({ KeyId, TagKeys: ['stage', 'none'] }))
   t.deepEqual((await client.send(new kms.ListResourceTagsCommand({ KeyId }))).Tags, [
     { TagKey: 'team', TagValue: 'Käse' },
   ])
   await client.send(new kms.UpdateKeyDescriptionCommand({ KeyId, Description: 'orders' }))
+})
 
+test('a key policy can be replaced, unless it locks the caller out', async (t) => {
+  const { client, KeyId } = await withKey(t)
   const { Policy } = await client.send(new kms.GetKeyPolicyCommand({ KeyId }))
   t.is(JSON.parse(Policy ?? '').Id, 'key-default-1')
   const closed = JSON.stringify({
@@ -362,7 +378,10 @@ test('states, policies, tags, aliases, grants and key pairs', async (t) => {
   )
   await client.send(new kms.PutKeyPolicyCommand({ KeyId, Policy }))
   t.deepEqual((await client.send(new kms.ListKeyPoliciesCommand({ KeyId }))).PolicyNames, ['default'])
+})
 
+test('a grant allows its operations to another account until it is revoked', async (t) => {
+  const { client, KeyId, arn } = await withKey(t)
   const grant = {
     KeyId,
     Name: 'worker',
@@ -384,17 +403,27 @@ test('states, policies, tags, aliases, grants and key pairs', async (t) => {
     stranger.send(new kms.DecryptCommand({ CiphertextBlob, EncryptionContext })),
     'AccessDeniedException',
   )
+})
 
+test('the encrypted private key of a data key pair decrypts to its plaintext', async (t) => {
+  const { client, KeyId } = await withKey(t)
   const pair = await client.send(new kms.GenerateDataKeyPairCommand({ KeyId, KeyPairSpec: 'ECC_NIST_P256' }))
   const sealed = await client.send(new kms.DecryptCommand({ CiphertextBlob: pair.PrivateKeyCiphertextBlob }))
   t.deepEqual(sealed.Plaintext, pair.PrivateKeyPlaintext)
+})
 
+test('a key that is pending deletion cannot be used, and is disabled after the cancellation', async (t) => {
+  const { client, KeyId, encrypt } = await withKey(t)
   const { DeletionDate } = await client.send(new kms.ScheduleKeyDeletionCommand({ KeyId, PendingWindowInDays: 7 }))
   t.is(Math.round(((DeletionDate?.getTime() ?? 0) - Date.now()) / 86_400_000), 7)
   await refused(t, encrypt(), 'KMSInvalidStateException', /is pending deletion\.$/)
   await client.send(new kms.CancelKeyDeletionCommand({ KeyId }))
   t.is((await client.send(new kms.DescribeKeyCommand({ KeyId }))).KeyMetadata?.KeyState, 'Disabled')
+})
 
+test('ListKeys is paginated', async (t) => {
+  const { client } = await withKey(t)
+  await create(client)
   const first = await client.send(new kms.ListKeysCommand({ Limit: 1 }))
   t.true(first.Truncated)
   const second = await client.send(new kms.ListKeysCommand({ Limit: 1, Marker: first.NextMarker }))

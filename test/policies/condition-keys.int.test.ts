@@ -65,12 +65,12 @@ for (const probe of OPEN_PROBES) {
 }
 
 test('every supported condition key in the table is covered by a probe', (t) => {
-  const shown = PROBES.flatMap(({ values }) => Object.entries(values)).flatMap(([key, value]) =>
+  const probed = PROBES.flatMap(({ values }) => Object.entries(values)).flatMap(([key, value]) =>
     value === undefined ? [] : [key],
   )
-  const isShown = (key: string): boolean => shown.some((one) => (isPrefix(key) ? one.startsWith(key) : one === key))
+  const isProbed = (key: string): boolean => probed.some((one) => (isPrefix(key) ? one.startsWith(key) : one === key))
   t.deepEqual(
-    KEYS_WITH_VALUE.filter((key) => !isShown(key)),
+    KEYS_WITH_VALUE.filter((key) => !isProbed(key)),
     [],
   )
 })

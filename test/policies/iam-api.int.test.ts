@@ -23,7 +23,7 @@ const all = (xml: string, name: string) =>
   [...xml.matchAll(new RegExp(`<${name}>([^<]*)<`, 'g'))].map(([, text]) => text)
 
 /** `Code: message`, or `accepted`. */
-const told = (call: Promise<unknown>): Promise<string> =>
+const outcomeText = (call: Promise<unknown>): Promise<string> =>
   call.then(
     () => 'accepted',
     ({ message }: Error) => `${element(message, 'Code')}: ${element(message, 'Message')}`,
@@ -56,14 +56,14 @@ test('an access key created through the API works until it is deactivated or del
   t.deepEqual([element(identity, 'Arn'), element(identity, 'UserId')], [userArn(`team/${UserName}`), id])
   t.is(arn, userArn(`team/${UserName}`))
   const wrong = clientsOf(lab.endpoint, { accessKeyId: AccessKeyId, secretAccessKey: 'wrong' })
-  t.regex(await told(wrong.sts('GetCallerIdentity')), /^SignatureDoesNotMatch/)
+  t.regex(await outcomeText(wrong.sts('GetCallerIdentity')), /^SignatureDoesNotMatch/)
   await lab.owner.iam('UpdateAccessKey', { UserName, AccessKeyId, Status: 'Inactive' })
-  t.regex(await told(user.sts('GetCallerIdentity')), /^InvalidClientTokenId/)
+  t.regex(await outcomeText(user.sts('GetCallerIdentity')), /^InvalidClientTokenId/)
   await lab.owner.iam('UpdateAccessKey', { UserName, AccessKeyId, Status: 'Active' })
   await lab.owner.iam('UpdateUser', { UserName, NewUserName: 'renamed', NewPath: '/' })
   t.is(element(await user.sts('GetCallerIdentity'), 'Arn'), userArn('renamed'))
   await lab.owner.iam('DeleteAccessKey', { UserName: 'renamed', AccessKeyId })
-  t.regex(await told(user.sts('GetCallerIdentity')), /^InvalidClientTokenId/)
+  t.regex(await outcomeText(user.sts('GetCallerIdentity')), /^InvalidClientTokenId/)
 })
 
 test('changes to inline policies, default versions, groups and permissions boundaries apply immediately', async (t) => {
@@ -72,7 +72,7 @@ test('changes to inline policies, default versions, groups and permissions bound
   const { UserName, user } = await newUser(lab)
   t.is(await lists(user), 'denied')
   t.regex(
-    await told(user.iam('AttachUserPolicy', { UserName, PolicyArn: managed('AdministratorAccess') })),
+    await outcomeText(user.iam('AttachUserPolicy', { UserName, PolicyArn: managed('AdministratorAccess') })),
     /^AccessDenied/,
   )
   await iam('PutUserPolicy', { UserName, PolicyName: 'keys', PolicyDocument: policy(allow('kms:List*')) })
@@ -146,11 +146,11 @@ test("a session has its role's policies and maximum duration, and becomes invali
   const narrowed = (name: string) => lab.assume(RoleName, { 'PolicyArns.member.1.arn': managed(name) })
   t.is(await lists(await narrowed('AmazonS3FullAccess')), 'denied')
   t.is(await lists(await narrowed('ReadOnlyAccess')), 'allowed')
-  t.regex(await told(lab.assume(RoleName, { DurationSeconds: '3601' })), /exceeds the MaxSessionDuration/)
+  t.regex(await outcomeText(lab.assume(RoleName, { DurationSeconds: '3601' })), /exceeds the MaxSessionDuration/)
   await lab.owner.iam('DetachRolePolicy', attachment)
   await lab.owner.iam('DeleteRole', { RoleName })
   await newRole(lab, to(ACCOUNT), { RoleName })
-  t.regex(await told(session.sts('GetCallerIdentity')), /^InvalidClientTokenId/)
+  t.regex(await outcomeText(session.sts('GetCallerIdentity')), /^InvalidClientTokenId/)
 })
 
 test('entities from the IAM file are visible but read-only in the API', async (t) => {
@@ -160,10 +160,10 @@ test('entities from the IAM file are visible but read-only in the API', async (t
   t.deepEqual(all(await iam('ListAccessKeys'), 'AccessKeyId'), ['AKIAOWNER00000000000'])
   const document = element(await iam('GetRolePolicy', { RoleName: 'admin', PolicyName: 'policy-1' }), 'PolicyDocument')
   t.deepEqual(JSON.parse(decodeURIComponent(document)), { Version: '2012-10-17', Statement: allow('*') })
-  t.regex(await told(iam('CreateUser', { UserName: 'NOBODY' })), /^EntityAlreadyExists/)
-  t.regex(await told(iam('DeleteRole', { RoleName: 'idle' })), /^UnmodifiableEntity: .* file of --iam/)
-  t.regex(await told(iam('CreateAccessKey', { UserName: 'nobody' })), /^UnmodifiableEntity/)
-  t.regex(await told(iam('GetUser', { UserName: 'guest' })), /^NoSuchEntity/)
+  t.regex(await outcomeText(iam('CreateUser', { UserName: 'NOBODY' })), /^EntityAlreadyExists/)
+  t.regex(await outcomeText(iam('DeleteRole', { RoleName: 'idle' })), /^UnmodifiableEntity: .* file of --iam/)
+  t.regex(await outcomeText(iam('CreateAccessKey', { UserName: 'nobody' })), /^UnmodifiableEntity/)
+  t.regex(await outcomeText(iam('GetUser', { UserName: 'guest' })), /^NoSuchEntity/)
 })
 
 test('without an IAM file, an access key identifies its user and policies are not enforced', async (t) => {
@@ -227,7 +227,7 @@ test('IAM rejects the deletion of entities in use, missing entities and malforme
     ['DeleteServiceLinkedRole', linked],
   ]
   for (const [operation, members, expected = /^accepted$/] of steps)
-    t.regex(await told(iam(operation, members)), expected, operation)
+    t.regex(await outcomeText(iam(operation, members)), expected, operation)
 })
 
 test('pagination lists every AWS managed policy once, and each policy document parses', async (t) => {
@@ -240,7 +240,7 @@ test('pagination lists every AWS managed policy once, and each policy document p
     for (const [i, PolicyArn = ''] of all(page, 'Arn').entries()) {
       const version = await iam('GetPolicyVersion', { PolicyArn, VersionId: versions[i] ?? '' })
       const document = decodeURIComponent(element(version, 'Document'))
-      const refusal = await told(iam('CreatePolicy', { PolicyName: randomUUID(), PolicyDocument: document }))
+      const refusal = await outcomeText(iam('CreatePolicy', { PolicyName: randomUUID(), PolicyDocument: document }))
       t.regex(refusal, /^accepted$|PolicySize/, PolicyArn)
       seen.push(PolicyArn)
     }

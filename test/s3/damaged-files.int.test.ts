@@ -68,10 +68,10 @@ test('audit verify names the bucket and key, or the volume, of each file that is
 
   // Remove the trailing checksum, to get the file format of hsmlab 0.2.0.
   for (const path of [files.old, files.oldFlipped, files.oldKms]) await cut(path, 4)
-  const sound = await product.hsmlab('audit', 'verify')
-  t.is(sound.status, 0, sound.text)
-  t.regex(sound.text, /^s3\/objects {2}9 files: present and undamaged; 1 of them, .* by size only$/m)
-  t.regex(sound.text, /^ebs\/blocks {2}1 file: present and undamaged$/m)
+  const intact = await product.hsmlab('audit', 'verify')
+  t.is(intact.status, 0, intact.text)
+  t.regex(intact.text, /^s3\/objects {2}9 files: present and undamaged; 1 of them, .* by size only$/m)
+  t.regex(intact.text, /^ebs\/blocks {2}1 file: present and undamaged$/m)
 
   for (const path of [files.flipped, files.kms, files.customer, files.oldFlipped, block]) await flip(path)
   await Promise.all([rm(files.gone), rm(part), cut(files.short, 100)])

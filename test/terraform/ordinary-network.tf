@@ -145,7 +145,7 @@ resource "aws_vpc_peering_connection" "default" {
   auto_accept = true
 }
 
-# The module `terraform-aws-modules/vpc` takes these three over unless it is told not to.
+# The module `terraform-aws-modules/vpc` manages these three resources by default.
 resource "aws_default_security_group" "closed" {
   vpc_id = aws_vpc.hsm.id
 }

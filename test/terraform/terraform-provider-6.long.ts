@@ -75,7 +75,7 @@ mount --bind hosts /etc/hosts && mount --bind /dev/null /etc/resolv.conf && eval
   echo "$AWS_ENDPOINT_URL_S3_CONTROL" && "$3" apply -auto-approve -var 'tags={a="1",b="2"}' &&
   "$3" apply -auto-approve -var 'tags={b="3"}' && "$3" plan -var 'tags={b="3"}'`
 
-for (const [how, names, shown] of [
+for (const [how, names, expectedOutput] of [
   ['knows', '000000000000.localhost', /^http:\/\/localhost:\d+$/m],
   ['does not know', '', /^http:\/\/127\.0\.0\.1:\d+\/%25\//m],
 ] as const) {
@@ -88,7 +88,7 @@ for (const [how, names, shown] of [
     await writeFile(join(cwd, 'hosts'), `127.0.0.1 localhost ${names}\n`)
     const args = ['--mount', '--propagation', 'private', SH, '-c', WITH_HOSTS, 'sh', NODE, bin('hsmlab'), terraform]
     const { text } = await run(toolOf(t, 'unshare'), args, { cwd, env })
-    t.regex(text, shown)
+    t.regex(text, expectedOutput)
     t.regex(text, /1 added[^]*1 changed[^]*No changes\./)
     t.is(await aws('s3api', 'get-bucket-tagging', '--bucket', 'tagged'), 'TAGSET\tb\t3')
   })

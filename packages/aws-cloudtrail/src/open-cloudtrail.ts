@@ -100,9 +100,10 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
       await delivering.close()
       await writer.close()
       const length = cloudtrail.events.end()
-      await change(cloudtrail, ({ historyLength }) =>
+      // Shutdown continues if this write fails. The previous length remains a valid lower bound.
+      void (await change(cloudtrail, ({ historyLength }) =>
         decided(length > historyLength ? [{ type: 'HistoryClosed', length }] : [], undefined),
-      )
+      ))
       await events.close()
     },
   })

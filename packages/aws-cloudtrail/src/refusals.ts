@@ -6,9 +6,5 @@ export const refuse = (code: string, message: string): Refused => E.left(awsErro
 
 /** SDKs retry after this error. */
 export const logUnavailable: Refused = E.left(
-  awsError(
-    'InternalFailure',
-    "CloudTrail cannot use its log: see the product's log. The change may have happened.",
-    500,
-  ),
+  awsError('InternalFailure', "CloudTrail cannot use its log: see hsmlab's log. The change may have happened.", 500),
 )

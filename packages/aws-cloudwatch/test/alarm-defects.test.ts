@@ -17,7 +17,7 @@ const SOUND = {
   ComparisonOperator: 'GreaterThanOrEqualToThreshold',
 }
 
-const told = (changes: Partial<AlarmSettings>): string =>
+const defectsText = (changes: Partial<AlarmSettings>): string =>
   alarmDefectsOf({ ...OWNER, settings: { ...SOUND, ...changes } } as Alarm, CLUSTERS)
     .map(({ kind, message, cure }) => `${kind}: ${message} ${cure}`)
     .join('\n')
@@ -35,35 +35,38 @@ test('correct alarms have no defects', (t) => {
     { Namespace: 'AWS/EC2', MetricName: 'CPUUtilization' },
     { Namespace: 'AWS/KMS', MetricName: 'SuccessfulRequest', ...dimensions({ KeyArn: 'arn', Operation: 'Sign' }) },
   ] as const) {
-    t.is(told(changes), '', JSON.stringify(changes))
+    t.is(defectsText(changes), '', JSON.stringify(changes))
   }
 })
 
 test('an invented metric name is reported with the real metric as a suggestion', (t) => {
   for (const MetricName of ['HsmState', 'HsmStatus', 'HsmCount', 'HSMAvailability', 'HSMUnhealthy', 'HsmUnhelthy']) {
-    t.regex(told({ MetricName }), /^no-metric: AWS\/CloudHSM has no metric \w+\. Did you mean HsmUnhealthy\?/)
+    t.regex(defectsText({ MetricName }), /^no-metric: AWS\/CloudHSM has no metric \w+\. Did you mean HsmUnhealthy\?/)
   }
-  t.regex(told({ MetricName: 'SessionCount' }), /Did you mean HsmSessionCount\?/)
-  t.regex(told({ MetricName: 'Latency' }), /It has HsmUnhealthy, /)
-  t.regex(told({ Namespace: 'AWS/CloudHSMV2' }), /no namespace AWS\/CloudHSMV2\. Did you mean AWS\/CloudHSM\?/)
-  t.regex(told({ Namespace: 'AWS/KMS', MetricName: 'SuccessfulRequests' }), /Did you mean SuccessfulRequest\?/)
+  t.regex(defectsText({ MetricName: 'SessionCount' }), /Did you mean HsmSessionCount\?/)
+  t.regex(defectsText({ MetricName: 'Latency' }), /It has HsmUnhealthy, /)
+  t.regex(defectsText({ Namespace: 'AWS/CloudHSMV2' }), /no namespace AWS\/CloudHSMV2\. Did you mean AWS\/CloudHSM\?/)
+  t.regex(defectsText({ Namespace: 'AWS/KMS', MetricName: 'SuccessfulRequests' }), /Did you mean SuccessfulRequest\?/)
 })
 
 test('wrong dimensions are reported', (t) => {
-  t.regex(told(dimensions({ ClusterID: 'cluster-a' })), /no dimension ClusterID\. Did you mean ClusterId\?/)
-  t.regex(told(dimensions({ HsmId: 'hsm-a' })), /does not exist with HsmId\. It is published with ClusterId; or/)
-  t.regex(told(dimensions({ ClusterId: 'cluster-b' })), /no cluster cluster-b in us-east-1\. Did you mean cluster-a\?/)
-  t.regex(told(dimensions({ ClusterId: 'cluster-a', HsmId: 'hsm-b' })), /no HSM hsm-b\. An HSM that is replaced/)
+  t.regex(defectsText(dimensions({ ClusterID: 'cluster-a' })), /no dimension ClusterID\. Did you mean ClusterId\?/)
+  t.regex(defectsText(dimensions({ HsmId: 'hsm-a' })), /does not exist with HsmId\. It is published with ClusterId; or/)
+  t.regex(
+    defectsText(dimensions({ ClusterId: 'cluster-b' })),
+    /no cluster cluster-b in us-east-1\. Did you mean cluster-a\?/,
+  )
+  t.regex(defectsText(dimensions({ ClusterId: 'cluster-a', HsmId: 'hsm-b' })), /no HSM hsm-b\. An HSM that is replaced/)
 })
 
 test('a rule that is inverted or can never fire is reported', (t) => {
-  t.regex(told({ ComparisonOperator: 'LessThanThreshold' }), /^wrong-rule: .* holds while all HSMs are healthy/)
-  t.regex(told({ ComparisonOperator: 'GreaterThanThreshold' }), /> 1 never holds/)
-  t.regex(told({ Statistic: 'Minimum' }), /only when all HSMs are unhealthy/)
-  t.regex(told({ MetricName: 'HsmUsersAvailable', Threshold: 15 }), /Did you mean Minimum <= 15\?/)
+  t.regex(defectsText({ ComparisonOperator: 'LessThanThreshold' }), /^wrong-rule: .* holds while all HSMs are healthy/)
+  t.regex(defectsText({ ComparisonOperator: 'GreaterThanThreshold' }), /> 1 never holds/)
+  t.regex(defectsText({ Statistic: 'Minimum' }), /only when all HSMs are unhealthy/)
+  t.regex(defectsText({ MetricName: 'HsmUsersAvailable', Threshold: 15 }), /Did you mean Minimum <= 15\?/)
 })
 
 test('metrics that exist on AWS but have no data in hsmlab are reported as no-data', (t) => {
-  t.regex(told({ MetricName: 'HsmTemperature' }), /^no-data: .*hsm1\.medium/)
-  t.regex(told({ Period: 10 }), /^no-data: .*one value a minute/)
+  t.regex(defectsText({ MetricName: 'HsmTemperature' }), /^no-data: .*hsm1\.medium/)
+  t.regex(defectsText({ Period: 10 }), /^no-data: .*one value a minute/)
 })

@@ -7,7 +7,7 @@ import type { Input } from './protocols/protocol.ts'
 import { finishCall, type RecordEnv } from './record.ts'
 import { actionOf } from './service-model.ts'
 import { type Call, isRefusal, type Outcome, type Service } from './service.ts'
-import { tellRefusal } from './tell-refusal.ts'
+import { reportRefusal } from './report-refusal.ts'
 import { refuseUnsupported } from './unsupported.ts'
 
 export type CallsEnv = RecordEnv &
@@ -95,6 +95,6 @@ export const serviceCalls =
     await finishCall(env, { service, operation, input, ...call, ...ran })
     const lost = watched?.after && (await suffer(watched.after))
     if (lost === undefined) return ran.outcome
-    tellRefusal(env, { service, operation, ...call, ...ran }, lost)
+    reportRefusal(env, { service, operation, ...call, ...ran }, lost)
     return E.left(lost)
   }

@@ -28,7 +28,7 @@ import type { Found, Input } from './protocols/protocol.ts'
 import { BODY_SIZE_MAX, receive, unpacked } from './receive.ts'
 import { requestId } from './request-id.ts'
 import type { Service } from './service.ts'
-import { tellRefusal } from './tell-refusal.ts'
+import { reportRefusal } from './report-refusal.ts'
 
 export type FrontEnv = CallsEnv & HasRandom & MayTrace & Readonly<{ access: Access }>
 
@@ -164,7 +164,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     const answer = service.edge?.answer(form)
     if (answer !== undefined) {
       if (E.isRight(answer)) return service.edge?.finish(answer.right, id, form) ?? answer.right
-      tellRefusal(env, { service }, answer.left)
+      reportRefusal(env, { service }, answer.left)
       return responseTo(service, id, form, {}, answer)
     }
     let ran: Ran | undefined
@@ -196,7 +196,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     const lost = watched?.after && (await suffer(watched.after))
     watched?.end(lost ?? (E.isLeft(ran.outcome) ? ran.outcome.left : undefined))
     if (lost === undefined) return response
-    tellRefusal(env, { service, operation, caller, asks }, lost)
+    reportRefusal(env, { service, operation, caller, asks }, lost)
     await discard(response)
     return responseTo(service, id, form, known, E.left(lost))
   }

@@ -5,7 +5,7 @@ import type { Ask, Caller } from './access/access.ts'
 import type { AwsError } from './aws-error.ts'
 import type { Input } from './protocols/protocol.ts'
 import type { Service } from './service.ts'
-import { type MayHearRefusals, tellRefusal } from './tell-refusal.ts'
+import { type MayReportRefusals, reportRefusal } from './report-refusal.ts'
 
 /** The details and outcome of one call. `operation`, `caller` and `input` are missing if the call failed before they were known. */
 export type CallRecord = Readonly<{
@@ -34,7 +34,7 @@ export type BegunCall = Omit<CallRecord, 'outcome'> & Readonly<{ operation: stri
 export type Begun = Readonly<{ eventId: string; cause: CauseOf }>
 
 export type RecordEnv = HasLogger &
-  MayHearRefusals &
+  MayReportRefusals &
   Readonly<{
     /** Called before an operation runs, and followed by `record`. Returns `undefined` if the call's changes need no cause. */
     begin?: ((call: BegunCall) => Begun | undefined) | undefined
@@ -71,7 +71,7 @@ const logCall = (logger: Logger, level: LogLevel, record: CallRecord): void => {
 export const finishCall = (env: RecordEnv, call: CallRecord): Promise<void> | void => {
   const { logger, begin, record } = env
   try {
-    if (E.isLeft(call.outcome)) tellRefusal(env, call, call.outcome.left)
+    if (E.isLeft(call.outcome)) reportRefusal(env, call, call.outcome.left)
     logCall(logger, begin !== undefined && isInHistory(call) ? 'debug' : 'info', call)
     return record?.(call)
   } catch (cause) {

@@ -84,10 +84,10 @@ const rulesIn = (state: () => KmsState): Readonly<Record<string, Rule>> => {
       keySpec,
       customerMasterKeySpec: keySpec,
     }
-    const shown = { ...view, requestParameters }
-    if (arn === undefined) return shown
+    const adjusted = { ...view, requestParameters }
+    if (arn === undefined) return adjusted
     return additional(
-      { ...shown, resources: [{ accountId: parseArn(arn)?.account ?? '', type: KEY, ARN: arn }] },
+      { ...adjusted, resources: [{ accountId: parseArn(arn)?.account ?? '', type: KEY, ARN: arn }] },
       key?.backing && { backingKey: JSON.stringify(backing(key.backing)) },
     )
   }
@@ -149,8 +149,8 @@ const rulesIn = (state: () => KmsState): Readonly<Record<string, Rule>> => {
     })),
     RetireGrant: (view, { input }) => {
       const { GrantId: grantId } = input
-      const shown = { ...view, requestParameters: null, responseElements: null }
-      return typeof grantId === 'string' ? additional(shown, { grantId }) : shown
+      const adjusted = { ...view, requestParameters: null, responseElements: null }
+      return typeof grantId === 'string' ? additional(adjusted, { grantId }) : adjusted
     },
     CreateAlias: alias,
     UpdateAlias: alias,

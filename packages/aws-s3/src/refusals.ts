@@ -44,4 +44,4 @@ const REASONS: Readonly<Partial<Record<StoreFailure['_tag'], string>>> = {
 
 /** An object's file cannot be written or read. SDKs retry after this error. */
 export const filesFailed = ({ _tag }: StoreFailure): Refused =>
-  refuse('InternalError', `S3 cannot use its files: ${REASONS[_tag] ?? "see the product's log"}.`, 500)
+  refuse('InternalError', `S3 cannot use its files: ${REASONS[_tag] ?? "see hsmlab's log"}.`, 500)

@@ -18,7 +18,7 @@ import { tagRows } from './objects/tag-rows.ts'
 import { withRootElements } from './root-elements.ts'
 import type { S3 } from './s3.ts'
 import { corsRulesOf } from './settings/cors.ts'
-import { judgedRows } from './settings/judged-rows.ts'
+import { withAccessControl } from './settings/with-access-control.ts'
 import { warnOfStoredPolicies } from './settings/policy.ts'
 import { settingRows } from './settings/setting-rows.ts'
 import { s3Trail } from './trail.ts'
@@ -37,7 +37,7 @@ const SHAPES = {
 } as const
 
 const rowsOf = (s3: S3): Table<Operations> =>
-  judgedRows(s3, {
+  withAccessControl(s3, {
     ...bucketRows(s3),
     ...versioningRows(s3),
     ...encryptionRows(s3),

@@ -88,16 +88,16 @@ test('a bucket policy that denies s3:DeleteObjectVersion protects objects withou
 test('HeadObject returns tags and locks only to callers that may read them', async (t) => {
   const lab = await withIam()
   const { Bucket } = await stored(lab)
-  const shownWithout = async (action: string) => {
+  const headWithout = async (action: string) => {
     const { TagCount, ObjectLockMode, ObjectLockLegalHoldStatus } = await allBut(lab, action).s3.headObject({
       Bucket,
       Key,
     })
     return [TagCount, ObjectLockMode, ObjectLockLegalHoldStatus]
   }
-  t.deepEqual(await shownWithout('s3:GetObjectTagging'), [undefined, 'GOVERNANCE', 'ON'])
-  t.deepEqual(await shownWithout('s3:GetObjectRetention'), [1, undefined, 'ON'])
-  t.deepEqual(await shownWithout('s3:GetObjectLegalHold'), [1, 'GOVERNANCE', undefined])
+  t.deepEqual(await headWithout('s3:GetObjectTagging'), [undefined, 'GOVERNANCE', 'ON'])
+  t.deepEqual(await headWithout('s3:GetObjectRetention'), [1, undefined, 'ON'])
+  t.deepEqual(await headWithout('s3:GetObjectLegalHold'), [1, 'GOVERNANCE', undefined])
 })
 
 test('only a caller that may list the source bucket learns that the source of a copy is missing', async (t) => {

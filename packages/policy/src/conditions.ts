@@ -78,7 +78,7 @@ export const isOperator = (operator: string): boolean =>
   operator === NULL || Object.hasOwn(OPERATORS, askedOf(operator).name)
 
 /** Describes the values that the operator expects, if any of `values` is invalid. Otherwise returns `undefined`. */
-export const complaintOf = (operator: string, values: ReadonlyArray<string>): string | undefined => {
+export const expectedFormatOf = (operator: string, values: ReadonlyArray<string>): string | undefined => {
   const kind = operator === NULL ? BOOLEAN : OPERATORS[askedOf(operator).name]?.kind
   return kind === undefined || values.every((value) => kind.read(value) !== undefined) ? undefined : kind.name
 }

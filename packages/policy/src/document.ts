@@ -4,7 +4,7 @@ import { closest, isObject } from '@hsmlab/event-sourcing'
 
 /** Codecs for JSON files that users write. An error has its path in the document and the expected value. */
 
-const told = <A>(name: string, codec: t.Type<A, unknown>): t.Type<A> =>
+const withTypeName = <A>(name: string, codec: t.Type<A, unknown>): t.Type<A> =>
   new t.Type<A>(
     name,
     codec.is,
@@ -16,7 +16,7 @@ const told = <A>(name: string, codec: t.Type<A, unknown>): t.Type<A> =>
   )
 
 export const text = (name: string, pattern = /^[^]+$/): t.Type<string> =>
-  told(
+  withTypeName(
     name,
     t.refinement(t.string, (value) => pattern.test(value)),
   )

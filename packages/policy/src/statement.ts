@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { closest } from '@hsmlab/event-sourcing'
 import { keyProblem } from './condition-keys.ts'
-import { bareOperator, complaintOf, type Conditions, isOperator, OPERATOR_NAMES } from './conditions.ts'
+import { bareOperator, expectedFormatOf, type Conditions, isOperator, OPERATOR_NAMES } from './conditions.ts'
 import { members, oneOrMore, optional, table, text } from './document.ts'
 
 /** The patterns of `Action` or `Resource`. `isExcluded` means `NotAction` or `NotResource`. */
@@ -62,7 +62,7 @@ const ConditionDocument = new t.Type<Conditions>(
     if (E.isLeft(read)) return read
     for (const [operator, keys] of Object.entries(read.right)) {
       for (const [key, values] of Object.entries(keys)) {
-        const expected = complaintOf(operator, values)
+        const expected = expectedFormatOf(operator, values)
         if (expected === undefined) continue
         const place = t.appendContext(t.appendContext(context, operator, Keys), key, Value)
         return t.failure(value, place, `${operator} compares with ${expected}`)

@@ -18,16 +18,16 @@ export const filesIn = async (folder: string): Promise<ReadonlyArray<Haystack>> 
 }
 
 /** All messages on the bus, in one haystack for each subject. */
-export const saidOnBus = (heard: ReadonlyArray<Heard>): ReadonlyArray<Haystack> => {
+export const busHaystacks = (heard: ReadonlyArray<Heard>): ReadonlyArray<Haystack> => {
   const bySubject = new Map<string, Buffer[]>()
   for (const { subject, data, headers } of heard) {
-    const said = bySubject.get(subject) ?? []
-    said.push(data, Buffer.from(`\n${headers === undefined ? '' : [...headers].join()}\n`))
-    bySubject.set(subject, said)
+    const payloads = bySubject.get(subject) ?? []
+    payloads.push(data, Buffer.from(`\n${headers === undefined ? '' : [...headers].join()}\n`))
+    bySubject.set(subject, payloads)
   }
   // Subject names are searched too, because an inbox name could contain a secret.
   const subjects = { name: 'the subjects', bytes: Buffer.from([...bySubject.keys()].join('\n')) }
-  return [...[...bySubject].map(([name, said]) => ({ name, bytes: Buffer.concat(said) })), subjects]
+  return [...[...bySubject].map(([name, payloads]) => ({ name, bytes: Buffer.concat(payloads) })), subjects]
 }
 
 /** The output of all commands. */

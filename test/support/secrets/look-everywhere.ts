@@ -10,7 +10,7 @@ import { ADMIN, type As, type Product, type Arguments } from '../product.ts'
 import type { Ran } from '../run.ts'
 import { useKms } from './kms-secrets.ts'
 import { useS3 } from './s3-secrets.ts'
-import { filesIn, printed, saidOnBus } from './haystacks.ts'
+import { filesIn, printed, busHaystacks } from './haystacks.ts'
 import { findSecrets, type Secret } from './needles.ts'
 import { type OpenedHsm, openHsms, rawPrivateKey, sealingKeyOf } from './opened-hsm.ts'
 import { connectProgram, mechanism } from '@hsmlab/scenario/program'
@@ -182,12 +182,12 @@ const keysIn = (t: ExecutionContext, hsm: OpenedHsm, { plain, encrypted, publicK
 /** The HSM's internal secrets. Each is verified to be the real secret. */
 const ownSecrets = (t: ExecutionContext, hsm: OpenedHsm): ReadonlyArray<Secret> => {
   const { hsmId, identity, identityKey, staticKey, maskingKey, clusterKey, verifierOf } = hsm
-  for (const [type, raw, shown] of [
+  for (const [type, raw, publicKeyText] of [
     ['ed25519', identityKey, identity.identityKey],
     ['x25519', staticKey, identity.staticKey],
   ] as const) {
     const { x = '' } = createPublicKey(rawPrivateKey(type, raw)).export({ format: 'jwk' })
-    t.is(Buffer.from(x, 'base64url').toString('base64'), shown)
+    t.is(Buffer.from(x, 'base64url').toString('base64'), publicKeyText)
   }
   const verifier = verifierOf('alice')
   const [iterations, saltSize] = [verifier.readUInt32BE(0), verifier.readUInt32BE(4)]
@@ -221,8 +221,8 @@ export const looksEverywhere = async (
   await usePasswords(t, bench)
   const used = await useKeys(t, bench)
   const destroyed = await shakeCluster(t, bench)
-  const told = [['status'], ['env'], ['replay'], ['replay', '--json'], ['replay', '--verify'], ['audit', 'show']]
-  for (const args of told) bench.ran.push(await product.hsmlab(...args))
+  const inspections = [['status'], ['env'], ['replay'], ['replay', '--json'], ['replay', '--verify'], ['audit', 'show']]
+  for (const args of inspections) bench.ran.push(await product.hsmlab(...args))
   bench.ran.push(await cli(bench, ALICE, 'key', 'list', '--verbose'))
   await product.stop()
 
@@ -243,7 +243,7 @@ export const looksEverywhere = async (
   const disk = [...(await filesIn(product.data)), ...(store === undefined ? [] : await filesIn(store))]
   const everywhere = [
     ...disk,
-    ...saidOnBus(heard()),
+    ...busHaystacks(heard()),
     printed(bench.ran),
     { name: 'what the product printed', bytes: Buffer.from(output + errors) },
   ]

@@ -30,14 +30,17 @@ type Found = Readonly<{
 const collect = async ({ events, strict }: CloudTrail, trail: Trail, from: number): Promise<Outcome<Found>> => {
   const selects = selectsOf(trail, strict)
   const { isMultiRegion } = trail.settings
-  const marks = [`"recipientAccountId":"${trail.account}"`, ...(isMultiRegion ? [] : [`"awsRegion":"${trail.region}"`])]
+  const substrings = [
+    `"recipientAccountId":"${trail.account}"`,
+    ...(isMultiRegion ? [] : [`"awsRegion":"${trail.region}"`]),
+  ]
   const drafts = new Map<string, Draft>()
   let [size, next, isOwn] = [0, from, true]
   let first: number | undefined
   const visit = (batch: ReadBatch): boolean => {
     const { position } = batch
-    for (const line of linesWith(batch, marks)) {
-      if (!marks.every((mark) => line.includes(mark))) continue
+    for (const line of linesWith(batch, substrings)) {
+      if (!substrings.every((substring) => line.includes(substring))) continue
       const record = parseJson(line) as unknown as TrailRecord
       if (!selects(record)) continue
       const { awsRegion: region, userIdentity } = record

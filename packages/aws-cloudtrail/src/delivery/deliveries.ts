@@ -45,7 +45,8 @@ export const deliveries = (cloudtrailOf: () => CloudTrail, pace: Pace): Deliveri
     // Report a repeated error only once, or a deleted bucket would fill the logs.
     if (before?.error === error) return
     cloudtrail.env.logger.log('info', 'CloudTrail: a delivery failed, trying again', { trail: trail.arn, what, error })
-    await change(cloudtrail, () => decided([{ type: 'DeliveryFailed', arn: trail.arn, what, error }], undefined))
+    // If this write fails, the next attempt reports the error again.
+    void (await change(cloudtrail, () => decided([{ type: 'DeliveryFailed', arn: trail.arn, what, error }], undefined)))
   }
 
   const trailNow = (arn: string): Trail | undefined => {

@@ -8,8 +8,8 @@ import { type Batch, linesOfBatch, timeOfBatch } from './event-fold.ts'
 export type ReadBatch = Readonly<{ position: number; text: string }>
 
 /** The lines of a batch, or none if the batch lacks one of the required substrings. This skips most batches without parsing them. */
-export const linesWith = ({ text }: ReadBatch, marks: ReadonlyArray<string>): ReadonlyArray<string> =>
-  marks.every((mark) => text.includes(mark)) ? text.split('\n') : []
+export const linesWith = ({ text }: ReadBatch, substrings: ReadonlyArray<string>): ReadonlyArray<string> =>
+  substrings.every((substring) => text.includes(substring)) ? text.split('\n') : []
 
 type Read<A> = Promise<E.Either<ReadFailure, A>>
 

@@ -37,7 +37,7 @@ const VALUES: Readonly<Record<LookupAttribute['AttributeKey'], (record: TrailRec
 }
 
 /** A substring that the line of every record with this attribute contains, if there is such a substring. */
-const markOf = ({ AttributeKey: key, AttributeValue: value }: LookupAttribute): string | undefined => {
+const substringOf = ({ AttributeKey: key, AttributeValue: value }: LookupAttribute): string | undefined => {
   const text = JSON.stringify(value)
   if (key === 'ReadOnly' || key === 'ResourceType') return undefined
   if (key === 'EventName' && operationLoggedAs(value) !== undefined) return '"s3.amazonaws.com"'
@@ -46,8 +46,8 @@ const markOf = ({ AttributeKey: key, AttributeValue: value }: LookupAttribute): 
 }
 
 /** Substrings that the line of every matching record contains. They let the search skip most lines without parsing them. */
-const marksOf = ({ accountRegion }: Caller, attribute: LookupAttribute | undefined): ReadonlyArray<string> => [
-  ...[(attribute && markOf(attribute)) ?? []].flat(),
+const substringsOf = ({ accountRegion }: Caller, attribute: LookupAttribute | undefined): ReadonlyArray<string> => [
+  ...[(attribute && substringOf(attribute)) ?? []].flat(),
   `"recipientAccountId":"${accountRegion.account}"`,
   `"awsRegion":"${accountRegion.region}"`,
 ]
@@ -144,9 +144,9 @@ export const lookupEvents = async (
   const events: Event[] = []
   let next: Place | undefined
   let searched = 0
-  const marks = marksOf(caller, attribute)
+  const substrings = substringsOf(caller, attribute)
   const wanted = (line: string): Event | undefined => {
-    if (!marks.every((mark) => line.includes(mark))) return undefined
+    if (!substrings.every((substring) => line.includes(substring))) return undefined
     const record = parseJson(line) as unknown as TrailRecord
     const at = readTimestamp(record.eventTime) ?? 0
     if (!record.managementEvent || at + 1_000_000 <= from || at > to) return undefined
@@ -158,7 +158,7 @@ export const lookupEvents = async (
   const visit = (batch: ReadBatch): boolean => {
     const { position } = batch
     if (position < first.right) return false
-    const lines = linesWith(batch, marks)
+    const lines = linesWith(batch, substrings)
     const end = position === after?.position ? Math.min(after.line, lines.length) : lines.length
     for (let at = end - 1; at >= 0; at -= 1) {
       const event = wanted(lines[at] ?? '')

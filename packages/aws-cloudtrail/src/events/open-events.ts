@@ -59,7 +59,12 @@ const withWholeLength = async ({ now }: Env, log: EventsLog, { trails, lengthKno
   const { revision: length } = log.store.durableHead()
   if (length >= lengthKnown || trails.isDamaged()) return E.right(log)
   let from = 0
-  await log.store.read(Math.max(0, length - 1), length, (_, record) => void (from = timeOfBatch(payloadOf(record))))()
+  // If the last batch cannot be read, `from` stays 0, so the reported loss covers the whole history.
+  void (await log.store.read(
+    Math.max(0, length - 1),
+    length,
+    (_, record) => void (from = timeOfBatch(payloadOf(record))),
+  )())
   const why = shortLogText(length, lengthKnown)
   if (await noteLoss(trails, { why, batches: lengthKnown - length, fromMicros: from, toMicros: now(), keptIn: '' }))
     return padded(log, lengthKnown)
@@ -92,7 +97,7 @@ export const openEvents = async (env: Env, storage: LogStorage, options: Options
   const why = describeOpenFailure(failure, owner.identity)
   const salvage = await salvageEvents({ ...logEnv, replacement }, owner)
   if (E.isLeft(salvage)) {
-    logger.log('error', 'CloudTrail: the damaged log of events cannot be made anew', { why, cause: salvage.left._tag })
+    logger.log('error', 'CloudTrail: the damaged log of events cannot be rebuilt', { why, cause: salvage.left._tag })
     return opened
   }
   const { lost, isLossUnknown, from, length } = salvage.right
@@ -107,7 +112,7 @@ export const openEvents = async (env: Env, storage: LogStorage, options: Options
   if (E.isLeft(await change({ log: trails }, () => decided([event], undefined)))) return LOSS_UNRECORDED
   const finished = await replacement.finish()()
   if (E.isLeft(finished)) return finished
-  logger.log('error', 'CloudTrail: the log of events was damaged, and is made anew', {
+  logger.log('error', 'CloudTrail: the log of events was damaged, and is being rebuilt', {
     why,
     lost: lost + cutOff,
     keptIn,

@@ -18,7 +18,7 @@ type Hidden = ReadonlySet<string>
 const NOTHING: Hidden = new Set()
 
 /** Blobs, and members that AWS's model marks as sensitive, are never logged. */
-const shown = (model: Model, shapeName: string, value: unknown, hidden: Hidden): Json | undefined => {
+const loggedValue = (model: Model, shapeName: string, value: unknown, hidden: Hidden): Json | undefined => {
   if (value === undefined || value === null) return undefined
   const shape = shapeOf(model, shapeName)
   if (shape.sensitive === true || shape.streaming === true) return undefined
@@ -32,14 +32,14 @@ const shown = (model: Model, shapeName: string, value: unknown, hidden: Hidden):
     case 'list': {
       const element = shape.member?.shape
       if (element === undefined) return undefined
-      return (value as ReadonlyArray<unknown>).flatMap((each) => shown(model, element, each, hidden) ?? [])
+      return (value as ReadonlyArray<unknown>).flatMap((each) => loggedValue(model, element, each, hidden) ?? [])
     }
     case 'map': {
       const entry = shape.value?.shape
       if (entry === undefined) return undefined
       return Object.fromEntries(
         Object.entries(value).flatMap(([key, each]) => {
-          const one = shown(model, entry, each, hidden)
+          const one = loggedValue(model, entry, each, hidden)
           return one === undefined ? [] : [[key, one]]
         }),
       )
@@ -53,7 +53,7 @@ const structure = (model: Model, shapeName: string, value: Input, hidden: Hidden
   const members: Record<string, Json> = {}
   for (const [name, member] of membersOf(shapeOf(model, shapeName))) {
     if (hidden.has(name) || member.streaming === true) continue
-    const one = shown(model, member.shape, value[name], hidden)
+    const one = loggedValue(model, member.shape, value[name], hidden)
     if (one !== undefined) members[lowerFirst(name)] = one
   }
   return members
@@ -73,7 +73,7 @@ const hiddenIn = ({ rows }: Service, operation: string): Hidden => {
  * The input or output of a call as CloudTrail writes it: names in lowerCamelCase, without the members that the operation's row hides.
  * Returns `null` if no member remains.
  */
-export const membersShown = (
+export const loggedMembers = (
   service: Service,
   operation: string,
   half: 'input' | 'output',

@@ -12,7 +12,7 @@ import type { CloudTrail } from '../cloudtrail.ts'
 import { CLOUDTRAIL } from '../delivery/put-file.ts'
 import type { EventWriter } from '../events/event-writer.ts'
 import { someWantsData } from '../trails/state.ts'
-import { membersShown } from './members.ts'
+import { loggedMembers } from './members.ts'
 import { isRead, recordOfEvent, type RecordsEnv, recordsOf } from './records-of.ts'
 import { recordLine, type TrailRecord } from './trail-record.ts'
 
@@ -34,7 +34,7 @@ export type OpenCalls = Map<string, number>
 
 /** Most decisions reply with the operation's output. */
 const outputIn = ({ service, operation }: BegunCall, reply: unknown): Input | undefined =>
-  typeof reply === 'object' && reply !== null && membersShown(service, operation, 'output', reply as Input) !== null
+  typeof reply === 'object' && reply !== null && loggedMembers(service, operation, 'output', reply as Input) !== null
     ? (reply as Input)
     : undefined
 

@@ -15,7 +15,7 @@ import {
 import { parseArn } from '@hsmlab/policy'
 import type { HasRandom, HttpHead } from '@hsmlab/ports'
 import { eventNameOf } from './event-names.ts'
-import { membersShown } from './members.ts'
+import { loggedMembers } from './members.ts'
 import { EVENT_VERSION, shortened, type TrailRecord } from './trail-record.ts'
 import type { IdentityOf } from './user-identity.ts'
 
@@ -56,8 +56,8 @@ const viewOf = (record: CallRecord, operation: string): TrailView => {
   const { service, input, outcome, asks, noted } = record
   const output = E.isRight(outcome) ? outcome.right : undefined
   const view: TrailView = {
-    requestParameters: membersShown(service, operation, 'input', input),
-    responseElements: isRead(service, operation) ? null : membersShown(service, operation, 'output', output),
+    requestParameters: loggedMembers(service, operation, 'input', input),
+    responseElements: isRead(service, operation) ? null : loggedMembers(service, operation, 'output', output),
     resources: resourcesOf(service, asks),
     additionalEventData: undefined,
   }

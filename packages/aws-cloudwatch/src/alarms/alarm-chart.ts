@@ -19,6 +19,7 @@ export const alarmChart = (
   const to = roundDown(at, tick) + tick
   const from = to - length * period
   const results = runQueries(history, { account, region }, queriesOf(settings), { from, to })
+  // As in the evaluation, a query that cannot be computed has no data.
   const points = E.isLeft(results) ? undefined : results.right[0]?.points
   return {
     from,

@@ -42,7 +42,7 @@ const MEANT: ReadonlyArray<readonly [RegExp, name: string, note?: string]> = [
   [/request|usage|call/i, 'SuccessfulRequest'],
 ]
 
-const nameFlaw = (namespace: string, name: string, metrics: ReadonlyMap<string, AwsMetric>): AlarmDefect => {
+const nameDefect = (namespace: string, name: string, metrics: ReadonlyMap<string, AwsMetric>): AlarmDefect => {
   const names = [...metrics].flatMap(([each, { absent }]) => (absent === undefined ? [each] : []))
   const [, guess, note = ''] = MEANT.find(([pattern, meant]) => names.includes(meant) && pattern.test(name)) ?? []
   const meant = guess ?? near(name, [...metrics.keys()])
@@ -52,7 +52,7 @@ const nameFlaw = (namespace: string, name: string, metrics: ReadonlyMap<string, 
 
 const setText = (names: ReadonlyArray<string>): string => (names.length === 0 ? 'no dimensions' : names.join(' and '))
 
-const dimensionsFlaw = (
+const dimensionsDefect = (
   name: string,
   given: ReadonlyArray<string>,
   { dimensions }: AwsMetric,
@@ -72,7 +72,7 @@ const dimensionsFlaw = (
   }
 }
 
-const placeFlaw = (
+const resourceDefect = (
   alarm: Alarm,
   dimensions: ReadonlyArray<Dimension>,
   all: ReadonlyArray<ClusterHsms>,
@@ -91,7 +91,7 @@ const placeFlaw = (
   return { kind: 'no-metric', message: `${clusterId} has no HSM ${hsmId}.`, cure }
 }
 
-const metricFlaw = (
+const metricDefect = (
   alarm: Alarm,
   { Metric, Period }: MetricStat,
   clusters?: ReadonlyArray<ClusterHsms>,
@@ -107,10 +107,10 @@ const metricFlaw = (
     return { kind: 'no-metric', message: `AWS has no namespace ${namespace}.`, cure: `Did you mean ${meant}?` }
   }
   const metric = metrics.get(name)
-  if (metric === undefined) return nameFlaw(namespace, name, metrics)
+  if (metric === undefined) return nameDefect(namespace, name, metrics)
   const names = dimensions.map(({ Name }) => Name)
-  const flaw = dimensionsFlaw(name, names, metric) ?? (clusters && placeFlaw(alarm, dimensions, clusters))
-  if (flaw !== undefined) return flaw
+  const defect = dimensionsDefect(name, names, metric) ?? (clusters && resourceDefect(alarm, dimensions, clusters))
+  if (defect !== undefined) return defect
   if (metric.absent !== undefined)
     return {
       kind: 'no-data',
@@ -122,7 +122,7 @@ const metricFlaw = (
   return { kind: 'no-data', message, cure: 'Use a period of 60 s.' }
 }
 
-const ruleFlaw = ({ settings }: Alarm): AlarmDefect | undefined => {
+const ruleDefect = ({ settings }: Alarm): AlarmDefect | undefined => {
   const { Metric, Stat = '' } = watchedOf(settings)?.MetricStat ?? {}
   if (Metric?.Namespace !== CLOUDHSM_NAMESPACE || Stat === 'SampleCount') return undefined
   const { sign, holds } = COMPARISONS[settings.ComparisonOperator]
@@ -144,7 +144,9 @@ const ruleFlaw = ({ settings }: Alarm): AlarmDefect | undefined => {
 
 /** The defects of an alarm on CloudHSM or KMS metrics. Without `clusters`, the ids in its dimensions are not checked. */
 export const alarmDefectsOf = (alarm: Alarm, clusters?: ReadonlyArray<ClusterHsms>): ReadonlyArray<AlarmDefect> => {
-  const flaws = queriesOf(alarm.settings).map(({ MetricStat }) => MetricStat && metricFlaw(alarm, MetricStat, clusters))
-  const all = [...flaws, ruleFlaw(alarm)].filter((flaw) => flaw !== undefined)
-  return [...new Map(all.map((flaw) => [flaw.message, flaw])).values()]
+  const defects = queriesOf(alarm.settings).map(
+    ({ MetricStat }) => MetricStat && metricDefect(alarm, MetricStat, clusters),
+  )
+  const all = [...defects, ruleDefect(alarm)].filter((defect) => defect !== undefined)
+  return [...new Map(all.map((defect) => [defect.message, defect])).values()]
 }

@@ -3,7 +3,7 @@ import type { CloudWatch } from '../cloudwatch.ts'
 import type { History } from '../metrics/history.ts'
 import { MINUTE, roundDown, secondsOf } from '../metrics/metric.ts'
 import type { AlarmEvent } from './events.ts'
-import { EXTRA_PERIODS, judge } from './judge.ts'
+import { EXTRA_PERIODS, evaluateAlarm } from './evaluate-alarm.ts'
 import { periodOf } from './rule.ts'
 import type { Alarm } from './state.ts'
 
@@ -33,7 +33,7 @@ const changesOf = (history: History, alarm: Alarm, since: number, now: number): 
   const { arn, settings } = alarm
   let { state } = alarm
   return momentsFor(alarm, since, now).flatMap((at) => {
-    const verdict = judge(history, alarm, state, at)
+    const verdict = evaluateAlarm(history, alarm, state, at)
     if (verdict === undefined) return []
     const sentence = `The alarm ${settings.AlarmName} went from ${state} to ${verdict.state}.`
     ;({ state } = verdict)
@@ -54,9 +54,10 @@ export const evaluateAlarms = async (
     .flatMap((alarm) => changesOf(history, alarm, since, now))
     .sort((one, other) => one.at - other.at)
   // All changes are submitted before any is awaited, so no API call can change an alarm in between.
-  const told = changes.map(async ({ at, event, sentence }) => {
+  const messages = changes.map(async ({ at, event, sentence }) => {
     const written = await log.submit(() => E.right({ events: [event], reply: sentence, at: at * 1e6 }))
+    // After a failed write the alarm keeps its state, and the next evaluation starts from that state.
     return E.isRight(written) ? [sentence] : []
   })
-  return (await Promise.all(told)).flat()
+  return (await Promise.all(messages)).flat()
 }

@@ -17,13 +17,13 @@ export const watchedOf = (settings: AlarmSettings): MetricDataQuery | undefined 
 export const periodOf = (settings: AlarmSettings): number =>
   queriesOf(settings).find(({ MetricStat }) => MetricStat)?.MetricStat?.Period ?? watchedOf(settings)?.Period ?? MINUTE
 
-type Comparison = Readonly<{ sign: string; words: string; holds: (value: number, threshold: number) => boolean }>
+type Comparison = Readonly<{ sign: string; phrase: string; holds: (value: number, threshold: number) => boolean }>
 
 export const COMPARISONS: Readonly<Record<AlarmSettings['ComparisonOperator'], Comparison>> = {
-  GreaterThanOrEqualToThreshold: { sign: '>=', words: 'greater than or equal to', holds: (a, b) => a >= b },
-  GreaterThanThreshold: { sign: '>', words: 'greater than', holds: (a, b) => a > b },
-  LessThanThreshold: { sign: '<', words: 'less than', holds: (a, b) => a < b },
-  LessThanOrEqualToThreshold: { sign: '<=', words: 'less than or equal to', holds: (a, b) => a <= b },
+  GreaterThanOrEqualToThreshold: { sign: '>=', phrase: 'greater than or equal to', holds: (a, b) => a >= b },
+  GreaterThanThreshold: { sign: '>', phrase: 'greater than', holds: (a, b) => a > b },
+  LessThanThreshold: { sign: '<', phrase: 'less than', holds: (a, b) => a < b },
+  LessThanOrEqualToThreshold: { sign: '<=', phrase: 'less than or equal to', holds: (a, b) => a <= b },
 }
 
 /** `Maximum of HsmUnhealthy >= 1 in 1 of 1 periods of 60 s`. */

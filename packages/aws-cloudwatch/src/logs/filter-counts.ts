@@ -22,7 +22,7 @@ type Env = Readonly<{
 }>
 
 /** The time limit for one call. Records that are not read by then are counted in a later call. */
-const PATIENCE_MILLIS = 1000
+const TIMEOUT_MILLIS = 1000
 
 const countsOf = (
   owner: AccountRegion,
@@ -31,6 +31,7 @@ const countsOf = (
 ): ReadonlyArray<FilterCount> => {
   const isMatch = readFilterPattern(settings.filterPattern)
   const events = all.filter(({ hsmId, place }) => place >= (from[hsmId] ?? 0))
+  // PutMetricFilter has validated the pattern.
   const matches = E.isLeft(isMatch) ? 0 : events.filter(({ message }) => isMatch.right(message)).length
   return settings.metricTransformations.flatMap(
     ({ metricNamespace, metricName, metricValue, defaultValue, unit = 'None' }) => {
@@ -67,6 +68,7 @@ export const filterCounts = ({
     for (let at = first; at < records; at += WINDOW) {
       const end = Math.min(at + WINDOW, records)
       const read = await eventsBetween(audit, hsmId, at, end)
+      // The position is not advanced, so the next call reads these records again.
       if (E.isLeft(read)) return
       const events = read.right.filter(({ timestamp }) => known !== undefined || timestamp >= startMillis)
       counted.push(...filters.flatMap((filter) => countsOf(owner, filter, events)))
@@ -79,13 +81,14 @@ export const filterCounts = ({
       if (filters.length === 0 || !name.startsWith(CLUSTER_PREFIX)) continue
       const { account = '', region = '' } = parseArn(arn) ?? {}
       const all = await clusterGroups({ account, region })
+      // While the streams cannot be listed, nothing is counted. A later call catches up.
       const { streams = [] } = (E.isLeft(all) ? [] : all.right).find((group) => group.arn === arn) ?? {}
       for (const stream of streams) await follow({ account, region }, filters, stream)
     }
   }
   let reading: Promise<void> | undefined
   return async () => {
-    await inTime(clock, PATIENCE_MILLIS, (reading ??= readAll().finally(() => (reading = undefined))))
+    await inTime(clock, TIMEOUT_MILLIS, (reading ??= readAll().finally(() => (reading = undefined))))
     return counted.splice(0)
   }
 }

@@ -132,9 +132,9 @@ export const groupRows = (groups: Groups): Table<Operations> => {
     changeGroup(groups, identifier, call, ({ arn, settings }) =>
       E.right({ type: 'LogGroupChanged', arn, settings: { ...settings, ...changed } }),
     )
-  const tag = (identifier: string, call: Call, told: TagMap): Done =>
+  const tag = (identifier: string, call: Call, added: TagMap): Done =>
     changeGroup(groups, identifier, call, ({ arn, tags }) =>
-      E.map((): GroupEvent => ({ type: 'LogGroupTagged', arn, tags: tagsIn(told) }))(checkTags(tags, tagsIn(told))),
+      E.map((): GroupEvent => ({ type: 'LogGroupTagged', arn, tags: tagsIn(added) }))(checkTags(tags, tagsIn(added))),
     )
   const untag = (identifier: string, call: Call, tagKeys: ReadonlyArray<string>): Done =>
     changeGroup(groups, identifier, call, ({ arn }) => E.right({ type: 'LogGroupUntagged', arn, tagKeys }))

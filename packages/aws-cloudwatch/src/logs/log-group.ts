@@ -67,10 +67,10 @@ export const ownGroups = (
   ofClusters: ReadonlyArray<LogGroup>,
 ): OwnGroups => {
   const scope = groupArnOf(accountRegion, '')
-  const shown = ofClusters.filter((group) => recordsIn(group) > (deleted.get(group.arn) ?? -1))
+  const visible = ofClusters.filter((group) => recordsIn(group) > (deleted.get(group.arn) ?? -1))
   const withStreams = (made: MadeGroup): LogGroup => {
     const { name, arn } = made
-    return { name, arn, streams: shown.find((group) => group.arn === arn)?.streams ?? [], made }
+    return { name, arn, streams: visible.find((group) => group.arn === arn)?.streams ?? [], made }
   }
   const madeFrom = (prefix: string): Listing<LogGroup> =>
     function* (after) {
@@ -83,13 +83,13 @@ export const ownGroups = (
     find: (identifier) => {
       const arn = groupArnOf(accountRegion, identifier)
       const made = arn.startsWith(scope) ? groups.get(arn) : undefined
-      return made === undefined ? shown.find((group) => group.arn === arn) : withStreams(made)
+      return made === undefined ? visible.find((group) => group.arn === arn) : withStreams(made)
     },
     startingWith: (prefix) =>
       mergedListing(
         madeFrom(prefix),
         filteredListing(
-          smallListing(shown, ({ name }) => name),
+          smallListing(visible, ({ name }) => name),
           ({ name, arn }) => name.startsWith(prefix) && !groups.has(arn),
         ),
       ),

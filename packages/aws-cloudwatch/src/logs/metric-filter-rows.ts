@@ -25,7 +25,7 @@ const check = ({ logGroupName, filterPattern, metricTransformations }: PutMetric
   return logGroupName.startsWith(CLUSTER_PREFIX) ? readFilterPattern(filterPattern) : E.right(undefined)
 }
 
-const shownFilters = ({ name: logGroupName, filters = [] }: MadeGroup) =>
+const describeFilters = ({ name: logGroupName, filters = [] }: MadeGroup) =>
   filters.map(({ settings, at }) => ({ ...settings, logGroupName, creationTime: Math.floor(at / 1000) }))
 
 /** Puts, lists, tests and deletes metric filters. `filter-counts.ts` applies them. */
@@ -72,7 +72,7 @@ export const metricFilterRows = (groups: Groups): Table<Operations> => ({
       const arn = groupArnOf(accountRegion, logGroupName ?? '')
       const found = state.groups
         .getRange(arn, logGroupName === undefined ? `${arn}\u{10ffff}` : arn, true)
-        .flatMap(([, group]) => shownFilters(group))
+        .flatMap(([, group]) => describeFilters(group))
         .filter(
           ({ filterName, metricTransformations: [made] }) =>
             filterName.startsWith(filterNamePrefix) &&

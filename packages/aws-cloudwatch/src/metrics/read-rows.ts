@@ -38,10 +38,16 @@ const pageOfResults = (
   let passed = 0
   const MetricDataResults = results.map(({ id: Id, label: Label, points }) => {
     const ordered = ScanBy === 'TimestampAscending' ? [...points] : [...points].toReversed()
-    const shown = ordered.slice(Math.max(first - passed, 0), Math.max(end - passed, 0))
+    const pagePoints = ordered.slice(Math.max(first - passed, 0), Math.max(end - passed, 0))
     passed += ordered.length
     const StatusCode = passed > end && ordered.length > 0 ? ('PartialData' as const) : ('Complete' as const)
-    return { Id, Label, Timestamps: shown.map(([at]) => at * 1e6), Values: shown.map(([, value]) => value), StatusCode }
+    return {
+      Id,
+      Label,
+      Timestamps: pagePoints.map(([at]) => at * 1e6),
+      Values: pagePoints.map(([, value]) => value),
+      StatusCode,
+    }
   })
   return E.right({ MetricDataResults, Messages: [], NextToken: passed > end ? encodeToken(`data ${end}`) : undefined })
 }

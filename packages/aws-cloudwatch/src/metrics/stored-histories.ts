@@ -57,10 +57,10 @@ const readSeries = async (store: KeyValueStore): Promise<E.Either<StoreFailure, 
     else return false
     return true
   }
-  let isSound = true
-  const read = await store.iterate(EVERYTHING, (entries) => (isSound = entries.every(take)))()
+  let isValid = true
+  const read = await store.iterate(EVERYTHING, (entries) => (isValid = entries.every(take)))()
   if (E.isLeft(read)) return read
-  return isSound ? E.right(all) : E.left({ _tag: 'StoreDamaged' })
+  return isValid ? E.right(all) : E.left({ _tag: 'StoreDamaged' })
 }
 
 /** Histories in memory, whose changes `flush` writes. A damaged store is replaced by an empty one. */
@@ -73,7 +73,8 @@ export const storedHistories = ({ logger }: HasLogger, disk: HistoryDisk): Store
   let isRead = false
 
   const closeStore = async (): Promise<void> => {
-    await store?.close()()
+    // A failed close needs no handling: the store is not used again, and `flush` reports failed writes.
+    void (await store?.close()())
     store = undefined
   }
   const openAndRead = async (): ReturnType<typeof readSeries> => {

@@ -24,7 +24,7 @@ const hasTarget = ({ targetPrefix }: KnownService, target: string | undefined): 
   targetPrefix !== '' && target !== undefined && shortNameOf(targetPrefix) === shortNameOf(target)
 
 /** SDKs name the service in their user agent: `api/dynamodb#3.332.0`. */
-const toldByAgent = ({ headers }: HttpRequest): string | undefined => {
+const serviceInUserAgent = ({ headers }: HttpRequest): string | undefined => {
   const agent = `${headers['x-amz-user-agent'] ?? ''} ${headers['user-agent'] ?? ''}`
   return /\bapi\/([\w-]+)/.exec(agent)?.[1]?.replace(/[_-]/g, '').toLowerCase()
 }
@@ -48,7 +48,7 @@ const likeliest = (
   services: ReadonlyArray<KnownService>,
   served: ReadonlySet<string>,
 ): KnownService | undefined => {
-  const [target, form, agent] = [targetOf(request), formOf(request), toldByAgent(request)]
+  const [target, form, agent] = [targetOf(request), formOf(request), serviceInUserAgent(request)]
   const version = form && textAt(form, 'Version')
   const kind = form !== undefined ? 'form' : target !== undefined ? 'target' : 'path'
   const score = (service: KnownService): number =>

@@ -28,7 +28,7 @@ export type Ask = Readonly<{
   /** The owner, policy and grants of the resource. Default: the caller's account, without a policy or grants. */
   policies?: Pick<Policies, 'resource' | 'grants'>
   /** The resource policy is evaluated even without an IAM file. */
-  isAlwaysJudged?: boolean
+  isAlwaysEvaluated?: boolean
   /** Replaces the default message of the access-denied error. */
   refusal?: string
 }>

@@ -16,9 +16,9 @@ const ACCOUNT = /^\d{12}$/
  * Whether policies are evaluated even without an IAM file. They are for KMS keys and buckets of another account, and for buckets of the
  * caller's account that have a policy.
  */
-const isJudged = ({ policies, isAlwaysJudged = false }: Ask, caller: string): boolean => {
+const isEvaluated = ({ policies, isAlwaysEvaluated = false }: Ask, caller: string): boolean => {
   const { account = caller, mustAllow = false, policy } = policies?.resource ?? {}
-  return account === caller ? isAlwaysJudged && policy !== undefined : isAlwaysJudged || mustAllow
+  return account === caller ? isAlwaysEvaluated && policy !== undefined : isAlwaysEvaluated || mustAllow
 }
 
 /**
@@ -47,7 +47,7 @@ export const openAccessFor = (sessions: Pick<Sessions, 'open' | 'uniqueId'>, dir
       issuedAtMicros: facts?.issuedAtMicros,
       session: facts,
       refusalOf: (ask) => {
-        if (!isJudged(ask, identity.account)) return undefined
+        if (!isEvaluated(ask, identity.account)) return undefined
         const userId = (): string => userIdOf(sessions, identity)
         const holder = { identity, grantor: session.right?.grantor, policies: {}, session: facts, isTemporary, userId }
         return refusalOf(holder, accountRegion, occasionOf(head), ask)

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { Base64Codec, fromBase64 } from '@hsmlab/event-sourcing'
 import { type Member, membersOf, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
-import { describeViolations, lowerCamel, shown, type Violation } from './violations.ts'
+import { describeViolations, lowerCamel, displayValue, type Violation } from './violations.ts'
 import { patternOf } from './pattern.ts'
 import { readTimestamp } from './timestamps.ts'
 import { EpochTime, isWireMap, type WireValue } from './wire-value.ts'
@@ -64,7 +64,7 @@ const checkRange = (reading: Reading, { min, max }: Shape, size: number, what: s
 const readString = (reading: Reading, shape: Shape, value: WireValue, path: string, isHidden: boolean) => {
   const text = shape.takesNumbers === true && typeof value === 'number' ? String(value) : value
   if (typeof text !== 'string') return wrongType(reading, value, 'String')
-  const where: Where = () => ({ path, value: isHidden ? undefined : shown(text) })
+  const where: Where = () => ({ path, value: isHidden ? undefined : displayValue(text) })
   // Skip the pattern for a string of invalid length, so that matching runs only on bounded input.
   const isInRange = checkRange(reading, shape, text.length, 'length', where)
   const { pattern, enum: values } = shape
@@ -87,13 +87,13 @@ const readNumber = (reading: Reading, shape: Shape, value: WireValue, path: stri
   const isWhole = shape.type === 'integer' || shape.type === 'long'
   const number = reading.options.isText && typeof value === 'string' && value.trim() !== '' ? Number(value) : value
   if (reading.options.isBinary === true && !isWhole && typeof number === 'number' && !Number.isFinite(number)) {
-    reading.violations.push({ path, value: shown(String(number)), constraint: 'Member must be a finite number' })
+    reading.violations.push({ path, value: displayValue(String(number)), constraint: 'Member must be a finite number' })
     return undefined
   }
   if (typeof number !== 'number' || !(isWhole ? fitsLong(number) : Number.isFinite(number))) {
     return wrongType(reading, value, isWhole ? 'Integer' : 'Double')
   }
-  checkRange(reading, shape, number, 'value', () => ({ path, value: shown(String(number)) }))
+  checkRange(reading, shape, number, 'value', () => ({ path, value: displayValue(String(number)) }))
   return number
 }
 
@@ -128,7 +128,7 @@ const readList = (reading: Reading, shape: Shape, value: WireValue, path: string
   if (!isList(value)) return wrongType(reading, value, 'List')
   const isInRange = checkRange(reading, shape, value.length, 'length', () => ({
     path,
-    value: shown(`[${value.length} members]`),
+    value: displayValue(`[${value.length} members]`),
   }))
   const { member } = shape
   if (!isInRange || member === undefined) return []
@@ -140,7 +140,7 @@ const readMap = (reading: Reading, shape: Shape, value: WireValue, path: string,
   const entries = Object.entries(value).filter(([, each]) => each !== null)
   const isInRange = checkRange(reading, shape, entries.length, 'length', () => ({
     path,
-    value: shown(`{${entries.length} entries}`),
+    value: displayValue(`{${entries.length} entries}`),
   }))
   const { key, value: element } = shape
   if (!isInRange || key === undefined || element === undefined) return {}

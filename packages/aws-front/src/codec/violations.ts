@@ -5,7 +5,7 @@ export type Violation = Readonly<{ path: string; value: string | undefined; cons
 const SHOWN_LENGTH_MAX = 128
 const VIOLATIONS_SHOWN_MAX = 10
 
-export const shown = (text: string): string => {
+export const displayValue = (text: string): string => {
   const short = text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}...` : text
   return `'${short}'`
 }

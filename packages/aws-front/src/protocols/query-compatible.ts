@@ -14,8 +14,8 @@ const compatible = (protocol: Protocol): Protocol => ({
     const status = statusOf(model, error)
     const [code = error.code] = Object.entries(model.shapes).find(([, shape]) => shape.error?.code === error.code) ?? []
     const response = protocol.refuse(model, requestId, { ...error, code, status })
-    const told = `${error.code};${status < 500 ? 'Sender' : 'Receiver'}`
-    return { ...response, headers: { ...response.headers, 'x-amzn-query-error': told } }
+    const queryError = `${error.code};${status < 500 ? 'Sender' : 'Receiver'}`
+    return { ...response, headers: { ...response.headers, 'x-amzn-query-error': queryError } }
   },
 })
 

@@ -2,7 +2,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { readIamFile } from '@hsmlab/aws-front'
 
-const key = { accessKeyId: 'AKIAEXAMPLE000000001', secretAccessKey: 'not to be told' }
+const key = { accessKeyId: 'AKIAEXAMPLE000000001', secretAccessKey: 'must stay secret' }
 const allow = { Effect: 'Allow', Action: 'cloudhsm:*', Resource: '*' }
 const fileWith = (alice: object): string =>
   JSON.stringify({ accounts: { '111122223333': { users: { alice: { accessKeys: [key], policies: [], ...alice } } } } })
@@ -88,7 +88,7 @@ for (const [what, file, expected] of [
     const why = E.isLeft(read) ? read.left : 'it was read'
     if (typeof expected === 'string') t.is(why, expected)
     else t.regex(why, expected)
-    t.notRegex(why, /not to be told/)
+    t.notRegex(why, /must stay secret/)
   })
 }
 

@@ -10,7 +10,7 @@ import { policyOf } from './key-policy.ts'
 import { callerValues, contextValues, type KeyProperties, keyValues } from './key-values.ts'
 
 /** The properties of a key that policy evaluation uses. */
-export type JudgedKey = KeyProperties & Pick<KmsKey, 'arn' | 'account' | 'policy' | 'tags'>
+export type KeyForAccessCheck = KeyProperties & Pick<KmsKey, 'arn' | 'account' | 'policy' | 'tags'>
 
 export type Circumstances = Readonly<{
   encryptionContext?: EncryptionContext | undefined
@@ -27,7 +27,7 @@ export type Circumstances = Readonly<{
 /** The permission that an operation needs on a key. The key policy, the grants and the caller's policies are evaluated together. */
 export const askAboutKey = (
   kms: Kms,
-  { key, alias }: Readonly<{ key: JudgedKey; alias?: string }>,
+  { key, alias }: Readonly<{ key: KeyForAccessCheck; alias?: string }>,
   call: Pick<Call, 'caller' | 'via'>,
   action: string,
   { encryptionContext, requestTags = [], tagKeys = [], conditions, grants, refusal }: Circumstances = {},

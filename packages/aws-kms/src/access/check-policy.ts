@@ -4,7 +4,7 @@ import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { KeyPolicyCodec, readDocument, type ResourcePolicy } from '@hsmlab/policy'
 import type { Kms } from '../kms.ts'
 import { limitExceeded, refuse } from '../refusals.ts'
-import { askAboutKey, type JudgedKey } from './ask-about-key.ts'
+import { askAboutKey, type KeyForAccessCheck } from './ask-about-key.ts'
 import { policyOf } from './key-policy.ts'
 import { bypassValues } from './key-values.ts'
 
@@ -22,17 +22,17 @@ const overlyPermissiveKey = (policy: ResourcePolicy): string | undefined =>
     .find((key) => SINGLE_VALUED.test(key))
 
 /** Whether the policy would deny the caller's next PutKeyPolicy in the key's Region. This is checked even without an IAM file. */
-const locksOut = (kms: Kms, key: JudgedKey, { caller }: Call): boolean => {
+const locksOut = (kms: Kms, key: KeyForAccessCheck, { caller }: Call): boolean => {
   const conditions = { ...bypassValues(undefined), 'aws:RequestedRegion': key.region }
   const ask = askAboutKey(kms, { key }, { caller }, 'kms:PutKeyPolicy', { conditions })
-  return caller.refusalOf({ ...ask, isAlwaysJudged: true }) !== undefined
+  return caller.refusalOf({ ...ask, isAlwaysEvaluated: true }) !== undefined
 }
 
 /**
  * Validates a new key policy, which `key` already contains. Unless `bypasses` is set, the policy must allow the caller to change it again
  * ("PutKeyPolicy", AWS KMS API Reference).
  */
-export const checkPolicy = (kms: Kms, key: JudgedKey, call: Call, bypasses = false): Outcome<void> => {
+export const checkPolicy = (kms: Kms, key: KeyForAccessCheck, call: Call, bypasses = false): Outcome<void> => {
   if (utf8Bytes(key.policy).length > POLICY_BYTES_MAX) {
     return limitExceeded(`A key policy has at most ${POLICY_BYTES_MAX} bytes.`)
   }

@@ -29,6 +29,7 @@ export const policyOf = (key: Pick<KmsKey, 'policy'>): ResourcePolicy => {
   const known = policies.get(key)
   if (known !== undefined) return known
   const read = readDocument(KeyPolicyCodec, key.policy)
+  // Policies are validated before they are stored. An unparsable policy would allow nothing.
   const policy = E.isRight(read) ? read.right : []
   policies.set(key, policy)
   return policy

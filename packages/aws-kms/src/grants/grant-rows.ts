@@ -224,8 +224,8 @@ const retirableGrants = (state: KmsState, { accountRegion }: Caller, principal: 
   const isOwn = (parseArn(principal)?.account ?? principal) === account
   return listingOf(groupOf(state.indexes.grantsByRetirer, principal), (keyArn, grantId) => {
     const key = state.keys.get(keyArn)
-    const isShown = key?.region === region && (isOwn || key.account === account)
-    return isShown ? grantsOf(state, keyArn).get(grantId) : undefined
+    const isVisible = key?.region === region && (isOwn || key.account === account)
+    return isVisible ? grantsOf(state, keyArn).get(grantId) : undefined
   })
 }
 

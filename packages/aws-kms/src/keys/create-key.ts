@@ -117,8 +117,8 @@ const createKey = async (kms: Kms, input: Asked, call: Call): Promise<Outcome<Ou
     ...(isMultiRegion ? { primaryRegion: region } : {}),
   }
   if (input.Policy !== undefined) {
-    const judged = { ...wanted, arn, account, region, tags: tags.right }
-    const checked = checkPolicy(kms, judged, call, input.BypassPolicyLockoutSafetyCheck)
+    const candidate = { ...wanted, arn, account, region, tags: tags.right }
+    const checked = checkPolicy(kms, candidate, call, input.BypassPolicyLockoutSafetyCheck)
     if (E.isLeft(checked)) return checked
   }
   const material = await materialFor(kms, call, keyId, kind.right, input)

@@ -11,7 +11,7 @@ const subjectsOf = (event: KmsEvent): ReadonlyArray<string> => {
 }
 
 /** The event fields that a key's history displays. Encrypted material and policies are omitted. */
-const TOLD = [
+const DETAIL_FIELDS = [
   'spec',
   'usage',
   'origin',
@@ -31,12 +31,12 @@ export const kmsStepOf = (
 ): Readonly<{ what: string; detail: string }> | undefined => {
   if (!subjectsOf(event).includes(arn)) return undefined
   const members = event as unknown as Readonly<Record<string, unknown>>
-  const told = TOLD.flatMap((name) => {
+  const details = DETAIL_FIELDS.flatMap((name) => {
     const value = members[name]
     return typeof value === 'string' || typeof value === 'number' ? [`${name} ${value}`] : []
   })
   const used = 'uses' in event ? event.uses.filter((use) => use.arn === arn).map(({ operation }) => operation) : []
-  return { what: event.type, detail: [...told, ...used].join(', ') }
+  return { what: event.type, detail: [...details, ...used].join(', ') }
 }
 
 /** Resolves a key ARN, key id or alias to the key's ARN. A deleted key is found only by its ARN. */

@@ -181,7 +181,8 @@ const reEncrypt = (kms: Kms): Row<'ReEncrypt'> => ({
     const sealed = await encryptWith(kms, usable.right, algorithm, context, opened.right.plaintext)
     if (E.isLeft(sealed)) return sealed
     const { key, materialId } = opened.right
-    await finish(kms, key, 'ReEncrypt', input, call, E.right(undefined))
+    const sourceUsed = await finish(kms, key, 'ReEncrypt', input, call, E.right(undefined))
+    if (E.isLeft(sourceUsed)) return sourceUsed
     return finish(
       kms,
       usable.right,

@@ -14,6 +14,7 @@ export const policyOf = (bucket: Bucket): ResourcePolicy | undefined => {
   if (!read.has(bucket)) {
     const { policy: text } = bucket.settings
     const policy = ResourcePolicyCodec.decode(typeof text === 'string' ? parseJson(text) : undefined)
+    // PutBucketPolicy validates the text, so decoding fails only if the bucket has no policy.
     read.set(bucket, E.isRight(policy) ? policy.right : undefined)
   }
   return read.get(bucket)
@@ -50,7 +51,7 @@ export const askAboutBucket = (
       action: `s3:${action}`,
       resource,
       policies: { resource: { account: bucket.owner, policy: effectivePolicyOf(bucket) } },
-      isAlwaysJudged: true,
+      isAlwaysEvaluated: true,
       ...more,
     },
   ]

@@ -118,11 +118,11 @@ export const bucketRows = (
     ) => {
       const { account } = caller.identity
       const all = bucketsOf(s3.log.state(), account, { prefix: Prefix, after, region: BucketRegion })
-      const { items: shown, last } = takePage(all, most)
+      const { items: listed, last } = takePage(all, most)
       return settled(
         s3,
         E.right({
-          Buckets: shown.map(({ name, createdAt, region }) => ({
+          Buckets: listed.map(({ name, createdAt, region }) => ({
             Name: name,
             CreationDate: createdAt,
             BucketRegion: region,

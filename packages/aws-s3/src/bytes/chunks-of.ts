@@ -9,17 +9,17 @@ const joined = (parts: ReadonlyArray<Uint8Array>): Uint8Array => {
 }
 
 /** If the callback returns a promise, the next piece waits for it. */
-export type TellPart = (part: Uint8Array) => void | Promise<void>
+export type OnPiece = (part: Uint8Array) => void | Promise<void>
 
 /**
  * Splits a stream into chunks of a fixed size. The last chunk may be shorter, and is empty only for an empty stream. The callback receives
  * each incoming piece first.
  */
-export async function* chunksOf(source: AsyncIterable<Uint8Array>, tell: TellPart): AsyncGenerator<Chunk> {
+export async function* chunksOf(source: AsyncIterable<Uint8Array>, onPiece: OnPiece): AsyncGenerator<Chunk> {
   let waiting: Uint8Array[] = []
   let size = 0
   for await (const part of source) {
-    const pause = tell(part)
+    const pause = onPiece(part)
     if (pause !== undefined) await pause
     let rest = part
     while (rest.length > 0) {

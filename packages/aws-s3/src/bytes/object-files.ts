@@ -10,7 +10,7 @@ import type {
   StoreFailure,
 } from '@hsmlab/ports'
 import { CHUNK_BYTES, chunkForm, sealedSize } from './chunk-form.ts'
-import { chunksOf, type TellPart } from './chunks-of.ts'
+import { chunksOf, type OnPiece } from './chunks-of.ts'
 import { startFileSum } from './file-sum.ts'
 
 /** The number of chunks in one disk read or write: one megabyte. */
@@ -31,7 +31,7 @@ export interface ObjectFiles {
   readonly store: (
     source: AsyncIterable<Uint8Array>,
     dataKeys: DataKeys,
-    tell: TellPart,
+    onPiece: OnPiece,
   ) => Promise<E.Either<StoreFailure, StoredBytes>>
   /**
    * Streams the concatenated pieces, from `from` (inclusive) to `to` (exclusive). The first bytes are read eagerly, and the result is a
@@ -92,7 +92,7 @@ export const objectFiles = ({
     file: GrowingFile,
     source: AsyncIterable<Uint8Array>,
     dataKeys: DataKeys,
-    tell: TellPart,
+    onPiece: OnPiece,
   ): Promise<E.Either<StoreFailure, number>> => {
     const { seal } = chunkForm(engine, dataKeys, file.id)
     const sum = await startFileSum({ startChecksum }, file.id)
@@ -106,7 +106,7 @@ export const objectFiles = ({
       batch = []
       return written
     }
-    for await (const { bytes, isLast } of chunksOf(source, tell)) {
+    for await (const { bytes, isLast } of chunksOf(source, onPiece)) {
       if (bytes.length === 0) break
       const sealed = seal(index, isLast, bytes)
       for (const piece of sealed) sum.update(piece)
@@ -148,19 +148,20 @@ export const objectFiles = ({
           yield bytes.subarray(Math.max(from - start, 0), Math.min(to - start, bytes.length))
         }
       }
-      await next
+      // An empty range never awaits its read, which must finish before the file is closed.
+      void (await next)
     } finally {
       await close()
     }
   }
 
   return {
-    store: async (source, dataKeys, tell) => {
+    store: async (source, dataKeys, onPiece) => {
       const created = await files.create()
       if (E.isLeft(created)) return created
       const file = created.right
       try {
-        const filled = await fill(file, source, dataKeys, tell)
+        const filled = await fill(file, source, dataKeys, onPiece)
         const size = E.isRight(filled) ? filled.right : 0
         const kept = size > 0 ? await file.keep() : E.map(() => undefined)(filled)
         if (E.isRight(kept) && size > 0) return E.right({ file: file.id, size })

@@ -23,7 +23,7 @@ export const isComposite = (checksum: Checksum | undefined): boolean => checksum
 export const withoutPartCount = ({ kind, value }: Checksum): Checksum => ({ kind, value: value.replace(/-\d+$/, '') })
 
 /** A checksum as response members. */
-export const shownChecksum = (
+export const checksumMembers = (
   checksum: Checksum | undefined,
 ): ChecksumMembers & Readonly<{ ChecksumType?: 'COMPOSITE' | 'FULL_OBJECT' }> =>
   checksum === undefined

@@ -154,7 +154,7 @@ export const dataKeys = (
   }
 }
 
-type Shown = Readonly<{
+type EncryptionMembers = Readonly<{
   ServerSideEncryption?: 'AES256' | 'aws:kms' | 'aws:kms:dsse'
   SSEKMSKeyId?: string
   BucketKeyEnabled?: boolean
@@ -163,7 +163,7 @@ type Shown = Readonly<{
 }>
 
 /** The response members that describe an object's encryption. */
-export const shownSeal = (seal: Seal | undefined): Shown => {
+export const encryptionMembers = (seal: Seal | undefined): EncryptionMembers => {
   if (seal === undefined) return { ServerSideEncryption: 'AES256' }
   if (seal.type === 'customer') return { SSECustomerAlgorithm: 'AES256', SSECustomerKeyMD5: seal.keyMd5 }
   const { type, keyArn, hasBucketKey } = seal

@@ -8,7 +8,7 @@ import { type Rows, type S3, settled } from '../s3.ts'
 import { inByteOrder } from '../state/key-order.ts'
 import type { Bucket } from '../state/state.ts'
 import { newestOf, type ObjectVersion } from '../state/versions.ts'
-import { encoderFor, ownerOf, pageSize, shownObject } from './shown.ts'
+import { encoderFor, ownerOf, pageSize, objectEntry } from './list-members.ts'
 import { walk, type Walk } from './walk.ts'
 
 type Page = Readonly<{
@@ -70,7 +70,7 @@ export const listRows = (s3: S3): Rows<'ListObjects' | 'ListObjectsV2'> => ({
           ...(EncodingType && { EncodingType }),
           Contents: objects.map(({ key, version }) => ({
             Key: encoded(key),
-            ...shownObject(version),
+            ...objectEntry(version),
             Owner: ownerOf(bucket),
           })),
           CommonPrefixes: commonPrefixes.map((prefix) => ({ Prefix: encoded(prefix) })),
@@ -103,7 +103,7 @@ export const listRows = (s3: S3): Rows<'ListObjects' | 'ListObjectsV2'> => ({
           ...(EncodingType && { EncodingType }),
           Contents: objects.map(({ key, version }) => ({
             Key: encoded(key),
-            ...shownObject(version),
+            ...objectEntry(version),
             ...(FetchOwner === true && { Owner: ownerOf(bucket) }),
           })),
           CommonPrefixes: commonPrefixes.map((prefix) => ({ Prefix: encoded(prefix) })),

@@ -6,7 +6,7 @@ import { invalidArgument } from '../refusals.ts'
 import { type Rows, type S3, settled } from '../s3.ts'
 import type { Bucket } from '../state/state.ts'
 import { newestOf, type ObjectVersion, type Version, versionsAfter } from '../state/versions.ts'
-import { encoderFor, ownerOf, pageSize, shownObject } from './shown.ts'
+import { encoderFor, ownerOf, pageSize, objectEntry } from './list-members.ts'
 import { walk } from './walk.ts'
 
 type Entry = Readonly<{ key: string; version: Version; isLatest: boolean }> | Readonly<{ commonPrefix: string }>
@@ -14,23 +14,23 @@ type Asked = Readonly<{ prefix: string; delimiter: string; keyMarker: string; id
 
 /** All versions after the markers, by key, and newest first within a key. */
 function* entriesOf({ objects }: Bucket, { prefix, delimiter, keyMarker, idMarker }: Asked): Generator<Entry> {
-  const isAfterShown = idMarker !== ''
-  for (const found of walk(objects, { prefix, delimiter, after: keyMarker, isAfterShown })) {
+  const includesAfter = idMarker !== ''
+  for (const found of walk(objects, { prefix, delimiter, after: keyMarker, includesAfter })) {
     if ('commonPrefix' in found) {
       yield found
       continue
     }
     const newest = newestOf(found.value)
-    for (const version of versionsAfter(found.value, isAfterShown && found.key === keyMarker ? idMarker : undefined)) {
+    for (const version of versionsAfter(found.value, includesAfter && found.key === keyMarker ? idMarker : undefined)) {
       yield { key: found.key, version, isLatest: version === newest }
     }
   }
 }
 
-const shownVersion = (version: ObjectVersion) => {
-  const { StorageClass, ...shown } = shownObject(version)
+const versionEntry = (version: ObjectVersion) => {
+  const { StorageClass, ...listed } = objectEntry(version)
   // The model allows only `STANDARD` here, but S3 returns every storage class.
-  return { ...shown, StorageClass: StorageClass as 'STANDARD' }
+  return { ...listed, StorageClass: StorageClass as 'STANDARD' }
 }
 
 export const versionRows = (s3: S3): Rows<'ListObjectVersions'> => ({
@@ -56,7 +56,7 @@ export const versionRows = (s3: S3): Rows<'ListObjectVersions'> => ({
         size.right,
       )
       const encoded = encoderFor(type)
-      const shown = entries.flatMap((entry) => {
+      const listed = entries.flatMap((entry) => {
         if ('commonPrefix' in entry) return []
         const { key, version, isLatest } = entry
         const head = { Key: encoded(key), VersionId: version.versionId ?? 'null', IsLatest: isLatest }
@@ -77,10 +77,10 @@ export const versionRows = (s3: S3): Rows<'ListObjectVersions'> => ({
             ('commonPrefix' in last
               ? { NextKeyMarker: encoded(last.commonPrefix) }
               : { NextKeyMarker: encoded(last.key), NextVersionIdMarker: last.version.versionId ?? 'null' })),
-          Versions: shown.flatMap(({ version, head }) =>
-            version.isMarker === true ? [] : [{ ...shownVersion(version), ...head }],
+          Versions: listed.flatMap(({ version, head }) =>
+            version.isMarker === true ? [] : [{ ...versionEntry(version), ...head }],
           ),
-          DeleteMarkers: shown.flatMap(({ version, head }) =>
+          DeleteMarkers: listed.flatMap(({ version, head }) =>
             version.isMarker === true ? [{ LastModified: version.at, ...head }] : [],
           ),
           CommonPrefixes: entries.flatMap((entry) =>

@@ -8,7 +8,7 @@ export type Walk = Readonly<{
   /** The listing starts after this key or common prefix. */
   after: string
   /** Also lists `after` itself, because some of its versions were not listed yet. */
-  isAfterShown?: boolean
+  includesAfter?: boolean
 }>
 
 export type Found<Value> = Readonly<{ key: string; value: Value }> | Readonly<{ commonPrefix: string }>
@@ -19,7 +19,7 @@ export type Found<Value> = Readonly<{ key: string; value: Value }> | Readonly<{ 
  */
 export function* walk<Value>(
   tree: SortedMap<string, Value>,
-  { after, isAfterShown = false, ...asked }: Walk,
+  { after, includesAfter = false, ...asked }: Walk,
 ): Generator<Found<Value>> {
   const [prefix, delimiter, last] = [inByteOrder(asked.prefix), inByteOrder(asked.delimiter), inByteOrder(after)]
   const commonOf = (key: string): string | undefined => {
@@ -32,7 +32,7 @@ export function* walk<Value>(
   let next =
     start < prefix
       ? tree.getPairOrNextHigher(prefix)
-      : isAfterShown || start === ''
+      : includesAfter || start === ''
         ? tree.getPairOrNextHigher(start)
         : tree.nextHigherPair(start)
   while (next !== undefined && next[0].startsWith(prefix)) {

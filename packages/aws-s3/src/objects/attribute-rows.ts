@@ -1,15 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isComposite, memberOf, shownChecksum, withoutPartCount } from '../checksums/asked.ts'
-import { pageSize } from '../listing/shown.ts'
+import { isComposite, memberOf, checksumMembers, withoutPartCount } from '../checksums/asked.ts'
+import { pageSize } from '../listing/list-members.ts'
 import { type Input, type Rows, type S3, settled } from '../s3.ts'
 import type { Part } from '../state/events.ts'
 import type { ObjectVersion } from '../state/versions.ts'
 import { askAboutObject } from './object-asks.ts'
 import { locateObject } from './read-object.ts'
-import { shownVersionId } from './find-version.ts'
+import { versionIdMember } from './find-version.ts'
 
 /** The list entry of a part. */
-export const shownPart = ({ number, size, checksum }: Part) => ({
+export const partEntry = ({ number, size, checksum }: Part) => ({
   PartNumber: number,
   Size: size,
   ...(checksum && { [memberOf(checksum.kind)]: checksum.value }),
@@ -21,15 +21,15 @@ const partsOf = ({ parts, checksum }: ObjectVersion, asked: Input<'GetObjectAttr
   if (!isComposite(checksum)) return { ObjectParts: { TotalPartsCount: parts.length } }
   const marker = asked.PartNumberMarker ?? 0
   const following = parts.filter(({ number }) => number > marker)
-  const shown = following.slice(0, most)
+  const listed = following.slice(0, most)
   return {
     ObjectParts: {
       TotalPartsCount: parts.length,
       PartNumberMarker: marker,
-      NextPartNumberMarker: shown.at(-1)?.number ?? 0,
+      NextPartNumberMarker: listed.at(-1)?.number ?? 0,
       MaxParts: most,
-      IsTruncated: following.length > shown.length,
-      Parts: shown.map(shownPart),
+      IsTruncated: following.length > listed.length,
+      Parts: listed.map(partEntry),
     },
   }
 }
@@ -48,12 +48,12 @@ export const attributeRows = (s3: S3): Rows<'GetObjectAttributes'> => ({
         input.ObjectAttributes.includes(name)
       return E.right({
         LastModified: version.at,
-        ...shownVersionId(bucket, version),
+        ...versionIdMember(bucket, version),
         ...(wants('ETag') && { ETag: version.etag }),
         ...(wants('Checksum') &&
           version.checksum && {
             Checksum: {
-              ...shownChecksum(version.checksum),
+              ...checksumMembers(version.checksum),
               [memberOf(version.checksum.kind)]: withoutPartCount(version.checksum).value,
             },
           }),

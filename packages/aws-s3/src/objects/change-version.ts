@@ -5,7 +5,7 @@ import { change, decided, type S3 } from '../s3.ts'
 import type { S3Event } from '../state/events.ts'
 import type { Bucket, S3State } from '../state/state.ts'
 import type { ObjectVersion } from '../state/versions.ts'
-import { findVersion, shownVersionId } from './find-version.ts'
+import { findVersion, versionIdMember } from './find-version.ts'
 
 type Asked = Readonly<{
   Bucket: string
@@ -16,7 +16,7 @@ type Asked = Readonly<{
 export type LocatedVersion = Readonly<{
   bucket: Bucket
   version: ObjectVersion
-  shownId: Readonly<{ VersionId?: string }>
+  idMember: Readonly<{ VersionId?: string }>
 }>
 
 /** Finds the version that a request refers to. */
@@ -24,7 +24,7 @@ export const locateVersion = (state: S3State, asked: Asked): Outcome<LocatedVers
   const found = findBucket(state, asked)
   if (E.isLeft(found)) return found
   const bucket = found.right
-  return E.map((version: ObjectVersion) => ({ bucket, version, shownId: shownVersionId(bucket, version) }))(
+  return E.map((version: ObjectVersion) => ({ bucket, version, idMember: versionIdMember(bucket, version) }))(
     findVersion(bucket, asked.Key, asked.VersionId),
   )
 }
@@ -36,12 +36,12 @@ export const changeVersion = (
   s3: S3,
   asked: Asked,
   next: (place: Place, located: LocatedVersion) => Outcome<S3Event>,
-): Promise<Outcome<LocatedVersion['shownId']>> =>
+): Promise<Outcome<LocatedVersion['idMember']>> =>
   change(s3, (state) => {
     const located = locateVersion(state, asked)
     if (E.isLeft(located)) return located
     const { versionId } = located.right.version
     const place = { bucket: asked.Bucket, key: asked.Key, ...(versionId !== undefined && { versionId }) }
     const event = next(place, located.right)
-    return E.isLeft(event) ? event : decided([event.right], located.right.shownId)
+    return E.isLeft(event) ? event : decided([event.right], located.right.idMember)
   })

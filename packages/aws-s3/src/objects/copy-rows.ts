@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { findBucket } from '../buckets/find-bucket.ts'
-import { shownChecksum } from '../checksums/asked.ts'
+import { checksumMembers } from '../checksums/asked.ts'
 import { encryptionWanted } from '../encryption/asked.ts'
-import { shownSeal } from '../encryption/data-keys.ts'
+import { encryptionMembers } from '../encryption/data-keys.ts'
 import { refuse } from '../refusals.ts'
 import type { Input, Rows, S3 } from '../s3.ts'
 import type { Description } from '../state/events.ts'
@@ -110,9 +110,9 @@ export const copyRows = (s3: S3): Rows<'CopyObject'> => ({
       if (E.isLeft(put)) return put
       const { etag, checksum } = stored.right
       return E.right({
-        CopyObjectResult: { ETag: quoted(etag), LastModified: s3.now(), ...shownChecksum(checksum) },
-        ...source.shown,
-        ...shownSeal(seal),
+        CopyObjectResult: { ETag: quoted(etag), LastModified: s3.now(), ...checksumMembers(checksum) },
+        ...source.sourceMembers,
+        ...encryptionMembers(seal),
         ...put.right,
       })
     },

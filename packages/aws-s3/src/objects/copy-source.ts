@@ -24,7 +24,7 @@ export type CopySource = Readonly<{
   key: string
   version: ObjectVersion
   /** The response headers that identify the copied version. */
-  shown: Readonly<{ CopySourceVersionId?: string }>
+  sourceMembers: Readonly<{ CopySourceVersionId?: string }>
   read: (range: ByteRange) => Promise<Outcome<AsyncIterable<Uint8Array>>>
 }>
 
@@ -49,6 +49,7 @@ export const placeOf = (text: string): Outcome<Place> => {
 /** The permissions needed on the source of a copy. `withTags`: the source's tags are copied too, if it has any. */
 export const asksToCopy = (s3: S3, { CopySource }: Asked, withTags = false): ReadonlyArray<Ask> => {
   const place = placeOf(CopySource)
+  // The operation itself rejects a malformed source.
   if (E.isLeft(place)) return []
   const actions = withTags && tagsAt(s3, place.right).length > 0 ? ['GetObject', 'GetObjectTagging'] : ['GetObject']
   return actions.flatMap((action) => askAboutObject(s3, action, place.right))
@@ -93,7 +94,7 @@ export const openCopySource = async (s3: S3, asked: Asked, call: Call): Promise<
     bucket,
     key,
     version,
-    shown: version.versionId === undefined ? {} : { CopySourceVersionId: version.versionId },
+    sourceMembers: version.versionId === undefined ? {} : { CopySourceVersionId: version.versionId },
     read: async ({ from, to }) => {
       if (to - from > COPY_BYTES_MAX) {
         return refuse(

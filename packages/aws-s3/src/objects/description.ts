@@ -68,7 +68,7 @@ export const descriptionIn = (bucket: Bucket, asked: Asked, now: number): Outcom
 }
 
 /** An object's headers, metadata, tag count and locks as response members. */
-export const shownDescription = ({ headers, expires, metadata, tags, retention, isHeld }: Description) => ({
+export const descriptionMembers = ({ headers, expires, metadata, tags, retention, isHeld }: Description) => ({
   ContentType: DEFAULT_TYPE,
   ...headers,
   ...(expires !== undefined && { Expires: expires }),

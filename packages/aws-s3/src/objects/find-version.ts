@@ -17,7 +17,7 @@ export const checkVersionId = ({ settings }: Bucket, versionId = 'null'): Outcom
 export const versionsAt = ({ objects }: Bucket, key: string): Versions | undefined => objects.get(inByteOrder(key))
 
 /** The `VersionId` response member, which only versioned buckets return. */
-export const shownVersionId = ({ settings }: Bucket, { versionId }: Version): Readonly<{ VersionId?: string }> =>
+export const versionIdMember = ({ settings }: Bucket, { versionId }: Version): Readonly<{ VersionId?: string }> =>
   settings.versioning === undefined ? {} : { VersionId: versionId ?? 'null' }
 
 /** A delete marker has neither content nor tags. */

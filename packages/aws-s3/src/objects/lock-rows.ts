@@ -31,8 +31,8 @@ export const lockRows = (
       const located = locateVersion(s3.log.state(), input)
       if (E.isLeft(located)) return settled(s3, located)
       const { retention } = located.right.version
-      const shown = retention && { Mode: retention.mode, RetainUntilDate: retention.until }
-      return settled(s3, shown === undefined ? none : E.right({ Retention: shown }))
+      const members = retention && { Mode: retention.mode, RetainUntilDate: retention.until }
+      return settled(s3, members === undefined ? none : E.right({ Retention: members }))
     },
   },
   PutObjectRetention: {

@@ -12,6 +12,7 @@ export type Place = Readonly<{ Bucket: string; Key: string; VersionId?: string |
 
 export const tagsAt = ({ log }: S3, { Bucket, Key, VersionId }: Place): Tags => {
   const located = locateVersion(log.state(), { Bucket, Key, VersionId })
+  // A missing object has no tags. The operation itself reports that it is missing.
   return E.isLeft(located) ? [] : (located.right.version.tags ?? [])
 }
 
@@ -76,6 +77,7 @@ export const asksToWrite = (
     's3:ObjectCreationOperation': createsObject,
     's3:object-lock-legal-hold': hold,
     ...retentionValues(s3, mode, until),
+    // The operation itself rejects malformed tags.
     ...requestTagValues(E.getOrElse((): Tags => [])(tagsInHeader(Tagging))),
   })
   const ask = (action: string, isNeeded = true): ReadonlyArray<Ask> =>

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { findBucket } from '../buckets/find-bucket.ts'
-import { shownChecksum } from '../checksums/asked.ts'
+import { checksumMembers } from '../checksums/asked.ts'
 import { encryptionWanted } from '../encryption/asked.ts'
-import { shownSeal } from '../encryption/data-keys.ts'
+import { encryptionMembers } from '../encryption/data-keys.ts'
 import type { Rows, S3 } from '../s3.ts'
 import { newestOf } from '../state/versions.ts'
 import { checkWrite, quoted } from './conditions.ts'
@@ -38,12 +38,12 @@ export const putRows = (s3: S3): Rows<'PutObject'> => ({
       const put = await putVersion(s3, version, (_bucket, newest) => checkWrite(input, newest))
       if (E.isLeft(put)) return put
       // Unlike CopyObject, PutObject does not return the version id `null`.
-      const { VersionId, ...shown } = put.right
+      const { VersionId, ...members } = put.right
       return E.right({
         ETag: quoted(stored.right.etag),
-        ...shownChecksum(stored.right.checksum),
-        ...shownSeal(seal),
-        ...shown,
+        ...checksumMembers(stored.right.checksum),
+        ...encryptionMembers(seal),
+        ...members,
         ...(VersionId !== 'null' && { VersionId }),
       })
     },

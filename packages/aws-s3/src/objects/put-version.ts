@@ -4,10 +4,10 @@ import { toBase64 } from '@hsmlab/event-sourcing'
 import { change, decided, type S3 } from '../s3.ts'
 import type { S3Event, S3EventOf } from '../state/events.ts'
 import { findBucket } from '../buckets/find-bucket.ts'
-import { shownExpiration } from '../lifecycle/shown-dates.ts'
+import { expirationMembers } from '../lifecycle/date-members.ts'
 import { type Bucket, filesOf, type S3State } from '../state/state.ts'
 import { newestOf, type Version, versionIn } from '../state/versions.ts'
-import { versionsAt, shownVersionId } from './find-version.ts'
+import { versionsAt, versionIdMember } from './find-version.ts'
 
 const ID_BYTES = 24
 
@@ -44,7 +44,7 @@ export const putVersion = async (
     replaced = before === undefined || before.isMarker === true ? [] : filesOf(before)
     const event: S3Event = { type: 'ObjectStored', ...stored, ...(versionId !== undefined && { versionId }) }
     const version = { ...stored, ...(versionId !== undefined && { versionId }), at: s3.now() }
-    return decided([event], { ...shownVersionId(bucket, version), ...shownExpiration(bucket, stored.key, version) })
+    return decided([event], { ...versionIdMember(bucket, version), ...expirationMembers(bucket, stored.key, version) })
   })
   if (E.isRight(done)) s3.files.drop(replaced)
   // If completing an upload fails, its parts are kept for the next attempt.

@@ -1,17 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import { findBucket } from '../buckets/find-bucket.ts'
-import { isComposite, shownChecksum } from '../checksums/asked.ts'
-import { shownSeal } from '../encryption/data-keys.ts'
+import { isComposite, checksumMembers } from '../checksums/asked.ts'
+import { encryptionMembers } from '../encryption/data-keys.ts'
 import { readCustomerKey } from '../encryption/customer-key.ts'
-import { shownExpiration } from '../lifecycle/shown-dates.ts'
+import { expirationMembers } from '../lifecycle/date-members.ts'
 import { refuse } from '../refusals.ts'
 import type { Input, S3 } from '../s3.ts'
 import type { Bucket } from '../state/state.ts'
 import type { ObjectVersion } from '../state/versions.ts'
 import { checkRead, quoted } from './conditions.ts'
-import { shownDescription } from './description.ts'
-import { findVersion, shownVersionId } from './find-version.ts'
+import { descriptionMembers } from './description.ts'
+import { findVersion, versionIdMember } from './find-version.ts'
 import { type ByteRange, rangeIn } from './range.ts'
 
 type Asked = Omit<Input<'GetObject'>, 'RequestPayer'>
@@ -70,22 +70,22 @@ export const headersOf = (asked: Asked, { bucket, version, range }: Omit<Located
   const isWhole = range === undefined || (range.from === 0 && range.to === size)
   const part = parts?.find(({ number }) => number === asked.PartNumber)
   // A part's checksum is returned only if the object's checksum is composite.
-  const shown =
+  const members =
     part !== undefined && isComposite(checksum)
-      ? { ...shownChecksum(part.checksum), ChecksumType: 'COMPOSITE' as const }
-      : shownChecksum(isWhole ? checksum : undefined)
+      ? { ...checksumMembers(part.checksum), ChecksumType: 'COMPOSITE' as const }
+      : checksumMembers(isWhole ? checksum : undefined)
   return {
     AcceptRanges: 'bytes',
     LastModified: at,
     ContentLength: range === undefined ? size : range.to - range.from,
     ETag: quoted(etag),
-    ...shownDescription(version),
+    ...descriptionMembers(version),
     ...(range !== undefined && { ContentRange: `bytes ${range.from}-${range.to - 1}/${size}` }),
     ...(asked.PartNumber !== undefined && parts !== undefined && { PartsCount: parts.length }),
-    ...(asked.ChecksumMode === 'ENABLED' && shown),
-    ...shownSeal(seal),
-    ...shownVersionId(bucket, version),
-    ...(asked.VersionId === undefined && shownExpiration(bucket, asked.Key, version)),
+    ...(asked.ChecksumMode === 'ENABLED' && members),
+    ...encryptionMembers(seal),
+    ...versionIdMember(bucket, version),
+    ...(asked.VersionId === undefined && expirationMembers(bucket, asked.Key, version)),
     ...(asked.ResponseCacheControl !== undefined && { CacheControl: asked.ResponseCacheControl }),
     ...(asked.ResponseContentDisposition !== undefined && { ContentDisposition: asked.ResponseContentDisposition }),
     ...(asked.ResponseContentEncoding !== undefined && { ContentEncoding: asked.ResponseContentEncoding }),

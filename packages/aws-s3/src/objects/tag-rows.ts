@@ -27,8 +27,8 @@ export const tagRows = (s3: S3): Rows<'GetObjectTagging' | 'PutObjectTagging' | 
     run: (input) => {
       const located = ofMarker(locateVersion(s3.log.state(), input))
       if (E.isLeft(located)) return settled(s3, located)
-      const { version, shownId } = located.right
-      return settled(s3, E.right({ ...shownId, TagSet: toAwsTags(version.tags ?? []) }))
+      const { version, idMember } = located.right
+      return settled(s3, E.right({ ...idMember, TagSet: toAwsTags(version.tags ?? []) }))
     },
   },
   PutObjectTagging: {

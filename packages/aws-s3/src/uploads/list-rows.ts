@@ -3,10 +3,10 @@ import { takePage } from '@hsmlab/aws-kit'
 import { canonicalIdOf } from '../buckets/owner-id.ts'
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { findBucket } from '../buckets/find-bucket.ts'
-import { shownAbortion } from '../lifecycle/shown-dates.ts'
-import { encoderFor, ownerOf, pageSize } from '../listing/shown.ts'
+import { abortMembers } from '../lifecycle/date-members.ts'
+import { encoderFor, ownerOf, pageSize } from '../listing/list-members.ts'
 import { type Walk, walk } from '../listing/walk.ts'
-import { shownPart } from '../objects/attribute-rows.ts'
+import { partEntry } from '../objects/attribute-rows.ts'
 import { quoted } from '../objects/conditions.ts'
 import { invalidArgument } from '../refusals.ts'
 import { type Rows, type S3, settled } from '../s3.ts'
@@ -14,7 +14,10 @@ import { type Bucket, checksumTypeOf, type S3State, type Upload } from '../state
 import { findUpload } from './find-upload.ts'
 import { checkKmsKey } from './upload-access.ts'
 
-const shownType = (upload: Upload) => ({ ChecksumAlgorithm: upload.checksumKind, ChecksumType: checksumTypeOf(upload) })
+const checksumTypeMembers = (upload: Upload) => ({
+  ChecksumAlgorithm: upload.checksumKind,
+  ChecksumType: checksumTypeOf(upload),
+})
 
 const storageClassOf = ({ headers }: Upload): string => headers?.['StorageClass'] ?? 'STANDARD'
 
@@ -22,7 +25,7 @@ type Entry = Readonly<{ upload: Upload }> | Readonly<{ commonPrefix: string }>
 
 /** The uploads after the markers, by key, and oldest first within a key. */
 function* entriesOf({ uploads }: S3State, { uploadIds }: Bucket, asked: Walk, idMarker: string): Generator<Entry> {
-  for (const found of walk(uploadIds, { ...asked, isAfterShown: idMarker !== '' })) {
+  for (const found of walk(uploadIds, { ...asked, includesAfter: idMarker !== '' })) {
     if ('commonPrefix' in found) {
       yield found
       continue
@@ -49,8 +52,8 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
       if (E.isLeft(size)) return size
       const { bucket, key, uploadId, parts, checksumKind } = found.right
       const marker = input.PartNumberMarker ?? 0
-      const { items: shown } = takePage(parts.values(marker + 1), size.right)
-      const lastShown = shown.at(-1)?.number
+      const { items: listed } = takePage(parts.values(marker + 1), size.right)
+      const lastListed = listed.at(-1)?.number
       const home = s3.log.state().buckets.get(bucket)
       const owner = { ID: canonicalIdOf(home?.owner ?? '') }
       return settled(
@@ -60,16 +63,16 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
           Key: key,
           UploadId: uploadId,
           PartNumberMarker: marker,
-          NextPartNumberMarker: lastShown ?? 0,
+          NextPartNumberMarker: lastListed ?? 0,
           MaxParts: size.right,
-          IsTruncated: parts.nextHigherKey(lastShown ?? marker) !== undefined,
+          IsTruncated: parts.nextHigherKey(lastListed ?? marker) !== undefined,
           StorageClass: storageClassOf(found.right),
           Initiator: owner,
           Owner: owner,
-          ...shownType(found.right),
-          ...shownAbortion(home, found.right),
-          Parts: shown.map(({ checksum, ...part }) => ({
-            ...shownPart({ ...part, ...(checksumKind && checksum && { checksum }) }),
+          ...checksumTypeMembers(found.right),
+          ...abortMembers(home, found.right),
+          Parts: listed.map(({ checksum, ...part }) => ({
+            ...partEntry({ ...part, ...(checksumKind && checksum && { checksum }) }),
             LastModified: part.at,
             ETag: quoted(part.etag),
           })),
@@ -90,11 +93,11 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
       if (marked !== undefined && marked.key !== keyMarker)
         return invalidArgument('Invalid uploadId marker', 'upload-id-marker', idMarker)
       const asked = { prefix, delimiter, after: keyMarker }
-      const { items: shown, last } = takePage(entriesOf(s3.log.state(), found.right, asked, idMarker), size.right)
+      const { items: listed, last } = takePage(entriesOf(s3.log.state(), found.right, asked, idMarker), size.right)
       const encoded = encoderFor(type)
       const owner = ownerOf(found.right)
       // The last page has next markers too.
-      const next = shown.at(-1) ?? { commonPrefix: '' }
+      const next = listed.at(-1) ?? { commonPrefix: '' }
       return settled(
         s3,
         E.right({
@@ -108,7 +111,7 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
           ...(type && { EncodingType: type }),
           NextKeyMarker: encoded('commonPrefix' in next ? next.commonPrefix : next.upload.key),
           NextUploadIdMarker: 'commonPrefix' in next ? '' : next.upload.uploadId,
-          Uploads: shown.flatMap((entry) =>
+          Uploads: listed.flatMap((entry) =>
             'commonPrefix' in entry
               ? []
               : [
@@ -119,11 +122,11 @@ export const uploadListRows = (s3: S3): Rows<'ListParts' | 'ListMultipartUploads
                     StorageClass: storageClassOf(entry.upload),
                     Initiator: owner,
                     Owner: owner,
-                    ...shownType(entry.upload),
+                    ...checksumTypeMembers(entry.upload),
                   },
                 ],
           ),
-          CommonPrefixes: shown.flatMap((entry) =>
+          CommonPrefixes: listed.flatMap((entry) =>
             'commonPrefix' in entry ? [{ Prefix: encoded(entry.commonPrefix) }] : [],
           ),
         }),

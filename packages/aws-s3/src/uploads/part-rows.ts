@@ -9,7 +9,7 @@ import {
   trailingChecksum,
 } from '../checksums/asked.ts'
 import { type CustomerKeyAsked, isProven, readCustomerKey } from '../encryption/customer-key.ts'
-import { type Sealed, shownSeal } from '../encryption/data-keys.ts'
+import { type Sealed, encryptionMembers } from '../encryption/data-keys.ts'
 import { asksToCopy, openCopySource } from '../objects/copy-source.ts'
 import { quoted } from '../objects/conditions.ts'
 import { copiedRange } from '../objects/range.ts'
@@ -107,7 +107,7 @@ const storePart = async (
  * The part's checksum in the upload's algorithm. If the upload has no algorithm, the response repeats the client's checksum, which is
  * verified but not stored.
  */
-const shownSum = ({ part, upload }: Stored, asked: ChecksumAsked, call: Call): ChecksumMembers => {
+const partChecksumMembers = ({ part, upload }: Stored, asked: ChecksumAsked, call: Call): ChecksumMembers => {
   if (upload.checksumKind !== undefined) return { [memberOf(upload.checksumKind)]: part.checksum?.value }
   const given = givenChecksum(asked)
   if (E.isRight(given) && given.right !== undefined) return { [memberOf(given.right.kind)]: given.right.value }
@@ -124,7 +124,11 @@ export const partRows = (s3: S3): Rows<'UploadPart' | 'UploadPartCopy'> => ({
       const stored = await storePart(s3, input, call, async () => E.right(input.Body))
       if (E.isLeft(stored)) return stored
       const { part, upload } = stored.right
-      return E.right({ ETag: quoted(part.etag), ...shownSum(stored.right, input, call), ...shownSeal(upload.seal) })
+      return E.right({
+        ETag: quoted(part.etag),
+        ...partChecksumMembers(stored.right, input, call),
+        ...encryptionMembers(upload.seal),
+      })
     },
   },
   UploadPartCopy: {
@@ -134,16 +138,20 @@ export const partRows = (s3: S3): Rows<'UploadPart' | 'UploadPartCopy'> => ({
     run: async (input, call) => {
       const opened = await openCopySource(s3, input, call)
       if (E.isLeft(opened)) return opened
-      const { version, read, shown } = opened.right
+      const { version, read, sourceMembers } = opened.right
       const range = copiedRange(input.CopySourceRange, version.size)
       if (E.isLeft(range)) return range
       const stored = await storePart(s3, input, call, () => read(range.right))
       if (E.isLeft(stored)) return stored
       const { part, upload } = stored.right
       return E.right({
-        CopyPartResult: { ETag: quoted(part.etag), LastModified: s3.now(), ...shownSum(stored.right, {}, call) },
-        ...shown,
-        ...shownSeal(upload.seal),
+        CopyPartResult: {
+          ETag: quoted(part.etag),
+          LastModified: s3.now(),
+          ...partChecksumMembers(stored.right, {}, call),
+        },
+        ...sourceMembers,
+        ...encryptionMembers(upload.seal),
       })
     },
   },

@@ -3,11 +3,11 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { findBucket } from '../buckets/find-bucket.ts'
-import { shownChecksum } from '../checksums/asked.ts'
+import { checksumMembers } from '../checksums/asked.ts'
 import { isCrc } from '../checksums/of-parts.ts'
 import { encryptionWanted } from '../encryption/asked.ts'
-import { shownSeal } from '../encryption/data-keys.ts'
-import { shownAbortion } from '../lifecycle/shown-dates.ts'
+import { encryptionMembers } from '../encryption/data-keys.ts'
+import { abortMembers } from '../lifecycle/date-members.ts'
 import { locateVersion } from '../objects/change-version.ts'
 import { checkWrite, quoted, unquoted } from '../objects/conditions.ts'
 import { descriptionIn } from '../objects/description.ts'
@@ -62,25 +62,25 @@ const checkUndisturbed = (
   return isDisturbed ? refuse('ConditionalRequestConflict', message, 409, { Condition }) : E.right(undefined)
 }
 
-const shownCompletion = (
+const completionOutput = (
   { Bucket, Key }: Completion,
   { etag, checksum, seal }: Pick<ObjectVersion, 'etag' | 'checksum' | 'seal'>,
-  shownId: Readonly<{ VersionId?: string }>,
+  idMember: Readonly<{ VersionId?: string }>,
 ): Output<'CompleteMultipartUpload'> => ({
   Location: `/${Bucket}/${encodeURIComponent(Key)}`,
   Bucket,
   Key,
   ETag: quoted(etag),
-  ...shownChecksum(checksum),
-  ...shownSeal(seal),
-  ...shownId,
+  ...checksumMembers(checksum),
+  ...encryptionMembers(seal),
+  ...idMember,
 })
 
 /** Handles the retry of a client that missed the response. Returns `undefined` if the newest version does not consist of these parts. */
 const completedBefore = (s3: S3, asked: Completion): Outcome<Output<'CompleteMultipartUpload'>> | undefined => {
   const located = locateVersion(s3.log.state(), { Bucket: asked.Bucket, Key: asked.Key })
   if (E.isLeft(located)) return undefined
-  const { version, shownId } = located.right
+  const { version, idMember } = located.right
   const named = asked.MultipartUpload?.Parts ?? []
   const isSame =
     version.parts?.length === named.length &&
@@ -88,7 +88,7 @@ const completedBefore = (s3: S3, asked: Completion): Outcome<Output<'CompleteMul
       const one = named[i]
       return one?.PartNumber === number && unquoted(one.ETag ?? '') === etag
     })
-  return isSame ? E.right(shownCompletion(asked, version, shownId)) : undefined
+  return isSame ? E.right(completionOutput(asked, version, idMember)) : undefined
 }
 
 export const uploadRows = (
@@ -129,8 +129,8 @@ export const uploadRows = (
           Bucket: name,
           Key: key,
           UploadId: uploadId,
-          ...shownAbortion(newest.right, { key, at: s3.now() }),
-          ...shownSeal(seal),
+          ...abortMembers(newest.right, { key, at: s3.now() }),
+          ...encryptionMembers(seal),
           ...(kind && { ChecksumAlgorithm: kind, ChecksumType: composite.right ? 'COMPOSITE' : 'FULL_OBJECT' }),
         })
       })
@@ -170,7 +170,7 @@ export const uploadRows = (
       })
       if (E.isLeft(put)) return put
       s3.files.drop(leftOver)
-      return E.right(shownCompletion(input, version, put.right))
+      return E.right(completionOutput(input, version, put.right))
     },
   },
   AbortMultipartUpload: {

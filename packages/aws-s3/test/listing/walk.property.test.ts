@@ -19,11 +19,11 @@ const byBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a),
 /** A simple, slow reference implementation of S3's documented listing. */
 const listed = (all: ReadonlyArray<string>, start: string, cut: string): ReadonlyArray<string> => {
   const matching = [...new Set(all)].filter((each) => each.startsWith(start)).sort(byBytes)
-  const shown = matching.map((each) => {
+  const lines = matching.map((each) => {
     const at = cut === '' ? -1 : each.indexOf(cut, start.length)
     return at < 0 ? `key ${each}` : `prefix ${each.slice(0, at + cut.length)}`
   })
-  return [...new Set(shown)]
+  return [...new Set(lines)]
 }
 
 const treeOf = (all: ReadonlyArray<string>) => {
@@ -37,8 +37,8 @@ testProp(
   [keys, prefix, delimiter],
   (t, all, start, cut) => {
     const found = [...walk(treeOf(all), { prefix: start, delimiter: cut, after: '' })]
-    const shown = found.map((one) => ('key' in one ? `key ${one.key}` : `prefix ${one.commonPrefix}`))
-    t.deepEqual(shown, listed(all, start, cut))
+    const lines = found.map((one) => ('key' in one ? `key ${one.key}` : `prefix ${one.commonPrefix}`))
+    t.deepEqual(lines, listed(all, start, cut))
   },
   SEED,
 )

@@ -8,7 +8,7 @@ import type { CallRecord } from './record.ts'
 import { actionOf } from './service-model.ts'
 
 /** `refused` is called for every refused call, for `hsmlab why`. */
-export type MayHearRefusals = Readonly<{ refused?: ((refusal: NewRefusal) => void) | undefined }>
+export type MayReportRefusals = Readonly<{ refused?: ((refusal: NewRefusal) => void) | undefined }>
 
 /** Expected responses that only have the form of an error. */
 const WANTED = /^(?:DryRunOperation|NotModified)/
@@ -30,7 +30,7 @@ const resourceOf = ({ service, operation = '', asks = [], input }: Refused): str
 }
 
 /** Reports a refused call, with the error code that its caller receives. */
-export const tellRefusal = ({ refused }: MayHearRefusals, call: Refused, error: AwsError): void => {
+export const reportRefusal = ({ refused }: MayReportRefusals, call: Refused, error: AwsError): void => {
   if (refused === undefined || WANTED.test(error.code)) return
   const { service, operation = 'a request', caller, via } = call
   const { cause = error.message, cure } = error.reason ?? {}

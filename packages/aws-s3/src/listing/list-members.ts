@@ -26,7 +26,7 @@ export const encoderFor =
 export const ownerOf = ({ owner }: Bucket) => ({ ID: canonicalIdOf(owner) })
 
 /** The list entry of an object. */
-export const shownObject = ({ at, etag, size, headers, checksum }: ObjectVersion) => ({
+export const objectEntry = ({ at, etag, size, headers, checksum }: ObjectVersion) => ({
   LastModified: at,
   ETag: quoted(etag),
   Size: size,

@@ -16,7 +16,7 @@ const earliest = (bucket: Bucket, dateOf: (rule: LifecycleRule) => number | unde
   }, undefined)
 
 /** When the newest version of an object expires, and by which rule: the header `x-amz-expiration`. */
-export const shownExpiration = (
+export const expirationMembers = (
   bucket: Bucket,
   key: string,
   newest: ObjectVersion,
@@ -28,7 +28,7 @@ export const shownExpiration = (
 }
 
 /** The response members that say when a rule will abort an incomplete upload. */
-export const shownAbortion = (
+export const abortMembers = (
   bucket: Bucket | undefined,
   upload: Pick<Upload, 'key' | 'at'>,
 ): Readonly<{ AbortDate?: number; AbortRuleId?: string }> => {

@@ -51,7 +51,7 @@ const reasonFor = (
   const { EvaluationPeriods: periods, ComparisonOperator, Threshold, TreatMissingData } = settings
   if (state === 'INSUFFICIENT_DATA')
     return `Insufficient Data: ${periods - points.length} of ${periods} datapoints were unknown.`
-  const { words, holds } = COMPARISONS[ComparisonOperator]
+  const { phrase, holds } = COMPARISONS[ComparisonOperator]
   const named = points
     .slice(-POINTS_NAMED_MAX)
     .map(([at, value]) => `${value} (${isoTime(at * 1e6).replace('.000', '')})`)
@@ -61,18 +61,19 @@ const reasonFor = (
     'Threshold Crossed:',
     points.length === 0
       ? 'no datapoints were received.'
-      : `${breaching} of the last ${points.length} datapoints [${named.join(', ')}] were ${words} the threshold (${Threshold}).`,
+      : `${breaching} of the last ${points.length} datapoints [${named.join(', ')}] were ${phrase} the threshold (${Threshold}).`,
     ...(isFilled ? [`${periods - points.length} missing datapoints were treated as ${TreatMissingData}.`] : []),
   ].join(' ')
 }
 
 /** Evaluates an alarm on the periods that end at `to`, in seconds. Returns `undefined` if the alarm stays in the state `current`. */
-export const judge = (history: History, alarm: Alarm, current: AlarmState, to: number): Verdict | undefined => {
+export const evaluateAlarm = (history: History, alarm: Alarm, current: AlarmState, to: number): Verdict | undefined => {
   const { settings, account, region } = alarm
   const { EvaluationPeriods, ComparisonOperator, Threshold: threshold } = settings
   const [period, length] = [periodOf(settings), EvaluationPeriods + EXTRA_PERIODS]
   const from = to - length * period
   const results = runQueries(history, { account, region }, queriesOf(settings), { from, to })
+  // A query that cannot be computed counts as missing data.
   const points = (E.isLeft(results) ? undefined : results.right[0]?.points) ?? new Map<number, number>()
   const breaches = Array.from({ length }, (_, place) => {
     const value = points.get(from + place * period)

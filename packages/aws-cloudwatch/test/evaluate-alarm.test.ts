@@ -1,5 +1,5 @@
 import test from 'ava'
-import { stateFor } from '../src/alarms/judge.ts'
+import { stateFor } from '../src/alarms/evaluate-alarm.ts'
 
 const [A, O, I, KEPT] = ['ALARM', 'OK', 'INSUFFICIENT_DATA', undefined] as const
 
@@ -21,9 +21,9 @@ const EXAMPLES = [
 for (const [DatapointsToAlarm, points, states] of EXAMPLES) {
   test(`${DatapointsToAlarm} out of 3 with the data points ${points} is evaluated as AWS documents`, (t) => {
     const breaches = points.split('').map((point) => (point === '-' ? undefined : point === 'X'))
-    const judged = (['missing', 'ignore', 'breaching', 'notBreaching'] as const).map((TreatMissingData) =>
+    const evaluated = (['missing', 'ignore', 'breaching', 'notBreaching'] as const).map((TreatMissingData) =>
       stateFor({ EvaluationPeriods: 3, DatapointsToAlarm, TreatMissingData }, breaches),
     )
-    t.deepEqual(judged, [...states])
+    t.deepEqual(evaluated, [...states])
   })
 }

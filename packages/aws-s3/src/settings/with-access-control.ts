@@ -20,7 +20,7 @@ const withoutHints = (s3: S3, input: Input, call: Call, outcome: Outcome<unknown
   if (denied === undefined) return outcome
   const { cause, cure } = denied.reason
   return accessDenied(
-    `The object does not exist, and S3 tells that only to callers that may list the bucket. ${cause}`,
+    `The object does not exist, and S3 reveals that only to callers that may list the bucket. ${cause}`,
     cure,
   )
 }
@@ -29,7 +29,7 @@ const withoutHints = (s3: S3, input: Input, call: Call, outcome: Outcome<unknown
  * Adds S3's access control to the rows: permission checks get the request's condition values, object ACLs must not grant access to others,
  * and a missing object is revealed only to callers that may list the bucket.
  */
-export const judgedRows = <Table extends object>(s3: S3, table: Table): Table =>
+export const withAccessControl = <Table extends object>(s3: S3, table: Table): Table =>
   Object.fromEntries(
     Object.entries(table as Readonly<Record<string, Row>>).map(([name, row]): readonly [string, Row] => {
       const { asks } = row
@@ -40,10 +40,10 @@ export const judgedRows = <Table extends object>(s3: S3, table: Table): Table =>
         return problem === undefined ? withoutHints(s3, input, call, await row.run(input, call)) : E.left(problem)
       }
       if (asks === undefined) return [name, { ...row, run }]
-      const judged: Row['asks'] = async (input, call) => {
+      const checkedAsks: Row['asks'] = async (input, call) => {
         const asked = await asks(input, call)
         return 'code' in asked ? asked : asked.map((ask) => withConditionValues(s3, ask, input, call))
       }
-      return [name, { ...row, asks: judged, run }]
+      return [name, { ...row, asks: checkedAsks, run }]
     }),
   ) as Table
