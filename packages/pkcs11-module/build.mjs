@@ -5,7 +5,7 @@ import { buildLibraries, sourcesIn } from './c-library.mjs'
 const home = 'pkcs11-module'
 const sources = (...folders) => ['', ...folders].flatMap((folder) => sourcesIn(`${home}/native/${folder}`))
 
-/** A library for OpenSSL keeps the PKCS#11 functions to itself, and has settings and a log of its own. */
+/** The OpenSSL libraries do not export the PKCS#11 functions, and each has its own settings file and log. */
 const forOpenssl = (name, component, folder) => ({
   home,
   name,

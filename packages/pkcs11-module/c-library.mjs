@@ -16,7 +16,7 @@ import { fileURLToPath } from 'node:url'
  * Each library contains the digest of what it was built from.
  */
 
-/** Compilers work here, and paths of sources count from here. So a digest is the same on all machines. */
+/** The compilers' working directory. Source paths are relative to it, so the digest is the same on all machines. */
 const PACKAGES = fileURLToPath(new URL('..', import.meta.url))
 const PORTABLE = 'pkcs11-module/native/portable'
 const ALWAYS = ['pkcs11-module/c-library.mjs', `${PORTABLE}/portable.h`, `${PORTABLE}/built-from.c`]
@@ -32,7 +32,7 @@ const COMMON = ['-std=c11', '-O2', '-Wall', '-Wextra', '-Wshadow']
 const UNIX = [...COMMON, '-fPIC', '-fvisibility=hidden', '-pthread']
 const MINGW = 'x86_64-w64-mingw32-gcc'
 
-/** `compilers`: of a machine with that system. `machine`: what the right one says to -dumpmachine. */
+/** `compilers`: the candidates on a machine with that system. `machine`: the expected output of -dumpmachine. */
 const SYSTEMS = {
   linux: {
     fileOf: (name) => `lib${name}.so`,
@@ -40,7 +40,7 @@ const SYSTEMS = {
     machine: /linux/,
     cure: 'Debian: apt-get install gcc libc6-dev',
     options: UNIX,
-    // Checks that only this machine's libc may know.
+    // These checks need support from libc, so only the build for this machine uses them.
     hardening: ['-D_FORTIFY_SOURCE=2', '-fstack-protector-strong'],
     linking: () => ['-shared', '-Wl,-z,relro,-z,now', '-Wl,-z,defs'],
     libraries: ['-ldl'],
@@ -50,7 +50,7 @@ const SYSTEMS = {
     compilers: [['cc']],
     machine: /darwin|macos/,
     cure: 'type: xcode-select --install',
-    // Without the developer tools, cc is there all the same. It opens a dialog.
+    // cc exists even without the developer tools, and then opens a dialog.
     precondition: ['xcode-select', '--print-path'],
     options: [...UNIX, '-fstack-protector-strong'],
     linking: (file) => ['-dynamiclib', `-Wl,-install_name,@rpath/${file}`, '-Wl,-headerpad_max_install_names'],
@@ -71,7 +71,7 @@ const anyLinux = (compiler, cure, ...options) => ({
   compilers: [[compiler]],
   cure: `Debian: apt-get install ${cure}`,
   options: [...UNIX, '-U_FORTIFY_SOURCE', '-include', `${PORTABLE}/portable.h`, ...options],
-  // Before glibc 2.34 these held functions that are in libc now. musl treats them as itself.
+  // Before glibc 2.34 these libraries held functions that are now in libc. musl resolves both names to its libc.
   libraries: ['-Wl,--no-as-needed', '-l:libpthread.so.0', '-l:libdl.so.2'],
 })
 
@@ -85,7 +85,7 @@ const anyMac = (processor) => ({
 /** How the libraries for other machines differ from those of their system. */
 const TARGETS = {
   'linux-x64': anyLinux('x86_64-linux-gnu-gcc', 'gcc-x86-64-linux-gnu', '-fstack-protector-strong'),
-  // There both the stack's guard and the choice of atomic instructions are glibc's own.
+  // On arm64, the stack protector and the run-time selection of atomic instructions both depend on glibc.
   'linux-arm64': anyLinux(
     'aarch64-linux-gnu-gcc',
     'gcc-aarch64-linux-gnu',
@@ -137,7 +137,7 @@ const digestOf = ({ files, options, linking }) => {
 
 const isFresh = (plan) => existsSync(plan.path) && readFileSync(plan.path).includes(digestOf(plan))
 
-/** As `loads` of adapter-node, which is not compiled yet when this runs. */
+/** Duplicates `loads` of adapter-node, which is not compiled yet when this script runs. */
 const loads = ({ path }) => {
   try {
     process.dlopen({ exports: {} }, path)
@@ -165,7 +165,7 @@ const findCompiler = async ({ compilers, machine, precondition }) => {
   return undefined
 }
 
-/** One compiler for each processor of the machine. */
+/** Runs the compilers in parallel, one per processor. */
 const sideBySide = async (plans, work) => {
   const waiting = [...plans]
   const worker = async () => {
@@ -183,12 +183,12 @@ const inputOf = (plan) => [
   ...plan.files.filter((file) => file.endsWith('.c')),
 ]
 
-/** Why it could not be built; `undefined` when it was. */
+/** Returns the reason if the build failed, otherwise `undefined`. */
 const compile = async (plan) => {
   const compiler = await findCompiler(plan)
   if (compiler === undefined) return noCompiler(plan)
   say(`compiling ${titleOf(plan)}`)
-  // A DLL and a signature of macOS contain the name of their file.
+  // A DLL and a macOS code signature embed the file name.
   const made = join(`${plan.path}.${process.pid}`, basename(plan.path))
   try {
     mkdirSync(dirname(made), { recursive: true })
@@ -212,7 +212,7 @@ const buildOwn = async (library) => {
   if (!existsSync(plan.path) && shipped.some(isShipped)) return
   const why = isFresh(plan) ? undefined : await compile(plan)
   if (why !== undefined) return say(`${titleOf(plan)} is not compiled: ${why}`)
-  // Those of older sources. The one that was compiled here takes their place.
+  // Remove ready-made libraries that were built from older sources. The locally compiled library replaces them.
   for (const each of shipped) if (!isFresh(each)) rmSync(each.path, { force: true })
 }
 
@@ -228,7 +228,7 @@ const buildReadyMade = async (libraries) => {
   const plans = [...new Set(named.length > 0 ? named : usual)].flatMap((target) =>
     libraries.filter(hasSystem(systemOf(target))).map((library) => readyMade(library, target)),
   )
-  // What is in that folder is shipped.
+  // Every file in this folder is shipped.
   const folder = join(PACKAGES, libraries[0].home, 'dist/ready-made')
   for (const name of existsSync(folder) ? readdirSync(folder) : []) {
     if (!all.includes(name)) rmSync(join(folder, name), { recursive: true })

@@ -12,7 +12,7 @@
 #include "path.h"
 #include "reason.h"
 
-/* `path` is that of a socket, or of a configuration with servers on the network. */
+/* With SOCKET, `path` is the socket. With NETWORK, it is a settings file that lists servers. */
 typedef enum { NOWHERE, SOCKET, NETWORK } place_t;
 
 static bool exists_in(const char *folder, const char *name) {
@@ -20,7 +20,7 @@ static bool exists_in(const char *folder, const char *name) {
   return join(path, folder, name) && exists(path);
 }
 
-/* `<data>/instance.json` says where the product listens: not in the folder when its path is too long for a socket. */
+/* Reads the socket's path from `<data>/instance.json`. The socket is outside the data folder if that path would be too long. */
 static place_t place_of_product(const char *data, char path[PATH_ROOM]) {
   char text[2 * PATH_ROOM];
   if (join(path, data, "instance.json") && read_text(path, text, sizeof text) &&
@@ -37,30 +37,30 @@ static bool names_servers(const char *configuration) {
   return named;
 }
 
-/* The addresses in a product's own folder are those of its HSMs, where nothing listens. */
+/* Whether `data` is the data folder of an instance. The settings there list the HSMs' addresses, on which nothing listens. */
 static bool is_product(const char *data) {
   return exists_in(data, "keys") || exists_in(data, "instance.json") || exists_in(data, "pkcs11.sock");
 }
 
-/* The data folder in which a settings file lies. Links lead there too. */
+/* Finds the data folder that contains a settings file. Follows symbolic links. */
 static bool find_product_of(const char *settings, char data[PATH_ROOM]) {
   return find_real_path(settings, data) && to_parent(data) && to_parent(data) && is_product(data);
 }
 
-/* AWS's library lies in `lib`, its configuration in the `etc` beside that. */
+/* AWS's library is in `lib`, and its settings file is in the sibling folder `etc`. */
 static bool configuration_beside(const char *library, char configuration[PATH_ROOM]) {
   char folder[PATH_ROOM];
   return copy_path(folder, library) && to_parent(folder) && join(configuration, folder, "../etc/" SETTINGS_NAME);
 }
 
-/* On Windows they lie apart from the library. Only the library with AWS's name belongs to that client. */
+/* On Windows the settings are in a separate folder. They apply only to a library that has AWS's file name. */
 static bool configuration_of_client(const char *library, char configuration[PATH_ROOM]) {
   char data[PATH_ROOM];
   return strncasecmp(name_in(library), "cloudhsm_", strlen("cloudhsm_")) == 0 && find_client_data(data) &&
          join(configuration, data, "data/" SETTINGS_NAME);
 }
 
-/* OpenSSL finds its engines and providers by links to that library. */
+/* Also tries the library's real path, because OpenSSL loads engines and providers through symbolic links. */
 static bool find_installed_configuration(char configuration[PATH_ROOM]) {
   char library[PATH_ROOM], real[PATH_ROOM];
   if (!find_this_library(library)) return false;
@@ -69,7 +69,7 @@ static bool find_installed_configuration(char configuration[PATH_ROOM]) {
   return configuration_of_client(library, configuration) && exists(configuration);
 }
 
-/* `.hsmlab` in the working folder or a parent. */
+/* Looks for `.hsmlab` in the working folder and its parents. */
 static bool find_data_here(char data[PATH_ROOM]) {
   char folder[PATH_ROOM];
   if (!find_working_folder(folder)) return false;
@@ -95,7 +95,7 @@ static bool find_data(char data[PATH_ROOM]) {
   return named == NULL ? find_data_here(data) : copy_path(data, named);
 }
 
-/* The path of a file without links and `..` in its folders. The file may be a link, as those of Kubernetes are. */
+/* Resolves links and `..` in the folders of a path. The file itself may remain a link, as files mounted by Kubernetes are. */
 static bool settle(char path[PATH_ROOM], const char *file) {
   char folder[PATH_ROOM], real[PATH_ROOM];
   const char *name = name_in(file);
@@ -103,7 +103,7 @@ static bool settle(char path[PATH_ROOM], const char *file) {
   return find_real_path(folder, real) ? join(path, real, name) : copy_path(path, file);
 }
 
-/* docs/client.md has the rule. A file that is named need not exist. */
+/* docs/client.md gives the lookup order. A file named by CLOUDHSM_CONFIG_FILENAME is chosen even if it does not exist. */
 static bool find_settings(char path[PATH_ROOM]) {
   char other[PATH_ROOM], in_data[PATH_ROOM];
   const char *named = path_in("CLOUDHSM_CONFIG_FILENAME", other);
@@ -121,7 +121,7 @@ static place_t find_place(char path[PATH_ROOM]) {
   const char *socket = path_in("HSMLAB_PKCS11_SOCKET", named);
   if (socket != NULL) return copy_path(path, socket) ? SOCKET : NOWHERE;
   bool has_data = find_data(data);
-  /* A folder with settings and no product is that of a client on another host. */
+  /* A folder that has settings but no instance belongs to a client on another host. */
   bool is_chosen = has_data && is_data_named() && (is_product(data) || !exists_in(data, "etc/" SETTINGS_NAME));
   if (!is_chosen && has_settings) {
     if (find_product_of(path, beside)) return place_of_product(beside, path);
@@ -130,7 +130,7 @@ static place_t find_place(char path[PATH_ROOM]) {
   return has_data ? place_of_product(data, path) : NOWHERE;
 }
 
-/* The product applies cloudhsm-pkcs11.cfg of its folder by itself, because programs with p11-kit's library send nothing. */
+/* An instance reads the cloudhsm-pkcs11.cfg in its data folder itself, because p11-kit's library sends no settings. */
 bool find_own_settings(char path[PATH_ROOM]) {
   char data[PATH_ROOM], real[PATH_ROOM], of_product[PATH_ROOM];
   if (!find_settings(path) || !find_real_path(path, real)) return false;

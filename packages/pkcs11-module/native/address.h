@@ -1,4 +1,4 @@
-/* Where the product listens. */
+/* Finds the address of the hsmlab instance. */
 #ifndef HSMLAB_ADDRESS_H
 #define HSMLAB_ADDRESS_H
 
@@ -6,27 +6,27 @@
 
 #include "wire.h"
 
-/* How many connections lead to all clusters: one for each in settings that lead to the network, else one. */
+/* The number of connections needed: one per cluster if the settings list network servers, otherwise one. */
 size_t count_clusters(void);
 
 /*
- * Connects `wire`. It leads to the product's socket or pipe, or to the servers of `cluster` in the settings: docs/client.md has
- * the rule.
+ * Connects `wire` to the local instance's socket or pipe, or to the servers of `cluster` in the settings. docs/client.md gives the lookup
+ * order.
  */
 bool connect_to_product(size_t cluster, wire_t *wire);
 
-/* The settings file of this program, if there is one that the product does not read by itself. */
+/* Finds this program's settings file. False if there is none, or if the instance reads that file itself. */
 bool find_own_settings(char path[PATH_ROOM]);
 
-/* Whether `connect_to_product` would lead to a socket of this host. */
+/* Whether `connect_to_product` would use a local socket. */
 bool is_product_here(void);
 
-/* Loads what a connection over the network needs. To be called without a lock. */
+/* Loads the TLS library if the connection will need it. Must be called without holding a lock. */
 void prepare_to_connect(void);
-/* Whether the last look for the product led to the network. Its reasons have then been told. */
+/* Whether the last connection attempt used the network. If so, its errors have already been printed. */
 bool is_product_remote(void);
 
-/* Why there is no place to connect to, and the cure. */
+/* Prints why no address was found, and how to fix that. */
 void tell_no_product(void);
 
 #endif

@@ -7,12 +7,12 @@
 #include "reason.h"
 #include "resume.h"
 
-/* How long an answer may take: an HSM under load makes a large RSA key in less. */
+/* The response timeout. It is long enough for a loaded HSM to generate a large RSA key. */
 #ifndef ANSWER_SECONDS_MAX
 #define ANSWER_SECONDS_MAX 60
 #endif
 
-/* In the number of an answer: faults or a recording are on, and the product wants each Init call when it is made. */
+/* A flag in the call number of a response: fault injection or recording is on, so Init calls must not be deferred. */
 #define WATCHED 0x80000000u
 
 static const uint8_t NOTHING[1];
@@ -20,7 +20,7 @@ static const uint8_t NOTHING[1];
 #define NAME_OF(name, arguments) #name,
 static const char *const NAMES[] = { PKCS11_FUNCTIONS(NAME_OF, NAME_OF) };
 
-/* Calls are numbered in the order of that list, but without C_GetFunctionList, and with C_InitPIN and C_SetPIN later. */
+/* Call numbers follow the order of NAMES, except that C_GetFunctionList has none, and C_InitPIN and C_SetPIN come later. */
 static const char *name_of(uint32_t number) {
   if (number < GET_SLOT_LIST) return NAMES[number - 1];
   return NAMES[number >= OPEN_SESSION && number <= GET_SESSION_INFO ? number + 2 : number];
@@ -49,7 +49,7 @@ void begin(call_t *call, uint32_t number) {
   call->function = number;
 }
 
-/* Several clusters have a slot each, in their order. The other side of each connection counts its slots from 1. */
+/* With several clusters, slot N is the Nth cluster. The server of each connection numbers its own slots from 1. */
 CK_SLOT_ID begin_on_slot(call_t *call, uint32_t number, CK_SLOT_ID slot) {
   size_t cluster = link_count() > 1 && slot >= 1 && slot <= link_count() ? slot - 1 : 0;
   start(call);
@@ -88,7 +88,7 @@ void take_turn(call_t *call, CK_SESSION_HANDLE session) {
   if (call->session == NULL) return;
   call->turn = sessions_turn(call->link->sessions, call->session);
   mutex_lock(call->turn);
-  /* Meanwhile it may have been closed, and another one opened in its place. */
+  /* While this thread waited, the session may have been closed and its table entry reused. */
   if (atomic_load(&call->session->handle) == session) return;
   call->session = NULL;
   refuse_unless(call, false, CKR_SESSION_HANDLE_INVALID, "Another thread has closed session %lu", session);
@@ -105,7 +105,7 @@ void refuse_null(call_t *call, const void *pointer, const char *what) {
   refuse_unless(call, pointer != NULL, CKR_ARGUMENTS_BAD, "The pointer that is to receive %s is null", what);
 }
 
-/* Puts the call onto a new connection. */
+/* Moves the call to a new connection. */
 static CK_RV move(call_t *call) {
   link_t *next;
   CK_RV code = link_take(call->link->cluster, &next);
@@ -122,7 +122,7 @@ static CK_RV move(call_t *call) {
   return code;
 }
 
-/* What was never sent is sent on a new connection. */
+/* Sends the request and waits for the response. A request that was never sent is retried on a new connection. */
 static CK_RV exchange(call_t *call) {
   outcome_t outcome = connection_exchange(call->link->connection, &call->request, &call->received, ANSWER_SECONDS_MAX);
   if (outcome == UNSENT && !call->bound) {
@@ -156,7 +156,7 @@ bool perform(call_t *call) {
   if (number & WATCHED) atomic_fetch_add(&call->link->changes, 1);
   number &= ~WATCHED;
   if (number == 0) {
-    /* An error: its return value, and why. */
+    /* An error response has the return value and the reason. */
     CK_RV code = get_ulong(&call->answer);
     call->answered = code != CKR_OK && !call->answer.malformed;
     if (call->answered) call->code = code;

@@ -1,4 +1,4 @@
-/* One call to the other side, from the first byte of its request to the last of its answer. */
+/* One remote call to the server: builds the request, sends it and reads the response. */
 #ifndef HSMLAB_CALL_H
 #define HSMLAB_CALL_H
 
@@ -9,7 +9,7 @@
 #include "refusal.h"
 #include "session.h"
 
-/* The numbers of p11-kit's RPC protocol. An operation's steps follow its beginning. */
+/* The call numbers of p11-kit's RPC protocol. The steps of an operation follow its Init call. */
 enum {
   INITIALIZE = 1, FINALIZE = 2, GET_INFO = 3, GET_SLOT_LIST = 4, GET_SLOT_INFO = 5, GET_TOKEN_INFO = 6,
   GET_MECHANISM_LIST = 7, GET_MECHANISM_INFO = 8, OPEN_SESSION = 10, CLOSE_SESSION = 11, CLOSE_ALL_SESSIONS = 12,
@@ -22,59 +22,59 @@ enum {
   SIGN_INIT = 42, SIGN_WHOLE = 43, SIGN_UPDATE = 44, SIGN_FINAL = 45,
   VERIFY_INIT = 48, VERIFY_WHOLE = 49, VERIFY_UPDATE = 50, VERIFY_FINAL = 51,
   GENERATE_KEY = 58, GENERATE_KEY_PAIR = 59, WRAP_KEY = 60, UNWRAP_KEY = 61, DERIVE_KEY = 62, GENERATE_RANDOM = 64,
-  /* Added to a step's number: the request of its operation's beginning stands before its own. */
+  /* Added to the number of a step whose request starts with the deferred Init call. */
   JOINED = 1000,
-  /* No call, but the report of one that the module has refused. */
+  /* Reports a call that the module refused locally. It is not a PKCS#11 function. */
   REPORT = 2000
 };
 
-/* Values are put into `request` between a `begin` and `perform`, and taken from `answer` before `end`. */
+/* Write the arguments to `request` between a `begin` function and `perform`. Read the results from `answer` before `end`. */
 typedef struct {
   CK_RV code;
-  /* Of the function that the program called. 0: the module makes this call for itself, and reports no refusal of it. */
+  /* The number of the function that the program called. 0 for an internal call, whose refusals are not reported. */
   uint32_t function;
-  /* Whether the other side may have seen the call, and whether `code` is its word. */
+  /* `sent`: the server may have received the call. `answered`: `code` came from the server. */
   bool sent, answered;
   link_t *link;
-  /* It is for this link, and no other will do. */
+  /* The call must use this link, and is not retried on a new connection. */
   bool bound;
   session_t *session;
-  /* Held until the end of the call. */
+  /* The lock on the session's operations. It is held until the end of the call. */
   mutex_t *turn;
-  /* Where the session's number stands in the request: a new connection may have another one for it. */
+  /* The offsets of the server's session handle in the request. The handle is rewritten if the call moves to a new connection. */
   size_t numbers[2], number_count;
   message_t request, received;
   reader_t answer;
 } call_t;
 
-/* For any cluster that answers. */
+/* Starts a call to the first reachable cluster. */
 void begin(call_t *call, uint32_t number);
-/* A call of the module's own. */
+/* Starts an internal call to one cluster. */
 void begin_in_cluster(call_t *call, uint32_t number, size_t cluster);
-/* The slot's number on the other side is the first value; gives that number. */
+/* Starts a call whose first argument is the server's id of the slot. Returns that id. */
 CK_SLOT_ID begin_on_slot(call_t *call, uint32_t number, CK_SLOT_ID slot);
-/* A call of the module's own, on a link that the caller has. */
+/* Starts an internal call on a link that the caller holds. */
 void begin_on(call_t *call, link_t *link, uint32_t number);
-/* The session's number is the first value. */
+/* Starts a call whose first argument is the session handle. */
 void begin_in_session(call_t *call, uint32_t number, CK_SESSION_HANDLE session);
-/* The two halves of it, for who writes something else first. */
+/* The two halves of `begin_in_session`, for callers that write other values before the session handle. */
 void begin_unnumbered(call_t *call, CK_SESSION_HANDLE session);
 void put_session(call_t *call);
-/* Waits until no other thread is at work on the session's operations. */
+/* Locks the session's operations against other threads until the call ends. */
 void take_turn(call_t *call, CK_SESSION_HANDLE session);
-/* An error that the module finds, with its reason as for `refusal`. The first one counts. */
+/* Fails the call locally unless `condition` holds. The reason is formatted as in `refusal`. Only the first error is recorded. */
 #define refuse_unless(call, condition, value, ...)                                                                     \
   do {                                                                                                                 \
     if ((call)->code == CKR_OK && !(condition)) (call)->code = keep_refusal(value, #value, __VA_ARGS__);               \
   } while (0)
-/* For a pointer that the function writes to. `what` is what it would write. */
+/* Fails the call if an output pointer is null. `what` describes the output in the error message. */
 void refuse_null(call_t *call, const void *pointer, const char *what);
-/* Whether there is an answer to read. */
+/* Sends the call. Returns true if it succeeded and there is a response to read. */
 bool perform(call_t *call);
-/* Ends the call, and reports what the module refused. An answer that was not as it must be is CKR_DEVICE_ERROR. */
+/* Releases the call and reports a local refusal. A malformed response becomes CKR_DEVICE_ERROR. */
 CK_RV end(call_t *call);
 
-/* For calls that do nothing but answer. */
+/* For calls whose only result is the return value. */
 CK_RV perform_and_end(call_t *call);
 
 #endif

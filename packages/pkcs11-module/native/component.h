@@ -1,4 +1,4 @@
-/* Which of CloudHSM's client libraries this is: it has a settings file, a log and a configure tool of its own. */
+/* Selects which CloudHSM client library is built. Each has its own settings file, log and configure tool. */
 #ifndef HSMLAB_COMPONENT_H
 #define HSMLAB_COMPONENT_H
 

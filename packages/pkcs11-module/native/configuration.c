@@ -10,7 +10,7 @@
 #include "path.h"
 #include "text.h"
 
-/* A file with all that AWS's tools write for a cluster has less than 1 KiB. */
+/* AWS's tools write less than 1 KiB per cluster. */
 enum { CONFIGURATION_MAX = 256 * 1024 };
 
 size_t read_text(const char *path, char *text, size_t room) {
@@ -20,7 +20,7 @@ size_t read_text(const char *path, char *text, size_t room) {
   return length;
 }
 
-/* `etc/cloudhsm-pkcs11.cfg` lies two levels below the folder from which its paths count. */
+/* Finds the base folder for relative paths, which is two levels above `etc/cloudhsm-pkcs11.cfg`. */
 static void find_base(const char *configuration, char folder[PATH_ROOM]) {
   snprintf(folder, PATH_ROOM, "%s", configuration);
   for (int level = 0; level < 2; level++) to_parent(folder);
@@ -32,7 +32,7 @@ static void resolve(const char *configuration, const char *path, char resolved[P
   if (!(is_absolute(path) ? copy_path(resolved, path) : join(resolved, folder, path))) *resolved = '\0';
 }
 
-/* Whether these are the settings of AWS's client on Windows, which lie apart from its library. */
+/* Whether the settings file is in the data folder of AWS's Windows client, which is separate from the library. */
 static bool is_in_client_data(const char *configuration) {
   char folder[PATH_ROOM], data[PATH_ROOM], real[PATH_ROOM];
   find_base(configuration, folder);
@@ -65,7 +65,7 @@ static void read_servers(const char *servers, remote_t *remote) {
     if (json_is_false(json_member(each, "enable"))) continue;
     if (!json_text(json_member(each, "hostname"), server->name, sizeof server->name)) continue;
     if (!json_text(json_member(each, "port"), server->port, sizeof server->port)) strcpy(server->port, "2223");
-    /* Spreadsheets write 2223.0. */
+    /* Drops a decimal fraction, because spreadsheets write the port as 2223.0. */
     server->port[strcspn(server->port, ".")] = '\0';
     remote->server_count++;
   }
@@ -120,7 +120,7 @@ const char *why_no_remote(const char *path) {
   return first == '{' ? "names no server" : first == '\0' ? "is empty" : "is not JSON, which begins with { and has no comments";
 }
 
-/* Line ends stay. */
+/* Overwrites a range with spaces, but preserves line breaks. */
 static void blank(char *text, const char *from, const char *to) {
   for (char *at = text + (from - text); at < to; at++) if (*at != '\r' && *at != '\n') *at = ' ';
 }

@@ -17,15 +17,15 @@ typedef struct waiter {
 
 struct connection {
   wire_t wire;
-  /* Held while a request is written, so that requests are whole. */
+  /* Held while a request is written, so that requests do not interleave. */
   mutex_t sending;
-  /* Held for all that follows, but not while somebody waits for bytes. */
+  /* Protects the fields below. It is released while a thread waits for data. */
   mutex_t lock;
   atomic_bool broken;
   bool greeted, reading;
   uint32_t last_code;
   waiter_t *waiting;
-  /* Received bytes that are not handed out yet. Only the reading thread uses them. */
+  /* Received bytes that have not been delivered yet. Only the reading thread uses them. */
   uint8_t *received;
   size_t from, to, room;
 };
@@ -49,7 +49,7 @@ connection_t *connection_open(wire_t wire) {
 
 bool connection_is_broken(connection_t *connection) { return atomic_load(&connection->broken); }
 
-/* Nobody who waits will hear anything any more. The socket stays open while somebody may be reading from it. */
+/* Fails all pending calls. The socket stays open, because a thread may still be reading from it. */
 static void break_locked(connection_t *connection) {
   atomic_store(&connection->broken, true);
   stream_break(&connection->wire.stream);
@@ -87,7 +87,7 @@ static waiter_t *find(connection_t *connection, uint32_t code) {
   return waiter;
 }
 
-/* Hands out the answers that are there as a whole; false when no such thing can follow. */
+/* Delivers each complete response to its waiting thread. False if the stream violates the protocol. */
 static bool deliver(connection_t *connection) {
   if (!connection->greeted && connection->from < connection->to) {
     if (connection->received[connection->from++] != GREETING) return false;
@@ -101,7 +101,7 @@ static bool deliver(connection_t *connection) {
     if (connection->to - connection->from < FRAME_HEADER + (size_t)body) return true;
     connection->from += FRAME_HEADER + (size_t)body;
     waiter_t *waiter = find(connection, code);
-    if (waiter == NULL) continue; /* It did not wait so long. */
+    if (waiter == NULL) continue; /* The caller has already timed out. */
     put_bytes(waiter->answer, start + FRAME_HEADER, body);
     waiter->state = DELIVERED;
     forget(connection, waiter);
@@ -110,7 +110,7 @@ static bool deliver(connection_t *connection) {
   return true;
 }
 
-/* Waits for bytes, a second at most; false when there will be none. */
+/* Waits up to one second for data. False if the connection has closed or failed. */
 static bool receive(connection_t *connection) {
   size_t kept = connection->to - connection->from;
   if (connection->from > 0) memmove(connection->received, connection->received + connection->from, kept);
@@ -127,7 +127,7 @@ static bool receive(connection_t *connection) {
   return got >= 0;
 }
 
-/* With the lock, which it gives up meanwhile. */
+/* Must be called with the lock held. Releases it during the read. */
 static void read_for_all(connection_t *connection) {
   connection->reading = true;
   mutex_unlock(&connection->lock);
@@ -141,7 +141,7 @@ static void wake_next_reader(connection_t *connection) {
   if (!connection->reading && connection->waiting != NULL) condition_signal(&connection->waiting->wake);
 }
 
-/* Reads for all while nobody else does, and leaves that to the next when its own answer is there. */
+/* Reads responses for all threads unless another thread already does. Wakes the next reader when its own response has arrived. */
 static void wait_for_answer(connection_t *connection, waiter_t *self, int64_t deadline) {
   mutex_lock(&connection->lock);
   while (self->state == WAITING) {
@@ -160,7 +160,7 @@ static void wait_for_answer(connection_t *connection, waiter_t *self, int64_t de
 
 static bool begin_waiting(connection_t *connection, waiter_t *self) {
   mutex_lock(&connection->lock);
-  /* While others wait, one of them sees the end of the connection at once. */
+  /* Check for a closed connection before sending. If other threads are waiting, one of them detects the close at once. */
   while (connection->waiting == NULL && !connection->reading && !connection_is_broken(connection) &&
          wire_has_news(&connection->wire)) {
     read_for_all(connection);
@@ -176,7 +176,7 @@ static bool begin_waiting(connection_t *connection, waiter_t *self) {
   return open;
 }
 
-/* The length of the options is in its place already. */
+/* Fills in the frame header. The caller has already written the length of the options. */
 static void write_header(message_t *request, uint32_t code) {
   reader_t given = { request->bytes + 4, request->bytes + FRAME_HEADER, false };
   uint32_t options = get_u32(&given);

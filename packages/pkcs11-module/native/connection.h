@@ -1,6 +1,6 @@
 /*
- * One socket to the product, for all threads of a process: each sends its request and waits for the answer to it, in
- * whatever order answers come. One waiting thread reads for all.
+ * One socket to the server, shared by all threads of a process. Each thread sends its request and waits for the matching response, which
+ * may arrive out of order. One of the waiting threads reads the socket for all of them.
  */
 #ifndef HSMLAB_CONNECTION_H
 #define HSMLAB_CONNECTION_H
@@ -10,23 +10,23 @@
 
 typedef struct connection connection_t;
 
-/* UNSENT: the connection had ended before, and nobody has seen the request. LOST: nobody knows what became of it. */
+/* UNSENT: the connection was already closed, so the server never saw the request. LOST: the outcome is unknown. */
 typedef enum { ANSWERED, UNSENT, LOST } outcome_t;
 
-/* Takes over a connected wire; NULL when nothing can be said on it. */
+/* Takes ownership of a connected wire. Returns NULL if memory is short or the greeting cannot be sent. */
 connection_t *connection_open(wire_t wire);
-/* Wakes everybody who waits. */
+/* Marks the connection as broken and wakes all waiting threads. */
 void connection_break(connection_t *connection);
 bool connection_is_broken(connection_t *connection);
-/* When nobody uses it any more. */
+/* Call only when no thread uses the connection any more. */
 void connection_free(connection_t *connection);
-/* In a child process, where the threads that used it are not. */
+/* Closes only the socket. For a forked child, in which the threads that used the connection do not exist. */
 void connection_abandon(connection_t *connection);
 
-/* A request begins with room for this much, which the connection fills in. */
+/* A request starts with FRAME_HEADER reserved bytes, which the connection fills in. */
 enum { FRAME_HEADER = 12, BODY_MAX = 16 * 1024 * 1024 };
 
-/* Sends a request, waits for so long, and puts the body of its answer into `answer`. */
+/* Sends a request, waits up to `seconds_max`, and stores the response body in `answer`. */
 outcome_t connection_exchange(connection_t *connection, message_t *request, message_t *answer, int seconds_max);
 
 #endif

@@ -1,11 +1,11 @@
-/* The list of functions, and the functions that do nothing. */
+/* The function list, and the stubs for unsupported functions. */
 #include <string.h>
 
 #include "refusal.h"
 
 #pragma GCC diagnostic ignored "-Wunused-parameter"
 
-/* What does the work of a function on CloudHSM. */
+/* For some unsupported functions, a hint that names the alternative on CloudHSM. */
 static const struct { const char *function, *cure; } CURES[] = {
   { "C_InitToken", ". Activate a cluster with: cloudhsm-cli cluster activate" },
   { "C_InitPIN", ". Create a user with: cloudhsm-cli user create" },
@@ -17,7 +17,7 @@ static CK_RV not_supported(const char *function) {
   const char *cure = "";
   for (size_t i = 0; i < sizeof CURES / sizeof *CURES; i++) if (strcmp(CURES[i].function, function) == 0) cure = CURES[i].cure;
   CK_RV code = refusal(CKR_FUNCTION_NOT_SUPPORTED, "CloudHSM's PKCS#11 library does not have %s%s", function, cure);
-  /* Programs call this one in a loop, to learn of new tokens. */
+  /* Not reported, because programs poll this function to detect new tokens. */
   return strcmp(function, "C_WaitForSlotEvent") == 0 ? code : reported(function, code);
 }
 
@@ -29,7 +29,7 @@ PKCS11_FUNCTIONS(SERVED, NOT_SUPPORTED)
 #define LISTED(name, arguments) .name = name,
 static CK_FUNCTION_LIST functions = { .version = { 2, 40 }, PKCS11_FUNCTIONS(LISTED, LISTED) };
 
-/* The only one that may be called before C_Initialize. */
+/* The only function that may be called before C_Initialize. */
 CK_RV C_GetFunctionList(CK_FUNCTION_LIST **list) {
   if (list == NULL) return reported(__func__, refusal(CKR_ARGUMENTS_BAD, "The pointer that is to receive the list is null"));
   *list = &functions;

@@ -1,4 +1,4 @@
-/* The library and its sessions. */
+/* The general-purpose and session management functions of PKCS#11. */
 #include <stdatomic.h>
 #include <string.h>
 
@@ -49,7 +49,7 @@ CK_RV C_GetInfo(CK_INFO *info) {
 
 CK_RV C_OpenSession(CK_SLOT_ID slot, CK_FLAGS flags, void *application, CK_NOTIFY notify, CK_SESSION_HANDLE *session) {
   call_t call;
-  /* There is nothing to notify of: a token is always there, and no call gives way to another. */
+  /* The callback is never used: tokens are never removed, and no call surrenders control. */
   (void)application, (void)notify;
   CK_SLOT_ID there = begin_on_slot(&call, OPEN_SESSION, slot);
   refuse_null(&call, session, "the session's handle");
@@ -66,7 +66,7 @@ CK_RV C_OpenSession(CK_SLOT_ID slot, CK_FLAGS flags, void *application, CK_NOTIF
 CK_RV C_CloseSession(CK_SESSION_HANDLE session) {
   call_t call;
   begin_in_session(&call, CLOSE_SESSION, session);
-  /* A session that the other side has lost is closed too. */
+  /* Also close the local session if the server no longer knows it. */
   if (perform(&call) || (call.answered && call.code == CKR_SESSION_HANDLE_INVALID)) {
     sessions_remove(call.link->sessions, call.session);
   }

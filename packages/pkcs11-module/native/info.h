@@ -1,4 +1,4 @@
-/* Values of the structures that tell of the library, of slots and of tokens. */
+/* Decodes the fields of the library, slot and token info structures. */
 #ifndef HSMLAB_INFO_H
 #define HSMLAB_INFO_H
 
@@ -12,7 +12,7 @@ static inline CK_VERSION get_version(reader_t *answer) {
   return (CK_VERSION){ major, minor };
 }
 
-/* Of fixed width, padded with spaces by the other side. */
+/* Reads a fixed-width string, which the server has padded with spaces. */
 static inline void get_text(reader_t *answer, CK_UTF8CHAR *text, size_t width) {
   const uint8_t *bytes;
   size_t length;

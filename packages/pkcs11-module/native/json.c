@@ -8,7 +8,7 @@
 
 static const char *skip_space(const char *at) { return at + strspn(at, " \t\r\n"); }
 
-/* What follows the string that begins here. */
+/* Returns the position after the string that starts at `at`. */
 static const char *skip_string(const char *at) {
   for (at++; *at != '"'; at++) {
     if (*at == '\\') at++;
@@ -17,7 +17,7 @@ static const char *skip_string(const char *at) {
   return at + 1;
 }
 
-/* What follows the value that begins here. */
+/* Returns the position after the value that starts at `at`. */
 static const char *skip_value(const char *at) {
   size_t depth = 0;
   do {
@@ -38,7 +38,7 @@ static const char *skip_value(const char *at) {
   return at;
 }
 
-/* The length of a character that looks like a space, or like nothing, and is no space of JSON's: web pages have them. */
+/* The byte length of a Unicode space or invisible character that JSON does not allow, or 0. Text from web pages contains them. */
 static size_t odd_blank(const char *at) {
   static const char *const blanks[] = { "\xc2\x85", "\xc2\xa0", "\xc2\xad", "\xe1\x9a\x80", "\xe2\x81\x9f", "\xe2\x81\xa0",
                                         "\xe2\x81\xa6", "\xe2\x81\xa9", "\xe3\x80\x80", "\xef\xbb\xbf" };
@@ -97,7 +97,7 @@ const char *json_next(const char *element) {
   return *at == ',' ? element_at(skip_space(at + 1)) : NULL;
 }
 
-/* The four digits of \uXXXX; UINT32_MAX where there are none. */
+/* Parses the four digits of \uXXXX. Returns UINT32_MAX if they are invalid. */
 static uint32_t code_unit(const char *digits) {
   uint32_t unit = 0;
   for (int i = 0; i < 4; i++) {
@@ -108,7 +108,7 @@ static uint32_t code_unit(const char *digits) {
   return unit;
 }
 
-/* Reads what follows a backslash, and leaves `at` on its last character; gives the length of what it stands for. */
+/* Decodes the escape after a backslash, and leaves `at` on its last character. Returns the number of decoded bytes. */
 static size_t unescape(const char **at, char bytes[4]) {
   static const char names[] = "bfnrt", meant[] = "\b\f\n\r\t";
   const char *name = **at == '\0' ? NULL : strchr(names, **at);
@@ -142,7 +142,7 @@ bool json_text(const char *value, char *text, size_t room) {
   return length > 0;
 }
 
-/* People write "false" too. */
+/* Also accepts the string "false". */
 bool json_is_false(const char *value) {
   return value != NULL && strncasecmp(value + (*value == '"'), "false", 5) == 0;
 }

@@ -1,6 +1,6 @@
 /*
- * Reads values out of a JSON text that ends with a null byte. A value is the place where it begins; NULL is no value, and
- * leads to no value. Invalid JSON has no values either.
+ * Reads values from null-terminated JSON text. A value is a pointer to its first character. NULL means a missing value, and every lookup in
+ * NULL returns NULL. Invalid JSON has no values.
  */
 #ifndef HSMLAB_JSON_H
 #define HSMLAB_JSON_H
@@ -8,15 +8,15 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Replaces odd blanks between the values by spaces, as web pages and chats leave them. */
+/* Returns the root value. Replaces Unicode spaces between values, as pasted from web pages and chats, with ASCII spaces. */
 const char *json_start(char *text);
 const char *json_member(const char *object, const char *name);
 const char *json_first(const char *list);
 const char *json_next(const char *element);
-/* What follows a value. */
+/* Returns the position after a value. */
 const char *json_end(const char *value);
 
-/* A string, or a number as it is written. False where it is neither, is empty, or has no room. */
+/* Copies a string, or the literal text of a number. False if the value has another type, is empty or does not fit. */
 bool json_text(const char *value, char *text, size_t room);
 bool json_is_false(const char *value);
 

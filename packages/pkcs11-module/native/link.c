@@ -13,10 +13,10 @@
 #include "reason.h"
 
 typedef struct {
-  /* Held while its link is made: calls to other clusters go on. */
+  /* Held while this cluster's link connects. Calls to other clusters are not blocked. */
   mutex_t lock;
   link_t *current;
-  /* By the monotonic clock. */
+  /* The end of the reconnect back-off, on the monotonic clock. */
   int64_t look_again_at_nanos;
 } line_t;
 
@@ -26,29 +26,29 @@ static atomic_size_t line_count = 1;
 /* Held by C_Initialize and C_Finalize. */
 static mutex_t lock = MUTEX_INITIALIZER;
 static atomic_bool initialized;
-/* The parent process called C_Initialize. Its child may too (PKCS#11 v2.40, "Applications and processes"), or go on. */
+/* The parent process called C_Initialize. The child may call it again (PKCS#11 v2.40, "Applications and processes") or skip it. */
 static bool inherited;
-/* What the other side's numbers of this process's objects follow from: they stay what they are on a new connection. */
+/* The server derives this process's object handles from the seed, so the handles stay valid on a new connection. */
 static uint8_t object_seed[16];
 
 /* All threads that use a cluster wait while one connects. */
 enum { GREETING_SECONDS_MAX = 10 };
-/* A refused call waits so long for the product to note it. */
+/* The timeout for reporting a locally refused call to the server. */
 enum { REPORT_SECONDS_MAX = 1 };
 
-/* A search in vain is not repeated for so many times as long as it took. */
+/* After a failed connection attempt, back off for this multiple of the time that the attempt took. */
 enum { PAUSE_FACTOR = 5 };
 
-/* What the first argument of p11-kit's C_Initialize must be. */
+/* p11-kit's protocol requires this string as the first argument of C_Initialize. */
 static const char HANDSHAKE[] = "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1";
 
-/* Of a file, on Linux. */
+/* The longest file name on Linux. */
 enum { NAME_LENGTH_MAX = 255 };
 
-/* More than any file of settings has. */
+/* Larger than any real settings file. */
 enum { SETTINGS_MAX = 256 * 1024 };
 
-/* The seed, and behind it the program's own settings, whose options the product heeds, and whose they are. */
+/* Writes the seed. If the program has its own settings for the server to apply, their text, the component and the path follow. */
 static void put_seed_and_settings(message_t *request, size_t cluster) {
   char path[PATH_ROOM], *settings = malloc(SETTINGS_MAX);
   static const char whose[] = "\0" COMPONENT;
@@ -65,7 +65,7 @@ static void put_seed_and_settings(message_t *request, size_t cluster) {
   free(settings);
 }
 
-/* The header of a frame, with the name of the program's file in its options. Its uses of keys are counted under that name. */
+/* Writes a frame header with the program's file name in its options. The server counts key uses under that name. */
 static void put_header_and_program(message_t *request) {
   static const char option[] = "program ";
   char path[PATH_ROOM];
@@ -86,7 +86,7 @@ static bool greet(connection_t *connection, size_t cluster) {
   put_u32(&request, INITIALIZE);
   put_u8(&request, 1);
   put_string(&request, HANDSHAKE, sizeof HANDSHAKE - 1);
-  put_u8(&request, 1); /* This module knows the mark WATCHED. */
+  put_u8(&request, 1); /* This module supports the WATCHED flag. */
   put_u8(&request, 1);
   put_seed_and_settings(&request, cluster);
   bool answered = connection_exchange(connection, &request, &answer, GREETING_SECONDS_MAX) == ANSWERED;
@@ -103,7 +103,7 @@ static void link_free(link_t *link) {
   free(link);
 }
 
-/* In the place of `broken`, whose sessions it takes over; NULL where no product answers. */
+/* Connects a new link, which takes over the sessions of `broken`. Returns NULL if no server responds. */
 static link_t *link_new(size_t cluster, const link_t *broken) {
   static _Atomic uint64_t serial;
   link_t *link = calloc(1, sizeof *link);
@@ -116,7 +116,7 @@ static link_t *link_new(size_t cluster, const link_t *broken) {
   wire_t wire;
   if (link->sessions != NULL && connect_to_product(cluster, &wire)) link->connection = connection_open(wire);
   if (link->connection != NULL && greet(link->connection, cluster)) {
-    atomic_store(&link->users, 1); /* `current` */
+    atomic_store(&link->users, 1); /* The reference held by `current`. */
     return link;
   }
   link_free(link);
@@ -136,7 +136,7 @@ static void drop_current(line_t *line) {
   line->current = NULL;
 }
 
-/* With the lock of the line. */
+/* Must be called with `line->lock` held. */
 static CK_RV connect_line(line_t *line) {
   int64_t begin = now_nanos();
   keep_reason("", 0);
@@ -183,8 +183,8 @@ CK_RV link_take(size_t cluster, link_t **link) { return take(&lines[cluster], li
 CK_RV link_look(size_t cluster, link_t **link) { return take(&lines[cluster], link, link_count() > 1); }
 
 /*
- * The only thread of the new process: threads that held a lock are gone. The sockets are the parent's. What another thread
- * was at work on is in no state to be freed.
+ * Runs in a forked child, where the threads that held locks no longer exist. The sockets belong to the parent. A link that another thread
+ * was using may be inconsistent, so it is not freed.
  */
 static void in_child(void) {
   mutex_init(&lock);
@@ -197,7 +197,7 @@ static void in_child(void) {
   inherited = atomic_load(&initialized);
 }
 
-/* Programs begin while one cluster answers. The others have told their reasons, and are looked for again. */
+/* Succeeds if at least one cluster is reachable. The others have printed their errors, and are retried later. */
 static bool connect_all(void) {
   bool connected = false;
   atomic_store(&line_count, count_clusters());
@@ -234,7 +234,7 @@ void link_open_log(void) {
   if (!atomic_load(&is_log_open)) open_log();
 }
 
-/* CKR_GENERAL_ERROR is what C_Initialize of AWS's library says when no HSM answers. */
+/* C_Initialize in AWS's library also returns CKR_GENERAL_ERROR when no HSM responds. */
 static CK_RV begin_links(void) {
   char text[EXPLANATION_ROOM];
   problem_t problem = draw_random(object_seed, sizeof object_seed);
@@ -258,7 +258,7 @@ CK_RV link_initialize(void) {
   return code;
 }
 
-/* The link of a line, shared; NULL where it is not connected. */
+/* Returns a new reference to the line's link, or NULL if it is not connected. */
 static link_t *share_connected(line_t *line) {
   mutex_lock(&line->lock);
   link_t *link = line->current != NULL && !connection_is_broken(line->current->connection) ? line->current : NULL;
@@ -267,7 +267,7 @@ static link_t *share_connected(line_t *line) {
   return link;
 }
 
-/* The answer is of no interest. An older product says that it has no such call. */
+/* Ignores the response, because older servers reject this call as unknown. */
 static void send_report(connection_t *connection, const char *function, CK_RV code, const char *reason) {
   message_t request, answer;
   message_start(&request);
@@ -290,7 +290,7 @@ void link_report(const char *function, CK_RV code, const char *reason) {
     link_return(link);
     return;
   }
-  /* A search on the network could keep the program waiting for seconds. */
+  /* Connect only to a local instance: a network connection could block the program for seconds. */
   wire_t wire;
   connection_t *connection = is_product_here() && connect_to_product(0, &wire) ? connection_open(wire) : NULL;
   if (connection == NULL) return;

@@ -1,6 +1,6 @@
 /*
- * The process's connections to its clusters: one for each cluster of its settings on the network, a single one to the product
- * on this host. Each is made anew when it is needed: after a fork, and after the product's end.
+ * A link is a connection together with its sessions. A process has one link per cluster over the network, or a single link to a local
+ * instance. Links reconnect on demand: after a fork, and after the instance has stopped.
  */
 #ifndef HSMLAB_LINK_H
 #define HSMLAB_LINK_H
@@ -10,40 +10,40 @@
 #include "session.h"
 
 typedef struct {
-  /* No other link of this process has it. */
+  /* Unique within this process. */
   uint64_t serial;
-  /* Which cluster of the settings it leads to. */
+  /* The index of the cluster in the settings. */
   size_t cluster;
   connection_t *connection;
-  /* Those of the link before it, if there was one. */
+  /* Inherited from the previous link, if there was one. */
   sessions_t *sessions;
-  /* Rises with all that may change which operations can begin. */
+  /* Incremented by every change that may affect which Init calls succeed. */
   _Atomic uint64_t changes;
-  /* Whether the cluster had a slot when it was asked last. Of interest where there are several clusters. */
+  /* Whether the cluster had a slot at the last query. Used only with several clusters. */
   _Atomic bool has_slot;
   _Atomic unsigned users;
 } link_t;
 
-/* How many clusters there are, since C_Initialize. */
+/* The number of clusters, as determined by C_Initialize. */
 size_t link_count(void);
 
 /*
- * Between C_Initialize and C_Finalize, the parent process's included. With CKR_DEVICE_ERROR it is the one that broke, if there
- * was one: it still has the program's sessions.
+ * Takes a reference to a cluster's link. Requires C_Initialize in this process or its parent. With CKR_DEVICE_ERROR, `link` is the broken
+ * link, if any, which still holds the program's sessions.
  */
 CK_RV link_take(size_t cluster, link_t **link);
-/* The same for a call to all clusters: after a long search in vain, it does not search again for a while. */
+/* Like `link_take`, for calls that visit all clusters. Backs off after a failed connection attempt. */
 CK_RV link_look(size_t cluster, link_t **link);
 void link_share(link_t *link);
 void link_return(link_t *link);
 
-/* Opens the log, unless C_Initialize has: a call may be refused before it. */
+/* Opens the log if C_Initialize has not done so. A call may be refused before C_Initialize. */
 void link_open_log(void);
-/* Tells the product of a call that the module has refused, if there is a connection or the product is on this host. */
+/* Reports a locally refused call to the server, if there is a connection or the instance is on this host. */
 void link_report(const char *function, CK_RV code, const char *reason);
 
 CK_RV link_initialize(void);
-/* `end_there` tells the other side of each; it is not called where nothing was begun. */
+/* Closes all links. Calls `end_there` for each connected cluster first, to notify its server. */
 CK_RV link_finalize(void (*end_there)(size_t cluster));
 
 #endif

@@ -30,13 +30,13 @@ void log_open(const char *settings) {
   if (is_open) least = rank_of(logging.level);
 }
 
-/* The day (UTC) of a time, and its hour where the log is begun anew each hour. */
+/* Formats the log rotation period of a time: the UTC day, plus the hour if the log rotates hourly. */
 static void period_of(time_t time, char period[PERIOD_ROOM]) {
   struct tm utc = utc_of(time);
   strftime(period, PERIOD_ROOM, strcasecmp(logging.interval, "hourly") == 0 ? "%Y-%m-%d-%H" : "%Y-%m-%d", &utc);
 }
 
-/* A file of an earlier day or hour gets that as its ending. */
+/* Rotates a log file from an earlier period, by appending that period to its name. */
 static void put_away(time_t now) {
   time_t changed;
   char written[PERIOD_ROOM], current[PERIOD_ROOM], old[PATH_ROOM + PERIOD_ROOM + 1];

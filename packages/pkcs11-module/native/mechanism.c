@@ -4,12 +4,12 @@
 
 #define NULL_MECHANISM 0xffffffffU
 
-/* How a parameter is written: the place of its form in the other side's list. */
+/* The wire format of a mechanism parameter. The order must match the server's list. */
 typedef enum { NONE, IV, PSS, OAEP, CTR, GCM, RSA_AES_WRAP, ECDH, EDDSA, COUNTER_KDF } form_t;
-/* What SP 800-108 feeds its pseudo-random function, likewise. */
+/* The input fields of the SP 800-108 pseudo-random function. The order must match the server's list. */
 typedef enum { COUNTER, DKM_LENGTH, BYTES } field_t;
 
-/* Writes values, and takes the fingerprint of what it writes. */
+/* Writes values to the request, and computes their fingerprint. */
 typedef struct {
   call_t *call;
   uint64_t fingerprint;
@@ -30,7 +30,7 @@ static void put_form(writer_t *writer, uint8_t form) {
   writer->fingerprint = mix(writer->fingerprint, form);
 }
 
-/* `member` names the pointer in a reason. */
+/* `member` is the pointer's name in error messages. */
 static void put_data(writer_t *writer, const char *member, const void *bytes, CK_ULONG length) {
   refuse_unless(writer->call, bytes != NULL || length == 0, CKR_MECHANISM_PARAM_INVALID,
                 "%s of the mechanism is null, but its length is %lu", member, length);
@@ -82,7 +82,7 @@ static bool asks_for_iv(const CK_GCM_PARAMS *parameter) {
 static void put_gcm(writer_t *writer, const CK_MECHANISM *mechanism) {
   CK_GCM_PARAMS parameter = gcm_of(mechanism);
   put_data(writer, "pIv", parameter.pIv, parameter.ulIvLen);
-  /* Zeros ask for an IV. */
+  /* An IV of zeros requests a generated IV. */
   writer->fingerprint = mix(writer->fingerprint, asks_for_iv(&parameter));
   put_number(writer, parameter.ulIvBits);
   put_data(writer, "pAAD", parameter.pAAD, parameter.ulAADLen);
@@ -132,15 +132,15 @@ static void put_dkm_length_field(writer_t *writer, const CK_PRF_DATA_PARAM *give
   put_form(writer, format.bLittleEndian);
 }
 
-/* What the types of CK_PRF_DATA_PARAM mean, from 1 on: in v3.0, and in CloudHSM's vendor header. */
+/* Maps the types of CK_PRF_DATA_PARAM, starting at 1, for PKCS#11 v3.0 and for CloudHSM's vendor header. */
 static const field_t STANDARD_FIELDS[] = { COUNTER, COUNTER, DKM_LENGTH, BYTES };
 static const field_t CLOUDHSM_FIELDS[] = { COUNTER, DKM_LENGTH, BYTES, COUNTER, BYTES, BYTES, DKM_LENGTH, BYTES };
 
-/* As many as the other side reads. */
+/* The server's limit. */
 enum { FIELDS_MAX = 64 };
 
 static void put_counter_kdf(writer_t *writer, const CK_MECHANISM *mechanism) {
-  /* The vendor's structure is the beginning of the standard's. */
+  /* The vendor structure is a prefix of the standard structure. */
   const CK_CLOUDHSM_SP800_108_KDF_PARAMS *parameter = mechanism->pParameter;
   bool standard = mechanism->ulParameterLen == sizeof(CK_SP800_108_KDF_PARAMS);
   const field_t *fields = standard ? STANDARD_FIELDS : CLOUDHSM_FIELDS;
@@ -173,7 +173,7 @@ static void put_counter_kdf(writer_t *writer, const CK_MECHANISM *mechanism) {
   }
 }
 
-/* Other mechanisms take bytes, if anything. */
+/* Mechanisms that are not listed here have a byte string as their parameter, or none. */
 static const struct {
   CK_MECHANISM_TYPE type;
   form_t form;
@@ -198,7 +198,7 @@ static const struct {
     sizeof(CK_CLOUDHSM_SP800_108_KDF_PARAMS) },
 };
 
-/* A structure of another length is not read: it travels as bytes, which the other side refuses. */
+/* A structure with an unexpected size is not parsed. It is sent as raw bytes, which the server refuses. */
 static form_t form_of(const CK_MECHANISM *mechanism) {
   if (mechanism->pParameter == NULL) return NONE;
   for (size_t i = 0; i < sizeof FORMS / sizeof *FORMS; i++) {
@@ -235,7 +235,7 @@ uint64_t put_mechanism(call_t *call, const CK_MECHANISM *mechanism) {
     put_u32(&call->request, NULL_MECHANISM);
     return 0;
   }
-  /* No mechanism has a number above 32 bits; the highest of those is none either. */
+  /* No valid mechanism type exceeds 32 bits. Larger types are sent as NULL_MECHANISM - 1, which is invalid too. */
   uint32_t type = mechanism->mechanism < NULL_MECHANISM ? (uint32_t)mechanism->mechanism : NULL_MECHANISM - 1;
   writer_t writer = { call, mix(1, type) };
   refuse_unless(call, mechanism->pParameter != NULL || mechanism->ulParameterLen == 0, CKR_MECHANISM_PARAM_INVALID,

@@ -19,7 +19,7 @@ void message_end(message_t *message) {
   message_start(message);
 }
 
-/* Not realloc: it would leave a copy behind. */
+/* Avoids realloc, which would leave an unwiped copy in memory. */
 static bool grow(message_t *message, size_t wanted) {
   size_t room = message->room * 2 > wanted ? message->room * 2 : wanted;
   uint8_t *bytes = message->failed ? NULL : malloc(room);

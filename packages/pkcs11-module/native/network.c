@@ -20,7 +20,7 @@ static bool connect_to(const remote_t *remote, const server_t *server, wire_t *w
 static void tell_problem(const remote_t *remote, const server_t *server, const char *why) {
   char text[sizeof *server + sizeof remote->cluster_id + WHY_ROOM + 32];
   if (strstr(server->name, "%%") != NULL) {
-    /* What AWS's library says before it is configured. */
+    /* AWS's library prints this message before it is configured. */
     snprintf(text, sizeof text, "Config key hostname has invalid value %.255s. Set it with: " CONFIGURE_TOOL " -a ADDRESS",
              server->name);
   } else {

@@ -5,9 +5,9 @@
 #include "system.h"
 
 /*
- * The product's handles of objects have 49 bits, and those of one HSM's objects are neighbours. So a handle of 32 bits is the
- * number of a page, and the last 16 bits of the product's. The page has the other bits. Each C_Initialize brings new pages;
- * in the end they replace the oldest. There is no page 0, and no handle is negative as an `int`.
+ * The server's object handles have 49 bits, and the handles of one HSM are close together. A 32-bit handle therefore consists of a page
+ * number and the low 16 bits of the server's handle. The page stores the remaining bits. Each C_Initialize adds pages, which eventually
+ * replace the oldest. There is no page 0, and no handle is negative as an `int`.
  */
 enum { PAGE_BITS = 16, IN_PAGE = (1 << PAGE_BITS) - 1, PAGES = 1 << 15 };
 enum { IS_PAGED = sizeof(CK_OBJECT_HANDLE) < sizeof(uint64_t) };
@@ -31,7 +31,7 @@ static size_t page_of(uint64_t upper) {
   return page;
 }
 
-/* A handle that was never given stays as it is, and the product refuses it. */
+/* A handle that the module never issued is sent unchanged, and the server refuses it. */
 void put_object(message_t *message, CK_OBJECT_HANDLE object) {
   size_t page = IS_PAGED ? object >> PAGE_BITS : 0;
   put_u64(message, page > 0 && page <= used ? pages[page] << PAGE_BITS | (object & IN_PAGE) : object);

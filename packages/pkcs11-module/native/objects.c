@@ -1,4 +1,4 @@
-/* Objects: their attributes, searches for them, and how they come and go. */
+/* The functions that create, find, read, change and destroy objects. */
 #include <stdatomic.h>
 
 #include "buffer.h"
@@ -32,7 +32,7 @@ CK_RV C_CopyObject(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK_ATTRIB
   return receive_object(&call, copy);
 }
 
-/* What an object may be used for is another matter after this. */
+/* Performs a call that may change how an object can be used, so earlier accepted Init calls no longer count. */
 static CK_RV change(call_t *call) {
   if (perform(call)) atomic_fetch_add(&call->link->changes, 1);
   return end(call);
@@ -54,7 +54,7 @@ CK_RV C_SetAttributeValue(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK
 }
 
 CK_RV C_GetAttributeValue(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK_ATTRIBUTE *template, CK_ULONG count) {
-  /* The answer says in the template which ones. Programs ask so on purpose. */
+  /* The returned template shows which attributes failed. Programs make such calls on purpose. */
   static const char unread[] = "An attribute is sensitive, or missing, or longer than its buffer";
   call_t call;
   begin_in_session(&call, GET_ATTRIBUTE_VALUE, session);
@@ -76,8 +76,8 @@ CK_RV C_FindObjectsInit(CK_SESSION_HANDLE session, CK_ATTRIBUTE *template, CK_UL
 }
 
 /*
- * PKCS#11 has no question for the number of objects, so a null buffer is a bad argument. But AWS's sample
- * unwrap_with_template gives one with this room, and needs CKR_OK. That call finds nothing. The search goes on after both.
+ * PKCS#11 has no length query for C_FindObjects, so a null buffer is a bad argument. However, AWS's sample unwrap_with_template passes a
+ * null buffer of this size and expects CKR_OK. That call returns no objects. In both cases the search stays active.
  */
 enum { ROOM_OF_AWS_SAMPLE = 2 };
 
@@ -183,7 +183,7 @@ static CK_RV random_piece(CK_SESSION_HANDLE session, CK_BYTE *random, CK_ULONG l
   return end(&call);
 }
 
-/* Other programs have their turn between two pieces. */
+/* Large requests are split into chunks of this size, so that other programs are served in between. */
 enum { RANDOM_PIECE = 1024 * 1024 };
 
 CK_RV C_GenerateRandom(CK_SESSION_HANDLE session, CK_BYTE *random, CK_ULONG length) {

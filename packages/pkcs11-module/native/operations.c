@@ -1,7 +1,7 @@
 /*
- * Encrypting, decrypting, digesting, signing and verifying. The beginning of an operation is one round trip, and the
- * operation itself another. Where the other side has accepted the same beginning in the same session before, the module
- * says yes by itself, and tells the other side with the next step: one round trip in all.
+ * Encryption, decryption, digests, signing and verification. An operation normally takes two round trips: the Init call and the operation
+ * itself. If the server has already accepted the same Init call in this session, the module returns CKR_OK locally and sends the Init call
+ * together with the next step. That saves one round trip.
  */
 #include <stdatomic.h>
 #include <string.h>
@@ -9,7 +9,7 @@
 #include "buffer.h"
 #include "mechanism.h"
 
-/* Of a message, in one request. */
+/* The largest part of a message that is sent in one request. */
 enum { PART_MAX = BODY_MAX / 2 };
 
 static operation_t *operation_of(call_t *call, kind_t kind) {
@@ -18,7 +18,7 @@ static operation_t *operation_of(call_t *call, kind_t kind) {
 
 typedef enum { ACCEPTED, REFUSED, UNKNOWN } verdict_t;
 
-/* Tells the other side of a beginning, and gives what it says; NULL ends what it has of the kind. */
+/* Sends an Init call and returns the server's verdict. If `opening` is NULL, cancels the server's active operation of that kind. */
 static verdict_t tell(CK_SESSION_HANDLE session, uint32_t number, const uint8_t *opening, size_t length) {
   call_t call;
   begin_unnumbered(&call, session);
@@ -33,7 +33,7 @@ static verdict_t tell(CK_SESSION_HANDLE session, uint32_t number, const uint8_t 
   return code == CKR_OK ? ACCEPTED : answered && code != CKR_DEVICE_ERROR ? REFUSED : UNKNOWN;
 }
 
-/* Before a beginning: the other side, which judges it, hears what it does not know yet of the operation before. */
+/* Sends a pending Init call or cancellation of the previous operation, so that the server checks a new Init call in the right state. */
 static void catch_up(operation_t *operation, CK_SESSION_HANDLE session, uint32_t number) {
   if (operation->progress == DEFERRED) {
     verdict_t verdict = tell(session, number, operation->opening, operation->opening_length);
@@ -42,7 +42,7 @@ static void catch_up(operation_t *operation, CK_SESSION_HANDLE session, uint32_t
   if (operation->progress == OVER && tell(session, number, NULL, 0) != UNKNOWN) atomic_store(&operation->progress, IDLE);
 }
 
-/* Keeps the beginning back. */
+/* Stores an Init call, to be sent with the operation's first step. */
 static void defer(operation_t *operation, const uint8_t *opening, size_t length, CK_BYTE *new_iv) {
   memcpy(operation->opening, opening, length);
   operation->opening_length = length;
@@ -50,13 +50,13 @@ static void defer(operation_t *operation, const uint8_t *opening, size_t length,
   atomic_store(&operation->progress, DEFERRED);
 }
 
-/* The other side has said no, and so has no such operation. Some words of its leave that open. */
+/* Whether the server refused the call and therefore has no active operation. The three excluded codes leave its state unknown. */
 static bool is_refused(const call_t *call) {
   return call->answered && call->code != CKR_OPERATION_ACTIVE && call->code != CKR_DEVICE_ERROR &&
          call->code != CKR_GENERAL_ERROR;
 }
 
-/* `key` NULL: the operation has none. */
+/* `key` is NULL for operations without a key. */
 static CK_RV begin_operation(kind_t kind, uint32_t number, CK_SESSION_HANDLE session, const CK_MECHANISM *mechanism,
                              const CK_OBJECT_HANDLE *key) {
   call_t call;
@@ -67,7 +67,7 @@ static CK_RV begin_operation(kind_t kind, uint32_t number, CK_SESSION_HANDLE ses
   if (key != NULL) put_object(&call.request, *key);
   operation_t *operation = operation_of(&call, kind);
   if (operation == NULL) return end(&call);
-  /* Without a mechanism it ends the operation (PKCS#11 v3.0 §5.8). */
+  /* A null mechanism cancels the operation (PKCS#11 v3.0 §5.8). */
   refuse_unless(&call, mechanism != NULL || operation->progress == ACTIVE || operation->progress == DEFERRED, CKR_ARGUMENTS_BAD,
                 "The pointer to the mechanism is null, and there is no operation to end");
   if (call.code != CKR_OK) return end(&call);
@@ -90,7 +90,7 @@ static CK_RV begin_operation(kind_t kind, uint32_t number, CK_SESSION_HANDLE ses
   return end(&call);
 }
 
-/* A step of an operation; what was deferred goes before it. */
+/* Starts the request for a step of an operation. A deferred Init call is written first. */
 static void begin_step(call_t *call, kind_t kind, uint32_t number, CK_SESSION_HANDLE session) {
   begin_unnumbered(call, session);
   call->function = number;
@@ -108,8 +108,8 @@ static void begin_step(call_t *call, kind_t kind, uint32_t number, CK_SESSION_HA
 }
 
 /*
- * `after`: where a step that went well leads. One that failed has ended the operation (PKCS#11 v2.40 §5.8 to §5.12), but for
- * want of room; what was refused here, or not answered, the other side may still think active.
+ * `after` is the operation's state if the step succeeds. Any error except CKR_BUFFER_TOO_SMALL ends the operation (PKCS#11 v2.40 §5.8 to
+ * §5.12). After a local refusal or a missing response, the operation may still be active on the server.
  */
 static CK_RV end_step(call_t *call, kind_t kind, progress_t after) {
   operation_t *operation = operation_of(call, kind);
@@ -124,7 +124,7 @@ static CK_RV end_step(call_t *call, kind_t kind, progress_t after) {
   return end(call);
 }
 
-/* A step that gives bytes. While they do not fit, the operation stays as it is. */
+/* Completes a step that returns output. If the output does not fit, the operation stays active. */
 static CK_RV finish_output(call_t *call, kind_t kind, CK_BYTE *output, CK_ULONG *room, progress_t after) {
   put_room(call, output, room);
   if (perform(call) && !get_output(call, output, room)) after = ACTIVE;
@@ -145,7 +145,7 @@ static CK_RV finish(kind_t kind, uint32_t number, CK_SESSION_HANDLE session, CK_
   return finish_output(&call, kind, output, room, IDLE);
 }
 
-/* Steps that take bytes and give none. */
+/* Performs a step that has input but no output. */
 static CK_RV feed(kind_t kind, uint32_t number, CK_SESSION_HANDLE session, const CK_BYTE *input, CK_ULONG length,
                   progress_t after) {
   call_t call;
@@ -155,7 +155,7 @@ static CK_RV feed(kind_t kind, uint32_t number, CK_SESSION_HANDLE session, const
   return end_step(&call, kind, after);
 }
 
-/* A part of a message. A long one travels in pieces. */
+/* Sends one part of a multi-part message. A long part is split into several requests. */
 static CK_RV add(kind_t kind, uint32_t number, CK_SESSION_HANDLE session, const CK_BYTE *part, CK_ULONG length) {
   for (; part != NULL && length > PART_MAX; part += PART_MAX, length -= PART_MAX) {
     CK_RV code = feed(kind, number, session, part, PART_MAX, ACTIVE);
@@ -168,7 +168,7 @@ CK_RV C_EncryptInit(CK_SESSION_HANDLE session, CK_MECHANISM *mechanism, CK_OBJEC
   return begin_operation(ENCRYPT, ENCRYPT_INIT, session, mechanism, &key);
 }
 
-/* The only one behind whose output an IV can stand. */
+/* C_Encrypt is the only step whose response can end with a generated IV. */
 CK_RV C_Encrypt(CK_SESSION_HANDLE session, CK_BYTE *input, CK_ULONG length, CK_BYTE *output, CK_ULONG *room) {
   call_t call;
   progress_t after = IDLE;

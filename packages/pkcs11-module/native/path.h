@@ -1,4 +1,4 @@
-/* Paths as texts. `/` parts their names on every system. Each function is false where its result would be too long. */
+/* String functions for paths. `/` is a separator on every system. Each function returns false if its result would be too long. */
 #ifndef HSMLAB_PATH_H
 #define HSMLAB_PATH_H
 
@@ -6,17 +6,17 @@
 
 static inline bool is_separator(char character) { return character == '/' || character == SEPARATOR; }
 
-/* What follows the last separator. */
+/* Returns the last component of a path. */
 const char *name_in(const char *path);
 bool is_absolute(const char *path);
 
 bool copy_path(char path[PATH_ROOM], const char *from);
-/* With the system's separators. */
+/* Joins with the system's separator. */
 bool join(char path[PATH_ROOM], const char *folder, const char *name);
-/* Cuts the last name off; false where nothing is above it. */
+/* Removes the last component. Returns false if the path has no parent. */
 bool to_parent(char *path);
 
-/* `path` with the home folder in the place of a leading `~`. False also where there is no home folder. */
+/* Expands a leading `~` to the home folder. Also returns false if there is no home folder. */
 bool with_home(const char *path, char expanded[PATH_ROOM]);
 
 #endif

@@ -8,7 +8,7 @@
 #include "system.h"
 #include "text.h"
 
-/* The certificates of all public CAs have 250 KiB. */
+/* A bundle of all public CA certificates is 250 KiB. */
 enum { FILE_MAX = 1024 * 1024, LINE_LENGTH = 64, LABEL_MAX = 40, DER_SEQUENCE = 0x30 };
 
 static const char BEGIN[] = "-----BEGIN ", END[] = "-----END ", DASHES[] = "-----";
@@ -20,7 +20,7 @@ static void write_line(message_t *out, const char *mark, const char *name, size_
   put_u8(out, '\n');
 }
 
-/* The body of a block without blanks, in lines. One with header lines (RFC 1421) stays as it is. */
+/* Writes a block's body without blanks, wrapped into lines. A body with header lines (RFC 1421) is copied unchanged. */
 static void write_body(message_t *out, const char *body, const char *end) {
   size_t column = 0;
   if (memchr(body, ':', (size_t)(end - body)) != NULL) {
@@ -35,7 +35,7 @@ static void write_body(message_t *out, const char *body, const char *end) {
   if (column % LINE_LENGTH != 0) put_u8(out, '\n');
 }
 
-/* Writes the blocks whose names end with `what`; gives their count. */
+/* Writes the blocks whose labels end with `what`, and returns their count. */
 static size_t write_blocks(message_t *out, const char *text, const char *what) {
   size_t count = 0;
   for (const char *block = strstr(text, BEGIN); block != NULL; block = strstr(block + 1, BEGIN)) {
@@ -55,7 +55,7 @@ static size_t write_blocks(message_t *out, const char *text, const char *what) {
   return count;
 }
 
-/* DER has no label that says which of its forms a key has. Its second value does: PKCS #8, PKCS #1, SEC 1. */
+/* DER has no label, so the key's format is detected from its second value: PKCS #8, PKCS #1 or SEC 1. */
 static const char *name_of_key(const unsigned char *der, size_t length) {
   size_t header = length < 2 || der[1] < 0x80 ? 2 : 2 + (der[1] & 0x7f), second = header + 3;
   if (second >= length) return "PRIVATE KEY";

@@ -1,6 +1,6 @@
 /*
- * What this module needs of PKCS#11 v2.40 (and of its v3.0 for three parameters): names, values and layouts are the
- * specification's, the text is ours. On Windows CK_ULONG has 4 bytes, as every `long`, and structures are packed.
+ * The subset of PKCS#11 v2.40 that this module needs, plus three parameters from v3.0. Names, values and layouts follow the specification,
+ * but the text is ours. On Windows, CK_ULONG has 4 bytes like every `long`, and structures are packed.
  */
 #ifndef HSMLAB_PKCS11_H
 #define HSMLAB_PKCS11_H
@@ -51,14 +51,14 @@ typedef struct { CK_MECHANISM_TYPE hashAlg; CK_ULONG mgf, source; void *pSourceD
   CK_RSA_PKCS_OAEP_PARAMS;
 typedef struct { CK_ULONG ulAESKeyBits; CK_RSA_PKCS_OAEP_PARAMS *pOAEPParams; } CK_RSA_AES_KEY_WRAP_PARAMS;
 typedef struct { CK_ULONG ulCounterBits; CK_BYTE cb[16]; } CK_AES_CTR_PARAMS;
-/* The text of v2.40 has no ulIvBits, its header file does. */
+/* The v2.40 header file has ulIvBits, although the specification's text omits it. */
 typedef struct { CK_BYTE *pIv; CK_ULONG ulIvLen, ulIvBits; CK_BYTE *pAAD; CK_ULONG ulAADLen, ulTagBits; } CK_GCM_PARAMS;
 typedef struct { CK_BYTE *pIv; CK_ULONG ulIvLen; CK_BYTE *pAAD; CK_ULONG ulAADLen, ulTagBits; } CK_GCM_PARAMS_OF_TEXT;
 typedef struct { CK_ULONG kdf, ulSharedDataLen; CK_BYTE *pSharedData; CK_ULONG ulPublicDataLen; CK_BYTE *pPublicData; }
   CK_ECDH1_DERIVE_PARAMS;
 typedef struct { CK_BBOOL phFlag; CK_ULONG ulContextDataLen; CK_BYTE *pContextData; } CK_EDDSA_PARAMS;
 
-/* SP 800-108 in v3.0, and as CloudHSM's vendor header has it: fewer members, other numbers. */
+/* The SP 800-108 structures of v3.0, and those of CloudHSM's vendor header, which have fewer members and other constants. */
 typedef struct { CK_ULONG type; void *pValue; CK_ULONG ulValueLen; } CK_PRF_DATA_PARAM;
 typedef struct { CK_MECHANISM_TYPE prfType; CK_ULONG ulNumberOfDataParams; CK_PRF_DATA_PARAM *pDataParams; }
   CK_CLOUDHSM_SP800_108_KDF_PARAMS;
@@ -138,9 +138,9 @@ typedef struct { CK_ULONG dkmLengthMethod; CK_BBOOL bLittleEndian; CK_ULONG ulWi
 #define CKM_CLOUDHSM_EDDSA 0x80001057UL
 
 /*
- * All functions, in the order of CK_FUNCTION_LIST: YES is applied to the functions that CloudHSM's library supports, and
- * NO to the others ("Supported API operations for the PKCS #11 library"). C_SetAttributeValue is for certificates
- * there, C_CopyObject is a switch of ours: both are for the other side to answer.
+ * All functions, in the order of CK_FUNCTION_LIST. YES is applied to the functions that CloudHSM's library supports, and NO to the others
+ * ("Supported API operations for the PKCS #11 library"). CloudHSM supports C_SetAttributeValue for certificates, and C_CopyObject depends
+ * on an hsmlab setting, so the server decides both.
  */
 #define PKCS11_FUNCTIONS(YES, NO)                                                                                      \
   YES(C_Initialize, (void *arguments))                                                                                 \
@@ -222,7 +222,7 @@ typedef struct { CK_ULONG dkmLengthMethod; CK_BBOOL bLittleEndian; CK_ULONG ulWi
 
 typedef struct CK_FUNCTION_LIST CK_FUNCTION_LIST;
 
-/* Libraries that only use the functions keep them to themselves. */
+/* Libraries that only use the functions internally do not export them. */
 #ifndef PKCS11_VISIBILITY
 #define PKCS11_VISIBILITY "default"
 #endif

@@ -8,7 +8,7 @@
 #include "log.h"
 #include "refusal.h"
 
-/* Programs that try again and again would fill their log with the same lines, one for each cluster. */
+/* Repeated lines are suppressed. Otherwise a program that retries would fill its log with the same line for each cluster. */
 enum { TEXT_MAX = REASON_ROOM - 1, AGAIN_SECONDS = 10, KEPT = 8 };
 
 typedef struct {
@@ -16,7 +16,7 @@ typedef struct {
   int64_t told_at;
 } told_t;
 
-/* Whether the line was told just now. Else it is kept, in the place of the oldest. */
+/* Whether the line was printed recently. If not, it replaces the oldest remembered line. */
 static bool is_told(const char *line, int64_t now) {
   static told_t kept[KEPT];
   told_t *oldest = kept;
@@ -33,10 +33,10 @@ static void print(const char *text, size_t length) {
   static atomic_flag busy = ATOMIC_FLAG_INIT;
   char line[TEXT_MAX + 1];
   if (length > TEXT_MAX) length = TEXT_MAX;
-  /* No byte of an answer moves the cursor of a terminal. */
+  /* Replace control characters, so that a response cannot move the terminal's cursor. */
   for (size_t i = 0; i < length; i++) line[i] = (unsigned char)text[i] < ' ' || text[i] == 0x7f ? ' ' : text[i];
   line[length] = '\0';
-  /* Another thread is telling something: it need not be waited for. */
+  /* If another thread is printing, drop this line instead of waiting. */
   if (length == 0 || atomic_flag_test_and_set(&busy)) return;
   bool again = is_told(line, now_nanos());
   atomic_flag_clear(&busy);
@@ -56,7 +56,7 @@ void tell_reason(reader_t *answer) {
   static const char none[] = "hsmlab gave no reason. A newer version of it does";
   enum { FOR_TERMINAL, FOR_LOG, REASON, TEXTS };
   keep_reason(none, sizeof none - 1);
-  /* Older products send no REASON: the last text that they have stands for it. */
+  /* Older servers send no REASON, so their last text is used instead. */
   for (int place = 0; place < TEXTS && answer->at != answer->end; place++) {
     const uint8_t *text;
     size_t length;

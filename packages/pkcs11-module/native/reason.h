@@ -1,12 +1,12 @@
-/* Why a call failed, for the person behind the program: PKCS#11 has return values only. */
+/* Shows the user why a call failed, because PKCS#11 itself has only return values. */
 #ifndef HSMLAB_REASON_H
 #define HSMLAB_REASON_H
 
 #include "message.h"
 
-/* Writes a line to standard error, unless it was just written, and to the log. It is then `last_reason()`. */
+/* Sets `last_reason()`, logs the text, and writes it to standard error unless the same line was written recently. */
 void tell(const char *text, size_t length);
-/* What stands behind the return value of an answer: a text for standard error, a line for the log, and `last_reason()`. */
+/* Reads the texts that follow an error's return value: one for standard error, one for the log, and one for `last_reason()`. */
 void tell_reason(reader_t *answer);
 
 #endif

@@ -9,20 +9,20 @@
 
 typedef struct {
   char reason[REASON_ROOM];
-  /* Of a refusal that is not reported yet; else CKR_OK. */
+  /* The code of a refusal that has not been reported yet, otherwise CKR_OK. */
   CK_RV code;
   const char *name;
   bool is_reporting;
 } failure_t;
 
-/* Made at the thread's first failure; NULL without memory. */
+/* Allocated at the thread's first failure. NULL if there is no memory. */
 static failure_t *own_failure(void) { return thread_memory(sizeof(failure_t)); }
 
 void keep_reason(const char *text, size_t length) {
   failure_t *failure = own_failure();
   if (failure == NULL) return;
   if (length >= REASON_ROOM) length = REASON_ROOM - 1;
-  /* Programs print it: no byte of an answer moves the cursor of a terminal. */
+  /* Programs print the reason, so replace control characters that could move the terminal's cursor. */
   for (size_t i = 0; i < length; i++) failure->reason[i] = (unsigned char)text[i] < ' ' || text[i] == 0x7f ? ' ' : text[i];
   failure->reason[length] = '\0';
   failure->code = CKR_OK;
@@ -60,7 +60,7 @@ CK_RV reported(const char *function, CK_RV code) {
   snprintf(line, sizeof line, "%.32s: %.48s: %s", function, failure->name, failure->reason);
   link_open_log();
   log_line("error", line, strlen(line));
-  /* These two say that the product cannot be reached. */
+  /* These two codes mean that the server is unreachable. */
   if (code == CKR_DEVICE_ERROR || code == CKR_GENERAL_ERROR) return code;
   failure->is_reporting = true;
   link_report(function, code, failure->reason);

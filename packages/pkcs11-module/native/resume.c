@@ -1,7 +1,7 @@
 /*
- * A program of CloudHSM's never sees its product end: what it talks to is in its own process, and logs in again by itself
- * when HSMs come back. So do we. Sessions keep their handles, and token objects theirs; session keys are gone, and what an
- * operation had been given in parts.
+ * Restores sessions after the instance has restarted. AWS's client runs inside the program's process and logs in again when HSMs return, so
+ * the module does the same. Sessions and token objects keep their handles. Session keys and the input of unfinished multi-part operations
+ * are lost.
  */
 #include "resume.h"
 
@@ -22,7 +22,7 @@ static CK_RV open_again(link_t *link, session_t *session) {
   return code;
 }
 
-/* A program whose password was changed meanwhile is not logged in any more. */
+/* If the password was changed in the meantime, the program stays logged out. */
 static CK_RV log_in_again(link_t *link, slot_t *slot, uint64_t remote) {
   if (slot->pin_length == 0) return CKR_OK;
   call_t call;
@@ -37,7 +37,7 @@ static CK_RV log_in_again(link_t *link, slot_t *slot, uint64_t remote) {
   return CKR_OK;
 }
 
-/* The other side knows an object's handle once a search has handed it out. */
+/* Lists all objects, because the server accepts an object handle only after a search has returned it. */
 static CK_RV find_all(link_t *link, uint64_t remote) {
   call_t call;
   begin_on(&call, link, FIND_OBJECTS_INIT);
@@ -72,7 +72,7 @@ static CK_RV resume_locked(link_t *link, slot_t *slot) {
   return code;
 }
 
-/* Whatever keeps the product from it just after its start will pass. */
+/* Releases the lock. Every error becomes CKR_DEVICE_ERROR, because failures right after a restart are temporary. */
 static CK_RV unlocked(link_t *link, CK_RV code) {
   mutex_unlock(&link->sessions->lock);
   if (code == CKR_OK) return code;

@@ -1,12 +1,12 @@
-/* Sessions and logins on a connection that has not seen them: the product was started anew. */
+/* Restores sessions and logins on a new connection, after the instance has restarted. */
 #ifndef HSMLAB_RESUME_H
 #define HSMLAB_RESUME_H
 
 #include "link.h"
 
-/* Makes the session known where it is not; CKR_DEVICE_ERROR while that cannot be. */
+/* Reopens the session on the server if necessary. Returns CKR_DEVICE_ERROR while that is not possible. */
 CK_RV resume_session(link_t *link, session_t *session);
-/* The same for a slot in which another session is to be opened: its login is for all. */
+/* Restores a slot before a new session is opened in it, because all sessions of a slot share its login. */
 CK_RV resume_slot(link_t *link, CK_SLOT_ID id);
 
 #endif

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Zeroed memory that nobody has touched costs nothing. */
+/* The table is large, but zeroed pages cost nothing until they are used. */
 sessions_t *sessions_new(size_t cluster) {
   sessions_t *sessions = calloc(1, sizeof *sessions);
   if (sessions == NULL) return NULL;
@@ -30,7 +30,7 @@ slot_t *sessions_slot(sessions_t *sessions, CK_SLOT_ID id) {
   return NULL;
 }
 
-/* Where the sessions of a slot are counted; NULL when there are too many slots. */
+/* Returns the entry that counts a slot's sessions, or NULL if there are too many slots. */
 static slot_t *slot_for(sessions_t *sessions, CK_SLOT_ID id, uint64_t link) {
   slot_t *slot = sessions_slot(sessions, id);
   for (size_t place = 0; place < SLOTS_MAX && slot == NULL; place++) {
@@ -42,7 +42,7 @@ static slot_t *slot_for(sessions_t *sessions, CK_SLOT_ID id, uint64_t link) {
   return slot;
 }
 
-/* A handle is a serial number, the cluster and, in its last digits, the place of its session. */
+/* A handle encodes a serial number, the cluster and, in its lowest digits, the session's index in the table. */
 CK_SESSION_HANDLE sessions_add(sessions_t *sessions, CK_SLOT_ID id, CK_FLAGS flags, uint64_t remote, uint64_t link) {
   static const uint64_t serials = LONG_MAX / (CLUSTERS_MAX * SESSIONS_MAX);
   static _Atomic uint64_t serial;
@@ -100,7 +100,7 @@ void sessions_remove_all(sessions_t *sessions, CK_SLOT_ID id) {
 void sessions_log_in(sessions_t *sessions, slot_t *slot, CK_USER_TYPE user, const CK_BYTE *pin, CK_ULONG length) {
   mutex_lock(&sessions->lock);
   slot->user = user;
-  /* Another thread may have closed the last session, and the login with it. */
+  /* Another thread may have closed the last session, which also ends the login. */
   slot->pin_length = slot->open > 0 && length <= PIN_MAX ? length : 0;
   if (slot->pin_length > 0) memcpy(slot->pin, pin, length);
   mutex_unlock(&sessions->lock);

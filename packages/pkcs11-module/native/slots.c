@@ -6,7 +6,7 @@
 #include "call.h"
 #include "info.h"
 
-/* The list where it fits, else how long it is. */
+/* Returns the list if it fits the buffer, otherwise only its length. */
 static CK_RV get_list(call_t *call, CK_ULONG *list, CK_ULONG *count) {
   refuse_null(call, count, "the length of the list");
   CK_ULONG room = list == NULL || count == NULL ? 0 : *count;
@@ -21,7 +21,7 @@ static CK_RV get_list(call_t *call, CK_ULONG *list, CK_ULONG *count) {
   return end(call);
 }
 
-/* There is no slot 0, and the refusal says why there is none at all. */
+/* Queries slot 0, which never exists. The server's refusal explains why the cluster has no slot. */
 static void ask_why_none(size_t cluster) {
   call_t call;
   begin_in_cluster(&call, GET_SLOT_INFO, cluster);
@@ -29,7 +29,7 @@ static void ask_why_none(size_t cluster) {
   perform_and_end(&call);
 }
 
-/* The slots of the only connection. */
+/* Lists the slots when there is only one connection. */
 static CK_RV get_slots(CK_BBOOL token_present, CK_SLOT_ID *list, CK_ULONG *count) {
   call_t call;
   begin(&call, GET_SLOT_LIST);
@@ -39,7 +39,7 @@ static CK_RV get_slots(CK_BBOOL token_present, CK_SLOT_ID *list, CK_ULONG *count
   return code;
 }
 
-/* Whether a cluster has a slot. One that is away for now keeps its slot. */
+/* Checks whether a cluster has a slot. A temporarily unreachable cluster keeps its slot. */
 static CK_RV find_slot(size_t cluster, bool *found) {
   call_t call;
   begin_in_cluster(&call, GET_SLOT_LIST, cluster);
@@ -59,7 +59,7 @@ CK_RV C_GetSlotList(CK_BBOOL token_present, CK_SLOT_ID *list, CK_ULONG *count) {
   size_t clusters = link_count();
   if (clusters == 1 || count == NULL) return get_slots(token_present, list, count);
   CK_ULONG room = *count, all = 0;
-  /* One that answers is enough. */
+  /* The call succeeds if at least one cluster responds. */
   bool answered = false;
   for (size_t cluster = 0; cluster < clusters; cluster++) {
     bool found;
@@ -94,7 +94,7 @@ CK_RV C_GetSlotInfo(CK_SLOT_ID slot, CK_SLOT_INFO *info) {
   return end(&call);
 }
 
-/* As the product names the tokens of several clusters. Each connection has its first. */
+/* Labels the token as a local instance with several clusters would. Each connection reports its own token as the first. */
 static void name_token(CK_UTF8CHAR label[32], CK_SLOT_ID slot) {
   char name[33];
   snprintf(name, sizeof name, "hsm%-29lu", slot);

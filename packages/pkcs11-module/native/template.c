@@ -4,10 +4,10 @@
 
 #include "buffer.h"
 
-/* As deep and as many as the other side reads. */
+/* The server's limits for nesting depth and number of attributes. */
 enum { DEPTH_MAX = 8, ATTRIBUTES_MAX = 4096 };
 
-/* On the wire a CK_ULONG has 8 bytes, the lowest first, and a CK_ATTRIBUTE three of them. */
+/* On the wire a CK_ULONG has 8 bytes (little-endian), and a CK_ATTRIBUTE counts as three of them. */
 enum { NUMBER_SIZE = 8, ATTRIBUTE_SIZE = 3 * NUMBER_SIZE, WIDENING = NUMBER_SIZE / sizeof(CK_ULONG) };
 
 #define VALUE_OF(name, value) value,
@@ -20,7 +20,7 @@ static bool has_numbers(const CK_ATTRIBUTE *attribute) {
   return false;
 }
 
-/* How many bytes on the wire stand for one of the program's. So a wrong length is a wrong one there too. */
+/* The ratio of an attribute's wire size to its size in the program. Scaling keeps an invalid length invalid on the server. */
 static uint64_t widening_of(const CK_ATTRIBUTE *attribute) { return has_numbers(attribute) ? WIDENING : 1; }
 
 static void put_numbers(message_t *message, const CK_BYTE *numbers, size_t length) {
@@ -45,7 +45,7 @@ static bool is_template(CK_ATTRIBUTE_TYPE type) {
   return type == CKA_WRAP_TEMPLATE || type == CKA_UNWRAP_TEMPLATE || type == CKA_DERIVE_TEMPLATE;
 }
 
-/* How many attributes there are to read: none of a call that is refused. */
+/* Writes and returns the number of attributes, which is 0 if the call has been refused. */
 static uint32_t put_count(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count) {
   refuse_unless(call, template != NULL || count == 0, CKR_ARGUMENTS_BAD,
                 "The pointer to a template is null, but its count is %lu", count);
@@ -98,7 +98,7 @@ void put_rooms(call_t *call, const CK_ATTRIBUTE *template, CK_ULONG count) {
   for (uint32_t i = 0; i < asked && !call->request.failed; i++) {
     uint32_t room = room_of(template[i].pValue, template[i].ulValueLen * widening_of(&template[i]));
     put_u32(&call->request, type_of(&template[i]));
-    /* There is no word for an empty buffer here: what fits one byte is refused when it comes. */
+    /* An empty buffer cannot be expressed here. Request one byte, and refuse the value when it arrives. */
     put_u32(&call->request, room == EMPTY_BUFFER ? 1 : room);
   }
 }

@@ -4,10 +4,10 @@
 #include <stdint.h>
 #include <string.h>
 
-/* The byte of a pair that holds the upper half: 0 or 1; 2 where the bytes are no UTF-16. */
+/* The index of the high byte in a UTF-16 code unit (0 or 1), or 2 if the text is not UTF-16. */
 enum { BIG_ENDIAN_PAIRS = 0, LITTLE_ENDIAN_PAIRS = 1, NO_PAIRS = 2 };
 
-/* By the byte order mark, or by where the zeros of two ASCII characters stand (RFC 4627 §3). */
+/* Detects UTF-16 by the byte order mark, or by the positions of the zero bytes in two ASCII characters (RFC 4627 §3). */
 static unsigned pairs_of(const unsigned char *bytes, size_t length) {
   if (length < 4) return NO_PAIRS;
   bool is_marked = bytes[0] + bytes[1] == 0xff + 0xfe && bytes[0] >= 0xfe;

@@ -1,4 +1,4 @@
-/* The text of files as people save them. */
+/* Decodes text files in the encodings that editors use. */
 #ifndef HSMLAB_TEXT_H
 #define HSMLAB_TEXT_H
 
@@ -6,12 +6,12 @@
 #include <stdint.h>
 
 /*
- * Writes the bytes of a file as UTF-8 and a null byte; gives the length without that. UTF-16 is converted, as Windows
- * PowerShell and Notepad save it. All else stays as it is. What has no room is cut off.
+ * Writes a file's bytes as null-terminated UTF-8, and returns the length without the terminator. Converts UTF-16, as saved by Windows
+ * PowerShell and Notepad, and copies other input unchanged. Truncates text that does not fit.
  */
 size_t text_from(const unsigned char *bytes, size_t length, char *text, size_t room);
 
-/* The bytes of one character in UTF-8; gives their count. */
+/* Encodes one character as UTF-8, and returns the number of bytes. */
 size_t utf8_from(uint32_t character, char bytes[4]);
 
 #endif

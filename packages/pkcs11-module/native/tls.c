@@ -7,9 +7,9 @@ enum { HANDSHAKE_SECONDS_MAX = 10 };
 
 struct tls {
   tls_session_t *session;
-  /* Held while `session` is at work. */
+  /* Protects `session`. */
   mutex_t lock;
-  /* Only senders use the one, only receivers the other. */
+  /* Only senders use `sealed`, and only receivers use `received`. */
   uint8_t sealed[SEALED_MAX], received[SEALED_MAX];
 };
 

@@ -3,7 +3,7 @@
 
 #define CKM_ECDSA 0x1041UL
 
-/* Of P-521, the largest order. */
+/* The size in bytes of the largest group order (P-521). */
 enum { ORDER_MAX = 66 };
 
 static EC_KEY_METHOD *method;

@@ -1,6 +1,6 @@
 /*
- * The OpenSSL Dynamic Engine of CloudHSM. OpenSSL reads the file of a key by itself, and asks the engine to sign with each RSA
- * and EC key. References to keys in the HSMs sign there.
+ * CloudHSM's OpenSSL Dynamic Engine. OpenSSL reads key files itself, and calls the engine to sign with every RSA and EC key. If the key is
+ * a reference to an HSM key, the HSMs sign.
  */
 #include <stddef.h>
 
@@ -12,9 +12,9 @@
 /* OSSL_DYNAMIC_VERSION and OSSL_DYNAMIC_OLDEST of OpenSSL 1.1.1 and 3. */
 #define INTERFACE 0x00030000UL
 
-/* `dynamic_fns` in OpenSSL: what it hands to the engines that it loads. */
+/* OpenSSL's `dynamic_fns`, which it passes to each engine that it loads. */
 typedef struct {
-  /* Something in the memory of libcrypto. */
+  /* An address inside libcrypto. */
   const void *static_state;
   void *allocate, *reallocate, *free;
 } loader_t;

@@ -1,4 +1,4 @@
-/* Problems, as OpenSSL's error queue has them: programs print or log it. */
+/* Adds errors to OpenSSL's error queue, which programs print or log. */
 #ifndef HSMLAB_ENGINE_FAILURE_H
 #define HSMLAB_ENGINE_FAILURE_H
 
@@ -6,7 +6,7 @@ typedef enum { CANNOT_SIGN = 100, CANNOT_DECRYPT, NOT_SUPPORTED, CANNOT_GENERATE
 
 void failures_load(void);
 void failures_unload(void);
-/* `why` comes from `refused` or from keys/, so it is in the log. */
+/* `why` comes from `refused` or from keys/, so it has already been logged. */
 void fail(failure_t failure, const char *why);
 
 #endif

@@ -8,7 +8,7 @@ enum { BITS_MAX = 4096, EXPONENT_MAX = 32 };
 
 static BIGNUM *zero(void) { return libcrypto.BN_bin2bn((const unsigned char[1]){ 0 }, 1, NULL); }
 
-/* With zeros in the place of the other secret numbers, software cannot sign with the key. */
+/* Sets the other private numbers to zero, so that software cannot sign with the key. */
 static int fill(RSA *rsa, const uint8_t *modulus, int length, const BIGNUM *exponent, const reference_t *made) {
   uint8_t secret[REFERENCE_BYTES];
   reference_write(made, secret);

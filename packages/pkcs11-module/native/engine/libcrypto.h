@@ -1,6 +1,6 @@
 /*
- * The functions of libcrypto that the engine uses. They are those of the libcrypto that loaded it, of OpenSSL 1.1.1 or 3, so the
- * engine is linked with neither. Names and types are those of OpenSSL's manual.
+ * The libcrypto functions that the engine uses. They are resolved in the libcrypto that loaded the engine (OpenSSL 1.1.1 or 3), so the
+ * engine is not linked with either version. Names and types follow OpenSSL's manual.
  */
 #ifndef HSMLAB_ENGINE_LIBCRYPTO_H
 #define HSMLAB_ENGINE_LIBCRYPTO_H
@@ -76,9 +76,9 @@ typedef struct {
 #define MEMBER(type, name, arguments) type(*name) arguments;
   LIBCRYPTO_FUNCTIONS(MEMBER)
 #undef MEMBER
-  /* Of OpenSSL 1.1.1. */
+  /* OpenSSL 1.1.1 only. */
   void (*ERR_put_error)(int library, int function, int reason, const char *file, int line);
-  /* Of OpenSSL 3. */
+  /* OpenSSL 3 only. */
   void (*ERR_new)(void);
   void (*ERR_set_error)(int library, int reason, const char *format, ...);
 } libcrypto_t;

@@ -17,7 +17,7 @@ static bool is_in_hsm(const RSA *rsa, reference_t *reference) {
   return is_reference(secret, reference);
 }
 
-/* `input` is a DigestInfo, or with RSA_NO_PADDING a whole block: that is how PSS comes here. */
+/* `input` is a DigestInfo, or a padded block with RSA_NO_PADDING. OpenSSL uses the latter for PSS. */
 static int sign(int length, const unsigned char *input, unsigned char *output, RSA *rsa, int padding) {
   reference_t key;
   char problem[PROBLEM_ROOM];
@@ -35,7 +35,7 @@ static int sign(int length, const unsigned char *input, unsigned char *output, R
   return written == 0 ? -1 : (int)written;
 }
 
-/* HSMs in FIPS mode do not remove the padding of PKCS#1 v1.5, so they decrypt the whole block. */
+/* HSMs in FIPS mode do not remove PKCS#1 v1.5 padding, so they decrypt the raw block. */
 static int decrypt(int length, const unsigned char *input, unsigned char *output, RSA *rsa, int padding) {
   reference_t key;
   char problem[PROBLEM_ROOM];

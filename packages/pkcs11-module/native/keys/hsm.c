@@ -21,7 +21,7 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 /* Open sessions that no thread uses. */
 static CK_SESSION_HANDLE idle[IDLE_MAX];
 static size_t idle_count;
-/* The keys used last. */
+/* A cache of recently used keys. */
 static known_t known[KNOWN_MAX];
 static size_t known_count;
 
@@ -42,7 +42,7 @@ static bool is_same(const reference_t *one, const reference_t *other) {
   return one->handle == other->handle && memcmp(one->check, other->check, CHECK_BYTES) == 0;
 }
 
-/* NULL where the key has not been looked for. */
+/* Returns NULL if the key is not in the cache. */
 static known_t *find_known(const reference_t *key) {
   size_t last = known_count < KNOWN_MAX ? known_count : KNOWN_MAX;
   for (known_t *each = known; each < known + last; each++) if (is_same(&each->reference, key)) return each;
@@ -57,7 +57,7 @@ static void remember(const reference_t *key, CK_OBJECT_HANDLE object) {
   pthread_mutex_unlock(&lock);
 }
 
-/* An idle session, if there is one, and the key's object, if it is known; else 0. */
+/* Takes an idle session and the key's cached object handle. Each is 0 if there is none. */
 static void take(const reference_t *key, CK_SESSION_HANDLE *session, CK_OBJECT_HANDLE *object) {
   pthread_mutex_lock(&lock);
   const known_t *found = find_known(key);
@@ -115,14 +115,14 @@ static CK_RV perform(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, task_t 
   if (code != CKR_OK) return code;
   code = (signs ? C_Sign : C_Decrypt)(session, task->input, task->length, task->output, &task->written);
   if (code != CKR_BUFFER_TOO_SMALL) return code;
-  /* The operation would stay active for the session's next user. */
+  /* Cancel the operation, or it would still be active when the session is reused. */
   (signs ? C_SignInit : C_DecryptInit)(session, NULL, 0);
   return refusal(CKR_BUFFER_TOO_SMALL, "The output has %lu bytes, and the program gave room for %lu", task->written, task->room);
 }
 
 static bool is_gone(CK_RV code) { return code == CKR_KEY_HANDLE_INVALID || code == CKR_OBJECT_HANDLE_INVALID; }
 
-/* `object` is what the key had last. It may have another one now, so a refused one is looked for again. */
+/* `object` is the key's cached handle. It may be stale, so the key is looked up again if the handle is refused. */
 static CK_RV perform_with(CK_SESSION_HANDLE session, const reference_t *key, CK_OBJECT_HANDLE object, task_t *task) {
   if (object != 0) {
     CK_RV code = perform(session, object, task);

@@ -1,6 +1,6 @@
 /*
- * Work with private keys in the HSMs, for the OpenSSL engine and provider. It goes through the PKCS#11 functions of this
- * library. Threads may call it at the same time, and child processes too: each process logs in by itself.
+ * Private-key operations in the HSMs, for the OpenSSL engine and provider. They use this library's PKCS#11 functions. They are thread-safe
+ * and work after a fork: each process logs in separately.
  */
 #ifndef HSMLAB_HSM_H
 #define HSMLAB_HSM_H
@@ -10,24 +10,24 @@
 
 enum { PROBLEM_ROOM = REASON_ROOM };
 
-/* hsmlab's own: the handle that a key has in the HSMs. */
+/* An hsmlab extension: the key's handle in the HSMs. */
 #define CKA_HSMLAB_KEY_REFERENCE 0x80485302UL
 
 typedef enum { HSM_SIGN, HSM_DECRYPT } work_t;
 
 /*
- * Gives the length of what it wrote to `output`, which has room for `room` bytes. 0: it failed, and `problem` says why. The
- * user's name and password are in the variable CLOUDHSM_PIN.
+ * Writes at most `room` bytes to `output` and returns their count. On failure, returns 0 with the reason in `problem`. The user name and
+ * password come from the variable CLOUDHSM_PIN.
  */
 size_t hsm_work(work_t work, const reference_t *key, CK_MECHANISM *mechanism, const uint8_t *input, size_t length,
                 uint8_t *output, size_t room, char problem[PROBLEM_ROOM]);
 
-/* A session that is logged in, for other work; 0 and the reason where there is none. */
+/* Borrows a logged-in session for other calls. On failure, returns 0 with the reason in `problem`. */
 CK_SESSION_HANDLE hsm_take_session(char problem[PROBLEM_ROOM]);
-/* `last`: the return value of its last call. */
+/* `last` is the return value of the last call in the session. */
 void hsm_return_session(CK_SESSION_HANDLE session, CK_RV last);
 
-/* Ends what this process has begun. */
+/* Releases the sessions and the login of this process. */
 void hsm_close(void);
 
 #endif

@@ -1,4 +1,4 @@
-/* The library that an address is in: which of several copies of OpenSSL has loaded this one. */
+/* Finds the shared library that contains an address. This identifies the copy of OpenSSL that loaded the engine or provider. */
 #ifndef HSMLAB_LIBRARY_H
 #define HSMLAB_LIBRARY_H
 

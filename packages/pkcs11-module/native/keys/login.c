@@ -14,10 +14,10 @@ enum { SLOTS_ROOM = 64 };
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static bool is_open, is_logged_in;
 static CK_SLOT_ID slot;
-/* HSMs lock a user out after several wrong passwords, so a process tries one only once. */
+/* HSMs lock a user out after several wrong passwords, so a process does not retry a refused password. */
 static bool is_refused;
 
-/* After a call that has failed. */
+/* Writes the reason of the last failed call to `problem`. Always returns false. */
 static bool fail(char problem[PROBLEM_ROOM], const char *what) {
   snprintf(problem, PROBLEM_ROOM, "%s: %s", what, last_reason());
   return false;

@@ -1,20 +1,20 @@
-/* Sessions with the cluster, logged in. */
+/* Opens logged-in sessions with the cluster. */
 #ifndef HSMLAB_LOGIN_H
 #define HSMLAB_LOGIN_H
 
 #include "hsm.h"
 
-/* Opens a session. The first one logs in. False: `problem` says why there is none. */
+/* Opens a session, and logs in if it is the first. On failure, returns false with the reason in `problem`. */
 bool login_open(CK_SESSION_HANDLE *session, char problem[PROBLEM_ROOM]);
 
-/* For a session whose login has ended on the other side, for example because the password was changed. */
+/* Logs in again after the server has ended the login, for example because the password was changed. */
 bool login_again(CK_SESSION_HANDLE session, char problem[PROBLEM_ROOM]);
 
-/* The login may have ended with a lost session: the next new session logs in. */
+/* Makes the next new session log in. Called after a session was lost, because the login may be lost too. */
 void login_doubt(void);
-/* In a new process nobody is logged in. */
+/* Resets the login state in a new process. */
 void login_forget(void);
-/* Ends all sessions of this process. */
+/* Closes all sessions of this process. */
 void login_close(void);
 
 #endif

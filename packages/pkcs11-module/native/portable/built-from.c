@@ -1,2 +1,2 @@
-/* In every library: the digest of its sources and options. c-library.mjs looks for it in the file. */
+/* Embeds the digest of the sources and options in every library. c-library.mjs searches the file for it. */
 __attribute__((used)) static const char built_from[] = BUILT_FROM;

@@ -1,12 +1,12 @@
 /*
- * Included before every source of the ready-made module, which is to load with any libc: glibc from 2.25 on, whichever
- * built it, and musl. It names functions by the versions that they have always had, and avoids what only one libc has.
+ * Included before every source of the ready-made module, which must load with musl and with glibc 2.25 or newer, whichever version built
+ * it. It pins functions to their oldest symbol versions, and avoids features that only one libc has.
  */
 #pragma once
 #define _GNU_SOURCE
 #include <pthread.h>
 #include <stddef.h>
-/* Sources say themselves what they need. */
+/* Each source file defines its own feature macros. */
 #undef _GNU_SOURCE
 #undef _DEFAULT_SOURCE
 
@@ -31,7 +31,7 @@ __asm__(".symver pthread_key_delete, pthread_key_delete@" SINCE_EVER);
 __asm__(".symver pthread_once, pthread_once@" SINCE_EVER);
 __asm__(".symver pthread_condattr_setclock, pthread_condattr_setclock@" SINCE_CLOCKS);
 
-/* glibc has pthread_atfork only for static linking, and musl lacks the function below it. */
+/* glibc provides pthread_atfork only for static linking, and musl lacks the function that it calls. */
 typedef void (*fork_handler)(void);
 extern int __register_atfork(fork_handler prepare, fork_handler parent, fork_handler child, void *library)
     __attribute__((weak));

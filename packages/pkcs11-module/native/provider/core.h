@@ -1,6 +1,6 @@
 /*
- * What OpenSSL and its providers say to each other: names, numbers and layouts are those of OpenSSL's manual (provider-base,
- * provider-keymgmt, provider-signature, provider-decoder). The text is ours, so no headers of OpenSSL are needed to build.
+ * The interface between OpenSSL and its providers. Names, numbers and layouts follow OpenSSL's manual (provider-base, provider-keymgmt,
+ * provider-signature, provider-decoder). The text is ours, so the build needs no OpenSSL headers.
  */
 #ifndef HSMLAB_PROVIDER_CORE_H
 #define HSMLAB_PROVIDER_CORE_H
@@ -21,7 +21,7 @@ enum { OSSL_PARAM_INTEGER = 1, OSSL_PARAM_UNSIGNED = 2, OSSL_PARAM_UTF8 = 4, OSS
 
 enum { OP_KEYMGMT = 10, OP_KEYEXCH = 11, OP_SIGNATURE = 12, OP_ASYM_CIPHER = 13, OP_DECODER = 21 };
 
-/* Of the core. */
+/* The ids of the functions that OpenSSL's core offers. */
 enum { CORE_NEW_ERROR = 5, CORE_SET_ERROR_DEBUG = 6, CORE_VSET_ERROR = 7, CORE_GET_LIBCTX = 4 };
 
 enum {
@@ -35,7 +35,7 @@ enum {
   KEYMGMT_EXPORT = 42, KEYMGMT_EXPORT_TYPES = 43, KEYMGMT_DUP = 44
 };
 
-/* Parts of a key. */
+/* Flags that select the components of a key. */
 enum { SELECT_PRIVATE_KEY = 1, SELECT_PUBLIC_KEY = 2, SELECT_PARAMETERS = 0x84 };
 
 enum {

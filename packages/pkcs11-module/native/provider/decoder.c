@@ -9,10 +9,10 @@
 #define PEM_LABEL "HSMLAB KEY REFERENCE"
 #define STRUCTURE "hsmlab-reference"
 
-/* With lengths of up to two bytes, which is more than any public key has. */
+/* Lengths of up to two bytes are supported, which is enough for any public key. */
 enum { FILE_MAX = 8192, SEQUENCE = 0x30, OCTET_STRING = 0x04 };
 
-/* OpenSSL asks the next decoder after a 1 without an object. */
+/* If a decoder returns 1 without an object, OpenSSL tries the next decoder. */
 enum { NOT_MINE = 1 };
 
 static void *new_context(void *provider) { return provider; }
@@ -41,7 +41,7 @@ static int decode_pem(void *context, OSSL_CORE_BIO *input, int selection, OSSL_C
   return result;
 }
 
-/* Moves `at` to the content of a value with this tag; gives its length, or -1. */
+/* Moves `at` to the content of a DER value with this tag. Returns the content's length, or -1. */
 static long enter(const unsigned char **at, const unsigned char *end, int tag) {
   const unsigned char *next = *at;
   if (end - next < 2 || *next++ != tag) return -1;
@@ -73,7 +73,7 @@ static pkey_t *parse(const provider_t *provider, const unsigned char *der, size_
   return NULL;
 }
 
-/* All of what a previous decoder gives. */
+/* Reads the complete output of the previous decoder. */
 static size_t read_all(const provider_t *provider, OSSL_CORE_BIO *input, unsigned char *bytes, size_t room) {
   size_t length = 0, count = 0;
   BIO *bio = libcrypto.BIO_new_from_core_bio(provider->software, input);
@@ -88,7 +88,7 @@ static int decode_as(const char *name, const provider_t *provider, OSSL_CORE_BIO
   size_t length = read_all(provider, input, der, sizeof der);
   libcrypto.ERR_set_mark();
   pkey_t *key = parse(provider, der, length);
-  /* A type that this OpenSSL does not know is for its own message. */
+  /* Discard the parse errors. OpenSSL reports an unknown key type with its own message. */
   libcrypto.ERR_pop_to_mark();
   int result = NOT_MINE;
   if (key != NULL && libcrypto.EVP_PKEY_is_a(key->public, name)) {

@@ -1,6 +1,6 @@
 /*
- * Keys as OpenSSL handles them (provider-keymgmt). The public part is a key of OpenSSL's own, which answers all questions about
- * it. The private part never leaves the HSMs, so no other provider gets the key.
+ * Key management (provider-keymgmt). The public key is an ordinary OpenSSL key, and all queries are delegated to it. The private key never
+ * leaves the HSMs, so the key cannot be exported to another provider.
  */
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -23,7 +23,7 @@ void key_free(pkey_t *key) {
   free(key);
 }
 
-/* Takes over the key that a decoder has made. */
+/* Takes ownership of the key that a decoder created. */
 static void *load(const void *reference, size_t size) {
   pkey_t **made = (pkey_t **)reference;
   if (size != sizeof *made) return NULL;
@@ -62,7 +62,7 @@ static int export(void *data, int selection, OSSL_CALLBACK *callback, void *argu
   return libcrypto.EVP_PKEY_export(key->public, selection, callback, argument);
 }
 
-/* Public keys come in to be compared with one of the HSMs. */
+/* OpenSSL imports a public key in order to compare it with an HSM key. */
 static int import_as(const char *name, pkey_t *key, int selection, const OSSL_PARAM params[]) {
   if ((selection & SELECT_PRIVATE_KEY) != 0 || key->public != NULL) return 0;
   EVP_PKEY_CTX *context = libcrypto.EVP_PKEY_CTX_new_from_name(key->provider->software, name, NULL);
@@ -85,7 +85,7 @@ static const OSSL_PARAM *gettable(void *provider) {
   return known;
 }
 
-/* In exports and imports. */
+/* The parameter types for export and import. */
 static const OSSL_PARAM *types(int selection) { return selection == 0 ? NULL : gettable(NULL); }
 
 static const char *name_for_rsa(int operation) { return operation == OP_ASYM_CIPHER ? UNSUPPORTED_NAME : "RSA"; }

@@ -1,4 +1,4 @@
-/* The functions of libcrypto that the provider uses: those of the OpenSSL 3 that loaded it. Names and types are its manual's. */
+/* The libcrypto functions that the provider uses, resolved in the OpenSSL 3 that loaded it. Names and types follow its manual. */
 #ifndef HSMLAB_PROVIDER_LIBCRYPTO_H
 #define HSMLAB_PROVIDER_LIBCRYPTO_H
 

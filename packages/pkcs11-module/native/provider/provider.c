@@ -1,4 +1,4 @@
-/* The OpenSSL Provider of CloudHSM: what OpenSSL asks it first (provider-base). */
+/* The entry points of CloudHSM's OpenSSL Provider (provider-base). */
 #include "provider.h"
 
 #include <stdarg.h>
@@ -7,7 +7,7 @@
 
 #define EXPORTED __attribute__((visibility("default")))
 
-/* As scripts for AWS's provider find them. */
+/* These values match AWS's provider, because scripts look for them. */
 static const char NAME[] = "AWS CloudHSM OpenSSL Provider", VERSION[] = "5.18.1", BUILD[] = "hsmlab";
 
 enum { CANNOT_SIGN = 1, NOT_SUPPORTED };
@@ -93,8 +93,8 @@ static void teardown(void *context) {
 }
 
 /*
- * OpenSSL takes an algorithm from the provider that it asked first, and may sort providers by name. A program that names no provider is
- * to get OpenSSL's own, so it asks that one now. After `-provider cloudhsm -provider default` it is not loaded yet.
+ * OpenSSL takes an algorithm from the provider that it queried first, and may sort providers by name. A program that names no provider must
+ * get the default provider, so make OpenSSL query that one now. With `-provider cloudhsm -provider default`, it is not loaded yet.
  */
 static void let_default_be_first(const OSSL_CORE_HANDLE *core, get_libctx_t *get_libctx) {
   if (get_libctx == NULL) return;

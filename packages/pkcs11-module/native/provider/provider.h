@@ -1,4 +1,4 @@
-/* What all parts of the provider share. */
+/* Declarations shared by the provider's source files. */
 #ifndef HSMLAB_PROVIDER_H
 #define HSMLAB_PROVIDER_H
 
@@ -8,11 +8,11 @@
 /* One loaded provider. */
 typedef struct {
   const OSSL_CORE_HANDLE *core;
-  /* OpenSSL's own algorithms, without this provider: for all that needs no private key. */
+  /* A library context without this provider, for all operations that need no private key. */
   OSSL_LIB_CTX *software;
 } provider_t;
 
-/* A key of the HSMs, or the public key of somebody else. It does not change once it is made. */
+/* An HSM key, or an imported public key. Immutable after creation. */
 typedef struct {
   _Atomic unsigned users;
   const provider_t *provider;
@@ -25,11 +25,11 @@ pkey_t *key_new(const provider_t *provider);
 void key_share(pkey_t *key);
 void key_free(pkey_t *key);
 
-/* Both add an error to OpenSSL's queue, and give 0. `why` comes from `refused` or from keys/, so it is in the log. */
+/* Both functions add an error to OpenSSL's queue and return 0. `why` comes from `refused` or keys/, so it is already logged. */
 int fail(const provider_t *provider, const char *why);
 int fail_unsupported(const provider_t *provider, const char *why);
 
-/* Refuses to begin the generation of a key. */
+/* Rejects key generation. */
 void *no_generation(void *provider);
 
 extern const OSSL_ALGORITHM key_algorithms[], signature_algorithms[], decoder_algorithms[], cipher_algorithms[],

@@ -8,7 +8,7 @@
 #define CKM_ECDSA 0x1041UL
 #define CKM_CLOUDHSM_ML_DSA 0x8000001dUL
 
-/* Of P-521, the largest order. */
+/* ORDER_MAX is the size in bytes of the largest group order (P-521). */
 enum { ORDER_MAX = 66, DIGEST_INFO_MAX = 128, NAME_ROOM = 50 };
 
 typedef struct {
@@ -16,7 +16,7 @@ typedef struct {
   CK_MECHANISM_TYPE mechanism;
   CK_ULONG mgf;
   size_t length, prefix_length;
-  /* What stands before the digest in a DigestInfo (RFC 8017 §9.2). */
+  /* The bytes that precede the digest in a DigestInfo (RFC 8017 §9.2). */
   uint8_t prefix[19];
 } hash_t;
 
@@ -29,7 +29,7 @@ static const hash_t HASHES[] = {
   { "SHA2-256", 0x250, 2, 32, 19, SHA2_PREFIX(32, 1) },
   { "SHA2-384", 0x260, 3, 48, 19, SHA2_PREFIX(48, 2) },
   { "SHA2-512", 0x270, 4, 64, 19, SHA2_PREFIX(64, 3) },
-  /* TLS 1.1 signs it as it is. */
+  /* TLS 1.1 signs this digest without a DigestInfo. */
   { "MD5-SHA1", 0, 0, 36, 0, { 0 } },
 };
 enum { HASH_COUNT = sizeof HASHES / sizeof *HASHES };
@@ -39,7 +39,7 @@ static size_t say(char problem[PROBLEM_ROOM], const char *why) {
   return 0;
 }
 
-/* The hash that a parameter names; NULL: none, or one that CloudHSM does not sign with. */
+/* Returns the hash that a parameter names. NULL if it names none, or one that CloudHSM does not sign with. */
 static const hash_t *find_hash(const pkey_t *key, EVP_PKEY_CTX *parameters, const char *parameter, bool *is_named) {
   char name[NAME_ROOM] = "";
   OSSL_PARAM asked[] = { { parameter, OSSL_PARAM_UTF8, name, sizeof name, 0 }, PARAM_END };
@@ -61,7 +61,7 @@ static int number_of(EVP_PKEY_CTX *parameters, const char *parameter, int otherw
   return libcrypto.EVP_PKEY_CTX_get_params(parameters, asked) == 1 ? number : otherwise;
 }
 
-/* In bytes. OpenSSL has names for some lengths; when it signs, `auto` is the longest that fits. */
+/* Returns the PSS salt length in bytes. OpenSSL has names for some lengths. For signing, `auto` means the longest that fits. */
 static long salt_length(const pkey_t *key, EVP_PKEY_CTX *parameters, const hash_t *hash) {
   int asked = number_of(parameters, "saltlen", RSA_PSS_SALTLEN_DIGEST);
   long block = (libcrypto.EVP_PKEY_get_bits(key->public) - 1 + 7) / 8, longest = block - (long)hash->length - 2;
@@ -108,7 +108,7 @@ static size_t sign_rsa(const pkey_t *key, EVP_PKEY_CTX *parameters, const unsign
   return hsm_work(HSM_SIGN, &key->reference, &mechanism, input, length, signature, room, problem);
 }
 
-/* ECDSA-Sig-Value of r and s (RFC 3279 §2.2.3). */
+/* Encodes r and s as an ECDSA-Sig-Value (RFC 3279 §2.2.3). */
 static size_t encode(const unsigned char *halves, size_t length, unsigned char *signature, size_t room) {
   ECDSA_SIG *value = libcrypto.ECDSA_SIG_new();
   BIGNUM *r = libcrypto.BN_bin2bn(halves, (int)length / 2, NULL);

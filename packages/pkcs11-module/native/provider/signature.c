@@ -1,6 +1,6 @@
 /*
- * Signatures as OpenSSL asks for them (provider-signature). For each there is a verification of OpenSSL's own beside it: it
- * checks and keeps the parameters, knows the algorithm's identifier for certificates, and verifies.
+ * The signature operations (provider-signature). Each context has a companion verification context from OpenSSL, which validates and stores
+ * the parameters, supplies the algorithm identifier for certificates, and verifies signatures.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -10,12 +10,12 @@
 typedef struct {
   const provider_t *provider;
   pkey_t *key;
-  /* `parameters` is part of it. NULL: the message comes as a digest. */
+  /* Owns `parameters`. NULL if the caller passes a digest instead of a message. */
   EVP_MD_CTX *verifier;
   EVP_PKEY_CTX *parameters;
-  /* Of the message so far, when it is signed. */
+  /* The running digest of the message being signed. */
   EVP_MD_CTX *digest;
-  /* The verification knows a context, and the HSMs do not. */
+  /* A context string was set. Verification supports it, but the HSMs do not. */
   bool has_context;
 } signature_t;
 
@@ -84,7 +84,7 @@ static int fail_not_begun(const signature_t *signature) {
                                            "The signature was not begun, or its beginning has failed"));
 }
 
-/* Without a key it is the one of the time before. */
+/* If `key` is NULL, the previous key is reused. */
 static bool begin(signature_t *signature, pkey_t *key) {
   reset(signature);
   if (key != NULL) {

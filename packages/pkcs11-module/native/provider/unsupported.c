@@ -1,6 +1,6 @@
 /*
- * What the provider does not do with its keys. Without these operations OpenSSL would say only "operation not supported for this
- * keytype". They have names of their own, which only the provider's keys lead to: other keys never come here.
+ * Stubs that give clear errors for operations that the provider does not support. Without them OpenSSL would only report "operation not
+ * supported for this keytype". They are registered under names that only the provider's keys use, so other keys never reach them.
  */
 #include "provider.h"
 

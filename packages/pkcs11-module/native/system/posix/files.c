@@ -39,7 +39,7 @@ size_t read_file(const char *path, unsigned char *bytes, size_t room) {
 }
 
 problem_t append_to_file(const char *path, const char *text, size_t length) {
-  /* A pipe that nobody reads is refused, and does not stop the program. */
+  /* With O_NONBLOCK, opening a pipe without a reader fails instead of blocking the program. */
   int file = open(path, O_WRONLY | O_APPEND | O_CREAT | O_NONBLOCK | O_CLOEXEC, 0644);
   if (file < 0) return errno;
   ssize_t written = write(file, text, length);

@@ -5,7 +5,7 @@
 #include <pthread.h>
 
 #ifdef __APPLE__
-/* Homebrew's on Apple's and on Intel's processors, and MacPorts'. Never the system's libssl.dylib: it ends the program. */
+/* The paths of Homebrew (Apple silicon and Intel) and MacPorts. Loading the system's libssl.dylib would abort the program. */
 static const char *const NAMES[] = { "/opt/homebrew/opt/openssl@3/lib/libssl.3.dylib", "/usr/local/opt/openssl@3/lib/libssl.3.dylib",
                                      "/opt/local/libexec/openssl3/lib/libssl.3.dylib" };
 const char NO_OPENSSL[] = "the connection needs OpenSSL 3 of Homebrew or MacPorts, for the program's processor: brew install openssl@3";
@@ -30,7 +30,7 @@ static bool find_all(void *library) {
 }
 
 static void load(void) {
-  /* Its own functions come first: some programs, such as Node, export an OpenSSL of their own. */
+  /* The library must prefer its own symbols, because some programs, such as Node, export another OpenSSL. */
   int flags = RTLD_NOW | RTLD_LOCAL;
 /* Sanitizers refuse the flag. */
 #if defined(RTLD_DEEPBIND) && !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)

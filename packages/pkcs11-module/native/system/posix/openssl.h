@@ -75,16 +75,16 @@ typedef struct {
 #define MEMBER(type, name, arguments) type(*name) arguments;
   OPENSSL_FUNCTIONS(MEMBER)
 #undef MEMBER
-  /* Of OpenSSL 3 only; else NULL. */
+  /* OpenSSL 3 only, otherwise NULL. */
   OSSL_LIB_CTX *(*OSSL_LIB_CTX_new)(void);
   SSL_CTX *(*SSL_CTX_new_ex)(OSSL_LIB_CTX *, const char *, const SSL_METHOD *);
   X509 *(*X509_new_ex)(OSSL_LIB_CTX *, const char *);
   EVP_PKEY *(*PEM_read_bio_PrivateKey_ex)(BIO *, EVP_PKEY **, void *, void *, OSSL_LIB_CTX *, const char *);
 } openssl_t;
 
-/* NULL where the system has none. */
+/* Returns NULL if OpenSSL is not installed. */
 const openssl_t *openssl_load(void);
-/* What to tell then. */
+/* The error message for a missing OpenSSL. */
 extern const char NO_OPENSSL[];
 
 #endif

@@ -1,4 +1,4 @@
-/* Time, threads, the process and its places. */
+/* Time, threads, the process and well-known paths. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -55,21 +55,21 @@ void condition_init(condition_t *condition) {
 
 void condition_wait(condition_t *condition, mutex_t *mutex, int64_t deadline_nanos) {
 #ifndef HAS_LINUX_CALLS
-  /* macOS takes only the wall clock's time, and makes a span of it at once. */
+  /* macOS accepts only a wall-clock deadline, which it immediately converts to a duration. */
   deadline_nanos += nanos_by(CLOCK_REALTIME) - now_nanos();
 #endif
   struct timespec until = { .tv_sec = deadline_nanos / SECOND_NANOS, .tv_nsec = deadline_nanos % SECOND_NANOS };
   pthread_cond_timedwait(condition, mutex, &until);
 }
 
-/* Not _Thread_local: glibc has those in a library that musl lacks. */
+/* Avoids _Thread_local, which glibc implements in a library that musl lacks. */
 static pthread_key_t key;
 static bool has_key;
 
-/* A thread may end after this library is unloaded, so the function that cleans up is libc's. */
+/* A thread may exit after this library is unloaded, so the destructor must be a libc function. */
 __attribute__((constructor)) static void make_key(void) { has_key = pthread_key_create(&key, free) == 0; }
 
-/* A process has few keys, and some programs load a module again and again. */
+/* A process has a limited number of thread keys, and some programs reload a module many times. */
 __attribute__((destructor)) static void delete_key(void) {
   if (!has_key) return;
   free(pthread_getspecific(key));
@@ -91,7 +91,7 @@ static void (*_Atomic fork_handler_of_module)(void);
 
 static void watch_forks(void) {
 #ifndef HAS_LINUX_CALLS
-  /* Only glibc forgets the handlers of a library that is unloaded. So this one stays. */
+  /* Only glibc removes the fork handlers of an unloaded library, so prevent this library from being unloaded. */
   char library[PATH_ROOM];
   if (find_this_library(library)) dlopen(library, RTLD_LAZY | RTLD_NOLOAD | RTLD_NODELETE);
 #endif
@@ -113,7 +113,7 @@ bool read_variable(const char *name, char value[PATH_ROOM]) {
   const char *found = getuid() == geteuid() && getgid() == getegid() ? getenv(name) : NULL;
 #endif
 #ifdef __APPLE__
-  /* It also knows of rights that the program has given back. */
+  /* issetugid also detects privileges that the program has since dropped. */
   if (issetugid()) return false;
 #endif
   return found != NULL && *found != '\0' && copy_path(value, found);

@@ -15,7 +15,7 @@
 
 static void set(int socket, int level, int option, int value) { setsockopt(socket, level, option, &value, sizeof value); }
 
-/* Its calls wait for a second at most. */
+/* Creates a socket whose calls time out after one second. */
 static int new_socket(int family) {
 #ifdef HAS_LINUX_CALLS
   int made = socket(family, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -67,7 +67,7 @@ static problem_t wait_until_connected(int socket) {
   return ETIMEDOUT;
 }
 
-/* Only Linux holds `connect` to the socket's time-out. */
+/* Only Linux applies the socket's timeout to `connect`. */
 static problem_t connect_to(int socket, const struct addrinfo *address) {
   int flags = fcntl(socket, F_GETFL);
   fcntl(socket, F_SETFL, flags | O_NONBLOCK);

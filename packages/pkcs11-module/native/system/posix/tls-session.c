@@ -1,4 +1,4 @@
-/* TLS by the system's OpenSSL, which is loaded when a cluster on the network is configured. */
+/* TLS using the system's OpenSSL, which is loaded only if the settings name a cluster on the network. */
 #include "../../tls-session.h"
 
 #include <stdio.h>
@@ -7,19 +7,19 @@
 #include "openssl.h"
 #include "trust.h"
 
-/* Each function sets a mark in OpenSSL's errors: a program that uses OpenSSL too finds its own as it left them. */
+/* Each function restores OpenSSL's error queue, so a program that also uses OpenSSL finds its own errors unchanged. */
 struct tls_session {
   const openssl_t *openssl;
   SSL *ssl;
-  /* What came from the socket and goes to it; `ssl` owns both. */
+  /* Buffers for the bytes from and to the socket. `ssl` owns both. */
   BIO *incoming, *outgoing;
-  /* `ssl` may have something to read without new bytes. */
+  /* `ssl` may have buffered data that can be read without new input. */
   bool more;
 };
 
 void tls_load(void) {
   const openssl_t *openssl = openssl_load();
-  /* This reads the program's OpenSSL settings now, and not when the module holds its lock. */
+  /* Makes OpenSSL read the program's configuration now, and not later while the module holds its lock. */
   SSL_CTX *context = openssl == NULL ? NULL : openssl->SSL_CTX_new(openssl->TLS_client_method());
   if (context != NULL) openssl->SSL_CTX_free(context);
 }
@@ -37,7 +37,7 @@ static tls_session_t *new_session(const openssl_t *openssl, SSL_CTX *context, co
   }
   openssl->SSL_set_bio(session->ssl, session->incoming, session->outgoing);
   openssl->SSL_set_connect_state(session->ssl);
-  /* A product with several clusters shows the certificate of this one. */
+  /* An instance with several clusters uses the server name to select the certificate. */
   if (*remote->cluster_id != '\0') {
     openssl->SSL_ctrl(session->ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, 0, (void *)remote->cluster_id);
   }

@@ -4,7 +4,7 @@
 
 #include "../../pem.h"
 
-/* With OpenSSL 3 the module has settings of its own: a provider of the program may lead back to this module. Else NULL. */
+/* A private library context, because the program's providers may call back into this module. NULL before OpenSSL 3. */
 static OSSL_LIB_CTX *own;
 
 static SSL_CTX *new_context(const openssl_t *openssl) {
@@ -18,10 +18,10 @@ void trust_explain(const openssl_t *openssl, const char *what, char *why, size_t
   snprintf(why, room, "%s: %s", what, reason == NULL ? "OpenSSL gives no reason" : reason);
 }
 
-/* Reads the next block of a file, and uses it. `place` counts the blocks from 0. */
+/* Reads and applies the next PEM block of a file. `place` is the block's index, starting at 0. */
 typedef bool (*use_t)(const openssl_t *openssl, SSL_CTX *context, BIO *pem, size_t place);
 
-/* It is to be freed, also where it could not be read. */
+/* The caller must free `certificate`, even if reading failed. */
 static bool read_certificate(const openssl_t *openssl, BIO *pem, X509 **certificate) {
   *certificate = own == NULL ? NULL : openssl->X509_new_ex(own, NULL);
   return openssl->PEM_read_bio_X509_AUX(pem, certificate, NULL, NULL) != NULL;
@@ -36,7 +36,7 @@ static bool use_ca(const openssl_t *openssl, SSL_CTX *context, BIO *pem, size_t 
   return is_used;
 }
 
-/* The client's own, then its issuers. */
+/* The first block is the client's certificate. The others are its issuers. */
 static bool use_certificate(const openssl_t *openssl, SSL_CTX *context, BIO *pem, size_t place) {
   X509 *certificate;
   bool is_used = read_certificate(openssl, pem, &certificate) &&
@@ -68,11 +68,11 @@ static bool use(const openssl_t *openssl, SSL_CTX *context, use_t as, const char
 }
 
 static bool set_up(const openssl_t *openssl, SSL_CTX *context, const remote_t *remote, char *why, size_t room) {
-  /* The file may hold the cluster's own certificate (DescribeClusters) in the place of its CA's. */
+  /* The file may contain the cluster's own certificate (from DescribeClusters) instead of the CA's. */
   openssl->X509_VERIFY_PARAM_set_flags(openssl->SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
   openssl->SSL_CTX_ctrl(context, SSL_CTRL_SET_MIN_PROTO_VERSION, TLS1_2_VERSION, NULL);
   openssl->SSL_CTX_set_verify(context, SSL_VERIFY_PEER, NULL);
-  /* The cluster's certificate is a server's. It vouches for the TLS listener by a proxy certificate (RFC 3820). */
+  /* The cluster's certificate is a server certificate, so it certifies the TLS listener with a proxy certificate (RFC 3820). */
   openssl->X509_VERIFY_PARAM_set_flags(openssl->SSL_CTX_get0_param(context), X509_V_FLAG_ALLOW_PROXY_CERTS);
   if (!use(openssl, context, use_ca, remote->ca, why, room)) return false;
   if (*remote->certificate == '\0' || *remote->key == '\0') return true;

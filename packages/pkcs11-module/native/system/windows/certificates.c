@@ -5,7 +5,7 @@
 
 #include "../../pem.h"
 
-/* The bytes of the block at `*next`, which moves on to the block after it. They are to be freed. NULL for a damaged one. */
+/* Decodes the PEM block at `*next` and advances to the next block. The caller frees the result. NULL if the block is invalid. */
 static BYTE *decode_block(const char **next, DWORD *length) {
   const char *body = strchr(*next, '\n') + 1, *end = strstr(body, "-----END ");
   *next = strchr(end, '\n') + 1;
@@ -37,7 +37,7 @@ HCERTSTORE read_certificates(const char *path, const CERT_CONTEXT **first, char 
   return store;
 }
 
-/* The content of the next value of DER, if it has that tag; else nothing, and `der` stays. */
+/* Consumes the next DER value and returns its content. If the tag differs, returns an empty reader and leaves `der` unchanged. */
 static reader_t take_value(reader_t *der, uint8_t tag) {
   reader_t rest = *der, none = { der->end, der->end, true };
   if (get_u8(&rest) != tag) return none;
@@ -49,7 +49,7 @@ static reader_t take_value(reader_t *der, uint8_t tag) {
   return (reader_t){ rest.at, der->at, false };
 }
 
-/* PKCS #8 has the key of PKCS #1 behind a version and an algorithm. Other bytes stay as they are. */
+/* Extracts the PKCS #1 key from PKCS #8, where it follows a version and an algorithm. Other input is returned unchanged. */
 static reader_t without_pkcs8(reader_t der) {
   enum { INTEGER = 0x02, OCTET_STRING = 0x04, SEQUENCE = 0x30 };
   reader_t whole = der, members = take_value(&der, SEQUENCE);
@@ -57,7 +57,7 @@ static reader_t without_pkcs8(reader_t der) {
   return take_value(&members, SEQUENCE).malformed ? whole : take_value(&members, OCTET_STRING);
 }
 
-/* A PRIVATEKEYBLOB, for LocalFree. */
+/* Returns a PRIVATEKEYBLOB, which the caller frees with LocalFree. */
 static BYTE *read_key(const char *path, DWORD *length, char *why, size_t room) {
   message_t pem;
   message_start(&pem);
@@ -81,7 +81,7 @@ static BYTE *read_key(const char *path, DWORD *length, char *why, size_t room) {
   return blob;
 }
 
-/* Of the providers for such keys, only this one signs with SHA-2. */
+/* This is the only provider for such keys that signs with SHA-2. */
 static bool open_container(const WCHAR *name, DWORD flags, HCRYPTPROV *provider) {
   return CryptAcquireContextW(provider, name, MS_ENH_RSA_AES_PROV_W, PROV_RSA_AES, flags);
 }
@@ -128,7 +128,7 @@ bool identity_open(const remote_t *remote, identity_t *identity, char *why, size
   if (*remote->certificate == '\0' || *remote->key == '\0') return true;
   HCERTSTORE store = read_certificates(remote->certificate, &identity->certificate, why, room);
   if (store == NULL) return false;
-  /* It lives as long as its certificate. */
+  /* The store stays alive until its certificate is freed. */
   CertCloseStore(store, 0);
   DWORD length;
   BYTE *blob = read_key(remote->key, &length, why, room);

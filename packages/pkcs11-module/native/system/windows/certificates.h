@@ -1,4 +1,4 @@
-/* The files of a connection over the network, in the forms of Windows. `why` has the reason of a failure. */
+/* Loads certificate and key files into Windows structures. On failure, `why` has the reason. */
 #ifndef HSMLAB_CERTIFICATES_H
 #define HSMLAB_CERTIFICATES_H
 
@@ -8,19 +8,19 @@
 
 #include "../../configuration.h"
 
-/* A store in memory; NULL for none. `first` may be NULL; else it gets the file's first certificate, which is to be freed. */
+/* Returns an in-memory store, or NULL. If `first` is not NULL, it receives the file's first certificate, which the caller frees. */
 HCERTSTORE read_certificates(const char *path, const CERT_CONTEXT **first, char *why, size_t room);
 
-/* What a client shows in mutual TLS. SChannel signs in another process, which finds the key only in a container on the disk. */
+/* The client's identity for mutual TLS. SChannel signs in another process, so the key must be in a container on disk. */
 typedef struct {
   const CERT_CONTEXT *certificate;
-  /* Empty where there is none. */
+  /* Empty if no key container exists. */
   WCHAR container[48];
 } identity_t;
 
-/* It has no certificate where `remote` names none. Whatever it gives, `identity_close` follows. */
+/* The identity has no certificate if `remote` names none. Always call `identity_close` afterwards, even on failure. */
 bool identity_open(const remote_t *remote, identity_t *identity, char *why, size_t room);
-/* Removes the key from the disk. It may be called again. */
+/* Removes the key from disk. Safe to call more than once. */
 void identity_close(identity_t *identity);
 
 #endif

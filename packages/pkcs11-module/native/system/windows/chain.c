@@ -4,7 +4,7 @@ enum { CHAIN_MAX = 10 };
 
 #define PROXY_CERT_INFO "1.3.6.1.5.5.7.1.14"
 
-/* What the rules below heed, or what says nothing to a client that checks no name. */
+/* The extensions that the checks below handle, or that are irrelevant to a client that does not verify host names. */
 static const char *const KNOWN_EXTENSIONS[] = { szOID_BASIC_CONSTRAINTS2, szOID_KEY_USAGE, szOID_ENHANCED_KEY_USAGE,
                                                 szOID_SUBJECT_ALT_NAME2, szOID_CERT_POLICIES, PROXY_CERT_INFO, NULL };
 static const char *const WEAK_SIGNATURES[] = { szOID_RSA_MD2RSA, szOID_RSA_MD4RSA, szOID_RSA_MD5RSA, szOID_RSA_SHA1RSA,
@@ -19,7 +19,7 @@ static const CERT_EXTENSION *extension_of(const CERT_CONTEXT *certificate, const
   return CertFindExtension(id, certificate->pCertInfo->cExtension, certificate->pCertInfo->rgExtension);
 }
 
-/* For LocalFree; NULL where it is damaged. */
+/* The caller frees the result with LocalFree. NULL if the extension is invalid. */
 static void *decode(const CERT_EXTENSION *extension, const char *structure) {
   void *decoded = NULL;
   DWORD length;
@@ -28,7 +28,7 @@ static void *decode(const CERT_EXTENSION *extension, const char *structure) {
   return is_read ? decoded : NULL;
 }
 
-/* Without the extension a key may be used for all. */
+/* Without the key usage extension, every usage is allowed. */
 static bool may_be_used(const CERT_CONTEXT *certificate, BYTE usage) {
   const CERT_EXTENSION *extension = extension_of(certificate, szOID_KEY_USAGE);
   CRYPT_BIT_BLOB *bits = extension == NULL ? NULL : decode(extension, X509_KEY_USAGE);
@@ -52,12 +52,12 @@ static bool names_as_issuer(const CERT_CONTEXT *certificate, const CERT_CONTEXT 
   return CertCompareCertificateName(X509_ASN_ENCODING, &certificate->pCertInfo->Issuer, &issuer->pCertInfo->Subject);
 }
 
-/* `below`: how many CAs stand between it and the server's certificate. */
+/* `below` is the number of CAs between `issuer` and the server's certificate. */
 static const char *why_no_ca(const CERT_CONTEXT *issuer, bool is_anchor, DWORD below) {
   const CERT_EXTENSION *extension = extension_of(issuer, szOID_BASIC_CONSTRAINTS2);
   if (!may_be_used(issuer, CERT_KEY_CERT_SIGN_KEY_USAGE)) return "key usage does not include certificate signing";
   if (extension == NULL) {
-    /* Old roots do not say that they are CAs. */
+    /* Version 1 root certificates have no extension that identifies them as CAs. */
     bool is_old_root = issuer->pCertInfo->dwVersion == CERT_V1 && names_as_issuer(issuer, issuer);
     return is_anchor && (is_old_root || extension_of(issuer, szOID_KEY_USAGE) != NULL) ? NULL : "invalid CA certificate";
   }
@@ -92,7 +92,7 @@ static bool is_same(const CERT_CONTEXT *one, const CERT_CONTEXT *other) {
   return one->cbCertEncoded == other->cbCertEncoded && memcmp(one->pbCertEncoded, other->pbCertEncoded, one->cbCertEncoded) == 0;
 }
 
-/* One of the store that `fits`, to be freed. One that is valid now comes first: a CA file may have a renewed certificate too. */
+/* Finds a certificate that `fits`, which the caller frees. Prefers one that is valid now, because a CA file may include a renewal. */
 static const CERT_CONTEXT *find(HCERTSTORE store, const CERT_CONTEXT *certificate,
                                 bool (*fits)(const CERT_CONTEXT *, const CERT_CONTEXT *)) {
   for (int takes_any = 0; takes_any < 2; takes_any++) {
@@ -109,14 +109,14 @@ static bool is_in(HCERTSTORE store, const CERT_CONTEXT *certificate) {
   return found != NULL;
 }
 
-/* `depth`: how many certificates stand below this one, and `cas`: how many CAs, with this one. */
+/* `depth` is the number of certificates below this one in the chain. `cas` is the number of CAs, including this one. */
 static const char *judge(const CERT_CONTEXT *certificate, HCERTSTORE sent, HCERTSTORE anchors, DWORD depth, DWORD cas) {
-  /* The file may hold the cluster's own certificate (DescribeClusters) in the place of its CA's. */
+  /* The file may contain the cluster's own certificate (from DescribeClusters) instead of the CA's. */
   bool is_anchor = is_in(anchors, certificate);
   const char *why = why_invalid(certificate, is_anchor);
   if (why != NULL || is_anchor) return why;
   if (depth == CHAIN_MAX) return "certificate chain too long";
-  /* The cluster's certificate is a server's. It vouches for the TLS listener by a proxy certificate. */
+  /* The cluster's certificate is a server certificate, so it certifies the TLS listener with a proxy certificate. */
   bool is_proxy = extension_of(certificate, PROXY_CERT_INFO) != NULL;
   if (is_proxy && depth > 0) return "proxy path length constraint exceeded";
   const CERT_CONTEXT *issuer = find(anchors, certificate, is_issued_by);

@@ -4,13 +4,13 @@
 
 #include "../../path.h"
 
-/* Windows takes a longer path than MAX_PATH only if it is absolute and begins so. */
+/* Windows accepts a path longer than MAX_PATH only if it is absolute and has one of these prefixes. */
 static const WCHAR LONG_PATH[] = L"\\\\?\\", LONG_SHARE[] = L"\\\\?\\UNC\\";
 enum { LONG_PATH_LENGTH = ARRAYSIZE(LONG_PATH) - 1, LONG_SHARE_LENGTH = ARRAYSIZE(LONG_SHARE) - 1 };
-/* That of a folder leaves room for a name of 12 characters. */
+/* A folder's path must leave room for a file name of 12 characters. */
 enum { SHORT_PATH_MAX = MAX_PATH - 13, WIDE_ROOM = PATH_ROOM + LONG_SHARE_LENGTH };
 
-/* The path for a call of Windows, somewhere in `room`. Empty where there is none, which every call refuses. */
+/* Converts a path for the Windows API. The result points into `room`. It is empty on failure, so the API call fails too. */
 static const WCHAR *wide_path(const char *path, WCHAR room[WIDE_ROOM]) {
   WCHAR given[PATH_ROOM], *full = room + LONG_SHARE_LENGTH;
   DWORD length = to_wide(path, given, PATH_ROOM) ? GetFullPathNameW(given, PATH_ROOM, full, NULL) : 0;
@@ -20,11 +20,11 @@ static const WCHAR *wide_path(const char *path, WCHAR room[WIDE_ROOM]) {
   return wmemcpy(full - LONG_PATH_LENGTH, LONG_PATH, LONG_PATH_LENGTH);
 }
 
-/* A file or a folder. Others may write, rename and remove it meanwhile. */
+/* Opens a file or folder. Other processes may still write, rename and remove it. */
 static HANDLE open_path(const char *path, DWORD access, DWORD disposition) {
   WCHAR room[WIDE_ROOM];
   DWORD shared = FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE;
-  /* A path may name a pipe, whose server is not to act as this program's user. */
+  /* The path may name a pipe, whose server must not impersonate this program's user. */
   DWORD flags = (access == 0 ? FILE_FLAG_BACKUP_SEMANTICS : 0) | SECURITY_SQOS_PRESENT | SECURITY_IDENTIFICATION;
   return CreateFileW(wide_path(path, room), access, shared, NULL, disposition, flags, NULL);
 }
@@ -35,14 +35,14 @@ bool find_real_path(const char *path, char real[PATH_ROOM]) {
   if (file == INVALID_HANDLE_VALUE) return false;
   DWORD length = GetFinalPathNameByHandleW(file, wide, PATH_ROOM, FILE_NAME_NORMALIZED | VOLUME_NAME_DOS);
   CloseHandle(file);
-  /* Some drives, such as those in memory, do not tell. */
+  /* Some drives, such as RAM disks, do not report a final path. */
   if (length == 0 || length >= PATH_ROOM) name = (WCHAR *)wide_path(path, wide);
   if (wcsncmp(name, LONG_SHARE, LONG_SHARE_LENGTH) == 0) *(name += LONG_SHARE_LENGTH - 2) = L'\\';
   else if (wcsncmp(name, LONG_PATH, LONG_PATH_LENGTH) == 0) name += LONG_PATH_LENGTH;
   return from_wide(name, real, PATH_ROOM);
 }
 
-/* `C:` or `\\server\share`. The latter covers `\\?\C:` too. */
+/* The root is `C:` or `\\server\share`. The second form also covers `\\?\C:`. */
 size_t length_of_root(const char *path) {
   if (path[0] != '\0' && path[1] == ':') return 2;
   if (!is_separator(path[0]) || !is_separator(path[1])) return 0;

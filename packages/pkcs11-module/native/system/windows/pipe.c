@@ -1,4 +1,4 @@
-/* A pipe is opened for overlapped calls: else a thread that waits for bytes would keep the others from sending. */
+/* Pipes use overlapped I/O. Otherwise a thread that waits for data would block the threads that send. */
 #include "pipe.h"
 
 #include "win32.h"
@@ -6,11 +6,11 @@
 #include <aclapi.h>
 #include <stdio.h>
 
-/* A pipe is busy until its server has made a new instance for the next client. */
+/* A pipe is busy until its server has created a new pipe instance for the next client. */
 enum { BUSY_SECONDS_MAX = 10 };
 
 static HANDLE open_pipe(const WCHAR *name) {
-  /* The server may know who this is, but not act as that user. */
+  /* The server may identify the user, but not impersonate them. */
   DWORD flags = FILE_FLAG_OVERLAPPED | SECURITY_SQOS_PRESENT | SECURITY_IDENTIFICATION;
   int64_t deadline = now_nanos() + BUSY_SECONDS_MAX * SECOND_NANOS;
   for (;;) {
@@ -35,7 +35,7 @@ static bool is_in_token(PSID sid, TOKEN_INFORMATION_CLASS kind) {
   return is_same;
 }
 
-/* All users share the names of pipes. Another one could take the product's while it is stopped, and would get the PIN. */
+/* Pipe names are shared by all users. While hsmlab is stopped, another user could create its pipe and receive the PIN. */
 static bool is_owner_trusted(HANDLE pipe) {
   PSID owner = NULL;
   PSECURITY_DESCRIPTOR descriptor = NULL;
@@ -47,10 +47,10 @@ static bool is_owner_trusted(HANDLE pipe) {
   return is_trusted;
 }
 
-/* Why it is not opened; NULL where it is. */
+/* Returns the reason if the pipe cannot be opened, otherwise NULL. */
 static const char *open_stream(const char *path, stream_t *stream, char text[EXPLANATION_ROOM]) {
   WCHAR name[PATH_ROOM];
-  /* Anything else would be a file to write into, or a pipe of another host. */
+  /* Reject other paths, which would name a regular file or a pipe on another host. */
   bool is_pipe = _strnicmp(path, "\\\\.\\pipe\\", 9) == 0 || _strnicmp(path, "\\\\?\\pipe\\", 9) == 0;
   if (!is_pipe || !to_wide(path, name, PATH_ROOM)) return "this is no named pipe. hsmlab env prints the name of hsmlab's";
   HANDLE pipe = open_pipe(name);
@@ -75,7 +75,7 @@ bool stream_open_here(const char *path, stream_t *stream, char *why, size_t room
   return false;
 }
 
-/* Waits for a call that has begun, or cancels it. Windows then uses neither the buffer nor `call` any more. */
+/* Waits for a pending call, or cancels it. Afterwards Windows no longer uses the buffer or `call`. */
 static bool finish(const stream_t *stream, OVERLAPPED *call, DWORD millis_max, DWORD *count) {
   HANDLE events[] = { call->hEvent, stream->broken };
   if (WaitForMultipleObjects(2, events, FALSE, millis_max) != WAIT_OBJECT_0) CancelIoEx(stream->pipe, call);
@@ -86,7 +86,7 @@ size_t pipe_send(const stream_t *stream, const void *bytes, size_t length, int64
   OVERLAPPED call = { .hEvent = stream->sent };
   DWORD sent = 0;
   if (!WriteFile(stream->pipe, bytes, (DWORD)length, NULL, &call) && GetLastError() != ERROR_IO_PENDING) return 0;
-  /* A write that fails on its way does not say how far it has come. */
+  /* A failed write does not report how many bytes were sent. */
   return finish(stream, &call, millis_until(deadline_nanos), &sent) ? sent : length - 1;
 }
 

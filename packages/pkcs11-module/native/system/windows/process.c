@@ -1,4 +1,4 @@
-/* Time, threads, the process and its places. */
+/* Time, threads, the process and well-known paths. */
 #include "win32.h"
 
 #include <bcrypt.h>
@@ -59,9 +59,9 @@ static void WINAPI free_thread_memory(void *memory) {
 }
 
 /*
- * Runs under the loader's lock, so it calls only kernel32 and waits for nobody. FlsFree frees the memory of all threads: none
- * calls into this library after it is gone. At the end of the process the other threads were stopped wherever they were, so
- * nothing is touched; Windows closes the connections.
+ * Runs under the loader lock, so it calls only kernel32 and never blocks. FlsFree frees the memory of all threads, so no thread calls into
+ * this library after it is unloaded. At process exit the other threads were killed at arbitrary points, so nothing is cleaned up, and
+ * Windows closes the connections.
  */
 BOOL WINAPI DllMain(HINSTANCE library, DWORD reason, void *is_end_of_process) {
   if (reason == DLL_PROCESS_ATTACH) {
@@ -89,14 +89,14 @@ problem_t draw_random(void *bytes, size_t length) {
   return BCryptGenRandom(NULL, bytes, (ULONG)length, BCRYPT_USE_SYSTEM_PREFERRED_RNG);
 }
 
-/* Not getenv: that has the C runtime's copy, which the program's own runtime does not change. */
+/* Avoids getenv, which reads this C runtime's copy of the environment and misses changes made by the program's runtime. */
 bool read_variable(const char *name, char value[PATH_ROOM]) {
   WCHAR wide_name[64], wide[PATH_ROOM];
   return to_wide(name, wide_name, ARRAYSIZE(wide_name)) &&
          path_from(wide, GetEnvironmentVariableW(wide_name, wide, PATH_ROOM), value);
 }
 
-/* A console shows bytes by its code page. A file or a pipe gets UTF-8. */
+/* A console would decode bytes by its code page. Files and pipes get UTF-8. */
 void write_to_standard_error(const char *text, size_t length) {
   HANDLE errors = GetStdHandle(STD_ERROR_HANDLE);
   WCHAR wide[PATH_ROOM];

@@ -1,4 +1,4 @@
-/* Sockets do not block, and `select` waits for them: after a time-out of its own a socket of Windows must not be used again. */
+/* Sockets are non-blocking and use `select`, because Windows forbids using a socket after its own timeout has expired. */
 #include "win32.h"
 
 #include <winsock2.h>
@@ -10,7 +10,7 @@
 
 typedef enum { TO_RECEIVE, TO_SEND } wish_t;
 
-/* Whether it is ready or has failed. A connection that is refused counts as an exception. */
+/* Returns true if the socket is ready or has failed. `select` reports a refused connection as an exception. */
 static bool wait_for(SOCKET socket, wish_t wish, long seconds) {
   fd_set wanted = { 1, { socket } }, failed = { 1, { socket } };
   return select(0, wish == TO_RECEIVE ? &wanted : NULL, wish == TO_SEND ? &wanted : NULL, &failed, &(TIMEVAL){ seconds, 0 }) != 0;
@@ -57,7 +57,7 @@ static connected_t open_socket(const char *host, const char *port, SOCKET *made,
   return *problem == 0 ? CONNECTED : NOT_CONNECTED;
 }
 
-/* Winsock counts its users. Each socket is one, so nothing is left to do under the loader's lock. */
+/* Winsock is reference-counted. Each socket holds a reference, so no cleanup is needed under the loader lock. */
 connected_t stream_open_to(const char *host, const char *port, stream_t *stream, char *why, size_t room) {
   char text[EXPLANATION_ROOM];
   WSADATA winsock;

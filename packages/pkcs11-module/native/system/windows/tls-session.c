@@ -1,4 +1,4 @@
-/* TLS by SChannel, in version 1.2: Windows 10 has no later one. */
+/* TLS 1.2 using SChannel. Windows 10 supports no later version. */
 #include "../../tls-session.h"
 
 #include "chain.h"
@@ -9,10 +9,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* SCH_CRED_CACHE_ONLY_URL_RETRIEVAL_ON_CREATE, which mingw-w64 lacks: the issuers of the client are not fetched. */
+/* SCH_CRED_CACHE_ONLY_URL_RETRIEVAL_ON_CREATE, which mingw-w64 lacks. It prevents downloading the client certificate's issuers. */
 enum { FETCHES_NO_ISSUERS = 0x20000 };
 
-/* With ISC_REQ_USE_SUPPLIED_CREDS a client without a certificate goes on when the server asks for one. */
+/* With ISC_REQ_USE_SUPPLIED_CREDS, a client without a certificate continues when the server requests one. */
 static const ULONG WANTED = ISC_REQ_STREAM | ISC_REQ_CONFIDENTIALITY | ISC_REQ_REPLAY_DETECT | ISC_REQ_SEQUENCE_DETECT |
                             ISC_REQ_ALLOCATE_MEMORY | ISC_REQ_MANUAL_CRED_VALIDATION | ISC_REQ_USE_SUPPLIED_CREDS;
 
@@ -22,13 +22,13 @@ struct tls_session {
   CredHandle credentials;
   CtxtHandle context;
   bool has_credentials, has_context;
-  /* A product with several clusters shows the certificate of this one. Empty: any. */
+  /* The server name, by which an instance with several clusters selects the certificate. Empty means any cluster. */
   WCHAR cluster_id[64];
   SecPkgContext_StreamSizes sizes;
-  /* What has arrived and is not read yet. A message of the handshake may take several records. */
+  /* Received bytes that are not processed yet. A handshake message may span several records. */
   uint8_t arrived[4 * SEALED_MAX];
   size_t arrived_length;
-  /* Decrypted bytes that are not handed out yet. */
+  /* Decrypted bytes that have not been returned yet. */
   uint8_t plain[SEALED_MAX];
   size_t from, to;
 };
@@ -46,7 +46,7 @@ static bool acquire_credentials(tls_session_t *session, char *why, size_t room) 
     .cCreds = session->identity.certificate == NULL ? 0 : 1,
     .paCred = session->identity.certificate == NULL ? NULL : &session->identity.certificate,
     .grbitEnabledProtocols = SP_PROT_TLS1_2_CLIENT,
-    /* chain.c judges the server. No certificate of the user's own store is shown. */
+    /* chain.c verifies the server. Certificates from the user's own store are never sent. */
     .dwFlags = SCH_CRED_MANUAL_CRED_VALIDATION | SCH_CRED_NO_DEFAULT_CREDS | SCH_USE_STRONG_CRYPTO | FETCHES_NO_ISSUERS,
   };
   SECURITY_STATUS status = AcquireCredentialsHandleW(NULL, UNISP_NAME_W, SECPKG_CRED_OUTBOUND, NULL, &wanted, NULL, NULL,
@@ -88,7 +88,7 @@ static const SecBuffer *buffer_of(const SecBufferDesc *all, ULONG type) {
   return NULL;
 }
 
-/* SChannel has read all but the last bytes, whose number it tells. It does not always tell their place. */
+/* Keeps the trailing bytes that SChannel did not consume. It reports their count, but not always their address. */
 static void keep_unread(tls_session_t *session, const SecBufferDesc *buffers) {
   const SecBuffer *extra = buffer_of(buffers, SECBUFFER_EXTRA);
   size_t unread = extra == NULL ? 0 : extra->cbBuffer;
@@ -133,7 +133,7 @@ handshake_t tls_session_shake(tls_session_t *session, const uint8_t *arrived, si
                               size_t room) {
   SECURITY_STATUS status = take(session, arrived, length) ? step(session, to_send) : SEC_E_INSUFFICIENT_MEMORY;
   for (bool has_repeated = false;; status = step(session, to_send)) {
-    /* The server has asked for a certificate. The same call again says that there is no other. */
+    /* The server requested a certificate. Repeating the call continues with the supplied credentials. */
     if (status == SEC_I_INCOMPLETE_CREDENTIALS && !has_repeated) has_repeated = true;
     else if (status != SEC_I_CONTINUE_NEEDED || session->arrived_length == 0) break;
   }

@@ -1,4 +1,4 @@
-/* The types of system.h on Windows. Other sources stay clear of windows.h, which takes many common names. */
+/* The types of system.h on Windows. Other sources avoid windows.h, because it defines many common names. */
 #ifndef HSMLAB_WINDOWS_TYPES_H
 #define HSMLAB_WINDOWS_TYPES_H
 
@@ -7,9 +7,9 @@ typedef struct { void *state; } mutex_t, condition_t;
 #define MUTEX_INITIALIZER { NULL }
 
 typedef struct {
-  /* NULL: it is a socket. */
+  /* NULL if the stream is a socket. */
   void *pipe;
-  /* Events of a pipe. */
+  /* Event handles, used only for pipes. */
   void *sent, *received, *broken;
   uintptr_t socket;
 } stream_t;
