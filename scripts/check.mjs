@@ -9,6 +9,7 @@ import { root } from './sources.mjs'
 
 const STEPS = [
   ['turbo boundaries --no-update-notifier'],
+  ['node scripts/check-words.mjs', 'node scripts/check-results.mjs'],
   ['npm run check:native'],
   ['npm run unused'],
   ['npm run format:check', 'npm run lint'],

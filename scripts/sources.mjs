@@ -10,7 +10,7 @@ const FOLDERS = ['packages', 'services', 'test', 'scripts']
 const SETTINGS = ['tsconfig.json', 'tsconfig.base.json', 'package-lock.json']
 const NOT_SOURCES = new Set(['node_modules', 'dist', '.turbo'])
 
-const sourcesIn = (folder) =>
+export const sourcesIn = (folder) =>
   readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     if (NOT_SOURCES.has(entry.name)) return []
     const path = posix.join(folder, entry.name)

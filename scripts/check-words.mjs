@@ -1,0 +1,36 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { root, sources, sourcesIn } from './sources.mjs'
+
+/** Fails if a file name, an identifier or a text has a word that is bold in the vocabulary table of CONTRIBUTING.md. */
+
+/** Stored and public names, which cannot change. Each applies only to the files that its pattern matches. */
+const KEPT = []
+
+const TEXT_FILE = /\.(?:tsx?|mjs|md|c|h|java|py|sh|ya?ml|tf|css|html)$/
+
+const read = (path) => readFileSync(join(root, path), 'utf8')
+
+const table = /^### Vocabulary$(.*?)^#/ms.exec(read('CONTRIBUTING.md'))[1]
+const words = [...table.matchAll(/\*\*(.+?)\*\*/g)].map(([, word]) => word)
+const refused = new RegExp(`\\b(?:${words.join('|')})(?:s|d|ed|ing)?\\b`, 'i')
+
+/** Separates the words of `camelCase`, `UPPER_CASE` and `kebab-case`. */
+const spaced = (text) => text.replaceAll(/(?<=[a-z\d])(?=[A-Z])|[-_]/g, ' ')
+
+const findingsIn = (path) => {
+  const kept = KEPT.filter(({ files }) => files.test(path))
+  const wordIn = (text) => refused.exec(spaced(kept.reduce((rest, { name }) => rest.replaceAll(name, ''), text)))?.[0]
+  return [path, ...read(path).split('\n')].flatMap((line, number) => {
+    const word = wordIn(line)
+    return word === undefined ? [] : [`${path}${number === 0 ? '' : `:${number}`}: "${word}"`]
+  })
+}
+
+const findings = [...sources(), ...['docs', 'examples', 'chaos'].flatMap(sourcesIn), 'README.md', 'CHANGELOG.md']
+  .filter((path) => TEXT_FILE.test(path) && path !== 'scripts/check-words.mjs')
+  .flatMap(findingsIn)
+if (findings.length > 0) {
+  console.error(`${findings.join('\n')}\nUse the field's term. CONTRIBUTING.md lists it under "Vocabulary".`)
+  process.exitCode = 1
+}
