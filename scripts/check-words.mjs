@@ -4,8 +4,21 @@ import { root, sources, sourcesIn } from './sources.mjs'
 
 /** Fails if a file name, an identifier or a text has a word that is bold in the vocabulary table of CONTRIBUTING.md. */
 
-/** Stored and public names, which cannot change. Each applies only to the files that its pattern matches. */
-const KEPT = []
+/** Stored and public names, which cannot change. Those with `files` are allowed only there. */
+const KEPT = [
+  // The console's route, a container's socket, and an application's name in `hsmlab calls`.
+  { name: /\/door\b|door\.sock|'door'/g },
+  // The TLS listener of --listen.
+  { name: /doorKey|doorPublicKey|certifyDoor|DoorUnavailable/g },
+  // The remediation of a finding.
+  { name: /\bmend\b/g, files: /findings|commands\.int/ },
+  // The id of a rule about inconsistent users.
+  { name: /users-out-of-step/g },
+  // The defects of an alarm or of stored files.
+  { name: /\bflaws\b/g, files: /alarm|verif|named-file|stored-methods|busy\.long|remote\.int/ },
+  // The start timeout of `hsmlab/testing`.
+  { name: /\bpatience\b/g, files: /testing|programs\.long/ },
+]
 
 const TEXT_FILE = /\.(?:tsx?|mjs|md|c|h|java|py|sh|ya?ml|tf|css|html)$/
 
@@ -19,7 +32,7 @@ const refused = new RegExp(`\\b(?:${words.join('|')})(?:s|d|ed|ing)?\\b`, 'i')
 const spaced = (text) => text.replaceAll(/(?<=[a-z\d])(?=[A-Z])|[-_]/g, ' ')
 
 const findingsIn = (path) => {
-  const kept = KEPT.filter(({ files }) => files.test(path))
+  const kept = KEPT.filter(({ files }) => files?.test(path) ?? true)
   const wordIn = (text) => refused.exec(spaced(kept.reduce((rest, { name }) => rest.replaceAll(name, ''), text)))?.[0]
   return [path, ...read(path).split('\n')].flatMap((line, number) => {
     const word = wordIn(line)

@@ -167,7 +167,7 @@ for (const [name, trial] of Object.entries(TRIALS)) {
 const SOURCES = 'packages/console/src'
 /** Matches a program name with an argument (but not prose about hsmlab), or a cast that bypasses the command type. */
 const COMMAND =
-  /(?<!alias\/)\bhsmlab (?!(?:does|said|keeps|started)\b)[a-z$-]|\b(?:cloudhsm-cli|aws|npx|npm|configure-\w+|pkcs11-tool) [a-z$-]|\$\{AWS\}|as ShownCommand/
+  /(?<!alias\/)\bhsmlab (?!(?:does|said|keeps|started|was)\b)[a-z$-]|\b(?:cloudhsm-cli|aws|npx|npm|configure-\w+|pkcs11-tool) [a-z$-]|\$\{AWS\}|as CommandView/
 
 test('no other source file of the console contains a command', (t) => {
   const files = readdirSync(join(root, SOURCES), { recursive: true, encoding: 'utf8' }).filter((name) =>

@@ -37,7 +37,7 @@ const COMMANDS: ReadonlyArray<readonly [line: string, output: RegExp, exitCode?:
   ['hsmlab chaos schema', /"\$schema"/],
   ['hsmlab chaos kill-az us-east-1c', /us-east-1c/],
   ['hsmlab chaos list', /kill-az/],
-  ['hsmlab chaos heal', /kill-az/],
+  ['hsmlab chaos heal', /Back: hsm-/],
   ['hsmlab down', /Stopped/],
 ]
 

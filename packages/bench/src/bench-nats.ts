@@ -1,7 +1,7 @@
 import { findNatsServer, startNatsServer, withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 
-/** The NATS servers of a run. `args` and `variables` pass the settings in `access` to a new `hsmlab` process. */
+/** The NATS servers of a run. `words` and `variables` pass the settings in `access` to a new `hsmlab` process. */
 export type BenchNats = Readonly<{
   access: NatsAccess
   words: ReadonlyArray<string>

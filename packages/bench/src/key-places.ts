@@ -49,7 +49,7 @@ const writeReference = async ({ data, pin }: Holder, path: string, key: TlsKey):
   )
 }
 
-/** `args` and `env` select the OpenSSL library. */
+/** `words` and `env` select the OpenSSL library. */
 const referred = (
   holder: Holder,
   place: Omit<KeyPlace, 'prepare'>,

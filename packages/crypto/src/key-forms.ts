@@ -110,7 +110,7 @@ const PUBLIC: Readonly<Partial<Record<OpenKey['keyType'], Reader>>> = {
 
 /**
  * The key of this class and type in `bytes`, in memory of its own: a secret key's value, PKCS#8 of a private one,
- * SubjectPublicKeyInfo of a public one. `undefined`: there is none. Sizes and ranges are `CryptoEngine.open`'s to judge.
+ * SubjectPublicKeyInfo of a public one. `undefined`: there is none. `CryptoEngine.open` validates sizes and ranges.
  */
 export const materialOf = ({ keyClass, keyType }: KeyForm, bytes: Uint8Array): KeyMaterial | undefined => {
   if (keyClass === 'CKO_PRIVATE_KEY') return PRIVATE[keyType]?.(bytes)

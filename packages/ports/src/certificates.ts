@@ -1,7 +1,7 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 
-/** Which of the texts a complaint is about. */
+/** Identifies the text that an error refers to. */
 export type CertificateRole = 'SignedCert' | 'TrustAnchor' | 'ClusterCsr'
 
 /**

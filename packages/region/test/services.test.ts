@@ -7,7 +7,9 @@ import { REGION_LOGS, SERVICES } from '../src/services.ts'
 const packages = new URL('../../../', import.meta.url)
 
 test('every service has golden files', (t) => {
-  const files = readdirSync(packages).map((name) => new URL(`${name}/test/golden/snapshots.txt`, packages))
+  const files = readdirSync(packages).flatMap((name) =>
+    ['test', 'test/logs'].map((folder) => new URL(`${name}/${folder}/golden/snapshots.txt`, packages)),
+  )
   const named = files.filter((file) => existsSync(file)).map((file) => readFileSync(file, 'utf8').split(' ')[0] ?? '')
   t.deepEqual(named.toSorted(), SERVICES.map(({ name }) => name).toSorted())
 })

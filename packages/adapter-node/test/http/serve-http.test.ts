@@ -61,7 +61,7 @@ test('an idle connection stays open for an hour, so that no request crosses its 
   await server.close()
 })
 
-test("every method, path and content type is the handler's to judge", async (t) => {
+test("every method, path and content type is the handler's to validate", async (t) => {
   const { seen, handler } = recorder()
   const server = await served(handler)
   await fetch(server.url)

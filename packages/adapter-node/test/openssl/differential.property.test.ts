@@ -40,7 +40,7 @@ testProp('both engines hash alike', [fc.constantFrom(...hashes), bytes(300)], as
 })
 
 testProp(
-  'both engines judge a P-256 signature of any digest alike, small and large numbers included',
+  'both engines verify a P-256 signature of any digest alike, small and large numbers included',
   [bytes(64, 1), fc.constantFrom(0n, 1n, 2n, -1n, -2n), fc.constantFrom(1n, 2n, 3n, -1n), fc.boolean()],
   async (t, digest, r, s, isZeroDigest) => {
     const n = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n
@@ -61,7 +61,7 @@ testProp(
   { numRuns: 40 },
 )
 
-test('a signature whose two summands are the same point, or opposite ones, is judged right', async (t) => {
+test('a signature whose two summands are the same point, or opposite ones, is verified correctly', async (t) => {
   // With d = 1 the key is G itself. Then e = r makes (e/r)·G the same point, and e = n − r the opposite one.
   const { n, bytes: width } = CURVES.secp256r1
   const k = 12345n

@@ -28,7 +28,7 @@ test('macOS: ps tells a process from another one that had its number', async (t)
   t.false(await hasIdentity(process.pid, 'Thu Jan  1 00:00:00 1970'))
 })
 
-test('after kill -9 a last will runs its command, and then removes its folder', async (t) => {
+test('after kill -9 a cleanup hook runs its command, and then removes its folder', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-will $x '))
   const trace = `${folder}.ran`
   t.teardown(() => rmSync(trace, { force: true }))

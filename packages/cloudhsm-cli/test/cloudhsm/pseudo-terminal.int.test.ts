@@ -1,11 +1,11 @@
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { packageVersion } from '@hsmlab/adapter-node/local'
+import { findAbove, packageVersion } from '@hsmlab/adapter-node/local'
 import { NODE, type Program, requireProgram, spawn, spawnSync } from '@hsmlab/ports/programs'
 import { readyMadeCluster, runningOn } from '../support/instance.ts'
 
-const BIN = new URL('../../../bin/cloudhsm-cli.mjs', import.meta.url).pathname
+const BIN = findAbove(import.meta.url, 'packages/cli/bin/cloudhsm-cli.mjs')
 
 /** Runs the real program in a pseudo terminal (`script` of util-linux). */
 const onTerminal = (t: ExecutionContext, script: Program, data: string, args: ReadonlyArray<string>) => {

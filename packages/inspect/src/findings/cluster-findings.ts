@@ -154,7 +154,7 @@ const consistencyFix = (cluster: ClusterFacts, username: string, accounts: Reado
   ])
 }
 
-const outOfStep = (cluster: ClusterFacts, username: string): ReadonlyArray<Finding> => {
+const inconsistency = (cluster: ClusterFacts, username: string): ReadonlyArray<Finding> => {
   const accounts = accountsOf(cluster, username)
   const lacking = cluster.hsms.filter(({ users }) => !users.has(username)).map(({ hsmId }) => hsmId)
   const differing = DIFFERENCES.filter(([, of]) => new Set(accounts.map(of)).size > 1).map(([name]) => name)
@@ -181,7 +181,7 @@ export const clusterFindings = (cluster: ClusterFacts): ReadonlyArray<Finding> =
   if (cluster.hsms.length === 0) return []
   const usernames = [...new Set(cluster.hsms.flatMap(({ users }) => [...users.keys()]))]
   return [
-    ...usernames.flatMap((username) => outOfStep(cluster, username)),
+    ...usernames.flatMap((username) => inconsistency(cluster, username)),
     ...oneZone(cluster),
     ...oneAdmin(cluster),
     ...cluster.admins.flatMap((username) => withoutMfa(cluster, username)),

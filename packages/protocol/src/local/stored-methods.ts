@@ -26,7 +26,7 @@ export type FileDefect = t.TypeOf<typeof FileDefect>
 
 export const FILE_METHODS = {
   /**
-   * Reads every file that the log `s3` or `ebs` names. Events tell how many are `done`, and then the flaws. `unchecked`: files of
+   * Reads every file that the log `s3` or `ebs` names. Events tell how many are `done`, and then the defects. `unchecked`: files of
    * which only the size is known to be right.
    */
   verifyFiles: {

@@ -134,7 +134,7 @@ export const evaluateQuiet = (scenario: Scenario, { name }: Quiet, facts: AlarmF
   if (noise.length > 0) return { text, holds: false, found: noise.join(' ') }
   const problems = alarms
     .filter(({ flaws }) => flaws.length > 0)
-    .map((alarm) => `. But ${alarm.name} has a flaw:${problemsText(alarm)}`)
+    .map((alarm) => `. But ${alarm.name} has a defect:${problemsText(alarm)}`)
   return {
     text,
     holds: true,

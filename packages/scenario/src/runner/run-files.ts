@@ -143,8 +143,8 @@ const runOne = async (word: string, asked: ScenarioOptions, io: RunIo, signal: A
     const message = `A scenario that runs commands or asks URLs does not start from the console. Use: hsmlab chaos run ${word}`
     return { file: word, problem: { code: 'ScenarioNotRun', message } }
   }
-  const doubts = await warningsText(opened.right)
-  if (doubts !== undefined) io.log(doubts.replaceAll(/^/gm, 'warning: '))
+  const warnings = await warningsText(opened.right)
+  if (warnings !== undefined) io.log(warnings.replaceAll(/^/gm, 'warning: '))
   const { docker, product } = asked
   const { service } = one.scenario.program ?? {}
   if (service !== undefined && docker === undefined) {

@@ -22,7 +22,7 @@ const findingText = ({ id, severity, message, who, evidence, mend }: Finding, { 
     `  ${visible(message)}`,
     ...headed('Who', [who]),
     ...headed('Evidence', evidence.map(evidenceText)),
-    ...headed('Mend', [mend.text, ...mend.commands, ...(mend.typed ?? []).map((line) => `aws-cloudhsm > ${line}`)]),
+    ...headed('Fix', [mend.text, ...mend.commands, ...(mend.typed ?? []).map((line) => `aws-cloudhsm > ${line}`)]),
   ].join('\n')
 
 const summaryText = ({ findings, accepted, atMicros }: FindingsReport, isEarlier: boolean): string => {

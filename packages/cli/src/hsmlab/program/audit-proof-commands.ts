@@ -29,7 +29,9 @@ export const addAuditProofCommands = (audit: Command, { tell, end, product, io }
   const reading = async (work: (progress?: Progress) => Promise<Outcome>): Promise<Outcome> =>
     (await import('../audit/reading.ts')).whileReading(io.errors, work)
 
-  withPeriod(commandUnder(audit, 'key', "Tell one key's story: who made, changed and used it, and what hangs on it"))
+  withPeriod(
+    commandUnder(audit, 'key', "Show one key's history: who created, changed and used it, and what depends on it"),
+  )
     .argument('<NAME>', 'a label, id, handle, alias or ARN, also of a deleted key')
     .option('--all', 'every record, in place of the totals')
     .addOption(new Option('--csv', 'print every record as CSV').conflicts(['json', 'bundle']))

@@ -21,7 +21,7 @@ Exit codes: 0 no finding reaches --fail-on, 4 one does, 1 a log or a file cannot
 /** `audit findings` and `audit inventory`. */
 export const addFindingsCommands = (audit: Command, context: Context): void => {
   const { tell, product } = context
-  commandUnder(audit, 'findings', 'Tell which keys, users and clusters are unsafe, and how to mend them')
+  commandUnder(audit, 'findings', 'Tell which keys, users and clusters are unsafe, and how to fix them')
     .option('--at <PLACE>', AT)
     .option('--accepted <FILE>', 'findings that you accept, one on each line')
     .option(

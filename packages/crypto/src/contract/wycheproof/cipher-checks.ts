@@ -91,7 +91,7 @@ const keyWrap =
     const unwrapped = await engine.unwrap(key, mechanism, bytes(ct))
     const isPrimitive = keySize === 256 && type === CKM.CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD
     if (isPrimitive && (engine.aesKeyUnwrapPadded(bytes(value), bytes(ct)) !== undefined) !== E.isRight(unwrapped)) {
-      throw new Error('mechanism and primitive judge differently')
+      throw new Error('mechanism and primitive disagree')
     }
     if (E.isLeft(unwrapped) || !equalBytes(unwrapped.right, bytes(msg))) return false
     const wrapped = await engine.wrap(key, mechanism, bytes(msg))

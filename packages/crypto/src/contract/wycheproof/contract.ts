@@ -4,7 +4,7 @@ import type { Check } from './check.ts'
 import type { WycheproofFile } from './file.ts'
 import { WYCHEPROOF_FILES } from './files.ts'
 
-/** How many tests a file has, and how many of them the engine was judged by. */
+/** How many tests a file has, and how many of them the engine was tested with. */
 export type WycheproofCount = Readonly<{ tests: number; checked: number }>
 
 /** One test in so many, counted from the first on. */

@@ -29,7 +29,7 @@ const verifyEcdsa = async (
   if (E.isLeft(digest)) return undefined
   const ready = { type: CKM.CKM_ECDSA, parameter: NO_PARAMETER }
   const raw = await verifies(engine, material, ready, digest.right, signature)
-  if (raw !== hashed) throw new Error(`${tcId}: the ready digest and the hashed message are judged differently`)
+  if (raw !== hashed) throw new Error(`${tcId}: the ready digest and the hashed message give different results`)
   return raw
 }
 
@@ -86,7 +86,7 @@ export const ed25519: Check = async (engine, group, { tcId, msg, sig }) => {
   const mechanism = { type: CKM.CKM_CLOUDHSM_EDDSA, parameter: NO_PARAMETER }
   const isAccepted = await verifies(engine, { _tag: 'ed25519-public', publicKey }, mechanism, bytes(msg), bytes(sig))
   const isTaken = engine.ed25519.verify(publicKey, bytes(msg), bytes(sig))
-  if (isAccepted !== isTaken) throw new Error(`${tcId}: mechanism and primitive judge differently`)
+  if (isAccepted !== isTaken) throw new Error(`${tcId}: mechanism and primitive disagree`)
   return isAccepted
 }
 

@@ -110,7 +110,7 @@ static bool is_in(HCERTSTORE store, const CERT_CONTEXT *certificate) {
 }
 
 /* `depth` is the number of certificates below this one in the chain. `cas` is the number of CAs, including this one. */
-static const char *judge(const CERT_CONTEXT *certificate, HCERTSTORE sent, HCERTSTORE anchors, DWORD depth, DWORD cas) {
+static const char *verify_issuers(const CERT_CONTEXT *certificate, HCERTSTORE sent, HCERTSTORE anchors, DWORD depth, DWORD cas) {
   /* The file may contain the cluster's own certificate (from DescribeClusters) instead of the CA's. */
   bool is_anchor = is_in(anchors, certificate);
   const char *why = why_invalid(certificate, is_anchor);
@@ -126,12 +126,12 @@ static const char *judge(const CERT_CONTEXT *certificate, HCERTSTORE sent, HCERT
   if (is_same(issuer, certificate)) why = "self-signed certificate";
   else if (!is_proxy) why = why_no_ca(issuer, is_by_anchor, cas);
   else if (!may_be_used(issuer, CERT_DIGITAL_SIGNATURE_KEY_USAGE)) why = "key usage does not include digital signature";
-  if (why == NULL) why = judge(issuer, sent, anchors, depth + 1, is_proxy ? 0 : cas + 1);
+  if (why == NULL) why = verify_issuers(issuer, sent, anchors, depth + 1, is_proxy ? 0 : cas + 1);
   CertFreeCertificateContext(issuer);
   return why;
 }
 
 const char *why_untrusted(const CERT_CONTEXT *server, HCERTSTORE anchors) {
   if (!may_be_used(server, CERT_DIGITAL_SIGNATURE_KEY_USAGE)) return "unsupported certificate purpose";
-  return judge(server, server->hCertStore, anchors, 0, 0);
+  return verify_issuers(server, server->hCertStore, anchors, 0, 0);
 }
