@@ -106,7 +106,7 @@ export const serverOf =
 export const operatorServer =
   <Methods extends LocalMethods>(methods: Methods, api: LocalHandlers<NoInfer<Methods>>): OpenService['forOperator'] =>
   (common) =>
-    serverOf({ ...COMMON_METHODS, ...methods }, { ...common, ...api } as LocalHandlers<typeof COMMON_METHODS & Methods>)
+    serverOf({ ...COMMON_METHODS, ...methods }, { ...common, ...api })
 
 export type Served = Readonly<{ close: () => Promise<unknown>; endpoint?: string }>
 

@@ -42,4 +42,3 @@ export const CALL_METHODS = {
   /** The last calls of each kind, step by step. A usual call is the one in the middle of the last sampled ones. */
   calls: { params: t.strict({}), result: t.strict({ calls: t.readonlyArray(RecordedCall) }) },
 } as const
-export type CallMethods = typeof CALL_METHODS

@@ -73,7 +73,7 @@ export { paramSchema } from './json-schema.ts'
 export { openApiDescription } from './openapi.ts'
 export { NatsAccess } from './nats-access.ts'
 export { InstanceFile } from './instance-file.ts'
-export { CallKind, type CallMethods, CallPlace, CallStep, RecordedCall } from './call-methods.ts'
+export { CallKind, CallPlace, CallStep, RecordedCall } from './call-methods.ts'
 
 export { type LocalClient, localClient } from './local-client.ts'
 export { failingApi, pickApi, remoteApi, type ServiceApi } from './service-api.ts'

@@ -1,6 +1,5 @@
 import { type Inventory, RESOURCE_KINDS, type ResourceKind, RESOURCES } from '../file/resources.ts'
-import type { CommandResult } from '../index.ts'
-import { NO_ANSWER, OK } from '../load/samples.ts'
+import { NO_ANSWER, OK, type Result as CommandResult } from '../load/samples.ts'
 
 /** The visible failure of a run. */
 export type Symptom = Readonly<{

@@ -18,7 +18,8 @@ export const connectProgram = async (path: string, generation: Generation = 1): 
     closed = true
     client.closed()
   })
-  await client.initialize()
+  // If the handshake fails, the program's first call reports the failure.
+  void (await client.initialize())
   return programOver(client, {
     close: () => void socket.destroy(),
     isClosed: () => closed,

@@ -53,7 +53,8 @@ const withSession = async (own: Connection, use: (thread: Thread) => Promise<str
     try {
       return await use({ program, session, label: '', key: undefined })
     } finally {
-      await program.call('C_CloseSession', session)
+      // A fault may have closed the session already.
+      void (await program.call('C_CloseSession', session))
     }
   } catch (error) {
     return codeOfError(error)
