@@ -5,12 +5,12 @@ import type { Primitives } from './engine.ts'
 /** The two roots of every backup: the HSM manufacturer's key (MKBK) and the service's (AKBK), 32 bytes each. */
 export type BackupRootKeys = Readonly<{ manufacturerKey: Uint8Array; serviceKey: Uint8Array }>
 
-/** A backup's content under its own key (EBK), and that key wrapped under the persistent one (PBK). */
+/** A backup's content, encrypted with the ephemeral backup key (EBK), and the EBK wrapped with the persistent backup key (PBK). */
 export type SealedBackup = Readonly<{ wrappedKey: Uint8Array; ciphertext: Uint8Array }>
 
 const LABEL = utf8ToBytes('hsmlab persistent backup key v1')
 const KEY_BYTES = 32
-/** An EBK seals one backup and is never used again, so its one nonce can be fixed. */
+/** Each EBK encrypts only one backup, so a fixed nonce is safe. */
 const NONCE = new Uint8Array(12)
 
 /**
@@ -38,7 +38,7 @@ export const sealBackup = (
   ciphertext: primitives.aesGcm(ephemeralKey).seal(NONCE, associatedData, content),
 })
 
-/** The content; `undefined`: altered, another backup's, or sealed under other root keys. */
+/** Decrypts a backup. Returns `undefined` if it was altered, belongs to another backup ID, or was sealed under other root keys. */
 export const openBackup = (
   primitives: Primitives,
   persistentKey: Uint8Array,

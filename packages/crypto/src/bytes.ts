@@ -1,12 +1,12 @@
-/** Unsigned integers, big-endian. Reading goes eight bytes at a time: these stand on the road of every signature. */
+/** Big-endian unsigned integers. They are read eight bytes at a time, because every signature uses these functions. */
 
 const view = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 
-/** Numbers pass through this, 8 bytes at a time. A DataView of a new small array would move it out of V8's heap, which takes 1 µs. */
+/** Shared 8-byte scratch buffer. Creating a DataView of a new small array would move that array out of V8's heap, which takes 1 µs. */
 const word = new Uint8Array(8)
 const wordView = new DataView(word.buffer)
 
-/** The non-negative integer that `bytes` spell. */
+/** Decodes `bytes` as a non-negative integer. */
 export const bytesToNumber = (bytes: Uint8Array): bigint => {
   const head = bytes.length % 8
   let value = 0n
@@ -59,7 +59,7 @@ export const uint64Bytes = (value: number): Uint8Array => {
   return bytes
 }
 
-/** Fields one after another, each behind its length in 4 bytes: what one list of fields gives, no other does. */
+/** Concatenates fields, each prefixed with its 4-byte length, so that different lists never have the same encoding. */
 export const framed = (fields: ReadonlyArray<Uint8Array>): Uint8Array => {
   const bytes = new Uint8Array(fields.reduce((sum, field) => sum + 4 + field.length, 0))
   let at = 0

@@ -17,10 +17,9 @@ const encryptedZeros = ({ keyType, value }: Extract<KeyMaterial, { _tag: 'secret
 }
 
 /**
- * CKA_CHECK_VALUE, three bytes (*Check value*, CloudHSM user guide): of an AES or 3DES key from the encryption of a zero
- * block; of a key pair from SHA-1 of the public key, the same on both halves, so that it takes the public one. We hash
- * the uncompressed point, the modulus, or the bytes of an Ed25519 or ML-DSA key. `undefined` for generic secrets, for
- * which CloudHSM documents none.
+ * The three bytes of CKA_CHECK_VALUE (*Check value*, CloudHSM user guide). For an AES or 3DES key they come from the encryption of a zero
+ * block. Both halves of a key pair use the SHA-1 of the public key, so pass the public half. We hash the uncompressed point, the modulus,
+ * or the bytes of an Ed25519 or ML-DSA key. Returns `undefined` for generic secrets, for which CloudHSM documents no check value.
  */
 export const checkValue = (
   material: Extract<KeyMaterial, { _tag: 'secret' }> | PublicMaterial,

@@ -1,6 +1,6 @@
 /**
- * Choices without a branch on secret bytes, for the paddings of RSA and CBC. Each mask is all ones or all zeros. JIT
- * and garbage collector may still tell: see the README on side channels.
+ * Branch-free selection on secret bytes, for RSA and CBC padding. Each mask is all ones or all zeros. The JIT and the garbage collector may
+ * still leak timing: see the README on side channels.
  */
 
 /** All ones when `value`, 0 to 2³¹ − 1, is zero. */

@@ -18,7 +18,7 @@ export const counterKdfOf = (
   return output.slice(0, length)
 }
 
-/** The same with the usual fixed input: label, a zero byte, context, and the length in bits. `length` in bytes. */
+/** The counter KDF with the usual fixed input: label, a zero byte, context, and the length in bits. `length` is in bytes. */
 export const counterKdf = (
   primitives: Primitives,
   key: Uint8Array,

@@ -14,11 +14,14 @@ export type MlDsaParameterSet = 'ML-DSA-44' | 'ML-DSA-65' | 'ML-DSA-87'
 export type CryptoResult = Either<Rejection, Uint8Array>
 
 /**
- * The secret bytes of a key as an HSM seals them, and the public ones as it publishes them:
- * `secret` is the value of a secret key; `ec-private` the scalar, big-endian, as wide as the order;
- * `ec-public` the uncompressed point (04 x y); `rsa-private` PKCS#8 DER; `rsa-public` modulus and exponent, big-endian;
- * the halves of Ed25519 are those of RFC 8032 §5.1.5 (32 bytes each); ML-DSA's private one is the seed that FIPS 204
- * §6.1 makes a pair of, 32 bytes.
+ * Key material in the form in which an HSM seals or publishes it:
+ * - `secret`: the value of a secret key
+ * - `ec-private`: the big-endian scalar, as wide as the order
+ * - `ec-public`: the uncompressed point (04 x y)
+ * - `rsa-private`: PKCS#8 DER
+ * - `rsa-public`: big-endian modulus and exponent
+ * - Ed25519 keys: as in RFC 8032 §5.1.5, 32 bytes each
+ * - ML-DSA private keys: the 32-byte seed from which FIPS 204 §6.1 generates the pair
  */
 export type KeyMaterial =
   | Readonly<{ _tag: 'secret'; keyType: SecretKeyType; value: Uint8Array }>
@@ -33,12 +36,12 @@ export type KeyMaterial =
 
 export type PublicMaterial = Extract<KeyMaterial, { _tag: `${string}-public` }>
 
-/** A key made ready for use by one engine; holds secrets, never leaves the HSM. */
+/** A key that one engine has loaded for use. It contains secrets and never leaves the HSM. */
 export interface OpenKey {
   readonly keyType: SecretKeyType | 'CKK_EC' | 'CKK_RSA' | 'CKK_CLOUDHSM_ML_DSA'
   /** Bits of the RSA modulus, the EC order or the secret value. */
   readonly bits: number
-  /** Wipes what can be wiped. The key is of no use afterwards. */
+  /** Wipes the key material where possible. The key cannot be used afterwards. */
   readonly close: () => void
 }
 
@@ -51,23 +54,23 @@ export type Ed25519KeyPair = Readonly<{ privateKey: Uint8Array; publicKey: Uint8
 /** AES-256-GCM under one key: 12-byte nonce, 16-byte tag at the end. */
 export interface AesGcm {
   readonly seal: (nonce: Uint8Array, associatedData: Uint8Array, plaintext: Uint8Array) => Uint8Array
-  /** The same in pieces, from engines that save a copy so. */
+  /** Like `seal`, but returns the output in pieces. Provided by engines for which this saves a copy. */
   readonly sealInPieces?: (
     nonce: Uint8Array,
     associatedData: Uint8Array,
     plaintext: Uint8Array,
   ) => ReadonlyArray<Uint8Array>
-  /** `undefined`: it was not sealed so. */
+  /** Returns `undefined` if authentication fails. */
   readonly open: (nonce: Uint8Array, associatedData: Uint8Array, ciphertext: Uint8Array) => Uint8Array | undefined
 }
 
-/** A digest over a message that comes in parts. After `digest` it is of no use. */
+/** An incremental hash. It cannot be used after `digest`. */
 export interface RunningHash {
   readonly update: (part: Uint8Array) => void
   readonly digest: () => Uint8Array
 }
 
-/** The primitives under the log, the channel, sealed keys and passwords. */
+/** The primitives used by the log, the channel, sealed keys and passwords. */
 export interface Primitives {
   readonly sha256: (bytes: Uint8Array) => Uint8Array
   readonly hmacSha256: (key: Uint8Array, bytes: Uint8Array) => Uint8Array
@@ -98,9 +101,9 @@ export interface Primitives {
 }
 
 /**
- * The HSM's crypto processor. Every operation is single-part and stateless: what a multi-part call needs in between is
- * kept by the client, so that any HSM that holds the key can go on. A result that is not a promise was computed on the
- * caller's thread; what takes over 100 µs is computed elsewhere when others wait.
+ * The HSM's crypto processor. Every operation is single-part and stateless. The client keeps the state of a multi-part call, so any HSM
+ * that has the key can continue it. A result that is not a promise was computed on the caller's thread. Operations that take over 100 µs
+ * run on another thread when other requests are waiting.
  */
 export interface CryptoEngine extends Primitives {
   readonly name: 'openssl' | 'noble'
@@ -112,17 +115,17 @@ export interface CryptoEngine extends Primitives {
   readonly generateRsa: (modulusBits: number, publicExponent: Uint8Array) => Promise<RsaKeyPair>
   readonly generateMlDsa: (parameterSet: MlDsaParameterSet) => MlDsaKeyPair
   /**
-   * The public half that belongs to a private one, for the attributes of a key that came alone; of a public half itself.
-   * `undefined`: a secret key has none. The material is one that `open` takes.
+   * Computes the public key of a private key, for the attributes of a key imported without it. Returns a public key unchanged, and
+   * `undefined` for a secret key. `material` must be valid for `open`.
    */
   readonly publicHalf: (material: KeyMaterial) => PublicMaterial | undefined
-  /** `CKR_KEY_TYPE_INCONSISTENT` or `CKR_ATTRIBUTE_VALUE_INVALID` for bytes that are no such key. */
+  /** Fails with `CKR_KEY_TYPE_INCONSISTENT` or `CKR_ATTRIBUTE_VALUE_INVALID` if the bytes are not a valid key of this type. */
   readonly open: (material: KeyMaterial) => Either<Rejection, OpenKey>
   readonly digest: (mechanism: Mechanism, message: Uint8Array) => CryptoResult
   /** For a caller that hashes messages of any length in software, as CloudHSM's client library does. */
   readonly startHash: (hash: HashName) => RunningHash
   readonly sign: (key: OpenKey, mechanism: Mechanism, message: Uint8Array) => CryptoResult | Promise<CryptoResult>
-  /** Right(empty) when the signature holds, else `CKR_SIGNATURE_INVALID` or `CKR_SIGNATURE_LEN_RANGE`. */
+  /** Right(empty) for a valid signature, otherwise `CKR_SIGNATURE_INVALID` or `CKR_SIGNATURE_LEN_RANGE`. */
   readonly verify: (
     key: OpenKey,
     mechanism: Mechanism,
@@ -134,10 +137,10 @@ export interface CryptoEngine extends Primitives {
   /** `payload`: the `wrappedForm` of a key. `CKR_KEY_SIZE_RANGE`: the mechanism wraps no key of this length. */
   readonly wrap: (key: OpenKey, mechanism: Mechanism, payload: Uint8Array) => CryptoResult | Promise<CryptoResult>
   /**
-   * The payload again, for `materialOf`. `CKR_WRAPPED_KEY_INVALID` for all that can be wrong with `wrapped` but its
-   * length (`CKR_WRAPPED_KEY_LEN_RANGE`): a caller that finds no key in the payload must answer the same, or it is an oracle.
+   * Returns the payload, for `materialOf`. A wrong length gives `CKR_WRAPPED_KEY_LEN_RANGE`, and every other defect in `wrapped` gives
+   * `CKR_WRAPPED_KEY_INVALID`. A caller that finds no key in the payload must return that same error, to avoid an oracle.
    */
   readonly unwrap: (key: OpenKey, mechanism: Mechanism, wrapped: Uint8Array) => CryptoResult | Promise<CryptoResult>
-  /** The value of a secret key of `lengthBytes` that follows from the base key and the mechanism's parameter. */
+  /** Derives a secret key value of `lengthBytes` from the base key and the mechanism's parameter. */
   readonly derive: (key: OpenKey, mechanism: Mechanism, lengthBytes: number) => CryptoResult | Promise<CryptoResult>
 }

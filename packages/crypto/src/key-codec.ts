@@ -3,7 +3,7 @@ import { curveOfEcParams, ecParams } from './der/ec-params.ts'
 import { mlDsaOid, mlDsaParameterSetOf } from './der/ml-dsa-oids.ts'
 import type { KeyMaterial } from './engine.ts'
 
-/** The kinds of material by the number that they have on disk, for ever. */
+/** The kinds of key material, ordered by their number on disk. These numbers must never change. */
 const KINDS = [
   'aes',
   'generic-secret',
@@ -45,7 +45,7 @@ const fieldsOf = (material: KeyMaterial): readonly [Kind, ...ReadonlyArray<Uint8
   }
 }
 
-/** One kind byte, then the framed fields; a curve stands as its CKA_EC_PARAMS, a parameter set as its DER OID. */
+/** One kind byte, then the framed fields. A curve is encoded as its CKA_EC_PARAMS, and a parameter set as its DER OID. */
 export const encodeKeyMaterial = (material: KeyMaterial): Uint8Array => {
   const [kind, ...fields] = fieldsOf(material)
   const body = framed(fields)
@@ -77,7 +77,7 @@ const mlDsaMaterial = (
     : { _tag: kind, parameterSet, publicKey: value }
 }
 
-/** What `encodeKeyMaterial` made, in bytes of its own; `undefined` for anything else. */
+/** Decodes the output of `encodeKeyMaterial` into newly allocated bytes. Returns `undefined` for any other input. */
 export const decodeKeyMaterial = (bytes: Uint8Array): KeyMaterial | undefined => {
   const kind = KINDS[bytes[0] ?? KINDS.length]
   const [first, second, third] = (unframed(bytes.subarray(1)) ?? []).map((field) => Uint8Array.from(field))

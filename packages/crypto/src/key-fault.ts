@@ -31,7 +31,7 @@ const TYPE_NAMES: Readonly<Partial<Record<KeyForm['keyType'], string>>> = {
   CKK_CLOUDHSM_ML_DSA: 'an ML-DSA key',
 }
 
-/** Curves that people have and CloudHSM has not (SEC 2, RFC 5639), the content of their DER. */
+/** Common curves that CloudHSM does not support (SEC 2, RFC 5639), by the DER content of their OID. */
 const OTHER_CURVES: ReadonlyMap<string, string> = new Map([
   ['2a8648ce3d030101', 'prime192v1'],
   ['2b8104001f', 'secp192k1'],
@@ -43,7 +43,7 @@ const OTHER_CURVES: ReadonlyMap<string, string> = new Map([
   ['2b240303020801010d', 'brainpoolP512r1'],
 ])
 
-/** The first part of an object identifier holds two numbers (X.690 §8.19.4); each part has seven bits a byte. */
+/** The first subidentifier of an OID encodes two numbers (X.690 §8.19.4). Each byte carries seven bits. */
 const dotted = (oid: Uint8Array): string => {
   const parts: number[] = []
   let value = 0
@@ -89,8 +89,8 @@ const pointFault = (curve: CurveName, point: Uint8Array): string => {
 }
 
 /**
- * Why an HSM takes no key of this class and type from `bytes`, for the user who gave them. To be asked after `materialOf` or
- * `CryptoEngine.open` said no. Tells sizes and names, nothing of a value.
+ * Explains to the user why `bytes` are not a valid key of this class and type. Call it after `materialOf` or `CryptoEngine.open` has
+ * failed. The message contains sizes and names, but no key material.
  */
 export const keyFault = ({ keyClass, keyType }: KeyForm, bytes: Uint8Array): string => {
   if (keyClass === 'CKO_SECRET_KEY') return secretFault(keyType, bytes.length)

@@ -4,7 +4,7 @@ import { ed25519OfSpki, ed25519Pkcs8, ed25519SeedOf, ed25519Spki } from './der/e
 import { mlDsaOfSpki, mlDsaPkcs8, mlDsaSeedOf, mlDsaSpki } from './der/ml-dsa-keys.ts'
 import type { KeyMaterial, OpenKey } from './engine.ts'
 
-/** What a template says of a key that comes from outside. */
+/** The class and type that a template gives for an imported key. */
 export type KeyForm = Readonly<{
   keyClass: 'CKO_SECRET_KEY' | 'CKO_PRIVATE_KEY' | 'CKO_PUBLIC_KEY'
   keyType: OpenKey['keyType']
@@ -34,7 +34,7 @@ export const wrappedForm = (material: KeyMaterial): Uint8Array | undefined => {
   }
 }
 
-/** The SubjectPublicKeyInfo of a public key (RFC 5280 §4.1); `undefined`: it is none. */
+/** The SubjectPublicKeyInfo of a public key (RFC 5280 §4.1); `undefined` for other keys. */
 export const publicForm = (material: KeyMaterial): Uint8Array | undefined => {
   switch (material._tag) {
     case 'rsa-public':
@@ -109,8 +109,8 @@ const PUBLIC: Readonly<Partial<Record<OpenKey['keyType'], Reader>>> = {
 }
 
 /**
- * The key of this class and type in `bytes`, in memory of its own: a secret key's value, PKCS#8 of a private one,
- * SubjectPublicKeyInfo of a public one. `undefined`: there is none. `CryptoEngine.open` validates sizes and ranges.
+ * Parses and copies a key of this class and type from `bytes`: the value of a secret key, PKCS#8 for a private key, or SubjectPublicKeyInfo
+ * for a public key. Returns `undefined` if parsing fails. `CryptoEngine.open` validates sizes and ranges.
  */
 export const materialOf = ({ keyClass, keyType }: KeyForm, bytes: Uint8Array): KeyMaterial | undefined => {
   if (keyClass === 'CKO_PRIVATE_KEY') return PRIVATE[keyType]?.(bytes)

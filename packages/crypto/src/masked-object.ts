@@ -6,7 +6,7 @@ import { decodeKeyMaterial, encodeKeyMaterial } from './key-codec.ts'
 /** The key that all HSMs of a cluster and of its clones share, 32 bytes, and the name of its lineage. */
 export type MaskingKey = Readonly<{ id: string; key: Uint8Array }>
 
-/** What a masked object is bound to: opened under anything else, it stays closed. */
+/** The data to which a masked object is bound. Opening it with any other binding fails. */
 export type MaskedObjectBinding = Readonly<{
   handle: number
   generation: number
@@ -21,8 +21,8 @@ const associatedData = (maskingKeyId: string, { handle, generation, attributes }
   framed([PURPOSE, utf8ToBytes(maskingKeyId), uint64Bytes(handle), uint64Bytes(generation), attributes])
 
 /**
- * Seals key material under the masking key: `nonce` (12 random bytes, never used before under this key), then
- * AES-256-GCM ciphertext and tag. The masked object is how a key leaves its HSM for the cluster's others.
+ * Seals key material under the masking key: `nonce` (12 random bytes, never used before under this key), then AES-256-GCM ciphertext and
+ * tag. Keys are replicated between the HSMs of a cluster in this form.
  */
 export const sealMaskedObject = (
   primitives: Primitives,
@@ -37,7 +37,7 @@ export const sealMaskedObject = (
   return concatBytes(nonce, sealed)
 }
 
-/** `undefined`: altered, bound to another handle, generation or attributes, or masked by another lineage. */
+/** Returns `undefined` if the object was altered, is bound to another handle, generation or attributes, or belongs to another lineage. */
 export const openMaskedObject = (
   primitives: Primitives,
   maskingKey: MaskingKey,

@@ -12,7 +12,7 @@ import {
 
 /** The mode of a cluster, as DescribeClusters spells it. */
 export type ClusterMode = 'FIPS' | 'NON_FIPS'
-/** What an HSM computes in its mode: ML-DSA in FIPS mode where it has the firmware for that. */
+/** The mode that decides which mechanisms are allowed. FIPS mode includes ML-DSA if the firmware supports it. */
 export type RuleMode = ClusterMode | 'FIPS_WITH_ML_DSA'
 
 /** CK_MECHANISM_INFO of PKCS#11 v3.1 §3.5. */
@@ -34,12 +34,12 @@ const FLAG_OF: Readonly<Record<MechanismFunction, number>> = {
 /** PKCS#11 v3.1 §6.3: prime fields, named curves, uncompressed points. */
 const EC_FLAGS = CKF.CKF_EC_F_P | CKF.CKF_EC_NAMEDCURVE | CKF.CKF_EC_UNCOMPRESS
 
-/** What C_GetMechanismList lists, in the table's order: the same in both modes, as CloudHSM's library does it. */
+/** The result of C_GetMechanismList, in table order. It is the same in both modes, as in CloudHSM's library. */
 export const mechanismTypes = (): ReadonlyArray<number> => MECHANISMS.map(({ type }) => type)
 
 /**
- * What C_GetMechanismInfo answers, in both modes; `undefined` means CKR_MECHANISM_INVALID. CKF_HW stands where the HSM
- * computes: not at digests, which CloudHSM's library computes itself.
+ * The result of C_GetMechanismInfo in both modes; `undefined` means CKR_MECHANISM_INVALID. CKF_HW is set for mechanisms that run on the
+ * HSM. That excludes digests, which CloudHSM's library computes itself.
  */
 export const mechanismInfo = (type: number): MechanismInfo | undefined => {
   const facts = mechanismFacts(type)
@@ -51,12 +51,12 @@ export const mechanismInfo = (type: number): MechanismInfo | undefined => {
   return { minKeySize: sizes.min, maxKeySize: sizes.max, flags }
 }
 
-/** The cure for what a cluster in FIPS mode refuses. */
+/** The hint for operations that a cluster in FIPS mode refuses. */
 export const NON_FIPS_HINT = 'A cluster in non-FIPS mode allows it: hsmlab up --mode NON_FIPS, with a new data folder.'
 
 const ED25519_HINT = 'For Ed25519 it has CKM_EC_KEY_PAIR_GEN and its own CKM_CLOUDHSM_EDDSA, and only in non-FIPS mode.'
 
-/** What CloudHSM has in place of a mechanism that programs often ask for. */
+/** CloudHSM's alternatives to commonly requested mechanisms that it lacks. */
 const INSTEAD: Readonly<Record<number, string>> = {
   [CKM.CKM_EDDSA]: ED25519_HINT,
   [CKM.CKM_EC_EDWARDS_KEY_PAIR_GEN]: ED25519_HINT,
@@ -66,7 +66,7 @@ const INSTEAD: Readonly<Record<number, string>> = {
     'Use CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD (RFC 5649) or CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD.',
 }
 
-/** What a cluster in FIPS mode has in place of a refused mechanism, by the type of key. */
+/** Alternatives to mechanisms that FIPS mode refuses, by key type. */
 const IN_FIPS_MODE: Readonly<Partial<Record<KeyTypeName, string>>> = {
   CKK_RSA: 'Use CKM_RSA_PKCS_OAEP. ',
   CKK_DES3: 'Use AES. ',
@@ -112,9 +112,11 @@ const notInFipsMode = (
   )
 
 /**
- * Why a mechanism may not do this with such a key in a cluster of this mode; `undefined`: it may. `keyType` is
- * undefined for digests. CKR_MECHANISM_INVALID: unknown, or without this function; CKR_KEY_TYPE_INCONSISTENT: another
- * type of key; refused by FIPS mode: the code that the table has for it.
+ * Returns the reason why a mechanism cannot be used with this function, key type and mode, or `undefined` if it can. `keyType` is undefined
+ * for digests.
+ * - CKR_MECHANISM_INVALID: the mechanism is unknown or lacks this function
+ * - CKR_KEY_TYPE_INCONSISTENT: wrong key type
+ * - the code from the table: refused in FIPS mode
  */
 export const allowed = (
   type: number,
@@ -134,15 +136,15 @@ export const allowed = (
     : undefined
 }
 
-/** Whether the mechanism makes keys of `size`, in the table's unit: bits of pairs, bytes of secret keys. */
+/** Whether the mechanism generates keys of `size`, in the table's unit: bits for key pairs, bytes for secret keys. */
 export const allowsKeySize = (type: number, size: number): boolean => {
   const sizes = mechanismFacts(type)?.sizes
   return sizes !== undefined && size >= sizes.min && size <= sizes.max && (size - sizes.min) % sizes.step === 0
 }
 
 /**
- * Client SDK 5.16 and newer refuses, against a FIPS cluster, ECDSA with a hash weaker than the curve
- * (*Client SDK 5 release notes*). The strengths in bits that its message names, or `undefined` for a good pair.
+ * On a FIPS cluster, Client SDK 5.16 and newer refuses ECDSA with a hash weaker than the curve (*Client SDK 5 release notes*). Returns the
+ * strengths in bits for its error message, or `undefined` if the combination is allowed.
  */
 export const weakHashUnderCurve = (
   type: number,
@@ -156,9 +158,9 @@ export const weakHashUnderCurve = (
 }
 
 /**
- * A signature mechanism that hashes, taken apart: the hash, and the mechanism that signs its digest (for
- * CKM_RSA_PKCS, what `digestInfo` makes of the digest). A client that hashes a long message itself, as CloudHSM's
- * does, sends that one; the parameter stays. `undefined` for mechanisms that do not hash, and for HMAC.
+ * Splits a hash-and-sign mechanism into the hash and the mechanism that signs the digest (for CKM_RSA_PKCS, the output of `digestInfo`). A
+ * client that hashes long messages itself, as CloudHSM's does, sends the second mechanism with the same parameter. Returns `undefined` for
+ * mechanisms that do not hash, and for HMAC.
  */
 export const prehashed = (type: number): Readonly<{ hash: HashName; type: number }> | undefined => {
   const facts = mechanismFacts(type)

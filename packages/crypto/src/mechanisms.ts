@@ -6,7 +6,7 @@ export type KeyTypeName = OpenKey['keyType']
 export type MechanismFunction =
   'sign' | 'verify' | 'encrypt' | 'decrypt' | 'digest' | 'generate' | 'generate-pair' | 'wrap' | 'unwrap' | 'derive'
 
-/** The way of computing behind a mechanism; several mechanisms share one. */
+/** The algorithm that implements a mechanism. Several mechanisms can share an algorithm. */
 export type Algorithm =
   | 'ecdsa'
   | 'eddsa'
@@ -36,20 +36,20 @@ export type Algorithm =
   | 'digest'
   | 'key-generation'
 
-/** Key sizes as C_GetMechanismInfo reports them: bits of RSA and EC keys, bytes of secret ones and of ML-DSA's. */
+/** Key sizes as C_GetMechanismInfo reports them: bits for RSA and EC keys, bytes for secret keys and ML-DSA keys. */
 export type KeySizes = Readonly<{ min: number; max: number; step: number; unit: 'bits' | 'bytes' }>
 
 export type MechanismFacts = Readonly<{
   name: CkmName
   type: number
   algorithm: Algorithm
-  /** The types of key that it works with, or the one that it makes; none: it needs no key. */
+  /** The key types that the mechanism uses or generates. Empty if it needs no key. */
   keyTypes: ReadonlyArray<KeyTypeName>
   sizes: KeySizes
   functions: ReadonlyArray<MechanismFunction>
   /** Functions that a cluster in FIPS mode refuses. */
   refusedInFips: ReadonlyArray<MechanismFunction>
-  /** The code of such a refusal. */
+  /** The error code when FIPS mode refuses a function. */
   fipsRefusal: CkrName
   /** The hash that the mechanism applies to its message; undefined: the message is taken as it is. */
   hash: HashName | undefined
@@ -61,7 +61,7 @@ export type MechanismFacts = Readonly<{
   limitBytes: number | undefined
   /** `client`: CloudHSM's library computes it in software. */
   place: 'hsm' | 'client'
-  /** What C_GetMechanismInfo of client SDK 5.18 says where it is not what holds. */
+  /** Values that C_GetMechanismInfo of client SDK 5.18 reports where they differ from the actual behaviour. */
   advertised: Partial<Readonly<{ sizes: KeySizes; functions: ReadonlyArray<MechanismFunction> }>>
 }>
 
@@ -69,7 +69,7 @@ const NO_KEY: KeySizes = { min: 0, max: 0, step: 1, unit: 'bits' }
 const RSA: KeySizes = { min: 2048, max: 4096, step: 256, unit: 'bits' }
 const EC: KeySizes = { min: 224, max: 521, step: 1, unit: 'bits' }
 const ED25519: KeySizes = { min: 255, max: 255, step: 1, unit: 'bits' }
-/** Of the public key, as for CKM_ML_DSA of PKCS#11 v3.2. */
+/** The size of the public key, as for CKM_ML_DSA of PKCS#11 v3.2. */
 const ML_DSA: KeySizes = { min: 1312, max: 2592, step: 640, unit: 'bytes' }
 const AES: KeySizes = { min: 16, max: 32, step: 8, unit: 'bytes' }
 const DES3: KeySizes = { min: 24, max: 24, step: 1, unit: 'bytes' }
@@ -109,7 +109,7 @@ const gcm = {
   limitBytes: 16_224,
 } as const
 const aesWrap = { ...aes, functions: WRAPPING, parameter: 'iv', parameterOptional: true, parts: 'single' } as const
-/** PKCS#11's own key wraps are listed, and refused: what they would mean depends on a setting of AWS's client. */
+/** The standard PKCS#11 key wraps are listed but refused, because their meaning depends on a setting of AWS's client. */
 const REFUSED_WRAP = {
   ...aesWrap,
   algorithm: 'aes-wrap-no-pad',
@@ -130,7 +130,7 @@ const counterKdf = {
 const generation = { algorithm: 'key-generation', functions: ['generate'] } as const
 const pairGeneration = { algorithm: 'key-generation', functions: ['generate-pair'] } as const
 
-/** The names that a hash has inside those of mechanisms. */
+/** How each hash is spelled in mechanism names. */
 const SPELLING: Readonly<
   Record<
     HashName,

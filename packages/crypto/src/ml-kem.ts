@@ -3,15 +3,15 @@ import { type MlKemParameterSet, mlKemSpki } from './der/ml-kem-keys.ts'
 
 const ML_KEM = { 'ML-KEM-512': ml_kem512, 'ML-KEM-768': ml_kem768, 'ML-KEM-1024': ml_kem1024 }
 
-/** d ‖ z, from which FIPS 203 §6.1 makes a pair of keys. */
+/** d ‖ z, from which FIPS 203 §6.1 generates a key pair. */
 export const ML_KEM_SEED_BYTES = 64
-/** m, from which FIPS 203 §6.2 makes a shared secret. */
+/** m, from which FIPS 203 §6.2 derives a shared secret. */
 export const ML_KEM_MESSAGE_BYTES = 32
 
 export type { MlKemParameterSet }
 export type Encapsulated = Readonly<{ sharedSecret: Uint8Array; ciphertext: Uint8Array }>
 
-/** The SubjectPublicKeyInfo of the pair that `seed` makes. */
+/** The SubjectPublicKeyInfo of the key pair generated from `seed`. */
 export const mlKemPublicKey = (parameterSet: MlKemParameterSet, seed: Uint8Array): Uint8Array =>
   mlKemSpki(parameterSet, ML_KEM[parameterSet].keygen(seed.slice()).publicKey)
 
@@ -22,7 +22,7 @@ export const encapsulate = (parameterSet: MlKemParameterSet, seed: Uint8Array, m
   return { sharedSecret, ciphertext: cipherText }
 }
 
-/** FIPS 203 §7.3. `undefined`: a ciphertext of another length. An altered one gives another secret. */
+/** FIPS 203 §7.3. Returns `undefined` if the ciphertext has the wrong length. An altered ciphertext gives a different secret. */
 export const decapsulate = (
   parameterSet: MlKemParameterSet,
   seed: Uint8Array,

@@ -1,7 +1,7 @@
-/** Sums and quotients of numbers with so many bits are exact as doubles. */
+/** Sums and quotients of numbers with this many bits are exact as doubles. */
 const LEADING_BITS = 48
 
-/** Some steps of Euclid's algorithm as one: (high, low) becomes (a·high + b·low, c·high + d·low). */
+/** Several steps of Euclid's algorithm combined: (high, low) becomes (a·high + b·low, c·high + d·low). */
 type Steps = readonly [a: bigint, b: bigint, c: bigint, d: bigint]
 
 /** The steps that follow from the leading bits alone, or else one step (Knuth, TAOCP §4.5.2, Algorithm L). */
@@ -12,7 +12,7 @@ const nextSteps = (high: bigint, low: bigint): Steps => {
   while (y + c !== 0 && y + d !== 0) {
     const quotient = Math.floor((x + a) / (y + c))
     if (quotient !== Math.floor((x + b) / (y + d))) break
-    // Swaps through arrays would take as long as all the rest.
+    // Swapping by array destructuring would double the running time.
     const nextC = a - quotient * c
     const nextD = b - quotient * d
     const nextY = x - quotient * y
@@ -38,7 +38,7 @@ export const modularInverse = (value: bigint, modulus: bigint): bigint => {
   return before < 0n ? before + modulus : before
 }
 
-/** `base` to the power of `exponent`, by squaring; neither constant in time nor quick. */
+/** Modular exponentiation by squaring. It is slow and not constant-time. */
 export const modularPower = (base: bigint, exponent: bigint, modulus: bigint): bigint => {
   let result = 1n
   let square = base % modulus

@@ -2,16 +2,16 @@ import { equalBytes } from './bytes.ts'
 import type { Primitives } from './engine.ts'
 
 /**
- * PBKDF2 rounds by default. A login runs on every HSM of the cluster; this keeps three of them within 30 ms where they
- * share one machine. A cluster setting.
+ * The default number of PBKDF2 iterations, which is a cluster setting. A login runs on every HSM of the cluster, and this value keeps it
+ * within 30 ms for three HSMs on one machine.
  */
 export const PASSWORD_ITERATIONS_DEFAULT = 30_000
-/** Above it a login would hold up an HSM for seconds: no verifier from outside gets that. */
+/** The limit for verifiers from outside. More iterations would block an HSM for seconds on each login. */
 export const PASSWORD_ITERATIONS_MAX = 10_000_000
 export const PASSWORD_SALT_BYTES = 16
 const HASH_BYTES = 32
 
-/** What an HSM keeps of a password; a secret all the same, since it can be guessed against. */
+/** The stored form of a password. It is still secret, because it allows offline guessing. */
 export type PasswordVerifier = Readonly<{ iterations: number; salt: Uint8Array; hash: Uint8Array }>
 
 /** PBKDF2 with HMAC-SHA-256 (SP 800-132) of a password; `salt` 16 random bytes. */
@@ -26,7 +26,7 @@ export const passwordVerifier = async (
   hash: await primitives.pbkdf2Sha256(password, salt, iterations, HASH_BYTES),
 })
 
-/** Whether it is that password. Takes as long for a wrong one as for the right one. */
+/** Checks a password against a verifier. Wrong and correct passwords take the same time. */
 export const isPassword = async (
   primitives: Primitives,
   verifier: PasswordVerifier,
@@ -37,7 +37,7 @@ export const isPassword = async (
   return equalBytes(hash, await primitives.pbkdf2Sha256(password, salt, iterations, hash.length))
 }
 
-/** A verifier that no password fulfils: checking it makes an unknown user cost what a known one costs. */
+/** A verifier that matches no password. Checking it makes a login take as long for an unknown user as for a known user. */
 export const noOnesVerifier = (iterations: number): PasswordVerifier => ({
   iterations,
   salt: new Uint8Array(PASSWORD_SALT_BYTES),

@@ -24,7 +24,7 @@ const openCode = (engine: CryptoEngine, material: KeyMaterial): string => {
   return E.isLeft(opened) ? opened.left._tag : 'CKR_OK'
 }
 
-/** What an engine refuses, and how it says so. */
+/** Tests the inputs that an engine must reject, and its error codes. */
 export const engineRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void => {
   const { name } = engine
   const aes = rightOf(engine.open(secretKey('CKK_AES', 32)))
@@ -32,7 +32,7 @@ export const engineRules = (test: Test, { engine, rsaKey }: EngineUnderTest): vo
   const ec = ecPair(engine, 'secp256r1')
   const rsa = rsaPair(engine, rsaKey)
 
-  test(`${name}: a key has the size of its type, or is none`, async (t) => {
+  test(`${name}: a key with an invalid size for its type is rejected`, async (t) => {
     for (const length of [16, 24, 32]) t.is(openCode(engine, secretKey('CKK_AES', length)), 'CKR_OK')
     for (const length of [0, 15, 33]) {
       t.is(openCode(engine, secretKey('CKK_AES', length)), 'CKR_ATTRIBUTE_VALUE_INVALID')
@@ -44,7 +44,7 @@ export const engineRules = (test: Test, { engine, rsaKey }: EngineUnderTest): vo
     t.deepEqual([aes.bits, generic.bits, ec.privateKey.bits, rsa.publicKey.bits], [256, 256, 256, 2048])
   })
 
-  test(`${name}: a scalar lies below the order, a point on its curve, an RSA key has two primes`, async (t) => {
+  test(`${name}: a scalar must be below the order, a point must be on its curve, and an RSA key must have two primes`, async (t) => {
     const curve = 'secp256r1'
     const { point } = engine.generateEc(curve)
     const off = Uint8Array.from(point)
@@ -64,14 +64,14 @@ export const engineRules = (test: Test, { engine, rsaKey }: EngineUnderTest): vo
     for (const material of wrong) t.is(openCode(engine, material), 'CKR_ATTRIBUTE_VALUE_INVALID', material._tag)
   })
 
-  test(`${name}: a closed key is of no use`, async (t) => {
+  test(`${name}: a closed key cannot be used`, async (t) => {
     const key = rightOf(engine.open(secretKey('CKK_AES', 16)))
     key.close()
     key.close()
     t.is(await codeOf(engine.encrypt(key, mechanism('CKM_AES_ECB'), bytes(16))), 'CKR_KEY_HANDLE_INVALID')
   })
 
-  test(`${name}: mechanisms take their own keys, functions and parameters only`, async (t) => {
+  test(`${name}: a mechanism rejects the wrong key type, function or parameter`, async (t) => {
     t.is(await codeOf(engine.sign(aes, mechanism('CKM_ECDSA'), bytes(32))), 'CKR_KEY_TYPE_INCONSISTENT')
     t.is(await codeOf(engine.sign(ec.publicKey, mechanism('CKM_ECDSA'), bytes(32))), 'CKR_KEY_TYPE_INCONSISTENT')
     t.is(await codeOf(engine.sign(rsa.privateKey, mechanism('CKM_ECDSA'), bytes(32))), 'CKR_KEY_TYPE_INCONSISTENT')
@@ -103,7 +103,7 @@ export const engineRules = (test: Test, { engine, rsaKey }: EngineUnderTest): vo
     )
   })
 
-  test(`${name}: AES parameters are as the standard says`, async (t) => {
+  test(`${name}: AES parameters are validated against the standard`, async (t) => {
     const wrong: ReadonlyArray<readonly ['CKM_AES_CBC' | 'CKM_AES_CTR' | 'CKM_AES_GCM', MechanismParameter]> = [
       ['CKM_AES_CBC', iv(15)],
       ['CKM_AES_CTR', ctr(0, 0)],
@@ -124,7 +124,7 @@ export const engineRules = (test: Test, { engine, rsaKey }: EngineUnderTest): vo
     }
   })
 
-  test(`${name}: AES data has a length that the mode can take, within CloudHSM's limit`, async (t) => {
+  test(`${name}: the length of AES data must suit the mode and stay within CloudHSM's limit`, async (t) => {
     const refused = async (wanted: string, ...[type, parameter]: Parameters<typeof mechanism>) => {
       const lengths = type === 'CKM_AES_GCM' ? [16_225] : type === 'CKM_AES_CBC' ? [15, 16_288] : [15]
       for (const length of lengths) {
@@ -145,7 +145,7 @@ export const engineRules = (test: Test, { engine, rsaKey }: EngineUnderTest): vo
     t.is(await decrypted(16, 'CKM_AES_CBC_PAD', iv(16)), 'CKR_ENCRYPTED_DATA_INVALID')
   })
 
-  test(`${name}: a counter wraps inside its bits and never counts a block twice`, async (t) => {
+  test(`${name}: a counter wraps within its bits and never repeats a counter block`, async (t) => {
     const encrypt = async (parameter: MechanismParameter, length: number) =>
       engine.encrypt(aes, mechanism('CKM_AES_CTR', parameter), new Uint8Array(length))
     t.is(await codeOf(encrypt(ctr(2, 3), 65)), 'CKR_DATA_LEN_RANGE')
@@ -211,7 +211,7 @@ export const engineRules = (test: Test, { engine, rsaKey }: EngineUnderTest): vo
     }
   })
 
-  test(`${name}: a signature of another length is told from a wrong one`, async (t) => {
+  test(`${name}: a signature of the wrong length and an invalid signature give different errors`, async (t) => {
     const cases = [
       [ec.publicKey, mechanism('CKM_ECDSA'), 64],
       [rsa.publicKey, mechanism('CKM_RSA_PKCS'), 256],
@@ -230,7 +230,7 @@ export const engineRules = (test: Test, { engine, rsaKey }: EngineUnderTest): vo
     )
   })
 
-  test(`${name}: whatever is wrong with an RSA ciphertext, the answer is one`, async (t) => {
+  test(`${name}: all invalid RSA ciphertexts give the same error`, async (t) => {
     for (const type of [mechanism('CKM_RSA_PKCS'), mechanism('CKM_RSA_PKCS_OAEP', OAEP_SHA256)]) {
       const good = rightOf(await engine.encrypt(rsa.publicKey, type, bytes(20)))
       const altered = Uint8Array.from(good)

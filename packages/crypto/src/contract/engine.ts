@@ -8,11 +8,11 @@ import type { Test } from './test-face.ts'
 
 export type EngineUnderTest = Readonly<{
   engine: CryptoEngine
-  /** Of 2048 bits. */
+  /** A 2048-bit key. */
   rsaKey: RsaKeyPair
 }>
 
-/** What every crypto engine must do: published vectors, the same refusals, and what it made it understands. */
+/** The contract of every crypto engine: published vectors, identical rejections, and round trips. */
 export const engineContract = (test: Test, under: EngineUnderTest): void => {
   publishedVectors(test, under.engine)
   publishedKeyVectors(test, under.engine)

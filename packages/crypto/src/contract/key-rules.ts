@@ -21,7 +21,7 @@ const bytes = (length: number): Uint8Array => new Uint8Array(length).fill(7)
 const EMPTY = new Uint8Array(0)
 const GOOD_IV: MechanismParameter = { _tag: 'iv', iv: new Uint8Array(8).fill(0xa6) }
 
-/** What an engine refuses of wrapping and deriving, and how it says so; and what it lets through. */
+/** Tests which wrap and derive inputs an engine accepts, and the error codes for the others. */
 export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void => {
   const { name } = engine
   const aes = rightOf(engine.open(secretKey('CKK_AES', 32)))
@@ -29,7 +29,7 @@ export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void 
   const ec = ecPair(engine, 'secp256r1')
   const rsa = rsaPair(engine, rsaKey)
 
-  test(`${name}: AES key wraps take no IV, or the one of RFC 3394 where there is one`, async (t) => {
+  test(`${name}: AES key wraps accept no IV, or the default IV of RFC 3394 where it applies`, async (t) => {
     const wrapped = async (...type: Parameters<typeof mechanism>) =>
       codeOf(engine.wrap(aes, mechanism(...type), bytes(16)))
     for (const type of ['CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD', 'CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD'] as const) {
@@ -40,7 +40,7 @@ export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void 
     t.is(await wrapped('CKM_CLOUDHSM_AES_KEY_WRAP_ZERO_PAD', GOOD_IV), 'CKR_MECHANISM_PARAM_INVALID')
   })
 
-  test(`${name}: an AES key wrap has a length that its padding allows`, async (t) => {
+  test(`${name}: an AES key wrap accepts only lengths that its padding allows`, async (t) => {
     const cases = [
       ['CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD', [8, 20], [16, 24, 800], [16, 25]],
       ['CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD', [7], [8, 9, 16, 1217], [16, 25]],
@@ -60,7 +60,7 @@ export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void 
     }
   })
 
-  test(`${name}: PKCS#5 before RFC 3394 is what the vendor's own wrap adds`, async (t) => {
+  test(`${name}: the vendor's padded wrap applies PKCS#5 padding before RFC 3394`, async (t) => {
     const [noPad, pkcs5] = [
       mechanism('CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD'),
       mechanism('CKM_CLOUDHSM_AES_KEY_WRAP_PKCS5_PAD'),
@@ -72,7 +72,7 @@ export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void 
     t.is(await codeOf(engine.unwrap(aes, pkcs5, badPadding)), 'CKR_WRAPPED_KEY_INVALID')
   })
 
-  test(`${name}: the vendor's AES-GCM makes its IV and puts it first`, async (t) => {
+  test(`${name}: the vendor's AES-GCM generates the IV and prepends it`, async (t) => {
     const own = mechanism('CKM_CLOUDHSM_AES_GCM', gcm(128, 0))
     t.is(
       await codeOf(engine.encrypt(aes, mechanism('CKM_CLOUDHSM_AES_GCM', gcm(128)), bytes(9))),
@@ -90,7 +90,7 @@ export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void 
     t.is(await codeOf(engine.decrypt(aes, own, bytes(11))), 'CKR_ENCRYPTED_DATA_LEN_RANGE')
   })
 
-  test(`${name}: whatever is wrong with a key under RSA and AES, the answer is one`, async (t) => {
+  test(`${name}: all invalid RSA-AES wrapped keys give the same error`, async (t) => {
     const of = (aesKeyBits: number) =>
       mechanism('CKM_RSA_AES_KEY_WRAP', { ...OAEP_SHA256, _tag: 'rsa-aes-wrap', aesKeyBits })
     const wrapped = rightOf(await engine.wrap(rsa.publicKey, of(256), bytes(100)))
@@ -105,7 +105,7 @@ export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void 
     t.is(await codeOf(engine.wrap(rsa.publicKey, of(512), bytes(100))), 'CKR_MECHANISM_PARAM_INVALID')
   })
 
-  test(`${name}: a key that went out wrapped comes back as it was`, async (t) => {
+  test(`${name}: a key is unchanged after wrapping and unwrapping`, async (t) => {
     const { scalar } = engine.generateEc('secp384r1')
     const materials: ReadonlyArray<readonly [KeyMaterial, Parameters<typeof materialOf>[0]]> = [
       [secretKey('CKK_DES3', 24), { keyClass: 'CKO_SECRET_KEY', keyType: 'CKK_DES3' }],
@@ -129,7 +129,7 @@ export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void 
     }
   })
 
-  test(`${name}: ECDH wants a point on the key's curve, and a KDF that it knows`, async (t) => {
+  test(`${name}: ECDH requires a point on the key's curve and a supported KDF`, async (t) => {
     const { point } = engine.generateEc('secp256r1')
     const off = Uint8Array.from(point)
     off[64] = (off[64] ?? 0) ^ 1
@@ -146,7 +146,7 @@ export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void 
     t.is(await derived(CKD.CKD_NULL, point, bytes(1)), 'CKR_MECHANISM_PARAM_INVALID')
   })
 
-  test(`${name}: the counter KDF has one counter, and lengths that CloudHSM writes`, async (t) => {
+  test(`${name}: the counter KDF requires exactly one counter, and field lengths that CloudHSM supports`, async (t) => {
     const counter = (widthBits: number): CounterKdfField => ({ _tag: 'counter', widthBits, littleEndian: false })
     const length = (widthBits: number, method: number): CounterKdfField => ({
       _tag: 'dkm-length',
@@ -177,7 +177,7 @@ export const keyRules = (test: Test, { engine, rsaKey }: EngineUnderTest): void 
     t.is(await derived([counter(32)], CKM.CKM_AES_CMAC, generic), 'CKR_KEY_TYPE_INCONSISTENT')
   })
 
-  test(`${name}: Ed25519ph takes a digest and no context, ML-DSA its µ`, async (t) => {
+  test(`${name}: Ed25519ph takes a digest and no context, and ML-DSA takes a µ`, async (t) => {
     const ed25519 = ed25519Pair(engine)
     const signed = async (parameter: MechanismParameter, length: number) =>
       codeOf(engine.sign(ed25519.privateKey, mechanism('CKM_CLOUDHSM_EDDSA', parameter), bytes(length)))

@@ -20,12 +20,12 @@ import {
   secretKey,
 } from './test-keys.ts'
 
-/** The generator of P-256: a point that everybody may know. */
+/** The generator of P-256, used as a well-known peer point. */
 const PEER = hexToBytes(
   '046b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c2964fe342e2fe1a7f9b8ee7eb4a7c0f9e162bce33576b315ececbb6406837bf51f5',
 )
 
-/** A good parameter for a mechanism; none where it may be left out. */
+/** A valid parameter for a mechanism, or none if the parameter is optional. */
 export const parameterFor = (facts: MechanismFacts): MechanismParameter => {
   const { algorithm, hash, parameterOptional } = facts
   if (parameterOptional) return NO_PARAMETER
@@ -67,18 +67,18 @@ export const parameterFor = (facts: MechanismFacts): MechanismParameter => {
   }
 }
 
-/** As long as a µ of ML-DSA; no longer than what RSA and the key wraps take. */
+/** The length of an ML-DSA µ, which is also short enough for RSA and the key wraps. */
 const MESSAGE = Uint8Array.from({ length: 64 }, (_, i) => i)
 /** An integer below every modulus of 2048 bits. */
 const BLOCK = Uint8Array.from({ length: 256 }, (_, i) => i)
 
-/** What a mechanism can sign, encrypt and wrap. */
+/** Valid input for a mechanism to sign, encrypt or wrap. */
 export const inputFor = ({ algorithm, hash }: MechanismFacts): Uint8Array => {
   if (algorithm === 'rsa-raw') return BLOCK
   return algorithm === 'rsa-pss' && hash === undefined ? MESSAGE.subarray(0, 32) : MESSAGE
 }
 
-/** Keys to try a mechanism with: a pair of each curve or parameter set; a secret key is both halves. */
+/** Test keys for a mechanism: one pair for each curve or parameter set. A secret key serves as both halves. */
 export const mechanismKeys = (
   engine: CryptoEngine,
   rsaKey: RsaKeyPair,

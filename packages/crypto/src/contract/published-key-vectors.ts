@@ -109,7 +109,7 @@ const ED25519PH = {
     '98a70222f0b8121aa9d30f813d683f809e462b469c7ff87639499bb94e6dae4131f85042463c2a355a2003d062adf5aaa10b8c61e636062aaad11c2a26083406',
 }
 
-/** What the standards print on wrapping, deriving and authenticating with keys, for any engine. */
+/** Published test vectors for key wrapping, key derivation and MACs, for any engine. */
 export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
   const { name } = engine
   const open = (material: KeyMaterial) => rightOf(engine.open(material))
@@ -123,7 +123,7 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
     })
   }
 
-  test(`${name}: AES-CMAC is that of RFC 4493`, async (t) => {
+  test(`${name}: AES-CMAC matches RFC 4493`, async (t) => {
     const key = open(secret('CKK_AES', CMAC_KEY))
     for (const [length, mac] of CMACS) {
       const message = hex(CMAC_MESSAGE).subarray(0, length)
@@ -131,7 +131,7 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
     }
   })
 
-  test(`${name}: triple DES is that of SP 800-67 appendix B.1`, async (t) => {
+  test(`${name}: triple DES matches SP 800-67 appendix B.1`, async (t) => {
     const key = open(secret('CKK_DES3', '0123456789abcdef23456789abcdef01456789abcdef0123'))
     const plaintext = hex('5468652071756663 6b2062726f776e20 666f78206a756d70')
     const ciphertext = rightOf(await engine.encrypt(key, mechanism('CKM_DES3_ECB'), plaintext))
@@ -139,7 +139,7 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
   })
 
   for (const { title, prf, counterBits, key, fixedInput, derived } of DERIVATIONS) {
-    test(`${name}: the counter KDF is that of NIST's vectors: ${title}`, async (t) => {
+    test(`${name}: the counter KDF matches NIST's vectors: ${title}`, async (t) => {
       const fields: ReadonlyArray<CounterKdfField> = [counter(counterBits), { _tag: 'bytes', value: hex(fixedInput) }]
       const parameter: MechanismParameter = { _tag: 'counter-kdf', prf, fields }
       const type = mechanism('CKM_CLOUDHSM_SP800_108_COUNTER_KDF', parameter)
@@ -147,7 +147,7 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
     })
   }
 
-  test(`${name}: two sides agree on the secret of RFC 5903 §8.1, whose leading bytes go from a short key`, async (t) => {
+  test(`${name}: ECDH gives the secret of RFC 5903 §8.1, and a shorter key drops the leading bytes`, async (t) => {
     const key = open({ _tag: 'ec-private', curve: 'secp256r1', scalar: hex(ECDH.scalar) })
     const bare = {
       _tag: 'ecdh',
@@ -161,7 +161,7 @@ export const publishedKeyVectors = (test: Test, engine: CryptoEngine): void => {
     t.is(await codeOf(derive(33)), 'CKR_KEY_SIZE_RANGE')
   })
 
-  test(`${name}: Ed25519ph is that of RFC 8032 §7.3`, async (t) => {
+  test(`${name}: Ed25519ph matches RFC 8032 §7.3`, async (t) => {
     const parameter: MechanismParameter = { _tag: 'eddsa', prehash: true, context: new Uint8Array(0) }
     const type = mechanism('CKM_CLOUDHSM_EDDSA', parameter)
     const message = Uint8Array.of(0x61, 0x62, 0x63)

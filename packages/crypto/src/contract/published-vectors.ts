@@ -88,25 +88,25 @@ const SAMPLE = {
     'efd48b2aacb6a8fd1140dd9cd45e81d69d2c877b56aaf991c34d0ea84eaf3716f7cb1c942d657c41d436c7a1b6e29f65f3e900dbb9aff4064dc4ab2f843acda8',
 }
 
-/** What the standards print, for any engine. */
+/** Test vectors from the standards, for any engine. */
 export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
   const { name } = engine
   for (const hash of HASH_NAMES) {
-    test(`${name}: ${hash} of abc is that of FIPS 180-4`, async (t) => {
+    test(`${name}: ${hash} of abc matches FIPS 180-4`, async (t) => {
       const mechanism = { type: HASHES[hash].mechanism, parameter: NO_PARAMETER }
       t.is(await hexOf(engine.digest(mechanism, utf8ToBytes('abc'))), ABC_DIGESTS[hash])
     })
   }
 
   for (const hash of HASH_NAMES) {
-    test(`${name}: ${hash} of abc is the same in parts`, async (t) => {
+    test(`${name}: ${hash} of abc is the same when hashed incrementally`, async (t) => {
       const running = engine.startHash(hash)
       for (const part of ['', 'a', 'bc', '']) running.update(utf8ToBytes(part))
       t.is(bytesToHex(running.digest()), ABC_DIGESTS[hash])
     })
   }
 
-  test(`${name}: HMACs are those of RFC 4231`, async (t) => {
+  test(`${name}: HMACs match RFC 4231`, async (t) => {
     const key = openKey(engine, { _tag: 'secret', keyType: 'CKK_GENERIC_SECRET', value: utf8ToBytes('Jefe') })
     const message = utf8ToBytes('what do ya want for nothing?')
     for (const [type, mac] of JEFE_MACS)
@@ -121,7 +121,7 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
   })
 
   for (const { title, type, parameter, ciphertext } of MODES) {
-    test(`${name}: AES-256 ${title} is that of SP 800-38A`, async (t) => {
+    test(`${name}: AES-256 ${title} matches SP 800-38A`, async (t) => {
       const key = openKey(engine, { _tag: 'secret', keyType: 'CKK_AES', value: hex(AES_256) })
       t.is(await hexOf(engine.encrypt(key, { type, parameter }, hex(FOUR_BLOCKS))), ciphertext)
       t.is(await hexOf(engine.decrypt(key, { type, parameter }, hex(ciphertext))), FOUR_BLOCKS)
@@ -129,7 +129,7 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
   }
 
   for (const tagBits of [128, 120, 112, 104, 96, 64, 32]) {
-    test(`${name}: AES-256-GCM with a tag of ${tagBits} bits is that of the GCM specification`, async (t) => {
+    test(`${name}: AES-256-GCM with a tag of ${tagBits} bits matches the GCM specification`, async (t) => {
       const key = openKey(engine, { _tag: 'secret', keyType: 'CKK_AES', value: hex(GCM.key) })
       const parameter = { _tag: 'gcm', iv: GCM.iv, aad: GCM.aad, tagBits } as const
       const mechanism = { type: CKM.CKM_AES_GCM, parameter }
@@ -139,7 +139,7 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
     })
   }
 
-  test(`${name}: the P-256 signature of RFC 6979 holds, hashed here or before`, async (t) => {
+  test(`${name}: the P-256 signature of RFC 6979 verifies against the message and against its digest`, async (t) => {
     const key = openKey(engine, { _tag: 'ec-public', curve: 'secp256r1', point: hex(SAMPLE.point) })
     const message = utf8ToBytes('sample')
     const hashing = { type: CKM.CKM_ECDSA_SHA256, parameter: NO_PARAMETER }
@@ -148,13 +148,13 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
     t.is(await hexOf(engine.verify(key, ready, engine.sha256(message), hex(SAMPLE.signature))), '')
   })
 
-  test(`${name}: HKDF-SHA-256 is that of RFC 5869`, async (t) => {
+  test(`${name}: HKDF-SHA-256 matches RFC 5869`, async (t) => {
     const inputKey = new Uint8Array(22).fill(0x0b)
     const output = engine.hkdfSha256(inputKey, hex('000102030405060708090a0b0c'), hex('f0f1f2f3f4f5f6f7f8f9'), 42)
     t.is(bytesToHex(output), '3cb25f25faacd57a90434f64d0362f2a2d2d0a90cf1a5a4c5db02d56ecc4c5bf34007208d5b887185865')
   })
 
-  test(`${name}: X25519 is that of RFC 7748 §6.1`, async (t) => {
+  test(`${name}: X25519 matches RFC 7748 §6.1`, async (t) => {
     const bob = hex('5dab087e624a8a4b79e17f8b83800ee66f3bb1292618b6fd1c2f8b27ff88e0eb')
     const alicePublic = hex('8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a')
     const shared = engine.x25519.sharedSecret(bob, alicePublic)
@@ -162,7 +162,7 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
     t.is(engine.x25519.sharedSecret(bob, new Uint8Array(32)), undefined)
   })
 
-  test(`${name}: Ed25519 is that of RFC 8032 §7.1, test 2`, async (t) => {
+  test(`${name}: Ed25519 matches RFC 8032 §7.1, test 2`, async (t) => {
     const privateKey = hex('4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb')
     const publicKey = hex('3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c')
     const signature = engine.ed25519.sign(privateKey, hex('72'))
@@ -175,7 +175,7 @@ export const publishedVectors = (test: Test, engine: CryptoEngine): void => {
     t.true(!engine.ed25519.verify(publicKey, hex('72'), signature.subarray(1)))
   })
 
-  test(`${name}: PBKDF2-HMAC-SHA-256 is that of RFC 7914 §11`, async (t) => {
+  test(`${name}: PBKDF2-HMAC-SHA-256 matches RFC 7914 §11`, async (t) => {
     const derived = await engine.pbkdf2Sha256(utf8ToBytes('passwd'), utf8ToBytes('salt'), 1, 64)
     t.is(
       bytesToHex(derived),

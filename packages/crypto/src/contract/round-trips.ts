@@ -14,7 +14,7 @@ const flipped = (bytes: Uint8Array): Uint8Array => {
   return other
 }
 
-/** What an engine signed it verifies, what it encrypted it decrypts; and nothing else. */
+/** An engine verifies its own signatures and decrypts its own ciphertexts, and rejects altered ones. */
 export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): void => {
   const keysFor = mechanismKeys(engine, rsaKey)
   const rsa = rsaPair(engine, rsaKey)
@@ -23,7 +23,7 @@ export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): voi
     const mechanism = { type: facts.type, parameter: parameterFor(facts) }
     const input = inputFor(facts)
     if (facts.functions.includes('sign')) {
-      test(`${engine.name}: ${facts.name} verifies what it signed, and nothing else`, async (t) => {
+      test(`${engine.name}: ${facts.name} verifies its own signature and rejects altered input`, async (t) => {
         for (const { privateKey, publicKey } of keysFor(facts)) {
           const signature = rightOf(await engine.sign(privateKey, mechanism, input))
           t.is(await codeOf(engine.verify(publicKey, mechanism, input, signature)), 'CKR_OK')
@@ -33,7 +33,7 @@ export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): voi
       })
     }
     if (facts.functions.includes('encrypt')) {
-      test(`${engine.name}: ${facts.name} decrypts what it encrypted`, async (t) => {
+      test(`${engine.name}: ${facts.name} decrypts its own ciphertext`, async (t) => {
         for (const { privateKey, publicKey } of keysFor(facts)) {
           const ciphertext = rightOf(await engine.encrypt(publicKey, mechanism, input))
           t.deepEqual([...rightOf(await engine.decrypt(privateKey, mechanism, ciphertext))], [...input])
@@ -41,7 +41,7 @@ export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): voi
       })
     }
     if (facts.functions.includes('wrap')) {
-      test(`${engine.name}: ${facts.name} unwraps what it wrapped, and nothing else`, async (t) => {
+      test(`${engine.name}: ${facts.name} unwraps its own wrapped key and rejects altered input`, async (t) => {
         for (const { privateKey, publicKey } of keysFor(facts)) {
           const wrapped = rightOf(await engine.wrap(publicKey, mechanism, input))
           t.deepEqual([...rightOf(await engine.unwrap(privateKey, mechanism, wrapped))], [...input])
@@ -50,7 +50,7 @@ export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): voi
       })
     }
     if (facts.functions.includes('derive')) {
-      test(`${engine.name}: ${facts.name} derives the same key again, of any length, and another one elsewhere`, async (t) => {
+      test(`${engine.name}: ${facts.name} derives keys of any length deterministically, and different keys from different input`, async (t) => {
         const [one, other] = keysFor(facts)
         if (one === undefined || other === undefined) throw new Error('two base keys are needed')
         const derived = rightOf(await engine.derive(one.privateKey, mechanism, 100))
@@ -63,7 +63,7 @@ export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): voi
     }
   }
 
-  test(`${engine.name}: MGF1 may draw on another hash than the digest's`, async (t) => {
+  test(`${engine.name}: MGF1 may use a different hash than the digest`, async (t) => {
     const facts = MECHANISMS.find(({ name }) => name === 'CKM_RSA_PKCS_PSS')
     const parameter = { ...PSS_SHA256, mgf: HASHES['SHA-1'].mgf } as MechanismParameter
     t.is(hashOfMgf(HASHES['SHA-1'].mgf), 'SHA-1')
@@ -74,7 +74,7 @@ export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): voi
     t.is(await codeOf(engine.verify(rsa.publicKey, other, MESSAGE, signature)), 'CKR_SIGNATURE_INVALID')
   })
 
-  test(`${engine.name}: key wrap gives back what was wrapped, of any length`, async (t) => {
+  test(`${engine.name}: key wrap round-trips payloads of any length`, async (t) => {
     const key = new Uint8Array(32).fill(8)
     for (const length of [1, 7, 8, 9, 32, 1217]) {
       const plaintext = new Uint8Array(length).fill(3)
@@ -85,7 +85,7 @@ export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): voi
     }
   })
 
-  test(`${engine.name}: a key pair for X25519 or Ed25519 works with its other half`, async (t) => {
+  test(`${engine.name}: the two halves of a generated X25519 or Ed25519 key pair match`, async (t) => {
     const [one, other] = [engine.x25519.generate(), engine.x25519.generate()]
     const shared = engine.x25519.sharedSecret(one.privateKey, other.publicKey)
     t.is(shared?.join(), engine.x25519.sharedSecret(other.privateKey, one.publicKey)?.join())
@@ -94,7 +94,7 @@ export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): voi
     t.true(engine.ed25519.verify(publicKey, MESSAGE, engine.ed25519.sign(privateKey, MESSAGE)))
   })
 
-  test(`${engine.name}: AES-GCM opens what it sealed, under the same nonce and associated data`, async (t) => {
+  test(`${engine.name}: AES-GCM decrypts its own ciphertext with the same nonce and associated data`, async (t) => {
     const aead = engine.aesGcm(new Uint8Array(32).fill(1))
     const nonce = new Uint8Array(12).fill(2)
     const sealed = aead.seal(nonce, MESSAGE, MESSAGE)

@@ -1,4 +1,6 @@
-/** What a suite uses of the test runner; ava's `test` is one. Structural, so that this package depends on no runner. */
+/**
+ * The subset of a test runner that the suites use; ava's `test` satisfies it. The type is structural, so this package depends on no runner.
+ */
 export type Assertions = Readonly<{
   is: (actual: unknown, expected: unknown, message?: string) => unknown
   deepEqual: (actual: unknown, expected: unknown, message?: string) => unknown

@@ -11,13 +11,13 @@ import type {
   SecretKeyType,
 } from '../engine.ts'
 
-/** The result, for a test that expects one. */
+/** Unwraps a result that the test expects to be a success. */
 export const rightOf = <A>(result: E.Either<Rejection, A>): A => {
   if (E.isLeft(result)) throw new Error(`the engine answered ${result.left._tag}`)
   return result.right
 }
 
-/** The return value that an operation ended with. */
+/** The PKCS#11 return value of an operation. */
 export const codeOf = async (result: CryptoResult | Promise<CryptoResult>): Promise<string> => {
   const settled = await result
   return E.isLeft(settled) ? settled.left._tag : 'CKR_OK'

@@ -1,7 +1,7 @@
 import { concatBytes } from '@noble/hashes/utils.js'
 import { withoutLeadingZeros } from '../bytes.ts'
 
-/** The little of DER (X.690) that keys need: definite lengths, one-byte tags. */
+/** The subset of DER (X.690) that keys need: definite lengths and one-byte tags. */
 export const DER = {
   integer: 0x02,
   bitString: 0x03,
@@ -24,7 +24,7 @@ const lengthBytes = (length: number): Uint8Array => {
   return concatBytes(Uint8Array.of(0x80 | bytes.length), bytes)
 }
 
-/** Tag, length and the contents one after another. */
+/** Encodes the tag, the length and the concatenated contents. */
 export const der = (tag: number, ...contents: ReadonlyArray<Uint8Array>): Uint8Array => {
   const content = concatBytes(...contents)
   return concatBytes(Uint8Array.of(tag), lengthBytes(content.length), content)
@@ -51,8 +51,7 @@ export const readDer = (bytes: Uint8Array): DerValue | undefined => {
 }
 
 /**
- * The contents of values with exactly these tags, one after another. Behind them may stand values with the tags of
- * `optional`, which are passed over, and nothing else.
+ * Reads the contents of consecutive values with exactly these tags. Only values with tags from `optional` may follow, and they are skipped.
  */
 export const readAll = (
   bytes: Uint8Array,

@@ -39,14 +39,14 @@ export const ecPkcs8 = (curve: CurveName, scalar: Uint8Array): Uint8Array =>
 export type EcPoint = Readonly<{ curve: CurveName; point: Uint8Array }>
 export type EcScalar = Readonly<{ curve: CurveName; scalar: Uint8Array }>
 
-/** `undefined`: no key on a curve that CloudHSM knows. Whether the point lies on it, `isPointOn` says. */
+/** Returns `undefined` unless the key uses a curve that CloudHSM supports. Use `isPointOn` to check that the point is on the curve. */
 export const ecPointOfSpki = (spki: Uint8Array): EcPoint | undefined => {
   const info = readSubjectPublicKeyInfo(spki)
   const curve = info && curveOfAlgorithm(info.algorithm)
   return curve && { curve, point: info.key }
 }
 
-/** The scalar, as wide as the order, whatever the width that it was written with. */
+/** Returns the scalar at the width of the order, regardless of its encoded width. */
 export const ecScalarOfPkcs8 = (pkcs8: Uint8Array): EcScalar | undefined => {
   const info = readPrivateKeyInfo(pkcs8)
   const curve = info && curveOfAlgorithm(info.algorithm)

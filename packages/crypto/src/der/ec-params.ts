@@ -9,6 +9,6 @@ const BY_PARAMETERS = new Map(CURVE_NAMES.map((name) => [CURVES[name].parameters
 /** CKA_EC_PARAMS of a curve: the DER of its object identifier (PKCS#11 v3.1 §6.3.3, RFC 5480 §2.1.1.1). */
 export const ecParams = (curve: CurveName): Uint8Array => hexToBytes(CURVES[curve].parameters)
 
-/** The curve that CKA_EC_PARAMS name; `undefined` for other curves, explicit parameters and bytes that are no DER. */
+/** The curve named by CKA_EC_PARAMS; `undefined` for unsupported curves, explicit parameters and invalid DER. */
 export const curveOfEcParams = (parameters: Uint8Array): CurveName | undefined =>
   BY_PARAMETERS.get(bytesToHex(parameters))

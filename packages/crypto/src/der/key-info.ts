@@ -9,7 +9,7 @@ const ZERO = Uint8Array.of(0)
 export const privateKeyInfo = ({ algorithm, key }: KeyInfo): Uint8Array =>
   der(DER.sequence, derUnsigned(ZERO), der(DER.sequence, algorithm), der(DER.octetString, key))
 
-/** Of both versions (RFC 5958 §2); attributes and the public key are passed over. */
+/** Reads both versions (RFC 5958 §2). Attributes and the public key are skipped. */
 export const readPrivateKeyInfo = (bytes: Uint8Array): KeyInfo | undefined => {
   const [info] = readAll(bytes, [DER.sequence]) ?? []
   const required = [DER.integer, DER.sequence, DER.octetString]

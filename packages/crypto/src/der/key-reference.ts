@@ -19,8 +19,8 @@ const referenceBytes = ({ handle, checkValue }: KeyReference): Uint8Array =>
 const ZERO = derUnsigned(Uint8Array.of(0))
 
 /**
- * RSAPrivateKey of PKCS #1 with a reference as its private exponent. Its other secret numbers are zero, so that software
- * fails with a division by zero, and makes no wrong signatures.
+ * A PKCS #1 RSAPrivateKey with a reference as its private exponent. The other secret numbers are zero, so software that uses it directly
+ * fails with a division by zero instead of producing wrong signatures.
  */
 export const rsaReferenceKey = (modulus: Uint8Array, publicExponent: Uint8Array, reference: KeyReference): Uint8Array =>
   der(

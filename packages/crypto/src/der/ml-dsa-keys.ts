@@ -23,11 +23,11 @@ export const mlDsaOfSpki = (
   return isWhole ? { parameterSet, publicKey: info.key } : undefined
 }
 
-/** RFC 9881 §6, the form that holds the seed alone. */
+/** The seed-only format of RFC 9881 §6. */
 export const mlDsaPkcs8 = (parameterSet: MlDsaParameterSet, seed: Uint8Array): Uint8Array =>
   privateKeyInfo({ algorithm: mlDsaOid(parameterSet), key: der(DER.implicit0, seed) })
 
-/** The seed, from the form that holds it alone or the one with the expanded key behind it; without it, `undefined`. */
+/** Extracts the seed from the seed-only format or the format with both seed and expanded key. Returns `undefined` if there is no seed. */
 export const mlDsaSeedOf = (
   pkcs8: Uint8Array,
 ): Readonly<{ parameterSet: MlDsaParameterSet; seed: Uint8Array }> | undefined => {

@@ -9,7 +9,7 @@ import {
   subjectPublicKeyInfo,
 } from './key-info.ts'
 
-/** The parts of an RSA private key (RFC 8017 §3.2), each a magnitude, big-endian. */
+/** The components of an RSA private key (RFC 8017 §3.2), as big-endian unsigned integers. */
 export type RsaParts = Readonly<{
   modulus: Uint8Array
   publicExponent: Uint8Array
@@ -69,7 +69,7 @@ export const rsaPublicParts = (
   return modulus && publicExponent && { modulus, publicExponent }
 }
 
-/** The parts in a PrivateKeyInfo; `undefined` when it holds no RSA key of two primes. */
+/** The key components in a PrivateKeyInfo; `undefined` unless it contains a two-prime RSA key. */
 export const rsaParts = (pkcs8: Uint8Array): RsaParts | undefined => {
   const info = readPrivateKeyInfo(pkcs8)
   const [version, modulus, publicExponent, privateExponent, prime1, prime2, exponent1, exponent2, coefficient] = isRsa(

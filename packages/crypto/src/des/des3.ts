@@ -3,7 +3,7 @@ import { P, PC_1, PC_2, ROTATIONS, S_BOXES } from './tables.ts'
 const BLOCK = 8
 const rotateLeft = (value: number, by: number): number => (value << by) | (value >>> (32 - by))
 
-/** What a box gives for six bits of input, spread by P. */
+/** Applies the permutation P to the output of one S-box. */
 const spread = (nibble: number, box: number): number =>
   P.reduce((word, from, to) => {
     const bit = from - 4 * box
@@ -18,7 +18,7 @@ const SP = S_BOXES.map((values, box) =>
   }),
 )
 
-/** Sixteen rounds of eight times six bits, one after another. */
+/** The round keys, concatenated: eight 6-bit values for each of the sixteen rounds. */
 type Schedule = Uint8Array
 
 const bitsOf = (bytes: Uint8Array): ReadonlyArray<number> =>
@@ -48,7 +48,7 @@ const substituted = (word: number, schedule: Schedule, round: number): number =>
   return result
 }
 
-/** IP as swaps of bits between the halves: how far, which, and whether the left half is the one that is shifted. */
+/** The initial permutation as bit swaps between the halves: shift, mask, and whether the left half is shifted. */
 const SWAPS: ReadonlyArray<readonly [number, number, boolean]> = [
   [4, 0x0f0f0f0f, true],
   [16, 0x0000ffff, true],

@@ -9,7 +9,7 @@ const UNPADDED = { disablePadding: true }
 const FULL_TAG = 16
 const KEY_WRAPS = { KW: aeskw, KWP: aeskwp }
 
-/** noble knows full tags only; shorter ones are cut from it, and opened by sealing again. */
+/** noble supports only full-length tags. Shorter tags are produced by truncation and verified by encrypting again. */
 export const nobleAesKey = (value: Uint8Array): AesKey => {
   const key = Uint8Array.from(value)
 

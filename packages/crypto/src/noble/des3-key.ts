@@ -24,7 +24,7 @@ const decryptCbc = (decrypt: BlockFunction, iv: Uint8Array, blocks: Uint8Array):
   })
 }
 
-/** noble has no DES: the blocks are our own. */
+/** noble has no DES, so this uses our own block cipher. */
 export const des3Key = (value: Uint8Array): BlockCipherKey => {
   const cipher = des3(value)
   return {

@@ -18,7 +18,7 @@ const p224 = (): ECDSA => {
   return ecdsa(weierstrass({ p, n, h: 1n, a, b, Gx, Gy }), sha224)
 }
 
-/** noble has no P-224 of its own; its general arithmetic takes the parameters. */
+/** noble has no built-in P-224, so we pass the parameters to its generic curve arithmetic. */
 const NOBLE: Readonly<Record<CurveName, ECDSA>> = {
   secp224r1: p224(),
   secp256r1: p256,
@@ -40,7 +40,7 @@ export const nobleEcPoint = (curve: CurveName, scalar: Uint8Array): Uint8Array =
 /** Only these bytes of a digest count (FIPS 186-5 §6.4.1), and noble refuses a very long one. */
 const leftmost = (curve: CurveName, digest: Uint8Array): Uint8Array => digest.subarray(0, CURVES[curve].bytes)
 
-/** Deterministic nonces (RFC 6979), hedged with 32 bytes of `random` (its §3.6): the same seed, the same signature. */
+/** Deterministic nonces (RFC 6979), hedged with 32 bytes of `random` (§3.6). The same seed gives the same signature. */
 export const nobleEcPrivateKey = (
   curve: CurveName,
   scalar: Uint8Array,

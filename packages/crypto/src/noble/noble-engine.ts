@@ -14,7 +14,7 @@ import { noblePrimitives } from './primitives.ts'
 import { nobleRsaPrivateKey, nobleRsaPublicKey } from './rsa-keys.ts'
 
 export type NobleEngineOptions = Readonly<{
-  /** All randomness: keys, nonces, salts, seeds. A seeded one repeats every result. */
+  /** The source of all randomness: keys, nonces, salts and seeds. A seeded source makes every result reproducible. */
   random: Readonly<{ bytes: (count: number) => Uint8Array }>
   /** The pool that `generateRsa` draws from, by size and public exponent; without it the promise rejects. */
   rsaKeys?: ReadonlyArray<RsaKeyPair>
@@ -69,8 +69,7 @@ export const nobleBackend = ({ random, rsaKeys = [] }: NobleEngineOptions): Cryp
 }
 
 /**
- * The simulation's engine: pure, and the same results from the same randomness. Slow (a P-256 signature takes 0.5 ms
- * where OpenSSL's takes 0.03), its RSA is plain arithmetic on keys of a fixture pool, and nothing in it resists side
- * channels: not for keys that matter.
+ * The simulation's engine: pure, and deterministic for given randomness. It is slow (a P-256 signature takes 0.5 ms, against 0.03 ms with
+ * OpenSSL), takes its RSA keys from a fixture pool, and does not resist side channels. Do not use it for real keys.
  */
 export const nobleEngine = (options: NobleEngineOptions): CryptoEngine => cryptoEngine(nobleBackend(options))

@@ -7,7 +7,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import type { Primitives } from '../engine.ts'
 import { unlessRefused } from './unless-refused.ts'
 
-/** The primitives in pure JavaScript; keys come from `randomBytes`, so that a seed repeats them. */
+/** The primitives in pure JavaScript. Keys are generated from `randomBytes`, so a seed reproduces them. */
 export const noblePrimitives = (randomBytes: (count: number) => Uint8Array): Primitives => ({
   sha256: (bytes) => sha256(bytes),
   hmacSha256: (key, bytes) => hmac(sha256, key, bytes),

@@ -1,7 +1,7 @@
 import type { RsaKeyPair } from '../engine.ts'
 import { rsaKeyFromPrimes } from '../rsa/key-from-primes.ts'
 
-/** The primes of RSA keys of 2048 bits. They are public: whatever such a key protects is not protected. */
+/** The primes of 2048-bit RSA keys. They are public, so these keys provide no security. */
 const PRIMES: ReadonlyArray<readonly [bigint, bigint]> = [
   [
     0xc99e524d929563aaf134087ff613b1d68874353c5b7196f3aa0cbc90fbd456b40b13105edd1461cbb1b05ff0325d2d4fd6a239570c1823f7a6717b3526003a914c8cf9005edadaf4184925ee97ff3c4b864a951de73a5761d6e13ce1cba8b7880cedf2e6f0f4df480cb49365c53fe7eb8be479c463593b56ba7887f2beb655a5n,
@@ -25,5 +25,5 @@ const keyPair = ([p, q]: readonly [bigint, bigint]): RsaKeyPair => {
   return pair
 }
 
-/** A pool for `nobleEngine`, which cannot make RSA keys: three of 2048 bits with the exponent 65537. */
+/** Three 2048-bit keys with exponent 65537, as a pool for `nobleEngine`, which cannot generate RSA keys. */
 export const RSA_FIXTURES: ReadonlyArray<RsaKeyPair> = PRIMES.map(keyPair)

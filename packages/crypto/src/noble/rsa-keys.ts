@@ -13,7 +13,7 @@ const withBlock = (block: Uint8Array, modulus: bigint, compute: (value: bigint) 
   return value < modulus ? E.right(numberToBytes(compute(value), block.length)) : ABOVE_MODULUS
 }
 
-/** RSADP and RSASP1 by the Chinese remainder theorem, its result proven with the public exponent. */
+/** RSADP and RSASP1 by the Chinese remainder theorem. The result is checked with the public exponent. */
 export const nobleRsaPrivateKey = (pkcs8: Uint8Array): RsaPrivateKey | undefined => {
   const parts = rsaParts(pkcs8)
   if (parts === undefined) return undefined

@@ -1,4 +1,4 @@
-/** The result, or `undefined` for what noble refuses by an exception: a wrong tag, a point of small order. */
+/** Returns the result, or `undefined` if noble throws, for example on a wrong tag or a point of small order. */
 export const unlessRefused = <A>(compute: () => A): A | undefined => {
   try {
     return compute()

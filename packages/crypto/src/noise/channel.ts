@@ -6,16 +6,16 @@ import { roomFor } from '../room.ts'
 const COUNTER_BYTES = 8
 const NO_DATA = new Uint8Array(0)
 
-/** What a frame has beyond its plaintext: the counter, and the tag. */
+/** The bytes that a frame adds to its plaintext: the counter and the tag. */
 export const FRAME_OVERHEAD_BYTES = COUNTER_BYTES + TAG_BYTES
 
 /**
- * Both directions of an established channel, over datagrams that may be lost, doubled, late or invented. A frame is
- * its counter in 8 bytes, then the sealed plaintext. Counters only grow; gaps are losses. A frame that is late, doubled
- * or forged opens to `undefined` and changes nothing: the receiver drops it.
+ * Both directions of an established channel, over datagrams that may be lost, duplicated, late or forged. A frame is an 8-byte counter
+ * followed by the sealed plaintext. Counters only increase, and a gap means a loss. Opening a late, duplicated or forged frame returns
+ * `undefined` and changes no state, so the receiver drops it.
  */
 export interface Channel {
-  /** `before`: so many bytes stay free in front of the frame, for a header that the caller writes. */
+  /** `before`: the number of bytes reserved in front of the frame, for a header that the caller writes. */
   readonly seal: (plaintext: Uint8Array, associatedData?: Uint8Array, before?: number) => Uint8Array
   readonly open: (frame: Uint8Array, associatedData?: Uint8Array) => Uint8Array | undefined
 }

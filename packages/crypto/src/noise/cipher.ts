@@ -2,15 +2,15 @@ import type { AesGcm, Primitives } from '../engine.ts'
 
 /** AES-GCM under one direction's key; the counter is the nonce (Noise rev. 34 §5.1 and §12.4). */
 export interface TransportCipher {
-  /** `counter` a safe integer that this key never sealed under before. */
+  /** `counter` must be a safe integer that was never used with this key. */
   readonly seal: (counter: number, associatedData: Uint8Array, plaintext: Uint8Array) => Uint8Array
-  /** The same in pieces, which saves a copy. */
+  /** Like `seal`, but returns the output in pieces, which saves a copy. */
   readonly sealInPieces: (
     counter: number,
     associatedData: Uint8Array,
     plaintext: Uint8Array,
   ) => ReadonlyArray<Uint8Array>
-  /** `undefined`: it was not sealed so. */
+  /** Returns `undefined` if authentication fails. */
   readonly open: (counter: number, associatedData: Uint8Array, ciphertext: Uint8Array) => Uint8Array | undefined
 }
 
@@ -21,7 +21,7 @@ export const transportCipher = (primitives: Primitives, key: Uint8Array): Transp
   const aead: AesGcm = primitives.aesGcm(key)
   const nonce = new Uint8Array(NONCE_BYTES)
   const view = new DataView(nonce.buffer)
-  /** 32 zero bits, then the counter in 64 bits, big-endian; each time the same bytes, which no engine keeps. */
+  /** 32 zero bits, then the 64-bit big-endian counter. The buffer is reused, which is safe because no engine retains it. */
   const nonceOf = (counter: number): Uint8Array => {
     view.setUint32(4, Math.floor(counter / 2 ** 32))
     view.setUint32(8, counter >>> 0)

@@ -8,13 +8,13 @@ const KEY_BYTES = 32
 export type HandshakeOptions = Readonly<{
   pattern: NoisePattern
   role: 'initiator' | 'responder'
-  /** What both sides must have seen alike, such as the ids of cluster and HSM. */
+  /** Data that must be identical on both sides, such as the cluster and HSM IDs. */
   prologue: Uint8Array
   /** This side's static key: the responder always has one, the initiator in XK and KK. */
   staticKey?: X25519KeyPair
-  /** The other side's static public key, where the pattern has it known before. */
+  /** The peer's static public key, for patterns in which it is known in advance. */
   remoteStatic?: Uint8Array
-  /** Where a payload speaks of it, and for test vectors; otherwise drawn from the primitives. */
+  /** Set when a payload refers to the ephemeral key, and for test vectors. Otherwise the key is generated. */
   ephemeralKey?: X25519KeyPair
 }>
 
@@ -22,23 +22,23 @@ export type HandshakeOptions = Readonly<{
 export type HandshakeResult = Readonly<{
   sendKey: Uint8Array
   receiveKey: Uint8Array
-  /** The same on both sides and on no other channel: what to bind logins and signatures to (§11.2). */
+  /** Identical on both sides and unique to this channel. Bind logins and signatures to it (§11.2). */
   handshakeHash: Uint8Array
   /** The other side's static key, where it has one. A caller that needs an identity compares it. */
   remoteStatic: Uint8Array | undefined
 }>
 
-/** One side of a handshake. A failed `read` ends it: every later call gives `undefined`. */
+/** One side of a handshake. After a failed `read`, every call returns `undefined`. */
 export interface Handshake {
   /** The next message, with `payload` inside; `undefined` when it is not this side's turn. */
   readonly write: (payload: Uint8Array) => Uint8Array | undefined
-  /** The payload of the other side's message; `undefined`: forged, of another handshake, or not its turn. */
+  /** Returns the payload of the peer's message, or `undefined` if the message is forged, out of turn or from another handshake. */
   readonly read: (message: Uint8Array) => Uint8Array | undefined
   /** `undefined` until the last message. */
   readonly result: () => HandshakeResult | undefined
 }
 
-/** `Noise_<pattern>_25519_AESGCM_SHA256` (Noise protocol framework rev. 34 §5.3). Never throws on what arrives. */
+/** `Noise_<pattern>_25519_AESGCM_SHA256` (Noise protocol framework rev. 34 §5.3). Never throws on received data. */
 export const handshake = (primitives: Primitives, options: HandshakeOptions): Handshake => {
   const { pattern, role, staticKey } = options
   const facts = PATTERNS[pattern]
@@ -80,7 +80,7 @@ export const handshake = (primitives: Primitives, options: HandshakeOptions): Ha
     return mixSecret(token) ? new Uint8Array(0) : undefined
   }
 
-  /** How many bytes of the message the token took; `undefined`: it does not hold. */
+  /** Returns the number of bytes that the token consumed, or `undefined` if they are invalid. */
   const readToken = (token: Token, rest: Uint8Array): number | undefined => {
     if (token !== 'e' && token !== 's') return mixSecret(token) ? 0 : undefined
     const length = KEY_BYTES + (token === 's' ? symmetric.overhead() : 0)

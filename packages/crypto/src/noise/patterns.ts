@@ -4,7 +4,7 @@ export type Token = 'e' | 's' | 'ee' | 'es' | 'se' | 'ss'
 export type NoisePattern = 'NK' | 'XK' | 'KK'
 
 export type PatternFacts = Readonly<{
-  /** Whether the initiator has a static key, and who knows it before. */
+  /** Whether the initiator has a static key, and whether that key is sent or known in advance. */
   initiatorStatic: 'none' | 'sent' | 'known'
   messages: ReadonlyArray<ReadonlyArray<Token>>
 }>

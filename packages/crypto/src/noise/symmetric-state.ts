@@ -10,7 +10,7 @@ export interface SymmetricState {
   readonly mixKey: (inputKey: Uint8Array) => void
   readonly mixHash: (bytes: Uint8Array) => void
   readonly encryptAndHash: (plaintext: Uint8Array) => Uint8Array
-  /** `undefined`: it was altered, or meant for another handshake. */
+  /** Returns `undefined` if the ciphertext was altered or belongs to another handshake. */
   readonly decryptAndHash: (ciphertext: Uint8Array) => Uint8Array | undefined
   /** Bytes that encryption adds at this point: none before the first key. */
   readonly overhead: () => number

@@ -6,11 +6,11 @@ import type { AesKey, Direction } from './backend.ts'
 import { padded, unpadded } from './pkcs7.ts'
 import { badParameter, DECRYPTION_FAILED, lengthRange } from './results.ts'
 
-/** How a payload comes to whole blocks: not at all (RFC 3394), by PKCS#5 before that, or by zeros (RFC 5649). */
+/** How a payload is padded to whole blocks: not at all (RFC 3394), with PKCS#5 before RFC 3394, or with zeros (RFC 5649). */
 export type WrapPadding = 'none' | 'pkcs5' | 'zeros'
 
 const BLOCK = 8
-/** RFC 3394 §2.2.3.1: the one IV that CloudHSM takes, beside none. */
+/** The default IV of RFC 3394 §2.2.3.1. CloudHSM accepts only this IV or none. */
 const IV = new Uint8Array(BLOCK).fill(0xa6)
 /** SP 800-38F table 1, in bytes: KW takes two blocks at least, KWP one byte, and both add one block. */
 const PAYLOAD_MIN = 2 * BLOCK

@@ -9,12 +9,12 @@ import type {
 } from '../engine.ts'
 import type { HashName } from '../hashes.ts'
 
-/** A result of the caller's thread, or the promise of one computed elsewhere; the promise never rejects. */
+/** A result computed on the caller's thread, or a promise for a result from another thread. The promise never rejects. */
 export type MaybePromise<A> = A | Promise<A>
 
 export type Direction = 'encrypt' | 'decrypt'
 
-/** A block cipher under a key, of whole blocks; the IV is one block. */
+/** A keyed block cipher that processes whole blocks. The IV is one block. */
 export interface BlockCipherKey {
   readonly ecb: (direction: Direction, blocks: Uint8Array) => Uint8Array
   readonly cbc: (direction: Direction, iv: Uint8Array, blocks: Uint8Array) => Uint8Array
@@ -27,9 +27,9 @@ export interface MacKey {
   readonly close: () => void
 }
 
-/** What a backend does with an AES key. Lengths were checked; nothing here pads. */
+/** A backend's AES operations. The caller has already checked the lengths and handles padding. */
 export interface AesKey extends BlockCipherKey, MacKey {
-  /** Any length; the whole of the 16-byte block counts. */
+  /** Accepts any length. All 16 bytes of the counter block are incremented. */
   readonly ctr: (counterBlock: Uint8Array, bytes: Uint8Array) => Uint8Array
   readonly gcmSeal: (iv: Uint8Array, aad: Uint8Array, tagBytes: number, plaintext: Uint8Array) => Uint8Array
   readonly gcmOpen: (
@@ -54,13 +54,13 @@ export interface EcPrivateKey {
   readonly close: () => void
 }
 
-/** Right(empty), or CKR_SIGNATURE_INVALID; the signature has the right length. */
+/** Returns Right(empty) or CKR_SIGNATURE_INVALID. The caller has checked the signature length. */
 export interface EcPublicKey {
   readonly verifyDigest: (digest: Uint8Array, signature: Uint8Array) => MaybePromise<CryptoResult>
   readonly verifyMessage: (hash: HashName, message: Uint8Array, signature: Uint8Array) => MaybePromise<CryptoResult>
 }
 
-/** A block is as wide as the modulus; one that is not below it gives CKR_DATA_INVALID. */
+/** A block is as wide as the modulus. A block that is not less than the modulus gives CKR_DATA_INVALID. */
 export interface RsaPrivateKey {
   readonly privateOperation: (block: Uint8Array) => MaybePromise<CryptoResult>
   readonly close: () => void
@@ -70,7 +70,7 @@ export interface RsaPublicKey {
   readonly publicOperation: (block: Uint8Array) => CryptoResult
 }
 
-/** Ed25519ph (RFC 8032 §5.1) without a context, of a ready SHA-512 digest. */
+/** Ed25519ph (RFC 8032 §5.1) without a context, over a precomputed SHA-512 digest. */
 export interface Ed25519Prehashed {
   readonly sign: (seed: Uint8Array, digest: Uint8Array) => MaybePromise<CryptoResult>
   readonly verify: (publicKey: Uint8Array, digest: Uint8Array, signature: Uint8Array) => MaybePromise<CryptoResult>
@@ -102,9 +102,8 @@ export interface MlDsa {
 }
 
 /**
- * What an implementation of the arithmetic brings; `cryptoEngine` makes an engine of it. Parameters, lengths, limits,
- * paddings and error codes stand there, once for all of them. An `open…` that returns `undefined` met bytes that are
- * no such key.
+ * The raw cryptographic operations, from which `cryptoEngine` builds an engine. `cryptoEngine` handles parameters, lengths, limits, padding
+ * and error codes for all backends. An `open…` function returns `undefined` if the bytes are not a valid key.
  */
 export interface CryptoBackend extends Primitives {
   readonly name: 'openssl' | 'noble'
@@ -127,6 +126,6 @@ export interface CryptoBackend extends Primitives {
   readonly mlDsa: MlDsa
 }
 
-/** `change` on a result, now or when it is there. */
+/** Applies `change` to a value immediately, or to a promise when it resolves. */
 export const andThen = <A, B>(value: MaybePromise<A>, change: (value: A) => B): MaybePromise<B> =>
   value instanceof Promise ? value.then(change) : change(value)

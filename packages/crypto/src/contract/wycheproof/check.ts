@@ -6,7 +6,7 @@ import { HASH_NAMES, type HashName } from '../../hashes.ts'
 import { type Algorithm, MECHANISMS } from '../../mechanisms.ts'
 import type { WycheproofGroup, WycheproofPublicKey, WycheproofTest } from './file.ts'
 
-/** `undefined`: the engine rightly does not take part, since CloudHSM has no such key or parameter. */
+/** `undefined` means that the test is skipped, because CloudHSM does not support its key or parameter. */
 export type Verdict = boolean | undefined
 export type Check = (engine: CryptoEngine, group: WycheproofGroup, test: WycheproofTest) => Promise<Verdict>
 
@@ -14,7 +14,7 @@ export const bytes = (hex: string | undefined): Uint8Array => hexToBytes(hex ?? 
 
 export const hashOf = (sha: string | undefined): HashName | undefined => HASH_NAMES.find((name) => name === sha)
 
-/** The mechanism that applies `hash` before it does its work. */
+/** Finds the mechanism that hashes its input with `hash`. */
 export const hashing = (
   algorithm: Algorithm,
   hash: HashName,

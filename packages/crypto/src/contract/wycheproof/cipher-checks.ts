@@ -19,7 +19,7 @@ const decrypts = async (
   return plaintext.left._tag === 'CKR_MECHANISM_PARAM_INVALID' ? undefined : false
 }
 
-/** What a valid test decrypts to also encrypts to its ciphertext. */
+/** Checks decryption and, for a valid test, that the plaintext also encrypts to the ciphertext. */
 const bothWays = async (
   engine: CryptoEngine,
   material: KeyMaterial,
@@ -66,7 +66,7 @@ export const aesCbc: Check = (engine, _group, test) => {
   return bothWays(engine, aes(test.key), { type: CKM.CKM_AES_CBC_PAD, parameter }, test)
 }
 
-/** Wycheproof also cuts MACs short; CKM_…_HMAC and CKM_AES_CMAC never do. */
+/** Wycheproof also has truncated MACs, which CKM_…_HMAC and CKM_AES_CMAC never produce. */
 export const hmac =
   (hash: HashName): Check =>
   async (engine, { tagSize }, { key, msg, tag }) => {
@@ -81,7 +81,7 @@ export const aesCmac: Check = async (engine, { tagSize }, { key, msg, tag }) => 
   return verifies(engine, aes(key), mechanism, bytes(msg), bytes(tag))
 }
 
-/** By the mechanism, and for keys of 256 bits by the primitive under backups. */
+/** Checks the mechanism and, for 256-bit keys, also the primitive that backups use. */
 const keyWrap =
   (type: number): Check =>
   async (engine, { keySize }, { key: value, msg, ct }) => {

@@ -7,7 +7,7 @@ import { WYCHEPROOF_FILES } from './files.ts'
 /** How many tests a file has, and how many of them the engine was tested with. */
 export type WycheproofCount = Readonly<{ tests: number; checked: number }>
 
-/** One test in so many, counted from the first on. */
+/** Selects every `oneIn`-th test, starting at offset `from`. */
 export type WycheproofShare = Readonly<{ oneIn: number; from: number }>
 
 /** Files up to this length are always checked whole. */
@@ -42,11 +42,11 @@ const mistakes = async (
 }
 
 export type WycheproofOptions = Readonly<{
-  /** A file from its name without `_test.json`. Where there is none, the test says that it was left out. */
+  /** Reads a file by its name without `_test.json`. If the file is missing, the test reports that it was skipped. */
   read: (name: string) => WycheproofFile | undefined
-  /** All, unless said otherwise. */
+  /** The files to check. Default: all. */
   names?: ReadonlyArray<string>
-  /** How much of a long file is checked; all, unless said otherwise. */
+  /** The share of a long file to check. Default: all tests. */
   share?: WycheproofShare
   /** For a caller that records the results of files that are checked whole. */
   counted?: (t: Assertions, name: string, count: WycheproofCount) => void
@@ -56,7 +56,7 @@ export type WycheproofOptions = Readonly<{
 export const wycheproofContract = (test: Test, engine: CryptoEngine, options: WycheproofOptions): void => {
   const { read, names = [...WYCHEPROOF_FILES.keys()], share = WHOLE, counted } = options
   for (const name of names) {
-    test(`Wycheproof ${name}: the ${engine.name} engine takes what is valid and nothing else`, async (t) => {
+    test(`Wycheproof ${name}: the ${engine.name} engine accepts valid cases and rejects invalid ones`, async (t) => {
       const file = read(name)
       const plan = WYCHEPROOF_FILES.get(name)
       if (file === undefined || plan === undefined) {

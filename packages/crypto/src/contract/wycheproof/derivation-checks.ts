@@ -13,7 +13,7 @@ const pointOfSpki = (spki: Uint8Array, curve: CurveName): Uint8Array | undefined
   return material?._tag === 'ec-public' && material.curve === curve ? material.point : undefined
 }
 
-/** The bare secret of CKM_ECDH1_DERIVE, from a peer's point as it stands or from its SubjectPublicKeyInfo. */
+/** Checks the raw secret of CKM_ECDH1_DERIVE. The peer's key is a bare point or a SubjectPublicKeyInfo. */
 const ecdh =
   (pointOf: (encoded: Uint8Array, curve: CurveName) => Uint8Array | undefined): Check =>
   async (engine, group, test) => {
@@ -35,7 +35,7 @@ export const ecdhOfSpki = ecdh(pointOfSpki)
 export const pbkdf2: Check = async (engine, _group, { password, salt, iterationCount = 0, dkLen = 0, dk }) =>
   equalBytes(await engine.pbkdf2Sha256(bytes(password), bytes(salt), iterationCount, dkLen), bytes(dk))
 
-/** Our table of curves says the same; what it has no row for is no curve of CloudHSM. */
+/** Compares the parameters with our curve table. CloudHSM does not support curves that the table lacks. */
 export const curveParameters: Check = async (_engine, _group, { name, ...parameters }) => {
   const curve = CURVE_NAMES.find((each) => each === name)
   if (curve === undefined) return undefined

@@ -16,14 +16,14 @@ export type WycheproofTest = Readonly<{
   iterationCount?: number
   dkLen?: number
   dk?: string
-  /** Of ECDH: an encoded public key or point, a scalar, the agreed x coordinate. */
+  /** ECDH fields: an encoded public key or point, a scalar, and the shared x coordinate. */
   public?: string
   private?: string
   shared?: string
-  /** Of ML-DSA. */
+  /** ML-DSA fields. */
   ctx?: string
   mu?: string
-  /** Of a curve: its name and its domain parameters. */
+  /** Curve fields: the name and the domain parameters. */
   name?: string
   p?: string
   n?: string
@@ -52,7 +52,7 @@ export type WycheproofGroup = Readonly<{
   curve?: string
   privateKeyPkcs8?: string
   privateSeed?: string
-  /** ML-DSA's is one string, the others' have parts. */
+  /** A string for ML-DSA, an object for the other algorithms. */
   publicKey?: string | WycheproofPublicKey
   tests: ReadonlyArray<WycheproofTest>
 }>

@@ -33,7 +33,7 @@ const verifyEcdsa = async (
   return raw
 }
 
-/** r ‖ s, as PKCS#11 has it. Hashed in the engine, and the ready digest: the two roads must agree. */
+/** Signatures in the PKCS#11 format r ‖ s. Verifying the message and verifying its digest must give the same result. */
 export const ecdsa: Check = (engine, group, test) => verifyEcdsa(engine, group, test, () => bytes(test.sig))
 
 /** r ‖ s of an Ecdsa-Sig-Value; `undefined` when that is not its DER, or a number is wider than the order. */
@@ -48,7 +48,7 @@ const unwrappedSignature = (der: Uint8Array, curve: CurveName): Uint8Array | und
   return signature
 }
 
-/** The signatures of X.509 and TLS, which programs take apart before they ask the HSM. */
+/** DER signatures, as in X.509 and TLS. Applications convert them to r ‖ s before they call the HSM. */
 export const ecdsaInDer: Check = (engine, group, test) =>
   verifyEcdsa(engine, group, test, (curve) => unwrappedSignature(bytes(test.sig), curve))
 
@@ -80,7 +80,7 @@ export const rsaSign: Check = async (engine, { sha, privateKeyPkcs8 }, { msg, si
   return E.isRight(signed) && equalBytes(signed.right, bytes(sig))
 }
 
-/** By the mechanism, and by the primitive under channels and certificates. */
+/** Checks both the mechanism and the primitive that channels and certificates use. */
 export const ed25519: Check = async (engine, group, { tcId, msg, sig }) => {
   const publicKey = bytes(publicParts(group).pk)
   const mechanism = { type: CKM.CKM_CLOUDHSM_EDDSA, parameter: NO_PARAMETER }
@@ -107,11 +107,14 @@ const verifyMlDsa = async (
   return mu === undefined ? undefined : verifies(engine, material, external, bytes(mu), bytes(sig))
 }
 
-/** CloudHSM's ML-DSA takes no context; where a test has one, its µ serves. */
+/** CloudHSM's ML-DSA takes no context, so a test with a context is verified through its µ. */
 export const mlDsaVerify: Check = (engine, { publicKey }, test) =>
   verifyMlDsa(engine, bytes(typeof publicKey === 'string' ? publicKey : undefined), test)
 
-/** The seed gives this public key, under which the signature holds. Ours are hedged, so that none is like it. */
+/**
+ * Checks that the seed yields the public key and that the signature verifies. Our signatures are hedged, so their bytes differ from the
+ * vector's.
+ */
 export const mlDsaSign: Check = async (engine, { privateKeyPkcs8, privateSeed, publicKey }, test) => {
   if (typeof publicKey !== 'string') return false
   const expected = bytes(publicKey)
