@@ -1,8 +1,8 @@
-/** Small messages share one allocation: memory of its own costs a message several times what writing it does. */
+/** Small messages share one allocation, because allocating a buffer costs several times more than writing the message. */
 const SLAB_SIZE = 16 * 1024
 const SHARED_SIZE_MAX = 4 * 1024
 
-/** Zeros to write a message into: `at` is where its first byte stands in `bytes` and in `view`. */
+/** Zeroed space for a message. `at` is the offset of its first byte in `bytes` and in `view`. */
 export type Room = Readonly<{ bytes: Uint8Array; view: DataView; at: number }>
 
 const ownRoom = (size: number): Room => {
@@ -13,7 +13,7 @@ const ownRoom = (size: number): Room => {
 let slab = ownRoom(SLAB_SIZE)
 let used = 0
 
-/** Room for `size` bytes, which nobody else will get. A buffer that is kept for long also keeps its neighbours' memory. */
+/** Reserves `size` bytes exclusively. A long-lived buffer also retains the rest of its slab. */
 export const roomFor = (size: number): Room => {
   if (size > SHARED_SIZE_MAX) return ownRoom(size)
   if (used + size > SLAB_SIZE) {

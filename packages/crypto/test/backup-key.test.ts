@@ -12,11 +12,11 @@ const name = utf8ToBytes('backup-aaaaaaaaaaa')
 const content = utf8ToBytes('users and keys')
 const sealed = sealBackup(engine, key, new Uint8Array(32).fill(3), name, content)
 
-test('a backup opens under the roots that sealed it', (t) => {
+test('a backup opens with the root keys that sealed it', (t) => {
   t.deepEqual(openBackup(engine, persistentBackupKey(engine, roots, lineage), name, sealed), content)
 })
 
-test('it takes both root keys and the lineage', (t) => {
+test('opening a backup requires both root keys and the lineage', (t) => {
   const wrong = [
     persistentBackupKey(engine, { ...roots, manufacturerKey: new Uint8Array(32) }, lineage),
     persistentBackupKey(engine, { ...roots, serviceKey: new Uint8Array(32) }, lineage),
@@ -25,7 +25,7 @@ test('it takes both root keys and the lineage', (t) => {
   for (const other of wrong) t.is(openBackup(engine, other, name, sealed), undefined)
 })
 
-test('under another name, altered or cut it stays closed', (t) => {
+test('a renamed, altered or truncated backup does not open', (t) => {
   t.is(openBackup(engine, key, utf8ToBytes('backup-bbbbbbbbbbb'), sealed), undefined)
   const altered = Uint8Array.from(sealed.ciphertext)
   altered[0] = altered[0]! ^ 1
@@ -34,7 +34,7 @@ test('under another name, altered or cut it stays closed', (t) => {
   t.is(openBackup(engine, key, name, { ...sealed, wrappedKey: sealed.wrappedKey.subarray(8) }), undefined)
 })
 
-test('neither the content nor its key stands in the backup', (t) => {
+test('a backup contains neither its content nor its key in plaintext', (t) => {
   const all = Buffer.concat([sealed.wrappedKey, sealed.ciphertext])
   t.false(all.includes(Buffer.from(content)))
   t.false(all.includes(Buffer.alloc(8, 3)))

@@ -12,12 +12,12 @@ import {
 
 const bytes = fc.uint8Array({ maxLength: 70, size: 'max' })
 
-testProp('a number is what its bytes spell in hexadecimal', [bytes], (t, some) => {
+testProp('bytes decode to the same number as their hexadecimal form', [bytes], (t, some) => {
   t.is(bytesToNumber(some), BigInt(`0x0${bytesToHex(some)}`))
 })
 
 testProp(
-  'a number comes back from its bytes, however many zeros lead',
+  'a number round-trips through bytes with any number of leading zeros',
   [bytes, fc.nat({ max: 20 })],
   (t, some, spare) => {
     const wide = numberToBytes(bytesToNumber(some), some.length + spare)
@@ -25,7 +25,7 @@ testProp(
   },
 )
 
-testProp('leading zeros go, the value stays', [bytes], (t, some) => {
+testProp('removing leading zeros preserves the value', [bytes], (t, some) => {
   const short = withoutLeadingZeros(some)
   t.is(bytesToNumber(short), bytesToNumber(some))
   t.true(short.length <= 1 || short[0] !== 0)
@@ -36,11 +36,11 @@ testProp('bits are counted without leading zeros', [fc.bigInt({ min: 1n, max: 1n
   t.true(value < 1n << bits && value >= 1n << (bits - 1n))
 })
 
-testProp('a safe integer has its eight bytes', [fc.maxSafeNat()], (t, value) => {
+testProp('a safe integer is encoded as eight bytes', [fc.maxSafeNat()], (t, value) => {
   t.is(bytesToNumber(uint64Bytes(value)), BigInt(value))
 })
 
-testProp('framed fields come back as they were', [fc.array(bytes)], (t, fields) => {
+testProp('framed fields round-trip', [fc.array(bytes)], (t, fields) => {
   t.deepEqual(
     unframed(framed(fields))?.map((field) => [...field]),
     fields.map((field) => [...field]),
@@ -56,7 +56,7 @@ testProp(
 )
 
 testProp(
-  'any bytes are either fields, framed the same again, or refused',
+  'arbitrary bytes are either rejected or decode to fields that encode to the same bytes',
   [fc.uint8Array({ maxLength: 200, size: 'max' })],
   (t, some) => {
     const fields = unframed(some)

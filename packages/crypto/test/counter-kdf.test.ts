@@ -7,7 +7,7 @@ import { seededRandom } from './seeded-random.ts'
 const engine = nobleEngine({ random: seededRandom('kdf') })
 
 /** NIST CAVP, KBKDF counter mode, [PRF=HMAC_SHA256] [CTRLOCATION=BEFORE_FIXED] [RLEN=32_BITS], counts 0 and 10. */
-test('the counter KDF is that of the NIST vectors', (t) => {
+test('the counter KDF matches the NIST vectors', (t) => {
   const vectors = [
     {
       key: 'dd1d91b7d90b2bd3138533ce92b272fbf8a369316aefe242e659cc0ae238afe0',
@@ -27,7 +27,7 @@ test('the counter KDF is that of the NIST vectors', (t) => {
   }
 })
 
-test('label, context and length make the fixed input', (t) => {
+test('the fixed input consists of label, context and length', (t) => {
   const key = new Uint8Array(32).fill(1)
   const fixedInput = concatBytes(utf8ToBytes('label'), Uint8Array.of(0), utf8ToBytes('context'), hexToBytes('00000180'))
   const expected = counterKdfOf(engine, key, fixedInput, 48)

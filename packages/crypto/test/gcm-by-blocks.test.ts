@@ -6,7 +6,7 @@ import { nobleAesKey } from '../src/noble/aes-key.ts'
 const bytes = (minLength: number, maxLength: number) => fc.uint8Array({ minLength, maxLength, size: 'max' })
 
 testProp(
-  'AES-GCM out of blocks is AES-GCM, and opens nothing that was changed',
+  'AES-GCM built from blocks matches standard AES-GCM and rejects altered input',
   [bytes(16, 16), bytes(8, 256).filter(({ length }) => length !== 12), bytes(0, 40), bytes(0, 100), fc.nat()],
   (t, key, iv, aad, plaintext, at) => {
     const { gcmSeal, gcmOpen } = gcmByBlocks(nobleAesKey(key))

@@ -2,7 +2,7 @@ import { fc, testProp } from '@fast-check/ava'
 import { decodeKeyMaterial, encodeKeyMaterial } from '../src/index.ts'
 
 testProp(
-  'any bytes are one encoding of some material, or none',
+  'arbitrary bytes are either the unique encoding of key material or rejected',
   [fc.uint8Array({ maxLength: 60, size: 'max' })],
   (t, bytes) => {
     const material = decodeKeyMaterial(bytes)

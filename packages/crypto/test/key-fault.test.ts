@@ -39,7 +39,7 @@ for (const [what, { keyClass, keyType }, bytes, advertised] of [
   ],
   ['a short 3DES key', form('CKO_SECRET_KEY', 'CKK_DES3'), new Uint8Array(16), /24 bytes, and this value has 16/],
 ] as const) {
-  test(`the fault of ${what} is named`, (t) => {
+  test(`the error explains the problem with ${what}`, (t) => {
     t.regex(keyFault({ keyClass, keyType }, bytes), advertised)
   })
 }

@@ -18,13 +18,13 @@ const material: fc.Arbitrary<KeyMaterial> = fc.oneof(
 )
 const binding = fc.record({ handle: fc.nat(), generation: fc.nat(), attributes: bytes })
 
-testProp('a masked object opens to the key that went in', [material, binding], (t, key, bound) => {
+testProp('a masked object opens to the original key', [material, binding], (t, key, bound) => {
   const sealed = sealMaskedObject(engine, maskingKey, bound, nonce, key)
   t.deepEqual(openMaskedObject(engine, maskingKey, bound, sealed), key)
 })
 
 testProp(
-  'it opens under no other handle, generation, attributes, lineage or key',
+  'a masked object does not open with another handle, generation, attributes, lineage or key',
   [material, binding],
   (t, key, bound) => {
     const sealed = sealMaskedObject(engine, maskingKey, bound, nonce, key)
@@ -46,7 +46,7 @@ testProp(
   },
 )
 
-testProp('the key does not stand in it', [binding], (t, bound) => {
+testProp('a masked object does not contain the key in plaintext', [binding], (t, bound) => {
   const value = Uint8Array.from({ length: 32 }, (_, i) => 200 + (i % 50))
   const sealed = sealMaskedObject(engine, maskingKey, bound, nonce, { _tag: 'secret', keyType: 'CKK_AES', value })
   t.false(Buffer.from(sealed).includes(Buffer.from(value.subarray(0, 8))))

@@ -3,8 +3,8 @@ import { CKF, CKM, type CkmName } from '@hsmlab/pkcs11'
 import { mechanismInfo, mechanismTypes } from '../src/index.ts'
 
 /**
- * What C_GetMechanismInfo of client SDK 5.18 answers in front of an hsm2m.medium in FIPS mode, as users of it measured:
- * mechanism, least and greatest key, functions. CKF_DIGEST and the flags of EC were not looked at.
+ * The results of C_GetMechanismInfo with client SDK 5.18 and an hsm2m.medium in FIPS mode, as measured by CloudHSM users: mechanism,
+ * minimum and maximum key size, functions. CKF_DIGEST and the EC flags were not measured.
  */
 const MEASURED = `
 CKM_AES_CBC 16 32 encrypt decrypt
@@ -74,7 +74,7 @@ const FLAGS = {
 
 for (const row of MEASURED.trim().split('\n')) {
   const [name = '', min, max, ...functions] = row.split(' ')
-  test(`${name} is listed, and told as CloudHSM's library tells it`, (t) => {
+  test(`${name} is listed with the same info as in CloudHSM's library`, (t) => {
     const type = CKM[name as CkmName]
     const info = mechanismInfo(type)
     const advertised = Object.keys(FLAGS).filter(

@@ -3,7 +3,7 @@ import test from 'ava'
 import { type MechanismFacts, MECHANISMS } from '../src/index.ts'
 import type { KeySizes } from '../src/mechanisms.ts'
 
-/** The rows of docs/mechanisms.md, each without the spaces that line it up. */
+/** The table rows of docs/mechanisms.md, without alignment spaces. */
 const page = readFileSync(new URL('../../../../docs/mechanisms.md', import.meta.url), 'utf8')
 const rows = page
   .split('\n')
@@ -42,6 +42,6 @@ const rowOf = (facts: MechanismFacts): string => {
   return `| ${cells.join(' | ')} |`
 }
 
-test('docs/mechanisms.md is the table of mechanisms', (t) => {
+test('docs/mechanisms.md matches the mechanism table', (t) => {
   t.deepEqual(rows, MECHANISMS.map(rowOf))
 })

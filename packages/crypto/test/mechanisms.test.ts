@@ -11,12 +11,12 @@ import {
   weakHashUnderCurve,
 } from '../src/index.ts'
 
-test('no mechanism stands twice in the table', (t) => {
+test('the table has no duplicate mechanism', (t) => {
   t.is(new Set(MECHANISMS.map(({ type }) => type)).size, MECHANISMS.length)
   t.is(MECHANISMS.length, 59)
 })
 
-test('P-256 signing shows its curves, its sizes and the hardware', (t) => {
+test('the info for P-256 signing has the curve flags, the key sizes and the hardware flag', (t) => {
   t.deepEqual(mechanismInfo(CKM.CKM_ECDSA), {
     minKeySize: 224,
     maxKeySize: 521,
@@ -41,23 +41,23 @@ test('digests need no key and no hardware', (t) => {
   t.deepEqual(mechanismInfo(CKM.CKM_SHA256), { minKeySize: 0, maxKeySize: 0, flags: CKF.CKF_DIGEST })
 })
 
-test('FIPS mode takes encryption from CKM_RSA_PKCS and leaves it signatures', (t) => {
+test('in FIPS mode CKM_RSA_PKCS can sign but not encrypt', (t) => {
   t.like(allowed(CKM.CKM_RSA_PKCS, 'FIPS', 'CKK_RSA', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
   t.is(allowed(CKM.CKM_RSA_PKCS, 'NON_FIPS', 'CKK_RSA', 'decrypt'), undefined)
   t.is(allowed(CKM.CKM_RSA_PKCS, 'FIPS', 'CKK_RSA', 'sign'), undefined)
 })
 
-test('an unknown mechanism has no info and is allowed nothing', (t) => {
+test('an unknown mechanism has no info and is always refused', (t) => {
   t.is(mechanismInfo(CKM.CKM_CAMELLIA_ECB), undefined)
   t.like(allowed(CKM.CKM_CAMELLIA_ECB, 'NON_FIPS', 'CKK_AES', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
 })
 
-test('a mechanism with a key of another type is inconsistent', (t) => {
+test('a key of the wrong type for a mechanism is reported as inconsistent', (t) => {
   t.like(allowed(CKM.CKM_ECDSA, 'FIPS', 'CKK_RSA', 'sign'), { _tag: 'CKR_KEY_TYPE_INCONSISTENT' })
   t.is(allowed(CKM.CKM_SHA256, 'FIPS', undefined, 'digest'), undefined)
 })
 
-test('FIPS mode refuses all that some mechanisms do', (t) => {
+test('FIPS mode refuses every function of some mechanisms', (t) => {
   const refused = MECHANISMS.filter(
     ({ functions, refusedInFips }) => functions.length > 0 && functions.every((each) => refusedInFips.includes(each)),
   )
@@ -73,14 +73,14 @@ test('FIPS mode refuses all that some mechanisms do', (t) => {
   )
 })
 
-test("PKCS#11's own AES key wraps are listed, and refused", (t) => {
+test('the standard PKCS#11 AES key wraps are listed but refused', (t) => {
   for (const type of [CKM.CKM_AES_KEY_WRAP, CKM.CKM_AES_KEY_WRAP_PAD]) {
     t.true(mechanismTypes().includes(type))
     t.like(allowed(type, 'NON_FIPS', 'CKK_AES', 'wrap'), { _tag: 'CKR_MECHANISM_INVALID' })
   }
 })
 
-test('clusters in FIPS mode decrypt with 3DES, and do not encrypt or make keys', (t) => {
+test('FIPS mode allows 3DES decryption but not encryption or key generation', (t) => {
   t.like(allowed(CKM.CKM_DES3_KEY_GEN, 'FIPS', 'CKK_DES3', 'generate'), { _tag: 'CKR_FUNCTION_FAILED' })
   for (const type of [CKM.CKM_DES3_ECB, CKM.CKM_DES3_CBC, CKM.CKM_DES3_CBC_PAD]) {
     t.is(allowed(type, 'FIPS', 'CKK_DES3', 'decrypt'), undefined)
@@ -102,7 +102,7 @@ test('RSA keys come in steps of 256 bits, AES keys in steps of 8 bytes', (t) => 
   t.false(allowsKeySize(CKM.CKM_DES2_KEY_GEN, 16))
 })
 
-test('data limits are those of the table of CloudHSM', (t) => {
+test("data limits match CloudHSM's table", (t) => {
   const limits = ['CKM_SHA_1_HMAC', 'CKM_SHA224_HMAC', 'CKM_SHA512_HMAC', 'CKM_AES_CBC', 'CKM_AES_GCM'] as const
   t.deepEqual(
     limits.map((name) => mechanismFacts(CKM[name])?.limitBytes),
@@ -111,7 +111,7 @@ test('data limits are those of the table of CloudHSM', (t) => {
   t.is(mechanismFacts(CKM.CKM_ECDSA_SHA256)?.limitBytes, undefined)
 })
 
-test('only AES-GCM, key wraps and the mechanisms for ready digests are single-part', (t) => {
+test('only AES-GCM, key wraps and the mechanisms for precomputed digests are single-part', (t) => {
   const single = MECHANISMS.filter(({ parts }) => parts === 'single').map(({ name }) => name)
   t.deepEqual(single, [
     'CKM_RSA_PKCS',
@@ -131,7 +131,7 @@ test('only AES-GCM, key wraps and the mechanisms for ready digests are single-pa
   ])
 })
 
-test('a hash weaker than the curve is named with both strengths', (t) => {
+test('a hash weaker than the curve is reported with both strengths', (t) => {
   t.deepEqual(weakHashUnderCurve(CKM.CKM_ECDSA_SHA1, 'secp256r1'), { digestBits: 80, keyBits: 128 })
   t.deepEqual(weakHashUnderCurve(CKM.CKM_ECDSA_SHA256, 'secp384r1'), { digestBits: 128, keyBits: 192 })
   t.is(weakHashUnderCurve(CKM.CKM_ECDSA_SHA384, 'secp384r1'), undefined)
@@ -139,7 +139,7 @@ test('a hash weaker than the curve is named with both strengths', (t) => {
   t.is(weakHashUnderCurve(CKM.CKM_SHA1_RSA_PKCS, 'secp256r1'), undefined)
 })
 
-test('a hashing signature comes apart into its hash and the mechanism for ready digests', (t) => {
+test('a hash-and-sign mechanism splits into its hash and the mechanism for precomputed digests', (t) => {
   t.deepEqual(prehashed(CKM.CKM_ECDSA_SHA384), { hash: 'SHA-384', type: CKM.CKM_ECDSA })
   t.deepEqual(prehashed(CKM.CKM_SHA1_RSA_PKCS), { hash: 'SHA-1', type: CKM.CKM_RSA_PKCS })
   t.deepEqual(prehashed(CKM.CKM_SHA224_RSA_PKCS_PSS), { hash: 'SHA-224', type: CKM.CKM_RSA_PKCS_PSS })

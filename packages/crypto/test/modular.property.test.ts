@@ -1,7 +1,7 @@
 import { fc, testProp } from '@fast-check/ava'
 import { modularInverse } from '../src/modular.ts'
 
-/** Mersenne primes: below, at and far above what a double holds. */
+/** Mersenne primes below, near and far above the precision of a double. */
 const PRIMES = [3n, 31n, 61n, 521n, 2203n].map((bits) => 2n ** bits - 1n)
 
 testProp(

@@ -10,7 +10,7 @@ const exponent = Uint8Array.of(1, 0, 1)
 
 engineContract(test, { engine: seeded('contract'), rsaKey: rsaKey! })
 
-test('the same seed draws the same keys', async (t) => {
+test('the same seed generates the same keys', async (t) => {
   const draw = async (engine: CryptoEngine) => [
     engine.generateEc('secp384r1'),
     engine.x25519.generate(),
@@ -21,7 +21,7 @@ test('the same seed draws the same keys', async (t) => {
   t.notDeepEqual(await draw(seeded('one')), await draw(seeded('two')))
 })
 
-test('every RSA key of the pool is drawn, and none that is not in it', async (t) => {
+test('RSA generation returns every key of the pool and no other key', async (t) => {
   const engine = seeded('pool')
   const drawn = await Promise.all(Array.from({ length: 40 }, () => engine.generateRsa(2048, exponent)))
   t.is(new Set(drawn.map(({ modulus }) => modulus.join())).size, RSA_FIXTURES.length)
@@ -29,7 +29,7 @@ test('every RSA key of the pool is drawn, and none that is not in it', async (t)
   await t.throwsAsync(engine.generateRsa(2048, Uint8Array.of(3)), { message: /no RSA key/ })
 })
 
-test('a drawn key may be wiped: the pool keeps its own', async (t) => {
+test('wiping a returned key does not affect the pool', async (t) => {
   const engine = nobleEngine({ random: seededRandom('wiped'), rsaKeys: [rsaKey!] })
   const drawn = await engine.generateRsa(2048, exponent)
   drawn.pkcs8.fill(0)

@@ -8,7 +8,7 @@ import { nobleEngine } from '../src/noble/index.ts'
 import { seededRandom } from './seeded-random.ts'
 import { readWycheproof } from './wycheproof-files.ts'
 
-/** Entropy of zeros makes the deterministic signatures of FIPS 204 §3.4, which can be published. */
+/** All-zero entropy gives the deterministic signatures of FIPS 204 §3.4, which published vectors use. */
 const engine = nobleEngine({ random: { bytes: (count) => new Uint8Array(count) } })
 
 const FILES: ReadonlyArray<readonly [MlDsaParameterSet, string]> = [
@@ -17,7 +17,7 @@ const FILES: ReadonlyArray<readonly [MlDsaParameterSet, string]> = [
   ['ML-DSA-87', 'mldsa_87_sign_seed'],
 ]
 
-/** A file of each kind; the whole of Wycheproof is for the product's engine, which is faster. */
+/** One file of each kind. The full Wycheproof set runs against the faster production engine. */
 const names = [
   'aes_cbc_pkcs5',
   'aes_cmac',
@@ -47,7 +47,7 @@ export const nobleVectorTests = (test: TestFn, share: WycheproofShare): void => 
   wycheproofContract(test, nobleEngine({ random: seededRandom('wycheproof') }), { read: readWycheproof, names, share })
 
   for (const [parameterSet, name] of FILES) {
-    test(`${parameterSet}: deterministic signatures of messages and of µ are the published ones`, async (t) => {
+    test(`${parameterSet}: deterministic signatures of messages and of µ match the published vectors`, async (t) => {
       const file = readWycheproof(name)
       if (file === undefined) {
         t.log('left out: HSMLAB_VECTORS names no folder with these vectors')

@@ -17,7 +17,7 @@ import { nobleEngine } from '../src/noble/index.ts'
 import type { NobleEngineOptions } from '../src/noble/noble-engine.ts'
 
 const TAG_SIZE = 16
-/** RFC 8410: what stands before the 32 bytes of a key. */
+/** RFC 8410: the DER prefix before the 32 bytes of a key. */
 const PRIVATE = { x25519: '302e020100300506032b656e04220420', ed25519: '302e020100300506032b657004220420' }
 const PUBLIC = { x25519: '302a300506032b656e032100', ed25519: '302a300506032b6570032100' }
 type Curve = keyof typeof PRIVATE
@@ -54,7 +54,7 @@ const aesGcm = (key: Uint8Array): AesGcm => ({
     }),
 })
 
-/** By Node's OpenSSL; keys come from `randomBytes`, so that a seed repeats them. */
+/** The primitives from Node's OpenSSL. Keys are generated from `randomBytes`, so a seed reproduces them. */
 const nodePrimitives = (randomBytes: (count: number) => Uint8Array) => {
   const generate = (curve: Curve) => () => {
     const privateKey = randomBytes(32)
@@ -87,8 +87,8 @@ const nodePrimitives = (randomBytes: (count: number) => Uint8Array) => {
 }
 
 /**
- * For tests of what uses an engine: the results of `nobleEngine` for each seed, with the primitives of channels, logs and
- * passwords in a fraction of the time.
+ * An engine for tests of its callers. It gives the same results as `nobleEngine` for each seed, but the primitives for channels, logs and
+ * passwords are much faster.
  */
 export const quickEngine = (options: NobleEngineOptions): CryptoEngine => ({
   ...nobleEngine(options),

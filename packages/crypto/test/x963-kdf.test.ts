@@ -17,7 +17,7 @@ const VECTORS = [
   },
 ]
 
-test('the KDF of ANSI X9.63 is that of the NIST vectors', (t) => {
+test('the ANSI X9.63 KDF matches the NIST vectors', (t) => {
   const hasher = { bytes: 32, hash: (message: Uint8Array) => sha256(message) }
   for (const { secret, sharedInfo, key } of VECTORS) {
     t.is(bytesToHex(x963Kdf(hasher, hexToBytes(secret), hexToBytes(sharedInfo), key.length / 2)), key)

@@ -7,39 +7,41 @@ export type Subject = string & { readonly Subject: unique symbol }
 export const subject = (...parts: ReadonlyArray<string>): Subject => parts.join('.') as Subject
 
 /**
- * What every bus carries in one message. A longer one is nowhere received: a request finds no responder, an answer is
- * none, a datagram is lost, the feed refuses it.
+ * The maximum message size on every bus. Longer messages are never delivered: a request finds no responder, a response or datagram is lost,
+ * and the feed refuses the entry.
  */
 export const MESSAGE_BYTES_MAX = 1_000_000
 
 export type RequestFailure =
-  /** Nobody serves the subject: the request was not received by anyone. */
+  /** No server is subscribed to the subject, so the request was not received. */
   | Tagged<'NoResponder'>
-  /** No answer in time: it may have been received, and acted on. */
+  /** No response arrived in time. The request may have been received and executed. */
   | Tagged<'RequestTimedOut'>
-  /** The connection broke while the request was under way: it may have been received, and acted on. */
+  /** The connection broke during the request. The request may have been received and executed. */
   | Tagged<'OutcomeUnknown', { cause?: unknown }>
 
 /** Ends a subscription; nothing is delivered after it returns. */
 export type Unsubscribe = () => void
 
-/** Question and answer. */
+/** Request and response messaging. */
 export interface Requests {
   readonly request: (to: Subject, message: Uint8Array, timeoutMillis: number) => TaskEither<RequestFailure, Uint8Array>
-  /** Answers requests. A handler that rejects answers nothing: the asker times out. Of several servers one answers. */
+  /**
+   * Serves requests. If the handler rejects, no response is sent and the caller times out. If there are several servers, only one responds.
+   */
   readonly serve: (at: Subject, answer: (message: Uint8Array) => Promise<Uint8Array>) => Unsubscribe
 }
 
 /**
- * Messages without an answer: may be lost, doubled or late, never altered by accident. Delivery is never synchronous
- * with `send`, and the receiver gets bytes of its own.
+ * One-way messages. They may be lost, duplicated or late, but are never corrupted by accident. Delivery is never synchronous with `send`,
+ * and the receiver gets its own copy of the bytes.
  */
 export interface Datagrams {
   readonly send: (to: Subject, message: Uint8Array) => void
   readonly listen: (at: Subject, receive: (message: Uint8Array) => void) => Unsubscribe
   /**
-   * Calls back when the process has read all input that is waiting. Only a bus whose messages are expensive has it: a sender
-   * then puts several requests into one message.
+   * Calls back when the process has read all pending input, so that a sender can batch several requests into one message. Only a bus with
+   * expensive messages provides it.
    */
   readonly afterInput?: ((send: () => void) => void) | undefined
 }
@@ -50,17 +52,17 @@ export type FeedFailure = Tagged<'FeedUnavailable', { cause?: unknown }> | Tagge
 export type FeedEntry = Readonly<{ from: number; to: number; message: Uint8Array }>
 
 /**
- * Published runs of a log. At least once, in order of publication, and it may lose all it has: a follower
- * checks positions, and asks the owner of the log for missing records.
+ * Published ranges of a log, delivered at least once and in order of publication. The feed may lose all its entries, so a follower checks
+ * positions and requests missing records from the log's owner.
  */
 export interface Feed {
   /** Whether the feed outlives its publishers. If so, a publisher republishes the missing records when it starts. */
   readonly lasting: boolean
-  /** Kept by the feed when it answers. Publishing the same run again changes nothing. */
+  /** Resolves when the feed has stored the entry. Publishing the same range again has no effect. */
   readonly publish: (stream: Subject, entry: FeedEntry) => TaskEither<FeedFailure, void>
-  /** How many positions of the log, from its beginning, the feed has seen and still has: 0 when it has lost them. */
+  /** The number of log positions, counted from the start, that the feed has received and still stores. 0 if it has lost them. */
   readonly reachOf: (stream: Subject) => TaskEither<FeedFailure, number>
-  /** Delivers each entry that reaches `from` or beyond, then those to come; the next one waits for `receive`. */
+  /** Delivers each existing and future entry that reaches `from` or beyond. The next delivery waits until `receive` has finished. */
   readonly follow: (stream: Subject, from: number, receive: (entry: FeedEntry) => Promise<void>) => Unsubscribe
 }
 

@@ -1,6 +1,6 @@
-/** One connection of a stream socket, as the one who serves it sees it. */
+/** The server side of one stream socket connection. */
 export interface ByteConnection {
-  /** Sends in order. Bytes of one turn of the event loop leave together. After `close` it does nothing. */
+  /** Sends in order. Writes in the same event loop turn are batched. After `close` it does nothing. */
   readonly send: (bytes: Uint8Array) => void
   /** Sends the queued bytes, then closes. */
   readonly close: () => void
@@ -9,11 +9,11 @@ export interface ByteConnection {
   readonly resume: () => void
 }
 
-/** What the server of a connection does with it. */
+/** The server's callbacks for one connection. */
 export interface ByteReceiver {
-  /** The chunk belongs to the receiver, and is no subclass of Uint8Array. Where the peer's chunks end says nothing. */
+  /** The receiver owns the chunk, which is a plain Uint8Array, not a subclass. Chunk boundaries have no meaning. */
   readonly receive: (chunk: Uint8Array) => void
-  /** The connection is gone, by either side. Called once. */
+  /** Called once, when either side has closed the connection. */
   readonly closed: () => void
 }
 

@@ -3,33 +3,32 @@ import type { StoreFailure } from './key-value-store.ts'
 
 type AsyncResult<A> = Promise<Either<StoreFailure, A>>
 
-/** A file that is being written. After `keep` or `discard` it is of no use. */
+/** A file that is being written. It cannot be used after `keep` or `discard`. */
 export interface GrowingFile {
-  /** Names it among all files, for ever. */
+  /** A permanently unique file ID. */
   readonly id: string
   readonly append: (parts: ReadonlyArray<Uint8Array>) => AsyncResult<void>
-  /** Answers when its bytes and its name are on the disk. */
+  /** Resolves when the content and the name are on disk. */
   readonly keep: () => AsyncResult<void>
   readonly discard: () => Promise<void>
 }
 
-/** A file that is being read. Removing it does not end the reading. */
+/** A file that is open for reading. It stays readable after it is removed. */
 export interface ReadableFile {
-  /** Fewer bytes than `length` at the end of the file alone. */
+  /** Returns fewer than `length` bytes only at the end of the file. */
   readonly read: (at: number, length: number) => AsyncResult<Uint8Array>
   readonly close: () => Promise<void>
 }
 
 /**
- * Files for bytes that are too many for a log. A file counts for nothing until a log names it: the log's owner removes the
- * files that it does not name.
+ * Files for data that is too large for a log. A file is only valid once a log refers to it, and the log's owner removes unreferenced files.
  */
 export interface ByteFiles {
   readonly create: () => AsyncResult<GrowingFile>
   readonly open: (id: string) => AsyncResult<ReadableFile>
-  /** Files that are not there, or cannot be removed now, are passed over. */
+  /** Skips files that are missing or cannot be removed now. */
   readonly remove: (ids: Iterable<string>) => Promise<void>
-  /** Removes all files but those for which `isNamed` answers true. Answers how many it removed. */
+  /** Removes all files for which `isNamed` returns false, and returns their number. */
   readonly removeUnnamed: (isNamed: (id: string) => boolean) => AsyncResult<number>
   readonly close: () => Promise<void>
 }

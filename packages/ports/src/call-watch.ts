@@ -1,17 +1,17 @@
-/** What a PKCS#11 program can lose while it runs. */
+/** State that a running PKCS#11 program can lose. */
 export type ProgramLoss = 'sessions' | 'login' | 'handles'
 
 /** A return value of PKCS#11 or an error code of AWS. Without `status`, the model of the AWS service decides it. */
 export type CallError = Readonly<{ code: string; message: string; status?: number | undefined }>
 
-/** What faults do to a call at one moment, in this order: it waits, its program loses something, it fails. */
+/** The effects of faults on a call at one point, applied in this order: a delay, a loss of program state, an error. */
 export type Strike = Readonly<{
   wait: () => Promise<void>
   losses: ReadonlyArray<ProgramLoss>
   error: CallError | undefined
 }>
 
-/** One call of a user's program. `before`: it has had no effect yet. `after`: only its answer is left to send. */
+/** One call from a user's program. At `before` the call has had no effect yet. At `after` only the response remains to be sent. */
 export type WatchedCall = Readonly<{
   before: Strike | undefined
   after: Strike | undefined
@@ -25,6 +25,6 @@ export interface CallWatch {
   readonly isOn: () => boolean
   /** Counts a call of a program, by its PKCS#11 function or AWS action. */
   readonly begin: (name: string) => WatchedCall
-  /** A call that a service makes. It is neither counted nor recorded, and only faults that count no calls strike it. */
+  /** Begins a call made by a service. It is neither counted nor recorded, and only faults that do not count calls affect it. */
   readonly beginIndirect: (name: string) => WatchedCall
 }

@@ -9,23 +9,23 @@ export type CertificateRole = 'SignedCert' | 'TrustAnchor' | 'ClusterCsr'
  * CloudHSM"; RFC 5280 §6). `subject` names the certificate at fault, as RFC 2253 text.
  */
 export type CertificateRejection =
-  /** Not PEM, or not DER of an X.509 certificate inside. `found` says what it is instead, where that can be told. */
+  /** The text is not PEM, or does not contain a DER X.509 certificate. `found` describes the actual content, if it is recognized. */
   | Tagged<'CertificateMalformed', { role: CertificateRole; found?: string }>
   /** PEM text over `limit` bytes. */
   | Tagged<'CertificateTooLarge', { role: CertificateRole; limit: number }>
   /** SignedCert must be one certificate, a TrustAnchor one to four. */
   | Tagged<'CertificateCount', { role: CertificateRole; count: number; limit: number }>
-  /** The certified key is not the one of the CSR. */
+  /** The certified key differs from the CSR's key. */
   | Tagged<'CertificateKeyMismatch'>
   /** A certificate of the chain did not issue the one before it, or its signature over that one is wrong. */
   | Tagged<'CertificateNotIssuedByNext', { subject: string }>
   /** The last certificate of the TrustAnchor must be self-signed. */
   | Tagged<'TrustAnchorNotSelfSigned', { subject: string }>
-  /** Only the last one may be. */
+  /** Only the last certificate may be self-signed. */
   | Tagged<'IntermediateSelfSigned', { subject: string }>
   | Tagged<'CertificateExpired', { subject: string; notAfterMicros: number }>
   | Tagged<'CertificateNotYetValid', { subject: string; notBeforeMicros: number }>
-  /** An issuer with a key that CloudHSM does not take; `key` says what it is. */
+  /** An issuer has a key that CloudHSM does not accept. `key` describes that key. */
   | Tagged<'CertificateKeyUnsupported', { subject: string; key: string }>
   | Tagged<'CertificateSignatureUnsupported', { subject: string; algorithm: string }>
   /** An issuer with extensions must have Basic Constraints, and they must say CA. */
@@ -39,15 +39,15 @@ export type CertificateRejection =
 /** Checks X.509 certificates. Times are microseconds since 1970; texts are PEM; nothing is fetched from anywhere. */
 export interface CertificateVerifier {
   /**
-   * Does `clusterCertificate` chain to the customer's CA now? `trustAnchor`: one self-signed root, or the issuers in
-   * order with the root last. What clients ask of an HSM's certificate.
+   * Checks that `clusterCertificate` currently chains to the customer's CA, as clients do for an HSM's certificate. `trustAnchor` is one
+   * self-signed root, or the issuers in order with the root last.
    */
   readonly verifyChain: (
     clusterCertificate: string,
     trustAnchor: string,
     nowMicros: number,
   ) => Either<CertificateRejection, void>
-  /** The same, with the rules for InitializeCluster: also that it certifies the key of `clusterCsr`. */
+  /** Like `verifyChain`, with the rules of InitializeCluster. Also checks that the certificate is for the key of `clusterCsr`. */
   readonly verifyClusterCertificate: (
     signedCert: string,
     trustAnchor: string,
@@ -56,21 +56,21 @@ export interface CertificateVerifier {
   ) => Either<CertificateRejection, void>
   /** SHA-256 with RSA PKCS#1 v1.5, or ECDSA in DER, by the type of the certified key. False for anything malformed. */
   readonly verifySignature: (certificate: string, message: Uint8Array, signature: Uint8Array) => boolean
-  /** Can HSMs trust clients by this: one self-signed root, or intermediates in order with the root last? */
+  /** Validates a trust anchor for clients: one self-signed root, or intermediates in order with the root last. */
   readonly verifyTrustAnchor: (trustAnchor: string, nowMicros: number) => Either<CertificateRejection, void>
-  /** Does a client's certificate, with the intermediates that come after it, chain to that anchor now? */
+  /** Checks that a client's certificate, followed by its intermediates, currently chains to the trust anchor. */
   readonly verifyClient: (
     clientCertificates: string,
     trustAnchor: string,
     nowMicros: number,
   ) => Either<CertificateRejection, void>
-  /** True when `certificate` certifies the public half of this PKCS#8 key: what an HSM asks before it installs one. */
+  /** True when `certificate` certifies the public half of this PKCS#8 key. An HSM checks this before it installs a certificate. */
   readonly certifiesKey: (certificate: string, privateKeyPkcs8: Uint8Array) => boolean
 }
 
 export type HasCertificateVerifier = Readonly<{ certificates: CertificateVerifier }>
 
-/** What the first HSM of a cluster is asked to prove who it is. */
+/** The input for the certificates that prove the identity of a cluster's first HSM. */
 export type IdentityRequest = Readonly<{
   /** The cluster's private key, PKCS#8 DER, RSA or EC. */
   clusterKey: Uint8Array
@@ -89,11 +89,11 @@ export type IdentityTexts = Readonly<{
   manufacturerHardwareCertificate: string
 }>
 
-/** Asks the cluster's key to certify the key of a TLS listener. */
+/** A request to certify a TLS listener's key with the cluster's key. */
 export type ListenerRequest = Readonly<{
   /** The cluster's private key, PKCS#8 DER, RSA or EC. */
   clusterKey: Uint8Array
-  /** PEM: what the customer's CA has signed for that key. */
+  /** The PEM certificate that the customer's CA issued for the cluster's key. */
   clusterCertificate: string
   /** An uncompressed point of P-256, or a raw Ed25519 key. */
   listenerKey: Uint8Array
@@ -101,8 +101,8 @@ export type ListenerRequest = Readonly<{
 }>
 
 /**
- * The factory: gives a piece of hardware its key and has AWS and the manufacturer certify it; the hardware then
- * certifies the cluster's key ("Verify the identity and authenticity of your cluster's HSM in AWS CloudHSM").
+ * Simulates manufacturing: generates a hardware key, which AWS and the manufacturer certify. The hardware key then certifies the cluster's
+ * key ("Verify the identity and authenticity of your cluster's HSM in AWS CloudHSM").
  */
 export interface HardwareIssuer {
   /** PEM of the two published roots, against which a customer verifies. */

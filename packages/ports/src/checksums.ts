@@ -1,4 +1,4 @@
-/** The checksums of Amazon S3, by its names. */
+/** The checksum algorithms of Amazon S3, with S3's names. */
 export const CHECKSUM_KINDS = [
   'CRC32',
   'CRC32C',
@@ -13,7 +13,7 @@ export const CHECKSUM_KINDS = [
 ] as const
 export type ChecksumKind = (typeof CHECKSUM_KINDS)[number]
 
-/** A checksum over bytes that come in parts. After `digest` or `drop` it is of no use; one of them has to be called. */
+/** An incremental checksum. The caller must call `digest` or `drop`, and cannot use it afterwards. */
 export interface RunningChecksum {
   readonly update: (part: Uint8Array) => void
   /** Big-endian. */
@@ -23,9 +23,9 @@ export interface RunningChecksum {
 
 export type StartChecksum = (kind: ChecksumKind) => RunningChecksum | Promise<RunningChecksum>
 
-/** Several checksums over the same bytes. After `digests` or `drop` they are of no use; one of them has to be called. */
+/** Several checksums over the same bytes. The caller must call `digests` or `drop`, and cannot use them afterwards. */
 export interface RunningChecksums {
-  /** A promise: wait for it, because the bytes come faster than they are summed. */
+  /** Returns a promise as backpressure, when bytes arrive faster than they are processed. The caller must await it. */
   readonly update: (part: Uint8Array) => void | Promise<void>
   /** Big-endian. Rejects if they cannot be computed. */
   readonly digests: () => Promise<ReadonlyMap<ChecksumKind, Uint8Array>>
@@ -34,6 +34,6 @@ export interface RunningChecksums {
 
 export type HasChecksums = Readonly<{
   startChecksum: StartChecksum
-  /** For many bytes: computes beside this thread. `undefined`: not now. */
+  /** Computes checksums of large inputs on another thread. Returns `undefined` if that is not possible at the moment. */
   startAside?: (kinds: ReadonlyArray<ChecksumKind>) => RunningChecksums | undefined
 }>

@@ -1,4 +1,4 @@
-/** Time and timers. Wall time is what people read; monotonic time is what intervals are measured with. */
+/** Time and timers. Use wall time for timestamps and monotonic time for intervals. */
 export interface Clock {
   /** Microseconds since 1970-01-01T00:00:00Z; may jump either way. */
   readonly wallMicros: () => number

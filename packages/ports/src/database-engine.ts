@@ -1,7 +1,7 @@
 import type { Tagged } from '@hsmlab/event-sourcing'
 import type { Either } from 'fp-ts/lib/Either.js'
 
-/** `message` names the cause, and the cure where there is one. The owner of the database reads it. */
+/** `message` is shown to the database's owner. It gives the cause and, if possible, a fix. */
 export type DatabaseFailure = Tagged<'DatabaseFailed', { message: string }>
 type AsyncResult<A> = Promise<Either<DatabaseFailure, A>>
 
@@ -9,65 +9,62 @@ type AsyncResult<A> = Promise<Either<DatabaseFailure, A>>
 export type DatabaseFiles = Readonly<{
   /** Letters, digits and hyphens. */
   id: string
-  /** 64 bytes, by which AES-256-XTS encrypts the files; `undefined`: they are plain. */
+  /** The 64-byte AES-256-XTS key of the files, or `undefined` if they are unencrypted. */
   dataKey: Uint8Array | undefined
 }>
 
-/** `verifier`: what `verifierOf` answers for the password. */
+/** `verifier` is the result of `verifierOf` for the password. */
 export type DatabaseLogin = Readonly<{ user: string; verifier: string }>
 
 export type DatabaseServer = Readonly<{
-  /** `15.18`. Its first number decides which files it can read. */
+  /** For example `15.18`. The major version decides which files the server can read. */
   version: string
   /** On the loopback interface. */
   address: string
   port: number
 }>
 
-/** A server that takes connections. */
+/** A server that accepts connections. */
 export interface RunningDatabase {
-  /** Gives the master user another password, and its rights back. */
+  /** Sets the master user's password and restores its privileges. */
   readonly setPassword: (login: DatabaseLogin) => AsyncResult<void>
-  /** Copies its files while it runs. All that was committed before is in the copy. Answers when it is on the disk. */
+  /** Copies the files of the running server, including all earlier commits. Resolves when the copy is on disk. */
   readonly copyTo: (id: string) => AsyncResult<void>
-  /** Ends connections and writes everything to the disk. */
+  /** Closes connections and flushes everything to disk. */
   readonly stop: () => Promise<void>
-  /** Ends it at once, as if its disk were gone. The next start recovers all that was committed. */
+  /** Kills the server immediately, as if its disk were gone. The next start recovers all commits. */
   readonly kill: () => Promise<void>
-  /** Resolves when it has ended, for whatever reason. */
+  /** Resolves when the server has exited, for any reason. */
   readonly ended: Promise<void>
 }
 
 /** Runs database servers for applications, with files that are encrypted on their way to the disk. */
 export interface DatabaseEngine {
   /**
-   * The newest version that is installed and begins as `wanted` does. Where none is, and one can be fetched: its major version,
-   * which `make` fetches.
+   * The newest installed version that starts with `wanted`. If none is installed but one can be downloaded, returns its major version,
+   * which `make` then downloads.
    */
   readonly findVersion: (wanted: string | undefined) => AsyncResult<string>
   /** Versions that are installed. */
   readonly versions: () => Promise<ReadonlyArray<string>>
-  /**
-   * An address at which nobody listens. `port`: the one that is wanted, or the first to try. `isTaken`: by a server that does not
-   * run now.
-   */
+  /** Finds a free address. `port` is the requested port, or the first to try. `isTaken` reports ports that belong to stopped servers. */
   readonly freeAddress: (
     port: Readonly<{ number: number; isFixed: boolean }>,
     isTaken: (address: Omit<DatabaseServer, 'version'>) => boolean,
   ) => AsyncResult<Omit<DatabaseServer, 'version'>>
-  /** What a server keeps of a password. The password cannot be read from it. */
+  /** The stored form of a password, from which the password cannot be recovered. */
   readonly verifierOf: (password: string) => string
-  /** Makes the files of a new server, and answers its version. `database`: one to be made for the master user. */
+  /** Creates the files of a new server and returns its version. `database` names a database to create for the master user. */
   readonly make: (
     files: DatabaseFiles,
     made: Readonly<{ version: string; login: DatabaseLogin; database: string | undefined }>,
   ) => AsyncResult<string>
-  /** Answers when it takes connections. */
+  /** Resolves when the server accepts connections. */
   readonly start: (files: DatabaseFiles, server: DatabaseServer) => AsyncResult<RunningDatabase>
-  /** Copies the files of a server that does not run. They are encrypted anew where the keys differ. Answers when they are on the disk. */
+  /** Copies the files of a stopped server, re-encrypting them if the keys differ. Resolves when they are on disk. */
   readonly copy: (from: DatabaseFiles, to: DatabaseFiles) => AsyncResult<void>
   readonly remove: (id: string) => Promise<void>
-  /** Removes the files of all servers but those for which `isNamed` answers true. Answers how many there were. */
+  /** Removes the files of all servers for which `isNamed` returns false, and returns the number of those servers. */
   readonly removeUnnamed: (isNamed: (id: string) => boolean) => Promise<number>
   /** Cancels a running download. The caller stops the servers that it started. */
   readonly close: () => void

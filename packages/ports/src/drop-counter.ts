@@ -2,13 +2,13 @@ import type { Logger } from './logger.ts'
 
 type Facts = Readonly<Record<string, string | number>>
 
-/** Counts what anybody can send and nobody believes. */
+/** Counts dropped messages from untrusted senders. */
 export interface DropCounter {
   readonly add: (facts?: Facts) => void
   readonly count: () => number
 }
 
-/** The log hears of the first, the second, the fourth, the eighth …: no stranger can fill it. */
+/** Logs only the 1st, 2nd, 4th, 8th … drop, so that an untrusted sender cannot flood the log. */
 export const dropCounter = (logger: Logger, what: string, facts: Facts): DropCounter => {
   let count = 0
   let reported = 0

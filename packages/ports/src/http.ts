@@ -1,15 +1,15 @@
 import { joinBytes } from '@hsmlab/event-sourcing'
 
-/** What the first lines of a request say: header names in lower case. */
+/** The request line and headers. Header names are in lower case. */
 export type HttpHead = Readonly<{
   method: string
   path: string
-  /** What stands behind the question mark, as it was sent. */
+  /** The raw query string, without the question mark. */
   query?: string
   headers: Readonly<Record<string, string | undefined>>
-  /** The IP address that the request came from, where a network brought it. */
+  /** The client's IP address, if the request arrived over a network. */
   sourceIp?: string | undefined
-  /** It came over TLS. */
+  /** Whether the request arrived over TLS. */
   isTls?: boolean
 }>
 
@@ -22,21 +22,21 @@ export type HttpRequest = HttpHead & Readonly<{ body: Uint8Array }>
 export const withBody = ({ method, path, query, headers, sourceIp }: HttpHead, body: Uint8Array): HttpRequest =>
   query === undefined ? { method, path, headers, sourceIp, body } : { method, path, query, headers, sourceIp, body }
 
-/** Thrown by the body of a request whose client went away, or was too slow, before it had sent all. */
+/** Thrown while reading a request body if the client disconnects or times out before the end. */
 export class ClientGone extends Error {}
 
 /** A request whose body is read as the client sends it. Reading it may throw `ClientGone`. */
 export type HttpIncoming = HttpHead &
   Readonly<{
     body: AsyncIterable<Uint8Array>
-    /** The whole body at once, which is quicker. `undefined`: it is longer than `sizeMax`. */
+    /** Reads the whole body at once, which is faster. Returns `undefined` if it is longer than `sizeMax`. */
     whole?: (sizeMax: number) => Promise<Uint8Array | undefined>
   }>
 
 export type HttpResponse = Readonly<{
   status: number
   headers: Readonly<Record<string, string>>
-  /** Chunks are sent as they come; an error among them breaks the connection off. */
+  /** Chunks are streamed. An error from the iterable aborts the connection. */
   body: string | Uint8Array | AsyncIterable<Uint8Array>
 }>
 
@@ -53,10 +53,7 @@ export const bucketOfHost = ({ headers }: HttpHead): string | undefined => {
   return (BUCKET_AT_S3.exec(host) ?? BUCKET_AT_LOCALHOST.exec(host))?.[1]
 }
 
-/**
- * Signed by an AWS client, in a header or as a presigned URL, or sent to a bucket's own host: such a request belongs to one of
- * AWS's services.
- */
+/** Whether a request is for an AWS service: it is signed (in a header or as a presigned URL), or sent to a bucket's own host. */
 export const isForAws = (head: HttpHead): boolean =>
   head.headers['authorization']?.startsWith('AWS') === true ||
   /(^|&)(X-Amz-Credential|AWSAccessKeyId)=/.test(head.query ?? '') ||
@@ -67,7 +64,7 @@ export const isForAws = (head: HttpHead): boolean =>
  * body whose `Content-Length` is too long is not read.
  */
 export const readWhole = async (incoming: HttpIncoming, sizeMax: number): Promise<HttpRequest> => {
-  // Made only when it is needed: it is as long as the longest body.
+  // Allocated only when needed, because it is larger than the largest allowed body.
   const tooLong = (): HttpRequest => withBody(incoming, new Uint8Array(sizeMax + 1))
   if (Number(incoming.headers['content-length'] ?? 0) > sizeMax) return tooLong()
   if (incoming.whole !== undefined) {

@@ -1,7 +1,7 @@
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 
-/** Why a store cannot answer. After any failed write its content is unknown until it is opened and verified anew. */
+/** A store failure. After any failed write, the store's content is unknown until it is reopened and verified. */
 export type StoreFailure =
   | Tagged<'StoreLocked', { cause?: unknown }>
   | Tagged<'StoreMissing', { cause?: unknown }>
@@ -17,12 +17,12 @@ export type KeyRange = Readonly<{ from: Uint8Array; to: Uint8Array; reverse?: bo
 
 export type StoreEntry = Readonly<{ key: Uint8Array; value: Uint8Array }>
 
-/** An ordered store of bytes. It keeps bytes, not promises: the reader must check them. */
+/** An ordered key-value store of bytes. It does not guarantee integrity, so the reader must verify the data. */
 export interface KeyValueStore {
-  /** All of `operations` or none, on the disk (synced) when it answers. */
+  /** Applies `operations` atomically, and resolves when they are synced to disk. */
   readonly batch: (operations: ReadonlyArray<StoreOperation>) => TaskEither<StoreFailure, void>
   readonly get: (key: Uint8Array) => TaskEither<StoreFailure, Uint8Array | undefined>
-  /** Hands the entries of `range` to `visit` in runs, in order; `visit` returns false to stop. */
+  /** Passes the entries of `range` to `visit` in ordered batches. `visit` returns false to stop. */
   readonly iterate: (
     range: KeyRange,
     visit: (entries: ReadonlyArray<StoreEntry>) => boolean | void,
@@ -31,16 +31,16 @@ export interface KeyValueStore {
 }
 
 /**
- * One small cell of bytes outside the store, written whole and synced: the HSM's NVRAM. It tells an older copy or an
- * emptied store from the real one.
+ * The HSM's NVRAM: one small cell of bytes outside the store, written whole and synced. It is used to detect a rolled-back or emptied
+ * store.
  */
 export interface Nvram {
   readonly read: () => TaskEither<StoreFailure, Uint8Array | undefined>
-  /** Replaced atomically and on the disk when it answers. */
+  /** Replaces the cell atomically, and resolves when it is on disk. */
   readonly write: (cell: Uint8Array) => TaskEither<StoreFailure, void>
 }
 
-/** Where one log lives: a store, and its cell beside it. */
+/** The storage of one log: a store and its NVRAM cell. */
 export interface Disk {
   /** `create` false: a missing store is a failure, not an empty one. */
   readonly open: (create: boolean) => TaskEither<StoreFailure, KeyValueStore>
@@ -50,24 +50,24 @@ export interface Disk {
 /** The raw content of a file of a store, in which each value is contiguous. Any byte may be wrong. */
 export type StoreFile = Readonly<{
   bytes: Uint8Array
-  /** The lengths that the bytes before `offset` may give to a value that starts there. */
+  /** The candidate lengths of a value that starts at `offset`, decoded from the preceding bytes. */
   lengthsAt: (offset: number) => ReadonlyArray<number>
 }>
 
-/** What is left of a damaged log. `isCellNewest`: the NVRAM is undamaged, so its cell is the last one that was written. */
+/** The remains of a damaged log. `isCellNewest`: the NVRAM is undamaged, so its cell is the last one that was written. */
 export type StoreRemains = Readonly<{ files: ReadonlyArray<StoreFile>; isCellNewest: boolean }>
 
 /**
- * Puts another log in the place of a damaged one, whose files are kept. A replacement that is cut short before `finish`
- * is as if it had never begun; after it, `recover` brings it to its end.
+ * Replaces a damaged log and keeps the damaged files. A replacement that is interrupted before `finish` has no effect. If it is interrupted
+ * later, `recover` completes it.
  */
 export interface DiskReplacement {
-  /** An empty disk for what comes, and where the damaged files will be kept: a path for people. */
+  /** Returns an empty disk for the new log, and the path (for messages) where the damaged files will be kept. */
   readonly begin: () => TaskEither<StoreFailure, Readonly<{ disk: Disk; keptIn: string }>>
   /** Reads the files of the closed, damaged store, and changes none. */
   readonly salvage: () => TaskEither<StoreFailure, StoreRemains>
   /** All stores must be closed. */
   readonly finish: () => TaskEither<StoreFailure, void>
-  /** To be asked before the disk is opened. */
+  /** Must be called before the disk is opened. */
   readonly recover: () => TaskEither<StoreFailure, void>
 }

@@ -3,7 +3,7 @@ import type { LogFields, Logger } from './logger.ts'
 /** The message of every line that `logBug` writes. */
 export const BUG = 'bug in hsmlab'
 
-/** Errors of the runtime quote the values that they are about, and those may be secrets. */
+/** Runtime errors quote the offending values, which may be secrets. */
 const withoutValues = (message: string): string => message.replace(/['"].*['"]/s, '"…"').slice(0, 200)
 
 const stackOf = (cause: unknown): string => {
@@ -13,6 +13,6 @@ const stackOf = (cause: unknown): string => {
   return [`${name}: ${withoutValues(message)}`, ...frames].join('\n')
 }
 
-/** Logs an exception that nobody expected, with its stack. A test fails when it causes such a line. */
+/** Logs an unexpected exception with its stack. A test fails when it causes such a line. */
 export const logBug = (logger: Logger, cause: unknown, fields: LogFields = {}): void =>
   logger.log('error', BUG, { ...fields, stack: stackOf(cause) })

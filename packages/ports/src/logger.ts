@@ -1,6 +1,6 @@
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error'
 
-/** What may stand in a log line: never a secret, never bytes. */
+/** The fields of a log line. They must never contain secrets or raw bytes. */
 export type LogFields = Readonly<Record<string, string | number | boolean | undefined>>
 
 export interface Logger {

@@ -5,7 +5,7 @@ export type MetricSample = Readonly<{
   part?: 'bucket' | 'sum' | 'count'
 }>
 
-/** Numbers that operators watch, in the words of Prometheus. */
+/** A metric in the Prometheus data model. */
 export type Metric = Readonly<{
   name: string
   help: string

@@ -2,7 +2,7 @@
 export type SignedRequest = Readonly<{
   method: string
   path: string
-  /** As it is sent, without the question mark. */
+  /** The raw query string, without the question mark. */
   query?: string | undefined
   headers: Readonly<Record<string, string>>
   body: Uint8Array

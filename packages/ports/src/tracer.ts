@@ -1,21 +1,21 @@
 import type { LogFields } from './logger.ts'
 
-/** Where a step stands in a trace: trace-id and parent-id of W3C Trace Context, in hexadecimal. */
+/** The position of a step in a trace: trace-id and parent-id of W3C Trace Context, in hexadecimal. */
 export type TraceContext = Readonly<{ traceId: string; spanId: string }>
 
 export type Step = Readonly<{
-  /** What was called: a PKCS#11 function, an operation. */
+  /** The name of the PKCS#11 function or operation. */
   name: string
   fields?: LogFields
-  /** The step that it belongs to, where that is one of another process; else the one that is under way. */
+  /** The parent step, if it is in another process. Defaults to the current step. */
   from?: TraceContext | undefined
 }>
 
-/** A step that is over, and was timed by others. Times are microseconds of Unix time, with fractions. */
+/** A finished step that was timed elsewhere. Times are fractional microseconds of Unix time. */
 export type PastStep = Omit<Step, 'from'> &
   Readonly<{ from: TraceContext; fromMicros: number; toMicros: number; failure?: string | undefined }>
 
-/** The trace's id as a request id, the way AWS writes them. */
+/** Formats the trace ID as an AWS request ID. */
 export const requestIdOf = ({ traceId }: TraceContext): string =>
   [
     [0, 8],
@@ -27,15 +27,15 @@ export const requestIdOf = ({ traceId }: TraceContext): string =>
     .map(([from, to]) => traceId.slice(from, to))
     .join('-')
 
-/** Tells what a call went through, and how long each step took. */
+/** Records the steps of a call and their durations. */
 export interface Tracer {
-  /** Runs a step. `failureOf` names what a result says that went wrong; a step that throws or rejects has failed anyway. */
+  /** Runs a step. `failureOf` extracts the error name from a result. A step that throws or rejects always counts as failed. */
   readonly run: <A>(step: Step, run: () => A, failureOf?: (result: Awaited<A>) => string | undefined) => A
   /** Adds a step to a trace afterwards. */
   readonly add: (step: PastStep) => void
-  /** The step that is under way here. */
+  /** The step that is currently running. */
   readonly current: () => TraceContext | undefined
 }
 
-/** Without a tracer nobody looks, and nothing is spent. */
+/** Without a tracer, tracing is off and costs nothing. */
 export type MayTrace = Readonly<{ tracer?: Tracer | undefined }>

@@ -2,7 +2,7 @@ import test from 'ava'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import { dropCounter } from '../src/drop-counter.ts'
 
-test('all that is dropped is counted, and the log is not filled by it', (t) => {
+test('every drop is counted without flooding the log', (t) => {
   const logger = memoryLogger()
   const drops = dropCounter(logger, 'a frame was dropped', { hsmId: 'hsm-aaaaaaaaaaa' })
   for (let i = 0; i < 1000; i += 1) drops.add({ why: 'forged' })

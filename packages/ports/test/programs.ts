@@ -6,8 +6,8 @@ import { promisify } from 'node:util'
 import type { ExecutionContext } from 'ava'
 
 /**
- * How tests start programs. `npm test` must pass with Node alone, so the functions here take a `Program`, and a test gets an
- * outside one only from `requireProgram`. `test/tidy.test.ts` keeps all tests from `node:child_process`.
+ * Helpers that start programs in tests. `npm test` must pass with only Node installed, so these functions take a `Program`, and a test gets
+ * an external program only from `requireProgram`. `test/tidy.test.ts` forbids `node:child_process` in tests.
  */
 
 declare const program: unique symbol
@@ -54,7 +54,7 @@ export const onPath = (command: string): string | undefined =>
 export type Reporter = Pick<ExecutionContext, 'pass' | 'fail' | 'log'>
 
 /**
- * Says why the test is left out; the test then returns. In CI (`CI=true`) this fails it, unless it `isOptional`.
+ * Logs why the test is skipped; the test then returns. In CI (`CI=true`) the test fails instead, unless `isOptional` is set.
  * scripts/ava-output.mjs counts the tests that logged this line.
  */
 export const leaveOut = (t: Reporter, reason: string, isOptional = false): undefined => {
@@ -68,11 +68,11 @@ type Find = (name: string) => string | undefined
 const found = (path: string | undefined): Program | undefined =>
   path !== undefined && isAbsolute(path) && existsSync(path) ? (path as Program) : undefined
 
-/** An outside program, or `undefined` after leaving the test out by the program's name. */
+/** Returns an external program. If it is missing, skips the test with the program's name and returns `undefined`. */
 export const requireProgram = (t: Reporter, name: string, find: Find = onPath): Program | undefined =>
   found(find(name)) ?? leaveOut(t, `${name} is not installed: run scripts/install-test-tools as root`)
 
-/** The same for a program that `scripts/install-test-tools` does not install: CI may lack it too. */
+/** Like `requireProgram`, for a program that `scripts/install-test-tools` does not install and that CI may therefore lack. */
 export const optionalProgram = (t: Reporter, name: string, find: Find = onPath): Program | undefined =>
   found(find(name)) ?? leaveOut(t, `${name} is not installed`, true)
 
@@ -93,20 +93,20 @@ export function spawn(program: Program, args: Arguments, options: processes.Spaw
   return processes.spawn(program, args, options)
 }
 
-/** Blocks until the program has ended. */
+/** Blocks until the program has exited. */
 export const spawnSync = (
   program: Program,
   args: Arguments,
   options: Omit<processes.SpawnSyncOptions, 'shell' | 'encoding'> = {},
 ): processes.SpawnSyncReturns<string> => processes.spawnSync(program, args, { ...options, encoding: 'utf8' })
 
-/** What the program prints. Rejects with its error output if it fails. */
+/** Resolves with the program's output. Rejects with its error output if it fails. */
 export const execute = (
   program: Program,
   args: Arguments,
   options: Options & Readonly<{ maxBuffer?: number }> = {},
 ): Promise<Readonly<{ stdout: string; stderr: string }>> => promisify(processes.execFile)(program, args, options)
 
-/** The same, blocking. */
+/** The synchronous form of `execute`. */
 export const executeSync = (program: Program, args: Arguments, options: Options = {}): string =>
   processes.execFileSync(program, args, { ...options, encoding: 'utf8', stdio: 'pipe' })

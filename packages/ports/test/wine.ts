@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Program, type Reporter, requireProgram, spawn, spawnSync } from './programs.ts'
 
-/** How tests run programs for Windows: under Wine, as Windows 10. */
+/** Tests run Windows programs under Wine, configured as Windows 10. */
 
 export type WineOptions = Readonly<{
-  /** A path of Linux. */
+  /** A Linux path. */
   cwd?: string
-  /** More variables. Wine makes the program's PATH from WINEPATH. */
+  /** Additional environment variables. Wine builds the program's PATH from WINEPATH. */
   env?: NodeJS.ProcessEnv
   input?: string
 }>
@@ -18,31 +18,31 @@ export type WineOptions = Readonly<{
 export type WineRan = Readonly<{ status: number | null; stdout: string; stderr: string; text: string }>
 
 export type WineProcess = Readonly<{
-  /** What it has printed so far. */
+  /** The program's output so far. */
   printed: () => WineRan
   ended: Promise<WineRan>
-  /** SIGINT arrives as Ctrl-C, and SIGKILL ends it at once. */
+  /** SIGINT arrives as Ctrl-C, and SIGKILL terminates the program immediately. */
   kill: (signal: 'SIGINT' | 'SIGKILL') => void
 }>
 
 export type Wine = Readonly<{
-  /** With `env`, it starts a program on pipes. Node for Windows cannot use those of Linux: `start` gives it files. */
+  /** Use it with `env` to start a program on pipes. Node for Windows cannot use Linux pipes, so `start` uses files instead. */
   loader: Program
   env: Readonly<NodeJS.ProcessEnv>
-  /** `C:\`, as a path of Linux. */
+  /** The Linux path of `C:\`. */
   driveC: string
-  /** The name that Windows has for a path of Linux. */
+  /** Converts a Linux path to a Windows path. */
   path: (linuxPath: string) => string
   start: (program: string, args: ReadonlyArray<string>, options?: WineOptions) => WineProcess
   run: (program: string, args: ReadonlyArray<string>, options?: WineOptions) => Promise<WineRan>
-  /** Ends all its programs, and removes its files. The end of this process does that too. */
+  /** Stops all programs in this Wine and removes its files. This also happens when the process exits. */
   close: () => void
 }>
 
-/** A machine under load takes its time; a program that hangs is ended. */
+/** Generous, for machines under load. A program that exceeds it is killed. */
 const RUN_MILLIS_MAX = 300_000
 
-/** A program may end after its Wine was closed, and its files with that. */
+/** A program may exit after its Wine was closed, when the output files are already removed. */
 const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : '')
 
 const makeWine = (loader: Program, server: Program): Wine => {
@@ -100,7 +100,7 @@ const boot = async (loader: Program, server: Program): Promise<Wine> => {
   const wine = makeWine(loader, server)
   const set = await wine.run('winecfg', ['-v', 'win10'])
   if (set.status !== 0) throw new Error(`Wine does not start: ${set.text}`)
-  // Wine's own services end soon after the last program, and take a second to start again.
+  // Wine's own services exit soon after the last program, and take a second to start again.
   spawnSync(server, ['--wait'], { env: wine.env, stdio: 'ignore' })
   spawnSync(server, ['--persistent'], { env: wine.env, stdio: 'ignore' })
   await wine.run('wineboot', [])
@@ -110,8 +110,8 @@ const boot = async (loader: Program, server: Program): Promise<Wine> => {
 let shared: Promise<Wine> | undefined
 
 /**
- * The Wine of this test file, which takes ten seconds to make. `undefined` after leaving the test out. Close it in
- * `test.after.always`, with `closeWine`.
+ * The Wine of this test file, which takes ten seconds to create. Returns `undefined` if the test is skipped. Close it with `closeWine` in
+ * `test.after.always`.
  */
 export const requireWine = async (t: Reporter): Promise<Wine | undefined> => {
   const loader = requireProgram(t, 'wine')

@@ -76,10 +76,10 @@ export interface Ed25519Prehashed {
   readonly verify: (publicKey: Uint8Array, digest: Uint8Array, signature: Uint8Array) => MaybePromise<CryptoResult>
 }
 
-/** What a signature covers: the message with an empty context (FIPS 204 §5.2), or the 64 bytes of µ made of it (§6.2). */
+/** The signed input: the message with an empty context (FIPS 204 §5.2), or the 64-byte µ computed from it (§6.2). */
 export type MlDsaInput = 'message' | 'mu'
 
-/** ML-DSA, hedged. Signatures have the right length. */
+/** Hedged ML-DSA. The caller has checked the signature length. */
 export interface MlDsa {
   /** FIPS 204 §6.1, from the 32 bytes of ξ. */
   readonly keysOf: (

@@ -5,7 +5,7 @@ import type { BlockCipherKey, Direction } from './backend.ts'
 import { padded, unpadded } from './pkcs7.ts'
 import { badParameter, DECRYPTION_FAILED, lengthRange, WRONG_PARAMETER } from './results.ts'
 
-/** A block cipher and the bytes of its block. */
+/** A block cipher and its block size. */
 export type BlockCipher = Readonly<{ key: BlockCipherKey; blockBytes: number }>
 
 type Mode = (

@@ -8,7 +8,7 @@ import { unwrapRsaAes, wrapRsaAes } from './rsa-aes-wrap.ts'
 import { decryptRsa, encryptRsa } from './rsa-encryption.ts'
 import { cipherAes, cipherDes3 } from './secret-ciphers.ts'
 
-/** Encrypts or decrypts, data or a key, with a key whose type is the mechanism's. */
+/** Encrypts or decrypts data or a key. The key's type must match the mechanism. */
 export const cipherWith = (
   backend: CryptoBackend,
   handle: Handle,

@@ -15,7 +15,7 @@ import { mechanismFacts } from '../mechanisms.ts'
 import type { Handle } from './open-key.ts'
 import { badParameter, WRONG_KEY, WRONG_PARAMETER } from './results.ts'
 
-/** What CloudHSM takes, in bits (AWS's samples `hmac_kdf`, `aes_cmac_kdf` and `AesCmacKdfOperationsRunner`). */
+/** The widths that CloudHSM accepts, in bits (AWS's samples `hmac_kdf`, `aes_cmac_kdf` and `AesCmacKdfOperationsRunner`). */
 const COUNTER_BITS: ReadonlySet<number> = new Set([8, 16, 32])
 const LENGTH_BITS: ReadonlySet<number> = new Set([8, 16, 32, 64])
 
@@ -27,7 +27,7 @@ const BAD_FIELD = badParameter(
 type Prf = Readonly<{ bytes: number; compute: (message: Uint8Array) => Uint8Array }>
 type BaseKey = Extract<Handle, { _tag: 'aes' | 'mac' }>
 
-/** CMAC is AES's; HMAC takes any secret key. */
+/** CMAC needs an AES key. HMAC accepts any secret key. */
 const prfOf = (base: BaseKey, prf: number): E.Either<Rejection, Prf> => {
   if (prf === CKM.CKM_AES_CMAC) {
     return base._tag === 'aes' ? E.right({ bytes: 16, compute: base.key.cmac }) : WRONG_KEY
@@ -68,7 +68,7 @@ const bytesOf = (field: CounterKdfField, counter: number, lengthBits: number): U
   }
 }
 
-/** CKM_SP800_108_COUNTER_KDF (SP 800-108 rev. 1 §4.1, PKCS#11 v3.1 §6.26.6): one counter, wherever it stands. */
+/** CKM_SP800_108_COUNTER_KDF (SP 800-108 rev. 1 §4.1, PKCS#11 v3.1 §6.26.6), with exactly one counter at any position. */
 export const deriveByCounter = (base: BaseKey, parameter: MechanismParameter, length: number): CryptoResult => {
   if (parameter._tag !== 'counter-kdf') return WRONG_PARAMETER
   const { fields } = parameter

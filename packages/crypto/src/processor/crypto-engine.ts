@@ -29,7 +29,7 @@ const KEY_TYPES = {
 
 const ML_DSA_SEED_BYTES = 32
 
-/** The row of a mechanism that has the wanted function and has the right kind of parameter. */
+/** Looks up a mechanism and checks that it supports the function and the parameter type. */
 const planned = (mechanism: Mechanism, wanted: MechanismFunction): E.Either<Rejection, MechanismFacts> => {
   const facts = mechanismFacts(mechanism.type)
   if (facts === undefined) return E.left(unknownMechanism(mechanism.type))
@@ -40,7 +40,7 @@ const planned = (mechanism: Mechanism, wanted: MechanismFunction): E.Either<Reje
 const tooLong = ({ limitBytes = Infinity }: MechanismFacts, { length }: Uint8Array): CryptoResult | undefined =>
   length > limitBytes ? lengthRange('sign', length, `at most ${limitBytes} bytes`) : undefined
 
-/** The engine that a backend's arithmetic makes. */
+/** Builds an engine on a backend. */
 export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
   const handles = new WeakMap<OpenKey, Handle>()
 
@@ -92,7 +92,7 @@ export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
     )
   }
 
-  /** Of data or of keys: `wanted` says which. */
+  /** Encrypts or decrypts data or a key, depending on `wanted`. */
   const cipher = (
     direction: Direction,
     wanted: MechanismFunction,

@@ -23,10 +23,7 @@ const HASH_OF_KDF: ReadonlyMap<number, HashName> = new Map<number, HashName>([
   [CKD.CKD_SHA512_KDF, 'SHA-512'],
 ])
 
-/**
- * CKM_ECDH1_DERIVE (PKCS#11 v3.1 §6.3.19). With CKD_NULL the key is the end of the shared secret, whose leading bytes
- * go.
- */
+/** CKM_ECDH1_DERIVE (PKCS#11 v3.1 §6.3.19). With CKD_NULL the key is the trailing bytes of the shared secret. */
 export const deriveEcdh = (
   backend: CryptoBackend,
   { curve, key }: Extract<Handle, { _tag: 'ec-private' }>,

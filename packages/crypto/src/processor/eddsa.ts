@@ -6,7 +6,7 @@ import type { CryptoBackend, MaybePromise } from './backend.ts'
 import type { Handle } from './open-key.ts'
 import { badParameter, lengthRange, verdict } from './results.ts'
 
-/** *Supported mechanisms for the PKCS #11 library*: none for Ed25519, `phFlag` and no context for Ed25519ph. */
+/** *Supported mechanisms for the PKCS #11 library*: Ed25519 takes no parameter, and Ed25519ph takes `phFlag` without a context. */
 const isPrehashed = (parameter: MechanismParameter): E.Either<Rejection, boolean> => {
   if (parameter._tag === 'none') return E.right(false)
   const fits = parameter._tag === 'eddsa' && parameter.prehash && parameter.context.length === 0
@@ -16,7 +16,7 @@ const isPrehashed = (parameter: MechanismParameter): E.Either<Rejection, boolean
 const isDigest = (message: Uint8Array): boolean => message.length === HASHES['SHA-512'].bytes
 const notADigest = ({ length }: Uint8Array): CryptoResult => lengthRange('sign', length, 'a SHA-512 digest of 64 bytes')
 
-/** CKM_CLOUDHSM_EDDSA. Ed25519ph takes the SHA-512 digest that the client made, so that its messages have no limit. */
+/** CKM_CLOUDHSM_EDDSA. Ed25519ph takes a SHA-512 digest computed by the client, so its messages have no size limit. */
 export const signEddsa = (
   backend: CryptoBackend,
   { seed }: Extract<Handle, { _tag: 'ed25519-private' }>,

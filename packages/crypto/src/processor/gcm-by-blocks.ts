@@ -11,14 +11,14 @@ const ghashOf = (
   lengths: readonly [number, number],
 ): Uint8Array => {
   const hash = ghash.create(hashKey)
-  // Each part is filled up with zeros to whole blocks.
+  // Each part is zero-padded to whole blocks.
   for (const part of parts) hash.update(part)
   const bits = new DataView(new ArrayBuffer(BLOCK))
   lengths.forEach((length, i) => bits.setUint32(8 * i + 4, length * 8))
   return hash.update(new Uint8Array(bits.buffer)).digest()
 }
 
-/** `first` and the blocks after it; only the last 32 bits count. */
+/** Consecutive counter blocks starting at `first`. Only the last 32 bits are incremented. */
 const counterBlocks = (first: Uint8Array, count: number): Uint8Array => {
   const blocks = new Uint8Array(count * BLOCK)
   const view = new DataView(blocks.buffer)
@@ -31,8 +31,8 @@ const counterBlocks = (first: Uint8Array, count: number): Uint8Array => {
 }
 
 /**
- * AES-GCM by SP 800-38D §7 out of single blocks, for IVs that a backend's own does not take: OpenSSL 3 ends at 128 bytes, noble
- * begins at 8. The IV is none of 12 bytes.
+ * AES-GCM (SP 800-38D §7) built on ECB, for IV lengths that a backend's GCM rejects: OpenSSL 3 accepts at most 128 bytes, noble at least 8.
+ * The IV must not be 12 bytes long.
  */
 export const gcmByBlocks = ({ ecb }: Pick<AesKey, 'ecb'>): Pick<AesKey, 'gcmSeal' | 'gcmOpen'> => {
   const transform = (iv: Uint8Array, aad: Uint8Array, input: Uint8Array, direction: 'encrypt' | 'decrypt') => {

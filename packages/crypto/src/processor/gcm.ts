@@ -8,9 +8,9 @@ import { badParameter, DECRYPTION_FAILED, lengthRange, WRONG_PARAMETER } from '.
 
 /** SP 800-38D §5.2.1.2, in bits: 96 to 128, and 64 and 32 for applications that ask for them. */
 const TAG_BITS: ReadonlySet<number> = new Set([32, 64, 96, 104, 112, 120, 128])
-/** Bytes of a GCM IV (PKCS#11 v3.1 §6.13.3). */
+/** The maximum length of a GCM IV in bytes (PKCS#11 v3.1 §6.13.3). */
 const IV_MAX = 256
-/** What both backends take themselves. */
+/** The IV lengths that both backends support natively. */
 const BACKEND_IV_MIN = 8
 const BACKEND_IV_MAX = 128
 const GENERATED_IV_BYTES = 12
@@ -42,8 +42,8 @@ export const gcm = (
 }
 
 /**
- * CKM_CLOUDHSM_AES_GCM: the HSM makes the IV and puts it before the ciphertext; the caller gives none (*Supported
- * mechanisms for the PKCS #11 library*, note 3).
+ * CKM_CLOUDHSM_AES_GCM: the caller passes no IV. The HSM generates it and prepends it to the ciphertext (*Supported mechanisms for the PKCS
+ * #11 library*, note 3).
  */
 export const gcmWithIv = (
   key: AesKey,

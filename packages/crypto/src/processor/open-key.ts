@@ -17,7 +17,7 @@ import type {
   RsaPublicKey,
 } from './backend.ts'
 
-/** A key as the processor holds it: what the backend made of it, and the sizes that rules ask for. */
+/** An open key inside the processor: the backend's key object, and the sizes that validation needs. */
 export type Handle =
   | Readonly<{ _tag: 'aes'; bits: number; key: AesKey }>
   | Readonly<{ _tag: 'des3'; bits: number; key: BlockCipherKey }>
@@ -36,9 +36,9 @@ type Opened = E.Either<Rejection, Handle>
 /** *Supported key types for the PKCS #11 library*: a generic secret has 1 to 800 bytes. */
 export const GENERIC_SECRET_BYTES_MAX = 800
 const DES3_BYTES = 24
-/** Of a seed and of a public key of Ed25519, and of ML-DSA's seed. */
+/** The length of an Ed25519 seed or public key, and of an ML-DSA seed. */
 const KEY_BYTES = 32
-/** As C_GetMechanismInfo counts for Edwards curves (PKCS#11 v3.1 §6.3.14). */
+/** The size that C_GetMechanismInfo reports for this Edwards curve (PKCS#11 v3.1 §6.3.14). */
 const ED25519_BITS = 255
 
 const INVALID: Opened = refuse(
@@ -123,7 +123,7 @@ const openMlDsa = (
   return publicKey.length === publicKeyBytes ? E.right({ _tag: material._tag, bits, parameterSet, publicKey }) : INVALID
 }
 
-/** Wipes what can be wiped. */
+/** Wipes the key material where possible. */
 export const closeHandle = (handle: Handle): void => {
   if ('seed' in handle) handle.seed.fill(0)
   if ('secretKey' in handle) handle.secretKey.fill(0)

@@ -1,6 +1,6 @@
 import { choose, isBelow, isZero } from '../constant-time.ts'
 
-/** `bytes` and as many more as they lack to whole blocks, one to `blockBytes`, each saying how many (RFC 5652 §6.3). */
+/** Pads to whole blocks with 1 to `blockBytes` bytes, each of which holds the padding length (RFC 5652 §6.3). */
 export const padded = (bytes: Uint8Array, blockBytes: number): Uint8Array => {
   const length = blockBytes - (bytes.length % blockBytes)
   const blocks = new Uint8Array(bytes.length + length).fill(length, bytes.length)
@@ -8,7 +8,7 @@ export const padded = (bytes: Uint8Array, blockBytes: number): Uint8Array => {
   return blocks
 }
 
-/** Looks at the whole last block, whatever the padding says (Vaudenay's attack asks how far it got). */
+/** Always examines the whole last block, so that timing does not reveal where the padding is wrong (Vaudenay's attack). */
 export const unpadded = (blocks: Uint8Array, blockBytes: number): Uint8Array | undefined => {
   const length = blocks.at(-1) ?? 0
   let wrong = isZero(length) | isBelow(blockBytes, length)

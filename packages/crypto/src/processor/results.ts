@@ -18,19 +18,19 @@ export const WRONG_PARAMETER = refuse(
 export const WRONG_MECHANISM = refuse('CKR_MECHANISM_INVALID', 'The mechanism does not do this with such a key.')
 export const ABOVE_MODULUS = refuse('CKR_DATA_INVALID', 'As a number, the input is not below the modulus of the key.')
 
-/** One text for every cause: different texts would be a padding oracle (RFC 8017 §7.2). */
+/** Every cause has the same message, because different messages would be a padding oracle (RFC 8017 §7.2). */
 export const DECRYPTION_FAILED = refuse(
   'CKR_ENCRYPTED_DATA_INVALID',
   'The input does not decrypt: it was made with another key, mechanism or parameter, or it was altered.',
 )
 
-/** The answer of a verification. */
+/** The result of a verification. */
 export const verdict = (holds: boolean): CryptoResult => (holds ? VALID : SIGNATURE_INVALID)
 
 export const badParameter = (message: string, cure?: string): Refused =>
   refuse('CKR_MECHANISM_PARAM_INVALID', message, cure)
 
-/** The input has a length that the mechanism does not take. `takes`: the lengths that it does, as in `at most 64 bytes`. */
+/** The error for an input length that the mechanism does not accept. `takes` describes the valid lengths, as in `at most 64 bytes`. */
 export const lengthRange = (direction: Direction | 'sign', bytes: number, takes: string, cure?: string): Refused =>
   refuse(
     direction === 'decrypt' ? 'CKR_ENCRYPTED_DATA_LEN_RANGE' : 'CKR_DATA_LEN_RANGE',

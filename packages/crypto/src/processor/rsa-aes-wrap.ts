@@ -9,7 +9,7 @@ import { decryptRsa, encryptRsa } from './rsa-encryption.ts'
 
 const AES_BITS: ReadonlySet<number> = new Set([128, 192, 256])
 const BAD_AES_BITS = badParameter('The temporary AES key has 128, 192 or 256 bits.')
-/** RFC 5649 §4.2: what KWP gives is a multiple of 8 bytes, 16 at least. */
+/** RFC 5649 §4.2: the output of KWP is a multiple of 8 bytes, and at least 16. */
 const WRAPPED_MIN = 16
 
 /**
@@ -34,8 +34,8 @@ export const wrapRsaAes = (
 }
 
 /**
- * The payload. Where the first part holds no AES key of the right length, the second one is tried with a random one, so
- * that neither the code nor the time tells which part was wrong.
+ * Returns the payload. If the RSA part contains no AES key of the right length, the AES part is unwrapped with a random key, so that
+ * neither the error code nor the timing reveals which part was wrong.
  */
 export const unwrapRsaAes = (
   backend: CryptoBackend,

@@ -11,9 +11,9 @@ import type { Handle } from './open-key.ts'
 import { badParameter, DECRYPTION_FAILED, lengthRange, WRONG_MECHANISM, WRONG_PARAMETER } from './results.ts'
 import { hasher } from './hasher.ts'
 
-/** How a plaintext becomes a block as wide as the modulus, and comes out of it again. */
+/** Pads a plaintext to the width of the modulus, and removes the padding. */
 type Padding = Readonly<{
-  /** The most bytes of plaintext; negative: none fit. */
+  /** The maximum plaintext length in bytes. Negative if no plaintext fits. */
   room: number
   pad: (plaintext: Uint8Array) => Uint8Array
   unpad: (block: Uint8Array) => Uint8Array | undefined
@@ -25,7 +25,7 @@ type PaddingOf = (
   parameter: MechanismParameter,
 ) => E.Either<Rejection, Padding>
 
-/** CloudHSM takes one hash for both places; a source of 0 without data means the same as an empty label. */
+/** CloudHSM requires the same hash for OAEP and MGF1. A source of 0 without data is equivalent to an empty label. */
 const oaep: PaddingOf = (backend, modulusBytes, parameter) => {
   if (parameter._tag !== 'oaep' && parameter._tag !== 'rsa-aes-wrap') return WRONG_PARAMETER
   const name = hashOfMechanism(parameter.hash)

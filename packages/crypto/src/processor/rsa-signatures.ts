@@ -19,7 +19,7 @@ type RsaHandle = PrivateHandle | PublicHandle
 
 const HASH_FIRST = 'Hash the message first, or use a mechanism that hashes it.'
 
-/** The digest that a signature covers: made here, or handed in. */
+/** The digest to sign: computed here, or supplied by the caller. */
 const digestOf = (backend: CryptoBackend, facts: MechanismFacts, message: Uint8Array): Uint8Array =>
   facts.hash === undefined ? message : backend.hash(facts.hash, message)
 
@@ -74,13 +74,13 @@ const pssBlock = (
   return E.right(pssEncode(rule, digest, backend.randomBytes(rule.saltLength), handle.bits))
 }
 
-/** Of CKM_RSA_X_509: the message itself, an integer below the modulus. */
+/** For CKM_RSA_X_509 the block is the message itself, an integer below the modulus. */
 const rawBlock = ({ modulusBytes }: RsaHandle, message: Uint8Array): CryptoResult =>
   message.length > modulusBytes
     ? lengthRange('sign', message.length, `at most ${modulusBytes} bytes with this key`)
     : E.right(leftPadded(message, modulusBytes))
 
-/** What a signature of these mechanisms is the private operation of; PSS is never twice the same. */
+/** The padded block that the private key signs, for the deterministic mechanisms. PSS is randomized, so it has no fixed block. */
 const fixedBlock = (
   backend: CryptoBackend,
   handle: RsaHandle,

@@ -10,7 +10,7 @@ import { lengthRange, WRONG_KEY, WRONG_MECHANISM } from './results.ts'
 
 const limitOf = (facts: MechanismFacts): number => facts.limitBytes ?? Number.MAX_SAFE_INTEGER
 
-/** The mechanisms that encrypt, decrypt, wrap and unwrap with an AES key (PKCS#11 v3.1 §6.10 to §6.13), one-part. */
+/** The mechanisms that encrypt, decrypt, wrap and unwrap with an AES key (PKCS#11 v3.1 §6.10 to §6.13), single-part. */
 export const cipherAes = (
   key: AesKey,
   facts: MechanismFacts,
@@ -49,7 +49,7 @@ export const cipherAes = (
   }
 }
 
-/** CKM_DES3_ECB, CBC and CBC_PAD (PKCS#11 v3.1 §6.18), one-part. */
+/** CKM_DES3_ECB, CBC and CBC_PAD (PKCS#11 v3.1 §6.18), single-part. */
 export const cipherDes3 = (
   key: BlockCipherKey,
   facts: MechanismFacts,

@@ -30,7 +30,7 @@ const isMlDsaInput = (kind: MlDsaInput, input: Uint8Array): boolean => kind === 
 const notMu = ({ length }: Uint8Array): CryptoResult => lengthRange('sign', length, `the ${MU_BYTES} bytes of µ`)
 const NO_DIGEST = lengthRange('sign', 0, 'a digest')
 
-/** Signs with a key whose type is the mechanism's. */
+/** Signs a message. The key's type must match the mechanism. */
 export const signWith = (
   backend: CryptoBackend,
   handle: Handle,

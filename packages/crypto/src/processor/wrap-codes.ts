@@ -3,8 +3,8 @@ import type { CkrName } from '@hsmlab/pkcs11'
 import type { CryptoResult } from '../engine.ts'
 
 /**
- * What C_WrapKey and C_UnwrapKey say where C_Encrypt and C_Decrypt would say it of data (PKCS#11 v3.1 §5.18.3,
- * §5.18.4). One code again for whatever is wrong inside a wrapped key.
+ * Maps the error codes of C_Encrypt and C_Decrypt to those of C_WrapKey and C_UnwrapKey (PKCS#11 v3.1 §5.18.3, §5.18.4). All defects inside
+ * a wrapped key again share one code.
  */
 const OF_A_KEY: Readonly<Partial<Record<CkrName, CkrName>>> = {
   CKR_DATA_LEN_RANGE: 'CKR_KEY_SIZE_RANGE',

@@ -2,7 +2,7 @@ import { concatBytes } from '@noble/hashes/utils.js'
 import { equalBytes } from '../bytes.ts'
 import { type Hasher, masked } from './mask.ts'
 
-/** Hash of the digest, hash under MGF1, bytes of salt. */
+/** The message hash, the MGF1 hash, and the salt length in bytes. */
 export type PssRule = Readonly<{ hash: Hasher; mgf: Hasher; saltLength: number }>
 
 const PADDING = new Uint8Array(8)
@@ -12,7 +12,7 @@ const TRAILER = 0xbc
 export const pssFits = (rule: PssRule, modulusBits: number): boolean =>
   Math.ceil((modulusBits - 1) / 8) >= rule.hash.bytes + rule.saltLength + 2
 
-/** EMSA-PSS-ENCODE (RFC 8017 §9.1.1) of a ready digest, as wide as the modulus; `pssFits` must hold. */
+/** EMSA-PSS-ENCODE (RFC 8017 §9.1.1) of a precomputed digest, as wide as the modulus. `pssFits` must be true. */
 export const pssEncode = (rule: PssRule, digest: Uint8Array, salt: Uint8Array, modulusBits: number): Uint8Array => {
   const length = Math.ceil((modulusBits - 1) / 8)
   const seed = rule.hash.hash(concatBytes(PADDING, digest, salt))

@@ -14,8 +14,8 @@ const greatestCommonDivisor = (one: bigint, other: bigint): bigint =>
 export const fitsExponent = (prime: bigint, e: bigint): boolean => greatestCommonDivisor(e, prime - 1n) === 1n
 
 /**
- * The RSA key of two primes and a public exponent (FIPS 186-5 §A.1.1: d inverts e modulo the least common multiple of
- * p − 1 and q − 1), of 4096 bits at most. `undefined` when the exponent divides into them, or the primes are one.
+ * Builds an RSA key of at most 4096 bits from two primes and a public exponent (FIPS 186-5 §A.1.1: d inverts e modulo the least common
+ * multiple of p − 1 and q − 1). Returns `undefined` if e is not coprime to p − 1 and q − 1, or if the primes are equal.
  */
 export const rsaKeyFromPrimes = (p: bigint, q: bigint, e: bigint): RsaKeyPair | undefined => {
   const multiple = ((p - 1n) * (q - 1n)) / greatestCommonDivisor(p - 1n, q - 1n)

@@ -13,7 +13,7 @@ const mgf1 = (hasher: Hasher, seed: Uint8Array, length: number): Uint8Array => {
   return mask.subarray(0, length)
 }
 
-/** `bytes` with the mask drawn from `seed` put on, or taken off. */
+/** XORs `bytes` with the MGF1 mask of `seed`, which applies or removes the mask. */
 export const masked = (hasher: Hasher, seed: Uint8Array, bytes: Uint8Array): Uint8Array => {
   const result = mgf1(hasher, seed, bytes.length)
   for (let i = 0; i < bytes.length; i++) result[i] = (result[i] ?? 0) ^ (bytes[i] ?? 0)

@@ -2,7 +2,7 @@ import { concatBytes } from '@noble/hashes/utils.js'
 import { choose, isZero } from '../constant-time.ts'
 import { type Hasher, masked } from './mask.ts'
 
-/** Bytes of plaintext that a modulus of `modulusBytes` has room for; negative: it is too small for the hash. */
+/** The maximum plaintext length for a modulus of `modulusBytes`. Negative if the modulus is too small for the hash. */
 export const oaepRoom = (hash: Hasher, modulusBytes: number): number => modulusBytes - 2 * hash.bytes - 2
 
 /** EME-OAEP encoding (RFC 8017 §7.1.1), as wide as the modulus; `seed` as long as a digest. */
@@ -22,8 +22,8 @@ export const oaepEncode = (
 }
 
 /**
- * EME-OAEP decoding (RFC 8017 §7.1.2): all that can be wrong is looked at before it answers, and it answers one
- * `undefined` (Manger's attack asks which).
+ * EME-OAEP decoding (RFC 8017 §7.1.2). It runs every check before returning, and returns `undefined` for any failure, because Manger's
+ * attack relies on distinguishing the failures.
  */
 export const oaepDecode = (hash: Hasher, label: Uint8Array, block: Uint8Array): Uint8Array | undefined => {
   const maskedData = block.subarray(hash.bytes + 1)

@@ -27,7 +27,7 @@ export const pkcs1EncryptionPad = (
   return block
 }
 
-/** What a block of type 2 holds; whatever is wrong with it, one `undefined`, after all of it was looked at. */
+/** Extracts the data from a type 2 block. It always examines the whole block, and returns `undefined` for any defect. */
 export const pkcs1EncryptionUnpad = (block: Uint8Array): Uint8Array | undefined => {
   let wrong = (block[0] ?? 0) | ((block[1] ?? 0) ^ 2)
   let end = 0

@@ -3,7 +3,7 @@ import { DER, der, derUnsigned, readAll, readDer, unsignedOf } from '../../src/d
 import { bytesToNumber, ecPointOf, rsaParts } from '../../src/index.ts'
 
 testProp(
-  'a value of any length reads back, with what follows it',
+  'a value of any length round-trips, and the remaining bytes are returned',
   [fc.nat({ max: 70_000 }), fc.uint8Array()],
   (t, length, rest) => {
     const content = new Uint8Array(length).fill(5)
@@ -16,7 +16,7 @@ testProp(
 )
 
 testProp(
-  'an INTEGER keeps its value and is as short as can be',
+  'an INTEGER keeps its value and has minimal length',
   [fc.uint8Array({ maxLength: 40, size: 'max' })],
   (t, magnitude) => {
     const [content] = readAll(derUnsigned(magnitude), [DER.integer]) ?? []

@@ -24,7 +24,7 @@ const pairs = CURVE_NAMES.map((curve) => {
 })
 const rsa = generateKeyPairSync('rsa', { modulusLength: 2048 })
 
-test('CKA_EC_PARAMS name each curve both ways, and nothing else', (t) => {
+test('each curve converts to and from CKA_EC_PARAMS, and other parameters are rejected', (t) => {
   for (const curve of CURVE_NAMES) t.is(curveOfEcParams(ecParams(curve)), curve)
   t.is(bytesToHex(ecParams('secp256r1')), '06082a8648ce3d030107')
   t.is(bytesToHex(ecParams('secp256k1')), '06052b8104000a')
@@ -49,7 +49,7 @@ test('a bare point that happens to look like DER is still a point', (t) => {
   t.deepEqual(ecPointOf(point), point)
 })
 
-test('what has the length of no curve, or is compressed, is no point', (t) => {
+test('a point that is compressed or has a length of no supported curve is rejected', (t) => {
   for (const length of [0, 1, 33, 64, 66]) t.is(ecPointOf(new Uint8Array(length).fill(4)), undefined)
   t.is(ecPointOf(ecPointAttribute(new Uint8Array(65).fill(2))), undefined)
 })
@@ -63,11 +63,11 @@ test('a point is on its own curve only', (t) => {
   }
 })
 
-test('the public key of a point is the one that OpenSSL writes', (t) => {
+test("the public key encoding of a point matches OpenSSL's", (t) => {
   for (const { curve, point, spki } of pairs) t.is(bytesToHex(ecSpki(curve, point)), bytesToHex(spki))
 })
 
-test('OpenSSL finds the public key of a scalar in what we write', (t) => {
+test('OpenSSL computes the public key from our encoding of a scalar', (t) => {
   for (const curve of CURVE_NAMES) {
     const ecdh = createECDH(CURVES[curve].opensslName)
     const point = ecdh.generateKeys()
@@ -79,7 +79,7 @@ test('OpenSSL finds the public key of a scalar in what we write', (t) => {
   }
 })
 
-test('RSA keys are taken apart and put together as OpenSSL writes them', (t) => {
+test("RSA keys are parsed and encoded in the same format as OpenSSL's", (t) => {
   const pkcs8 = rsa.privateKey.export({ format: 'der', type: 'pkcs8' })
   const parts = rsaParts(pkcs8)
   t.is(bytesToHex(rsaPkcs8(parts!)), bytesToHex(pkcs8))
@@ -87,7 +87,7 @@ test('RSA keys are taken apart and put together as OpenSSL writes them', (t) => 
   t.is(bytesToHex(rsaSpki(parts!.modulus, parts!.publicExponent)), bytesToHex(spki))
 })
 
-test('a private key that is not RSA, or is cut or padded, has no parts', (t) => {
+test('a non-RSA, truncated or padded private key does not parse as RSA', (t) => {
   const pkcs8 = rsa.privateKey.export({ format: 'der', type: 'pkcs8' })
   t.is(rsaParts(pkcs8.subarray(0, -1)), undefined)
   t.is(rsaParts(Buffer.concat([pkcs8, Buffer.of(0)])), undefined)

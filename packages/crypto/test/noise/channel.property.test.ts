@@ -12,7 +12,7 @@ const ends = (): readonly [Channel, Channel] => [channel(primitives, keys), chan
 const plaintext = fc.uint8Array({ maxLength: 40, size: 'max' })
 
 testProp(
-  'what one end seals, the other opens, losses or not',
+  "the receiver opens the sender's frames even if some are lost",
   [fc.array(fc.tuple(plaintext, fc.boolean()), { minLength: 1 })],
   (t, sent) => {
     const [near, far] = ends()
@@ -24,16 +24,12 @@ testProp(
   },
 )
 
-testProp(
-  'a header goes in front of a frame where there is room for it',
-  [plaintext, fc.nat(20)],
-  (t, message, before) => {
-    const [near, far] = ends()
-    const frame = near.seal(message, Uint8Array.of(7), before)
-    t.deepEqual([...frame.subarray(0, before)], Array<number>(before).fill(0))
-    t.deepEqual(far.open(frame.subarray(before), Uint8Array.of(7)), message)
-  },
-)
+testProp('a frame can reserve space for a header', [plaintext, fc.nat(20)], (t, message, before) => {
+  const [near, far] = ends()
+  const frame = near.seal(message, Uint8Array.of(7), before)
+  t.deepEqual([...frame.subarray(0, before)], Array<number>(before).fill(0))
+  t.deepEqual(far.open(frame.subarray(before), Uint8Array.of(7)), message)
+})
 
 testProp(
   'in any order of delivery a frame opens once, and never after a later one',
@@ -51,7 +47,7 @@ testProp(
 )
 
 testProp(
-  'random bytes never open, and never harm',
+  'random bytes never open and do not affect the channel',
   [fc.array(fc.uint8Array({ maxLength: 60, size: 'max' }))],
   (t, garbage) => {
     const [near, far] = ends()
@@ -74,7 +70,7 @@ testProp(
   },
 )
 
-test('a forged counter far ahead does not shut out the frames that follow', (t) => {
+test('a forged high counter does not block later frames', (t) => {
   const [near, far] = ends()
   const forged = near.seal(Uint8Array.of(1))
   forged[1] = 200

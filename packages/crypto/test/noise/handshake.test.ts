@@ -36,7 +36,7 @@ const sidesOf = (vector: NoiseVector): readonly [Handshake, Handshake] => [
 ]
 
 for (const vector of CACOPHONY_VECTORS) {
-  test(`${vector.pattern}: handshake and transport messages are those of cacophony`, (t) => {
+  test(`${vector.pattern}: handshake and transport messages match the cacophony vectors`, (t) => {
     const [initiator, responder] = sidesOf(vector)
     const count = vector.pattern === 'XK' ? 3 : 2
     for (const [i, { payload, ciphertext }] of vector.messages.slice(0, count).entries()) {
@@ -103,13 +103,13 @@ test('two handshakes share no key', (t) => {
   t.notDeepEqual(meet({}, {})[0]?.sendKey, meet({}, {})[0]?.sendKey)
 })
 
-test('another prologue, another server key or another pattern never completes', (t) => {
+test('a handshake fails if the prologue, the server key or the pattern differs', (t) => {
   t.deepEqual(meet({ prologue: NONE }, {}), [undefined, undefined])
   t.deepEqual(meet({ remoteStatic: otherKey.publicKey }, {}), [undefined, undefined])
   t.deepEqual(meet({ pattern: 'XK', staticKey: proxyKey }, {}), [undefined, undefined])
 })
 
-test('XK tells the server who the client is', (t) => {
+test("XK reveals the client's identity to the server", (t) => {
   const [, responder] = meet({ pattern: 'XK', staticKey: proxyKey }, { pattern: 'XK' })
   t.deepEqual(responder?.remoteStatic, proxyKey.publicKey)
 })
@@ -120,13 +120,13 @@ test('KK refuses a client whose key is not the expected one', (t) => {
   t.is(meet({ pattern: 'KK', staticKey: otherKey }, expecting)[1], undefined)
 })
 
-test('a side without the keys that its pattern needs does nothing', (t) => {
+test('a side that lacks the keys for its pattern cannot take part in the handshake', (t) => {
   const side = handshake(primitives, { pattern: 'NK', role: 'initiator', prologue })
   t.is(side.write(NONE), undefined)
   t.is(side.result(), undefined)
 })
 
-test('nobody writes or reads out of turn', (t) => {
+test('writing or reading out of turn fails', (t) => {
   const initiator = handshake(primitives, {
     pattern: 'NK',
     role: 'initiator',
@@ -138,13 +138,13 @@ test('nobody writes or reads out of turn', (t) => {
   t.is(initiator.write(NONE), undefined)
 })
 
-test('a public key of small order ends the handshake', (t) => {
+test('a public key of small order aborts the handshake', (t) => {
   const responder = handshake(primitives, { pattern: 'NK', role: 'responder', prologue, staticKey: hsmKey })
   t.is(responder.read(new Uint8Array(48)), undefined)
   t.is(responder.write(NONE), undefined)
 })
 
-test('a message that is cut short or altered anywhere ends the handshake', (t) => {
+test('a truncated or altered message aborts the handshake', (t) => {
   const first = (): Uint8Array => {
     const initiator = handshake(primitives, {
       pattern: 'NK',

@@ -7,7 +7,7 @@ import { pkcs1EncryptionPad, pkcs1EncryptionUnpad, pkcs1SignaturePad } from '../
 const WIDTH = 128
 const data = (length: number): Uint8Array => new Uint8Array(length).fill(9)
 let drawn = 0
-/** Zeros among them, which padding must not contain. */
+/** The output includes zeros, which padding must not contain. */
 const random = (count: number): Uint8Array => Uint8Array.from({ length: count }, () => (drawn++ * 7) % 5)
 const changed = (block: Uint8Array, at: number, byte: number): Uint8Array => {
   const other = Uint8Array.from(block)
@@ -23,7 +23,7 @@ test('a signature block is 00 01 FF … 00 and the data', (t) => {
   t.deepEqual(block.subarray(WIDTH - 20), data(20))
 })
 
-test('an encryption block of any length comes apart again, and its padding has no zero', (t) => {
+test('an encryption block round-trips data of any length, and its padding has no zero', (t) => {
   for (const length of [0, 1, 50, WIDTH - 11]) {
     const block = pkcs1EncryptionPad(data(length), WIDTH, random)
     t.true(block.subarray(2, WIDTH - length - 1).every((byte) => byte !== 0))
@@ -31,7 +31,7 @@ test('an encryption block of any length comes apart again, and its padding has n
   }
 })
 
-test('an encryption block with anything wrong is refused', (t) => {
+test('a malformed encryption block is refused', (t) => {
   const block = pkcs1EncryptionPad(data(20), WIDTH, random)
   const wrong = {
     'a first byte': changed(block, 0, 1),
@@ -48,7 +48,7 @@ const hash = { bytes: 32, hash: (message: Uint8Array) => sha256(message) }
 const label = Uint8Array.of(1, 2, 3)
 const seed = data(32)
 
-test('an OAEP block of any length comes apart again under the same label', (t) => {
+test('an OAEP block round-trips data of any length with the same label', (t) => {
   for (const length of [0, 1, oaepRoom(hash, WIDTH)]) {
     const block = oaepEncode(hash, label, seed, data(length), WIDTH)
     t.is(block.length, WIDTH)

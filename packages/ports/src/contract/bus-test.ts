@@ -1,13 +1,13 @@
 import type { Bus, Subject } from '../bus.ts'
 import type { Assertions } from './test-face.ts'
 
-/** Two places on one bus, opened for one test; they may be the same object. */
+/** Two endpoints on one bus, opened for one test. They may be the same object. */
 export type BusUnderTest = Readonly<{
   near: Bus
   far: Bus
   /** Subscriptions made before are known everywhere, and datagrams sent before have been delivered. */
   settle: () => Promise<void>
-  /** Lets time pass on the clock by which requests time out; nothing to do where that is the real one. */
+  /** Advances the clock that times out requests. Does nothing for the real clock. */
   pass: (millis: number) => Promise<void>
   close: () => Promise<void>
 }>

@@ -5,7 +5,7 @@ import { feedContract } from './feed.ts'
 import { requestsContract } from './requests.ts'
 import type { Test } from './test-face.ts'
 
-/** What every bus must do. `open` gives a fresh bus, or one shared by tests: subjects do not meet. */
+/** The contract of every bus. `open` may return a fresh bus or a shared one, because each test uses its own subjects. */
 export const busContract = (test: Test, open: OpenBus): void => {
   let tests = 0
   const busTest: BusTest = (title, check) => {

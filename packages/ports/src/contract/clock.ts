@@ -10,7 +10,7 @@ export type ClockUnderTest = Readonly<{
   pass: (millis: number) => Promise<void>
 }>
 
-/** What every clock must do. */
+/** The contract of every clock. */
 export const clockContract = (test: Test, open: () => ClockUnderTest): void => {
   const clockTest = (title: string, check: (t: Assertions, under: ClockUnderTest) => Promise<void>): void =>
     test(title, (t) => check(t, open()))
@@ -46,7 +46,7 @@ export const clockContract = (test: Test, open: () => ClockUnderTest): void => {
     t.is(ran.length, 1)
   })
 
-  clockTest('a timer of no delay is still not synchronous', async (t, { clock, pass }) => {
+  clockTest('a timer with zero delay does not run synchronously', async (t, { clock, pass }) => {
     let ran = false
     clock.after(0, () => void (ran = true))
     t.false(ran)
@@ -90,7 +90,7 @@ export const clockContract = (test: Test, open: () => ClockUnderTest): void => {
     t.true((await sleeping) >= 9)
   })
 
-  clockTest('work that takes too long is not waited for, and work in time leaves no timer behind', async (t, env) => {
+  clockTest('inTime gives up on slow work, and leaves no timer behind after fast work', async (t, env) => {
     const { pass } = env
     let [set, cancelled] = [0, 0]
     const clock: Clock = {

@@ -1,9 +1,9 @@
 import { MESSAGE_BYTES_MAX, subject } from '../bus.ts'
 import type { BusTest } from './bus-test.ts'
 
-/** Messages without an answer, on any bus. Nothing is lost here, since nothing is in the way. */
+/** The datagram contract of every bus. No faults are injected, so no message is lost. */
 export const datagramsContract = (test: BusTest): void => {
-  test('a datagram reaches all who listen, and only on its subject', async (t, { near, far, settle }, at) => {
+  test('a datagram reaches all listeners of its subject and no others', async (t, { near, far, settle }, at) => {
     const got: string[] = []
     far.listen(at, (message) => void got.push(`far ${message.join()}`))
     near.listen(at, (message) => void got.push(`near ${message.join()}`))
@@ -15,7 +15,7 @@ export const datagramsContract = (test: BusTest): void => {
     t.deepEqual(got.toSorted(), ['far ', 'far 1,2', 'near ', 'near 1,2'])
   })
 
-  test('a datagram that nobody listens to is gone', async (t, { near, far, settle }, at) => {
+  test('a datagram without a listener is dropped', async (t, { near, far, settle }, at) => {
     near.send(at, Uint8Array.of(1))
     await settle()
     const got: number[] = []
@@ -36,7 +36,7 @@ export const datagramsContract = (test: BusTest): void => {
     t.true(delivered)
   })
 
-  test('the bytes belong to whoever got them', async (t, { near, far, settle }, at) => {
+  test('each listener gets its own copy of the bytes', async (t, { near, far, settle }, at) => {
     const got: string[] = []
     const receive = (message: Uint8Array): void => {
       got.push(message.join())
@@ -54,7 +54,7 @@ export const datagramsContract = (test: BusTest): void => {
     t.is(message.join(), '9,9')
   })
 
-  test('who has stopped listening gets nothing, not even what is under way', async (t, { near, settle }, at) => {
+  test('an unsubscribed listener receives nothing, not even datagrams in flight', async (t, { near, settle }, at) => {
     let delivered = 0
     const stop = near.listen(at, () => void (delivered += 1))
     await settle()
@@ -66,7 +66,10 @@ export const datagramsContract = (test: BusTest): void => {
     t.is(delivered, 0)
   })
 
-  test('the same function may listen twice, and stop once', async (t, { near, settle }, at) => {
+  test('a function that listens twice can be unsubscribed once and keep the other subscription', async (t, {
+    near,
+    settle,
+  }, at) => {
     let delivered = 0
     const receive = (): void => void (delivered += 1)
     const stop = near.listen(at, receive)
@@ -81,7 +84,11 @@ export const datagramsContract = (test: BusTest): void => {
     t.is(delivered, 3)
   })
 
-  test('a listener that throws harms no other and hears on', async (t, { near, far, settle }, at) => {
+  test('a listener that throws stays subscribed and does not affect other listeners', async (t, {
+    near,
+    far,
+    settle,
+  }, at) => {
     const got: string[] = []
     far.listen(at, ([first = 0]) => {
       got.push(`bad ${first}`)
@@ -95,7 +102,11 @@ export const datagramsContract = (test: BusTest): void => {
     t.deepEqual(got.toSorted(), ['bad 1', 'bad 2', 'good 1', 'good 2'])
   })
 
-  test('a datagram of the greatest length passes, a longer one is lost', async (t, { near, far, settle }, at) => {
+  test('a datagram of the maximum length is delivered, and a longer one is lost', async (t, {
+    near,
+    far,
+    settle,
+  }, at) => {
     const lengths: number[] = []
     far.listen(at, (message) => void lengths.push(message.length))
     await settle()

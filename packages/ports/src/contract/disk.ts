@@ -19,7 +19,7 @@ const opened = async (t: Assertions, disk: Disk, create: boolean): Promise<KeyVa
   return store
 }
 
-/** Plain arrays compare the same whatever class of bytes an adapter hands out. */
+/** Converts to plain arrays, so that comparisons do not depend on the adapter's byte array class. */
 const listed = async (store: KeyValueStore, range: KeyRange): Promise<ReadonlyArray<ReadonlyArray<number>>> => {
   const found: Array<ReadonlyArray<number>> = []
   rightOf(await store.iterate(range, (entries) => void found.push(...entries.map(({ key }) => [...key])))())
@@ -32,9 +32,9 @@ const valueAt = async (store: KeyValueStore, key: Uint8Array): Promise<ReadonlyA
 
 const ALL = { from: bytes(), to: bytes(0xff, 0xff) }
 
-/** What every `Disk` does when nothing goes wrong. `open` gives a new, empty one and cleans up after itself. */
+/** The contract of every `Disk` without faults. `open` returns a new, empty disk and cleans up after itself. */
 export const diskContract = (test: Test, open: (t: Assertions) => Disk | Promise<Disk>): void => {
-  test('a missing store is not made unless the caller asks for it', async (t) => {
+  test('a missing store is created only on request', async (t) => {
     const disk = await open(t)
     t.is(tagOf(await disk.open(false)()), 'StoreMissing')
     t.is(tagOf(await disk.open(false)()), 'StoreMissing')
@@ -58,13 +58,13 @@ export const diskContract = (test: Test, open: (t: Assertions) => Disk | Promise
     t.deepEqual(await valueAt(store, bytes(3)), [])
   })
 
-  test('an empty batch is no failure', async (t) => {
+  test('an empty batch succeeds', async (t) => {
     const store = await opened(t, await open(t), true)
     rightOf(await store.batch([])())
     t.deepEqual(await listed(store, ALL), [])
   })
 
-  test('what was written is there after closing and opening', async (t) => {
+  test('written data survives closing and reopening', async (t) => {
     const disk = await open(t)
     const store = await opened(t, disk, true)
     rightOf(await store.batch([put(bytes(1, 2), bytes(3, 4))])())
@@ -79,7 +79,7 @@ export const diskContract = (test: Test, open: (t: Assertions) => Disk | Promise
     t.deepEqual(await listed(store, ALL), [[0, 0xff], [1], [1, 0], [0x7f], [0x80], [0xfe]])
   })
 
-  test('a range holds its first key and not its last, either way round, up to a limit', async (t) => {
+  test('a range includes its start and excludes its end, in both directions and up to a limit', async (t) => {
     const store = await opened(t, await open(t), true)
     rightOf(await store.batch([1, 2, 3, 4, 5].map((key) => put(bytes(key), bytes())))())
     const range = { from: bytes(2), to: bytes(5) }
@@ -90,7 +90,7 @@ export const diskContract = (test: Test, open: (t: Assertions) => Disk | Promise
     t.deepEqual(await listed(store, { from: bytes(6), to: bytes(9) }), [])
   })
 
-  test('a visitor that answers false sees nothing more', async (t) => {
+  test('iteration stops when the visitor returns false', async (t) => {
     const store = await opened(t, await open(t), true)
     const keys = Array.from({ length: 5000 }, (_, i) => bytes(i >> 8, i & 255))
     rightOf(await store.batch(keys.map((key) => put(key, new Uint8Array(100))))())
@@ -107,7 +107,7 @@ export const diskContract = (test: Test, open: (t: Assertions) => Disk | Promise
     t.is((await listed(store, ALL)).length, 5000)
   })
 
-  test('a store keeps its own copy of what it was given', async (t) => {
+  test('a store copies the bytes that it is given', async (t) => {
     const store = await opened(t, await open(t), true)
     const value = bytes(1, 2, 3)
     rightOf(await store.batch([put(bytes(7), value)])())
@@ -118,7 +118,7 @@ export const diskContract = (test: Test, open: (t: Assertions) => Disk | Promise
     t.deepEqual(await valueAt(store, bytes(7)), [1, 2, 3])
   })
 
-  test('a closed store answers with a failure', async (t) => {
+  test('operations on a closed store fail', async (t) => {
     const store = await opened(t, await open(t), true)
     rightOf(await store.close()())
     t.is(tagOf(await store.get(bytes(1))()), 'StoreUnavailable')
@@ -126,7 +126,7 @@ export const diskContract = (test: Test, open: (t: Assertions) => Disk | Promise
     t.is(tagOf(await store.iterate(ALL, () => undefined)()), 'StoreUnavailable')
   })
 
-  test('the cell is empty at first, holds what was written last, and outlives the store', async (t) => {
+  test('the cell starts empty, returns the last write, and outlives the store', async (t) => {
     const disk = await open(t)
     const cell = async () => [...(rightOf(await disk.nvram.read()()) ?? [-1])]
     t.deepEqual(await cell(), [-1])

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Bus, type FeedEntry, MESSAGE_BYTES_MAX, type Subject, subject } from '../bus.ts'
 import type { BusTest } from './bus-test.ts'
 
-/** A run of positions, with a message that tells it from others. */
+/** An entry for a range of positions, with a message that identifies it. */
 const run = (from: number, to: number): FeedEntry => ({ from, to, message: Uint8Array.of(from, to) })
 
 const publish = async (
@@ -20,7 +20,7 @@ const publish = async (
 
 const entryText = ({ from, to, message }: FeedEntry): string => `${from}-${to}:${message.join()}`
 
-/** Follows `stream` until the entry that ends at `last`, and says what was delivered. */
+/** Follows `stream` until the entry that ends at `last`, and returns the delivered entries. */
 const followUntil = (bus: Bus, stream: Subject, from: number, last: number): Promise<ReadonlyArray<string>> =>
   new Promise((resolve) => {
     const got: string[] = []
@@ -33,16 +33,16 @@ const followUntil = (bus: Bus, stream: Subject, from: number, last: number): Pro
     })
   })
 
-/** Published runs of a log, on any bus, where the feed has lost nothing. */
+/** The feed contract of every bus, for a feed that has lost nothing. */
 export const feedContract = (test: BusTest): void => {
-  test('a follower gets what was published before and what comes after, in order', async (t, { near, far }, at) => {
+  test('a follower receives existing and later entries in order', async (t, { near, far }, at) => {
     t.deepEqual(await publish(near, at, run(0, 2), run(3, 3)), ['kept', 'kept'])
     const following = followUntil(far, at, 0, 9)
     await publish(near, at, run(4, 8), run(9, 9))
     t.deepEqual(await following, ['0-2:0,2', '3-3:3,3', '4-8:4,8', '9-9:9,9'])
   })
 
-  test('who follows a stream before its first entry gets that entry', async (t, { near, far }, at) => {
+  test('a follower of an empty stream receives its first entry', async (t, { near, far }, at) => {
     const following = followUntil(far, at, 0, 1)
     await publish(near, at, run(0, 1))
     t.deepEqual(await following, ['0-1:0,1'])
@@ -53,14 +53,14 @@ export const feedContract = (test: BusTest): void => {
     t.deepEqual(await followUntil(far, at, 5, 8), ['3-6:3,6', '7-8:7,8'])
   })
 
-  test('a run that is published again changes nothing', async (t, { near, far }, at) => {
+  test('publishing a range again has no effect', async (t, { near, far }, at) => {
     t.deepEqual(await publish(near, at, run(0, 1), run(0, 1), run(2, 3), run(2, 3)), ['kept', 'kept', 'kept', 'kept'])
     const following = followUntil(far, at, 0, 4)
     await publish(far, at, run(0, 1), run(4, 4))
     t.deepEqual(await following, ['0-1:0,1', '2-3:2,3', '4-4:4,4'])
   })
 
-  test('it tells how far it has a log', async (t, { near, far }, at) => {
+  test('the feed reports how much of a log it has', async (t, { near, far }, at) => {
     t.deepEqual(await far.reachOf(at)(), E.right(0))
     await publish(near, at, run(0, 2), run(3, 6))
     t.deepEqual(await far.reachOf(at)(), E.right(7))
@@ -69,14 +69,14 @@ export const feedContract = (test: BusTest): void => {
     t.deepEqual(await far.reachOf(subject(at, 'other'))(), E.right(0))
   })
 
-  test('runs published without waiting arrive in order', async (t, { near, far }, at) => {
+  test('ranges published without waiting arrive in order', async (t, { near, far }, at) => {
     const runs = Array.from({ length: 50 }, (_, i) => run(i, i))
     const kept = await Promise.all(runs.map((entry) => near.publish(at, entry)()))
     t.true(kept.every(E.isRight))
     t.deepEqual(await followUntil(far, at, 0, 49), runs.map(entryText))
   })
 
-  test('the next entry waits until the last one is received', async (t, { near, far }, at) => {
+  test('the next entry waits until the follower has handled the previous one', async (t, { near, far }, at) => {
     await publish(near, at, run(0, 0), run(1, 1), run(2, 2))
     let receiving = 0
     let most = 0
@@ -94,7 +94,7 @@ export const feedContract = (test: BusTest): void => {
     t.is(most, 1)
   })
 
-  test('a follower that rejects or throws gets the next entry all the same', async (t, { near, far }, at) => {
+  test('a follower that rejects or throws still gets the next entry', async (t, { near, far }, at) => {
     await publish(near, at, run(0, 0), run(1, 1), run(2, 2))
     const got: number[] = []
     await new Promise<void>((resolve) => {
@@ -110,7 +110,7 @@ export const feedContract = (test: BusTest): void => {
     t.deepEqual(got, [0, 1, 2])
   })
 
-  test('streams do not meet, and each follower goes its own way', async (t, { near, far }, at) => {
+  test('streams and followers are independent of each other', async (t, { near, far }, at) => {
     const other = subject(at, 'other')
     await publish(near, at, run(0, 1), run(2, 2))
     await publish(near, other, run(0, 7))
@@ -122,7 +122,7 @@ export const feedContract = (test: BusTest): void => {
     t.deepEqual(all, [['0-1:0,1', '2-2:2,2'], ['2-2:2,2'], ['0-7:0,7']])
   })
 
-  test('who has stopped following gets nothing more', async (t, { near, far }, at) => {
+  test('a stopped follower receives no more entries', async (t, { near, far }, at) => {
     let delivered = 0
     const stop = far.follow(at, 0, () => {
       delivered += 1
@@ -134,7 +134,7 @@ export const feedContract = (test: BusTest): void => {
     t.is(delivered, 0)
   })
 
-  test('the bytes of an entry belong to whoever got them', async (t, { near, far }, at) => {
+  test("each follower gets its own copy of an entry's bytes", async (t, { near, far }, at) => {
     const message = Uint8Array.of(1, 2)
     const publishing = near.publish(at, { from: 0, to: 0, message })()
     message.fill(9)
@@ -152,7 +152,7 @@ export const feedContract = (test: BusTest): void => {
     t.is(await got(far), '1,2')
   })
 
-  test('the feed refuses an entry over the greatest length', async (t, { near }, at) => {
+  test('the feed refuses an entry over the maximum length', async (t, { near }, at) => {
     const entry = { from: 0, to: 0, message: new Uint8Array(MESSAGE_BYTES_MAX + 1) }
     t.deepEqual(await publish(near, at, entry), ['FeedUnavailable'])
     t.deepEqual(await publish(near, at, { ...entry, message: new Uint8Array(MESSAGE_BYTES_MAX) }), ['kept'])

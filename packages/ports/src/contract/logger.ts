@@ -3,13 +3,13 @@ import type { Test } from './test-face.ts'
 
 export type LoggerUnderTest = Readonly<{
   logger: Logger
-  /** What has been logged, oldest first; `fields` without those the adapter adds by itself. */
+  /** The logged lines, oldest first. `fields` excludes the fields that the adapter adds itself. */
   lines: () => ReadonlyArray<Readonly<{ level: LogLevel; message: string; fields: LogFields }>>
 }>
 
-/** What every logger must do, at its lowest level. */
+/** The contract of every logger, set to its lowest level. */
 export const loggerContract = (test: Test, open: () => LoggerUnderTest): void => {
-  test('a line bears its level, its message and its fields, in the order of logging', async (t) => {
+  test('lines are logged in order with their level, message and fields', async (t) => {
     const { logger, lines } = open()
     const levels = ['debug', 'info', 'warn', 'error'] as const
     for (const level of levels) logger.log(level, `a ${level} line`, { hsmId: 'hsm-aaaaaaaaaaa', count: 3, ok: true })
@@ -23,7 +23,7 @@ export const loggerContract = (test: Test, open: () => LoggerUnderTest): void =>
     )
   })
 
-  test('a logger adds the fields it was made with, and the line has the last word', async (t) => {
+  test('a logger adds its own fields, and the fields of a line override them', async (t) => {
     const { logger, lines } = open()
     logger.with({ az: 'a', port: 1 }).with({ port: 2 }).log('info', 'x', { port: 3, from: 'line' })
     logger.with({ az: 'a', port: 1 }).with({ port: 2 }).log('info', 'y')

@@ -1,14 +1,14 @@
 import type { Random } from '../random.ts'
 import type { Test } from './test-face.ts'
 
-/** What every generator must do. It finds a broken one; it does not prove a good one. */
+/** The contract of every generator. It detects a broken generator, but does not prove that one is secure. */
 export const randomContract = (test: Test, open: () => Random): void => {
-  test('as many bytes come as were asked for', async (t) => {
+  test('the generator returns the requested number of bytes', async (t) => {
     const random = open()
     for (const count of [0, 1, 3, 32, 100_001]) t.is(random.bytes(count).length, count)
   })
 
-  test('no two answers are the same', async (t) => {
+  test('no two results are the same', async (t) => {
     const random = open()
     const answers = Array.from({ length: 1000 }, () => random.bytes(16).join())
     t.is(new Set(answers).size, 1000)
@@ -24,7 +24,7 @@ export const randomContract = (test: Test, open: () => Random): void => {
     t.not(random.bytes(32).join(), second.join())
   })
 
-  test('all values and all bits are about as frequent', async (t) => {
+  test('all byte values and bits are about equally frequent', async (t) => {
     const bytes = open().bytes(256 * 256)
     const frequency = new Uint32Array(256)
     for (const byte of bytes) frequency[byte] = (frequency[byte] ?? 0) + 1

@@ -2,9 +2,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Bus, MESSAGE_BYTES_MAX, type RequestFailure, type Subject, subject } from '../bus.ts'
 import type { BusTest } from './bus-test.ts'
 
-/** Long enough for any answer that is to come, in milliseconds. */
+/** Long enough for any expected response. */
 const TIMEOUT_MILLIS = 10_000
-/** For requests that nobody answers. */
+/** The timeout for requests that get no response. */
 const BRIEF = 60
 
 const echo = (message: Uint8Array): Promise<Uint8Array> => Promise.resolve(message)
@@ -13,19 +13,19 @@ const never = (): Promise<Uint8Array> => new Promise(() => undefined)
 const ask = (bus: Bus, to: Subject, ...message: ReadonlyArray<number>) =>
   bus.request(to, Uint8Array.from(message), TIMEOUT_MILLIS)()
 
-/** What came of a request, in a form that compares whatever class the bytes are of. */
+/** The result of a request, in a form that compares independently of the byte array class. */
 const outcome = (result: E.Either<RequestFailure, Uint8Array>): string | ReadonlyArray<number> =>
   E.isLeft(result) ? result.left._tag : [...result.right]
 
-/** Question and answer, on any bus. */
+/** The request and response contract of every bus. */
 export const requestsContract = (test: BusTest): void => {
-  test('a request is answered by whoever serves its subject', async (t, { near, far, settle }, at) => {
+  test('a request is answered by the server of its subject', async (t, { near, far, settle }, at) => {
     far.serve(at, ([first = 0]) => Promise.resolve(Uint8Array.of(first + 1, 0, 255)))
     await settle()
     t.deepEqual(outcome(await ask(near, at, 7)), [8, 0, 255])
   })
 
-  test('an empty question and an empty answer are messages too', async (t, { near, far, settle }, at) => {
+  test('empty requests and responses are delivered', async (t, { near, far, settle }, at) => {
     far.serve(at, echo)
     await settle()
     t.deepEqual(outcome(await ask(near, at)), [])
@@ -35,14 +35,14 @@ export const requestsContract = (test: BusTest): void => {
     t.is(outcome(await ask(near, at)), 'NoResponder')
   })
 
-  test('a subject is not served by who serves one below or above it', async (t, { near, far, settle }, at) => {
+  test('a server of a parent or child subject does not receive the request', async (t, { near, far, settle }, at) => {
     far.serve(subject(at, 'below'), echo)
     await settle()
     t.is(outcome(await ask(near, at)), 'NoResponder')
     t.is(outcome(await ask(near, subject(at, 'below', 'more'))), 'NoResponder')
   })
 
-  test('who has stopped serving gets no more requests', async (t, { near, far, settle }, at) => {
+  test('a stopped server receives no more requests', async (t, { near, far, settle }, at) => {
     const stop = far.serve(at, echo)
     await settle()
     stop()
@@ -53,7 +53,7 @@ export const requestsContract = (test: BusTest): void => {
     t.deepEqual(outcome(await ask(near, at, 1)), [1])
   })
 
-  test('a request that is not answered in time has timed out', async (t, { near, far, settle, pass }, at) => {
+  test('a request without a timely response times out', async (t, { near, far, settle, pass }, at) => {
     far.serve(at, never)
     await settle()
     const asking = near.request(at, Uint8Array.of(1), BRIEF)()
@@ -61,7 +61,12 @@ export const requestsContract = (test: BusTest): void => {
     t.is(outcome(await asking), 'RequestTimedOut')
   })
 
-  test('a server that rejects or throws answers nothing and serves on', async (t, { near, far, settle, pass }, at) => {
+  test('a server that rejects or throws sends no response and keeps serving', async (t, {
+    near,
+    far,
+    settle,
+    pass,
+  }, at) => {
     far.serve(at, ([first]) => {
       if (first === 1) throw new Error('thrown')
       return first === 2 ? Promise.reject(new Error('rejected')) : Promise.resolve(Uint8Array.of(9))
@@ -75,7 +80,7 @@ export const requestsContract = (test: BusTest): void => {
     t.deepEqual(outcome(await ask(near, at, 3)), [9])
   })
 
-  test('requests under way at once get each its own answer', async (t, { near, far, settle }, at) => {
+  test('concurrent requests each get their own response', async (t, { near, far, settle }, at) => {
     const waiting: Array<() => void> = []
     far.serve(at, async (message) => {
       await new Promise<void>((resolve) => {
@@ -92,7 +97,7 @@ export const requestsContract = (test: BusTest): void => {
     )
   })
 
-  test('question and answer belong to whoever got them', async (t, { near, far, settle }, at) => {
+  test('the receiver of a request or response gets its own copy of the bytes', async (t, { near, far, settle }, at) => {
     const kept = Uint8Array.of(5)
     far.serve(at, (message) => {
       message.fill(0)
@@ -107,7 +112,7 @@ export const requestsContract = (test: BusTest): void => {
     t.deepEqual([...question, ...kept], [1, 2, 5])
   })
 
-  test('a message of the greatest length passes, a longer one finds no responder', async (t, bus, at) => {
+  test('a message of the maximum length is delivered, and a longer one finds no responder', async (t, bus, at) => {
     bus.far.serve(at, ([first = 0]) => Promise.resolve(Uint8Array.of(first)))
     await bus.settle()
     const greatest = new Uint8Array(MESSAGE_BYTES_MAX).fill(3)

@@ -1,4 +1,4 @@
-/** What a suite uses of the test runner; ava's `test` is one. Structural, so that the ports depend on no runner. */
+/** The subset of a test runner that the suites use; ava's `test` satisfies it. The type is structural, so the ports depend on no runner. */
 export type Assertions = Readonly<{
   is: (actual: unknown, expected: unknown, message?: string) => unknown
   not: (actual: unknown, expected: unknown, message?: string) => unknown

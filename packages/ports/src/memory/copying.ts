@@ -2,7 +2,7 @@
 const SLAB_BYTES = 16 * 1024
 const SHARED_BYTES_MAX = 4 * 1024
 
-/** Zeros to write so many bytes into. */
+/** Allocates `length` zeroed bytes. */
 export type Room = (length: number) => Uint8Array
 
 export const sharedRoom = (): Room => {
@@ -20,7 +20,7 @@ export const sharedRoom = (): Room => {
   }
 }
 
-/** A copy of `message`: the receiver's own bytes, plain whatever class the sender's were of, as off a network. */
+/** Copies `message` into a plain Uint8Array that the receiver owns, as if it came from a network. */
 export type Copying = (message: Uint8Array) => Uint8Array
 
 export const copying = (): Copying => {

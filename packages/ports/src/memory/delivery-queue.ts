@@ -1,6 +1,6 @@
 import type { Clock } from '../clock.ts'
 
-/** After so many deliveries, or so much time, the event loop gets its turn. Otherwise timers and sockets starve. */
+/** The queue yields to the event loop after this many deliveries or this much time. Otherwise timers and sockets would starve. */
 const DELIVERIES_IN_A_ROW_MAX = 256
 const MILLIS_BETWEEN_TURNS = 1
 
@@ -8,8 +8,8 @@ const MILLIS_BETWEEN_TURNS = 1
 export type DeliveryQueue = Readonly<{ put: (deliver: () => void) => void }>
 
 /**
- * One microtask drains whatever was put in since the last one: the earliest moment that is not synchronous.
- * `turn` lets the event loop turn and then calls back (`setImmediate`); without it all is done in microtasks.
+ * One microtask drains all queued tasks, which is the earliest asynchronous delivery. `turn` yields to the event loop and then calls back
+ * (`setImmediate`). Without `turn`, everything runs in microtasks.
  */
 export const deliveryQueue = (clock: Clock, turn?: (run: () => void) => void): DeliveryQueue => {
   let waiting: Array<() => void> = []
@@ -26,7 +26,7 @@ export const deliveryQueue = (clock: Clock, turn?: (run: () => void) => void): D
       try {
         deliver()
       } catch {
-        // A receiver's own fault is not the sender's, nor that of the receivers after it.
+        // A receiver's exception must not affect the sender or later receivers.
       }
     }
   }

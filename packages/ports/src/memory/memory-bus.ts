@@ -18,8 +18,8 @@ export type MemoryBusOptions = Readonly<{
   /** Measures the time-outs of requests. */
   clock: Clock
   /**
-   * Lets the event loop turn, then calls back, as `setImmediate` does. Without it deliveries are microtasks only,
-   * and two sides that answer each other for ever keep timers and sockets waiting.
+   * Yields to the event loop and then calls back, like `setImmediate`. Without it, deliveries are microtasks only, and an endless exchange
+   * of messages starves timers and sockets.
    */
   turn?: (run: () => void) => void
   /** Per stream; default 4,096 entries and 16 MiB. */
@@ -32,7 +32,7 @@ export type MemoryBus = Bus & Readonly<{ loseFeed: () => void }>
 const memoryDatagrams = ({ put }: DeliveryQueue, copy: Copying): Datagrams => {
   const receiversOf = new Map<Subject, Set<(message: Uint8Array) => void>>()
 
-  /** Each delivery stands in the queue by itself, so that one that throws does not stop the others. */
+  /** Each delivery is a separate task, so a receiver that throws does not stop the others. */
   const deliver = (receive: (message: Uint8Array) => void, receivers: Set<unknown>, message: Uint8Array): void =>
     put(() => {
       if (receivers.has(receive)) receive(message)
@@ -71,7 +71,7 @@ const memoryRequests = (clock: Clock, { put }: DeliveryQueue, copy: Copying): Re
       const reply = await answer(question)
       if (reply.length <= MESSAGE_BYTES_MAX) settle(E.right(copy(reply)))
     } catch {
-      // A server that rejects answers nothing: the asker times out.
+      // A server that rejects sends no response, so the caller times out.
     }
   }
 

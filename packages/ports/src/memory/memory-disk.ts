@@ -5,7 +5,7 @@ import { type OrderedBytes, orderedBytes } from './ordered-bytes.ts'
 
 const RUN_LENGTH = 256
 
-/** Entries go to `visit` in runs of this many at most, as a real store would hand them out. */
+/** Passes entries to `visit` in batches of limited size, as a real store does. */
 const visitInRuns = <Entry>(
   entries: ReadonlyArray<Entry>,
   visit: (run: ReadonlyArray<Entry>) => boolean | void,

@@ -10,12 +10,12 @@ import {
 import { type Copying, copying } from './copying.ts'
 import type { DeliveryQueue } from './delivery-queue.ts'
 
-/** The oldest entries of a stream are dropped past either limit. `lasting`: as if it stood outside this process. */
+/** A stream's oldest entries are dropped when either limit is exceeded. `lasting` simulates a feed outside this process. */
 export type FeedRetention = Readonly<{ entriesMax: number; bytesMax: number; lasting?: boolean }>
 
 export type MemoryFeed = Feed & Readonly<{ loseFeed: () => void }>
 
-/** `dropped` entries once stood before `entries[0]`: a follower's place is a count from the beginning of time. */
+/** `dropped` counts the entries removed before `entries[0]`, because a follower's position is counted from the first entry ever. */
 type Stream = { entries: FeedEntry[]; bytes: number; dropped: number; readonly wake: Set<() => void> }
 
 const emptyStream = (): Stream => ({ entries: [], bytes: 0, dropped: 0, wake: new Set() })
@@ -37,7 +37,7 @@ const keep = (stream: Stream, entry: FeedEntry, retention: FeedRetention, copy: 
   while (stream.entries.length > retention.entriesMax || stream.bytes > retention.bytesMax) dropOldest(stream, 1)
 }
 
-/** Hands entries over one by one; a receiver that rejects has had its entry, and gets the next one all the same. */
+/** Delivers entries one at a time. If the receiver rejects, the entry is not retried and delivery continues with the next one. */
 const followStream = (
   stream: Stream,
   first: number,
@@ -83,10 +83,10 @@ const followStream = (
 
 const tooLong: FeedFailure = { _tag: 'FeedUnavailable', cause: `an entry holds at most ${MESSAGE_BYTES_MAX} bytes` }
 
-/** Runs of logs, kept in this process within `retention`.  */
+/** An in-process feed that stores log ranges within `retention`. */
 export const memoryFeed = (retention: FeedRetention, queue: DeliveryQueue, copy: Copying): MemoryFeed => {
   const streams = new Map<Subject, Stream>()
-  /** Kept entries share memory only with each other. Beside passing messages each would hold a whole slab. */
+  /** Stored entries use their own slabs. If they shared slabs with transient messages, each entry would retain a whole slab. */
   const copyToKeep = copying()
   const streamOf = (name: Subject): Stream => {
     const stream = streams.get(name) ?? emptyStream()

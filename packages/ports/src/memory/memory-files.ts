@@ -7,7 +7,7 @@ export type MemoryFiles = ByteFiles &
   Readonly<{
     /** Bytes of each file that was kept. */
     kept: Map<string, Uint8Array>
-    /** The next writes fail so; `undefined`: they succeed again. */
+    /** Makes later writes fail with `failure`. Pass `undefined` to let them succeed again. */
     fail: (failure: StoreFailure | undefined) => void
   }>
 

@@ -6,10 +6,10 @@ export type LogLine = Readonly<{ level: LogLevel; message: string; fields: LogFi
 /** `lines` holds what was logged, oldest first. */
 export type MemoryLogger = Logger & Readonly<{ lines: ReadonlyArray<LogLine> }>
 
-/** The oldest lines go first: a simulation logs for hours. */
+/** The oldest lines are dropped beyond this limit, because a simulation logs for hours. */
 const LINES_MAX = 10_000
 
-/** A logger that only remembers, for tests. Loggers made by `with` write to the same lines. A bug fails the test. */
+/** An in-memory logger for tests. Loggers created by `with` write to the same lines. A logged bug fails the test. */
 export const memoryLogger = (): MemoryLogger => {
   const lines: LogLine[] = []
   const loggerWith = (own: LogFields): Logger => ({

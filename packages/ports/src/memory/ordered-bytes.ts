@@ -1,11 +1,11 @@
 import type { KeyRange, StoreEntry } from '../key-value-store.ts'
 
-/** Bytes by bytes, kept in byte order. What it is given it keeps as it is: nobody changes that any more. */
+/** A map from bytes to bytes, sorted by key. It does not copy keys or values, so callers must not modify them afterwards. */
 export interface OrderedBytes {
   readonly put: (key: Uint8Array, value: Uint8Array) => void
   readonly del: (key: Uint8Array) => void
   readonly get: (key: Uint8Array) => Uint8Array | undefined
-  /** The entries themselves: to be looked at, not to be changed. */
+  /** Returns the stored entries, not copies. Callers must not modify them. */
   readonly range: (range: KeyRange) => ReadonlyArray<StoreEntry>
   readonly copy: () => OrderedBytes
 }
@@ -33,7 +33,7 @@ const lowerBound = (entries: ReadonlyArray<StoreEntry>, key: Uint8Array): number
   return low
 }
 
-/** Entries are replaced, never changed, so that copies of the whole may share them. */
+/** Entries are replaced, never mutated, so copies of the map can share them. */
 const holding = (entries: Array<StoreEntry>): OrderedBytes => {
   const isAt = (index: number, key: Uint8Array): boolean => {
     const entry = entries[index]

@@ -1,15 +1,15 @@
 import { invariant } from '@hsmlab/event-sourcing'
 import type { Clock } from '../clock.ts'
 
-/** A clock that stands still until it is told to move. */
+/** A clock that advances only on request. */
 export type VirtualClock = Clock &
   Readonly<{
     /**
-     * Lets `millis` pass: timers that fall due run in order of their time, and of their making where that is equal.
-     * Between two timers the microtasks of the first are let through.
+     * Advances by `millis`. Due timers run in order of their time, then of their creation. The microtasks of each timer run before the next
+     * timer.
      */
     advance: (millis: number) => Promise<void>
-    /** Lets the time pass to the next timer and runs it; false when no timer is set. */
+    /** Advances to the next timer and runs it. Returns false if no timer is set. */
     advanceToNext: () => Promise<boolean>
     /** Moves the wall clock alone, either way, as an operator does. */
     shiftWall: (micros: number) => void
@@ -53,7 +53,7 @@ const timerHeap = () => {
     }
   }
 
-  /** The next timer that is still wanted, left in its place. */
+  /** Returns the next timer that is not cancelled, without removing it. */
   const peek = (): Timer | undefined => {
     while (heap[0] !== undefined && heap[0].run === undefined) pop()
     return heap[0]
@@ -62,11 +62,11 @@ const timerHeap = () => {
 }
 
 export type VirtualClockOptions = Readonly<{
-  /** What the wall clock shows at first, in microseconds since 1970-01-01T00:00:00Z; default 2026-01-01. */
+  /** The initial wall time, in microseconds since 1970-01-01T00:00:00Z; default 2026-01-01. */
   startMicros?: number
   /**
-   * Lets what a timer has set going come to rest before time goes on. Default: 100 rounds of microtasks; a test on
-   * Node may give `() => new Promise(setImmediate)`, which waits for all of them.
+   * Waits for the asynchronous work of a timer before time advances. Default: 100 rounds of microtasks. A test on Node may pass `() => new
+   * Promise(setImmediate)`, which waits for all microtasks.
    */
   settle?: () => Promise<void>
 }>

@@ -26,7 +26,7 @@ busContract(test, () => {
 const at = subject('a', 'stream')
 const entry = (position: number) => ({ from: position, to: position, message: Uint8Array.of(position) })
 
-test('a feed that has lost a log has nothing of it', async (t) => {
+test('a feed that has lost a log reports no positions for it', async (t) => {
   const clock = virtualClock()
   const bus = memoryBus({ clock })
   const log = subject('log')
@@ -36,7 +36,7 @@ test('a feed that has lost a log has nothing of it', async (t) => {
   t.deepEqual(await bus.reachOf(log)(), E.right(0))
 })
 
-test('a lost feed delivers what comes after the loss, positions and all', async (t) => {
+test('after a loss the feed delivers later entries with their positions', async (t) => {
   const { bus } = open()
   const got: number[] = []
   for (const position of [0, 1]) await bus.publish(at, entry(position))()
@@ -51,7 +51,7 @@ test('a lost feed delivers what comes after the loss, positions and all', async 
   t.deepEqual(got, [2, 3])
 })
 
-test('a follower with a slow hand finds a gap where the feed was lost meanwhile', async (t) => {
+test('a slow follower sees a gap if the feed was lost in the meantime', async (t) => {
   const { bus } = open()
   const got: number[] = []
   for (const position of [0, 1, 2]) await bus.publish(at, entry(position))()
@@ -77,14 +77,14 @@ test('past its retention the feed drops the oldest entries', async (t) => {
   t.deepEqual(got, [2, 3, 4])
 })
 
-test('an answer in time leaves no timer behind', async (t) => {
+test('a timely response leaves no timer behind', async (t) => {
   const { bus, clock } = open()
   bus.serve(at, (message) => Promise.resolve(message))
   await bus.request(at, Uint8Array.of(1), 1000)()
   t.is(clock.pending(), 0)
 })
 
-test('of several servers of a subject one answers, and the next when it has gone', async (t) => {
+test('one of several servers of a subject responds, and the next takes over when it stops', async (t) => {
   const { bus } = open()
   const first = bus.serve(at, () => Promise.resolve(Uint8Array.of(1)))
   bus.serve(at, () => Promise.resolve(Uint8Array.of(2)))
@@ -93,7 +93,7 @@ test('of several servers of a subject one answers, and the next when it has gone
   t.deepEqual(await bus.request(at, Uint8Array.of(0), 1000)(), E.right(Uint8Array.of(2)))
 })
 
-test('two sides that answer each other for ever let the event loop turn', async (t) => {
+test('an endless exchange of messages does not block the event loop', async (t) => {
   const { bus } = open((run) => void setImmediate(run))
   let messages = 0
   let stopped = false
@@ -107,7 +107,7 @@ test('two sides that answer each other for ever let the event loop turn', async 
   t.true(messages > 100)
 })
 
-test('messages that cause each other let the event loop turn every millisecond', async (t) => {
+test('a chain of messages yields to the event loop every millisecond', async (t) => {
   let now = 0
   const clock = { ...virtualClock(), monotonicMillis: () => now }
   const bus = memoryBus({ clock, turn: (run) => void setImmediate(run) })

@@ -4,7 +4,7 @@ import { virtualClock } from '../../src/memory/virtual-clock.ts'
 const timer = fc.record({ delay: fc.nat(50), cancelled: fc.boolean() })
 
 testProp(
-  'timers run sorted by time, then by making, and none that is cancelled',
+  'timers run in order of time, then of creation, and cancelled timers do not run',
   [fc.array(timer)],
   async (t, timers) => {
     const clock = virtualClock()

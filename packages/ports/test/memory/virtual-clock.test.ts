@@ -7,7 +7,7 @@ clockContract(test, () => {
   return { clock, pass: clock.advance }
 })
 
-test('time stands still until it is told to move', async (t) => {
+test('time advances only on request', async (t) => {
   const clock = virtualClock({ startMicros: 5_000_000 })
   await new Promise((resolve) => void setImmediate(resolve))
   t.is(clock.monotonicMillis(), 0)
@@ -26,7 +26,7 @@ test('a timer sees the time it was set for', async (t) => {
   t.is(clock.monotonicMillis(), 100)
 })
 
-test('timers of one moment run in the order of their making', async (t) => {
+test('timers with the same time run in order of creation', async (t) => {
   const clock = virtualClock()
   const ran: number[] = []
   for (let i = 0; i < 20; i += 1) clock.after(5, () => void ran.push(i))
@@ -34,7 +34,7 @@ test('timers of one moment run in the order of their making', async (t) => {
   t.deepEqual(ran, [...Array(20).keys()])
 })
 
-test('what a timer sets going comes to rest before the next timer', async (t) => {
+test('the asynchronous work of a timer finishes before the next timer runs', async (t) => {
   const clock = virtualClock()
   const done: string[] = []
   const chain = async (name: string) => {
@@ -47,7 +47,7 @@ test('what a timer sets going comes to rest before the next timer', async (t) =>
   t.deepEqual(done, ['first', 'second'])
 })
 
-test('stepping goes from timer to timer, past those cancelled', async (t) => {
+test('stepping advances from timer to timer and skips cancelled timers', async (t) => {
   const clock = virtualClock()
   clock.after(10, () => undefined)()
   clock.after(20, () => undefined)
