@@ -5,7 +5,7 @@ import { systemClock } from '../src/index.ts'
 
 clockContract(test, () => ({
   clock: systemClock,
-  // Late timers of one delay run together, before those of another that were due earlier; after this turn all have run.
+  // Node runs overdue timers with the same delay together, before earlier timers with another delay. After this turn, all of them have run.
   pass: (millis) => new Promise((resolve) => void setTimeout(() => void setImmediate(resolve), millis + 1)),
 }))
 
@@ -16,7 +16,7 @@ test('wall time stays within a few milliseconds of the operating system', async 
   }
 })
 
-test('a delay longer than setTimeout can hold does not run at once', async (t) => {
+test('a delay above the limit of setTimeout does not fire immediately', async (t) => {
   let ran = false
   const cancel = systemClock.after(2 ** 33, () => void (ran = true))
   await sleep(systemClock, 5)

@@ -10,7 +10,7 @@ const hasTurned = (turn: (run: () => void) => void): Promise<boolean> =>
     turn(() => resolve(turned))
   })
 
-test('the event loop turns only for a caller that has kept it from turning', async (t) => {
+test('a caller yields to the event loop only if it has been blocking the loop', async (t) => {
   const turn = turnWhenStuck()
   await after(5)
   await after(5)

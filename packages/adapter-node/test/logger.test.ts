@@ -34,7 +34,7 @@ test('lines below the level are not written', (t) => {
   )
 })
 
-test('a line tells its time and nothing of the machine, and ends with a line break', (t) => {
+test('a line has a timestamp, no machine details, and a trailing line break', (t) => {
   const { logger, written, parsed } = collecting('info')
   logger.log('info', 'x')
   t.deepEqual(Object.keys(parsed()[0]!), ['level', 'time', 'message'])
@@ -42,7 +42,7 @@ test('a line tells its time and nothing of the machine, and ends with a line bre
   t.true(written[0]!.endsWith('}\n'))
 })
 
-test('a log file is appended to, in a folder made for it', async (t) => {
+test('the logger creates the log folder and appends to the file', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-log-'))
   t.teardown(() => rmSync(folder, { recursive: true }))
   const destination = join(folder, 'deeper', 'hsmlab.log')
@@ -58,12 +58,12 @@ test('a log file is appended to, in a folder made for it', async (t) => {
   )
 })
 
-test('a full disk ends nobody who logs', (t) => {
+test('a full disk does not crash the logging process', (t) => {
   const logger = pinoLogger({ level: 'info', destination: '/dev/full' })
   for (let line = 0; line < 3; line += 1) t.notThrows(() => logger.log('info', 'x'))
 })
 
-test('a log file that is full is put aside, and three of them are kept', async (t) => {
+test('a full log file is rotated, and three files are kept', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-log-'))
   t.teardown(() => rmSync(folder, { recursive: true }))
   const path = join(folder, 'hsmlab.log')
@@ -77,7 +77,7 @@ test('a log file that is full is put aside, and three of them are kept', async (
   t.is(read('hsmlab.log.3'), 'line 2\nline 3\n')
 })
 
-test('a log file that is closed has all its lines, and a later one does not bring its folder back', async (t) => {
+test('closing a log file flushes all lines, and a later line does not recreate its folder', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-log-'))
   const file = limitedFile(join(folder, 'hsmlab.log'), 10)
   file.write('last\n')
@@ -89,7 +89,7 @@ test('a log file that is closed has all its lines, and a later one does not brin
   t.false(existsSync(folder))
 })
 
-test('a device is written to, and never put aside', (t) => {
+test('a device file is written to but never rotated', (t) => {
   const file = limitedFile('/dev/null', 10)
   for (let line = 0; line < 9; line += 1) t.notThrows(() => file.write('a line\n'))
   t.true(statSync('/dev/null').isCharacterDevice())

@@ -12,5 +12,5 @@ export const readWycheproof = (name: string): WycheproofFile | undefined => {
   return existsSync(path) ? (JSON.parse(gunzipSync(readFileSync(path)).toString('utf8')) as WycheproofFile) : undefined
 }
 
-/** For `npm test`: each run draws another eighth of the vectors. A failure names its vector. */
+/** For `npm test`: each run picks a random eighth of the vectors. A failure names its vector. */
 export const drawnShare = (): WycheproofShare => ({ oneIn: 8, from: randomInt(8) })

@@ -1,7 +1,6 @@
 /*
- * libc's functions on descriptors, for postgres to call in their place: files of the data folder are encrypted on their way to the
- * disk, and all else passes unchanged. Names that begin with two underscores are the names that compilers use under
- * _FORTIFY_SOURCE.
+ * Replacements for libc's file descriptor functions in postgres. Files in the data folder are encrypted when written, and all other I/O
+ * passes through unchanged. Names that begin with two underscores are the ones that compilers use under _FORTIFY_SOURCE.
  */
 #define _GNU_SOURCE
 #include <errno.h>
@@ -13,7 +12,7 @@
 #include "system.h"
 
 #define EXPORT __attribute__((visibility("default")))
-/* On 64-bit Linux the names for large files mean the same functions. */
+/* On 64-bit Linux the large-file names are aliases of the same functions. */
 #define SAME(name) __attribute__((visibility("default"), alias(#name)))
 
 EXPORT int open(const char *path, int flags, ...) {
@@ -43,7 +42,7 @@ EXPORT ssize_t pwrite(int fd, const void *bytes, size_t length, off_t offset) {
   return file == 0 ? system_pwrite(fd, bytes, length, offset) : encrypted_write(fd, file, bytes, length, offset);
 }
 
-/* Moves the file's own offset by what was read or written there. */
+/* Advances the file offset by the number of bytes read or written. */
 static ssize_t moved(int fd, off_t offset, ssize_t done) {
   if (done > 0 && lseek(fd, offset + done, SEEK_SET) < 0) return -1;
   return done;
@@ -114,7 +113,7 @@ EXPORT int truncate(const char *path, off_t length) {
   return done;
 }
 
-/* Answers an error number and leaves errno, as POSIX says. */
+/* Returns an error number and leaves errno unchanged, as POSIX specifies. */
 EXPORT int posix_fallocate(int fd, off_t offset, off_t length) {
   uint64_t file = encrypted_at(fd);
   int before = errno;
@@ -124,7 +123,7 @@ EXPORT int posix_fallocate(int fd, off_t offset, off_t length) {
   return why;
 }
 
-/* The copy has another path, so its bytes on the disk are others. Copies of less than was asked are usual. */
+/* The copy has another path, so its ciphertext differs. Callers must expect short copies. */
 EXPORT ssize_t copy_file_range(int from, off_t *from_at, int to, off_t *to_at, size_t length, unsigned flags) {
   static char bytes[1 << 17];
   if (encrypted_at(from) == 0 && encrypted_at(to) == 0)

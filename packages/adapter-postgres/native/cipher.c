@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* OpenSSL's, 1.1 or 3: postgres has one of them loaded. Names and types are those of OpenSSL's manual. */
+/* Declarations for OpenSSL 1.1 or 3, whichever postgres has loaded. Names and types follow OpenSSL's manual. */
 typedef struct evp_cipher_st EVP_CIPHER;
 typedef struct evp_cipher_ctx_st EVP_CIPHER_CTX;
 static EVP_CIPHER_CTX *(*context_new)(void);
@@ -46,7 +46,7 @@ typedef struct {
   uint64_t page;
 } tweak_t;
 
-/* Whole blocks. A failure would leave rows in the clear or destroy them: the process ends instead. */
+/* Processes whole blocks. A failure would leave rows in plaintext or destroy them, so it terminates the process. */
 static void run(EVP_CIPHER_CTX *cipher, tweak_t tweak, const uint8_t *from, uint8_t *to, size_t length) {
   int done;
   if (length == 0) return;
@@ -55,7 +55,7 @@ static void run(EVP_CIPHER_CTX *cipher, tweak_t tweak, const uint8_t *from, uint
     abort();
 }
 
-/* The bytes after the last of `blocks` whole blocks. The mask depends on their place and number: a longer end gets another one. */
+/* Masks the bytes after `blocks` whole blocks. The mask depends on their position and length, so a longer tail gets a different mask. */
 static void mask(tweak_t tweak, size_t blocks, const uint8_t *from, uint8_t *to, size_t length) {
   uint8_t bytes[BLOCK_BYTES] = { (uint8_t)length, (uint8_t)blocks };
   if (length == 0) return;
@@ -75,7 +75,7 @@ void cipher_encrypt(uint64_t file, uint64_t page, const uint8_t *plain, uint8_t 
   }
 }
 
-/* Compared as numbers: this runs for each block that is read. */
+/* Compares integers instead of bytes, because this runs for each block that is read. */
 static inline bool is_hole(const uint8_t *block) {
   uint64_t halves[2];
   memcpy(halves, block, sizeof halves);

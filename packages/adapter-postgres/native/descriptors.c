@@ -35,8 +35,8 @@ static uint64_t hash(const char *text) {
 }
 
 /*
- * The number of a file with this path in the data folder; 0: it stands at the top. Tables keep their path (base/5/16384). All
- * others of one subfolder share a number, because postgres renames them: log segments, for one.
+ * The cipher's file number for a path in the data folder, or 0 for a top-level file. Table files are numbered by their path (base/5/16384).
+ * All other files in a subfolder share one number, because postgres renames them (log segments, for example).
  */
 static uint64_t number_of(char *path) {
   char *name = strrchr(path, '/');
@@ -46,7 +46,7 @@ static uint64_t number_of(char *path) {
   return hash(path);
 }
 
-/* A block that is written in part is read first, and offsets do not work where the kernel appends. */
+/* Reopens the file as readable and without O_APPEND: a partial block write reads the block first, and append mode ignores offsets. */
 static int reopen(int fd, const char *link, int flags) {
   if ((flags & O_ACCMODE) != O_WRONLY && (flags & O_APPEND) == 0) return 0;
   int other = system_open(link, O_RDWR | (flags & (O_DSYNC | O_SYNC | O_DIRECT)), 0);

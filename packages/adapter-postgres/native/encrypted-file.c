@@ -8,15 +8,15 @@
 #include "cipher.h"
 #include "system.h"
 
-/* postgres has one thread in a process. Aligned, because it may open files with O_DIRECT. */
+/* Static buffers are safe, because postgres processes are single-threaded. They are aligned, because postgres may use O_DIRECT. */
 enum { RUN_BYTES = 1 << 17 };
 static uint8_t encrypted[RUN_BYTES] __attribute__((aligned(PAGE_BYTES)));
 static uint8_t plain[RUN_BYTES] __attribute__((aligned(PAGE_BYTES)));
 
-/* Part of a request that the buffers hold: from the beginning of a page on. */
+/* The part of a request that fits into the buffers, starting at a page boundary. */
 typedef struct {
   off_t start;
-  /* Of the wanted bytes in the buffers. */
+  /* The range of the requested bytes in the buffers. */
   size_t from, to;
 } run_t;
 
@@ -29,10 +29,10 @@ static run_t run_at(off_t offset, size_t length) {
 static size_t block_below(size_t at) { return at & ~(size_t)(BLOCK_BYTES - 1); }
 static size_t block_above(size_t at) { return block_below(at + BLOCK_BYTES - 1); }
 
-/* Whole blocks from the beginning of a page on: they need no bytes beside them, and no buffer of their own. */
+/* Whole blocks that start at a page boundary need no adjacent bytes and no separate buffer. */
 static bool is_whole(run_t run) { return run.from == 0 && run.to % BLOCK_BYTES == 0; }
 
-/* Decrypts up to the end of the last wanted block into `to`. Answers how much of it the file has, or -1. */
+/* Decrypts up to the end of the last requested block into `to`. Returns how many of those bytes the file has, or -1. */
 static ssize_t fill(int fd, uint64_t file, run_t run, uint8_t *to) {
   ssize_t found = system_pread(fd, encrypted, block_above(run.to), run.start);
   if (found > 0) cipher_decrypt(file, (uint64_t)run.start / PAGE_BYTES, encrypted, to, (size_t)found);
@@ -55,7 +55,7 @@ ssize_t encrypted_read(int fd, uint64_t file, void *bytes, size_t length, off_t 
   return (ssize_t)done;
 }
 
-/* Writes one run. A block that also has older bytes is written whole. Answers how many of the wanted bytes were written, or -1. */
+/* Writes one run. A partially overwritten block is rewritten whole. Returns how many of the requested bytes were written, or -1. */
 static ssize_t write_run(int fd, uint64_t file, const uint8_t *bytes, run_t run) {
   size_t first = block_below(run.from), end = run.to;
   if (run.from % BLOCK_BYTES != 0 || run.to % BLOCK_BYTES != 0) {
@@ -76,7 +76,7 @@ static ssize_t write_run(int fd, uint64_t file, const uint8_t *bytes, run_t run)
   return (ssize_t)((reached < run.to ? reached : run.to) - run.from);
 }
 
-/* Before a file gets longer than `length`: ends it with a whole block, which stays readable then. */
+/* Before a file grows beyond `length`, pads its last block to full size so that the block stays readable. */
 static int round_up(int fd, uint64_t file, off_t length) {
   static const uint8_t zeros[BLOCK_BYTES];
   off_t size = system_size(fd);

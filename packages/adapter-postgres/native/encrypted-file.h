@@ -1,11 +1,11 @@
-/* Bytes of an encrypted file at any offset. Results and errno are those of pread, pwrite and ftruncate. */
+/* Random access to an encrypted file. Results and errno are those of pread, pwrite and ftruncate. */
 #ifndef HSMLAB_ENCRYPTED_FILE_H
 #define HSMLAB_ENCRYPTED_FILE_H
 
 #include <stdint.h>
 #include <sys/types.h>
 
-/* `file`: see cipher.h. The descriptor can read, and does not append. */
+/* For `file`, see cipher.h. The descriptor must be readable and not in append mode. */
 ssize_t encrypted_read(int fd, uint64_t file, void *bytes, size_t length, off_t offset);
 ssize_t encrypted_write(int fd, uint64_t file, const void *bytes, size_t length, off_t offset);
 int encrypted_truncate(int fd, uint64_t file, off_t length);

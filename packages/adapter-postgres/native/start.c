@@ -1,9 +1,9 @@
 /*
- * What happens when postgres or one of its tools is started with this library in LD_PRELOAD:
+ * Startup of postgres or one of its tools with this library in LD_PRELOAD:
  *   HSMLAB_DATABASE  encrypted or plain; unset: the library does nothing
  *   descriptor 3     a pipe with the 64 bytes of the key, if the files are encrypted
  *   descriptor 4     the data folder. As /proc/self/fd/4 it can be used where the folders above it are closed to postgres
- * The process ends when the one that started it does.
+ * The process exits when its parent does.
  */
 #define _GNU_SOURCE
 #include <errno.h>
@@ -30,12 +30,12 @@ static _Noreturn void fail(const char *why) {
   _exit(FAILED);
 }
 
-/* Programs that postgres may start, such as sh, see the files as they are on the disk. */
+/* Other programs that postgres may start, such as sh, see the files without decryption. */
 static bool is_for(const char *program) {
   return strcmp(program, "postgres") == 0 || strcmp(program, "initdb") == 0 || strncmp(program, "pg_", 3) == 0;
 }
 
-/* initdb starts postgres several times: a memory file, which can be read again, takes the place of the pipe. */
+/* initdb starts postgres several times, so the pipe is replaced with a memory file that can be read repeatedly. */
 static void hand_on(const uint8_t key[KEY_BYTES]) {
   int memory = (int)syscall(SYS_memfd_create, "key", 0);
   if (memory < 0 || system_write(memory, key, KEY_BYTES) != KEY_BYTES ||
@@ -55,8 +55,8 @@ static void read_key(uint8_t key[KEY_BYTES]) {
 }
 
 /*
- * Processes of a server ask for a signal at the death of the first one, and look at it when their query is done. Until then no
- * other server can start on the same files, so this signal ends them.
+ * Server processes request a signal when the postmaster dies, but only handle it after their query. Until then no other server can start on
+ * the same files, so we substitute a signal that terminates them.
  */
 __attribute__((visibility("default"))) int prctl(int option, ...) {
   unsigned long words[4];
@@ -86,7 +86,7 @@ __attribute__((constructor)) static void start(void) {
   if (strcmp(program, "initdb") == 0) hand_on(key);
   else system_close(KEY_DESCRIPTOR);
   explicit_bzero(key, sizeof key);
-  /* No core file with the key, and no look into the memory by other programs of the user. */
+  /* Prevents core dumps that contain the key, and memory inspection by the user's other programs. */
   prctl(PR_SET_DUMPABLE, 0);
   if (!descriptors_start(folder)) fail("the path of its folder is too long");
 }

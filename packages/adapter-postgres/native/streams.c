@@ -1,7 +1,4 @@
-/*
- * fopen for files of the data folder: streams of libc read and write without calling the functions of calls.c, unless they are
- * given them.
- */
+/* fopen for files in the data folder. libc's streams bypass the functions of calls.c unless they are given them explicitly. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -22,7 +19,7 @@ static int flags_of(const char *mode) {
 
 static int descriptor_of(void *cookie) { return (int)(intptr_t)cookie; }
 static ssize_t read_stream(void *cookie, char *bytes, size_t length) { return read(descriptor_of(cookie), bytes, length); }
-/* 0 is how streams learn of a failure. */
+/* A stream's write function reports failure by returning 0. */
 static ssize_t write_stream(void *cookie, const char *bytes, size_t length) {
   ssize_t done = write(descriptor_of(cookie), bytes, length);
   return done < 0 ? 0 : done;

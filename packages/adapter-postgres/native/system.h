@@ -1,6 +1,6 @@
 /*
- * The kernel's own calls. This library takes the place of libc's functions of the same names, so it cannot use those. Sizes and
- * offsets are those of 64-bit Linux.
+ * Raw system calls. This library overrides libc's functions of the same names, so it cannot use those. Sizes and offsets are those of
+ * 64-bit Linux.
  */
 #ifndef HSMLAB_SYSTEM_H
 #define HSMLAB_SYSTEM_H
@@ -36,7 +36,7 @@ static inline int system_ftruncate(int fd, off_t length) { return (int)syscall(S
 static inline int system_fallocate(int fd, off_t offset, off_t length) {
   return (int)syscall(SYS_fallocate, fd, 0, offset, length);
 }
-/* glibc renamed fstat in 2.33; the call below it stayed. */
+/* glibc renamed fstat in 2.33, but the system call is unchanged. */
 static inline off_t system_size(int fd) {
   struct stat found;
   return syscall(SYS_fstat, fd, &found) != 0 ? -1 : found.st_size;

@@ -9,11 +9,11 @@ import { runAsSingleUser } from './single-user.ts'
 import { text } from './sql.ts'
 
 /**
- * The database in which the product works. The owner of a database chooses its settings and functions, so the superuser never
- * enters one of the master user's.
+ * hsmlab works in its own database. A database's owner controls its settings and functions, so the superuser never connects to a database
+ * of the master user.
  */
 
-/** `rdsadmin`, which `initdb` made. */
+/** The OID of the role `rdsadmin`, which `initdb` created. */
 const ADMIN_OID = 10
 
 /** The folder is closed to other users, and postgres must read the file whoever wrote it. */
@@ -37,8 +37,8 @@ const soleSuperuser = (password: string): ReadonlyArray<string> => [
 ]
 
 /**
- * `rdsadmin` as in Amazon RDS; `rdsadmin_1` and so on where the user has a database of that name. `make` follows,
- * unless an interrupted start has made it.
+ * Picks `rdsadmin` as in Amazon RDS, or `rdsadmin_1` and so on if the user has a database of that name. The name is followed by `make`,
+ * unless an interrupted start already created the database.
  */
 const FIND_NAME = [
   `SELECT name || CASE WHEN datname IS NULL THEN ' make' ELSE '' END AS found`,
@@ -48,8 +48,8 @@ const FIND_NAME = [
 ].join(' ')
 
 /**
- * The name of the product's database in a server that does not run. It is made at the first start, also in servers and snapshots of
- * earlier releases. Its rules in `pg_hba.conf` are written last, and say that this is done. Left: what postgres said.
+ * Returns the name of hsmlab's database in a stopped server. The database is created at the first start, also in servers and snapshots of
+ * earlier releases. Its rules in `pg_hba.conf` are written last and mark the setup as complete. Left: the error from postgres.
  */
 export const adminDatabaseOf = async (program: Program, password: string): Promise<E.Either<string, string>> => {
   const rules = await readFile(join(program.folder, 'pg_hba.conf'), 'utf8')

@@ -2,12 +2,12 @@ import { createHmac } from 'node:crypto'
 import type { Client } from 'pg'
 import type { DatabaseServer } from '@hsmlab/ports'
 
-/** The superuser, which is the product's own. Amazon RDS has one of this name. */
+/** The superuser, reserved for hsmlab. Amazon RDS uses the same name. */
 export const ADMIN = 'rdsadmin'
 
 const CONNECT_MILLIS_MAX = 10_000
 
-/** Settings of a connection win over those of the server, the database and the role. */
+/** Connection settings override those of the server, the database and the role. */
 const SETTINGS = Object.entries({
   search_path: 'pg_catalog',
   role: 'none',
@@ -26,17 +26,17 @@ const SETTINGS = Object.entries({
 /** Where and how the superuser logs in. */
 export type AdminLogin = Readonly<{ database: string; password: string }>
 
-/** The same for all servers of one product, because copies of files have it too. It is kept nowhere. */
+/** All servers of one instance share this password, because it is copied along with their files. It is derived, never stored. */
 export const adminPassword = (secret: Uint8Array): string =>
   createHmac('sha256', secret).update('hsmlab rdsadmin').digest('base64url')
 
-/** Does something as the superuser, in one connection. Rejects with what postgres says. */
+/** Runs an action as the superuser on one connection. Rejects with the error from postgres. */
 export const asAdmin = async <A>(
   { address: host, port }: DatabaseServer,
   { database, password }: AdminLogin,
   run: (client: Client) => Promise<A>,
 ): Promise<A> => {
-  // Loading pg takes a twentieth of the product's start, and most products never have a database.
+  // Loading pg would take 5% of hsmlab's startup time, and most instances never have a database.
   const pg = await import('pg')
   const client = new pg.Client({
     host,
@@ -49,7 +49,7 @@ export const asAdmin = async <A>(
     ssl: false,
     connectionTimeoutMillis: CONNECT_MILLIS_MAX,
   })
-  // A server that dies under a connection is told by the query.
+  // If the server dies during the connection, the query reports the error.
   client.on('error', () => undefined)
   await client.connect()
   try {

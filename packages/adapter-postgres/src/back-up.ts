@@ -3,17 +3,17 @@ import { join, sep } from 'node:path'
 import type { Client } from 'pg'
 import { copyFiles, giveToPostgres, makeFolder, syncFiles } from './copy-files.ts'
 
-/** What a copy does without: postgres makes it anew at each start ("Making a Base Backup Using the Low Level API"). */
+/** Files that a backup omits, because postgres recreates them at each start ("Making a Base Backup Using the Low Level API"). */
 const SKIPPED =
   /^(postmaster\.(pid|opts)|pg_(wal|replslot|dynshmem|notify|serial|snapshots|stat_tmp|subtrans)\/.*|.*pgsql_tmp.*)$/
 const LOG = 'pg_wal'
 
 const SAME_KEY = { from: undefined, to: undefined }
 
-/** Copies the files of a running server. `backup_label` tells the copy from where on it has to recover. */
+/** Copies the files of a running server. `backup_label` records where recovery of the copy must start. */
 export const backUp = async (client: Client, source: string, target: string): Promise<void> => {
   await rm(target, { recursive: true, force: true })
-  // Keeps the log that the copy needs, however long it takes. It goes with the connection.
+  // Retains the WAL that the copy needs, however long copying takes. The slot is dropped when the connection closes.
   await client.query("SELECT pg_create_physical_replication_slot('hsmlab_' || pg_backend_pid(), true, true)")
   await client.query("SELECT pg_backup_start('hsmlab', true)")
   await copyFiles(source, target, SAME_KEY, (path) => SKIPPED.test(path.replaceAll(sep, '/')))

@@ -18,7 +18,7 @@ const copyUnderOtherKey = async (path: string, source: string, target: string, k
     for (let at = 0; ;) {
       const { bytesRead } = await from.read(bytes, 0, RUN_BYTES, at)
       if (bytesRead === 0) break
-      // Unlike `write`, this never writes a part without an error.
+      // Unlike `write`, this never does a partial write without an error.
       await to.appendFile(withOtherKey(path, pageAt(at), bytes.subarray(0, bytesRead), keys.from, keys.to))
       at += bytesRead
     }
@@ -33,14 +33,16 @@ export const giveToPostgres = async (path: string): Promise<void> => {
   if (account !== undefined) await chown(path, account.uid, account.gid)
 }
 
-/** Makes a folder that postgres takes as its own: it refuses others' and open ones. */
+/** Creates a folder that postgres accepts. It refuses folders that belong to, or are accessible to, other users. */
 export const makeFolder = async (path: string): Promise<void> => {
   await mkdir(path, { recursive: true, mode: 0o700 })
   await chmod(path, 0o700)
   await giveToPostgres(path)
 }
 
-/** Gives postgres a folder that root has copied or unpacked. The folder itself comes last, so an interruption does no harm. */
+/**
+ * Transfers ownership of a folder that root copied or unpacked to postgres. The folder itself is changed last, so an interruption is safe.
+ */
 export const takeOverFolder = async (folder: string): Promise<void> => {
   const account = postgresAccount()
   const { uid, mode } = await stat(folder)
@@ -53,8 +55,8 @@ export const takeOverFolder = async (folder: string): Promise<void> => {
 }
 
 /**
- * Copies the files below `inner` of a data folder. `skips` is asked for paths in the data folder. A file or subfolder that postgres
- * removes meanwhile is passed over: a user can drop a database at any time.
+ * Copies the files below `inner` in a data folder. `skips` is called with paths relative to the data folder. Files and subfolders that
+ * postgres removes in the meantime are skipped, because a user can drop a database at any time.
  */
 export const copyFiles = async (
   source: string,
@@ -80,7 +82,7 @@ export const copyFiles = async (
   }
 }
 
-/** Waits until a folder and all in it are on the disk. One file after the other, because logs need Node's threads too. */
+/** Syncs a folder and its contents to disk. Files are synced one at a time, because logs also need Node's thread pool. */
 export const syncFiles = async (folder: string): Promise<void> => {
   const inner = (await readdir(folder, { recursive: true })).map((path) => join(folder, path))
   for (const path of [...inner, folder, dirname(folder)]) {
@@ -93,6 +95,6 @@ export const syncFiles = async (folder: string): Promise<void> => {
   }
 }
 
-/** Sees that the files of a new server are encrypted: the library may have been kept from loading. */
+/** Checks that the files of a new server are encrypted, in case the library was prevented from loading. */
 export const isEncrypted = async (folder: string): Promise<boolean> =>
   !/^\d+\n$/.test(await readFile(join(folder, 'base/1/PG_VERSION'), 'latin1'))

@@ -10,7 +10,7 @@ let known: string | undefined
 
 /** The library that encrypts the files of postgres: compiled on this machine, else the one that was shipped. */
 export const encryptionLibrary = (): E.Either<DatabaseFailure, string> => {
-  // Their files are encrypted by LD_PRELOAD.
+  // Database files are encrypted through LD_PRELOAD.
   const elsewhere = needsLinux('A database of RDS or Redshift')
   if (elsewhere !== undefined) return failed(elsewhere)
   known ??= firstThatLoads(import.meta.url, [

@@ -12,10 +12,10 @@ import { listenAddress } from './listen-address.ts'
 
 const FETCH_MILLIS_MAX = 600_000
 const OUTPUT_BYTES_MAX = 1 << 26
-/** Marks a folder that has all that it should. Its programs know its path, so it cannot be made beside its place. */
+/** Marks a complete installation. The programs contain their install path, so the folder cannot be built elsewhere and renamed. */
 const COMPLETE = 'hsmlab-complete'
 
-/** Of what conda-forge gave. Other users run postgres for root, so its folder must be open to them. */
+/** The cache for conda-forge downloads. Under root, postgres runs as another user, who needs access to this folder. */
 const cacheFolder = (environment = process.env): string => {
   if (process.getuid?.() === 0) return '/var/cache/hsmlab/postgresql'
   return join(environment['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'hsmlab', 'postgresql')
@@ -33,7 +33,7 @@ const isThere = async (program: string): Promise<boolean> =>
     () => false,
   )
 
-/** The program that fetches PostgreSQL, where there is one. Left: what to do. */
+/** Finds the program that downloads PostgreSQL. Left: a hint for the user. */
 export const findFetcher = async (major: number): AsyncResult<string> => {
   for (const program of ['micromamba', 'conda']) if (await isThere(program)) return E.right(program)
   if (listenAddress() !== undefined) {

@@ -1,6 +1,6 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto'
 
-/** The bytes of an encrypted file, as native/cipher.c and native/descriptors.c have them. */
+/** The format of an encrypted file, matching native/cipher.c and native/descriptors.c. */
 
 const PAGE_BYTES = 4096
 const BLOCK_BYTES = 16
@@ -8,7 +8,10 @@ const FNV_START = 14695981039346656037n
 const FNV_PRIME = 1099511628211n
 const ALL = (1n << 64n) - 1n
 
-/** `path`: in the data folder. Tables keep their name; all others of one subfolder share a number, because postgres renames them. */
+/**
+ * `path` is relative to the data folder. Table files are numbered by their path. All other files in a subfolder share one number, because
+ * postgres renames them.
+ */
 const numberOf = (path: string): bigint => {
   const name = path.slice(path.lastIndexOf('/') + 1)
   const isTable = /^(base|global)\//.test(path) && /^\d/.test(name)
@@ -28,7 +31,7 @@ const tweakOf = (file: bigint, page: number): Buffer => {
 const run = (key: Uint8Array, tweak: Buffer, bytes: Buffer, decrypts = false): Buffer =>
   (decrypts ? createDecipheriv : createCipheriv)('aes-256-xts', key, tweak).update(bytes)
 
-/** The bytes after the last whole block of a file. */
+/** Masks the bytes after the last whole block of a file. */
 const masked = (key: Uint8Array, file: bigint, page: number, blocks: number, bytes: Buffer): Buffer => {
   const start = Buffer.alloc(BLOCK_BYTES)
   start.set([bytes.length, blocks])
@@ -36,7 +39,7 @@ const masked = (key: Uint8Array, file: bigint, page: number, blocks: number, byt
   return Buffer.from(bytes.map((byte, index) => byte ^ (mask[index] ?? 0)))
 }
 
-/** Four bytes tell nearly always. */
+/** The first four bytes almost always decide the result. */
 const isHole = (bytes: Buffer, at: number): boolean =>
   bytes.readUInt32LE(at) === 0 && bytes.readBigUInt64LE(at) === 0n && bytes.readBigUInt64LE(at + 8) === 0n
 
@@ -54,8 +57,8 @@ const changePage = (key: Uint8Array, file: bigint, page: number, bytes: Buffer, 
 const isPlain = (path: string): boolean => !path.includes('/')
 
 /**
- * Some pages of a file under another key. `path`: in the data folder. `bytes`: from the beginning of page `first` on; whole pages,
- * or to the end of the file. A key that is `undefined` stands for plain bytes.
+ * Re-encrypts pages of a file with another key. `path` is relative to the data folder. `bytes` starts at page `first` and contains whole
+ * pages, or extends to the end of the file. An `undefined` key means plaintext.
  */
 export const withOtherKey = (
   path: string,
@@ -76,6 +79,6 @@ export const withOtherKey = (
   return Buffer.concat(pages)
 }
 
-/** Bytes that are read at once: whole pages. */
+/** The read size, in whole pages. */
 export const RUN_BYTES = 256 * PAGE_BYTES
 export const pageAt = (offset: number): number => offset / PAGE_BYTES

@@ -5,13 +5,13 @@ import { promisify } from 'node:util'
 
 /** Programs of one version of PostgreSQL. */
 export type Installation = Readonly<{
-  /** With `postgres` and `initdb`. */
+  /** The folder that contains `postgres` and `initdb`. */
   folder: string
   /** `15.18` */
   version: string
 }>
 
-/** Public schemas of applications belong to the owner of the database since then, and backups have their present names. */
+/** Since version 15 the public schema belongs to the database owner, and the backup functions have their current names. */
 export const MAJOR_MIN = 15
 
 export const majorOf = (version: string): number => Number(version.split('.')[0])
@@ -20,7 +20,7 @@ const DEBIAN = '/usr/lib/postgresql'
 
 const isComplete = (folder: string): boolean => ['postgres', 'initdb'].every((name) => existsSync(join(folder, name)))
 
-/** Debian has a folder for each version; there and elsewhere one may be on the PATH. */
+/** Debian has a folder for each version. On any system, a version may also be on the PATH. */
 const places = (environment: NodeJS.ProcessEnv): ReadonlyArray<string> => {
   const chosen = environment['HSMLAB_POSTGRES'] ?? ''
   if (chosen !== '') return [chosen]
@@ -56,6 +56,6 @@ export const installationsIn = async (folders: ReadonlyArray<string>): Promise<R
     .sort(newestFirst)
 }
 
-/** PostgreSQL on this machine: in the folder HSMLAB_POSTGRES alone, if that is set. */
+/** The PostgreSQL installations on this machine. If HSMLAB_POSTGRES is set, only that folder is searched. */
 export const installedPostgres = (environment = process.env): Promise<ReadonlyArray<Installation>> =>
   installationsIn(places(environment))

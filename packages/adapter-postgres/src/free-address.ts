@@ -24,13 +24,13 @@ export const freeAddress = async (
   isTaken: (address: Address) => boolean,
 ): AsyncResult<Address> => {
   const last = isFixed ? number : Math.min(PORT_MAX, number + PORTS)
-  // Servers that listen on all addresses differ by their ports alone.
+  // Servers that listen on all addresses need different ports.
   const hosts = listenAddress() === undefined ? ADDRESSES : 1
   for (let port = number; port <= last; port += 1) {
     for (let host = 1; host <= hosts; host += 1) {
       const found = { address: `127.0.0.${host}`, port }
       if (!isTaken(found) && (await isFree(found))) return E.right(found)
-      // A program that listens on all addresses has this port on each of them.
+      // A program that listens on all addresses occupies this port on each of them.
       if (host > 1 && !(await isFree({ address: '127.255.255.254', port }))) break
     }
   }

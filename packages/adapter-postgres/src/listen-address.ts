@@ -1,5 +1,5 @@
 /**
- * Where servers listen in a container, whose clients are not on its loopback: HSMLAB_DATABASE_LISTEN, such as `0.0.0.0`.
- * `undefined`: each at the address of its endpoint.
+ * The listen address from HSMLAB_DATABASE_LISTEN, such as `0.0.0.0`, for containers whose clients cannot reach the loopback interface. If
+ * `undefined`, each server listens on its endpoint's address.
  */
 export const listenAddress = (): string | undefined => process.env['HSMLAB_DATABASE_LISTEN'] || undefined

@@ -10,7 +10,7 @@ import { errorLineOf, DATA_FOLDER, type Program, runProgram } from './run-progra
 import { runAsSingleUser } from './single-user.ts'
 import { name, text } from './sql.ts'
 
-/** Roles that let their members use files and programs of the machine. CREATEROLE could give them away. */
+/** Roles that give access to the host's files and programs. A user with CREATEROLE could grant them. */
 const OF_THE_MACHINE = ['pg_read_server_files', 'pg_write_server_files', 'pg_execute_server_program']
 
 /** Connections come over the network interface, with a password. `samenet` is for servers that listen in a container. */
@@ -28,7 +28,7 @@ const statements = (login: DatabaseLogin, database: string | undefined): Readonl
     : [`CREATE DATABASE ${name(database)} OWNER ${name(login.user)}`]),
 ]
 
-/** Makes the files of a server with its master user. */
+/** Creates the files of a server, including its master user. */
 export const makeFiles = async (
   program: Program,
   login: DatabaseLogin,
@@ -37,7 +37,7 @@ export const makeFiles = async (
   const { folder, dataKey } = program
   await rm(folder, { recursive: true, force: true })
   await makeFolder(folder)
-  // XTS has no authentication: without checksums a damaged page would give other rows.
+  // XTS is not authenticated, so without checksums a damaged page would return wrong rows.
   const options = ['-U', ADMIN, '-E', 'UTF8', '--auth=trust', '--data-checksums']
   const making = runProgram(program, 'initdb', ['-D', DATA_FOLDER, ...options])
   if ((await making.ended).code !== 0) return failed(`initdb of PostgreSQL failed: ${errorLineOf(making)}`)

@@ -1,7 +1,7 @@
 import type { DatabaseLogin } from '@hsmlab/ports'
 import { name, text } from './sql.ts'
 
-/** What the master user is a member of, as in Amazon RDS: it has the rights of an administrator but for the machine. */
+/** The master user's role, as in Amazon RDS. It has administrator privileges, but no access to the host. */
 const MASTERS = 'rds_superuser'
 
 /** Does nothing where the role exists, or where the user's own grants would make this one circular. */
@@ -9,7 +9,7 @@ const ifPossible = (statement: string): string =>
   `DO ${text(`BEGIN ${statement}; EXCEPTION WHEN duplicate_object OR invalid_grant_operation THEN NULL; END`)}`
 
 /**
- * Statements that give the master user a password and all its rights, whatever is left of the role. On AWS too, a new password
+ * Statements that set the master user's password and restore all its privileges, in any state of the role. On AWS too, a new password
  * restores them ("Master user account privileges").
  */
 export const masterUserStatements = ({ user, verifier }: DatabaseLogin): ReadonlyArray<string> => [

@@ -34,7 +34,7 @@ export const postgresEngine = (env: HasLogger, root: string, secret: Uint8Array)
   const closing = new AbortController()
   const folderOf = (id: string): string => join(root, id)
 
-  /** What the machine has comes first. */
+  /** Local installations take precedence. */
   const all = async (): Promise<ReadonlyArray<Installation>> => [
     ...(await installedPostgres()),
     ...[...(await fetchedPostgres())].sort(newestFirst),
@@ -42,7 +42,7 @@ export const postgresEngine = (env: HasLogger, root: string, secret: Uint8Array)
   const installed = async (wanted: string): Promise<Installation | undefined> =>
     (await all()).find(({ version }) => wanted === '' || version === wanted || version.startsWith(`${wanted}.`))
   const inTurn = mutex()
-  /** One is fetched after the other, because two calls may want the same. */
+  /** Downloads run one at a time, because two calls may need the same version. */
   const find = async (major: number): AsyncResult<Installation> => {
     const run = async (): AsyncResult<Installation> => {
       const found = await installed(String(major))
@@ -50,7 +50,7 @@ export const postgresEngine = (env: HasLogger, root: string, secret: Uint8Array)
     }
     return inTurn(run)
   }
-  /** Any minor version reads the files of its major one. */
+  /** Any minor version can read the files of the same major version. */
   const program = async ({ id, dataKey }: DatabaseFiles, version: string): AsyncResult<Program> => {
     const library = encryptionLibrary()
     if (E.isLeft(library)) return library

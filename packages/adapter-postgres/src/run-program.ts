@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import type { Installation } from './find-postgres.ts'
 import { postgresAccount } from './account.ts'
 
-/** Lines that a program may write before the oldest are forgotten. */
+/** The number of recent output lines that are kept. */
 const LINES_MAX = 50
 
 /**
- * The data folder as the program sees it, by a descriptor: folders above it may be closed to the program's user. `start.c` has
- * the same numbers.
+ * The program accesses the data folder through a descriptor, because its user may lack access to the parent folders. `start.c` uses the
+ * same descriptor numbers.
  */
 export const DATA_FOLDER = '/proc/self/fd/4'
 const LIBRARY = '/proc/self/fd/5'
@@ -27,15 +27,15 @@ export type Ended = Readonly<{ code: number | null; signal: NodeJS.Signals | nul
 
 export type Running = Readonly<{
   process: ChildProcess
-  /** The last lines that it wrote. */
+  /** The program's most recent output lines. */
   lines: () => ReadonlyArray<string>
   onLine: (listener: (line: string) => void) => void
   ended: Promise<Ended>
 }>
 
 /**
- * Runs a program of PostgreSQL on a data folder. It gets the key through a pipe, and ends when this process does. `input` is
- * what it reads.
+ * Runs a PostgreSQL program on a data folder. The program receives the key through a pipe, and exits when this process does. `input` is its
+ * standard input.
  */
 export const runProgram = (
   { installation, library, folder, dataKey }: Program,
@@ -73,7 +73,7 @@ export const runProgram = (
       parts.forEach(see)
     })
   }
-  // A program that ended early does not read what it is given.
+  // A program that has exited early does not read its input.
   const give = (stream: unknown, bytes: string | Uint8Array): void => {
     const pipe = stream as NodeJS.WritableStream
     pipe.on('error', () => undefined)
@@ -97,7 +97,7 @@ export const runProgram = (
   }
 }
 
-/** What it said last, without what postgres adds before: for a message. */
+/** The program's last error line without the postgres prefix, for use in a message. */
 export const errorLineOf = ({ lines }: Pick<Running, 'lines'>): string => {
   const errors = lines().filter((line) => /FATAL|PANIC|ERROR|error:|hsmlab:|ENOENT|EACCES/.test(line))
   return (errors.at(-1) ?? lines().at(-1) ?? 'no output').replace(/^.*?(FATAL|PANIC|ERROR): +/, '')

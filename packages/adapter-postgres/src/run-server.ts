@@ -15,10 +15,10 @@ import { masterUserStatements } from './master-user.ts'
 import { errorLineOf, DATA_FOLDER, type Program, runProgram } from './run-program.ts'
 
 const STARTED = 'database system is ready to accept connections'
-/** A server whose product was killed ends within a tenth of a second. */
+/** A server exits within 100 ms after its hsmlab instance is killed. */
 const PREDECESSOR_MILLIS_MAX = 10_000
 const LOOK_MILLIS = 50
-/** An orderly stop waits for no client; one that takes longer is cut short, and the next start recovers. */
+/** A clean shutdown does not wait for clients. After this timeout the server is killed, and the next start recovers. */
 const STOP_MILLIS_MAX = 30_000
 
 const settingsFor = ({ version, address, port }: DatabaseServer): ReadonlyArray<string> =>
@@ -26,17 +26,17 @@ const settingsFor = ({ version, address, port }: DatabaseServer): ReadonlyArray<
     listen_addresses: listenAddress() ?? address,
     port,
     unix_socket_directories: '',
-    // Ways around the library that encrypts the files.
+    // These settings avoid I/O that would bypass the encryption library.
     dynamic_shared_memory_type: 'posix',
     ...(majorOf(version) >= 18 && { io_method: 'worker' }),
-    // Messages to clients have rows in them. What postgres writes about itself has none.
+    // Messages to clients can contain rows. postgres's messages about itself do not.
     logging_collector: 'off',
     log_min_messages: 'log',
     log_min_error_statement: 'panic',
     log_error_verbosity: 'terse',
   }).flatMap(([setting, value]) => ['-c', `${setting}=${value}`])
 
-/** `postmaster.pid` of a server that was killed may name a process that is another one by now, which postgres would fear. */
+/** After a server was killed, the PID in `postmaster.pid` may belong to another process, and postgres would then refuse to start. */
 const dropOldLock = async (folder: string): Promise<void> => {
   const path = join(folder, 'postmaster.pid')
   // It is negative in single-user mode.
@@ -61,7 +61,7 @@ const reasonOf = (cause: unknown): string => {
   return `PostgreSQL refused: ${cause instanceof Error ? cause.message : String(cause)}`
 }
 
-/** Starts a server. `folderOf`: where files lie. */
+/** Starts a server. `folderOf` locates a server's files. */
 export const runServer = async (
   program: Program,
   server: DatabaseServer,

@@ -2,7 +2,7 @@ import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto'
 
 const ITERATIONS = 4096
 
-/** What postgres keeps of a password (RFC 5803). Passwords never stand in a statement, which a log could show. */
+/** The stored form of a password in postgres (RFC 5803). Statements never contain passwords, because they could be logged. */
 export const scramVerifier = (password: string, salt = randomBytes(16)): string => {
   const salted = pbkdf2Sync(password.normalize('NFKC'), salt, ITERATIONS, 32, 'sha256')
   const keyFor = (text: string): Buffer => createHmac('sha256', salted).update(text).digest()

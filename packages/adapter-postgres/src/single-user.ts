@@ -9,8 +9,8 @@ const SETTINGS = [
 ]
 
 /**
- * Runs statements as the superuser while no server runs, each on one line. They run in `template0`, which no user can enter, alter or
- * drop. Right: what postgres printed. Left: why it failed.
+ * Runs single-line statements as the superuser while the server is stopped. They run in `template0`, which no user can connect to, alter or
+ * drop. Right: the output of postgres. Left: why it failed.
  */
 export const runAsSingleUser = async (
   program: Program,

@@ -10,7 +10,7 @@ const native = findAbove(import.meta.url, 'native')
 const SANITIZERS = ['-g', '-O1', '-fsanitize=address,undefined', '-fno-sanitize-recover']
 const SEEDS = 4
 
-test('files that were written in random ways read as they should, and decrypt outside of the library too', async (t) => {
+test('randomly written files read back correctly and can be decrypted without the library', async (t) => {
   const cc = requireProgram(t, process.env['CC'] ?? 'cc')
   if (cc === undefined) return
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-postgres-'))
@@ -33,7 +33,7 @@ test('files that were written in random ways read as they should, and decrypt ou
   }
 })
 
-test('files at the top of the data folder stay plain, and those that are renamed share a number', (t) => {
+test('top-level files stay unencrypted, and files that postgres renames share a file number', (t) => {
   const [key, bytes] = [new Uint8Array(64).map((_none, index) => index), Buffer.from('sixteen letters.')]
   const encrypted = (path: string) => withOtherKey(path, 0, bytes, undefined, key)
   t.deepEqual(encrypted('postgresql.conf'), bytes)

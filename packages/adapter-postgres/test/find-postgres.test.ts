@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { installedPostgres } from '../src/find-postgres.ts'
 
-/** A folder with programs that say that they are of this version. */
+/** A folder with programs that report this version. */
 const programs = (version: string): string => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-postgres-'))
   const script = `#!/bin/sh\necho "postgres (PostgreSQL) ${version} (Debian ${version}-1)"\n`
@@ -12,7 +12,7 @@ const programs = (version: string): string => {
   return folder
 }
 
-test('the folder that HSMLAB_POSTGRES names counts alone', async (t) => {
+test('only the folder in HSMLAB_POSTGRES is searched when it is set', async (t) => {
   const [named, onPath] = [programs('17.2'), programs('18.1')]
   t.teardown(() => [named, onPath].forEach((folder) => rmSync(folder, { recursive: true, force: true })))
   t.deepEqual(await installedPostgres({ HSMLAB_POSTGRES: named, PATH: onPath }), [{ folder: named, version: '17.2' }])
@@ -20,7 +20,7 @@ test('the folder that HSMLAB_POSTGRES names counts alone', async (t) => {
   t.deepEqual(newest, { folder: onPath, version: '18.1' })
 })
 
-test('versions that are too old, and folders without programs, are passed over', async (t) => {
+test('old versions and folders without programs are skipped', async (t) => {
   const old = programs('14.9')
   t.teardown(() => rmSync(old, { recursive: true, force: true }))
   t.deepEqual(await installedPostgres({ HSMLAB_POSTGRES: old }), [])

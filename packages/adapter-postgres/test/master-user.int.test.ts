@@ -56,7 +56,7 @@ const made = async (t: ExecutionContext) => {
   return { folder, login, start, program: { installation, library: library.right, folder, dataKey } }
 }
 
-/** It notes who calls it, in the place of a function that a snapshot uses. */
+/** Shadows a function that snapshots use, and records its callers. */
 const TRAP = [
   'CREATE TABLE public.seen (who text)',
   `CREATE FUNCTION public.pg_backend_pid() RETURNS int LANGUAGE sql AS 'INSERT INTO public.seen VALUES (current_user) RETURNING 1'`,
@@ -87,7 +87,7 @@ test.serial('snapshots, passwords and restarts do not depend on the database pos
   t.is(await restored.sql(['shop', 'third'], 'SELECT a FROM t'), '42')
 })
 
-test.serial("the master user reaches neither the product's database, nor its role, nor the machine", async (t) => {
+test.serial("the master user cannot access hsmlab's database, hsmlab's role or the host", async (t) => {
   const lab = await made(t)
   if (lab === undefined) return
   const { sql } = await lab.start()
@@ -123,7 +123,7 @@ test.serial("the master user reaches neither the product's database, nor its rol
   }
 })
 
-test.serial('a new password gives the master user its role back', async (t) => {
+test.serial("a new password restores the master user's role", async (t) => {
   const lab = await made(t)
   if (lab === undefined) return
   const { sql, setPassword } = await lab.start()
@@ -140,7 +140,7 @@ test.serial('a new password gives the master user its role back', async (t) => {
   }
 })
 
-test.serial('a change of the password does not wait for ever for an open transaction', async (t) => {
+test.serial('a password change does not wait forever for an open transaction', async (t) => {
   const lab = await made(t)
   if (lab === undefined) return
   const { connect, setPassword } = await lab.start()
@@ -152,25 +152,28 @@ test.serial('a change of the password does not wait for ever for an open transac
   await client.end()
 })
 
-test.serial("a server of 0.2.0 gets the product's database, and the master user keeps his of that name", async (t) => {
-  const lab = await made(t)
-  if (lab === undefined) return
-  const access = join(lab.folder, 'pg_hba.conf')
-  const before = await readFile(access)
-  const left = ['CREATE DATABASE rdsadmin OWNER owner', 'ALTER ROLE owner SUPERUSER', 'GRANT rdsadmin TO owner']
-  right(await runAsSingleUser(lab.program, [...left, 'DROP DATABASE postgres']))
-  await (await lab.start()).kill()
-  // As if that start had been cut short before its last step.
-  await writeFile(access, before)
+test.serial(
+  "a 0.2.0 server gets hsmlab's database, and the master user keeps a database of the same name",
+  async (t) => {
+    const lab = await made(t)
+    if (lab === undefined) return
+    const access = join(lab.folder, 'pg_hba.conf')
+    const before = await readFile(access)
+    const left = ['CREATE DATABASE rdsadmin OWNER owner', 'ALTER ROLE owner SUPERUSER', 'GRANT rdsadmin TO owner']
+    right(await runAsSingleUser(lab.program, [...left, 'DROP DATABASE postgres']))
+    await (await lab.start()).kill()
+    // Simulate a start that was interrupted before its last step.
+    await writeFile(access, before)
 
-  const { sql, copyTo, setPassword } = await lab.start()
-  right(await copyTo('copy'))
-  right(await setPassword(lab.login('second')))
-  const names = "SELECT datname FROM pg_database WHERE datname LIKE 'rdsadmin%' ORDER BY 1"
-  t.is(await sql(['rdsadmin', 'second'], 'CREATE TABLE t (a int)', names), 'rdsadmin,rdsadmin_1')
-  t.regex(await sql(['rdsadmin_1', 'second'], 'SELECT 1'), /pg_hba.conf rejects/)
-  t.regex(await sql(['shop', 'second'], 'SET ROLE rdsadmin'), /permission denied/)
-})
+    const { sql, copyTo, setPassword } = await lab.start()
+    right(await copyTo('copy'))
+    right(await setPassword(lab.login('second')))
+    const names = "SELECT datname FROM pg_database WHERE datname LIKE 'rdsadmin%' ORDER BY 1"
+    t.is(await sql(['rdsadmin', 'second'], 'CREATE TABLE t (a int)', names), 'rdsadmin,rdsadmin_1')
+    t.regex(await sql(['rdsadmin_1', 'second'], 'SELECT 1'), /pg_hba.conf rejects/)
+    t.regex(await sql(['shop', 'second'], 'SET ROLE rdsadmin'), /permission denied/)
+  },
+)
 
 test.serial('a damaged page gives an error, not other rows', async (t) => {
   const lab = await made(t)

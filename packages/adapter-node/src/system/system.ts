@@ -1,36 +1,36 @@
 import type { ChildProcess } from 'node:child_process'
 import type { Socket } from 'node:net'
 
-/** Who may connect to a socket: `everybody` is every user who reaches its folder. */
+/** The users who may connect to a socket. `everybody` means every user with access to its folder. */
 export type SocketUsers = 'owner' | 'everybody'
 
 /** Local sockets: socket files, or the named pipes of Windows. Node opens both by their `path`. */
 export interface Sockets {
-  /** Other users and containers can be given a socket file, and p11-kit's module needs one. */
+  /** Whether sockets are files. Socket files can be shared with other users and containers, and p11-kit's module needs one. */
   readonly areFiles: boolean
-  /** The path of socket `name` of a data folder. `runtimeDirectory` takes socket files whose path would be too long. */
+  /** The path of socket `name` in a data folder. Socket files whose path would be too long go into `runtimeDirectory`. */
   readonly pathOf: (dataDirectory: string, name: string, runtimeDirectory?: string) => string
-  /** Makes room for a socket at which nobody answers. */
+  /** Prepares the path for a new socket. No server may be listening there. */
   readonly prepare: (path: string) => Promise<void>
-  /** Sets who may connect to a socket that listens. */
+  /** Sets which users may connect to a listening socket. */
   readonly restrict: (path: string, users: SocketUsers) => Promise<void>
   /** Calls `accept` once the peer is known to be allowed. */
   readonly admit: (socket: Socket, accept: () => void) => void
 }
 
-/** All reject with the system's error. */
+/** File operations. All of them reject with the system's error. */
 export interface Files {
-  /** Makes a file, or the names in a folder, durable. docs/systems.md says what holds where folders cannot be synced. */
+  /** Makes a file, or the entries of a folder, durable. See docs/systems.md for the guarantees on systems that cannot sync folders. */
   readonly sync: (path: string) => Promise<void>
-  /** The flag of `open` by which each write is durable when it returns. Without one, the writer syncs. */
+  /** The `open` flag that makes each write durable when it returns. If there is none, the writer must sync. */
   readonly syncedWrites: number | undefined
   /** Renames a file or folder, and replaces a file of that name. */
   readonly rename: (from: string, to: string) => Promise<void>
-  /** Closes a new folder to other users, where mode 0700 has not. */
+  /** Restricts a new folder to its owner, on systems where mode 0700 does not. */
   readonly makePrivate: (folder: string) => Promise<void>
 }
 
-/** What is done if this process ends, also by SIGKILL. */
+/** Actions that run when this process exits, even after SIGKILL. */
 export type CleanupActions = Readonly<{
   /** A program with its arguments. It runs first. */
   run?: ReadonlyArray<string>
@@ -39,39 +39,41 @@ export type CleanupActions = Readonly<{
 }>
 
 export type CleanupHook = Readonly<{
-  /** Also kills the group of this process. A SIGKILL between the start of that process and this call leaves it running. */
+  /**
+   * Adds the process group of `pid` to be killed on cleanup. A SIGKILL between the start of that process and this call leaves it running.
+   */
   concerns: (pid: number) => void
   revoke: () => void
 }>
 
-/** A _group_ is a process with what it has started. Processes that have ended are ignored everywhere. */
+/** A _group_ is a process and its descendants. All functions ignore processes that have already exited. */
 export interface Processes {
   /** Options of `spawn` for a process that leads a group. */
   readonly ownGroup: Readonly<{ detached: boolean }>
-  /** Sends a signal as kill(2) does: a negative `pid` names a group. Windows ends the group at once, whatever the signal. */
+  /** Sends a signal like kill(2): a negative `pid` names a group. Windows terminates the group immediately for any signal. */
   readonly signal: (pid: number, name: NodeJS.Signals) => void
-  /** Kills what is left of a group whose leader has ended. */
+  /** Kills the remaining processes of a group whose leader has exited. */
   readonly sweep: (pid: number) => void
   /** Whether SIGSTOP and SIGCONT exist. */
   readonly canPause: boolean
-  /** Has a service that was forked end in good order, also a paused one. */
+  /** Requests a graceful shutdown of a forked service, even if it is paused. */
   readonly askToEnd: (child: ChildProcess) => void
-  /** Call it before you make what the will removes: its executor takes milliseconds to start. */
+  /** Call it before creating the resources to clean up, because the hook's process takes milliseconds to start. */
   readonly cleanupHook: (will: CleanupActions) => CleanupHook
-  /** One line that tells this process from a later one of the same number. Empty where there is none. */
+  /** One line that distinguishes this process from a later process with the same PID. Empty if unavailable. */
   readonly ownIdentity: () => Promise<string>
   readonly hasIdentity: (pid: number, identity: string) => Promise<boolean>
   /** The program, with its first arguments, that opens an address in the user's browser. */
   readonly browser: ReadonlyArray<string>
 }
 
-/** hsmlab's libraries in C. */
+/** hsmlab's C libraries. */
 export interface Libraries {
   /** The file of the PKCS#11 module. */
   readonly module: string
-  /** The ending of the others, with its dot. */
+  /** The file extension of the other libraries, including the dot. */
   readonly ending: string
-  /** What to do where no module loads. */
+  /** The hint to show when no module can be loaded. */
   readonly cure: string
 }
 
@@ -83,21 +85,21 @@ export interface AwsClient {
   readonly sharedFolder?: string
   /** The file of the PKCS#11 library. */
   readonly module: string
-  /** Commands are `.cmd` files, because no file can name its interpreter. */
+  /** Whether commands are `.cmd` files, because the system has no shebang lines. */
   readonly hasBatchFiles: boolean
-  /** How to get the right to change these folders, as a sentence without its full stop. */
+  /** A hint on getting permission to change these folders, as a sentence without its full stop. */
   readonly permissionCure: string
 }
 
-/** What differs between Linux, macOS and Windows. */
+/** The differences between Linux, macOS and Windows. */
 export interface System {
-  /** As people say it. */
+  /** The display name. */
   readonly name: string
   /** The format of `hsmlab env` for its usual shell. */
   readonly shell: 'shell' | 'powershell'
-  /** How to give a line of shell syntax where a program is expected. */
+  /** How to pass a shell command line where a program is expected. */
   readonly shellLine: string
-  /** Where to turn for what needs Linux, as a sentence without its full stop. Missing on Linux. */
+  /** A hint on running features that need Linux, as a sentence without its full stop. Absent on Linux. */
   readonly wayToLinux?: string
   readonly libraries: Libraries
   readonly awsClient: AwsClient

@@ -11,10 +11,10 @@ import type { Files, Processes, Sockets, System } from './system.ts'
 
 const codeOf = (cause: unknown): unknown => (cause instanceof Error && 'code' in cause ? cause.code : undefined)
 
-/** By its whole path: Windows looks for a bare name in the current folder first. */
+/** Uses the full path, because Windows searches the current folder first for a bare name. */
 const systemProgram = (name: string): string => join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', name)
 
-/** Whether it has succeeded. */
+/** Returns whether the program succeeded. */
 const runQuietly = (name: string, args: ReadonlyArray<string>): boolean =>
   spawnSync(systemProgram(name), args, { stdio: 'ignore', windowsHide: true }).status === 0
 
@@ -38,16 +38,16 @@ const sockets: Sockets = {
   },
 }
 
-/** Virus scanners and the search index open new files for a moment, and an open file cannot be replaced. */
+/** Virus scanners and the search indexer briefly open new files, and an open file cannot be replaced. */
 const IN_USE: ReadonlySet<unknown> = new Set(['EPERM', 'EACCES', 'EBUSY'])
 const RENAME_ATTEMPTS = 100
 const RENAME_PAUSE_MILLIS = 20
 
-/** The well-known ids of the system and of the administrators. */
+/** The well-known SIDs of SYSTEM and Administrators. */
 const SYSTEM_USERS = ['*S-1-5-18', '*S-1-5-32-544']
 
 const files: Files = {
-  // FlushFileBuffers takes only files, and only those that are open for writing.
+  // FlushFileBuffers accepts only files that are open for writing, and no folders.
   sync: async (path) => {
     if ((await stat(path)).isDirectory()) return
     const handle = await open(path, 'r+')
@@ -76,7 +76,7 @@ const files: Files = {
   },
 }
 
-/** Does the will when its input ends with nothing in it. */
+/** Runs the cleanup actions when its standard input closes without any data. */
 const EXECUTOR = `const [folder, program, ...words] = process.argv.slice(1)
 process.stdin.on('data', () => process.exit()).on('close', () => {
   if (program) require('node:child_process').spawnSync(program, words, { stdio: 'ignore', windowsHide: true })
@@ -84,7 +84,7 @@ process.stdin.on('data', () => process.exit()).on('close', () => {
 })`
 
 const cleanupHook: Processes['cleanupHook'] = ({ run = [], remove = '' }) => {
-  // Windows ends the children of Node with it, unless they are detached.
+  // Windows terminates Node's child processes when Node exits, unless they are detached.
   const concerns = (): void => undefined
   if (run.length === 0 && remove === '') return { concerns, revoke: () => undefined }
   const executor = spawn(process.execPath, ['-e', EXECUTOR, '--', remove, ...run], {
@@ -97,7 +97,7 @@ const cleanupHook: Processes['cleanupHook'] = ({ run = [], remove = '' }) => {
   return { concerns, revoke: () => void executor.stdin.end('revoked') }
 }
 
-/** Windows gives the number of a process to the next one soon. A mark is the name of a pipe, which ends with its process. */
+/** Windows reuses PIDs quickly, so the process identity is the name of a pipe that disappears when the process exits. */
 const createIdentity = async (): Promise<string> => {
   const identity = randomUUID()
   const server = createServer((socket) => socket.destroy())
@@ -120,7 +120,7 @@ const hasIdentity = async (_pid: number, identity: string): Promise<boolean> => 
   }
 }
 
-/** Where taskkill cannot end a tree, as in Wine 8, at least its root ends. */
+/** If taskkill cannot terminate a process tree, as in Wine 8, at least the root process is terminated. */
 const endTree = (pid: number): void => {
   if (!runQuietly('taskkill.exe', ['/f', '/t', '/pid', String(pid)])) kill(pid, 'SIGKILL')
 }
@@ -129,7 +129,7 @@ const processes: Processes = {
   // A detached process has no console, so each program that it starts would open a window.
   ownGroup: { detached: false },
   signal: (pid) => endTree(Math.abs(pid)),
-  // Children are found only through a parent that lives.
+  // Children can only be found through a running parent.
   sweep: () => undefined,
   canPause: false,
   askToEnd: (child) => {

@@ -4,10 +4,10 @@ import { type LogFields, type Logger, requestIdOf } from '@hsmlab/ports'
 
 const nothing = async (): Promise<void> => undefined
 
-/** Names the steps that were added to a trace afterwards. They are in no log. */
+/** Identifies steps that were added to a trace afterwards. They are not logged. */
 export const PAST_STEPS = 'hsmlab steps'
 
-/** A line for each step that has ended, on the level `debug`. */
+/** Logs a `debug` line for each finished step. */
 export const logSteps = (logger: Logger): SpanProcessor => ({
   onStart: () => undefined,
   onEnd: (span: ReadableSpan) => {

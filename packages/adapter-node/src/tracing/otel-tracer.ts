@@ -8,7 +8,7 @@ import { logSteps, PAST_STEPS } from './log-steps.ts'
 
 export type OtelOptions = Readonly<{
   service: string
-  /** Sends traces by OTLP over HTTP: to this address, or where `OTEL_EXPORTER_OTLP_…` says. */
+  /** Exports traces by OTLP over HTTP, to this URL or to the one in `OTEL_EXPORTER_OTLP_…`. */
   otlp?: Readonly<{ url?: string | undefined }> | undefined
   /** Writes a line for each step. */
   logger?: Logger | undefined
@@ -23,7 +23,7 @@ const remote = ({ traceId, spanId }: TraceContext): SpanContext => ({
   isRemote: true,
 })
 
-/** Seconds and nanoseconds, as OpenTelemetry has them. */
+/** Converts to OpenTelemetry's pair of seconds and nanoseconds. */
 const hrTime = (micros: number): [number, number] => {
   const seconds = Math.floor(micros / 1e6)
   return [seconds, Math.round((micros - seconds * 1e6) * 1000)]
@@ -35,7 +35,7 @@ const isPromise = (result: unknown): result is Promise<unknown> => result instan
 export const otelTracer = ({ service, otlp, logger }: OtelOptions): OpenTracer => {
   const exporter = otlp && new OTLPTraceExporter(otlp.url === undefined ? {} : { url: otlp.url })
   const provider = new BasicTracerProvider({
-    // What the environment says of the service has the last word.
+    // Service attributes from the environment take precedence.
     resource: defaultResource()
       .merge(resourceFromAttributes({ 'service.name': service }))
       .merge(detectResources({ detectors: [envDetector] })),

@@ -1,6 +1,6 @@
 import { type Logger, requestIdOf, type Tracer } from '@hsmlab/ports'
 
-/** Lines that are written while a step is under way bear the id of its call. */
+/** Adds the call's ID to lines that are logged during a step. */
 export const tracedLogger = (logger: Logger, tracer: Tracer | undefined): Logger => {
   if (tracer === undefined) return logger
   return {

@@ -39,7 +39,7 @@ const isHalfOf = (publicKey: KeyObject, pkcs8: Uint8Array): boolean => {
   }
 }
 
-/** X.509 with OpenSSL's signatures: RFC 5280 path validation, for the short chains that CloudHSM takes. */
+/** RFC 5280 path validation for the short chains that CloudHSM accepts. OpenSSL verifies the signatures. */
 export const nodeCertificateVerifier: CertificateVerifier = {
   verifyChain: (clusterCertificate, trustAnchor, nowMicros) => {
     const chain = readChain(clusterCertificate, trustAnchor)

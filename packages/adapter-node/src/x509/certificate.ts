@@ -14,10 +14,10 @@ import {
 } from '@peculiar/asn1-x509'
 import { unlessThrown } from '@hsmlab/event-sourcing'
 
-/** A certificate as OpenSSL sees it, with what OpenSSL's face in Node does not tell. */
+/** A certificate parsed by OpenSSL, plus the fields that Node's API does not expose. */
 export type ParsedCertificate = Readonly<{
   x509: X509Certificate
-  /** For people: `C=US, O=Example, CN=Root`. */
+  /** For display, such as `C=US, O=Example, CN=Root`. */
   subject: string
   notBeforeMicros: number
   notAfterMicros: number
@@ -68,11 +68,11 @@ const tryToRead = (der: Uint8Array): ParsedCertificate | undefined => {
   }
 }
 
-/** Reading a certificate takes some milliseconds, and every HSM of a cluster shows the same ones to every client. */
+/** A cache: parsing a certificate takes milliseconds, and every HSM of a cluster presents the same certificates to every client. */
 const known = new Map<string, ParsedCertificate>()
 const KNOWN_MAX = 32
 
-/** `undefined`: not the DER of an X.509 certificate, or one with a key that OpenSSL does not know. */
+/** Returns `undefined` if `der` is not an X.509 certificate, or if OpenSSL does not support its key. */
 export const parseCertificate = (der: Uint8Array): ParsedCertificate | undefined => {
   const key = Buffer.from(der).toString('latin1')
   const parsed = known.get(key) ?? tryToRead(der)
@@ -82,11 +82,11 @@ export const parseCertificate = (der: Uint8Array): ParsedCertificate | undefined
   return parsed
 }
 
-/** The key that a certificate certifies, without a look at the rest of it; `undefined`: not the DER of one. */
+/** Extracts the public key without validating the rest of the certificate. Returns `undefined` if `der` is not a certificate. */
 export const publicKeyOfCertificate = (der: Uint8Array): KeyObject | undefined =>
   unlessThrown(() => new X509Certificate(der).publicKey)
 
-/** The key that a certificate request asks to be certified; `undefined`: not the DER of one (RFC 2986). */
+/** Extracts the public key of a certificate request (RFC 2986). Returns `undefined` if `der` is not a request. */
 export const publicKeyOfRequest = (der: Uint8Array): KeyObject | undefined => {
   try {
     const { certificationRequestInfo } = AsnConvert.parse(der, CertificationRequest)

@@ -29,7 +29,7 @@ export const readAll = (
   return certificates.length === blocks.length ? E.right(certificates) : E.left(malformed)
 }
 
-/** SignedCert first, then its issuers as the TrustAnchor has them. */
+/** The SignedCert, then its issuers in the order of the TrustAnchor. */
 export type Chain = Readonly<{ leaf: ParsedCertificate; issuers: ReadonlyArray<ParsedCertificate> }>
 
 export const readChain = (signedCert: string, trustAnchor: string): E.Either<CertificateRejection, Chain> => {
@@ -43,14 +43,14 @@ export const readChain = (signedCert: string, trustAnchor: string): E.Either<Cer
     : E.right({ leaf: only, issuers: issuers.right })
 }
 
-/** By name and by signature; what extensions say about it is checked, and named, by itself. */
+/** Checks the name and the signature. Extensions are checked and reported separately. */
 const isIssuedBy = ({ x509 }: ParsedCertificate, issuer: ParsedCertificate): boolean =>
   unlessThrown(() => x509.issuer === issuer.x509.subject && x509.verify(issuer.x509.publicKey)) ?? false
 
 /** Compares the names only, not the signature. */
 const namesItself = ({ x509 }: ParsedCertificate): boolean => x509.subject === x509.issuer
 
-/** Each issued by the next, and only the last one self-signed. */
+/** Checks that each certificate is issued by the next, and that only the last one is self-signed. */
 export const checkLinks = ({ leaf, issuers }: Chain): Verdict => {
   const chain = [leaf, ...issuers]
   for (const [index, certificate] of chain.entries()) {
@@ -65,7 +65,7 @@ export const checkLinks = ({ leaf, issuers }: Chain): Verdict => {
   return undefined
 }
 
-/** The first of `checks` that finds something. */
+/** Returns the first failure among `checks`. */
 export const firstFinding = (checks: ReadonlyArray<() => Verdict>): Verdict => {
   for (const check of checks) {
     const finding = check()
@@ -78,7 +78,7 @@ export const checkChain = (chain: Chain, nowMicros: number): Verdict => {
   const { leaf, issuers } = chain
   const all = [leaf, ...issuers]
   return firstFinding([
-    // Keys first: OpenSSL itself will not verify with some keys that CloudHSM refuses, and would say less.
+    // Check the keys first: OpenSSL also rejects some keys that CloudHSM refuses, but with a less specific error.
     ...issuers.map((issuer) => () => checkCaKey(issuer)),
     () => checkLinks(chain),
     ...all.map((certificate) => () => checkSignatureAlgorithm(certificate)),

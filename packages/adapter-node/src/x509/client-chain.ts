@@ -13,7 +13,7 @@ import {
 type Verdict = E.Either<CertificateRejection, void>
 type Certificates = ReadonlyArray<ParsedCertificate>
 
-/** "Set up mutual TLS between client and AWS CloudHSM": bytes of a chain. */
+/** The maximum size of a chain in bytes ("Set up mutual TLS between client and AWS CloudHSM"). */
 const CHAIN_SIZE_MAX = 6980
 const CERTIFICATES_MAX = 4
 
@@ -40,7 +40,7 @@ export const verifyTrustAnchor = (trustAnchor: string, nowMicros: number): Verdi
 const isAmong = ({ x509 }: ParsedCertificate, others: Certificates): boolean =>
   others.some((other) => other.x509.fingerprint256 === x509.fingerprint256)
 
-/** A client may bring intermediates, and those of the anchor again; the last word has the anchor's root. */
+/** A client may send intermediates, including those of the trust anchor. The chain must end at the anchor's root. */
 export const verifyClient = (clientCertificates: string, trustAnchor: string, nowMicros: number): Verdict => {
   const given = readAll(clientCertificates, 'SignedCert', CHAIN_SIZE_MAX, CERTIFICATES_MAX)
   if (E.isLeft(given)) return given

@@ -6,7 +6,7 @@ import type { Root } from './hardware-issuer.ts'
 import { pemBlocks } from './pem.ts'
 import { createCa, issueUnder } from './server-certificate.ts'
 
-/** A self-signed certification authority, as a customer would make one. */
+/** Creates a self-signed CA, as a customer would. */
 export const createCustomerCa = (nowMicros: number): Root =>
   createCa('customer CA of the ready-made cluster', nowMicros)
 

@@ -8,7 +8,7 @@ const YEAR_MICROS = 365 * 86_400 * 1_000_000
 const ROOT_YEARS = 30
 const HARDWARE_YEARS = 20
 
-/** The names say what they stand for, and that neither AWS nor the manufacturer has signed anything here. */
+/** The names identify the simulated roots, and make clear that neither AWS nor the manufacturer signed them. */
 const AWS_ROOT: DistinguishedName = [
   ['C', 'US'],
   ['O', 'hsmlab'],
@@ -57,13 +57,13 @@ const createRoot = (name: DistinguishedName, nowMicros: number): Root => {
   return { certificate, privateKey: key.export({ type: 'pkcs8', format: 'pem' }).toString() }
 }
 
-/** The roots of one product instance: what AWS and the manufacturer publish. */
+/** Creates the roots of one hsmlab instance. They simulate the roots that AWS and the manufacturer publish. */
 export const createHardwareRoots = (nowMicros: number): HardwareRoots => ({
   aws: createRoot(AWS_ROOT, nowMicros),
   manufacturer: createRoot(MANUFACTURER_ROOT, nowMicros),
 })
 
-/** The factory that works with these roots. */
+/** Creates a `HardwareIssuer` that signs with these roots. */
 export const hardwareIssuer = ({ aws, manufacturer }: HardwareRoots): HardwareIssuer => ({
   roots: { aws: aws.certificate, manufacturer: manufacturer.certificate },
   certifyListener,
@@ -76,7 +76,7 @@ export const hardwareIssuer = ({ aws, manufacturer }: HardwareRoots): HardwareIs
       notBeforeMicros: nowMicros - DAY_MICROS,
       notAfterMicros: nowMicros + HARDWARE_YEARS * YEAR_MICROS,
     }
-    // One subject and key for both hardware certificates: so the HSM's certificate chains to either root.
+    // Both hardware certificates have the same subject and key, so the HSM's certificate chains to either root.
     const hardware = { subject: issuer, subjectKey: hardwareKey, isCa: true, ...validity }
     const signedBy = (root: Root, name: DistinguishedName): string =>
       issueCertificate({ ...hardware, issuer: name, issuerKey: createPrivateKey(root.privateKey) })

@@ -8,7 +8,7 @@ import { createHardwareRoots, type HardwareRoots, type Root } from './hardware-i
 
 export type RootsUnavailable = Tagged<'RootsUnavailable', { folder: string; cause: unknown }>
 
-/** The certificates bear the names under which AWS and the manufacturer publish theirs. */
+/** The files have the same names as the certificates that AWS and the manufacturer publish. */
 const FILES = { aws: 'AWS_CloudHSM_Root-G1', manufacturer: 'liquid_security_certificate' } as const
 
 const readRoot = async (folder: string, name: string): Promise<Root | undefined> => {
@@ -33,7 +33,7 @@ const readOrCreate = async (folder: string, nowMicros: number): Promise<Hardware
   return created
 }
 
-/** The roots that `folder` holds; made there when it has none. Their keys are readable by this user only. */
+/** Loads the roots from `folder`, or creates them there. Only the current user can read their keys. */
 export const openHardwareRoots = (folder: string, nowMicros: number): TE.TaskEither<RootsUnavailable, HardwareRoots> =>
   TE.tryCatch(
     () => readOrCreate(folder, nowMicros),

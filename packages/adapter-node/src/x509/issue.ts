@@ -27,7 +27,7 @@ import {
 } from '@peculiar/asn1-x509'
 import { toPem } from './pem.ts'
 
-/** RFC 4519; the order of a subject is the order of its parts. */
+/** Attribute OIDs from RFC 4519. A subject is encoded in the order of its attributes. */
 const ATTRIBUTES = { C: '2.5.4.6', ST: '2.5.4.8', L: '2.5.4.7', O: '2.5.4.10', OU: '2.5.4.11', CN: '2.5.4.3' } as const
 export type DistinguishedName = ReadonlyArray<readonly [keyof typeof ATTRIBUTES, string]>
 
@@ -92,7 +92,7 @@ const serialNumber = (): ArrayBuffer => {
 }
 
 export type CertificateOrder = Readonly<{
-  /** Or the name that a request bears. */
+  /** A distinguished name, or the parsed name from a certificate request. */
   subject: DistinguishedName | Name
   /** Public or private. */
   subjectKey: KeyObject
@@ -101,9 +101,9 @@ export type CertificateOrder = Readonly<{
   isCa: boolean
   notBeforeMicros: number
   notAfterMicros: number
-  /** In the place of the usual ones. */
+  /** Replaces the default extensions. */
   extensions?: Extensions
-  /** Beside the usual ones. */
+  /** Added to the default extensions. */
   moreExtensions?: ReadonlyArray<Extension>
 }>
 

@@ -33,13 +33,13 @@ const raw = (key: Uint8Array): string => Buffer.from(key).toString('base64url')
 
 const ED25519_BYTES = 32
 
-/** A point of P-256. An hsm-node that has joined an earlier release may still know the Ed25519 key. */
+/** The key is a P-256 point. An hsm-node that joined an instance of an earlier release may still have the Ed25519 key. */
 const publicJwk = (key: Uint8Array): JsonWebKey =>
   key.length === ED25519_BYTES
     ? { kty: 'OKP', crv: 'Ed25519', x: raw(key) }
     : { kty: 'EC', crv: 'P-256', x: raw(key.subarray(1, 33)), y: raw(key.subarray(33)) }
 
-/** The TLS of Windows has no Ed25519. So the listener's key is on P-256, and follows from the stored one. */
+/** TLS on Windows does not support Ed25519, so the listener uses a P-256 key derived from the stored key. */
 const derivePair = (storedKey: Uint8Array): Readonly<{ scalar: Uint8Array; point: Uint8Array }> => {
   const scalar = new Uint8Array(hkdfSync('sha256', storedKey, '', 'hsmlab TLS listener P-256', 32))
   // Between 2^254 and 2^255, and so below the order of the curve.
@@ -49,7 +49,7 @@ const derivePair = (storedKey: Uint8Array): Readonly<{ scalar: Uint8Array; point
   return { scalar, point: Uint8Array.from(curve.getPublicKey()) }
 }
 
-/** What HSMs are to certify, for the private half of the client proxy's stored key. */
+/** The public key for the HSMs to certify, derived from the private half of the client proxy's stored key. */
 export const listenerPublicKey = (storedKey: Uint8Array): Uint8Array => derivePair(storedKey).point
 
 /** RFC 3820 §3.4: the issuer's name and one more common name. */
@@ -59,9 +59,9 @@ const nameUnder = (issuer: Name): Name => {
 }
 
 /**
- * Certifies the key of the TLS listener with the cluster's key. The customer's CA made the cluster's certificate for a
- * server, not for a CA, so this is a proxy certificate (RFC 3820), which a server may issue. Where a customer did make it
- * a CA's, it is an ordinary certificate.
+ * Certifies the TLS listener's key with the cluster's key. The customer's CA usually issues the cluster certificate for a server, not for a
+ * CA, so the result is a proxy certificate (RFC 3820), which a server may issue. If the cluster certificate is a CA certificate, the result
+ * is an ordinary certificate.
  */
 export const certifyListener = ({
   clusterKey,

@@ -8,8 +8,8 @@ const isValidAt = ({ validFrom, validTo }: X509Certificate, millis: number): boo
   Date.parse(validFrom) <= millis && millis <= Date.parse(validTo)
 
 /**
- * Whether the customer's CA stands behind a server: `chain` is the server's certificate, then its issuers, in DER. The
- * cluster's certificate, which is a server's, issues that of the TLS listener (RFC 3820). Others must be a CA's.
+ * Whether a server's certificate chains to the customer's CA. `chain` is the server's certificate followed by its issuers, in DER. The
+ * cluster certificate is a server certificate, but may issue the TLS listener's (RFC 3820). All other issuers must be CAs.
  */
 export const isOfCustomer = (chain: ReadonlyArray<Uint8Array>, customerCa: string, nowMillis: number): boolean => {
   const anchors = pemBlocks(customerCa, 'CERTIFICATE').map((der) => new X509Certificate(der))

@@ -4,7 +4,7 @@ import { unlessThrown } from '@hsmlab/event-sourcing'
 import type { CertificateRejection } from '@hsmlab/ports'
 import { KEY_USAGE, type ParsedCertificate } from './certificate.ts'
 
-/** "Initialize the cluster in AWS CloudHSM": what a CA's key may be. */
+/** The allowed CA keys ("Initialize the cluster in AWS CloudHSM"). */
 const CA_RSA_BITS = [2048, 3072, 4096]
 const CA_CURVES = ['prime256v1', 'secp384r1', 'secp521r1']
 
@@ -60,7 +60,7 @@ export const checkCaKey = (certificate: ParsedCertificate): CertificateRejection
   return { _tag: 'CertificateKeyUnsupported', subject: certificate.subject, key: describeKey(certificate) }
 }
 
-/** The digest inside RSASSA-PSS-params: its first member, `[0]`; left out it would be SHA-1 (RFC 4055 §3.1). */
+/** The digest in RSASSA-PSS-params, which is the first member, `[0]`. If absent, it defaults to SHA-1 (RFC 4055 §3.1). */
 const pssDigest = (parameters: Uint8Array | undefined): string | undefined => {
   // SEQUENCE, length, [0], length, AlgorithmIdentifier: all of them shorter than 128 bytes.
   if (parameters === undefined || parameters[0] !== 0x30 || parameters[2] !== 0xa0) return undefined
@@ -89,7 +89,7 @@ const checkCritical = (certificate: ParsedCertificate): CertificateRejection | u
 
 const lacks = (usage: number | undefined, flags: number): boolean => usage !== undefined && (usage & flags) === 0
 
-/** `below`: how many CAs stand between this one and the cluster certificate. */
+/** `below` is the number of CAs between this CA and the cluster certificate. */
 export const checkCaExtensions = (certificate: ParsedCertificate, below: number): CertificateRejection | undefined => {
   const { subject, extensions, basicConstraints, keyUsage } = certificate
   if (extensions.length === 0) return undefined
@@ -102,7 +102,7 @@ export const checkCaExtensions = (certificate: ParsedCertificate, below: number)
   return checkCritical(certificate)
 }
 
-/** The cluster certificate is a TLS server's: what it says about its use must allow that. */
+/** The cluster certificate is used by a TLS server, so its usage extensions must allow that. */
 export const checkLeafExtensions = (certificate: ParsedCertificate): CertificateRejection | undefined => {
   const { basicConstraints, keyUsage, extendedKeyUsage } = certificate
   const serves = KEY_USAGE.digitalSignature | KEY_USAGE.keyEncipherment | KEY_USAGE.keyAgreement
@@ -114,7 +114,7 @@ export const checkLeafExtensions = (certificate: ParsedCertificate): Certificate
   return checkCritical(certificate)
 }
 
-/** A client's certificate, for TLS (RFC 5280 §4.2.1.12). */
+/** Checks the extensions of a TLS client certificate (RFC 5280 §4.2.1.12). */
 export const checkClientExtensions = (certificate: ParsedCertificate): CertificateRejection | undefined => {
   const { keyUsage, extendedKeyUsage } = certificate
   if (lacks(keyUsage, KEY_USAGE.digitalSignature)) return conflict(certificate, 'Key Usage')

@@ -16,7 +16,7 @@ import type { Root } from './hardware-issuer.ts'
 import { type CertificateOrder, type DistinguishedName, extension, issueCertificate } from './issue.ts'
 import { pemBlocks } from './pem.ts'
 
-/** As long as AWS's own example has it: "Initialize the cluster in AWS CloudHSM". */
+/** The validity in AWS's example ("Initialize the cluster in AWS CloudHSM"). */
 const VALID_DAYS = 3652
 
 const validity = (nowMicros: number, days = VALID_DAYS) => ({
@@ -53,7 +53,7 @@ export const issueUnder = (
   return issueCertificate({ ...order, issuer, issuerKey, isCa: false, ...validity(nowMicros, days) })
 }
 
-/** A new key, and its certificate for TLS under host names and IP addresses. It serves as a client's too. */
+/** Generates a key and a TLS certificate for host names and IP addresses. It is also valid as a client certificate. */
 export const issueServerCertificate = (
   ca: Root,
   hosts: ReadonlyArray<string>,

@@ -11,7 +11,7 @@ const request = {
   at: new Date(Date.UTC(2026, 10, 24, 6, 0, 0)),
 }
 
-test('a request says who asks, in which Region, and for which service', async (t) => {
+test('a signed request names the caller, the Region and the service', async (t) => {
   const { authorization, 'x-amz-date': date } = await signedHeaders(request)
   t.is(date, '20261124T060000Z')
   t.regex(
@@ -21,7 +21,7 @@ test('a request says who asks, in which Region, and for which service', async (t
   t.regex(authorization ?? '', /SignedHeaders=[a-z0-9;-]*host;[a-z0-9;-]*x-amz-target, Signature=[0-9a-f]{64}$/)
 })
 
-test('another body, secret or moment makes another signature', async (t) => {
+test('a different body, secret or time gives a different signature', async (t) => {
   const signatures = await Promise.all(
     [
       request,
@@ -33,7 +33,7 @@ test('another body, secret or moment makes another signature', async (t) => {
   t.is(new Set(signatures).size, signatures.length)
 })
 
-test('a session token travels along', async (t) => {
+test('a session token is included in the headers', async (t) => {
   const credentials = { ...request.credentials, sessionToken: 'token' }
   t.is((await signedHeaders({ ...request, credentials }))['x-amz-security-token'], 'token')
 })

@@ -14,7 +14,7 @@ const ready = async (start: () => RunningChecksums | undefined): Promise<Running
   }
 }
 
-test('a thread sums several streams at once, and holds up who sends too fast', async (t) => {
+test('the thread checksums several streams at once and applies backpressure to a fast sender', async (t) => {
   const { startAside, close } = checksumThread()
   t.teardown(close)
   const dropped = await ready(() => startAside(KINDS))
@@ -38,7 +38,7 @@ test('a thread sums several streams at once, and holds up who sends too fast', a
   await Promise.all([sum(0), sum(1), sum(40)])
 })
 
-test('when the thread ends, its sums fail, and the next call starts another one', async (t) => {
+test('when the thread exits, its checksums fail and the next call starts a new thread', async (t) => {
   const { startAside, close } = checksumThread()
   t.teardown(close)
   const running = await ready(() => startAside(KINDS))

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { nodeChecksums } from '../../src/index.ts'
 
-/** Of the ASCII text `123456789`: the check values in the catalogue of parametrised CRC algorithms, and usual test vectors. */
+/** Checksums of the ASCII text `123456789`: the check values in the catalogue of parametrised CRC algorithms, and common test vectors. */
 const KNOWN = {
   CRC32: 'cbf43926',
   CRC32C: 'e3069283',
@@ -12,7 +12,7 @@ const KNOWN = {
   XXHASH64: '8cb841db40e6ae83',
 } as const
 
-test('checksums are those of the published vectors, in one part or several, one after the other and side by side', async (t) => {
+test('checksums match the published vectors for whole and chunked input, in sequence and concurrently', async (t) => {
   const start = nodeChecksums()
   for (const [kind, expected] of Object.entries(KNOWN)) {
     for (let round = 0; round < 2; round += 1) {

@@ -24,7 +24,7 @@ const served = async (handler: HttpHandler<HttpIncoming>): Promise<HttpServer> =
   return server.right
 }
 
-/** Answers, and keeps what it was asked. */
+/** A handler that responds and records its requests. */
 const recorder = () => {
   const seen: HttpRequest[] = []
   const handler: HttpHandler<HttpIncoming> = async (request) => {
@@ -38,7 +38,7 @@ const recorder = () => {
   return { seen, handler }
 }
 
-test('a request reaches the handler as it was sent, and its answer the client', async (t) => {
+test('the request reaches the handler unchanged, and the response reaches the client', async (t) => {
   const { seen, handler } = recorder()
   const server = await served(handler)
   const response = await fetch(`${server.url}/?x=1`, {
@@ -55,13 +55,13 @@ test('a request reaches the handler as it was sent, and its answer the client', 
   await server.close()
 })
 
-test('an idle connection stays open for an hour, so that no request crosses its close', async (t) => {
+test('an idle connection stays open for an hour, so that requests do not race with its closing', async (t) => {
   const server = await served(recorder().handler)
   t.is((await fetch(server.url)).headers.get('keep-alive'), 'timeout=3600')
   await server.close()
 })
 
-test("every method, path and content type is the handler's to validate", async (t) => {
+test('every method, path and content type is passed to the handler', async (t) => {
   const { seen, handler } = recorder()
   const server = await served(handler)
   await fetch(server.url)
@@ -75,7 +75,7 @@ test("every method, path and content type is the handler's to validate", async (
   await server.close()
 })
 
-test('of a body that is too long, the handler sees that it is', async (t) => {
+test('the handler can detect that a body is too long', async (t) => {
   const { seen, handler } = recorder()
   const server = await served(handler)
   const response = await fetch(server.url, { method: 'POST', body: 'x'.repeat(5_000_000) })
@@ -97,7 +97,7 @@ test('a body is read and answered chunk by chunk', async (t) => {
   await server.close()
 })
 
-/** A client that listens only when it has sent all, as Python's does. */
+/** A client that reads the response only after sending the whole request, as Python's does. */
 const sentThenHeard = async ({ port }: HttpServer, head: string, size: number): Promise<string> => {
   const socket = connect(port, '127.0.0.1')
   const heard: Buffer[] = []
@@ -111,14 +111,14 @@ const sentThenHeard = async ({ port }: HttpServer, head: string, size: number): 
   return Buffer.concat(heard).toString()
 }
 
-test('a client that says goodbye in the head of a long request hears the answer', async (t) => {
+test('a client that sends a long request with Connection: close receives the response', async (t) => {
   const { handler } = recorder()
   const server = await served(handler)
   t.regex(await sentThenHeard(server, 'Connection: close\r\n', 5_000_000), /^HTTP\/1\.1 418 /)
   await server.close()
 })
 
-test('a client that goes away in the middle of its body breaks the body off', async (t) => {
+test('a client that disconnects in the middle of the body aborts the body stream', async (t) => {
   let heard = (_seen: string): void => undefined
   const ended = new Promise<string>((resolve) => (heard = resolve))
   const server = await served(async ({ body }) => {
@@ -140,14 +140,14 @@ test('a client that goes away in the middle of its body breaks the body off', as
   await server.close()
 })
 
-test('an upload that goes on for longer than a request may take is read to its end', async (t) => {
+test('an active upload is read completely even if it exceeds the request timeout', async (t) => {
   const options = { host: '127.0.0.1', port: 0, logger: memoryLogger(), requestMillisMax: 1000 }
   const parts: string[] = []
   const handler: HttpHandler<HttpIncoming> = async ({ body }) => {
     for await (const part of body) {
       parts.push(Buffer.from(part).toString())
       socket.write(parts.length < 5 ? 'x' : '')
-      // Time that the handler takes is not the client's.
+      // Time spent in the handler does not count against the client.
       await new Promise((resolve) => void setTimeout(resolve, 300))
     }
     return { status: 200, headers: {}, body: '' }
@@ -163,7 +163,7 @@ test('an upload that goes on for longer than a request may take is read to its e
   socket.destroy()
 })
 
-test('a client that has its answer and never ends its request is let go', async (t) => {
+test('a client that has its response but never finishes its request is disconnected', async (t) => {
   const handler: HttpHandler<HttpIncoming> = async () => ({ status: 403, headers: {}, body: '' })
   const server = await serveHttp(handler, {
     host: '127.0.0.1',
@@ -180,13 +180,13 @@ test('a client that has its answer and never ends its request is let go', async 
   await once(socket, 'close')
 })
 
-test('an answer to HEAD tells the length that its body would have', async (t) => {
+test('a HEAD response has the length that its body would have', async (t) => {
   const server = await served(async () => ({ status: 200, headers: { 'content-length': '12345' }, body: '' }))
   t.is((await fetch(server.url, { method: 'HEAD' })).headers.get('content-length'), '12345')
   await server.close()
 })
 
-test('a client that asks before it sends too much is answered at once', async (t) => {
+test('a client that expects 100 Continue for an oversized body gets an immediate response', async (t) => {
   const { seen, handler } = recorder()
   const server = await served(handler)
   for (const [length, answer] of [
@@ -206,7 +206,7 @@ test('a client that asks before it sends too much is answered at once', async (t
   await server.close()
 })
 
-test('bytes that are no HTTP harm nobody else', async (t) => {
+test('invalid HTTP on one connection does not affect other clients', async (t) => {
   const { handler } = recorder()
   const server = await served(handler)
   const socket = connect(server.port, '127.0.0.1')
@@ -217,7 +217,7 @@ test('bytes that are no HTTP harm nobody else', async (t) => {
   await server.close()
 })
 
-test('a client that sends too slowly is let go soon after its time is over', async (t) => {
+test('a client that sends too slowly is disconnected soon after its timeout', async (t) => {
   const { handler } = recorder()
   const options = { host: '127.0.0.1', port: 0, logger: memoryLogger(), requestMillisMax: 100 }
   const server = await serveHttp(handler, options)()
@@ -232,7 +232,7 @@ test('a client that sends too slowly is let go soon after its time is over', asy
   }
 })
 
-test('closing answers what is under way, and waits for nobody who asks nothing', async (t) => {
+test('closing completes requests in progress and does not wait for idle connections', async (t) => {
   const { handler } = recorder()
   let ask = (): void => undefined
   const isAsked = new Promise<void>((resolve) => {
@@ -261,7 +261,7 @@ test('closing answers what is under way, and waits for nobody who asks nothing',
   t.pass()
 })
 
-test('a port that is taken is a failure', async (t) => {
+test('listening on a port that is in use fails', async (t) => {
   const { handler } = recorder()
   const server = await served(handler)
   const second = await serveHttp(handler, { host: '127.0.0.1', port: server.port, logger: memoryLogger() })()
@@ -272,7 +272,7 @@ test('a port that is taken is a failure', async (t) => {
 const ALL_ADDRESSES = ['0.0.0.0', '::']
 
 for (const host of ALL_ADDRESSES)
-  test(`an endpoint that listens on ${host} gives an address at which this machine reaches it`, async (t) => {
+  test(`an endpoint that listens on ${host} reports an address that is reachable from this machine`, async (t) => {
     const server = await serveHttp(recorder().handler, { host, port: 0, logger: memoryLogger() })()
     if (E.isLeft(server)) return t.fail('the port is not free')
     t.teardown(server.right.close)
@@ -293,7 +293,7 @@ test('an exception of the handler is answered with 500, and logged with its stac
   t.notRegex(JSON.stringify(logged), /password/)
 })
 
-test('a client that takes the endpoint for a proxy is told so', async (t) => {
+test('a client that uses the endpoint as a proxy gets an explanation', async (t) => {
   const server = await served(recorder().handler)
   t.teardown(server.close)
   const socket = connect(server.port, '127.0.0.1')
@@ -301,7 +301,7 @@ test('a client that takes the endpoint for a proxy is told so', async (t) => {
   t.regex(await text(socket), /^HTTP\/1.1 405 hsmlab is not a proxy/)
 })
 
-test('with a certificate, one port speaks HTTP and TLS, and closes although a client has sent nothing', async (t) => {
+test('with a certificate, one port serves HTTP and TLS, and a silent client does not block closing', async (t) => {
   const ca = createCa('test', Date.now() * 1000)
   const { privateKey, certificate } = issueServerCertificate(ca, ['127.0.0.1'], Date.now() * 1000)
   const options = {

@@ -21,7 +21,7 @@ const instance: InstanceFile = {
   region: 'us-east-1',
 }
 
-test('what a product writes about itself is read, until it ends', async (t) => {
+test('the instance file can be read until the instance stops', async (t) => {
   const data = folder(t)
   t.is(await readInstanceFile(data), undefined)
   await writeInstanceFile(data, instance)
@@ -32,7 +32,7 @@ test('what a product writes about itself is read, until it ends', async (t) => {
   t.is(await readInstanceFile(data), undefined)
 })
 
-test('an instance file that cannot be read counts as none', async (t) => {
+test('an unreadable instance file is treated as missing', async (t) => {
   const data = folder(t)
   writeFileSync(join(data, 'instance.json'), '{"version":2}')
   t.is(await readInstanceFile(data), undefined)
@@ -40,7 +40,7 @@ test('an instance file that cannot be read counts as none', async (t) => {
   t.is(await readInstanceFile(data), undefined)
 })
 
-test('the data folder is looked for here and in the parents', (t) => {
+test('the data folder is searched for in the current folder and its parents', (t) => {
   const root = folder(t)
   mkdirSync(join(root, 'a', 'b'), { recursive: true })
   mkdirSync(join(root, '.hsmlab'))

@@ -6,7 +6,7 @@ import { appendLogLine } from '../../src/local/log-file.ts'
 
 const HOUR_SECONDS = 3600
 
-test('a log file of an earlier day or hour is put away under its time, and never otherwise', (t) => {
+test('a log file is rotated to a timestamped name only if it is from an earlier day or hour', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-log-'))
   t.teardown(() => rmSync(folder, { recursive: true }))
   const now = Date.now() / 1000

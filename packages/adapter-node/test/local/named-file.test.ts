@@ -17,12 +17,12 @@ test('a file is found under a name with spaces and umlauts, and read without its
   t.deepEqual(await readNamedFile(path), E.right('{}\n'))
 })
 
-test('what is wrong in a file is told with its path and line', async (t) => {
+test('an error in a file is reported with its path and line', async (t) => {
   const path = await saved('empty.yaml', ' \n')
   t.deepEqual(await readNamedFile(path), E.left(`${path}:1: is empty`))
 })
 
-test('what is no file, or too large a one, is named', async (t) => {
+test('a path that is not a file, or a file that is too large, is reported', async (t) => {
   const none = join(folder, 'none')
   t.deepEqual(await readNamedFile(none), E.left(`Cannot read ${none}: there is no such file or folder (ENOENT)`))
   t.deepEqual(await readNamedFile(folder), E.left(`Cannot read ${folder}: it is a folder (EISDIR)`))

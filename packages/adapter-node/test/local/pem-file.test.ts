@@ -35,13 +35,13 @@ for (const [how, saved] of [
   })
 }
 
-test('a chain stays a chain, and keys in DER are read', async (t) => {
+test('a chain keeps all its certificates, and DER keys are read', async (t) => {
   t.is(await read('chain', 'certificate', `${certificate}\n# root\n${certificate}`), certificate + certificate)
   t.is(await read('public.der', 'publicKey', publicKey.export({ type: 'spki', format: 'der' })), publicPem)
   t.is(await read('private.der', 'privateKey', privateKey.export({ type: 'pkcs8', format: 'der' })), privatePem)
 })
 
-test('where a public key or a private one will do, the public one comes first', async (t) => {
+test('the public key is preferred where a public or a private key is accepted', async (t) => {
   const either = async (saved: string): Promise<string> => {
     const path = join(await mkdtemp(join(tmpdir(), 'hsmlab-pem-')), 'key.pem')
     await writeFile(path, saved)
@@ -85,11 +85,11 @@ for (const [what, content, saved, told] of [
   ['two keys', 'publicKey', publicPem + publicPem, 'holds more than one public key'],
   ['other text', 'publicKey', 'nothing', 'holds no public key in PEM format'],
 ] as const) {
-  test(`${what} is refused as a ${content}, and named`, async (t) => {
+  test(`${what} is refused as a ${content}, and the error identifies it`, async (t) => {
     t.is(await read('x', content, saved), `x ${told}`)
   })
 }
 
-test('an empty file is named as such', async (t) => {
+test('an empty file is reported as empty', async (t) => {
   t.is(await read('x', 'certificate', ''), 'x:1: is empty')
 })

@@ -20,7 +20,7 @@ const STARTERS = 20
 
 const takeAtOnce = (path: string) => Promise.all(Array.from({ length: STARTERS }, () => takePidFile(path)))
 
-test('of many that take a file at once one gets it, the others its number', async (t) => {
+test('one of many concurrent callers gets the PID file, and the others get its PID', async (t) => {
   const folder = await makeFolder(t)
   for (let round = 0; round < 20; round++) {
     const path = join(folder, `${round}.pid`)
@@ -34,22 +34,22 @@ test('of many that take a file at once one gets it, the others its number', asyn
   t.is((await readdir(folder)).length, 20, 'nothing but the files that were taken')
 })
 
-test('a file whose process is gone is taken over by one', async (t) => {
+test('exactly one caller takes over a stale PID file', async (t) => {
   const folder = await makeFolder(t)
   for (let round = 0; round < 20; round++) {
     const path = join(folder, `${round}.pid`)
-    // Our own number, but of a process that began at another time.
+    // Our own PID, but with a different start time.
     await writeFile(path, `${process.pid}\n1\n`)
     t.is((await takeAtOnce(path)).filter(E.isRight).length, 1)
   }
   t.is((await readdir(folder)).length, 20)
 })
 
-test('a process that has ended, and whose parent never asked how, holds no file', async (t) => {
+test('a zombie process does not hold a PID file', async (t) => {
   const sleep = requireProgram(t, 'sleep')
   if (sleep === undefined) return
   const path = join(await makeFolder(t), 'pid')
-  // The child ends once its parent is a program that waits for no child.
+  // The child exits once its parent has become a program that never reaps children.
   const script = '(until read name </proc/$$/comm && [ "$name" = sleep ]; do :; done) & echo $!; exec "$0" 60'
   const parent = spawn(SH, ['-c', script, sleep])
   t.teardown(() => parent.kill())
@@ -61,17 +61,17 @@ test('a process that has ended, and whose parent never asked how, holds no file'
   t.true(E.isRight(await takePidFile(path)))
 })
 
-test('what is there and cannot be read is named', async (t) => {
+test('a PID file that exists but cannot be read is reported', async (t) => {
   const path = join(await makeFolder(t), 'pid')
   await mkdir(path)
   const taken = await takePidFile(path)
   t.like(taken, { left: { _tag: 'PidFileUnavailable', path, cause: { code: 'EISDIR' } } })
 })
 
-test('a process runs until its last thread has ended', async (t) => {
+test('a process counts as running until its last thread has exited', async (t) => {
   const python = requireProgram(t, 'python3')
   if (python === undefined) return
-  // The first thread ends at once, as it may when a process is killed; the second one waits.
+  // The main thread exits immediately, as can happen when a process is killed. The second thread waits.
   const script = `
 import ctypes, threading, time
 threading.Thread(target=time.sleep, args=(60,)).start()

@@ -34,7 +34,7 @@ const ended = (socket: Socket): Promise<void> => new Promise((resolve) => socket
 const echo: ByteServer = (connection) => ({ receive: (chunk) => connection.send(chunk), closed: () => undefined })
 const mute: ByteServer = () => ({ receive: () => undefined, closed: () => undefined })
 
-/** Lets everything that is under way in this process arrive: bytes go round another socket, many times. */
+/** Waits for pending I/O in this process by making many round trips over another socket. */
 const settle = async (t: ExecutionContext): Promise<void> => {
   const path = join(await newFolder(t), 'fence.sock')
   await serve(t, path, echo)
@@ -45,7 +45,7 @@ const settle = async (t: ExecutionContext): Promise<void> => {
   }
 }
 
-test('bytes go in and come out', async (t) => {
+test('the server receives and sends bytes', async (t) => {
   const path = join(await newFolder(t), 'a', 'echo.sock')
   await serve(t, path, echo)
   const socket = await dial(t, path)
@@ -110,11 +110,11 @@ test('closing the server ends its connections, also a paused one', async (t) => 
   t.is(closes, 1)
 })
 
-test('a socket that a dead owner left behind is replaced', async (t) => {
+test('a stale socket file is replaced', async (t) => {
   const path = join(await newFolder(t), 'stale.sock')
   const dead = createServer()
   await new Promise<void>((resolve) => void dead.listen(path, resolve))
-  // Closing would remove the file, as dying does not.
+  // Closing would remove the file, whereas a crash leaves it.
   const left = `${path}.left`
   await link(path, left)
   await new Promise<void>((resolve) => void dead.close(() => resolve()))
@@ -122,7 +122,7 @@ test('a socket that a dead owner left behind is replaced', async (t) => {
   await t.notThrowsAsync(dial(t, left))
 })
 
-test('a socket that somebody answers on is in use', async (t) => {
+test('a socket with a listening server is reported as in use', async (t) => {
   const path = join(await newFolder(t), 'echo.sock')
   await serve(t, path, echo)
   t.deepEqual(await serveUnixSocket(path, mute)(), E.left({ _tag: 'SocketInUse' }))
@@ -136,7 +136,7 @@ test('a file that is no socket is left alone', async (t) => {
   t.is((await stat(path)).size, 8)
 })
 
-test('what is sent in one turn leaves together', async (t) => {
+test('writes in the same event loop turn are sent together', async (t) => {
   const path = join(await newFolder(t), 'echo.sock')
   await serve(t, path, (connection) => ({
     receive: () => {
@@ -149,7 +149,7 @@ test('what is sent in one turn leaves together', async (t) => {
   t.is((await nextChunk(socket)).toString(), 'onetwothree')
 })
 
-test('messages keep their order when the socket takes only a part of one', async (t) => {
+test('messages keep their order after a partial write', async (t) => {
   const path = join(await newFolder(t), 'echo.sock')
   const messages = [3, 700_000, 5, 700_000, 7].map((length, i) => Buffer.alloc(length, i))
   const sendAll = async (connection: ByteConnection): Promise<void> => {
@@ -165,7 +165,7 @@ test('messages keep their order when the socket takes only a part of one', async
   t.true(Buffer.concat(await socket.toArray()).equals(Buffer.concat(messages)))
 })
 
-test('closing sends what is queued first', async (t) => {
+test('closing first sends the queued bytes', async (t) => {
   const path = join(await newFolder(t), 'echo.sock')
   await serve(t, path, (connection) => ({
     receive: () => {
@@ -180,7 +180,7 @@ test('closing sends what is queued first', async (t) => {
   await t.notThrowsAsync(ended(socket))
 })
 
-test('a peer that vanishes while it is written to ends its own connection only', async (t) => {
+test('a peer that disconnects during a write affects only its own connection', async (t) => {
   const path = join(await newFolder(t), 'echo.sock')
   let leave = (): void => undefined
   const gone = new Promise<void>((resolve) => {
@@ -200,7 +200,7 @@ test('a peer that vanishes while it is written to ends its own connection only',
   t.true((await nextChunk(other)).length > 0)
 })
 
-test('a peer that does not read is not read from either', async (t) => {
+test('the server stops reading from a peer that does not read', async (t) => {
   const path = join(await newFolder(t), 'echo.sock')
   const CHUNK = 256 * 1024
   const TOTAL = 64 * CHUNK
@@ -215,7 +215,7 @@ test('a peer that does not read is not read from either', async (t) => {
   const socket = await dial(t, path)
   socket.pause()
   for (let sent = 0; sent < TOTAL; sent += CHUNK) socket.write(new Uint8Array(CHUNK))
-  // It stops by itself: nothing moves any more although most of it is not read.
+  // Wait until the transfer stalls, with most of the data still unread.
   let before = -1
   while (before !== received) {
     before = received

@@ -45,7 +45,7 @@ const clientAt = async (context: ExecutionContext, path: string) => {
   return client.right
 }
 
-test('a client asks a server on a socket of this user only', async (context) => {
+test('a client calls a server over a socket that only this user can access', async (context) => {
   const path = join(folder(context), 's.sock')
   await served(context, path)
   context.is(statSync(path).mode & 0o777, 0o600)
@@ -53,7 +53,7 @@ test('a client asks a server on a socket of this user only', async (context) => 
   context.deepEqual(await client.call('echo', { text: 'ä€😀' }), E.right({ text: 'ä€😀' }))
 })
 
-test('many events pass a socket that is slower than its sender', async (context) => {
+test('many events arrive over a socket that is slower than the sender', async (context) => {
   const path = join(folder(context), 's.sock')
   await served(context, path)
   const client = await clientAt(context, path)
@@ -62,7 +62,7 @@ test('many events pass a socket that is slower than its sender', async (context)
   context.is(bytes, 5_000_000)
 })
 
-test('the end of a client ends its session', async (context) => {
+test('closing a client ends its session', async (context) => {
   const path = join(folder(context), 's.sock')
   let ended = (): void => {}
   const end = new Promise<void>((resolve) => (ended = resolve))
@@ -74,7 +74,7 @@ test('the end of a client ends its session', async (context) => {
   context.pass()
 })
 
-test('the end of a server ends what its clients ask', async (context) => {
+test("closing a server ends its clients' pending requests", async (context) => {
   const path = join(folder(context), 's.sock')
   const server = await served(context, path)
   const client = await clientAt(context, path)
@@ -84,7 +84,7 @@ test('the end of a server ends what its clients ask', async (context) => {
   context.like(await watching, { left: { code: 'ConnectionClosed' } })
 })
 
-/** A socket file whose owner is gone, as kill -9 leaves it: closing would remove the file it was opened as. */
+/** Creates a stale socket file, as kill -9 leaves it. Closing removes only the path under which the socket was opened. */
 const leaveSocket = (path: string): Promise<void> =>
   new Promise((resolve) => {
     const owner = createServer().listen(`${path}.owner`, () => {
@@ -93,7 +93,7 @@ const leaveSocket = (path: string): Promise<void> =>
     })
   })
 
-test('a socket in use is refused, one left behind is taken over', async (context) => {
+test('a socket in use is refused, and a stale socket is taken over', async (context) => {
   const path = join(folder(context), 's.sock')
   await leaveSocket(path)
   await served(context, path)
@@ -103,12 +103,12 @@ test('a socket in use is refused, one left behind is taken over', async (context
   )
 })
 
-test('nobody listens at a path without a socket', async (context) => {
+test('connecting to a path without a socket finds no listener', async (context) => {
   const none = connectToUnixSocket(join(folder(context), 'none.sock'), (connection) => localClient(METHODS, connection))
   context.deepEqual(await none(), E.left({ _tag: 'NobodyListens' }))
 })
 
-test('garbage on one connection harms no other', async (context) => {
+test('garbage on one connection does not affect other connections', async (context) => {
   const path = join(folder(context), 's.sock')
   await served(context, path)
   const client = await clientAt(context, path)

@@ -15,7 +15,7 @@ const whyNot = async (path: string): Promise<string> => {
   return E.isLeft(usable) ? usable.left : 'usable'
 }
 
-/** Root may read and write everything: only as somebody else it meets a refusal. */
+/** Root can read and write everything, so it must switch to another user to get a permission error. */
 const asNobody = async <A>(run: () => Promise<A>): Promise<A> => {
   if (process.getuid?.() !== ROOT) return run()
   process.seteuid?.(NOBODY)
@@ -26,25 +26,25 @@ const asNobody = async <A>(run: () => Promise<A>): Promise<A> => {
   }
 }
 
-test.serial('a folder is made with those above it, and nothing is left in it', async (t) => {
+test.serial('a folder is created with its parents and left empty', async (t) => {
   const path = join(temporary(), 'a', 'b', 'c')
   t.is(await whyNot(path), 'usable')
   t.is(await whyNot(path), 'usable')
   t.deepEqual(readdirSync(path), [])
 })
 
-test.serial('a file in the way is named', async (t) => {
+test.serial("a file that blocks the folder's path is reported", async (t) => {
   const file = join(temporary(), 'file')
   writeFileSync(file, '')
   t.is(await whyNot(file), `${file} is a file, not a folder (ENOTDIR)`)
   t.is(await whyNot(join(file, 'data')), `${file} is a file, not a folder (ENOTDIR)`)
 })
 
-test.serial('a place where the system makes no folders is refused at once', async (t) => {
+test.serial('a location where the system cannot create folders is refused immediately', async (t) => {
   t.regex(await whyNot('/proc/hsmlab/data'), /\(E[A-Z]+\)$/)
 })
 
-test.serial("another user's folder is told from an absent product, with both users", async (t) => {
+test.serial('an inaccessible folder is reported as a permission error, not as a missing instance', async (t) => {
   const folder = temporary()
   mkdirSync(join(folder, 'closed'), { mode: 0 })
   const data = process.getuid?.() === ROOT ? folder : join(folder, 'closed')

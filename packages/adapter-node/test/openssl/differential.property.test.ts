@@ -27,20 +27,20 @@ const opened = (engine: CryptoEngine, material: KeyMaterial): OpenKey => {
   if (key._tag === 'Left') throw new Error(key.left._tag)
   return key.right
 }
-/** The bytes or the code, in a form that compares. */
+/** The result bytes or the error code, in a comparable form. */
 const outcome = async (result: CryptoResult | Promise<CryptoResult>): Promise<string> => {
   const settled = await result
   return settled._tag === 'Left' ? settled.left._tag : Buffer.from(settled.right).toString('hex')
 }
 
 const hashes = ['CKM_SHA_1', 'CKM_SHA224', 'CKM_SHA256', 'CKM_SHA384', 'CKM_SHA512'] as const
-testProp('both engines hash alike', [fc.constantFrom(...hashes), bytes(300)], async (t, name, message) => {
+testProp('both engines compute the same hashes', [fc.constantFrom(...hashes), bytes(300)], async (t, name, message) => {
   const type = mechanism(CKM[name])
   t.is(await outcome(openssl.digest(type, message)), await outcome(noble.digest(type, message)))
 })
 
 testProp(
-  'both engines verify a P-256 signature of any digest alike, small and large numbers included',
+  'both engines agree on P-256 signatures of any digest, including small and large numbers',
   [bytes(64, 1), fc.constantFrom(0n, 1n, 2n, -1n, -2n), fc.constantFrom(1n, 2n, 3n, -1n), fc.boolean()],
   async (t, digest, r, s, isZeroDigest) => {
     const n = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n

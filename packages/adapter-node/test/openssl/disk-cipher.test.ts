@@ -11,12 +11,12 @@ const key = bytes(
 const plaintext = Uint8Array.from({ length: 512 }, (_, i) => i % 256)
 const START = '1c3b3a102f770386e4836c99e370cf9bea00803f5e482357a4ae12d414a3e63b'
 
-test('a data unit is encrypted as the standard has it', (t) => {
+test("the encryption of a data unit matches the standard's vector", (t) => {
   const ciphertext = encrypt(key, 0xff, plaintext)
   t.is(Buffer.from(ciphertext.subarray(0, 32)).toString('hex'), START)
   t.deepEqual(decrypt(key, 0xff, ciphertext), plaintext)
 })
 
-test('the same bytes look different at another place of the disk', (t) => {
+test('the same bytes encrypt differently at another disk position', (t) => {
   t.notDeepEqual(encrypt(key, 1, plaintext), encrypt(key, 2, plaintext))
 })

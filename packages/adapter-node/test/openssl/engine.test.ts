@@ -10,7 +10,7 @@ test.after.always(() => engine.close())
 const [rsaKey] = RSA_FIXTURES
 engineContract(test, { engine, rsaKey: rsaKey! })
 
-test('it makes RSA keys of the size and with the exponent that were asked for, and uses them', async (t) => {
+test('the engine generates usable RSA keys with the requested size and exponent', async (t) => {
   for (const [bits, exponent] of [
     [2048, Uint8Array.of(1, 0, 1)],
     [2304, Uint8Array.of(1, 0, 3)],

@@ -23,7 +23,7 @@ const opened = (engine: CryptoEngine, material: KeyMaterial): OpenKey => {
 }
 
 type Result = CryptoResult | Promise<CryptoResult>
-/** The bytes or the code, in a form that compares. */
+/** The result bytes or the error code, in a comparable form. */
 const outcome = async (result: Result): Promise<string> => {
   const settled = await result
   return settled._tag === 'Left' ? settled.left._tag : Buffer.from(settled.right).toString('hex')
@@ -33,7 +33,7 @@ const isCode = (text: string): boolean => text.startsWith('CKR_')
 type Keys = Readonly<{ engine: CryptoEngine; privateKey: OpenKey; publicKey: OpenKey }>
 type Step = (keys: Keys, input: Uint8Array) => Result
 
-/** Whether a mechanism gives the same bytes each time: then both engines give the same. */
+/** The randomized algorithms. For all others, both engines must give the same bytes. */
 const CHANCE: ReadonlySet<MechanismFacts['algorithm']> = new Set([
   'ecdsa',
   'rsa-pss',
@@ -46,7 +46,7 @@ const CHANCE: ReadonlySet<MechanismFacts['algorithm']> = new Set([
 const isFixed = ({ algorithm }: MechanismFacts, isSignature: boolean): boolean =>
   !CHANCE.has(algorithm) && (algorithm !== 'rsa-pkcs1' || isSignature)
 
-/** Runs that take about as long for each: noble's RSA and ML-DSA take tens of milliseconds. */
+/** Run counts that give each mechanism about the same time. noble's RSA and ML-DSA take tens of milliseconds. */
 const runsOf = ({ keyTypes }: MechanismFacts): number => {
   if (keyTypes.includes('CKK_RSA') || keyTypes.includes('CKK_CLOUDHSM_ML_DSA')) return 6
   return keyTypes.includes('CKK_EC') ? 15 : 150
@@ -56,7 +56,7 @@ for (const facts of MECHANISMS) {
   const { name, type, functions } = facts
   if (facts.algorithm === 'key-generation' || facts.algorithm === 'digest') continue
   testProp(
-    `${name}: what one engine does the other does alike, or undoes; refusals are the same`,
+    `${name}: both engines give equal or interoperable results, and the same errors`,
     [materialFor(facts), parameterFor(facts), fc.oneof(bytes(100), bytes(64, 64)), fc.integer({ min: 0, max: 300 })],
     async (t, material, parameter, input, length) => {
       const mechanism = { type, parameter }

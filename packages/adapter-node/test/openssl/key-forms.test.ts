@@ -20,7 +20,7 @@ const pairs: ReadonlyArray<readonly [string, KeyForm['keyType'], ReturnType<type
 
 /** OpenSSL's PKCS#8 of EC keys holds the public key too; CloudHSM's callers wrap such files. */
 for (const [name, keyType, { privateKey, publicKey }] of pairs) {
-  test(`${name}: a key that OpenSSL wrote is taken in, and OpenSSL reads what we write`, (t) => {
+  test(`${name}: we import OpenSSL's keys, and OpenSSL reads ours`, (t) => {
     const material = materialOf({ keyClass: 'CKO_PRIVATE_KEY', keyType }, pkcs8Of(privateKey))
     const expected: KeyMaterial | undefined = materialOf({ keyClass: 'CKO_PUBLIC_KEY', keyType }, spkiOf(publicKey))
     if (material === undefined || expected === undefined) throw new Error('no key was found')
@@ -30,7 +30,7 @@ for (const [name, keyType, { privateKey, publicKey }] of pairs) {
   })
 }
 
-test('what is no key of the kind that was asked for is none', (t) => {
+test('bytes that are not a key of the requested kind are rejected', (t) => {
   const [, , { privateKey, publicKey }] = pairs[0]!
   const rsa = pkcs8Of(privateKey)
   t.is(materialOf({ keyClass: 'CKO_PRIVATE_KEY', keyType: 'CKK_EC' }, rsa), undefined)

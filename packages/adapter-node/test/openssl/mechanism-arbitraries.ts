@@ -14,7 +14,7 @@ import { nobleEngine, RSA_FIXTURES } from '@hsmlab/crypto/noble'
 import { CKD, CKM, type CounterKdfField, CKZ, type MechanismParameter, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { systemRandom } from '../../src/index.ts'
 
-/** Of all lengths alike: the default size of fast-check stops near 10. */
+/** Covers all lengths evenly, because fast-check's default size stops near 10. */
 export const bytes = (maxLength: number, minLength = 0) => fc.uint8Array({ minLength, maxLength, size: 'max' })
 
 const points = nobleEngine({ random: systemRandom })
@@ -89,7 +89,7 @@ const peer = fc
   .map((curve) => points.generateEc(curve).point)
   .filter((point) => point.length > 0)
 
-/** Good parameters, and now and then bad ones. */
+/** Mostly valid parameters, and occasionally invalid ones. */
 export const parameterFor = (facts: MechanismFacts): fc.Arbitrary<MechanismParameter> => {
   const block = facts.keyTypes.includes('CKK_DES3') ? 8 : 16
   const good = (): fc.Arbitrary<MechanismParameter> => {

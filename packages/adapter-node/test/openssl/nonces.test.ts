@@ -5,14 +5,14 @@ import { ecdsaNonces } from '../../src/openssl/ecdsa-nonces.ts'
 import { ecdsaSignDigest } from '../../src/openssl/ecdsa-sign.ts'
 
 for (const curve of CURVE_NAMES) {
-  test(`${curve}: no nonce is used twice, and each blinds anew`, (t) => {
+  test(`${curve}: no nonce is used twice, and each has fresh blinding`, (t) => {
     const next = ecdsaNonces(curve)
     const nonces = Array.from({ length: 50 }, next)
     for (const field of ['r', 'blind', 'inverse'] as const) t.is(new Set(nonces.map((nonce) => nonce[field])).size, 50)
   })
 }
 
-test('a nonce made between turns is used as rarely as one made on demand', async (t) => {
+test('a precomputed nonce is used only once, like a nonce computed on demand', async (t) => {
   const next = ecdsaNonces('secp256r1')
   const seen = new Set<bigint>()
   for (let turn = 0; turn < 60; turn++) {

@@ -4,7 +4,7 @@ import { WYCHEPROOF_FILES, wycheproofContract, type WycheproofShare } from '@hsm
 import { opensslEngine } from '../../src/index.ts'
 import { readWycheproof } from '../wycheproof-files.ts'
 
-/** The table of docs/vectors.md, each row without the spaces that line it up. */
+/** The table rows of docs/vectors.md, without alignment spaces. */
 const page = readFileSync(new URL('../../../../../docs/vectors.md', import.meta.url), 'utf8')
 export const rows = page.split('\n').map((line) => line.replaceAll(/ +/g, ' ').trim())
 const rowStart = (name: string): string => `| \`${name}\` |`

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { turns } from '../../src/openssl/turns.ts'
 
-test('no more tasks are under way than may be, and they begin in their order', async (t) => {
+test('tasks start in order and respect the concurrency limit', async (t) => {
   const begun: number[] = []
   const ends: Array<() => void> = []
   const inTurn = turns(2)
@@ -25,7 +25,7 @@ test('no more tasks are under way than may be, and they begin in their order', a
   t.is(await tasks[3], 3)
 })
 
-test('a task that fails gives its turn to the next', async (t) => {
+test('a failed task lets the next one start', async (t) => {
   const inTurn = turns(1)
   const failed = inTurn(() => Promise.reject(new Error('no')))
   const next = inTurn(() => Promise.resolve('yes'))

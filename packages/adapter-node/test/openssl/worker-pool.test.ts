@@ -16,18 +16,18 @@ const alone = async (first: number): Promise<unknown> => {
   return result
 }
 
-test('many jobs at once give each its own result', async (t) => {
+test('many concurrent jobs each get their own result', async (t) => {
   const threads = workerPool(2)
   t.teardown(threads.close)
   const expected = await Promise.all([1, 2, 3].map(alone))
-  // The first lots are computed here, while the threads start; the later ones by the threads.
+  // The first batches run on this thread while the workers start. Later batches run on the workers.
   for (const start = performance.now(); performance.now() - start < 1500;) {
     const results = await Promise.all(Array.from({ length: 30 }, (_, i) => threads.run(job(1 + (i % 3)))))
     for (const [i, result] of results.entries()) t.deepEqual(result, expected[i % 3] as typeof result)
   }
 })
 
-test('a pool without threads computes all the same', async (t) => {
+test('a pool without threads still computes results', async (t) => {
   const threads = workerPool(0)
   const results = await Promise.all([threads.run(job(1)), threads.run(job(2))])
   t.deepEqual(
@@ -44,7 +44,7 @@ test('a block that is not below the modulus is bad data, on any thread', async (
   for (const result of results) t.like(result, { _tag: 'Left', left: { _tag: 'CKR_DATA_INVALID' } })
 })
 
-test('a job that OpenSSL refuses is a device error, and harms no thread', async (t) => {
+test('a job that OpenSSL refuses gives a device error and does not break the thread', async (t) => {
   const threads = workerPool(1)
   t.teardown(threads.close)
   const refused = { _tag: 'ecdsa-sign', key, hash: 'no such hash', message: block(1) } as const
@@ -55,7 +55,7 @@ test('a job that OpenSSL refuses is a device error, and harms no thread', async 
   )
 })
 
-test('the queue has an end, and then the HSM is busy', async (t) => {
+test('the HSM reports busy when the queue is full', async (t) => {
   const threads = workerPool(0)
   const results = Array.from({ length: 4097 }, () => threads.run(job(1)))
   t.like(await results.at(-1), { _tag: 'Left', left: { _tag: 'CKR_FUNCTION_FAILED' } })
@@ -63,7 +63,7 @@ test('the queue has an end, and then the HSM is busy', async (t) => {
   t.like(await results[4000], { _tag: 'Left', left: { _tag: 'CKR_DEVICE_ERROR' } })
 })
 
-test('a closed engine answers CKR_DEVICE_ERROR to what would need its threads', async (t) => {
+test('a closed engine returns CKR_DEVICE_ERROR for operations that need its threads', async (t) => {
   const engine = opensslEngine({ workers: 1 })
   const opened = engine.open({ _tag: 'rsa-private', pkcs8 })
   if (opened._tag === 'Left') throw new Error(opened.left._tag)

@@ -8,7 +8,7 @@ import { opensslVectorTests, rows } from './openssl-vectors.ts'
 
 opensslVectorTests(test, drawnShare())
 
-test('docs/vectors.md adds up, and knows every file', (t) => {
+test('docs/vectors.md has correct totals and lists every file', (t) => {
   const counts = rows.flatMap((row) => {
     const [, name, tests, checked] = /^\| `(\w+)` \| (\d+) \| (\d+) \|/.exec(row) ?? []
     return name === undefined ? [] : [{ name, tests: Number(tests), checked: Number(checked) }]
@@ -18,7 +18,7 @@ test('docs/vectors.md adds up, and knows every file', (t) => {
   t.true(rows.includes(`| **all ${counts.length}** | ${sum('tests')} | ${sum('checked')} | |`), `${sum('checked')}`)
 })
 
-test('no file of Wycheproof was forgotten', (t) => {
+test('every Wycheproof file is accounted for', (t) => {
   const folder = process.env['HSMLAB_VECTORS']
   if (folder === undefined) return leaveOut(t, 'HSMLAB_VECTORS names no folder with these vectors', true)
   const files = readdirSync(join(folder, 'wycheproof')).filter((name) => name.endsWith('_test.json.gz'))

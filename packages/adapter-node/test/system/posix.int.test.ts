@@ -11,7 +11,7 @@ for (const [{ name, sockets }, bytesMax] of [
   [linux, 107],
   [macos, 103],
 ] as const) {
-  test(`${name}: a socket stands in its data folder, unless the path has more than ${bytesMax} bytes`, (t) => {
+  test(`${name}: a socket is placed in its data folder, unless the path has more than ${bytesMax} bytes`, (t) => {
     const pathIn = (folder: string): string => sockets.pathOf(folder, 'control.sock', '/run/user/7')
     const deepest = `/${'x'.repeat(bytesMax - '//control.sock'.length)}`
     t.is(pathIn(deepest), `${deepest}/control.sock`)
@@ -20,7 +20,7 @@ for (const [{ name, sockets }, bytesMax] of [
   })
 }
 
-test('macOS: ps tells a process from another one that had its number', async (t) => {
+test('macOS: ps distinguishes a process from an earlier process with the same PID', async (t) => {
   if (requireProgram(t, '/bin/ps') === undefined) return
   const { ownIdentity, hasIdentity } = macos.processes
   t.regex(await ownIdentity(), /^\w{3} \w{3} +\d+ [\d:]{8} \d{4}$/)

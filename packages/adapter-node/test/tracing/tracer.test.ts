@@ -5,14 +5,14 @@ import { openTracer, tracedLogger } from '../../src/tracing/index.ts'
 
 const settings = { service: 'test', environment: {}, logLevel: 'info' } as const
 
-test('where nobody wants to see calls there is no tracer', async (t) => {
+test('no tracer is created unless tracing is requested', async (t) => {
   const logger = memoryLogger()
   t.is(await openTracer({ ...settings, logger }), undefined)
   const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:1', OTEL_SDK_DISABLED: 'true' }
   t.is(await openTracer({ ...settings, logger, environment }), undefined)
 })
 
-test('on the level debug each step is a line, and all lines of one call bear its id', async (t) => {
+test('at level debug each step is logged, and all lines of a call carry its ID', async (t) => {
   const logger = memoryLogger()
   const tracer = await openTracer({ ...settings, logger, logLevel: 'debug' })
   if (tracer === undefined) return t.fail()
@@ -36,7 +36,7 @@ test('on the level debug each step is a line, and all lines of one call bear its
   t.is(outer?.fields['error'], 'CKR_DEVICE_ERROR')
 })
 
-test('a step of another process goes on with the trace that it was told', async (t) => {
+test('a step from another process continues the given trace', async (t) => {
   const tracer = await openTracer({ ...settings, logger: memoryLogger(), logLevel: 'debug' })
   const from = { traceId: '0af7651916cd43dd8448eb211c80319c', spanId: 'b7ad6b7169203331' }
   t.is(

@@ -6,14 +6,14 @@ import type { CertificateRejection } from '@hsmlab/ports'
 import { nodeCertificateVerifier as verifier } from '../../src/index.ts'
 import { opensslFolder } from './openssl-ca.ts'
 
-/** Plain openssl is the peer: without it there is nothing to verify, which is said. */
+/** These tests need the openssl command. Without it they are reported as skipped. */
 const test = (title: string, body: (t: ExecutionContext) => void): void =>
   anyTest(title, (t) => (openssl.isInstalled(t) ? body(t) : undefined))
 
 const openssl = opensslFolder()
 anyTest.after.always(() => openssl.close())
 
-/** Later than any certificate of these tests is made. */
+/** A time after the creation of all certificates in these tests. */
 const now = (Date.now() + 3_600_000) * 1000
 const YEAR = 365 * 86_400 * 1_000_000
 const tagOf = (result: E.Either<CertificateRejection, void>) => (E.isLeft(result) ? result.left._tag : 'accepted')
@@ -86,7 +86,7 @@ test('a certificate that another CA signed is refused, even one of the same name
   t.is(verdict(signedCert, openssl.read('impostor.crt')), 'CertificateNotIssuedByNext')
 })
 
-test('a certificate is refused before and after its time', (t) => {
+test('a certificate is refused outside its validity period', (t) => {
   t.is(verdict(signedCert, anchor, now + 11 * YEAR), 'CertificateExpired')
   t.is(verdict(signedCert, anchor, now - YEAR), 'CertificateNotYetValid')
 })
@@ -144,7 +144,7 @@ for (const extensions of [
   })
 }
 
-test('text that is no certificate is malformed, whichever it is', (t) => {
+test('text that is not a certificate is reported as malformed in every role', (t) => {
   const block = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n'
   for (const bad of ['', 'x', block]) {
     t.is(verdict(bad), 'CertificateMalformed')
@@ -163,7 +163,7 @@ test('the key of a certificate verifies its signatures, and no others', (t) => {
   t.false(verifier.verifySignature('no certificate', message, signature))
 })
 
-test('a certificate certifies one key', (t) => {
+test('a certificate matches only its own private key', (t) => {
   const pkcs8 = (name: string) => createPrivateKey(openssl.read(`${name}.key`)).export({ type: 'pkcs8', format: 'der' })
   t.true(verifier.certifiesKey(signedCert, pkcs8('cluster')))
   t.false(verifier.certifiesKey(signedCert, pkcs8('root')))

@@ -10,7 +10,7 @@ const test = (title: string, body: (t: ExecutionContext) => void): void =>
 const openssl = opensslFolder()
 anyTest.after.always(() => openssl.close())
 
-/** Later than any certificate of these tests is made. */
+/** A time after the creation of all certificates in these tests. */
 const now = (Date.now() + 3_600_000) * 1000
 const YEAR = 365 * 86_400 * 1_000_000
 const tagOf = (result: E.Either<CertificateRejection, void>) => (E.isLeft(result) ? result.left._tag : 'accepted')
@@ -21,7 +21,7 @@ const issue = (name: string, ca: string, extensions: string): string => {
   return openssl.sign(name, ca, ['-extfile', `${name}.ext`])
 }
 
-test('a client is known by its CA, with the intermediates on either side', (t) => {
+test("a client is verified against its CA, with the intermediates in either the client's chain or the trust anchor", (t) => {
   const root = openssl.root('root')
   const stranger = openssl.root('stranger')
   const middle = openssl.intermediate('middle', 'root')
@@ -38,7 +38,7 @@ test('a client is known by its CA, with the intermediates on either side', (t) =
   t.is(verdict('', root), 'CertificateMalformed')
 })
 
-test('a trust anchor ends with a self-signed root, in order', (t) => {
+test('a trust anchor must be in order and end with a self-signed root', (t) => {
   const root = openssl.root('top')
   const middle = openssl.intermediate('below', 'top')
   const verdict = (anchor: string) => tagOf(verifier.verifyTrustAnchor(anchor, now))

@@ -53,7 +53,7 @@ test('an EC cluster key works as well', (t) => {
   t.deepEqual(nodeCertificateVerifier.verifyChain(hsmCertificate, chain, nowMicros), E.right(undefined))
 })
 
-test('the roots of a folder are made once, and their keys are for this user only', async (t) => {
+test('the roots in a folder are created once, and only this user can read their keys', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-roots-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
   const first = await openHardwareRoots(folder, nowMicros)()
@@ -64,7 +64,7 @@ test('the roots of a folder are made once, and their keys are for this user only
   t.is(readdirSync(folder).length, 4)
 })
 
-test('a folder that cannot be made is a failure, not an exception', async (t) => {
+test('a folder that cannot be created gives a failure, not an exception', async (t) => {
   const opened = await openHardwareRoots('/dev/null/roots', nowMicros)()
   t.is(E.isLeft(opened) ? opened.left._tag : undefined, 'RootsUnavailable')
 })

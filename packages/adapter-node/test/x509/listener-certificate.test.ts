@@ -21,7 +21,7 @@ const listenerKey = listenerPublicKey(storedKey)
 const openssl = opensslFolder()
 test.after.always(() => openssl.close())
 
-/** What `x509 -req` writes into the cluster's certificate: nothing (version 1), or these extensions. */
+/** The extensions that `x509 -req` writes into the cluster certificate. The empty string gives a version 1 certificate. */
 const CLUSTERS = ['', 'basicConstraints=CA:FALSE\nkeyUsage=digitalSignature\n', 'basicConstraints=critical,CA:TRUE\n']
 
 for (const extensions of CLUSTERS) {
@@ -55,7 +55,7 @@ for (const extensions of CLUSTERS) {
   })
 }
 
-test('the listener has the private key for its certificate on P-256, and for one of an earlier release', (t) => {
+test('the listener has the private key for its P-256 certificate and for a certificate from an earlier release', (t) => {
   const { d = '', x = '' } = generateKeyPairSync('ed25519').privateKey.export({ format: 'jwk' })
   const [stored, earlier] = [Buffer.from(d, 'base64url'), Buffer.from(x, 'base64url')]
   const clusterCertificate = issuer.roots.aws

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { executeSync, type Program, type Reporter, requireProgram } from '@hsmlab/ports/programs'
 
-/** A folder of its own for plain `openssl`, as a customer would use it; `close` removes it. */
+/** A temporary folder for running the `openssl` command as a customer would. `close` removes it. */
 export const opensslFolder = () => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-x509-'))
   let openssl: Program | undefined
-  /** False after leaving the test out. */
+  /** Returns false if the test is skipped. */
   const isInstalled = (t: Reporter): boolean => (openssl = requireProgram(t, 'openssl')) !== undefined
   const run = (...parts: ReadonlyArray<string>): string => {
     if (openssl === undefined) throw new Error('ask isInstalled before openssl is run')
@@ -30,7 +30,7 @@ export const opensslFolder = () => {
   const key = (name: string, kind: string): void => {
     run('genpkey', ...(keyOptions[kind] ?? []), '-out', `${name}.key`)
   }
-  /** A self-signed root, as the User Guide makes its customerCA.crt. */
+  /** Creates a self-signed root, like customerCA.crt in the User Guide. */
   const root = (name: string, kind = 'p256', more: ReadonlyArray<string> = []): string => {
     key(name, kind)
     run(
@@ -60,7 +60,7 @@ export const opensslFolder = () => {
     run('req', '-new', '-key', `${name}.key`, '-subj', `/CN=${name}`, '-out', `${name}.csr`)
     return read(`${name}.csr`)
   }
-  /** A CA below another one. */
+  /** Creates an intermediate CA. */
   const intermediate = (name: string, ca: string, extensions = 'basicConstraints=critical,CA:TRUE'): string => {
     request(name)
     write(`${name}.ext`, extensions)

@@ -1,6 +1,7 @@
 /*
- * Reads and writes files of a data folder in random ways by the functions that postgres calls, and compares them with a plain copy
- * in memory. `random-access FOLDER SEED`: the folder has a subfolder `base`. At its end FOLDER/base/1 holds FOLDER/plain encrypted.
+ * Randomly reads and writes files in a data folder with the functions that postgres calls, and compares them with a plaintext copy in
+ * memory. Usage: `random-access FOLDER SEED`, where FOLDER has a subfolder `base`. Afterwards FOLDER/base/1 is the encrypted form of
+ * FOLDER/plain.
  */
 #define _GNU_SOURCE
 #include <fcntl.h>
@@ -25,7 +26,7 @@ static size_t size;
   }
 
 static size_t below(size_t limit) { return (size_t)rand() % limit; }
-/* Ends and beginnings of blocks and pages are where mistakes are made. */
+/* Favours block and page boundaries, where bugs are most likely. */
 static size_t place(void) {
   size_t at = below(SIZE_MAX_HERE - 5000);
   return below(3) == 0 ? at : below(2) == 0 ? at & ~(size_t)4095 : (at & ~(size_t)15) + below(2);

@@ -50,7 +50,7 @@ export const roundTrips = (test: Test, { engine, rsaKey }: EngineUnderTest): voi
       })
     }
     if (facts.functions.includes('derive')) {
-      test(`${engine.name}: ${facts.name} derives keys of any length deterministically, and different keys from different input`, async (t) => {
+      test(`${engine.name}: ${facts.name} derives deterministically, depends on the base key, and checks the length`, async (t) => {
         const [one, other] = keysFor(facts)
         if (one === undefined || other === undefined) throw new Error('two base keys are needed')
         const derived = rightOf(await engine.derive(one.privateKey, mechanism, 100))
