@@ -33,7 +33,7 @@ const isCode = (text: string): boolean => text.startsWith('CKR_')
 type Keys = Readonly<{ engine: CryptoEngine; privateKey: OpenKey; publicKey: OpenKey }>
 type Step = (keys: Keys, input: Uint8Array) => Result
 
-/** The randomized algorithms. For all others, both engines must give the same bytes. */
+/** Algorithms that are always randomized. For deterministic mechanisms, both engines must give the same bytes. */
 const CHANCE: ReadonlySet<MechanismFacts['algorithm']> = new Set([
   'ecdsa',
   'rsa-pss',
