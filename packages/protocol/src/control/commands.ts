@@ -31,14 +31,18 @@ export const BACKUP_CHUNK_SIZE_MAX = 524_288
 export const BACKUP_SIZE_MAX = 134_217_728
 
 /**
- * Life of an HSM as its hsm-node sees it:
- * `provisioned`: blank, with its identity; the first of its cluster has the cluster key and waits for its certificate,
- * a further one waits for a backup. `initialized`: cluster certificate installed, PRECO waits (first HSM only).
- * `restored`: holds the content of a backup, waits for a membership. `joining`: in the anti-entropy round before
- * service. `serving`: takes clients. `draining`: takes no clients any more, has handed over. `stopped`: its log cannot
- * be opened or written for now, and is tried again; nothing is lost. `failed`: its storage is damaged, `zeroized`: its
- * keys are gone; only a replacement helps.
- * The first HSM of a cluster takes clients from `initialized` on, `activated` then says that the PRECO password was changed.
+ * The states of an HSM, as its hsm-node reports them.
+ * - `provisioned`: blank except for its identity. The first HSM of a cluster has the cluster key and waits for its certificate; later ones
+ *   wait for a backup.
+ * - `initialized`: the cluster certificate is installed, and the PRECO waits for activation (first HSM only).
+ * - `restored`: a backup is restored, and the HSM waits for a membership.
+ * - `joining`: runs an anti-entropy round before it serves clients.
+ * - `serving`: accepts clients.
+ * - `draining`: has handed over its keys, and no longer accepts clients.
+ * - `stopped`: its log cannot be opened or written. This is retried, and no data is lost.
+ * - `failed`: its storage is damaged. It must be replaced.
+ * - `zeroized`: its keys are destroyed. It must be replaced.
+ * The first HSM of a cluster accepts clients from `initialized` on. `activated` shows whether the PRECO password was changed.
  */
 export const HsmCondition = t.keyof({
   provisioned: null,
@@ -66,7 +70,7 @@ export const HsmDescription = struct(
     keys: t.number,
     users: t.number,
     digest: Base64Codec,
-    /** Highest position of each peer's log that this HSM has taken in. */
+    /** The highest position of each peer's log that this HSM has processed. */
     lag: t.record(t.string, t.number),
   },
   {
@@ -74,7 +78,7 @@ export const HsmDescription = struct(
     clusterId: ClusterIdCodec,
     /** The reason for `stopped`, `failed` or `zeroized`. */
     reason: t.string,
-    /** It is stopped because it cannot write its log. */
+    /** True if the HSM is stopped because it cannot write its log. */
     isDiskFull: t.boolean,
     /** The number of answered client requests since the start; missing while the HSM takes no clients. */
     served: t.number,
@@ -100,14 +104,14 @@ export type IdentityCertificates = t.TypeOf<typeof IdentityCertificates>
 const Nothing = t.strict({})
 const One = { commandId: CommandIdCodec, hsmId: HsmIdCodec }
 
-/** A taken backup: `digest` is the SHA-256 of its bytes, `size` their number, `position` the log position it holds. */
+/** Describes a backup: `digest` is the SHA-256 of its bytes, `size` its length in bytes, `position` the log position it covers. */
 const BackupFacts = { backupId: BackupIdCodec, size: t.number, digest: Base64Codec }
 
 /** Request and reply of every control operation. */
 export const CONTROL_OPERATIONS = {
   /**
-   * Makes an HSM with its directory, log and identity. `first`: it also makes the cluster's key, masking key, PRECO and
-   * app_user, and shows its certificates. `controllerKey` (Ed25519) signs the memberships it will obey.
+   * Creates an HSM with its directory, log and identity. With `first`, also creates the cluster's key, masking key, PRECO and app_user, and
+   * returns the certificates. The HSM accepts only memberships signed with `controllerKey` (Ed25519).
    */
   provisionHsm: {
     request: t.strict({
@@ -144,7 +148,7 @@ export const CONTROL_OPERATIONS = {
   },
   /** The HSM checks size and digest of the uploaded backup, decrypts it and restores it. */
   restoreBackup: { request: t.strict({ ...One, ...BackupFacts }), reply: Nothing },
-  /** `document`: canonical JSON of a `Membership`; an older version than the one it has changes nothing. */
+  /** `document` is the canonical JSON of a `Membership`. A version older than the installed one is ignored. */
   installMembership: {
     request: t.strict({ ...One, document: t.string, signature: Base64Codec }),
     reply: Nothing,
@@ -161,7 +165,7 @@ export const CONTROL_OPERATIONS = {
     }),
     reply: Nothing,
   },
-  /** Destroys the HSM's keys and takes it out of service for good. An unknown HSM is decommissioned already. */
+  /** Destroys the HSM's keys and removes it from service permanently. An unknown HSM counts as already decommissioned. */
   decommissionHsm: { request: t.strict(One), reply: Nothing },
   /** Destroys the sealing keys; the log stays verifiable. */
   zeroizeHsm: { request: t.strict(One), reply: Nothing },
@@ -171,9 +175,12 @@ export type ControlRequestOf<Name extends ControlOperationName> = t.TypeOf<(type
 export type ControlReplyOf<Name extends ControlOperationName> = t.TypeOf<(typeof CONTROL_OPERATIONS)[Name]['reply']>
 
 /**
- * Why an hsm-node says no. `unknownHsm`: it has none of that name. `wrongCondition`: not now, `message` says why. `unready`:
- * ask again (its peers do not answer, it has not caught up). `damaged`: storage or backup failed verification.
- * `malformed`: no such command.
+ * Why an hsm-node refuses a command.
+ * - `unknownHsm`: it has no HSM with that id.
+ * - `wrongCondition`: the HSM's state does not allow the command; `message` has the reason.
+ * - `unready`: retry later (the peers do not respond, or the HSM has not caught up).
+ * - `damaged`: the storage or backup failed verification.
+ * - `malformed`: the command is unknown.
  */
 const ControlRefusalCode = t.keyof({
   unknownHsm: null,

@@ -3,14 +3,14 @@ import { oneOf } from '@hsmlab/event-sourcing'
 
 const AlarmState = oneOf('OK', 'ALARM', 'INSUFFICIENT_DATA')
 
-/** An alarm of CloudWatch. Moments are microseconds of the Region's time. */
+/** A CloudWatch alarm. Timestamps are microseconds on the Region's clock. */
 export const AlarmView = t.strict({
   arn: t.string,
   account: t.string,
   region: t.string,
   name: t.string,
   description: t.string,
-  /** In words: `Maximum of HsmUnhealthy >= 1 in 1 of 1 periods of 60 s`. */
+  /** The condition as text: `Maximum of HsmUnhealthy >= 1 in 1 of 1 periods of 60 s`. */
   rule: t.string,
   threshold: t.number,
   periodSeconds: t.number,
@@ -21,7 +21,7 @@ export const AlarmView = t.strict({
   state: AlarmState,
   reason: t.string,
   sinceMicros: t.number,
-  /** Why it will not do its job, and what was probably meant. */
+  /** Configuration errors that keep the alarm from working, each with a suggested fix. */
   flaws: t.readonlyArray(t.strict({ kind: t.string, message: t.string, cure: t.string })),
   /** The last 100 changes of its state, the oldest first. */
   changes: t.readonlyArray(t.strict({ atMicros: t.number, from: AlarmState, to: AlarmState, reason: t.string })),

@@ -4,10 +4,7 @@ import { struct } from '@hsmlab/event-sourcing'
 /** The `userAgent` of the calls that hsmlab sends to its own AWS endpoint. */
 export const OWN_USER_AGENT = 'hsmlab'
 
-/**
- * The records of AWS calls as CloudTrail has them, lines of JSON, the newest first. `before` asks for the page after the one that
- * gave it.
- */
+/** Lists the CloudTrail records of AWS calls as JSON lines, newest first. Pass a page's `before` to get the next page. */
 export const AWS_CALL_METHODS = {
   awsCalls: {
     params: t.exact(t.partial({ before: t.number })),

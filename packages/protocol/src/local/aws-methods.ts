@@ -21,7 +21,7 @@ const AwsCall = t.strict({
   requestId: t.string,
   caller: t.strict({ accountRegion: AccountRegion, identity: Identity, isTemporary: t.boolean }),
   input: t.UnknownRecord,
-  /** For the changes that it makes. */
+  /** Recorded as the cause of the changes that the call makes. */
   cause: t.union([t.undefined, Cause]),
 })
 export type AwsCall = t.TypeOf<typeof AwsCall>
@@ -59,9 +59,12 @@ export const ControlPlaneView = t.strict({
 })
 export type ControlPlaneView = t.TypeOf<typeof ControlPlaneView>
 
-/** What the region asks of the controller: to run the AWS operations that change its log, and what the endpoint's pages show. */
+/**
+ * The controller's methods for the region: they run the AWS operations that change the controller's log, and supply the data for the
+ * endpoint's pages.
+ */
 export const AWS_METHODS = {
-  /** The permissions that a call needs, or the AWS error that ends it. */
+  /** The permissions that a call needs, or the AWS error with which it fails. */
   awsAsks: {
     params: AwsCall,
     result: struct({ asks: t.readonlyArray(t.unknown) }, { refusal: t.unknown }),
@@ -71,7 +74,7 @@ export const AWS_METHODS = {
   /** Causes on the controller's log whose calls may lack their records. */
   causes: { params: t.strict({}), result: t.strict({ causes: t.readonlyArray(Cause) }) },
   controlPlane: { params: t.strict({}), result: ControlPlaneView },
-  /** The controller's metrics, which the endpoint shows. */
+  /** The controller's metrics, which the endpoint serves. */
   metrics: { params: t.strict({}), result: t.strict({ metrics: t.readonlyArray(t.unknown) }) },
 } as const
 export type AwsMethods = typeof AWS_METHODS

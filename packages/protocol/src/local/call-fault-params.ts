@@ -6,7 +6,7 @@ import { flagParam, namesAction, numberParam, textParam } from './fault-params.t
 const OPERATIONS = ['Encrypt', 'Decrypt', 'Digest', 'Sign', 'Verify'] as const
 const STEPS = ['Init', '', 'Update', 'Final'] as const
 
-/** The functions of PKCS#11 that reach the product. */
+/** The PKCS#11 functions that the module forwards to hsmlab. */
 export const PKCS11_FUNCTIONS = [
   'C_Initialize',
   'C_Finalize',
@@ -59,7 +59,7 @@ export const functionParam = {
   hint: didYouMean(PKCS11_FUNCTIONS),
 } as const
 
-/** These two are no failures: a program expects output with them. */
+/** The two excluded codes are not failures: a program expects output with them. */
 const FAILURES = Object.keys(CKR).filter((name) => name !== 'CKR_OK' && name !== 'CKR_BUFFER_TOO_SMALL')
 export const returnValueParam = {
   ...textParam(
@@ -79,7 +79,7 @@ export const lossParam = {
 
 const COUNT_MAX = 1_000_000_000
 
-/** Which of the matching calls a fault strikes, and when. */
+/** Selects which of the matching calls a fault affects, and when. */
 export const callChoice = {
   nth: numberParam('N', 'begin at the Nth matching call from now on [1]', 1, COUNT_MAX),
   times: numberParam('N', 'strike this many calls [1 with --nth, otherwise all]', 1, COUNT_MAX),

@@ -10,17 +10,17 @@ export type CallPlace = t.TypeOf<typeof CallPlace>
 export const CallStep = t.intersection([
   t.strict({ place: CallPlace, text: t.string, fromMicros: t.number, toMicros: t.number }),
   optional({
-    /** The step went wrong: a return value of PKCS#11, or how an answer was lost. */
+    /** Set if the step failed: a PKCS#11 return value, or how the response was lost. */
     failure: t.string,
   }),
 ])
 export type CallStep = t.TypeOf<typeof CallStep>
 
-/** `asked-again`: another HSM did it, because the first one gave no answer or could not. */
+/** `asked-again`: the call was retried on another HSM, because the first one did not respond or could not serve it. */
 export const CallKind = t.keyof({ usual: null, 'asked-again': null, refused: null })
 export type CallKind = t.TypeOf<typeof CallKind>
 
-/** A call of a program that really happened. `summary` tells in a sentence or two where its time went. */
+/** A recorded call of a program. `summary` explains in a sentence or two where the time was spent. */
 export const RecordedCall = t.intersection([
   t.strict({
     id: t.string,
@@ -39,6 +39,6 @@ export const RecordedCall = t.intersection([
 export type RecordedCall = t.TypeOf<typeof RecordedCall>
 
 export const CALL_METHODS = {
-  /** The last calls of each kind, step by step. A usual call is the one in the middle of the last sampled ones. */
+  /** The latest call of each kind, with its steps. The `usual` call is the median of the recently sampled calls. */
   calls: { params: t.strict({}), result: t.strict({ calls: t.readonlyArray(RecordedCall) }) },
 } as const

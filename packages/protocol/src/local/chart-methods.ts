@@ -1,9 +1,9 @@
 import * as t from 'io-ts'
 
-/** Seconds between two samples of the figures. */
+/** The sampling interval of the charts, in seconds. */
 export const FIGURE_SECONDS = 5
 
-/** One sample of one line of a chart: values, each with how often it was seen. */
+/** One sample of a chart series: the observed values, each with its count. */
 export const Figure = t.strict({
   name: t.string,
   line: t.string,
@@ -11,12 +11,12 @@ export const Figure = t.strict({
 })
 export type Figure = t.TypeOf<typeof Figure>
 
-/** One for each period. `null`: it has no data. */
+/** One value for each period; `null` if the period has no data. */
 const Values = t.readonlyArray(t.union([t.number, t.null]))
 
-/** Moments are whole seconds since 1970, in the Region's time. */
+/** Timestamps are whole seconds since 1970 on the Region's clock. */
 export const CHART_METHODS = {
-  /** Stored figures, in the periods of all `spans`, one after the other. `omitted`: lines with lower figures. */
+  /** The stored series over the periods of all `spans`, in order. `omitted` counts the series left out for their lower values. */
   charts: {
     params: t.strict({
       queries: t.readonlyArray(t.strict({ name: t.string, statistic: t.string })),
@@ -29,7 +29,7 @@ export const CHART_METHODS = {
       ),
     }),
   },
-  /** What an alarm holds against its threshold, in the periods up to the moment `at`. */
+  /** The values that an alarm compares with its threshold, for the periods up to `at`. */
   alarmChart: {
     params: t.strict({ arn: t.string, at: t.Integer }),
     result: t.strict({ from: t.number, periodSeconds: t.number, values: Values }),
@@ -38,7 +38,7 @@ export const CHART_METHODS = {
 export type ChartMethods = typeof CHART_METHODS
 
 export const FIGURE_METHODS = {
-  /** Stores one sample of the figures. `atMicros`: by the operator's clock. */
+  /** Stores one sample of each series. `atMicros` is on the operator's clock. */
   keepFigures: { params: t.strict({ atMicros: t.number, figures: t.readonlyArray(Figure) }), result: t.strict({}) },
 } as const
 export type FigureMethods = typeof FIGURE_METHODS

@@ -24,7 +24,7 @@ export const LocalUser = t.strict({
   coverage: t.union([t.literal('full'), inconsistent]),
 })
 
-/** A key and the number of its holders; mirrors `ClusterKey` of the client library. */
+/** A key and the number of HSMs that have it; mirrors `ClusterKey` of the client library. */
 export const LocalKey = t.strict({
   key: KeyView,
   coverage: t.union([t.literal('full'), t.literal('session'), inconsistent]),
@@ -40,7 +40,7 @@ const WithPassword = params({ username: UsernameCodec, role: Role, password: Bas
 
 const SharedWith = t.readonlyArray(UsernameCodec)
 const Generation = { mechanism: t.number, sharedWith: SharedWith }
-/** The number of users who must approve work with a new key. Without it no approval is needed. */
+/** The number of users who must approve operations with a new key. If omitted, no approval is needed. */
 const WithQuorum = t.exact(t.partial({ quorum: KeyQuorum }))
 
 /** A change of the user's signing key with the password; mirrors `FactorChange` of the client library. */
@@ -59,15 +59,15 @@ const Operation = { handle: KeyHandleCodec, mechanism: MechanismCodec, message: 
 const OneKey = t.strict({ key: LocalKey })
 
 /**
- * The methods of `client.sock`, for `cloudhsm-cli`. A connection is an application, and its end is CN_APP_FINALIZE,
- * which ends the session keys. Passwords are base64 of their UTF-8 bytes. The server wipes them after use.
+ * The methods of `client.sock`, for `cloudhsm-cli`. Each connection is one application. Closing it acts as CN_APP_FINALIZE, which destroys
+ * the session keys. Passwords are base64 of their UTF-8 bytes. The server wipes them after use.
  */
 export const CLIENT_METHODS = {
-  /** Sends the text of a `cloudhsm-cli.cfg` that lies outside the data folder. It replaces the one there. */
+  /** Sends the text of a `cloudhsm-cli.cfg` from outside the data folder, to be used instead of the data folder's file. */
   configure: { params: t.strict({ settings: t.string }), result: Nothing },
-  /** Exempts this connection from `--strict`, if it is the first call. hsmlab sets up its own cluster so. */
+  /** Exempts this connection from `--strict`, if it is the first call. hsmlab uses it to set up its own cluster. */
   relax: { params: Nothing, result: Nothing },
-  /** The clusters that `cloudhsm-cli.cfg` names, or the only one there is. */
+  /** The clusters listed in `cloudhsm-cli.cfg`, or else the only existing cluster. */
   clusters: { params: Nothing, result: t.strict({ clusterIds: t.readonlyArray(ClusterIdCodec) }) },
   hsmInfo: { params: Cluster, result: t.strict({ hsms: t.readonlyArray(HsmInfo) }) },
   activate: { params: params({ password: Base64Codec }), result: Nothing },

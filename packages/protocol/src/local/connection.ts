@@ -1,6 +1,6 @@
 /** The sending half of a connection. */
 export interface LocalConnection {
-  /** Sends `line` and its end. Resolves when there is room for more, or when the connection has closed. */
+  /** Sends `line` and a line terminator. Resolves when more can be written, or when the connection has closed. */
   readonly send: (line: string) => Promise<void>
   /** Sends all queued data, then closes the connection. */
   readonly close: () => void
@@ -9,6 +9,6 @@ export interface LocalConnection {
 /** The receiving half. The owner of the socket calls it. */
 export interface LocalPeer {
   readonly receive: (chunk: Uint8Array) => void
-  /** The other side has gone, or the socket failed. */
+  /** Called when the peer has disconnected or the socket has failed. */
   readonly ended: () => void
 }

@@ -31,7 +31,7 @@ export const LOG_EVENT_BYTES_MAX = 500_000
 /** Bytes of state in one event of `liveState`. */
 export const STATE_EVENT_BYTES_MAX = 500_000
 
-/** A log of the product: an HSM's, by its id, `controller`, or one of the Region, such as `kms`. */
+/** The name of a log: an HSM id, `controller`, or a log of the Region such as `kms`. */
 export const LogName = t.string
 export type LogName = t.TypeOf<typeof LogName>
 
@@ -52,7 +52,7 @@ export const HsmStatus = t.intersection([
     chaos: t.union([t.literal('none'), t.literal('killed'), t.literal('az-killed')]),
   }),
   optional({
-    /** Why it is not well, or not made yet. */
+    /** Why the HSM is unhealthy, or not created yet. */
     stateMessage: t.string,
     position: t.number,
     keys: t.number,
@@ -74,7 +74,7 @@ export const ClusterStatus = t.strict({
 })
 export type ClusterStatus = t.TypeOf<typeof ClusterStatus>
 
-/** The part of hsmlab that has injected a fault. */
+/** The component of hsmlab that injected a fault. */
 const Injector = t.union([t.literal('scenario'), t.literal('bench')])
 
 /** An active fault. `text` is its command. Times are wall-clock microseconds. Without `by` a user has injected it. */
@@ -84,7 +84,7 @@ export const ActiveFault = t.intersection([
 ])
 export type ActiveFault = t.TypeOf<typeof ActiveFault>
 
-/** A fault that was healed, whose time was over, or that happened at once. */
+/** A fault that was healed, has expired, or was instantaneous. */
 export const EndedFault = t.intersection([ActiveFault, t.strict({ endedMicros: t.number })])
 export type EndedFault = t.TypeOf<typeof EndedFault>
 
@@ -97,7 +97,7 @@ export const ApiStatus = t.intersection([
     version: t.string,
     pid: t.number,
     dataDirectory: t.string,
-    /** Wall microseconds. */
+    /** Wall-clock time in microseconds. */
     startedAtMicros: t.number,
     controllerPosition: t.number,
     keysInOneZone: t.number,
@@ -105,19 +105,19 @@ export const ApiStatus = t.intersection([
     faults: t.readonlyArray(ActiveFault),
   }),
   optional({
-    /** It was started with `--strict`. */
+    /** True if the instance was started with `--strict`. */
     strict: t.boolean,
     /** The controller does not answer, so the clusters are unknown. */
     controllerAway: t.boolean,
-    /** The services, where each is a process of its own. */
+    /** The services, if each runs in its own process. */
     services: t.readonlyArray(ServiceStatus),
-    /** Client proxies on other hosts that were given up. Their counts of key uses are lost. */
+    /** Client proxies on other hosts that were removed with `forget`. Their key usage counts are lost. */
     forgottenProxies: t.readonlyArray(t.string),
     /** Data that was lost with a host, if there is any. */
     hostLosses: t.readonlyArray(HostLoss),
-    /** The id of the fault that has ended last. `chaosList` has it. */
+    /** The id of the most recently ended fault. `chaosList` returns its details. */
     lastEndedFault: t.string,
-    /** The programs of the client proxy. */
+    /** The programs connected to the client proxy. */
     programs: t.readonlyArray(ProgramTraffic),
     /** The URL of the console, with its token. */
     console: t.string,
@@ -125,7 +125,7 @@ export const ApiStatus = t.intersection([
     auditLost: t.readonlyArray(AuditGap),
     /** Repairs of the audit log, if there were any. */
     auditRepairs: t.readonlyArray(AuditRepair),
-    /** What CloudTrail has lost, if anything. */
+    /** Lost CloudTrail records, if there are any. */
     callsLost: t.readonlyArray(CallLoss),
     /** Logs that are damaged or cannot be written, if there are any. */
     logProblems: t.readonlyArray(LogProblem),
@@ -174,14 +174,14 @@ export type ClusterLogins = t.TypeOf<typeof ClusterLogins>
 export const HeldToken = t.intersection([TokenView, t.strict({ approvers: t.readonlyArray(UsernameCodec) })])
 export type HeldToken = t.TypeOf<typeof HeldToken>
 
-/** The Region's time, how far it is ahead of the machine's clock, and the date of the next planned work, if there is any. */
+/** The Region's time, its offset from the machine's clock, and the due date of the next scheduled task, if any. */
 export const RegionTime = t.intersection([
   t.strict({ nowMicros: t.number, aheadMicros: t.number }),
   optional({ nextDueMicros: t.number }),
 ])
 export type RegionTime = t.TypeOf<typeof RegionTime>
 
-/** Work that fell due at a date, in a sentence. */
+/** A scheduled task that has run, described in one sentence. */
 export const WorkDone = t.strict({ atMicros: t.number, text: t.string })
 export type WorkDone = t.TypeOf<typeof WorkDone>
 
@@ -191,7 +191,7 @@ export const FORWARD_MILLIS_MAX = 3650 * 86_400_000
 /** The methods of `control.sock`, for `hsmlab`. */
 export const CONTROL_METHODS = {
   status: { params: Nothing, result: ProductStatus },
-  /** The status now, and again whenever it has changed, until the client goes. */
+  /** Streams the current status and every change, until the client disconnects. */
   watch: { params: Nothing, event: ProductStatus, result: Nothing },
   /** The lines of `hsmlab env`, in the order in which they are printed. `listener`: the address that the console listens on, and its CA in PEM. */
   env: {
@@ -214,11 +214,11 @@ export const CONTROL_METHODS = {
       { unreachable: t.readonlyArray(t.string) },
     ),
   },
-  /** Stops the product; the answer comes before it ends, the end of the connection after its logs are closed. */
+  /** Stops the instance. The response is sent before the shutdown, and the connection closes after the logs are closed. */
   down: { params: Nothing, result: t.strict({ pid: t.number }) },
   /**
-   * For `hsmlab save`: the product neither writes nor answers while process `pid` runs and the file `hold-PID` is in the data
-   * folder, for 10 seconds at most. The answer comes afterwards.
+   * For `hsmlab save`: pauses all writes and responses while process `pid` runs and the file `hold-PID` exists in the data folder, for at
+   * most 10 seconds. Responds after the pause.
    */
   holdWrites: { params: t.strict({ pid: t.number }), result: Nothing },
 
@@ -251,7 +251,7 @@ export const CONTROL_METHODS = {
     result: t.strict({ healed: t.readonlyArray(ActiveFault), hsmIds: t.readonlyArray(HsmIdCodec) }),
   },
 
-  /** The scenarios that come with hsmlab. `duration` is in milliseconds. `isFresh`: it runs on a new product of its own. */
+  /** The built-in scenarios. `duration` is in milliseconds. `isFresh`: the scenario runs on its own new instance. */
   scenarios: {
     params: Nothing,
     result: t.strict({
@@ -264,8 +264,8 @@ export const CONTROL_METHODS = {
     }),
   },
   /**
-   * Runs one of them on this product, with a line for each thing that happens. `report` is what `hsmlab chaos run --json-report`
-   * writes. When the client goes, the scenario heals its faults and ends.
+   * Runs a built-in scenario on this instance, and streams one line per event. `report` is the output of `hsmlab chaos run --json-report`.
+   * If the client disconnects, the scenario heals its faults and stops.
    */
   runScenario: {
     params: t.strict({ name: t.string }),
@@ -282,8 +282,8 @@ export const CONTROL_METHODS = {
 
   clock: { params: Nothing, result: RegionTime },
   /**
-   * Moves the Region's time forward, and does the work that falls due, in the order of its dates. `isComplete` false: there
-   * was too much work for one command, and the time stands at the date of the last work.
+   * Advances the Region's clock, and runs the tasks that become due, in date order. If `isComplete` is false, there were too many tasks for
+   * one command, and the clock stopped at the date of the last task that ran.
    */
   clockForward: {
     params: t.strict({ millis: numberParam('MILLIS', '', 1, FORWARD_MILLIS_MAX).codec }),
@@ -296,20 +296,20 @@ export const CONTROL_METHODS = {
    * consistent cut: they include everything that was acknowledged before the call.
    */
   logs: { params: optional({ all: t.boolean, cut: t.boolean }), result: t.strict({ logs: t.readonlyArray(LogOffer) }) },
-  /** The records `from` (inclusive) to `to` (exclusive), as they lie on the log, with hash chain and MAC. */
+  /** The records `from` (inclusive) to `to` (exclusive), as stored in the log, with hash chain and MAC. */
   streamLog: {
     params: t.strict({ log: LogName, from: t.number, to: t.number }),
     event: t.strict({ from: t.number, records: t.readonlyArray(Base64Codec) }),
     result: t.strict({ length: t.number }),
   },
-  /** The canonical bytes of the live state after exactly `length` records, in runs; `digest` is SHA-256 (hex) of all. */
+  /** The canonical bytes of the live state after exactly `length` records, in chunks. `digest` is the SHA-256 (hex) of all chunks. */
   liveState: {
     params: t.strict({ log: LogName }),
     event: t.strict({ bytes: Base64Codec }),
     result: t.strict({ length: t.number, digest: t.string }),
   },
 
-  /** The audit records of a range; with `follow`, those to come too, until the client goes. */
+  /** The audit records of a range. With `follow`, also streams new records until the client disconnects. */
   audit: {
     params: t.intersection([t.strict({ follow: t.boolean }), AuditRange]),
     event: t.strict({ records: t.readonlyArray(ChainedAuditRecord) }),
@@ -331,8 +331,8 @@ export const CONTROL_METHODS = {
   /** The settings of each client proxy that answers. `silent` counts the others. */
   clientSettings: { params: Nothing, result: t.strict({ proxies: t.readonlyArray(ClientSettings), silent: t.number }) },
   /**
-   * Signs checkpoints, proofs or a story with the key in the operator's folder, which keeps what it has signed. The events are the
-   * parts of one JSON text. `@hsmlab/inspect` defines question and answer.
+   * Signs checkpoints, proofs or a key history with the key in the operator's folder, which also stores the signed data. The events are the
+   * chunks of one JSON text. `@hsmlab/inspect` defines the request and the response.
    */
   sign: { params: t.strict({ question: t.UnknownRecord }), event: t.strict({ text: t.string }), result: Nothing },
   ...STORED_LOG_METHODS,

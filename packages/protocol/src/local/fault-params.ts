@@ -7,18 +7,18 @@ import { isServiceName, orList, type ServiceName, serviceNames } from './service
 /** The form of a value on a command line: `list` has commas, `flag` is the name alone. */
 export type FaultParamKind = 'text' | 'list' | 'number' | 'flag'
 
-/** One value of a fault. The name of `codec` says in words what it takes. */
+/** One parameter of a fault. The name of `codec` describes the accepted values. */
 export type FaultParam = Readonly<{
   kind: FaultParamKind
   codec: t.Mixed
   /** The placeholder of the value in help texts: `ZONE`. */
   placeholder: string
   summary: string
-  /** Of a number, both ends included. */
+  /** The inclusive range of a number parameter. */
   range?: Readonly<{ least: number; most: number }>
-  /** Of a text, for editors. */
+  /** The pattern of a text parameter, for editors. */
   pattern?: RegExp
-  /** A sentence that helps with a value that `codec` refuses. */
+  /** Returns a hint for a value that `codec` rejects. */
   hint?: (value: unknown) => string | undefined
 }>
 export type FaultParams = Readonly<Record<string, FaultParam>>
@@ -31,7 +31,7 @@ const namedCodec = <A>(name: string, is: (value: unknown) => value is A): t.Type
     (value) => value,
   )
 
-/** A server of NATS, by its zone; `nats` is all of them. */
+/** A NATS server, named by its zone. `nats` means all servers. */
 export type NatsName = 'nats' | `nats-${string}`
 const isNats = (value: unknown): value is NatsName =>
   typeof value === 'string' &&
@@ -48,11 +48,11 @@ const isPlace = (value: unknown): value is Place => isServicePlace(value) || Hsm
 const arePlaces = (value: unknown): value is ReadonlyArray<Place> =>
   Array.isArray(value) && value.length > 0 && value.every(isPlace)
 
-/** A text. Its summary also says what a wrong one should be. */
+/** A text parameter. Its summary is also used in the error for an invalid value. */
 export const textParam = <A>(placeholder: string, summary: string, is: (value: unknown) => value is A) =>
   ({ kind: 'text', codec: namedCodec(summary, is), placeholder, summary }) as const
 
-/** An action as IAM names it. `*` stands for any text, alone for every action. */
+/** An IAM action name. `*` matches any text, and on its own matches every action. */
 const ACTION = /^(?:\*|[A-Za-z0-9*-]{1,40}:[A-Za-z0-9*]{1,80})$/
 export const actionParam = textParam(
   'ACTION',
@@ -60,7 +60,7 @@ export const actionParam = textParam(
   (value): value is string => typeof value === 'string' && ACTION.test(value),
 )
 
-/** Whether the `action` of a fault names this one. Upper and lower case are the same, as in IAM. */
+/** Whether a fault's `action` pattern matches the called action. Case-insensitive, as in IAM. */
 export const namesAction = (action: string, called: string): boolean =>
   matches(action.toLowerCase(), called.toLowerCase())
 
@@ -89,10 +89,10 @@ export const rateParam = {
 
 const LATENCY_MILLIS_MAX = 60_000
 
-/** A duration as whole milliseconds: `1.5s` is 1500. NaN: the text is no duration. */
+/** A duration in whole milliseconds: `1.5s` is 1500. NaN if the text is not a duration. */
 export const millisOf = (text: string): number => Math.round(readDuration(text) ?? Number.NaN)
 
-/** How long a call waits. */
+/** The delay added to a call. */
 export const latencyParam = {
   kind: 'text',
   codec: namedCodec('a time of at most 60s, such as 200ms', (value): value is string => {
@@ -139,7 +139,7 @@ export const placesParam = (summary: string) =>
     summary,
   }) as const
 
-/** A whole number, both ends of its range included. */
+/** An integer parameter with an inclusive range. */
 export const numberParam = (placeholder: string, summary: string, least: number, most: number) =>
   ({
     kind: 'number',

@@ -21,24 +21,24 @@ import {
 } from './fault-params.ts'
 import { orList } from './service-names.ts'
 
-/** A way in which the product runs: one process, processes of one machine over NATS, or containers. */
+/** How hsmlab runs: as one process, as several processes on one machine over NATS, or in containers. */
 export type RunMode = 'embedded' | 'processes' | 'compose'
 
 const ALL: ReadonlyArray<RunMode> = ['embedded', 'processes', 'compose']
 
-/** For how long a fault may be told to last, in milliseconds: a day. */
+/** The maximum duration of a fault, in milliseconds: one day. */
 export const FAULT_MILLIS_MAX = 86_400_000
 
 type FaultDefinition<Required extends FaultParams, Optional extends FaultParams> = Readonly<{
-  /** The value that stands by itself on the command line; `undefined`: the fault takes none. */
+  /** The parameter that is positional on the command line; `undefined` if the fault has none. */
   target: keyof Required | undefined
   summary: string
   required: Required
   optional: Optional
   where: ReadonlyArray<RunMode>
-  /** It has happened when the command returns: there is nothing to heal. */
+  /** True if the fault is instantaneous: it is complete when the command returns, and cannot be healed. */
   atOnce: boolean
-  /** At least one of these optional values must be there. */
+  /** At least one of these optional parameters is required. */
   anyOf: ReadonlyArray<keyof Optional & string>
 }>
 
@@ -77,7 +77,7 @@ const link = {
   oneWay: flagParam('affect only messages from PLACES, not messages to them'),
 }
 
-/** Every fault that can be done to a running product. Its name is the same in `hsmlab chaos` and in scenarios. */
+/** Every fault that can be injected into a running instance. The names are the same in `hsmlab chaos` and in scenarios. */
 export const FAULTS = {
   'kill-az': lasting('zone', 'Cut the power of a zone, and keep it off', zone, none),
   'pause-az': lasting('zone', 'Pause a zone; it keeps its state and continues later', zone, none),
@@ -309,7 +309,7 @@ const describeValue = (key: string, value: unknown): string => {
   return ` --${flag} ${Array.isArray(value) ? value.join(',') : String(value)}`
 }
 
-/** A fault as the words after `hsmlab chaos`. */
+/** Formats a fault as the arguments of `hsmlab chaos`. */
 export const faultArguments = (fault: Fault): string => {
   const { target } = faultKind(fault.fault)
   const values = Object.entries(fault).filter(([key, value]) => key !== 'fault' && value !== false)

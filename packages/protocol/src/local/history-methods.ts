@@ -19,9 +19,9 @@ export const STORY_PARAMS = {
 
 export const FINDINGS_PARAMS = { atMicros: moment('the moment') } as const
 
-/** Questions that read all logs. Their answers have a bounded size: `omitted` counts what did not fit. */
+/** Queries that read all logs. Their responses have a bounded size: `omitted` counts the entries that did not fit. */
 export const HISTORY_METHODS = {
-  /** `story` is what `hsmlab audit key --json` prints, with the newest lines if they are many. */
+  /** `story` is the output of `hsmlab audit key --json`, truncated to the newest lines if it is long. */
   keyStory: {
     params: struct(
       { name: STORY_PARAMS.name.codec },
@@ -32,7 +32,7 @@ export const HISTORY_METHODS = {
       omitted: t.strict({ keys: t.number, grants: t.number, lines: t.number, totals: t.number, dependants: t.number }),
     }),
   },
-  /** `report` is what `hsmlab audit findings --json` prints, with the most severe findings if they are many. */
+  /** `report` is the output of `hsmlab audit findings --json`, truncated to the most severe findings if it is long. */
   findings: {
     params: t.exact(t.partial({ atMicros: FINDINGS_PARAMS.atMicros.codec })),
     result: t.strict({ report: t.UnknownRecord, omitted: t.strict({ findings: t.number }) }),

@@ -8,7 +8,7 @@ import { FROM_PARAM } from './recording-methods.ts'
 /** One operation of the operator's HTTP API. */
 export type ApiOperation = Readonly<{
   method: 'GET' | 'POST' | 'DELETE'
-  /** It may end in `{what}`. */
+  /** May end with the path parameter `{what}`. */
   path: string
   summary: string
   /** Parameters in the query. Those that `required` does not name are optional. */
@@ -28,7 +28,7 @@ export const FOR_MILLIS_PARAM = numberParam(
 
 const { chaosInject, chaosList, chaosHeal, clock, startRecording, stopRecording, recordedCalls } = CONTROL_METHODS
 
-/** Version 1 of the operator's HTTP API, by the ids of its operations. It only grows. */
+/** Version 1 of the operator's HTTP API, by operation id. Only additions are allowed. */
 export const API_OPERATIONS = {
   getStatus: {
     method: 'GET',
@@ -107,5 +107,5 @@ export const API_OPERATIONS = {
 } as const satisfies Readonly<Record<string, ApiOperation>>
 export type ApiOperations = typeof API_OPERATIONS
 
-/** Where the OpenAPI description is. It needs no token. */
+/** The path of the OpenAPI description. It needs no token. */
 export const OPENAPI_PATH = '/v1/openapi.json'

@@ -1,8 +1,8 @@
 import * as t from 'io-ts'
 
 /**
- * `<data>/instance.json`: where the product that owns a data folder listens, written when it is ready and removed when
- * it ends. Sockets stand elsewhere when the folder's path is too long for them.
+ * `<data>/instance.json`: the addresses of the instance that owns a data folder. It is written when the instance is ready, and removed when
+ * it stops. The sockets are outside the folder if its path is too long for them.
  */
 export const InstanceFile = t.intersection([
   t.strict({
@@ -17,9 +17,9 @@ export const InstanceFile = t.intersection([
   }),
   t.exact(
     t.partial({
-      /** `192.168.7.10:2223`: where PKCS#11 programs on the network connect, if they may. */
+      /** The address for PKCS#11 programs on the network, if enabled: `192.168.7.10:2223`. */
       network: t.string,
-      /** The folder has one service of a product elsewhere. `isConnected`: its operator answered at the start. */
+      /** Set if the folder belongs to one service of an instance on another host. `isConnected`: its operator responded at startup. */
       joined: t.strict({ title: t.string, operator: t.string, isConnected: t.boolean }),
     }),
   ),

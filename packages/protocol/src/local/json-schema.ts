@@ -35,10 +35,7 @@ const membersOf = (codec: t.Any): ReadonlyArray<Member> => {
   return Object.entries(props).map(([name, member]) => ({ name, codec: member, isRequired }))
 }
 
-/**
- * The JSON schema of what a codec writes. `inner` gives the schemas of its members and items. It throws for a kind of codec that
- * it does not know.
- */
+/** The JSON schema of a codec's output. `inner` returns the schemas of its members and items. Throws for an unknown kind of codec. */
 export const codecSchema = (codec: t.Any, inner: (codec: t.Any) => JsonSchema): JsonSchema => {
   const type = PLAIN.get(codec)
   if (type !== undefined) return { type }

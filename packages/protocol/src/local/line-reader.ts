@@ -1,6 +1,6 @@
 import { joinBytes, utf8Text } from '@hsmlab/event-sourcing'
 
-/** The longest line, in bytes without its end. Longer answers are streamed as events. */
+/** The maximum line length in bytes, without the terminator. Longer responses are streamed as events. */
 export const LOCAL_LINE_SIZE_MAX = 1 << 20
 
 /** `undefined` stands for a line that is not UTF-8. `overflow`: the line is too long, and nothing more will be read. */
@@ -10,7 +10,7 @@ export type LineReader = Readonly<{
 
 const LINE_END = 0x0a
 
-/** Cuts a stream of bytes into lines, however they were chunked. */
+/** Splits a byte stream into lines, regardless of chunk boundaries. */
 export const lineReader = (sizeMax = LOCAL_LINE_SIZE_MAX): LineReader => {
   let parts: Uint8Array[] = []
   let size = 0

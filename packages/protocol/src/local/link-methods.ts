@@ -14,34 +14,37 @@ export type OperatorAddress = t.TypeOf<typeof OperatorAddress>
 /** For `hsmlab env` on another host. `loopbackOf`: the endpoint listens only on the loopback of this host. */
 const Shell = struct({ endpoint: t.string, hasIam: t.boolean }, { loopbackOf: t.string })
 
-/** `services/TITLE/credentials.json`: all that a service gets from the operator before it starts. */
+/** `services/TITLE/credentials.json`: everything that a service gets from the operator before it starts. */
 export const ServiceCredentials = struct(
   {
     /** `hsm-node-us-east-1a`, `client-proxy-2`. */
     title: t.string,
-    /** Proves the title to the operator. */
+    /** Authenticates the service to the operator under its title. */
     secret: t.string,
     operator: OperatorAddress,
     /** The content of its key file. */
     keys: t.UnknownRecord,
     nats: NatsAccess,
-    /** Settings, in the form of variables. They hold before the environment's. */
+    /** Settings as environment variables. They take precedence over the process environment. */
     variables: t.record(t.string, t.string),
   },
   {
     /** For HSM nodes: the roots under which they certify their hardware. */
     hardware: t.strict({ aws: Root, manufacturer: Root }),
     shell: Shell,
-    /** On another host: tells the operator whether these credentials are still its current ones. */
+    /** For a service on another host: lets the operator check that these credentials are still current. */
     digest: t.string,
   },
 )
 export type ServiceCredentials = t.TypeOf<typeof ServiceCredentials>
 
 /**
- * Who has dialed the operator. `serve`: a service that runs. `start`: `hsmlab join`, before each start of its service. `join`:
- * the same for the first time, and `secret` is that of an invitation. `report`: a joined service, before it opens its logs and
- * after it has closed them. `run` tells one process from another. `isRestore`: the user accepts that the folder may be outdated.
+ * Identifies a caller of the operator.
+ * - `serve`: a running service.
+ * - `start`: `hsmlab join`, before each start of its service.
+ * - `join`: the first `hsmlab join`; `secret` comes from an invitation.
+ * - `report`: a joined service, before it opens its logs and after it has closed them.
+ * `run` distinguishes processes. `isRestore`: the user accepts that the folder may be outdated.
  */
 export const LinkHello = struct(
   {
@@ -65,20 +68,20 @@ export type LinkHello = t.TypeOf<typeof LinkHello>
 export const FILE_PART_BYTES_MAX = 512 * 1024
 
 /**
- * What the operator asks of whoever has dialed it. `hello` comes first, and `welcome` or `refuse` ends the greeting. Their form must stay
- * in later versions, so that a wrong version is refused by name.
+ * The methods that the operator calls on a peer that has connected to it. The handshake starts with `hello`, and ends with `welcome` or
+ * `refuse`. Their format must never change, so that a version mismatch can be reported as such.
  */
 export const LINK_METHODS = {
   hello: { params: Nothing, result: LinkHello },
   refuse: { params: LocalError, result: Nothing },
-  /** To `join` and `start`. A host that cannot reach NATS with them refuses, before anything has moved. */
+  /** For `join` and `start`. A host that cannot reach NATS with the credentials refuses them, before any data has moved. */
   takeCredentials: { params: ServiceCredentials, result: Nothing },
-  /** To `join`: appends to a file of the service. `path` counts from the data folder. Without `bytes` it is a folder. */
+  /** For `join`: appends to a file of the service. `path` is relative to the data folder. Without `bytes`, it names a folder. */
   takeFile: { params: struct({ path: t.string, mode: t.number }, { bytes: Base64Codec }), result: Nothing },
-  /** To `join`: answers when files and credentials are on the disk. The operator then removes its files. */
+  /** For `join`: responds once the files and credentials are on disk. The operator then removes its own copies of the files. */
   keep: { params: Nothing, result: Nothing },
   welcome: { params: Nothing, result: Nothing },
-  /** To a joined service, repeatedly after `welcome`: it stores the operator's records, and answers with its own checkpoint. */
+  /** Called repeatedly on a joined service after `welcome`. The service stores the operator's records, and returns its own checkpoint. */
   checkpoint: {
     params: struct({ operator: Checkpoint, losses: t.readonlyArray(HostLoss) }, { shell: Shell }),
     result: Checkpoint,
@@ -93,14 +96,14 @@ export const ServiceStatus = struct(
 )
 export type ServiceStatus = t.TypeOf<typeof ServiceStatus>
 
-/** The operator's methods for services on other hosts. `service`: a zone, or a word such as `proxy`. */
+/** The operator's methods for services on other hosts. `service` is a zone, or a service name such as `proxy`. */
 export const HOST_METHODS = {
   /** `isLocal`: the operator listens on the loopback, so only this machine can use the token. */
   invite: {
     params: t.strict({ service: t.string, forMillis: t.number }),
     result: t.strict({ token: t.string, title: t.string, untilMicros: t.number, isLocal: t.boolean }),
   },
-  /** Gives up a service whose host is lost. The region and the controller need `discardData`. */
+  /** Removes a service whose host is lost. The region and the controller need `discardData`. */
   forget: {
     params: struct({ service: t.string }, { discardData: t.boolean }),
     result: t.strict({ title: t.string, text: t.string }),

@@ -7,7 +7,7 @@ import { LOCAL_ERROR, type LocalError, LocalReply } from './messages.ts'
 import type { EventOf, LocalMethods, ParamsOf, ResultOf } from './method.ts'
 
 export interface LocalClient<Methods extends LocalMethods> {
-  /** Asks, hands each event to `receive` in order, and resolves with the answer. Never rejects. */
+  /** Sends a request, passes each event to `receive` in order, and resolves with the response. Never rejects. */
   readonly call: <Name extends keyof Methods & string>(
     method: Name,
     params: ParamsOf<Methods[Name]>,
@@ -27,7 +27,7 @@ const failure = (code: string, message: string): E.Either<LocalError, never> => 
 
 const malformedReply = failure(LOCAL_ERROR.malformedReply, 'the answer is not one of this protocol')
 
-/** The client of one connection to a server of `methods`. `warn` is told what people should know, before the answer. */
+/** The client of one connection to a server of `methods`. `warn` receives the warnings for the user, before the call resolves. */
 export const localClient = <Methods extends LocalMethods>(
   methods: Methods,
   connection: LocalConnection,

@@ -6,10 +6,10 @@ import { lineReader } from './line-reader.ts'
 import { LOCAL_ERROR, type LocalError, LocalRequest } from './messages.ts'
 import type { EventSink, LocalHandlers, LocalMethods } from './method.ts'
 
-/** Requests of one connection that may wait; they are answered one by one, in order. */
+/** The maximum number of queued requests per connection. They are handled one at a time, in order. */
 const WAITING_REQUESTS_MAX = 64
 
-/** The service of one connection. `ended` is called once, after the last handler has returned. */
+/** The handlers of one connection. `ended` is called once, after the last handler has returned. */
 export type LocalSession<Methods extends LocalMethods> = Readonly<{
   handlers: LocalHandlers<Methods>
   ended: () => void
@@ -22,13 +22,13 @@ type AnyHandler = (params: unknown, events: EventSink<unknown>) => Promise<Handl
 
 const refusal = (code: string, message: string): LocalError => ({ code, message })
 
-/** Names the members that do not fit, never their values: one may be a password. */
+/** Lists the invalid members, but never their values, which may include a password. */
 const pathsOf = (errors: t.Errors): string =>
   [...new Set(errors.map(({ context }) => context.map(({ key }) => key).join('.')))].join(', ')
 
 /**
- * Serves one connection of `methods`: a line that is no request is answered with id 0 and an error, a line that is too
- * long with an error and the end of the connection. Other connections notice nothing of it.
+ * Serves `methods` on one connection. An invalid request gets an error with id 0. A line that is too long gets an error, and the connection
+ * is closed. Other connections are not affected.
  */
 export const serveLocal = <Methods extends LocalMethods>(
   methods: Methods,

@@ -2,9 +2,9 @@ import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 
 /**
- * Records of AWS calls that CloudTrail has lost. Moments are microseconds of the Region's time: the loss was noticed `atMicros`, and
- * the calls were made between `fromMicros` (0: the beginning) and `toMicros`. `batches`: records of the log that are known to be
- * lost, each with one call or many. `keptIn`: the folder with the damaged files; empty: there are none.
+ * Records of AWS calls that CloudTrail has lost. Timestamps are microseconds on the Region's clock: the loss was detected at `atMicros`,
+ * and the calls were made between `fromMicros` (0: the beginning) and `toMicros`. `batches` counts the log records known to be lost, each
+ * with one or more calls. `keptIn` is the folder with the damaged files, or empty if there are none.
  */
 export const CallLoss = t.strict({
   atMicros: t.number,
@@ -31,9 +31,9 @@ export const LogProblem = t.strict({
 export type LogProblem = t.TypeOf<typeof LogProblem>
 
 /**
- * A log that `hsmlab repair` has replaced, `atMicros`. `lost`, `dropped`: records that were damaged, and sound ones that were left
- * out. `isLossUnknown`: any number of further records may be lost.
- * `isStateKept`: a snapshot has the effect of the lost records. `keptIn`: the folder with the old log.
+ * A log that `hsmlab repair` replaced at `atMicros`. `lost`: damaged records. `dropped`: intact records that were left out.
+ * `isLossUnknown`: any number of further records may be lost. `isStateKept`: a snapshot includes the effect of the lost records. `keptIn`:
+ * the folder with the old log.
  */
 export const LogRepair = struct(
   {
@@ -56,6 +56,6 @@ const LogStatus = t.strict({
 })
 export type LogStatus = t.TypeOf<typeof LogStatus>
 
-/** What the operator asks of the region for `status`. */
+/** The region's methods that the operator calls for `status`. */
 export const LOG_STATUS_METHODS = { logStatus: { params: t.strict({}), result: LogStatus } } as const
 export type LogStatusMethods = typeof LOG_STATUS_METHODS

@@ -20,7 +20,7 @@ const write = ({ type, parameter }: Mechanism): string => {
 
 const isMechanism = (u: unknown): u is Mechanism => typeof u === 'object' && u !== null && 'parameter' in u
 
-/** A mechanism with its parameter: base64 of the bytes that stand for it in a request to an HSM. */
+/** A mechanism with its parameter, as base64 of its encoding in a request to an HSM. */
 export const MechanismCodec = new t.Type<Mechanism, string>(
   'Mechanism',
   isMechanism,

@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 
-/** Counts up from 1 on each connection; replies and events carry their request's. */
+/** Counts up from 1 on each connection. Replies and events carry the id of their request. */
 const RequestId = t.refinement(t.number, (id) => Number.isSafeInteger(id) && id >= 0, 'RequestId')
 
 /** The request of a client: one JSON object per line. */
@@ -9,8 +9,8 @@ export const LocalRequest = t.strict({ id: RequestId, method: t.string, params: 
 export type LocalRequest = t.TypeOf<typeof LocalRequest>
 
 /**
- * Why a request failed: `code` is for programs (a `CKR_` name at the client socket), `message` for people and without
- * a secret. `hsmReturn` is the HSM's own code, where there is one. `cure`: what the person can do.
+ * Why a request failed. `code` is for programs (a `CKR_` name at the client socket). `message` is for users, and contains no secret.
+ * `hsmReturn` is the HSM's own code, if any. `cure` is a suggested fix.
  */
 export const LocalError = struct({ code: t.string, message: t.string }, { hsmReturn: t.number, cure: t.string })
 export type LocalError = t.TypeOf<typeof LocalError>
@@ -19,8 +19,8 @@ export type LocalError = t.TypeOf<typeof LocalError>
 export type Problem = Readonly<{ code: string; message: string }>
 
 /**
- * Exactly one of the three: any number of events, then a result or an error. Id 0: about no request in particular.
- * `warnings` are for people: the request was answered, and there is something that they should know.
+ * Each reply is an event, a result or an error. A request gets any number of events, then a result or an error. A reply with id 0 belongs
+ * to no request. `warnings` are messages for the user that accompany the response.
  */
 export const LocalReply = struct(
   { id: RequestId },
@@ -28,7 +28,7 @@ export const LocalReply = struct(
 )
 export type LocalReply = t.TypeOf<typeof LocalReply>
 
-/** Codes of errors that the protocol itself gives. */
+/** The error codes of the protocol itself. */
 export const LOCAL_ERROR = {
   malformedRequest: 'MalformedRequest',
   unknownMethod: 'UnknownMethod',
@@ -37,7 +37,7 @@ export const LOCAL_ERROR = {
   lineTooLong: 'LineTooLong',
   tooManyRequests: 'TooManyRequests',
   connectionClosed: 'ConnectionClosed',
-  /** The service that has the answer does not run, or cannot be reached. */
+  /** The service that handles the request is not running, or cannot be reached. */
   serviceAway: 'ServiceAway',
   internalError: 'InternalError',
 } as const

@@ -18,9 +18,9 @@ export type ResultOf<Method extends LocalMethod> = t.TypeOf<Method['result']>
 
 /** The event stream of one request, for its handler. */
 export type EventSink<Event> = Readonly<{
-  /** Resolves when there is room for more. False: the client has disconnected. */
+  /** Resolves when more can be written. Resolves to false if the client has disconnected. */
   emit: (event: Event) => Promise<boolean>
-  /** Calls `run` once when the client goes, at once if it has gone. */
+  /** Calls `run` once when the client disconnects, or immediately if it already has. */
   onGone: (run: () => void) => void
 }>
 

@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 
-/** One number of a metric, as Prometheus has it. A histogram has one for each `le`, and its `sum` and `count`. */
+/** One Prometheus sample. A histogram has one sample for each `le`, plus its `sum` and `count`. */
 export const MetricSample = struct(
   { labels: t.readonly(t.record(t.string, t.string)), value: t.number },
   { part: t.keyof({ bucket: null, sum: null, count: null }) },
@@ -18,6 +18,6 @@ export const Metric = t.strict({
 export type Metric = t.TypeOf<typeof Metric>
 
 export const METRIC_METHODS = {
-  /** The current metrics of one service, or at `control.sock` of all. Without figures of the processes. */
+  /** The current metrics of one service, or of all services at `control.sock`. Process metrics are not included. */
   metrics: { params: t.strict({}), result: t.strict({ metrics: t.readonlyArray(Metric) }) },
 } as const

@@ -7,11 +7,11 @@ export const NatsAccess = t.intersection([
     servers: t.readonlyArray(t.string),
   }),
   t.partial({
-    /** Addresses (`http://host:port` or `https://…`) that show `/varz`; default: port 8222 of each server. */
+    /** Monitoring addresses (`http://host:port` or `https://…`) that serve `/varz`. Default: port 8222 of each server. */
     monitors: t.readonlyArray(t.string),
-    /** The user says that the servers sync every write. No monitoring page has to prove it. */
+    /** The user asserts that the servers sync every write, so no monitoring page has to confirm it. */
     assumeSynced: t.boolean,
-    /** PEM: the CAs of the servers and of their monitoring pages. Given, the connection is encrypted or fails. */
+    /** PEM: the CAs of the servers and of their monitoring pages. If set, TLS is required. */
     ca: t.string,
     /** PEM: the client's certificate, with its chain. */
     certificate: t.string,

@@ -8,7 +8,7 @@ import { codecSchema, type JsonSchema, paramSchema } from './json-schema.ts'
 import { LocalError } from './messages.ts'
 import { ProgramCall } from './recording-methods.ts'
 
-/** These become types with a name in generated clients. */
+/** These codecs become named types in generated clients. */
 const NAMED: Readonly<Record<string, t.Any>> = {
   Status: ApiStatus,
   Cluster: ClusterStatus,
@@ -31,7 +31,7 @@ const schemaOf = (codec: t.Any): JsonSchema => {
 const propertiesOf = (params: FaultParams): JsonSchema =>
   Object.fromEntries(Object.entries(params).map(([key, param]) => [key, paramSchema(param)]))
 
-/** `KillAzFault`. */
+/** The schema name of a fault, such as `KillAzFault`. */
 const typeName = (name: FaultName): string =>
   `${name.replaceAll(/(?:^|-)(\w)/g, (_all, letter: string) => letter.toUpperCase())}Fault`
 

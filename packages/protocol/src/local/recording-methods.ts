@@ -19,13 +19,13 @@ export const ProgramCall = struct(
     atMicros: t.number,
   },
   {
-    /** `OK`, a return value of PKCS#11, or an error code of AWS. It is missing while the call is under way. */
+    /** `OK`, a PKCS#11 return value, or an AWS error code. Missing while the call is in progress. */
     result: t.string,
     /** From arrival to answer. */
     micros: t.number,
-    /** Why it failed, where the product says more than the code. */
+    /** Why the call failed, if hsmlab has more detail than the code. */
     reason: t.string,
-    /** A fault of `call` or `aws` has struck it. */
+    /** True if a `call` or `aws` fault affected the call. */
     struck: t.boolean,
   },
 )
@@ -37,7 +37,7 @@ const Nothing = t.strict({})
 
 /** The methods of the operator, and of each service that programs call. */
 export const RECORDING_METHODS = {
-  /** Starts to record the PKCS#11 and AWS calls of programs, and forgets those of an earlier recording. */
+  /** Starts recording the PKCS#11 and AWS calls of programs, and discards any earlier recording. */
   startRecording: { params: Nothing, result: Nothing },
   /** The recorded calls stay until the next start. */
   stopRecording: { params: Nothing, result: Nothing },

@@ -1,18 +1,18 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 
-/** A call of a program or to the AWS endpoint that was refused, and why. It has no secret. */
+/** A refused call of a program or to the AWS endpoint, with the reason. It contains no secret. */
 export const Refusal = struct(
   {
-    /** The last time, in microseconds of Unix time. */
+    /** The time of the latest occurrence, in microseconds of Unix time. */
     atMicros: t.number,
     /** How often the same call was refused for the same cause. */
     count: t.number,
-    /** Java programs and OpenSSL call as PKCS#11 programs. */
+    /** Java programs and OpenSSL count as PKCS#11 clients. */
     client: t.keyof({ 'PKCS#11': null, 'cloudhsm-cli': null, AWS: null }),
     /** `C_Sign`, or `kms:Decrypt`. */
     call: t.string,
-    /** What the program got: a return value of PKCS#11, or the code of an AWS error. */
+    /** The code returned to the program: a PKCS#11 return value, or an AWS error code. */
     code: t.string,
     cause: t.string,
   },
@@ -21,7 +21,7 @@ export const Refusal = struct(
 export type Refusal = t.TypeOf<typeof Refusal>
 
 export const REFUSAL_METHODS = {
-  /** The latest refusals, the oldest first. `silent`: services that did not answer, so that theirs are missing. */
+  /** The latest refusals, oldest first. `silent` lists the services that did not respond, whose refusals are missing. */
   refusals: {
     params: t.strict({}),
     result: t.strict({ refusals: t.readonlyArray(Refusal), silent: t.readonlyArray(t.string) }),
@@ -29,9 +29,9 @@ export const REFUSAL_METHODS = {
 } as const
 export type RefusalMethods = typeof REFUSAL_METHODS
 
-/** The most refusals that a service keeps. */
+/** The maximum number of refusals that a service stores. */
 const REFUSALS_MAX = 200
-/** The most characters of one text. Messages can repeat what a caller has sent. */
+/** The maximum length of a text, in characters. Messages can quote a caller's input. */
 const TEXT_LENGTH_MAX = 1500
 
 type Optional = 'cure' | 'caller' | 'resource'
@@ -40,7 +40,7 @@ export type NewRefusal = Omit<Refusal, 'atMicros' | 'count' | Optional> &
 
 /** The latest refusals of one service, in memory. */
 export interface LatestRefusals {
-  /** A repetition is counted, so that a program that tries again and again does not push out the others. */
+  /** A repeated refusal only increments a count, so that a retrying program does not evict the other entries. */
   readonly add: (refusal: NewRefusal) => void
   /** The oldest first. */
   readonly all: () => ReadonlyArray<Refusal>

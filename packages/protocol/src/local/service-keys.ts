@@ -7,8 +7,8 @@ export const KeyPair = t.strict({ privateKey: Base64Codec, publicKey: Base64Code
 export type KeyPair = t.TypeOf<typeof KeyPair>
 
 /**
- * The secrets of each service of one product instance, one file per service. They are written when the instance is
- * made. Signing keys are Ed25519, channel keys X25519, all raw.
+ * The secrets of each service of an instance, one file per service. They are written when the instance is created. Signing keys are
+ * Ed25519, channel keys X25519, all raw.
  */
 export const ControllerKeys = t.strict({
   signingKey: KeyPair,
@@ -33,19 +33,19 @@ export type HsmNodeKeys = t.TypeOf<typeof HsmNodeKeys>
 export const AuditSinkKeys = t.strict({ logMacKey: Base64Codec, controllerSigningKey: Base64Codec })
 export type AuditSinkKeys = t.TypeOf<typeof AuditSinkKeys>
 
-/** `doorKey`: Ed25519. The key of the TLS listener follows from it. */
+/** `doorKey` is an Ed25519 key, from which the key of the TLS listener is derived. */
 export const ClientProxyKeys = t.strict({ controllerSigningKey: Base64Codec, doorKey: KeyPair })
 export type ClientProxyKeys = t.TypeOf<typeof ClientProxyKeys>
 
 /** The key file of a service names its logs. Files of earlier versions do not. */
 export const LogsKept = t.type({ logs: t.readonlyArray(t.string) })
 
-/** `logMacKey` seals temporary credentials, `rootKey` all that KMS keeps. */
+/** `logMacKey` seals temporary credentials. `rootKey` seals all data that KMS stores. */
 export const RegionKeys = t.strict({ logMacKey: Base64Codec, rootKey: Base64Codec, controllerSigningKey: Base64Codec })
 export type RegionKeys = t.TypeOf<typeof RegionKeys>
 
 /** X25519, for calls of the region over the bus: its key, and the public keys of the services that it calls. */
 export const CallerKeys = t.strict({ callKey: KeyPair, controllerCallKey: Base64Codec, auditCallKey: Base64Codec })
 
-/** The same for a service that it calls. */
+/** The X25519 keys of a service that the region calls: its own key pair, and the region's public key. */
 export const CalledKeys = t.strict({ callKey: KeyPair, regionCallKey: Base64Codec })

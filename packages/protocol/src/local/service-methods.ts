@@ -23,9 +23,9 @@ const OneHsm = t.strict({ hsmId: HsmIdCodec })
 const Known = t.strict({ known: t.boolean })
 
 const { logs, streamLog, liveState, audit, auditHeads, auditRepairs } = CONTROL_METHODS
-/** What each service tells of itself. */
+/** The health check of every service. */
 export const HEALTH_METHODS = {
-  /** True if the service reaches the bus. It answers while the process runs. */
+  /** `connected` is true if the service reaches the bus. The method responds as long as the process runs. */
   health: { params: Nothing, result: t.strict({ connected: t.boolean }) },
   ...METRIC_METHODS,
 } as const
@@ -85,7 +85,7 @@ export type FaultMethods = typeof FAULT_METHODS
 export const COMMON_METHODS = { ...HEALTH_METHODS, ...FAULT_METHODS } as const
 export type CommonMethods = typeof COMMON_METHODS
 
-/** The methods of an owner of work that falls due at a date. All times are microseconds since 1970. */
+/** The methods of a service that has scheduled tasks. All times are microseconds since 1970. */
 const DUE_WORK_METHODS = {
   dueTime: {
     params: Nothing,
@@ -102,7 +102,7 @@ export const HSM_NODE_METHODS = {
   describe: { params: Nothing, result: t.strict({ hsms: t.readonlyArray(HsmDescription) }) },
   keyHandles: { params: OneHsm, result: t.strict({ handles: t.readonlyArray(t.number) }) },
   quorumTokens: { params: OneHsm, result: t.strict({ tokens: t.readonlyArray(HeldToken) }) },
-  /** Compares a password without a login. This is safe, because only the operator can ask. */
+  /** Checks a password without a login. This is safe, because only the operator can call it. */
   loginState: {
     params: t.strict({ hsmId: HsmIdCodec, username: t.string, role: Role, password: t.string }),
     result: t.exact(t.partial({ state: LoginState })),
@@ -110,7 +110,7 @@ export const HSM_NODE_METHODS = {
   ...FAULT_METHODS,
   crashHsm: { params: OneHsm, result: Known },
   restartHsm: { params: OneHsm, result: Known },
-  /** The power of the whole hsm-node; its process goes on and answers the operator. */
+  /** Simulates a power failure of the whole hsm-node. Its process keeps running, and responds to the operator. */
   crash: { params: Nothing, result: Nothing },
   restart: { params: Nothing, result: Nothing },
   /** Applies an irreversible fault to an HSM. */
@@ -136,9 +136,9 @@ export const PROXY_METHODS = {
   ...LOG_METHODS,
   ...CLIENT_SETTINGS_METHODS,
   traffic: { params: Nothing, result: ProxyTraffic },
-  /** What is wrong with the log of key uses. */
+  /** The problems of the key usage log. */
   logProblems: { params: Nothing, result: t.strict({ problems: t.readonlyArray(LogProblem) }) },
-  /** Takes something from every PKCS#11 program, and counts the programs. */
+  /** Makes every PKCS#11 program lose the state that `what` names, and returns the number of programs. */
   lose: { params: t.strict({ what: ProgramLoss }), result: t.strict({ programs: t.number }) },
 } as const
 export type ProxyMethods = typeof PROXY_METHODS
@@ -156,7 +156,7 @@ export const CONTROLLER_METHODS = {
     }),
   },
   customerCa: CONTROL_METHODS.customerCa,
-  /** The feed forgets all it has, of all HSMs. */
+  /** Discards all feed messages of all HSMs. */
   loseFeed: { params: Nothing, result: Nothing },
 } as const
 export type ControllerMethods = typeof CONTROLLER_METHODS

@@ -1,4 +1,4 @@
-/** Services of the product beside the hsm-nodes, by the words that commands and scenarios use for them. */
+/** The services other than the hsm-nodes, by their names in commands and scenarios. */
 export const serviceNames = ['controller', 'proxy', 'audit', 'region'] as const
 
 export type ServiceName = (typeof serviceNames)[number]

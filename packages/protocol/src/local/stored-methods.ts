@@ -3,11 +3,11 @@ import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 
 const OneLog = t.strict({ log: t.string })
 
-/** What an hsm-node has on its disk, also of HSMs that are switched off or removed. */
+/** Methods that read an hsm-node's stored logs, including those of HSMs that are switched off or removed. */
 export const STORED_LOG_METHODS = {
   /** All records of an HSM's log, after a check against its MAC key and its head file. */
   storedLog: { params: OneLog, event: t.strict({ records: t.readonlyArray(Base64Codec) }), result: t.strict({}) },
-  /** The key of a log's MACs. It opens nothing that is sealed. */
+  /** The MAC key of a log. It cannot decrypt any sealed data. */
   logKey: { params: OneLog, result: t.strict({ macKey: Base64Codec }) },
 } as const
 
@@ -17,7 +17,7 @@ const Holder = t.union([
   struct({ volumeId: t.string }, { block: t.number }),
 ])
 
-/** A file of an object or a block that is not sound. */
+/** A damaged or missing file of an object or a block. */
 export const FileDefect = t.intersection([
   Holder,
   t.strict({ file: t.string, is: t.keyof({ missing: null, damaged: null, unreadable: null }) }),
@@ -26,8 +26,8 @@ export type FileDefect = t.TypeOf<typeof FileDefect>
 
 export const FILE_METHODS = {
   /**
-   * Reads every file that the log `s3` or `ebs` names. Events tell how many are `done`, and then the defects. `unchecked`: files of
-   * which only the size is known to be right.
+   * Reads every file that the `s3` or `ebs` log refers to. Events report the progress in `done`, and then the defects. `unchecked`: files
+   * of which only the size was verified.
    */
   verifyFiles: {
     params: OneLog,
@@ -39,8 +39,8 @@ export const FILE_METHODS = {
 const Tool = t.keyof({ pkcs11: null, cli: null, jce: null, dyn: null, 'openssl-provider': null })
 
 /**
- * What the settings of a client proxy's clients say. `waived`: where the key availability check is off. `unread`: why files cannot
- * be read. `mistakes`: the same, and unknown settings.
+ * The settings of a client proxy's clients. `waived`: where the key availability check is off. `unread`: errors from reading the files.
+ * `mistakes`: those errors, and unknown settings.
  */
 export const ClientSettings = t.strict({
   waived: t.readonlyArray(t.strict({ tool: Tool, file: t.string, clusterId: t.union([t.string, t.undefined]) })),
