@@ -8,7 +8,7 @@ import { until } from '../support/until.ts'
 export const tokenFor = async ({ hsmlab }: Home, ...args: Arguments): Promise<string> =>
   (await hsmlab('invite', ...args)).stdout.toString().trim()
 
-/** A folder that stands for another host. What runs on it ends with the test. */
+/** A folder that simulates another host. Its processes are stopped when the test ends. */
 export const otherHost = async (t: ExecutionContext): Promise<Home> => {
   const home = await makeHome(t)
   t.teardown(async () => void (await home.hsmlab('down')))
@@ -41,7 +41,7 @@ export const backUp = async (t: ExecutionContext, host: Home): Promise<Home> => 
   return backup
 }
 
-/** The host is gone, with its disk. */
+/** Simulates the loss of a host and its disk. */
 export const lose = async (t: ExecutionContext, host: Home): Promise<void> => {
   await succeeds(t, host, 'down')
   await rm(host.data, { recursive: true })
@@ -79,14 +79,14 @@ const withKms = async <A>(host: Home, use: (kms: KMSClient) => Promise<A>): Prom
 export const createKmsKey = (host: Home): Promise<string> =>
   withKms(host, async (kms) => (await kms.send(new CreateKeyCommand({}))).KeyMetadata?.KeyId ?? '')
 
-/** Which of these keys exist. */
+/** Checks which of these KMS keys exist. */
 export const hasKmsKeys = (host: Home, ...ids: Arguments): Promise<ReadonlyArray<boolean>> =>
   withKms(host, async (kms) => {
     const { Keys = [] } = await kms.send(new ListKeysCommand({}))
     return ids.map((id) => Keys.some(({ KeyId }) => KeyId === id))
   })
 
-/** `status` and `audit verify` both name the loss, and the latter exits with 4. */
+/** Asserts that `status` and `audit verify` both report the loss, and that the latter exits with 4. */
 export const lossIsNamed = async (t: ExecutionContext, { hsmlab }: Home, text: RegExp): Promise<void> => {
   t.regex((await hsmlab('status')).text, text)
   const verified = await hsmlab('audit', 'verify')

@@ -14,7 +14,7 @@ import { install, type Installation, type Machine } from './installation.ts'
 const pkcs11Tool = (t: ExecutionContext, host: Host, ...args: Arguments) =>
   host.run(toolOf(t, 'pkcs11-tool'), ['--module', toolOf(t, 'libhsmlab_pkcs11.so'), '--login', '--pin', PIN, ...args])
 
-/** `pkcs11-tool` makes keys beside each proxy, one after another. `made`: the labels of those that it was told of. */
+/** Runs `pkcs11-tool` on each proxy's host to generate keys in a loop. `made` has the labels of the acknowledged keys. */
 const keyMakers = (t: ExecutionContext, proxies: ReadonlyArray<Host>) => {
   const made: string[] = []
   let isStopping = false
@@ -51,7 +51,7 @@ const untilSilent = (product: Installation, ...titles: Arguments) =>
     (silent) => silent.join() === titles.join(),
   )
 
-/** All services answer, and three HSMs have the same keys. */
+/** Waits until all services respond, and three HSMs have the same keys. */
 const untilWhole = (product: Installation) =>
   until(product.status, ({ services = [], clusters }) => {
     const hsms = clusters?.[0]?.hsms ?? []
@@ -149,7 +149,7 @@ test('with each service on a host of its own, hosts are cut off and killed under
   await each(others, 'kill')
   await goesOn()
   await far.kill()
-  // They start without the operator.
+  // These services start without the operator.
   await each([...others.slice(1), far], 'boot')
   await untilItSucceeds(() => aws(t, product, ...ENCRYPT))
   await product.operator.boot()

@@ -9,7 +9,7 @@ import type { Ran } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 
-/** A host, and how its program is started again. */
+/** A host, with a function that restarts its program. */
 export type Machine = Host & Readonly<{ boot: () => Promise<void> }>
 
 const MOVED = ['us-east-1a', 'us-east-1b', 'us-east-1c', 'controller', 'audit', 'region'] as const
@@ -60,7 +60,7 @@ const natsCluster = async (t: ExecutionContext, hosts: ReadonlyArray<Host>) => {
   return { machines, ca: ca.certificate }
 }
 
-/** Starts `hsmlab up` or `hsmlab join`, and resolves when it says that it runs. */
+/** Starts `hsmlab up` or `hsmlab join`, and resolves when it reports that it is running. */
 const startHsmlab = (host: Host, args: Arguments, env?: NodeJS.ProcessEnv): Promise<void> =>
   new Promise((resolve, reject) => {
     const child = host.start(NODE, [bin('hsmlab'), ...args], env)
@@ -70,7 +70,7 @@ const startHsmlab = (host: Host, args: Arguments, env?: NodeJS.ProcessEnv): Prom
     child.once('close', () => reject(new Error(`hsmlab ${args[0]} on ${host.address}: ${errors}`)))
   })
 
-/** Sets up a product as docs/distributed.md says, with each service on a host of its own. */
+/** Sets up an instance as described in docs/distributed.md, with each service on its own host. */
 export const install = async (t: ExecutionContext): Promise<Installation> => {
   const newHost = await ownHosts(t)
   const nats = await natsCluster(t, [await newHost(), await newHost(), await newHost()])

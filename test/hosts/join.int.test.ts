@@ -12,7 +12,7 @@ import { makeHome, up } from '../support/product.ts'
 import { until } from '../support/until.ts'
 import { allConnected, otherHost, refused, tokenFor } from './folder-hosts.ts'
 
-test('a zone moves to another host with its keys, a proxy joins beside it, and both outlast the operator', async (t) => {
+test('a zone moves to another host with its keys, a proxy joins, and both keep running without the operator', async (t) => {
   const product = await startOverNats(t)
   if (product === undefined) return
   const [zone, proxy, third] = [await otherHost(t), await otherHost(t), await otherHost(t)]
@@ -51,7 +51,7 @@ test('a zone moves to another host with its keys, a proxy joins beside it, and b
   await refused(t, third, 'FolderOfService', 'up', '--port', '0')
   await refused(t, product, 'StillRunning', 'forget', 'us-east-1b')
 
-  // With other settings, the services on the other hosts start again.
+  // Changed settings restart the services on the other hosts.
   await product.stop()
   await refused(t, product, 'ServicesElsewhere', 'up', '--port', '0')
   await up(t, product, ...overNats(product.server), '--log-level', 'warn')
@@ -78,7 +78,7 @@ test('a zone moves to another host with its keys, a proxy joins beside it, and b
   await succeeds(t, product, 'replay', '--verify')
 })
 
-test('one process invites nobody, and says how to start for several hosts', async (t) => {
+test('a single-process instance refuses to invite, and explains how to start for several hosts', async (t) => {
   const home = await makeHome(t)
   await refused(t, home, 'NatsNeeded', 'up', '--join-at', '127.0.0.1')
   await up(t, home, '--empty')

@@ -41,7 +41,7 @@ const logOf = ({ file }: Home): string => readFileSync(file('data/hsmlab.log'), 
 const pidOf = ({ file }: Home): number =>
   (JSON.parse(readFileSync(file('data/instance.json'), 'utf8')) as { pid: number }).pid
 
-/** The process of the service, below that of `hsmlab join`. */
+/** The pid of the service, which is a child of `hsmlab join`. */
 const servicePidOf = (host: Home): number =>
   Number.parseInt(readFileSync(`/proc/${pidOf(host)}/task/${pidOf(host)}/children`, 'utf8'), 10)
 
@@ -59,7 +59,7 @@ const untilExited = (...pids: ReadonlyArray<number>) =>
     (alive) => alive.length === 0,
   )
 
-test.serial('a zone comes back from a backup, and without one; a forgotten zone that returns exits', async (t) => {
+test.serial('a zone recovers with and without a backup, and a forgotten zone exits when it reconnects', async (t) => {
   const product = await startOverNats(t)
   if (product === undefined) return
   const zone = await move(t, product, 'us-east-1b')
@@ -88,7 +88,7 @@ test.serial('a zone comes back from a backup, and without one; a forgotten zone 
   t.deepEqual(await labelsOf(product), ['later'])
 })
 
-test.serial('a proxy comes back from a backup, and is replaced without one', async (t) => {
+test.serial('a proxy recovers from a backup, and is replaced if there is no backup', async (t) => {
   const product = await startOverNats(t)
   if (product === undefined) return
   const proxy = await move(t, product, 'proxy')
@@ -140,7 +140,7 @@ test.serial('the audit sink is rebuilt from the HSMs without a backup, and catch
   await lossIsNamed(t, product, /audit-sink was restored/)
 })
 
-test.serial('a new audit sink is not called complete if an HSM had left its cluster before', async (t) => {
+test.serial('a new audit sink is not reported as complete if an HSM had already left its cluster', async (t) => {
   const product = await startOverNats(t)
   if (product === undefined) return
   await replaceHsm(t, product, (await hsmsOf(product))[0])
@@ -169,7 +169,7 @@ test.serial('the region starts empty without a backup, and the cluster keeps its
   await lossIsNamed(t, product, named)
 })
 
-test.serial('the controller comes back from a backup, and starts empty without one', async (t) => {
+test.serial('the controller recovers from a backup, and starts empty if there is no backup', async (t) => {
   const product = await startOverNats(t)
   if (product === undefined) return
   const aws = await cloudHsmOn(t, product)
@@ -209,7 +209,7 @@ test.serial('the controller comes back from a backup, and starts empty without o
 })
 
 test.serial(
-  'an older backup of the operator takes back the services that joined later, and names its loss',
+  'an operator restored from an older backup readmits the services that joined later, and reports its data loss',
   async (t) => {
     const product = await startOverNats(t)
     if (product === undefined) return
@@ -264,7 +264,7 @@ test.serial(
 )
 
 test.serial(
-  'restarts of the operator stop no joined service, with IAM too, and kill -9 accuses no folder',
+  'operator restarts stop no joined service, also with IAM, and no folder is refused after kill -9',
   async (t) => {
     const settings = await otherHost(t)
     const accessKeys = [{ accessKeyId: 'AKIAIOSFODNN7EXAMPLE', secretAccessKey: 'secret' }]

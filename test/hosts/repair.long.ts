@@ -16,7 +16,7 @@ test("a controller on another host is repaired with the region's folder, and the
     const token = (await product.hsmlab('invite', service)).stdout.toString()
     await succeeds(t, host, 'join', token, '--port', '0', '--detach')
   }
-  // The newest file of the controller's log gets a record.
+  // Adds a record to the newest file of the controller's log.
   await succeeds(t, product, 'clock', 'forward', '1m')
   for (const host of [controller, region]) await succeeds(t, host, 'down')
   await harmLevelLog(join(controller.data, 'controller'), { type: 'flip-bit' })

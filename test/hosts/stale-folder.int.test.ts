@@ -4,7 +4,7 @@ import { startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
 import { copyOf, createKmsKey, endpointOf, hasKmsKeys, join, lossIsNamed, move, refused } from './folder-hosts.ts'
 
-test('the old folder of a moved region is refused until it is restored, and hsmlab env beside a proxy follows', async (t) => {
+test("the old folder of a moved region is refused until it is restored, and hsmlab env on a proxy's host follows the move", async (t) => {
   const product = await startOverNats(t, '--empty')
   if (product === undefined) return
   const proxy = await move(t, product, 'proxy')
@@ -33,7 +33,7 @@ test('the old folder of a moved region is refused until it is restored, and hsml
 
   await succeeds(t, old, 'down')
   await refused(t, current, 'StaleFolder', 'join', '--port', '0')
-  // A refused folder does not use the operator's absence.
+  // The folder is still refused while the operator is down.
   await product.stop()
   await refused(t, current, 'StaleFolder', 'join', '--port', '0')
 })

@@ -56,7 +56,7 @@ const tlsBlock = async (t: ExecutionContext, more = '', host = '127.0.0.1', atMi
   return `tls {\n${files.map(([name]) => `${name}: "${join(folder, name)}"\n`).join('')}${more}\n}`
 }
 
-/** What the user reads, after the check and the start of a bus. */
+/** Runs the access check, starts a bus, and returns the message that the user sees. */
 const outcome = async (server: NatsServer, access: Partial<NatsAccess> = {}): Promise<string> => {
   const options = { ...optionsFor(server), ...access }
   const checked = await checkNats(options, [RIGHTS])
@@ -67,7 +67,7 @@ const outcome = async (server: NatsServer, access: Partial<NatsAccess> = {}): Pr
 }
 
 test(
-  'an unknown CA, a wrong CA, and a missing or foreign client certificate are told apart',
+  'an unknown CA, a wrong CA, and a missing or untrusted client certificate get distinct errors',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: await tlsBlock(t, 'verify: true') })
     const [unknown, wrong, missing, foreign, right] = await Promise.all([
@@ -86,7 +86,7 @@ test(
 )
 
 test(
-  'a certificate for localhost does not count for an IP address',
+  'a certificate for localhost is not accepted for an IP address',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: await tlsBlock(t, '', 'localhost') })
     t.regex(await outcome(server, { ca }), /a certificate for DNS:localhost, and not for 127\.0\.0\.1/)
@@ -94,7 +94,7 @@ test(
 )
 
 test(
-  'an expired certificate of the server is named',
+  'an expired server certificate is reported as expired',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: await tlsBlock(t, '', '127.0.0.1', Date.UTC(2001, 0) * 1000) })
     t.regex(await outcome(server, { ca }), /has expired/)
@@ -102,7 +102,7 @@ test(
 )
 
 test(
-  'tls:// fails at a server without TLS',
+  'tls:// fails against a server without TLS',
   withNats(async (t) => {
     const server = await serverFor(t)
     t.regex(await outcome(server, { servers: [server.url.replace('nats:', 'tls:')] }), /offers no TLS/)
@@ -110,7 +110,7 @@ test(
 )
 
 test(
-  'a handshake in the wrong order is refused with the option that helps',
+  'a TLS handshake in the wrong order is refused, with the option that fixes it',
   withNats(async (t) => {
     const first = await serverFor(t, { configuration: await tlsBlock(t, 'handshake_first: true') })
     const second = await serverFor(t, { configuration: await tlsBlock(t) })
@@ -121,7 +121,7 @@ test(
 )
 
 test(
-  'missing credentials, a wrong password, token and nkey are told apart',
+  'missing credentials and a wrong password, token or nkey get distinct errors',
   withNats(async (t) => {
     const [nkeySeed, stranger] = [newNkeySeed(), newNkeySeed()]
     const users = await serverFor(t, {
@@ -140,7 +140,7 @@ test(
 )
 
 test(
-  'an expired JWT is told from one of an unknown account',
+  'an expired JWT and a JWT of an unknown account get distinct errors',
   withNats(async (t) => {
     const { configuration, creds } = natsOperator()
     const server = await serverFor(t, { configuration })
@@ -159,7 +159,7 @@ test(
 )
 
 test(
-  'missing permissions are named by their subjects',
+  'missing permissions are reported with their subjects',
   withNats(async (t) => {
     const publish = 'publish: ["hsmlab.>", "hsmlab-feed.>", "$JS.API.>"]'
     const permissions = {
@@ -181,7 +181,7 @@ test(
 )
 
 test(
-  'the check leaves the feed as it is',
+  'the access check does not change the feed',
   withNats(async (t) => {
     const server = await serverFor(t)
     await outcome(server)
@@ -195,7 +195,7 @@ test(
 )
 
 test(
-  'a monitoring page is read by https with the CA of the servers',
+  'a monitoring page is read over https with the CA of the servers',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: await tlsBlock(t), isMonitorSecure: true })
     t.is(await outcome(server, { ca }), STARTS)
@@ -206,7 +206,7 @@ test(
 )
 
 test(
-  'assumed syncing needs no page, and does not overrule one',
+  'assuming synced writes needs no monitoring page, and does not override an existing page',
   withNats(async (t) => {
     const server = await serverFor(t, { syncInterval: '2m' })
     t.is(await outcome(server, { assumeSynced: true, monitors: [] }), STARTS)

@@ -20,7 +20,7 @@ import { type Signer, wireSigners } from '../support/signers.ts'
 
 const LIES_MIN = 16
 const ALICE = { role: 'crypto-user', pin: 'alice:password3' } as const
-/** What the product's log says of the attack. */
+/** The messages that hsmlab logs about the attack. */
 const REFUSED = [
   'a frame was dropped: stale, forged or of no channel',
   'a control frame was dropped: stale, forged or of no channel',
@@ -35,7 +35,7 @@ const SECRETS = /password\d|wrongpass/
 type Verified = Readonly<{ same: boolean; compared: boolean }>
 type Keys = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ 'key-reference': string }>> }>
 
-/** Real work of every kind, for a stranger to overhear. */
+/** Runs every kind of operation, to produce traffic for the eavesdropper. */
 const work = async (t: ExecutionContext, product: NatsProduct): Promise<void> => {
   const done = async (...[as, ...args]: Parameters<NatsProduct['cloudhsmCli']>): Promise<void> => {
     const { status, text } = await product.cloudhsmCli(as, ...args)
@@ -56,11 +56,11 @@ const work = async (t: ExecutionContext, product: NatsProduct): Promise<void> =>
   // Hand-over, backup, decommissioning, provisioning, restore and membership go over the bus.
   const [, , third] = await hsmsOf(product)
   await replaceHsm(t, product, third)
-  // A right password lets the count of wrong ones begin again.
+  // A correct password resets the count of failed logins.
   await done(USER1, 'key', 'list')
 }
 
-/** What must be the same after the attack, whatever was said on the bus. */
+/** The state that the attack must not change. */
 const holdings = async (t: ExecutionContext, product: NatsProduct) => {
   const { cloudhsmCli, ready } = product
   await agreement(product, 3)
@@ -76,7 +76,7 @@ const holdings = async (t: ExecutionContext, product: NatsProduct) => {
   return { keys, users, hsms, processes: await servicesOf(ready.pid) }
 }
 
-/** The last message at such a subject, with such content. */
+/** The last captured message that matches the subject and content. */
 const last = (heard: ReadonlyArray<Heard>, at: RegExp, content = /^/): Heard => {
   const found = heard.findLast(({ subject, data }) => at.test(subject) && content.test(data.toString('latin1')))
   if (found === undefined) throw new Error(`nothing was heard at ${at}`)
@@ -88,7 +88,7 @@ const maskingKeyIdIn = (heard: ReadonlyArray<Heard>): string => {
   return /"maskingKeyId":"([0-9a-f]{16})"/.exec(published.data.toString('latin1'))?.[1] ?? ''
 }
 
-/** What reading the bus tells about one HSM and everybody it talks to. */
+/** The information about one HSM and its peers that an eavesdropper can get from the bus. */
 const knownOf = (
   heard: ReadonlyArray<Heard>,
   { ready }: NatsProduct,
@@ -123,7 +123,7 @@ const knownOf = (
   }
 }
 
-/** Says again what was said, word by word and altered. */
+/** Replays the captured messages, both verbatim and altered. */
 const replay = async ({ nats }: Eavesdropper, heard: ReadonlyArray<Heard>): Promise<void> => {
   const enlarged = new Set<string>()
   const say = ({ subject, headers }: Heard, data: Uint8Array): void =>
@@ -133,7 +133,7 @@ const replay = async ({ nats }: Eavesdropper, heard: ReadonlyArray<Heard>): Prom
     say(message, data)
     say(message, flipped(data))
     say(message, truncated(data))
-    // Inboxes and beats are many; one of a kind tells as much.
+    // Inbox messages and heartbeats are numerous, and one of each kind is enough.
     const kind = subject.replace(/^(_INBOX|\$JS\.ACK)\..*/, '$1')
     if (!enlarged.has(kind)) say(message, oversized(data))
     enlarged.add(kind)
@@ -164,13 +164,13 @@ const invent = async ({ nats }: Eavesdropper, invented: Invented): Promise<void>
   await nats.flush()
 }
 
-/** The periodic requests between the parts, and the requests when an HSM comes back. */
+/** The periodic requests between the services, and the requests when an HSM rejoins. */
 const ASKED_ALWAYS = /^hsmlab\.(hsm\.[^.]+\.[^.]+\.(peer|log)|controller\.memberships)$/
 const ASKED_ON_RETURN = [/\.hello$/, /\.handshake$/]
 
 /**
- * Answers in the place of others, with old answers, altered ones and invented ones, until each was lied to often; an HSM
- * has to come back meanwhile.
+ * Impersonates other services with old, altered and forged responses, until each requester has received many. An HSM must rejoin during
+ * that time.
  */
 const lie = async (
   product: NatsProduct,
@@ -204,7 +204,7 @@ const logsOf = async ({ data }: NatsProduct): Promise<string> => {
   return (await Promise.all(files.map((file) => readFile(file, 'utf8')))).join('')
 }
 
-/** Programs may have been kept from signing; what they were given are signatures. */
+/** Asserts that the signers failed, if at all, only with PKCS#11 errors. */
 const wereOnlyKeptWaiting = (t: ExecutionContext, signers: ReadonlyArray<Signer>): void => {
   for (const signer of signers) {
     const failures = new Set(signer.failures())
@@ -213,73 +213,70 @@ const wereOnlyKeptWaiting = (t: ExecutionContext, signers: ReadonlyArray<Signer>
   }
 }
 
-test.serial(
-  'a stranger on the bus who replays, alters, invents and answers for others can deny service, nothing else',
-  async (t) => {
-    const product = await startOverNats(t)
-    if (product === undefined) return
-    const stranger = await eavesdrop(t, product.server)
-    const signers = await wireSigners(t, product, 1)
-    t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
-    await work(t, product)
-    const before = await holdings(t, product)
-    t.is(before.hsms.length, 3)
-    t.regex(JSON.stringify(before.keys), /"kept"/)
-    t.notRegex(JSON.stringify(before.keys), /"deleted"/)
-    stranger.cover()
-    const heard = stranger.heard()
-    const kinds = new Set(
-      heard.map(({ subject }) => subject.replace(/hsm-\w+|cluster-\w+|us-east-1\w|[0-9A-Za-z]{16,}/g, '*')),
-    )
-    t.log(`${heard.length} messages heard, of ${kinds.size} kinds`)
-    t.log(
-      [...kinds]
-        .filter((kind) => !kind.startsWith('$JS'))
-        .toSorted()
-        .join(' '),
-    )
+test.serial('an attacker on the bus who replays, alters and forges messages can only deny service', async (t) => {
+  const product = await startOverNats(t)
+  if (product === undefined) return
+  const stranger = await eavesdrop(t, product.server)
+  const signers = await wireSigners(t, product, 1)
+  t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
+  await work(t, product)
+  const before = await holdings(t, product)
+  t.is(before.hsms.length, 3)
+  t.regex(JSON.stringify(before.keys), /"kept"/)
+  t.notRegex(JSON.stringify(before.keys), /"deleted"/)
+  stranger.cover()
+  const heard = stranger.heard()
+  const kinds = new Set(
+    heard.map(({ subject }) => subject.replace(/hsm-\w+|cluster-\w+|us-east-1\w|[0-9A-Za-z]{16,}/g, '*')),
+  )
+  t.log(`${heard.length} messages heard, of ${kinds.size} kinds`)
+  t.log(
+    [...kinds]
+      .filter((kind) => !kind.startsWith('$JS'))
+      .toSorted()
+      .join(' '),
+  )
 
-    const engine = opensslEngine()
-    t.teardown(() => engine.close())
-    const hsms = await hsmsOf(product)
-    const handle = Number(before.keys.matched_keys[0]?.['key-reference']) as KeyHandle
-    const invented = inventedBy(
-      engine,
-      hsms.map((hsm) => knownOf(heard, product, hsms, hsm, handle)),
-    )
-    await replay(stranger, heard)
-    await invent(stranger, invented)
-    await lie(product, stranger, heard, invented)
-    for (const hsm of hsms) {
-      const clusterId = product.ready.clusters[0]?.clusterId as Known['clusterId']
-      const { refused, done } = await askWithoutLogin(stranger.nats, engine, clusterId, hsm, handle)
-      t.true(refused > 100)
-      t.deepEqual(done, [], 'nothing that needs a login')
-    }
-    // A publisher may delete the feed. Followers then ask for the missing records.
-    const removed = await stranger.nats.request('$JS.API.STREAM.DELETE.hsmlab-feed')
-    t.like(removed.json(), { success: true })
+  const engine = opensslEngine()
+  t.teardown(() => engine.close())
+  const hsms = await hsmsOf(product)
+  const handle = Number(before.keys.matched_keys[0]?.['key-reference']) as KeyHandle
+  const invented = inventedBy(
+    engine,
+    hsms.map((hsm) => knownOf(heard, product, hsms, hsm, handle)),
+  )
+  await replay(stranger, heard)
+  await invent(stranger, invented)
+  await lie(product, stranger, heard, invented)
+  for (const hsm of hsms) {
+    const clusterId = product.ready.clusters[0]?.clusterId as Known['clusterId']
+    const { refused, done } = await askWithoutLogin(stranger.nats, engine, clusterId, hsm, handle)
+    t.true(refused > 100)
+    t.deepEqual(done, [], 'nothing that needs a login')
+  }
+  // A publisher may delete the feed. Followers then ask for the missing records.
+  const removed = await stranger.nats.request('$JS.API.STREAM.DELETE.hsmlab-feed')
+  t.like(removed.json(), { success: true })
 
-    await moreSignatures(signers, 3)
-    await Promise.all(signers.map((signer) => signer.stop()))
-    wereOnlyKeptWaiting(t, signers)
-    const after = await holdings(t, product)
-    t.deepEqual(after, before)
-    const program = systemPrograms(t, product)
-    t.regex((await program?.asUser('--list-objects', '--type', 'privkey'))?.text ?? '', /label: +pair/)
-    t.not((await program?.tool('--login', '--pin', `${PIN}x`, '--list-objects'))?.status, 0)
-    await makeKey(t, product, 'afterwards')
-    await agreement(product, 3)
-    const { same, compared } = await product.asked<Verified>('replay', '--verify')
-    t.true(same && compared)
-    await until(
-      () => product.hsmlab('audit', 'verify'),
-      ({ status, text }) => status === 0 && text.match(/^hsm-.*complete and unaltered$/gm)?.length === 4,
-    )
-    const told = await logsOf(product)
-    for (const what of REFUSED) t.true(told.includes(what), what)
-    t.false(/another history|failed unexpectedly/.test(told), 'nobody is accused, and nothing breaks')
-    t.false(SECRETS.test(told))
-    await succeeds(t, product, 'down')
-  },
-)
+  await moreSignatures(signers, 3)
+  await Promise.all(signers.map((signer) => signer.stop()))
+  wereOnlyKeptWaiting(t, signers)
+  const after = await holdings(t, product)
+  t.deepEqual(after, before)
+  const program = systemPrograms(t, product)
+  t.regex((await program?.asUser('--list-objects', '--type', 'privkey'))?.text ?? '', /label: +pair/)
+  t.not((await program?.tool('--login', '--pin', `${PIN}x`, '--list-objects'))?.status, 0)
+  await makeKey(t, product, 'afterwards')
+  await agreement(product, 3)
+  const { same, compared } = await product.asked<Verified>('replay', '--verify')
+  t.true(same && compared)
+  await until(
+    () => product.hsmlab('audit', 'verify'),
+    ({ status, text }) => status === 0 && text.match(/^hsm-.*complete and unaltered$/gm)?.length === 4,
+  )
+  const told = await logsOf(product)
+  for (const what of REFUSED) t.true(told.includes(what), what)
+  t.false(/another history|failed unexpectedly/.test(told), 'nobody is accused, and nothing breaks')
+  t.false(SECRETS.test(told))
+  await succeeds(t, product, 'down')
+})

@@ -10,7 +10,7 @@ import { requireTool } from '../support/tools.ts'
 /** A busy machine needs seconds for a TLS handshake. */
 const CONNECT_MILLIS = 60_000
 
-/** Makes the credentials as the composition does, and starts one server on the accounts and certificates that it finds there. */
+/** Creates the credentials as the Compose setup does, and starts one server with the resulting accounts and certificates. */
 const lab = async (t: ExecutionContext) => {
   const binary = requireTool(t, 'nats-server')
   if (binary === undefined) return undefined
@@ -20,7 +20,7 @@ const lab = async (t: ExecutionContext) => {
     prepareVolumes({ root: join(folder, 'operator'), others: folder, isOneFolder: false, empty: false })
   t.is((await make())._tag, 'Right')
   const text = await readFile(join(folder, 'nats/us-east-1a/nats.conf'), 'utf8')
-  // One server that knows of no others; where it listens and keeps its messages is the test's affair.
+  // A standalone server. The test chooses its address and storage folder.
   const configuration = text
     .replace(/^(listen|http|jetstream|server_name).*$/gm, '')
     .replace(/^cluster \{.*?^\}/ms, '')
@@ -49,7 +49,7 @@ const as = async (t: ExecutionContext, server: NatsServer, folder: string, servi
   return nats
 }
 
-/** What the server says of each subject that it does not let `nats` publish to or listen at. */
+/** The server's error for each subject that `nats` may not publish or subscribe to. */
 const refusals = async (
   nats: NatsConnection,
   act: (nats: NatsConnection) => void,
@@ -98,7 +98,7 @@ const FOREIGN: Readonly<Record<string, Readonly<{ publish: ReadonlyArray<string>
   },
 }
 
-test('each service may say and hear on NATS what is its own, and is refused what is another one’s', async (t) => {
+test('each service can publish and subscribe to its own NATS subjects, and not to those of other services', async (t) => {
   const made = await lab(t)
   if (made === undefined) return
   const { folder, server } = made
@@ -141,7 +141,7 @@ for (const [service, subject] of [
   })
 }
 
-test('who has no certificate of the CA or no nkey is not let in, and making credentials again changes none', async (t) => {
+test('a client without a certificate from the CA or without an nkey is refused, and regenerating keeps the credentials', async (t) => {
   const made = await lab(t)
   if (made === undefined) return
   const { folder, make, server } = made

@@ -14,7 +14,7 @@ import { type Home, makeHome, up, type Arguments } from '../support/product.ts'
 import { pkcs11ToolSigner, wireSigners } from '../support/signers.ts'
 
 test.serial(
-  'over NATS each service is a process: real programs use them, and none fails when an AZ goes and returns',
+  'over NATS each service is a process, and real programs keep working when an AZ fails and recovers',
   async (t) => {
     const product = await startOverNats(t)
     if (product === undefined) return
@@ -47,29 +47,26 @@ test.serial(
   },
 )
 
-test.serial(
-  'a NATS server that does not sync what it acknowledges is refused, and so is one that is not there',
-  async (t) => {
-    const lazy = await startNats(t, '2m')
-    if (lazy === undefined) return
-    const [overLazy, overNobody] = [await makeHome(t), await makeHome(t)]
-    const nobody = ['--nats', 'nats://127.0.0.1:1', '--nats-monitor', lazy.monitor]
-    const start = ({ hsmlab }: Home, args: Arguments) => hsmlab('up', '--port', '0', ...args)
-    const [refused, alone] = await Promise.all([start(overLazy, overNats(lazy)), start(overNobody, nobody)])
-    t.is(refused.status, 1)
-    t.true(refused.text.includes(lazy.monitor), refused.text)
-    t.regex(refused.text, /acknowledges messages before they are on its disk/)
-    t.regex(refused.text, /Set in its configuration: jetstream \{ sync_interval: always \}/)
-    t.is(refused.text.trim().split('\n').length, 1, 'one line, no stack')
+test.serial('a NATS server is refused if it is unreachable or does not sync acknowledged writes', async (t) => {
+  const lazy = await startNats(t, '2m')
+  if (lazy === undefined) return
+  const [overLazy, overNobody] = [await makeHome(t), await makeHome(t)]
+  const nobody = ['--nats', 'nats://127.0.0.1:1', '--nats-monitor', lazy.monitor]
+  const start = ({ hsmlab }: Home, args: Arguments) => hsmlab('up', '--port', '0', ...args)
+  const [refused, alone] = await Promise.all([start(overLazy, overNats(lazy)), start(overNobody, nobody)])
+  t.is(refused.status, 1)
+  t.true(refused.text.includes(lazy.monitor), refused.text)
+  t.regex(refused.text, /acknowledges messages before they are on its disk/)
+  t.regex(refused.text, /Set in its configuration: jetstream \{ sync_interval: always \}/)
+  t.is(refused.text.trim().split('\n').length, 1, 'one line, no stack')
 
-    // What was not started left nothing that keeps the next start from its way.
-    await lazy.restart({ syncInterval: 'always' })
-    await up(t, overLazy, '--empty', ...overNats(lazy))
-    await succeeds(t, overLazy, 'down')
+  // The failed start left nothing behind that blocks the next start.
+  await lazy.restart({ syncInterval: 'always' })
+  await up(t, overLazy, '--empty', ...overNats(lazy))
+  await succeeds(t, overLazy, 'down')
 
-    t.is(alone.status, 1)
-    t.true(alone.text.includes('nats://127.0.0.1:1 '), alone.text)
-    t.regex(alone.text, /No NATS server answers at .*REFUSED.*Start one, or correct the address\./)
-    t.is(alone.text.trim().split('\n').length, 1)
-  },
-)
+  t.is(alone.status, 1)
+  t.true(alone.text.includes('nats://127.0.0.1:1 '), alone.text)
+  t.regex(alone.text, /No NATS server answers at .*REFUSED.*Start one, or correct the address\./)
+  t.is(alone.text.trim().split('\n').length, 1)
+})

@@ -22,7 +22,7 @@ import { up } from '../support/product.ts'
 import { wireSigners } from '../support/signers.ts'
 
 test.serial(
-  'kill -9 of a node, the controller, the proxy, NATS and the audit sink: all are back with everything acknowledged',
+  'a node, the controller, the proxy, NATS and the audit sink recover from kill -9 with all acknowledged data',
   async (t) => {
     const product = await startOverNats(t)
     if (product === undefined) return
@@ -49,7 +49,7 @@ test.serial(
     // The address that programs were given is still the right one.
     await describedBy(t, product)
 
-    // A service that dies while NATS is away cannot start, and is started all the same when NATS is back.
+    // A service that dies while NATS is down cannot start, but is restarted once NATS is back.
     await server.kill()
     await killService(ready.pid, 'audit-sink')
     await until(
@@ -128,7 +128,7 @@ test.serial(
   },
 )
 
-test.serial('installed globally it starts as processes over NATS, and pkcs11-tool signs', async (t) => {
+test.serial('a global installation starts as processes over NATS, and pkcs11-tool signs', async (t) => {
   const tarball = await pack(t)
   const place = await installGlobally(t, tarball.path)
   const server = await startNats(t)

@@ -34,7 +34,7 @@ const startSecureServer = async (
   return server
 }
 
-/** The files that have `secret`, and are logs or can be read by others. */
+/** The files that contain `secret`, and are logs or are readable by other users. */
 const filesThatShow = async (folder: string, secret: string): Promise<ReadonlyArray<string>> => {
   const found: string[] = []
   for (const name of await readdir(folder, { recursive: true })) {
@@ -86,7 +86,7 @@ test.serial(
 )
 
 test.serial(
-  'a .creds file starts on servers whose monitoring page is hidden, once the user vouches for them',
+  'hsmlab starts with a .creds file on servers without a monitoring page, if the user asserts that they sync',
   async (t) => {
     const home = await makeHome(t)
     const { configuration, creds } = natsOperator()

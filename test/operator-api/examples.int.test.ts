@@ -5,7 +5,7 @@ import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { example, NODE_TEST } from './examples-setup.ts'
 
-/** What a command prints under `hsmlab run`. It must succeed. */
+/** Runs a command under `hsmlab run`, asserts that it succeeds, and returns its output. */
 const underHsmlab = async (t: ExecutionContext, more: NodeJS.ProcessEnv, ...command: Arguments): Promise<string> => {
   const { folder } = await makeHome(t)
   const options = { cwd: folder, env: { ...process.env, ...more } }

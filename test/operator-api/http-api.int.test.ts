@@ -33,7 +33,7 @@ const ask = async (method: string, path: string, body?: unknown, headers: Json =
 
 const DESCRIPTION = 'docs/openapi.json'
 
-test.serial(`${DESCRIPTION} is the description that the product serves, without a token`, async (t) => {
+test.serial(`${DESCRIPTION} matches the description that hsmlab serves without a token`, async (t) => {
   const { body } = await ask('GET', '/v1/openapi.json', undefined, { authorization: '' })
   const cure = `hsmlab run -- sh -c 'curl -s $HSMLAB_API_URL/v1/openapi.json' | npx prettier --parser json > ${DESCRIPTION}`
   t.deepEqual(
@@ -50,7 +50,7 @@ type Ajv = Readonly<{ validate: (schema: unknown, value: unknown) => boolean; er
 const at = (value: unknown, ...keys: ReadonlyArray<string>): unknown =>
   keys.reduce((inner, key) => (inner as Json | undefined)?.[key], value)
 
-/** Calls operations by their ids, and holds each request and answer to the description. */
+/** Calls operations by id, and validates each request and response against the OpenAPI description. */
 const describedCalls = async (t: ExecutionContext, parser: string) => {
   const require = createRequire(join(parser, 'package.json'))
   const description = await (require(parser) as Validator).validate(join(root, DESCRIPTION))
@@ -75,7 +75,7 @@ const describedCalls = async (t: ExecutionContext, parser: string) => {
   return { call, called }
 }
 
-test.serial('the description is valid OpenAPI, and every operation does what it describes', async (t) => {
+test.serial('the description is valid OpenAPI, and every operation conforms to it', async (t) => {
   const parser = requireTool(t, 'swagger-parser')
   if (parser === undefined) return
   const { call, called } = await describedCalls(t, parser)
@@ -111,7 +111,7 @@ test.serial('the description is valid OpenAPI, and every operation does what it 
   t.deepEqual([...called].toSorted(), Object.keys(API_OPERATIONS).toSorted())
 })
 
-test.serial('a wrong request gets its status, a code and a reason, and changes nothing', async (t) => {
+test.serial('an invalid request gets an error status, a code and a reason, and changes nothing', async (t) => {
   const kill = { fault: 'kill-az', zone: 'us-east-1a' }
   for (const [request, status, code, why] of [
     [['POST', '/v1/faults', kill, { authorization: 'Bearer 0' }], 401, 'Unauthorized', /hsmlab env/],
@@ -140,7 +140,7 @@ test.serial('a wrong request gets its status, a code and a reason, and changes n
   t.deepEqual((await ask('GET', '/v1/faults')).body['active'], [])
 })
 
-test.serial('HSMLAB_CONSOLE_HOST puts the API at another address, where the console itself stays shut', async (t) => {
+test.serial('HSMLAB_CONSOLE_HOST serves the API at another address, but not the console itself', async (t) => {
   const { folder, file } = await makeHome(t)
   const address = ownAddress()
   await writeFile(

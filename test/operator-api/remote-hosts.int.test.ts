@@ -12,7 +12,7 @@ import { elsewhere, variablesFor } from './remote-setup.ts'
 
 const TOKEN = 'chosen.by-the_user+1/2='
 
-test.serial('another host needs TLS, and trusts the names that the start has given', async (t) => {
+test.serial('another host needs TLS, and trusts the host names given at startup', async (t) => {
   if (!hasTools(t, 'root', 'busybox', 'curl')) return
   const [host, client] = await wiredHosts(t, toolOf(t, 'busybox'))
   const settings = ['HSMLAB_CONSOLE_HOST=0.0.0.0', 'HSMLAB_CONSOLE_NAMES=lab.test', `HSMLAB_API_TOKEN=${TOKEN}`]
@@ -43,7 +43,7 @@ test.serial('another host needs TLS, and trusts the names that the start has giv
   t.is(await curl('http://localhost:4581/door', '--data', '{}'), '403')
 })
 
-test.serial('a service that is out of reach is named, and nothing passes without its logs', async (t) => {
+test.serial('an unreachable service is reported, and no check passes without its logs', async (t) => {
   const product = await startOverNats(t, '--console-port', '0')
   if (product === undefined) return
   await makeKey(t, product, 'invoices')

@@ -7,10 +7,10 @@ import { until } from '../support/until.ts'
 
 export type Variables = Readonly<Record<string, string>>
 
-/** A command that goes on. */
+/** A long-running command. */
 type Following = Readonly<{ shows: (text: RegExp) => Promise<unknown>; ended: Promise<readonly [unknown, string]> }>
 
-/** An empty folder, in which `hsmlab` has nothing but variables. */
+/** An empty folder, in which `hsmlab` is configured only by environment variables. */
 export type Elsewhere = Pick<Home, 'folder' | 'file' | 'hsmlab' | 'asked'> &
   Readonly<{
     /** The same folder with other variables. */
@@ -53,6 +53,6 @@ export const elsewhere = async (
   return using(variables)
 }
 
-/** What `hsmlab env --remote` hands to another host. */
+/** The variables that `hsmlab env --remote` prints for another host. */
 export const variablesFor = (product: Home, host = '127.0.0.1'): Promise<Variables> =>
   product.asked<Variables>('env', '--remote', host)

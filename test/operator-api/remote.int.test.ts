@@ -33,30 +33,27 @@ test.before(async (t) => {
   caFile = join(product.data, 'consoleCA.crt')
 })
 
-test.serial(
-  'replay and audit give over TLS what they give in the data folder, also of an HSM without power',
-  async (t) => {
-    const hsmId = (await hsmsOf(product))[0]?.hsmId ?? ''
-    t.is((await far.hsmlab('chaos', 'kill-hsm', hsmId)).status, 0)
-    t.regex((await far.hsmlab('status')).text, new RegExp(`at ${url}\\n.*${hsmId} .*killed`, 's'))
-    const { same, logs } = await far.asked<ReplayReport>('replay', '--verify')
-    t.deepEqual([same, logs.find(({ log }) => log === hsmId)?.state], [true, 'unchecked'])
-    for (const args of [
-      ['replay', '--key', 'invoices'],
-      ['audit', 'key', 'invoices'],
-      ['audit', 'show', '--hsm', hsmId],
-    ]) {
-      const [here, there] = [await product.hsmlab(...args), await far.hsmlab(...args)]
-      t.deepEqual([there.status, there.text], [0, here.text])
-    }
-    const { findings } = await far.asked<FindingsReport>('audit', 'findings')
-    t.true(findings.some(({ rule }) => rule === 'availability-check-off'))
-    t.regex((await far.hsmlab('chaos', 'heal')).text, new RegExp(`Back: ${hsmId}`))
-    t.deepEqual(await readdir(far.folder), [])
-  },
-)
+test.serial('replay and audit print the same over TLS as in the data folder, also for a powered-off HSM', async (t) => {
+  const hsmId = (await hsmsOf(product))[0]?.hsmId ?? ''
+  t.is((await far.hsmlab('chaos', 'kill-hsm', hsmId)).status, 0)
+  t.regex((await far.hsmlab('status')).text, new RegExp(`at ${url}\\n.*${hsmId} .*killed`, 's'))
+  const { same, logs } = await far.asked<ReplayReport>('replay', '--verify')
+  t.deepEqual([same, logs.find(({ log }) => log === hsmId)?.state], [true, 'unchecked'])
+  for (const args of [
+    ['replay', '--key', 'invoices'],
+    ['audit', 'key', 'invoices'],
+    ['audit', 'show', '--hsm', hsmId],
+  ]) {
+    const [here, there] = [await product.hsmlab(...args), await far.hsmlab(...args)]
+    t.deepEqual([there.status, there.text], [0, here.text])
+  }
+  const { findings } = await far.asked<FindingsReport>('audit', 'findings')
+  t.true(findings.some(({ rule }) => rule === 'availability-check-off'))
+  t.regex((await far.hsmlab('chaos', 'heal')).text, new RegExp(`Back: ${hsmId}`))
+  t.deepEqual(await readdir(far.folder), [])
+})
 
-test.serial('the operator signs for another host, which checks the proofs without it', async (t) => {
+test.serial('the operator signs for another host, which verifies the proofs without the operator', async (t) => {
   type Signed = Readonly<{ checkpoint: string; key: string; hsmId: string }>
   const { logs } = await far.asked<Readonly<{ logs: ReadonlyArray<Signed> }>>('audit', 'checkpoint')
   const { checkpoint = '', key = '', hsmId = '' } = logs[0] ?? {}
@@ -85,7 +82,7 @@ test.serial('audit verify on another host finds a missing file of an object', as
   })
 })
 
-test.serial('env and open name the addresses of the asking host, and no path', async (t) => {
+test.serial('env and open print addresses for the requesting host, and no paths', async (t) => {
   const named = far.with({ HSMLAB_URL: url.replace('127.0.0.1', 'localhost') })
   const printed = await named.asked<Variables>('env')
   t.is(printed['AWS_ENDPOINT_URL'], product.ready.endpoint.replace('127.0.0.1', 'localhost'))
@@ -110,7 +107,7 @@ test.serial(
   },
 )
 
-test.serial('each mistake in the variables is refused with its cause, and without the token', async (t) => {
+test.serial('each invalid variable is refused with its cause, and without printing the token', async (t) => {
   const other = createServer((_, response) => response.writeHead(200, { 'hsmlab-version': '9.1.0' }).end())
   await once(other.listen(0, '127.0.0.1'), 'listening')
   t.teardown(() => other.close())
@@ -143,7 +140,7 @@ test.serial('curl trusts the port with the CA that it serves', async (t) => {
   t.regex((await curl('--cacert', caFile, '--oauth2-bearer', token, `${url}/v1/clock`)).text, /"nowMicros"/)
 })
 
-test.serial("the console works over https under a name that is not the loopback's", async (t) => {
+test.serial('the console works over https under a non-loopback host name', async (t) => {
   const chromium = requireTool(t, 'chromium')
   if (chromium === undefined) return
   const flags = ['--host-resolver-rules=MAP lab.test 127.0.0.1', '--no-proxy-server', '--ignore-certificate-errors']
@@ -154,7 +151,7 @@ test.serial("the console works over https under a name that is not the loopback'
   t.deepEqual(errors, [])
 })
 
-test.serial('commands that follow show each change, and fail when the product is killed', async (t) => {
+test.serial('commands that follow changes print each change, and fail when the instance is killed', async (t) => {
   const [watch, tail] = [far.follow('status', '--watch'), far.follow('audit', 'tail', '--lines', '1')]
   await Promise.all([watch.shows(/All HSMs hold the same keys/), tail.shows(/Opcode/)])
   await far.hsmlab('chaos', 'kill-az', 'us-east-1b')

@@ -43,7 +43,7 @@ const setUp = (t: ExecutionContext) => {
   /** Each call is a new start of the operator. */
   const operator = async (): Promise<Ledger> =>
     right(await openLedger({ paths: instancePaths(at('operator')), services: [auditSink] }, memoryLogger()))
-  /** One run of the service, as its process does it. `killed`: it ends before it reports its changes. */
+  /** Simulates one run of the service. `killed`: it exits before it reports its changes. */
   const run = async (name: string, records: number, end: 'stopped' | 'killed', ledger?: Ledger): Promise<void> => {
     const own = await beginRun(at(name), [controller])
     if (ledger !== undefined) right(await ledger.admit(SERVICE, own.report(), 'run'))
@@ -52,7 +52,7 @@ const setUp = (t: ExecutionContext) => {
     await own.checkpoint(await ledger?.copies())
     await ledger?.admit(SERVICE, { ...own.report(), isStopped: true }, 'run')
   }
-  /** The refusal of a folder by a newly started operator. */
+  /** Starts a new operator, and returns its reason for refusing the folder, if any. */
   const verdict = async (name: string, use: 'check' | 'restore' = 'check'): Promise<string | undefined> => {
     const admitted = await (await operator()).admit(SERVICE, await readFolderReport(at(name), [controller]), use)
     return E.isLeft(admitted) ? admitted.left.message : undefined
@@ -124,7 +124,7 @@ test('a restore records its loss once, and then the replaced folder is refused',
   t.not(await verdict('current'), undefined)
 })
 
-test('a folder of 0.3.0 has no checkpoints and is accepted, and its backup is refused after the next change', async (t) => {
+test('a folder from 0.3.0 without checkpoints is accepted, and its backup is refused after the next change', async (t) => {
   const { at, copy, operator, run, verdict } = setUp(t)
   await append(at('current', 'controller'), 2)
   copy('current', 'backup')
@@ -137,7 +137,7 @@ test('a folder of 0.3.0 has no checkpoints and is accepted, and its backup is re
   await run('backup', 0, 'stopped', await operator())
 })
 
-test('one log from a backup is refused, and a repaired log or a damaged head file is not', async (t) => {
+test('a single log restored from a backup is refused, but a repaired log or a damaged head file is accepted', async (t) => {
   const { at, copy, operator, run, verdict } = setUp(t)
   await run('current', 2, 'stopped', await operator())
   copy('current', 'backup')
@@ -153,7 +153,7 @@ test('one log from a backup is refused, and a repaired log or a damaged head fil
   t.is(await verdict('current'), undefined)
 })
 
-test("a joined service reveals a restored backup of the operator, and gives the operator's list of losses back", async (t) => {
+test("a joined service detects that the operator was restored from a backup, and returns the operator's list of losses", async (t) => {
   const { at, copy, operator, run, verdict, losses } = setUp(t)
   await append(at('operator', 'audit'), 1)
   await run('service', 1, 'stopped', await operator())
@@ -175,7 +175,7 @@ test("a joined service reveals a restored backup of the operator, and gives the 
   )
 })
 
-test('a folder that has dropped the run which the operator saw last is accepted', (t) => {
+test('a folder is accepted even if it has dropped the last run that the operator saw', (t) => {
   const at = (step: number) => ({ run: `${step}`, step, atMicros: step, digest: `${step}`, records: {} })
   const runs = Array.from({ length: RUNS_MAX }, (_, index) => at(10 + 2 * index))
   t.is(findGap(runs, { ...at(9), isStopped: false }), undefined)

@@ -16,7 +16,7 @@ const countingEngine = () => {
   return { asked, engine: { ...opensslEngine(), generateRsa } }
 }
 
-test('the first key of a cluster is begun before anybody asks, and given once', async (t) => {
+test('the first cluster key is generated in advance, and used only once', async (t) => {
   const { asked, engine } = countingEngine()
   const ahead = withClusterKeyAhead(engine)
   t.deepEqual(asked, [2048])
@@ -25,7 +25,7 @@ test('the first key of a cluster is begun before anybody asks, and given once', 
   t.notDeepEqual(first.pkcs8, second.pkcs8)
 })
 
-test('a key of another size or exponent is none of a cluster', async (t) => {
+test('a request for another size or exponent does not get the pregenerated key', async (t) => {
   const { asked, engine } = countingEngine()
   const ahead = withClusterKeyAhead(engine)
   await ahead.generateRsa(3072, F4)
@@ -33,7 +33,7 @@ test('a key of another size or exponent is none of a cluster', async (t) => {
   t.deepEqual(asked, [2048, 3072, 2048])
 })
 
-test('an engine that cannot make the key says so to whoever asks, and to nobody else', async (t) => {
+test('a failed pregeneration is reported only to the caller that requests the key', async (t) => {
   const generateRsa: CryptoEngine['generateRsa'] = () => Promise.reject(new Error('no primes'))
   const refusing = { ...opensslEngine(), generateRsa }
   const ahead = withClusterKeyAhead(refusing)

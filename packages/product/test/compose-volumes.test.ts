@@ -37,14 +37,14 @@ test("no container mounts a path of the host, such as docker's socket", (t) => {
   )
 })
 
-test('each service has a volume, into which the first start puts its credentials', (t) => {
+test('each service has a volume, to which the first start writes its credentials', (t) => {
   for (const title of servicesIn(DEFAULT_ZONES).map(titleOf)) {
     t.true(services[title]?.volumes?.includes(`${title}:/data`), title)
     t.true(services['instance']?.volumes?.includes(`${title}:/services/${title}`), title)
   }
 })
 
-test('every log is rotated, and no image with a name of ours is pulled', (t) => {
+test("every log is rotated, and hsmlab's own images are never pulled", (t) => {
   for (const [name, { logging, image, pull_policy }] of Object.entries(services)) {
     t.truthy(logging?.options['max-size'], name)
     t.is(pull_policy, image.startsWith('hsmlab') ? 'never' : undefined, name)

@@ -21,7 +21,7 @@ const problemOf = (...asked: Parameters<typeof read>): string =>
     () => 'accepted',
   )(read(...asked))
 
-test('digits without quotes are told to take some, and are not repeated', (t) => {
+test('unquoted digits get a hint to add quotes, and the error does not echo a password', (t) => {
   const problem = problemOf('users:\n  - name: app\n    password: 12345678\n')
   t.regex(problem, /^f\.yaml:3: users\.0\.password: .*Put it in quotes/)
   t.notRegex(problem, /12345678/)
@@ -34,7 +34,7 @@ test('digits without quotes are told to take some, and are not repeated', (t) =>
   for (const file of others) t.regex(problemOf(file), /Put it in quotes/, file)
 })
 
-test('material that cannot be read is told its forms, or how to get there', (t) => {
+test('unreadable key material gets an error with the accepted formats or a fix', (t) => {
   const encrypted = privateKey.export({ format: 'pem', type: 'pkcs8', cipher: 'aes-256-cbc', passphrase: 'secret' })
   const cases = [
     [
@@ -52,7 +52,7 @@ test('material that cannot be read is told its forms, or how to get there', (t) 
   }
 })
 
-test('material decides the type and the spec, in PEM and in DER', (t) => {
+test('the key type and spec are inferred from PEM and DER material', (t) => {
   const der = privateKey.export({ format: 'der', type: 'sec1' }).toString('base64').replaceAll(/.{64}/g, '$&\n')
   for (const material of [PEM, der]) {
     t.like(fixturesOf({ keys: [{ label: 'a', material }], kms: [{ material }] }), {
@@ -69,7 +69,7 @@ test('material decides the type and the spec, in PEM and in DER', (t) => {
   t.regex(problemOf({ keys: [{ label: 'a', type: 'dsa' }] }), /one of aes, .*ed25519/)
 })
 
-test('a KMS key without an id has the same one at every start, wherever it stands in the file', (t) => {
+test('a KMS key without an id gets the same id at every start, regardless of its position in the file', (t) => {
   const idsOf = (kms: ReadonlyArray<object>) => fixturesOf({ kms }).kms.map(({ keyId }) => keyId)
   const ids = idsOf([{ alias: 'alias/a' }, {}, {}])
   t.is(new Set(ids).size, 3)
@@ -77,7 +77,7 @@ test('a KMS key without an id has the same one at every start, wherever it stand
   t.deepEqual(idsOf([{ alias: 'alias/new' }, { alias: 'alias/a' }, {}, {}]).slice(1), ids)
 })
 
-test('keys and buckets are in the only account of the IAM file, and several accounts need a choice', (t) => {
+test("keys and buckets default to the IAM file's only account, and need an explicit account if there are several", (t) => {
   const file = { kms: [{ alias: 'alias/a' }], buckets: ['files'] }
   const inAccount = (account: string) => ({ kms: [{ account }], buckets: [{ account }] })
   t.like(fixturesOf(file), inAccount(READY_MADE))

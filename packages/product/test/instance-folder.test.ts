@@ -21,7 +21,7 @@ const lab = async (t: ExecutionContext) => {
   return { folder, open: (zones = ZONES) => openInstance(folder, engine, systemRandom, zones) }
 }
 
-/** What every part knows, by its name. */
+/** The keys of every service, by service name. */
 const keysOf = ({ keys }: Instance) =>
   Object.fromEntries([...keys].map(([service, content]) => [titleOf(service), content]))
 
@@ -38,7 +38,7 @@ const REGION_LOGS = [
   'cloudwatch',
 ]
 
-/** Folders of the logs that a start has to make. */
+/** The folders of the logs that a start has to create. */
 const toMake = ({ logsToMake }: Instance) => logsToMake.map(({ folder }) => folder)
 
 const right = (opened: E.Either<unknown, Instance>): Instance => {
@@ -57,7 +57,7 @@ test('an instance keeps its keys from one start to the next', async (t) => {
   t.deepEqual(keysOf(second), keysOf(first))
 })
 
-test('zones that are new to an instance get an hsm-node, and keep it; those that it has stay as they are', async (t) => {
+test('new zones get a persistent hsm-node, and existing zones are unchanged', async (t) => {
   const { open } = await lab(t)
   const first = right(await open())
   await keepInstance(first)
@@ -71,7 +71,7 @@ test('zones that are new to an instance get an hsm-node, and keep it; those that
   t.deepEqual([keysOf(again), again.zones], [after, more.zones])
 })
 
-test('a start whose services could not make the logs leaves them to the next one, which has the same keys', async (t) => {
+test('logs that one start failed to create are left to the next start, which has the same keys', async (t) => {
   const { open } = await lab(t)
   const first = right(await open())
   await lendKeys(first)
@@ -83,7 +83,7 @@ test('a start whose services could not make the logs leaves them to the next one
   t.deepEqual(right(await open()).logsToMake, [])
 })
 
-test('a start that was cut short before it kept its keys is forgotten', async (t) => {
+test('a start that was interrupted before it stored its keys is discarded', async (t) => {
   const { open } = await lab(t)
   const first = right(await open())
   const second = right(await open())
@@ -91,7 +91,7 @@ test('a start that was cut short before it kept its keys is forgotten', async (t
   t.notDeepEqual(keysOf(second), keysOf(first))
 })
 
-test('its keys are for the eyes of their owner, one file a service', async (t) => {
+test('each service has its own key file, readable only by its owner', async (t) => {
   const { folder, open } = await lab(t)
   await keepInstance(right(await open()))
   const files = await readdir(join(folder, 'keys'))
@@ -109,7 +109,7 @@ const listenerKeyOf = (doorKey: unknown): string =>
     'base64',
   )
 
-test('no service is told what only another one may know', async (t) => {
+test('no service receives the secrets of another service', async (t) => {
   const { folder, open } = await lab(t)
   const keys = keysOf(right(await open()))
   await keepInstance(right(await open()))
@@ -122,7 +122,7 @@ test('no service is told what only another one may know', async (t) => {
   t.notDeepEqual(keys['hsm-node-us-east-1a']?.['channelKey'], keys['hsm-node-us-east-1b']?.['channelKey'])
 })
 
-test('an instance of an older version gets a key for its TLS listener, which its HSMs then know', async (t) => {
+test('an instance from an older version gets a key for its TLS listener, and its HSMs get the public key', async (t) => {
   const { folder, open } = await lab(t)
   await keepInstance(right(await open()))
   const file = join(folder, 'keys', 'client-proxy.json')
@@ -133,19 +133,19 @@ test('an instance of an older version gets a key for its TLS listener, which its
   t.deepEqual(keysOf(right(await open())), keys)
 })
 
-test('a folder with HSMs and without keys is left as it is', async (t) => {
+test('a folder with HSMs but no keys is left unchanged', async (t) => {
   const { folder, open } = await lab(t)
   await mkdir(join(folder, 'hsm', 'us-east-1a', 'hsm-aaaaaaaaaaa'), { recursive: true })
   t.like(await open(), { left: { _tag: 'InstanceKeysMissing' } })
 })
 
-test('folders of zones that hold no HSM yet are no instance', async (t) => {
+test('zone folders without an HSM do not count as an instance', async (t) => {
   const { folder, open } = await lab(t)
   await mkdir(join(folder, 'hsm', 'us-east-1a'), { recursive: true })
   t.true(right(await open()).isNew)
 })
 
-test('keys that cannot be read are named', async (t) => {
+test('an unreadable key file is named in the error', async (t) => {
   const { folder, open } = await lab(t)
   await keepInstance(right(await open()))
   const path = join(folder, 'keys', 'audit-sink.json')
@@ -166,7 +166,7 @@ const withLogs = async (t: ExecutionContext) => {
   return { ...made, first, keyFile: (name: string) => join(made.folder, 'keys', `${name}.json`) }
 }
 
-test('a service that an older version did not have gets keys and a log; the others keep theirs', async (t) => {
+test('a service that an older version lacked gets keys and a log, and the other services keep theirs', async (t) => {
   const { folder, first, open, keyFile } = await withLogs(t)
   await Promise.all([rm(keyFile('audit-sink')), rm(join(folder, 'audit'), { recursive: true })])
   const second = right(await open())
@@ -181,21 +181,21 @@ test('a service that an older version did not have gets keys and a log; the othe
   t.deepEqual(ofOthers(after), ofOthers(before))
   t.notDeepEqual(after['audit-sink'], before['audit-sink'])
 
-  // Until its log has been made, it is still to be made.
+  // The log stays pending until it has been created.
   const third = right(await open())
   t.deepEqual([toMake(third), keysOf(third)], [['audit'], after])
   await keepInstance(third)
   t.deepEqual(right(await open()).logsToMake, [])
 })
 
-test('an instance of an older version gets the logs that its services have now; a log that it had is missed', async (t) => {
+test('an instance from an older version gets the logs added since, but a deleted log is not recreated', async (t) => {
   const { folder, open, keyFile } = await withLogs(t)
   const { logs, ...older } = JSON.parse(await readFile(keyFile('region'), 'utf8')) as Record<string, unknown>
   t.deepEqual(logs, REGION_LOGS)
   await writeFile(keyFile('region'), JSON.stringify(older))
   const first = right(await open())
   t.deepEqual(toMake(first), REGION_LOGS.slice(1))
-  // Until it has been made, it is still to be made.
+  // The logs stay pending until they have been created.
   const second = right(await open())
   t.deepEqual(toMake(second), REGION_LOGS.slice(1))
   await keepInstance(second)
@@ -203,7 +203,7 @@ test('an instance of an older version gets the logs that its services have now; 
   t.deepEqual(toMake(right(await open())), [])
 })
 
-test('the client proxy of an older version gets the log of key uses once, and keeps its keys', async (t) => {
+test('a client proxy from an older version gets the key usage log once, and keeps its keys', async (t) => {
   const { first, open, keyFile } = await withLogs(t)
   const { logs: _, ...older } = JSON.parse(await readFile(keyFile('client-proxy'), 'utf8')) as Record<string, unknown>
   await writeFile(keyFile('client-proxy'), JSON.stringify(older))
@@ -213,13 +213,13 @@ test('the client proxy of an older version gets the log of key uses once, and ke
   t.deepEqual(toMake(right(await open())), [])
 })
 
-test('a service whose log is there and whose keys are gone is no new one', async (t) => {
+test('a service that has a log but no keys is reported, not treated as new', async (t) => {
   const { open, keyFile } = await withLogs(t)
   await rm(keyFile('audit-sink'))
   t.deepEqual(await open(), E.left({ _tag: 'InstanceKeysMissing' as const, path: keyFile('audit-sink') }))
 })
 
-test('what a service knows of others follows them: a file without it is completed', async (t) => {
+test('a key file that lacks the public key of another service is completed', async (t) => {
   const { first, open, keyFile } = await withLogs(t)
   const { controllerSigningKey: _left, ...own } = keysOf(first)['audit-sink'] ?? {}
   await writeFile(keyFile('audit-sink'), JSON.stringify(own))

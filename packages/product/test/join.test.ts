@@ -18,7 +18,7 @@ const tokenAt = (host: string) => ({
   secret: 's'.repeat(22),
 })
 
-test('a token is one word of the shell, and is read with the blanks and line breaks of a copy', (t) => {
+test('a token is a single shell word, and is parsed despite spaces and line breaks from copying', (t) => {
   for (const host of ['10.0.0.1', 'lab.example.com', 'fd00::1']) {
     const text = tokenText(tokenAt(host))
     t.regex(text, /^[\w.-]+$/)
@@ -26,18 +26,18 @@ test('a token is one word of the shell, and is read with the blanks and line bre
   }
 })
 
-test('every part of a token that was cut short is refused', (t) => {
+test('a token that is truncated at any length is refused', (t) => {
   const text = tokenText(tokenAt('10.0.0.1'))
   for (let length = 0; length < text.length; length += 1) t.true(E.isLeft(readToken(text.slice(0, length))))
 })
 
-test('an address to join at is one that others can dial', (t) => {
+test('a join address must be a valid host and port, and not a wildcard', (t) => {
   t.deepEqual(readAddress('lab:99'), { host: 'lab', port: 99 })
   t.deepEqual(readAddress('[fd00::1]'), { host: 'fd00::1', port: undefined })
   for (const text of ['0.0.0.0', '[::]:4582', 'lab:65536', 'http://lab', '']) t.is(readAddress(text), undefined, text)
 })
 
-test('a clock may be a minute off, in either direction', (t) => {
+test('clock skew of up to one minute is accepted in either direction', (t) => {
   const at = (seconds: number) =>
     fits({ purpose: 'join', title: '', secret: '', run: '', version: '1', nowMicros: seconds * 1e6 }, '1', 1000e6)
   t.true(E.isRight(at(1060)) && E.isRight(at(940)))
@@ -51,13 +51,13 @@ test('a clock may be a minute off, in either direction', (t) => {
   }
 })
 
-test('a title names its part', (t) => {
+test('a title identifies its service', (t) => {
   t.like(serviceTitled('hsm-node-eu-west-1b'), { name: 'hsm-node', zone: 'eu-west-1b' })
   t.like(serviceTitled('client-proxy-12'), { name: 'client-proxy' })
   t.is(serviceTitled('controller-2'), undefined)
 })
 
-test('a host that joins takes no file outside the folders of its service', async (t) => {
+test('a joining host accepts no file outside the folders of its service', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-join-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
   const { take } = fileReceiver(join(folder, 'data'), controller)
@@ -68,7 +68,7 @@ test('a host that joins takes no file outside the folders of its service', async
   t.false(existsSync(join(folder, 'file')))
 })
 
-test('other hosts get an address on which the AWS endpoint listens, and learn if that is a loopback', (t) => {
+test('other hosts get an address on which the AWS endpoint listens, and whether it is a loopback address', (t) => {
   const at = (url: string, bound: string | undefined, host: string) => publishedAt(boundUrl(url, bound), host)
   const local = 'http://127.0.0.1:4580'
   t.deepEqual(at(local, undefined, '192.0.2.1'), { endpoint: local, loopbackOf: '192.0.2.1' })
@@ -83,7 +83,7 @@ test('other hosts get an address on which the AWS endpoint listens, and learn if
   t.deepEqual(moved('192.0.2.2', local), { endpoint: local, loopbackOf: '192.0.2.2' })
 })
 
-test('a secret proves its time of issue only to its operator, and only for its title', (t) => {
+test("a secret's time of issue verifies only with the issuing operator and the same title", (t) => {
   const roster: Roster = {
     certificate: '',
     privateKey: 'one',

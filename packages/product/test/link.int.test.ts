@@ -46,7 +46,7 @@ const house = async (t: ExecutionContext, errors: string[] = []) => {
       servers: { [STREAMS.methods]: servingLines(serve) },
     })
   }
-  /** Links a service. The result ends its link. */
+  /** Connects a service. The returned function closes its link. */
   const link = async (...words: Parameters<typeof greet>): Promise<() => void> => {
     const greeted = await greet(...words)
     if (E.isLeft(greeted)) throw new Error(greeted.left.message)
@@ -58,13 +58,13 @@ const house = async (t: ExecutionContext, errors: string[] = []) => {
   return { hub, operator, greet, link, ask, secrets }
 }
 
-test('a service tells its secret only to the pinned certificate', async (t) => {
+test('a service sends its secret only to a server with the pinned certificate', async (t) => {
   const { greet, secrets } = await house(t)
   t.like(await greet(undefined, { fingerprint: 'x'.repeat(22) }), { left: { code: 'OtherOperator' } })
   t.deepEqual(secrets, [])
 })
 
-test('a service that is being started again is waited for, and asked again what it had not answered', async (t) => {
+test('calls wait for a restarting service, and unanswered calls are retried', async (t) => {
   const { link, ask } = await house(t)
   let wasAsked = (): void => undefined
   const asked = new Promise<void>((resolve) => (wasAsked = resolve))
@@ -77,7 +77,7 @@ test('a service that is being started again is waited for, and asked again what 
   t.deepEqual(await patient, NONE)
 })
 
-test('nobody waits for a service that was never there, or is away on purpose', async (t) => {
+test('calls do not wait for a service that never connected or was stopped deliberately', async (t) => {
   const { link, ask } = await house(t)
   t.like(await ask({ reconnectTimeoutMillis: 60_000 }), AWAY)
   await link()
@@ -85,7 +85,7 @@ test('nobody waits for a service that was never there, or is away on purpose', a
   t.deepEqual(await ask(), NONE)
 })
 
-test('a call over a link that falls silent fails, and the link serves again when its bytes flow', async (t) => {
+test('a call over a stalled link fails, and the link recovers when traffic resumes', async (t) => {
   const { hub, link, ask } = await house(t)
   const sockets: Socket[] = []
   const wire = createServer((near) => {
@@ -108,7 +108,7 @@ test('a call over a link that falls silent fails, and the link serves again when
   t.deepEqual(await ask(), NONE)
 })
 
-test('bytes that are no TLS, and links that end in the middle of calls, do not stop the operator', async (t) => {
+test('non-TLS bytes and links that close during a call do not crash the operator', async (t) => {
   const { hub, link, ask } = await house(t)
   const stranger = connect(hub.port, '127.0.0.1').end('GET / HTTP/1.1\r\n\r\n')
   await new Promise((resolve) => stranger.on('error', resolve).on('close', resolve).resume())
@@ -122,7 +122,7 @@ test('bytes that are no TLS, and links that end in the middle of calls, do not s
   t.deepEqual(await ask(), NONE)
 })
 
-test('a service dials again after every error of the operator, and stops only for a refusal', async (t) => {
+test('a service reconnects after every operator error, and stops only when it is refused', async (t) => {
   const errors = ['OperatorFailed', 'RosterNotWritten', 'InternalError', 'CodeOfALaterVersion', 'ServiceUnknown']
   for (const purpose of ['serve', 'report'] as const) {
     const { operator, secrets } = await house(t, [...errors])

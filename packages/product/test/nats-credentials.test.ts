@@ -51,7 +51,7 @@ for (const [how, save] of Object.entries(SAVED)) {
   })
 }
 
-test('variables name the files, and options override them', async (t) => {
+test('environment variables name the credential files, and options override them', async (t) => {
   const environment = {
     HSMLAB_NATS_CA: await fileOf(t, new X509Certificate(certificate).raw),
     HSMLAB_NATS_NKEY: await fileOf(t, SEED),
@@ -62,7 +62,7 @@ test('variables name the files, and options override them', async (t) => {
   t.deepEqual(await read(options, environment), { ca: certificate, creds: CREDS, token: 'other' })
 })
 
-test('a wrong file is refused by its cause, and no secret is quoted', async (t) => {
+test('an invalid file is refused with the cause, and no secret is quoted', async (t) => {
   const file = (text: string): Promise<string> => fileOf(t, text)
   const old = createCa('old', Date.UTC(2001, 0) * 1000)
   const mistakes: ReadonlyArray<readonly [Arguments[0], RegExp]> = [
@@ -88,7 +88,7 @@ test('a wrong file is refused by its cause, and no secret is quoted', async (t) 
   }
 })
 
-test('an address has a user with a password, or a token', async (t) => {
+test('an address can contain a user and password, or a token', async (t) => {
   t.deepEqual(await read({}, {}, 'me:p%40ss:word'), { user: 'me', password: 'p@ss:word' })
   t.deepEqual(await read({}, {}, '100%'), { token: '100%' })
   t.deepEqual(await read({}, { HSMLAB_NATS_PASSWORD: 'secret' }, 'me'), { user: 'me', password: 'secret' })
@@ -101,7 +101,7 @@ test('an address has a user with a password, or a token', async (t) => {
   )
 })
 
-test('a login is handed to a new process outside its command line', (t) => {
+test('credentials are passed to a new process outside its command line', (t) => {
   const url = 'nats://me:secret@one:4222'
   const { words, variables } = hideLogins(['--empty', `--nats=${url},nats://two`], [url, 'nats://two'])
   t.deepEqual(words, ['--empty', '--nats=nats://one:4222,nats://two'])

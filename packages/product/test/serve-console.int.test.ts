@@ -11,7 +11,7 @@ import { serveConsole } from '../src/operator/serve-console.ts'
 
 const status = async () => E.left({ code: 'Reached', message: 'The route answers.' })
 
-/** Asks the route as a browser does that knows the console by another port. */
+/** Requests the route like a browser that reaches the console through another port. */
 const ask = (port: number, host: string, token: string): Promise<string> =>
   new Promise((resolve, reject) => {
     const headers = { host, authorization: `Bearer ${token}` }
@@ -24,7 +24,7 @@ const ask = (port: number, host: string, token: string): Promise<string> =>
     asked.end('{"id":1,"method":"status","params":{}}')
   })
 
-test('a console in a container tells the address that its host has published', async (t) => {
+test('a console in a container reports the address that its host has published', async (t) => {
   const root = mkdtempSync(join(tmpdir(), 'hsmlab-console-'))
   t.teardown(() => rmSync(root, { recursive: true, force: true }))
   const port = await freePort()

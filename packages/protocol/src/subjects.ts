@@ -35,7 +35,7 @@ export const subjects = {
   calls: (service: string): string => `service.${service}.calls`,
   /** Requests: any bytes, or a `TrustAnchorsWanted` → the clusters' signed memberships, for clients without an address. */
   memberships: 'controller.memberships',
-  /** Requests: `ReachQuestion` → `ReachAnswer` (`@hsmlab/reachability`), which HSMs a client reaches. */
+  /** Requests: `ReachQuestion` → `ReachAnswer` (`@hsmlab/reachability`), the HSMs that a client can reach. */
   reach: 'controller.reach',
   /** Requests: `encodeLogRequest` → `LogRun`, the records of an HSM from a position on. */
   logRecords: ofHsm('log'),

@@ -15,7 +15,7 @@ const {
   ...ofHsm
 } = subjects
 
-/** What the services of one zone serve or say, and nobody else. */
+/** The subjects that only the services of one zone serve or publish to. */
 const ofZone: ReadonlyArray<string> = [
   ...Object.values(ofHsm).map((subject) => subject(HSM)),
   proxyFrames('proxy-1', 'zone-1'),
@@ -26,18 +26,18 @@ const ofZone: ReadonlyArray<string> = [
 ]
 const names = [...ofZone, helloAt('10.0.0.12'), memberships, reach, calls('controller')]
 
-test('no two of the product meet under one name by mistake', (t) => {
+test('all subjects are distinct', (t) => {
   t.is(new Set(names).size, names.length)
 })
 
-test('names are NATS subjects: tokens of letters, digits and dashes, no wildcard', (t) => {
+test('subjects are valid NATS subjects: tokens of letters, digits and dashes, without wildcards', (t) => {
   for (const name of names) t.regex(name, /^[a-z0-9-]+(\.[a-z0-9-]+)+$/)
 })
 
-test('what only a zone may say has the zone as its second token', (t) => {
+test('subjects that are restricted to a zone have the zone as their second token', (t) => {
   for (const name of ofZone) t.is(name.split('.')[1], 'zone-1', name)
 })
 
-test('each octet of an address is a token: the third tells the zone', (t) => {
+test('each octet of an address is a token, and the third identifies the zone', (t) => {
   t.is(helloAt('10.0.2.12'), 'eni.10.0.2.12.hello')
 })

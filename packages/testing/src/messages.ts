@@ -1,23 +1,23 @@
 /** One value, or several for an option that can be repeated. */
 type Several = string | ReadonlyArray<string>
 
-/** The options of `hsmlab up`, in camel case. `hsmlab up --help` describes them. Paths start at the current folder. */
+/** The options of `hsmlab up`, in camel case. `hsmlab up --help` describes them. Paths are relative to the current folder. */
 export type ClusterOptions = Readonly<{
-  /** Does what AWS does where hsmlab is more lenient: calls on a lost HSM fail. The default is `HSMLAB_STRICT`. */
+  /** Behaves like AWS where hsmlab is normally more lenient: calls on a lost HSM fail. The default is `HSMLAB_STRICT`. */
   strict?: boolean
-  /** Path of a file with HSM users, HSM keys, KMS keys and buckets that are to be there (docs/fixtures.md). */
+  /** Path of a file with HSM users, HSM keys, KMS keys and buckets to create (docs/fixtures.md). */
   fixtures?: string
   /** Path of a file with IAM users and policies. Signatures are then verified. */
   iam?: string
   /** Path of a settings file. Without it none is read. */
   config?: string
-  /** A data folder that stays after `stop`. The default is a temporary one. */
+  /** A data folder that is kept after `stop`. The default is a temporary folder. */
   data?: string
-  /** Path of a file of `hsmlab save` to start from. */
+  /** Path of a file written by `hsmlab save`, to start from. */
   from?: string
-  /** Without the ready-made cluster. */
+  /** Starts without the ready-made cluster. */
   empty?: boolean
-  /** Of the ready-made cluster. The default is `HSMLAB_MODE`, else FIPS. */
+  /** The mode of the ready-made cluster. The default is `HSMLAB_MODE`, or else FIPS. */
   mode?: 'FIPS' | 'NON_FIPS'
   /** From here to `defaultRetryMode`: switches of the configure tools (docs/commands.md). */
   certificateStorage?: boolean
@@ -60,7 +60,7 @@ export type ClusterOptions = Readonly<{
   natsUser?: string
   natsPasswordFile?: string
   natsTokenFile?: string
-  /** With `nats`: where other hosts reach this one to join (docs/distributed.md). */
+  /** With `nats`: the address at which other hosts join this instance (docs/distributed.md). */
   joinAt?: string
   metricsPort?: number
   otlp?: string

@@ -68,9 +68,9 @@ const callsTo = (child: ChildProcess) => {
 }
 
 /**
- * Starts a cluster that is ready to sign, on free ports and in a temporary folder. It runs in its own process, so that
- * a PKCS#11 module may block this one. It ends with `stop` or with this process. Rejects with the
- * reason if an option is unknown or invalid, or if the start fails.
+ * Starts a cluster that is ready to sign, on free ports and in a temporary folder. It runs in its own process, so a PKCS#11 module can
+ * safely block the caller's process. It stops on `stop`, or when the caller's process exits. Rejects with the reason if an option is
+ * unknown or invalid, or if the start fails.
  */
 export const startCluster = async ({
   patience: timeoutMillis = TIMEOUT_MILLIS,
@@ -93,7 +93,7 @@ export const startCluster = async ({
     pin: `${CRYPTO_USER.username}:${CRYPTO_USER.password}`,
     admin: ADMIN,
     cryptoUser: CRYPTO_USER,
-    // An inherited HSMLAB_URL would lead `hsmlab` to another instance.
+    // An inherited HSMLAB_URL would point `hsmlab` at another instance.
     environment: { ...process.env, ...(process.env['HSMLAB_URL'] && { HSMLAB_URL: '' }), ...variables },
     login: async ({ role, username, password }: Login = { role: 'crypto-user', ...CRYPTO_USER }) => {
       const target = (await call('operator', 'openClient', [])) as number

@@ -15,7 +15,7 @@ export type ChaosResult = ResultOf<ControlMethods['chaosInject']>
 
 export type Login = Readonly<{ role: 'admin' | 'crypto-user'; username: string; password: string }>
 
-/** Work that fell due when the time was moved, in a sentence. */
+/** A scheduled task that ran when the clock was advanced, described in one sentence. */
 export type DueWork = Readonly<{ at: Date; text: string }>
 
 /** An ACTIVE cluster for tests, with one HSM in each of three Availability Zones. */
@@ -33,11 +33,11 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables'> {
    * `heal`.
    */
   readonly inject: (fault: FaultRequest, options?: Readonly<{ forMillis?: number }>) => Promise<ChaosResult>
-  /** Ends all faults. */
+  /** Heals all faults. */
   readonly heal: () => Promise<void>
   /**
-   * Moves the Region's time forward by `millis`, like `hsmlab clock forward`. Resolves when the work of that time is done:
-   * keys and backups are deleted, keys are rotated.
+   * Advances the Region's clock by `millis`, like `hsmlab clock forward`. Resolves when the tasks that became due have run: deletions of
+   * keys and backups, and key rotations.
    */
   readonly forwardClock: (millis: number) => Promise<ReadonlyArray<DueWork>>
   readonly status: () => Promise<ProductStatus>

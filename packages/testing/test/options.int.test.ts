@@ -7,7 +7,7 @@ import { optionNames, readOptions } from '@hsmlab/cli/from-code'
 import { startCluster, type StartOptions } from '../src/index.ts'
 import type { ClusterOptions } from '../src/messages.ts'
 
-/** The compiler holds this to the type. */
+/** The type makes the compiler check that no option is missing. */
 const EVERY_OPTION: Required<Omit<ClusterOptions, 'config'>> = {
   strict: true,
   fixtures: 'fixtures.yaml',
@@ -60,7 +60,7 @@ const EVERY_OPTION: Required<Omit<ClusterOptions, 'config'>> = {
   clientAccount: '000011112222',
 }
 
-test('the options of startCluster are those of hsmlab up, and are read as there', async (t) => {
+test('startCluster has the options of hsmlab up, and parses them the same way', async (t) => {
   t.deepEqual([...Object.keys(EVERY_OPTION), 'config'].toSorted(), optionNames().toSorted())
   const read = await readOptions(EVERY_OPTION, '/temporary', {})
   t.like(E.toUnion(read), {
@@ -77,7 +77,7 @@ test('the options of startCluster are those of hsmlab up, and are read as there'
   t.like(E.toUnion(await readOptions({ empty: false }, '/temporary', {})), { port: 0, console: 0, empty: false })
 })
 
-test('a mistake in an option is named', async (t) => {
+test('an invalid option is named in the error', async (t) => {
   const mistakes = [
     [{ detach: true }, /detach does not apply/],
     [{ colour: 'red' }, /no option colour; there are .*strict/],
@@ -95,7 +95,7 @@ test('a mistake in an option is named', async (t) => {
   await t.throwsAsync(startCluster({ stritc: true } as StartOptions), { message: /stritc; did you mean strict\?/ })
 })
 
-test('a cluster starts with IAM, a settings file and a data folder that stays', async (t) => {
+test('a cluster starts with IAM, a settings file and a persistent data folder', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-options-'))
   const [iam = '', config = '', data = ''] = ['iam.json', 'lab.yaml', 'data'].map((name) => join(folder, name))
   const ann = { accessKeys: [{ accessKeyId: 'AKIAIOSFODNN7EXAMPLE', secretAccessKey: 's' }], policies: [] }

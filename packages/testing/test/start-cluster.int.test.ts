@@ -7,7 +7,7 @@ import test from 'ava'
 import { executeSync, NODE, spawn } from '@hsmlab/ports/programs'
 import { CKM, HsmError, NO_PARAMETER, startCluster } from '../src/index.ts'
 
-test('a cluster signs, refuses and breaks on request, and leaves nothing behind', async (t) => {
+test('a cluster signs, rejects invalid calls, accepts faults, and cleans up when it stops', async (t) => {
   const cluster = await startCluster()
   t.teardown(cluster.stop)
   const hsm = await cluster.login()
@@ -44,7 +44,7 @@ test('a cluster signs, refuses and breaks on request, and leaves nothing behind'
   await t.throwsAsync(cluster.status())
 })
 
-test('a program that blocks the tests is served all the same', async (t) => {
+test('the cluster serves a program that blocks the test process', async (t) => {
   const cluster = await startCluster()
   t.teardown(cluster.stop)
   const program = 'fetch(process.env.AWS_ENDPOINT_URL).then(({ status }) => console.log(status))'

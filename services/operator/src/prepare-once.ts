@@ -3,7 +3,7 @@ import { required } from '@hsmlab/adapter-node/service'
 import { describeStartFailure } from '@hsmlab/product'
 import { prepareVolumes } from '@hsmlab/product/compose'
 
-/** Gives every container its credentials, and ends: the services start after it. Answers the exit status. */
+/** Writes the credentials of every container, before the services start. Returns the exit status. */
 export const prepareOnce = async (environment: Readonly<Record<string, string | undefined>>): Promise<number> => {
   process.umask(0o077)
   const folder = required(environment, 'HSMLAB_DATA')

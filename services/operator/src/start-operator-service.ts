@@ -8,7 +8,7 @@ type Environment = Readonly<Record<string, string | undefined>>
 
 const NAMES = ['HSMLAB_DATA', 'HSMLAB_CONTROLLER_URL', 'HSMLAB_ENDPOINT', 'HSMLAB_VERSION'] as const
 
-/** The operator of a composition. It is healthy once the product is ready. */
+/** The operator under Docker Compose. It is healthy once the instance is ready. */
 export const startOperatorService = async (environment: Environment): Promise<E.Either<string, RunningService>> => {
   const values: string[] = []
   for (const name of NAMES) {

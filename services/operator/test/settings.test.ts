@@ -10,7 +10,7 @@ const SETTINGS = {
 }
 
 for (const name of Object.keys(SETTINGS)) {
-  test(`without ${name} it does not start, and says so`, async (t) => {
+  test(`the operator reports a missing ${name} and does not start`, async (t) => {
     t.deepEqual(await startOperatorService({ ...SETTINGS, [name]: '' }), E.left(`${name} is not set`))
   })
 }

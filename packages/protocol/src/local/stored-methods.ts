@@ -17,7 +17,7 @@ const Holder = t.union([
   struct({ volumeId: t.string }, { block: t.number }),
 ])
 
-/** A damaged or missing file of an object or a block. */
+/** A missing, damaged or unreadable file of an object or a block. */
 export const FileDefect = t.intersection([
   Holder,
   t.strict({ file: t.string, is: t.keyof({ missing: null, damaged: null, unreadable: null }) }),

@@ -3,9 +3,9 @@ import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { struct } from '@hsmlab/event-sourcing'
 
 const BINS_PER_DOUBLING = 4
-/** Everything faster is one bin. */
+/** All lower latencies share the first bin. */
 const FASTEST_MILLIS = 1 / 64
-/** The last bin ends at 16 s: no request waits longer for an answer that somebody takes. */
+/** The last bin ends at 16 s, because callers do not wait longer for a response. */
 const BINS = 20 * BINS_PER_DOUBLING
 
 /** The histogram bin of a latency. Each bin is 19 % wider than the previous one. */
@@ -17,18 +17,18 @@ export const latencyBin = (millis: number): number => {
 /** The longest latency of a bin, in milliseconds. */
 export const binMillis = (bin: number): number => FASTEST_MILLIS * 2 ** (bin / BINS_PER_DOUBLING)
 
-/** A time in which an HSM signed, with less than five seconds between two signatures. Microseconds of Unix time. */
+/** An interval in which an HSM signed, with less than five seconds between signatures. In microseconds of Unix time. */
 export const SigningTime = t.strict({ fromMicros: t.number, untilMicros: t.number, signatures: t.number })
 export type SigningTime = t.TypeOf<typeof SigningTime>
 
 const PAUSE_MICROS = 5_000_000
 const SIGNING_TIMES_MAX = 16
 
-/** Adds a signature at `atMicros` to the newest times. */
+/** Adds a signature at `atMicros` to the most recent intervals. */
 export const countSignature = (times: SigningTime[], atMicros: number): void => {
   const last = times.at(-1)
   if (last !== undefined && atMicros - last.untilMicros < PAUSE_MICROS) {
-    // In place: each signature comes here.
+    // Updated in place, because this runs for every signature.
     last.untilMicros = atMicros
     last.signatures += 1
     return
@@ -38,9 +38,9 @@ export const countSignature = (times: SigningTime[], atMicros: number): void => 
 }
 
 /**
- * The client proxy's requests to one HSM. `failed`: requests without an answer, with CKR_DEVICE_ERROR, or throttled.
- * `latencies`: the number of the others by latency, in the bins of `latencyBin`.
- * `signing`: the newest times in which it signed.
+ * The client proxy's requests to one HSM. `failed` counts requests that got no response, returned CKR_DEVICE_ERROR, or were throttled.
+ * `latencies` is a histogram of the other requests, in the bins of `latencyBin`. `signing` has the most recent intervals in which the HSM
+ * signed.
  */
 export const HsmTraffic = struct(
   { failed: t.number, latencies: t.readonlyArray(t.number) },

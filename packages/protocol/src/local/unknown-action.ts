@@ -1,7 +1,7 @@
 import { closest } from '@hsmlab/event-sourcing'
 import { namesAction } from './fault-params.ts'
 
-/** The error for an action that is not among `actions`, or a pattern that names none of them. */
+/** The error for an action that is not among `actions`, or a pattern that matches none of them. */
 export const unknownAction = (action: string, actions: ReadonlyArray<string>): string | undefined => {
   if (actions.some((each) => namesAction(action, each))) return undefined
   const lower = new Map(actions.map((each) => [each.toLowerCase(), each]))

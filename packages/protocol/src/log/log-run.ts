@@ -1,16 +1,16 @@
 import { byteReader, byteWriter } from '../session/bytes.ts'
 
-/** Records in one message, and their bytes: a reply stays below NATS' default `max_payload`. */
+/** The limits on records and bytes per message, which keep a reply below NATS' default `max_payload`. */
 export const RUN_RECORDS_MAX = 4096
 export const RUN_BYTES_MAX = 700_000
-/** Bytes by which a question for a log tells its own answer from an older one. */
+/** The size of the nonce that distinguishes the response to a log request from an older response. */
 export const LOG_NONCE_SIZE = 16
 const HASH_SIZE = 32
 const SIGNATURE_SIZE = 64
 
 /**
- * Neighbouring records of one HSM's log, as they lie on it, with position and the hash of the record before; and the
- * log's end as the HSM signed it (Ed25519 over `logHeadStatement`, in an answer over `logAnswerStatement`).
+ * Consecutive records of one HSM's log, as stored, with their position and the hash of the preceding record. Also has the log's head,
+ * signed by the HSM (Ed25519 over `logHeadStatement`, or over `logAnswerStatement` in a response).
  */
 export type LogRun = Readonly<{
   from: number
@@ -18,7 +18,7 @@ export type LogRun = Readonly<{
   head: LogHead
 }>
 
-/** `length` records, the last of them with `hash`. */
+/** A log of `length` records, whose last record has `hash`. */
 export type LogHead = Readonly<{ length: number; hash: Uint8Array; signature: Uint8Array }>
 
 /** The bytes that an HSM signs for the head of its log. */
@@ -56,7 +56,7 @@ export const decodeLogRun = (message: Uint8Array): LogRun | undefined => {
   return reader.finished() && count <= RUN_RECORDS_MAX ? { from, records, head } : undefined
 }
 
-/** Asks an HSM for its log from position `from` on. `nonce` has `LOG_NONCE_SIZE` bytes and must be new each time. */
+/** A request for an HSM's log from position `from` on. `nonce` has `LOG_NONCE_SIZE` bytes and must be new each time. */
 export type LogRequest = Readonly<{ from: number; nonce: Uint8Array }>
 
 export const encodeLogRequest = ({ from, nonce }: LogRequest): Uint8Array =>

@@ -43,7 +43,7 @@ const listedEntry = (entry: KeyEntry): Listed => ({
   leaf: leafOf(entry),
 })
 
-/** One more than a page holds, so that `more` is known. */
+/** Lists one entry more than fits on a page, to determine `more`. */
 const listingAfter = (table: KeyTable, { buckets, after }: ListRequest): ReadonlyArray<Listed> => {
   const listed: Listed[] = []
   for (const bucket of buckets) {
@@ -112,8 +112,8 @@ const answerTo = (table: KeyTable, kind: PeerKind, body: Uint8Array): Answer | u
 }
 
 /**
- * The answer to a peer's question about the key table. The HSM keeps no state between questions, so a replayed question
- * does no harm. Left: the question is dropped and counted.
+ * Responds to a peer's request about the key table. The HSM keeps no state between requests, so a replay is harmless. Left: the request is
+ * dropped and counted.
  */
 export const answer = (
   endpoint: PeerEndpoint,

@@ -25,13 +25,13 @@ import {
 } from './bodies.ts'
 import { openPeerMessage, type PeerDrop, type PeerKind, sealPeerMessage } from './envelope.ts'
 
-/** The HSM that asks, and the one it asks. `hmac` is `peerHmac` of the masking key. */
+/** The requesting HSM and its peer. `hmac` is `peerHmac` of the masking key. */
 export type PeerLink = Readonly<{ clusterId: ClusterId; hsmId: HsmId; peer: HsmId; hmac: Hmac }>
 
 type Stage =
   | Readonly<{ awaits: 'compared' }>
   | Readonly<{ awaits: 'listed'; buckets: ReadonlyArray<number>; after: ListPosition }>
-  /** `next`: where the listing goes on once these are here; undefined: it was the last page. */
+  /** `next` is where the listing continues after this fetch; undefined after the last page. */
   | Readonly<{
       awaits: 'fetched'
       asked: ReadonlyArray<KeyHandle>
@@ -40,15 +40,15 @@ type Stage =
       next: ListPosition | undefined
     }>
 
-/** A round of anti-entropy with one peer, between a question and its answer. */
+/** The state of an anti-entropy round with one peer, while it waits for a response. */
 export type Round = Readonly<{ nonce: Uint8Array; stage: Stage }>
 
 export type RoundStep =
-  /** Not the answer: the round goes on waiting. */
+  /** The message is not the expected response, so the round keeps waiting. */
   | Readonly<{ kind: 'dropped'; why: PeerDrop }>
-  /** `entries` are to be merged; `request` is to be sent to the peer. */
+  /** The caller must merge `entries`, and send `request` to the peer. */
   | Readonly<{ kind: 'next'; round: Round; request: Uint8Array; entries: ReadonlyArray<KeyEntry> }>
-  /** With `entries` merged, this HSM holds all that the peer held when it was asked. */
+  /** After merging `entries`, this HSM has every entry that the peer had at the time of the request. */
   | Readonly<{ kind: 'done'; entries: ReadonlyArray<KeyEntry> }>
 
 const question = (link: PeerLink, kind: PeerKind, nonce: Uint8Array, body: Uint8Array): Uint8Array =>
@@ -62,8 +62,8 @@ const question = (link: PeerLink, kind: PeerKind, nonce: Uint8Array, body: Uint8
   })
 
 /**
- * Starts a round by asking the peer for a comparison. If the keys differ, the peer returns its buckets. A round only
- * copies keys from the peer; the peer runs its own rounds. `nonce` is 16 random bytes, new for every question.
+ * Starts a round by requesting a comparison from the peer. If the keys differ, the peer returns its buckets. A round only copies keys from
+ * the peer; the peer runs its own rounds. `nonce` is 16 random bytes, new for every request.
  */
 export const startRound = (
   link: PeerLink,
@@ -74,10 +74,7 @@ export const startRound = (
   request: question(link, 'compare', nonce, encodeTotal(mine.total())),
 })
 
-/**
- * Handles an answer and returns the next step. Without an answer the caller gives up the round and starts a new one
- * later.
- */
+/** Handles a response and returns the next step. If no response arrives, the caller abandons the round and starts a new one later. */
 export const onReply = (
   link: PeerLink,
   round: Round,
@@ -136,7 +133,7 @@ const stepFrom = (
   }
 }
 
-/** The listing must rise, or the round could go on for ever. */
+/** The listing must be in ascending order, or the round might never end. */
 const positionAfter = (
   listed: ReadonlyArray<Listed>,
   { buckets, after }: Readonly<{ buckets: ReadonlyArray<number>; after: ListPosition }>,
@@ -151,7 +148,7 @@ const positionAfter = (
   return last
 }
 
-/** An older generation brings nothing; a newer one, or other bytes of the same, may. */
+/** An entry of an older generation is not needed. A newer generation, or different bytes of the same generation, may be. */
 const isWanted = (mine: KeyTable, { handle, generation, leaf }: Listed): boolean => {
   const own = mine.get(handle)
   if (own === undefined) return true

@@ -4,25 +4,25 @@ import { type KeyHandle, KeyHandleCodec } from '@hsmlab/domain'
 import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import { byteReader, byteWriter } from '../session/bytes.ts'
 
-/** The most handles in one `fetch`. */
+/** The maximum number of handles in one `fetch`. */
 export const FETCH_HANDLES_MAX = 4_096
-/** Bytes of a leaf that a listing shows: enough to tell entries of one handle apart. */
+/** The number of bytes of a leaf in a listing: enough to distinguish entries with the same handle. */
 export const LISTED_LEAF_SIZE = 16
 /** Bytes of an entry in a listing. */
 export const LISTED_SIZE = 8 + 8 + LISTED_LEAF_SIZE
 
-/** A place in the order of listings: by bucket, then by handle. */
+/** A position in the listing order: by bucket, then by handle. */
 export type ListPosition = Readonly<{ bucket: number; handle: number }>
-/** Before every entry: no handle is 0. */
+/** Sorts before every entry, because no handle is 0. */
 export const LIST_START: ListPosition = { bucket: 0, handle: 0 }
 
 export type Listed = Readonly<{ handle: KeyHandle; generation: number; leaf: Uint8Array }>
 export type ListRequest = Readonly<{ buckets: ReadonlyArray<number>; after: ListPosition }>
 export type Listing = Readonly<{ listed: ReadonlyArray<Listed>; more: boolean }>
-/** `answered` of the handles asked for, counted from the first, are dealt with; entries of handles unknown are missing. */
+/** The response covers the first `answered` of the requested handles. Unknown handles have no entry. */
 export type Fetched = Readonly<{ answered: number; entries: ReadonlyArray<KeyEntry> }>
 
-/** `compare`: count and sum of all that the asker holds. */
+/** `compare`: the count and sum of all of the requester's entries. */
 export const encodeTotal = ({ count, sum }: Bucket): Uint8Array =>
   byteWriter(4 + LEAF_SIZE)
     .u32(count)
@@ -35,7 +35,7 @@ export const decodeTotal = (body: Uint8Array): Bucket | undefined => {
   return reader.finished() ? total : undefined
 }
 
-/** `compared`: nothing where the other holds the same; else count and sum of each of its 256 buckets. */
+/** `compared`: empty if the peer has the same entries; otherwise the count and sum of each of its 256 buckets. */
 export const encodeDigest = ({ buckets }: KeyDigest): Uint8Array => {
   const writer = byteWriter(BUCKET_COUNT * (4 + LEAF_SIZE))
   for (const { count, sum } of buckets) writer.u32(count).raw(sum)
@@ -49,7 +49,7 @@ export const decodeDigest = (body: Uint8Array): KeyDigest | undefined => {
   return reader.finished() ? { buckets } : undefined
 }
 
-/** The numbers of buckets, rising, one byte each. */
+/** The bucket numbers in ascending order, one byte each. */
 const encodeBuckets = (buckets: ReadonlyArray<number>): Uint8Array => Uint8Array.from(buckets)
 
 const decodeBuckets = (body: Uint8Array): ReadonlyArray<number> | undefined => {
@@ -57,7 +57,7 @@ const decodeBuckets = (body: Uint8Array): ReadonlyArray<number> | undefined => {
   return buckets.every((bucket, i) => i === 0 || bucket > (buckets[i - 1] ?? 0)) ? buckets : undefined
 }
 
-/** `list`: which buckets, and after which entry to go on. */
+/** `list`: the buckets to list, and the entry after which to continue. */
 export const encodeListRequest = ({ buckets, after }: ListRequest): Uint8Array =>
   byteWriter(BUCKET_COUNT + 16)
     .u8(after.bucket)
@@ -120,7 +120,7 @@ const decodeEntry = (bytes: Uint8Array): KeyEntry | undefined => {
   return E.isRight(entry) ? entry.right : undefined
 }
 
-/** `fetched`: how many handles are dealt with, and entries as `encodeEntry` gives them. */
+/** `fetched`: the number of handles covered, and the entries as encoded by `encodeEntry`. */
 export const encodeFetched = (answered: number, entries: ReadonlyArray<Uint8Array>): Uint8Array => {
   const writer = byteWriter(entries.reduce((size, entry) => size + 4 + entry.length, 4)).u32(answered)
   for (const entry of entries) writer.bytes(entry)

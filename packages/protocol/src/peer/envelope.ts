@@ -11,7 +11,7 @@ export const PEER_NONCE_SIZE = 16
 const MAC_SIZE = 32
 const VERSION = 1
 
-/** Questions are odd, their answers follow them: so no message can be taken for the other kind. */
+/** Requests have odd codes, and each response has the next even code, so the two cannot be confused. */
 export const PEER_KIND = {
   compare: 1,
   compared: 2,
@@ -33,7 +33,7 @@ export type PeerDrop =
   | Tagged<'OtherReceiver'>
   | Tagged<'UnknownSender'>
   | Tagged<'MacInvalid'>
-  /** The message does not answer the open question: it is late, repeated or of the wrong kind. */
+  /** The message is not the response to the pending request: it is late, repeated or of the wrong kind. */
   | Tagged<'NotAwaited'>
 
 /** A message between two HSMs of a cluster: sender, receiver, and a nonce that the answer repeats. */
@@ -46,7 +46,7 @@ export type PeerMessage = Readonly<{
   body: Uint8Array
 }>
 
-/** The bytes of a message, its MAC over all else at their end. `hmac` is `peerHmac` of the masking key. */
+/** Encodes a message, and appends a MAC over all preceding bytes. `hmac` is `peerHmac` of the masking key. */
 export const sealPeerMessage = (hmac: Hmac, message: PeerMessage): Uint8Array => {
   const covered = byteWriter(message.body.length + 160)
     .u8(VERSION)
@@ -66,7 +66,7 @@ export const sealPeerMessage = (hmac: Hmac, message: PeerMessage): Uint8Array =>
 /** The required receiver of a message. */
 export type PeerAddress = Readonly<{ clusterId: ClusterId; receiver: HsmId; isPeer: (sender: HsmId) => boolean }>
 
-/** A message that a peer sent to this HSM; its body is a view into `bytes` and still to be decoded. */
+/** Verifies a message that a peer sent to this HSM. Its body is a view into `bytes`, and is not yet decoded. */
 export const openPeerMessage = (
   hmac: Hmac,
   { clusterId, receiver, isPeer }: PeerAddress,

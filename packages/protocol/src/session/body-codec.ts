@@ -8,7 +8,7 @@ export type BodyCodec<A> = Readonly<{
   decode: (body: Uint8Array) => A | undefined
 }>
 
-/** Both directions of one operation. */
+/** The request and reply codecs of one operation. */
 export type Bodies<Request, Reply> = Readonly<{ request: BodyCodec<Request>; reply: BodyCodec<Reply> }>
 
 /** Canonical JSON. An empty body stands for `{}`. Unknown members are dropped. */
@@ -21,8 +21,8 @@ export const json = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({
 })
 
 /**
- * JSON of a long value whose members are exactly those of the codec. It is written as it is, which takes a fifth of the
- * time, and read like `json`.
+ * JSON for a large value whose members are exactly those of the codec. It is serialized directly, which takes a fifth of the time, and
+ * decoded like `json`.
  */
 export const jsonAsItIs = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({
   encode: (value) => utf8Bytes(JSON.stringify(value)),
@@ -38,5 +38,5 @@ const NO_BYTES: Uint8Array = new Uint8Array(0)
 
 /** An empty body. The receiver ignores its content. */
 export const EMPTY_REQUEST: BodyCodec<Nothing> = { encode: () => NO_BYTES, decode: () => NOTHING }
-/** The success of an operation that returns nothing. */
+/** The successful reply of an operation that returns nothing. */
 export const EMPTY_REPLY: BodyCodec<unknown> = EMPTY_REQUEST as BodyCodec<unknown>

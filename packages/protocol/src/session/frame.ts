@@ -10,8 +10,8 @@ import type { Rejection } from '@hsmlab/pkcs11'
 export type SessionRequest = Readonly<{ requestId: number; operation: number; session: number; body: Uint8Array }>
 
 /**
- * `ckr` is the PKCS#11 return value (0: done, `body` is the reply); `hsmReturn` the HSM's own code as the audit log
- * names it (157, 163, 187 …), 0 where there is none. A refusal's body is a message for people, UTF-8, may be empty.
+ * `ckr` is the PKCS#11 return value; if it is 0, `body` is the reply. `hsmReturn` is the HSM's own code as in the audit log (157, 163, 187
+ * …), or 0 if there is none. The body of a refusal is a UTF-8 message for the user, and may be empty.
  */
 export type SessionReply = Readonly<{ requestId: number; ckr: number; hsmReturn: number; body: Uint8Array }>
 
@@ -29,7 +29,7 @@ type Row = Readonly<{ body: Uint8Array }>
 const BODY_LENGTH_SIZE = 4
 const REPLY_HEADER_SIZE = 16
 
-/** Rows of a header, which `write` fills in, the length of the body, and the body. */
+/** Encodes rows. Each row has a header, which `write` fills in, the length of the body, and the body. */
 const encodeRows = <R extends Row>(
   rows: ReadonlyArray<R>,
   headerSize: number,
@@ -110,10 +110,10 @@ export const decodeReplies = (plaintext: Uint8Array): ReadonlyArray<SessionReply
 
 type Reason = Pick<Rejection, 'message' | 'cure'>
 
-/** The most bytes that are read of a refusal's body. */
+/** The maximum number of bytes read from a refusal's body. */
 const REASON_SIZE_MAX = 4096
 
-/** The body of a refusal: its message, and its cure on a second line. */
+/** The body of a refusal: its message, and the suggested fix on a second line. */
 export const reasonBody = ({ message, cure }: Reason): Uint8Array =>
   utf8Bytes(cure === undefined ? message : `${message}\n${cure}`)
 

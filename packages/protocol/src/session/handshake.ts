@@ -6,18 +6,18 @@ import { ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
 export const SignedMembership = t.strict({ document: t.string, signature: Base64Codec })
 export type SignedMembership = t.TypeOf<typeof SignedMembership>
 
-/** Asks for the customer's CA of each cluster, apart from these. */
+/** Requests the customer's CA of every cluster except the listed clusters. */
 export const TrustAnchorsWanted = t.strict({ trustAnchorsBut: t.readonlyArray(t.string) })
 
-/** What the controller signs to say which CA has initialized a cluster. That never changes. */
+/** The statement that the controller signs to attest which CA initialized a cluster. A cluster's CA never changes. */
 export const trustAnchorStatement = (clusterId: string, certificate: string): Uint8Array =>
   utf8Bytes(`hsmlab trust anchor\n${clusterId}\n${certificate}`)
 
 const SignedTrustAnchor = t.strict({ clusterId: ClusterIdCodec, certificate: t.string, signature: Base64Codec })
 
 /**
- * The answer of `subjects.memberships`: one membership per cluster, as canonical JSON. `fullDisks`: HSMs that are stopped because
- * their disk is full. It is not signed, and only chooses the text of a failure.
+ * The response at `subjects.memberships`: one membership per cluster, as canonical JSON. `fullDisks` lists the HSMs that are stopped
+ * because their disk is full. That list is not signed, and only affects the text of an error.
  */
 export const ClusterMemberships = struct(
   { memberships: t.readonlyArray(SignedMembership) },

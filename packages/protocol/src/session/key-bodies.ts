@@ -15,14 +15,14 @@ import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 import { EMPTY_REPLY, EMPTY_REQUEST, json, jsonAsItIs } from './body-codec.ts'
 import { KeyView } from './views.ts'
 
-/** New values of attributes; a user with whom the key is shared or no longer shared; a session key becomes a token key. */
+/** A change to a key: set attributes, share or unshare it with a user, or turn a session key into a token key. */
 export const KeyChangeCodec = t.union([
   t.strict({ attributes: AttributeChanges }),
   t.strict({ share: t.strict({ username: UsernameCodec, shared: t.boolean }) }),
   t.strict({ token: t.literal(true) }),
 ])
 
-/** All attributes named must be equal. Bytes compare as bytes. */
+/** A key matches if all given attributes are equal. Byte values are compared bytewise. */
 export const KeyFilter = t.exact(t.partial({ handle: KeyHandleCodec, attributes: ObjectAttributes }))
 export type KeyFilter = t.TypeOf<typeof KeyFilter>
 
@@ -34,7 +34,7 @@ const Generation = {
   sharedWith: t.readonlyArray(UsernameCodec),
 }
 
-/** The number of users who must approve work with the key. Without it no approval is needed. */
+/** The number of users who must approve operations with the key. If omitted, no approval is needed. */
 const WithQuorum = t.exact(t.partial({ quorum: KeyQuorum }))
 
 export const GENERATE_KEY = {
@@ -52,9 +52,8 @@ export const GENERATE_KEY_PAIR = {
 }
 
 /**
- * Token keys, and the session keys of this session, with handles above `after`. The reply has as many handles as fit, in
- * rising order, and the attributes of at most the first `limit`. `among`: only these handles, in rising order.
- * `keysOnly`: no certificates.
+ * Finds token keys, and the session keys of this session, with handles above `after`. The reply has as many handles as fit, in ascending
+ * order, and the attributes of at most the first `limit`. `among`: only these handles, in ascending order. `keysOnly`: no certificates.
  */
 export const FIND_KEYS = {
   request: json(
@@ -84,7 +83,7 @@ export const INSERT_KEY = {
   reply: EMPTY_REPLY,
 }
 
-/** The first HSM gets no `tombstone`, makes one and returns it. The client sends that one to the other HSMs. */
+/** The first HSM gets no `tombstone`, so it creates and returns one. The client sends that tombstone to the other HSMs. */
 export const DESTROY_KEY = {
   request: json(
     struct({ commandId: CommandIdCodec, handle: KeyHandleCodec }, { tombstone: Tombstone, seen: StampCodec }),
@@ -104,8 +103,8 @@ export const CHANGE_KEY = {
 }
 
 /**
- * Makes or changes a certificate object. The first HSM gets the template or the changes and returns the record. The client
- * sends the record to the other HSMs. `key` is the certificate as a view.
+ * Creates or changes a certificate object. The first HSM gets the template or the changes and returns the record. The client sends the
+ * record to the other HSMs. `key` is the certificate as a view.
  */
 export const STORE_CERTIFICATE = {
   request: json(

@@ -26,7 +26,7 @@ const Wish = struct(
 export type CreateKeyRequest = t.TypeOf<typeof Wish> &
   Readonly<{ handle: number; mechanism: Mechanism; value: Uint8Array }>
 
-/** The mechanism in requests without one. */
+/** The placeholder for requests that have no mechanism. */
 export const NO_MECHANISM: Mechanism = { type: 0, parameter: NO_PARAMETER }
 
 export const encodeCreateKeyRequest = ({ handle, mechanism, value, ...wish }: CreateKeyRequest): Uint8Array => {

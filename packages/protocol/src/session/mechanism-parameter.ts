@@ -15,7 +15,7 @@ const PARAMETER_TAGS = [
 ] as const satisfies ReadonlyArray<MechanismParameter['_tag']>
 
 const FIELD_TAGS = ['counter', 'dkm-length', 'bytes'] as const satisfies ReadonlyArray<CounterKdfField['_tag']>
-/** The most fields of a counter KDF. A request with more is malformed. */
+/** The maximum number of fields of a counter KDF. A request with more is malformed. */
 const FIELDS_MAX = 64
 
 const flag = (value: boolean): number => (value ? 1 : 0)

@@ -2,7 +2,7 @@ import * as t from 'io-ts'
 import { AvailabilityZoneCodec, ClusterIdCodec, HsmIdCodec } from '@hsmlab/domain'
 import { Base64Codec } from '@hsmlab/event-sourcing'
 
-/** One HSM in the membership document. The controller assigns `lane`, the upper part of the handles that the HSM gives. */
+/** One HSM in the membership document. The controller assigns `lane`, the high bits of the handles that the HSM allocates. */
 export const Member = t.intersection([
   t.strict({
     hsmId: HsmIdCodec,
@@ -12,12 +12,12 @@ export const Member = t.intersection([
     /** Ed25519: signs the heads of its log. */
     identityKey: Base64Codec,
   }),
-  /** Times that the cluster had been restored from an old backup when the HSM joined. Only HSMs of one incarnation sync. */
+  /** How often the cluster had been restored from an old backup when the HSM joined. Only HSMs of the same incarnation sync. */
   t.exact(t.partial({ incarnation: t.number })),
 ])
 export type Member = t.TypeOf<typeof Member>
 
-/** The HSMs of a cluster. Signed by the controller (Ed25519 over the canonical JSON); `version` only grows. */
+/** The HSMs of a cluster, signed by the controller (Ed25519 over the canonical JSON). `version` only increases. */
 export const Membership = t.intersection([
   t.strict({
     clusterId: ClusterIdCodec,

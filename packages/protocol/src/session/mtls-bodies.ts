@@ -5,7 +5,7 @@ import { struct } from '@hsmlab/event-sourcing'
 import { EMPTY_REPLY, EMPTY_REQUEST, json } from './body-codec.ts'
 
 export const MTLS_POLICY = { request: EMPTY_REQUEST, reply: json(MtlsPolicy) }
-/** `reference`: the number that the client wants for the trust anchor. The reply has the number it got. */
+/** `reference` is the number that the client requests for the trust anchor. The reply has the assigned number. */
 export const REGISTER_TRUST_ANCHOR = {
   request: json(struct({ commandId: CommandIdCodec, certificate: t.string }, { reference: t.number })),
   reply: json(t.strict({ reference: t.number })),

@@ -1,15 +1,15 @@
 import type { Bodies } from './body-codec.ts'
 
 /**
- * The least right that an operation needs. `anybody`: it needs no session. `session`: it needs a session, without a login.
- * `user`: any role. The rules of the domain narrow this further: a key has an owner, a password belongs to one user.
+ * The minimum privilege for an operation. `anybody`: no session is needed. `session`: a session, without a login. `user`: any role. The
+ * domain rules restrict this further: a key has an owner, a password belongs to one user.
  */
 export type Asker = 'anybody' | 'session' | 'user' | 'crypto-user' | 'admin'
 
 /**
- * The reaction to a request that is sent again. `recomputed`: the HSM does the work again. `remembered`: the channel
- * repeats its first answer to that request id. `logged`: the request also has a command id, and the log of the HSM keeps
- * it. A retry on another channel, or after a restart, gets the first answer too.
+ * How a resent request is handled. `recomputed`: the HSM executes it again. `remembered`: the channel repeats its first response to that
+ * request id. `logged`: the request also has a command id, which the HSM's log stores, so a retry on another channel or after a restart
+ * gets the first response too.
  */
 export type Retry = 'recomputed' | 'remembered' | 'logged'
 
@@ -29,10 +29,10 @@ export type Cost =
   | 'object'
   | 'certificate'
 
-/** `open`: the HSM takes clients. `serving`: it has also compared its keys with its peers. */
+/** `open`: the HSM accepts clients. `serving`: it has also compared its keys with its peers. */
 export type Phase = 'open' | 'serving'
 
-/** Everything about an operation but its bodies. */
+/** The properties of an operation, other than its body codecs. */
 export type OperationRules = Readonly<{
   /** The operation's number in a frame: one byte. */
   code: number

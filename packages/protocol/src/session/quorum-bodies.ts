@@ -31,7 +31,7 @@ export const TokenView = t.strict({
 })
 export type TokenView = t.TypeOf<typeof TokenView>
 
-/** Thirty-two bytes for a user to sign. The signature is valid for the next login or password change of the session. */
+/** Returns 32 bytes for a user to sign. The signature is valid for the next login or password change of the session. */
 export const CHALLENGE = { request: EMPTY_REQUEST, reply: json(t.strict({ challenge: Base64Codec })) }
 
 /** `signature` over SHA-256 of `approvalData` proves that the user has the private key. `approvalData` is any data. */

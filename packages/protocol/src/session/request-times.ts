@@ -1,5 +1,5 @@
 /**
- * When an HSM worked on a request, in monotonic milliseconds of its clock: received, decrypted, computation begun and ended,
+ * The timestamps of a request in an HSM, in milliseconds of its monotonic clock: received, decrypted, computation started and finished,
  * answered, sent.
  */
 export type RequestTimes = Readonly<{

@@ -21,12 +21,12 @@ export const NEW_PASSWORD: Bodies<PasswordRequest, unknown> = { request: PASSWOR
 /** `closeSession` and `logout`. */
 export const END = { request: EMPTY_REQUEST, reply: EMPTY_REPLY }
 
-/** Makes a session without a login. The audit log shows the session under the handle of the reply. */
+/** Opens a session without a login. The audit log identifies the session by the handle in the reply. */
 export const OPEN_SESSION = {
   request: json(t.strict({ application: t.string })),
   reply: json(t.strict({ session: t.number })),
 }
-/** Destroys the session keys that were made under `tag`. */
+/** Destroys the session keys that were created with `tag`. */
 export const END_TAG = { request: json(t.strict({ tag: t.number })), reply: EMPTY_REPLY }
 
 export const HSM_INFO = { request: EMPTY_REQUEST, reply: json(HsmInfo) }
@@ -36,7 +36,7 @@ export const MEMBERSHIP = {
 }
 export const LIST_USERS = { request: EMPTY_REQUEST, reply: json(t.strict({ users: t.readonlyArray(UserView) })) }
 
-/** When an account was last changed or deleted. An empty reply: the HSM has no such time. */
+/** When an account was last changed or deleted. The reply is empty if the HSM has no such timestamp. */
 export const USER_CHANGE = { request: json(t.strict({ username: UsernameCodec })), reply: json(WithChangedAt) }
 export const DELETE_USER = {
   request: json(

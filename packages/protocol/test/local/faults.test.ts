@@ -2,14 +2,14 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { Fault, faultKind, faultNames, faultArguments, readFault } from '../../src/local/index.ts'
 
-test('a fault is read with the values that its name asks for, and those that it may have', (t) => {
+test('a fault is parsed with its required and optional parameters', (t) => {
   const killed = { fault: 'kill-az', zone: 'us-east-1a' }
   t.deepEqual<unknown, unknown>(readFault(killed), E.right(killed))
   const late = { fault: 'latency', places: ['us-east-1a', 'proxy'], millis: 200, jitter: 50 }
   t.deepEqual<unknown, unknown>(readFault(late), E.right(late))
 })
 
-test('places may be written with commas between', (t) => {
+test('places can be given as a comma-separated list', (t) => {
   t.deepEqual<unknown, unknown>(
     readFault({ fault: 'cut', places: 'us-east-1a, hsm-abcdefghijk', from: 'controller', oneWay: true }),
     E.right({ fault: 'cut', places: ['us-east-1a', 'hsm-abcdefghijk'], from: ['controller'], oneWay: true }),
@@ -40,7 +40,7 @@ for (const [value, validationError] of [
     /^service of kill-service must be controller, proxy, audit, region, nats-<zone>/,
   ],
 ] as const) {
-  test(`what is wrong with ${JSON.stringify(value)} is said in one sentence`, (t) => {
+  test(`${JSON.stringify(value)} is rejected with a one-sentence error`, (t) => {
     const read = readFault(value)
     t.true(E.isLeft(read))
     if (E.isRight(read)) return
@@ -49,13 +49,13 @@ for (const [value, validationError] of [
   })
 }
 
-test('a fault that crosses the control socket is the same on the other side', (t) => {
+test('a fault round-trips through the encoding of the control socket', (t) => {
   const fault = { fault: 'kill-service', service: 'nats-us-east-1b' } as const
   t.deepEqual(Fault.decode(JSON.parse(JSON.stringify(Fault.encode(fault)))), E.right(fault))
   t.true(E.isLeft(Fault.decode({ fault: 'kill-service', service: 'moon' })))
 })
 
-test('a fault is shown as the words that do it', (t) => {
+test('a fault is formatted as its command-line arguments', (t) => {
   t.is(faultArguments({ fault: 'feed-down' }), 'feed-down')
   const read = readFault({ fault: 'cut', places: 'proxy,us-east-1a', from: 'audit', oneWay: true })
   t.is(E.isRight(read) ? faultArguments(read.right) : '', 'cut proxy,us-east-1a --from audit --one-way')
@@ -63,7 +63,7 @@ test('a fault is shown as the words that do it', (t) => {
   t.is(faultArguments(aws), 'aws kms:* --error ThrottlingException --rate 12.5% --latency 1.5s')
 })
 
-test('every fault has a summary, and its target is one of its values', (t) => {
+test('every fault has a summary, and its target is one of its parameters', (t) => {
   for (const name of faultNames) {
     const { target, summary, required, where } = faultKind(name)
     t.true(summary.length > 0 && where.length > 0, name)

@@ -1,11 +1,11 @@
 import type { LocalConnection, LocalPeer } from '../../src/local/index.ts'
 
-/** Two ends of one connection, without a socket: what one sends the other receives in the next microtask, in order. */
+/** The two ends of an in-memory connection. Data is delivered in order, in the next microtask. */
 export const connectionPair = (): Readonly<{
   near: LocalConnection
   far: LocalConnection
   attach: (nearPeer: LocalPeer, farPeer: LocalPeer) => void
-  /** Bytes from the near side that are no line of ours. */
+  /** Sends raw bytes from the near side, bypassing the line protocol. */
   inject: (chunk: Uint8Array) => void
   farClosed: () => boolean
 }> => {

@@ -37,7 +37,7 @@ test('a request gets its result', async (context) => {
   context.deepEqual(await client.call('add', { a: 2, b: 3 }), E.right({ sum: 5 }))
 })
 
-test('requests of one connection are answered in their order', async (context) => {
+test('requests on one connection are answered in order', async (context) => {
   const { client } = connected()
   const order: string[] = []
   await Promise.all([
@@ -47,7 +47,7 @@ test('requests of one connection are answered in their order', async (context) =
   context.deepEqual(order, ['count', 'add'])
 })
 
-test('events come in order and before the result', async (context) => {
+test('events arrive in order and before the result', async (context) => {
   const { client } = connected()
   const seen: number[] = []
   context.deepEqual(await client.call('count', { to: 3 }, ({ n }) => seen.push(n)), E.right({}))
@@ -60,13 +60,13 @@ test('a refusal carries code, message and the return code of the HSM', async (co
   context.deepEqual(answer, E.left({ code: 'CKR_PIN_INCORRECT', message: 'no', hsmReturn: 163 }))
 })
 
-test('a handler that fails is an internal error without its cause', async (context) => {
+test('a handler failure is reported as an internal error, without its cause', async (context) => {
   const { client } = connected()
   const answer = await client.call('fail', {})
   context.deepEqual(answer, E.left({ code: 'InternalError', message: 'the request could not be answered' }))
 })
 
-test('the end of a connection ends what it watches, then the session', async (context) => {
+test('closing a connection cancels its streams, then ends the session', async (context) => {
   let ended = (): void => {}
   const end = new Promise<void>((resolve) => (ended = resolve))
   const { client } = connected(() => ended())
@@ -90,7 +90,7 @@ const rawAnswer = async (context: ExecutionContext, bytes: string): Promise<unkn
   return answer
 }
 
-test('what is no request is answered with an error and id 0', async (context) => {
+test('an invalid request gets an error with id 0', async (context) => {
   for (const line of ['{', '[]', '{"id":1}', '{"id":-1,"method":"add","params":{}}', '"\\ud800"']) {
     const answer = (await rawAnswer(context, `${line}\n`)) as { id: number; error: { code: string } }
     context.is(answer.id, 0)
@@ -98,20 +98,20 @@ test('what is no request is answered with an error and id 0', async (context) =>
   }
 })
 
-test('an unknown method is named as such, even one that every object has', async (context) => {
+test('an unknown method is reported as unknown, even if it is a member of Object.prototype', async (context) => {
   for (const method of ['nothing', 'toString', '__proto__']) {
     const answer = (await rawAnswer(context, `{"id":1,"method":"${method}","params":{}}\n`)) as object
     context.deepEqual(answer, { id: 1, error: { code: 'UnknownMethod', message: 'there is no such method' } })
   }
 })
 
-test('malformed parameters are named by path, without their value', async (context) => {
+test('malformed parameters are reported by path, without their value', async (context) => {
   const answer = await rawAnswer(context, '{"id":1,"method":"refuse","params":{"password":["hidden"]}}\n')
   context.regex(JSON.stringify(answer), /MalformedParams.*password/)
   context.notRegex(JSON.stringify(answer), /hidden/)
 })
 
-test('a line that is too long ends its connection', async (context) => {
+test('a line that is too long closes its connection', async (context) => {
   const pair = connectionPair()
   const server = serveLocal(METHODS, { handlers, ended: () => {} }, pair.far)
   const gone = new Promise<void>((resolve) =>
@@ -125,7 +125,7 @@ test('a line that is too long ends its connection', async (context) => {
   context.true(pair.farClosed())
 })
 
-test('a client that asks without end is cut off', async (context) => {
+test('a client that queues too many requests is disconnected', async (context) => {
   const pair = connectionPair()
   let ended = (): void => {}
   const end = new Promise<void>((resolve) => (ended = resolve))

@@ -3,7 +3,7 @@ import { latestRefusals } from '../../src/local/index.ts'
 
 const refusal = (cause: string) => ({ client: 'AWS', call: 'kms:Decrypt', code: 'AccessDenied', cause }) as const
 
-test('a refusal that is repeated is counted, and pushes no other one out', (t) => {
+test('a repeated refusal is counted, and does not evict other refusals', (t) => {
   let now = 0
   const { add, all } = latestRefusals(() => (now += 1))
   add(refusal('often'))

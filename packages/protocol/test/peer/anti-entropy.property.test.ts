@@ -5,7 +5,7 @@ import { insertAll, pull } from './peers.ts'
 
 const table = fc.array(entriesOfOneHandle(4), { maxLength: 3 })
 
-testProp('after each has pulled, two HSMs hold the same bytes', [table], (t, keys) => {
+testProp('two HSMs have identical entries after each has pulled from the other', [table], (t, keys) => {
   const mine = keyTable()
   const theirs = keyTable()
   for (const entries of keys) {

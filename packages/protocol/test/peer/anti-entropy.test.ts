@@ -11,14 +11,14 @@ const many = unsignedRecords(16_666)
 const OTHER_MAC = toBase64(new Uint8Array(32).fill(0xff))
 const stamp = writeStamp({ micros: 1, counter: 0, hsmId: 'hsm-aaaaaaaaaaa' as HsmId })
 
-test('two HSMs that hold the same find out in one question', (t) => {
+test('two HSMs with the same keys finish a round in one request', (t) => {
   const { messages, largest, fetched } = pull(keyTable(many), keyTable(many))
   t.is(messages, 2)
   t.true(largest < 300)
   t.is(fetched, 0)
 })
 
-test('one key of 16,666 that is missing comes in three questions', (t) => {
+test('one missing key out of 16,666 is fetched in three requests', (t) => {
   const [missing] = records(1)
   const mine = keyTable(many.slice(1))
   const theirs = keyTable([...many.slice(1), ...(missing === undefined ? [] : [missing])])
@@ -29,7 +29,7 @@ test('one key of 16,666 that is missing comes in three questions', (t) => {
   t.deepEqual(rootDigest(mine.digest()), rootDigest(theirs.digest()))
 })
 
-test('five keys of 16,666 that differ cost three questions, and three times what these keys cost', (t) => {
+test('five differing keys out of 16,666 take three requests, and traffic within three times their size', (t) => {
   const fresh = records(160).filter((_, i) => i % 33 === 0)
   const handles = new Set(fresh.map(({ handle }) => handle))
   const common = many.filter(({ handle }) => !handles.has(handle))
@@ -40,7 +40,7 @@ test('five keys of 16,666 that differ cost three questions, and three times what
   t.true(bytes < 25_000, `${bytes} bytes`)
 })
 
-test('an empty HSM fetches everything, in messages that a bus carries', (t) => {
+test('an empty HSM fetches all entries, in messages within the size limit of the bus', (t) => {
   const mine = keyTable()
   const theirs = keyTable(many)
   const { messages, largest, fetched } = pull(mine, theirs, putAll)
@@ -50,7 +50,7 @@ test('an empty HSM fetches everything, in messages that a bus carries', (t) => {
   t.deepEqual(mine.digest(), theirs.digest())
 })
 
-test('a table too large for one listing comes in several', (t) => {
+test('a table too large for one listing is listed in several pages', (t) => {
   const entries = unsignedRecords(60_000)
   const theirs = keyTable(entries)
   // Newer generations under all handles but one: everything differs, and one entry is wanted.
@@ -64,7 +64,7 @@ test('a table too large for one listing comes in several', (t) => {
 const withSealed = (counter: number, bytes: number): KeyRecord =>
   signed<KeyRecord>(hmac, { ...plainRecord(handleAt(counter)), sealed: toBase64(new Uint8Array(bytes)) })
 
-test('entries that do not fit into one message come in several', (t) => {
+test('entries that do not fit into one message are sent in several messages', (t) => {
   const mine = keyTable()
   const theirs = keyTable([1, 2, 3].map((counter) => withSealed(counter, 400_000)))
   const { fetched, largest } = pull(mine, theirs)
@@ -73,14 +73,14 @@ test('entries that do not fit into one message come in several', (t) => {
   t.deepEqual(mine.digest(), theirs.digest())
 })
 
-test('an entry too large for any message does not keep the others back', (t) => {
+test('an entry too large for any message does not block the other entries', (t) => {
   const mine = keyTable()
   const theirs = keyTable([withSealed(1, 10), withSealed(2, 700_000), withSealed(3, 10)])
   t.is(pull(mine, theirs).fetched, 2)
   t.true(mine.get(handleAt(1)) !== undefined && mine.get(handleAt(3)) !== undefined)
 })
 
-test('a deletion comes like a key, and a round brings nothing twice', (t) => {
+test('a deletion replicates like a key, and no entry is fetched twice', (t) => {
   const key = plainRecord(handleAt(1))
   const mine = keyTable([key])
   const theirs = keyTable([tombstoneOf(hmac, key, stamp)])
@@ -89,7 +89,7 @@ test('a deletion comes like a key, and a round brings nothing twice', (t) => {
   t.is(pull(mine, theirs).messages, 2)
 })
 
-test('what only this HSM has is not asked for: the peer runs its own round', (t) => {
+test('entries that only this HSM has are not requested, because the peer runs its own round', (t) => {
   const key = plainRecord(handleAt(1))
   const newer = signed<KeyRecord>(hmac, { ...key, generation: 2 })
   t.is(pull(keyTable([key]), keyTable()).fetched, 0)

@@ -14,7 +14,7 @@ const message = {
 } as const
 const address = { clusterId, receiver: answerer, isPeer: () => true }
 
-test('the bytes of a message: version, kind, cluster, sender, receiver, nonce, body, MAC', (t) => {
+test('a message consists of version, kind, cluster, sender, receiver, nonce, body and MAC', (t) => {
   const text = (value: string) => [0, 0, 0, value.length, ...Buffer.from(value)]
   t.deepEqual(
     [...sealPeerMessage(() => mac, message)],
@@ -40,7 +40,7 @@ test('the MAC covers every byte before it', (t) => {
   t.deepEqual(covered, sealed.subarray(0, sealed.length - 32))
 })
 
-test('a message is opened as it was sealed', (t) => {
+test('opening a sealed message returns the original', (t) => {
   const opened = openPeerMessage(
     () => mac,
     address,
@@ -49,7 +49,7 @@ test('a message is opened as it was sealed', (t) => {
   t.deepEqual(opened, E.right(message))
 })
 
-test('another version, an unknown kind and bytes behind the MAC are malformed', (t) => {
+test('a message with another version, an unknown kind or bytes after the MAC is malformed', (t) => {
   const sealed = sealPeerMessage(() => mac, message)
   for (const bytes of [sealed.with(0, 2), sealed.with(1, 7), sealed.with(1, 0), Uint8Array.of(...sealed, 0)]) {
     t.deepEqual(

@@ -11,7 +11,7 @@ const ask = (from = link) => startRound(from, keyTable(records(20)), nextNonce()
 const reasonOf = (reply: ReturnType<typeof answer>) => (E.isLeft(reply) ? reply.left._tag : 'answered')
 const reasonIn = (step: ReturnType<typeof onReply>) => (step.kind === 'dropped' ? step.why._tag : step.kind)
 
-test('a question of another cluster, sender or receiver gets no answer', (t) => {
+test('a request with the wrong cluster, sender or receiver gets no response', (t) => {
   const { request } = ask()
   t.is(
     reasonOf(answer({ ...endpoint, clusterId: 'cluster-bbbbbbbbbbb' as ClusterId }, theirs, request)),
@@ -21,12 +21,12 @@ test('a question of another cluster, sender or receiver gets no answer', (t) => 
   t.is(reasonOf(answer({ ...endpoint, isPeer: () => false }, theirs, request)), 'UnknownSender')
 })
 
-test('a question of someone without the masking key gets no answer', (t) => {
+test('a request from a sender without the masking key gets no response', (t) => {
   const { request } = ask({ ...link, hmac: hmacUnder(new Uint8Array(32).fill(8)) })
   t.is(reasonOf(answer(endpoint, theirs, request)), 'MacInvalid')
 })
 
-test('an answer is no question, and a question no answer', (t) => {
+test('a response is not accepted as a request, nor a request as a response', (t) => {
   const { round, request } = ask()
   const reply = right(answer(endpoint, theirs, request))
   t.is(reasonOf(answer({ ...endpoint, hsmId: asker, isPeer: () => true }, theirs, reply)), 'Malformed')
@@ -36,26 +36,26 @@ test('an answer is no question, and a question no answer', (t) => {
   )
 })
 
-test('the answer to an earlier question is not awaited', (t) => {
+test('a response to an earlier request is dropped', (t) => {
   const before = ask()
   const late = right(answer(endpoint, theirs, before.request))
   const { round } = ask()
   t.is(reasonIn(onReply(link, round, keyTable(), late, nextNonce())), 'NotAwaited')
 })
 
-test('the answer of another peer is not taken', (t) => {
+test('a response from another peer is dropped', (t) => {
   const { round, request } = ask()
   const reply = right(answer(endpoint, theirs, request))
   t.is(reasonIn(onReply({ ...link, peer: outsider }, round, keyTable(), reply, nextNonce())), 'UnknownSender')
 })
 
-test('a repeated question gets the same answer: nothing is kept in between', (t) => {
+test('a repeated request gets the same response, because no state is kept', (t) => {
   const { request } = ask()
   t.deepEqual(answer(endpoint, theirs, request), answer(endpoint, theirs, request))
 })
 
 testProp(
-  'any changed byte of a question is noticed',
+  'any changed byte in a request is detected',
   [fc.nat(), fc.integer({ min: 1, max: 255 })],
   (t, place, change) => {
     const { request } = ask()
@@ -67,7 +67,7 @@ testProp(
 )
 
 testProp(
-  'any changed byte of an answer is noticed',
+  'any changed byte in a response is detected',
   [fc.nat(), fc.integer({ min: 1, max: 255 })],
   (t, place, change) => {
     const { round, request } = ask()

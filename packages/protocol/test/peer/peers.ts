@@ -28,7 +28,7 @@ export const endpoint: PeerEndpoint = {
 }
 
 let nonces = 0
-/** Different every time; nothing here depends on chance. */
+/** Returns a new nonce on each call, deterministically. */
 export const nextNonce = (): Uint8Array => {
   nonces += 1
   const nonce = new Uint8Array(16)
@@ -41,7 +41,7 @@ export const records = (count: number): ReadonlyArray<KeyEntry> =>
   Array.from({ length: count }, (_, i) => plainRecord(handleAt(i + 1)))
 
 const pattern = plainRecord(handleAt(0))
-/** As many as wanted and quickly made, for their MACs are none: they can be compared and carried, not merged. */
+/** Creates many records quickly, without valid MACs. They can be compared and transferred, but not merged. */
 export const unsignedRecords = (count: number): ReadonlyArray<KeyEntry> =>
   Array.from({ length: count }, (_, i) => {
     const mac = new Uint8Array(32)
@@ -49,7 +49,7 @@ export const unsignedRecords = (count: number): ReadonlyArray<KeyEntry> =>
     return { ...pattern, handle: handleAt(i + 1), mac: toBase64(mac) }
   })
 
-/** Takes whatever comes. */
+/** Stores the entries without any checks. */
 export const putAll = (table: MutableKeyTable, entries: ReadonlyArray<KeyEntry>): void => {
   for (const entry of entries) table.put(entry)
 }
@@ -59,7 +59,7 @@ export const right = <L, A>(result: E.Either<L, A>): A => {
   return result.right
 }
 
-/** Merges what came, as an HSM does. */
+/** Merges the received entries, as an HSM does. */
 export const insertAll = (table: MutableKeyTable, entries: ReadonlyArray<KeyEntry>): void => {
   for (const entry of entries) {
     const merge = mergeEntry(table.get(entry.handle), entry, sampleLineage)
@@ -70,7 +70,7 @@ export const insertAll = (table: MutableKeyTable, entries: ReadonlyArray<KeyEntr
 
 export type Traffic = Readonly<{ messages: number; largest: number; bytes: number; fetched: number }>
 
-/** A round from the first question to its end, without loss; what came is merged into `mine`. */
+/** Runs a complete round without message loss, and merges the received entries into `mine`. */
 export const pull = (mine: MutableKeyTable, theirs: KeyTable, insert = insertAll): Traffic => {
   let { round, request } = startRound(link, mine, nextNonce())
   let [messages, largest, bytes, fetched] = [0, 0, 0, 0]

@@ -21,12 +21,12 @@ const cryptoRequest = fc.record({
   signature: bytes,
 })
 
-testProp('a crypto request survives, with every kind of parameter', [cryptoRequest], (t, request) => {
+testProp('a crypto request round-trips with every kind of parameter', [cryptoRequest], (t, request) => {
   t.deepEqual(decodeCryptoRequest(encodeCryptoRequest(request)), request)
 })
 
 testProp(
-  'a crypto request that was cut or has more behind it is none',
+  'a crypto request that is truncated or has trailing bytes is rejected',
   [cryptoRequest, fc.nat()],
   (t, request, cut) => {
     const encoded = encodeCryptoRequest(request)
@@ -35,7 +35,7 @@ testProp(
   },
 )
 
-test('a parameter of an unknown kind makes no request', (t) => {
+test('a request with an unknown kind of parameter is rejected', (t) => {
   const encoded = encodeCryptoRequest({
     handle: 1,
     mechanism: { type: 0x1041, parameter: { _tag: 'none' } },
@@ -52,11 +52,11 @@ const passwordRequest = fc.record({
   password: bytes,
 })
 
-testProp('a request with a password survives', [passwordRequest], (t, request) => {
+testProp('a password request round-trips', [passwordRequest], (t, request) => {
   t.deepEqual(decodePasswordRequest(encodePasswordRequest(request)), request)
 })
 
-test('a password can be wiped in the frame it came in', (t) => {
+test('wiping a decoded password also wipes it in its frame', (t) => {
   const frame = encodePasswordRequest({
     commandId: 'c',
     role: 'crypto-user',
@@ -67,7 +67,7 @@ test('a password can be wiped in the frame it came in', (t) => {
   t.deepEqual([...frame.subarray(-3)], [0, 0, 0])
 })
 
-test('login answers as what a user is logged in', (t) => {
+test('the login reply carries the role of the login', (t) => {
   for (const role of ['admin', 'crypto-user', 'unactivated-admin'] as const) {
     t.is(decodeLoginReply(encodeLoginReply(role)), role)
   }
@@ -75,7 +75,7 @@ test('login answers as what a user is logged in', (t) => {
 })
 
 testProp(
-  'a beat survives',
+  'a heartbeat round-trips',
   [u32, fc.maxSafeNat(), fc.boolean(), u32],
   (t, membershipVersion, position, serving, outstanding) => {
     const beat = { membershipVersion, position, serving, outstanding }
@@ -83,11 +83,11 @@ testProp(
   },
 )
 
-testProp('a count of random bytes survives', [u32], (t, count) => {
+testProp('a request for random bytes round-trips', [u32], (t, count) => {
   t.is(decodeRandomRequest(encodeRandomRequest(count)), count)
 })
 
-testProp('random bytes never throw', [fc.uint8Array({ maxLength: 100 })], (t, body) => {
+testProp('decoding random bytes never throws', [fc.uint8Array({ maxLength: 100 })], (t, body) => {
   t.notThrows(() => [
     decodeCryptoRequest(body),
     decodePasswordRequest(body),

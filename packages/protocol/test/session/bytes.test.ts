@@ -2,7 +2,7 @@ import test from 'ava'
 import { fc, testProp } from '@fast-check/ava'
 import { byteReader, byteWriter } from '../../src/index.ts'
 
-test('fields are big-endian, byte strings stand behind their length', (t) => {
+test('fields are big-endian, and byte strings are length-prefixed', (t) => {
   const written = byteWriter(1)
     .u8(1)
     .u32(0x02030405)
@@ -14,7 +14,7 @@ test('fields are big-endian, byte strings stand behind their length', (t) => {
 })
 
 testProp(
-  'what was written is read, whatever the first capacity',
+  'written fields are read back, regardless of the initial capacity',
   [
     fc.integer({ min: 0, max: 64 }),
     fc.nat(255),
@@ -33,7 +33,7 @@ testProp(
 )
 
 testProp(
-  'messages that are written side by side leave each other alone',
+  'messages that are written concurrently do not overwrite each other',
   [fc.array(fc.uint8Array({ maxLength: 6000, size: 'max' }), { minLength: 1, maxLength: 40 })],
   (t, messages) => {
     const begun = messages.map((message) => ({ message, writer: byteWriter(message.length % 50).raw(message) }))
@@ -42,7 +42,7 @@ testProp(
   },
 )
 
-test('reading past the end gives zeros and is noticed at the end', (t) => {
+test('reading past the end returns zeros, and fails the final check', (t) => {
   const reader = byteReader(Uint8Array.of(1, 2, 3))
   t.is(reader.u32(), 0)
   t.is(reader.u8(), 0)
@@ -51,26 +51,26 @@ test('reading past the end gives zeros and is noticed at the end', (t) => {
   t.false(reader.finished())
 })
 
-test('a length beyond the end is noticed, however large', (t) => {
+test('a length prefix that exceeds the input is detected, however large it is', (t) => {
   const reader = byteReader(Uint8Array.of(0xff, 0xff, 0xff, 0xff, 1))
   t.deepEqual(reader.bytes(), new Uint8Array(0))
   t.true(reader.failed())
 })
 
-test('what is left over is noticed', (t) => {
+test('trailing bytes are detected', (t) => {
   const reader = byteReader(Uint8Array.of(1, 2))
   t.is(reader.u8(), 1)
   t.false(reader.failed())
   t.false(reader.finished())
 })
 
-test('a number too large to be exact is none', (t) => {
+test('a number above the safe integer range is rejected', (t) => {
   const reader = byteReader(Uint8Array.of(0, 0x20, 0, 0, 0, 0, 0, 0))
   reader.u64()
   t.false(reader.finished())
 })
 
-test('a reader over a part of a buffer stays in it', (t) => {
+test('a reader over a slice of a buffer stays within the slice', (t) => {
   const reader = byteReader(Uint8Array.of(9, 1, 2, 9).subarray(1, 3))
   t.deepEqual([reader.u8(), reader.u8(), reader.u8()], [1, 2, 0])
   t.true(reader.failed())

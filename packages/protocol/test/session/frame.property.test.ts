@@ -14,16 +14,16 @@ const body = fc.uint8Array({ maxLength: 40 })
 const request = fc.record({ requestId: u32, operation: fc.nat(255), session: u32, body })
 const reply = fc.record({ requestId: u32, ckr: u32, hsmReturn: u32, body })
 
-testProp('requests that share a frame come out in their order', [fc.array(request)], (t, requests) => {
+testProp('requests that share a frame are decoded in order', [fc.array(request)], (t, requests) => {
   t.deepEqual(decodeRequests(encodeRequests(requests)), requests)
 })
 
-testProp('replies that share a frame come out in their order', [fc.array(reply)], (t, replies) => {
+testProp('replies that share a frame are decoded in order', [fc.array(reply)], (t, replies) => {
   t.deepEqual(decodeReplies(encodeReplies(replies)), replies)
 })
 
 testProp(
-  'a frame that was cut is none',
+  'a truncated frame is rejected',
   [fc.array(request, { minLength: 1 }), fc.nat(), reply],
   (t, requests, cut, answer) => {
     const frame = encodeRequests(requests)
@@ -36,11 +36,11 @@ testProp(
   },
 )
 
-testProp('random bytes never throw', [fc.uint8Array({ maxLength: 100 })], (t, bytes) => {
+testProp('decoding random bytes never throws', [fc.uint8Array({ maxLength: 100 })], (t, bytes) => {
   t.notThrows(() => [decodeRequests(bytes), decodeReplies(bytes), bodyReason(bytes)])
 })
 
-test('a message for people survives, and what is no UTF-8 says nothing', (t) => {
+test('a refusal message round-trips, and invalid UTF-8 yields no message', (t) => {
   for (const reason of [{ message: 'Schlüssel fehlt' }, { message: 'It is off.', cure: 'Switch it on.' }]) {
     t.deepEqual(bodyReason(reasonBody(reason)), reason)
   }

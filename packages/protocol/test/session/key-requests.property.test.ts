@@ -27,28 +27,32 @@ const createKeyRequest = fc.record({
 
 const wrapKeyRequest = fc.record({ handle: fc.maxSafeNat(), wrappingHandle: fc.maxSafeNat(), mechanism })
 
-testProp('a request for a key that is not generated survives', [createKeyRequest], (t, request) => {
+testProp('a createKey request round-trips', [createKeyRequest], (t, request) => {
   const decoded = decodeCreateKeyRequest(encodeCreateKeyRequest(request))
   t.deepEqual(decoded, request)
 })
 
-testProp('the value of such a request can be wiped in its frame', [createKeyRequest], (t, request) => {
-  const frame = encodeCreateKeyRequest(request)
-  decodeCreateKeyRequest(frame)?.value.fill(0)
-  const end = frame.subarray(frame.length - request.value.length)
-  t.true(end.every((byte) => byte === 0))
-})
+testProp(
+  'wiping the value of a decoded createKey request also wipes it in its frame',
+  [createKeyRequest],
+  (t, request) => {
+    const frame = encodeCreateKeyRequest(request)
+    decodeCreateKeyRequest(frame)?.value.fill(0)
+    const end = frame.subarray(frame.length - request.value.length)
+    t.true(end.every((byte) => byte === 0))
+  },
+)
 
-testProp('a request to wrap a key survives', [wrapKeyRequest], (t, request) => {
+testProp('a wrapKey request round-trips', [wrapKeyRequest], (t, request) => {
   t.deepEqual(decodeWrapKeyRequest(encodeWrapKeyRequest(request)), request)
 })
 
-testProp('a request for a clear value survives', [fc.maxSafeNat()], (t, handle) => {
+testProp('a revealKey request round-trips', [fc.maxSafeNat()], (t, handle) => {
   t.is(decodeRevealKeyRequest(encodeRevealKeyRequest(handle)), handle)
 })
 
 testProp(
-  'what was cut is no request, and random bytes never throw',
+  'a truncated request is rejected, and decoding random bytes never throws',
   [createKeyRequest, fc.nat(), bytes],
   (t, request, cut, noise) => {
     const encoded = encodeCreateKeyRequest(request)

@@ -24,5 +24,5 @@ const parameter: fc.Arbitrary<MechanismParameter> = fc.oneof(
   fc.record({ _tag: tag('counter-kdf'), prf: u32, fields: fc.array(counterKdfField, { maxLength: 6 }) }),
 )
 
-/** Any mechanism with any parameter, fitting or not. */
+/** Any mechanism with any parameter, including mismatched pairs. */
 export const mechanism: fc.Arbitrary<Mechanism> = fc.record({ type: u32, parameter })

@@ -18,7 +18,7 @@ import {
 const namesWith = (fits: (rules: OperationRules) => boolean): ReadonlyArray<OperationName> =>
   OPERATION_NAMES.filter((name) => fits(OPERATIONS[name])).toSorted()
 
-test('every operation has a code of its own, which fits into a byte', (t) => {
+test('every operation has a unique code that fits into a byte', (t) => {
   const codes = [BEAT_ROW_OPERATION, TRACE_ROW_OPERATION, ...OPERATION_NAMES.map((name) => OPERATIONS[name].code)]
   t.is(new Set(codes).size, codes.length)
   t.true(codes.every((code) => Number.isInteger(code) && code > 0 && code < 256))
@@ -26,7 +26,7 @@ test('every operation has a code of its own, which fits into a byte', (t) => {
   t.is(operationOf(255), undefined)
 })
 
-test('a retry gets the first answer of everything that changes an HSM or its log', (t) => {
+test('every operation that changes an HSM or its log returns its first response on a retry', (t) => {
   const reads = ['findKeys', 'getKey', 'hsmInfo', 'keyDigest', 'listTokens', 'listUsers', 'membership', 'mtlsPolicy']
   const more = [
     'certifyDoor',
@@ -44,7 +44,7 @@ test('a retry gets the first answer of everything that changes an HSM or its log
   t.deepEqual(recomputed, [...reads, ...more].toSorted() as ReadonlyArray<OperationName>)
 })
 
-test('every logged command costs the HSM time', (t) => {
+test('every logged operation has a processing cost', (t) => {
   t.deepEqual(
     namesWith(({ retry, cost }) => retry === 'logged' && cost === 'none'),
     [],
@@ -62,7 +62,7 @@ test('the decoder drops members that an operation does not have', (t) => {
   t.deepEqual(OPERATIONS.getKey.request.decode(utf8Bytes('{"handle":1,"password":"p"}')), { handle: 1 as KeyHandle })
 })
 
-test('a body of another form is refused, and an empty one stands for no members', (t) => {
+test('a body of the wrong shape is rejected, and an empty body decodes as an empty object', (t) => {
   const { request } = bodiesOf('deleteUser')
   for (const text of ['', '[]', 'null', '{"username":1}', 'no JSON']) t.is(request.decode(utf8Bytes(text)), undefined)
   const wanted = { commandId: 'a' as CommandId, username: 'alice' as Username, role: 'admin' } as const

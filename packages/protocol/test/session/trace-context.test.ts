@@ -3,10 +3,10 @@ import { decodeTraceContext, encodeTraceContext } from '../../src/index.ts'
 
 const context = { traceId: '0af7651916cd43dd8448eb211c80319c', spanId: 'b7ad6b7169203331' }
 
-test('a trace context is what it was on the other side', (t) => {
+test('a trace context round-trips', (t) => {
   t.deepEqual(decodeTraceContext(encodeTraceContext(context)), context)
 })
 
-test('a body of another length is no context', (t) => {
+test('a trace context of the wrong length is rejected', (t) => {
   t.is(decodeTraceContext(new Uint8Array(23)), undefined)
 })
