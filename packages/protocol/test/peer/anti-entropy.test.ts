@@ -29,7 +29,7 @@ test('one missing key out of 16,666 is fetched in three requests', (t) => {
   t.deepEqual(rootDigest(mine.digest()), rootDigest(theirs.digest()))
 })
 
-test('five differing keys out of 16,666 take three requests, and traffic within three times their size', (t) => {
+test('five differing keys out of 16,666 are fetched in three requests and under 25 kB', (t) => {
   const fresh = records(160).filter((_, i) => i % 33 === 0)
   const handles = new Set(fresh.map(({ handle }) => handle))
   const common = many.filter(({ handle }) => !handles.has(handle))
