@@ -16,30 +16,30 @@ import {
 import type { DefaultPaths } from '@hsmlab/client'
 import type { ClientTool } from '@hsmlab/ports'
 
-/** The record of `hsmlab install-client`. It lies beside the `package.json` of the commands that were installed. */
+/** The file that `hsmlab install-client` writes next to the `package.json` of the installed commands. */
 export const RECORD_NAME = 'installed.json'
 
-/** Below the folder of an installed client's settings: the settings as they are installed. The clients compare theirs with it. */
+/** The original settings, relative to an installed client's settings folder. Clients compare their settings with this file. */
 export const UNCONFIGURED_PATH = 'lib/hsmlab/unconfigured.cfg'
 
 const { prefix: AWS_PREFIX, sharedFolder: SHARED_FOLDER, permissionCure } = system.awsClient
 
-/** On Windows the case of letters does not count. */
+/** Paths are case-insensitive on Windows. */
 const isSame = (path: string, other: string | undefined): boolean => other !== undefined && relative(path, other) === ''
 
-/** The folder for the settings, certificate and logs of the client in `prefix`. Only AWS's for Windows keeps them apart. */
+/** The folder for the settings, certificate and logs of the client in `prefix`. Only AWS's Windows layout uses a separate folder. */
 export const settingsHomeOf = (prefix: string): string =>
   isSame(prefix, AWS_PREFIX) ? (SHARED_FOLDER ?? prefix) : prefix
 
-/** The settings of a tool in such a folder, or in a data folder. */
+/** The path of a tool's settings in a client's settings folder or a data folder. */
 export const settingsIn = (home: string, tool: ClientTool): string =>
   isSame(home, SHARED_FOLDER) ? join(home, 'data', `cloudhsm-${tool}.cfg`) : clientConfigurationPath(home, tool)
 
-/** Where the settings in such a folder expect the CA's certificate, unless they name it. */
+/** The default path of the CA certificate in a client's settings folder. */
 export const certificateIn = (home: string): string =>
   join(home, isSame(home, SHARED_FOLDER) ? '' : 'etc', 'customerCA.crt')
 
-/** Why this system has no engine and no provider for OpenSSL, and what works instead. `undefined`: it has them. */
+/** Explains why this platform has no OpenSSL engine or provider, and names an alternative. `undefined` if both are supported. */
 export const whyNoOpenssl = (): string | undefined => {
   const elsewhere = needsLinux('The OpenSSL engine or provider cloudhsm')
   return elsewhere && `${elsewhere}\nHere, OpenSSL can load the PKCS#11 library: docs/integrations/openssl-provider.md`
@@ -48,11 +48,11 @@ export const whyNoOpenssl = (): string | undefined => {
 /** The folder with the settings of PKCS#11 programs and `cloudhsm-cli`. */
 export interface ClientHome {
   readonly folder: string
-  /** `hsmlab install-client` made the folder, and this command. Otherwise it is a data folder. */
+  /** True if `hsmlab install-client` created the folder and this command. Otherwise the folder is a data folder. */
   readonly isInstalled: boolean
   readonly configurationFile: (tool: ClientTool) => string
   readonly defaultPaths: (tool: ClientTool) => DefaultPaths
-  /** Writes a configuration file. Left: why it could not, with the cure. */
+  /** Writes a configuration file. Left: the error message, with a hint. */
   readonly write: (path: string, text: string) => Promise<E.Either<string, void>>
 }
 
@@ -84,7 +84,7 @@ export const clientHome = (environment: Environment): ClientHome => {
     isInstalled: installed !== undefined,
     configurationFile: (tool) => settingsIn(folder, tool),
     defaultPaths: (tool) => ({ hsmCaFile, logFile: join(folder, 'run', `cloudhsm-${tool}.log`) }),
-    // Programs of all users read the settings of an installed client.
+    // An installed client's settings must be readable by all users.
     write: (path, text) =>
       attempt(path, rights, () =>
         installed === undefined ? writeSecretFile(path, text) : writeWholeFile(path, text, 0o644),

@@ -5,7 +5,7 @@ import { openClientLog } from '@hsmlab/client'
 import type { CliCommand, CommandResult } from './command.ts'
 import { findSettings } from './own-settings.ts'
 
-/** Logs the result of a command where `configure-cli` says. Arguments are left out, because they may be secrets. */
+/** Writes a command's result to the log set with `configure-cli`. Arguments are omitted because they may contain secrets. */
 export type CommandLog = (command: CliCommand, result: CommandResult) => void
 
 /** Without settings there is no log. `--log-type term`: lines go to `errors`. */

@@ -19,9 +19,9 @@ export interface CommandContext {
   /** The user who logged in through this process. */
   readonly login: () => CliLogin | undefined
   readonly noteLogin: (login: CliLogin | undefined) => void
-  /** Asks a question and hides the answer. `undefined`: there was no answer. */
+  /** Prompts for input without echo. Resolves to `undefined` if there was no input. */
   readonly readSecret: (prompt: string) => Promise<string | undefined>
-  /** Asks a question and shows the answer. */
+  /** Prompts for input with echo. */
   readonly readText: (prompt: string) => Promise<string | undefined>
   /** The login ends after this command, because the tool is not in interactive mode. */
   readonly isSingle: boolean

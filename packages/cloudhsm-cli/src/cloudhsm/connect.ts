@@ -55,7 +55,7 @@ const overNetwork = async (
   const problems: string[] = []
   for (const { hostname: host, port } of enabledServers(configured)) {
     if (host === HOSTNAME_PLACEHOLDER) {
-      // The words of AWS's tools.
+      // The message matches that of AWS's tools.
       problems.push(`Config key hostname has invalid value ${host}. Set it with: configure-cli -a ADDRESS`)
       continue
     }
@@ -70,7 +70,7 @@ const overNetwork = async (
   return refuse(problems.join('; '))
 }
 
-/** Hands over the settings. A product that is older than this tool does not know the method. */
+/** Sends the settings. An hsmlab instance older than this tool lacks the method, which is not an error. */
 const configured = async (client: LocalClient<ClientMethods>, settings: string): Connected => {
   const answer = await client.call('configure', { settings })
   return E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.unknownMethod ? answer : E.right(client)
@@ -82,8 +82,8 @@ const addressesOf = (cluster: ConfiguredCluster): string =>
     .join()
 
 /**
- * Of clusters at several addresses, the settings with those at the address of the named one. Others are unknown there.
- * `undefined`: no cluster has an address.
+ * Selects the cluster to connect to. If clusters have different addresses, the returned settings keep only those that share the selected
+ * cluster's address, because that server does not know the others. `undefined` if no cluster has an address.
  */
 const settingsFor = (
   { text, configuration }: OwnSettings,
@@ -106,8 +106,8 @@ const settingsFor = (
 }
 
 /**
- * Connects to the product: to that of the data folder that `HSMLAB_DATA` names, else to the address in the tool's own
- * settings, else to the product of the nearest data folder. `clusterId`: which of several clusters is meant.
+ * Connects to hsmlab. Uses the data folder in `HSMLAB_DATA`, else the address in the tool's own settings, else the nearest data folder.
+ * `clusterId` selects one of several clusters.
  */
 export const connectToProduct = async (
   environment: Environment,

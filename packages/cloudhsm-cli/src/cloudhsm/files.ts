@@ -13,11 +13,11 @@ type Attempt<A> = Promise<E.Either<string, A>>
 const readBytes = (path: string): Attempt<Uint8Array> =>
   tryFile(`Cannot read ${path}`, async () => readFile(withHome(path)))
 
-/** Only the owner can read the file. It holds a key, though a wrapped or public one. */
+/** Writes a file that only its owner can read, because it contains a wrapped or public key. */
 export const writeBytes = (path: string, bytes: Uint8Array | string): Attempt<void> =>
   tryFile(`Cannot write ${path}`, () => writeFile(withHome(path), bytes, { mode: 0o600 }))
 
-/** Makes a folder for such files, unless it is there. */
+/** Creates a folder for key files if it does not exist. */
 export const makeFolder = (path: string): Attempt<void> =>
   tryFile(
     `Cannot make the folder ${path}`,
@@ -37,7 +37,7 @@ const hashFile = async (path: string, hash: Hash): Promise<void> => {
   await pipeline(createReadStream(path), hash)
 }
 
-/** The digest of the same bytes, for files of any size. `algorithm` is OpenSSL's name. */
+/** The digest of the input that `bytesGiven` reads, for files of any size. `algorithm` is OpenSSL's name. */
 export const digestGiven = async (given: CliArguments, name: string, algorithm: string): Attempt<Uint8Array> => {
   const hash = createHash(algorithm)
   const path = textOf(given, `${name}-path`)

@@ -22,6 +22,6 @@ export const writeHistory = (dataDirectory: string, history: ReadonlyArray<strin
   try {
     writeFileSync(join(dataDirectory, HISTORY_FILE_NAME), `${history.join('\n')}\n`, { mode: 0o600 })
   } catch {
-    // Losing the history is not worth an error.
+    // A failure to save the history is not worth reporting.
   }
 }

@@ -46,7 +46,7 @@ const questionsTo = (terminal: () => Terminal) => {
   return { readSecret: asking('readSecret'), readText: asking('readLine') }
 }
 
-/** `clusterId`: for commands that name none. `connectTo`: whose address is connected to. */
+/** `clusterId` is the default cluster for commands. `connectTo` is the cluster whose address the session connects to. */
 const sessionOf = (
   clusterId: string | undefined,
   connectTo: string | undefined,
@@ -67,7 +67,7 @@ const sessionOf = (
   return session
 }
 
-/** Logs a result. Its cure goes to standard error too, so that the output stays that of CloudHSM CLI. */
+/** Logs a result. A hint also goes to standard error, so that standard output still matches CloudHSM CLI. */
 const report =
   (session: CliSession, log: CommandLog, { errors }: CliIo): CommandLog =>
   (command, result) => {

@@ -13,21 +13,21 @@ import { type ClientConfiguration, readClientConfiguration } from '@hsmlab/clien
 import { problemText } from '@hsmlab/user-files'
 import { certificateIn, clientHome, UNCONFIGURED_PATH } from '../client-home.ts'
 
-/** The settings file of `cloudhsm-cli`. One that is named need not exist. */
+/** The settings file of `cloudhsm-cli`. An explicitly named file may not exist. */
 export type SettingsFile = Readonly<{
   path: string
-  /** Relative paths in the file count from here: the folder above `etc`. */
+  /** The base for relative paths in the file: the parent of `etc`. */
   folder: string
-  /** The data folder in which the file lies. Links lead there too. */
+  /** The data folder that contains the file, after resolving symbolic links. */
   product: string | undefined
 }>
 
-/** Settings that the product does not read by itself. */
+/** Settings that the hsmlab instance does not read itself. */
 export type OwnSettings = SettingsFile & Readonly<{ text: string; configuration: ClientConfiguration }>
 
 const isDataNamed = (environment: Environment): boolean => (environment['HSMLAB_DATA'] ?? '') !== ''
 
-/** Whether `HSMLAB_DATA` decides where the product is. A folder with settings alone is that of a client on another host. */
+/** Whether `HSMLAB_DATA` selects the instance. A folder that contains only settings belongs to a client on another host. */
 export const isDataChosen = (environment: Environment): boolean => {
   const data = dataDirectory(undefined, environment)
   return isDataNamed(environment) && (isOfProduct(data) || !existsSync(clientConfigurationPath(data, 'cli')))
@@ -51,7 +51,7 @@ const settingsPath = (environment: Environment): string | undefined => {
   return inData !== undefined && isDataNamed(environment) && isUnconfigured(installed, home.folder) ? inData : installed
 }
 
-/** Finds the file by the rule of all clients (docs/client.md). */
+/** Finds the settings file in the lookup order that all clients use (docs/client.md). */
 export const findSettings = (environment: Environment): SettingsFile | undefined => {
   const path = settingsPath(environment)
   if (path === undefined) return undefined
@@ -60,7 +60,7 @@ export const findSettings = (environment: Environment): SettingsFile | undefined
   return { path, folder: dirname(realpathSync(dirname(path))), product }
 }
 
-/** `undefined`: there are none, or the product reads them. Left: why the file cannot be used. */
+/** Resolves to `undefined` if there is no file or the instance reads it itself. Left: why the file cannot be used. */
 export const readOwnSettings = async (
   file: SettingsFile | undefined,
 ): Promise<E.Either<string, OwnSettings | undefined>> => {

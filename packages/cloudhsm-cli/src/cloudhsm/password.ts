@@ -7,13 +7,13 @@ type Password = Promise<E.Either<string, string>>
 
 const NOBODY_ANSWERED = E.left('No password was given')
 
-/** The password of `--password`, or one that is typed without being shown. */
+/** The value of `--password`, or a password read from a hidden prompt. */
 export const knownPassword = async ({ readSecret }: CommandContext, given: CliArguments): Password => {
   const password = textOf(given, 'password') ?? (await readSecret('Enter password: '))
   return password === undefined ? NOBODY_ANSWERED : E.right(password)
 }
 
-/** The password of `--password`, or one that is typed twice without being shown. */
+/** The value of `--password`, or a password entered twice at a hidden prompt. */
 export const newPassword = async ({ readSecret }: CommandContext, given: CliArguments): Password => {
   const password = textOf(given, 'password')
   if (password !== undefined) return E.right(password)

@@ -12,9 +12,9 @@ export interface CliSession {
   readonly run: (command: CliCommand, given: CliArguments) => Promise<CommandResult>
   readonly context: (clusterId: ClusterId | undefined) => CommandContext
   readonly logins: ReadonlyMap<ClusterId | undefined, CliLogin>
-  /** Call it when the connection was lost: it also ends the login. */
+  /** Call this after a lost connection, which ends the logins. */
   readonly forgetLogins: () => void
-  /** The cure for the failure of a command, if the cluster gave one. It is told once. */
+  /** Returns the cluster's hint for a failed command, if any. Each hint is returned only once. */
   readonly takeHint: (result: CommandResult) => string | undefined
 }
 

@@ -21,7 +21,7 @@ const fileOf = (given: CliArguments, name: string): string | undefined => {
   return file === undefined ? undefined : namedPath(file)
 }
 
-/** The parser accepts only these words. The mechanism of the PKCS#11 standard has no padding. */
+/** The parser has already validated the value. The mechanism of the PKCS#11 standard has no padding. */
 const aesKeyWrapOf = (given: CliArguments): Pick<ClientOptions, 'aes_key_wrap_mapping'> => {
   const padding = given['aes-key-wrap-mapping'] === true ? 'no-pad' : textOf(given, 'aes-key-wrap-mapping')
   const isKnown = padding === 'no-pad' || padding === 'pkcs5-pad' || padding === 'zero-pad' || padding === 'off'
@@ -54,7 +54,7 @@ const optionsOf = (given: CliArguments): ClientOptions => {
   }
 }
 
-/** The parser accepts only the words of the file format. */
+/** The parser accepts only values that the file format allows. */
 const loggingOf = (given: CliArguments): ClientConfiguration['logging'] => {
   const logging = ClientLogging.decode({
     ...only('log_type', textOf(given, 'log-type')),

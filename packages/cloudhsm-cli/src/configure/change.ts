@@ -12,7 +12,7 @@ import {
 /** The requested changes. Missing members stay unchanged. */
 export type ConfigurationChange = Readonly<{
   addresses?: ReadonlyArray<string>
-  /** Of the addresses, if it is not CloudHSM's. */
+  /** The port for the addresses, if it differs from CloudHSM's. */
   port?: number
   clusterId?: ClusterId
   hsmType?: string

@@ -97,7 +97,7 @@ const presentBeside = async (
   return E.isRight(present) ? present.right.change : undefined
 }
 
-/** A client that has no CA certificate yet gets that of its cluster, if the product is on this machine. */
+/** Copies the cluster's CA certificate to a client that has none yet, if hsmlab runs on this machine. */
 const copyCertificate = async (
   home: ClientHome,
   path: string,

@@ -3,7 +3,7 @@ import type { CliOption, CommandSyntax } from '../syntax/syntax.ts'
 
 export type Tool = ClientTool
 
-/** What each tool changes the settings of. */
+/** The programs that each tool configures. */
 const PROGRAMS: Readonly<Record<Tool, string>> = {
   cli: 'cloudhsm-cli',
   pkcs11: 'PKCS #11 programs',

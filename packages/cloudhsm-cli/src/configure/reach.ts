@@ -8,18 +8,18 @@ import type { InstanceFile } from '@hsmlab/protocol/local'
 import type { ConfigurationChange } from './change.ts'
 import { hsmsAt, type PlacedHsm, resolveCluster } from './resolve-cluster.ts'
 
-/** What a configure tool knows of the product. */
+/** The information that a configure tool has about the hsmlab instance. */
 export type Surroundings = Readonly<{
   endpoint: AwsEndpoint | undefined
-  /** The product of the data folder, if it runs and no other one is named. */
+  /** The data folder's instance, if it is running and no other instance was specified. */
   local: Readonly<{ dataDirectory: string; instance: InstanceFile }> | undefined
-  /** The settings lie outside a product's data folder, so their client opens a connection to the addresses. */
+  /** The settings are outside a data folder, so the client connects to the configured addresses. */
   isOutside: boolean
-  /** In a data folder the client finds its cluster by the addresses. Other clients go by the id alone there. */
+  /** Whether this client, inside a data folder, selects its cluster by address. The other clients use only the cluster id there. */
   followsAddresses: boolean
 }>
 
-/** A change with addresses that work, and what the person has to know about them. */
+/** A change with reachable addresses, and a note about them for the user. */
 export type Reached = Readonly<{ change: ConfigurationChange; note?: string }>
 
 const SIMULATED = 'Nothing listens at the addresses of simulated HSMs'
@@ -30,7 +30,7 @@ const isOfThisMachine = (address: string): boolean =>
 
 const hostOf = (url: string): string => new URL(url).hostname.replaceAll(/^\[|\]$/g, '')
 
-/** The product's own socket tells the HSMs of all accounts, and needs no credentials. */
+/** Prefers the control socket, which lists the HSMs of all accounts and needs no credentials. */
 const knownHsms = async ({ endpoint, local }: Surroundings): Promise<ReadonlyArray<PlacedHsm>> => {
   const status = local && (await withControl(local.dataDirectory, (control) => control.call('status', {})))
   if (status === undefined || E.isLeft(status)) return endpoint === undefined ? [] : hsmsAt(endpoint)
@@ -39,7 +39,7 @@ const knownHsms = async ({ endpoint, local }: Surroundings): Promise<ReadonlyArr
   )
 }
 
-/** Names the product's listener in place of HSMs. Without one, the client falls back to the socket in the data folder. */
+/** Replaces HSM addresses with hsmlab's listener. Without a listener, the client falls back to the socket in the data folder. */
 const throughProduct = (change: ConfigurationChange, url: string, { local }: Surroundings): Reached => {
   if (local === undefined) {
     const note = `${SIMULATED}, so the file names ${hostOf(url)}, the host of the AWS endpoint. hsmlab must run there with --listen.`
@@ -71,7 +71,7 @@ const byClusterId = async (
   return E.right(isOutside ? throughProduct(whole, endpoint.url, surroundings) : { change: whole })
 }
 
-/** For addresses that are of no known HSM. */
+/** The warning for addresses that belong to no known HSM. */
 const warningOf = (
   addresses: ReadonlyArray<string>,
   hsms: ReadonlyArray<PlacedHsm>,
@@ -94,8 +94,8 @@ const warningOf = (
 }
 
 /**
- * Gives a change the addresses by which its client reaches the cluster that it names by id, or by the addresses of HSMs. It
- * asks the product, and connects to none of the given addresses. Left: why there is no such cluster.
+ * Fills in reachable addresses for the cluster that a change selects by id or by HSM address. Queries hsmlab, and never connects to the
+ * given addresses. Left: why the cluster was not found.
  */
 export const reach = async (
   change: ConfigurationChange,

@@ -4,7 +4,7 @@ import { type ClusterId, ClusterIdCodec } from '@hsmlab/domain'
 import { type AwsEndpoint, postSigned } from '@hsmlab/adapter-node/aws'
 import { struct } from '@hsmlab/event-sourcing'
 
-/** The part of a DescribeClusters answer that a client configuration needs. */
+/** The fields of a DescribeClusters response that a client configuration needs. */
 export type ResolvedCluster = Readonly<{ hsmType: string; addresses: ReadonlyArray<string> }>
 
 const Described = t.strict({
@@ -47,7 +47,7 @@ export const firstClusterBeside = async (endpoint: AwsEndpoint, added: ClusterId
   return E.isRight(clusterId) ? clusterId.right : undefined
 }
 
-/** Asks an AWS endpoint for the HSMs of a cluster (API Reference: DescribeClusters). */
+/** Queries an AWS endpoint for the HSMs of a cluster (API Reference: DescribeClusters). */
 export const resolveCluster = async (
   endpoint: AwsEndpoint,
   clusterId: ClusterId,

@@ -34,7 +34,7 @@ export type CliArguments = Readonly<Record<string, string | ReadonlyArray<string
 
 export type Unparsed =
   | Readonly<{ _tag: 'help'; text: string }>
-  /** `text` names the mistake, and shows the usage. */
+  /** `text` contains the error and the usage. */
   | Readonly<{ _tag: 'refused'; text: string }>
 
 export type Parsed<C extends CommandSyntax> = Readonly<{ _tag: 'run'; command: C; given: CliArguments }> | Unparsed

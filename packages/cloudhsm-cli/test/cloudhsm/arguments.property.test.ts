@@ -26,7 +26,7 @@ const word = fc.oneof(fc.constantFrom(...known), fc.constantFrom(...odd), fc.str
 const command = fc.constantFrom(...CLI_COMMANDS).map(({ path }) => path)
 
 testProp(
-  'any words are a command, a help or a refusal with an end',
+  'any arguments parse to a command, or to help or an error that ends with a newline',
   [fc.oneof(fc.constant([]), command), fc.array(word)],
   (t, path, args) => {
     const parsed = parseArguments('cloudhsm-cli', [...path, ...args])
@@ -35,10 +35,14 @@ testProp(
   { numRuns: 500 },
 )
 
-testProp('any words are typed, quoted, and read back', [fc.array(fc.string({ unit: 'grapheme' }))], (t, args) => {
-  const typed = args.map((text) => `'${text.replaceAll("'", `'\\''`)}'`).join(' ')
-  t.deepEqual(splitLine(typed), E.right(args))
-})
+testProp(
+  'any quoted arguments are split back into the same arguments',
+  [fc.array(fc.string({ unit: 'grapheme' }))],
+  (t, args) => {
+    const typed = args.map((text) => `'${text.replaceAll("'", `'\\''`)}'`).join(' ')
+    t.deepEqual(splitLine(typed), E.right(args))
+  },
+)
 
 testProp(
   'any line can be completed',
@@ -54,6 +58,6 @@ testProp(
   },
 )
 
-testProp('any text is a filter or refused, and so are attributes', [fc.array(word)], (t, terms) => {
+testProp('any text is either parsed or rejected as a filter or as attributes', [fc.array(word)], (t, terms) => {
   t.true(['Left', 'Right'].includes(filterOf(terms)._tag) && ['Left', 'Right'].includes(attributesOf(terms)._tag))
 })

@@ -42,7 +42,7 @@ const METHODS = [
 
 for (const { method, make, options } of METHODS) {
   const [name = ''] = method.split(' ')
-  test(`${name}: signed here, verified by OpenSSL, and back`, async (t) => {
+  test(`${name}: signatures are interoperable with OpenSSL in both directions`, async (t) => {
     const bench = await workbench(t)
     await bench.done(make)
     const key = await publicKeyOf(bench)
@@ -69,7 +69,7 @@ for (const { method, make, options } of METHODS) {
   })
 }
 
-test('a signature that OpenSSL made is verified with the public key of a PEM file', async (t) => {
+test('an OpenSSL signature verifies with a public key from a PEM file', async (t) => {
   const bench = await workbench(t)
   const message = randomBytes(64)
   for (const [kind, method, { publicKey, privateKey }, options] of [
@@ -106,7 +106,7 @@ test('Ed25519 signs the message, Ed25519ph its digest', async (t) => {
   t.like(long, { code: 1, data: 'The data is longer than 16000 bytes' })
 })
 
-test('ML-DSA signs messages, and what was made of them outside', async (t) => {
+test('ML-DSA signs messages and an externally computed mu', async (t) => {
   const bench = await workbench(t)
   const made = await bench.done<Readonly<Record<string, Readonly<{ attributes: Readonly<Record<string, unknown>> }>>>>(
     pair('ml-dsa --mldsa-algorithm ML-DSA-44'),
@@ -150,7 +150,7 @@ test('a digest of another length, a missing file and a hash of another family ar
   }
 })
 
-test('in FIPS mode a weak hash is signed all the same, and Ed25519 keys are not made', async (t) => {
+test('FIPS mode allows signing with SHA-1 but rejects Ed25519 key generation', async (t) => {
   const bench = await workbench(t, 'FIPS')
   await bench.done(pair('ec --curve prime256v1'))
   await bench.done('crypto sign ecdsa --hash-function sha1 --key-filter attr.label=prv --data AAAA')

@@ -5,7 +5,7 @@ import { runCli } from '../support/run-cli.ts'
 const session = async (data: string, lines: ReadonlyArray<string>) =>
   (await runCli(data, ['interactive'], { typed: `${lines.join('\n')}\n` })).output
 
-test('a session through a pipe prints answers only', async (t) => {
+test('a piped session prints only command results', async (t) => {
   const cluster = readyMadeCluster()
   const { data } = await runningOn(t, [cluster])
   const output = await session(data, [
@@ -31,7 +31,7 @@ test('a session through a pipe prints answers only', async (t) => {
   t.is(cluster.keys.size, 1)
 })
 
-test('one user at a time, and none after logout', async (t) => {
+test('only one user is logged in at a time, and none after logout', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const login = 'login --username user1 --role crypto-user --password password1'
   const output = await session(data, [login, login, 'logout', 'key list'])
@@ -41,7 +41,7 @@ test('one user at a time, and none after logout', async (t) => {
   )
 })
 
-test('passwords come from the next lines when there is no terminal', async (t) => {
+test('without a terminal, passwords are read from the following input lines', async (t) => {
   const cluster = readyMadeCluster()
   const { data } = await runningOn(t, [cluster])
   await session(data, [
@@ -54,7 +54,7 @@ test('passwords come from the next lines when there is no terminal', async (t) =
   t.like(cluster.accounts[2], { username: 'bob', password: 'password9' })
 })
 
-test('a line that makes no sense is explained, and the session goes on', async (t) => {
+test('an invalid line prints an error and the session continues', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const output = await session(data, ['user lst', 'user "list', 'help logout', 'cluster hsm-info'])
   t.regex(output, /unrecognized subcommand 'lst'/)
@@ -63,7 +63,7 @@ test('a line that makes no sense is explained, and the session goes on', async (
   t.regex(output, /"error_code": 0/)
 })
 
-test('a session that begins without a product says so, command by command', async (t) => {
+test('when hsmlab is not running, each command of a session reports it', async (t) => {
   const output = await session(temporaryFolder(t), ['user list', 'user list'])
   t.is(output.match(/hsmlab is not running on/g)?.length, 2)
 })

@@ -15,7 +15,7 @@ const pair = (...kind: ReadonlyArray<string>) => [
   'prv',
 ]
 
-test('an AES key is a token key that signs, printed in the order of CloudHSM', async (t) => {
+test("a new AES key is a token key that can sign, and its attributes are printed in CloudHSM's order", async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const { code, output } = await runCli(data, aes('example'), user1)
   t.is(code, 0)
@@ -97,7 +97,7 @@ test('an EC pair shows the sizes of its stored objects, its point as DER and its
   t.deepEqual(Object.keys(made.public_key.attributes).slice(-3), ['key-length-bytes', 'ec-point', 'curve'])
 })
 
-test('P-256 goes by two names and is printed by one', async (t) => {
+test('P-256 is accepted under two names and always printed under the same one', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   for (const curve of ['prime256v1', 'secp256r1']) {
     const made = (await runCli(data, pair('ec', '--curve', curve), user1)).data as Pair
@@ -121,7 +121,7 @@ test('an RSA pair shows exponent, modulus and the sizes of its stored objects', 
   t.deepEqual(Object.keys(made.private_key.attributes).slice(-3), ['public-exponent', 'modulus', 'modulus-size-bits'])
 })
 
-test('attributes, session and shares are asked for as they are given', async (t) => {
+test('the attribute, session and sharing options are passed on unchanged', async (t) => {
   const cluster = readyMadeCluster()
   const { data } = await runningOn(t, [cluster])
   const attributes = ['--attributes', 'encrypt=true', 'decrypt=true', 'id=0x0A0b', 'extractable=false']
@@ -139,7 +139,7 @@ test('attributes, session and shares are asked for as they are given', async (t)
   })
 })
 
-test('attributes that nobody may set are refused by name', async (t) => {
+test('attributes that cannot be set are rejected by name', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const refusals = [
     ['trusted=true', 'Key attribute trusted cannot be set for a new key'],
@@ -189,7 +189,7 @@ test('key list shows references and labels, page by page', async (t) => {
   })
 })
 
-test('key list finds by reference and by attributes that all hold', async (t) => {
+test('key list filters by reference, or by attributes that must all match', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   await runCli(data, aes('a b'), user1)
   await runCli(data, pair('ec', '--curve', 'secp384r1'), user1)
@@ -210,7 +210,7 @@ test('key list finds by reference and by attributes that all hold', async (t) =>
   t.is(wrong.data, 'Unknown key attribute: nothing')
 })
 
-test('verbose shows everything, but not to an admin', async (t) => {
+test('--verbose prints all key details, except for admins', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   await runCli(data, aes('k'), user1)
   const verbose = ['key', 'list', '--verbose']
@@ -220,7 +220,7 @@ test('verbose shows everything, but not to an admin', async (t) => {
   t.like(seen.data, { matched_keys: [{ 'key-reference': '0x0000000000140001', attributes: { label: 'k' } }] })
 })
 
-test('one key is deleted; several, or none, are refused', async (t) => {
+test('key delete requires a filter that matches exactly one key', async (t) => {
   const cluster = readyMadeCluster()
   const { data } = await runningOn(t, [cluster])
   for (const label of ['a', 'b']) await runCli(data, aes(label), user1)
@@ -233,7 +233,7 @@ test('one key is deleted; several, or none, are refused', async (t) => {
   t.is(cluster.keys.size, 1)
 })
 
-test('a key is renamed, trusted, shared and shared no longer by what its filter selects', async (t) => {
+test('a key selected by a filter can be renamed, trusted, shared and unshared', async (t) => {
   const cluster = readyMadeCluster()
   const { data } = await runningOn(t, [cluster])
   await runCli(data, aes('one'), user1)

@@ -5,7 +5,7 @@ import test from 'ava'
 import { type CurveName, CURVES, ecSpki } from '@hsmlab/crypto'
 import { workbench } from '../support/workbench.ts'
 
-test('a public key comes out as it went in', async (t) => {
+test('an imported public key is exported unchanged', async (t) => {
   const { done, file } = await workbench(t)
   const keys = {
     'ec-public': generateKeyPairSync('ec', { namedCurve: 'P-521' }).publicKey,
@@ -24,7 +24,7 @@ test('a public key comes out as it went in', async (t) => {
   }
 })
 
-test('a compressed point is imported whole', async (t) => {
+test('a compressed point is expanded on import', async (t) => {
   const { done, file } = await workbench(t)
   for (const [name, curve] of Object.entries(CURVES)) {
     const { opensslName, bytes } = curve
@@ -39,7 +39,7 @@ test('a compressed point is imported whole', async (t) => {
   }
 })
 
-test('files with something else in them are not imported', async (t) => {
+test('files without the expected public key are not imported', async (t) => {
   const { cli, file } = await workbench(t)
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const line = `key import pem --path ${file('in.pem')} --label x --key-type-class`
@@ -64,7 +64,7 @@ test('files with something else in them are not imported', async (t) => {
 const blocksOf = (pem: string): ReadonlyArray<string> =>
   [...pem.matchAll(/-----BEGIN ([A-Z ]+)-----.*?-----END \1-----/gs)].map(([, label = '']) => label)
 
-test('a reference to an RSA or EC key is a file that OpenSSL reads as that key', async (t) => {
+test('OpenSSL reads an RSA or EC reference file as that key', async (t) => {
   const { done, file } = await workbench(t)
   await done(
     'key generate-asymmetric-pair rsa --modulus-size-bits 2048 --public-exponent 65537 --public-label rsa --private-label rsa',
@@ -89,7 +89,7 @@ test('a reference to an RSA or EC key is a file that OpenSSL reads as that key',
   }
 })
 
-test('Ed25519 and ML-DSA keys have references for the provider alone', async (t) => {
+test('reference files for Ed25519 and ML-DSA keys work only with the provider', async (t) => {
   const { cli, done, file } = await workbench(t)
   await done('key generate-asymmetric-pair ec --curve ed25519 --public-label ed --private-label ed')
   await done('key generate-asymmetric-pair ml-dsa --mldsa-algorithm ML-DSA-44 --public-label ml --private-label ml')

@@ -78,7 +78,7 @@ const AES_METHODS = {
   },
 } as const
 
-test('keys pass between the HSM and OpenSSL under AES key wraps, both ways', async (t) => {
+test('AES key wrap is interoperable with OpenSSL in both directions', async (t) => {
   const bench = await workbench(t)
   const { done } = bench
   const shared = await sharedKey(bench)
@@ -111,7 +111,7 @@ test('keys pass between the HSM and OpenSSL under AES key wraps, both ways', asy
   }
 })
 
-test('GCM shows the IV of the HSM, or puts it in front', async (t) => {
+test("GCM wrapping returns the HSM's IV separately or prepends it", async (t) => {
   const bench = await workbench(t)
   const { done, cli } = bench
   const shared = await sharedKey(bench)
@@ -155,7 +155,7 @@ const importPublic = async (t: ExecutionContext, { done, file }: Workbench): Pro
   return privateKey
 }
 
-test('a key leaves under an RSA key that only OpenSSL can open', async (t) => {
+test('a key is wrapped with an RSA key whose private half only OpenSSL has', async (t) => {
   const bench = await workbench(t)
   const key = await importPublic(t, bench)
   const { key: payload } = await bench.done<Made>('key generate-symmetric aes --label payload --key-length-bytes 16')
@@ -181,7 +181,7 @@ test('a key leaves under an RSA key that only OpenSSL can open', async (t) => {
   t.is(old.data.length, 256)
 })
 
-test('a private key comes in from OpenSSL through a file, for this session or for good', async (t) => {
+test('a private key from OpenSSL is unwrapped from a file as a session key or a token key', async (t) => {
   const bench = await workbench(t)
   const shared = await sharedKey(bench)
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
@@ -202,7 +202,7 @@ test('a private key comes in from OpenSSL through a file, for this session or fo
   t.true(pkcs8.includes(Buffer.from(privateKey.export({ format: 'jwk' }).d ?? '', 'base64url')))
 })
 
-test('what cannot be wrapped or read is refused in words', async (t) => {
+test('keys that cannot be wrapped and unreadable input are rejected with a message', async (t) => {
   const bench = await workbench(t)
   await sharedKey(bench)
   await bench.done('key generate-symmetric aes --label fixed --key-length-bytes 16 --attributes extractable=false')

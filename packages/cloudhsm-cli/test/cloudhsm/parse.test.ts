@@ -21,7 +21,7 @@ test('options are read in any order, with = or a space', (t) => {
   t.like(given('user create --role=admin --password=p --username=a'), expected)
 })
 
-test('an optional value may be left out, many values end at the next option', (t) => {
+test('an optional value may be omitted, and a list of values ends at the next option', (t) => {
   t.like(given('cluster activate --password'), { password: true })
   t.like(given('key list --filter attr.label=a attr.class=secret-key --verbose'), {
     filter: ['attr.label=a', 'attr.class=secret-key'],
@@ -29,7 +29,7 @@ test('an optional value may be left out, many values end at the next option', (t
   })
 })
 
-test('what is missing is named, all of it', (t) => {
+test('the error lists all missing arguments', (t) => {
   t.is(
     refusal('user create --password x'),
     `error: the following required arguments were not provided:
@@ -51,11 +51,11 @@ test('a value outside the choices is refused with the choices', (t) => {
   )
 })
 
-test('a value that is nearly right is recognised', (t) => {
+test('a misspelled value gets a suggestion', (t) => {
   t.regex(refusal('login --username a --role crypto-usr'), /tip: a similar value exists: 'crypto-user'\n/)
 })
 
-test('unknown words and options are named, with what was probably meant', (t) => {
+test('unknown commands and options are reported with a suggestion', (t) => {
   t.true(
     refusal('usr list').startsWith(
       `error: unrecognized subcommand 'usr'\n\n  tip: a similar subcommand exists: 'user'\n\nUsage: cloudhsm-cli <COMMAND>`,
@@ -73,12 +73,12 @@ test('unknown words and options are named, with what was probably meant', (t) =>
   )
 })
 
-test('words that name no command yet show those below', (t) => {
+test('an incomplete command lists its subcommands', (t) => {
   t.regex(refusal(''), /^Manage the users and keys[^]*Commands:[^]*key[^]*user[^]*interactive/)
   t.regex(refusal('key'), /Usage: cloudhsm-cli key <COMMAND>/)
 })
 
-test('every command and group has help, in front or behind, at the prompt and outside', (t) => {
+test('every command and group has help, requested before or after its name, in interactive and single-command mode', (t) => {
   for (const { path, summary } of CLI_COMMANDS) {
     for (const args of [
       [...path, '--help'],
@@ -99,7 +99,7 @@ const help = (...args: ReadonlyArray<string>): string => {
   return parsed._tag === 'help' ? parsed.text : ''
 }
 
-test('the help of a command: short with -h, with what the values mean after --help', (t) => {
+test('-h prints short help, and --help also explains option values', (t) => {
   t.is(
     help('user', 'create', '-h'),
     `Create a user on all HSMs of the cluster
@@ -136,7 +136,7 @@ Options:
   )
 })
 
-test('long names stand above their texts, and of some options one is given', (t) => {
+test('help prints descriptions below long option names, and groups mutually exclusive options', (t) => {
   const text = help('crypto', 'verify', 'ecdsa', '--help')
   t.true(
     text.includes(
@@ -147,7 +147,7 @@ test('long names stand above their texts, and of some options one is given', (t)
   t.true(text.includes('\n      --signature <SIGNATURE>\n          The signature in base64\n'))
 })
 
-test('a typed line is cut into words as a shell would', (t) => {
+test('a line is split into arguments as in a shell', (t) => {
   t.deepEqual(
     splitLine(`  key list --filter attr.label="my key" 'a\\b' c\\ d ""`),
     E.right(['key', 'list', '--filter', 'attr.label=my key', 'a\\b', 'c d', '']),
@@ -157,7 +157,7 @@ test('a typed line is cut into words as a shell would', (t) => {
   t.true(E.isLeft(splitLine('a\\')))
 })
 
-test('login goes on behind its options for whoever signs a token', (t) => {
+test('login accepts a token-signing subcommand after its options', (t) => {
   const args = 'login --username alice --role admin mfa-token-sign --token file'.split(' ')
   const parsed = parseArguments('', args)
   t.like(parsed, { _tag: 'run', given: { username: 'alice', role: 'admin', token: 'file' } })

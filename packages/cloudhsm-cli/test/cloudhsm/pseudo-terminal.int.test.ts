@@ -49,7 +49,7 @@ const terminalTest = (title: string, run: (t: ExecutionContext, script: Program)
     if (script !== undefined) await run(t, script)
   })
 
-terminalTest('a person logs in with a password that is not shown, and quits', async (t, script) => {
+terminalTest('a user logs in at a hidden password prompt and quits', async (t, script) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const person = onTerminal(t, script, data, ['interactive'])
   await person.sees('aws-cloudhsm > ')
@@ -63,7 +63,7 @@ terminalTest('a person logs in with a password that is not shown, and quits', as
   t.notRegex(person.screen(), /password1/)
 })
 
-terminalTest('with several clusters the prompt says who is logged in where', async (t, script) => {
+terminalTest('with several clusters the prompt shows the logged-in user of each', async (t, script) => {
   const { data } = await runningOn(t, [readyMadeCluster(), readyMadeCluster('cluster-bbbbbbbbbbb')])
   const person = onTerminal(t, script, data, ['interactive'])
   await person.sees('aws-cloudhsm > ')
@@ -73,7 +73,7 @@ terminalTest('with several clusters the prompt says who is logged in where', asy
   t.is(await person.ended, 0)
 })
 
-terminalTest('a wrong confirmation creates nobody', async (t, script) => {
+terminalTest('a mismatched password confirmation creates no user', async (t, script) => {
   const cluster = readyMadeCluster()
   const { data } = await runningOn(t, [cluster])
   const person = onTerminal(t, script, data, ['interactive'])
@@ -93,38 +93,35 @@ terminalTest('a wrong confirmation creates nobody', async (t, script) => {
   t.is(cluster.accounts.length, 2)
 })
 
-terminalTest(
-  'the tabulator completes, the arrow brings the last line back, passwords are not kept',
-  async (t, script) => {
-    const { data } = await runningOn(t, [readyMadeCluster()])
-    const person = onTerminal(t, script, data, ['interactive'])
-    await person.sees('aws-cloudhsm > ')
-    person.type('clus')
-    await person.sees('clus')
-    person.type('\t')
-    await person.sees('ter ')
-    person.type('hsm')
-    await person.sees('hsm')
-    person.type('\t')
-    await person.sees('-info ')
-    person.type('\r')
-    await person.sees('"vendor"')
-    await person.sees('aws-cloudhsm > ')
-    person.type('login --username user1 --role crypto-user --password password1\r')
-    await person.sees('"error_code": 0')
-    await person.sees('aws-cloudhsm > ')
-    person.type('\x1b[A\r')
-    await person.sees('"vendor"')
-    await person.sees('aws-cloudhsm > ')
-    person.type('\x04')
-    t.is(await person.ended, 0)
-    const history = join(data, 'cloudhsm-cli.history')
-    t.is(statSync(history).mode & 0o777, 0o600)
-    t.is(readFileSync(history, 'utf8'), 'cluster hsm-info \n')
-  },
-)
+terminalTest('Tab completes, the up arrow recalls the last line, and history omits passwords', async (t, script) => {
+  const { data } = await runningOn(t, [readyMadeCluster()])
+  const person = onTerminal(t, script, data, ['interactive'])
+  await person.sees('aws-cloudhsm > ')
+  person.type('clus')
+  await person.sees('clus')
+  person.type('\t')
+  await person.sees('ter ')
+  person.type('hsm')
+  await person.sees('hsm')
+  person.type('\t')
+  await person.sees('-info ')
+  person.type('\r')
+  await person.sees('"vendor"')
+  await person.sees('aws-cloudhsm > ')
+  person.type('login --username user1 --role crypto-user --password password1\r')
+  await person.sees('"error_code": 0')
+  await person.sees('aws-cloudhsm > ')
+  person.type('\x1b[A\r')
+  await person.sees('"vendor"')
+  await person.sees('aws-cloudhsm > ')
+  person.type('\x04')
+  t.is(await person.ended, 0)
+  const history = join(data, 'cloudhsm-cli.history')
+  t.is(statSync(history).mode & 0o777, 0o600)
+  t.is(readFileSync(history, 'utf8'), 'cluster hsm-info \n')
+})
 
-terminalTest('Ctrl-C drops a half-typed line and a question, not the session', async (t, script) => {
+terminalTest('Ctrl-C cancels a partial line or a prompt without ending the session', async (t, script) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const person = onTerminal(t, script, data, ['interactive'])
   await person.sees('aws-cloudhsm > ')
@@ -145,7 +142,7 @@ terminalTest('Ctrl-C drops a half-typed line and a question, not the session', a
   t.notRegex(person.screen(), /passw\b/)
 })
 
-terminalTest('a single command asks for its password unseen', async (t, script) => {
+terminalTest('a single command prompts for its password without echo', async (t, script) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const person = onTerminal(t, script, data, ['login', '--username', 'user1', '--role', 'crypto-user'])
   await person.sees('Enter password: ')
@@ -155,7 +152,7 @@ terminalTest('a single command asks for its password unseen', async (t, script) 
   t.notRegex(person.screen(), /password1/)
 })
 
-test('wrong words end with code 2 on standard error, failures with code 1 on standard output', async (t) => {
+test('invalid arguments exit with 2 and print to standard error; failures exit with 1 and print to standard output', async (t) => {
   const { data, stop } = await runningOn(t, [readyMadeCluster()])
   await stop()
   const run = (args: ReadonlyArray<string>) =>

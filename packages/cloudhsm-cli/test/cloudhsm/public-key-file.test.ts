@@ -14,7 +14,7 @@ const read = async (saved: string | Uint8Array): Promise<string> => {
   return E.isRight(found) ? found.right : found.left.replace(path, 'x')
 }
 
-test('the public half of a private key is taken, in whatever form OpenSSL writes it', async (t) => {
+test('the public key is extracted from a private key in any OpenSSL format', async (t) => {
   const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
   const expected = toBase64(publicKey.export({ type: 'spki', format: 'der' }))
   for (const type of ['pkcs8', 'pkcs1'] as const) {
@@ -24,7 +24,7 @@ test('the public half of a private key is taken, in whatever form OpenSSL writes
   t.is(await read(publicKey.export({ type: 'pkcs1', format: 'pem' })), expected)
 })
 
-test('another key is refused with what it is', async (t) => {
+test('an unsuitable key is rejected with a message that describes it', async (t) => {
   const small = generateKeyPairSync('rsa', { modulusLength: 1024 }).publicKey
   t.is(
     await read(small.export({ type: 'spki', format: 'pem' })),

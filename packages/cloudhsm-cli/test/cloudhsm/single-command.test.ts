@@ -6,7 +6,7 @@ import { runCli } from '../support/run-cli.ts'
 const admin = ['admin', 'admin:password1'] as const
 const user1 = ['crypto-user', 'user1:password1'] as const
 
-test('the answer is an envelope, two spaces a level', async (t) => {
+test('the output is a JSON envelope indented by two spaces', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const { code, output } = await runCli(data, ['login', '--username', 'USER1', '--role', 'crypto-user'], {
     typed: 'password1\n',
@@ -25,7 +25,7 @@ test('the answer is an envelope, two spaces a level', async (t) => {
   )
 })
 
-test('hsm-info names what CloudHSM names, without a login', async (t) => {
+test("hsm-info prints CloudHSM's fields without a login", async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   t.deepEqual((await runCli(data, ['cluster', 'hsm-info'])).data, {
     hsms: [
@@ -90,7 +90,7 @@ test('an admin creates, changes and deletes users', async (t) => {
   t.is(cluster.accounts.length, 2)
 })
 
-test('what the HSMs refuse is an envelope with error_code 1, and exit code 1', async (t) => {
+test('an HSM error gives an envelope with error_code 1 and exit code 1', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const create = ['user', 'create', '--username', 'bob', '--role', 'crypto-user', '--password', 'password7']
   const refused = await runCli(data, create, { as: user1 })
@@ -101,7 +101,7 @@ test('what the HSMs refuse is an envelope with error_code 1, and exit code 1', a
   t.is(wrongPin.data, 'RET_USER_LOGIN_FAILURE')
 })
 
-test('a command that needs a login says which variables it reads', async (t) => {
+test('a command that needs a login names the required environment variables', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   for (const as of [undefined, ['crypto-user', 'user1'], ['nobody', 'user1:password1']] as const) {
     const { code, data: message } = await runCli(data, ['key', 'list'], as === undefined ? {} : { as })
@@ -111,14 +111,14 @@ test('a command that needs a login says which variables it reads', async (t) => 
   }
 })
 
-test('a product that does not run is said to, with what starts it', async (t) => {
+test('when hsmlab is not running, the error includes the command that starts it', async (t) => {
   const data = temporaryFolder(t)
   const { code, data: message } = await runCli(data, ['user', 'list'])
   t.is(code, 1)
   t.is(message, `hsmlab is not running on ${data}. Start it with: hsmlab up --data ${data}`)
 })
 
-test('with several clusters the command says which', async (t) => {
+test('with several clusters a command must select one', async (t) => {
   const second = readyMadeCluster('cluster-bbbbbbbbbbb')
   const { data } = await runningOn(t, [readyMadeCluster(), second])
   const ambiguous = await runCli(data, ['user', 'list'])
@@ -133,7 +133,7 @@ test('with several clusters the command says which', async (t) => {
   t.is((await runCli(data, ['user', 'list', '--cluster-id', 'x'])).code, 1)
 })
 
-test('every command is an application of its own, and gone afterwards', async (t) => {
+test('each command opens its own application and closes it afterwards', async (t) => {
   const cluster = readyMadeCluster()
   const { data } = await runningOn(t, [cluster])
   await runCli(data, ['key', 'list'], { as: user1 })

@@ -8,7 +8,7 @@ import type { Tool } from '../../src/configure/options.ts'
 import { temporaryFolder } from '../support/instance.ts'
 
 const run = async (data: string, tool: Tool, line: string, environment: Readonly<Record<string, string>> = {}) => {
-  // The settings are those of a data folder that has had a product.
+  // Makes the folder look like a data folder that hsmlab has used.
   mkdirSync(join(data, 'keys'), { recursive: true })
   let said = ''
   const sink = new Writable({
@@ -28,7 +28,7 @@ const written = (data: string, tool: Tool): unknown => JSON.parse(readFileSync(f
 const servers = (...addresses: ReadonlyArray<string>) =>
   addresses.map((hostname) => ({ hostname, port: 2223, enable: true }))
 
-test('addresses and a CA make a file of the shape of AWS', async (t) => {
+test("addresses and a CA certificate produce a file in AWS's format", async (t) => {
   const data = temporaryFolder(t)
   const ca = join(data, 'my-ca.crt')
   writeFileSync(ca, 'PEM')
@@ -56,7 +56,7 @@ test('addresses and a CA make a file of the shape of AWS', async (t) => {
   t.is(statSync(fileOf(data, 'pkcs11')).mode & 0o777, 0o600)
 })
 
-test('options alone change what is there, and each tool has its own file', async (t) => {
+test('options without addresses update the existing file, and each tool has its own file', async (t) => {
   const data = temporaryFolder(t)
   await run(data, 'cli', '-a 10.0.1.12')
   await run(data, 'cli', '--disable-key-availability-check --default-retry-mode off')
@@ -75,7 +75,7 @@ test('options alone change what is there, and each tool has its own file', async
   t.throws(() => written(data, 'pkcs11'))
 })
 
-test('a fresh folder takes options alone: they are about the only cluster there is', async (t) => {
+test('in a new folder, options without addresses apply to the only cluster', async (t) => {
   const data = temporaryFolder(t)
   t.is((await run(data, 'pkcs11', '--disable-key-availability-check')).code, 0)
   t.like(written(data, 'pkcs11'), {
@@ -91,7 +91,7 @@ test('a fresh folder takes options alone: they are about the only cluster there 
   })
 })
 
-test('wrong words are refused as clap does, wrong values by name', async (t) => {
+test("invalid arguments are rejected in clap's format, and invalid values by option name", async (t) => {
   const data = temporaryFolder(t)
   const refusals = [
     ['--nothing', 2, `error: unexpected argument '--nothing' found`],
@@ -112,7 +112,7 @@ test('wrong words are refused as clap does, wrong values by name', async (t) => 
   t.is((await run(data, 'pkcs11', '--enable-certificate-storage --enable-copy-object')).code, 0)
 })
 
-test('a file that makes no sense is left alone and named', async (t) => {
+test('an invalid settings file is reported and left unchanged', async (t) => {
   const data = temporaryFolder(t)
   mkdirSync(join(data, 'etc'))
   for (const text of ['{', '{"clusters":[{"type":1}]}']) {
@@ -124,7 +124,7 @@ test('a file that makes no sense is left alone and named', async (t) => {
   }
 })
 
-test('a setting that nobody knows is named, and stays in the file', async (t) => {
+test('an unknown setting is reported and kept in the file', async (t) => {
   const data = temporaryFolder(t)
   await run(data, 'pkcs11', '-a 10.0.1.12')
   const file = fileOf(data, 'pkcs11')
@@ -150,7 +150,7 @@ test('a setting that nobody knows is named, and stays in the file', async (t) =>
 
 type Asked = { headers: Readonly<Record<string, unknown>>; body: string }
 
-/** An AWS endpoint with a fixed answer. It records its requests. */
+/** An AWS endpoint that returns a fixed response and records its requests. */
 const endpoint = async (t: ExecutionContext, status: number, answer: object) => {
   const asked: Asked[] = []
   const server: Server = createServer((request, response) => {
@@ -203,7 +203,7 @@ test('a cluster id is resolved by the AWS endpoint', async (t) => {
   )
 })
 
-test('what the endpoint refuses, does not know or does not answer is said', async (t) => {
+test('endpoint errors, unknown clusters and unreachable endpoints are reported', async (t) => {
   const data = temporaryFolder(t)
   const refusing = await endpoint(t, 400, { __type: 'CloudHsmAccessDeniedException', Message: 'no' })
   const empty = await endpoint(t, 200, { Clusters: [] })
@@ -217,7 +217,7 @@ test('what the endpoint refuses, does not know or does not answer is said', asyn
   t.regex((await run(data, 'pkcs11', id)).said, /There is no AWS endpoint to ask\. Start hsmlab/)
 })
 
-test('clusters are added and removed, and then addresses must say of which', async (t) => {
+test('clusters can be added and removed, and with several clusters new addresses need a cluster id', async (t) => {
   const data = temporaryFolder(t)
   const add = (letter: string, address: string) =>
     run(data, 'pkcs11', `add-cluster --cluster-id cluster-${letter.repeat(11)} -a ${address}`)
@@ -236,7 +236,7 @@ test('clusters are added and removed, and then addresses must say of which', asy
   t.is((await run(data, 'pkcs11', 'remove-cluster --cluster-id cluster-aaaaaaaaaaa')).code, 1)
 })
 
-test('the cluster that programs use unnamed keeps its place when another one is added', async (t) => {
+test('the default cluster stays configured when another cluster is added', async (t) => {
   const data = temporaryFolder(t)
   const [first] = described.Clusters
   const clusters = [
@@ -255,7 +255,7 @@ test('the cluster that programs use unnamed keeps its place when another one is 
   })
 })
 
-test('an option changes the cluster that is named, or all', async (t) => {
+test('an option applies to the named cluster, or to all clusters if none is named', async (t) => {
   const data = temporaryFolder(t)
   for (const letter of ['a', 'b']) {
     await run(
@@ -278,7 +278,7 @@ test('an option changes the cluster that is named, or all', async (t) => {
   t.is((await change('--aes-key-wrap-mapping some')).code, 2)
 })
 
-test('new addresses forget the id of the cluster that was there before', async (t) => {
+test('setting new addresses removes the previous cluster id', async (t) => {
   const data = temporaryFolder(t)
   await run(data, 'cli', 'add-cluster --cluster-id cluster-aaaaaaaaaaa -a 10.0.1.1')
   await run(data, 'cli', '-a 10.0.9.9')
@@ -309,7 +309,7 @@ test('the clients for OpenSSL and Java have settings of their own, with one clus
   }
 })
 
-test('configure-jce lets programs read extractable keys, which the other tools do not', async (t) => {
+test('only configure-jce has the option that allows clear key extraction', async (t) => {
   const data = temporaryFolder(t)
   const option = '--enable-clear-key-extraction-in-software'
   t.is((await run(data, 'jce', option)).code, 0)

@@ -25,7 +25,7 @@ export const listenFor = async (
   return listening.right.close
 }
 
-/** Writes the instance file of a product in this process. */
+/** Writes the instance file for an instance that runs in this process. */
 export const announce = (data: string): Promise<void> =>
   writeInstanceFile(data, {
     version: 1,

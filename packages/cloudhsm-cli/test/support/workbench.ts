@@ -13,7 +13,7 @@ const random = { bytes: (count: number): Uint8Array => new Uint8Array(randomByte
 const engine = quickEngine({ random, rsaKeys: RSA_FIXTURES })
 
 export type Workbench = Readonly<{
-  /** Runs a command as the crypto user. `line` is split at spaces; further words may contain spaces. */
+  /** Runs a command as the crypto user. `line` is split at spaces; further arguments may contain spaces. */
   cli: (line: string, ...words: ReadonlyArray<string>) => Promise<Ended>
   /** The member `data` of a successful command. */
   done: <A>(line: string, ...words: ReadonlyArray<string>) => Promise<A>

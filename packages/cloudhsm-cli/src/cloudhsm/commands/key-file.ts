@@ -15,7 +15,7 @@ import { ask } from './ask.ts'
 import { isReferenceEncoding, REFERENCE_ENCODINGS, referenceText } from './reference-file.ts'
 import { findKeys, selectKey } from './select-key.ts'
 
-/** For the key storage provider of Windows. */
+/** The encoding for the Windows key storage provider. */
 const KSP = 'ksp-key-reference'
 
 const importPem = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
@@ -68,7 +68,7 @@ const writeKey = async (
 /** More than a cluster can hold. */
 const KEYS_MAX = 1_000_000
 
-/** One file for each private key, named by its reference. */
+/** Writes one file for each private key, named after its key reference. */
 const writeAllKeys = async (context: CommandContext, folder: string): Promise<CommandResult> => {
   const found = await findKeys(context, { attributes: { CKA_CLASS: 'CKO_PRIVATE_KEY' } }, 0, KEYS_MAX)
   if (E.isLeft(found)) return found

@@ -16,7 +16,7 @@ import { selectKey } from './select-key.ts'
 
 const ADMIN_SERVICES = Object.keys(AdminService.keys)
 const REGISTRATION = 'registration'
-/** The most random bytes in a registration token ("Create a registration token"). */
+/** The maximum number of random bytes in a registration token ("Create a registration token"). */
 const REGISTRATION_BYTES = 245
 
 const service = (choices: ReadonlyArray<string>): CliOption => ({

@@ -24,7 +24,7 @@ type ReferenceEncoding = (typeof REFERENCE_ENCODINGS)[number]
 export const isReferenceEncoding = (encoding: string): encoding is ReferenceEncoding =>
   REFERENCE_ENCODINGS.some((name) => name === encoding)
 
-/** The public part of a private key, and the file of it that every OpenSSL reads. */
+/** The public part of a private key. `ordinary` is a reference key in the traditional PEM format, which every OpenSSL can read. */
 type PublicPart = Readonly<{ spki: Uint8Array; ordinary?: string }>
 
 /** RSA and EC private keys carry their public part. */
@@ -39,12 +39,12 @@ const publicPartOf = (
   }
   if (CKA_EC_PARAMS === undefined || CKA_EC_POINT === undefined) return undefined
   const [curve, point] = [curveOfEcParams(fromBase64(CKA_EC_PARAMS)), ecPointOf(fromBase64(CKA_EC_POINT))]
-  // Of an Ed25519 key it is the whole SubjectPublicKeyInfo.
+  // For an Ed25519 key, CKA_EC_POINT is the whole SubjectPublicKeyInfo.
   if (curve === undefined || point === undefined) return { spki: fromBase64(CKA_EC_POINT) }
   return { spki: ecSpki(curve, point), ordinary: pemText('EC PRIVATE KEY', ecReferenceKey(curve, point, reference)) }
 }
 
-/** ML-DSA keys do not carry it. The public half of a pair has the handle before. */
+/** ML-DSA private keys do not contain their public part, so this reads the public key, whose handle is one lower. */
 const publicHalfOf = async (
   context: CommandContext,
   { handle, attributes: { CKA_KEY_TYPE } }: LocalKeyView['key'],
@@ -59,8 +59,8 @@ const publicHalfOf = async (
 }
 
 /**
- * The text of a file that refers to a private key. OpenSSL with hsmlab's provider takes the first block. Without it, OpenSSL
- * passes over that one and takes the second for an ordinary key, which the engine recognises.
+ * The content of a file that refers to a private key. OpenSSL with hsmlab's provider uses the first PEM block. Without the provider,
+ * OpenSSL skips that block and reads the second as an ordinary key, which the engine recognises.
  */
 export const referenceText = async (
   context: CommandContext,

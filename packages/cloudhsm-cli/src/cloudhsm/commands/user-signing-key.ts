@@ -38,7 +38,7 @@ const enrolment = async (context: CommandContext, given: CliArguments, tokenPath
   })
 }
 
-/** Switches MFA on or off. It needs a new password, and changes all HSMs. */
+/** Enables or disables MFA on all HSMs. The change requires a new password. */
 const changeMfa = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
   const user = userArguments(given)
   if (E.isLeft(user)) return user

@@ -31,7 +31,7 @@ export const templateOf = (
   })
 }
 
-/** The shares and quorum values of a new key. `whose` is the prefix that `quorumValues` got. */
+/** The users that a new key is shared with, and its quorum values. `whose` is the option prefix passed to `quorumValues`. */
 export const usersOf = (
   given: CliArguments,
   whose: 'key' | 'private-key' = 'key',
@@ -44,6 +44,6 @@ export const usersOf = (
   if (E.isLeft(use)) return use
   const sharedWith = users.right
   if (manage.right === undefined && use.right === undefined) return E.right({ sharedWith })
-  // The HSM refuses one without the other.
+  // The HSM rejects one quorum value without the other.
   return E.right({ sharedWith, quorum: { manage: manage.right ?? 0, use: use.right ?? 0 } })
 }

@@ -12,7 +12,7 @@ const NONE = new Uint8Array(0)
 /** A subcommand of `key wrap` and `key unwrap`. */
 export type WrapMethod = Readonly<{
   name: string
-  /** Joins the words of member names in the output of `key wrap`, as in AWS's samples. */
+  /** The separator in the member names that `key wrap` prints, as in AWS's samples. */
   joint: '_' | '-'
   /** The IV is returned beside the wrapped key, not in front of it. */
   hasIvApart: boolean

@@ -32,8 +32,8 @@ const parseVariant = (program: string, command: CliCommand, args: ReadonlyArray<
 }
 
 /**
- * Reads the words of one command. `program` is the start of usage lines: `cloudhsm-cli`, or empty in interactive mode.
- * A leading `help` means the same as `--help`.
+ * Parses the arguments of one command. `program` is the start of usage lines: `cloudhsm-cli`, or empty in interactive mode. A leading
+ * `help` means the same as `--help`.
  */
 export const parseArguments = (program: string, args: ReadonlyArray<string>): Parsed<CliCommand> => {
   let path: ReadonlyArray<string> = []

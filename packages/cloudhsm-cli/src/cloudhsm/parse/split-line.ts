@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 
 /**
- * Splits a typed line into words at white space. Single and double quotes keep a word together. A backslash escapes the
- * next letter, except between single quotes.
+ * Splits a line into arguments at white space, except inside single or double quotes. A backslash escapes the next character, except
+ * between single quotes.
  */
 export const splitLine = (line: string): E.Either<string, ReadonlyArray<string>> => {
   const words: string[] = []
