@@ -5,7 +5,7 @@ import { startProduct } from '../support/product.ts'
 import { run } from '../support/run.ts'
 import { optionalTool } from '../support/tools.ts'
 
-/** Runs an application in the shell of `hsmlab env`, of a user who has no `AWS_CA_BUNDLE`. */
+/** Runs an application with the variables of `hsmlab env`, for a user without `AWS_CA_BUNDLE`. */
 const withApplication = async (t: ExecutionContext, name: 'rclone' | 'cosign') => {
   const program = optionalTool(t, name)
   if (program === undefined) return undefined
@@ -18,7 +18,7 @@ const withApplication = async (t: ExecutionContext, name: 'rclone' | 'cosign') =
   return { ...product, does, port: new URL(product.ready.endpoint).port }
 }
 
-test('rclone, as for AWS itself, copies a file in parts over HTTPS and back', async (t) => {
+test('rclone, configured as for AWS, uploads a multipart file over HTTPS and downloads it', async (t) => {
   const product = await withApplication(t, 'rclone')
   if (product === undefined) return
   const { does, file, port } = product
@@ -32,7 +32,7 @@ test('rclone, as for AWS itself, copies a file in parts over HTTPS and back', as
   t.is(await readFile(file('back/small'), 'utf8'), 'small')
 })
 
-test('cosign signs with a key whose name has the endpoint, over HTTPS', async (t) => {
+test('cosign signs over HTTPS with a key whose name includes the endpoint', async (t) => {
   const product = await withApplication(t, 'cosign')
   if (product === undefined) return
   const { does, file, port } = product

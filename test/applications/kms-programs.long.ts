@@ -56,7 +56,7 @@ $ echo "$PACK  pack" | sha256sum --check
 pack: OK`,
   }))
 
-test('cosign signs with a key of KMS, OpenSSL verifies it, and a disabled key signs no more', (t) =>
+test('cosign signs with a KMS key, OpenSSL verifies the signature, and signing fails once the key is disabled', (t) =>
   followRecipe(t, {
     page,
     heading: 'cosign',

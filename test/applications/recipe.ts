@@ -16,19 +16,19 @@ export type Recipe = Readonly<{
   applications: ReadonlyArray<ToolName>
   /** The other programs that the section and the checks use. */
   tools?: ReadonlyArray<ToolName>
-  /** A line of shell that ends what leaves the shell's process group. */
+  /** A shell command that stops processes that have left the shell's process group. */
   cleanUp?: string
   /** As in `PageOptions`. */
   checks?: string
 }>
 
-/** The kernel counts the connections and packets for which it has no route: here, all that are not for the loopback. */
+/** Checks the kernel's count of unroutable connections and packets. Here that is all traffic except loopback. */
 const NO_OTHER_HOST = `
 $ unrouted() { awk '$1 == "Ip:" { for (i = 2; i <= NF; i++) if (name[i] == "OutNoRoutes") print $i; else name[i] = $i }' /proc/net/snmp; }
 $ echo "tries to reach another host: $(unrouted)"
 tries to reach another host: 0`
 
-/** The options with which a section tells its reader to start hsmlab. */
+/** The hsmlab start options that a section gives. */
 const optionsOf = (path: string, heading: string): Arguments => {
   const section =
     read(path)
@@ -38,8 +38,8 @@ const optionsOf = (path: string, heading: string): Arguments => {
 }
 
 /**
- * Follows a recipe, and then its checks, with a product of its own. Both run in a network that has only a loopback, so
- * the recipe's ports are free and no program reaches another host. A program that tries fails the test.
+ * Runs a recipe and then its checks against a dedicated hsmlab instance. Both run in a loopback-only network, so the recipe's ports are
+ * free and no program can reach another host. Any attempt to do so fails the test.
  */
 export const followRecipe = async (
   t: ExecutionContext,

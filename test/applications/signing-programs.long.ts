@@ -5,7 +5,7 @@ const page = 'signing-programs'
 
 const CLI = 'CLOUDHSM_ROLE=crypto-user CLOUDHSM_PIN=user1:password1 cloudhsm-cli'
 
-/** A step that deletes the one private key that the HSMs have made with this attribute. A program that used it then fails. */
+/** A step that deletes the only HSM-generated private key with this attribute. A program that used the key then fails. */
 const deleteKey = (attribute: string): string => `
 $ ${CLI} key delete --filter attr.class=private-key attr.local=true attr.${attribute}
 …"Key deleted successfully"`

@@ -17,7 +17,7 @@ export const toolFor =
 
 type HsmInfo = Readonly<Record<string, string>>
 
-/** Resolves when the tool's service is connected to all three HSMs, as it is a moment after they come. */
+/** Resolves when the tool's service is connected to all three HSMs, which happens shortly after they start. */
 export const allHsms = async (home: Home): Promise<ReadonlyArray<HsmInfo>> =>
   until(
     async () =>

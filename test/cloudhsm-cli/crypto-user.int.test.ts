@@ -20,7 +20,7 @@ type KeyList = Readonly<{
 const done = (data: unknown) => ({ code: 0, status: 0, data })
 const refused = (data: string) => ({ code: 1, status: 1, data })
 
-test.serial('an admin makes users, changes their passwords and deletes them; a crypto user may not', async (t) => {
+test.serial('an admin can create users, change their passwords and delete them; a crypto user cannot', async (t) => {
   const product = await startProduct(t)
   const tool = toolFor(product)
   const admin = tool(ADMIN)
@@ -63,7 +63,7 @@ test.serial('an admin makes users, changes their passwords and deletes them; a c
   }
 })
 
-test.serial('a crypto user makes keys of every kind, finds them, pages through them and deletes them', async (t) => {
+test.serial('a crypto user generates, filters, pages through and deletes keys of every type', async (t) => {
   const product = await startProduct(t)
   const tool = toolFor(product)
   const user1 = tool(USER1)
@@ -122,7 +122,7 @@ test.serial('a crypto user makes keys of every kind, finds them, pages through t
   t.is((await user1(`key delete --filter key-reference=${reference}`)).code, 0)
   t.is((await listed(`--filter key-reference=${reference}`)).total_key_count, 0)
 
-  // Another crypto user sees the public keys, and owns nothing of it; an admin sees labels only.
+  // Another crypto user sees the public keys but owns none of them. An admin sees only labels.
   await tool(ADMIN)('user create --username bob --role crypto-user --password password2')
   const bob = tool({ role: 'crypto-user', pin: 'bob:password2' })
   const seen = (await bob('key list --verbose --max-items 100')).data as KeyList

@@ -3,7 +3,7 @@ import { ADMIN, startProduct } from '../support/product.ts'
 import { allHsms, toolFor, type User } from './crypto-user-setup.ts'
 
 test.serial(
-  'more than five wrong passwords lock a user, on each HSM by itself, until an admin sets a new one',
+  'more than five wrong passwords lock a user, counted per HSM, until an admin sets a new password',
   async (t) => {
     const product = await startProduct(t)
     const tool = toolFor(product)
@@ -19,7 +19,7 @@ test.serial(
     for (let attempt = 1; attempt <= 5; attempt += 1) await as('mary', 'wrongpass')('key list')
     t.is(await lockedOf('mary'), 'false', 'five are not too many')
     t.is((await as('mary', 'password2')('key list')).code, 0)
-    // A right password counts from zero again.
+    // A correct password resets the counter.
     for (let attempt = 1; attempt <= 6; attempt += 1) await as('mary', 'wrongpass')('key list')
     t.is(await lockedOf('mary'), 'true')
     t.is((await as('mary', 'password2')('key list')).code, 1)
@@ -28,7 +28,7 @@ test.serial(
     t.is(await lockedOf('mary'), 'false')
     t.is((await as('mary', 'password3')('key list')).code, 0)
 
-    // Only one HSM is there to count.
+    // Only one HSM remains to count the failed logins.
     const [, second, third] = (await product.status()).clusters[0]?.hsms ?? []
     for (const hsm of [second, third]) await product.hsmlab('chaos', 'kill-hsm', hsm?.hsmId ?? '')
     for (let attempt = 1; attempt <= 6; attempt += 1) await as('john', 'wrongpass')('key list')

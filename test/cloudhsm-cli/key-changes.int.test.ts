@@ -7,7 +7,7 @@ import { ADMIN, type As, dataOf, startProduct, USER1 } from '../support/product.
 
 const USER2: As = { role: 'crypto-user', pin: 'user2:password2' }
 
-test.serial('a key that its owner shares and renames is seen so by programs, on HSMs that were away too', async (t) => {
+test.serial('programs see that a key was shared and renamed, also on HSMs that were down at the time', async (t) => {
   const product = await startProduct(t)
   const programs = systemPrograms(t, product)
   if (programs === undefined) return

@@ -14,11 +14,11 @@ type Wrapped = Readonly<Record<string, string>>
 
 type Bench = Readonly<{
   product: Product
-  /** `data` of a command of `cloudhsm-cli` that succeeds; words are parted by spaces. */
+  /** The `data` of a successful `cloudhsm-cli` command. `line` is split at spaces. */
   cli: <A>(line: string, as?: As) => Promise<A>
-  /** What a command is refused with. */
+  /** The error message of a rejected command. */
   refused: (line: string, as?: As) => Promise<string>
-  /** Runs `openssl` in the product's folder; what it prints. */
+  /** Runs `openssl` in the instance's folder and returns its output. */
   openssl: (line: string) => Promise<Buffer>
 }>
 
@@ -45,7 +45,7 @@ const bench = async (t: ExecutionContext): Promise<Bench | undefined> => {
   }
 }
 
-/** The check value of an AES key, by OpenSSL. */
+/** Computes the check value of an AES key with OpenSSL. */
 const checkValue = async ({ openssl, product }: Bench, value: Buffer): Promise<string> => {
   await writeFile(product.file('zeros'), Buffer.alloc(16))
   const block = await openssl(`enc -aes-${value.length * 8}-ecb -nopad -K ${value.toString('hex')} -in zeros`)
@@ -56,7 +56,7 @@ const RSA = 'key generate-asymmetric-pair rsa --modulus-size-bits 2048 --public-
 const OAEP = '--hash-function sha256 --mgf mgf1-sha256'
 const OPENSSL_OAEP = '-pkeyopt rsa_padding_mode:oaep -pkeyopt rsa_oaep_md:sha256 -pkeyopt rsa_mgf1_md:sha256'
 
-/** An AES key of the HSM whose value OpenSSL has too, in the file `NAME`. */
+/** Creates an AES key in the HSM and keeps its value in the file `name` for OpenSSL. */
 const shareAes = async (b: Bench, name: string, attributes: string): Promise<Buffer> => {
   const { cli, openssl, product } = b
   await cli(`${RSA} --public-label ${name}-pub --private-label ${name}-prv --private-attributes unwrap=true`)
@@ -75,27 +75,30 @@ const AES_METHODS = [
   ['aes-zero-pad', 'id-aes256-wrap-pad', 'a65959a6'],
 ] as const
 
-test.serial('keys pass between the HSMs and openssl under RFC 3394, RFC 5649 and RSA-OAEP, both ways', async (t) => {
-  const b = await bench(t)
-  if (b === undefined) return
-  const { cli, openssl, product } = b
-  const shared = (await shareAes(b, 'shared', '--attributes wrap=true unwrap=true')).toString('hex')
-  const { key } = await cli<Made>('key generate-symmetric aes --label payload --key-length-bytes 32')
-  const filters = '--payload-filter attr.label=payload --wrapping-filter attr.label=shared'
-  for (const [method, cipher, iv] of AES_METHODS) {
-    const out = await cli<Wrapped>(`key wrap ${method} ${filters} --path ${product.file('out')}`)
-    t.is(out['wrapped_key_data'], (await readFile(product.file('out'))).toString('base64'))
-    const there = await openssl(`enc -d -${cipher} -K ${shared} -iv ${iv} -in out`)
-    t.is(await checkValue(b, there), key.attributes['check-value'], method)
+test.serial(
+  'key wrapping with RFC 3394, RFC 5649 and RSA-OAEP is interoperable with openssl in both directions',
+  async (t) => {
+    const b = await bench(t)
+    if (b === undefined) return
+    const { cli, openssl, product } = b
+    const shared = (await shareAes(b, 'shared', '--attributes wrap=true unwrap=true')).toString('hex')
+    const { key } = await cli<Made>('key generate-symmetric aes --label payload --key-length-bytes 32')
+    const filters = '--payload-filter attr.label=payload --wrapping-filter attr.label=shared'
+    for (const [method, cipher, iv] of AES_METHODS) {
+      const out = await cli<Wrapped>(`key wrap ${method} ${filters} --path ${product.file('out')}`)
+      t.is(out['wrapped_key_data'], (await readFile(product.file('out'))).toString('base64'))
+      const there = await openssl(`enc -d -${cipher} -K ${shared} -iv ${iv} -in out`)
+      t.is(await checkValue(b, there), key.attributes['check-value'], method)
 
-    const value = await openssl('rand 16')
-    await writeFile(product.file('value'), value)
-    await openssl(`enc -${cipher} -K ${shared} -iv ${iv} -in value -out in`)
-    const file = `--data-path ${product.file('in')} --key-type-class aes --label from-${method}`
-    const { key: here } = await cli<Made>(`key unwrap ${method} --filter attr.label=shared ${file}`)
-    t.like(here.attributes, { 'check-value': await checkValue(b, value), local: false, token: true })
-  }
-})
+      const value = await openssl('rand 16')
+      await writeFile(product.file('value'), value)
+      await openssl(`enc -${cipher} -K ${shared} -iv ${iv} -in value -out in`)
+      const file = `--data-path ${product.file('in')} --key-type-class aes --label from-${method}`
+      const { key: here } = await cli<Made>(`key unwrap ${method} --filter attr.label=shared ${file}`)
+      t.like(here.attributes, { 'check-value': await checkValue(b, value), local: false, token: true })
+    }
+  },
+)
 
 test.serial('a private key of openssl is unwrapped with RSA-AES, signs, and is wrapped again', async (t) => {
   const b = await bench(t)

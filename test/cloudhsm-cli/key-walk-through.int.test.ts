@@ -8,7 +8,7 @@ const done = (data: unknown): Envelope => ({ error_code: 0, data })
 const refused = (data: string): Envelope => ({ error_code: 1, data })
 const password = (text: string): Exchange => ['Enter password: ', text]
 
-test.serial('at a terminal: a trusted key wraps what others may not, and a key is shared and taken back', async (t) => {
+test.serial('at a terminal, only a trusted key wraps a restricted key, and a key is shared and unshared', async (t) => {
   const product = await startProduct(t)
   const admin = await openPrompt(t, product)
   const owner = await openPrompt(t, product)
@@ -21,7 +21,7 @@ test.serial('at a terminal: a trusted key wraps what others may not, and a key i
   t.deepEqual(await admin.run('user create --username alice --role crypto-user', ...confirmed), done(alice))
 
   await owner.run('login --username user1 --role crypto-user', password('password1'))
-  // As AWS's examples are written: over several lines.
+  // The command spans several lines, as in AWS's examples.
   const rest = '--label payload --key-length-bytes 32 --attributes wrap-with-trusted=true'
   t.is((await owner.run('key generate-symmetric aes \\', ['> ', rest])).error_code, 0)
   await owner.run('key generate-symmetric aes --label wrapping --key-length-bytes 32 --attributes wrap=true')
@@ -50,7 +50,7 @@ test.serial('at a terminal: a trusted key wraps what others may not, and a key i
   t.deepEqual(await owner.run(`key unshare ${named}`), done({ message: 'Key unshared successfully' }))
   t.is(await counted(), 0)
 
-  // Session keys of one session work together, and end with it, unless they are made to last.
+  // Session keys of one session can be used together, and are deleted with it unless they become token keys.
   await owner.run('key generate-symmetric aes --label passing --key-length-bytes 16 --session')
   await owner.run('key generate-symmetric aes --label cover --key-length-bytes 16 --session --attributes wrap=true')
   const sessionKeys = 'key wrap aes-no-pad --payload-filter attr.label=passing --wrapping-filter attr.label=cover'

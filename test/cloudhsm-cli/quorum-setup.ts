@@ -27,7 +27,7 @@ export const newPassword = (password: string) =>
 export const login = ({ run }: Prompt, username: string, role = 'admin', password = 'password1') =>
   run(`login --username ${username} --role ${role}`, ['Enter password: ', password])
 
-/** Makes a key pair for the logged-in user, and registers it: the first half of AWS's set-up. */
+/** Generates and registers a key pair for the logged-in user: the first half of AWS's setup. */
 export const registerKey = async (
   t: ExecutionContext,
   { product, people, prompt }: Bench,

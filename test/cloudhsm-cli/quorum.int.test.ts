@@ -68,14 +68,14 @@ test.serial(
     t.deepEqual(await prompt.run(`${deletion} --approval ${token}`), REQUIRED, 'a token is good for one operation')
     t.deepEqual(await prompt.run(deletion), REQUIRED)
 
-    // Another login of the same admin has no part in it.
+    // The token is not valid in a later login of the same admin.
     await prompt.run(`quorum token-sign generate --service user --token ${token}`)
     await people.approve(token, 'admin', 'admin2', 'admin3')
     await prompt.run('logout')
     await login(prompt, 'admin')
     t.deepEqual(await prompt.run(`${deletion} --approval ${token}`), REQUIRED)
 
-    // Single commands log out at their end, and so say what became of the token.
+    // Single commands log out when they finish, so they explain that a token is valid for only one login.
     const alone = async (line: string, status: number) => {
       const ran = await product.cloudhsmCli(ADMIN, ...line.split(' '))
       t.is(ran.status, status, ran.text)
@@ -92,7 +92,7 @@ test.serial(
     )
     for (const opcode of ['CN_SET_M_VALUE', 'CN_GET_TOKEN', 'CN_APPROVE_TOKEN']) t.true(audited.text.includes(opcode))
 
-    // A new HSM has all of it out of the backup.
+    // A new HSM restores the quorum settings from the backup.
     await replaceHsm(t, product, first)
     const after = await prompt.run('quorum token-sign list-quorum-values')
     t.deepEqual(after, done({ user: 2, quorum: 1, cluster: 1 }))
@@ -101,7 +101,7 @@ test.serial(
 )
 
 test.serial(
-  'a crypto user with MFA logs in with a token that is signed for each HSM, and no other way',
+  'a crypto user with MFA can log in only with a signed token for each HSM',
   onBench(async (t, { product, people, prompt }) => {
     const publicKey = await people.keyPair('user1')
     const token = product.file('user1.token')

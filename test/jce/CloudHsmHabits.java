@@ -19,7 +19,7 @@ import javax.crypto.*;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** What programs for CloudHSM do beyond AWS's samples, and what they are told when they fail. Arguments: files of certificates. */
+/** Common usage of CloudHSM's provider beyond AWS's samples, and its error messages. The arguments are certificate files. */
 public class CloudHsmHabits {
   private static final char[] PASSWORD = "changeit".toCharArray();
   private static Provider hsm;
@@ -78,7 +78,10 @@ public class CloudHsmHabits {
     return store;
   }
 
-  /** Copies the entries with Java's own key store, as AWS's sample does. Before, each entry had an EC key, whatever its certificate. */
+  /**
+   * Copies the entries with Java's own key store, as AWS's sample does. Entries in the earlier file format always had an EC key, regardless
+   * of the certificate.
+   */
   private static void copyEntry(String name) throws Exception {
     var certificate = CertificateFactory.getInstance("X.509").generateCertificate(Files.newInputStream(Path.of(name)));
     Certificate[] chain = {certificate};

@@ -10,7 +10,7 @@ import javax.crypto.KeyGenerator;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.PasswordCallback;
 
-/** A program for CloudHSM that does what each line of its input says, and answers with one line. */
+/** A CloudHSM program that runs one command per input line and prints one line for each. */
 public class CloudHsmLogins {
   private static CloudHsmProvider provider;
   private static Key key;

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A TLS server whose key is in a key store of CloudHSM, as Tomcat has it, and a visitor that trusts its certificate. */
+/** A TLS server whose key is in a CloudHSM key store, as with Tomcat, and a client that trusts its certificate. */
 public class CloudHsmServer {
   private static void answer(SSLServerSocket listener) {
     try (SSLSocket visitor = (SSLSocket) listener.accept()) {
@@ -35,7 +35,7 @@ public class CloudHsmServer {
 
   /** Arguments: the file of the key store, its password, the alias of the key. */
   public static void main(String[] arguments) throws Exception {
-    // Tomcat asks this first. Java then loads the providers of java.security while its TLS classes initialize.
+    // Tomcat calls this first. Java then loads the providers of java.security while its TLS classes initialize.
     SSLContext.getDefault().getSupportedSSLParameters();
     char[] password = arguments[1].toCharArray();
     KeyStore store = KeyStore.getInstance("CLOUDHSM");

@@ -7,7 +7,7 @@ import * as pkcs11 from '@hsmlab/pkcs11'
 import * as wire from '@hsmlab/pkcs11-server/p11-kit'
 import { root } from '../support/repository.ts'
 
-/** The jar has the numbers of PKCS#11 and of the wire a second time. These tests read its sources, and need no JDK. */
+/** The jar duplicates the PKCS#11 and wire protocol constants. These tests read its sources, so they need no JDK. */
 
 const FOLDER = join(root, 'packages/jce-provider/java')
 const SOURCES = new Map(
@@ -17,7 +17,7 @@ const SOURCES = new Map(
 )
 const sourceOf = (name: string): string => SOURCES.get(name) ?? ''
 
-/** The constants of a class, each as it is written. */
+/** The constants of a class, as source text. */
 const constantsOf = (name: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     [...sourceOf(name).matchAll(/static final \S+ (\w+) =\s+([^;]+);/g)].map(([, key = '', value = '']) => [
@@ -37,14 +37,14 @@ for (const [name, prefix] of [
   ['Pkcs11', ''],
   ['Code', 'CKR_'],
 ] as const) {
-  test(`each number in ${name}.java is the product's`, (t) => {
+  test(`each constant in ${name}.java matches hsmlab's`, (t) => {
     const constants = Object.entries(constantsOf(name))
     t.is(constants.length, sourceOf(name).split(' = ').length - 1)
     for (const [key, literal] of constants) t.is<unknown, unknown>(numberOf(literal), KNOWN.get(prefix + key), key)
   })
 }
 
-test('no other class has a number of PKCS#11', (t) => {
+test('no other class defines a PKCS#11 constant', (t) => {
   const others = [...SOURCES].filter(([name]) => name !== 'Pkcs11' && name !== 'Code')
   const ownNumber = /\bCK[A-Z]_\w+ = \d|final long(?:\[\])? (?!serialVersionUID)\w+ = \{?\s*\d|0x[\da-f]{3}/
   // 0xfeff is the byte order mark.
@@ -55,7 +55,7 @@ test('no other class has a number of PKCS#11', (t) => {
   )
 })
 
-test("each call has the product's number", (t) => {
+test("each call number matches hsmlab's", (t) => {
   const numbers = new Map(Object.entries(wire.CALLS).map(([name, { number }]) => [name.slice(2).toUpperCase(), number]))
   numbers.set('REPORT', wire.REPORT)
   const calls = [...sourceOf('Call').matchAll(/^ {2}([A-Z_]+)\((\d+)\)/gm)]
@@ -65,7 +65,7 @@ test("each call has the product's number", (t) => {
   t.is(numberOf(constantsOf('Request')['JOINED']), wire.FIRST_JOINED)
 })
 
-test("the greeting and the forms of parameters are the product's", (t) => {
+test("the greeting byte and the parameter formats match hsmlab's", (t) => {
   t.is(numberOf(constantsOf('Connection')['GREETING']), wire.MODULE_GENERATION)
   t.true(constantsOf('Hsm')['HANDSHAKE']?.startsWith(`"${Buffer.from(wire.HANDSHAKE).toString()}"`))
   t.deepEqual(
@@ -81,7 +81,7 @@ test("the greeting and the forms of parameters are the product's", (t) => {
   )
 })
 
-test("the port, the names of settings and the version in the jar's name are the product's", (t) => {
+test("the port, the setting names and the version in the jar's name match hsmlab's", (t) => {
   for (const name of ['Settings', 'CloudHsmServer']) t.is(numberOf(constantsOf(name)['PORT']), HSM_PORT, name)
   const settings = new Set(Object.values(SETTINGS).flat())
   const named = [...SOURCES.values()].flatMap((source) => source.match(/(?<=")[a-z]+(?:_[a-z]+)+(?=")/g) ?? [])

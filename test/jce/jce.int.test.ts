@@ -40,7 +40,7 @@ test.serial('a Java program for CloudHSM logs in, and uses keys in the HSMs', as
 
 const KEYS = { rsa: 'rsa:2048', pss: 'rsa-pss', ec: 'ec -pkeyopt group:P-384', ed25519: 'ed25519' } as const
 
-/** Files with certificates in DER. Java does not know the algorithm of `unknown`, as it knows no ML-DSA before version 24. */
+/** Creates DER certificate files. Java does not support the algorithm of `unknown`, just as it lacks ML-DSA before version 24. */
 const makeCertificates = async (t: ExecutionContext, { folder, file }: Home): Promise<ReadonlyArray<string>> => {
   for (const [name, key] of Object.entries(KEYS)) {
     const args = `req -x509 -subj /CN=one -noenc -keyout key -outform DER -out ${name} -newkey ${key}`
@@ -51,7 +51,7 @@ const makeCertificates = async (t: ExecutionContext, { folder, file }: Home): Pr
   return [...Object.keys(KEYS), 'unknown']
 }
 
-test.serial('the installed jar does what programs expect of CloudHSM, and says why it refuses', async (t) => {
+test.serial("the installed jar behaves like CloudHSM's provider, and its errors give the reason", async (t) => {
   if (!hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return
   const home = await product()
   const { version } = await home.asked<{ version: string }>('install-client', '--prefix', home.file('client'))

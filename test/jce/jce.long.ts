@@ -120,7 +120,7 @@ const tomcatSettings = (connectors: string): string => `<Server port="-1">
 </Server>
 `
 
-test('Tomcat serves TLS with keys in the HSMs while an HSM dies, and after the product was restarted', async (t) => {
+test('Tomcat serves TLS with keys in the HSMs during an HSM failure and after an hsmlab restart', async (t) => {
   const tomcat = requireTool(t, 'tomcat')
   if (tomcat === undefined || !hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return
   const address = ownAddress()

@@ -14,7 +14,7 @@ import { certifySite, makeReference, opensslIn, useKeys } from './keys.ts'
 import { apacheSettings, nginxSettings } from './settings.ts'
 import { checkSignatures, shakeHands, startServer, visit } from './web-server.ts'
 
-/** Clients reach it over the network, as those of CloudHSM do. */
+/** Clients connect to hsmlab over the network, as CloudHSM clients do. */
 const address = ownAddress()
 const product = shareProduct(test, '--listen', address)
 
@@ -54,7 +54,7 @@ test.serial('openssl req, x509, dgst and cms work with keys in the HSMs, as with
   t.regex((await openssl('cms', '-decrypt', '-engine', 'cloudhsm', ...opened)).text, /noon/)
 })
 
-test.serial('openssl req -newkey makes its key in the HSMs', async (t) => {
+test.serial('openssl req -newkey generates its key in the HSMs', async (t) => {
   const found = await engineHere(t)
   if (found === undefined) return
   const { home, env } = found
@@ -68,7 +68,7 @@ test.serial('openssl req -newkey makes its key in the HSMs', async (t) => {
   t.regex(alone.text, /Error signing data/, 'the file has no private key')
 })
 
-test.serial('the engine says why it cannot sign, and tries a wrong password once', async (t) => {
+test.serial('the engine reports why it cannot sign, and tries a wrong password only once', async (t) => {
   const found = await engineHere(t)
   if (found === undefined) return
   const { home, env } = found
@@ -96,7 +96,7 @@ test.serial('the engine says why it cannot sign, and tries a wrong password once
 })
 
 test.serial(
-  'nginx works with the settings of the AWS guide, and visitors do not notice that an HSM dies',
+  'nginx works with the settings of the AWS guide, and clients are unaffected by an HSM failure',
   async (t) => {
     const found = await engineHere(t)
     const nginx = requireTool(t, 'nginx')
@@ -141,7 +141,7 @@ test.serial('Apache works with the settings of the AWS guide', async (t) => {
   await checkSignatures(t, port, home.file('site.crt'))
 })
 
-test.serial('a reader of the page on CloudHSM configurations gets a key file and a certificate', async (t) => {
+test.serial('following the page on CloudHSM configurations produces a key file and a certificate', async (t) => {
   const tools = ['libcloudhsm_openssl_engine.so', 'openssl'] as const
   await followPage(t, await product(), 'cloudhsm-configuration', { tools })
 })

@@ -6,7 +6,7 @@ import { toolOf } from '../support/tools.ts'
 
 export type OpenSsl = (...args: ReadonlyArray<string>) => Promise<Ran>
 
-/** `openssl` in the home's folder; `env` leads to the library of CloudHSM. A command that fails fails the test. */
+/** Runs `openssl` in the home's folder. `env` selects the CloudHSM library. A failed command fails the test. */
 export const opensslIn =
   (t: ExecutionContext, { folder }: Home, env: NodeJS.ProcessEnv): OpenSsl =>
   async (...args) => {
@@ -26,7 +26,7 @@ const GENERATE = {
 } as const
 export type Kind = keyof typeof GENERATE
 
-/** Has `cloudhsm-cli` make a key pair and write `<name>.key`, a file that refers to the private key. */
+/** Generates a key pair with `cloudhsm-cli` and writes `<name>.key`, a reference file for the private key. */
 export const makeReference = async (
   t: ExecutionContext,
   home: Home,
@@ -44,7 +44,7 @@ export const makeReference = async (
   t.is(written.status, 0, written.text)
 }
 
-/** Certifies `rsa.key` and `ec.key` as `rsa.crt` and `ec.crt`, and signs a letter with them. `args` choose the library. */
+/** Certifies `rsa.key` and `ec.key` as `rsa.crt` and `ec.crt`, and signs a message with them. `args` select the library. */
 export const useKeys = async (
   t: ExecutionContext,
   home: Home,
@@ -69,7 +69,7 @@ export const useKeys = async (
   }
 }
 
-/** Makes `plain.key`, an ordinary key, and its certificate. Resolves to the path of a file with all certificates. */
+/** Creates `plain.key`, an ordinary key, and its certificate. Resolves to the path of a file with all certificates. */
 export const certifySite = async (home: Home, openssl: OpenSsl): Promise<string> => {
   const plain = ['-newkey', 'rsa:2048', '-noenc', '-keyout', 'plain.key', '-out', 'plain.crt']
   await openssl('req', '-x509', '-subj', '/CN=plain.example', ...plain)

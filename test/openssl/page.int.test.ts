@@ -5,7 +5,7 @@ import { shareProduct } from '../support/shared-product.ts'
 const product = shareProduct(test)
 const tools = ['openssl', 'openssl pkcs11 engine', 'pkcs11-tool'] as const
 
-test.serial('OpenSSL makes certificates, signs and decrypts with keys in the HSM', async (t) =>
+test.serial('OpenSSL creates certificates, signs and decrypts with keys in the HSM', async (t) =>
   followPage(t, await product(), 'openssl', { tools }),
 )
 

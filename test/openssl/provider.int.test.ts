@@ -48,7 +48,7 @@ test.serial('OpenSSL 3.0 signs with keys in the HSMs through the provider of the
     await openssl('dgst', ...pss, ...length, '-sign', 'rsa.key', '-out', 'signature', 'letter')
     await openssl('dgst', ...pss, '-verify', 'rsa.pub', '-signature', 'signature', 'letter')
   }
-  // In this order OpenSSL's own provider still makes keys, such as those of a TLS handshake.
+  // With this provider order, OpenSSL's default provider still generates keys, such as those for a TLS handshake.
   const first = ['-provider', 'cloudhsm', '-provider', 'default', '-algorithm', 'EC', '-pkeyopt', 'group:P-256']
   await opensslIn(t, home, { ...env, OPENSSL_CONF: '/dev/null' })('genpkey', ...first, '-out', 'ordinary.key')
   const wrong = { ...process.env, ...env, CLOUDHSM_PIN: 'user1:wrong-word' }
@@ -65,7 +65,7 @@ test.serial('OpenSSL 3.0 signs with keys in the HSMs through the provider of the
   t.notRegex(leaked.text, /PRIVATE KEY/)
 })
 
-test.serial("what the provider refuses is in OpenSSL's error queue, with the cure", async (t) => {
+test.serial("provider errors appear in OpenSSL's error queue with a hint", async (t) => {
   const found = await providerHere(t)
   if (found === undefined) return
   const { home, env } = found

@@ -3,11 +3,11 @@ import { until } from '../support/until.ts'
 import { type CommandLine, killGroup, launch, type Ran, run, type RunOptions } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 
-/** The kinds of signature that a server makes with an RSA and an EC key. */
+/** The signature schemes that a server uses with an RSA key and an EC key. */
 const SIGNATURES = ['rsa_pss_rsae_sha256', 'ecdsa_secp256r1_sha256'] as const
 export const VERSIONS = ['tls1_2', 'tls1_3'] as const
 
-/** One TLS connection to a server on this machine. `ca`: the certificates that it may have. */
+/** Opens one TLS connection to a local server. `ca` holds the trusted certificates. */
 export const shakeHands = (
   t: ExecutionContext,
   port: number,
@@ -18,7 +18,7 @@ export const shakeHands = (
   return run(toolOf(t, 'openssl'), ['s_client', '-connect', `127.0.0.1:${port}`, ...checked, ...args])
 }
 
-/** Starts a web server in the foreground, and waits until it serves `port`. It ends with the test. */
+/** Starts a web server in the foreground and waits until it serves `port`. The server stops when the test ends. */
 export const startServer = async (
   t: ExecutionContext,
   port: number,
@@ -37,7 +37,7 @@ export const startServer = async (
   return { pid: child.pid ?? 0, said: () => said }
 }
 
-/** Every kind of signature in every version of TLS. */
+/** Checks every signature scheme with every TLS version. */
 export const checkSignatures = async (t: ExecutionContext, port: number, ca: string): Promise<void> => {
   for (const version of VERSIONS) {
     for (const signature of SIGNATURES) {
@@ -57,7 +57,7 @@ export const checkSignatures = async (t: ExecutionContext, port: number, ca: str
   }
 }
 
-/** Visitors for some seconds. `openssl s_time` stops at the first handshake that fails. */
+/** Runs TLS handshakes for a few seconds. `openssl s_time` stops at the first failed handshake. */
 export const visit = async (t: ExecutionContext, port: number, version: (typeof VERSIONS)[number]): Promise<void> => {
   const args = ['s_time', '-connect', `127.0.0.1:${port}`, '-new', '-time', '3', `-${version}`]
   const { status, text } = await run(toolOf(t, 'openssl'), args)

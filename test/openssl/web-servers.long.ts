@@ -12,7 +12,7 @@ import { PIN, type Product, startProduct } from '../support/product.ts'
 import { type CommandLine, run } from '../support/run.ts'
 import { hasTools, requireTool } from '../support/tools.ts'
 
-/** Each web server with the engine and with the provider, through what happens to a server in production. */
+/** Tests each web server with the engine and with the provider, through reloads, HSM failures and restarts. */
 
 type Library = 'engine' | 'provider'
 
@@ -71,7 +71,7 @@ const prepare = async (t: ExecutionContext, home: Product, address: string, libr
   return { ...process.env, ...variables, CLOUDHSM_PIN: PIN }
 }
 
-/** The server makes a short-lived EC key beside the one in the HSMs, unless the group is X25519. */
+/** The server generates an ephemeral EC key in addition to the key in the HSMs, unless the group is X25519. */
 const checkHandshakes = async (t: ExecutionContext, { rsaPort, ecPort }: Server, ca: string): Promise<void> => {
   const signers = [
     [rsaPort, 'rsa_pss_rsae_sha256'],
@@ -98,7 +98,7 @@ const CASES = [
 ] as const
 
 for (const [name, tool, setup, library] of CASES) {
-  test(`${name} and the ${library} go on after a reload, the death of an HSM and a restart of the product`, async (t) => {
+  test(`${name} with the ${library} keeps serving after a reload, an HSM failure and an hsmlab restart`, async (t) => {
     const program = requireTool(t, tool)
     if (program === undefined || !hasTools(t, 'openssl', `libcloudhsm_openssl_${library}.so`)) return
     const address = ownAddress()

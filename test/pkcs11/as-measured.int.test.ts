@@ -3,12 +3,12 @@ import { dataOf, USER1 } from '../support/product.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { shareProduct } from '../support/shared-product.ts'
 
-/** What users have measured on hsm2m.medium with Client SDK 5.18, as programs see it here. */
+/** Checks hsmlab against behaviour that users measured on hsm2m.medium with Client SDK 5.18. */
 
 const productOfAll = shareProduct(test)
 const MODULE = 'libhsmlab_pkcs11.so'
 
-test.serial('the token says what that of an hsm2m.medium says', async (t) => {
+test.serial('the token information matches an hsm2m.medium', async (t) => {
   const programs = systemPrograms(t, await productOfAll(), MODULE)
   if (programs === undefined) return
   const { text } = await programs.succeeds('--list-slots')
@@ -17,7 +17,7 @@ test.serial('the token says what that of an hsm2m.medium says', async (t) => {
   t.regex((await programs.succeeds('--show-info')).text, /Cryptoki version 2\.40/)
 })
 
-test.serial('pkcs11-tool makes key pairs, until CKA_PRIVATE false is refused as CloudHSM does', async (t) => {
+test.serial('pkcs11-tool generates key pairs, except when CKA_PRIVATE false is rejected as in CloudHSM', async (t) => {
   const product = await productOfAll()
   const programs = systemPrograms(t, product, MODULE)
   if (programs === undefined) return
@@ -34,7 +34,7 @@ type Made = Readonly<{
   key: Readonly<{ 'key-info': Readonly<Record<string, unknown>>; attributes: Readonly<Record<string, unknown>> }>
 }>
 
-test.serial('a key that cannot leave the HSM stays there', async (t) => {
+test.serial('a non-extractable key cannot be made extractable', async (t) => {
   const { cloudhsmCli } = await productOfAll()
   const attributes = ['--attributes', 'extractable=false']
   const size = ['--key-length-bytes', '32']
@@ -46,7 +46,7 @@ test.serial('a key that cannot leave the HSM stays there', async (t) => {
   )
 })
 
-test.serial('a new key pair can leave the HSM and cannot sign, and RSA needs an exponent', async (t) => {
+test.serial('by default a new private key is extractable and cannot sign, and RSA requires an exponent', async (t) => {
   const { cloudhsmCli } = await productOfAll()
   const labels = ['--public-label', 'public', '--private-label', 'private']
   const pair = ['key', 'generate-asymmetric-pair']
@@ -59,7 +59,7 @@ test.serial('a new key pair can leave the HSM and cannot sign, and RSA needs an 
   t.regex(refused.stderr, /required arguments.*--public-exponent <PUBLIC_EXPONENT>/s)
 })
 
-test.serial('cluster-coverage counts only the HSMs that are there', async (t) => {
+test.serial('cluster-coverage counts only the available HSMs', async (t) => {
   const { cloudhsmCli, hsmlab } = await productOfAll()
   await hsmlab('chaos', 'kill-az', 'us-east-1a')
   const size = ['--key-length-bytes', '32']

@@ -6,7 +6,7 @@ import { systemPrograms } from '../support/pkcs11.ts'
 import { startProduct } from '../support/product.ts'
 import { until } from '../support/until.ts'
 
-test.serial('a PKCS#11 program that fails leaves the reason in the log file that was configured', async (t) => {
+test.serial('a failed PKCS#11 call writes its reason to the configured log file', async (t) => {
   const product = await startProduct(t)
   const programs = systemPrograms(t, product)
   if (programs === undefined) return
@@ -29,10 +29,10 @@ test.serial('a PKCS#11 program that fails leaves the reason in the log file that
   t.regex(all, /DEBUG C_OpenSession: CKR_OK\n/)
   t.false(all.includes('not-the-password'))
 
-  // Nobody can write there: hsmlab's own log has the lines, and says why.
+  // The path is not writable, so the lines go to hsmlab's own log, with the reason.
   await product.configure('configure-pkcs11', '--log-file', product.folder, '--log-level', 'error')
   await logIn('user1:not-the-password')
-  // That log is written a moment after the answer.
+  // That log is written shortly after the response.
   const own = await until(
     () => readFile(join(product.data, 'hsmlab.log'), 'utf8'),
     (text) => text.includes('C_Login'),
@@ -40,15 +40,18 @@ test.serial('a PKCS#11 program that fails leaves the reason in the log file that
   t.regex(own, /the log file \S+ cannot be written: it is a folder \(EISDIR\)[^]*C_Login: CKR_PIN_INCORRECT/)
 })
 
-test.serial('cloudhsm-cli writes the log file of configure-cli, also when no product runs', async (t) => {
-  const product = await startProduct(t)
-  const log = product.file('cli.log')
-  await product.configure('configure-cli', '--log-file', log)
-  await product.cloudhsmCli({ role: 'admin', pin: 'admin:not-the-password' }, 'key', 'list')
-  await product.stop()
-  await product.cloudhsmCli(undefined, 'user', 'list')
-  const lines = (await readFile(log, 'utf8')).split('\n')
-  t.regex(lines[0] ?? '', /Z ERROR key list: RET_USER_LOGIN_FAILURE\. Check the password/)
-  t.regex(lines[1] ?? '', /Z ERROR user list: hsmlab is not running on /)
-  t.false(lines.join().includes('not-the-password'))
-})
+test.serial(
+  'cloudhsm-cli writes to the log file set with configure-cli, even when hsmlab is not running',
+  async (t) => {
+    const product = await startProduct(t)
+    const log = product.file('cli.log')
+    await product.configure('configure-cli', '--log-file', log)
+    await product.cloudhsmCli({ role: 'admin', pin: 'admin:not-the-password' }, 'key', 'list')
+    await product.stop()
+    await product.cloudhsmCli(undefined, 'user', 'list')
+    const lines = (await readFile(log, 'utf8')).split('\n')
+    t.regex(lines[0] ?? '', /Z ERROR key list: RET_USER_LOGIN_FAILURE\. Check the password/)
+    t.regex(lines[1] ?? '', /Z ERROR user list: hsmlab is not running on /)
+    t.false(lines.join().includes('not-the-password'))
+  },
+)

@@ -10,7 +10,7 @@ import { PIN, type Product, startProduct, USER1 } from '../support/product.ts'
 import { type Signer, wireSigners } from '../support/signers.ts'
 import { attributes, connectProgram, mechanism, READ_WRITE } from '@hsmlab/scenario/program'
 
-/** While somebody signs: none of the signatures fails, and signing goes on. */
+/** Asserts that the signers keep making progress and that no signature fails. */
 const undisturbed = async (t: ExecutionContext, signers: ReadonlyArray<Signer>, what: string): Promise<void> => {
   const before = signers.map((signer) => signer.count())
   await until(
@@ -23,23 +23,26 @@ const undisturbed = async (t: ExecutionContext, signers: ReadonlyArray<Signer>, 
 const residentBytes = async ({ ready }: Product): Promise<number> =>
   Number(/VmRSS:\s+(\d+)/.exec(await readFile(`/proc/${ready.pid}/status`, 'utf8'))?.[1] ?? 0) * 1024
 
-test.serial('garbage on the PKCS#11 socket is answered or thrown out, and harms nobody who signs', async (t) => {
-  const product = await startProduct(t)
-  const signers = await wireSigners(t, product, 2)
-  t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
-  for (const [what, stream] of hostileP11Streams()) {
-    const { thrownOut } = await poke(product.ready.pkcs11Socket, ...stream)
-    await undisturbed(t, signers, what)
-    if (/gigabyte|code zero/.test(what)) t.true(thrownOut, what)
-  }
-  // Many at once.
-  await Promise.all(hostileP11Streams().map(([, stream]) => poke(product.ready.pkcs11Socket, ...stream)))
-  await undisturbed(t, signers, 'all of them at once')
-  t.is(product.process.exitCode, null)
-  t.is(product.said().errors, '')
-})
+test.serial(
+  'garbage on the PKCS#11 socket gets a response or a disconnect, and does not disturb signing',
+  async (t) => {
+    const product = await startProduct(t)
+    const signers = await wireSigners(t, product, 2)
+    t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
+    for (const [what, stream] of hostileP11Streams()) {
+      const { thrownOut } = await poke(product.ready.pkcs11Socket, ...stream)
+      await undisturbed(t, signers, what)
+      if (/gigabyte|code zero/.test(what)) t.true(thrownOut, what)
+    }
+    // Sends all streams concurrently.
+    await Promise.all(hostileP11Streams().map(([, stream]) => poke(product.ready.pkcs11Socket, ...stream)))
+    await undisturbed(t, signers, 'all of them at once')
+    t.is(product.process.exitCode, null)
+    t.is(product.said().errors, '')
+  },
+)
 
-test.serial('a program that asks wrongly gets the code that PKCS#11 has for it', async (t) => {
+test.serial('invalid calls return the error codes that PKCS#11 specifies', async (t) => {
   const product = await startProduct(t)
   const program = await connectProgram(product.ready.pkcs11Socket)
   t.teardown(program.close)
@@ -75,7 +78,7 @@ test.serial('a program that asks wrongly gets the code that PKCS#11 has for it',
   await program.done('C_SignInit', session, mechanism('CKM_ECDSA'), key)
   t.is(await code(call('C_Sign', session, Buffer.alloc(1_000_000), 64)), 'CKR_DATA_LEN_RANGE')
 
-  // A stale handle: deleted by somebody else meanwhile.
+  // A stale handle: the object has been deleted in the meantime.
   await program.done('C_DestroyObject', session, key)
   t.is(await code(call('C_SignInit', session, mechanism('CKM_ECDSA'), key)), 'CKR_KEY_HANDLE_INVALID')
   await program.done('C_CloseSession', session)
@@ -83,7 +86,7 @@ test.serial('a program that asks wrongly gets the code that PKCS#11 has for it',
 })
 
 test.serial(
-  'garbage on the sockets of cloudhsm-cli and hsmlab is answered or thrown out, and harms nobody',
+  'garbage on the cloudhsm-cli and hsmlab sockets gets a response or a disconnect, and does not disturb other clients',
   async (t) => {
     const product = await startProduct(t)
     const { clientSocket, controlSocket } = product.ready
@@ -103,7 +106,7 @@ test.serial(
   },
 )
 
-test.serial('a hundred programs that ask and never listen do not fill the memory', async (t) => {
+test.serial('a hundred clients that never read their responses do not exhaust memory', async (t) => {
   const product = await startProduct(t)
   const signers = await wireSigners(t, product, 1)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))

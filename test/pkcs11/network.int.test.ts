@@ -10,7 +10,7 @@ import { run } from '../support/run.ts'
 
 const KEY = ['--id', '01']
 
-test.serial('a program on another host signs with an address and the CA of the customer', async (t) => {
+test.serial("a program on another host signs, given only an address and the customer's CA", async (t) => {
   const address = ownAddress()
   const product = await startProduct(t, '--listen', address)
   t.like(product.ready, { network: `${address}:2223` })
@@ -53,7 +53,7 @@ test.serial('an unusable --listen address is refused with the cause and a hint',
   t.regex((await start('everywhere')).text, /An address of this machine, such as 127\.0\.0\.1/)
 })
 
-test.serial('before there is a cluster, programs cannot connect, and the log says what is missing', async (t) => {
+test.serial('without a cluster, programs cannot connect and the log gives the reason', async (t) => {
   const address = ownAddress()
   const ready = await startProduct(t)
   const product = await startProduct(t, '--empty', '--listen', address)

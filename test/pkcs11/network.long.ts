@@ -19,66 +19,69 @@ import { dataOf, startProduct, USER1 } from '../support/product.ts'
 
 const KEY = ['--id', '01']
 
-test.serial('clusters of two products are two slots, each with its own CA and error message', async (t) => {
-  const [address, otherAddress] = [ownAddress(), ownAddress()]
-  const product = await startProduct(t, '--listen', address)
-  const other = await startProduct(t, '--listen', otherAddress)
-  const programs = await remotePrograms(t, other, address)
-  if (programs === undefined) return
-  const refused = await programs.tool('--list-slots')
-  t.not(refused.status, 0)
-  t.regex(refused.text, /port 2223: its certificate is refused: unable to get local issuer certificate/)
+test.serial(
+  'clusters of two hsmlab instances appear as two slots, each with its own CA and error message',
+  async (t) => {
+    const [address, otherAddress] = [ownAddress(), ownAddress()]
+    const product = await startProduct(t, '--listen', address)
+    const other = await startProduct(t, '--listen', otherAddress)
+    const programs = await remotePrograms(t, other, address)
+    if (programs === undefined) return
+    const refused = await programs.tool('--list-slots')
+    t.not(refused.status, 0)
+    t.regex(refused.text, /port 2223: its certificate is refused: unable to get local issuer certificate/)
 
-  const idOf = ({ ready }: typeof product): string => ready.clusters[0]?.clusterId ?? ''
-  const { home, tool, asUser } = programs
-  const cluster = (one: typeof product, hostname: string, ca: string) => ({
-    cluster: { cluster_id: idOf(one), hsm_ca_file: ca, servers: [{ hostname }] },
-  })
-  // Windows exports certificates in DER, and its editors save them in UTF-16.
-  const [firstCa, secondCa] = [home.file('first.cer'), home.file('second.crt')]
-  await writeFile(firstCa, new X509Certificate(await readFile(`${product.data}/customerCA.crt`)).raw)
-  await writeFile(secondCa, `\u{feff}${await readFile(`${other.data}/customerCA.crt`, 'utf8')}`, 'utf16le')
-  const first = cluster(product, address, firstCa)
-  const second = cluster(other, otherAddress, secondCa)
-  // Windows PowerShell writes such files.
-  const save = async (clusters: ReadonlyArray<object>): Promise<void> => {
-    const text = `\u{feff}${JSON.stringify({ clusters }, undefined, 2).replaceAll('\n', '\r\n')}`
-    for (const program of ['pkcs11', 'cli']) {
-      await writeFile(home.file(`data/etc/cloudhsm-${program}.cfg`), text, 'utf16le')
+    const idOf = ({ ready }: typeof product): string => ready.clusters[0]?.clusterId ?? ''
+    const { home, tool, asUser } = programs
+    const cluster = (one: typeof product, hostname: string, ca: string) => ({
+      cluster: { cluster_id: idOf(one), hsm_ca_file: ca, servers: [{ hostname }] },
+    })
+    // Windows exports certificates in DER, and its editors save them in UTF-16.
+    const [firstCa, secondCa] = [home.file('first.cer'), home.file('second.crt')]
+    await writeFile(firstCa, new X509Certificate(await readFile(`${product.data}/customerCA.crt`)).raw)
+    await writeFile(secondCa, `\u{feff}${await readFile(`${other.data}/customerCA.crt`, 'utf8')}`, 'utf16le')
+    const first = cluster(product, address, firstCa)
+    const second = cluster(other, otherAddress, secondCa)
+    // Windows PowerShell writes such files.
+    const save = async (clusters: ReadonlyArray<object>): Promise<void> => {
+      const text = `\u{feff}${JSON.stringify({ clusters }, undefined, 2).replaceAll('\n', '\r\n')}`
+      for (const program of ['pkcs11', 'cli']) {
+        await writeFile(home.file(`data/etc/cloudhsm-${program}.cfg`), text, 'utf16le')
+      }
     }
-  }
-  await save([first, second])
-  const listed = await tool('--list-slots')
-  t.deepEqual(
-    listed.text.match(/token label +: hsm\d/g)?.map((line) => line.slice(-4)),
-    ['hsm1', 'hsm2'],
-    listed.text,
-  )
-  await asUser('--slot', '2', '--keypairgen', '--key-type', 'EC:prime256v1', ...KEY, '--label', 'second')
-  t.regex((await asUser('--slot', '2', '--list-objects')).text, /second/)
-  t.notRegex((await asUser('--slot', '1', '--list-objects')).text, /second/)
-  t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(other))), { total_key_count: 2 })
-  t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(product))), { total_key_count: 0 })
-  const unsaid = dataOf<string>(await home.cloudhsmCli(USER1, 'key', 'list'))
-  t.is(unsaid, `Several clusters are configured; choose one with --cluster-id: ${idOf(product)}, ${idOf(other)}`)
+    await save([first, second])
+    const listed = await tool('--list-slots')
+    t.deepEqual(
+      listed.text.match(/token label +: hsm\d/g)?.map((line) => line.slice(-4)),
+      ['hsm1', 'hsm2'],
+      listed.text,
+    )
+    await asUser('--slot', '2', '--keypairgen', '--key-type', 'EC:prime256v1', ...KEY, '--label', 'second')
+    t.regex((await asUser('--slot', '2', '--list-objects')).text, /second/)
+    t.notRegex((await asUser('--slot', '1', '--list-objects')).text, /second/)
+    t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(other))), { total_key_count: 2 })
+    t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(product))), { total_key_count: 0 })
+    const unsaid = dataOf<string>(await home.cloudhsmCli(USER1, 'key', 'list'))
+    t.is(unsaid, `Several clusters are configured; choose one with --cluster-id: ${idOf(product)}, ${idOf(other)}`)
 
-  await save([first, cluster(other, otherAddress, firstCa)])
-  const untrusted = await tool('--list-slots')
-  t.regex(untrusted.text, new RegExp(`${idOf(other)} at ${otherAddress} port 2223: its certificate is refused`))
-  t.regex(untrusted.text, /hsm1/)
+    await save([first, cluster(other, otherAddress, firstCa)])
+    const untrusted = await tool('--list-slots')
+    t.regex(untrusted.text, new RegExp(`${idOf(other)} at ${otherAddress} port 2223: its certificate is refused`))
+    t.regex(untrusted.text, /hsm1/)
 
-  await save([first, second])
-  await product.stop()
-  const left = await tool('--list-slots')
-  t.regex(left.text, new RegExp(`${idOf(product)} at ${address} port 2223: Connection refused`))
-  t.regex(left.text, /hsm2/)
-  await asUser('--slot', '2', '--list-objects')
-})
+    await save([first, second])
+    await product.stop()
+    const left = await tool('--list-slots')
+    t.regex(left.text, new RegExp(`${idOf(product)} at ${address} port 2223: Connection refused`))
+    t.regex(left.text, /hsm2/)
+    await asUser('--slot', '2', '--list-objects')
+  },
+)
 
 const ofBoth = ownAddress()
 
 test.serial(
-  'of several clusters a program gets the one that its settings name',
+  'with several clusters, a program gets the cluster named in its settings',
   onBench(
     async (t, bench) => {
       const { answered, describe, file, openssl } = bench

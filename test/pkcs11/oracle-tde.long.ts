@@ -4,7 +4,7 @@ import { followPage } from '../support/page.ts'
 import { startProduct } from '../support/product.ts'
 import { root } from '../support/repository.ts'
 
-test('a database keeps its master key in the HSM, changes it, and finds it after everything was down', async (t) => {
+test('a database stores its master key in the HSM, rotates it, and finds it after a full outage', async (t) => {
   const product = await startProduct(t)
   const preparation = `cp '${join(root, 'docs/integrations/oracle-tde.c')}' .`
   await followPage(t, product, 'oracle-tde', { tools: ['cc', 'pkcs11.h', 'openssl'], ports: [4580], preparation })

@@ -14,7 +14,7 @@ import {
 
 type Bench = SoftToken & Tools & Readonly<{ words: CommandLine; asUser: Command }>
 
-/** `pkcs11-tool` with keys that come and go, on a soft token of its own, through either module. */
+/** Defines a test of `pkcs11-tool` key management for each module, on its own soft token. */
 const onBench = (
   title: string,
   options: SoftTokenOptions,
@@ -41,7 +41,7 @@ onBench('pkcs11-tool imports keys that OpenSSL made, and signs with them', {}, (
     ['02', ['genpkey', '-algorithm', 'EC', '-pkeyopt', 'ec_paramgen_curve:P-256']],
   ] as const) {
     succeeds(openssl, ...make, '-out', file('key.pem'))
-    // Of an EC key pkcs11-tool reads the traditional form alone.
+    // pkcs11-tool reads EC keys only in the traditional format.
     succeeds(openssl, 'pkey', '-traditional', '-in', file('key.pem'), '-outform', 'DER', '-out', file('key.der'))
     succeeds(openssl, 'pkey', '-in', file('key.pem'), '-pubout', '-out', file('public.pem'))
     asUser('--write-object', file('key.der'), '--type', 'privkey', ...id(at), '--usage-sign')

@@ -7,7 +7,7 @@ import { type Command, type SoftToken, serveSoftToken, PIN, requireTools, type T
 
 type Bench = SoftToken & Tools & Readonly<{ tool: Command; asUser: Command }>
 
-/** A test of `pkcs11-tool` on a soft token of its own, through either module; nothing when a tool is missing. */
+/** Defines a test of `pkcs11-tool` for each module, on its own soft token. The test is skipped if a tool is missing. */
 const onBench = (title: string, run: (t: ExecutionContext, bench: Bench) => Promise<void>): void => {
   for (const module of MODULES) {
     test.serial(`${title} (${module})`, async (t) => {

@@ -5,17 +5,14 @@ import { startProduct } from '../support/product.ts'
 
 const tools = ['openssl', 'openssl pkcs11 engine', 'pkcs11-tool'] as const
 
-test.serial(
-  'nginx serves TLS with keys in the HSM while a zone goes away, and when the product was restarted',
-  async (t) => {
-    const product = await startProduct(t)
-    t.teardown(() => product.hsmlab('down')) // The page starts another one.
-    await followPage(t, product, 'nginx', { tools: ['nginx', ...tools], ports: [8443] })
-  },
-)
+test.serial('nginx serves TLS with keys in the HSM during a zone outage and after an hsmlab restart', async (t) => {
+  const product = await startProduct(t)
+  t.teardown(() => product.hsmlab('down')) // The page starts another instance.
+  await followPage(t, product, 'nginx', { tools: ['nginx', ...tools], ports: [8443] })
+})
 
 test.serial('Apache serves TLS with keys in the HSM, and no handshake fails while an HSM dies', async (t) => {
   const product = await startProduct(t)
-  await chmod(product.folder, 0o711) // Apache's workers are not root, and pass through it to the socket.
+  await chmod(product.folder, 0o711) // Apache's workers are not root, and must traverse this folder to reach the socket.
   await followPage(t, product, 'apache', { module: 'p11-kit-client.so', tools: ['apache2', ...tools], ports: [8444] })
 })

@@ -14,7 +14,7 @@ type Open = (t: ExecutionContext, product: Product) => Programs | undefined
 
 const shared = shareProduct(test)
 
-/** The product of all tests here, without the keys of the earlier ones. */
+/** The instance that the tests in this file share, with the keys of earlier tests deleted. */
 const productWithoutKeys = async (): Promise<Product> => {
   const product = await shared()
   const program = await connectProgram(product.ready.pkcs11Socket)
@@ -87,7 +87,7 @@ test.serial(
 )
 
 test.serial(
-  'pairs on P-256 and P-384 sign, and plain OpenSSL verifies; what was altered is not verified',
+  'P-256 and P-384 signatures verify with plain OpenSSL, and altered input does not',
   onDebian12(async (t, bench) => {
     const { asUser, tool, openssl, seen, file, exportKey } = bench
     for (const [type, id, hash] of [
@@ -109,7 +109,7 @@ test.serial(
 )
 
 test.serial(
-  'RSA pairs of 2048, 3072 and 4096 bits sign and decrypt, and plain OpenSSL does the other half',
+  'RSA keys of 2048, 3072 and 4096 bits sign and decrypt, while plain OpenSSL verifies and encrypts',
   onDebian12(async (t, bench) => {
     const { asUser, openssl, seen, file, exportKey } = bench
     for (const [bits, id] of [
@@ -150,7 +150,7 @@ test.serial(
 )
 
 test.serial(
-  'AES and HMAC keys are made, listed, used and deleted',
+  'AES and HMAC keys are generated, listed, used and deleted',
   onDebian12(async (t, bench) => {
     const { asUser, tool, file, seen } = bench
     await asUser('--keygen', '--key-type', 'AES:32', '--label', 'blue', '--id', '06', '--private', '--sensitive')
@@ -220,7 +220,7 @@ test.serial(
 )
 
 test.serial(
-  "another user's keys are invisible, but for the public ones, which a program sees without a login too",
+  "another user's keys are invisible, except public keys, which are visible even without a login",
   onDebian12(async (t, bench) => {
     const { tool, succeeds, asUser, cloudhsmCli } = bench
     await cloudhsmCli(ADMIN, 'user', 'create', '--username', 'bob', '--role', 'crypto-user', '--password', 'password2')
@@ -245,7 +245,7 @@ for (const [where, on] of [
   ['through our own module', withModule],
 ] as const) {
   test.serial(
-    `what Debian 12's p11-kit filters passes ${where}: hashed ECDSA and hashed PSS`,
+    `hashed ECDSA and hashed PSS, which Debian 12's p11-kit filters out, work ${where}`,
     on(async (t, bench) => {
       const { asUser, tool, file, exportKey } = bench
       await writeFile(file('message'), randomBytes(1000))
@@ -284,7 +284,7 @@ for (const [where, on] of [
 }
 
 test.serial(
-  'AES in CBC, CTR and GCM agrees with what AES in ECB makes of the same blocks',
+  'AES-CBC, AES-CTR and AES-GCM match results computed from AES-ECB',
   onDebian13(async (t, bench) => {
     const { asUser, file } = bench
     await asUser('--keygen', '--key-type', 'AES:32', '--id', '04', '--private', '--usage-decrypt')
@@ -356,7 +356,7 @@ test.serial('session keys end with their session, and no other program sees them
   t.true(E.isLeft(await one.call('C_DestroyObject', second, key)))
 })
 
-test.serial('a signature of one long-lived connection verifies, whichever HSM made it', async (t) => {
+test.serial('signatures from one long-lived connection verify regardless of which HSM signed', async (t) => {
   const product = await productWithoutKeys()
   const program = await connectProgram(product.ready.pkcs11Socket, 0)
   t.teardown(program.close)

@@ -5,7 +5,7 @@ import { servePkcs11 } from '@hsmlab/pkcs11-server/p11-kit'
 import { softCluster } from '@hsmlab/pkcs11-server/soft-token'
 import type { SoftTokenOptions } from './soft-token.ts'
 
-/** The PKCS#11 server of a soft token, in a process of its own: a program that calls it waits for it. */
+/** Runs a soft token's PKCS#11 server in a separate process, because callers block while they wait for it. */
 const [path = '', house = '{}'] = process.argv.slice(2)
 const { mode = 'FIPS', ...settings } = JSON.parse(house) as SoftTokenOptions
 const engine = opensslEngine({ workers: 1 })

@@ -18,7 +18,7 @@ export type Ran = Readonly<{ status: number | null; stdout: string; text: string
 /** A program with its first arguments. */
 export type Command = (...args: ReadonlyArray<string>) => Ran
 
-/** The cluster behind the socket, and what its library is switched to; by default both are CloudHSM's. */
+/** The cluster mode and the library settings. Both default to CloudHSM's. */
 export type SoftTokenOptions = Readonly<Partial<CryptokiSettings & { mode: ClusterMode }>>
 
 /** A served socket, a folder for the test's files, and how to run a command against it. */
@@ -26,7 +26,7 @@ export type SoftToken = Readonly<{
   folder: string
   file: (name: string) => string
   run: (command: Program, ...args: ReadonlyArray<string>) => Ran
-  /** `run`, and the test fails when the command does. */
+  /** Like `run`, but fails the test if the command fails. */
   succeeds: (command: Program, ...args: ReadonlyArray<string>) => Ran
 }>
 
@@ -41,7 +41,7 @@ export const runner =
     return { status, stdout, text: stdout + stderr }
   }
 
-/** Serves a soft token for one test; it ends with the test. */
+/** Serves a soft token until the test ends. */
 export const serveSoftToken = async (
   t: ExecutionContext,
   more: NodeJS.ProcessEnv = {},
@@ -73,7 +73,7 @@ export const serveSoftToken = async (
 
 export type Tools = Readonly<{ pkcs11Tool: Program; module: string; openssl: Program }>
 
-/** The tools that the tests of this folder need. `undefined` after naming a missing one. */
+/** The tools that the tests in this folder need. If one is missing, reports it and returns `undefined`. */
 export const requireTools = (t: ExecutionContext, name: ModuleName): Tools | undefined => {
   const pkcs11Tool = requireTool(t, 'pkcs11-tool')
   const module = requireTool(t, name)

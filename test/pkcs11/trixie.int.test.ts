@@ -8,7 +8,7 @@ const P11_KIT = '/usr/lib/x86_64-linux-gnu/pkcs11/p11-kit-client.so'
 type Bench = SoftToken &
   Readonly<{ module: string; inside: (...argv: ReadonlyArray<string>) => string; asUser: Bench['inside'] }>
 
-/** Where Debian 13's programs find a module; undefined where it is missing. */
+/** The path of a module as Debian 13's programs see it, or undefined if the module is missing. */
 const seenModule = async (t: ExecutionContext, name: ModuleName, { file }: SoftToken): Promise<string | undefined> => {
   if (name === 'p11-kit-client.so') return P11_KIT
   const module = requireTool(t, name)
@@ -18,8 +18,8 @@ const seenModule = async (t: ExecutionContext, name: ModuleName, { file }: SoftT
 }
 
 /**
- * A test of Debian 13's programs on a soft token, through either module: their p11-kit (0.25) passes what that of Debian 12
- * filters, and their pkcs11-tool knows more mechanisms.
+ * Defines a test of Debian 13's programs on a soft token, for each module. Their p11-kit (0.25) passes mechanisms that Debian 12's filters
+ * out, and their pkcs11-tool supports more mechanisms.
  */
 const inDebian13 = (title: string, run: (t: ExecutionContext, bench: Bench) => Promise<void>): void => {
   for (const name of MODULES) {
@@ -44,8 +44,8 @@ const inDebian13 = (title: string, run: (t: ExecutionContext, bench: Bench) => P
 }
 
 /**
- * Seals with an IV of the program's, which p11-kit's library takes. Our own module is as CloudHSM: the HSM makes the IV,
- * and pkcs11-tool does not show it.
+ * Encrypts with a caller-supplied IV, which p11-kit's library accepts. hsmlab's module behaves like CloudHSM: the HSM generates the IV, and
+ * pkcs11-tool does not print it.
  */
 const throughP11Kit =
   (inside: Bench['inside']): Bench['inside'] =>
@@ -88,7 +88,7 @@ inDebian13('AES in CBC, CBC with padding and GCM comes back', async (t, { inside
   const blocks = 'two whole blocks, 32 characters.'
   await comesBack(asUser, blocks.repeat(100), 'AES-CBC', ...block)
   await comesBack(asUser, `${blocks.repeat(100)} and more`, 'AES-CBC-PAD', ...block)
-  // pkcs11-tool cuts input longer than its buffer into parts, which AES-GCM does not take.
+  // pkcs11-tool splits input longer than its buffer into parts, which AES-GCM does not support.
   const gcm = ['--iv', '000102030405060708090a0b', '--aad', '00112233', '--tag-bits-len', '128']
   await comesBack(throughP11Kit(inside), 'a message', 'AES-GCM', ...gcm)
 })

@@ -37,7 +37,7 @@ public class SignAlong {
     }
   }
 
-  /** More connect at once than the product keeps pipes ready for. An interrupted thread connects too. */
+  /** More threads connect at once than hsmlab has pipe instances ready. An interrupted thread connects too. */
   private static Provider connect(ExecutorService threads) throws Exception {
     Callable<Provider> connecting =
         () -> {

@@ -9,7 +9,7 @@ import { type Home, makeHome, type Ready, up } from '../support/product.ts'
 import { hasTools } from '../support/tools.ts'
 import { homeOnWindows } from './home.ts'
 
-/** The data of a release, with keys, objects, a snapshot and a trail, goes from Linux to Windows and back. */
+/** Moves a release's data (keys, objects, a snapshot and a trail) from Linux to Windows and back. */
 
 test.after.always(closeWine)
 
@@ -27,7 +27,7 @@ const isWhole = async (t: ExecutionContext, home: Home, ready: Ready, labels: Re
   await replayGivesTheLiveState(t, home)
 }
 
-/** As an archive would take it: without the socket files that a killed product leaves. */
+/** Copies the data as an archiver would, without the socket files that a killed instance leaves behind. */
 const move = (from: Home, to: Home): void => {
   cpSync(from.data, to.data, { recursive: true, filter: (path) => !path.endsWith('.sock') })
   rmSync(from.data, { recursive: true })

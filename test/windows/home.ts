@@ -13,7 +13,7 @@ export type WindowsHome = Home &
     windows: OnWindows
     /** `hsmlab up --detach`. */
     up: (...args: Arguments) => Promise<Ready>
-    /** Ends the product as the Task Manager does. */
+    /** Kills the instance as the Task Manager does. */
     kill: () => Promise<void>
   }>
 

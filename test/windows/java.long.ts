@@ -12,7 +12,7 @@ import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import { ANY_PORTS, onWindows } from '../support/windows.ts'
 
-/** The JDK for Windows signs with keys of the product on Node for Windows, and Linux's verifies. */
+/** The Windows JDK signs with keys from hsmlab on Node for Windows, and the Linux JDK verifies. */
 
 test.after.always(closeWine)
 
@@ -60,7 +60,7 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
     return [...store, '-addprovider', 'SunPKCS11', '-providerArg', 'hsm.cfg']
   }
 
-  /** keytool makes a key, and jarsigner signs with it. */
+  /** keytool generates a key, and jarsigner signs with it. */
   const signsJar = async (provider: Provider, alias: string): Promise<void> => {
     const store = await storeOf(provider)
     const maker = 'jar' in provider ? ['-keypass', 'changeit'] : ['-providerName', 'SunPKCS11-hsm']
@@ -72,7 +72,7 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
     const trusted = ['-keystore', `${alias}.p12`, '-storepass', 'changeit']
     await ofLinux('keytool', '-importcert', '-noprompt', '-alias', alias, '-file', 'signer.crt', ...trusted)
     t.regex(await ofLinux('jarsigner', '-verify', '-strict', ...trusted, `${alias}.jar`, alias), /jar verified/)
-    // jarsigner would be content with a key in a file.
+    // Checks that the key is in the HSMs, because jarsigner would also accept a key in a file.
     const login = { CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin }
     const made = passes(
       await windows.cloudhsmCli(['key', 'list', '--filter', 'attr.class=private-key'], { env: login }),
@@ -80,7 +80,7 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
     t.regex(made, new RegExp(`"total_key_count": ${readdirSync(cwd).filter((name) => name.endsWith('.p12')).length}`))
   }
 
-  /** SignAlong.java. */
+  /** Runs SignAlong.java. */
   const signAlong = async (...args: Arguments) => {
     const jar = toolOf(t, 'cloudhsm-jce.jar')
     await ofLinux(
@@ -121,7 +121,7 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
     storeOf,
     signsJar,
     signAlong,
-    /** A line that is typed in cmd. */
+    /** Runs a command line in cmd. */
     cmd: async (line: string): Promise<WineRan> => {
       await writeFile(join(cwd, 'typed.cmd'), `@${line}\r\n`)
       return wine.run('cmd', ['/c', 'typed.cmd'], { cwd, env })
@@ -174,7 +174,7 @@ test('keytool and jarsigner sign through the JCE provider while a zone is lost, 
   t.notRegex(await signer.stop(), /wrong/)
 })
 
-test('the JCE provider names what is wrong with its variables', async (t) => {
+test('the JCE provider reports invalid environment variables', async (t) => {
   const windows = await onWindowsWithJava(t)
   if (windows === undefined) return
   const { wine, cwd, env, java, storeOf } = windows
@@ -218,7 +218,7 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   t.regex(await type('cloudhsm-cli', 'key', 'list'), /"total_key_count": 2/)
 
   const { clusters } = await json<Readonly<{ clusters: ReadonlyArray<{ clusterId: string }> }>>('status')
-  // Wine 8 refuses a socket that is to be kept alive, and so Node's own fetch.
+  // Wine 8 rejects keep-alive sockets, which breaks Node's built-in fetch.
   await writeFile(join(wine.driveC, 'wine.cjs'), "require('net').Socket.prototype.setKeepAlive = () => {}")
   env['NODE_OPTIONS'] = '--require C:/wine.cjs'
   await type('configure-pkcs11', '--cluster-id', clusters[0]?.clusterId ?? '')
@@ -233,7 +233,7 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   const [hostname, port] = instance.network.split(':')
   for (const tool of ['cli', 'jce']) {
     const settings = JSON.stringify({ clusters: [{ cluster: { servers: [{ hostname, port: Number(port) }] } }] })
-    // As Windows PowerShell saves a file.
+    // Uses the encoding in which Windows PowerShell saves files.
     await writeFile(join(sharedHere, `data/cloudhsm-${tool}.cfg`), `\ufeff${settings}\r\n`, 'utf16le')
   }
   await json('chaos', 'kill-az', 'us-east-1c')
@@ -251,7 +251,7 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   t.false(existsSync(join(wine.driveC, 'Program Files/Amazon')))
 })
 
-test('a client in a folder of the user keeps its settings there, and the tools for OpenSSL name a way', async (t) => {
+test('a client installed in a user folder keeps its settings there, and the OpenSSL tools suggest an alternative', async (t) => {
   const windows = await onWindowsWithJava(t)
   if (windows === undefined) return
   const { wine, json, node, script, cwd, passes, cmd } = windows

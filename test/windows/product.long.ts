@@ -14,7 +14,7 @@ import { until } from '../support/until.ts'
 import { ANY_PORTS } from '../support/windows.ts'
 import { homeOnWindows } from './home.ts'
 
-/** The product on Node for Windows, under Wine. */
+/** hsmlab on Node for Windows, under Wine. */
 
 test.after.always(closeWine)
 
@@ -33,7 +33,7 @@ const main = async () => {
 }
 main()`
 
-test('while a zone is lost, the SDK and cloudhsm-cli work; afterwards audit and replay are whole', async (t) => {
+test('the SDK and cloudhsm-cli work during a zone outage, and audit and replay are intact afterwards', async (t) => {
   const home = await homeOnWindows(t)
   if (home === undefined) return
   const { pkcs11Socket, console: address } = await home.up()
@@ -63,7 +63,7 @@ test('while a zone is lost, the SDK and cloudhsm-cli work; afterwards audit and 
   t.false(existsSync(join(home.data, 'keys')))
 })
 
-test('Ctrl-C stops it in good order, and a second start is refused while it runs', async (t) => {
+test('Ctrl-C stops hsmlab cleanly, and a second start is rejected while it runs', async (t) => {
   const home = await homeOnWindows(t)
   if (home === undefined) return
   const { wine, nodePath, script, folder } = home.windows
@@ -79,7 +79,7 @@ test('Ctrl-C stops it in good order, and a second start is refused while it runs
   t.false(existsSync(join(home.data, 'instance.json')))
 })
 
-test('after it was killed it starts with all its keys, also if another process has got its number', async (t) => {
+test('after a kill, hsmlab restarts with all keys, even if another process has its process id', async (t) => {
   const home = await homeOnWindows(t)
   if (home === undefined) return
   await home.up()
@@ -102,7 +102,10 @@ test('after it was killed it starts with all its keys, also if another process h
   await replayGivesTheLiveState(t, home)
 })
 
-/** Opens each pipe as Windows lets everybody do: for reading. Prints what has come when a caller with rights has been served. */
+/**
+ * Opens each pipe read-only, which Windows allows any user to do. After an authorized caller is served, prints the number of bytes
+ * received.
+ */
 const READ_ONLY = `const pipes = process.argv.slice(2).map((path) => fs.openSync(path, 'r'))
 let bytes = 0
 for (const fd of pipes) new net.Socket({ fd, readable: true, writable: false }).on('data', (chunk) => (bytes += chunk.length))
@@ -111,7 +114,7 @@ child_process.execFile(process.execPath, [process.argv[1], 'status'], (error) =>
   process.exit()
 })`
 
-test('who may only read a pipe is told nothing', async (t) => {
+test('a client with read-only access to a pipe receives no data', async (t) => {
   const home = await homeOnWindows(t)
   if (home === undefined) return
   const { controlSocket, clientSocket, pkcs11Socket } = await home.up()
@@ -120,7 +123,7 @@ test('who may only read a pipe is told nothing', async (t) => {
   t.is(text, 'null 0\n')
 })
 
-test('a full disk is named, and after room is made it starts with all its keys', async (t) => {
+test('a full disk is reported, and hsmlab starts with all keys once space is freed', async (t) => {
   const home = await homeOnWindows(t)
   const disk = home && (await smallDisk(t, home.data, 32))
   if (home === undefined || disk === undefined) return
@@ -147,7 +150,7 @@ test('a full disk is named, and after room is made it starts with all its keys',
   await succeeds(t, home, 'down')
 })
 
-test('as processes over NATS, a zone is paused and killed, and all stop in good order', async (t) => {
+test('in multi-process mode over NATS, a zone is paused and killed, and all processes stop cleanly', async (t) => {
   const server = await startNats(t)
   const home = server && (await homeOnWindows(t))
   if (server === undefined || home === undefined) return
@@ -163,7 +166,7 @@ test('as processes over NATS, a zone is paused and killed, and all stop in good 
   t.notRegex((await home.windows.wine.run('tasklist', [])).text, /node\.exe/)
 })
 
-test('what needs Linux says so, and names a way that works', async (t) => {
+test('Linux-only features report that they need Linux and suggest an alternative', async (t) => {
   const aws = requireTool(t, 'aws')
   const home = aws && (await homeOnWindows(t))
   if (aws === undefined || home === undefined) return

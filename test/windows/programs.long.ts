@@ -21,7 +21,7 @@ const nothingIsLeft = async (wine: Wine): Promise<void> =>
     ({ length }) => length === 0,
   ))
 
-test('hsmlab run starts a batch file with its arguments as text, and ends with its exit code', async (t) => {
+test('hsmlab run passes arguments literally to a batch file and exits with its exit code', async (t) => {
   const home = await homeOnWindows(t)
   if (home === undefined) return
   const { wine, nodePath, script } = home.windows
@@ -36,7 +36,7 @@ test('hsmlab run starts a batch file with its arguments as text, and ends with i
 })
 
 for (const args of [['run'], ['chaos', 'run', 'az-outage']]) {
-  test(`hsmlab ${args.join(' ')} leaves no product and no folder when it is killed`, async (t) => {
+  test(`hsmlab ${args.join(' ')} leaves no instance or folder behind when it is killed`, async (t) => {
     const home = await homeOnWindows(t)
     if (home === undefined) return
     const { wine, nodePath, script, folder } = home.windows
@@ -56,7 +56,7 @@ for (const args of [['run'], ['chaos', 'run', 'az-outage']]) {
   })
 }
 
-test('a scenario runs lines in cmd, and ends the program that it has started', async (t) => {
+test('a scenario runs commands in cmd and stops the program that it started', async (t) => {
   const home = await homeOnWindows(t)
   if (home === undefined) return
   const { wine, nodePath, script } = home.windows
@@ -83,7 +83,7 @@ test('a scenario runs lines in cmd, and ends the program that it has started', a
   t.notRegex((await wine.run('tasklist', [])).text, /node\.exe/)
 })
 
-test('chaos explore finds the call that a program does not repeat', async (t) => {
+test('chaos explore finds the call that a program does not retry', async (t) => {
   const home = await homeOnWindows(t)
   if (home === undefined) return
   const program = `const { KMSClient, GenerateRandomCommand } = require(${JSON.stringify(home.windows.wine.path(join(root, 'node_modules/@aws-sdk/client-kms')))})

@@ -12,7 +12,7 @@ test.after.always(closeWine)
 
 const PRINT = 'console.log(JSON.stringify(process.env))'
 
-test('PowerShell gets every value as it is, in any code page, and Git Bash gets its own format', async (t) => {
+test('PowerShell gets every value unchanged in any code page, and Git Bash gets its own format', async (t) => {
   const pwsh = requireTool(t, 'pwsh')
   const windows = pwsh && (await onWindows(t))
   if (pwsh === undefined || windows === undefined) return
@@ -34,7 +34,7 @@ test('PowerShell gets every value as it is, in any code page, and Git Bash gets 
   t.regex((await windows.hsmlab(['env', ...data], { env: { MSYSTEM: 'MINGW64' } })).stdout, /^export HSMLAB_DATA='C:\\/)
 })
 
-test('cmd gets the variables by the loop of the manual', async (t) => {
+test('cmd sets the variables with the loop from the manual', async (t) => {
   const windows = await onWindows(t)
   if (windows === undefined) return
   const { wine, nodePath, script } = windows

@@ -46,14 +46,14 @@ public class Checks {
     throw new AssertionError("expected " + type.getSimpleName());
   }
 
-  /** The same for each length. */
+  /** Deterministic test data of this length. */
   static byte[] bytes(int length) {
     byte[] bytes = new byte[length];
     new Random(length).nextBytes(bytes);
     return bytes;
   }
 
-  /** An attribute, its value, the next attribute, and so on. */
+  /** Builds a map from alternating attributes and values. */
   static KeyAttributesMap with(Object... pairs) throws Exception {
     KeyAttributesMap map = new KeyAttributesMap();
     for (int i = 0; i < pairs.length; i += 2) map.put((KeyAttribute) pairs[i], pairs[i + 1]);
@@ -72,7 +72,7 @@ public class Checks {
     return generator.generateKeyPair();
   }
 
-  /** A pair of Java's own providers. */
+  /** A key pair from Java's own providers. */
   static KeyPair softPair(String algorithm, int bits) throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     generator.initialize(bits);

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import javax.crypto.*;
 import javax.crypto.spec.*;
 
-/** Every cipher and Mac gives what Java's own gives. */
+/** Every cipher and Mac gives the same result as Java's own implementation. */
 class Ciphers extends Checks {
   private static Cipher cipher(String name, String provider, int mode, Key key, AlgorithmParameterSpec spec) throws Exception {
     Cipher cipher = Cipher.getInstance(name, provider);

@@ -18,7 +18,7 @@ import javax.crypto.KeyGenerator;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.CallbackHandler;
 
-/** The ways to log in, and providers with settings of their own. The first provider is logged in afterwards. */
+/** The login methods, and providers with their own settings. The first provider is logged in afterwards. */
 class Logins extends Checks {
   private static CallbackHandler strategy(String[] pin) {
     AuthenticationStrategy user = AuthenticationStrategy.createUsernamePasswordStrategy(UserType.CRYPTO_USER, pin[0], pin[1].toCharArray());

@@ -8,7 +8,7 @@ import java.security.*;
 import java.security.spec.*;
 import java.util.stream.IntStream;
 
-/** Every signature is good for the HSMs, and for Java's own providers where they have it. */
+/** Every signature verifies in the HSMs, and with Java's own providers if they support the algorithm. */
 class Signatures extends Checks {
   static byte[] sign(Signature signature, PrivateKey key, byte[] data) throws Exception {
     signature.initSign(key);
@@ -22,7 +22,7 @@ class Signatures extends Checks {
     return signature.verify(signed);
   }
 
-  /** @param inJava `null`: Java does not have it */
+  /** @param inJava `null` if Java does not support the algorithm */
   private static void compare(String name, KeyPair pair, int length, Signature inJava) {
     check(name + " of " + length + " bytes", () -> {
       Signature inHsm = Signature.getInstance(name, HSM);
