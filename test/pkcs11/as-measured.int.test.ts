@@ -17,18 +17,21 @@ test.serial('the token information matches an hsm2m.medium', async (t) => {
   t.regex((await programs.succeeds('--show-info')).text, /Cryptoki version 2\.40/)
 })
 
-test.serial('pkcs11-tool generates key pairs, except when CKA_PRIVATE false is rejected as in CloudHSM', async (t) => {
-  const product = await productOfAll()
-  const programs = systemPrograms(t, product, MODULE)
-  if (programs === undefined) return
-  const pair = ['--keypairgen', '--key-type', 'EC:prime256v1', '--id', '21']
-  await programs.asUser(...pair)
-  await product.configure('configure-pkcs11', '--disable-non-private-keys')
-  const refused = await programs.tool('--login', '--pin', 'user1:password1', ...pair)
-  t.regex(refused.text, /CKR_ATTRIBUTE_VALUE_INVALID/)
-  await product.configure('configure-pkcs11', '--enable-non-private-keys')
-  await programs.asUser(...pair)
-})
+test.serial(
+  'pkcs11-tool generates key pairs unless CKA_PRIVATE false is configured to fail as in CloudHSM',
+  async (t) => {
+    const product = await productOfAll()
+    const programs = systemPrograms(t, product, MODULE)
+    if (programs === undefined) return
+    const pair = ['--keypairgen', '--key-type', 'EC:prime256v1', '--id', '21']
+    await programs.asUser(...pair)
+    await product.configure('configure-pkcs11', '--disable-non-private-keys')
+    const refused = await programs.tool('--login', '--pin', 'user1:password1', ...pair)
+    t.regex(refused.text, /CKR_ATTRIBUTE_VALUE_INVALID/)
+    await product.configure('configure-pkcs11', '--enable-non-private-keys')
+    await programs.asUser(...pair)
+  },
+)
 
 type Made = Readonly<{
   key: Readonly<{ 'key-info': Readonly<Record<string, unknown>>; attributes: Readonly<Record<string, unknown>> }>

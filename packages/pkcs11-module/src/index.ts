@@ -11,10 +11,10 @@ const PROVIDER = `libcloudhsm_openssl_provider${ending}`
 const compiled = (name: string): string => `${DIST}/${name}`
 const readyMade = (name: string): string => `${DIST}/ready-made/${process.platform}-${process.arch}/${name}`
 
-/** hsmlab's own module: compiled on this machine, else the one that was shipped; `undefined` where neither loads. */
+/** hsmlab's own module: the locally compiled build, else the prebuilt one. `undefined` if neither loads. */
 export const pkcs11Module = (): string | undefined => firstThatLoads(import.meta.url, [compiled(NAME), readyMade(NAME)])
 
-/** For a folder that may be copied to other machines. The library that was shipped loads with older systems too. */
+/** Finds a library for a folder that may be copied to other machines. The prebuilt library also loads on older systems. */
 const portable = (name: string): string | undefined =>
   firstThatLoads(import.meta.url, [readyMade(name), compiled(name)])
 
@@ -30,8 +30,8 @@ export const opensslProvider = (): string | undefined => portable(PROVIDER)
 export const vendorHeader = (): string =>
   findAbove(import.meta.url, 'packages/pkcs11-module/native/include/pkcs11/cloudhsm_pkcs11_vendor_defs.h')
 
-/** The module that PKCS#11 programs are to load: hsmlab's own, else p11-kit's; `undefined` where there is neither. */
+/** The module for PKCS#11 programs: hsmlab's own, else p11-kit's. `undefined` if neither is available. */
 export const moduleForPrograms = (): string | undefined => pkcs11Module() ?? p11KitModule()
 
-/** What to do where there is no module. */
+/** The hint to print when no module is available. */
 export const MODULE_HINT = `no PKCS#11 module loads here. ${cure}`

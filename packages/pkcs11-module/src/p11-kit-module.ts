@@ -17,7 +17,7 @@ const places = (): ReadonlyArray<string> => {
   ]
 }
 
-/** p11-kit's module, by which PKCS#11 programs reach hsmlab too; `undefined` where it is not installed. */
+/** p11-kit's module, which can also connect PKCS#11 programs to hsmlab. `undefined` if it is not installed. */
 export const p11KitModule = (): string | undefined =>
   places()
     .map((folder) => join(folder, FILE))

@@ -5,7 +5,7 @@ import { CKA, CKD, CKK, CKM, CKP, CKR } from '@hsmlab/pkcs11'
 import { ATTRIBUTES_OF_NUMBERS } from '@hsmlab/pkcs11-server'
 import { native } from './support/native.ts'
 
-test('the constants of the header are those of PKCS#11', (t) => {
+test("the header's constants match PKCS#11", (t) => {
   const tables: Readonly<Record<string, number>> = { ...CKA, ...CKM, ...CKR }
   const defined = readFileSync(join(native, 'pkcs11.h'), 'utf8').matchAll(/^#define (CK[AMR]_\w+) (0x[0-9a-f]+)UL$/gm)
   const constants = [...defined].map(([, name = '', value = '']) => [name, Number(value)] as const)
@@ -21,7 +21,7 @@ test('the module knows each attribute whose value is a number', (t) => {
   )
 })
 
-test("the header for programs has CloudHSM's own constants", (t) => {
+test("the vendor header defines CloudHSM's own constants", (t) => {
   const own = Object.entries({ ...CKA, ...CKD, ...CKK, ...CKM, ...CKP }).filter(([name]) => name.includes('_CLOUDHSM_'))
   const text = readFileSync(join(native, 'include/pkcs11/cloudhsm_pkcs11_vendor_defs.h'), 'utf8')
   const defined = [...text.matchAll(/^#define (CK\w_CLOUDHSM_\w+) (0x[0-9a-f]+)UL$/gm)]

@@ -8,7 +8,7 @@ import { startProgram } from './support/script.ts'
 const SANITIZERS = ['-O1', '-fsanitize=address,undefined', '-fno-sanitize-recover=all']
 const FUZZ_SECONDS = 4
 
-test('no answer makes the module read or write where it must not', async (t) => {
+test('no response causes an invalid memory access in the module', async (t) => {
   if (requireModule(t) === undefined) return
   const linked = sources.filter((path) => !path.endsWith('/address.c'))
   const fuzz = await compile('fuzz-answers', ...SANITIZERS, ...linked)
@@ -17,7 +17,7 @@ test('no answer makes the module read or write where it must not', async (t) => 
   t.log(stdout.trim().replace('\n', ', '))
 })
 
-test('valgrind sees no error in a program that signs, forks, and loses the product', async (t) => {
+test('valgrind finds no error in a program that signs, forks and loses its connection', async (t) => {
   const module = requireModule(t)
   if (module === undefined) return
   const valgrind = requireProgram(t, 'valgrind')
@@ -45,7 +45,7 @@ test('valgrind sees no error in a program that signs, forks, and loses the produ
   t.is(await program.code('info', session), 'CKR_DEVICE_ERROR')
   await house.start()
   await program.done('begin', 'digest', session, CKM.CKM_SHA256, 0)
-  // Between two steps of an operation.
+  // Stops the server between two steps of an operation.
   await house.stop()
   await house.start()
   t.is(await program.code('part', 'digest', session, '00'), 'CKR_OPERATION_NOT_INITIALIZED')

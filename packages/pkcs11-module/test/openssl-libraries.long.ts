@@ -28,7 +28,7 @@ const pem = (label: string, der: Uint8Array): string =>
 
 type Made = Readonly<{ reference: KeyReference; point: Uint8Array }>
 
-/** Has the cluster make a key pair with these CKA_EC_PARAMS. */
+/** Generates a key pair in the cluster with these CKA_EC_PARAMS. */
 const makeKey = async (t: ExecutionContext, { cluster }: House, parameters: Uint8Array): Promise<Made> => {
   const application = cluster.openApplication('test', { keyAvailabilityCheck: false })
   await application.login('crypto-user', 'user1', utf8Bytes('password1'))
@@ -50,7 +50,7 @@ for (const sanitizer of ['thread', 'address,undefined']) {
     const options = ['-O1', `-fsanitize=${sanitizer}`, '-DPKCS11_VISIBILITY="hidden"', ...sources, ...keySources]
     const program = await compile('references', ...options)
     const check = Buffer.from(reference.checkValue ?? []).toString('hex')
-    // Some kernels place memory where the sanitizer of threads does not expect it.
+    // Some kernels map memory at addresses that ThreadSanitizer does not expect.
     const words = ['-R', program, reference.handle.toString(16), check, '50']
     const env = { ...process.env, ...house.env, CLOUDHSM_PIN: PIN }
     await t.notThrowsAsync(execute(setarch, words, { env }))

@@ -1,6 +1,6 @@
 import { POSIX_ONLY_BUILD } from './contract/build.ts'
 import { moduleContract } from './contract/index.ts'
 
-/** Nothing here runs macOS. So Linux runs the branches that macOS takes, but for those with Apple's own names. */
+/** No macOS machine is available, so the macOS code paths are tested on Linux, except calls to Apple-only APIs. */
 
 moduleContract(POSIX_ONLY_BUILD)

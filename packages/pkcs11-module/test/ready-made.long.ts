@@ -34,7 +34,7 @@ const MACHINES: ReadonlyArray<Machine> = [
 ]
 
 for (const { name, processor, compiler, emulator } of MACHINES) {
-  test.serial(`the ready-made module signs ${name}, and needs no new glibc`, async (t) => {
+  test.serial(`the prebuilt module signs ${name}, and does not require a recent glibc`, async (t) => {
     const [emulatorName = 'env', ...options] = emulator
     const [cc, launcher, readelf] = [compiler, emulatorName, 'readelf'].map((each) => requireProgram(t, each))
     if (cc === undefined || launcher === undefined || readelf === undefined) return
@@ -52,7 +52,7 @@ for (const { name, processor, compiler, emulator } of MACHINES) {
   })
 }
 
-test.serial('a ready-made module is built again when a source has changed, and only then', async (t) => {
+test.serial('a prebuilt module is rebuilt exactly when a source file has changed', async (t) => {
   const folder = copySources()
   const module = moduleIn(folder, process.arch)
   await build(folder)

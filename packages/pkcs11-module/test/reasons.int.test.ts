@@ -10,7 +10,7 @@ import { startProgram } from './support/script.ts'
 const PIN = 'user1:password1'
 const THREADS = 8
 
-/** The lines of native/reasons.c. */
+/** Runs native/reasons.c and returns its output lines. */
 const failInThreads = async (house: House, rounds: number): Promise<ReadonlyArray<string>> => {
   const program = await compile('reasons', ...sources, ...keySources)
   const env = { ...process.env, ...house.env, CLOUDHSM_PIN: PIN }
@@ -19,7 +19,7 @@ const failInThreads = async (house: House, rounds: number): Promise<ReadonlyArra
 
 const isOfProduct = (line: string): boolean => line.startsWith('0 ')
 
-test('each thread of engine and provider gets the whole reason of its own call', async (t) => {
+test('each engine or provider thread gets the complete reason for its own failed call', async (t) => {
   if (requireModule(t) === undefined) return
   const house = await openHouse(t)
   let code = 0x8000_0000
@@ -31,7 +31,7 @@ test('each thread of engine and provider gets the whole reason of its own call',
   }
 })
 
-test('the reason of a product that sends fewer texts is its last text, and never that of an earlier call', async (t) => {
+test('when hsmlab sends fewer texts, the reason is the last text and never comes from an earlier call', async (t) => {
   if (requireModule(t) === undefined) return
   const house = await openHouse(t)
   const olderWays = [
@@ -47,7 +47,7 @@ test('the reason of a product that sends fewer texts is its last text, and never
   }
 })
 
-/** Settings of a program's own that name a log, and its lines without their times. */
+/** Creates settings with a log file, and a function that reads the log's lines without timestamps. */
 const makeLog = (t: ExecutionContext): Readonly<{ settings: string; lines: () => ReadonlyArray<string> }> => {
   const folder = makeFolder(t)
   const [settings, file] = [join(folder, 'cloudhsm-pkcs11.cfg'), join(folder, 'log')]
@@ -55,7 +55,7 @@ const makeLog = (t: ExecutionContext): Readonly<{ settings: string; lines: () =>
   return { settings, lines: () => readFileSync(file, 'utf8').match(/(?<= ERROR )C_.*/g) ?? [] }
 }
 
-test('what the module refuses is in its log and known to the product, also before C_Initialize', async (t) => {
+test('calls that the module rejects are logged and reported to hsmlab, even before C_Initialize', async (t) => {
   const module = requireModule(t)
   if (module === undefined) return
   const house = await openHouse(t)

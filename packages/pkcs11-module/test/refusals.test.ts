@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import test from 'ava'
 import { native } from './support/native.ts'
 
-/** Not a refusal, or what programs ask on purpose. */
+/** Success, and the errors that programs provoke on purpose. */
 const NEED_NO_REASON = /CKR_(?:OK|BUFFER_TOO_SMALL|CRYPTOKI_ALREADY_INITIALIZED)\b/g
 const COMPARED = /(?:[=!]= |#define )CKR_\w+/g
 /** The last arguments of `refusal`, `refuse_unless` and `refused`. */
 const WITH_REASON = /\b(?:refusal\(|refused\("C_\w+", |refuse_unless\([^;"]*,\s+)CKR_\w+,\s+"[^"]+"/g
-/** An error for OpenSSL that passes by `refused`, and so by the log. */
+/** Matches an OpenSSL error that bypasses `refused`, and therefore the log. */
 const UNLOGGED = /\b(?:fail\w*|say)\((?!problem, "[^"]*"\))[^,()]+,\s+"|\bsay\(problem,\s+"/g
 
 const bareIn = (source: string): ReadonlyArray<string> => {
@@ -17,7 +17,7 @@ const bareIn = (source: string): ReadonlyArray<string> => {
   return [...(rest.match(/CKR_\w+/g) ?? []), ...(code.match(UNLOGGED) ?? [])]
 }
 
-test('no source in C makes a refusal without its reason', (t) => {
+test('no C source returns an error without a reason', (t) => {
   const files = readdirSync(native, { recursive: true, encoding: 'utf8' }).filter((name) => /\.[ch]$/.test(name))
   t.true(files.length > 50)
   const bare = files.flatMap((name) =>
@@ -26,7 +26,7 @@ test('no source in C makes a refusal without its reason', (t) => {
   t.deepEqual(bare, [])
 })
 
-test('the search finds the ways to write a bare refusal', (t) => {
+test('the search detects each form of an error without a reason', (t) => {
   const ways = [
     'return CKR_ARGUMENTS_BAD;',
     'call->code = known ? CKR_OK : CKR_DEVICE_ERROR;',

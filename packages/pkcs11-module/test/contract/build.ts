@@ -5,26 +5,26 @@ import { type House, LINUX, openHouse, type System, type Way } from '../support/
 import { compile, compileModule, requireModule } from '../support/native.ts'
 import { type Command, type ScriptedProgram, startScripted } from '../support/script.ts'
 
-/** A build of the module, with what runs programs on its system. Paths of modules are those of Linux. */
+/** A build of the module, and the means to run programs on its platform. Module paths are Linux paths. */
 export type Rig = System &
   Readonly<{
     module: string
-    /** The same build that waits for a second, not for a minute. */
+    /** The same build with a timeout of one second instead of one minute. */
     withShortTimeout: () => Promise<string>
     /** Compiles `native/<name>.c` with these options. */
     command: (name: string, ...options: ReadonlyArray<string>) => Promise<Command>
   }>
 
 export type Build = Readonly<{
-  /** `undefined` after leaving the test out. */
+  /** Resolves to `undefined` if the test is skipped. */
   require: (t: ExecutionContext) => Promise<Rig | undefined>
   system: 'posix' | 'windows'
 }>
 
-/** Makes the programs use a header of PKCS#11 that is not the module's. Debian has it in libnss3-dev. */
+/** Compiles the programs with a PKCS#11 header other than the module's. Debian ships it in libnss3-dev. */
 export const NSS_HEADER = ['-DWITH_NSS_HEADER', '-I/usr/include/nspr', '-idirafter', '/usr/include']
 
-/** `definitions`: of a module that is not the one of `npm run build`. */
+/** `definitions` are the compiler definitions for a module other than the one from `npm run build`. */
 const onLinux = (definitions: ReadonlyArray<string>, header: ReadonlyArray<string>): Build => ({
   system: 'posix',
   require: async (t) => {
@@ -45,7 +45,7 @@ const onLinux = (definitions: ReadonlyArray<string>, header: ReadonlyArray<strin
 
 export const THIS_BUILD = onLinux([], [])
 
-/** With the branches that macOS takes. */
+/** A build that uses the macOS code paths. */
 export const POSIX_ONLY_BUILD = onLinux(['-DPOSIX_ONLY'], NSS_HEADER)
 
 export const PIN = 'user1:password1'
@@ -55,7 +55,7 @@ export type Variables = Readonly<Record<string, string>>
 export const houseFor = (t: ExecutionContext, rig: Rig, way: Way, mode: ClusterMode = 'FIPS'): Promise<House> =>
   openHouse(t, mode, way, rig)
 
-/** Starts native/p11-script.c. `cwd` is a path of Linux. */
+/** Starts native/p11-script.c. `cwd` is a Linux path. */
 export const startIn = async (
   t: ExecutionContext,
   rig: Rig,
@@ -67,7 +67,7 @@ export const startIn = async (
   return startScripted(t, { ...command, words, cwd, env: { ...command.env, ...env } })
 }
 
-/** The lines of a program that takes the module, a PIN and `more`. Rejects if it fails. */
+/** Runs a program with the module, a PIN and `more` as arguments, and returns its output lines. Rejects if it fails. */
 export const linesOf = async (
   rig: Rig,
   { program, words, env: own }: Command,

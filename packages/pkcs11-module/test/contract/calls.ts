@@ -2,7 +2,7 @@ import { CKA, CKM, CKR } from '@hsmlab/pkcs11'
 import { type Build, PIN } from './build.ts'
 import { DIGEST, inHouse, ROOM, type Scene } from './scene.ts'
 
-/** Runs a call, and says how many round trips it took. */
+/** Runs a call and returns the number of round trips. */
 const trips = async ({ house }: Scene, run: () => Promise<unknown>): Promise<number> => {
   const before = house.messages()
   await run()
@@ -11,11 +11,11 @@ const trips = async ({ house }: Scene, run: () => Promise<unknown>): Promise<num
 
 export const callsContract = (build: Build): void => {
   const testInHouse = inHouse(build)
-  /** Of a CK_ULONG. */
+  /** The size of a CK_ULONG. */
   const size = build.system === 'windows' ? 4 : 8
 
   testInHouse(
-    'a signature under a key that signed before is one round trip, and so are its checks and digests',
+    'signing with a previously used key takes one round trip, as do verification and digests',
     async (t, scene) => {
       const { program, session } = scene
       const [publicKey = '', privateKey = ''] = (await program.done('pair', session)).split(' ')
@@ -43,7 +43,7 @@ export const callsContract = (build: Build): void => {
   )
 
   testInHouse(
-    'a beginning that cannot be is refused when it is made, whatever went well before',
+    'an invalid Init call fails immediately, even after successful calls',
     async (t, { program, session }) => {
       const [publicKey = '', privateKey = ''] = (await program.done('pair', session)).split(' ')
       const begin = (mechanism: number, key: string) => program.code('begin', 'sign', session, mechanism, key)
@@ -60,23 +60,26 @@ export const callsContract = (build: Build): void => {
     },
   )
 
-  testInHouse('an operation ends with the login, and one that lacked room goes on', async (t, { program, session }) => {
-    const [, privateKey = ''] = (await program.done('pair', session)).split(' ')
-    const begin = () => program.done('begin', 'sign', session, CKM.CKM_ECDSA, privateKey)
-    const sign = (...room: ReadonlyArray<number>) => program.say('whole', 'sign', session, DIGEST, ...room)
-    for (let i = 0; i < 2; i += 1) {
+  testInHouse(
+    'an operation ends at logout, but stays active after a buffer was too small',
+    async (t, { program, session }) => {
+      const [, privateKey = ''] = (await program.done('pair', session)).split(' ')
+      const begin = () => program.done('begin', 'sign', session, CKM.CKM_ECDSA, privateKey)
+      const sign = (...room: ReadonlyArray<number>) => program.say('whole', 'sign', session, DIGEST, ...room)
+      for (let i = 0; i < 2; i += 1) {
+        await begin()
+        t.deepEqual(await sign(), ['64', '0x0'])
+        t.deepEqual(await sign(10), ['64', `0x${CKR.CKR_BUFFER_TOO_SMALL.toString(16)}`])
+        t.is((await sign(64)).at(-1), '0x0')
+        t.is(await program.code('whole', 'sign', session, DIGEST, ROOM), 'CKR_OPERATION_NOT_INITIALIZED')
+      }
       await begin()
-      t.deepEqual(await sign(), ['64', '0x0'])
-      t.deepEqual(await sign(10), ['64', `0x${CKR.CKR_BUFFER_TOO_SMALL.toString(16)}`])
-      t.is((await sign(64)).at(-1), '0x0')
+      await program.done('logout', session)
       t.is(await program.code('whole', 'sign', session, DIGEST, ROOM), 'CKR_OPERATION_NOT_INITIALIZED')
-    }
-    await begin()
-    await program.done('logout', session)
-    t.is(await program.code('whole', 'sign', session, DIGEST, ROOM), 'CKR_OPERATION_NOT_INITIALIZED')
-  })
+    },
+  )
 
-  testInHouse('a message in parts, begun without a round trip', async (t, scene) => {
+  testInHouse('a repeated multi-part operation needs no round trip for its Init call', async (t, scene) => {
     const { program, session } = scene
     const hash = async () => {
       await program.done('begin', 'digest', session, CKM.CKM_SHA256, 0)
@@ -89,7 +92,7 @@ export const callsContract = (build: Build): void => {
   })
 
   testInHouse(
-    'attributes are read by length and by value, and what does not fit is unavailable',
+    'attribute lengths and values can be read, and a value that does not fit is reported as unavailable',
     async (t, { program, session }) => {
       const key = await program.done('aes', session)
       const read = (type: number, ...room: ReadonlyArray<number>) =>
@@ -105,7 +108,7 @@ export const callsContract = (build: Build): void => {
   )
 
   testInHouse(
-    "a search without a buffer is refused, but not the call of AWS's sample, and goes on after both",
+    "a search without a buffer is rejected except for the call in AWS's sample, and stays active either way",
     async (t, { program, session }) => {
       const key = await program.done('aes', session)
       await program.done('search', session)
@@ -116,7 +119,7 @@ export const callsContract = (build: Build): void => {
   )
 
   testInHouse(
-    "a number in an inner template has the size of the program's CK_ULONG, and no other",
+    "a number in a nested template must have the size of the program's CK_ULONG",
     async (t, { program, session }) => {
       for (const wrong of [size - 1, 12 - size])
         t.is(await program.code('guarded', session, wrong), 'CKR_ATTRIBUTE_VALUE_INVALID')
@@ -127,11 +130,11 @@ export const callsContract = (build: Build): void => {
     },
   )
 
-  testInHouse('what the token does not tell is CK_UNAVAILABLE_INFORMATION', async (t, { program }) => {
+  testInHouse('unknown token information is reported as CK_UNAVAILABLE_INFORMATION', async (t, { program }) => {
     t.regex(await program.done('token'), /^hsm1 \d{2,3} -1$/)
   })
 
-  testInHouse('handles from before C_Finalize name nothing after it', async (t, { program, session }) => {
+  testInHouse('handles are invalid after C_Finalize', async (t, { program, session }) => {
     const [publicKey = ''] = (await program.done('pair', session, 'token')).split(' ')
     await program.done('finalize')
     await program.done('initialize')

@@ -16,7 +16,7 @@ export const connectionsContract = (build: Build): void => {
 
   if (build.system === 'posix') {
     testInHouse(
-      'a child process has a connection of its own at its next call, and its parent keeps its own',
+      'a child process opens its own connection at its next call, and the parent keeps its connection',
       async (t, { house, program, session }) => {
         await program.say('fork')
         t.is(await program.code('info', session), 'CKR_SESSION_HANDLE_INVALID')
@@ -37,52 +37,46 @@ export const connectionsContract = (build: Build): void => {
     )
   }
 
-  testInHouse(
-    'a program outlives the product: its sessions, its login and its token keys are there when the product is back',
-    async (t, scene) => {
-      const { house, program, session } = scene
-      const other = await program.done('open', 1)
-      const [publicKey = '', privateKey = ''] = (await program.done('pair', session, 'token')).split(' ')
-      t.is(await sign(scene, privateKey), 'CKR_OK')
-      await house.stop()
-      t.is(await program.code('info', session), 'CKR_DEVICE_ERROR')
-      t.is(await program.code('slots'), 'CKR_DEVICE_ERROR')
-      t.is(await sign(scene, privateKey), 'CKR_DEVICE_ERROR')
-      await house.start()
-      t.is(await sign(scene, privateKey), 'CKR_OK')
-      // Away and back between two calls, of which the first is kept back: the module says it anew to the new connection.
-      await program.done('begin', 'sign', session, CKM.CKM_ECDSA, privateKey)
-      await house.stop()
-      await house.start()
-      const signature = await program.done('whole', 'sign', session, DIGEST, ROOM)
-      await program.done('begin', 'verify', other, CKM.CKM_ECDSA, publicKey)
-      await program.done('verify', other, DIGEST, signature)
-      // The login is there for a session that is opened first of all.
-      await house.stop()
-      await house.start()
-      const next = await program.done('open', 1)
-      t.is(await sign({ ...scene, session: next }, privateKey), 'CKR_OK')
-      t.is(await program.code('login', next, PIN), 'CKR_USER_ALREADY_LOGGED_IN')
-      t.is(await program.code('finalize'), 'CKR_OK')
-    },
-  )
+  testInHouse('a program keeps its sessions, login and token keys across an hsmlab restart', async (t, scene) => {
+    const { house, program, session } = scene
+    const other = await program.done('open', 1)
+    const [publicKey = '', privateKey = ''] = (await program.done('pair', session, 'token')).split(' ')
+    t.is(await sign(scene, privateKey), 'CKR_OK')
+    await house.stop()
+    t.is(await program.code('info', session), 'CKR_DEVICE_ERROR')
+    t.is(await program.code('slots'), 'CKR_DEVICE_ERROR')
+    t.is(await sign(scene, privateKey), 'CKR_DEVICE_ERROR')
+    await house.start()
+    t.is(await sign(scene, privateKey), 'CKR_OK')
+    // hsmlab restarts between a deferred Init call and the next call. The module sends the Init call on the new connection.
+    await program.done('begin', 'sign', session, CKM.CKM_ECDSA, privateKey)
+    await house.stop()
+    await house.start()
+    const signature = await program.done('whole', 'sign', session, DIGEST, ROOM)
+    await program.done('begin', 'verify', other, CKM.CKM_ECDSA, publicKey)
+    await program.done('verify', other, DIGEST, signature)
+    // The login is also restored when the first call after a restart opens a session.
+    await house.stop()
+    await house.start()
+    const next = await program.done('open', 1)
+    t.is(await sign({ ...scene, session: next }, privateKey), 'CKR_OK')
+    t.is(await program.code('login', next, PIN), 'CKR_USER_ALREADY_LOGGED_IN')
+    t.is(await program.code('finalize'), 'CKR_OK')
+  })
 
-  testInHouse(
-    'what lived in the memory of the product is gone with it: session keys, and messages in parts',
-    async (t, scene) => {
-      const { house, program, session } = scene
-      const [, privateKey = ''] = (await program.done('pair', session)).split(' ')
-      t.is(await sign(scene, privateKey), 'CKR_OK')
-      await program.done('begin', 'digest', session, CKM.CKM_SHA256, 0)
-      await program.done('part', 'digest', session, '61')
-      await house.stop()
-      await house.start()
-      t.is(await program.code('part', 'digest', session, '6263'), 'CKR_OPERATION_NOT_INITIALIZED')
-      t.is(await sign(scene, privateKey), 'CKR_KEY_HANDLE_INVALID')
-    },
-  )
+  testInHouse('session keys and multi-part operations are lost when hsmlab restarts', async (t, scene) => {
+    const { house, program, session } = scene
+    const [, privateKey = ''] = (await program.done('pair', session)).split(' ')
+    t.is(await sign(scene, privateKey), 'CKR_OK')
+    await program.done('begin', 'digest', session, CKM.CKM_SHA256, 0)
+    await program.done('part', 'digest', session, '61')
+    await house.stop()
+    await house.start()
+    t.is(await program.code('part', 'digest', session, '6263'), 'CKR_OPERATION_NOT_INITIALIZED')
+    t.is(await sign(scene, privateKey), 'CKR_KEY_HANDLE_INVALID')
+  })
 
-  testInHouse('who logged out, or closed all sessions, is not logged in again', async (t, scene) => {
+  testInHouse('a program that logged out or closed all sessions is not logged in again', async (t, scene) => {
     const { house, program, session } = scene
     const [, privateKey = ''] = (await program.done('pair', session, 'token')).split(' ')
     const anew = async () => {
@@ -101,7 +95,7 @@ export const connectionsContract = (build: Build): void => {
   })
 
   testInHouse(
-    'a program whose password was changed while the product was away is not logged in',
+    'a program whose password changed while hsmlab was down is not logged in again',
     async (t, { house, program, session }) => {
       await house.stop()
       house.users['user1'] = 'another-password'
@@ -112,7 +106,7 @@ export const connectionsContract = (build: Build): void => {
   )
 
   test(
-    'without a product C_Initialize says so, and every call needs it',
+    'C_Initialize reports that hsmlab is not running, and every other call requires initialization',
     withRig(build, async (t, rig) => {
       const program = await startIn(t, rig, rig.here(join(makeFolder(t), 'pkcs11.sock')).env)
       t.is(await program.code('slots'), 'CKR_CRYPTOKI_NOT_INITIALIZED')
@@ -121,13 +115,13 @@ export const connectionsContract = (build: Build): void => {
     }),
   )
 
-  testOverBoth('threads share one connection, and each gets the answers to its own questions', async (t, rig, way) => {
+  testOverBoth('threads share one connection, and each gets the responses to its own requests', async (t, rig, way) => {
     const house = await houseFor(t, rig, way)
     await t.notThrowsAsync(linesOf(rig, await rig.command('threads'), house.env, '200'))
     t.is(house.connections(), 1)
   })
 
-  testOverBoth('threads that retry go on after the product has restarted', async (t, rig, way) => {
+  testOverBoth('threads that retry continue after an hsmlab restart', async (t, rig, way) => {
     const house = await houseFor(t, rig, way)
     const threads = linesOf(rig, await rig.command('threads'), house.env, '1200', 'retry')
     const restarts = async (): Promise<void> => {
@@ -142,7 +136,7 @@ export const connectionsContract = (build: Build): void => {
     t.is(house.connections(), 4)
   })
 
-  testOverBoth('a call that is not answered ends, and the next one is', async (t, rig, way) => {
+  testOverBoth('a call without a response times out, and the next call succeeds', async (t, rig, way) => {
     const house = await houseFor(t, rig, way)
     const program = await startIn(t, rig, house.env, { module: await rig.withShortTimeout() })
     await program.done('initialize')
@@ -165,7 +159,7 @@ export const connectionsContract = (build: Build): void => {
     t.is(await program.end(), 0)
   })
 
-  testInHouse('a program ends while its other threads wait for answers', async (t, { house, program, session }) => {
+  testInHouse('a program exits while its other threads wait for responses', async (t, { house, program, session }) => {
     house.ignore(true)
     for (let i = 0; i < 2; i += 1) {
       const before = house.messages()

@@ -11,7 +11,7 @@ export { checkParameters, checkWrongCalls } from './programs.ts'
 export { copySources, makeFolder } from '../support/native.ts'
 export { windowsBuild } from './windows-build.ts'
 
-/** What every build of the module must do. */
+/** The contract tests for every build of the module. */
 export const moduleContract = (build: Build): void => {
   const parts = [callsContract, connectionsContract, programsContract, pointersContract, placesContract, trustContract]
   for (const declare of parts) declare(build)

@@ -6,12 +6,12 @@ import { type Build, houseFor, type Rig, startIn, withRig } from './build.ts'
 
 const NOWHERE = { HSMLAB_PKCS11_SOCKET: '', HSMLAB_DATA: '' }
 
-/** No code page of Windows has all its letters. */
+/** No Windows code page contains all of these characters. */
 const ODD_NAME = "Zoë's 鍵 ключ"
 
 type Folders = Readonly<{ folder: string; data: string }>
 
-/** A data folder whose product listens elsewhere, as it does on Windows, or when the path is too long for a socket. */
+/** A data folder whose instance listens outside it, as on Windows or when the path is too long for a socket. */
 const makeData = async (t: ExecutionContext, rig: Rig, name: string): Promise<Folders> => {
   const pkcs11Socket = (await houseFor(t, rig, 'socket')).env['HSMLAB_PKCS11_SOCKET']
   const folder = makeFolder(t)
@@ -25,7 +25,7 @@ export const placesContract = (build: Build): void => {
   const testWithRig = (title: string, run: Parameters<typeof withRig>[1]): void => test(title, withRig(build, run))
 
   testWithRig(
-    'the module finds the product of the data folder that is named, whatever its name and length',
+    "the module finds the instance of a named data folder, whatever the folder's name and length",
     async (t, rig) => {
       for (const name of [ODD_NAME, join('long'.repeat(40), 'long'.repeat(40))]) {
         const { data } = await makeData(t, rig, name)
@@ -35,7 +35,7 @@ export const placesContract = (build: Build): void => {
     },
   )
 
-  testWithRig('the module finds the product above the working folder', async (t, rig) => {
+  testWithRig('the module finds the instance in a parent of the working directory', async (t, rig) => {
     const { folder } = await makeData(t, rig, '.hsmlab')
     const cwd = join(folder, ODD_NAME, 'project')
     mkdirSync(cwd, { recursive: true })
@@ -43,21 +43,24 @@ export const placesContract = (build: Build): void => {
     t.is(await program.code('initialize'), 'CKR_OK')
   })
 
-  // Wine does not show the links of Linux as links.
+  // Wine does not expose Linux symbolic links as links.
   if (build.system === 'posix') {
-    testWithRig("in the place of AWS's library it finds the product by the configuration there", async (t, rig) => {
-      const { folder, data } = await makeData(t, rig, 'data')
-      writeFileSync(join(data, 'etc/cloudhsm-pkcs11.cfg'), '{}')
-      mkdirSync(join(folder, 'opt/cloudhsm/lib'), { recursive: true })
-      symlinkSync(join(data, 'etc'), join(folder, 'opt/cloudhsm/etc'))
-      const module = join(folder, 'opt/cloudhsm/lib/libcloudhsm_pkcs11.so')
-      copyFileSync(rig.module, module)
-      const program = await startIn(t, rig, NOWHERE, { module, cwd: '/' })
-      t.is(await program.code('initialize'), 'CKR_OK')
-    })
+    testWithRig(
+      "installed in place of AWS's library, the module finds the instance through the configuration there",
+      async (t, rig) => {
+        const { folder, data } = await makeData(t, rig, 'data')
+        writeFileSync(join(data, 'etc/cloudhsm-pkcs11.cfg'), '{}')
+        mkdirSync(join(folder, 'opt/cloudhsm/lib'), { recursive: true })
+        symlinkSync(join(data, 'etc'), join(folder, 'opt/cloudhsm/etc'))
+        const module = join(folder, 'opt/cloudhsm/lib/libcloudhsm_pkcs11.so')
+        copyFileSync(rig.module, module)
+        const program = await startIn(t, rig, NOWHERE, { module, cwd: '/' })
+        t.is(await program.code('initialize'), 'CKR_OK')
+      },
+    )
   }
 
-  testWithRig('a library in lib has its settings in the etc beside it, and its log in run', async (t, rig) => {
+  testWithRig('a library in lib reads its settings from the adjacent etc and logs to run', async (t, rig) => {
     const client = join(makeFolder(t), 'a client é')
     for (const name of ['lib', 'etc']) mkdirSync(join(client, name), { recursive: true })
     const module = join(client, 'lib', basename(rig.module))
@@ -72,7 +75,7 @@ export const placesContract = (build: Build): void => {
   })
 
   testWithRig(
-    'the log makes its folders, has the time in UTC, and puts the file of an earlier day away',
+    'the log creates its folders, uses UTC timestamps, and rotates the file of an earlier day',
     async (t, rig) => {
       const folder = makeFolder(t)
       const [settings, logs] = [join(folder, 'own.cfg'), join(folder, ODD_NAME, 'logs')]

@@ -7,7 +7,7 @@ import { BAD_PARAMETER, BAD_VALUE, FUNCTIONS, MEMBERS, type Outcome, type Row } 
 import { type Build, houseFor, linesOf, withRig } from './build.ts'
 
 type Declared = Readonly<{ name: string; isSupported: boolean; parameters: ReadonlyArray<string> }>
-/** `outcome.isActive` counts only with `isNull`. */
+/** `outcome.isActive` applies only when `isNull` is true. */
 type Case = Readonly<{ row: Row; call: string; outcome: Outcome; isNull: boolean }>
 
 const POINTER = /<[^>]+>/g
@@ -32,13 +32,13 @@ const fill = (text: string, place = -1, value = 'NULL'): string => {
   return text.replaceAll(POINTER, (pointer) => (next++ === place ? value : pointer.slice(1, -1)))
 }
 
-/** First the call as it is, which shows that only the pointer is wrong with the others. */
+/** The unmodified call comes first. It shows that the other cases fail only because of the null pointer. */
 const casesOf = (row: Row, text: string): ReadonlyArray<Case> => [
   { row, call: fill(text), outcome: { code: row.whole ?? 'CKR_OK' }, isNull: false },
   ...row.nulls.map((outcome, place) => ({ row, call: fill(text, place), outcome, isNull: true })),
 ]
 
-/** What stands for a parameter, with a null pointer inside it. The template of C_GetAttributeValue may have those. */
+/** Substitutes for a parameter that contain a null pointer. The template of C_GetAttributeValue may contain null pointers. */
 const hollow = (name: string, parameter: string): ReadonlyArray<readonly [string, Outcome]> => {
   if (parameter.includes('CK_MECHANISM *')) return [['&no_parameter', BAD_PARAMETER]]
   if (!parameter.includes('CK_ATTRIBUTE *') || name === 'C_GetAttributeValue') return []
@@ -87,17 +87,17 @@ export const pointersContract = (build: Build): void => {
   })
 
   test(
-    'each null pointer gives the return value and the state of PKCS#11, makes no object, and has a reason',
+    'each null pointer gives the return value and state that PKCS#11 specifies, creates no object, and has a reason',
     withRig(build, async (t, rig) => {
       const members = Object.values(MEMBERS).flatMap((rows) => rows.flatMap((row) => casesOf(row, row.text)))
       const cases = [...declaredFunctions().flatMap(casesOfFunction), ...members]
       const folder = makeFolder(t)
       writeFileSync(join(folder, 'cases.h'), cases.map(statementOf).join(''))
-      // Ed25519 is not for FIPS clusters.
+      // FIPS clusters do not support Ed25519.
       const house = await houseFor(t, rig, 'socket', 'NON_FIPS')
       const lines = await linesOf(rig, await rig.command('pointers', '-I', folder), house.env)
       t.is(lines.length, cases.length)
-      // The program learns that an operation is active by beginning another.
+      // The program detects an active operation by starting another one.
       const unheard = house.refusals.filter((line) => !line.includes('CKR_OPERATION_ACTIVE'))
       for (const [place, { call, outcome, isNull }] of cases.entries()) {
         const [code, state, objects] = lines[place]?.split(' ') ?? []

@@ -5,7 +5,7 @@ import { leaveOut } from '@hsmlab/ports/programs'
 import { type Build, houseFor, linesOf, type Rig, type Variables, withRig } from './build.ts'
 import { overBoth } from './scene.ts'
 
-/** In Debian 12. */
+/** The headers available in Debian 12. */
 const HEADERS = [
   { version: 'v2.40', path: '/usr/include/p11-kit-1/p11-kit/pkcs11.h', from: 'libp11-kit-dev' },
   { version: 'v3.0', path: '/usr/include/nss/pkcs11.h', from: 'libnss3-dev' },
@@ -27,7 +27,7 @@ export const checkWrongCalls = async (t: ExecutionContext, rig: Rig, env: Variab
   )
 }
 
-/** Runs native/parameters.c. It uses Ed25519, which is not for FIPS clusters. */
+/** Runs native/parameters.c. It uses Ed25519, which FIPS clusters do not support. */
 export const checkParameters = async (t: ExecutionContext, rig: Rig, env: Variables): Promise<void> => {
   const lines = await linesOf(rig, await rig.command('parameters'), env)
   t.is(lines.length, 9)
@@ -44,13 +44,13 @@ export const programsContract = (build: Build): void => {
   )
 
   test(
-    'every mechanism parameter passes, and the IV that the HSM makes comes back',
+    'every mechanism parameter reaches the HSM, and the HSM-generated IV is returned',
     withRig(build, async (t, rig) => checkParameters(t, rig, (await houseFor(t, rig, 'socket', 'NON_FIPS')).env)),
   )
 
   for (const { version, path, from } of HEADERS) {
     test(
-      `beside a header of PKCS#11 ${version}, all names of the counter KDF derive the key of SP 800-108`,
+      `with a PKCS#11 ${version} header, all names of the counter KDF derive the SP 800-108 key`,
       withRig(build, async (t, rig) => {
         if (!existsSync(path)) return leaveOut(t, `there is no ${path} (Debian: apt-get install ${from})`)
         const program = await rig.command('derives', `-DPKCS11_HEADER="${path}"`, '-I/usr/include/nspr')

@@ -8,7 +8,7 @@ export const ROOM = 512
 
 export type Scene = Readonly<{ house: House; program: ScriptedProgram; session: string }>
 
-/** The same over the socket or pipe, and over the network. */
+/** Defines the same test for the socket or pipe and for the network. */
 export const overBoth =
   (build: Build) =>
   (title: string, run: (t: ExecutionContext, rig: Rig, way: Way) => Promise<void>): void => {
@@ -19,7 +19,7 @@ export const overBoth =
       )
   }
 
-/** With a program that has logged in to a house. */
+/** Defines a test with a program that is logged in to a `House`. */
 export const inHouse =
   (build: Build) =>
   (title: string, run: (t: ExecutionContext, scene: Scene) => Promise<void>): void =>

@@ -9,7 +9,7 @@ import { ownAddress } from '../support/house.ts'
 import { makeFolder } from '../support/native.ts'
 import { type Build, type Rig, startIn, withRig } from './build.ts'
 
-/** Whom the module trusts on the network, and what it shows of itself. OpenSSL makes the certificates. */
+/** Tests which servers the module trusts, and which client certificate it presents. OpenSSL creates the certificates. */
 
 type KeyName = 'root' | 'other' | 'p256' | 'p384'
 const KEYS = {
@@ -31,7 +31,7 @@ const CLUSTER: Order = { name: '/CN=cluster', key: 'other', extensions: 'basicCo
 const ORDINARY: Order = { name: '/CN=cluster/CN=listener', key: 'p256', extensions: 'keyUsage=digitalSignature' }
 const PROXY: Order = { ...ORDINARY, extensions: 'proxyCertInfo=critical,language:id-ppl-inheritAll,pathlen:0' }
 
-/** Certificates in PEM. The first signs itself, and each of them the next. */
+/** Issues PEM certificates. The first is self-signed, and each signs the next. */
 const issue = async (t: ExecutionContext, orders: ReadonlyArray<Order>): Promise<ReadonlyArray<string> | undefined> => {
   const [openssl, cwd] = [requireProgram(t, 'openssl'), makeFolder(t)]
   if (openssl === undefined) return undefined
@@ -53,7 +53,7 @@ type Files = Readonly<Partial<Record<'hsm_ca_file' | 'client_cert_path' | 'clien
 /** `shown`: the client's certificates, if it has sent anything over TLS. */
 type Outcome = Readonly<{ shown: string | undefined; told: string; asked: string | undefined }>
 
-/** C_Initialize against a server with all but the first of `chain`, which hangs up after the first byte. */
+/** Calls C_Initialize against a server that presents `chain` without its first certificate and disconnects after the first byte. */
 const connect = async (t: ExecutionContext, rig: Rig, chain: ReadonlyArray<string>, files: Files): Promise<Outcome> => {
   const [folder, host, port] = [makeFolder(t), ownAddress(), 2223]
   const identity = { privateKey: pemOf('p256'), certificates: chain.slice(1).toReversed().join('') }
@@ -130,7 +130,7 @@ export const trustContract = (build: Build): void => {
   }
 
   test(
-    "only the CA file is trusted, in any of its forms, and the cluster's own certificate will do",
+    "only the CA file is trusted, in any format, and it may contain the cluster's own certificate",
     withRig(build, async (t, rig) => {
       const chain = await issue(t, [ROOT, CLUSTER, PROXY])
       if (chain === undefined) return
@@ -153,7 +153,7 @@ export const trustContract = (build: Build): void => {
   )
 
   test(
-    'a client shows the certificate of its settings, if it has the key',
+    'a client presents its configured certificate if it has the key',
     withRig(build, async (t, rig) => {
       const chain = await issue(t, [ROOT, CLUSTER, PROXY])
       if (chain === undefined) return

@@ -11,14 +11,14 @@ import { LINUX, type Transport } from '../support/house.ts'
 import { compileWith, copySources, testNative } from '../support/native.ts'
 import { type Build, NSS_HEADER, type Rig } from './build.ts'
 
-/** Listens on a free port of the loopback, and does not keep the process. */
+/** Listens on a free loopback port without keeping the process alive. */
 const listen = async (serve: (socket: Socket) => void): Promise<Readonly<{ port: number; close: () => void }>> => {
   const server = createServer({ noDelay: true }, serve).listen(0, '127.0.0.1').unref()
   await once(server, 'listening')
   return { port: (server.address() as AddressInfo).port, close: () => void server.close() }
 }
 
-/** Gives an order to pipe-relay.mjs, and resolves when it is done. */
+/** Sends a command to pipe-relay.mjs and resolves when it has completed. */
 type Order = (...words: ReadonlyArray<string | number>) => Promise<void>
 
 const startRelay = async (wine: Wine, node: string): Promise<Order> => {
@@ -34,7 +34,7 @@ const startRelay = async (wine: Wine, node: string): Promise<Order> => {
   }
 }
 
-/** A pipe of Node for Windows, as the product has. It leads to the house, which is in this process. */
+/** A named pipe of Node for Windows, like hsmlab's. It is relayed to the `House` in this process. */
 const pipeTo = (order: Order, socket: string): Transport => {
   const pipe = `\\\\.\\pipe\\hsmlab-${randomBytes(8).toString('hex')}-pkcs11.sock`
   const open: Transport['open'] = async (serve) => {
@@ -56,7 +56,7 @@ const pipeTo = (order: Order, socket: string): Transport => {
   return { env: { HSMLAB_PKCS11_SOCKET: pipe }, open }
 }
 
-/** As the release script builds it. */
+/** Builds the DLL as the release script does. */
 const buildDll = async (...definitions: ReadonlyArray<string>): Promise<string> => {
   const folder = copySources()
   await execute(NODE, [join(folder, 'build.mjs'), '--ready-made', 'win32-x64', ...definitions])
@@ -79,7 +79,7 @@ const makeRig = async (wine: Wine, compiler: Program, node: string): Promise<Rig
   }
 }
 
-/** The DLL under Wine. `requireNode` gives the path of Node for Windows, or leaves the test out. */
+/** The DLL under Wine. `requireNode` returns the path of Node for Windows, or skips the test. */
 export const windowsBuild = (requireNode: (t: ExecutionContext) => string | undefined): Build => {
   let rig: Promise<Rig> | undefined
   return {

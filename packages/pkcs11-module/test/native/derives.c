@@ -1,6 +1,6 @@
 /*
- * Derives a key by the counter KDF with each set of names in the header for programs, and prints the keys' check values.
- * PKCS11_HEADER is the header of PKCS#11 that stands beside it.
+ * Derives a key with the counter KDF, using each set of names in the vendor header, and prints the keys' check values. PKCS11_HEADER is the
+ * PKCS#11 header to include with it.
  *
  *   derives MODULE PIN
  */

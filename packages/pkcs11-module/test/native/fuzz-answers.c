@@ -1,8 +1,7 @@
 /*
- * Calls every function of the module while the other side answers anything: bytes after a proper number, or a stream
- * that never was one. Linked with the module's sources in the place of address.c.
- *
- * With libFuzzer (clang -fsanitize=fuzzer -DLIBFUZZER) it is a fuzz target; else it draws its inputs itself:
+ * Calls every function of the module while the peer sends arbitrary responses: random bytes after a valid call number, or an entirely
+ * invalid stream. It is linked with the module's sources and replaces address.c. With libFuzzer (clang -fsanitize=fuzzer -DLIBFUZZER) it is
+ * a fuzz target. Otherwise it generates its own inputs:
  *
  *   fuzz-answers SECONDS [SEED]
  */
@@ -20,12 +19,12 @@
 
 enum { ANSWER_MAX = 2048 };
 
-/* The end that answers; -1 when there is nobody. */
+/* The two ends of the socket pair, or -1 if there is no connection. */
 static int other_end = -1, module_end = -1;
 
 /*
- * What will be answered is there before it is asked for. Each piece is a packet, so that no call reads the answer to the
- * next. After the last, the connection has ended.
+ * Responses are queued before the requests are sent. Each is a separate packet, so that no call reads the next call's response. After the
+ * last packet the connection is closed.
  */
 static void open_ends(void) {
   int ends[2];
@@ -70,13 +69,13 @@ static void answer(uint32_t code, uint32_t number, const uint8_t *values, size_t
   message_end(&frame);
 }
 
-/* Buffers of exactly their size, so that a byte too many is seen. */
+/* Buffers have their exact size, so that a one-byte overrun is detected. */
 static CK_BYTE *buffer;
 static CK_ULONG room;
 static CK_SESSION_HANDLE session;
 static CK_BYTE input[16], iv[12];
 
-/* Zeros ask for an IV, which is written there. */
+/* An all-zero IV requests an HSM-generated IV, which is written to the same buffer. */
 static CK_MECHANISM gcm(void) {
   static CK_GCM_PARAMS parameter;
   memset(iv, 0, sizeof iv);
@@ -152,7 +151,7 @@ static CK_RV call_function(uint32_t number) {
   }
 }
 
-/* The first byte chooses the function, the second how the rest is answered and how much room there is. */
+/* The first byte selects the function. The second selects how the remaining bytes are sent, and the output buffer size. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   static const uint8_t one[8] = { 0, 0, 0, 0, 0, 0, 0, 1 };
   static const size_t rooms[] = { 0, 1, 8, 300 };
@@ -186,7 +185,7 @@ static uint32_t draw(uint32_t below) {
   return (uint32_t)(state >> 32) % below;
 }
 
-/* What answers are made of, now and then damaged: flags, short strings behind their length, numbers, noise. */
+/* Generates response fields, sometimes corrupted: flags, short length-prefixed strings, numbers and noise. */
 static size_t draw_input(uint8_t *data) {
   size_t size = 2, wanted = 2 + draw(draw(4) == 0 ? ANSWER_MAX / 2 : 80);
   data[0] = (uint8_t)draw(256);

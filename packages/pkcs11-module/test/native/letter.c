@@ -1,6 +1,6 @@
 /*
- * Calls that ask for a length, and calls that are wrong: their answers, and the state after them, as PKCS#11 v2.40 §5
- * says it. A line for each: its name, then `ok` or what went wrong.
+ * Checks the results of length queries and invalid calls, and the state afterwards, against PKCS#11 v2.40 §5. Prints one line per check:
+ * its name, then `ok` or the failure.
  *
  *   letter MODULE PIN
  */
@@ -27,7 +27,7 @@ static CK_ATTRIBUTE template[] = { { 0x161, length32, ULONG_SIZE }, { 0x104, &ye
 static CK_RV first_wrong;
 static int wrong_line;
 
-/* The first answer that is another one. */
+/* Records the first unexpected return value. */
 static void check(CK_RV code, CK_RV expected, int line) {
   if (code == expected || wrong_line != 0) return;
   first_wrong = code;
@@ -57,7 +57,7 @@ typedef struct {
   begin_t begin;
   CK_MECHANISM *mechanism;
   CK_OBJECT_HANDLE key;
-  /* Functions that give bytes, and functions that only take some. */
+  /* Functions that return output, and functions that only consume input. */
   whole_t whole, update;
   final_t finish;
   part_t part;
@@ -83,7 +83,7 @@ static void asks_for_lengths(const kind_t *kind) {
   report(kind->name);
 }
 
-/* `refused` is refused; after it there is no operation, and another one begins. */
+/* The call `refused` must fail and end the operation, so that a new operation can start. */
 #define ENDS(refused)                                                                                                  \
   do {                                                                                                                 \
     OK(kind->begin(session, kind->mechanism, kind->key));                                                              \
@@ -101,7 +101,7 @@ static void ends_when_refused(const kind_t *kind) {
     if (kind->update != NULL) ENDS(kind->update(session, data, BLOCK, output, NULL));
     if (kind->update != NULL) ENDS(kind->update(session, NULL, BLOCK, output, &room));
     if (kind->part != NULL) ENDS(kind->part(session, NULL, BLOCK));
-    /* With the operation well on its way. */
+    /* The same check after the operation has processed a part. */
     if (kind->part != NULL) ENDS((OK(kind->part(session, data, BLOCK)), kind->finish(session, output, NULL)));
   }
   IS(ARGUMENTS_BAD, kind->begin(session, NULL, kind->key));
@@ -196,7 +196,7 @@ static void large(void) {
     OK(p11->C_DigestFinal(session, digests[parts - 1], &room));
   }
   IS(0, (CK_RV)memcmp(digests[0], digests[1], 32));
-  /* Too much for one request: said so, and over. */
+  /* Input too large for one request is rejected and ends the operation. */
   OK(p11->C_DigestInit(session, &sha256));
   IS(0x21, p11->C_Digest(session, bytes, LARGE, output, &room));
   OK(p11->C_DigestInit(session, &sha256));
@@ -205,7 +205,7 @@ static void large(void) {
   report("large");
 }
 
-/* One of the threads that share a session; the first error that is none of theirs ends it. */
+/* One of several threads that share a session. It stops at the first error that sharing the session does not explain. */
 static void *sign_often(void *unused) {
   CK_BYTE signature[64];
   for (int i = 0; i < 200; i++) {

@@ -1,6 +1,6 @@
 /*
- * Calls a PKCS#11 module as a script says: a line of words for each call, a line of answer for each, which is the return
- * value and what the call gave. Handles and numbers are decimal, bytes hexadecimal.
+ * Calls a PKCS#11 module as directed by a script with one call per line. Prints one line per call, with its output and return value.
+ * Handles and numbers are decimal, and bytes are hexadecimal.
  *
  *   p11-script MODULE < SCRIPT
  */
@@ -40,7 +40,7 @@ static void print_bytes(const CK_BYTE *from, CK_ULONG length) {
 static CK_BYTE yes = 1;
 static CK_BYTE p256[] = { 0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07 };
 
-/* Of the functions of a kind: its beginning, the whole in one, a part, the end. */
+/* The functions of one kind of operation: init, single-part, update and final. */
 typedef struct {
   const char *name;
   CK_RV (*begin)(CK_SESSION_HANDLE, CK_MECHANISM *, CK_OBJECT_HANDLE);
@@ -75,7 +75,7 @@ static CK_RV begin(void) {
   return kind_named(words[1]).begin(number(2), &mechanism, number(4));
 }
 
-/* whole KIND SESSION INPUT [ROOM]; without room it asks for the length. */
+/* whole KIND SESSION INPUT [ROOM]; without ROOM it queries the output length. */
 static CK_RV whole(void) {
   CK_BYTE input[BYTES_MAX];
   CK_ULONG room = number(4);
@@ -136,7 +136,7 @@ static CK_RV attribute(void) {
 
 static CK_RV search(void) { return p11->C_FindObjectsInit(number(1), NULL, 0); }
 
-/* find SESSION ROOM [buffer]; without the third word there is room and no buffer. */
+/* find SESSION ROOM [buffer]; without `buffer` it passes ROOM with a null buffer. */
 static CK_RV find(void) {
   CK_OBJECT_HANDLE objects[16];
   CK_ULONG count = 0;
@@ -187,13 +187,13 @@ static void *ask(void *session) {
   return NULL;
 }
 
-/* aside SESSION: another thread makes a call, and nobody waits for it. */
+/* aside SESSION: makes a call on another thread without waiting for it. */
 static CK_RV aside(void) {
   pthread_t thread;
   return (CK_RV)pthread_create(&thread, NULL, ask, (void *)(size_t)number(1));
 }
 
-/* token: the memory, and the longest PIN before it. */
+/* token: prints the start of the label, the maximum PIN length and the free private memory. */
 static CK_RV token(void) {
   CK_TOKEN_INFO told = { 0 };
   CK_RV code = p11->C_GetTokenInfo(1, &told);
@@ -220,7 +220,7 @@ static CK_RV wrap(void) {
 }
 
 #ifndef _WIN32
-/* What follows is done by a child process, until it says `exit`; then the parent goes on. */
+/* A child process runs the following lines until `exit`. Then the parent continues. */
 static CK_RV fork_here(void) {
   int status = 0;
   fflush(stdout);
@@ -273,7 +273,7 @@ int main(int count, char **arguments) {
   static char line[LINE_ROOM];
   if (count != 2) return 2;
   p11 = load_module(module_path = arguments[1]);
-  /* Unbuffered, so that a child process reads on where its parent stopped. */
+  /* Unbuffered, so that a child process continues reading where its parent stopped. */
   setvbuf(stdin, NULL, _IONBF, 0);
   while (fgets(line, sizeof line, stdin) != NULL) obey(line);
   return 0;

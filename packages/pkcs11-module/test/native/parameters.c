@@ -1,7 +1,6 @@
 /*
- * Uses every mechanism whose parameter has pointers in it, or is CloudHSM's own, against itself: what one call sealed,
- * wrapped, derived or signed, another must open, unwrap, derive again or verify. A line for each: its name, then `ok` or
- * what went wrong.
+ * Round-trips every mechanism that is specific to CloudHSM or has pointers in its parameter: data is encrypted and decrypted, wrapped and
+ * unwrapped, derived twice, or signed and verified. Prints one line per mechanism: its name, then `ok` or the failure.
  *
  *   parameters MODULE PIN
  */
@@ -29,7 +28,7 @@ static CK_ULONG aes = AES, secret = SECRET, length = 32;
 #define FLAG(type) { type, &yes, 1 }
 enum { ENCRYPT = 0x104, DECRYPT, WRAP, UNWRAP, SIGN, VERIFY = 0x10a, DERIVE = 0x10c };
 
-/* An unwrapped key brings its length with it, a derived one is told. */
+/* The length of an unwrapped key is implicit. A derived key needs it in the template. */
 static CK_ATTRIBUTE made_key[] = { { 0, &secret, ULONG_SIZE }, { 0x100, &aes, ULONG_SIZE }, FLAG(ENCRYPT), { 0x161, &length, ULONG_SIZE } };
 enum { UNWRAPPED = 3, DERIVED = 4 };
 
@@ -50,7 +49,7 @@ static bool make_pair(CK_ULONG mechanism, CK_ATTRIBUTE *kind, CK_ULONG use, CK_U
   return true;
 }
 
-/* Keys are the same when they make the same of the same block. */
+/* Two keys are equal if they encrypt a block to the same ciphertext. */
 static bool are_same(CK_OBJECT_HANDLE one, CK_OBJECT_HANDLE other) {
   CK_MECHANISM how = { 0x1081, NULL, 0 };
   CK_BYTE outputs[2][16];
@@ -85,7 +84,7 @@ static bool wraps(CK_MECHANISM *how, CK_OBJECT_HANDLE wrapping, CK_OBJECT_HANDLE
   return are_same(key, again);
 }
 
-/* The IV of zeros is replaced by the one that the HSM made, each time by another. */
+/* The all-zero IV is replaced with an HSM-generated IV, which differs each time. */
 static bool gcm(void) {
   CK_BYTE iv[12] = { 0 }, before[12] = { 0 };
   CK_GCM_PARAMS parameter = { iv, 12, 0, header, 4, 128 };
@@ -101,7 +100,7 @@ static bool gcm(void) {
   return wraps(&how, key, key);
 }
 
-/* The IV stands before the ciphertext; the structure is that of the specification's text. */
+/* The IV precedes the ciphertext. The structure follows the text of the specification. */
 static bool cloudhsm_gcm(void) {
   CK_GCM_PARAMS_OF_TEXT parameter = { NULL, 0, header, 4, 128 };
   CK_MECHANISM how = { CKM_CLOUDHSM_AES_GCM, &parameter, sizeof parameter };
@@ -158,7 +157,7 @@ static bool ecdh(void) {
   return are_same(keys[0], keys[1]);
 }
 
-/* The vendor's structures say the same as the standard's, with the types of its newer header and of its older one. */
+/* The vendor structures must give the same result as the standard ones, with the types of both the newer and the older vendor header. */
 static bool counter_kdf(void) {
   CK_CLOUDHSM_SP800_108_COUNTER_FORMAT counter = { 32 };
   CK_CLOUDHSM_SP800_108_DKM_LENGTH_FORMAT bits = { 1, 32 };

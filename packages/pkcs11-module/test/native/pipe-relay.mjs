@@ -3,8 +3,8 @@ import { connect, createServer } from 'node:net'
 import { createInterface } from 'node:readline'
 
 /**
- * Runs in Node for Windows, and joins named pipes to ports of the loopback. It takes orders from the port that it is given, and
- * answers each with a line: `open PIPE PORT` and `close PIPE`.
+ * Runs in Node for Windows and relays named pipes to loopback ports. It reads the commands `open PIPE PORT` and `close PIPE` from the given
+ * port, and replies to each with one line.
  */
 
 const closers = new Map()

@@ -1,6 +1,6 @@
 /*
- * Makes the calls of `cases.h`, which contract/pointers.ts writes. A line for each call: its return value, whether the operation
- * is active afterwards, and how many objects it has made.
+ * Makes the calls in `cases.h`, which contract/pointers.ts generates. Prints one line per call: its return value, whether the operation is
+ * still active, and the number of objects it created.
  *
  *   pointers MODULE PIN
  */
@@ -16,7 +16,7 @@ static CK_FUNCTION_LIST *p11;
 static CK_UTF8CHAR *pin;
 static CK_SESSION_HANDLE session;
 static CK_OBJECT_HANDLE aes, ec[2], rsa[2], edwards[2], made, other;
-/* For anything that a function writes. */
+/* Storage for the outputs of all functions. */
 static CK_ULONG out[ROOM], room, pin_length, wrapped_length, point_length;
 #define BYTES ((CK_BYTE *)out)
 static CK_BYTE yes = 1, data[32] = "thirty-two bytes that are no key", signature[64], wrapped[64], point[80];
@@ -37,7 +37,7 @@ static CK_SP800_108_COUNTER_FORMAT counter = { 0, 32 };
 static CK_PRF_DATA_PARAM short_fields[] = { { 1, &short_counter, sizeof short_counter } };
 static CK_PRF_DATA_PARAM fields[] = { { 1, &counter, sizeof counter } };
 
-/* What stands in the place of any template or mechanism, with a null pointer inside. */
+/* Substitutes for any template or mechanism, each containing a null pointer. */
 #define THRICE(...) { __VA_ARGS__, __VA_ARGS__, __VA_ARGS__ }
 static CK_ATTRIBUTE no_value[] = THRICE({ LABEL, NULL, 5 });
 static CK_ATTRIBUTE no_inner_template[] = THRICE({ CKA_WRAP_TEMPLATE, NULL, sizeof *no_value });

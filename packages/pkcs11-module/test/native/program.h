@@ -1,11 +1,11 @@
 /*
- * What the programs of these tests share: a header of PKCS#11, and the loading of a module. With WITH_NSS_HEADER it is NSS's,
- * so that the module's own header is not checked against itself.
+ * Code shared by the test programs: a PKCS#11 header and module loading. WITH_NSS_HEADER selects NSS's header, so that the module's own
+ * header is not checked against itself.
  */
 #include <stdio.h>
 #include <stdlib.h>
 
-/* NSS's header includes NSPR's, which is for Linux. It needs only one name of it. */
+/* NSS's header includes NSPR's Linux-specific header, but needs only one name from it. */
 #define prtypes_h___
 #define PR_CALLBACK
 
@@ -23,7 +23,7 @@ typedef struct { CK_ULONG ulWidthInBits; } CK_CLOUDHSM_SP800_108_COUNTER_FORMAT;
 typedef struct { CK_ULONG dkmLengthMethod, ulWidthInBits; } CK_CLOUDHSM_SP800_108_DKM_LENGTH_FORMAT;
 #include <nss/pkcs11u.h>
 #define CK_GCM_PARAMS_OF_TEXT CK_NSS_GCM_PARAMS
-/* NSS has a member of its own in the place of pReserved. */
+/* NSS has its own member in place of pReserved. */
 #define pReserved LibraryParameters
 #else
 #include "../../native/pkcs11.h"
@@ -35,7 +35,7 @@ typedef struct { CK_ULONG dkmLengthMethod, ulWidthInBits; } CK_CLOUDHSM_SP800_10
 #include <fcntl.h>
 #include <io.h>
 
-/* windows.h takes many names that these programs use. */
+/* Declared here because windows.h defines many names that these programs use. */
 __declspec(dllimport) void *LoadLibraryA(const char *path);
 __declspec(dllimport) void *GetProcAddress(void *library, const char *name);
 __declspec(dllimport) int FreeLibrary(void *library);
@@ -48,7 +48,7 @@ __declspec(dllimport) int FreeLibrary(void *library);
 
 static void *loaded_module;
 
-/* Ends the program where that is no PKCS#11 module. */
+/* Exits if `path` is not a PKCS#11 module. */
 static CK_FUNCTION_LIST *load_module(const char *path) {
   CK_RV (*get_function_list)(CK_FUNCTION_LIST **) = NULL;
   CK_FUNCTION_LIST *functions;

@@ -1,6 +1,6 @@
 /*
- * Threads that fail at the same time, as those of the OpenSSL engine and provider do. A line for each failure: the key that was
- * asked for, or 0 for a new key, and the text for OpenSSL's error queue.
+ * Makes threads fail concurrently, as threads in the OpenSSL engine and provider can. Prints one line per failure: the requested key (0 for
+ * a new key) and the text for OpenSSL's error queue.
  *
  *   reasons ROUNDS      the user is in CLOUDHSM_PIN
  */

@@ -1,10 +1,10 @@
 /*
- * Threads of one program, each with a session and a message of its own: every answer must be the one to its own question,
- * while other threads make the HSM work long, or ask for much.
+ * Runs threads that each have their own session and message. Each thread must get the responses to its own requests, while other threads
+ * make slow or large requests.
  *
  *   threads MODULE PIN ROUNDS [retry]
  *
- * `retry`: what fails because the product is away is tried again until it is back.
+ * With `retry`, calls that fail while hsmlab is down are retried until it is back.
  */
 #define _DEFAULT_SOURCE
 #include <pthread.h>

@@ -14,29 +14,29 @@ import { memoryLogger } from '@hsmlab/ports/memory'
 import { makeIdentity } from './identity.ts'
 import { makeFolder } from './native.ts'
 
-/** How programs reach the product: on its host, or from another one. */
+/** How programs connect to hsmlab: locally, or from another host. */
 export const WAYS = ['socket', 'network'] as const
 export type Way = (typeof WAYS)[number]
 
-/** A soft cluster behind the PKCS#11 socket of a product that can end and start anew. */
+/** A soft cluster behind a PKCS#11 socket, with a server that can be stopped and restarted. */
 export type House = Readonly<{
   socket: string
-  /** Leads the module to the product. */
+  /** The environment variables that point the module at the server. */
   env: Readonly<Record<string, string>>
-  /** The cluster itself, for what programs do not see. */
+  /** The cluster, for checking state that programs cannot see. */
   cluster: SoftCluster
   /** Passwords by user. */
   users: Record<string, string>
-  /** Messages of programs so far. One that waits for each answer sends one for each round trip. */
+  /** The number of messages received so far. For a program that waits for each response, this is the number of round trips. */
   messages: () => number
   connections: () => number
   start: () => Promise<void>
   stop: () => Promise<void>
-  /** Whether it leaves unanswered what it hears. */
+  /** Sets whether the server leaves requests unanswered. */
   ignore: (all: boolean) => void
   /** The refused calls so far, as `C_Name: CKR_CODE: reason`. */
   refusals: ReadonlyArray<string>
-  /** From now on each refusal leaves with this return value and these texts, as that of another product would. */
+  /** Replaces the return value and texts of all later refusals, to imitate another hsmlab version. */
   refuseWith: (make: () => WireRefusal) => void
 }>
 
@@ -62,11 +62,11 @@ export type Transport = Readonly<{
   open: (serve: ByteServer) => Promise<E.Either<unknown, Listening>>
 }>
 
-/** The system of the programs. */
+/** The platform that the programs run on. */
 export type System = Readonly<{
-  /** Its name for a path of Linux. */
+  /** Converts a Linux path to a path on that platform. */
   path: (path: string) => string
-  /** How they reach a product on their host. The path is free for a socket. */
+  /** The transport to a local server. `socket` is an unused path for a socket. */
   here: (socket: string) => Transport
 }>
 
@@ -75,13 +75,13 @@ export const LINUX: System = {
   here: (socket) => ({ env: { HSMLAB_PKCS11_SOCKET: socket }, open: (serve) => serveUnixSocket(socket, serve)() }),
 }
 
-/** An address of this host that no other test has. */
+/** A random loopback address, so that tests do not collide. */
 export const ownAddress = (): string => `127.${randomInt(1, 255)}.${randomInt(1, 255)}.${randomInt(1, 255)}`
 
-/** One for all houses of a test file: its RSA key takes longer to make than most tests. */
+/** Shared by all tests in a file, because generating its RSA key takes longer than most tests. */
 let identityOfAll: ReturnType<typeof makeIdentity> | undefined
 
-/** A port with TLS, and a folder with what a client on another host has: a configuration and the customer's CA. */
+/** A TLS port, and a folder with the files of a remote client: a configuration and the customer's CA. */
 const tlsTransport = (folder: string, { path }: System): Transport => {
   const { customerCa, identity } = (identityOfAll ??= makeIdentity())
   const [host, port] = [ownAddress(), 2223]

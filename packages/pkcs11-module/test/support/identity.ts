@@ -9,7 +9,7 @@ import {
 } from '@hsmlab/adapter-node'
 import type { TlsIdentity } from '@hsmlab/adapter-node/local'
 
-/** A TLS listener that a cluster vouches for, and the CA that the cluster's customer gives to clients. */
+/** A TLS listener identity certified by a cluster, and the customer CA that clients trust. */
 export const makeIdentity = (): Readonly<{ customerCa: string; identity: TlsIdentity }> => {
   const nowMicros = Date.now() * 1000
   const ca = createCustomerCa(nowMicros)

@@ -10,7 +10,7 @@ import { pkcs11Module } from '../../src/index.ts'
 export const native = findAbove(import.meta.url, 'native')
 export const testNative = join(native, '../test/native')
 
-/** Where programs for these tests are compiled to. */
+/** Creates a folder for the compiled test programs. */
 export const makeFolder = (t: ExecutionContext): string => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-module-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
@@ -21,7 +21,7 @@ const folder = mkdtempSync(join(tmpdir(), 'hsmlab-module-'))
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
 const compiled = new Map<string, Promise<Program>>()
 
-/** Once for all tests of a file. It does not hold up the house, which is in this process. */
+/** Compiles once per test file. It is asynchronous, so that it does not block the server in this process. */
 export const compileWith = (compiler: Program, name: string, ...options: ReadonlyArray<string>): Promise<Program> => {
   const how = [compiler, name, ...options].join(' ')
   const program = ownProgram(join(folder, `${compiled.size}-${name}`))
@@ -42,11 +42,11 @@ const cc = (name: string, ...options: ReadonlyArray<string>): Promise<Program> =
   return compileWith(ownCompiler, name, ...options, '-ldl')
 }
 
-/** Compiles `test/native/<name>.c`; rejects with what the compiler says. */
+/** Compiles `test/native/<name>.c`. Rejects with the compiler's output. */
 export const compile = (name: string, ...options: ReadonlyArray<string>): Promise<Program> =>
   cc(name, join(testNative, `${name}.c`), ...options)
 
-/** The same with a compiler for another libc or processor. */
+/** Like `compile`, with a compiler for another libc or processor. */
 export const compileFor = (compiler: Program, name: string): Promise<Program> =>
   compileWith(compiler, `${name}-${basename(compiler)}`, join(testNative, `${name}.c`), '-ldl')
 
@@ -57,16 +57,16 @@ export const sources = ['', 'system/posix'].flatMap((part) =>
     .map((name) => join(native, part, name)),
 )
 
-/** What engine and provider share, without the search for libcrypto. */
+/** The sources that the engine and the provider share, except the libcrypto lookup. */
 export const keySources = readdirSync(join(native, 'keys'))
   .filter((name) => name.endsWith('.c') && name !== 'library.c')
   .map((name) => join(native, 'keys', name))
 
-/** A module of those sources, with these definitions. */
+/** Compiles the module with these definitions. */
 export const compileModule = (...definitions: ReadonlyArray<string>): Promise<string> =>
   cc('module.so', '-fPIC', '-shared', ...definitions, ...sources)
 
-/** A new folder with what an installed package has of the module: its sources, and what builds it. */
+/** Copies the module's sources and build files, as in an installed package, to a new folder. */
 export const copySources = (): string => {
   const packages = mkdtempSync(join(folder, 'packages-'))
   const parts = ['pkcs11-module/native', 'pkcs11-module/build.mjs', 'pkcs11-module/c-library.mjs']
@@ -74,7 +74,7 @@ export const copySources = (): string => {
   return join(packages, 'pkcs11-module')
 }
 
-/** The module, or undefined after saying that there is none, or no C compiler. */
+/** Returns the module. If it or the C compiler is missing, reports that and returns undefined. */
 export const requireModule = (t: ExecutionContext): string | undefined => {
   ownCompiler = requireProgram(t, process.env['CC'] ?? 'cc')
   if (ownCompiler === undefined) return undefined

@@ -1,19 +1,19 @@
 import type { CkrName } from '@hsmlab/pkcs11'
 
 /**
- * What a null pointer gives, in each place where a program passes a pointer. The calls are in C, with the names of
- * native/pointers.c. Each pointer stands in `<>`, and is made null in its turn.
+ * The expected result of a null pointer in each place where a program passes a pointer. The calls are C code that uses the names in
+ * native/pointers.c. Each pointer is enclosed in `<>` and is set to null in turn.
  */
 
-/** `isActive`: the operation afterwards. */
+/** `isActive`: whether the operation is still active after the call. */
 export type Outcome = Readonly<{ code: CkrName; isActive?: boolean }>
 
 export type Row = Readonly<{
   /** The arguments of a function, or a whole call for a member of a structure. */
   text: string
-  /** For each pointer in turn. */
+  /** The outcome for each pointer when it is null, in order. */
   nulls: ReadonlyArray<Outcome>
-  /** With all pointers in place; by default CKR_OK. */
+  /** The result when no pointer is null. The default is CKR_OK. */
   whole?: CkrName
   /** The operation that the call belongs to. */
   kind?: 'ENCRYPT' | 'DECRYPT' | 'DIGEST' | 'SIGN' | 'VERIFY' | 'FIND'
@@ -24,7 +24,7 @@ export type Row = Readonly<{
 const OK: Outcome = { code: 'CKR_OK' }
 /** Also ends the operation: every error but CKR_BUFFER_TOO_SMALL does (PKCS#11 v2.40 §5.8 to §5.12). */
 const BAD: Outcome = { code: 'CKR_ARGUMENTS_BAD' }
-/** A null output asks for its length, and ends nothing (§5.2). */
+/** A null output pointer queries the length and leaves the operation active (§5.2). */
 const ASKS: Outcome = { code: 'CKR_OK', isActive: true }
 /** Only C_FindObjectsFinal ends a search (§5.7). */
 const SEARCHES_ON: Outcome = { ...BAD, isActive: true }
@@ -44,10 +44,10 @@ const transform = (kind: NonNullable<Row['kind']>): Row =>
 const final = (kind: NonNullable<Row['kind']>): Row => step(kind, 'session, <BYTES>, <&room>', ASKS, BAD)
 const part = (kind: NonNullable<Row['kind']>): Row => step(kind, 'session, <data>, 16', BAD)
 
-/** The supported functions that have pointers. Those of the others are never read. */
+/** The supported functions that take pointers. Unsupported functions never read their pointers. */
 export const FUNCTIONS: Readonly<Record<string, Row>> = {
   C_Initialize: { ...row('<&(CK_C_INITIALIZE_ARGS){ 0 }>', AGAIN), whole: AGAIN.code },
-  // Its pointer must be null, which ends the library: pointers.c does that last.
+  // The pointer must be null, and that call finalizes the library, so pointers.c makes it last.
   C_Finalize: { ...row('<out>'), whole: BAD.code },
   C_GetInfo: row('<(void *)out>', BAD),
   C_GetFunctionList: row('<(void *)out>', BAD),
@@ -118,7 +118,7 @@ const kdf = (counter: string, length: string, bytes: string): Row => {
   const fields = `(CK_PRF_DATA_PARAM[]){ { 1, ${counter}, ULONG_SIZE }, { 2, ${length}, 2 * ULONG_SIZE }, { 3, ${bytes}, 4 } }`
   return derive(`WITH(0x80000001, CK_CLOUDHSM_SP800_108_KDF_PARAMS, HMAC, 3, ${fields})`)
 }
-/** All four mutex functions or none (§5.4). None is called, so any address stands for one. */
+/** Either all four mutex functions are set or none (§5.4). They are never called, so any address will do. */
 const mutexes = (place: number): Row => {
   const four = [0, 1, 2, 3].map((each) => (each === place ? '<(void *)out>' : '(void *)out')).join(', ')
   return {
@@ -155,7 +155,7 @@ export const MEMBERS: Readonly<Record<string, ReadonlyArray<Row>>> = {
   'CK_GCM_PARAMS_OF_TEXT.pAAD': [encrypt('WITH(CKM_CLOUDHSM_AES_GCM, CK_GCM_PARAMS_OF_TEXT, NULL, 0, <data>, 4, 128)')],
   'CK_ECDH1_DERIVE_PARAMS.pSharedData': [ecdh('<data>', 'point')],
   'CK_ECDH1_DERIVE_PARAMS.pPublicData': [ecdh('data', '<point>')],
-  // CloudHSM takes no context.
+  // CloudHSM does not accept a context.
   'CK_EDDSA_PARAMS.pContextData': [
     {
       ...of(

@@ -5,17 +5,17 @@ import { CKR, nameOf } from '@hsmlab/pkcs11'
 import { type Program, spawn } from '@hsmlab/ports/programs'
 import { compile } from './native.ts'
 
-/** A program that loaded the module, and calls it as it is told. */
+/** A program that has loaded the module and calls it on command. */
 export type ScriptedProgram = Readonly<{
-  /** What a call gave, and its return value last; one that ended without an answer gives nothing. */
+  /** Returns a call's output followed by its return value, or an empty list if the program exited without a response. */
   say: (...words: ReadonlyArray<string | number>) => Promise<ReadonlyArray<string>>
   /** The return value. */
   code: (...words: ReadonlyArray<string | number>) => Promise<string>
-  /** What a call gave that must succeed. */
+  /** Returns the output of a call that must succeed. */
   done: (...words: ReadonlyArray<string | number>) => Promise<string>
-  /** Its standard error. That is whole after `end`. */
+  /** The program's standard error. It is complete after `end`. */
   told: () => string
-  /** Lets it end; its exit code. */
+  /** Lets the program exit and returns its exit code. */
   end: () => Promise<number | null>
 }>
 
@@ -53,7 +53,7 @@ export const startScripted = (t: ExecutionContext, { program, words, ...options 
   }
 }
 
-/** `command` goes before the program: a tool that watches it. */
+/** `command` is a prefix for the command line, such as valgrind. */
 export const startProgram = async (
   t: ExecutionContext,
   module: string,
