@@ -14,8 +14,9 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /**
- * Builds dist/cloudhsm-jce.jar from java/ when it was built from something else. Without a JDK there is none, and nothing is
- * said: only Java programs need it, and the npm package contains it ready-made.
+ * Builds dist/cloudhsm-jce.jar from java/ if the sources have changed. Without a JDK the build is skipped silently: only Java programs need
+ * the jar, and the npm package contains a prebuilt one.
+ *
  *   --check  fails when there is a JDK that cannot build it
  */
 
@@ -24,10 +25,10 @@ const dist = join(home, 'dist')
 const jar = join(dist, 'cloudhsm-jce.jar')
 const record = join(dist, 'cloudhsm-jce.built-from')
 
-/** All entries of the jar have it, so that the same sources make the same jar. */
+/** The timestamp of all jar entries, so that the build is reproducible. */
 const DATE = '2026-01-01T00:00:00Z'
 
-/** From `home`: a command line of Windows is short. */
+/** The paths are relative to `home`, because Windows limits the length of a command line. */
 const sources = readdirSync(join(home, 'java'), { recursive: true })
   .filter((path) => path.endsWith('.java'))
   .map((path) => join('java', path))
@@ -39,7 +40,7 @@ const digest = () => {
   return hash.digest('hex')
 }
 
-/** Why a program of the JDK did not do its work; `undefined` when it did, `''` where there is no JDK. */
+/** Runs a JDK tool. Returns the error text, `undefined` on success, or `''` if there is no JDK. */
 const run = (command, ...words) => {
   const { error, status, stderr } = spawnSync(command, words, { cwd: home, encoding: 'utf8' })
   if (error !== undefined) return ''
@@ -47,7 +48,7 @@ const run = (command, ...words) => {
 }
 
 const build = (built) => {
-  // macOS has a javac that only says where to get a JDK.
+  // macOS has a javac stub that only prints where to get a JDK.
   if (run('javac', '-version') !== undefined) return ''
   console.error('hsmlab: compiling cloudhsm-jce.jar')
   mkdirSync(dist, { recursive: true })
@@ -66,7 +67,7 @@ const build = (built) => {
 const wanted = digest()
 if (!existsSync(jar) || !existsSync(record) || readFileSync(record, 'utf8') !== wanted) {
   const why = build(wanted)
-  // One that was built from other sources is of no use.
+  // Removes a stale jar that was built from other sources.
   if (why !== undefined) rmSync(jar, { force: true })
   if (why !== undefined && why !== '') {
     console.error(`cloudhsm-jce.jar is not built: ${why}`)

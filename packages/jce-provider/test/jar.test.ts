@@ -3,14 +3,14 @@ import test from 'ava'
 import { requireProgram } from '@hsmlab/ports/programs'
 import { jceProvider } from '../src/index.ts'
 
-/** The public classes that every program of CloudHSM imports. */
+/** The public classes that every CloudHSM program imports. */
 const CLASSES = [
   'provider/CloudHsmProvider',
   'provider/attributes/KeyAttributesMap',
   'jni/exception/AddAttributeException',
 ]
 
-test('the jar has the classes that programs of CloudHSM import', (t) => {
+test('the jar contains the classes that CloudHSM programs import', (t) => {
   const jar = requireProgram(t, 'cloudhsm-jce.jar', jceProvider)
   if (jar === undefined) return
   const names = readFileSync(jar).toString('latin1')

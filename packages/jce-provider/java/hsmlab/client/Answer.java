@@ -4,7 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** The values of an answer, read in their order. */
+/** The values of a response, read in order. */
 public final class Answer {
   private static final int NULL_LENGTH = -1;
 
@@ -14,7 +14,7 @@ public final class Answer {
     bytes = ByteBuffer.wrap(body);
   }
 
-  /** The values behind the number of the call. Throws what the product answered instead. */
+  /** Parses the values after the call number. Throws if hsmlab responded with an error. */
   static Answer of(byte[] body) {
     Answer answer = new Answer(body);
     try {
@@ -57,7 +57,7 @@ public final class Answer {
     return bytes.hasRemaining() ? text() : "";
   }
 
-  /** Output bytes. The room in the request was enough for them. */
+  /** Reads output bytes. The buffer size in the request was large enough for them. */
   public byte[] output() {
     if (u8() == 0) throw new HsmException(Code.BUFFER_TOO_SMALL, "The output is too long. This is a defect in hsmlab.");
     byte[] value = string();

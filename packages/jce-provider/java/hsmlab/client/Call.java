@@ -37,7 +37,7 @@ public enum Call {
   UNWRAP_KEY(61),
   DERIVE_KEY(62),
   GENERATE_RANDOM(64),
-  /** hsmlab's own: tells of a refusal that the client has decided. */
+  /** An hsmlab extension: reports an error that the client raised itself. */
   REPORT(2000);
 
   final int number;

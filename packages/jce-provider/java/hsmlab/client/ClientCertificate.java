@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 
-/** The certificate that this program shows to the product, if its settings name one (`client_cert_path`, `client_key_path`). */
+/** The client certificate that this program presents to hsmlab, if one is configured (`client_cert_path`, `client_key_path`). */
 final class ClientCertificate {
   private static final Pattern PKCS8 = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END");
   private static final char[] NO_PASSWORD = {};

@@ -1,6 +1,6 @@
 package hsmlab.client;
 
-/** Return values of PKCS#11 that this client tells apart. */
+/** The PKCS#11 return values that this client distinguishes. */
 public final class Code {
   public static final long OK = 0;
   public static final long ARGUMENTS_BAD = 7;

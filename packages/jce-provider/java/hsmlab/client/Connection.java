@@ -16,17 +16,17 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Requests and answers of all threads of the program. Two threads of its own write and read: Java closes a socket channel when the
- * thread that uses it is interrupted, and servers interrupt theirs.
+ * Carries the requests and responses of all the program's threads. Two dedicated threads do the writing and reading, because Java closes a
+ * socket channel when a thread that uses it is interrupted, and servers interrupt their threads.
  */
 final class Connection {
   /** The byte that both sides send first: hsmlab's dialect of p11-kit's RPC protocol. */
   private static final byte GREETING = 0x48;
   private static final int HEADER_SIZE = 12;
   private static final int BODY_MAX = 16 * 1024 * 1024;
-  /** An HSM under load makes a large RSA key in less. */
+  /** Long enough for a loaded HSM to generate a large RSA key. */
   private static final int ANSWER_SECONDS_MAX = 60;
-  /** The words of CloudHSM's provider. */
+  /** The message of CloudHSM's provider. */
   private static final String LOST =
       "The underlying Provider connection was lost: Communication with the device was lost during the execution of the function.";
 
@@ -55,7 +55,7 @@ final class Connection {
     return broken;
   }
 
-  /** Sends a request, and waits for its answer even if the thread is interrupted. */
+  /** Sends a request and waits for the response, even if the thread is interrupted. */
   Answer exchange(Request request) {
     byte[] body = request.body();
     if (body.length > BODY_MAX) throw refusal(request, Code.DATA_LEN_RANGE, "One call carries at most 16 MiB. Give less data at once.");
@@ -75,7 +75,7 @@ final class Connection {
       return given;
     } catch (HsmException refused) {
       if (request.call != Call.REPORT) log.error(refused.logLine);
-      // The product has lost the sessions or the login. The next call begins anew, as after any loss of the connection.
+      // hsmlab has lost the sessions or the login. The next call reconnects, as after any lost connection.
       if (refused.code == Code.SESSION_HANDLE_INVALID || (refused.code == Code.USER_NOT_LOGGED_IN && hasLogin)) close();
       throw refused;
     } catch (CompletionException cause) {
@@ -135,14 +135,14 @@ final class Connection {
     }
   }
 
-  /** Waiting calls get no answer. */
+  /** Closes the connection. Pending calls get no response. */
   void close() {
     broken = true;
     writer.shutdown();
     try {
       wire.close();
     } catch (IOException ignored) {
-      // It is of no use any more.
+      // The connection is being discarded anyway.
     }
     waiting.values().forEach(answer -> answer.completeExceptionally(new EOFException()));
   }

@@ -12,9 +12,9 @@ public enum Hash {
 
   public final String javaName;
   public final long mechanism;
-  /** As the mask generation function MGF1. */
+  /** The PKCS#11 constant for MGF1 with this hash. */
   public final long mgf;
-  /** In bytes. */
+  /** The digest size in bytes. */
   public final int size;
 
   Hash(String javaName, long mechanism, long mgf, int size) {
@@ -24,7 +24,7 @@ public enum Hash {
     this.size = size;
   }
 
-  /** `null`: the HSMs do not have it. */
+  /** Returns `null` if the HSMs do not support the hash. */
   public static Hash named(String javaName) {
     String plain = javaName.replace("-", "");
     for (Hash hash : values()) if (hash.name().equalsIgnoreCase(plain)) return hash;

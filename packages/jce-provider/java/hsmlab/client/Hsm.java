@@ -9,9 +9,8 @@ import java.util.Deque;
 import java.util.function.Function;
 
 /**
- * The HSMs of a cluster, with the sessions and the login of this program. After a loss of the connection it connects and logs in
- * again at the next call. In strict mode it does not repeat an explicit login. Keys of
- * the token keep their handles; session keys are gone.
+ * The HSMs of a cluster, with this program's sessions and login. After a lost connection, the next call reconnects and logs in again. In
+ * strict mode an explicit login is not repeated. Token keys keep their handles; session keys are lost.
  */
 public final class Hsm {
   private static final byte[] HANDSHAKE = "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1".getBytes(StandardCharsets.US_ASCII);
@@ -20,7 +19,7 @@ public final class Hsm {
 
   private static final ThreadLocal<Boolean> CONNECTING = ThreadLocal.withInitial(() -> false);
 
-  /** The handles of objects follow from it: they stay the same on a new connection. */
+  /** Object handles are derived from this seed, so they stay the same on a new connection. */
   private final byte[] seed = new byte[SEED_SIZE];
   private final Place place;
   private final Deque<Session> free = new ArrayDeque<>();
@@ -28,12 +27,12 @@ public final class Hsm {
   private volatile Connection connection;
   private long slot;
   private boolean isStrict;
-  /** The login for a new connection. */
+  /** The PIN for logging in on a new connection. */
   private byte[] pin;
-  /** The program has handles from an earlier connection, which this one has not seen yet. */
+  /** The program holds handles from an earlier connection that the current connection has not seen yet. */
   private boolean hasOldHandles;
 
-  /** It connects at `connect`, or at the first call. */
+  /** Does not connect until `connect` or the first call. */
   public Hsm(Place place) {
     this.place = place;
     new SecureRandom().nextBytes(seed);
@@ -44,7 +43,7 @@ public final class Hsm {
     return CONNECTING.get();
   }
 
-  /** Throws when no product answers. */
+  /** Throws if hsmlab does not respond. */
   public synchronized void connect() throws IOException {
     CONNECTING.set(true);
     try {
@@ -57,7 +56,7 @@ public final class Hsm {
     }
   }
 
-  /** What fails here is tried again at the next call. */
+  /** After a failure, the next call tries again. */
   private void connectNow() throws IOException {
     Connection next = new Connection(place.open(), log());
     try {
@@ -78,7 +77,7 @@ public final class Hsm {
     }
   }
 
-  /** There is no slot 0, and the refusal says why there is none at all. */
+  /** Queries slot 0, which never exists, because the error explains why there are no slots. */
   private static String whyNoSlot(Connection next) {
     String none = "hsmlab has no active cluster for these settings.";
     try {
@@ -115,13 +114,13 @@ public final class Hsm {
     return info.text().trim().endsWith("strict");
   }
 
-  /** The product knows the handle of an object once a search has found it. */
+  /** hsmlab recognises an object's handle only after a search has returned it. */
   private synchronized void renewHandles(Session session) {
     if (hasOldHandles) session.find(new Template());
     hasOldHandles = false;
   }
 
-  /** A password that the HSMs refuse is tried once, because they lock users out. */
+  /** A rejected password is not retried, because the HSMs lock users out. */
   private void logInAgain(Session session) {
     try {
       session.login(Pkcs11.CKU_USER, pin);
@@ -141,7 +140,7 @@ public final class Hsm {
     return place.settings().log();
   }
 
-  /** Logs a refusal that the provider has decided by itself, and tells the product. The connection logs those of the HSMs. */
+  /** Logs an error that the provider raised itself, and reports it to hsmlab. The connection logs errors from the HSMs. */
   public <T extends Exception> T logged(T refusal) {
     String reason = refusal.getClass().getSimpleName() + ": " + refusal.getMessage();
     log().error(reason);
@@ -150,7 +149,7 @@ public final class Hsm {
     return refusal;
   }
 
-  /** Whether an option of the settings is on. */
+  /** Whether an option is enabled in the settings. */
   public boolean has(String option) {
     return place.settings().has(option);
   }
@@ -160,7 +159,7 @@ public final class Hsm {
     return new Session(connection, connection.exchange(request.u64(Pkcs11.CKF_SERIAL_SESSION | Pkcs11.CKF_RW_SESSION)).u64());
   }
 
-  /** A session for one operation. Give it back. */
+  /** Borrows a session for one operation. The caller must return it. */
   public synchronized Session take() {
     Session session = anySession();
     if (!isStrict || !hasOldHandles) return session;
@@ -192,12 +191,12 @@ public final class Hsm {
     }
   }
 
-  /** A login that is not repeated may have ended in the product. */
+  /** A login that is not repeated automatically may have ended on the server. */
   public synchronized boolean isLoggedIn() {
     return pin != null || (isStrict && isConnected() && !hasOldHandles && call(Session::isLoggedIn));
   }
 
-  /** Whether the product runs with `--strict`. False before the first connection. */
+  /** Whether hsmlab runs with `--strict`. False before the first connection. */
   public synchronized boolean isStrict() {
     return isStrict;
   }
@@ -220,7 +219,7 @@ public final class Hsm {
     }
   }
 
-  /** Logs in when it connects. */
+  /** Defers the login until the connection is opened. */
   public synchronized void loginLater(byte[] pin) {
     this.pin = pin.clone();
   }

@@ -7,13 +7,13 @@ public final class HsmException extends RuntimeException {
   /** PKCS#11's return value, such as `Code.PIN_INCORRECT`. */
   public final long code;
 
-  /** The cause and its cure, without the name of the call; may be empty. */
+  /** The cause and a hint, without the name of the call. May be empty. */
   public final String reason;
 
-  /** For the log of the program; empty where nothing is to be logged. */
+  /** The line for the program's log. Empty if nothing should be logged. */
   final String logLine;
 
-  /** @param told what the other libraries write to standard error, often a text of CloudHSM's own */
+  /** @param told the text that the other libraries write to standard error, often CloudHSM's own message */
   HsmException(long code, String told, String logLine, String reason) {
     super(messageOf(code, told.isEmpty() ? logLine : told, reason));
     this.code = code;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** JSON as `Map`, `List`, `String`, `Double`, `Boolean` and `null`. Java has no reader of its own. */
+/** JSON as `Map`, `List`, `String`, `Double`, `Boolean` and `null`. Java has no built-in JSON parser. */
 final class Json {
   private static final int DEPTH_MAX = 100;
 
@@ -38,12 +38,12 @@ final class Json {
     return new IOException(line + ": this is not JSON. Look for a missing or surplus comma, bracket or quotation mark");
   }
 
-  /** Web pages and chats leave characters that look like a space, or like nothing. */
+  /** Text copied from web pages and chats may contain unusual spaces and invisible characters. */
   private static boolean isBlank(char letter) {
     return letter <= ' ' || Character.isSpaceChar(letter) || Character.getType(letter) == Character.FORMAT;
   }
 
-  /** The next character that is no space; 0 at the end. */
+  /** The next non-blank character, or 0 at the end. */
   private char peek() {
     while (at < text.length() && isBlank(text.charAt(at))) at++;
     return at < text.length() ? text.charAt(at) : 0;
@@ -146,7 +146,7 @@ final class Json {
     return quoted.append('"').toString();
   }
 
-  /** The text of what `read` returns. */
+  /** Serializes a value of the types that `read` returns. */
   static String write(Object value) {
     if (value instanceof String text) return quoted(text);
     if (value instanceof Double number && number == Math.rint(number)) return String.valueOf(number.longValue());

@@ -35,7 +35,7 @@ public final class Log {
 
   /**
    * @param file `null` for no log
-   * @param isNamed the settings name the file, so their author is told if it cannot be written
+   * @param isNamed whether the settings name the file, in which case a failure to write it is reported
    * @param interval `never`, `hourly` or `daily`
    */
   Log(Path file, boolean isNamed, boolean isTerminal, Level least, String interval) {
@@ -47,7 +47,7 @@ public final class Log {
     period = interval.equals("never") ? null : DateTimeFormatter.ofPattern(pattern).withZone(ZoneOffset.UTC);
   }
 
-  /** A file of an earlier day or hour gets that as its ending. */
+  /** Rotates a file from an earlier day or hour, adding that period as a suffix. */
   private void putAway(Instant now) throws IOException {
     if (period == null || !Files.isRegularFile(file)) return;
     String written = period.format(Files.getLastModifiedTime(file).toInstant());
@@ -55,7 +55,7 @@ public final class Log {
     try {
       Files.move(file, file.resolveSibling(file.getFileName() + "." + written));
     } catch (FileSystemException another) {
-      // Another program has done it just now, or has the file open: Windows then does not rename it.
+      // Another program has just rotated the file, or has it open, which prevents renaming on Windows.
     }
   }
 
@@ -90,7 +90,7 @@ public final class Log {
     if (takes(Level.DEBUG)) write(Level.DEBUG, call.function() + ": CKR_OK");
   }
 
-  /** Says once why something may surprise, although nothing has failed. `text` is a constant. */
+  /** Explains surprising behaviour that is not a failure. Each hint is written once, so `text` must be a constant. */
   public void hint(String text) {
     if (hints.add(text)) write(Level.INFO, text);
   }

@@ -4,14 +4,12 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/**
- * A mechanism of PKCS#11 with its parameter as the product reads it: the form of the parameter in one byte, and its fields.
- */
+/** A PKCS#11 mechanism with its parameter in hsmlab's wire format: one byte for the parameter's form, then its fields. */
 public record Mechanism(long type, byte[] parameter) {
   private static final byte COUNTER_FIELD = 0;
   private static final byte BYTES_FIELD = 2;
   private static final byte BIG_ENDIAN = 0;
-  /** Of the counter's field: its kind, its width, its byte order. */
+  /** The size of the counter field: kind, width and byte order. */
   private static final int COUNTER_SIZE = 1 + Long.BYTES + 1;
 
   private enum Form { NONE, IV, PSS, OAEP, CTR, GCM, RSA_AES_WRAP, ECDH, EDDSA, COUNTER_KDF }
@@ -68,7 +66,7 @@ public record Mechanism(long type, byte[] parameter) {
     return of(type, Form.CTR, numbers(counterBits), string(block));
   }
 
-  /** Twelve zeros as IV ask the HSM for one. */
+  /** An IV of twelve zero bytes requests an HSM-generated IV. */
   public static Mechanism gcm(long type, byte[] iv, byte[] aad, int tagBits) {
     return of(type, Form.GCM, string(iv), numbers(iv.length * 8L), string(aad), numbers(tagBits));
   }

@@ -3,7 +3,7 @@ package hsmlab.client;
 import java.io.IOException;
 import java.util.List;
 
-/** A product on another host, or in another container. Its servers are tried in their order. */
+/** An hsmlab instance on another host or in another container. Its servers are tried in order. */
 public final class Network implements Place {
   private final Settings settings;
 
@@ -16,7 +16,7 @@ public final class Network implements Place {
     List<Settings.Server> servers = settings.servers();
     IOException last = new IOException(settings.name() + " names no server. Set one with: configure-jce -a ADDRESS");
     for (Settings.Server server : servers) {
-      // What CloudHSM's provider says before it is configured.
+      // The error of CloudHSM's provider when it is not configured yet.
       if (server.name().contains("%%")) {
         throw new IOException("Config key hostname has invalid value " + server.name() + ". Set it with: configure-jce -a ADDRESS");
       }

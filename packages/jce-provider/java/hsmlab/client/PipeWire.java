@@ -14,25 +14,25 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The product's named pipe on Windows. The channel is asynchronous, because Windows does one thing at a time with a synchronous
- * handle: a thread that waits for an answer would hold up every request, and the closing too.
+ * hsmlab's named pipe on Windows. The channel is asynchronous because Windows serializes all operations on a synchronous handle: a thread
+ * waiting for a response would block every request, and also the close.
  */
 final class PipeWire implements Wire {
   private static final String PIPES = "\\\\.\\pipe\\";
   private static final Duration BUSY_MAX = Duration.ofSeconds(10);
   private static final Duration BUSY_PAUSE = Duration.ofMillis(10);
-  /** A pipe ignores it. */
+  /** Pipes ignore the file position. */
   private static final int POSITION = 0;
 
   private final AsynchronousFileChannel channel;
 
   PipeWire(Path pipe) throws IOException {
-    // A file would be opened too, and overwritten.
+    // A regular file would also be opened, and then overwritten.
     if (!pipe.toString().regionMatches(true, 0, PIPES, 0, PIPES.length())) throw new IOException("a named pipe begins with " + PIPES);
     channel = open(pipe);
   }
 
-  /** A pipe is busy until the product has taken the programs that came first. Java tells that only in the user's language. */
+  /** A pipe is busy until hsmlab has accepted earlier clients. Java reports that only in a localized message. */
   private static AsynchronousFileChannel open(Path pipe) throws IOException {
     long start = System.nanoTime();
     while (true) {

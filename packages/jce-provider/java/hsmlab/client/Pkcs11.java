@@ -1,10 +1,10 @@
 package hsmlab.client;
 
-/** The numbers of PKCS#11 and of CloudHSM's vendor header that this client uses. A test compares them with the product's. */
+/** The constants from PKCS#11 and CloudHSM's vendor header that this client uses. A test compares them with hsmlab's. */
 public final class Pkcs11 {
   public static final long CKS_RW_USER_FUNCTIONS = 3;
   public static final long CKU_USER = 1;
-  /** hsmlab's own: a login that ends with the connection to the cluster. */
+  /** An hsmlab extension: a login that ends with the connection to the cluster. */
   public static final long CKU_EXPLICIT_USER = 0x80485301L;
   public static final long CKF_RW_SESSION = 2;
   public static final long CKF_SERIAL_SESSION = 4;
@@ -50,9 +50,9 @@ public final class Pkcs11 {
   public static final long CKA_EC_POINT = 0x181;
   public static final long CKA_WRAP_WITH_TRUSTED = 0x210;
   public static final long CKA_CLOUDHSM_PARAMETER_SET = 0x80485301L;
-  /** hsmlab's own, in searches alone: the number that CloudHSM CLI calls key reference. */
+  /** An hsmlab extension, for searches only: CloudHSM CLI's key reference. */
   public static final long CKA_HSMLAB_KEY_REFERENCE = 0x80485302L;
-  /** hsmlab's own: the X.509 form of a public key. */
+  /** An hsmlab extension: the X.509 encoding of a public key. */
   public static final long CKA_HSMLAB_PUBLIC_KEY_INFO = 0x80485303L;
 
   public static final long CKM_RSA_PKCS_KEY_PAIR_GEN = 0;

@@ -2,7 +2,7 @@ package hsmlab.client;
 
 import java.io.IOException;
 
-/** Where the product is, and the settings that this program has for it. */
+/** The location of an hsmlab instance, and this program's settings for it. */
 public interface Place {
   Wire open() throws IOException;
 

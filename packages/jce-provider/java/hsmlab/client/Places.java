@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** Finds the settings and the product by the rule of all clients (docs/client.md). */
+/** Finds the settings and the hsmlab instance in the lookup order that all clients use (docs/client.md). */
 public final class Places {
   private static final String NAME = "cloudhsm-jce.cfg";
   private static final String SETTINGS = "etc/" + NAME;
-  /** The settings as `hsmlab install-client` writes them, from the folder above theirs. */
+  /** The original settings that `hsmlab install-client` writes, relative to the parent of the settings folder. */
   private static final String UNCONFIGURED = "lib/hsmlab/unconfigured.cfg";
   private static final Path OF_AWS = Platform.AWS_SETTINGS.resolve(NAME);
 
@@ -32,10 +32,10 @@ public final class Places {
     Settings settings = file == null ? Settings.none() : Settings.read(file);
     Path socket = variable("HSMLAB_PKCS11_SOCKET");
     if (socket != null) return new Product(socket, settings);
-    // A folder with settings and no product is that of a client on another host.
+    // A folder with settings but no instance belongs to a client on another host.
     if (named != null && (Product.has(named) || !Files.exists(named.resolve(SETTINGS)))) return Product.in(named, settings);
     if (file != null) {
-      // The addresses in a product's own folder are those of its HSMs, where nothing listens.
+      // Settings in a data folder contain the addresses of simulated HSMs, where nothing listens.
       Path folder = file.toRealPath().getParent().getParent();
       if (folder != null && Product.has(folder)) return Product.in(folder, settings);
       if (data == null || !settings.servers().isEmpty()) return new Network(settings);
@@ -51,7 +51,7 @@ public final class Places {
     return null;
   }
 
-  /** `null`: there is none. A file that is named need not exist. */
+  /** Returns `null` if there is no settings file. An explicitly named file may not exist. */
   private static Path settingsFile(Path data, boolean isDataNamed) throws IOException {
     Path named = variable("CLOUDHSM_CONFIG_FILENAME");
     if (named != null) return named;
@@ -60,7 +60,7 @@ public final class Places {
     boolean isInstalled = installed != null && Files.exists(installed);
     if (isInstalled && !(inData != null && isDataNamed && isUnconfigured(installed))) return installed;
     if (inData != null) return inData;
-    // Maven copies the jar out of its folder. The settings of AWS's own client are not for a product on this host.
+    // Maven copies the jar out of its folder. The settings of AWS's own client are not meant for a local hsmlab instance.
     boolean isMeant = data == null || (isDataNamed && Files.exists(unconfiguredOf(OF_AWS)));
     return isMeant && Files.exists(OF_AWS) ? OF_AWS : null;
   }
@@ -77,7 +77,7 @@ public final class Places {
     }
   }
 
-  /** The jar lies in `java`, its settings in the `etc` beside that. AWS's folder for Windows has none. */
+  /** The jar is in `java`, and its settings are in the adjacent `etc`. AWS's Windows layout has no `etc`. */
   private static Path besideJar() {
     try {
       Path jar = Path.of(Places.class.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -3,7 +3,7 @@ package hsmlab.client;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** All that differs between Windows and the systems of Unix. */
+/** The differences between Windows and Unix systems. */
 public final class Platform {
   private static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
@@ -11,11 +11,11 @@ public final class Platform {
   static final Path AWS_PROGRAMS =
       IS_WINDOWS ? Path.of(variable("ProgramFiles", "C:\\Program Files"), "Amazon", "CloudHSM") : Path.of("/opt/cloudhsm");
 
-  /** Where their settings are. */
+  /** Where AWS's packages put the settings. */
   static final Path AWS_SETTINGS =
       IS_WINDOWS ? Path.of(variable("ProgramData", "C:\\ProgramData"), "Amazon", "CloudHSM", "data") : AWS_PROGRAMS.resolve("etc");
 
-  /** Where they expect the certificate of the cluster's CA. */
+  /** Where AWS's packages expect the cluster's CA certificate. */
   public static final Path AWS_CERTIFICATE = (IS_WINDOWS ? AWS_SETTINGS.getParent() : AWS_SETTINGS).resolve("customerCA.crt");
 
   private Platform() {}
@@ -34,13 +34,13 @@ public final class Platform {
     return character == '/' || (IS_WINDOWS && character == '\\');
   }
 
-  /** The socket of a product whose `instance.json` names none. */
+  /** The default socket, used when `instance.json` names none. */
   static Path socketIn(Path data) throws IOException {
     if (IS_WINDOWS) throw new IOException("no hsmlab answers in " + data + "; is it up, and HSMLAB_DATA set?");
     return data.resolve("pkcs11.sock");
   }
 
-  /** On Windows the product's sockets are named pipes. */
+  /** On Windows, hsmlab uses named pipes instead of sockets. */
   static Wire connect(Path socket) throws IOException {
     return IS_WINDOWS ? new PipeWire(socket) : new UnixWire(socket);
   }

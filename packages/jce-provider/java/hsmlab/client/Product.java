@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The product on this machine, found by its data folder or its socket. */
+/** A local hsmlab instance, found by its data folder or its socket. */
 final class Product implements Place {
   private final Path socket;
   private final Settings settings;
@@ -15,12 +15,12 @@ final class Product implements Place {
     this.settings = settings;
   }
 
-  /** Whether a folder is that of a product, running or not. */
+  /** Whether a folder is the data folder of an instance, running or not. */
   static boolean has(Path data) {
     return Stream.of("keys", "instance.json", "pkcs11.sock").anyMatch(name -> Files.exists(data.resolve(name)));
   }
 
-  /** `instance.json` names the socket: it is not in the folder on Windows, or when its path is too long. */
+  /** Reads the socket path from `instance.json`. The socket is outside the folder on Windows, or when its path would be too long. */
   static Product in(Path data, Settings settings) throws IOException {
     Path instance = data.resolve("instance.json");
     Object named = Files.exists(instance) ? Json.member(Json.read(Files.readString(instance)), "pkcs11Socket") : null;

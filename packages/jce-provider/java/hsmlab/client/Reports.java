@@ -4,16 +4,16 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** Tells the product of the refusals that the provider decides by itself, so that `hsmlab why` has them. */
+/** Reports errors that the provider raises itself to hsmlab, so that `hsmlab why` can show them. */
 final class Reports {
-  /** The classes of Java that the product takes in the place of a function of PKCS#11. */
+  /** The Java class names that hsmlab accepts in place of a PKCS#11 function name. */
   private static final List<String> SERVICES =
       List.of("Cipher", "Mac", "Signature", "KeyAgreement", "KeyStore",
           "KeyFactory", "SecretKeyFactory", "KeyGenerator", "KeyPairGenerator");
   private static final String OTHER_SERVICE = "Provider";
-  /** The product takes 1,024 bytes. */
+  /** hsmlab accepts at most 1,024 bytes. */
   private static final int CHARACTERS_MAX = 340;
-  /** Java offers a provider the keys of all others, again and again. */
+  /** Limits repeated reports, because Java keeps offering a provider the keys of all other providers. */
   private static final Duration AGAIN_AFTER = Duration.ofSeconds(10);
 
   private String last = "";
@@ -35,7 +35,7 @@ final class Reports {
     return false;
   }
 
-  /** Waits for the product, because the program may end with this exception. */
+  /** Waits for hsmlab's response, because this exception may terminate the program. */
   void send(Connection connection, Exception refusal, String reason) {
     if (isRepeated(reason)) return;
     byte[] service = serviceOf(refusal).getBytes(StandardCharsets.UTF_8);
@@ -43,7 +43,7 @@ final class Reports {
     try {
       connection.exchange(new Request(Call.REPORT).string(service).u64(Code.ARGUMENTS_BAD).string(text));
     } catch (HsmException answer) {
-      // The product answers with the refusal.
+      // hsmlab responds to a report with the reported error.
     }
   }
 }

@@ -5,7 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** The body of one call: its number and its values, in the order in which the product reads them. */
+/** The body of one call: its number and its values, in the order in which hsmlab reads them. */
 public final class Request {
   /** Added to the number of a call when the Init call of its operation comes first in the same body. */
   private static final int JOINED = 1000;
@@ -13,7 +13,7 @@ public final class Request {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final DataOutputStream out = new DataOutputStream(bytes);
   final Call call;
-  /** What the frame says beside the call. */
+  /** The options that are sent in the frame with the call. */
   String options = "";
 
   public Request(Call call) {
@@ -21,20 +21,20 @@ public final class Request {
     u32(call.number);
   }
 
-  /** `init` and `step` in one round trip. The values of both follow. The answer is that of `step`. */
+  /** Combines `init` and `step` in one round trip. The values of both follow, and the response belongs to `step`. */
   public static Request joined(Call step) {
     Request request = new Request(step);
     request.bytes.reset();
     return request.u32(JOINED + step.number);
   }
 
-  /** Names the program, under which the product counts its uses of keys. */
+  /** Sets the program name under which hsmlab counts key usage. */
   Request fromProgram(String name) {
     options = "program " + name;
     return this;
   }
 
-  /** The call continues a message, so the product counts no new use of the key. */
+  /** Marks the call as the continuation of a message, so that hsmlab does not count another use of the key. */
   Request asLaterPart(boolean isLaterPart) {
     if (isLaterPart) options = "later part";
     return this;
@@ -74,7 +74,7 @@ public final class Request {
         });
   }
 
-  /** Input bytes of a program, which may be absent elsewhere. */
+  /** Writes input bytes after a presence flag. The protocol allows absent input, but this client always sends it. */
   public Request data(byte[] value) {
     return u8(1).string(value);
   }

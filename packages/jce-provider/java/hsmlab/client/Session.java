@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A session with the HSMs, for one thread at a time. */
 public final class Session {
-  /** More than any output of the HSMs is longer than its input. */
+  /** An upper bound on how much longer an HSM's output can be than its input. */
   private static final int OUTPUT_ROOM = 8 * 1024;
   private static final int ATTRIBUTE_ROOM = 64 * 1024;
   private static final int FOUND_MAX = 4096;
@@ -45,7 +45,7 @@ public final class Session {
     perform(request(Call.LOGOUT));
   }
 
-  /** The Init call of an operation, and the call that does all of it. */
+  /** Sends an operation's Init call together with its single-part call. */
   private Answer single(Call step, Mechanism mechanism, long key, byte[] data, boolean isLaterPart) {
     Request request = Request.joined(step).asLaterPart(isLaterPart).u64(handle).mechanism(mechanism).u64(key).u64(handle).data(data);
     return perform(request.u32(data.length + OUTPUT_ROOM));
@@ -60,10 +60,10 @@ public final class Session {
     perform(request.u64(handle).data(data).data(signature));
   }
 
-  /** Encrypted or wrapped bytes, and the IV that the HSM made; `null` when it was given one. */
+  /** Encrypted or wrapped bytes, and the HSM-generated IV, which is `null` if the caller supplied one. */
   public record Sealed(byte[] bytes, byte[] iv) {}
 
-  /** `isLaterPart`: the data continues a message, so it is no new use of the key. */
+  /** `isLaterPart`: the data continues a message, so it does not count as another use of the key. */
   public Sealed encrypt(Mechanism mechanism, long key, byte[] data, boolean isLaterPart) {
     Answer answer = single(Call.ENCRYPT, mechanism, key, data, isLaterPart);
     return new Sealed(answer.output(), answer.string());
@@ -93,7 +93,7 @@ public final class Session {
     perform(request(Call.VERIFY_UPDATE).data(data));
   }
 
-  /** @throws HsmException with `Code.SIGNATURE_INVALID` unless the signature is good */
+  /** @throws HsmException with `Code.SIGNATURE_INVALID` if the signature is invalid */
   public void verifyFinal(byte[] signature) {
     perform(request(Call.VERIFY_FINAL).data(signature));
   }
@@ -102,7 +102,7 @@ public final class Session {
     return perform(request(Call.CREATE_OBJECT).template(template)).u64();
   }
 
-  /** A copy with these attributes changed. */
+  /** Copies an object with these attributes changed. */
   public long copyObject(long object, Template changes) {
     return perform(request(Call.COPY_OBJECT).u64(object).template(changes)).u64();
   }
@@ -111,7 +111,7 @@ public final class Session {
     perform(request(Call.DESTROY_OBJECT).u64(object));
   }
 
-  /** The value of an attribute; `null` when the object has none, or keeps it to itself. */
+  /** The value of an attribute, or `null` if it is missing or sensitive. */
   public byte[] attribute(long object, long type) {
     Request request = request(Call.GET_ATTRIBUTE_VALUE).u64(object);
     Answer answer = perform(request.u32(1).u32((int) type).u32(ATTRIBUTE_ROOM));

@@ -19,10 +19,10 @@ public final class Settings {
   /** A server of the cluster. */
   public record Server(String name, int port) {}
 
-  /** `null`: the program has made the settings, or has none. */
+  /** `null` if the settings were built in code or are absent. */
   private final Path file;
   private final String text;
-  /** From here relative paths count: the folder above that of the file. */
+  /** The base for relative paths: the parent of the file's folder. */
   private final Path home;
   private final Map<String, Object> root;
   private final Map<String, Object> cluster;
@@ -43,7 +43,7 @@ public final class Settings {
     return new Settings(null, null, Path.of(""), null);
   }
 
-  /** Settings that the program has made itself. `ca`, `id`: `null` for none. */
+  /** Settings built in code. `ca` and `id` may be `null`. */
   public static Settings of(String id, String ca, List<Server> servers, Map<String, Boolean> options) {
     Settings settings = none();
     if (id != null) settings.cluster.put("cluster_id", id);
@@ -63,10 +63,10 @@ public final class Settings {
 
   static Settings read(Path file) throws IOException {
     String text = UserFiles.text(UserFiles.bytes(file));
-    // The file itself may be a link, as those of Kubernetes are.
+    // The file itself may be a symbolic link, as in Kubernetes.
     Path folder = file.toAbsolutePath().getParent().toRealPath();
     try {
-      // A file that was copied out of a web page may have its code fence.
+      // A file copied from a web page may still contain a code fence.
       Object read = Json.read(text.replaceAll("(?m)^[ \\t]*```.*", ""));
       Settings settings = new Settings(file, text, folder.getParent() == null ? folder : folder.getParent(), read);
       settings.log();
@@ -78,7 +78,7 @@ public final class Settings {
     }
   }
 
-  /** For messages. */
+  /** The name of these settings in messages. */
   String name() {
     return file == null ? "CloudHsmProviderConfig" : file.toString();
   }
@@ -96,7 +96,7 @@ public final class Settings {
     return port;
   }
 
-  /** The servers that are not switched off. */
+  /** The enabled servers. */
   List<Server> servers() throws IOException {
     List<Server> servers = new ArrayList<>();
     for (Object each : cluster.get("servers") instanceof List<?> list ? list : List.of()) {
@@ -108,7 +108,7 @@ public final class Settings {
     return servers;
   }
 
-  /** `null`: the file does not name it. */
+  /** Returns `null` if the file has no cluster id. */
   String clusterId() {
     return cluster.get("cluster_id") instanceof String id ? id : null;
   }
@@ -147,7 +147,7 @@ public final class Settings {
     return "true".equalsIgnoreCase(String.valueOf(Json.member(cluster, "options", option)).trim());
   }
 
-  /** The product heeds the options, and names the file and the line of a mistake. */
+  /** The settings to send to hsmlab, which applies the options and reports errors with file and line. */
   byte[] forProduct() {
     return ((text == null ? Json.write(root) : text) + "\0jce\0" + name()).getBytes(StandardCharsets.UTF_8);
   }

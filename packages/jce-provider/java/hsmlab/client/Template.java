@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 
-/** Attributes of an object by their type, each as PKCS#11 has it in memory. */
+/** An object's attributes by type, each in its PKCS#11 memory representation. */
 public final class Template extends LinkedHashMap<Long, byte[]> {
   private static final long serialVersionUID = 1;
 
@@ -13,7 +13,7 @@ public final class Template extends LinkedHashMap<Long, byte[]> {
     return set(type, new byte[] {(byte) (value ? 1 : 0)});
   }
 
-  /** A CK_ULONG, which every processor that runs hsmlab has in little-endian order. */
+  /** Sets a CK_ULONG, which is little-endian on every processor that hsmlab runs on. */
   public Template set(long type, long value) {
     return set(type, ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(value).array());
   }
@@ -27,7 +27,7 @@ public final class Template extends LinkedHashMap<Long, byte[]> {
     return this;
   }
 
-  /** A CK_ULONG from the memory of an attribute; -1 when it is none. */
+  /** Decodes an attribute value as a CK_ULONG. Returns -1 if it is not one. */
   public static long number(byte[] value) {
     return value.length == Long.BYTES ? ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN).getLong() : -1;
   }

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
-/** A connection to the product's TLS listener. */
+/** A connection to hsmlab's TLS listener. */
 final class TlsWire implements Wire {
   private static final int CONNECT_MILLIS_MAX = 3_000;
   private static final int HANDSHAKE_MILLIS_MAX = 10_000;
@@ -44,14 +44,14 @@ final class TlsWire implements Wire {
     }
   }
 
-  /** A product with several clusters shows the certificate of this one. */
+  /** Names the cluster, so that an instance with several clusters presents the right certificate. */
   private void nameCluster(String id) {
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setServerNames(List.of(new SNIHostName(id)));
     socket.setSSLParameters(parameters);
   }
 
-  /** The random numbers are Java's own: those of the HSMs would need this connection. */
+  /** Uses Java's own random number generator, because the HSMs' generator would need this connection. */
   private static SSLContext context(Settings settings) throws IOException {
     try {
       SSLContext context = SSLContext.getInstance("TLS", "SunJSSE");

@@ -11,8 +11,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts servers that the customer's CA stands behind. The cluster's certificate, which is a server's, issues that of the network
- * listener (RFC 3820). Others must be a CA's. The file may also hold the cluster's own certificate.
+ * Trusts servers whose certificate chain leads to the customer's CA. The cluster's certificate is not a CA certificate, but it issues the
+ * network listener's certificate (RFC 3820). All other issuers must be CAs. The CA file may also contain the cluster's own certificate.
  */
 final class Trust extends X509ExtendedTrustManager {
   private final Path file;

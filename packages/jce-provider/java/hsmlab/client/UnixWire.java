@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
-/** The product's socket on this machine. */
+/** A connection to hsmlab's local Unix socket. */
 final class UnixWire implements Wire {
   private final SocketChannel channel;
 

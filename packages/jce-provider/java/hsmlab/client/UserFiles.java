@@ -10,7 +10,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** Reads files that people write and copy: settings, certificates, keys. Each failure names its file. */
+/** Reads user-supplied files: settings, certificates and keys. Each error names the file. */
 final class UserFiles {
   private static final char BYTE_ORDER_MARK = 0xfeff;
 
@@ -34,7 +34,7 @@ final class UserFiles {
     return bytes.length > 0 && bytes[0] == 0x30;
   }
 
-  /** Editors on Windows save UTF-8 or UTF-16, with a mark that says so. Without it, the zeros of ASCII tell. */
+  /** Windows editors save UTF-8 or UTF-16 with a byte order mark. Without one, UTF-16 is detected by the zero bytes of ASCII characters. */
   static String text(byte[] bytes) {
     boolean isWide = bytes.length > 1 && (bytes[0] & 0xff) + (bytes[1] & 0xff) == 0xff + 0xfe;
     if (!isWide && bytes.length > 1 && bytes[1] == 0) return new String(bytes, StandardCharsets.UTF_16LE);
@@ -42,7 +42,7 @@ final class UserFiles {
     return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
   }
 
-  /** At least one, from PEM or DER. */
+  /** Reads one or more certificates in PEM or DER. */
   static List<X509Certificate> certificates(Path file) throws IOException {
     byte[] bytes = bytes(file);
     ByteArrayInputStream in = new ByteArrayInputStream(isDer(bytes) ? bytes : text(bytes).getBytes(StandardCharsets.UTF_8));

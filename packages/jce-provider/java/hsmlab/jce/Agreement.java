@@ -91,7 +91,7 @@ final class Agreement extends KeyAgreementSpi {
     return (SecretKey) derive(Algorithms.kindOf(hsm, algorithm, Cipher.SECRET_KEY), algorithm, AES_BYTES);
   }
 
-  /** The raw secret: a number of the curve's field. */
+  /** Returns the raw secret, an element of the curve's field. */
   @Override
   protected byte[] engineGenerateSecret() {
     if (kdf != CKD_NULL) {

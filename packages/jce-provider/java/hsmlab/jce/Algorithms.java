@@ -15,7 +15,7 @@ import javax.crypto.Cipher;
 
 /** The algorithms of CloudHSM's provider, by the names that programs use. */
 public final class Algorithms {
-  /** Takes one algorithm into the provider. */
+  /** Registers one algorithm with the provider. */
   public interface Registry {
     void add(String type, String name, Function<Hsm, Object> make);
   }

@@ -17,7 +17,7 @@ import java.security.spec.ECPoint;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Turns the attributes of CloudHSM's provider into those of PKCS#11. */
+/** Converts the attributes of CloudHSM's provider to PKCS#11 attributes. */
 final class Attributes {
   /** In the order of `MldsaAlgorithm`. */
   private static final long[] PARAMETER_SETS = {CKP_CLOUDHSM_ML_DSA_44, CKP_CLOUDHSM_ML_DSA_65, CKP_CLOUDHSM_ML_DSA_87};
@@ -55,14 +55,17 @@ final class Attributes {
 
   private Attributes() {}
 
-  /** What a new key of this kind gets: the defaults, and `given` above them. */
+  /** The template for a new key of this kind: the defaults, overridden by `given`. */
   static Template ofNew(Kind kind, KeyAttributesMap given) {
     Template template = kind.defaults();
     add(template, kind, given);
     return template;
   }
 
-  /** Programs also forbid what a kind of key cannot do, such as WRAP for ML-DSA. The HSMs would refuse these attributes. */
+  /**
+   * Programs also disable operations that the kind of key does not support, such as WRAP for ML-DSA. The HSMs would reject these
+   * attributes.
+   */
   static void add(Template template, Kind kind, KeyAttributesMap given) {
     for (KeyAttribute attribute : KeyAttribute.values()) {
       Object value = given.get(attribute);
@@ -71,7 +74,7 @@ final class Attributes {
     }
   }
 
-  /** The attributes of keys that a program looks for. */
+  /** The template for a key search. */
   static Template wanted(KeyAttributesMap given) {
     Template template = new Template();
     KeyType type = (KeyType) given.get(KeyAttribute.KEY_TYPE);
@@ -92,7 +95,7 @@ final class Attributes {
     if (attribute == KeyAttribute.SIZE) {
       addSize(template, kind, (Integer) value);
     } else if (type == null) {
-      // KEY_TYPE and OBJECT_CLASS are those of the kind.
+      // The kind determines KEY_TYPE and OBJECT_CLASS.
       return;
     } else if (value instanceof Boolean flag) {
       template.set(type, flag);

@@ -7,11 +7,11 @@ import javax.crypto.BadPaddingException;
 import javax.crypto.IllegalBlockSizeException;
 
 /**
- * A message in the modes ECB, CBC and CTR, as far as the program has given it. Each call to the HSMs is a whole operation, so a message
- * holds no session and outlives the loss of an HSM.
+ * The state of a partly processed message in ECB, CBC or CTR mode. Each call to the HSMs is a complete operation, so a message holds no
+ * session and survives the loss of an HSM.
  *
  * @param iv for the next block; `null` in ECB mode
- * @param rest bytes that have not gone to the HSMs yet
+ * @param rest bytes that have not been sent to the HSMs yet
  */
 record Blocks(CipherScheme scheme, boolean isSealing, Call call, byte[] iv, byte[] rest) {
   /** Encrypts or decrypts in the HSMs. */
@@ -19,19 +19,19 @@ record Blocks(CipherScheme scheme, boolean isSealing, Call call, byte[] iv, byte
     byte[] run(byte[] iv, byte[] part);
   }
 
-  /** What came out, and the message afterwards. */
+  /** The output of a step, and the state after it. */
   record Step(byte[] output, Blocks next) {}
 
-  /** One call takes about 16 KB. This is a multiple of all block sizes. */
+  /** One call accepts about 16 KB. This value is a multiple of all block sizes. */
   private static final int PART = 16_000;
 
-  /** The bytes that `update` returns for so many more. The last block is kept while it may be the padding. */
+  /** The output size of `update` for `length` more input bytes. The last block is held back while it may be padding. */
   int updateSize(int length) {
     int known = rest.length + length - (scheme.pads() && !isSealing ? 1 : 0);
     return Math.max(0, known - known % scheme.blockSize());
   }
 
-  /** The most bytes that `finish` returns for so many more. */
+  /** The maximum output size of `finish` for `length` more input bytes. */
   int finalSize(int length) {
     int all = rest.length + length;
     return scheme.pads() && isSealing ? all - all % scheme.blockSize() + scheme.blockSize() : all;

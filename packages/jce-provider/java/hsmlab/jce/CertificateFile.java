@@ -32,9 +32,9 @@ import java.util.TreeMap;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The file of a key store: a PKCS#12 file with the certificates of keys, and with trusted ones. Java writes the names in it in small
- * letters, so they are in hexadecimal, as in the files of CloudHSM. The keys themselves are in the HSMs: their entries have a
- * placeholder. Programs read and copy the entries with Java's own key store.
+ * The file of a key store: a PKCS#12 file with the keys' certificates and the trusted certificates. Java lowercases aliases, so they are
+ * stored in hexadecimal, as in CloudHSM's files. The keys stay in the HSMs, and their entries contain a placeholder. Programs read and copy
+ * the entries with Java's own key store.
  */
 final class CertificateFile {
   final Map<String, Certificate[]> chains = new TreeMap<>();
@@ -70,18 +70,18 @@ final class CertificateFile {
     }
   }
 
-  /** Other secret entries are passed over. */
+  /** Other secret entries are skipped. */
   private void loadPacked(KeyStore file, String name, char[] password) throws KeyStoreException, NoSuchAlgorithmException {
     try {
       byte[] packed = file.getKey(name, password == null ? new char[0] : password).getEncoded();
       var chain = CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(packed));
       if (!chain.isEmpty()) chains.put(aliasOf(name), chain.toArray(new Certificate[0]));
     } catch (UnrecoverableKeyException | CertificateException other) {
-      // It is not of this provider.
+      // The entry was not written by this provider.
     }
   }
 
-  /** Java reads an entry only if its key has the algorithm of its certificate. `null`: this Java has no such keys. */
+  /** Java reads an entry only if its key has the same algorithm as its certificate. Returns `null` if this Java lacks the algorithm. */
   private static PrivateKey placeholder(PublicKey key) throws GeneralSecurityException {
     BigInteger one = BigInteger.ONE;
     if (key instanceof RSAPublicKey rsa) {
@@ -99,7 +99,7 @@ final class CertificateFile {
     }
   }
 
-  /** Before version 24, Java reads no ML-DSA key. It reads a secret entry with any bytes, so that holds the certificates. */
+  /** Before version 24, Java cannot read ML-DSA keys. A secret entry may contain any bytes, so the certificates are stored in one. */
   private static SecretKeySpec packed(Certificate[] chain) throws CertificateException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (Certificate each : chain) all.writeBytes(each.getEncoded());

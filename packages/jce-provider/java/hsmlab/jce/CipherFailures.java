@@ -6,7 +6,7 @@ import javax.crypto.AEADBadTagException;
 import javax.crypto.BadPaddingException;
 import javax.crypto.IllegalBlockSizeException;
 
-/** What the HSMs say of data, in the words of `Cipher`. */
+/** Converts the HSMs' errors about input data to the exceptions of `Cipher`. */
 final class CipherFailures {
   private CipherFailures() {}
 

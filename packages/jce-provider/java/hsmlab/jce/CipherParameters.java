@@ -16,7 +16,7 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 
-/** What a cipher knows besides its key: the IV, the tag, the padding OAEP. */
+/** A cipher's parameters other than the key: the IV, the tag and the OAEP padding. */
 final class CipherParameters {
   static final String IV_OF_HSM = "AES-GCM encrypts with an IV of the HSM, and ignores a given one. Decrypt with getIV() after doFinal.";
   private static final int GCM_IV_SIZE = 12;
@@ -65,7 +65,7 @@ final class CipherParameters {
     if (iv.length != scheme.blockSize()) throw refuse("The IV has " + iv.length + " bytes instead of " + scheme.blockSize());
   }
 
-  /** The HSMs make the IV of what they seal, and ignore a given one, as CloudHSM does. */
+  /** For encryption the HSMs generate the IV and ignore a supplied one, as CloudHSM does. */
   private void setGcm(AlgorithmParameterSpec spec, boolean isSealing) throws InvalidAlgorithmParameterException {
     if (spec != null && !(spec instanceof GCMParameterSpec)) throw refuse("This cipher takes a GCMParameterSpec");
     GCMParameterSpec given = (GCMParameterSpec) spec;
@@ -105,7 +105,7 @@ final class CipherParameters {
     return mechanism(iv);
   }
 
-  /** For a later part of the data, which has another IV. */
+  /** The mechanism for a later part of the data, which has a different IV. */
   Mechanism mechanism(byte[] iv) {
     long type = scheme.mechanism();
     return switch (scheme.mode()) {
@@ -118,7 +118,7 @@ final class CipherParameters {
     };
   }
 
-  /** @param made the IV that the HSM made, if it made one */
+  /** @param made the IV that the HSM generated, if any */
   void sealed(byte[] made) {
     if (made != null) iv = made;
   }
@@ -150,7 +150,7 @@ final class CipherParameters {
     };
   }
 
-  /** `null`: there are none. */
+  /** Returns `null` if there are no parameters. */
   AlgorithmParameters encode() {
     if (spec() == null) return null;
     try {

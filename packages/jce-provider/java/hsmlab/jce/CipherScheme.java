@@ -5,14 +5,14 @@ import com.amazonaws.cloudhsm.jce.provider.attributes.KeyType;
 import hsmlab.client.Hash;
 
 /**
- * What a transformation of Java is in PKCS#11.
+ * The PKCS#11 equivalent of a Java cipher transformation.
  *
  * @param blockSize in bytes; 0 for RSA
- * @param pads whether Java's side adds the padding of PKCS#5
- * @param hash of the padding OAEP
+ * @param pads whether the provider adds PKCS#5 padding itself
+ * @param hash the hash for OAEP padding
  */
 record CipherScheme(Mode mode, long mechanism, int blockSize, boolean pads, Hash hash) {
-  /** What the mechanism needs besides the key. */
+  /** Determines which parameters the mechanism needs besides the key. */
   enum Mode { PLAIN, ECB, IV, CTR, GCM, OAEP, RSA_AES_WRAP }
 
   static final int AES_BLOCK = 16;

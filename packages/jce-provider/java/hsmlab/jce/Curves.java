@@ -16,10 +16,10 @@ final class Curves {
   static final String KNOWN = "They have secp224r1, secp256r1, secp256k1, secp384r1 and secp521r1.";
   private static final int UNCOMPRESSED = 4;
   private static final int OCTET_STRING = 4;
-  /** Of the curves of the HSMs, in bytes. */
+  /** The field sizes of the curves that the HSMs support, in bytes. */
   private static final int[] FIELD_SIZES = {28, 32, 48, 66};
 
-  /** Java does not have this curve any more (SEC 2 §2.4.1). */
+  /** Java no longer includes this curve (SEC 2 §2.4.1). */
   private static final ECParameterSpec SECP256K1 =
       new ECParameterSpec(
           new EllipticCurve(
@@ -79,7 +79,7 @@ final class Curves {
     return encode(point, fieldSize(curve));
   }
 
-  /** A point whose curve is not at hand. */
+  /** Encodes a point whose curve is unknown. */
   static byte[] encode(ECPoint point) {
     int bits = Math.max(point.getAffineX().bitLength(), point.getAffineY().bitLength());
     int place = 0;

@@ -5,11 +5,11 @@ import static hsmlab.client.Pkcs11.*;
 import hsmlab.client.Mechanism;
 import hsmlab.client.Template;
 
-/** Makes a secret key from another key, for key agreements and the counter KDF. */
+/** Derives a secret key from another key, for key agreements and the counter KDF. */
 final class Derivation {
   private Derivation() {}
 
-  /** The HSMs make every derived key extractable. Where the template forbids this, a copy takes its place. */
+  /** Keys that the HSMs derive are always extractable. If the template forbids this, the key is replaced with a non-extractable copy. */
   static Keys.Secret derive(HsmKey base, Mechanism mechanism, Kind kind, Template template, String algorithm) {
     boolean isExtractable = template.remove(CKA_EXTRACTABLE)[0] != 0;
     if (kind == Kind.DESEDE) template.remove(CKA_VALUE_LEN);

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.security.SignatureException;
 import java.util.Arrays;
 
-/** An ECDSA signature: two numbers, which PKCS#11 puts behind each other and Java into a DER sequence. */
+/** An ECDSA signature is two integers. PKCS#11 concatenates them, and Java encodes them as a DER sequence. */
 final class EcdsaForm {
   private static final String NOT_DER = "The signature is not in DER. Java takes r and s in a sequence, not one after the other.";
 

@@ -53,7 +53,7 @@ final class Ed25519Keys {
       super(hsm, handle, Kind.ED25519_PRIVATE, ALGORITHM);
     }
 
-    /** Empty: the key stays in the HSMs. */
+    /** Always empty, because the key stays in the HSMs. */
     @Override
     public Optional<byte[]> getBytes() {
       return Optional.ofNullable(getEncoded()).flatMap(encoded -> ((EdECPrivateKey) Software.privateKey("Ed25519", encoded)).getBytes());

@@ -13,8 +13,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Gets keys out of the HSMs, where the settings allow it (`configure-jce --enable-clear-key-extraction-in-software`) and the key is
- * extractable: the HSMs wrap it under an AES key that this program has made.
+ * Extracts keys from the HSMs if the settings allow it (`configure-jce --enable-clear-key-extraction-in-software`) and the key is
+ * extractable. The HSMs wrap the key with an AES key that this program has generated.
  */
 final class Extraction {
   static final String STAYS =
@@ -32,14 +32,14 @@ final class Extraction {
     return key.hsm.has(OPTION) && key.has(CKA_EXTRACTABLE) && !key.has(CKA_WRAP_WITH_TRUSTED);
   }
 
-  /** The value of a secret key, or a private key in PKCS#8; `null`: it stays in the HSMs. */
+  /** The value of a secret key, or a private key in PKCS#8. Returns `null` if the key cannot be extracted. */
   static byte[] valueOf(HsmKey key) {
     if (isAllowed(key)) return extract(key);
     key.hsm.log().hint(ENCODED_IS_NULL);
     return null;
   }
 
-  /** The same, whatever the settings are. */
+  /** Like `valueOf`, but ignores the settings. */
   static byte[] extract(HsmKey key) {
     byte[] secret = new byte[KEY_SIZE];
     try {

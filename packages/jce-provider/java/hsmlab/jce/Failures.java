@@ -13,7 +13,7 @@ import hsmlab.client.Session;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Turns what the HSMs answer into the exceptions of CloudHSM's provider. */
+/** Converts HSM errors to the exceptions of CloudHSM's provider. */
 final class Failures {
   private static final String HOW_TO_LOG_IN = "Set HSM_USER and HSM_PASSWORD, or call login.";
   private static final String WRONG_USAGE =
@@ -29,7 +29,7 @@ final class Failures {
     return unauthenticated(HOW_TO_LOG_IN);
   }
 
-  /** A text of the provider, and after it the reason that the HSMs gave. */
+  /** Appends the HSMs' reason to a provider message. */
   static String withReason(String text, HsmException cause) {
     return cause.reason.isEmpty() ? text : text + " (" + cause.reason + ")";
   }
@@ -53,8 +53,8 @@ final class Failures {
   }
 
   /**
-   * For a refusal of what the HSMs were given: the checked exception that `make` makes, whose message begins with `what`. Throws all
-   * others, such as a lost connection.
+   * If the HSMs rejected the input, returns the checked exception that `make` creates, with a message that begins with `what`. Throws for
+   * all other errors, such as a lost connection.
    */
   static <T extends Exception> T checked(HsmException cause, String what, BiFunction<String, Throwable, T> make) {
     ProviderException failure = of(cause);

@@ -27,7 +27,7 @@ import javax.crypto.ShortBufferException;
 
 /** Encrypts, decrypts, wraps and unwraps in the HSMs. Modes without `Blocks` send their data when the operation ends. */
 final class HsmCipher extends CipherSpi {
-  /** AES key wrap adds half a block, and a padding of at most as much. */
+  /** AES key wrap adds half a block, plus at most half a block of padding. */
   private static final int WRAP_ROOM = 16;
 
   private final Hsm hsm;
@@ -39,7 +39,7 @@ final class HsmCipher extends CipherSpi {
   private KeyAttributesMap ofUnwrapped;
   /** `null`: the data is collected in `data`. */
   private Blocks blocks;
-  /** A part of the message has been in the HSMs. */
+  /** Whether part of the message has been sent to the HSMs. */
   private boolean hasSentPart;
 
   HsmCipher(Hsm hsm, CipherScheme scheme) {
@@ -144,7 +144,7 @@ final class HsmCipher extends CipherSpi {
     return result.length;
   }
 
-  /** `null`: the result is longer than `room`. The message is then kept, because the program may call again with more room. */
+  /** Returns `null` if the result is longer than `room`. The message is then kept, because the program may retry with a larger buffer. */
   private byte[] finish(byte[] last, int room) throws IllegalBlockSizeException, BadPaddingException {
     boolean isShort = false;
     try {
@@ -227,7 +227,7 @@ final class HsmCipher extends CipherSpi {
     return scheme.blockSize();
   }
 
-  /** Programs make their buffers this long, and some use all of it. It is exact where the length of the input decides. */
+  /** Programs size their buffers by this value, and some use the whole buffer. It is exact whenever the input length determines it. */
   @Override
   protected int engineGetOutputSize(int length) {
     if (scheme.isRsa() && key instanceof RSAKey rsa) return (rsa.getModulus().bitLength() + 7) / 8;

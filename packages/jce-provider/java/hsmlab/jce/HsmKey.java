@@ -33,7 +33,7 @@ abstract class HsmKey implements Key, Destroyable {
     return algorithm;
   }
 
-  /** `null`: the key stays in the HSMs, as `getEncoded` says. */
+  /** Returns `null` if the key cannot be extracted, like `getEncoded`. */
   @Override
   public String getFormat() {
     if (!Extraction.isAllowed(this)) return null;
@@ -45,7 +45,7 @@ abstract class HsmKey implements Key, Destroyable {
     return Extraction.valueOf(this);
   }
 
-  /** `null`: the key has no such attribute, or keeps it to itself. */
+  /** Returns `null` if the attribute is missing or sensitive. */
   final byte[] attribute(long type) {
     return Failures.guarded(hsm, session -> session.attribute(handle, type));
   }
@@ -98,7 +98,7 @@ abstract class HsmKey implements Key, Destroyable {
     return label == null ? "" : new String(label, StandardCharsets.UTF_8);
   }
 
-  /** Keeps the key in the HSMs under this label when the program has ended. A session key becomes another object. */
+  /** Persists the key in the HSMs under this label. A session key is replaced with a new object. */
   final void keep(String label) {
     if (!has(CKA_TOKEN)) copyToToken(label);
     else if (!label.equals(label())) rename(label);

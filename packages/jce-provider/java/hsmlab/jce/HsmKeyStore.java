@@ -36,7 +36,7 @@ import java.util.TreeSet;
 public final class HsmKeyStore extends KeyStoreSpi {
   private final Hsm hsm;
   private final CertificateFile file = new CertificateFile();
-  /** Keys that were set, by their alias. They stay in the HSMs once the store is saved. */
+  /** The keys that were set, by alias. They are persisted in the HSMs when the store is saved. */
   private final Map<String, HsmKey> set = new HashMap<>();
   private final Date loadedAt = new Date();
 
@@ -44,7 +44,7 @@ public final class HsmKeyStore extends KeyStoreSpi {
     this.hsm = hsm;
   }
 
-  /** A search without a login finds nothing, so a program would take its keys for lost. */
+  /** A search without a login finds nothing, so a program would conclude that its keys are lost. */
   private void requireLogin() {
     if (!hsm.isLoggedIn()) throw hsm.logged(Failures.notLoggedIn());
   }
@@ -70,7 +70,7 @@ public final class HsmKeyStore extends KeyStoreSpi {
     throw hsm.logged(new InvalidKeySpecException("Look for keys with a KeyAttributesMap or a KeyReferenceSpec"));
   }
 
-  /** The only key with these attributes, or with this reference; `null`: there is none. */
+  /** Returns the only key with these attributes or this reference, or `null` if there is none. */
   public Key getKey(KeySpec wanted) throws InvalidKeySpecException {
     List<Key> keys = getKeys(wanted);
     if (keys.size() < 2) return keys.isEmpty() ? null : keys.get(0);
@@ -101,7 +101,7 @@ public final class HsmKeyStore extends KeyStoreSpi {
     return chain == null ? file.trusted.get(alias) : chain[0];
   }
 
-  /** The HSMs do not tell when a key was made, so the date is the start of its certificate. */
+  /** The HSMs do not report when a key was created, so this returns the start of its certificate's validity. */
   @Override
   public Date engineGetCreationDate(String alias) {
     if (engineGetCertificate(alias) instanceof X509Certificate certificate) return certificate.getNotBefore();
@@ -126,7 +126,7 @@ public final class HsmKeyStore extends KeyStoreSpi {
     if (isPrivate) file.chains.put(alias, chain.clone());
   }
 
-  /** A key may get a new certificate, and no other key may take its place. */
+  /** An alias may get a new certificate for its key, but not a different key. */
   private boolean isInUse(String alias, Key key) {
     if (file.trusted.containsKey(alias)) return true;
     if (set.containsKey(alias)) return !set.get(alias).equals(key);
@@ -150,7 +150,7 @@ public final class HsmKeyStore extends KeyStoreSpi {
   public void engineDeleteEntry(String alias) throws KeyStoreException {
     if (file.trusted.remove(alias) != null) return;
     if (!set.containsKey(alias) && labelled(alias).isEmpty()) {
-      // The certificates of a key that was destroyed.
+      // Removes the certificates of a key that was already destroyed.
       file.chains.remove(alias);
       return;
     }
@@ -192,7 +192,7 @@ public final class HsmKeyStore extends KeyStoreSpi {
     return Collections.list(engineAliases()).size();
   }
 
-  /** Several keys with one label are no entry: servers that look through the store would fail at them. */
+  /** A label shared by several keys is not an entry, because servers that iterate over the store would fail on it. */
   @Override
   public boolean engineIsKeyEntry(String alias) {
     return set.containsKey(alias) || labelled(alias).size() == 1;
@@ -210,7 +210,7 @@ public final class HsmKeyStore extends KeyStoreSpi {
     return null;
   }
 
-  /** The password protects the file. The keys that were set stay in the HSMs from now on. */
+  /** The password protects the file. The keys that were set are now persisted in the HSMs. */
   @Override
   public void engineStore(OutputStream out, char[] password) throws IOException, NoSuchAlgorithmException, CertificateException {
     set.forEach((alias, key) -> key.keep(alias));

@@ -20,7 +20,7 @@ final class HsmMac extends MacSpi {
   private final ByteArrayOutputStream data = new ByteArrayOutputStream();
   private final String algorithm;
   private HsmKey key;
-  /** For a key that is not in the HSMs: a server that has this provider first in its list has many. */
+  /** The fallback for keys outside the HSMs, which are common in servers that list this provider first. */
   private Mac software;
 
   /** @param size of the result in bytes */

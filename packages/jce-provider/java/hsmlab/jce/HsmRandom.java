@@ -13,7 +13,7 @@ final class HsmRandom extends SecureRandomSpi {
     this.hsm = hsm;
   }
 
-  /** The HSMs have their own source. */
+  /** Ignores the seed, because the HSMs have their own entropy source. */
   @Override
   protected void engineSetSeed(byte[] seed) {}
 

@@ -19,7 +19,7 @@ import java.security.interfaces.ECKey;
 import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.PSSParameterSpec;
 
-/** Signatures in the HSMs. They verify with public keys of other providers too, which they import for that time. */
+/** Signs and verifies in the HSMs. Public keys from other providers are imported temporarily for verification. */
 final class HsmSignature extends SignatureSpi {
   private final Hsm hsm;
   private final SignatureScheme scheme;
@@ -56,7 +56,7 @@ final class HsmSignature extends SignatureSpi {
     try {
       key.destroy();
     } catch (ProviderException lost) {
-      // A session key ends with its HSM or its connection.
+      // A session key is deleted anyway when its HSM or its connection is lost.
     }
     key = null;
     isBegun = false;
@@ -83,7 +83,7 @@ final class HsmSignature extends SignatureSpi {
     foreign = given;
   }
 
-  /** The parameters may come after the key. */
+  /** The parameters may be set after the key. */
   private void begin() throws SignatureException {
     if (isBegun) return;
     try {

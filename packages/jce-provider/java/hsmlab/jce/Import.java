@@ -18,14 +18,14 @@ import java.security.interfaces.RSAPublicKey;
 import java.util.List;
 import javax.crypto.SecretKey;
 
-/** Puts keys of other providers into the HSMs, as session keys unless `template` says otherwise. */
+/** Imports keys from other providers into the HSMs, as session keys unless `template` specifies otherwise. */
 final class Import {
   static final String UNREADABLE =
       "The key's value is not readable, so it cannot be imported. Wrap it with its provider, and unwrap it here.";
 
   private Import() {}
 
-  /** The same key as Java's own providers have it. Keys of others need not have Java's interfaces. */
+  /** Converts a key to the form of Java's own providers. Keys from other providers may not implement Java's interfaces. */
   private static Key readable(Key key) {
     byte[] encoded = key instanceof SecretKey ? null : key.getEncoded();
     if (encoded == null) return key;
@@ -97,7 +97,7 @@ final class Import {
     }
   }
 
-  /** Makes the object. Its template holds the value of the key. */
+  /** Creates the object from a template that contains the key's value. */
   static HsmKey create(Hsm hsm, Kind kind, Template template, String algorithm) throws InvalidKeyException {
     // The HSMs take the length from the value.
     template.remove(CKA_VALUE_LEN);

@@ -19,7 +19,7 @@ import java.security.spec.RSAPublicKeySpec;
 import java.util.function.Function;
 import javax.crypto.SecretKey;
 
-/** The keys of the HSMs as Java has them, by their kind. */
+/** The Java classes for each kind of HSM key. */
 final class Keys {
   private Keys() {}
 
@@ -37,7 +37,7 @@ final class Keys {
     };
   }
 
-  /** The key of an object that was found. `null`: no key, or of a kind that this provider does not know. */
+  /** The key for an object that a search found. Returns `null` if the object is not a key or its kind is unsupported. */
   static HsmKey found(Hsm hsm, long handle) {
     byte[] objectClass = Failures.guarded(hsm, session -> session.attribute(handle, CKA_CLASS));
     byte[] keyType = Failures.guarded(hsm, session -> session.attribute(handle, CKA_KEY_TYPE));
@@ -140,7 +140,7 @@ final class Keys {
       super(hsm, handle, Kind.RSA_PRIVATE, "RSA");
     }
 
-    /** `null`: the key stays in the HSMs. */
+    /** Returns `null` if the key cannot be extracted. */
     private BigInteger clear(Function<RSAPrivateCrtKey, BigInteger> part) {
       byte[] encoded = getEncoded();
       return encoded == null ? null : part.apply((RSAPrivateCrtKey) Software.privateKey("RSA", encoded));
@@ -242,7 +242,7 @@ final class Keys {
       return curve;
     }
 
-    /** `null`: the key stays in the HSMs. */
+    /** Returns `null` if the key cannot be extracted. */
     @Override
     public BigInteger getS() {
       byte[] encoded = getEncoded();

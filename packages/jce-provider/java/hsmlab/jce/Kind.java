@@ -7,7 +7,7 @@ import com.amazonaws.cloudhsm.jce.provider.attributes.ObjectClassType;
 import hsmlab.client.Template;
 import java.util.Arrays;
 
-/** The kinds of keys, and what a key of each kind may do unless its attributes say otherwise. */
+/** The kinds of keys, and the operations that each kind allows by default. */
 enum Kind {
   AES(KeyType.AES, CKK_AES, CKO_SECRET_KEY, CKA_ENCRYPT, CKA_DECRYPT, CKA_SIGN, CKA_VERIFY, CKA_WRAP, CKA_UNWRAP),
   DESEDE(KeyType.DESEDE, CKK_DES3, CKO_SECRET_KEY, CKA_ENCRYPT, CKA_DECRYPT, CKA_SIGN, CKA_VERIFY, CKA_WRAP, CKA_UNWRAP),
@@ -43,7 +43,7 @@ enum Kind {
         : objectClass == CKO_PRIVATE_KEY ? ObjectClassType.PRIVATE_KEY : ObjectClassType.SECRET_KEY;
   }
 
-  /** Permissive, as CloudHSM's provider makes keys: session keys that may do all that their kind can. */
+  /** The defaults are permissive, as in CloudHSM's provider: session keys that allow every operation of their kind. */
   Template defaults() {
     Template template = new Template().set(CKA_CLASS, objectClass).set(CKA_KEY_TYPE, keyType).set(CKA_TOKEN, false);
     for (long ability : abilities) template.set(ability, true);
@@ -56,7 +56,7 @@ enum Kind {
     return this == EC_PUBLIC ? ED25519_PUBLIC : ED25519_PRIVATE;
   }
 
-  /** `null`: a kind that this provider does not know. */
+  /** Returns `null` for an unsupported kind. */
   static Kind of(long objectClass, long keyType) {
     for (Kind kind : values()) if (kind.objectClass == objectClass && kind.keyType == keyType) return kind;
     return null;

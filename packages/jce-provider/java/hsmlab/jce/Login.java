@@ -15,9 +15,9 @@ import javax.security.auth.callback.PasswordCallback;
 import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.login.LoginException;
 
-/** The ways to log in: system properties, the environment, and the login of the program. */
+/** The login methods: system properties, environment variables and an explicit login. */
 public final class Login {
-  /** The words of CloudHSM's provider, with its spelling. */
+  /** The message of CloudHSM's provider, with its original spelling. */
   private static final String INCORRECT = "Incorrect credentials are passed for this operation: Incorrect authentication credentials.";
   private static final String EXPLICIT = "Explict login unavailable using system credentials.";
 
@@ -25,7 +25,7 @@ public final class Login {
   private final boolean isImplicit;
   private CallbackHandler handler;
 
-  /** Logs in with HSM_USER and HSM_PASSWORD, if they are set. `isDeferred`: it does so at the first call. */
+  /** Logs in with HSM_USER and HSM_PASSWORD, if they are set. `isDeferred` postpones the login until the first call. */
   public Login(Hsm hsm, boolean isDeferred) throws LoginException {
     this.hsm = hsm;
     String user = setting("HSM_USER");
@@ -75,7 +75,7 @@ public final class Login {
     login(new String(ask(asked)));
   }
 
-  /** Handlers know one of two callbacks, and pass over the other or refuse it. */
+  /** A handler supports one of the two callbacks, and ignores or rejects the other. */
   private char[] ask(CallbackHandler asked) throws LoginException {
     PasswordCallback password = new PasswordCallback("user:password", false);
     AuthenticationStrategyCallback strategy = new AuthenticationStrategyCallback();

@@ -3,7 +3,7 @@ package hsmlab.jce;
 import java.math.BigInteger;
 import java.util.Arrays;
 
-/** Large numbers as PKCS#11 has them: big-endian, without a sign. */
+/** Big integers in PKCS#11's format: unsigned and big-endian. */
 final class Numbers {
   private Numbers() {}
 

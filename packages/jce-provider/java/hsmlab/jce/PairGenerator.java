@@ -23,7 +23,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 
-/** KeyPairGenerator for RSA, EC, Ed25519 and ML-DSA. The HSMs make the keys. */
+/** KeyPairGenerator for RSA, EC, Ed25519 and ML-DSA. The HSMs generate the keys. */
 final class PairGenerator extends KeyPairGeneratorSpi {
   private static final int DEFAULT_RSA_BITS = 2048;
   private static final int DEFAULT_EC_BITS = 256;

@@ -46,7 +46,7 @@ final class PairKeyFactory extends KeyFactorySpi {
     }
   }
 
-  /** VALUE and EC_POINT may hold a whole key, also in its encoded form. `null`: they do not. */
+  /** VALUE and EC_POINT may contain a complete key, possibly encoded. Returns `null` if they do not. */
   private Key wholeKey(Kind kind, KeyAttributesMap map) {
     boolean isPrivate = kind == privateKind;
     Object value = map.get(isPrivate ? KeyAttribute.VALUE : KeyAttribute.EC_POINT);

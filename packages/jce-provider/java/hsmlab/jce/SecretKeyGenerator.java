@@ -12,7 +12,7 @@ import java.security.spec.AlgorithmParameterSpec;
 import javax.crypto.KeyGeneratorSpi;
 import javax.crypto.SecretKey;
 
-/** KeyGenerator for AES, DESede and generic secrets. The HSMs make the keys. */
+/** KeyGenerator for AES, DESede and generic secrets. The HSMs generate the keys. */
 final class SecretKeyGenerator extends KeyGeneratorSpi {
   private final Hsm hsm;
   private final Kind kind;

@@ -8,7 +8,7 @@ import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
 
-/** What a signature algorithm of Java is in PKCS#11. `hash`: `null` where the program has hashed the data. */
+/** The PKCS#11 equivalent of a Java signature algorithm. `hash` is `null` if the program has already hashed the data. */
 record SignatureScheme(Family family, Hash hash) {
   enum Family { RSA, PSS, ECDSA, ED25519, ED25519_PH, MLDSA, MLDSA_EXTERNAL_MU }
 
@@ -33,7 +33,7 @@ record SignatureScheme(Family family, Hash hash) {
     return hash != null || family == Family.PSS;
   }
 
-  /** The salt is as long as the hash unless the program says otherwise. */
+  /** By default the salt is as long as the hash. */
   PSSParameterSpec defaultPss() {
     if (family != Family.PSS || hash == null) return null;
     return new PSSParameterSpec(hash.javaName, "MGF1", new MGF1ParameterSpec(hash.javaName), hash.size, 1);
@@ -54,7 +54,7 @@ record SignatureScheme(Family family, Hash hash) {
     };
   }
 
-  /** `null`: a mask generation function that the HSMs do not have. */
+  /** Returns `null` if the HSMs do not support the mask generation function. */
   static Hash mgfOf(PSSParameterSpec pss) {
     AlgorithmParameterSpec mgf = pss.getMGFParameters();
     return mgf instanceof MGF1ParameterSpec named ? Hash.named(named.getDigestAlgorithm()) : null;

@@ -6,7 +6,7 @@ import hsmlab.client.Mechanism;
 import hsmlab.client.Session;
 import java.io.ByteArrayOutputStream;
 
-/** The message to sign or verify: all in one call, or in parts where it is long. A long one has a session until its end. */
+/** The message to sign or verify. A short message is sent in one call. A long one is sent in parts and holds a session until it ends. */
 final class SignedData {
   private static final int PART = 256 * 1024;
 
@@ -31,14 +31,14 @@ final class SignedData {
     this.hasParts = hasParts;
   }
 
-  /** Ends an operation that nobody will end. */
+  /** Ends an operation that the program has abandoned. */
   void abandon() {
     data.reset();
     if (session == null) return;
     try {
       end(new byte[0]);
     } catch (HsmException ended) {
-      // So it should be.
+      // This error is expected, and ends the operation.
     }
   }
 
@@ -81,7 +81,7 @@ final class SignedData {
     return end(new byte[0]);
   }
 
-  /** @throws HsmException with `Code.SIGNATURE_INVALID` unless the signature is good */
+  /** @throws HsmException with `Code.SIGNATURE_INVALID` if the signature is invalid */
   void verify(byte[] signature) {
     if (session != null) {
       send();

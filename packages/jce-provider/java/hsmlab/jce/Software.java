@@ -9,7 +9,7 @@ import java.security.PublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 
-/** Java's own providers, by their names: a program may have put the HSMs before them. */
+/** Java's own providers. They are selected by name, because a program may have listed the HSM provider first. */
 final class Software {
   private Software() {}
 

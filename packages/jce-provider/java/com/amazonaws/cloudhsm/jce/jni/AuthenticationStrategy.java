@@ -1,6 +1,6 @@
 package com.amazonaws.cloudhsm.jce.jni;
 
-/** Who logs in, and how. */
+/** The user and the credentials for a login. */
 public final class AuthenticationStrategy {
   private final String username;
   private final char[] password;
@@ -14,7 +14,7 @@ public final class AuthenticationStrategy {
     return new AuthenticationStrategy(username, password);
   }
 
-  /** `user:password`, as PKCS#11 logs in. */
+  /** The PKCS#11 PIN, `user:password`. */
   public char[] pin() {
     return (username + ":" + new String(password)).toCharArray();
   }

@@ -1,6 +1,6 @@
 package com.amazonaws.cloudhsm.jce.jni;
 
-/** The users that use keys. */
+/** The types of users that can use keys. */
 public enum UserType {
   CRYPTO_USER
 }

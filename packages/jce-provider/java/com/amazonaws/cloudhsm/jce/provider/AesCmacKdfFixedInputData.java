@@ -1,6 +1,6 @@
 package com.amazonaws.cloudhsm.jce.provider;
 
-/** What the counter KDF of SP 800-108 feeds to AES-CMAC: the prefix, the counter, the suffix. */
+/** The AES-CMAC input of the SP 800-108 counter KDF: a prefix, the counter and a suffix. */
 public class AesCmacKdfFixedInputData {
   private final int counterWidth;
   private final byte[] prefix;

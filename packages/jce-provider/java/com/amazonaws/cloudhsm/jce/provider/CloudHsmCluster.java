@@ -22,7 +22,7 @@ public class CloudHsmCluster {
     return new Builder();
   }
 
-  /** The name of its provider. */
+  /** The name of the cluster's provider. */
   String name() {
     return name;
   }
@@ -31,14 +31,14 @@ public class CloudHsmCluster {
     return settings;
   }
 
-  /** Makes a `CloudHsmCluster`. */
+  /** Builds a `CloudHsmCluster`. */
   public static class Builder {
     private final List<Settings.Server> servers = new ArrayList<>();
     private final Map<String, Boolean> options = new TreeMap<>();
     private String name;
     private String caFile = Platform.AWS_CERTIFICATE.toString();
 
-    /** The name that the provider gets. Without it, a random one. */
+    /** Sets the provider's name. The default is a random name. */
     public Builder withClusterUniqueIdentifier(String name) {
       this.name = name;
       return this;

@@ -15,12 +15,12 @@ public class CloudHsmLoggingConfig {
     return new Builder();
   }
 
-  /** As `logging` in `cloudhsm-jce.cfg`. */
+  /** The settings in the format of `logging` in `cloudhsm-jce.cfg`. */
   Map<String, String> settings() {
     return settings;
   }
 
-  /** Makes a `CloudHsmLoggingConfig`. */
+  /** Builds a `CloudHsmLoggingConfig`. */
   public static class Builder {
     private final Map<String, String> settings = new TreeMap<>();
 

@@ -17,14 +17,14 @@ import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.login.LoginException;
 
-/** The keys and the cryptography of the HSMs for Java programs. */
+/** The JCE provider that gives Java programs access to the keys and algorithms of the HSMs. */
 public class CloudHsmProvider extends AuthProvider {
   public static final String PROVIDER_NAME = "CloudHSM";
   public static final String CLOUDHSM_KEYSTORE_TYPE = "CloudHSM";
   private static final long serialVersionUID = 1;
   private static final String VERSION = "5.18.1";
 
-  /** The connection of the last provider without a configuration. CloudHSM allows one in a process. */
+  /** The connection of the most recent provider without a configuration. CloudHSM allows one such provider per process. */
   private static volatile Hsm ofDefault;
 
   private final transient Hsm hsm;
@@ -60,8 +60,8 @@ public class CloudHsmProvider extends AuthProvider {
   }
 
   /**
-   * Java makes the providers of `java.security` at any moment, also while its TLS classes initialize. A TLS connection would then break
-   * these classes for the whole process, so such a provider connects at its first operation.
+   * Java may instantiate the providers in `java.security` at any time, even while its TLS classes initialize. A TLS connection would then
+   * break these classes for the whole process, so such a provider connects at its first operation.
    */
   private static boolean isLoadedByJava() {
     return StackWalker.getInstance().walk(calls -> calls.anyMatch(call -> call.getClassName().startsWith("sun.security.jca.")));

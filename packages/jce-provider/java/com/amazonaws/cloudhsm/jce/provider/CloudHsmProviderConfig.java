@@ -1,6 +1,6 @@
 package com.amazonaws.cloudhsm.jce.provider;
 
-/** The settings of one provider, in the place of those in `cloudhsm-jce.cfg`. */
+/** The settings of one provider. They replace those in `cloudhsm-jce.cfg`. */
 public class CloudHsmProviderConfig {
   private final CloudHsmCluster cluster;
 
@@ -17,7 +17,7 @@ public class CloudHsmProviderConfig {
     return cluster;
   }
 
-  /** Makes a `CloudHsmProviderConfig`. */
+  /** Builds a `CloudHsmProviderConfig`. */
   public static class Builder {
     private CloudHsmCluster cluster;
     private CloudHsmLoggingConfig logging;

@@ -1,6 +1,6 @@
 package com.amazonaws.cloudhsm.jce.provider;
 
-/** The address of an HSM. With hsmlab, that of `hsmlab up --listen`. */
+/** The address of an HSM. For hsmlab, use the address given to `hsmlab up --listen`. */
 public class CloudHsmServer {
   private static final int PORT = 2223;
 
@@ -24,12 +24,12 @@ public class CloudHsmServer {
     return port;
   }
 
-  /** Makes a `CloudHsmServer`. */
+  /** Builds a `CloudHsmServer`. */
   public static class Builder {
     private String hostIp;
     private int port = PORT;
 
-    /** An address or a host's name. */
+    /** An IP address or a host name. */
     public Builder withHostIP(String hostIp) {
       this.hostIp = hostIp;
       return this;

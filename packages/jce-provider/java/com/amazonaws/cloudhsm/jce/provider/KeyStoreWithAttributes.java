@@ -21,7 +21,7 @@ public class KeyStoreWithAttributes extends KeyStore {
     this.store = store;
   }
 
-  /** Of the first provider for CloudHSM that the program has added. */
+  /** Returns the key store of the first CloudHSM provider that the program has added. */
   public static KeyStoreWithAttributes getInstance(String type) throws KeyStoreException {
     for (Provider provider : Security.getProviders()) {
       if (provider instanceof CloudHsmProvider && provider.getService("KeyStore", type) != null) return getInstance(type, provider);
@@ -29,7 +29,7 @@ public class KeyStoreWithAttributes extends KeyStore {
     throw new KeyStoreException(type + " not found. Add the provider with: Security.addProvider(new CloudHsmProvider())");
   }
 
-  /** Of the provider with this name. */
+  /** Returns the key store of the named provider. */
   public static KeyStoreWithAttributes getInstance(String type, String provider) throws KeyStoreException {
     return getInstance(type, Security.getProvider(provider));
   }
@@ -46,12 +46,12 @@ public class KeyStoreWithAttributes extends KeyStore {
     throw new KeyStoreException(type + " not found. Name a CloudHsmProvider that was added, and the type CloudHSM.");
   }
 
-  /** The only key with these attributes, or with this reference; `null`: there is none. */
+  /** Returns the only key with these attributes or this reference, or `null` if there is none. */
   public Key getKey(KeySpec wanted) throws InvalidKeySpecException {
     return store.getKey(wanted);
   }
 
-  /** Programs that were compiled for earlier releases call this one. */
+  /** An overload for programs compiled against earlier releases. */
   public Key getKey(KeyAttributesMap wanted) throws InvalidKeySpecException {
     return getKey((KeySpec) wanted);
   }

@@ -2,8 +2,8 @@ package com.amazonaws.cloudhsm.jce.provider;
 
 /** Options of a cluster. */
 public enum OptionalParameters {
-  /** Whether keys are looked up in the HSMs when a program names them. Here they always are. */
+  /** Whether keys are looked up in the HSMs when a program names them. hsmlab always looks them up. */
   VALIDATE_KEY_AT_INIT,
-  /** `true` switches the check off that a key is on two HSMs, as in CloudHSM's provider. */
+  /** `true` disables the check that a key is on two HSMs, as in CloudHSM's provider. */
   KEY_AVAILABILITY_CHECK
 }

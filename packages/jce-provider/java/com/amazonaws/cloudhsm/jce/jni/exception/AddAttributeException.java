@@ -1,6 +1,6 @@
 package com.amazonaws.cloudhsm.jce.jni.exception;
 
-/** An attribute does not take such a value. */
+/** The value is not valid for the attribute. */
 public class AddAttributeException extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -1,7 +1,7 @@
 package com.amazonaws.cloudhsm.jce.jni.exception;
 
-/** Why the HSMs refused an operation to a program. */
+/** The reason for an `AuthenticationException`. */
 public enum AuthenticationExceptionCause {
-  /** It has not logged in. */
+  /** The program has not logged in. */
   UNAUTHENTICATED
 }

@@ -1,6 +1,6 @@
 package com.amazonaws.cloudhsm.jce.jni.exception;
 
-/** The provider cannot begin: no HSM answers, or its settings are wrong. */
+/** The provider cannot be initialized: no HSM responds, or the settings are invalid. */
 public class ProviderInitializationException extends Exception {
   private static final long serialVersionUID = 1;
 

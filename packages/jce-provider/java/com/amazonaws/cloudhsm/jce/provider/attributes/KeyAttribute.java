@@ -15,7 +15,7 @@ public enum KeyAttribute {
   TOKEN(Boolean.class),
   EXTRACTABLE(Boolean.class),
   PRIVATE(Boolean.class),
-  /** For searches: the HSMs have made the key. */
+  /** For searches: the key was generated in the HSMs. */
   LOCAL(Boolean.class),
   ENCRYPT(Boolean.class),
   DECRYPT(Boolean.class),

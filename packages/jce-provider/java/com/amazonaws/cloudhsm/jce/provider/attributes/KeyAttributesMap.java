@@ -6,7 +6,7 @@ import java.security.spec.KeySpec;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The attributes that a new key shall have, or that a searched one has. */
+/** The attributes for a new key or for a key search. */
 public class KeyAttributesMap implements AlgorithmParameterSpec, KeySpec {
   private final Map<KeyAttribute, Object> values = new EnumMap<>(KeyAttribute.class);
 

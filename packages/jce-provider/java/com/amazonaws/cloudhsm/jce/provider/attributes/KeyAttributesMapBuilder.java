@@ -2,7 +2,7 @@ package com.amazonaws.cloudhsm.jce.provider.attributes;
 
 import com.amazonaws.cloudhsm.jce.jni.exception.AddAttributeException;
 
-/** Makes a `KeyAttributesMap` in one expression. */
+/** Builds a `KeyAttributesMap` in one expression. */
 public class KeyAttributesMapBuilder {
   private final KeyAttributesMap map = new KeyAttributesMap();
 

@@ -2,7 +2,7 @@ package com.amazonaws.cloudhsm.jce.provider.attributes;
 
 import com.amazonaws.cloudhsm.jce.jni.exception.AddAttributeException;
 
-/** Makes a `KeyPairAttributesMap` in one expression. */
+/** Builds a `KeyPairAttributesMap` in one expression. */
 public class KeyPairAttributesMapBuilder {
   private final KeyAttributesMap ofPublic = new KeyAttributesMap();
   private final KeyAttributesMap ofPrivate = new KeyAttributesMap();

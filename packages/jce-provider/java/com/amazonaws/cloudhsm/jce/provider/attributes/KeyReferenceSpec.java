@@ -2,7 +2,7 @@ package com.amazonaws.cloudhsm.jce.provider.attributes;
 
 import java.security.spec.KeySpec;
 
-/** Names a key by the number that `cloudhsm-cli key list` calls key reference. */
+/** Identifies a key by the key reference that `cloudhsm-cli key list` prints. */
 public final class KeyReferenceSpec implements KeySpec {
   private final long reference;
 

@@ -3,7 +3,7 @@ package com.amazonaws.cloudhsm.jce.provider.authentication;
 import com.amazonaws.cloudhsm.jce.jni.AuthenticationStrategy;
 import javax.security.auth.callback.Callback;
 
-/** Asks a program who logs in. */
+/** Requests the login credentials from the program. */
 public class AuthenticationStrategyCallback implements Callback {
   private AuthenticationStrategy strategy;
 
@@ -11,7 +11,7 @@ public class AuthenticationStrategyCallback implements Callback {
     this.strategy = strategy;
   }
 
-  /** `null`: the program has not said. */
+  /** Returns `null` if the program has not set a strategy. */
   public AuthenticationStrategy getAuthenticationStrategy() {
     return strategy;
   }

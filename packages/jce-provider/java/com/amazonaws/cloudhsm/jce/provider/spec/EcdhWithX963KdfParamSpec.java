@@ -3,7 +3,7 @@ package com.amazonaws.cloudhsm.jce.provider.spec;
 import com.amazonaws.cloudhsm.jce.provider.attributes.KeyAttributesMap;
 import java.security.spec.AlgorithmParameterSpec;
 
-/** What both sides of a key agreement know (ANSI X9.63), and the attributes of the agreed key. */
+/** The shared info of a key agreement (ANSI X9.63), and the attributes of the agreed key. */
 public class EcdhWithX963KdfParamSpec implements AlgorithmParameterSpec {
   private final byte[] sharedInfo;
   private final KeyAttributesMap attributes;
