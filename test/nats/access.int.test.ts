@@ -66,7 +66,7 @@ const outcome = async (server: NatsServer, access: Partial<NatsAccess> = {}): Pr
   return STARTS
 }
 
-test(
+test.serial(
   'an unknown CA, a wrong CA, and a missing or untrusted client certificate get distinct errors',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: await tlsBlock(t, 'verify: true') })
@@ -85,7 +85,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'a certificate for localhost is not accepted for an IP address',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: await tlsBlock(t, '', 'localhost') })
@@ -93,7 +93,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'an expired server certificate is reported as expired',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: await tlsBlock(t, '', '127.0.0.1', Date.UTC(2001, 0) * 1000) })
@@ -101,7 +101,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'tls:// fails against a server without TLS',
   withNats(async (t) => {
     const server = await serverFor(t)
@@ -109,7 +109,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'a TLS handshake in the wrong order is refused, with the option that fixes it',
   withNats(async (t) => {
     const first = await serverFor(t, { configuration: await tlsBlock(t, 'handshake_first: true') })
@@ -120,7 +120,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'missing credentials and a wrong password, token or nkey get distinct errors',
   withNats(async (t) => {
     const [nkeySeed, stranger] = [newNkeySeed(), newNkeySeed()]
@@ -139,7 +139,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'an expired JWT and a JWT of an unknown account get distinct errors',
   withNats(async (t) => {
     const { configuration, creds } = natsOperator()
@@ -150,7 +150,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'an account without JetStream is refused',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: 'accounts { A { users: [{ user: a, password: a }] } }' })
@@ -158,7 +158,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'missing permissions are reported with their subjects',
   withNats(async (t) => {
     const publish = 'publish: ["hsmlab.>", "hsmlab-feed.>", "$JS.API.>"]'
@@ -180,7 +180,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'the access check does not change the feed',
   withNats(async (t) => {
     const server = await serverFor(t)
@@ -194,7 +194,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'a monitoring page is read over https with the CA of the servers',
   withNats(async (t) => {
     const server = await serverFor(t, { configuration: await tlsBlock(t), isMonitorSecure: true })
@@ -205,7 +205,7 @@ test(
   }),
 )
 
-test(
+test.serial(
   'assuming synced writes needs no monitoring page, and does not override an existing page',
   withNats(async (t) => {
     const server = await serverFor(t, { syncInterval: '2m' })
