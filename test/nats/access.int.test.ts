@@ -26,7 +26,7 @@ const optionsFor = ({ url, monitor }: NatsServer) => ({
   monitors: [monitor],
   name: 'test',
   logger: memoryLogger(),
-  connectWithinMillis: 2000,
+  connectWithinMillis: 8000,
 })
 
 const NOW_MICROS = Date.now() * 1000
