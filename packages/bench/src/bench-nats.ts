@@ -1,10 +1,10 @@
 import { findNatsServer, startNatsServer, withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
 import type { NatsAccess } from '@hsmlab/protocol/local'
 
-/** The NATS servers of a run. `words` and `variables` pass the settings in `access` to a new `hsmlab` process. */
+/** The NATS servers of a run. `args` and `variables` pass the settings in `access` to a new `hsmlab` process. */
 export type BenchNats = Readonly<{
   access: NatsAccess
-  words: ReadonlyArray<string>
+  args: ReadonlyArray<string>
   variables: Readonly<Record<string, string>>
   /** Set if the run started the server itself. */
   serverPid?: number | undefined
@@ -15,10 +15,10 @@ export const startBenchNats = async (): Promise<(BenchNats & Readonly<{ stop: ()
   const binary = findNatsServer()
   if (binary === undefined) return undefined
   const { url, monitor, pid, stop } = await startNatsServer({ binary })
-  const words = ['--nats', url, '--nats-monitor', monitor]
+  const args = ['--nats', url, '--nats-monitor', monitor]
   return {
     access: { servers: [url], monitors: [monitor] },
-    words,
+    args,
     variables: withoutNatsCredentials(),
     serverPid: pid(),
     stop,

@@ -67,8 +67,8 @@ const stopper =
     return target
   }
 
-const overNats = (folder: string, { words, variables }: BenchNats): Promise<Product> =>
-  startProduct(join(folder, 'nats'), words, variables)
+const overNats = (folder: string, { args, variables }: BenchNats): Promise<Product> =>
+  startProduct(join(folder, 'nats'), args, variables)
 
 const distributedRounds = ({ seconds, quick }: BenchOptions) => ({
   rounds: quick ? 1 : DISTRIBUTED_ROUNDS,

@@ -49,11 +49,11 @@ const writeReference = async ({ data, pin }: Holder, path: string, key: TlsKey):
   )
 }
 
-/** `words` and `env` select the OpenSSL library. */
+/** `args` and `env` select the OpenSSL library. */
 const referred = (
   holder: Holder,
   place: Omit<KeyPlace, 'prepare'>,
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
   configuration: string,
 ) => ({
   ...place,
@@ -61,7 +61,7 @@ const referred = (
     const file = join(folder, `${key}.key`)
     await writeReference(holder, file, key)
     const env = { ...place.env, OPENSSL_CONF: join(folder, configuration) }
-    await runTool('openssl', [...SELF_SIGNED, ...words, '-key', file, '-out', join(folder, `${key}.pem`)], env)
+    await runTool('openssl', [...SELF_SIGNED, ...args, '-key', file, '-out', join(folder, `${key}.pem`)], env)
     return file
   },
 })

@@ -85,10 +85,10 @@ export const loadGenerator = async (folder: string): Promise<LoadGenerator> => {
   }
   const program = join(folder, 'p11-bench')
   await compile(program)
-  const call = (target: Target, ...words: ReadonlyArray<string>): Promise<string> => {
+  const call = (target: Target, ...args: ReadonlyArray<string>): Promise<string> => {
     const { socket = '', pin, module = p11Kit, env = {} } = target
     const addresses = { P11_KIT_SERVER_ADDRESS: `unix:path=${socket}`, HSMLAB_PKCS11_SOCKET: socket }
-    return runTool(program, [module, pin, ...words], { ...addresses, ...env })
+    return runTool(program, [module, pin, ...args], { ...addresses, ...env })
   }
   return {
     program,

@@ -58,8 +58,8 @@ export const measureDatabases = async (
   const pgbench = await findPgbench()
   if (pgbench === undefined) return []
   const [encrypted, plain] = [await prepare(endpoint, pgbench, true), await prepare(endpoint, pgbench, false)]
-  const rateOf = async (url: string, words: ReadonlyArray<string>): Promise<number> => {
-    const output = await runTool(pgbench, [...CLIENTS, `--time=${Math.max(1, Math.round(seconds))}`, ...words, url])
+  const rateOf = async (url: string, args: ReadonlyArray<string>): Promise<number> => {
+    const output = await runTool(pgbench, [...CLIENTS, `--time=${Math.max(1, Math.round(seconds))}`, ...args, url])
     return Number(/tps = ([\d.]+)/.exec(output)?.[1])
   }
   const rates: DatabaseRate[] = []

@@ -109,8 +109,8 @@ export const measureDistributed = async (
   const sign = (product: Target, threads: number, duration: number, perSecond?: number): Promise<Load> =>
     load.run(module === undefined ? product : { ...product, module }, 'ecdsa', 'threads', threads, duration, perSecond)
   const subject = `hsmlab.bench.${randomUUID()}`
-  const words = [HSMLAB, 'bench', '--echo', subject, ...nats.words]
-  const { child } = await startServer(process.execPath, words, nats.variables, (output) => output !== '')
+  const args = [HSMLAB, 'bench', '--echo', subject, ...nats.args]
+  const { child } = await startServer(process.execPath, args, nats.variables, (output) => output !== '')
   const client = await bareClient(nats.access).catch(async (error: unknown) => {
     await stopServer(child)
     throw error

@@ -17,9 +17,9 @@ export const connectionsIn = (printed: string): number => {
 
 /** One client that never resumes a session. The time is measured here, because `s_time` prints only whole seconds. */
 const visit = async (port: number, seconds: number): Promise<number> => {
-  const words = ['s_time', '-connect', `127.0.0.1:${port}`, '-new', '-tls1_3', '-time', String(seconds)]
+  const args = ['s_time', '-connect', `127.0.0.1:${port}`, '-new', '-tls1_3', '-time', String(seconds)]
   const begun = performance.now()
-  const printed = await runTool('openssl', words, {}, seconds * 1000 + LATE_MILLIS)
+  const printed = await runTool('openssl', args, {}, seconds * 1000 + LATE_MILLIS)
   return (connectionsIn(printed) * 1000) / (performance.now() - begun)
 }
 

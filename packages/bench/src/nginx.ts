@@ -96,7 +96,7 @@ ${sites.map(siteText).join('\n')}
 
 const certify = (folder: string, { module, pin, env }: KeyHolder, key: TlsKey): Promise<string> => {
   const uri = `${keyUri(key)}?pin-value=${pin}`
-  const words = [
+  const args = [
     'req',
     '-engine',
     'pkcs11',
@@ -109,7 +109,7 @@ const certify = (folder: string, { module, pin, env }: KeyHolder, key: TlsKey): 
     '-subj',
     '/CN=localhost',
   ]
-  return runTool('openssl', [...words, '-out', join(folder, `${key}.pem`)], { ...env, PKCS11_MODULE_PATH: module })
+  return runTool('openssl', [...args, '-out', join(folder, `${key}.pem`)], { ...env, PKCS11_MODULE_PATH: module })
 }
 
 /** Starts nginx for TLS 1.3. See docs/integrations/nginx.md. */

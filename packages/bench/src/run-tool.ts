@@ -15,29 +15,29 @@ export class BenchFailure extends Error {}
  */
 export const runTool = (
   file: string,
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
   env: Environment = {},
   withinMillis = 0,
 ): Promise<string> =>
   new Promise((resolve, reject) => {
     const options = { env: { ...process.env, ...env }, timeout: withinMillis, maxBuffer: OUTPUT_BYTES_MAX }
-    execFile(file, words, options, (error, stdout, stderr) => {
+    execFile(file, args, options, (error, stdout, stderr) => {
       if (error === null) return resolve(stdout)
       const isLate = withinMillis > 0 && error.killed === true
       const why = isLate ? `it did not end within ${withinMillis / 1000} s` : stderr.trim() || error.message
-      reject(new BenchFailure(`${file} ${words[0] ?? ''}: ${why}`))
+      reject(new BenchFailure(`${file} ${args[0] ?? ''}: ${why}`))
     })
   })
 
 /** Starts a server, and resolves when `isReady` accepts its output so far. */
 export const startServer = async (
   file: string,
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
   env: Environment,
   isReady: (output: string, errors: string) => boolean,
 ): Promise<Readonly<{ child: ChildProcess; output: string }>> => {
   const options: SpawnOptions = { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] }
-  const child = spawn(file, words, options)
+  const child = spawn(file, args, options)
   const failure = await new Promise<string | undefined>((resolve) => {
     let output = ''
     let errors = ''

@@ -36,12 +36,9 @@ export const startProduct = async (
   variables: Readonly<Record<string, string>> = {},
 ): Promise<Product> => {
   const begun = performance.now()
-  const words = [HSMLAB, 'up', '--json', '--data', data, '--port', '0', ...more]
-  const { child, output } = await startServer(
-    process.execPath,
-    words,
-    { ...MEMORY_ENVIRONMENT, ...variables },
-    (text) => text.endsWith('}\n'),
+  const args = [HSMLAB, 'up', '--json', '--data', data, '--port', '0', ...more]
+  const { child, output } = await startServer(process.execPath, args, { ...MEMORY_ENVIRONMENT, ...variables }, (text) =>
+    text.endsWith('}\n'),
   )
   const readyMillis = performance.now() - begun
   const { pkcs11Socket, endpoint } = JSON.parse(output) as { pkcs11Socket: string; endpoint: string }
@@ -76,8 +73,8 @@ export const startSoftHsm = async (folder: string): Promise<SoftHsm | undefined>
   const initialize = ['--init-token', '--free', '--label', 'bench', '--so-pin', SOFTHSM_PIN, '--pin', SOFTHSM_PIN]
   await runTool('softhsm2-util', initialize, env)
   const socket = join(folder, 'softhsm.sock')
-  const words = ['server', '-f', '-n', socket, '--provider', module, 'pkcs11:token=bench']
-  const { child } = await startServer('p11-kit', words, env, (text) => text.includes('P11_KIT_SERVER_ADDRESS'))
+  const args = ['server', '-f', '-n', socket, '--provider', module, 'pkcs11:token=bench']
+  const { child } = await startServer('p11-kit', args, env, (text) => text.includes('P11_KIT_SERVER_ADDRESS'))
   return {
     socket,
     pin: SOFTHSM_PIN,

@@ -47,8 +47,8 @@ const house = async (t: ExecutionContext, errors: string[] = []) => {
     })
   }
   /** Connects a service. The returned function closes its link. */
-  const link = async (...words: Parameters<typeof greet>): Promise<() => void> => {
-    const greeted = await greet(...words)
+  const link = async (...args: Parameters<typeof greet>): Promise<() => void> => {
+    const greeted = await greet(...args)
     if (E.isLeft(greeted)) throw new Error(greeted.left.message)
     t.teardown(greeted.right.close)
     return greeted.right.close

@@ -103,8 +103,8 @@ test('an address can contain a user and password, or a token', async (t) => {
 
 test('credentials are passed to a new process outside its command line', (t) => {
   const url = 'nats://me:secret@one:4222'
-  const { words, variables } = hideLogins(['--empty', `--nats=${url},nats://two`], [url, 'nats://two'])
-  t.deepEqual(words, ['--empty', '--nats=nats://one:4222,nats://two'])
+  const { args, variables } = hideLogins(['--empty', `--nats=${url},nats://two`], [url, 'nats://two'])
+  t.deepEqual(args, ['--empty', '--nats=nats://one:4222,nats://two'])
   t.is(withHiddenLogin('nats://one:4222', variables), url)
   t.is(withHiddenLogin('nats://two', variables), 'nats://two')
 })

@@ -9,7 +9,7 @@ export type Scheme = 'nats' | 'http'
 export type Address = Readonly<{ url: string; login: string | undefined }>
 
 /** The arguments and environment variables for a new process. */
-export type Handover = Readonly<{ words: ReadonlyArray<string>; variables: Readonly<Record<string, string>> }>
+export type Handover = Readonly<{ args: ReadonlyArray<string>; variables: Readonly<Record<string, string>> }>
 
 export const ADDRESS_EXPECTED: Readonly<Record<Scheme, string>> = {
   nats: 'An address that begins with nats:// or tls://.',
@@ -37,10 +37,10 @@ export const splitAddress = (text: string, scheme: Scheme): Address | undefined 
 }
 
 /** Moves the logins of `addresses` from a command line, which `ps` shows, into a variable. */
-export const hideLogins = (words: ReadonlyArray<string>, addresses: ReadonlyArray<string>): Handover => {
+export const hideLogins = (args: ReadonlyArray<string>, addresses: ReadonlyArray<string>): Handover => {
   const secret = addresses.filter((url) => LOGIN.test(url))
   return {
-    words: words.map((word) => secret.reduce((rest, url) => rest.replace(url, () => withoutLogin(url)), word)),
+    args: args.map((argument) => secret.reduce((rest, url) => rest.replace(url, () => withoutLogin(url)), argument)),
     variables: secret.length === 0 ? {} : { [LOGINS_VARIABLE]: JSON.stringify(secret) },
   }
 }

@@ -38,7 +38,7 @@ export type ScenarioOptions = Readonly<{
   command?: Command | undefined
   timeout?: number | undefined
   /** Further arguments of `up` for a new product. */
-  upWords: ReadonlyArray<string>
+  upArguments: ReadonlyArray<string>
   /** Whoever reaches the console must not be able to start commands or ask URLs with it. */
   isFromConsole: boolean
   seed: number
@@ -126,12 +126,12 @@ const keep = async (report: Report, options: ScenarioOptions): Promise<Pick<Ran,
 }
 
 /** The scenario as the command line changes it. */
-const asAsked = (opened: ScenarioFile, { command, timeout, strict, upWords }: ScenarioOptions): ScenarioFile => {
+const asAsked = (opened: ScenarioFile, { command, timeout, strict, upArguments }: ScenarioOptions): ScenarioFile => {
   const scenario = command === undefined ? opened.scenario : withCommand(opened.scenario, command, timeout)
-  const setup = { ...scenario.setup, options: [...(scenario.setup?.options ?? []), ...upWords] }
+  const setup = { ...scenario.setup, options: [...(scenario.setup?.options ?? []), ...upArguments] }
   return {
     ...opened,
-    scenario: { ...scenario, ...(upWords.length > 0 && { setup }), ...(strict !== undefined && { strict }) },
+    scenario: { ...scenario, ...(upArguments.length > 0 && { setup }), ...(strict !== undefined && { strict }) },
   }
 }
 

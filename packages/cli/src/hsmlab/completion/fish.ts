@@ -1,13 +1,13 @@
 import { fishWord } from '../env-format.ts'
 import { type CompletedCommand, type CompletedOption, placeOf, placesOf, type Value } from './command-tree.ts'
 
-const valueWords = (value: Value | undefined): string => {
+const valueArguments = (value: Value | undefined): string => {
   if (value === undefined) return ''
   if (value === 'file') return ' -r -F'
   return value === 'any' ? ' -x' : ` -x -a ${fishWord(value.join(' '))}`
 }
 
-const flagWords = ({ flags }: CompletedOption): string =>
+const flagArguments = ({ flags }: CompletedOption): string =>
   flags.map((flag) => (flag.startsWith('--') ? ` -l ${flag.slice(2)}` : ` -s ${flag.slice(1)}`)).join('')
 
 /** One line for each subcommand, option and argument of a command. */
@@ -15,7 +15,9 @@ const ofCommand = (program: string, { path, commands, options, argument }: Compl
   const here = `complete -c ${program} -n ${fishWord(`__${program}_at ${fishWord(placeOf(path))}`)}`
   return [
     ...commands.map(({ name, summary }) => `${here} -a ${name} -d ${fishWord(summary)}`),
-    ...options.map((option) => `${here}${flagWords(option)}${valueWords(option.value)} -d ${fishWord(option.summary)}`),
+    ...options.map(
+      (option) => `${here}${flagArguments(option)}${valueArguments(option.value)} -d ${fishWord(option.summary)}`,
+    ),
     ...(argument === 'file' ? [`${here} -F`] : []),
     ...(Array.isArray(argument) ? [`${here} -a ${fishWord(argument.join(' '))}`] : []),
   ]

@@ -25,7 +25,7 @@ Examples:
 Exits with 4 if a log cannot be read, or a record cannot be proved.`
 
 /** Registers `audit key`, `checkpoint`, `prove`, `check` and `report`. */
-export const addAuditProofCommands = (audit: Command, { tell, end, product, io }: Context): void => {
+export const addAuditProofCommands = (audit: Command, { printOutcome, end, product, io }: Context): void => {
   const reading = async (work: (progress?: Progress) => Promise<Outcome>): Promise<Outcome> =>
     (await import('../audit/reading.ts')).whileReading(io.errors, work)
 
@@ -40,13 +40,13 @@ export const addAuditProofCommands = (audit: Command, { tell, end, product, io }
     .action(async (name: string, options: Common & KeyOptions & Readonly<{ bundle?: string }>) => {
       const { auditKey, auditKeyBundle } = await import('../audit/key/audit-key.ts')
       if (options.bundle === undefined) end(await auditKey(product(options), name, options, io), options)
-      else tell(await auditKeyBundle(product(options), name, options, options.bundle, io), options)
+      else printOutcome(await auditKeyBundle(product(options), name, options, options.bundle, io), options)
     })
   commandUnder(audit, 'checkpoint', 'Sign checkpoints of all audit logs, and export the logs for other verifiers')
     .option('--hsm <HSM>', 'only the log of this HSM', hsmIdArgument)
     .action(async (options: Common & Readonly<{ hsm?: HsmId }>) => {
       const { auditCheckpoint } = await import('../audit/prove.ts')
-      tell(await reading((progress) => auditCheckpoint(product(options), options.hsm, progress)), options)
+      printOutcome(await reading((progress) => auditCheckpoint(product(options), options.hsm, progress)), options)
     })
   commandUnder(audit, 'prove', 'Print a proof that a record is in its log, or that a log has only grown')
     .argument('[REFERENCE]', 'the record, as hsmlab audit key names it: cloudtrail/7, hsm-abcdefghijk/7')
@@ -56,7 +56,10 @@ export const addAuditProofCommands = (audit: Command, { tell, end, product, io }
     .option('--until <FILE>', 'with --since: a later checkpoint [the newest]')
     .action(async (reference: string | undefined, options: Common & ProveOptions) => {
       const { auditProve } = await import('../audit/prove.ts')
-      tell(await reading((progress) => auditProve(product(options), { ...options, reference }, progress)), options)
+      printOutcome(
+        await reading((progress) => auditProve(product(options), { ...options, reference }, progress)),
+        options,
+      )
     })
   audit
     .command('check')
@@ -66,7 +69,7 @@ export const addAuditProofCommands = (audit: Command, { tell, end, product, io }
     .option('--key <KEY>', "the key of the log, or a file with keys [the file keys beside FILE; a story's own key]")
     .action(async (files: ReadonlyArray<string>, options: Common & Readonly<{ key?: string }>) => {
       const { auditCheck } = await import('../audit/prove.ts')
-      tell(await auditCheck(files, options.key), options)
+      printOutcome(await auditCheck(files, options.key), options)
     })
   withPeriod(
     commandUnder(
@@ -79,6 +82,6 @@ export const addAuditProofCommands = (audit: Command, { tell, end, product, io }
     .option('--out <FILE>', 'the page [audit-FROM-to-TO.html, or audit-key-NAME.html]')
     .action(async (options: Common & ReportOptions) => {
       const { auditReport } = await import('../audit/report.ts')
-      tell(await reading((progress) => auditReport(product(options), options, progress)), options)
+      printOutcome(await reading((progress) => auditReport(product(options), options, progress)), options)
     })
 }

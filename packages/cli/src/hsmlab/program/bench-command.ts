@@ -21,7 +21,7 @@ type Bench = Common &
 const SECONDS_DEFAULT = 2
 const SECONDS_QUICK = 1
 
-export const addBenchCommand = (program: Command, { tell, print, data, dataHere, io }: Context): void => {
+export const addBenchCommand = (program: Command, { printOutcome, print, data, dataHere, io }: Context): void => {
   const command = commandUnder(
     program,
     'bench',
@@ -40,7 +40,7 @@ export const addBenchCommand = (program: Command, { tell, print, data, dataHere,
   for (const option of natsOptions('use this NATS server instead of a new one')) command.addOption(option)
   command.action(async (options: Bench) => {
     const message = needsLinux('hsmlab bench')
-    if (message !== undefined) return tell(E.left({ code: 'NeedsLinux', message }), options)
+    if (message !== undefined) return printOutcome(E.left({ code: 'NeedsLinux', message }), options)
     // Imported lazily, so that other commands start quickly.
     const [{ bench, benchDistributed, benchRunning }, texts, { readNatsAccess }] = await Promise.all([
       import('@hsmlab/bench'),
@@ -51,7 +51,7 @@ export const addBenchCommand = (program: Command, { tell, print, data, dataHere,
     const { seconds = quick ? SECONDS_QUICK : SECONDS_DEFAULT } = options
     const log = (text: string): void => void io.errors.write(text)
     const show = <A extends object>(figures: E.Either<Problem, A>, text: (figures: A) => string): void =>
-      tell(E.isLeft(figures) ? figures : E.right(commandResult(figures.right, text(figures.right))), options)
+      printOutcome(E.isLeft(figures) ? figures : E.right(commandResult(figures.right, text(figures.right))), options)
     if (docker) {
       const { benchComposition } = await import('../bench-composition.ts')
       const chosen = { data: dataHere(options), isDataNamed: options.data !== undefined, environment: io.environment }
@@ -59,7 +59,7 @@ export const addBenchCommand = (program: Command, { tell, print, data, dataHere,
     }
     if (running) return show(await benchRunning({ dataDirectory: data(options), quick }, log), texts.runningFiguresText)
     const access = await readNatsAccess(options, io.environment, [])
-    if (E.isLeft(access)) return tell(access, options)
+    if (E.isLeft(access)) return printOutcome(access, options)
     if (options.echo !== undefined && access.right !== undefined) {
       const { bareClient } = await import('@hsmlab/adapter-nats/testing')
       await (await bareClient(access.right)).echo(options.echo)

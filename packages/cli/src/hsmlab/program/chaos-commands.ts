@@ -31,7 +31,7 @@ const flagOf = (key: string, { kind, placeholder }: FaultParam): string => {
 
 type Given = Readonly<Record<string, unknown>> & Common & Readonly<{ for?: number }>
 
-const addFault = (chaos: Command, name: FaultName, { tell, product }: Context): void => {
+const addFault = (chaos: Command, name: FaultName, { printOutcome, product }: Context): void => {
   const { target, summary, required, optional, atOnce } = faultKind(name)
   const params = { ...required, ...optional }
   const command = commandUnder(chaos, name, summary)
@@ -57,26 +57,26 @@ const addFault = (chaos: Command, name: FaultName, { tell, product }: Context): 
     )
     const given = values.filter(([, value]) => value !== undefined)
     const fault = readFault({ fault: name, ...Object.fromEntries(given) })
-    if (E.isLeft(fault)) return tell(E.left({ code: 'InvalidArgument', message: fault.left }), options)
-    tell(await inject(product(options), fault.right, options.for), options)
+    if (E.isLeft(fault)) return printOutcome(E.left({ code: 'InvalidArgument', message: fault.left }), options)
+    printOutcome(await inject(product(options), fault.right, options.for), options)
   }
   command.action(own === undefined ? (options: Given) => act(undefined, options) : act)
 }
 
 /** Registers `chaos`, with a subcommand for each fault, and `list` and `heal`. */
 export const addChaosCommands = (program: Command, context: Context): void => {
-  const { tell, product } = context
+  const { printOutcome, product } = context
   const chaos = program.command('chaos').description('Inject faults, and heal them').addHelpText('after', EXAMPLES)
   commandUnder(chaos, 'list', 'Show the active faults')
     .option('--available', 'show all kinds of faults instead')
     .action(async (options: Common & Readonly<{ available?: true }>) =>
-      tell(options.available === true ? chaosAvailable() : await chaosList(product(options)), options),
+      printOutcome(options.available === true ? chaosAvailable() : await chaosList(product(options)), options),
     )
   commandUnder(chaos, 'heal', 'Heal one fault, the faults of one place, or all faults')
     .argument('[WHAT]', 'an id of chaos list, a place, or a kind of fault [all faults]')
     .option('--all', 'heal all faults, as without WHAT')
     .action(async (what: string | undefined, options: Common & Readonly<{ all?: true }>) =>
-      tell(await heal(product(options), options.all === true ? undefined : what), options),
+      printOutcome(await heal(product(options), options.all === true ? undefined : what), options),
     )
   addScenarioCommands(chaos, context)
   addExploreCommand(chaos, context)

@@ -13,7 +13,7 @@ The OpenSSL engine and provider exist only for Linux.`
 type InstallClient = Readonly<{ json?: true; prefix?: string; remove?: true }>
 
 /** Registers `install-client`. */
-export const addClientCommands = (program: Command, { tell }: Context): void => {
+export const addClientCommands = (program: Command, { printOutcome }: Context): void => {
   program
     .command('install-client')
     .description("Install the client programs where AWS's packages put them")
@@ -25,6 +25,6 @@ export const addClientCommands = (program: Command, { tell }: Context): void => 
       const prefix = namedPath(options.prefix ?? system.awsClient.prefix)
       // Imported lazily, so that other commands start quickly.
       const { installClient, removeClient } = await import('../client-tree/index.ts')
-      tell(await (options.remove === true ? removeClient(prefix) : installClient(prefix)), options)
+      printOutcome(await (options.remove === true ? removeClient(prefix) : installClient(prefix)), options)
     })
 }

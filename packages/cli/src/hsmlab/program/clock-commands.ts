@@ -17,16 +17,16 @@ Keys, backups and other planned work go by the Region's time, and so do the date
 Signatures, session tokens and certificates go by the machine's clock. The time cannot be moved back.`
 
 /** Registers `clock` and `clock forward`. */
-export const addClockCommands = (program: Command, { tell, product, print }: Context): void => {
+export const addClockCommands = (program: Command, { printOutcome, product, print }: Context): void => {
   const clock = commandUnder(program, 'clock', "Show the Region's time, or move it forward")
     .addHelpText('after', NOTE)
-    .action(async (options: Common) => tell(await showClock(product(options)), options))
+    .action(async (options: Common) => printOutcome(await showClock(product(options)), options))
   commandUnder(clock, 'forward', "Move the Region's time, and do all work that falls due")
     .argument('<TIME>', 'how far: 90m, 12h, 8d or 2w', forwardArgument)
     .action(async (millis: number, _: Common, command: Command) => {
       // The parent command `clock` declares the same options, so commander stores their values there.
       const options = command.optsWithGlobals<Common>()
       const printLine = options.json === true ? () => undefined : print
-      tell(await forwardClock(product(options), millis, printLine), options)
+      printOutcome(await forwardClock(product(options), millis, printLine), options)
     })
 }

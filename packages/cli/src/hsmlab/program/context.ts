@@ -32,8 +32,8 @@ export type Common = Readonly<{ json?: true; data?: string }>
 /** How commands print their results. The last result sets the exit code. */
 export interface Context {
   readonly io: HsmlabIo
-  /** The command line as it was typed. */
-  readonly words: ReadonlyArray<string>
+  /** The arguments as they were typed. */
+  readonly args: ReadonlyArray<string>
   readonly colour: Colour
   readonly print: (text: string) => void
   /** Prints a line on standard error. */
@@ -44,7 +44,7 @@ export interface Context {
   readonly data: (options: Common) => string
   /** The data folder in which to start an instance. `HSMLAB_URL` is ignored. */
   readonly dataHere: (options: Common) => string
-  readonly tell: (outcome: Outcome, options: Common) => void
+  readonly printOutcome: (outcome: Outcome, options: Common) => void
   readonly fail: (problem: Problem, options: Common) => void
   /** Sets the exit code of a command that has printed its own results. */
   readonly end: (ended: E.Either<Problem, ExitCode>, options: Common) => void
@@ -66,7 +66,7 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
     ((options.data ?? '') === '' ? remoteProductOf(environment) : undefined) ?? dataHere(options)
   return {
     io,
-    words: args,
+    args,
     colour: colourFor(output.isTTY === true, environment),
     print,
     fail,
@@ -78,7 +78,7 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
       if (typeof meant !== 'string') throw new FolderNeeded(meant)
       return meant
     },
-    tell: (outcome, options) => {
+    printOutcome: (outcome, options) => {
       if (E.isLeft(outcome)) return fail(outcome.left, options)
       exit = outcome.right.exit ?? EXIT.done
       print(`${options.json === true ? JSON.stringify(outcome.right.json, undefined, 2) : outcome.right.text}\n`)

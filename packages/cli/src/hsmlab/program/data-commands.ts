@@ -18,7 +18,7 @@ type Logs = Common & Readonly<{ follow?: true; lines: number }>
 
 /** Registers `logs`, `save`, `repair` and `reset`. */
 export const addDataCommands = (program: Command, context: Context): void => {
-  const { tell, data, io, end, colour, print } = context
+  const { printOutcome, data, io, end, colour, print } = context
   commandUnder(program, 'logs', 'Print the log, also after hsmlab has stopped; --json prints the lines unchanged')
     .option('-f, --follow', 'wait for new lines')
     .option('-n, --lines <N>', 'number of newest lines', wholeNumber(0, LINES_MAX), LINES_DEFAULT)
@@ -36,7 +36,7 @@ export const addDataCommands = (program: Command, context: Context): void => {
       io.onStopSignal(() => process.exit(EXIT.interrupted))
       const [{ save }, { progressBar }] = await Promise.all([import('../save.ts'), import('../progress-bar.ts')])
       const bar = progressBar(io.errors, 'Saving')
-      tell(await save({ dataDirectory: data(options), file, onProgress: bar.show }).finally(bar.stop), options)
+      printOutcome(await save({ dataDirectory: data(options), file, onProgress: bar.show }).finally(bar.stop), options)
     })
 
   commandUnder(program, 'repair', 'Keep the sound records of a damaged log, or reset one service')
@@ -53,7 +53,7 @@ export const addDataCommands = (program: Command, context: Context): void => {
       ) => {
         const { reset: isReset = false, yes = false, stop = false } = options
         const { repair } = await import('../repair.ts')
-        tell(
+        printOutcome(
           await repair({
             dataDirectory: data(options),
             regionDirectory: options.regionData,
@@ -74,6 +74,6 @@ export const addDataCommands = (program: Command, context: Context): void => {
     .action(async (options: Common & Readonly<{ yes?: true; stop?: true }>) => {
       const { yes = false, stop = false } = options
       const { reset } = await import('../reset.ts')
-      tell(await reset({ dataDirectory: data(options), yes, stop, ask: io.ask }), options)
+      printOutcome(await reset({ dataDirectory: data(options), yes, stop, ask: io.ask }), options)
     })
 }

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import { type Common, type Context, durationArgument, textArgument, wholeNumber } from './context.ts'
-import { addPrivateOptions, EXCLUSIVE, privateOptionsOf, typedWords } from './private-options.ts'
+import { addPrivateOptions, EXCLUSIVE, privateOptionsOf, typedArguments } from './private-options.ts'
 import { REPORTS, SEED_MAX } from './scenario-commands.ts'
 
 type Explore = Common &
@@ -112,10 +112,10 @@ export const addExploreCommand = (chaos: Command, context: Context): void => {
     .optionsGroup('Options of the product, as for "hsmlab up":')
   const own = command.options.length
   addPrivateOptions(command, [...EXCLUSIVE, '--strict']).addHelpText('after', HELP)
-  const typed = typedWords(command, command.options.slice(own))
+  const typed = typedArguments(command, command.options.slice(own))
   command.action(async (_args: unknown, options: Explore) => {
     const outcome = await runExplore(command, typed, context)
-    context.tell(outcome, options)
+    context.printOutcome(outcome, options)
     if (E.isLeft(outcome))
       context.end(E.right(outcome.left.code === 'Interrupted' ? EXIT.interrupted : EXIT.usage), options)
   })

@@ -20,7 +20,7 @@ Exit codes: 0 no finding reaches --fail-on, 4 one does, 1 a log or a file cannot
 
 /** `audit findings` and `audit inventory`. */
 export const addFindingsCommands = (audit: Command, context: Context): void => {
-  const { tell, product } = context
+  const { printOutcome, product } = context
   commandUnder(audit, 'findings', 'Tell which keys, users and clusters are unsafe, and how to fix them')
     .option('--at <PLACE>', AT)
     .option('--accepted <FILE>', 'findings that you accept, one on each line')
@@ -39,7 +39,7 @@ export const addFindingsCommands = (audit: Command, context: Context): void => {
     .addHelpText('after', FINDINGS_HELP)
     .action(async (options: Common & FindingsFlags) => {
       const { auditFindings } = await import('../audit/findings.ts')
-      tell(await auditFindings(product(options), options, context), options)
+      printOutcome(await auditFindings(product(options), options, context), options)
     })
   commandUnder(
     audit,
@@ -50,6 +50,6 @@ export const addFindingsCommands = (audit: Command, context: Context): void => {
     .option('--cyclonedx [FILE]', 'write CycloneDX 1.6 to a file too; without FILE, print only CycloneDX')
     .action(async (options: Common & InventoryFlags) => {
       const { auditInventory } = await import('../audit/inventory.ts')
-      tell(await auditInventory(product(options), options, context), options)
+      printOutcome(await auditInventory(product(options), options, context), options)
     })
 }

@@ -26,7 +26,7 @@ const NEWEST_DEFAULT = 10
 
 /** `replay`, and `audit show`, `tail` and `verify`. */
 export const addHistoryCommands = (program: Command, context: Context): void => {
-  const { tell, end, product, print, io } = context
+  const { printOutcome, end, product, print, io } = context
   commandUnder(program, 'replay', 'Show clusters, users and keys now or at an earlier time')
     .addOption(
       new Option('--verify', 'replay all logs, and compare with the live state byte for byte').conflicts(['at', 'key']),
@@ -47,7 +47,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
     .option('--key <NAME>', 'the events of one key in the logs of the HSMs or of KMS; see also: audit key')
     .action(async (options: Common & ReplayOptions) => {
       const { replay } = await import('../replay/replay.ts')
-      tell(await replay(product(options), options), options)
+      printOutcome(await replay(product(options), options), options)
     })
 
   const audit = program
@@ -84,7 +84,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
   commandUnder(audit, 'verify', 'Find changed, removed or lost records, and damaged objects and blocks').action(
     async (options: Common) => {
       const { auditVerify } = await import('../audit/audit.ts')
-      tell(await auditVerify(product(options), io.errors), options)
+      printOutcome(await auditVerify(product(options), io.errors), options)
     },
   )
   addAuditProofCommands(audit, context)

@@ -54,7 +54,7 @@ const joinHere = async (context: Context, token: string | undefined, options: Jo
   const own = { ...options, switches: switchesOf(options) }
   const started = await startJoinedHere({ ...own, dataDirectory, token, environment, log })
   if (E.isLeft(started)) return context.fail(started.left, options)
-  context.tell(await joinedOn(dataDirectory), options)
+  context.printOutcome(await joinedOn(dataDirectory), options)
   const exit = await runUntilStopped(started.right, signals, log)
   const refusal = started.right.refusal()
   context.end(refusal === undefined ? E.right(exit) : E.left(refusal), options)
@@ -80,7 +80,7 @@ const addJoinCommand = (program: Command, context: Context): void => {
     if (options.detach !== true) return joinHere(context, token, options)
     const folder = context.dataHere(options)
     const args = program.args.filter((argument) => argument !== '--detach' && argument !== '--json')
-    context.tell(await runDetached(folder, [...args, '--data', folder], () => joinedOn(folder)), options)
+    context.printOutcome(await runDetached(folder, [...args, '--data', folder], () => joinedOn(folder)), options)
   })
 }
 
@@ -92,7 +92,7 @@ export const addHostCommands = (program: Command, context: Context): void => {
     .addHelpText('after', INVITE_HELP)
     .action(async (service: string, options: Common & Readonly<{ for?: number }>) => {
       const log = (text: string): void => void (options.json === true || context.io.errors.write(text))
-      context.tell(await invite(context.product(options), service, options.for ?? HOUR_MILLIS, log), options)
+      context.printOutcome(await invite(context.product(options), service, options.for ?? HOUR_MILLIS, log), options)
     })
   addJoinCommand(program, context)
   commandUnder(program, 'forget', 'Give up a service whose host is lost')
@@ -100,6 +100,6 @@ export const addHostCommands = (program: Command, context: Context): void => {
     .option('--discard-data', 'controller, region: there is no backup, so start the service without its data')
     .addHelpText('after', FORGET_HELP)
     .action(async (service: string, options: Common & Readonly<{ discardData?: true }>) =>
-      context.tell(await forget(context.product(options), service, options.discardData === true), options),
+      context.printOutcome(await forget(context.product(options), service, options.discardData === true), options),
     )
 }

@@ -12,7 +12,7 @@ An exercise that needs another cluster starts it in a folder of its own here, un
 responsibilities: who is responsible for what, with CloudHSM, with a KMS key store and with KMS.`
 
 export const addLearnCommand = (program: Command, context: Context): void => {
-  const { tell, end, data, print, colour, io } = context
+  const { printOutcome, end, data, print, colour, io } = context
   const names = [...EXERCISES.map(({ name }) => name), RESPONSIBILITIES]
   commandUnder(program, 'learn', 'Learn CloudHSM and KMS with exercises on the running product')
     .addArgument(new Argument('[EXERCISE]', 'an exercise, or responsibilities').choices(names))
@@ -20,9 +20,9 @@ export const addLearnCommand = (program: Command, context: Context): void => {
     .action(async (name: string | undefined, options: Common) => {
       const exercise = EXERCISES.find((each) => each.name === name)
       const { followExercise, listExercises, showExercise, showResponsibilities } = await import('../learn/learn.ts')
-      if (name === RESPONSIBILITIES) return tell(await showResponsibilities(data(options), colour), options)
-      if (exercise === undefined) return tell(await listExercises(data(options), colour), options)
-      if (options.json === true) return tell(await showExercise(data(options), exercise), options)
+      if (name === RESPONSIBILITIES) return printOutcome(await showResponsibilities(data(options), colour), options)
+      if (exercise === undefined) return printOutcome(await listExercises(data(options), colour), options)
+      if (options.json === true) return printOutcome(await showExercise(data(options), exercise), options)
       const { folderOf, startOwnProduct } = await import('../learn/own-instance.ts')
       const folder = options.data === undefined ? folderOf(exercise, data(options)) : data(options)
       const started = options.data === undefined ? await startOwnProduct(exercise, folder, print) : E.right(undefined)

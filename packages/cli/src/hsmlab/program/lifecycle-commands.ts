@@ -114,7 +114,7 @@ const upInBackground = async (
 ): Promise<void> => {
   const folder = context.dataHere(options)
   const others = [...typed, ...settled.args].filter((argument) => argument !== '--detach' && argument !== '--json')
-  const { words: args, variables } = hideLogins(
+  const { args, variables } = hideLogins(
     [...others, '--no-config', '--data', folder],
     [...options.nats, ...options.natsMonitor],
   )
@@ -327,16 +327,16 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
   commandUnder(program, 'open', 'Open the console in your browser')
     .option('--print', 'print its address instead')
     .action(async (options: Common & Readonly<{ print?: true }>) =>
-      context.tell(await openConsole(context.product(options), options.print === true), options),
+      context.printOutcome(await openConsole(context.product(options), options.print === true), options),
     )
   commandUnder(program, 'down', 'Stop hsmlab').action(async (options: Common) =>
-    context.tell(await down(context.data(options)), options),
+    context.printOutcome(await down(context.data(options)), options),
   )
   commandUnder(program, 'status', 'Show clusters, zones and HSMs')
     .option('--watch', 'show each change, until Ctrl-C; --json prints one status per line')
     .action(async (options: Common & Readonly<{ watch?: true }>) => {
       const { print, colour, io } = context
-      if (options.watch !== true) return context.tell(await status(context.product(options), colour), options)
+      if (options.watch !== true) return context.printOutcome(await status(context.product(options), colour), options)
       const watching = { print, colour, json: options.json === true, onStop: io.onStopSignal }
       context.end(await watchStatus(context.product(options), watching, io.output.isTTY === true), options)
     })
@@ -346,6 +346,6 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
     .option('--remote [HOST]', 'print URL, token and CA for commands on another host [the name of this host]')
     .addHelpText('after', ENV_EXAMPLES)
     .action(async (options: Common & EnvOptions) =>
-      context.tell(await env(context.product(options), options, context.io.environment, context.warn), options),
+      context.printOutcome(await env(context.product(options), options, context.io.environment, context.warn), options),
     )
 }

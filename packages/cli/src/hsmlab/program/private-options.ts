@@ -51,7 +51,7 @@ export const privateOptionsOf = async (
 }
 
 /** A list that is filled with these options of a command as they were typed, while its command line is parsed. */
-export const typedWords = (command: Command, options: ReadonlyArray<Option>): ReadonlyArray<string> => {
+export const typedArguments = (command: Command, options: ReadonlyArray<Option>): ReadonlyArray<string> => {
   const args: string[] = []
   for (const option of options) {
     const flag = option.long ?? ''

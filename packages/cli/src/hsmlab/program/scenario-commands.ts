@@ -35,22 +35,22 @@ With --docker, the scenario's program may be your container: program: { service:
 Exit codes: 0 passed, 1 an assertion or a promise is broken, 2 a scenario could not run`
 
 /** `chaos run`, `check`, `scenarios` and `schema`. */
-export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, io, words: args }: Context): void => {
+export const addScenarioCommands = (chaos: Command, { printOutcome, product, dataHere, io, args }: Context): void => {
   commandUnder(chaos, 'scenarios', 'List the scenarios that come with hsmlab').action(async (options: Common) => {
     const { shippedScenarios } = await import('../chaos/scenario-files.ts')
-    tell(await shippedScenarios(), options)
+    printOutcome(await shippedScenarios(), options)
   })
   commandUnder(chaos, 'check', 'Check scenario files without running them')
     .argument('<SCENARIO...>', 'scenario files, or names from: hsmlab chaos scenarios')
     .addHelpText('after', '\nExit codes: 0 all are valid, 2 at least one is not')
     .action(async (files: ReadonlyArray<string>, options: Common) => {
       const { checkScenarios } = await import('../chaos/scenario-files.ts')
-      tell(await checkScenarios(files), options)
+      printOutcome(await checkScenarios(files), options)
     })
   commandUnder(chaos, 'schema', 'Print the JSON schema of scenario files, for editors').action(
     async (options: Common) => {
       const { scenarioSchema } = await import('@hsmlab/scenario/schema')
-      tell(E.right(commandResult(scenarioSchema, JSON.stringify(scenarioSchema, undefined, 2))), options)
+      printOutcome(E.right(commandResult(scenarioSchema, JSON.stringify(scenarioSchema, undefined, 2))), options)
     },
   )
   commandUnder(chaos, 'run', 'Run scenarios, and write a report of each')
@@ -102,12 +102,12 @@ export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, i
         junit,
         fromConsole = false,
       } = options
-      const upWords = (['from', 'fixtures', 'mode'] as const).flatMap((name) =>
+      const upArguments = (['from', 'fixtures', 'mode'] as const).flatMap((name) =>
         options[name] === undefined ? [] : [`--${name}=${options[name]}`],
       )
       const isChosen = docker || options.data !== undefined || isRemote(product(options))
       const run = {
-        upWords,
+        upArguments,
         files: all.slice(0, all.length - (command?.length ?? 0)),
         product: product(options),
         docker: docker ? { path: dataHere(options), isNamed: options.data !== undefined } : undefined,
@@ -116,6 +116,6 @@ export const addScenarioCommands = (chaos: Command, { tell, product, dataHere, i
         isFromConsole: fromConsole,
         reportFolder: report,
       }
-      tell(await runScenarios({ ...run, command, timeout, strict, seed, html, jsonReport, junit }, io), options)
+      printOutcome(await runScenarios({ ...run, command, timeout, strict, seed, html, jsonReport, junit }, io), options)
     })
 }

@@ -10,7 +10,7 @@ const JOBS_MAX = 64
 
 type Simulate = Common & Readonly<{ seed: number; runs?: number; seconds?: number; jobs: number }>
 
-export const addSimulateCommand = (program: Command, { tell, io }: Context): void => {
+export const addSimulateCommand = (program: Command, { printOutcome, io }: Context): void => {
   commandUnder(program, 'simulate', 'Simulate clusters with faults, and check all promises')
     .option(
       '--seed <N>',
@@ -30,6 +30,6 @@ export const addSimulateCommand = (program: Command, { tell, io }: Context): voi
       const runs = options.runs ?? (seconds === undefined ? RUNS_DEFAULT : RUNS_MAX)
       // Imported lazily, so that other commands start quickly.
       const { runSimulation } = await import('../simulate.ts')
-      tell(await runSimulation({ ...options, runs }, io), options)
+      printOutcome(await runSimulation({ ...options, runs }, io), options)
     })
 }

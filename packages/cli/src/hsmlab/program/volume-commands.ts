@@ -24,7 +24,7 @@ Examples:
 type Place = Common & Readonly<{ offset: number }>
 
 /** Registers `volume read` and `volume write`. */
-export const addVolumeCommands = (program: Command, { io, product, tell, end }: Context): void => {
+export const addVolumeCommands = (program: Command, { io, product, printOutcome, end }: Context): void => {
   const volume = program
     .command('volume')
     .description('Read and write the disk that an instance has in an EBS volume')
@@ -39,11 +39,12 @@ export const addVolumeCommands = (program: Command, { io, product, tell, end }: 
     .action(async (volumeId: string, options: Place & Readonly<{ length?: number }>) => {
       const { readVolume, readVolumeJson } = await import('../volume.ts')
       const { offset, length } = options
-      if (options.json === true) tell(await readVolumeJson(product(options), { volumeId, offset }, length), options)
+      if (options.json === true)
+        printOutcome(await readVolumeJson(product(options), { volumeId, offset }, length), options)
       else end(await readVolume(product(options), { volumeId, offset }, length, io.output), options)
     })
   on('write', 'Write standard input to a volume').action(async (volumeId: string, options: Place) => {
     const { writeVolume } = await import('../volume.ts')
-    tell(await writeVolume(product(options), { volumeId, offset: options.offset }, io.input()), options)
+    printOutcome(await writeVolume(product(options), { volumeId, offset: options.offset }, io.input()), options)
   })
 }

@@ -7,7 +7,7 @@ call that is refused again for the same cause is counted. The list is in memory,
 
 const LAST_MAX = 10_000
 
-export const addWhyCommand = (program: Command, { tell, end, product, print, colour, io }: Context): void => {
+export const addWhyCommand = (program: Command, { printOutcome, end, product, print, colour, io }: Context): void => {
   commandUnder(program, 'why', 'Show the latest refused calls, with cause and cure')
     .option('-n, --last <COUNT>', 'how many to show', wholeNumber(0, LAST_MAX), 10)
     .option('-f, --follow', 'follow new refusals until Ctrl-C; --json prints one per line')
@@ -15,7 +15,7 @@ export const addWhyCommand = (program: Command, { tell, end, product, print, col
     .action(async (options: Common & Readonly<{ last: number; follow?: true }>) => {
       const { followRefusals, showRefusals } = await import('../why.ts')
       const asked = { product: product(options), last: options.last, colour }
-      if (options.follow !== true) return tell(await showRefusals(asked), options)
+      if (options.follow !== true) return printOutcome(await showRefusals(asked), options)
       const warn = (text: string): void => void io.errors.write(`${text}\n`)
       end(await followRefusals(asked, { json: options.json === true, print, warn, onStop: io.onStopSignal }), options)
     })
