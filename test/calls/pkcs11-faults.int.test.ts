@@ -207,5 +207,5 @@ test.serial('the command sets a fault, resets its count when repeated, and repor
   }
   t.regex(await chaos('call', 'C_Sing', '--error', 'CKR_DEVICE_ERROR'), /Did you mean C_Sign\?/)
   t.regex(await chaos('call', 'C_Sign', '--error', 'CKR_DEVICE_EROR'), /Did you mean CKR_DEVICE_ERROR\?/)
-  t.regex(await chaos('call', 'C_Sign', '--nth', '1'), /call needs error, latency or lose/)
+  t.regex(await chaos('call', 'C_Sign', '--nth', '1'), /call needs error, latency, lose or hang/)
 })

@@ -13,6 +13,7 @@ type Given = Readonly<{
   nth?: number
   times?: number
   after?: boolean
+  hang?: boolean
 }>
 
 /** One fault and its counters. */
@@ -23,17 +24,19 @@ type Rule = {
   readonly error: CallError | undefined
   readonly loss: ProgramLoss | undefined
   readonly isAfter: boolean
+  readonly hangs: boolean
   /** True if the fault has `nth` or `times`. */
   readonly isCounting: boolean
   /** The number of matching calls that still pass before the fault first applies. */
   passing: number
   strikesLeft: number
-  /** One function for each delayed call, which ends its delay. */
+  /** One function for each delayed or held call, which ends its wait. */
   readonly waiting: Set<() => void>
+  isHealed: boolean
 }
 
 const ruleOf = ({ fault }: Fault, pattern: string, given: Given): Rule => {
-  const { error: code, status, rate = '100%', latency, lose, nth, times, after = false } = given
+  const { error: code, status, rate = '100%', latency, lose, nth, times, after = false, hang = false } = given
   const message = `hsmlab chaos ${fault} asked for this error. End it with: hsmlab chaos heal`
   return {
     pattern,
@@ -42,10 +45,12 @@ const ruleOf = ({ fault }: Fault, pattern: string, given: Given): Rule => {
     error: code === undefined ? undefined : { code, message, status },
     loss: lose,
     isAfter: after,
+    hangs: hang,
     isCounting: nth !== undefined || times !== undefined,
     passing: (nth ?? 1) - 1,
     strikesLeft: times ?? (nth === undefined ? Infinity : 1),
     waiting: new Set(),
+    isHealed: false,
   }
 }
 
@@ -57,12 +62,30 @@ const ruleIn = (api: Api, fault: Fault): Rule | undefined => {
   return ruleOf(fault, action, { error: code, status, rate: `${percent}%` })
 }
 
+const heal = (rule: Rule): void => {
+  rule.isHealed = true
+  for (const end of rule.waiting) end()
+}
+
+/** Called when a call begins to wait in a hang, and when it is released. */
+type OnHeld = (isHeld: boolean) => void
+
+const hold = async ({ waiting }: Rule, onHeld: OnHeld): Promise<void> => {
+  onHeld(true)
+  await new Promise<void>((resolve) => void waiting.add(resolve))
+  onHeld(false)
+}
+
 export interface CallFaults {
   /** A fault that was also in the previous list keeps its counters. */
   readonly set: (state: FaultState) => void
   readonly isAny: () => boolean
   /** Returns the faults that apply to a call. Calls that another service made are not counted. */
-  readonly strikes: (name: string, isDirect: boolean) => Readonly<Record<'before' | 'after', Strike | undefined>>
+  readonly strikes: (
+    name: string,
+    isDirect: boolean,
+    onHeld: OnHeld,
+  ) => Readonly<Record<'before' | 'after', Strike | undefined>>
 }
 
 /** Decides which calls `hsmlab chaos call` and `hsmlab chaos aws` affect. */
@@ -82,23 +105,26 @@ export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): C
     return true
   }
 
-  /** Healing a counting fault releases its delayed calls, so that hsmlab does not wait for them when it stops. */
-  const delay = async ({ latencyMillis, isCounting, waiting }: Rule): Promise<void> => {
+  /** Healing a counting or hanging fault releases its delayed calls, so that hsmlab does not wait for them when it stops. */
+  const delay = async ({ latencyMillis, isCounting, hangs, waiting }: Rule): Promise<void> => {
     let end = (): void => undefined
     const healed = new Promise<void>((resolve) => (end = resolve))
-    if (isCounting) waiting.add(end)
+    if (isCounting || hangs) waiting.add(end)
     await inTime(clock, latencyMillis, healed)
     waiting.delete(end)
   }
 
   /** Delays are summed up to the first fault with an error. */
-  const strikeOf = (due: ReadonlyArray<Rule>): Strike | undefined => {
+  const strikeOf = (due: ReadonlyArray<Rule>, onHeld: OnHeld): Strike | undefined => {
     if (due.length === 0) return undefined
     const failing = due.findIndex(({ error }) => error !== undefined)
     const delaying = failing === -1 ? due : due.slice(0, failing + 1)
     return {
       wait: async () => {
-        for (const rule of delaying) if (rule.latencyMillis > 0) await delay(rule)
+        for (const rule of delaying) {
+          if (rule.latencyMillis > 0 && !rule.isHealed) await delay(rule)
+          if (rule.hangs && !rule.isHealed) await hold(rule, onHeld)
+        }
       },
       losses: due.flatMap(({ loss }) => loss ?? []),
       error: due[failing]?.error,
@@ -113,15 +139,21 @@ export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): C
         const rule = rules.get(text) ?? ruleIn(api, fault)
         if (rule !== undefined) next.set(text, rule)
       }
-      for (const [text, { waiting }] of rules) if (!next.has(text)) for (const end of waiting) end()
+      for (const [text, rule] of rules) if (!next.has(text)) heal(rule)
       rules = next
     },
     isAny: () => rules.size > 0,
-    strikes: (name, isDirect) => {
+    strikes: (name, isDirect, onHeld) => {
       const due = [...rules.values()].filter((rule) => isDue(rule, name, isDirect))
       return {
-        before: strikeOf(due.filter(({ isAfter }) => !isAfter)),
-        after: strikeOf(due.filter(({ isAfter }) => isAfter)),
+        before: strikeOf(
+          due.filter(({ isAfter }) => !isAfter),
+          onHeld,
+        ),
+        after: strikeOf(
+          due.filter(({ isAfter }) => isAfter),
+          onHeld,
+        ),
       }
     },
   }

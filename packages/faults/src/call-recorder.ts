@@ -9,14 +9,17 @@ const REASON_LENGTH_MAX = 300
 
 type Open = { readonly calls: ProgramCall[]; readonly counts: Map<string, number>; dropped: number }
 
+/** Updates the record of a call that is in progress. */
+export type CallNote = Pick<WatchedCall, 'end'> & Readonly<{ setHeld: (isHeld: boolean) => void }>
+
 export interface CallRecorder {
   /** Forgets the earlier recording. */
   readonly start: () => void
   readonly stop: () => void
   readonly isOn: () => boolean
   readonly recording: () => Recording
-  /** Records the start of a call. Returns the function that records its end. */
-  readonly note: (name: string, isStruck: boolean) => WatchedCall['end']
+  /** Records the start of a call. */
+  readonly note: (name: string, isStruck: boolean) => CallNote
 }
 
 export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
@@ -38,8 +41,12 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
       const nth = (own.counts.get(name) ?? 0) + 1
       own.counts.set(name, nth)
       const begun: ProgramCall = { api, name, nth, atMicros: clock.wallMicros(), ...(isStruck && { struck: true }) }
-      const place = own.calls.length < RECORDED_MAX ? own.calls.push(begun) - 1 : undefined
-      return (error) => {
+      let place = own.calls.length < RECORDED_MAX ? own.calls.push(begun) - 1 : undefined
+      const setHeld = (isHeld: boolean): void => {
+        if (own.calls.length < RECORDED_MAX + FAILED_MAX) place ??= own.calls.length
+        if (place !== undefined) own.calls[place] = isHeld ? { ...begun, held: true } : begun
+      }
+      const end: CallNote['end'] = (error) => {
         const isWanted = (error !== undefined || isStruck) && own.calls.length < RECORDED_MAX + FAILED_MAX
         if (place === undefined && !isWanted) {
           own.dropped += 1
@@ -53,6 +60,7 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
           ...(reason !== '' && { reason }),
         }
       }
+      return { setHeld, end }
     },
   }
 }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { CallWatch, HasClock, HasRandom } from '@hsmlab/ports'
 import { type FaultState, type ProgramCallRecorder, recordingPage } from '@hsmlab/protocol/local'
 import { type Api, callFaults } from './call-faults.ts'
-import { callRecorder } from './call-recorder.ts'
+import { type CallNote, callRecorder } from './call-recorder.ts'
 
 export type WatchedCalls = Readonly<{
   /** The hook for the service that receives the calls. */
@@ -10,6 +10,8 @@ export type WatchedCalls = Readonly<{
   /** The remaining members are for the operator. */
   set: (state: FaultState) => void
   recorder: ProgramCallRecorder
+  /** Heals all faults for good, so that a service that stops does not wait for held calls. */
+  close: () => void
 }>
 
 const unrecorded = (): void => undefined
@@ -18,17 +20,25 @@ const unrecorded = (): void => undefined
 export const watchCalls = (api: Api, env: HasClock & HasRandom): WatchedCalls => {
   const faults = callFaults(api, env)
   const recorder = callRecorder(api, env.clock)
+  let isClosed = false
   return {
     watch: {
       isOn: () => faults.isAny() || recorder.isOn(),
       begin: (name) => {
-        const { before, after } = faults.strikes(name, true)
+        const { before, after } = faults.strikes(name, true, (isHeld) => note?.setHeld(isHeld))
         const isStruck = before !== undefined || after !== undefined
-        return { before, after, end: recorder.isOn() ? recorder.note(name, isStruck) : unrecorded }
+        const note: CallNote | undefined = recorder.isOn() ? recorder.note(name, isStruck) : undefined
+        return { before, after, end: note?.end ?? unrecorded }
       },
-      beginIndirect: (name) => ({ ...faults.strikes(name, false), end: unrecorded }),
+      beginIndirect: (name) => ({ ...faults.strikes(name, false, unrecorded), end: unrecorded }),
     },
-    set: faults.set,
+    set: (state) => {
+      if (!isClosed) faults.set(state)
+    },
+    close: () => {
+      isClosed = true
+      faults.set({ faults: [], hsms: [] })
+    },
     recorder: {
       startRecording: async () => {
         recorder.start()

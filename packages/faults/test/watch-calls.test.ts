@@ -92,3 +92,32 @@ test('an unfinished call is recorded without a result, and is not part of the ne
   slow.end(undefined)
   t.deepEqual(await results(), E.right([]))
 })
+
+for (const choice of [{}, { nth: 1 }, { after: true }]) {
+  for (const ending of ['healing', 'stopping']) {
+    test(`a hang with ${JSON.stringify(choice)} holds its call until ${ending}`, async (t) => {
+      const { watch, recorder, set, close } = watching({ ...SIGN, ...choice, hang: true })
+      const held = async () => {
+        await new Promise(setImmediate)
+        const read = await recorder.recordedCalls({})
+        return E.isRight(read) ? read.right.calls.map((call) => call.held) : t.fail()
+      }
+      await recorder.startRecording()
+      const { before, after } = watch.begin('C_Sign')
+      t.deepEqual(await held(), [undefined])
+      const waited = (before ?? after)?.wait()
+      t.deepEqual(await held(), [true])
+      if (ending === 'healing') set(faultsOf())
+      else close()
+      await waited
+      t.deepEqual(await held(), [undefined])
+    })
+  }
+}
+
+test('a hang that is healed before its call waits does not hold the call', async (t) => {
+  const { watch, set } = watching({ ...SIGN, hang: true, after: true })
+  const { after } = watch.begin('C_Sign')
+  set(faultsOf())
+  await t.notThrowsAsync(after?.wait() ?? t.fail())
+})

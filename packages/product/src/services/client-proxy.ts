@@ -30,7 +30,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     controllerKey,
   })
   const faulty = faultyService('proxy', { ...env, bus: placed.bus })
-  const { watch, recorder, set: setCallFaults } = watchCalls('pkcs11', env)
+  const { watch, recorder, set: setCallFaults, close: releaseCalls } = watchCalls('pkcs11', env)
   const setFaults = (state: FaultState): void => {
     faulty.set(state)
     setCallFaults(state)
@@ -82,7 +82,12 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       if (E.isLeft(network)) return abandon(closers, network.left)
       closers.push(network.right.close)
     }
-    return E.right({ close: () => closeAll(closers) })
+    return E.right({
+      close: () => {
+        releaseCalls()
+        return closeAll(closers)
+      },
+    })
   }
 
   return E.right({

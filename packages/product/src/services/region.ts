@@ -52,7 +52,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const { env, options, paths, isStarting, isLogToMake } = host
   const { logMacKey, rootKey, controllerSigningKey } = keys.right
   const faulty = faultyService('region', env)
-  const { watch, recorder, set: setCallFaults } = watchCalls('aws', env)
+  const { watch, recorder, set: setCallFaults, close: releaseCalls } = watchCalls('aws', env)
   const setFaults = (state: FaultState): void => {
     faulty.set(state)
     setCallFaults(state)
@@ -112,7 +112,13 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     const endpoint = await serveHttp(api, { host: address, port, logger: env.logger, tls })()
     return E.isLeft(endpoint)
       ? E.left({ _tag: 'EndpointUnavailable', host: address, port, cause: endpoint.left })
-      : E.right({ close: endpoint.right.close, endpoint: endpoint.right.url })
+      : E.right({
+          close: () => {
+            releaseCalls()
+            return endpoint.right.close()
+          },
+          endpoint: endpoint.right.url,
+        })
   }
 
   const api = { ...regionApi(opened.right, env.engine), ...recorder, endpointCa, logNames: REGION_LOGS }

@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
 import { closest } from '@hsmlab/event-sourcing'
 import { CKR, type CkrName } from '@hsmlab/pkcs11'
-import { flagParam, namesAction, numberParam, textParam } from './fault-params.ts'
+import { flagParam, latencyParam, namesAction, numberParam, textParam } from './fault-params.ts'
 
 const OPERATIONS = ['Encrypt', 'Decrypt', 'Digest', 'Sign', 'Verify'] as const
 const STEPS = ['Init', '', 'Update', 'Final'] as const
@@ -78,6 +78,13 @@ export const lossParam = {
 } as const
 
 const COUNT_MAX = 1_000_000_000
+
+export const hangParam = flagParam('send no response until the fault is healed')
+
+export const staleParams = {
+  stale: { ...latencyParam, summary: 'hide the change of the call from later calls for this time, such as 2s' },
+  reads: numberParam('N', 'with --stale: show the change once N calls have seen the old state', 1, COUNT_MAX),
+}
 
 /** Selects which of the matching calls a fault affects, and when. */
 export const callChoice = {

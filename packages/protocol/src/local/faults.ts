@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { callChoice, functionParam, lossParam, returnValueParam } from './call-fault-params.ts'
+import { STALE_ACTIONS } from './aws-fault-facts.ts'
+import { callChoice, functionParam, hangParam, lossParam, returnValueParam, staleParams } from './call-fault-params.ts'
 import {
   actionParam,
   deviceParam,
@@ -11,6 +12,7 @@ import {
   hsmParam,
   keeperParam,
   latencyParam,
+  namesAction,
   numberParam,
   PLACES,
   placesParam,
@@ -171,8 +173,15 @@ export const FAULTS = {
     'function',
     'Delay PKCS#11 calls, or answer them with an error',
     { function: functionParam },
-    { error: returnValueParam, latency: latencyParam, lose: lossParam, rate: rateParam, ...callChoice },
-    ['error', 'latency', 'lose'],
+    {
+      error: returnValueParam,
+      latency: latencyParam,
+      lose: lossParam,
+      rate: rateParam,
+      ...callChoice,
+      hang: hangParam,
+    },
+    ['error', 'latency', 'lose', 'hang'],
   ),
   'lose-sessions': atOnce(undefined, 'Close the sessions of all PKCS#11 programs', {}, none),
   'lose-login': atOnce(undefined, 'End the login of all PKCS#11 programs', {}, none),
@@ -188,8 +197,10 @@ export const FAULTS = {
       latency: latencyParam,
       status: numberParam('STATUS', 'the HTTP status of the error [as the service has it]', 400, 599),
       ...callChoice,
+      hang: hangParam,
+      ...staleParams,
     },
-    ['error', 'latency'],
+    ['error', 'latency', 'hang', 'stale'],
   ),
   'aws-error': lasting(
     'action',
@@ -255,6 +266,13 @@ const validationError = (
   return `${key} of ${name} must be ${codec.name}. ${hint?.(value) ?? ''}`.trimEnd()
 }
 
+const staleError = (fault: Fault): string | undefined => {
+  if (fault.fault !== 'aws') return undefined
+  if (fault.stale === undefined) return fault.reads === undefined ? undefined : 'reads of aws needs stale.'
+  if (STALE_ACTIONS.some((action) => namesAction(fault.action, action))) return undefined
+  return `The change of ${fault.action} cannot be stale. Choose ${orList(STALE_ACTIONS)}.`
+}
+
 /** Reads a fault from a scenario or command line. Left: the error, in one sentence. */
 export const readFault = (value: unknown): E.Either<string, Fault> => {
   const given = new Map(entriesOf(value))
@@ -278,10 +296,11 @@ export const readFault = (value: unknown): E.Either<string, Fault> => {
     const decoded: E.Either<unknown, unknown> = param.codec.decode(own)
     if (E.isRight(decoded)) read[key] = decoded.right
   }
-  if (anyOf.length > 0 && !anyOf.some((key) => Object.hasOwn(read, key))) {
+  if (anyOf.length > 0 && !anyOf.some((key) => Object.hasOwn(read, key) && read[key] !== false)) {
     return E.left(`${name} needs ${orList(anyOf)}.`)
   }
-  return E.right(read as Fault)
+  const wrong = staleError(read as Fault)
+  return wrong === undefined ? E.right(read as Fault) : E.left(wrong)
 }
 
 export const Fault = new t.Type<Fault>(

@@ -13,6 +13,7 @@ export { CLIENT_METHODS, type ClientMethods, KEYS_PER_EVENT_MAX, LocalKey, Local
 export { LocalAnchor } from './mtls-methods.ts'
 export { LocalToken } from './quorum-methods.ts'
 export { type AuditDamage, auditDamageText, AuditGap, auditGapText, AuditRepair } from './audit-repair.ts'
+export { STALE_ACTIONS, transientErrorsOf } from './aws-fault-facts.ts'
 export type { LocalConnection, LocalPeer } from './connection.ts'
 export {
   ActiveFault,

@@ -27,6 +27,8 @@ export const ProgramCall = struct(
     reason: t.string,
     /** True if a `call` or `aws` fault affected the call. */
     struck: t.boolean,
+    /** True while the call waits in a `hang`. With `after`, the call has already taken effect. */
+    held: t.boolean,
   },
 )
 export type ProgramCall = t.TypeOf<typeof ProgramCall>
