@@ -6,6 +6,7 @@ import { until } from '../support/until.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { servicesOf } from '../support/processes.ts'
 import { type Home, type Product, startProduct } from '../support/product.ts'
+import { shareProduct } from '../support/shared-product.ts'
 import { pkcs11ToolSigner, type Signer, wireSigners } from '../support/signers.ts'
 
 const wrongNow = async ({ asked }: Home): Promise<ReadonlyArray<ActiveFault>> =>
@@ -133,42 +134,53 @@ test.serial('a tampered or corrupted HSM is replaced, and never returns a wrong 
   t.deepEqual(replayReport.broken.map(({ log }) => log).toSorted(), damaged.toSorted())
 })
 
-test.serial(
-  'faults are listed, expire, and can be healed by id, by target or all at once; invalid faults are rejected',
-  async (t) => {
-    const product = await startProduct(t)
-    const [hsm] = await hsmsOf(product)
-    const hsmId = hsm?.hsmId ?? ''
-    await succeeds(t, product, 'chaos', 'kill-hsm', hsmId)
-    await succeeds(t, product, 'chaos', 'kill-hsm', hsmId)
-    await succeeds(t, product, 'chaos', 'clock-freeze', 'us-east-1b', '--for', '300ms')
-    await succeeds(t, product, 'chaos', 'cut', 'us-east-1c,proxy', '--from', 'audit')
-    await until(
-      () => wrongNow(product),
-      (active) => active.map(({ fault }) => fault.fault).join() === 'kill-hsm,cut',
-    )
-    t.is((await product.status()).faults.length, 2)
-    for (const [args, message] of [
-      [['kill-az', 'us-east-1f'], /There is no zone us-east-1f; there are us-east-1a, us-east-1b, us-east-1c\./],
-      [['pause-hsm', 'hsm-zzzzzzzzzzz'], /There is no hsm-zzzzzzzzzzz/],
-      [['latency', 'us-east-1a,us-east-1z', '--millis', '5'], /There is no zone us-east-1z/],
-      [['disk-full', 'nats'], /place of disk-full must be a zone, an HSM, controller, proxy, audit or region\./],
-      [['flip-bit', hsmId], /is switched off\. Switch it on first/],
-      [['restart-hsm', hsmId], /is switched off\. Switch it on first/],
-      [['kill-service', 'nats-us-east-1a'], /hsmlab did not start nats-us-east-1a/],
-      [['heal', 'us-east-1b'], /No fault affects us-east-1b/],
-      [['heal', 'f99'], /No fault affects f99/],
-    ] as const) {
-      const { status, text } = await product.hsmlab('chaos', ...args)
-      t.is(status, 1, args.join(' '))
-      t.regex(text, message)
-    }
-    await succeeds(t, product, 'chaos', 'heal', 'proxy')
-    t.is((await product.hsmlab('chaos', 'heal', '--all')).text.trim(), `Back: ${hsmId}.`)
-    t.deepEqual(await wrongNow(product), [])
-    await agreement(product, 3)
-  },
-)
+const sharedProduct = shareProduct(test)
+
+/** The instance of the next three tests, and its first HSM. The first test injects the faults that the others use. */
+const shared = async (): Promise<Readonly<{ product: Product; hsmId: string }>> => {
+  const product = await sharedProduct()
+  return { product, hsmId: (await hsmsOf(product))[0]?.hsmId ?? '' }
+}
+
+test.serial('an active fault is listed once, until it expires', async (t) => {
+  const { product, hsmId } = await shared()
+  await succeeds(t, product, 'chaos', 'kill-hsm', hsmId)
+  await succeeds(t, product, 'chaos', 'kill-hsm', hsmId)
+  await succeeds(t, product, 'chaos', 'clock-freeze', 'us-east-1b', '--for', '300ms')
+  await succeeds(t, product, 'chaos', 'cut', 'us-east-1c,proxy', '--from', 'audit')
+  await until(
+    () => wrongNow(product),
+    (active) => active.map(({ fault }) => fault.fault).join() === 'kill-hsm,cut',
+  )
+  t.is((await product.status()).faults.length, 2)
+})
+
+test.serial('an invalid fault is rejected with its cause', async (t) => {
+  const { product, hsmId } = await shared()
+  for (const [args, message] of [
+    [['kill-az', 'us-east-1f'], /There is no zone us-east-1f; there are us-east-1a, us-east-1b, us-east-1c\./],
+    [['pause-hsm', 'hsm-zzzzzzzzzzz'], /There is no hsm-zzzzzzzzzzz/],
+    [['latency', 'us-east-1a,us-east-1z', '--millis', '5'], /There is no zone us-east-1z/],
+    [['disk-full', 'nats'], /place of disk-full must be a zone, an HSM, controller, proxy, audit or region\./],
+    [['flip-bit', hsmId], /is switched off\. Switch it on first/],
+    [['restart-hsm', hsmId], /is switched off\. Switch it on first/],
+    [['kill-service', 'nats-us-east-1a'], /hsmlab did not start nats-us-east-1a/],
+    [['heal', 'us-east-1b'], /No fault affects us-east-1b/],
+    [['heal', 'f99'], /No fault affects f99/],
+  ] as const) {
+    const { status, text } = await product.hsmlab('chaos', ...args)
+    t.is(status, 1, args.join(' '))
+    t.regex(text, message)
+  }
+})
+
+test.serial('faults are healed by target or all at once', async (t) => {
+  const { product, hsmId } = await shared()
+  await succeeds(t, product, 'chaos', 'heal', 'proxy')
+  t.is((await product.hsmlab('chaos', 'heal', '--all')).text.trim(), `Back: ${hsmId}.`)
+  t.deepEqual(await wrongNow(product), [])
+  await agreement(product, 3)
+})
 
 test.serial(
   'over NATS, nothing acknowledged is lost when links are cut or slow and processes pause or crash',

@@ -2,14 +2,14 @@ import { cp, rm } from 'node:fs/promises'
 import { CreateKeyCommand, KMSClient, ListKeysCommand } from '@aws-sdk/client-kms'
 import type { ExecutionContext } from 'ava'
 import { succeeds } from '../support/cluster.ts'
-import { exportsOf, type Home, makeHome, type Arguments } from '../support/product.ts'
+import { exportsOf, type Home, makeHome, type Arguments, type Owner } from '../support/product.ts'
 import { until } from '../support/until.ts'
 
 export const tokenFor = async ({ hsmlab }: Home, ...args: Arguments): Promise<string> =>
   (await hsmlab('invite', ...args)).stdout.toString().trim()
 
 /** A folder that simulates another host. Its processes are stopped when the test ends. */
-export const otherHost = async (t: ExecutionContext): Promise<Home> => {
+export const otherHost = async (t: Owner): Promise<Home> => {
   const home = await makeHome(t)
   t.teardown(async () => void (await home.hsmlab('down')))
   return home

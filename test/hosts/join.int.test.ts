@@ -2,37 +2,69 @@ import { existsSync, readFileSync } from 'node:fs'
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
-import test from 'ava'
+import test, { type ExecutionContext } from 'ava'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import { startJoined } from '@hsmlab/product/join'
 import { agreement, hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
-import { overNats, startOverNats } from '../support/nats.ts'
+import { type NatsProduct, overNats, startNats } from '../support/nats.ts'
 import { labelsOf } from '../support/nats-services.ts'
-import { makeHome, up } from '../support/product.ts'
+import { type Home, makeHome, startProduct, up } from '../support/product.ts'
+import { sharedOwner } from '../support/shared-product.ts'
 import { until } from '../support/until.ts'
 import { allConnected, otherHost, refused, tokenFor } from './folder-hosts.ts'
 
-test('a zone moves to another host with its keys, a proxy joins, and both keep running without the operator', async (t) => {
-  const product = await startOverNats(t)
-  if (product === undefined) return
-  const [zone, proxy, third] = [await otherHost(t), await otherHost(t), await otherHost(t)]
+/** `before`: the ids of the HSMs before any service moved. `token` invites the zone us-east-1b. */
+type Hosts = Readonly<{
+  product: NatsProduct
+  zone: Home
+  proxy: Home
+  third: Home
+  before: ReadonlyArray<string>
+  token: string
+}>
+
+const owner = sharedOwner(test)
+let hosts: Hosts | undefined
+
+const startHosts = async (t: ExecutionContext): Promise<Hosts | undefined> => {
+  const server = await startNats(t, 'always', owner)
+  if (server === undefined) return undefined
+  const product = { ...(await startProduct(owner, ...overNats(server))), server }
+  const [zone, proxy, third] = [await otherHost(owner), await otherHost(owner), await otherHost(owner)]
   await makeKey(t, product, 'before')
   const before = (await hsmsOf(product)).map(({ hsmId }) => hsmId)
+  return { product, zone, proxy, third, before, token: await tokenFor(product, 'us-east-1b') }
+}
 
-  const token = await tokenFor(product, 'us-east-1b')
+/** Declares a test on the shared hosts. Each test continues from the state that the previous one left. */
+const step = (title: string, run: (t: ExecutionContext, shared: Hosts) => Promise<void>): void =>
+  test.serial(title, async (t) => {
+    hosts ??= await startHosts(t)
+    if (hosts !== undefined) await run(t, hosts)
+  })
+
+step('join refuses another version, a wrong token and a folder in use', async (t, { product, third, token }) => {
   const older = { dataDirectory: third.data, token, version: '0.0.1', logger: memoryLogger(), nats: {}, port: 0 }
   t.like(await startJoined(older), { left: { code: 'WrongVersion' } })
   await refused(t, third, 'TokenUnknown', 'join', `${token.slice(0, -22)}${'A'.repeat(22)}`)
   await refused(t, third, 'TokenMalformed', 'join', token.slice(0, -1))
   await refused(t, product, 'PidFileHeld', 'join', token)
+})
+
+step('a zone moves to another host only once', async (t, { product, zone, third, token }) => {
   await succeeds(t, zone, 'join', token, '--detach')
   await refused(t, third, 'TokenUsed', 'join', token)
   await refused(t, product, 'AlreadyElsewhere', 'invite', 'us-east-1b')
   t.false(existsSync(join(product.data, 'hsm/us-east-1b')))
+})
 
+step('join refuses an expired token', async (t, { product, proxy }) => {
   const late = await tokenFor(product, 'proxy', '--for', '1ms')
   await after(2)
   await refused(t, proxy, 'TokenExpired', 'join', late)
+})
+
+step('a proxy joins, and creates a key on the same HSMs', async (t, { product, proxy, before }) => {
   await succeeds(t, proxy, 'join', await tokenFor(product, 'proxy'), '--detach')
   await agreement(product, 3)
   t.deepEqual(
@@ -40,27 +72,37 @@ test('a zone moves to another host with its keys, a proxy joins, and both keep r
     before,
   )
   await makeKey(t, proxy, 'beside')
+})
+
+step('the host of a zone does not receive the signing key of the controller', async (t, { product, zone }) => {
   const { signingKey } = JSON.parse(readFileSync(join(product.data, 'keys/controller.json'), 'utf8')) as {
     signingKey: { privateKey: string }
   }
   const own = readFileSync(join(zone.data, 'services/hsm-node-us-east-1b/credentials.json'), 'utf8')
   t.false(own.includes(signingKey.privateKey))
+})
 
+step('a copy of the folder of a running service does not start', async (t, { zone, third }) => {
   await cp(join(zone.data, 'services'), join(third.data, 'services'), { recursive: true })
   await refused(t, third, 'AlreadyRunning', 'join')
   await refused(t, third, 'FolderOfService', 'up', '--port', '0')
-  await refused(t, product, 'StillRunning', 'forget', 'us-east-1b')
+})
 
-  // Changed settings restart the services on the other hosts.
+step('a running service cannot be forgotten', async (t, { product }) => {
+  await refused(t, product, 'StillRunning', 'forget', 'us-east-1b')
+})
+
+step('services on other hosts restart with changed settings, and keep their keys', async (t, { product, proxy }) => {
   await product.stop()
   await refused(t, product, 'ServicesElsewhere', 'up', '--port', '0')
-  await up(t, product, ...overNats(product.server), '--log-level', 'warn')
+  await up(owner, product, ...overNats(product.server), '--log-level', 'warn')
   await allConnected(product)
   t.regex(readFileSync(join(proxy.data, 'services/client-proxy/credentials.json'), 'utf8'), /LOG_LEVEL": "warn/)
   await agreement(product, 3)
   t.deepEqual((await labelsOf(proxy)).toSorted(), ['before', 'beside'])
+})
 
-  // The host of the zone is lost.
+step('the HSM of a lost host is replaced once its zone is forgotten', async (t, { product, zone, before }) => {
   await succeeds(t, zone, 'down')
   t.regex((await product.hsmlab('status')).text, /hsm-node-us-east-1b +127\.0\.0\.1 +does not answer/)
   await succeeds(t, product, 'forget', 'us-east-1b')
@@ -70,8 +112,13 @@ test('a zone moves to another host with its keys, a proxy joins, and both keep r
   )
   await agreement(product, 3)
   await refused(t, zone, 'ServiceUnknown', 'join')
+})
 
+step('save is refused while a service runs on another host', async (t, { product }) => {
   await refused(t, product, 'KeptElsewhere', 'save', product.file('state'))
+})
+
+step('the history can be replayed after a proxy is forgotten', async (t, { product, proxy }) => {
   await succeeds(t, proxy, 'down')
   await succeeds(t, product, 'forget', 'proxy-2')
   t.regex((await product.hsmlab('status')).text, /client-proxy-2 was forgotten/)

@@ -1,14 +1,18 @@
 import { type NatsServer, startNatsServer } from '@hsmlab/adapter-nats/testing'
 import type { ExecutionContext } from 'ava'
-import { startProduct, type Product, type Arguments } from './product.ts'
+import { type Owner, startProduct, type Product, type Arguments } from './product.ts'
 import { requireTool } from './tools.ts'
 
 /** Starts a real NATS server for one test. Returns `undefined` if none is installed. */
-export const startNats = async (t: ExecutionContext, syncInterval = 'always'): Promise<NatsServer | undefined> => {
+export const startNats = async (
+  t: ExecutionContext,
+  syncInterval = 'always',
+  owner: Owner = t,
+): Promise<NatsServer | undefined> => {
   const binary = requireTool(t, 'nats-server')
   if (binary === undefined) return undefined
   const server = await startNatsServer({ binary, syncInterval })
-  t.teardown(server.stop)
+  owner.teardown(server.stop)
   return server
 }
 
