@@ -41,20 +41,25 @@ const shellWith = (t: ExecutionContext, command: string, { folder, data }: Place
 }
 
 /** Checks that the command exits with `status` and prints `expected`. */
-const ends = async (t: ExecutionContext, command: string, shown: RegExp, status = 0): Promise<void> => {
+const ends = async (t: ExecutionContext, command: string, expected: RegExp, status = 0): Promise<void> => {
   const { seen, ended } = shellWith(t, command, product)
   t.deepEqual(await ended, [status, null], `${command}\n${seen.output}`)
-  t.regex(seen.output, shown, command)
+  t.regex(seen.output, expected, command)
 }
 
 /** Checks that a long-running command prints `expected`, and then sends it Ctrl-C. */
-const begins = async (t: ExecutionContext, command: string, shown: RegExp, place: Place = product): Promise<void> => {
+const begins = async (
+  t: ExecutionContext,
+  command: string,
+  expected: RegExp,
+  place: Place = product,
+): Promise<void> => {
   const { shell, seen, ended } = shellWith(t, `exec ${command}`, place)
   await until(
     async () => seen,
-    ({ output, hasEnded }) => hasEnded || shown.test(output),
+    ({ output, hasEnded }) => hasEnded || expected.test(output),
   )
-  t.regex(seen.output, shown, command)
+  t.regex(seen.output, expected, command)
   shell.kill('SIGINT')
   await ended
 }

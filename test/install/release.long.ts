@@ -40,7 +40,7 @@ const requireRelease = async (t: ExecutionContext): Promise<Release | undefined>
   return (made ??= make(zig))
 }
 
-/** The folder of npm's own JavaScript. */
+/** The folder in which npm is installed. */
 const npmFolder = (): string => dirname(dirname(realpathSync(findTool('npm') ?? '')))
 
 /** Returns a PATH with Node, npm, a shell and these tools, but no compiler. */

@@ -154,7 +154,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('replay …\n')
   const replay = await replaySpeed(embedded.data, join(folder, 'replay'))
   const counting = await measureCounting(join(folder, 'counting'))
-  say('the story of a key …\n')
+  say('the history of a key …\n')
   const story = await measureStory(join(folder, 'story'), quick ? STORY_EVENTS / 10 : STORY_EVENTS)
   say('a cluster full of keys …\n')
   const manyKeys = await measureManyKeys(load, join(folder, 'many-keys'), quick ? [FEW_KEYS] : MANY_KEYS)

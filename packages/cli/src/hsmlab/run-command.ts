@@ -8,7 +8,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 /** The exit codes of `env` and `docker run`, which are apart from those of most commands. */
 export const RUN_EXIT = { notStarted: 125, notExecutable: 126, notFound: 127 } as const
 
-/** How `hsmlab run` ends. `problem`: why the command did not run. */
+/** The exit code of `hsmlab run`. `problem` explains why the command did not run. */
 export type RunEnd = Readonly<{ exit: number; problem?: Problem }>
 
 const PASSED_ON = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGBREAK'] as const

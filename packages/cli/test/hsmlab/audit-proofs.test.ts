@@ -36,7 +36,7 @@ test('checking the proof of a record needs only the file and the key', async (t)
   const forged = await save(t, proof.output.replace('index 299', 'index 298'))
   t.regex(
     (await hsmlab(nowhere, `audit check ${forged} --key ${key}`)).output,
-    /IS NOT SOUND: it does not prove its record/,
+    /IS NOT VALID: it does not prove its record/,
   )
   const other = await hsmlab(nowhere, `audit check ${saved} --key ${key.replace(first, second)}`)
   t.regex(other.errors, /is damaged: its parts do not belong together/)
@@ -72,7 +72,7 @@ test('a consistency proof shows that a later checkpoint extends an earlier check
   await writeFile(bundle, (await readFile(bundle, 'latin1')).replace('alice', 'malet'), 'latin1')
   const altered = await hsmlab(data, `audit check ${folder}`)
   t.is(altered.code, 4)
-  t.regex(altered.output, /IS NOT SOUND: it holds other records than those that hsmlab\/hsm-aaaaaaaaaaa has signed/)
+  t.regex(altered.output, /IS NOT VALID: it holds other records than those that hsmlab\/hsm-aaaaaaaaaaa has signed/)
 })
 
 test('a checkpoint that would contradict an earlier checkpoint is refused', async (t) => {

@@ -119,7 +119,7 @@ export const auditProve = async (
 
 const checkedText = ({ path, sound, message, record, entry, ownKey }: Checked): string =>
   [
-    `${path} ${sound ? '' : 'IS NOT SOUND: it '}${visible(message)}`,
+    `${path} ${sound ? '' : 'IS NOT VALID: it '}${visible(message)}`,
     ...(record === undefined ? [] : [auditText(record)]),
     ...(entry === undefined ? [] : JSON.stringify(entry, undefined, 2).split('\n').map(visible)),
     ...(ownKey === undefined

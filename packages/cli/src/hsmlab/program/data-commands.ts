@@ -39,7 +39,7 @@ export const addDataCommands = (program: Command, context: Context): void => {
       printOutcome(await save({ dataDirectory: data(options), file, onProgress: bar.show }).finally(bar.stop), options)
     })
 
-  commandUnder(program, 'repair', 'Keep the sound records of a damaged log, or reset one service')
+  commandUnder(program, 'repair', 'Keep the intact records of a damaged log, or reset one service')
     .argument('[SERVICE]', 'the log that "hsmlab status" names, such as s3 [all that keep a service from starting]')
     .option('--reset', 'empty this service instead; the others keep their data')
     .option('--region-data <DIR>', "the region's data folder, if it has its own: it records the controller's repair")
