@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
@@ -238,4 +238,10 @@ test("each start gives the folder a .gitignore, and keeps the user's own", async
   await writeFile(path, 'keys\n')
   right(await open())
   t.is(await readFile(path, 'utf8'), 'keys\n')
+})
+
+test('a folder whose keys cannot be listed is not taken for a new instance', async (t) => {
+  const { folder, open } = await lab(t)
+  await symlink('keys', join(folder, 'keys'))
+  t.like(await open(), { left: { _tag: 'FolderUnavailable', cause: { code: 'ELOOP' } } })
 })

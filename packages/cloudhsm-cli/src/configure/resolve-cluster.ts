@@ -19,7 +19,7 @@ const Described = t.strict({
   ),
 })
 
-/** All clusters of an endpoint; none if it does not answer. */
+/** All clusters of an endpoint. A failure gives an empty list, because a client can be configured while hsmlab is stopped. */
 const describeAll = async (endpoint: AwsEndpoint): Promise<t.TypeOf<typeof Described>['Clusters']> => {
   const described = Described.decode(
     E.getOrElse((): unknown => undefined)(await postSigned(endpoint, 'DescribeClusters', {})),

@@ -61,6 +61,13 @@ const hsmLogs = async (folder: string, env: HasSha256): Promise<ReadonlyArray<Lo
   })
 }
 
+/** The folder is missing until the first HSM is created. Other errors reject, because the HSM logs would be left out unnoticed. */
+const zonesIn = (folder: string): Promise<ReadonlyArray<string>> =>
+  readdir(folder).catch((cause: NodeJS.ErrnoException) => {
+    if (cause.code === 'ENOENT') return []
+    throw cause
+  })
+
 /** The logs that are listed in a service's key file. */
 const logsMade = async (dataDirectory: string, service: string): Promise<ReadonlyArray<string>> => {
   const read = await readServiceKeys(instancePaths(dataDirectory).keyFile(service), LogsKept)
@@ -85,7 +92,7 @@ export const logsInFolder = async (
     ['region', ofRegion.map((log) => source(log, paths.regionLog(log)))],
     ['client-proxy', hasUses ? [source(KEY_USES_LOG, paths.keyUses)] : []],
   ])
-  for (const zone of (await readdir(paths.hsms).catch((): string[] => [])).sort()) {
+  for (const zone of (await zonesIn(paths.hsms)).toSorted()) {
     logs.set(serviceOf(zone), await hsmLogs(paths.hsmsIn(zone), env))
   }
   for (const service of await servicesElsewhere(dataDirectory)) logs.delete(service)
@@ -101,7 +108,12 @@ export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncRe
       message: `There is no history in ${dataDirectory}. Start hsmlab with: hsmlab up`,
     })
   }
-  const here = [...(await logsInFolder(dataDirectory, env)).values()].flat()
+  const found = await logsInFolder(dataDirectory, env).then(E.right, (cause: Error) => E.left(cause.message))
+  if (E.isLeft(found)) {
+    const message = `The logs in ${dataDirectory} cannot be listed (${found.left}). Check the folder and its permissions.`
+    return E.left({ code: 'FolderUnavailable', message })
+  }
+  const here = [...found.right.values()].flat()
   const absent = elsewhere.flatMap(logsOf).map((log) => absentLog(log, keptElsewhere))
   return E.right({ isRunning: false, sources: [...here, ...absent] })
 }

@@ -35,7 +35,9 @@ export const withProduct = async <A>(
 const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> => {
   const away = new Set(logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : serviceOf(log))))
   if (away.size === 0) return logs
-  const found = new Map([...(await logsInFolder(dataDirectory, HASHES))].filter(([service]) => away.has(service)))
+  // If the folder cannot be listed, the logs stay marked as absent.
+  const stored = await logsInFolder(dataDirectory, HASHES).catch(() => [])
+  const found = new Map([...stored].filter(([service]) => away.has(service)))
   if (found.size === 0) return logs
   const others = logs.sources.filter(({ log }) => !found.has(serviceOf(log)))
   return { ...logs, sources: [...others, ...[...found.values()].flat()], readFromFolder: [...found.keys()] }

@@ -5,6 +5,7 @@ import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import type { AsyncResult } from '../problem.ts'
 import { kindOf } from './fold.ts'
+import { unreadableRecord } from './fold.ts'
 import { type Moment, momentAtMachineTime, momentAtRegionTime, timeMovesIn } from './moment.ts'
 import { microsOf, type When } from './when.ts'
 
@@ -15,9 +16,9 @@ export type Place =
 /** These logs use the Region's time. HSM logs use the machine's time. */
 export const hasRegionTime = (log: LogName): boolean => log === 'controller' || serviceNamed(log) !== undefined
 
-const timeOf = ({ log }: LogSource, payload: Uint8Array): number => {
+const timeOf = ({ log }: LogSource, payload: Uint8Array): number | undefined => {
   const fact = kindOf(log).facts.decode(payload)
-  return E.isRight(fact) ? fact.right.at : 0
+  return E.isRight(fact) ? fact.right.at : undefined
 }
 
 /** Converts a place to a moment. A position maps to the time of its last record. A given time is in the Region's time. */
@@ -30,11 +31,13 @@ export const momentOf = async (logs: Logs, place: Place): AsyncResult<Moment> =>
     const absent = logs.sources.find((each) => each.absent !== undefined && isOfHsms(each.log))?.absent
     return E.left(absent ?? { code: 'LogUnknown', message: `There is no log of ${log} here.` })
   }
-  let atMicros = 0
+  let atMicros = 0 as number | undefined
   let seen = 0
-  const read = await source.read(undefined, (_position, payload) => {
+  let last = 0
+  const read = await source.read(undefined, (position, payload) => {
     if (seen >= length) return false
     seen += 1
+    last = position
     atMicros = timeOf(source, payload)
     return true
   })
@@ -42,5 +45,6 @@ export const momentOf = async (logs: Logs, place: Place): AsyncResult<Moment> =>
   if (seen < length) {
     return E.left({ code: 'BeyondTheEnd', message: `The log of ${log} holds ${seen} records, not ${length}.` })
   }
+  if (atMicros === undefined) return E.left(unreadableRecord(log, last))
   return E.right(hasRegionTime(log) ? momentAtRegionTime(moves, atMicros) : momentAtMachineTime(moves, atMicros))
 }

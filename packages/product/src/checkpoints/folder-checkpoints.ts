@@ -28,6 +28,7 @@ export interface FolderRun {
 
 const pathOf = (root: string): string => join(root, 'services', 'checkpoints.json')
 
+/** A damaged file counts as missing: `reportOf` then identifies the folder by its logs. */
 const readStored = async (root: string): Promise<Stored | undefined> => {
   const read = await readServiceKeys(pathOf(root), Stored)
   return E.isRight(read) ? read.right : undefined

@@ -53,7 +53,12 @@ const LOGS_TO_MAKE = 'logs-to-make'
 
 const text = (keys: ServiceKeys): string => `${JSON.stringify(keys, undefined, 2)}\n`
 
-const entries = async (folder: string): Promise<ReadonlyArray<string>> => readdir(folder).catch(() => [])
+/** A missing folder or a plain file has no entries. Other errors reject, so that an unreadable instance is not taken for a new one. */
+const entries = (folder: string): Promise<ReadonlyArray<string>> =>
+  readdir(folder).catch((cause: NodeJS.ErrnoException) => {
+    if (cause.code === 'ENOENT' || cause.code === 'ENOTDIR') return []
+    throw cause
+  })
 
 /** The controller's key file names the zones that have an hsm-node. */
 const ZonesKept = t.type({ racks: t.readonlyArray(t.type({ availabilityZone: AvailabilityZoneCodec })) })

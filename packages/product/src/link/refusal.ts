@@ -30,6 +30,7 @@ export const storeRefusal = async (root: string, refused: Refusal): Promise<void
   if (isFinal(refused)) await writeSecretFile(pathOf(root), `${JSON.stringify(refused)}\n`).catch(() => undefined)
 }
 
+/** A damaged file counts as missing: the operator repeats a final refusal as soon as it is reachable. */
 export const storedRefusal = async (root: string): Promise<LocalError | undefined> => {
   const read = await readServiceKeys(pathOf(root), LocalError)
   return E.isRight(read) ? read.right : undefined

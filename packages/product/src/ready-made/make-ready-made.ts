@@ -244,6 +244,7 @@ export const finishCluster = (deps: ReadyMadeDeps): Step<unknown> =>
 /** Users are not replicated, so a user created before the client has found all HSMs would be permanently missing on some. */
 const untilConnected = async ({ clock, clientSocket }: Working, { Hsms }: DescribedCluster): Promise<void> => {
   const connected = await connectToUnixSocket(clientSocket, (connection) => localClient(CLIENT_METHODS, connection))()
+  // The cluster is complete, so the wait is optional. It also ends without an error at its time limit.
   if (E.isLeft(connected)) return
   const tool = connected.right
   const lookForAll = async (): Promise<void> => {

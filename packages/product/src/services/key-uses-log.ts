@@ -8,6 +8,7 @@ import type { ProxyMethods, ServiceApi } from '@hsmlab/protocol/local'
 export const keyUsesLog = (uses: KeyUses): LogOwner => {
   const length = (): number => {
     const log = uses.log()
+    // A log that cannot be opened is still listed, so that `readLog` reports the cause.
     return E.isLeft(log) ? 0 : log.right.store.durableHead().revision
   }
   return {
