@@ -1,5 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
+  type CallHold,
+  callHold,
   type CallTracker,
   type ClientLog,
   type ClusterClient,
@@ -87,6 +89,7 @@ export interface ClientProxy {
   readonly operations: () => ReadonlyArray<ProxyOperation>
   readonly watch: CallWatch | undefined
   readonly lose: Cryptoki['lose']
+  readonly holdCall: CallHold['set']
   readonly callTracker: CallTracker
   /** The latest calls of each kind, with their steps. */
   readonly calls: () => ReadonlyArray<RecordedCall>
@@ -132,7 +135,8 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
   const { controllerKey, strict = false, watch, uses } = options
   const pkcs11 = openCryptoki(env)
   const { callTracker, calls, refusals } = openCallTracker(env)
-  const clients = openClusterClients({ ...env, callTracker, uses })
+  const hold = callHold(env.clock)
+  const clients = openClusterClients({ ...env, callTracker, uses, hold })
   const selector = clusterSelector(env, controllerKey, clients)
 
   /** Returns the clusters that a program can use as PKCS#11 slots, or the reason why there is none. */
@@ -187,6 +191,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
     operations: () => operationsOf(clients.all()),
     watch,
     lose: pkcs11.lose,
+    holdCall: hold.set,
     callTracker,
     calls,
     refusals,

@@ -16,6 +16,7 @@ import type {
   TraceContext,
 } from '@hsmlab/ports'
 import type { LoggedInRole, Member, Membership, Role } from '@hsmlab/protocol'
+import type { CallHold } from './call-hold.ts'
 import type { CallTracker, CallNotes, HsmAttempt } from './calls/call-notes.ts'
 import type { ClusterSettings } from './api.ts'
 import type { TrafficCounter } from './link/traffic.ts'
@@ -34,6 +35,8 @@ export type ClientEnv = HasClock &
     callTracker?: CallTracker | undefined
     /** If omitted, key uses are not counted. */
     uses?: UseCounter | undefined
+    /** If omitted, no call is held. */
+    hold?: CallHold | undefined
   }>
 
 /** Seals and opens the frames of one Noise channel. */
@@ -117,6 +120,8 @@ export type Link = {
   readonly proxyId: Uint8Array
   readonly pending: Map<number, Request>
   outbox: Request[]
+  /** The id of the pending request that a `CallHold` keeps from being sent, or 0. */
+  heldId: number
   beatDue: boolean
   flushing: boolean
   channel: FrameChannel | undefined

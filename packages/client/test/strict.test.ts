@@ -106,3 +106,22 @@ test('a login tied to the connection survives the loss of one HSM, but not of al
   t.is(codeOf(await settled(signWith(application, handle))), 'CKR_OK')
   await settled(client.close())
 })
+
+test('a held call goes to the chosen HSM: it fails if that HSM is lost, and succeeds after a release', async (t) => {
+  const { client, clock, hold, memberAt, application, handle, hsms, settled } = await clusterWithKey({ strict: true })
+  for (const [isLost, code] of [
+    [false, 'CKR_OK'],
+    [true, 'CKR_DEVICE_ERROR'],
+  ] as const) {
+    const [{ hsmId }, before] = [memberAt(0), asked(hsms, 'sign')]
+    t.false(hold.set([hsmId]))
+    const signed = signWith(application, handle)
+    await clock.advance(1000)
+    t.true(hold.set([hsmId]))
+    t.is(asked(hsms, 'sign'), before)
+    for (const hsm of hsms.slice(0, 1)) hsm.cut = isLost
+    hold.set([])
+    t.is(codeOf(await settled(signed)), code)
+  }
+  await settled(client.close())
+})

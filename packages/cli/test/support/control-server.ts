@@ -78,6 +78,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   endpointCa: notHere,
   startRecording: notHere,
   stopRecording: notHere,
+  holdCall: notHere,
   recordedCalls: notHere,
   holdWrites: notHere,
   down: notHere,

@@ -7,7 +7,7 @@ const fits = ({ link }: HsmSession, holders: ReadonlyArray<Link> | undefined, tr
 
 /**
  * Chooses the HSM with the fewest outstanding requests, round robin on a tie. The HSM must be serving, be in `holders` (`undefined` allows
- * any HSM) and not be in `tried`. An HSM with a quorum approval takes precedence.
+ * any HSM) and not be in `tried`. An HSM with a quorum approval takes precedence, and then an HSM for which a `CallHold` waits.
  */
 export const chooseHsm = (
   application: ApplicationState,
@@ -18,6 +18,7 @@ export const chooseHsm = (
   if (approvedOn !== undefined && isReady(application, approvedOn) && fits(approvedOn, holders, tried)) {
     return approvedOn
   }
+  const { hold } = application.cluster.env
   const first = application.turn++
   let best: HsmSession | undefined
   let bestLoad = Infinity
@@ -25,6 +26,7 @@ export const chooseHsm = (
     const hsmSession = hsmSessions[(first + i) % hsmSessions.length]
     if (hsmSession === undefined || !isReady(application, hsmSession)) continue
     const { link } = hsmSession
+    if (hold?.attracts(link.member) === true && fits(hsmSession, holders, tried)) return hsmSession
     if (!link.serving || link.pending.size >= bestLoad) continue
     if (holders !== undefined && !holders.includes(link)) continue
     if (tried.length > 0 && tried.includes(link)) continue

@@ -46,6 +46,7 @@ export const createLink = (cluster: Cluster, member: Member, events: LinkEvents)
     proxyId,
     pending: new Map(),
     outbox: [],
+    heldId: 0,
     beatDue: false,
     flushing: false,
     channel: undefined,
@@ -89,6 +90,7 @@ export const post = (cluster: Cluster, link: Link, request: Request): void => {
   request.resendWait = RESEND_BACKOFF.first
   request.resendAt = cluster.now + request.resendWait
   link.pending.set(request.requestId, request)
+  if (cluster.env.hold?.takes(link.member, request.operation) === true) link.heldId = request.requestId
   send(cluster, link, request)
 }
 
@@ -129,6 +131,7 @@ const flush = (cluster: Cluster, link: Link): void => {
   }
   for (const request of waiting) {
     if (request.requestId === 0 || link.pending.get(request.requestId) !== request) continue
+    if (request.requestId === link.heldId) continue
     const length = REQUEST_HEADER_SIZE + request.body.length
     if (size + length > PLAINTEXT_MAX && frame.length > 0) {
       sendFrame(cluster, link, link.channel, frame, secret, attempts)
@@ -241,6 +244,7 @@ export const installChannel = (cluster: Cluster, link: Link, channel: FrameChann
   link.channel = channel
   link.generation += 1
   link.nextRequestId = 1
+  link.heldId = 0
   link.pending.clear()
   link.timed.clear()
   link.outbox = []
@@ -277,7 +281,14 @@ export const tickLink = (cluster: Cluster, link: Link, elapsed: number, events: 
     link.alive = false
     cluster.env.logger.log('warn', 'HSM is silent', { hsmId: link.member.hsmId, outstanding: link.pending.size })
   }
+  if (link.heldId !== 0 && cluster.env.hold?.isHolding() !== true) release(cluster, link)
   for (const request of link.pending.values()) checkPending(cluster, link, request, events)
+}
+
+const release = (cluster: Cluster, link: Link): void => {
+  const request = link.pending.get(link.heldId)
+  link.heldId = 0
+  if (request !== undefined) send(cluster, link, request)
 }
 
 /** A call that cannot fail over waits out a short silence. */

@@ -5,6 +5,7 @@ import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Bus, subject } from '@hsmlab/ports'
 import { memoryBus, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { type Member, Membership, type SignedMembership, subjects } from '@hsmlab/protocol'
+import { callHold } from '../../src/call-hold.ts'
 import { connectCluster } from '../../src/connect-cluster.ts'
 import type { Application, ClusterSettings } from '../../src/api.ts'
 import { type LossRates, lossyBus } from './lossy-bus.ts'
@@ -99,13 +100,17 @@ export const scriptedCluster = ({
   }
   const afterInput: Bus['afterInput'] = gathers ? (send) => void clock.after(0, send) : undefined
   const env = { bus: { ...bus, afterInput }, clock, random, logger, engine: watched, certificates: toyVerifier(engine) }
-  const client = connectCluster(env, {
-    servers: members.slice(0, 1).map(({ eniIp }) => eniIp),
-    hsmCaCertificate: CA,
-    retryMode: 'standard',
-    controllerKey: controller.publicKey,
-    ...settings,
-  })
+  const hold = callHold(clock)
+  const client = connectCluster(
+    { ...env, hold },
+    {
+      servers: members.slice(0, 1).map(({ eniIp }) => eniIp),
+      hsmCaCertificate: CA,
+      retryMode: 'standard',
+      controllerKey: controller.publicKey,
+      ...settings,
+    },
+  )
 
   /** Advances the clock until `promise` settles. Returns its value and the elapsed milliseconds. */
   const soon = async <A>(promise: Promise<A>, millisMax = 60_000): Promise<Readonly<{ value: A; millis: number }>> => {
@@ -144,6 +149,7 @@ export const scriptedCluster = ({
     logger,
     engine,
     env,
+    hold,
     client,
     hsms,
     memberAt,

@@ -63,6 +63,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     traffic: async () => E.right(proxy.traffic()),
     logProblems: async () => E.right({ problems: uses.problems() }),
     calls: async () => E.right({ calls: proxy.calls() }),
+    holdCall: async ({ hsmIds }) => E.right({ isHeld: proxy.holdCall(hsmIds) }),
     lose: async ({ what }) => E.right({ programs: await proxy.lose(what) }),
   }
 

@@ -11,7 +11,7 @@ import { CALL_METHODS } from './call-methods.ts'
 import { CONTROL_METHODS, HeldToken, LoginState } from './control-methods.ts'
 import { Fault } from './faults.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
-import { RECORDING_METHODS } from './recording-methods.ts'
+import { HOLD_METHODS, RECORDING_METHODS } from './recording-methods.ts'
 import { ProxyTraffic } from './traffic.ts'
 import { LOG_STATUS_METHODS, LogProblem } from './log-status.ts'
 import { REFUSAL_METHODS } from './refusals.ts'
@@ -133,6 +133,7 @@ export const PROXY_METHODS = {
   ...CALL_METHODS,
   ...REFUSAL_METHODS,
   ...RECORDING_METHODS,
+  ...HOLD_METHODS,
   ...LOG_METHODS,
   ...CLIENT_SETTINGS_METHODS,
   traffic: { params: Nothing, result: ProxyTraffic },

@@ -119,7 +119,7 @@ const p3 = (evidence: Evidence): Finding => {
   const there = labelsOnHsms(evidence)
   const back = withState(ledger.keys, 'deleted').filter((label) => there.has(label))
   if (back.length > 0) return broken(`deleted keys came back: ${listText(back)}`)
-  if (scenario.convergence === 'none') return notChecked('the scenario ends with HSMs that cannot agree')
+  if (scenario.convergence === 'none') return notChecked('the scenario has convergence: none')
   if (convergedMillis === undefined) return broken('the HSMs do not hold the same keys')
   const limit = 2 * SYNC_PERIOD_MILLIS + GRACE_MILLIS
   const found = `all HSMs held the same keys ${seconds(convergedMillis)} after all faults were healed`

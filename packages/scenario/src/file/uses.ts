@@ -1,6 +1,6 @@
 import { PORT } from './own-programs.ts'
 import type { LoadClient, Scenario } from './scenario.ts'
-import type { Action } from './steps.ts'
+import type { Action, Step } from './steps.ts'
 
 export const actionsOf = ({ timeline = [] }: Scenario): ReadonlyArray<Action> =>
   timeline.flatMap((step) => (step._tag === 'action' ? [step.action] : []))
@@ -17,6 +17,17 @@ export const runsCommands = (scenario: Scenario): boolean =>
 /** Whether a scenario tests the user's program, by starting commands or requesting a URL. */
 export const testsOwnProgram = (scenario: Scenario): boolean =>
   runsCommands(scenario) || (scenario.load ?? []).some(isOwnClient)
+
+export const isCommandStep = (step: Step): boolean => step._tag === 'action' && 'command' in step.action
+
+/** Whether the user's program is the subject of a scenario. Its report then shows hsmlab's own checks only if they fail. */
+export const isAboutProgram = ({ program, load = [], timeline = [] }: Scenario): boolean => {
+  if (program !== undefined) return true
+  if (load.length > 0)
+    return load.some(isOwnClient) && load.every((each) => isOwnClient(each) || each.kind === 'write-rows')
+  const actions = timeline.filter(({ _tag }) => _tag === 'action')
+  return actions.length > 0 && actions.every(isCommandStep)
+}
 
 /** Whether a URL of a scenario names the port of its program. */
 export const usesPort = ({ program, load = [] }: Scenario): boolean =>

@@ -1,8 +1,9 @@
 import { isOwnClient } from '../file/uses.ts'
 import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
 import { OK, type Sample } from '../load/samples.ts'
+import type { RunEvent } from '../run/events.ts'
 import { isFailure } from './program-calls.ts'
-import type { Failure } from './report.ts'
+import type { Failure, Report } from './report.ts'
 
 /** The maximum number of failure kinds in a report. */
 const FAILURES_MAX = 20
@@ -26,10 +27,41 @@ const causeOf = ({ code, at, millis }: Sample, isOwn: boolean, failed: ReadonlyA
   return call && callText(call)
 }
 
+/** The maximum number of output lines for one failure. The last ones are kept. */
+const OUTPUT_LINES_MAX = 20
+
+const printed = (
+  { output }: Evidence,
+  from: number,
+  to: number,
+  isOf: (of: string) => boolean,
+): ReadonlyArray<string> =>
+  output.lines
+    .filter(({ at, of }) => at >= from && at <= to && isOf(of))
+    .map(({ text }) => text)
+    .slice(-OUTPUT_LINES_MAX)
+
+/** Adds the output of its command to a failed step. */
+export const withStepOutput = (event: RunEvent, evidence: Evidence): Report['events'][number] => {
+  const { step, at, isUnexpected } = event
+  if (isUnexpected !== true || step?.isCommand !== true) return event
+  const others = ['program', ...(evidence.scenario.load ?? []).map(({ name }) => name)]
+  return { ...event, output: printed(evidence, step.from, at, (of) => !others.includes(of)) }
+}
+
+/** A Java stack trace ends with its cause, which is hsmlab's own message for an injected error. An earlier line is the program's. */
+const INJECTED = 'asked for this error'
+const ownReason = (why: string | undefined, output: ReadonlyArray<string>): string | undefined => {
+  if (why?.includes(INJECTED) !== true) return why
+  const errors = output.filter((line) => /^(?!\s|libhsmlab).*(?:error|exception|fail|CKR_)/i.test(line))
+  return errors.findLast((line) => !line.includes(INJECTED)) ?? errors[0] ?? why
+}
+
 type Group = { first: Sample; count: number; during: Set<string> }
 
 /** The failed calls by client, code and reason, with the faults that were active. The most frequent come first. */
-export const failuresOf = ({ scenario, samples, spans, calls }: Evidence): ReadonlyArray<Failure> => {
+export const failuresOf = (evidence: Evidence): ReadonlyArray<Failure> => {
+  const { scenario, samples, spans, calls } = evidence
   const groups = new Map<string, Group>()
   for (const sample of samples) {
     const { client, code, why, at, millis } = sample
@@ -38,6 +70,8 @@ export const failuresOf = ({ scenario, samples, spans, calls }: Evidence): Reado
     const group = groups.get(key) ?? { first: sample, count: 0, during: new Set() }
     groups.set(key, group)
     group.count += 1
+    // A failure that first occurred before any fault is not attributed to the faults that overlap its repetitions.
+    if (spans.every(({ from }) => from > group.first.at + group.first.millis)) continue
     for (const { from, to = Infinity, text } of spans) if (from <= at + millis && to >= at) group.during.add(text)
   }
   const failed = calls.filter(isFailure)
@@ -45,10 +79,21 @@ export const failuresOf = ({ scenario, samples, spans, calls }: Evidence): Reado
     .toSorted((a, b) => b.count - a.count)
     .slice(0, FAILURES_MAX)
     .map(({ first, count, during }) => {
-      const { code, why, at } = first
+      const { code, at, millis } = first
       const client = scenario.load?.[first.client]
+      const source = client?.kind === 'http' ? 'program' : client?.name
+      const output = printed(evidence, at, at + millis, (of) => of === source)
+      const why = ownReason(first.why, output)
       const cause = causeOf(first, client !== undefined && isOwnClient(client), failed)
       const reasons = { ...(why !== undefined && { why }), ...(cause !== undefined && { cause }) }
-      return { of: client?.name ?? '', code, ...reasons, count, firstAt: at, during: [...during] }
+      return {
+        of: client?.name ?? '',
+        code,
+        ...reasons,
+        ...(output.length > 0 && { output }),
+        count,
+        firstAt: at,
+        during: [...during],
+      }
     })
 }

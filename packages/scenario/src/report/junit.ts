@@ -1,6 +1,6 @@
 import { type Markup, NOTHING, html as xml } from '@hsmlab/inspect/html'
 import type { Report } from './report.ts'
-import { failureLines, historyLines } from './text.ts'
+import { aboutSubject, failureLines, historyLines, quoted } from './text.ts'
 
 /** The report of a scenario, or the reason why it could not run. */
 export type JunitRun = Readonly<{ file: string; report?: Report; problem?: Readonly<{ message: string }> }>
@@ -9,7 +9,7 @@ type Case = Readonly<{ name: string; outcome?: 'failure' | 'error' | 'skipped'; 
 
 const casesOf = ({ report, problem }: JunitRun): ReadonlyArray<Case> => {
   if (report === undefined) return [{ name: 'the scenario runs', outcome: 'error', message: problem?.message ?? '' }]
-  const { verdict, assertions, promises, events } = report
+  const { verdict, assertions, promises, events, hits } = aboutSubject(report)
   const unexpected = events.filter(({ isUnexpected }) => isUnexpected === true).map(({ text }) => text)
   const checked = (name: string, holds: boolean, message: string): Case => ({
     name,
@@ -19,6 +19,15 @@ const casesOf = ({ report, problem }: JunitRun): ReadonlyArray<Case> => {
   return [
     ...(verdict === 'interrupted' ? [{ name: 'the scenario runs', outcome: 'error', message: verdict } as const] : []),
     ...assertions.map(({ text, holds, found }) => checked(text, holds, found)),
+    ...(hits === undefined
+      ? []
+      : [
+          {
+            name: 'a fault hits a call of the program',
+            message: hits.text,
+            ...(hits.calls === 0 && { outcome: 'skipped' as const }),
+          },
+        ]),
     checked('every step has the expected result', unexpected.length === 0, unexpected.join('; ')),
     ...promises.map(({ id, text, verdict: each, found }): Case => ({
       ...checked(`${id}: ${text}`, each !== 'broken', found),
@@ -38,7 +47,10 @@ const suiteOf = (run: JunitRun): Markup => {
   const name = report?.scenario.name ?? file
   const cases = casesOf(run)
   const count = (wanted: Case['outcome']): number => cases.filter(({ outcome }) => outcome === wanted).length
-  const reasons = report === undefined ? '' : failureLines(report).join('\n')
+  const reasons =
+    report === undefined
+      ? ''
+      : [...report.events.flatMap(({ output }) => quoted(output)), ...failureLines(report)].join('\n')
   const counts = xml`tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`
   const history = report === undefined ? '' : historyLines(report).join('\n')
   return xml`  <testsuite name="${name}" ${counts} time="${(report?.loadMillis ?? 0) / 1000}">

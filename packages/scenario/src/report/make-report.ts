@@ -1,11 +1,14 @@
 import { evaluateAssertion } from '../evaluate/assertions.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
+import { hitsOf } from '../evaluate/hits.ts'
 import { evaluatePromises } from '../evaluate/promises.ts'
 import { errorCounts, latencies, longestPause, missedIn } from '../evaluate/statistics.ts'
+import type { Assertion } from '../file/assertions.ts'
+import { isAboutProgram } from '../file/uses.ts'
 import type { Acknowledged } from '../load/ledger.ts'
 import { OK, type Sample } from '../load/samples.ts'
 import type { HsmContent } from '../run/product.ts'
-import { failuresOf } from './failures.ts'
+import { failuresOf, withStepOutput } from './failures.ts'
 import { hsmBuckets, hsmTotals } from './hsm-traffic.ts'
 import { callsReport } from './program-calls.ts'
 import type { Bucket, ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
@@ -15,6 +18,8 @@ const BUCKETS_MAX = 120
 /** The maximum number of rows in a table of keys or users. */
 const ROWS_MAX = 60
 
+const OF_HSMLAB: ReadonlySet<Assertion['_tag']> = new Set(['key', 'user', 'hsms', 'converges', 'audit', 'replay'])
+
 export type ReportFacts = Readonly<{
   file: string
   source: string
@@ -22,6 +27,8 @@ export type ReportFacts = Readonly<{
   startedAt: string
   environment: Readonly<Record<string, string>>
   isInterrupted: boolean
+  /** A command replaced the scenario's clients. */
+  hasCommand?: boolean
 }>
 
 /** The length of a time bucket: a multiple of 250 ms that gives a chart at most 120 buckets. */
@@ -153,7 +160,11 @@ const userTally = ({ contents, ledger, scenario }: Evidence): Tally => {
 export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
   const { scenario, endedAt, spans, events, convergedMillis } = evidence
   const bucketMillis = bucketMillisFor(endedAt)
-  const assertions = (scenario.assertions ?? []).map((each) => evaluateAssertion(each, evidence))
+  const assertions = (scenario.assertions ?? []).map((each) => ({
+    ...evaluateAssertion(each, evidence),
+    ...(facts.hasCommand === true && OF_HSMLAB.has(each._tag) && { isAboutHsmlab: true }),
+  }))
+  const hits = hitsOf(evidence)
   const promises = evaluatePromises(evidence)
   const hasPassed =
     assertions.every(({ holds }) => holds) &&
@@ -163,6 +174,9 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
   return {
     version: 1,
     verdict: isInterrupted ? 'interrupted' : hasPassed ? 'passed' : 'failed',
+    ...(!isInterrupted && hasPassed && hits?.calls === 0 && { warning: 'no call was hit by a fault' }),
+    subject: isAboutProgram(scenario) ? 'program' : 'hsmlab',
+    ...(hits !== undefined && { hits }),
     scenario: { name: scenario.name, description: scenario.description ?? '', file, source },
     seed,
     isStrict: evidence.isStrict,
@@ -178,7 +192,7 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     output: evidence.output,
     hsms: hsmReports(evidence, bucketMillis),
     faults: spans.map(({ fault: _fault, ...span }) => span),
-    events: events.toSorted((a, b) => a.at - b.at),
+    events: events.toSorted((a, b) => a.at - b.at).map((event) => withStepOutput(event, evidence)),
     keys: keyTally(evidence),
     users: userTally(evidence),
     ...(convergedMillis === undefined ? {} : { convergedMillis }),

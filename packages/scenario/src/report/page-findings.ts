@@ -4,12 +4,15 @@ import type { Report } from './report.ts'
 import { type HistoryEntry, historyOf } from './history.ts'
 import { recordingFailureLines, whenText } from './text.ts'
 
+const outputBlock = (output: ReadonlyArray<string> = []): Markup =>
+  output.length === 0 ? NOTHING : html`<pre>${output.join('\n')}</pre>`
+
 /** The assertions, steps and promises that failed the run. */
 export const brokenTable = ({ assertions, events, promises }: Report): Markup => {
-  const rows = [
+  const rows: ReadonlyArray<Readonly<{ text: string; found: string; output?: ReadonlyArray<string> | undefined }>> = [
     ...events
       .filter(({ isUnexpected }) => isUnexpected === true)
-      .map(({ at, text }) => ({ text: `not as expected at ${seconds(at)}`, found: text })),
+      .map(({ at, text, output }) => ({ text: `not as expected at ${seconds(at)}`, found: text, output })),
     ...assertions.filter(({ holds }) => !holds),
     ...promises
       .filter(({ verdict }) => verdict === 'broken')
@@ -17,10 +20,10 @@ export const brokenTable = ({ assertions, events, promises }: Report): Markup =>
   ]
   return html`<table>
     ${rows.map(
-      ({ text, found }) =>
+      ({ text, found, output }) =>
         html`<tr>
           <td class="broken">${text}</td>
-          <td>${found}</td>
+          <td>${found}${outputBlock(output)}</td>
         </tr>`,
     )}
   </table>`
@@ -42,7 +45,7 @@ export const failureTable = ({ failures }: Report): Markup =>
         <td>${of}</td>
         <td>${count}</td>
         <td>${code}</td>
-        <td>${printed}${caused}<span class="faint">${whenText(failure)}</span></td>
+        <td>${printed}${caused}<span class="faint">${whenText(failure)}</span>${outputBlock(failure.output)}</td>
       </tr>`
     })}
   </table>`

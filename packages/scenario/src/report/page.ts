@@ -13,7 +13,7 @@ import {
 import { brokenTable, callTable, failureTable, historyTable } from './page-findings.ts'
 import type { Frame } from './plot.ts'
 import type { ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
-import { succeeded } from './text.ts'
+import { aboutSubject, succeeded, verdictText } from './text.ts'
 
 const card = (title: string, content: Markup): Markup =>
   html`<h2>${title}</h2>
@@ -37,6 +37,16 @@ const figures = ({ clients, assertions, promises, convergedMillis }: Report): Ma
   return html`<div class="figures">
     ${figure(calls === 0 ? '-' : percent(succeeded(clients)), `of ${many(calls, 'call')} succeeded`)}${figure(seconds(longest), 'longest pause of a client')}${figure(seconds(slowest), 'slowest call')}${figure(convergedMillis === undefined ? '-' : seconds(convergedMillis), 'until all HSMs held the same keys')}${figure(`${holding} of ${assertions.length}`, 'assertions hold')}${figure(`${kept} of ${checked}`, 'checked promises held')}
   </div>`
+}
+
+const programFigures = ({ clients, hits }: Report): Markup => {
+  const tiles = clients
+    .filter(({ calls }) => calls > 0)
+    .map(({ name, kind, calls, failed }) =>
+      figure(`${calls - failed} of ${calls}`, `${kind === 'command' ? 'runs' : 'calls'} of ${name} succeeded`),
+    )
+  return html`${hits === undefined ? NOTHING : html`<p>${hits.text}</p>`}
+  ${tiles.length === 0 ? NOTHING : html`<div class="figures">${tiles}</div>`}`
 }
 
 const clientSection = (client: ClientReport, { bucketMillis }: Report, frame: Frame): Markup => {
@@ -160,17 +170,23 @@ const paragraphs = (text: string): ReadonlyArray<Markup> =>
     .map((each) => html`<p class="lead faint">${each.trim().replaceAll(/\s+/g, ' ')}</p>`)
 
 /** The report as one HTML page, which loads no other files. */
-export const reportPage = (report: Report): string => {
+export const reportPage = (whole: Report): string => {
+  const report = aboutSubject(whole)
+  const isAboutProgram = report.subject === 'program'
   const { scenario, verdict, faults, hsms, clients } = report
   const frame = frameOf(report)
   const hasErrors = clients.some(({ failed }) => failed > 0)
   const body = html`<header>
-      <h1>${scenario.name} <span class="badge ${verdict}">${verdict}</span></h1>
+      <h1>
+        ${scenario.name}
+        <span class="badge ${report.warning === undefined ? verdict : ''}">${verdictText(report)}</span>
+      </h1>
       ${paragraphs(scenario.description)}
     </header>
     ${verdict === 'failed' ? card('What broke', brokenTable(report)) : NOTHING}
-    ${report.failures.length === 0 ? NOTHING : card('Why calls failed', failureTable(report))} ${figures(report)}
-    ${card('Assertions', assertionTable(report))}
+    ${report.failures.length === 0 ? NOTHING : card('Why calls failed', failureTable(report))}
+    ${isAboutProgram ? programFigures(report) : figures(report)}
+    ${isAboutProgram && report.assertions.length === 0 ? NOTHING : card('Assertions', assertionTable(report))}
     ${card(report.events.some(({ alarm }) => alarm?.state === 'ALARM') ? 'Faults and alarms' : 'Faults', html`${faults.length === 0 ? html`<p class="faint">None.</p>` : faultChart(report, frame)}${alarmChart(report, frame)}`)}
     ${clients.length === 0 ? NOTHING : card('Clients', html`${clients.map((client) => clientSection(client, report, frame))}`)}
     ${hasErrors ? card('Failed calls by return code', errorChart(report, frame)) : NOTHING}
@@ -183,7 +199,7 @@ export const reportPage = (report: Report): string => {
         ${servedChart(hsms, frame)}`,
     )}
     ${hsms.length === 0 ? NOTHING : folded('Requests from the client proxy to each HSM', html`${hsms.map((hsm) => hsmSection(hsm, report, frame))}`)}
-    ${folded('Promises of hsmlab', promiseTable(report))}
+    ${report.promises.length === 0 ? NOTHING : folded('Promises of hsmlab', promiseTable(report))}
     ${folded('Keys on each HSM', matrix('key', report.keys, report))}
     ${folded('Users on each HSM', matrix('user', report.users, report))}
     ${folded('Environment', environmentTable(report))} ${folded('Scenario', html`<pre>${scenario.source}</pre>`)}`
@@ -192,7 +208,7 @@ export const reportPage = (report: Report): string => {
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${html`${scenario.name}: ${verdict}`.markup}</title>
+<title>${html`${scenario.name}: ${verdictText(report)}`.markup}</title>
 <style>${STYLE}</style>
 </head>
 <body><main>

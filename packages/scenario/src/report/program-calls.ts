@@ -5,7 +5,8 @@ import type { CallsReport } from './report.ts'
 const LISTED_MAX = 200
 
 /** CKR_BUFFER_TOO_SMALL is not a failure, because programs use it to query the size of a result. */
-export const isFailure = ({ result = 'OK' }: SeenCall): boolean => result !== 'OK' && result !== 'CKR_BUFFER_TOO_SMALL'
+export const isFailure = ({ result = 'OK' }: Pick<SeenCall, 'result'>): boolean =>
+  result !== 'OK' && result !== 'CKR_BUFFER_TOO_SMALL'
 
 /** Summarizes the PKCS#11 and AWS calls that hsmlab received during the load. */
 export const callsReport = ({ calls, unrecorded, recordingFailure }: Evidence): CallsReport => {

@@ -1,6 +1,7 @@
 import type { Output } from '../command/output.ts'
 import type { AssertionResult } from '../evaluate/assertions.ts'
 import type { SeenCall } from '../evaluate/evidence.ts'
+import type { Hits } from '../evaluate/hits.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'
 import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
 import type { FaultSpan, RunEvent } from '../run/events.ts'
@@ -55,6 +56,8 @@ export type Failure = Readonly<{
   why?: string
   /** The PKCS#11 or AWS call that failed at that time, with hsmlab's reason. */
   cause?: string
+  /** The output of the user's program during the first failure. */
+  output?: ReadonlyArray<string>
   count: number
   firstAt: number
   during: ReadonlyArray<string>
@@ -76,6 +79,11 @@ export type CallsReport = Readonly<{
 export type Report = Readonly<{
   version: 1
   verdict: Verdict
+  /** Given if the run passed, but no fault hit a call of the user's program. */
+  warning?: string
+  /** What the scenario tests. For `program`, the text, page and JUnit file show hsmlab's own checks only if they fail. */
+  subject: 'hsmlab' | 'program'
+  hits?: Hits
   scenario: Readonly<{ name: string; description: string; file: string; source: string }>
   seed: number
   isStrict: boolean
@@ -84,7 +92,8 @@ export type Report = Readonly<{
   loadMillis: number
   bucketMillis: number
   environment: Readonly<Record<string, string>>
-  assertions: ReadonlyArray<AssertionResult>
+  /** `isAboutHsmlab`: the assertion checks the cluster, and the user's command only inherited it. */
+  assertions: ReadonlyArray<AssertionResult & Readonly<{ isAboutHsmlab?: boolean }>>
   promises: ReadonlyArray<PromiseResult>
   clients: ReadonlyArray<ClientReport>
   failures: ReadonlyArray<Failure>
@@ -92,7 +101,8 @@ export type Report = Readonly<{
   output: Output
   hsms: ReadonlyArray<HsmReport>
   faults: ReadonlyArray<FaultSpan>
-  events: ReadonlyArray<RunEvent>
+  /** `output`: the lines that the command of a failed step printed. */
+  events: ReadonlyArray<RunEvent & Readonly<{ output?: ReadonlyArray<string> }>>
   keys: Tally
   users: Tally
   convergedMillis?: number

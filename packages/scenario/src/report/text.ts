@@ -23,14 +23,31 @@ const clientText = (client: ClientReport): string => {
 export const whenText = ({ firstAt, during }: Failure): string =>
   `first at ${seconds(firstAt)}, ${during.length === 0 ? 'with no fault active' : `during ${during.join(' and ')}`}`
 
+/** The verdict, with its warning if the run tested less than it seems. */
+export const verdictText = ({ verdict, warning }: Report): string =>
+  warning === undefined ? verdict : `${verdict}, but ${warning}`
+
+/** The report without the checks of hsmlab that did not fail, if its subject is the user's program. */
+export const aboutSubject = (report: Report): Report =>
+  report.subject === 'hsmlab'
+    ? report
+    : {
+        ...report,
+        assertions: report.assertions.filter(({ holds, isAboutHsmlab }) => !holds || isAboutHsmlab !== true),
+        promises: report.promises.filter(({ verdict }) => verdict === 'broken'),
+      }
+
+export const quoted = (output: ReadonlyArray<string> = []): ReadonlyArray<string> => output.map((line) => `  | ${line}`)
+
 /** One line for each kind of failure, followed by its reasons. */
 export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
   failures.flatMap((failure) => {
-    const { of, count, code, why, cause } = failure
+    const { of, count, code, why, cause, output } = failure
     return [
       `${of} failed ${count === 1 ? 'once' : `${count} times`} with ${code}, ${whenText(failure)}`,
       ...(why === undefined ? [] : [`  it said: ${why}`]),
       ...(cause === undefined ? [] : [`  ${cause}`]),
+      ...quoted(output),
     ]
   })
 
@@ -45,7 +62,7 @@ export const historyLines = (report: Report): ReadonlyArray<string> => [
 
 /** The report for a terminal: the verdict, what broke and why, then one line for each client, assertion and promise. */
 export const reportText = (report: Report): string => {
-  const { scenario, verdict, seed, isStrict, assertions, promises, clients, events } = report
+  const { scenario, hits, seed, isStrict, assertions, promises, clients, events } = aboutSubject(report)
   const unexpected = events.filter(({ isUnexpected }) => isUnexpected === true)
   const asserted = (holding: boolean): ReadonlyArray<string> =>
     assertions
@@ -60,11 +77,15 @@ export const reportText = (report: Report): string => {
           : `  ${id} ${holding ? 'held' : 'BROKEN'}: ${text}: ${found}`,
       )
   return [
-    `${scenario.name}: ${verdict.toUpperCase()} (seed ${seed}${isStrict ? ', strict' : ''})`,
-    ...unexpected.map(({ at, text }) => `  NOT AS EXPECTED at ${seconds(at)}: ${text}`),
+    `${scenario.name}: ${verdictText(report).toUpperCase()} (seed ${seed}${isStrict ? ', strict' : ''})`,
+    ...unexpected.flatMap(({ at, text, output }) => [
+      `  NOT AS EXPECTED at ${seconds(at)}: ${text}`,
+      ...quoted(output).map((line) => `  ${line}`),
+    ]),
     ...asserted(false),
     ...promised(false),
     ...[...failureLines(report), ...recordingFailureLines(report)].map((line) => `  ${line}`),
+    ...(hits === undefined ? [] : [`  ${hits.text}`]),
     ...clients.map(clientText),
     ...asserted(true),
     ...promised(true),

@@ -9,6 +9,8 @@ export type RunEvent = Readonly<{
   alarm?: Readonly<{ name: string; state: string }>
   /** The scenario expected another result. */
   isUnexpected?: boolean
+  /** For the kind `action`: when the step began, and whether it ran a command of the user. */
+  step?: Readonly<{ from: number; isCommand: boolean }>
 }>
 
 /** The duration of a fault. `to` is missing while the fault is active. */
@@ -16,6 +18,8 @@ export type FaultSpan = {
   readonly text: string
   readonly zones: ReadonlyArray<string>
   readonly from: number
+  /** A call of the user's program was in flight to an affected HSM when the fault began. */
+  readonly hasHeldCall?: boolean
   to?: number
 }
 

@@ -51,6 +51,8 @@ export interface Product {
   readonly forward: (millis: number) => AsyncResult<unknown>
   /** Starts to record the calls of programs. Resolves to the function that stops the recording and returns it. */
   readonly record: () => Promise<() => AsyncResult<Recording>>
+  /** Starts or renews the hold of one call to these HSMs. An empty list ends it. */
+  readonly holdCall: (hsmIds: ReadonlyArray<string>) => AsyncResult<Readonly<{ isHeld: boolean }>>
   /** Calls an operation of the AWS endpoint. Left: the error as AWS names it. */
   readonly aws: (
     service: 'cloudhsm' | 'kms',

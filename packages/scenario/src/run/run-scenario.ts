@@ -4,8 +4,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
 import { type RunningProgram, startProgram } from '../command/program.ts'
+import type { Command } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
-import { isOwnClient, usesPort } from '../file/uses.ts'
+import { isAboutProgram, isOwnClient, usesPort } from '../file/uses.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { database } from '../load/database.ts'
 import { keyStore } from '../load/key-store.ts'
@@ -19,9 +20,11 @@ import type { Report } from '../report/report.ts'
 import { actions, AGREEMENT_MILLIS_MAX } from './actions.ts'
 import { untilAgreed } from './agreement.ts'
 import { alarmWatch } from './alarm-watch.ts'
+import { cleanRuns } from './clean-runs.ts'
 import { poll, runClock } from './clock.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import type { RunEvent } from './events.ts'
+import { holdCall } from './hold-call.ts'
 import { makeKeysAndUsers, notRun, prepareProduct, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
 import type { AsyncResult, Product, Verified } from './product.ts'
 import { timeline } from './timeline.ts'
@@ -31,6 +34,8 @@ export type RunOptions = Readonly<{
   file: string
   source: string
   seed: number
+  /** The command that replaces the scenario's clients. It must succeed without faults before the load begins. */
+  command?: Command | undefined
   /** Whether the instance was started for this run, and is removed afterwards. */
   isFresh: boolean
   environment: Readonly<Record<string, string>>
@@ -182,6 +187,10 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
     if (E.isLeft(started)) return stopAll(notRun(started.left))
     program = started.right
   }
+  const { command } = options
+  if (command !== undefined) phase('runs without faults')
+  const clean = command === undefined ? E.right(undefined) : await cleanRuns(command, scenario, product, commands)
+  if (E.isLeft(clean)) return stopAll(clean)
   const clients = load.map((client, index) => {
     if (isOwnClient(client)) return ownClient(client, index, { commands, port: program?.port ?? 0, signal })
     const key = client.key === undefined ? {} : { key: actor.labelOf(client.key) }
@@ -200,8 +209,15 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   const watchEnd = new AbortController()
   const watching = watch(product, clock.now, emit, places.number, watchEnd.signal)
   const alarms = alarmWatch({ scenario, product, now: clock.now, emit, signal })
-  const line = timeline({ product, places, actions: actor, alarms, now: clock.now, emit, signal })
   const record = recorder()
+  const hsms = () => watching.observations().at(-1)?.hsms ?? first.right.clusters.flatMap((cluster) => cluster.hsms)
+  const runMillis = (): number | undefined =>
+    clean.right?.callsOnlyAws === true
+      ? undefined
+      : record.samples().reduce((longest, { millis }) => Math.max(longest, millis), clean.right?.millis ?? 0)
+  const isAimed = isAboutProgram(scenario) && load.some(isOwnClient)
+  const hold = isAimed ? holdCall({ product, hsms, runMillis, signal }) : undefined
+  const line = timeline({ product, places, actions: actor, alarms, holdCall: hold, now: clock.now, emit, signal })
   let endedAt = Infinity
   const paced = { now: clock.now, ended: loadEnd.signal, endedAt: () => endedAt, recorder: record }
   const loads = Promise.all(clients.map((client) => client.run(paced)))
@@ -248,5 +264,6 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
     Object.entries(options.environment).map(([key, text]) => [key, commands.masked(text)]),
   )
   const source = commands.masked(options.source)
-  return E.right(makeReport(evidence, { file, source, seed, startedAt, environment, isInterrupted: signal.aborted }))
+  const facts = { file, source, seed, startedAt, environment, hasCommand: command !== undefined }
+  return E.right(makeReport(evidence, { ...facts, isInterrupted: signal.aborted }))
 }

@@ -8,6 +8,7 @@ import type { AlarmWatch } from './alarm-watch.ts'
 import { pause } from './clock.ts'
 import type { ClusterPlaces } from './cluster-places.ts'
 import type { InjectedFault, RunEvent } from './events.ts'
+import type { HoldCall } from './hold-call.ts'
 import type { Product } from './product.ts'
 
 export type Timeline = Readonly<{
@@ -26,6 +27,8 @@ export type TimelineDeps = Readonly<{
   places: ClusterPlaces
   actions: Actions
   alarms: AlarmWatch
+  /** Given if faults wait for a call of the user's program. */
+  holdCall?: HoldCall | undefined
   now: () => number
   emit: (event: RunEvent) => void
   signal: AbortSignal
@@ -55,12 +58,14 @@ const actionText = (action: Action): string => {
 }
 
 export const timeline = (deps: TimelineDeps): Timeline => {
-  const { product, places, actions, alarms, now, emit, signal } = deps
+  const { product, places, actions, alarms, holdCall, now, emit, signal } = deps
   const spans: InjectedFault[] = []
   let active: ReadonlyArray<Active> = []
   const healings: Healing[] = []
   /** How many milliseconds the run is behind the scenario. */
   let delay = 0
+  /** Faults with the same time are one outage, and only the first of them waits for a call. */
+  let lastFaultAt: number | undefined
 
   /** Records that an event scheduled for `planned` happened at `actual`, and shifts the timeline if it was late. */
   const reached = (planned: number, actual: number): void => {
@@ -104,8 +109,12 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     const fault = await places.fault(step.fault)
     if (E.isLeft(fault)) return problem(fault.left.message)
     const text = faultArguments(fault.right)
-    const span: InjectedFault = { fault: fault.right, text, zones: places.zonesOf(fault.right), from: now() }
+    const release = step.at === lastFaultAt ? undefined : await holdCall?.(fault.right)
+    lastFaultAt = step.at
+    const held = release && { hasHeldCall: true }
+    const span: InjectedFault = { fault: fault.right, text, zones: places.zonesOf(fault.right), from: now(), ...held }
     const injected = await product.inject(fault.right)
+    await release?.()
     if (E.isLeft(injected)) return problem(`${text} was refused: ${injected.left.message}`)
     spans.push(span)
     emit({ at: now(), kind: 'fault', text })
@@ -122,11 +131,12 @@ export const timeline = (deps: TimelineDeps): Timeline => {
   }
 
   const act = async (action: Action): Promise<void> => {
+    const step = { from: now(), isCommand: 'command' in action }
     const code = await actions.run(action)
     if (code === INTERRUPTED) return
     const isExpected = meets(expectedOf(action), code)
     const text = `${actionText(action)}: ${code === OK ? 'done' : code}`
-    emit({ at: now(), kind: 'action', text, ...(isExpected ? {} : { isUnexpected: true }) })
+    emit({ at: now(), kind: 'action', text, step, ...(isExpected ? {} : { isUnexpected: true }) })
   }
 
   const take = async (step: Step): Promise<boolean | undefined> => {

@@ -54,6 +54,7 @@ export const runningProduct = async ({ address, control, folder: dataDirectory }
     alarms: () => control.call('alarms', {}),
     forward: (millis) => control.call('clockForward', { millis }, () => undefined),
     record: () => recordCalls(control),
+    holdCall: (hsmIds) => control.call('holdCall', { hsmIds }),
     aws: api.ask,
     rds: rdsClient(endpoint),
     ...awsClusters(api, dataDirectory, zones),

@@ -97,6 +97,7 @@ const onProduct = async (
       file,
       source,
       seed: options.seed,
+      command: options.command,
       isFresh: options.fresh === true,
       environment: environmentOf(options),
       variables: reached.variables,

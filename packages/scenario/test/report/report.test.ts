@@ -128,3 +128,29 @@ test('the request rate of a restarted HSM is never negative', (t) => {
     [undefined, 1000, undefined, 2500],
   )
 })
+
+const OF_COMMAND: Partial<Evidence> = {
+  scenario: {
+    ...SCENARIO,
+    load: [{ name: 'command', kind: 'command', command: 'sign' }],
+    timeline: [{ _tag: 'fault', at: 1000, fault: { fault: 'kill-az' } }],
+  },
+  spans: [injected({ fault: 'kill-az', zone: 'us-east-1a' as never }, ['us-east-1a'], 1000, 3000)],
+}
+
+test("the verdict on a user's program says whether a fault hit a call, and omits the promises that held", (t) => {
+  const missed = reported(OF_COMMAND)
+  t.regex(reportText(missed), /^test: PASSED, BUT NO CALL WAS HIT/)
+  t.regex(reportPage(missed), /passed, but no call was hit/)
+  t.notRegex(reportText(missed) + reportPage(missed), /\bP[1-8]\b/)
+  const call = { name: 'C_Sign', nth: 1, at: 900, millis: 600, result: 'CKR_DEVICE_ERROR' }
+  const spans = (OF_COMMAND.spans ?? []).map((span) => ({ ...span, hasHeldCall: true }))
+  t.like(reported({ ...OF_COMMAND, spans, calls: [call] }), { warning: undefined, hits: { calls: 1 } })
+  t.regex(reportText(reported({ ...OF_COMMAND, pidAfter: 8 })), /P7 BROKEN/)
+})
+
+test('a failure that began before any fault is not attributed to one, and has its output', (t) => {
+  const output = { lines: [{ at: 2, of: 'command', text: 'no such file' }], leftOut: 0 }
+  const { failures } = reported({ ...OF_COMMAND, samples: calls(10, () => 'exit 2'), output })
+  t.like(failures[0], { count: 100, during: [], output: ['no such file'] })
+})

@@ -36,7 +36,8 @@ export const runScenarios = async (
   }
   const [program] = typeof options.command === 'object' ? options.command : []
   if (program !== undefined && !canStart(program)) {
-    const message = `There is no program ${program} here. Check its name and the PATH. For shell syntax, use: -- ${system.shellLine}`
+    const hint = /\s/.test(program) ? 'Remove the quotes around the whole command' : 'Check its name and the PATH'
+    const message = `There is no program ${program} here. ${hint}. For shell syntax, use: -- ${system.shellLine}`
     return E.right(commandResult({ runs: [], error: { code: 'CommandNotRunnable', message } }, message, EXIT.usage))
   }
   const stopping = new AbortController()

@@ -29,6 +29,7 @@ const HOUR_MILLIS = 3_600_000
 const RUN_HELP = `
 A COMMAND takes the place of the scenario's clients, and runs again and again:
   hsmlab chaos run az-outage -- python3 sign.py
+It must first succeed twice without faults. The verdict says how many calls the faults hit.
 
 With --docker, the scenario's program may be your container: program: { service: NAME }
 

@@ -1,0 +1,57 @@
+import { assertsAlarms } from '../file/alarms.ts'
+import { isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
+import type { Evidence, SeenCall } from './evidence.ts'
+import { many } from './format.ts'
+
+/** How many calls of the user's program the faults have hit. Without any, a passed run says nothing about its error handling. */
+export type Hits = Readonly<{ calls: number; text: string }>
+
+/** The errors that a lost HSM, session or key store causes. */
+const OUTAGE_ERROR =
+  /^CKR_(?:DEVICE_|FUNCTION_FAILED|SESSION_(?:HANDLE_INVALID|CLOSED)|USER_NOT_LOGGED_IN|(?:KEY|OBJECT)_HANDLE_INVALID)|^(?:KMSInvalidState|KMSInternal|CloudHsm|CustomKeyStore|DependencyTimeout)/
+
+/** The run and hsmlab read their clocks at slightly different times. */
+const SLACK_MILLIS = 20
+
+/** Hits are counted only if the program runs while the scenario disturbs hsmlab, and no built-in client makes PKCS#11 or KMS calls. */
+const isCounted = ({ scenario }: Evidence): boolean => {
+  const { program, load = [], timeline = [] } = scenario
+  const first = timeline.findIndex((step) => !isCommandStep(step))
+  if (!isAboutProgram(scenario) || first === -1 || assertsAlarms(scenario)) return false
+  if (!load.every((client) => isOwnClient(client) || client.kind === 'write-rows')) return false
+  return program !== undefined || load.length > 0 || timeline.slice(first).some(isCommandStep)
+}
+
+const whyNone = ({ calls, recordingFailure }: Evidence): string => {
+  if (recordingFailure !== undefined) return 'The calls could not be recorded.'
+  if (calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call.'
+  return 'A lost HSM affects only calls that use it, and most AWS calls do not. To fail each call, use: hsmlab chaos explore'
+}
+
+/** Counts the calls that were held at a faulty HSM, were struck by a call fault, or got an error that first appeared after a fault. */
+export const hitsOf = (evidence: Evidence): Hits | undefined => {
+  if (!isCounted(evidence)) return undefined
+  const { calls, spans, events } = evidence
+  const steps = events.filter(({ step }) => step?.isCommand === false)
+  const firstAt = Math.min(...spans.map(({ from }) => from), ...steps.map(({ step }) => step?.from ?? Infinity))
+  const errors = calls.filter(({ result = '' }) => OUTAGE_ERROR.test(result))
+  const kindOf = ({ name, result }: SeenCall): string => `${name} ${result}`
+  const usual = new Set(errors.filter(({ at, millis }) => at + millis < firstAt).map(kindOf))
+  const isOfStep = ({ at, result = '' }: SeenCall): boolean =>
+    steps.some((each) => at >= (each.step?.from ?? 0) - SLACK_MILLIS && at <= each.at && each.text.includes(result))
+  const hit = new Set([
+    ...calls.filter(({ struck }) => struck === true),
+    ...errors.filter((call) => !usual.has(kindOf(call)) && !isOfStep(call)),
+  ])
+  const heldUnharmed = spans.filter(
+    ({ hasHeldCall, from }) =>
+      hasHeldCall === true && ![...hit].some(({ at, millis }) => at <= from + SLACK_MILLIS && at + millis >= from),
+  )
+  const count = hit.size + heldUnharmed.length
+  const failed = [...hit].filter(({ result = 'OK' }) => result !== 'OK').length
+  const text =
+    count === 0
+      ? `No call of the program was seen to be hit by a fault, so its error handling was not tested. ${whyNone(evidence)}`
+      : `The faults hit ${many(count, 'call')} of the program, and ${failed} of them got an error.`
+  return { calls: count, text }
+}

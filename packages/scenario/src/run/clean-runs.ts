@@ -1,0 +1,62 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Commands } from '../command/commands.ts'
+import { type Command, commandText, TIMEOUT_MILLIS } from '../file/own-programs.ts'
+import type { Scenario } from '../file/scenario.ts'
+import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
+import { isFailure } from '../report/program-calls.ts'
+import { notRun } from './prepare.ts'
+import type { AsyncResult, Product } from './product.ts'
+
+/** `millis`: the duration of the longer run. `callsOnlyAws`: the command made calls, and none of them over PKCS#11. */
+export type CleanRuns = Readonly<{ millis: number; callsOnlyAws: boolean }>
+
+/** The load repeats the command, so a command that works only once must be detected before any fault begins. */
+const RUNS = ['first run without faults', 'second run without faults'] as const
+
+const NOT_REPEATABLE =
+  'The scenario repeats the command on the same keys and files. Make it repeatable, or use hsmlab chaos explore, which resets hsmlab for each run.'
+
+const fixOf = ({ code }: Result, hasCalled: boolean, { setup }: Scenario): string => {
+  if (code === NO_ANSWER)
+    return 'The command must exit by itself. Raise --timeout, or start a server as the program of a scenario file.'
+  if (setup?.product === 'empty') return 'This scenario starts without a cluster. Choose another scenario.'
+  return hasCalled
+    ? 'If the command needs keys or users, create them with --fixtures FILE, or start from a saved state with --from FILE.'
+    : `hsmlab recorded no call of it. Check the command and its files: it runs in ${process.cwd()}, without input.`
+}
+
+/** Runs the user's command before the load. Left: its output, and the cause and fix of its failure. */
+export const cleanRuns = async (
+  command: Command,
+  scenario: Scenario,
+  product: Pick<Product, 'record'>,
+  commands: Pick<Commands, 'run' | 'output' | 'masked'>,
+): AsyncResult<CleanRuns> => {
+  let found: CleanRuns = { millis: 0, callsOnlyAws: false }
+  for (const name of RUNS) {
+    const stopRecording = await product.record()
+    const began = performance.now()
+    const result = await commands.run(name, command, scenario.load?.[0]?.timeout ?? TIMEOUT_MILLIS)
+    const millis = Math.max(found.millis, performance.now() - began)
+    const recording = await stopRecording()
+    if (result.code === INTERRUPTED) break
+    if (E.isLeft(recording)) return recording
+    const { calls } = recording.right
+    found = { millis, callsOnlyAws: calls.length > 0 && calls.every(({ api }) => api === 'aws') }
+    if (result.code === OK) continue
+    const isFirst = name === RUNS[0]
+    const printed = commands.output().lines.filter(({ of }) => of === name)
+    const failed = calls.findLast(isFailure)
+    const lines = [
+      `${commandText(command)} ${isFirst ? 'fails' : 'succeeds once, and then fails'} without any fault: ${result.code}`,
+      ...printed.map(({ text }) => `  | ${text}`),
+      ...(printed.length === 0 && result.why !== undefined ? [`  ${result.why}`] : []),
+      ...(failed === undefined
+        ? []
+        : [`Its last failed call: ${failed.name}: ${failed.result} ${failed.reason ?? ''}`]),
+      isFirst ? fixOf(result, calls.length > 0, scenario) : NOT_REPEATABLE,
+    ]
+    return notRun(commands.masked(lines.join('\n')))
+  }
+  return E.right(found)
+}
