@@ -90,6 +90,16 @@ test.serial('a custom command passes the scenario when its SDK retries', async (
   t.deepEqual(report.calls.byName[0]?.errors, { ThrottlingException: 1 })
 })
 
+test.serial('an outage hits a call in flight, so a signer without retries fails', async (t) => {
+  const python = requireTool(t, 'python3')
+  if (python === undefined) return
+  const source = 'name: x\nduration: 1s\ntimeline: [{ at: 0s, fault: kill-az, zone: any-zone, for: 1s }]'
+  const signer = join(root, 'examples/signers/no_retry.py')
+  const { status, text } = await chaosRun(await makeHome(t), source, '--', python, '-B', signer)
+  t.is(status, 1, text)
+  t.regex(text, /\| cryptoki\.Pkcs11Error: C_Sign: CKR_DEVICE_ERROR\n[^]*The faults hit \d+ calls? of the program/)
+})
+
 const SERVER = `name: server
 duration: 2s
 setup: { keys: [{ name: my-key }] }

@@ -40,8 +40,8 @@ export const cleanRuns = async (
     const millis = Math.max(found.millis, performance.now() - began)
     const recording = await stopRecording()
     if (result.code === INTERRUPTED) break
-    if (E.isLeft(recording)) return recording
-    const { calls } = recording.right
+    // The calls only choose the hint and the wait of faults. The report names a failed recording of the load.
+    const calls = E.isRight(recording) ? recording.right.calls : []
     found = { millis, callsOnlyAws: calls.length > 0 && calls.every(({ api }) => api === 'aws') }
     if (result.code === OK) continue
     const isFirst = name === RUNS[0]
