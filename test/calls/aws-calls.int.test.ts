@@ -1,6 +1,11 @@
-import { CreateKeyCommand, GenerateRandomCommand, KMSClient, ListKeysCommand } from '@aws-sdk/client-kms'
-import { CreateBucketCommand, GetObjectCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3'
+import { CloudHSMV2 } from '@aws-sdk/client-cloudhsm-v2'
+import { CloudTrail } from '@aws-sdk/client-cloudtrail'
+import { CloudWatch } from '@aws-sdk/client-cloudwatch'
+import { CloudWatchLogs } from '@aws-sdk/client-cloudwatch-logs'
+import { CreateKeyCommand, GenerateRandomCommand, KMS, KMSClient, ListKeysCommand } from '@aws-sdk/client-kms'
+import { CreateBucketCommand, GetObjectCommand, PutObjectCommand, S3, S3Client } from '@aws-sdk/client-s3'
 import test from 'ava'
+import { transientErrorsOf } from '@hsmlab/protocol/local'
 import { startOverNats } from '../support/nats.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { PIN, type Product } from '../support/product.ts'
@@ -84,4 +89,61 @@ test.serial('over NATS, one recording has the calls of both APIs in order, and f
     'C_Login 2 CKR_DEVICE_ERROR',
   ])
   t.regex((await home.hsmlab('chaos', 'lose-login')).text, /^No PKCS#11 program runs now/)
+})
+
+test.serial('the SDK retries the transient errors of a service', async (t) => {
+  const home = await product()
+  const { only, record } = await operatorOf(t, home)
+  const own = settings(home, 2)
+  const calls: Readonly<Record<string, () => Promise<unknown>>> = {
+    'cloudhsm:DescribeClusters': () => new CloudHSMV2(own).describeClusters({}),
+    'cloudtrail:DescribeTrails': () => new CloudTrail(own).describeTrails({}),
+    'cloudwatch:DescribeAlarms': () => new CloudWatch(own).describeAlarms({}),
+    'kms:ListKeys': () => new KMS(own).listKeys({}),
+    'logs:DescribeLogGroups': () => new CloudWatchLogs(own).describeLogGroups({}),
+    's3:ListBuckets': () => new S3(own).listBuckets({}),
+  }
+  for (const kind of ['internal', 'throttled'] as const) {
+    const faults = Object.keys(calls).map(
+      (action) => ({ fault: 'aws', action, nth: 1, error: transientErrorsOf(action)[kind].error }) as const,
+    )
+    await only(...faults)
+    const recorded = await record(() => Promise.all(Object.values(calls).map((call) => call())))
+    const expected = faults.flatMap(({ action, error }) => [`${action} 1 ${error}`, `${action} 2 OK`])
+    t.deepEqual(addresses(recorded).toSorted(), expected)
+  }
+})
+
+test.serial('a stale change is hidden from the first call that depends on it', async (t) => {
+  const home = await product()
+  const { only, record } = await operatorOf(t, home)
+  const kms = new KMS(settings(home, 1))
+  const create = async () => (await kms.createKey({})).KeyMetadata?.Arn
+  const encrypt = (KeyId: string | undefined) =>
+    kms.encrypt({ KeyId, Plaintext: Uint8Array.of(1) }).then(
+      (output) => output.KeyId,
+      (error: Error) => error.name,
+    )
+  const stale = (action: string) => only({ fault: 'aws', action, stale: '30s', reads: 1, nth: 1 })
+  const old = await create()
+  await stale('kms:CreateKey')
+  const key = await create()
+  const calls = await record(async () => {
+    t.deepEqual([await encrypt(old), await encrypt(key), await encrypt(key)], [old, 'NotFoundException', key])
+  })
+  t.deepEqual(
+    calls.map(({ struck }) => struck),
+    [undefined, true, undefined],
+  )
+
+  const AliasName = 'alias/stale'
+  await kms.createAlias({ AliasName, TargetKeyId: old })
+  await stale('kms:UpdateAlias')
+  await kms.updateAlias({ AliasName, TargetKeyId: key })
+  t.deepEqual([await encrypt(key), await encrypt(AliasName), await encrypt(AliasName)], [key, old, key])
+
+  await kms.disableKey({ KeyId: key })
+  await stale('kms:EnableKey')
+  await kms.enableKey({ KeyId: key })
+  t.deepEqual([await encrypt(old), await encrypt(key), await encrypt(key)], [old, 'DisabledException', key])
 })

@@ -1,13 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallWatch, HttpHead, Strike } from '@hsmlab/ports'
+import type { CallWatch, HttpHead, Strike, WatchedCall } from '@hsmlab/ports'
 import type { Ask } from './access/access.ts'
 import { type AwsError, awsError, internalError } from './aws-error.ts'
+import { withInjectedStatus } from './injected-status.ts'
 import { errorOfException } from './last-catch.ts'
 import type { Input } from './protocols/protocol.ts'
 import { finishCall, type RecordEnv } from './record.ts'
 import { actionOf } from './service-model.ts'
 import { type Call, isRefusal, type Outcome, type Service } from './service.ts'
 import { reportRefusal } from './report-refusal.ts'
+import { viewOfCall } from './stale.ts'
 import { refuseUnsupported } from './unsupported.ts'
 
 export type CallsEnv = RecordEnv &
@@ -17,9 +19,9 @@ export type CallsEnv = RecordEnv &
   }>
 
 /** Waits for the delay of an injected fault, and returns its error, if any. */
-export const suffer = async ({ wait, error }: Strike): Promise<AwsError | undefined> => {
+export const suffer = async ({ model }: Service, { wait, error }: Strike): Promise<AwsError | undefined> => {
   await wait()
-  return error
+  return error && withInjectedStatus(model, error)
 }
 
 const dryRunOf = ({ model }: Service): AwsError => {
@@ -37,24 +39,27 @@ export type Ran = Readonly<{
 
 const refused = (error: AwsError, asks: ReadonlyArray<Ask> = []): Ran => ({ outcome: E.left(error), asks })
 
-/** Authorizes a call and runs its operation, unless the injected fault `strike` fails it first. Never rejects. */
+/** Authorizes a call and runs its operation, unless an injected fault fails it first. Never rejects. */
 export const runCall = async (
   { logger, begin }: CallsEnv,
   service: Service,
   operation: string,
   input: Input,
-  call: Call,
-  strike: Strike | undefined,
+  given: Call,
+  watched: WatchedCall | undefined,
   request?: HttpHead,
 ): Promise<Ran> => {
   const { model, rows, denied = 'AccessDeniedException', runsDry = false, trail } = service
-  const row = rows[operation]
-  if (row === undefined) return refused(internalError(`${model.title} has no ${operation} here.`))
+  const { before: strike, stale } = watched ?? {}
+  const current = rows[operation]
+  if (current === undefined) return refused(internalError(`${model.title} has no ${operation} here.`))
   const unsupported = refuseUnsupported(service.unsupported, operation, input)
   if (unsupported !== undefined) return refused(unsupported)
   const usual: ReadonlyArray<Ask> = [{ action: actionOf(model, operation), resource: '*' }]
   let known: Omit<Ran, 'outcome'> = { asks: [] }
   try {
+    const view = { row: current, call: given }
+    const { row, call } = stale === undefined ? view : await viewOfCall(stale, service, operation, input, view)
     const asks = model.operations[operation]?.isUnsigned === true ? [] : ((await row.asks?.(input, call)) ?? usual)
     if (isRefusal(asks)) return refused(asks)
     known = { asks }
@@ -64,15 +69,19 @@ export const runCall = async (
       if (refusal !== undefined) return refused({ code: denied, ...refusal }, asks)
     }
     if (input['DryRun'] === true && !runsDry) return refused(dryRunOf(service), asks)
-    const fault = strike && (await suffer(strike))
+    const fault = strike && (await suffer(service, strike))
     if (fault !== undefined) return refused(fault, asks)
     const noted = trail?.notes?.[operation]?.(input)
     const begun = begin?.({ service, operation, input, caller, via, requestId, request, asks, noted })
     known = { asks, noted, eventId: begun?.eventId }
     const own: Call = { caller, requestId, via, trailers, cause: begun?.cause, allowed: asks }
-    return { outcome: await row.run(input, own), asks, noted, eventId: begun?.eventId }
+    const changeOf = stale?.hide && service.staleChanges?.[operation]?.(input, own)
+    const outcome = await row.run(input, own)
+    const change = E.isRight(outcome) ? changeOf?.(outcome.right) : undefined
+    if (change !== undefined) stale?.hide?.(change)
+    return { outcome, asks, noted, eventId: begun?.eventId }
   } catch (cause) {
-    const fields = { service: model.serviceId, operation, requestId: call.requestId }
+    const fields = { service: model.serviceId, operation, requestId: given.requestId }
     return { ...known, outcome: E.left(errorOfException(logger, cause, fields)) }
   }
 }
@@ -91,9 +100,9 @@ export const serviceCalls =
     const service = services().find(({ model }) => model.serviceId === serviceId)
     if (service === undefined) return E.left(internalError(`${serviceId} is not here.`))
     const watched = env.watch?.isOn() === true ? env.watch.beginIndirect(actionOf(service.model, operation)) : undefined
-    const ran = await runCall(env, service, operation, input, call, watched?.before)
+    const ran = await runCall(env, service, operation, input, call, watched)
     await finishCall(env, { service, operation, input, ...call, ...ran })
-    const lost = watched?.after && (await suffer(watched.after))
+    const lost = watched?.after && (await suffer(service, watched.after))
     if (lost === undefined) return ran.outcome
     reportRefusal(env, { service, operation, ...call, ...ran }, lost)
     return E.left(lost)

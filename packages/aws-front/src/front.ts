@@ -106,7 +106,7 @@ const perform = async (
   }
   const input = streaming === undefined ? read.right : { ...read.right, [streaming]: stream }
   known.input = input
-  return runCall(env, service, found.name, input, { caller, requestId: id, trailers }, known.watched?.before, incoming)
+  return runCall(env, service, found.name, input, { caller, requestId: id, trailers }, known.watched, incoming)
 }
 
 const responseTo = (
@@ -193,7 +193,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       request: incoming,
     })
     // CloudTrail has already recorded the real outcome, even if an injected fault now replaces the response.
-    const lost = watched?.after && (await suffer(watched.after))
+    const lost = watched?.after && (await suffer(service, watched.after))
     watched?.end(lost ?? (E.isLeft(ran.outcome) ? ran.outcome.left : undefined))
     if (lost === undefined) return response
     reportRefusal(env, { service, operation, caller, asks }, lost)

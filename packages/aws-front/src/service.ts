@@ -5,6 +5,7 @@ import type { Ask, Caller } from './access/access.ts'
 import type { AwsError } from './aws-error.ts'
 import type { Edge, Trailers } from './edge.ts'
 import type { OperationModel, ServiceModel } from './service-model.ts'
+import type { StaleChanges } from './stale.ts'
 import type { TrailRules } from './trail-rules.ts'
 import type { Unsupported } from './unsupported.ts'
 
@@ -63,6 +64,8 @@ export type ServiceOptions = Readonly<{
   edge?: Edge
   /** Customizes the CloudTrail records of the service. By default they have the members of the call unchanged. */
   trail?: TrailRules
+  /** The operations whose change a stale fault can hide. */
+  staleChanges?: StaleChanges
 }>
 
 /** A service of the endpoint: AWS's model and the table of its operations. */

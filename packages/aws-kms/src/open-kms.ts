@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Outcome, rateLimit, type ServiceModel } from '@hsmlab/aws-front'
+import { type Outcome, rateLimit, type Service, type ServiceModel } from '@hsmlab/aws-front'
 import { type Opening, type RunningService, type ServiceEnv, serviceOn } from '@hsmlab/aws-kit'
 import { MODEL } from '@hsmlab/aws-kit/kms-model'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
@@ -14,6 +14,7 @@ import { materialsIn } from './material/materials.ts'
 import { openVault } from './material/vault.ts'
 import { withRequestQuotas, withStoreQuota } from './request-quotas.ts'
 import { kmsService } from './service.ts'
+import { staleChanges } from './stale-changes.ts'
 import { keyStores, type StoresEnv } from './stores/key-stores.ts'
 import type { ReadyMadeEnv } from './stores/ready-made-store.ts'
 import { lastUses } from './use/last-uses.ts'
@@ -68,7 +69,8 @@ export const open = async (env: KmsEnv, log: Kms['log']): Opening<RunningKms> =>
     makeAtFirstUse,
   }
   warnOfStoredPolicies(kms)
-  const service = serviceOn(kms, (caused) => kmsService(caused, env))
+  const serviceOf = (context: Kms): Service => serviceOn(context, (caused) => kmsService(caused, env))
+  const service = { ...serviceOf(kms), staleChanges: staleChanges(kms, serviceOf) }
   return E.right({
     services: [strict ? withRequestQuotas(service, admits) : service],
     due: kmsDueTasks(kms),

@@ -1,5 +1,14 @@
 import { type CallError, type HasClock, type HasRandom, inTime, type ProgramLoss, type Strike } from '@hsmlab/ports'
-import { type Fault, type FaultState, faultArguments, millisOf, namesAction, percentOf } from '@hsmlab/protocol/local'
+import {
+  callMatcher,
+  type Fault,
+  type FaultState,
+  faultArguments,
+  millisOf,
+  percentOf,
+  STALE_ACTIONS,
+} from '@hsmlab/protocol/local'
+import type { Staleness } from './hidden-changes.ts'
 import { rngOf } from './rng.ts'
 
 export type Api = 'pkcs11' | 'aws'
@@ -14,17 +23,20 @@ type Given = Readonly<{
   times?: number
   after?: boolean
   hang?: boolean
+  stale?: string
+  reads?: number
 }>
 
 /** One fault and its counters. */
 type Rule = {
-  readonly pattern: string
+  readonly matches: (name: string) => boolean
   readonly percent: number
   readonly latencyMillis: number
   readonly error: CallError | undefined
   readonly loss: ProgramLoss | undefined
   readonly isAfter: boolean
   readonly hangs: boolean
+  readonly stale: Omit<Staleness, 'isHealed'> | undefined
   /** True if the fault has `nth` or `times`. */
   readonly isCounting: boolean
   /** The number of matching calls that still pass before the fault first applies. */
@@ -39,13 +51,14 @@ const ruleOf = ({ fault }: Fault, pattern: string, given: Given): Rule => {
   const { error: code, status, rate = '100%', latency, lose, nth, times, after = false, hang = false } = given
   const message = `hsmlab chaos ${fault} asked for this error. End it with: hsmlab chaos heal`
   return {
-    pattern,
+    matches: callMatcher(pattern, nth !== undefined),
     percent: percentOf(rate),
     latencyMillis: latency === undefined ? 0 : millisOf(latency),
     error: code === undefined ? undefined : { code, message, status },
     loss: lose,
     isAfter: after,
     hangs: hang,
+    stale: given.stale === undefined ? undefined : { millis: millisOf(given.stale), reads: given.reads ?? Infinity },
     isCounting: nth !== undefined || times !== undefined,
     passing: (nth ?? 1) - 1,
     strikesLeft: times ?? (nth === undefined ? Infinity : 1),
@@ -76,16 +89,24 @@ const hold = async ({ waiting }: Rule, onHeld: OnHeld): Promise<void> => {
   onHeld(false)
 }
 
+/** False for a fault that only hides changes. */
+const affectsResponse = ({ error, latencyMillis, hangs, loss }: Rule): boolean =>
+  error !== undefined || latencyMillis > 0 || hangs || loss !== undefined
+
+const stalenessOf = (due: ReadonlyArray<Rule>, name: string): Staleness | undefined => {
+  const rule = due.find(({ stale }) => stale !== undefined)
+  if (rule?.stale === undefined || !STALE_ACTIONS.includes(name)) return undefined
+  return { ...rule.stale, isHealed: () => rule.isHealed }
+}
+
+type Effects = Readonly<{ before: Strike | undefined; after: Strike | undefined; staleness: Staleness | undefined }>
+
 export interface CallFaults {
   /** A fault that was also in the previous list keeps its counters. */
   readonly set: (state: FaultState) => void
   readonly isAny: () => boolean
   /** Returns the faults that apply to a call. Calls that another service made are not counted. */
-  readonly strikes: (
-    name: string,
-    isDirect: boolean,
-    onHeld: OnHeld,
-  ) => Readonly<Record<'before' | 'after', Strike | undefined>>
+  readonly strikes: (name: string, isDirect: boolean, onHeld: OnHeld) => Effects
 }
 
 /** Decides which calls `hsmlab chaos call` and `hsmlab chaos aws` affect. */
@@ -95,7 +116,7 @@ export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): C
 
   /** Each fault has its own counter, so that other faults cannot change which call it hits. */
   const isDue = (rule: Rule, name: string, isDirect: boolean): boolean => {
-    if (rule.strikesLeft === 0 || (rule.isCounting && !isDirect) || !namesAction(rule.pattern, name)) return false
+    if (rule.strikesLeft === 0 || (rule.isCounting && !isDirect) || !rule.matches(name)) return false
     if (rule.passing > 0) {
       rule.passing -= 1
       return false
@@ -126,6 +147,7 @@ export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): C
           if (rule.hangs && !rule.isHealed) await hold(rule, onHeld)
         }
       },
+      hangs: delaying.some(({ hangs }) => hangs),
       losses: due.flatMap(({ loss }) => loss ?? []),
       error: due[failing]?.error,
     }
@@ -145,13 +167,15 @@ export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): C
     isAny: () => rules.size > 0,
     strikes: (name, isDirect, onHeld) => {
       const due = [...rules.values()].filter((rule) => isDue(rule, name, isDirect))
+      const striking = due.filter(affectsResponse)
       return {
+        staleness: stalenessOf(due, name),
         before: strikeOf(
-          due.filter(({ isAfter }) => !isAfter),
+          striking.filter(({ isAfter }) => !isAfter),
           onHeld,
         ),
         after: strikeOf(
-          due.filter(({ isAfter }) => isAfter),
+          striking.filter(({ isAfter }) => isAfter),
           onHeld,
         ),
       }

@@ -10,7 +10,8 @@ const REASON_LENGTH_MAX = 300
 type Open = { readonly calls: ProgramCall[]; readonly counts: Map<string, number>; dropped: number }
 
 /** Updates the record of a call that is in progress. */
-export type CallNote = Pick<WatchedCall, 'end'> & Readonly<{ setHeld: (isHeld: boolean) => void }>
+export type CallNote = Pick<WatchedCall, 'end'> &
+  Readonly<{ setHeld: (isHeld: boolean) => void; setStruck: () => void }>
 
 export interface CallRecorder {
   /** Forgets the earlier recording. */
@@ -40,14 +41,14 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
       const own = open
       const nth = (own.counts.get(name) ?? 0) + 1
       own.counts.set(name, nth)
-      const begun: ProgramCall = { api, name, nth, atMicros: clock.wallMicros(), ...(isStruck && { struck: true }) }
+      let begun: ProgramCall = { api, name, nth, atMicros: clock.wallMicros(), ...(isStruck && { struck: true }) }
       let place = own.calls.length < RECORDED_MAX ? own.calls.push(begun) - 1 : undefined
       const setHeld = (isHeld: boolean): void => {
         if (own.calls.length < RECORDED_MAX + FAILED_MAX) place ??= own.calls.length
         if (place !== undefined) own.calls[place] = isHeld ? { ...begun, held: true } : begun
       }
       const end: CallNote['end'] = (error) => {
-        const isWanted = (error !== undefined || isStruck) && own.calls.length < RECORDED_MAX + FAILED_MAX
+        const isWanted = (error !== undefined || begun.struck === true) && own.calls.length < RECORDED_MAX + FAILED_MAX
         if (place === undefined && !isWanted) {
           own.dropped += 1
           return
@@ -60,7 +61,10 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
           ...(reason !== '' && { reason }),
         }
       }
-      return { setHeld, end }
+      const setStruck = (): void => {
+        begun = { ...begun, struck: true }
+      }
+      return { setHeld, setStruck, end }
     },
   }
 }

@@ -3,6 +3,7 @@ import type { CallWatch, HasClock, HasRandom } from '@hsmlab/ports'
 import { type FaultState, type ProgramCallRecorder, recordingPage } from '@hsmlab/protocol/local'
 import { type Api, callFaults } from './call-faults.ts'
 import { type CallNote, callRecorder } from './call-recorder.ts'
+import { hiddenChanges } from './hidden-changes.ts'
 
 export type WatchedCalls = Readonly<{
   /** The hook for the service that receives the calls. */
@@ -20,15 +21,21 @@ const unrecorded = (): void => undefined
 export const watchCalls = (api: Api, env: HasClock & HasRandom): WatchedCalls => {
   const faults = callFaults(api, env)
   const recorder = callRecorder(api, env.clock)
+  const staleAccess = hiddenChanges(env.clock)
   let isClosed = false
   return {
     watch: {
       isOn: () => faults.isAny() || recorder.isOn(),
       begin: (name) => {
-        const { before, after } = faults.strikes(name, true, (isHeld) => note?.setHeld(isHeld))
-        const isStruck = before !== undefined || after !== undefined
+        const { before, after, staleness } = faults.strikes(name, true, (isHeld) => note?.setHeld(isHeld))
+        const isStruck = before !== undefined || after !== undefined || staleness !== undefined
         const note: CallNote | undefined = recorder.isOn() ? recorder.note(name, isStruck) : undefined
-        return { before, after, end: note?.end ?? unrecorded }
+        return {
+          before,
+          after,
+          stale: staleAccess(staleness, note?.setStruck ?? unrecorded),
+          end: note?.end ?? unrecorded,
+        }
       },
       beginIndirect: (name) => ({ ...faults.strikes(name, false, unrecorded), end: unrecorded }),
     },

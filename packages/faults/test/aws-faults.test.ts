@@ -67,3 +67,37 @@ test('a slow call waits, and then runs or fails', async (t) => {
   t.deepEqual(answers, ['runs', 'ThrottlingException'])
   await Promise.all(calls)
 })
+
+const watchingAws = (fault: object) => {
+  const clock = virtualClock({ settle: () => new Promise(setImmediate) })
+  const calls = watchCalls('aws', { clock, random: seededRandom(1) })
+  calls.set(faultsOf({ fault: 'aws', ...fault }))
+  return { ...calls, clock }
+}
+
+for (const [choice, expected] of [
+  [{ action: 's3:PutObject' }, 'xx.'],
+  [{ action: 's3:PutObject', nth: 1 }, '.x.'],
+  [{ action: 's3:ListBucket', nth: 1 }, '..x'],
+  [{ action: 's3:*', nth: 2 }, '.x.'],
+] as const) {
+  test(`${JSON.stringify(choice)} affects ${expected} of UploadPart, PutObject and ListObjectsV2`, (t) => {
+    const { watch } = watchingAws({ ...choice, error: 'SlowDown' })
+    const names = ['s3:UploadPart', 's3:PutObject', 's3:ListObjectsV2']
+    t.is(names.map((name) => (watch.begin(name).before === undefined ? '.' : 'x')).join(''), expected)
+  })
+}
+
+for (const ending of ['its reads', 'its time', 'healing']) {
+  test(`a hidden change becomes visible after ${ending}`, async (t) => {
+    const { watch, set, clock } = watchingAws({ action: 'kms:*', stale: '2s', reads: 2 })
+    const read = (): boolean => watch.begin('kms:Encrypt').stale?.hidden[0]?.see() ?? false
+    t.is(watch.begin('kms:Encrypt').stale, undefined)
+    watch.begin('kms:CreateKey').stale?.hide?.('change')
+    t.true(read())
+    if (ending === 'its reads') t.true(read())
+    if (ending === 'its time') await clock.advance(2000)
+    if (ending === 'healing') set(faultsOf())
+    t.false(read())
+  })
+}

@@ -7,8 +7,12 @@
 /* The byte that both sides send first: hsmlab's dialect of p11-kit's RPC protocol. */
 enum { GREETING = 0x48, FIRST_ROOM = 16 * 1024 };
 
+/* The code of a frame that is no response: its body is the code of a call that an injected fault holds. */
+enum { HELD_NOTICE = 0 };
+
 typedef struct waiter {
   uint32_t code;
+  bool held;
   enum { WAITING, DELIVERED, FORGOTTEN } state;
   message_t *answer;
   condition_t wake;
@@ -100,6 +104,12 @@ static bool deliver(connection_t *connection) {
     if (options != 0 || body > BODY_MAX) return false;
     if (connection->to - connection->from < FRAME_HEADER + (size_t)body) return true;
     connection->from += FRAME_HEADER + (size_t)body;
+    if (code == HELD_NOTICE && body == 4) {
+      reader_t notice = { start + FRAME_HEADER, start + FRAME_HEADER + body, false };
+      waiter_t *held = find(connection, get_u32(&notice));
+      if (held != NULL) held->held = true;
+      continue;
+    }
     waiter_t *waiter = find(connection, code);
     if (waiter == NULL) continue; /* The caller has already timed out. */
     put_bytes(waiter->answer, start + FRAME_HEADER, body);
@@ -141,17 +151,19 @@ static void wake_next_reader(connection_t *connection) {
   if (!connection->reading && connection->waiting != NULL) condition_signal(&connection->waiting->wake);
 }
 
+static bool is_late(const waiter_t *self, int64_t deadline) { return !self->held && now_nanos() >= deadline; }
+
 /* Reads responses for all threads unless another thread already does. Wakes the next reader when its own response has arrived. */
 static void wait_for_answer(connection_t *connection, waiter_t *self, int64_t deadline) {
   mutex_lock(&connection->lock);
   while (self->state == WAITING) {
     if (connection->reading) {
-      if (now_nanos() >= deadline) break;
-      condition_wait(&self->wake, &connection->lock, deadline);
+      if (is_late(self, deadline)) break;
+      condition_wait(&self->wake, &connection->lock, self->held ? now_nanos() + SECOND_NANOS : deadline);
       continue;
     }
     read_for_all(connection);
-    if (now_nanos() >= deadline) break;
+    if (is_late(self, deadline)) break;
   }
   if (self->state == WAITING) forget(connection, self);
   wake_next_reader(connection);

@@ -7,14 +7,25 @@ export type CallError = Readonly<{ code: string; message: string; status?: numbe
 /** The effects of faults on a call at one point, applied in this order: a delay, a loss of program state, an error. */
 export type Strike = Readonly<{
   wait: () => Promise<void>
+  /** `wait` lasts until the fault is healed. */
+  hangs?: boolean
   losses: ReadonlyArray<ProgramLoss>
   error: CallError | undefined
+}>
+
+/** The access of one call to the changes that stale faults hide. Only the service knows the form of a change. */
+export type StaleAccess = Readonly<{
+  /** Set if the change of this call is to be hidden from later calls. */
+  hide: ((change: unknown) => void) | undefined
+  /** Newest first. `see` counts a read of the old state, and returns false if the change has become visible. */
+  hidden: ReadonlyArray<Readonly<{ change: unknown; see: () => boolean }>>
 }>
 
 /** One call from a user's program. At `before` the call has had no effect yet. At `after` only the response remains to be sent. */
 export type WatchedCall = Readonly<{
   before: Strike | undefined
   after: Strike | undefined
+  stale?: StaleAccess | undefined
   /** Call it once, with the error that the program gets. */
   end: (error: CallError | undefined) => void
 }>

@@ -30,7 +30,7 @@ export {
   type RunningChecksums,
   type StartChecksum,
 } from './checksums.ts'
-export type { CallError, CallWatch, ProgramLoss, Strike, WatchedCall } from './call-watch.ts'
+export type { CallError, CallWatch, ProgramLoss, StaleAccess, Strike, WatchedCall } from './call-watch.ts'
 export { type Clock, type HasClock, inTime, sleep } from './clock.ts'
 export type { CryptoEngine, HasCryptoEngine } from './crypto-engine.ts'
 export type { DiskCipher, HasDiskCipher } from './disk-cipher.ts'

@@ -67,6 +67,8 @@ export interface Caller {
   readonly signing?: Signing | undefined
   /** Returns `undefined` if the caller has the permission. */
   readonly refusalOf: (ask: Ask) => Denied | undefined
+  /** Reads the caller's policies from the directory again. Returns `undefined` if the user or role does not exist. */
+  readonly lookUpAgain?: () => Caller | undefined
 }
 
 /** The unverified credential of a request. */

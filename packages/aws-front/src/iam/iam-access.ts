@@ -120,6 +120,10 @@ export const iamAccess = ({ clock, sign, sessions }: IamAccessEnv, file: Iam, ma
       issuedAtMicros: session?.issuedAtMicros,
       session,
       refusalOf: (ask) => refusalOf(holder, accountRegion, occasion, ask),
+      lookUpAgain: () => {
+        const again = signerOf({ accessKeyId, sessionToken })
+        return E.isLeft(again) ? undefined : callerOf(again.right, region, head)
+      },
     }
   }
 

@@ -18,7 +18,7 @@ const UNREADABLE: Policy = [
   },
 ]
 
-/** The users and roles that were created through the API, for signature and permission checks. Changes take effect immediately. */
+/** The users and roles that were created through the API, for signature and permission checks. */
 export const directoryOf = (catalogNow: () => Catalog, secrets: SealedSecrets): Directory => {
   const known = new WeakMap<Written, Policy>()
   /** A document that can no longer be parsed denies everything, because it may have contained a Deny. */

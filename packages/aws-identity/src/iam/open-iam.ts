@@ -8,6 +8,7 @@ import { awsEntities, fileEntities } from './given-entities.ts'
 import { MODEL } from './model.ts'
 import type { Iam } from './row.ts'
 import { iamService } from './service.ts'
+import { staleRoles } from './stale-roles.ts'
 import { type Entity, scopeKeyOf } from './state/state.ts'
 
 export type IamEnv = ServiceEnv &
@@ -33,10 +34,16 @@ export const open = async (env: IamEnv, log: Iam['log']): Opening<RunningIam> =>
   const ofFile = iamFile === undefined ? [] : fileEntities(iamFile, uniqueId)
   warnOfHidden(env, log, ofFile)
   const catalogOf = catalogsWith([...awsEntities(uniqueId), ...ofFile])
-  const iam: Iam = { env, log, catalogOf, secrets: sealedSecrets(env, env.rootKey, 'hsmlab iam sealing') }
-  const catalogNow = (): Catalog => catalogOf(log.state())
+  const { state, changes } = staleRoles(log)
+  const iam: Iam = {
+    env,
+    log: { ...log, state },
+    catalogOf,
+    secrets: sealedSecrets(env, env.rootKey, 'hsmlab iam sealing'),
+  }
+  const catalogNow = (): Catalog => catalogOf(state())
   return E.right({
-    services: [serviceOn(iam, iamService)],
+    services: [{ ...serviceOn(iam, iamService), staleChanges: changes }],
     directory: directoryOf(catalogNow, iam.secrets),
   })
 }

@@ -44,7 +44,7 @@ const bringsMfa = ({ SerialNumber, TokenCode }: AssumeRoleRequest): boolean =>
   SerialNumber !== undefined && TokenCode !== undefined
 
 /** AWS does not reveal whether the role exists, or which policy denied the call. */
-const notAuthorized = ({ identity, accountRegion }: Caller, action: string, arn: string): string =>
+export const notAuthorized = ({ identity, accountRegion }: Caller, action: string, arn: string): string =>
   `User: ${identityArn(identity, partitionOf(accountRegion.region))} is not authorized to perform: ${action} on resource: ${arn}`
 
 /** Issues credentials for a role. The caller must already be authorized. */

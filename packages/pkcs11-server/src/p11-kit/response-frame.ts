@@ -99,3 +99,14 @@ export const responseFrame = (
   writeResponse(writer, result.right)
   return finish(writer)
 }
+
+/**
+ * Tells our module and JCE provider that a fault holds the call `code`, so that their own timeout does not end it. No call has the frame's
+ * code 0, so earlier releases ignore it.
+ */
+export const heldFrame = (code: number): Uint8Array => {
+  const frame = new DataView(new ArrayBuffer(FRAME_HEADER_SIZE + 4))
+  frame.setUint32(BODY_LENGTH_AT, 4)
+  frame.setUint32(FRAME_HEADER_SIZE, code)
+  return new Uint8Array(frame.buffer)
+}

@@ -10,7 +10,7 @@ import { readFrameOptions } from './frame-options.ts'
 import { BODY_SIZE_MAX, createFrameReader, type FrameSink } from './frames.ts'
 import { programNotes } from './note-calls.ts'
 import { type ProgramLibrary, programLibrary } from './program-library.ts'
-import { errorFrame, responseFrame } from './response-frame.ts'
+import { errorFrame, heldFrame, responseFrame } from './response-frame.ts'
 import { beginningOf, decodeInSomeDialect, type RefusedRequest, type Request, withoutSettings } from './served-calls.ts'
 import { createWireReader } from './wire-reader.ts'
 import { createWireWriter } from './wire-writer.ts'
@@ -51,8 +51,19 @@ const TOO_LONG: RefusedRequest = {
   ),
 }
 
-/** `dialect` is the encoding of the latest request, which responses use too. */
-type PeerState = { dialect: Dialect; isOpen: boolean }
+/** `dialect` is the encoding of the latest request, which responses use too, and `code` identifies that request. */
+type PeerState = { dialect: Dialect; code: number; isOpen: boolean }
+
+/** Announces each call that will hang to our own client libraries. */
+const announcingHangs = (watch: CallWatch, peer: ByteConnection, state: Readonly<PeerState>): CallWatch => ({
+  ...watch,
+  begin: (name) => {
+    const call = watch.begin(name)
+    const hangs = call.before?.hangs === true || call.after?.hangs === true
+    if (hangs && state.isOpen && state.dialect.ofModule) peer.send(heldFrame(state.code))
+    return call
+  },
+})
 
 type Observers = Watchers & Readonly<{ listener: CallListener | undefined; own: OwnSettings | undefined }>
 
@@ -119,8 +130,9 @@ const serveClient = (
   logger: Logger,
   observers: Observers,
 ): ByteReceiver => {
-  const state: PeerState = { dialect: DIALECTS[0][0], isOpen: true }
-  const library = programLibrary(opened, logger, observers.tracer, observers.watch)
+  const state: PeerState = { dialect: DIALECTS[0][0], code: 0, isOpen: true }
+  const watch = observers.watch && announcingHangs(observers.watch, peer, state)
+  const library = programLibrary(opened, logger, observers.tracer, watch)
   const { arrived, run, refuseUnread } = createResponder(peer, state, library, observers)
   const frames = createFrameReader()
   const reader = createWireReader()
@@ -156,6 +168,7 @@ const serveClient = (
     const request = decodeInSomeDialect(reader, source, from, to, generation ?? 0, state.dialect)
     const { decoded } = request
     state.dialect = request.dialect
+    state.code = code
     if (decoded === 'malformed') refuseMalformed(code, to - from)
     else if ('served' in decoded) run(code, decoded)
     else refuseUnread(code, decoded)

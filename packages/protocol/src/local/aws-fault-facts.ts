@@ -6,11 +6,9 @@ const transient = (internal: string, throttled: string, throttledStatus = 400): 
   throttled: { error: throttled, status: throttledStatus },
 })
 
-/**
- * By IAM service prefix, from each service's model and "Common Errors". CloudHSM gets the common `InternalFailure`, because SDKs do not
- * retry its own CloudHsmInternalFailureException, which has status 400.
- */
+/** By IAM service prefix, from each service's model and "Common Errors". */
 const TRANSIENT_ERRORS: Readonly<Record<string, TransientErrors>> = {
+  cloudhsm: transient('CloudHsmInternalFailureException', 'ThrottlingException'),
   cloudwatch: transient('InternalServiceError', 'Throttling'),
   ebs: transient('InternalServerException', 'RequestThrottledException'),
   ec2: transient('InternalError', 'RequestLimitExceeded', 503),

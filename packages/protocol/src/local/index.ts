@@ -14,6 +14,7 @@ export { LocalAnchor } from './mtls-methods.ts'
 export { LocalToken } from './quorum-methods.ts'
 export { type AuditDamage, auditDamageText, AuditGap, auditGapText, AuditRepair } from './audit-repair.ts'
 export { STALE_ACTIONS, transientErrorsOf } from './aws-fault-facts.ts'
+export { callMatcher } from './iam-names.ts'
 export type { LocalConnection, LocalPeer } from './connection.ts'
 export {
   ActiveFault,
@@ -41,7 +42,6 @@ export {
   type FaultParam,
   type FaultParams,
   millisOf,
-  namesAction,
   type NatsName,
   percentOf,
   type Place,

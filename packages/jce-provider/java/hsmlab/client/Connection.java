@@ -26,6 +26,11 @@ final class Connection {
   private static final int BODY_MAX = 16 * 1024 * 1024;
   /** Long enough for a loaded HSM to generate a large RSA key. */
   private static final int ANSWER_SECONDS_MAX = 60;
+
+  /** The code of a frame that is no response: its body is the code of a call that an injected fault holds. */
+  private static final int HELD_NOTICE = 0;
+
+  private final Map<Integer, CompletableFuture<Void>> timeouts = new ConcurrentHashMap<>();
   /** The message of CloudHSM's provider. */
   private static final String LOST =
       "The underlying Provider connection was lost: Communication with the device was lost during the execution of the function.";
@@ -61,7 +66,12 @@ final class Connection {
     if (body.length > BODY_MAX) throw refusal(request, Code.DATA_LEN_RANGE, "One call carries at most 16 MiB. Give less data at once.");
     int code = lastCode.updateAndGet(last -> last == Integer.MAX_VALUE ? 1 : last + 1);
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    answer.orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+    CompletableFuture<Void> timeout = new CompletableFuture<Void>().orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+    timeout.whenComplete(
+        (nothing, late) -> {
+          if (late != null) answer.completeExceptionally(late);
+        });
+    timeouts.put(code, timeout);
     waiting.put(code, answer);
     byte[] options = request.options.getBytes(StandardCharsets.UTF_8);
     ByteBuffer buffer = ByteBuffer.allocate(HEADER_SIZE + options.length + body.length);
@@ -84,7 +94,13 @@ final class Connection {
       throw refusal(request, Code.DEVICE_ERROR, LOST + " " + why + ". Try again, and see: hsmlab status");
     } finally {
       waiting.remove(code);
+      cancelTimeout(code);
     }
+  }
+
+  private void cancelTimeout(int code) {
+    CompletableFuture<Void> timeout = timeouts.remove(code);
+    if (timeout != null) timeout.complete(null);
   }
 
   private HsmException refusal(Request request, long code, String reason) {
@@ -127,6 +143,7 @@ final class Connection {
         int length = header.getInt();
         if (options != 0 || length < 0) throw new IOException("not an answer");
         byte[] body = read(length);
+        if (code == HELD_NOTICE && length == 4) cancelTimeout(ByteBuffer.wrap(body).getInt());
         CompletableFuture<byte[]> answer = waiting.remove(code);
         if (answer != null) answer.complete(body);
       }
