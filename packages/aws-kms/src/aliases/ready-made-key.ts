@@ -4,7 +4,7 @@ import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { createKeyRow } from '../keys/create-key.ts'
 import { aliasArn } from '../keys/find-key.ts'
 import { change, decided, type Kms } from '../kms.ts'
-import { type ReadyMadeEnv, readyMadeStore } from '../stores/ready-made-store.ts'
+import { CLUSTER_UNREACHABLE, type ReadyMadeEnv, readyMadeStore } from '../stores/ready-made-store.ts'
 import { aliasPointed } from './alias-pointed.ts'
 
 /** The alias that works right after startup, without any setup. */
@@ -20,6 +20,7 @@ const callerIn = ({ account, region }: AccountRegion): Caller => ({
 /** Creates the key of `alias/hsmlab` in the HSMs of the ready-made cluster, when the alias is first used. */
 export const makeReadyMadeKey = async (kms: Kms, env: ReadyMadeEnv, asked: AccountRegion): Promise<Outcome<void>> => {
   const cluster = await env.readyMade()
+  if (cluster === 'unreachable') return E.left(CLUSTER_UNREACHABLE)
   const isThere = cluster?.accountRegion.account === asked.account && cluster.accountRegion.region === asked.region
   // Outside the account and Region of that cluster, this is an ordinary alias.
   if (cluster === undefined || !isThere) return E.right(undefined)

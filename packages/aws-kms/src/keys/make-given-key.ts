@@ -9,7 +9,7 @@ import { drawMaterial } from '../material/draw-material.ts'
 import { invalid, refuse } from '../refusals.ts'
 import type { KmsEventOf } from '../state/events.ts'
 import { factsOf, isKeySpec, KEY_SPECS, type KeySpec, usagesOf } from '../state/specs.ts'
-import { type ReadyMadeEnv, readyMadeStore } from '../stores/ready-made-store.ts'
+import { CLUSTER_UNREACHABLE, type ReadyMadeEnv, readyMadeStore } from '../stores/ready-made-store.ts'
 import { keyCreated } from './create-key.ts'
 import { aliasArn, keyArn } from './find-key.ts'
 import { materialIn } from './import-material.ts'
@@ -67,6 +67,7 @@ const inStore = async (
   { account, region, keyId, material }: GivenKey,
 ): Promise<Outcome<Pick<Created, 'origin' | 'backing'>>> => {
   const cluster = await env.readyMade()
+  if (cluster === 'unreachable') return E.left(CLUSTER_UNREACHABLE)
   if (cluster === undefined)
     return invalid('A key in the key store needs the ready-made cluster. Start without --empty.')
   const storeId = await readyMadeStore(kms, env, cluster)

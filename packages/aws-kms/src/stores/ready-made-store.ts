@@ -22,7 +22,7 @@ export type ReadyMadeEnv = StoreRowsEnv &
   Readonly<{
     openClient: OpenClient
     /** Returns `undefined` if there is no ready-made cluster. */
-    readyMade: () => Promise<ReadyMadeCluster | undefined>
+    readyMade: () => Promise<ReadyMadeCluster | undefined | 'unreachable'>
   }>
 
 const cannot = (why: string) => refuse('KMSInvalidStateException', why)
@@ -85,4 +85,11 @@ export const readyMadeStore = async (
   return store?.connection === 'CONNECTED'
     ? E.right(storeId)
     : cannot(`its key store ${storeId} is ${store?.connection ?? 'gone'} (${store?.errorCode ?? 'no error'}).`)
+}
+
+/** The controller does not respond, so it is unknown whether the ready-made cluster exists. SDKs retry this error. */
+export const CLUSTER_UNREACHABLE = {
+  code: 'KMSInternalException',
+  message: 'KMS cannot reach CloudHSM to find the ready-made cluster. Try again, or see: hsmlab status',
+  status: 500,
 }

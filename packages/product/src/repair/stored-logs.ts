@@ -74,6 +74,19 @@ const controllerLogs = async (root: string): Promise<ReadonlyArray<StoredLog>> =
   ]
 }
 
+/** Whether a service's log is in the folder, with a key file that cannot be decoded. That log must not be skipped in silence. */
+const hasDamagedKeys = async (
+  root: string,
+  name: string,
+  log: string,
+  areValid: (keys: unknown) => boolean,
+): Promise<boolean> => {
+  const paths = instancePaths(root)
+  const file = existsSync(paths.keys) ? paths.keyFile(name) : servicePaths(root, { name }).credentials
+  if (!existsSync(log) || !existsSync(file) || (await servicesElsewhere(root)).includes(name)) return false
+  return !areValid(await keysIn(root, name))
+}
+
 const withoutRegion = async (root: string): Promise<E.Either<LocalError, never>> => {
   const { keys } = instancePaths(root)
   if (existsSync(keys) && !(await servicesElsewhere(root)).includes('region')) {
@@ -101,6 +114,14 @@ export const storedLogs = async (
   const keys = await keysIn(regionDirectory, 'region')
   const named = LogsKept.is(keys) ? keys.logs : []
   if (!RegionKeys.is(keys)) return withoutRegion(regionDirectory)
+  const { controller, keyUses } = instancePaths(dataDirectory)
+  for (const [name, log, { is }] of [
+    ['controller', controller, ControllerKeys],
+    ['client-proxy', keyUses, ClientProxyKeys],
+  ] as const) {
+    const message = `The keys of ${name} in ${dataDirectory} cannot be read, so its log cannot be checked. Restore them from a backup.`
+    if (await hasDamagedKeys(dataDirectory, name, log, is)) return E.left({ code: 'KeysUnreadable', message })
+  }
   const rootKey = fromBase64(keys.rootKey)
   const made = REGION_LOGS.filter((name) => existsSync(paths.regionLog(name)) || named.includes(name))
   const ofRegion = made.map((identity): StoredLog => {

@@ -45,7 +45,8 @@ export const keyStorePorts = (
     readyMade: async () => {
       if (options.empty === true) return undefined
       const seen = await controller.view()
-      const found = (E.isRight(seen) ? seen.right.clusters : []).find(
+      if (E.isLeft(seen)) return 'unreachable'
+      const found = seen.right.clusters.find(
         (cluster) => cluster.account === account && cluster.region === region && cluster.hsms > 0,
       )
       const trustAnchor = found?.trustAnchor
