@@ -51,7 +51,9 @@ const keyItem = (within: string, record: KeyRecord): Item => {
       .flatMap(([username, { shared }]) => (shared ? [username] : []))
       .sort(),
   }
-  return { kind: 'key', id: handleText(handle), within, name: label, fields }
+  const { CKA_TOKEN, CKA_CHECK_VALUE, CKA_EC_POINT, CKA_MODULUS } = fixed
+  const material = CKA_EC_POINT ?? CKA_MODULUS ?? CKA_CHECK_VALUE ?? `${handle} ${record.generation}`
+  return { kind: 'key', id: handleText(handle), within, name: label, fields, ...(CKA_TOKEN && { material }) }
 }
 
 const isNewer = (one: KeyRecord, other: KeyRecord): boolean =>

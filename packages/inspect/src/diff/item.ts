@@ -16,6 +16,8 @@ export type Item = Readonly<{
   policy?: string | undefined
   /** The verifiers of a user's password on the HSMs. They are compared but never printed. */
   verifiers?: ReadonlyArray<string>
+  /** Identifies the material of a token key, also under another handle. It is missing for a session key. */
+  material?: string
 }>
 
 /** A field for each tag. */

@@ -2,8 +2,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import { closest } from '@hsmlab/event-sourcing'
 import { matches } from '@hsmlab/policy'
 import { type FileProblem, oddCharacterIn, readText } from '@hsmlab/user-files'
-import type { Acceptance, Finding, FindingsReport } from './finding.ts'
-import { RULE_NAMES, RULES } from './rules.ts'
+import type { Acceptance } from './finding.ts'
+import { RULE_NAMES } from './rules.ts'
 
 /** Ids are often pasted from a list or from JSON, so a leading dash, quotes and a trailing comma are allowed. */
 const ENTRY = /^(?:[-*]\s+)?(?:"(.*)"|'(.*)'|`(.*)`|(.*?)),?$/su
@@ -15,10 +15,10 @@ const acceptanceOf = (text: string, index: number): Acceptance => {
   return { line: index + 1, pattern: pattern.normalize(), reason: reason.trim() }
 }
 
-const problemsOf = ({ line, pattern }: Acceptance): ReadonlyArray<FileProblem> => {
+const problemsOf = ({ line, pattern }: Acceptance, rules: ReadonlyArray<string>): ReadonlyArray<FileProblem> => {
   const [rule = ''] = pattern.split('/', 1)
-  if (Object.hasOwn(RULES, rule)) return []
-  const [odd, near] = [oddCharacterIn(rule), closest(rule.toLowerCase().slice(0, 64), RULE_NAMES)]
+  if (rules.includes(rule)) return []
+  const [odd, near] = [oddCharacterIn(rule), closest(rule.toLowerCase().slice(0, 64), rules)]
   const hint =
     near === undefined ? 'a line is RULE, RULE/NAME or an id, and # begins a comment' : `did you mean ${near}?`
   // The error does not quote the line, because a file that was passed by mistake may contain secrets.
@@ -29,31 +29,42 @@ const problemsOf = ({ line, pattern }: Acceptance): ReadonlyArray<FileProblem> =
 
 /**
  * Reads a file of accepted findings. A line is a rule, a finding's id, or `RULE/NAME`; `*` and `?` are wildcards after the rule. A comment
- * after `#` gives the reason. Fails with every line that names no rule, or if the file is not text.
+ * after `#` gives the reason. Fails with every line that names none of `rules`, or if the file is not text.
  */
-export const readAccepted = (bytes: Uint8Array): E.Either<ReadonlyArray<FileProblem>, ReadonlyArray<Acceptance>> => {
+export const readAccepted = (
+  bytes: Uint8Array,
+  rules: ReadonlyArray<string> = RULE_NAMES,
+): E.Either<ReadonlyArray<FileProblem>, ReadonlyArray<Acceptance>> => {
   const text = readText(bytes)
   if (E.isLeft(text)) return text.left.message === 'is empty' ? E.right([]) : E.left([text.left])
   const entries = text.right
     .split('\n')
     .map(acceptanceOf)
     .filter(({ pattern }) => pattern !== '')
-  const problems = entries.flatMap(problemsOf)
+  const problems = entries.flatMap((entry) => problemsOf(entry, rules))
   return problems.length > 0 ? E.left(problems) : E.right(entries)
 }
 
 const isWild = ({ pattern }: Acceptance): boolean => /[*?]/.test(pattern)
 
+type Named = Readonly<{ id: string; rule: string; subject: Readonly<{ name: string }> }>
+
+type Separated<Finding> = Readonly<{
+  findings: ReadonlyArray<Finding>
+  accepted: ReadonlyArray<Finding & Readonly<{ acceptedBy: Acceptance }>>
+  stale: ReadonlyArray<Acceptance>
+}>
+
 /** Separates the findings that `entries` accept, and lists the entries that match no finding. */
-export const withAccepted = (
+export const withAccepted = <Finding extends Named>(
   all: ReadonlyArray<Finding>,
   entries: ReadonlyArray<Acceptance>,
-): Pick<FindingsReport, 'findings' | 'accepted' | 'stale'> => {
+): Separated<Finding> => {
   const wild = entries.filter(isWild)
   const exact = new Map(entries.toReversed().map((entry) => [entry.pattern, entry]))
   const used = new Set<string>()
   const findings: Finding[] = []
-  const accepted: Array<FindingsReport['accepted'][number]> = []
+  const accepted: Array<Separated<Finding>['accepted'][number]> = []
   for (const each of all) {
     const names = [each.id, `${each.rule}/${each.subject.name.normalize()}`]
     const matching = [
