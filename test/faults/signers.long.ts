@@ -1,48 +1,47 @@
 import { join } from 'node:path'
 import test from 'ava'
-import { causesOf, explored } from '../own-program/explored.ts'
+import { explored, idsOf } from '../own-program/explored.ts'
 import { privateHome } from '../own-program/private-home.ts'
 import { root } from '../support/repository.ts'
 import { hasTools } from '../support/tools.ts'
 
 const example = (name: string): string => join(root, 'examples/signers', name)
 
-const argumentsFor = (name: string): ReadonlyArray<string> =>
-  name.endsWith('.py')
-    ? ['--', 'python3', example(name)]
-    : ['--fixtures', example('keys.yaml'), '--', process.execPath, example(name)]
-
-const REPETITIONS = 10
-
-/** The expected findings of each example signer. The first is the bug that the signer's own comment describes. */
-const SIGNERS = {
-  'no_retry.py': ['pkcs11-retry: fails', 'login: fails', 'handles: fails'],
-  'no_new_login.py': ['login: fails'],
-  'key_twice.py': ['lost-answer: leaves-more'],
-  'kms-no-limit.mjs': ['time-out: hangs'],
-  'corrected.py': [],
-  'kms-corrected.mjs': [],
+const argumentsFor = (name: string): ReadonlyArray<string> => {
+  if (name.endsWith('.mjs')) return ['--fixtures', example('keys.yaml'), '--', process.execPath, example(name)]
+  const setup = name === 'replaces_key.py' ? ['--setup', `python3 '${example('corrected.py')}'`] : []
+  const request = name.startsWith('server_') ? ['--request', 'http://127.0.0.1:$PORT/'] : []
+  return [...setup, ...request, '--', 'python3', example(name)]
 }
 
-for (const [name, causes] of Object.entries(SIGNERS)) {
-  const title =
-    causes.length === 0 ? 'has no finding' : `has a bug that explore finds and reproduces ${REPETITIONS} times`
-  test.serial(`${name} ${title}`, async (t) => {
+/** The rank and the id of each signer's worst finding, which is the bug that its own comment describes. */
+const SIGNERS = {
+  'replaces_key.py': [1, 'loses-data/hsm-key'],
+  'hides_error.py': [2, 'work-missing/hsm-key'],
+  'server_no_reconnect.py': [3, 'no-recovery/login'],
+  'kms-no-limit.mjs': [3, 'hangs/time-out'],
+  'key_twice.py': [4, 'leaves-more/hsm-key'],
+  'no_retry.py': [5, 'fails/pkcs11-retry'],
+  'no_new_login.py': [5, 'fails/login'],
+} as const
+
+for (const [name, [rank, id]] of Object.entries(SIGNERS)) {
+  test.serial(`explore finds the bug of ${name} with rank ${rank}, and its scenario reproduces it`, async (t) => {
     if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
     const home = await privateHome(t)
     const found = await explored(home, ...argumentsFor(name))
-    t.deepEqual(causesOf(found), causes)
-    t.is(found.status, causes.length === 0 ? 0 : 1)
-    for (const { scenario } of found.findings.slice(0, 1)) {
-      // Runs only two at a time, since ten hangs in a row come close to the timeout of a command.
-      for (let repetition = 0; repetition < REPETITIONS / 2; repetition += 1) {
-        const { stdout } = await home.hsmlab('chaos', 'run', '--json', scenario, scenario)
-        const { runs } = JSON.parse(stdout.toString()) as { runs: ReadonlyArray<{ report?: { verdict: string } }> }
-        t.deepEqual(
-          runs.map(({ report }) => report?.verdict),
-          ['failed', 'failed'],
-        )
-      }
-    }
+    t.like(found, { status: 1 })
+    t.like(found.findings[0], { rank, id, repeats: true })
+    const repeated = await home.hsmlab('chaos', 'run', found.findings[0]?.scenario ?? '')
+    t.is(repeated.status, 1)
+    t.regex(repeated.text, new RegExp(`Harm: rank ${rank}`))
+  })
+}
+
+for (const name of ['corrected.py', 'server_corrected.py', 'kms-corrected.mjs']) {
+  test.serial(`${name} has no finding`, async (t) => {
+    if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
+    const found = await explored(await privateHome(t), ...argumentsFor(name))
+    t.deepEqual([found.status, idsOf(found)], [0, []])
   })
 }

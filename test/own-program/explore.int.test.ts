@@ -6,7 +6,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import { until } from '../support/until.ts'
 import { root } from '../support/repository.ts'
 import { killGroup } from '../support/run.ts'
-import { causesOf, explored } from './explored.ts'
+import { explored, idsOf } from './explored.ts'
 import { type PrivateHome, privateHome } from './private-home.ts'
 
 /** Writes a program that creates a KMS key with the AWS SDK, which retries after a failure or a six-second timeout. */
@@ -20,22 +20,24 @@ const writeMaker = (home: PrivateHome): Promise<void> =>
 test('explore finds that an SDK retry creates a second KMS key, and its scenario reproduces the finding', async (t) => {
   const home = await privateHome(t)
   await writeMaker(home)
-  const setup = ['--empty', '--setup', `'${NODE}' make-key.cjs`, '--timeout', '50s']
-  const found = await explored(home, ...setup, '--', NODE, 'make-key.cjs', '<b>password1')
+  const setup = ['--empty', '--setup', `'${NODE}' make-key.cjs`, '--timeout', '50s', '--jobs', '1']
+  const narrowed = ['--only', 'error,lost-answer,persistent', '--junit', 'junit.xml']
+  const found = await explored(home, ...setup, ...narrowed, '--', NODE, 'make-key.cjs', '<b>password1')
   t.like(found, { status: 1, notTried: 0 })
-  t.deepEqual(causesOf(found), ['lost-answer: leaves-more'])
+  t.deepEqual(idsOf(found), ['leaves-more/kms-key'])
   const [{ sentence, scenario, repeats } = t.fail()] = found.findings
   t.is(
     sentence,
-    'When kms:CreateKey #1 takes effect but answers KMSInternalException, the run leaves 3 KMS keys instead of 2.',
+    'When kms:CreateKey #1 takes effect but answers KMSInternalException, the run leaves an extra KMS key without an alias.',
   )
   t.true(repeats)
   t.regex(await readFile(home.file(found.page), 'utf8'), /&lt;b&gt;\*\*\*\*/)
+  t.regex(await readFile(home.file('junit.xml'), 'utf8'), /name="leaves-more\/kms-key"><failure /)
   t.deepEqual(await home.leftBehind(), [])
 
   const repeated = await home.hsmlab('chaos', 'run', scenario)
   t.is(repeated.status, 1)
-  t.regex(repeated.text, /the run leaves at most 2 KMS keys/)
+  t.regex(repeated.text, /the run leaves an extra KMS key/)
 })
 
 test('a search that cannot run exits with code 2 and prints the cause', async (t) => {
@@ -57,7 +59,7 @@ test('a search that is killed leaves nothing behind', async (t) => {
   await writeMaker(home)
   const child = home.launch('chaos', 'explore', '--empty', '--jobs', '2', '--', NODE, 'make-key.cjs')
   t.teardown(() => killGroup(child))
-  await until(home.leftBehind, ({ length }) => length === 2)
+  await until(home.leftBehind, ({ length }) => length >= 2)
   killGroup(child)
   await once(child, 'exit')
   t.deepEqual(await until(home.leftBehind, ({ length }) => length === 0), [])

@@ -1,6 +1,6 @@
 import type { PrivateHome } from './private-home.ts'
 
-export type Finding = Readonly<{ cause: string; symptom: string; sentence: string; scenario: string; repeats: boolean }>
+export type Finding = Readonly<{ id: string; rank: number; sentence: string; scenario: string; repeats: boolean }>
 
 /** The fields of `hsmlab chaos explore --json` that tests read. */
 export type Explored = Readonly<{
@@ -16,5 +16,4 @@ export const explored = async (home: PrivateHome, ...args: ReadonlyArray<string>
   return { ...(JSON.parse(stdout.toString()) as Explored), status }
 }
 
-export const causesOf = ({ findings }: Explored): ReadonlyArray<string> =>
-  findings.map(({ cause, symptom }) => `${cause}: ${symptom}`)
+export const idsOf = ({ findings }: Explored): ReadonlyArray<string> => findings.map(({ id }) => id)

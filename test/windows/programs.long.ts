@@ -90,7 +90,7 @@ test('chaos explore finds the call that a program does not retry', async (t) => 
 const kms = new KMSClient({ endpoint: new URL(process.env.AWS_ENDPOINT_URL).origin, maxAttempts: 1 })
 kms.send(new GenerateRandomCommand({ NumberOfBytes: 8 }))`
   writeFileSync(home.file('once.cjs'), program)
-  const { text } = await home.hsmlab('chaos', 'explore', '--', home.windows.nodePath, 'once.cjs')
+  const { text } = await home.hsmlab('chaos', 'explore', '--only', 'error', '--', home.windows.nodePath, 'once.cjs')
   t.regex(text, /^1\. When .*GenerateRandom #1/m)
   t.deepEqual(temporaryFolders(home.windows.wine), [])
 })

@@ -37,8 +37,8 @@ export const measureOwnProgram = async (
   const options = ['--json', '--seconds', String(seconds), '--jobs', String(JOBS), '--report', folder]
   const command = ['/bin/sh', '-c', PROGRAM, program, `${username}:${password}`]
   const explore = [process.execPath, HSMLAB, 'chaos', 'explore', ...options, '--', ...command]
-  // Exit code 1 means findings, which are expected.
-  const report = await runTool('/bin/sh', ['-c', '"$@" || [ $? = 1 ]', 'sh', ...explore])
+  // Findings (exit code 1) and an incomplete first round (5) are expected.
+  const report = await runTool('/bin/sh', ['-c', '"$@" || case $? in 1 | 5) ;; *) exit 1 ;; esac', 'sh', ...explore])
   const { runs, millis } = JSON.parse(report) as { runs: number; millis: number }
   return { fromStateMillis, exploreJobs: JOBS, exploreRunsPerMinute: (60_000 * runs) / millis }
 }

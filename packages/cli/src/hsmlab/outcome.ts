@@ -12,6 +12,8 @@ export const EXIT = {
   notRunning: 3,
   /** A verification found a difference. */
   differs: 4,
+  /** A search was cut off before it could give a verdict. */
+  inconclusive: 5,
   interrupted: 130,
 } as const
 /** One of `EXIT`, or the exit code of a command that hsmlab ran. */

@@ -47,6 +47,7 @@ export {
   type Place,
   type ServicePlace,
   valueFromArgument,
+  namesAction,
 } from './fault-params.ts'
 export {
   Fault,

@@ -2,25 +2,27 @@ import { setTimeout as after } from 'node:timers/promises'
 import { type Command, commandText } from '../file/own-programs.ts'
 import { seconds } from '../evaluate/format.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
-import { type Ended, startInGroup } from './group.ts'
+import { type Ended, type Group, type GroupOptions, startInGroup } from './group.ts'
 import { eachLine, ends, type Output, type OutputLine, plainLine } from './output.ts'
 
 /** A report keeps this many lines from the start and from the end of a run's output. The second limit is for one command. */
 const LINES_OF_RUN = 1000
 const LINES_OF_COMMAND = 20
 
-export type StartedCommand = Readonly<{ ended: Promise<Result>; stop: () => Promise<void> }>
+export type StartedCommand = Pick<Group, 'pid' | 'stop' | 'kill'> & Readonly<{ ended: Promise<Result> }>
 
 /** Starts the commands of a scenario in the current folder, with hsmlab's environment variables, and collects their output. */
 export type Commands = Readonly<{
   /** Sets a variable for the commands that start from now on. */
   set: (name: string, value: string) => void
   /** Starts a command, and adds each line of its output to the run's output. */
-  start: (of: string, command: Command, see: (line: string) => void) => StartedCommand
+  start: (of: string, command: Command, see: (line: string) => void, options?: GroupOptions) => StartedCommand
   /**
    * Runs a command until it exits or `timeout` milliseconds pass. Output is kept only for the first run of each name and for failed runs.
    */
   run: (of: string, command: Command, timeout: number) => Promise<Result>
+  /** The variables that were set with `set`. */
+  added: () => Readonly<Record<string, string>>
   /** Masks the secrets of the run in a text. */
   masked: (text: string) => string
   output: () => Output
@@ -35,8 +37,10 @@ export type CommandsOptions = Readonly<{
   signal: AbortSignal
 }>
 
-/** The last matching line is reported as the reason for a failure. Indented stack frames and lines from our PKCS#11 module do not match. */
-const NAMES_ERROR = /^(?!\s|libhsmlab).*(?:error|exception|fail|CKR_)/i
+/** The last matching line is reported as the reason for a failure. Indented stack frames do not match. */
+const NAMES_ERROR = /^(?!\s).*(?:error|exception|fail|CKR_)/i
+/** hsmlab's own clients log the injected fault. That line does not explain the program's failure, so any other line is preferred. */
+const OF_HSMLAB = /^(?:libhsmlab|hsmlab chaos )/
 
 const resultOf = (ended: Ended, why: string | undefined): Result => {
   if (ended._tag === 'NotStarted') return { code: 'not started', why: ended.reason }
@@ -46,24 +50,29 @@ const resultOf = (ended: Ended, why: string | undefined): Result => {
 }
 
 export const commands = ({ variables, secrets, now, signal }: CommandsOptions): Commands => {
-  const env = { ...variables }
+  const added: Record<string, string> = {}
   const output = ends<OutputLine>(LINES_OF_RUN)
   const seen = new Set<string>()
   let leftOut = 0
   const masked = (text: string): string => secrets().reduce((rest, secret) => rest.replaceAll(secret, '****'), text)
 
-  const start = (of: string, command: Command, keep: (line: OutputLine) => void): StartedCommand => {
-    const { stdout, stderr, ended, stop } = startInGroup(command, env)
+  const start = (
+    of: string,
+    command: Command,
+    keep: (line: OutputLine) => void,
+    options?: GroupOptions,
+  ): StartedCommand => {
+    const { stdout, stderr, ended, ...process } = startInGroup(command, { ...variables, ...added }, options)
     let mostRelevant: Readonly<{ rank: number; text: string }> | undefined
     for (const stream of [stdout, stderr]) {
       eachLine(stream, (line) => {
         const text = plainLine(masked(line))
-        const rank = (NAMES_ERROR.test(text) ? 2 : 0) + (stream === stderr ? 1 : 0)
+        const rank = OF_HSMLAB.test(text) ? 0 : (NAMES_ERROR.test(text) ? 3 : 1) + (stream === stderr ? 1 : 0)
         if (rank >= (mostRelevant?.rank ?? 0)) mostRelevant = { rank, text }
         keep({ at: now(), of, text })
       })
     }
-    return { stop, ended: ended.then((how) => resultOf(how, mostRelevant?.text)) }
+    return { ...process, ended: ended.then((how) => resultOf(how, mostRelevant?.text)) }
   }
 
   const run: Commands['run'] = async (of, command, timeout) => {
@@ -89,12 +98,15 @@ export const commands = ({ variables, secrets, now, signal }: CommandsOptions): 
   return {
     masked,
     run,
-    set: (name, value) => void (env[name] = value),
-    start: (of, command, see) =>
-      start(of, command, (line) => {
+    set: (name, value) => void (added[name] = value),
+    added: () => added,
+    start: (of, command, see, options) => {
+      const keep = (line: OutputLine): void => {
         output.add(line)
         see(line.text)
-      }),
+      }
+      return start(of, command, keep, options)
+    },
     output: () => ({ lines: output.kept().toSorted((a, b) => a.at - b.at), leftOut: leftOut + output.leftOut() }),
   }
 }

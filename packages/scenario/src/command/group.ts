@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { PassThrough, type Readable } from 'node:stream'
 import { setTimeout as after } from 'node:timers/promises'
+import { isatty } from 'node:tty'
 import { startProgram, system, systemReason } from '@hsmlab/adapter-node/local'
 import type { Command } from '../file/own-programs.ts'
 
@@ -14,50 +15,81 @@ export type Ended =
   | Readonly<{ _tag: 'Killed'; signal: string }>
   | Readonly<{ _tag: 'NotStarted'; reason: string }>
 
-export type Group = Readonly<{ stdout: Readable; stderr: Readable; ended: Promise<Ended>; stop: () => Promise<void> }>
+/** `stop` sends SIGTERM, and SIGKILL after a grace period. `kill` sends SIGKILL at once. Both resolve when the command has exited. */
+export type Group = Readonly<{
+  pid: number | undefined
+  stdout: Readable
+  stderr: Readable
+  ended: Promise<Ended>
+  stop: () => Promise<void>
+  kill: () => Promise<void>
+}>
+
+export type GroupOptions = Readonly<{
+  /** The command's standard input. Without it, the command gets none, unless it runs in the foreground. */
+  input?: Uint8Array | undefined
+  /** The command inherits our standard streams, so its output cannot be read. */
+  isForeground?: boolean | undefined
+}>
 
 const atMost = (millis: number, done: Promise<unknown>): Promise<unknown> =>
   Promise.race([done, after(millis, undefined, { ref: false })])
 
-/** Starts a command in a new process group, without standard input. Its child processes are stopped together with it. */
-export const startInGroup = (command: Command, env: NodeJS.ProcessEnv): Group => {
+/** Whether one of our standard streams is a terminal. */
+export const isAtTerminal = (): boolean => [0, 1, 2].some((descriptor) => isatty(descriptor))
+
+/**
+ * Starts a command in a new process group, so that its child processes are stopped together with it. In the foreground of a terminal it
+ * stays in our group instead, because it would otherwise lose the keyboard.
+ */
+export const startInGroup = (command: Command, env: NodeJS.ProcessEnv, options: GroupOptions = {}): Group => {
+  const { input, isForeground = false } = options
   const { cleanupHook, ownGroup, signal, sweep } = system.processes
-  const will = cleanupHook({})
+  const hasGroup = !(isForeground && isAtTerminal())
+  const hook = cleanupHook({})
   const shell = typeof command === 'string'
   const [program, ...args] = shell ? [command] : command
+  const output = isForeground ? 'inherit' : 'pipe'
   const child = startProgram(program, args, {
     env,
     shell,
-    ...ownGroup,
-    windowsHide: true,
-    stdio: ['ignore', 'pipe', 'pipe'],
+    ...(hasGroup && ownGroup),
+    windowsHide: !isForeground,
+    stdio: [input === undefined ? (isForeground ? 'inherit' : 'ignore') : 'pipe', output, output],
   })
-  const { pid, stdout, stderr } = child
+  const { pid } = child
+  const [stdout, stderr] = [child.stdout ?? new PassThrough(), child.stderr ?? new PassThrough()]
   if (pid === undefined) {
-    will.revoke()
+    hook.revoke()
     const ended = once(child, 'error').then(([cause]): Ended => ({
       _tag: 'NotStarted',
       reason: `${program}: ${systemReason(cause)}`,
     }))
-    return { stdout: new PassThrough(), stderr: new PassThrough(), ended, stop: async () => undefined }
+    return { pid, stdout, stderr, ended, stop: async () => undefined, kill: async () => undefined }
   }
-  will.concerns(pid)
+  if (hasGroup) hook.concerns(pid)
+  // A command need not read its input.
+  child.stdin?.on('error', () => undefined).end(input)
   const closed = once(child, 'close')
   let isOver = false
   const ended = once(child, 'exit').then(async (): Promise<Ended> => {
     isOver = true
-    sweep(pid)
-    will.revoke()
+    if (hasGroup) sweep(pid)
+    hook.revoke()
     await atMost(LAST_OUTPUT_MILLIS, closed)
     for (const stream of [stdout, stderr]) stream.destroy()
     const { exitCode, signalCode } = child
     return signalCode === null ? { _tag: 'Exited', code: exitCode ?? 0 } : { _tag: 'Killed', signal: signalCode }
   })
-  const stop = async (): Promise<void> => {
-    if (!isOver) signal(-pid, 'SIGTERM')
-    await atMost(STOP_MILLIS, ended)
-    if (!isOver) signal(-pid, 'SIGKILL')
+  const send = (name: NodeJS.Signals): void => void (isOver || signal(hasGroup ? -pid : pid, name))
+  const kill = async (): Promise<void> => {
+    send('SIGKILL')
     await ended
   }
-  return { stdout, stderr, ended, stop }
+  const stop = async (): Promise<void> => {
+    send('SIGTERM')
+    await atMost(STOP_MILLIS, ended)
+    await kill()
+  }
+  return { pid, stdout, stderr, ended, stop, kill }
 }

@@ -1,39 +1,17 @@
-import { once } from 'node:events'
-import { type AddressInfo, connect, createServer } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Command, PORT, withPort } from '../file/own-programs.ts'
+import { type Command, PORT } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { seconds } from '../evaluate/format.ts'
-import { request } from '../load/request.ts'
 import { OK, type Result } from '../load/samples.ts'
 import { poll } from '../run/clock.ts'
 import type { Containers } from '../run/product.ts'
 import type { Commands } from './commands.ts'
+import { freePort, READY_MILLIS, whyNotReady } from './readiness.ts'
 
-const READY_MILLIS = 30_000
-const PROBE_MILLIS = 2000
 /** The number of output lines that are reported when a program does not become ready. */
 const LAST_LINES_MAX = 10
 
 export type RunningProgram = Readonly<{ port: number; stop: () => Promise<void> }>
-
-const freePort = async (): Promise<number> => {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await once(server.close(), 'close')
-  return port
-}
-
-const listens = async (port: number): Promise<boolean> => {
-  const socket = connect({ port, host: 'localhost', autoSelectFamily: true })
-  const isOpen = await once(socket, 'connect').then(
-    () => true,
-    () => false,
-  )
-  socket.destroy()
-  return isOpen
-}
 
 const endText = ({ code, why }: Result): string =>
   `the program ended: ${code === OK ? 'exit 0' : code}${why === undefined ? '' : `: ${why}`}`
@@ -76,13 +54,14 @@ export const startProgram = async (
   options: ProgramOptions,
 ): Promise<E.Either<string, RunningProgram>> => {
   const { commands, onEnd, signal } = options
-  const { url, port: fixedPort, output, within = READY_MILLIS } = program.ready ?? {}
+  const { ready = {} } = program
+  const { output, within = READY_MILLIS } = ready
   const launch = await launchOf(program, options)
   if (E.isLeft(launch)) return launch
   const { command, port, leave } = launch.right
   commands.set('PORT', String(port))
   let lines: ReadonlyArray<string> = []
-  let hasPrinted = output === undefined
+  let hasPrinted = false
   const started = commands.start('program', command, (line) => {
     hasPrinted ||= line.includes(output ?? '')
     lines = [...lines, line].slice(-LAST_LINES_MAX)
@@ -95,16 +74,9 @@ export const startProgram = async (
   }
   void watch()
 
-  const lacking = async (): Promise<string | undefined> => {
-    if (!hasPrinted) return `it has not printed '${output}'`
-    if (fixedPort !== undefined && !(await listens(fixedPort))) return `nothing listens on port ${fixedPort}`
-    if (url === undefined) return undefined
-    const { code, why = code } = await request({ url: withPort(url, port), timeout: PROBE_MILLIS }, signal)
-    return code === OK ? undefined : `${withPort(url, port)} gives ${why}`
-  }
   let lack: string | undefined
   await poll(within, signal, async () => {
-    lack = await lacking()
+    lack = await whyNotReady(ready, { port, hasPrinted }, signal)
     return end !== undefined || lack === undefined ? true : undefined
   })
   const stop = async (): Promise<void> => {

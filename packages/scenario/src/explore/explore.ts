@@ -1,35 +1,39 @@
 import { setMaxListeners } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'
+import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Host, openHost, type PrivateOptions, saveState } from '@hsmlab/product'
+import type { Acceptance } from '@hsmlab/inspect'
+import { type Host, openHost, type PrivateOptions } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
-import { type Command, commandText } from '../file/own-programs.ts'
 import { many } from '../evaluate/format.ts'
-import { OK } from '../load/samples.ts'
+import type { Subject } from '../file/explore-step.ts'
+import { commandText, PORT } from '../file/own-programs.ts'
 import type { AsyncResult } from '../run/product.ts'
+import { type Baseline, measureBaseline } from './baseline.ts'
+import { commandsOn, hostLab } from './host-lab.ts'
+import { catchLabFailure, INTERRUPTION, type Lab } from './lab.ts'
 import { reportPage } from './page.ts'
-import { outagesOf } from './plans.ts'
+import { prepare, type StartingState } from './prepare.ts'
+import { type Recipe, scenarioName, scenarioOf } from './recipe.ts'
 import { type Report, reportOf, sentenceOf } from './report.ts'
-import { scenarioName, scenarioOf } from './scenario-file.ts'
-import { type Finding, search, type SearchOptions } from './search.ts'
-import { commandsOn, type FullTrial, DEFAULT_TIMEOUT_MILLIS, runTrial, type Subject } from './trial.ts'
+import { type Finding, search, type SearchOptions, type SearchResult, singleFaults } from './search.ts'
+import type { Selection } from './selection.ts'
+import { watchingFolder } from './shared-files.ts'
+import { trialRunner } from './trial.ts'
 
 export type ExploreOptions = Readonly<{
-  command: Command
-  /** Runs once, before the state is saved. */
-  setup: Command | undefined
-  /** Runs after each run of `command`, without faults. */
-  check: Command | undefined
-  product: PrivateOptions
-  /** The instance's options as the user typed them. They are copied into the generated scenarios. */
-  upArguments: ReadonlyArray<string>
-  /** The time budget for trying faults. */
-  seconds: number
-  jobs: number
+  recipe: Recipe
+  /** The options of the instance, which `recipe.setup.options` has as arguments. */
+  instance: PrivateOptions
+  selection: Selection
+  /** The time budget for trying faults. `undefined`: the first round completes, and later rounds have a default budget. */
+  seconds: number | undefined
+  /** `undefined`: by the number of cores, or 1 if runs would share a file or a port. */
+  jobs: number | undefined
   seed: number
-  /** Milliseconds after which the program counts as hanging. `undefined`: derive the limit from the clean run. */
-  timeout: number | undefined
+  failOn: Report['failOn']
+  acceptances: ReadonlyArray<Acceptance>
   reportFolder: string
   /** Stops the search. The findings so far are still reported. */
   signal: AbortSignal
@@ -38,99 +42,110 @@ export type ExploreOptions = Readonly<{
   onProgress: SearchOptions['onProgress']
 }>
 
-/** The default time-out. It allows for the backoff and time-outs of a program that retries, and for a busy machine. */
-const timeoutAfter = (cleanMillis: number): number => Math.min(3600, Math.ceil(10 + cleanMillis / 200)) * 1000
+const DEFAULT_SECONDS = 120
+/** Limits memory use, because each job runs its own instance. */
+const JOBS_DEFAULT_MAX = 8
 
-const cannot = (code: string, sentence: string, output: ReadonlyArray<string> = []): E.Either<Problem, never> =>
-  E.left({ code, message: [sentence, ...output].join('\n  ') })
+/** Runs spend much of their time in backoff, so there are two jobs for each core. */
+const defaultJobs = (): number => Math.min(JOBS_DEFAULT_MAX, 2 * availableParallelism())
 
-/** Runs the setup on a new instance, and saves its state. Right: the options that start an instance from that state. */
-const prepare = async (host: Host, { setup, product, signal }: ExploreOptions): AsyncResult<PrivateOptions> => {
-  const strict = { ...product, strict: true }
-  const variables = await host.start(strict)
-  if (E.isLeft(variables)) return variables
-  const commands = commandsOn(variables.right, signal)
-  const { code } = setup === undefined ? { code: OK } : await commands.run('setup', setup, DEFAULT_TIMEOUT_MILLIS)
-  if (code !== OK) {
-    return cannot(
-      'SetupFailed',
-      `The command of --setup failed (${code}).`,
-      commands.output().lines.map(({ text }) => text),
-    )
-  }
-  const file = join(host.folder, 'state')
-  const saved = await saveState({ dataDirectory: host.dataDirectory, file })
-  return E.isLeft(saved) ? saved : E.right({ ...strict, stateFile: file, fixturesFile: undefined })
+const hasFixedPort = ({ ready, request }: Subject): boolean =>
+  ready?.port !== undefined || [ready?.url, request?.url].some((url) => url?.includes(PORT) === false)
+
+const nothingSelected = ({ calls }: Baseline): Problem => {
+  const names = [...new Set(calls.map(({ name }) => name))].join(', ')
+  return { code: 'NoFaults', message: `There is no fault to try. Check --only and --skip. The program calls: ${names}` }
 }
 
-const runClean = async (host: Host, subject: Subject): AsyncResult<FullTrial> => {
-  const clean = await runTrial(host, subject, [])
-  if (E.isLeft(clean)) return clean
-  const { symptom, output, calls } = clean.right
-  if (symptom !== undefined) {
-    const hint = 'Make it pass under "hsmlab run --strict" first. --setup can make the keys that it needs.'
-    return cannot('CleanRunFailed', `Without any fault ${symptom.text}. ${hint}`, [
-      ...output,
-      ...(output.length === 0 && symptom.said ? [symptom.said] : []),
-    ])
-  }
-  const hint = 'It must load the module in HSMLAB_PKCS11_MODULE, or call the endpoint in AWS_ENDPOINT_URL.'
-  return calls.length > 0 ? clean : cannot('NoCalls', `The program made no PKCS#11 call and no AWS call. ${hint}`)
-}
+type Searched = Readonly<{ result: SearchResult; runs: number; millis: number }>
 
-const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions): AsyncResult<Report> => {
-  const { command, check, seconds, jobs, seed, reportFolder, signal, log, onProgress } = options
-  await mkdir(reportFolder, { recursive: true })
-  const product = await prepare(hostOf(0), options)
-  if (E.isLeft(product)) return product
-  const plain = { command, check, product: product.right, signal }
-  const clean = await runClean(hostOf(0), {
-    ...plain,
-    timeout: options.timeout ?? DEFAULT_TIMEOUT_MILLIS,
-    clean: undefined,
-  })
-  if (E.isLeft(clean)) return clean
-  const { calls, millis, inventory, status } = clean.right
-  const subject = { ...plain, timeout: options.timeout ?? timeoutAfter(millis), clean: inventory }
-  log(
-    `The clean run made ${many(calls.length, 'call')} in ${(millis / 1000).toFixed(1)} s. Trying faults for at most ${seconds} s.`,
-  )
-
+const searchOn = async (
+  labOf: (job: number) => Lab,
+  { subject, outages }: StartingState,
+  baseline: Baseline,
+  options: ExploreOptions & Readonly<{ jobs: number }>,
+): AsyncResult<Searched> => {
+  const { seconds, signal } = options
+  const runTrial = trialRunner(subject, baseline)
   const begin = performance.now()
   let runs = 0
   let problem: Problem | undefined
   const isStopped = (): boolean => signal.aborted || problem !== undefined
-  const searched = await search({
-    calls,
-    outages: outagesOf(status),
-    seed,
-    jobs,
-    onProgress,
-    hasTime: () => !isStopped() && performance.now() - begin < seconds * 1000,
-    run: async (plan, job) => {
+  const result = await search({
+    ...options,
+    calls: baseline.calls,
+    outages,
+    hasTime: (isFirstRound) =>
+      !isStopped() &&
+      ((isFirstRound && seconds === undefined) || performance.now() - begin < (seconds ?? DEFAULT_SECONDS) * 1000),
+    run: async (plan, job, cancel) => {
       if (isStopped()) return undefined
-      const trial = await runTrial(hostOf(job), subject, plan)
-      if (E.isLeft(trial)) problem ??= trial.left
-      if (E.isLeft(trial) || isStopped()) return undefined
+      const stop = cancel === undefined ? signal : AbortSignal.any([signal, cancel])
+      const trial = await catchLabFailure(() => runTrial(labOf(job), plan, stop))
+      if (E.isLeft(trial) && !stop.aborted) problem ??= trial.left
+      if (E.isLeft(trial)) return undefined
       runs += 1
       return trial.right
     },
   })
-  if (problem !== undefined) return E.left(problem)
+  return problem === undefined
+    ? E.right({ result, runs, millis: Math.round(performance.now() - begin) })
+    : E.left(problem)
+}
 
-  const pathOf = (finding: Finding): string => join(reportFolder, `${scenarioName(finding)}.yaml`)
-  const maskedCommand = commandsOn(options.product.environment, signal).masked(commandText(command))
-  const facts = {
-    command: maskedCommand,
-    seed,
-    runs,
-    millis: Math.round(performance.now() - begin),
-    isInterrupted: signal.aborted,
+const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions): AsyncResult<Report> => {
+  const { recipe, instance, selection, seconds, reportFolder, signal, log } = options
+  await mkdir(reportFolder, { recursive: true })
+  const state = await prepare(hostOf(0), instance, recipe, signal)
+  if (E.isLeft(state)) return state
+  const labOf = (job: number): Lab => hostLab(hostOf(job), state.right, signal)
+  const warnings: string[] = []
+  const onWrite = (path: string): void =>
+    void warnings.push(
+      `The file ${path} changed during a run, and is not reset between runs. Keep a run's files in $HSMLAB_DATA.`,
+    )
+  const measured = await catchLabFailure(() =>
+    measureBaseline(labOf(0), recipe.subject, signal, (run) => watchingFolder(run, onWrite)),
+  )
+  if (E.isLeft(measured)) return measured
+  const baseline = measured.right
+  const { calls, millis, limits } = baseline
+  if (singleFaults({ calls, outages: state.right.outages, selection }).length === 0)
+    return E.left(nothingSelected(baseline))
+
+  const jobs = options.jobs ?? (warnings.length > 0 || hasFixedPort(recipe.subject) ? 1 : defaultJobs())
+  const budget = seconds === undefined ? `${DEFAULT_SECONDS} s, or until the first round is complete` : `${seconds} s`
+  log(
+    `The clean run made ${many(calls.length, 'call')} in ${(millis / 1000).toFixed(1)} s. Trying faults in ${many(jobs, 'job')} for up to ${budget}.`,
+  )
+  const searched = await searchOn(labOf, state.right, baseline, { ...options, jobs })
+  if (E.isLeft(searched)) return searched
+
+  const { result, ...facts } = searched.right
+  const { masked } = commandsOn(instance.environment, signal)
+  const scenarioPath = ({ id }: Finding): string => join(reportFolder, `${scenarioName(id)}.yaml`)
+  const report = reportOf(
+    {
+      ...facts,
+      command: masked(commandText(recipe.subject.command)),
+      seed: options.seed,
+      failOn: options.failOn,
+      isInterrupted: signal.aborted,
+      page: join(reportFolder, 'explore.html'),
+      warnings,
+      acceptances: options.acceptances,
+      isParallel: jobs > 1,
+      scenarioPath,
+    },
+    baseline,
+    result,
+  )
+  const setup = { ...recipe.setup, ...(instance.empty && { product: 'empty' as const }) }
+  const limited = { ...recipe, setup, subject: { ...recipe.subject, timeout: limits.timeout } }
+  for (const finding of result.findings) {
+    const { id, example } = finding
+    await writeFile(scenarioPath(finding), scenarioOf(id, sentenceOf(example), example.plan, limited))
   }
-  const report = reportOf({ ...facts, page: join(reportFolder, 'explore.html') }, clean.right, searched, pathOf)
-  const recipe = { ...options, isEmpty: options.product.empty, timeout: subject.timeout }
-  for (const finding of searched.findings)
-    await writeFile(pathOf(finding), scenarioOf(finding, sentenceOf(finding), recipe))
   await writeFile(report.page, reportPage(report))
   return E.right(report)
 }
@@ -140,7 +155,8 @@ export const explore = async (options: ExploreOptions): AsyncResult<Report> => {
   setMaxListeners(0, options.signal)
   const hosts: Host[] = []
   try {
-    return await exploreOn((job) => (hosts[job] ??= openHost()), options)
+    const found = await exploreOn((job) => (hosts[job] ??= openHost()), options)
+    return E.isLeft(found) && options.signal.aborted ? E.left(INTERRUPTION) : found
   } finally {
     await Promise.all(Object.values(hosts).map((host) => host.close()))
   }

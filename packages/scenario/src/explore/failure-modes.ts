@@ -1,17 +1,29 @@
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import { type ProgramCall, STALE_ACTIONS, transientErrorsOf } from '@hsmlab/protocol/local'
+import { FAILURE_MODES, type FailureMode, type Phase } from '../file/explore-step.ts'
 
-/** Identifies the target of a fault: the `nth` call with this name. */
-export type Call = Pick<ProgramCall, 'api' | 'name' | 'nth'>
+/** Identifies the target of a fault: the `nth` call with this name. Only the calls of a server have a `phase`. */
+export type Call = Pick<ProgramCall, 'api' | 'name' | 'nth'> & Readonly<{ phase?: Phase }>
 
-/** The failure modes of a call, in the order in which they are tried. All are transient, so a correct program survives them. */
-export const FAILURE_MODES = ['error', 'lost-answer', 'sessions', 'stall', 'throttled', 'login', 'handles'] as const
-export type FailureMode = (typeof FAILURE_MODES)[number]
+export type RecordedCall = ProgramCall & Call
 
 /** The parameters of a fault as a scenario step writes them, without the target call. */
-export type FaultParams = Readonly<{ error?: string; status?: number; after?: true; latency?: string; lose?: string }>
+type FaultParams = Readonly<{ error?: string; [name: string]: unknown }>
+type ByMode = Partial<Record<FailureMode, FaultParams>>
 
-/** The longest delay that a fault can inject. */
-const STALL = '60s'
+/** Whether the calls fail until the fault is healed. A program may then fail, if it does so cleanly. */
+export const isPersistent = (mode: FailureMode): boolean => mode === 'persistent' || mode === 'unavailable'
+
+/** The largest count that a fault accepts. */
+export const COUNT_MAX = 1_000_000_000
+
+/** The modes that every call has. `unavailable` differs from `persistent` by its target, which is the whole service. */
+const errorModes = (error: FaultParams): ByMode => {
+  const lasting = { ...error, times: COUNT_MAX }
+  return { error, persistent: lasting, unavailable: lasting }
+}
+
+/** The response is held until the program has been killed. */
+const CRASH = { after: true, hang: true }
 
 /** The client library handles these calls without an HSM, so they get no faults. */
 const LOCAL = /^C_(?:Finalize|Get(?:Info|Slot|Token|Mechanism|Session)|Digest|FindObjectsFinal)/
@@ -19,55 +31,53 @@ const WITHOUT_SESSION = /^C_(?:Initialize|OpenSession|CloseAllSessions)$/
 const WITHOUT_LOGIN = /^C_(?:Login|Logout|CloseSession|GenerateRandom)$/
 const WITH_HANDLE =
   /^C_(?:(?:Encrypt|Decrypt|Sign|Verify)Init|[GS]etAttributeValue|(?:Copy|Destroy)Object|(?:Wrap|Unwrap|Derive)Key)$/
-/** Calls that change state. For all other calls, a lost response looks the same as a plain error. */
-const WITH_EFFECT =
-  /^C_(?:Log(?:in|out)|SetAttributeValue|(?:Create|Copy|Destroy)Object|(?:Generate|Unwrap|Derive)Key(?:Pair)?)$/
+const CHANGES_KEYS = /^C_(?:SetAttributeValue|(?:Create|Copy|Destroy)Object|(?:Generate|Unwrap|Derive)Key(?:Pair)?)$/
+const WITHOUT_EFFECT =
+  /:(?:Get|List|Describe|Head|Lookup|Filter|Encrypt|Decrypt|ReEncrypt|Sign|Verify|Generate|Derive|AssumeRole)/
 
-const pkcs11Faults = (name: string): Partial<Record<FailureMode, FaultParams>> => {
+/** Whether a call can change a resource. For other calls, a lost response looks the same as a plain error. */
+export const hasEffect = ({ api, name }: Call): boolean =>
+  api === 'pkcs11' ? CHANGES_KEYS.test(name) : !WITHOUT_EFFECT.test(name)
+
+/** Whether a call removes something. A program cannot clean up while such a call fails. */
+export const isRemoval = ({ name }: Call): boolean => /Destroy|Delet|Revoke|Retire|Abort|Detach|Terminate/.test(name)
+
+const pkcs11Faults = (call: Call): ByMode => {
+  const { name } = call
   if (LOCAL.test(name)) return {}
   const error = { error: 'CKR_DEVICE_ERROR' }
-  if (WITHOUT_SESSION.test(name)) return { error }
+  if (WITHOUT_SESSION.test(name)) return errorModes(error)
   return {
-    error,
+    ...errorModes(error),
     throttled: { error: 'CKR_FUNCTION_FAILED' },
     sessions: { lose: 'sessions' },
-    ...(WITH_EFFECT.test(name) && { 'lost-answer': { ...error, after: true } }),
+    ...((hasEffect(call) || /^C_Log(?:in|out)$/.test(name)) && { 'lost-answer': { ...error, after: true } }),
+    ...(hasEffect(call) && { crash: CRASH }),
     ...(!WITHOUT_LOGIN.test(name) && { login: { lose: 'login' } }),
     ...(WITH_HANDLE.test(name) && { handles: { lose: 'handles' } }),
   }
 }
 
-type AwsErrors = Readonly<{ internal: string; throttled: FaultParams }>
-const QUERY_ERRORS: AwsErrors = { internal: 'InternalFailure', throttled: { error: 'Throttling', status: 400 } }
-const JSON_ERRORS: AwsErrors = { internal: 'InternalFailure', throttled: { error: 'ThrottlingException', status: 400 } }
-
-/** Error codes by IAM service prefix, taken from each service's API reference. */
-const AWS_ERRORS: Readonly<Record<string, AwsErrors>> = {
-  kms: { ...JSON_ERRORS, internal: 'KMSInternalException' },
-  s3: { internal: 'InternalError', throttled: { error: 'SlowDown', status: 503 } },
-  ec2: { internal: 'InternalError', throttled: { error: 'RequestLimitExceeded', status: 503 } },
-  rds: QUERY_ERRORS,
-  redshift: QUERY_ERRORS,
-  sts: QUERY_ERRORS,
-}
-
-const WITHOUT_EFFECT = /:(?:Get|List|Describe|Head|Lookup|Filter|Encrypt|Decrypt|ReEncrypt|Sign|Verify|Generate|Derive)/
-
-const awsFaults = (action: string): Partial<Record<FailureMode, FaultParams>> => {
-  const { internal, throttled } = AWS_ERRORS[action.split(':')[0] ?? ''] ?? JSON_ERRORS
-  const error = { error: internal, status: 500 }
+const awsFaults = (call: Call): ByMode => {
+  const { internal: error, throttled } = transientErrorsOf(call.name)
   return {
-    error,
+    ...errorModes(error),
     throttled,
     // The stalled request also fails. Otherwise it would take effect after the program's retry.
-    stall: { ...error, latency: STALL },
-    ...(!WITHOUT_EFFECT.test(action) && { 'lost-answer': { ...error, after: true } }),
+    stall: { ...error, hang: true },
+    ...(hasEffect(call) && { 'lost-answer': { ...error, after: true }, crash: CRASH }),
+    // One read is stale, so that the result does not depend on the program's speed.
+    ...(STALE_ACTIONS.includes(call.name) && { stale: { stale: '30s', reads: 1 } }),
   }
 }
 
 /** Returns the fault parameters for each failure mode that applies to a call. */
-export const faultsByMode = ({ api, name }: Call): Partial<Record<FailureMode, FaultParams>> =>
-  api === 'pkcs11' ? pkcs11Faults(name) : awsFaults(name)
+export const faultsByMode = (call: Call): ByMode => (call.api === 'pkcs11' ? pkcs11Faults(call) : awsFaults(call))
 
-export const failureModesOf = (call: Call): ReadonlyArray<FailureMode> =>
-  FAILURE_MODES.filter((mode) => mode in faultsByMode(call))
+export const failureModesOf = (call: Call): ReadonlyArray<FailureMode> => {
+  const faults = faultsByMode(call)
+  return FAILURE_MODES.filter((mode) => mode in faults)
+}
+
+/** The IAM prefix of an AWS call, or `pkcs11`. */
+export const serviceOf = ({ api, name }: Call): string => (api === 'pkcs11' ? api : name.slice(0, name.indexOf(':')))

@@ -1,9 +1,9 @@
 import { html, type Markup, NOTHING, STYLE } from '@hsmlab/inspect/html'
 import { many } from '../evaluate/format.ts'
+import type { FailureMode } from '../file/explore-step.ts'
 import { callText } from './plan.ts'
 import type { Report, ReportedFinding, Result } from './report.ts'
-import { coverageText, NOT_REPEATED, repeatCommand, verdictText } from './text.ts'
-import type { FailureMode } from './failure-modes.ts'
+import { coverageText, debugCommand, NOT_REPEATED, rankText, repeatCommand, verdictText } from './text.ts'
 
 const COLUMNS: ReadonlyArray<readonly [FailureMode, string]> = [
   ['error', 'Error'],
@@ -13,6 +13,10 @@ const COLUMNS: ReadonlyArray<readonly [FailureMode, string]> = [
   ['sessions', 'Sessions lost'],
   ['login', 'Login lost'],
   ['handles', 'Handles stale'],
+  ['stale', 'Not visible yet'],
+  ['persistent', 'Persistent'],
+  ['unavailable', 'Unavailable'],
+  ['crash', 'Crash'],
 ]
 
 /** The first 100 calls always get a row. Later calls get a row only if a fault was tried on them. */
@@ -22,14 +26,14 @@ const resultMarkup = (result: Result | undefined): Markup => {
   if (result === undefined) return NOTHING
   const { outcome, finding } = result
   const text = outcome.replace('-', ' ')
-  if (outcome === 'survived') return html`<span class="held">${text}</span>`
-  if (outcome === 'not-tried' || outcome === 'not-reached') return html`<span class="faint">${text}</span>`
+  if (outcome === 'survived' || outcome === 'failed-cleanly') return html`<span class="held">${text}</span>`
+  if (['not-tried', 'not-reached', 'skipped'].includes(outcome)) return html`<span class="faint">${text}</span>`
   if (finding === undefined) return html`<span class="broken">${text}</span>`
   return html`<a class="broken" href="#finding-${finding}">${text} (${finding})</a>`
 }
 
 const findingCard = (finding: ReportedFinding, index: number): Markup => {
-  const { sentence, cure, said, repeats, output, calls } = finding
+  const { id, sentence, cure, said, differences, repeats, output, calls } = finding
   const rows = calls.map(
     ({ name, nth, result = 'no answer', struck }) =>
       html`<tr class="${struck === true ? 'fault' : ''}">
@@ -39,9 +43,18 @@ const findingCard = (finding: ReportedFinding, index: number): Markup => {
   )
   return html`<h3 id="finding-${index + 1}">${index + 1}. ${sentence}</h3>
     <section class="card">
-      ${said === undefined ? NOTHING : html`<p>It said: <code>${said}</code></p>`}
+      <p><b>Harm.</b> ${rankText(finding)} <code>${id}</code></p>
+      ${
+        differences.length === 0
+          ? NOTHING
+          : html`<ul>
+              ${differences.map(({ text }) => html`<li>${text}</li>`)}
+            </ul>`
+      }
+      ${said === undefined ? NOTHING : html`<p><b>Output.</b> <code>${said}</code></p>`}
       <p><b>Fix.</b> ${cure}</p>
       <p><b>Repeat.</b> <code>${repeatCommand(finding)}</code> ${repeats ? '' : NOT_REPEATED}</p>
+      <p><b>Debug.</b> <code>${debugCommand(finding)}</code></p>
       <details>
         <summary>Calls and output of this run</summary>
         <table>
@@ -55,7 +68,9 @@ const findingCard = (finding: ReportedFinding, index: number): Markup => {
 const callTable = ({ calls }: Report): Markup => {
   const columns = COLUMNS.filter(([mode]) => calls.some(({ ways }) => mode in ways))
   const listed = calls.filter(
-    ({ ways }, index) => index < ROWS_ALWAYS || Object.values(ways).some(({ outcome }) => outcome !== 'not-tried'),
+    ({ ways }, index) =>
+      index < ROWS_ALWAYS ||
+      Object.values(ways).some(({ outcome }) => outcome !== 'not-tried' && outcome !== 'skipped'),
   )
   const rows = listed.map(
     (call) =>
@@ -91,23 +106,24 @@ const otherTable = ({ others }: Report): Markup =>
 
 /** Renders a self-contained HTML page with the findings and a table of calls and faults. */
 export const reportPage = (report: Report): string => {
-  const { command, findings, others, seed } = report
+  const { verdict, command, findings, accepted, warnings, others, seed } = report
   return html`<!doctype html>
     <html lang="en">
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width,initial-scale=1" />
         <title>hsmlab chaos explore: ${verdictText(report)}</title>
-        ${{ markup: `<style>${STYLE}td.cell{white-space:nowrap}</style>` }}
+        ${{ markup: `<style>${STYLE}td.cell{white-space:nowrap}.card{overflow-x:auto}</style>` }}
       </head>
       <body>
         <main>
           <h1>
             Faults of your program
-            <span class="badge ${findings.length === 0 ? 'passed' : 'failed'}">${verdictText(report)}</span>
+            <span class="badge ${verdict === 'passed' ? 'passed' : 'failed'}">${verdictText(report)}</span>
           </h1>
           <p class="lead"><code>${command}</code><br />${coverageText(report)}</p>
-          ${findings.map(findingCard)}
+          ${findings.map(findingCard)} ${warnings.map((warning) => html`<p><b>Warning.</b> ${warning}</p>`)}
+          ${accepted.map(({ id, sentence }) => html`<p class="faint">Accepted: <code>${id}</code> ${sentence}</p>`)}
           <h2>Calls by faults</h2>
           <section class="card">${callTable(report)}</section>
           <h2>Outages, pairs and mixes <span class="faint">seed ${seed}</span></h2>

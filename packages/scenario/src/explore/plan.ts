@@ -1,4 +1,6 @@
-import { type Call, faultsByMode, type FailureMode } from './failure-modes.ts'
+import * as E from 'fp-ts/lib/Either.js'
+import type { ExploreStep, FailureMode, Phase } from '../file/explore-step.ts'
+import { type Call, COUNT_MAX, failureModesOf, faultsByMode, serviceOf } from './failure-modes.ts'
 
 export type CallFault = Readonly<{ _tag: 'call'; call: Call; mode: FailureMode }>
 
@@ -10,26 +12,73 @@ export type PlannedFault = CallFault | Outage
 /** The faults of one run. */
 export type Plan = ReadonlyArray<PlannedFault>
 
-export const OUTAGE_MILLIS = 3000
+/** A fault in the operator's format. `forMillis`: it is healed after that time. */
+export type Injection = Readonly<{ members: Readonly<Record<string, unknown>>; forMillis?: number }>
 
-export const callText = ({ name, nth }: Call): string => `${name} #${nth}`
+const OUTAGE_MILLIS = 3000
+
+export const callText = ({ name, nth, phase }: Call): string =>
+  `${name} #${nth}${phase === 'start-up' ? ' of the start-up' : ''}`
+
+export const isSameCall = (a: Call, b: Call): boolean => a.name === b.name && a.nth === b.nth && a.phase === b.phase
 
 /** A map key that is equal for plans with the same faults. */
 export const keyOf = (plan: Plan): string =>
   plan.map((fault) => (fault._tag === 'call' ? `${callText(fault.call)} ${fault.mode}` : fault.place)).join(', ')
 
-/** Converts a planned fault to the operator's format. With `isSymbolic`, places have scenario names such as `zone-1`. */
-export const faultMembers = (fault: PlannedFault, isSymbolic: boolean): Readonly<Record<string, unknown>> => {
+export const callFaultsOf = (plan: Plan): ReadonlyArray<CallFault> => plan.filter((fault) => fault._tag === 'call')
+
+/** The phase of a server in which a fault is injected. */
+export const phaseOf = (fault: PlannedFault): Phase => (fault._tag === 'call' && fault.call.phase) || 'serving'
+
+/** The number of a call among all calls of its service. A call that the clean run does not make is never reached. */
+const positionOf = (call: Call, clean: ReadonlyArray<Call>): number => {
+  const alike = clean.filter((each) => serviceOf(each) === serviceOf(call) && each.phase === call.phase)
+  return alike.findIndex((each) => isSameCall(each, call)) + 1 || COUNT_MAX
+}
+
+/** `clean`: the calls of the clean run. */
+export const injectionOf = (fault: PlannedFault, clean: ReadonlyArray<Call>): Injection => {
   if (fault._tag === 'outage') {
-    const { place, zone, hsmId } = fault
-    return hsmId === undefined
-      ? { fault: 'kill-az', zone: isSymbolic ? place : zone }
-      : { fault: 'kill-hsm', hsm: isSymbolic ? place : hsmId }
+    const { zone, hsmId } = fault
+    const members = hsmId === undefined ? { fault: 'kill-az', zone } : { fault: 'kill-hsm', hsm: hsmId }
+    return { members, forMillis: OUTAGE_MILLIS }
   }
   const { call, mode } = fault
-  const target = call.api === 'pkcs11' ? { fault: 'call', function: call.name } : { fault: 'aws', action: call.name }
-  return { ...target, ...faultsByMode(call)[mode], nth: call.nth }
+  const isWhole = mode === 'unavailable'
+  const target =
+    call.api === 'pkcs11'
+      ? { fault: 'call', function: isWhole ? '*' : call.name }
+      : { fault: 'aws', action: isWhole ? `${serviceOf(call)}:*` : call.name }
+  return { members: { ...target, ...faultsByMode(call)[mode], nth: isWhole ? positionOf(call, clean) : call.nth } }
 }
+
+type StepFault = ExploreStep['faults'][number]
+
+/** Converts a plan to the faults of the step `do: explore`. */
+export const stepFaultsOf = (plan: Plan): ReadonlyArray<StepFault> =>
+  plan.map((fault) => {
+    if (fault._tag === 'outage') return { outage: fault.place }
+    const { name, nth, phase } = fault.call
+    return { call: name, nth, mode: fault.mode, ...(phase !== undefined && { phase }) }
+  })
+
+/** The inverse of `stepFaultsOf`. `outages`: those that the cluster tolerates. Left: why a fault is not possible. */
+export const planOfStep = ({ faults, request }: ExploreStep, outages: ReadonlyArray<Outage>): E.Either<string, Plan> =>
+  E.traverseArray(
+    ({ outage, call: name, nth = 1, mode, phase = 'serving' }: StepFault): E.Either<string, PlannedFault> => {
+      if (outage !== undefined) {
+        const found = outages.find(({ place }) => place === outage)
+        return found === undefined ? E.left(`The cluster cannot lose ${outage}.`) : E.right(found)
+      }
+      if (name === undefined || mode === undefined) return E.left('A fault needs call and mode, or outage.')
+      const call: Call = { api: name.includes(':') ? 'aws' : 'pkcs11', name, nth, ...(request && { phase }) }
+      const modes = failureModesOf(call)
+      return modes.includes(mode)
+        ? E.right({ _tag: 'call', call, mode })
+        : E.left(`${name} has no failure mode ${mode}. It has: ${modes.join(', ') || 'none'}.`)
+    },
+  )(faults)
 
 const faultText = (fault: PlannedFault): string => {
   if (fault._tag === 'outage') return `${fault.hsmId === undefined ? 'zone' : 'an HSM in'} ${fault.zone} is lost`
@@ -38,10 +87,18 @@ const faultText = (fault: PlannedFault): string => {
   switch (fault.mode) {
     case 'error':
       return `${call} fails with ${code}`
+    case 'persistent':
+      return `${call} and each later ${fault.call.name} fail with ${code}`
+    case 'unavailable':
+      return `${call} and all later ${fault.call.api === 'pkcs11' ? 'PKCS#11' : serviceOf(fault.call)} calls fail with ${code}`
     case 'throttled':
       return `${call} is throttled with ${code}`
     case 'lost-answer':
       return `${call} takes effect but answers ${code}`
+    case 'crash':
+      return `the program is killed after ${call}`
+    case 'stale':
+      return `the change of ${call} is not visible at once`
     case 'stall':
       return `${call} gets no answer`
     case 'sessions':

@@ -1,34 +1,48 @@
 import { createHash } from 'node:crypto'
 import type { ProductStatus } from '@hsmlab/protocol/local'
+import { FAILURE_MODES, type FailureMode } from '../file/explore-step.ts'
+import { type Call, failureModesOf, hasEffect, isPersistent } from './failure-modes.ts'
 import type { CallFault, Outage, Plan } from './plan.ts'
 import type { Trial } from './trial.ts'
-import { type Call, FAILURE_MODES, failureModesOf } from './failure-modes.ts'
 
 /** A key must be on two HSMs, so a program can survive the loss of a zone only if the cluster has three zones. */
 const ZONES_MIN = 3
 /** Every fourth pair of faults is combined with an outage. */
 const MIX_EVERY = 4
+/** A second fault hits one of this many calls after the first. */
+const FOLLOWERS_MAX = 200
 
-const faultsOf = ({ api, name, nth }: Call): ReadonlyArray<CallFault> => {
-  const call = { api, name, nth }
+/** Calls that change or use keys and data are the most likely to reveal a harmful bug. */
+export const isImportant = (call: Call): boolean =>
+  hasEffect(call) || /^C_(?:Sign|Verify|Encrypt|Decrypt|Wrap|FindObjectsInit)|:/.test(call.name)
+
+/** Every failure mode of a call. */
+export const faultsOf = ({ api, name, nth, phase }: Call): ReadonlyArray<CallFault> => {
+  const call = { api, name, nth, ...(phase !== undefined && { phase }) }
   return failureModesOf(call).map((mode) => ({ _tag: 'call', call, mode }))
 }
 
+const orderOf = ({ call, mode }: CallFault): number =>
+  (isImportant(call) && call.phase !== 'start-up' ? 0 : FAILURE_MODES.length) + FAILURE_MODES.indexOf(mode)
+
 /**
- * Plans every failure mode of every call, in rounds: the first call of each name, then the last, then the second, and so on. A small budget
- * therefore covers every kind of call, even if the program signs a thousand times.
+ * Sorts faults into rounds: the first call of each name, then the last, then the second, and so on. A small budget therefore covers every
+ * kind of call, even if the program signs a thousand times. `faults` are in the order of their calls.
  */
-export const singleRounds = (calls: ReadonlyArray<Call>): ReadonlyArray<ReadonlyArray<Plan>> => {
-  const lastOf = new Map(calls.map(({ name, nth }) => [name, nth]))
-  const roundOf = ({ name, nth }: Call): number => {
-    if (nth === 1) return 0
-    return nth === lastOf.get(name) ? 1 : nth
+export const roundsOf = (faults: ReadonlyArray<CallFault>): ReadonlyArray<ReadonlyArray<CallFault>> => {
+  const series = new Map<string, CallFault[]>()
+  for (const fault of faults) {
+    const key = `${fault.call.phase} ${fault.call.name} ${fault.mode}`
+    const alike = series.get(key) ?? []
+    alike.push(fault)
+    series.set(key, alike)
   }
-  const rounds: Array<CallFault[] | undefined> = []
-  for (const call of calls) (rounds[roundOf(call)] ??= []).push(...faultsOf(call))
-  return Array.from(rounds, (faults = []) =>
-    faults.toSorted((a, b) => FAILURE_MODES.indexOf(a.mode) - FAILURE_MODES.indexOf(b.mode)).map((fault) => [fault]),
-  )
+  const rounds: CallFault[][] = []
+  for (const alike of series.values()) {
+    if (alike.length > 2) alike.splice(1, 0, ...alike.splice(-1))
+    for (const [round, fault] of alike.entries()) (rounds[round] ??= []).push(fault)
+  }
+  return rounds.map((round) => round.toSorted((a, b) => orderOf(a) - orderOf(b)))
 }
 
 /** The outages that the first cluster tolerates: each zone, and one HSM. Scenarios number zones and HSMs in zone order. */
@@ -43,12 +57,18 @@ export const outagesOf = ({ clusters: [cluster] }: ProductStatus): ReadonlyArray
   ]
 }
 
-/** Candidates for a second fault: the faults on all calls that followed the trial's first fault. */
-const followers = ({ calls }: Trial): ReadonlyArray<CallFault> =>
-  calls
-    .slice(calls.findIndex(({ struck }) => struck === true) + 1)
+/** Whether a fault is over after one call, so that a second fault can hit the program's recovery. */
+export const isMomentary = (mode: FailureMode): boolean => !isPersistent(mode) && mode !== 'stall' && mode !== 'crash'
+
+/** Candidates for a second fault: the faults on the calls that followed the trial's first fault, in the same phase. */
+const followers = ({ calls }: Trial): ReadonlyArray<CallFault> => {
+  const first = calls.findIndex(({ struck }) => struck === true)
+  return calls
+    .slice(first + 1, first + 1 + FOLLOWERS_MAX)
+    .filter(({ phase }) => phase === calls[first]?.phase)
     .flatMap(faultsOf)
-    .filter(({ mode }) => mode !== 'stall')
+    .filter(({ mode }) => isMomentary(mode) || mode === 'persistent')
+}
 
 /** Most second faults are drawn from this many first candidates. Those calls belong to the recovery code, which is tested least. */
 const RECOVERY_FAULTS = 16

@@ -1,43 +1,72 @@
-import { type Inventory, RESOURCE_KINDS, type ResourceKind, RESOURCES } from '../file/resources.ts'
-import { NO_ANSWER, OK, type Result as CommandResult } from '../load/samples.ts'
+import type { Ending } from './attempt.ts'
+import type { Baseline } from './baseline.ts'
+import type { Difference } from './differences.ts'
+import { OK } from '../load/samples.ts'
 
-/** The visible failure of a run. */
+/** The kinds of symptom, which are also the rules of a file of accepted findings. */
+export const SYMPTOM_KINDS = [
+  'loses-data',
+  'check-fails',
+  'work-missing',
+  'no-recovery',
+  'hangs',
+  'crashes',
+  'retry-storm',
+  'leaves-more',
+  'fails',
+] as const
+
+/** The names of the ranks. Rank 1 is the most harmful. */
+export const RANKS = {
+  1: 'data loss',
+  2: 'silent failure',
+  3: 'no recovery',
+  4: 'leftovers',
+  5: 'clean failure',
+} as const
+export type Rank = keyof typeof RANKS
+
+/** The most harmful thing that went wrong in a run. */
 export type Symptom = Readonly<{
-  kind: 'fails' | 'hangs' | 'crashes' | 'check-fails' | 'leaves-more'
+  kind: (typeof SYMPTOM_KINDS)[number]
+  rank: Rank
   /** For example `the program fails (exit 1)`. */
   text: string
-  /** The last line that the program or the check printed. */
-  said?: string
-  /** For `leaves-more`: the counts of the clean run that were exceeded. */
-  limits?: Partial<Inventory>
+  /** The most relevant line that the program, the request or the check printed. */
+  reason?: string | undefined
+  differences?: ReadonlyArray<Difference>
+  /** The symptom appeared when the program was run again, without faults. */
+  isOfSecondRun?: boolean
 }>
-
-const lastLineOf = ({ why }: CommandResult): Pick<Symptom, 'said'> => (why === undefined ? {} : { said: why })
 
 /** A shell reports a crash of its command as 128 + the signal: SIGILL, SIGABRT, SIGBUS, SIGFPE or SIGSEGV. */
 const CRASH = /^(?:SIG\w+|exit 13[24569])$/
 
-/** `timeout`: the program's time limit in milliseconds. */
-export const symptomOfProgram = (result: CommandResult, timeout: number): Symptom | undefined => {
-  const { code } = result
-  if (code === OK) return undefined
-  if (code === NO_ANSWER) return { kind: 'hangs', text: `the program does not end within ${timeout / 1000} s` }
-  const kind = CRASH.test(code) ? 'crashes' : 'fails'
-  return { kind, text: `the program ${kind} (${code})`, ...lastLineOf(result) }
-}
+export const hasCrashed = (ending: Ending): boolean => 'result' in ending && CRASH.test(ending.result.code)
 
-export const symptomOfCheck = (result: CommandResult): Symptom | undefined =>
-  result.code === OK
-    ? undefined
-    : { kind: 'check-fails', text: `the check fails (${result.code})`, ...lastLineOf(result) }
+export const reasonOf = (ending: Ending): string | undefined => ('result' in ending ? ending.result.why : undefined)
 
-export const symptomOfInventory = (found: Inventory, clean: Inventory): Symptom | undefined => {
-  const kinds = RESOURCE_KINDS.filter((kind) => found[kind] > clean[kind])
-  if (kinds.length === 0) return undefined
-  const textOf = (kind: ResourceKind): string => `${found[kind]} ${RESOURCES[kind]} instead of ${clean[kind]}`
-  return {
-    kind: 'leaves-more',
-    text: `the run leaves ${kinds.map(textOf).join(' and ')}`,
-    limits: Object.fromEntries(kinds.map((kind) => [kind, clean[kind]])),
+/** Describes how the program ended, for example `the program fails (exit 1)`. */
+export const endingText = (ending: Ending, { timeout, stall, server }: Baseline['limits']): string => {
+  const who = server === undefined ? 'the program' : 'the server'
+  const code = 'result' in ending ? ending.result.code.replace(OK, 'exit 0') : ''
+  switch (ending._tag) {
+    case 'succeeded':
+      return server === undefined ? 'the program exits 0' : 'the server serves again'
+    case 'killed':
+      return `${who} is killed`
+    case 'failed':
+      if (hasCrashed(ending)) return `${who} crashes (${code})`
+      return server === undefined ? `the program fails (${code})` : `the server exits before it is ready (${code})`
+    case 'exited':
+      return `the server ${hasCrashed(ending) ? 'crashes' : 'exits'} (${code})`
+    case 'hung':
+      return `${who} does not end within ${timeout / 1000} s`
+    case 'no-timeout':
+      return `${who} still waits for that answer after ${stall / 1000} s`
+    case 'not-ready':
+      return `the server does not become ready: ${ending.why}`
+    case 'not-serving':
+      return `the server does not serve reliably within ${(server?.recovery ?? 0) / 1000} s after the fault (${code})`
   }
 }

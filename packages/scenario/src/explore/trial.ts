@@ -1,130 +1,80 @@
-import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, type Environment, withControl } from '@hsmlab/adapter-node/local'
-import type { Host, PrivateOptions } from '@hsmlab/product'
-import { READY_MADE } from '@hsmlab/product/facts'
-import { type Problem, type ProductStatus, type ProgramCall, readFault, wholeRecording } from '@hsmlab/protocol/local'
-import { commands, type Commands } from '../command/commands.ts'
-import type { Command } from '../file/own-programs.ts'
-import type { Inventory } from '../file/resources.ts'
-import type { AsyncResult } from '../run/product.ts'
-import { secretsIn } from '../run/run-scenario.ts'
-import { inventoryOf } from '../runner/inventory.ts'
-import { faultMembers, OUTAGE_MILLIS, type Plan } from './plan.ts'
-import { type Symptom, symptomOfCheck, symptomOfInventory, symptomOfProgram } from './symptom.ts'
+import type { Subject } from '../file/explore-step.ts'
+import { type Attempt, attempt } from './attempt.ts'
+import { type Baseline, cleanRun, FLAKY_HINT } from './baseline.ts'
+import { changesOf } from './changes.ts'
+import { allowsFailure, evaluate, type Observed, type Outcome } from './evaluate.ts'
+import type { RecordedCall } from './failure-modes.ts'
+import type { Lab } from './lab.ts'
+import { callFaultsOf, isSameCall, type Plan } from './plan.ts'
+import type { Symptom } from './symptom.ts'
 
-/** One run of the program under a plan. */
+/** The evaluated run of one plan. */
 export type Trial = Readonly<{
   plan: Plan
-  /** `undefined`: the program survived. */
+  /** `undefined`: the program behaved correctly. */
   symptom: Symptom | undefined
-  /** False if the program did not make one of the calls that the plan targets. */
+  /** False if a fault of the plan hit no call. */
   isReached: boolean
-  calls: ReadonlyArray<ProgramCall>
-  /** The first and the last lines that the program and the check printed. */
+  /** The program failed without damage, under a fault that allows this. */
+  hasFailedCleanly: boolean
+  /** How many milliseconds the program waited for a stalled call. */
+  waited: number | undefined
+  calls: ReadonlyArray<RecordedCall>
   output: ReadonlyArray<string>
 }>
 
-/** A trial with additional data that is read only from the clean run. `millis`: the program's run time. */
-export type FullTrial = Trial &
-  Readonly<{ millis: number; unrecorded: number; inventory: Inventory; status: ProductStatus }>
+/** Runs one plan on a new instance. Rejects with `LabFailure`. */
+export type RunTrial = (lab: Lab, plan: Plan, signal: AbortSignal) => Promise<Trial>
 
-/** The settings that all runs of a search share. */
-export type Subject = Readonly<{
-  command: Command
-  check: Command | undefined
-  /** The options of the instance, including the saved state to start from. */
-  product: PrivateOptions
-  /** The program's time limit in milliseconds. */
-  timeout: number
-  /** The resources that existed after the clean run. `undefined` during the clean run itself. */
-  clean: Inventory | undefined
-  signal: AbortSignal
-}>
+/** Limits the clean runs that are added to the baseline. */
+const RECHECKS_MAX = 5
 
-/** The time limit for the setup, the check, and the program in the clean run. */
-export const DEFAULT_TIMEOUT_MILLIS = 600_000
-
-/** Creates the same command runner that scenarios use, with secrets masked in the output. */
-export const commandsOn = (variables: Environment, signal: AbortSignal): Commands => {
-  const secrets = [READY_MADE.admin.password, READY_MADE.cryptoUser.password, ...secretsIn(variables)]
-  return commands({ variables, signal, now: () => performance.now(), secrets: () => secrets })
-}
-
-type Control = Pick<ControlClient, 'call'>
-
-const inject = async (control: Control, plan: Plan): AsyncResult<unknown> => {
-  for (const planned of plan) {
-    const fault = readFault(faultMembers(planned, false))
-    if (E.isLeft(fault)) return E.left({ code: 'InvalidArgument', message: fault.left })
-    const lasts = planned._tag === 'outage' ? { forMillis: OUTAGE_MILLIS } : {}
-    const injected = await control.call('chaosInject', { fault: fault.right, ...lasts })
-    if (E.isLeft(injected)) return injected
-  }
-  return E.right(undefined)
-}
-
-const isReached = (plan: Plan, calls: ReadonlyArray<ProgramCall>): boolean =>
-  plan.every(
-    (fault) =>
-      fault._tag === 'outage' || calls.some(({ name, nth }) => name === fault.call.name && nth === fault.call.nth),
-  )
-
-/** Words the error so that it cannot be mistaken for a finding about the user's program. */
-const hsmlabFailed = (step: string, { code, message }: Problem): E.Either<Problem, never> =>
-  E.left({ code, message: `hsmlab could not ${step}. This is not a failure of your program. ${message}` })
-
-/** Injects the faults, runs and records the program, heals the faults, and runs the check. Left: a failure of hsmlab. */
-export const runUnderFaults = async (
-  control: Control,
-  runner: Pick<Commands, 'run'>,
-  { command, check, timeout, signal }: Pick<Subject, 'command' | 'check' | 'timeout' | 'signal'>,
+/** Runs the program under a plan. It runs a second time after a crash, and after a clean failure under a persistent fault. */
+const observe = async (
+  lab: Lab,
+  baseline: Baseline,
   plan: Plan,
-): AsyncResult<Pick<FullTrial, 'symptom' | 'calls' | 'millis' | 'unrecorded'>> => {
-  const injected = await inject(control, plan)
-  if (E.isLeft(injected)) return hsmlabFailed('inject a fault', injected.left)
-  const started = await control.call('startRecording', {})
-  if (E.isLeft(started)) return hsmlabFailed('start to record calls', started.left)
-  const begin = performance.now()
-  const result = await runner.run('program', command, timeout)
-  const millis = performance.now() - begin
-  const stopped = await control.call('stopRecording', {})
-  if (E.isLeft(stopped)) return hsmlabFailed('stop recording calls', stopped.left)
-  const recording = await wholeRecording((page) => control.call('recordedCalls', page))
-  if (E.isLeft(recording)) return hsmlabFailed('read the recorded calls', recording.left)
-  // The check must run without faults. Also, an instance cannot stop while a fault delays a call.
-  const healed = await control.call('chaosHeal', {})
-  if (E.isLeft(healed)) return hsmlabFailed('heal its faults', healed.left)
-
-  const runCheck = async (): Promise<Symptom | undefined> => {
-    if (check === undefined || signal.aborted) return undefined
-    return symptomOfCheck(await runner.run('check', check, DEFAULT_TIMEOUT_MILLIS))
-  }
-  const symptom = symptomOfProgram(result, timeout) ?? (await runCheck())
-  return E.right({ symptom, calls: recording.right.calls, millis, unrecorded: recording.right.dropped })
+  signal: AbortSignal,
+): Promise<Observed & Pick<Attempt, 'calls' | 'waited'>> => {
+  const options = { ...baseline.limits, clean: baseline.calls, signal }
+  const outcomeOf = ({ ending, check, storm, resources }: Attempt): Outcome => ({
+    ending,
+    check,
+    storm,
+    changes: changesOf(baseline.start, resources),
+  })
+  await lab.reset()
+  const run = await attempt(lab, { ...options, plan })
+  const observed = { plan, first: outcomeOf(run), second: undefined, calls: run.calls, waited: run.waited }
+  const { _tag } = run.ending
+  const isRunAgain = _tag === 'killed' || (_tag === 'failed' && allowsFailure(plan) && !evaluate(observed, baseline))
+  return isRunAgain ? { ...observed, second: outcomeOf(await attempt(lab, { ...options, plan: [] })) } : observed
 }
 
-/** Runs the program once, on a new instance in the saved state. Left: hsmlab failed, not the program. */
-export const runTrial = async (host: Host, subject: Subject, plan: Plan): AsyncResult<FullTrial> => {
-  const { clean, signal } = subject
-  const variables = await host.start(subject.product)
-  if (E.isLeft(variables)) return variables
-  const runner = commandsOn(variables.right, signal)
-  return withControl(host.dataDirectory, async (control): AsyncResult<FullTrial> => {
-    const status = await control.call('status', {})
-    if (E.isLeft(status)) return status
-    const run = await runUnderFaults(control, runner, subject, plan)
-    if (E.isLeft(run)) return run
-    const staleZones = plan.flatMap((fault) => (fault._tag === 'outage' ? [fault.zone] : []))
-    const inventory = await inventoryOf(host.dataDirectory, staleZones)
-    if (E.isLeft(inventory)) return inventory
-    return E.right({
-      ...run.right,
-      plan,
-      symptom: run.right.symptom ?? (clean && symptomOfInventory(inventory.right, clean)),
-      isReached: isReached(plan, run.right.calls),
-      output: runner.output().lines.map(({ text }) => text),
-      inventory: inventory.right,
-      status: status.right,
-    })
-  })
+/**
+ * Creates the function that runs and evaluates plans. A name or a content may depend on the time, so that the first clean runs agree only
+ * by chance. A new kind of difference is therefore compared with one more clean run, on `cleanLab` if the trial's lab is unsuitable.
+ */
+export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab): RunTrial => {
+  let baseline = measured
+  const confirmed = new Set<string>()
+  return async (lab, plan, signal) => {
+    const observed = await observe(lab, baseline, plan, signal)
+    const { calls, waited, first } = observed
+    const output = lab.output()
+    const suspected = evaluate(observed, baseline)
+    const difference = suspected?.kind === 'work-missing' ? suspected.differences?.[0] : undefined
+    const key = `${difference?.change} ${difference?.kind}`
+    if (difference !== undefined && !confirmed.has(key) && baseline.once.length < measured.once.length + RECHECKS_MAX) {
+      await (cleanLab ?? lab).reset()
+      const options = { ...baseline.limits, plan: [], clean: [], signal }
+      const { resources } = await cleanRun(cleanLab ?? lab, subject, options, FLAKY_HINT)
+      baseline = { ...baseline, once: [...baseline.once, changesOf(baseline.start, resources)] }
+      if (evaluate(observed, baseline) !== undefined) confirmed.add(key)
+    }
+    const symptom = evaluate(observed, baseline)
+    const isReached = callFaultsOf(plan).every((fault) => calls.some((call) => isSameCall(call, fault.call)))
+    const hasFailedCleanly = symptom === undefined && first.ending._tag === 'failed'
+    return { plan, symptom, isReached, hasFailedCleanly, waited, calls, output }
+  }
 }

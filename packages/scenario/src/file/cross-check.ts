@@ -79,6 +79,10 @@ const checkStep = (scenario: Scenario, step: Step, i: number): Mistake[] => {
   }
   const { action } = step
   if (action.do === 'delete-hsm') return checkPlaces({ hsm: action.hsm })
+  if (action.do === 'explore' && action.request !== undefined) {
+    const isUnclear = (action.request.url === undefined) === (action.request.command === undefined)
+    return mistakeIf(isUnclear, [...path, 'request'], 'request needs url or command, and not both')
+  }
   if (needsRows(action)) {
     const hasRows = (scenario.load ?? []).some(({ kind }) => kind === 'write-rows')
     return mistakeIf(!hasRows, path, `${action.do} needs a client of the kind write-rows`)

@@ -1,3 +1,4 @@
+import type * as t from 'io-ts'
 import { isObject } from '@hsmlab/event-sourcing'
 import { count, duration, type Field, form, object, text, word, written } from './codecs.ts'
 
@@ -68,9 +69,8 @@ const service = written('the name of a service in a compose file', form(SERVICE)
   typeof value === 'string' && SERVICE.test(value) ? value : undefined,
 )
 
+export const ready = object('ready', {}, { url, port: count(1, 65_535), output: text, within: duration })
+export type Ready = t.TypeOf<typeof ready>
+
 /** A command or a container that runs for the duration of the load. The program is ready when every condition in `ready` holds. */
-export const program = object(
-  'program',
-  {},
-  { command, service, ready: object('ready', {}, { url, port: count(1, 65_535), output: text, within: duration }) },
-)
+export const program = object('program', {}, { command, service, ready })

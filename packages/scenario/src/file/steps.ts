@@ -5,6 +5,7 @@ import { CKR, type CkrName } from '@hsmlab/pkcs11'
 import { faultKind, faultNames, isFaultName, paramSchema, readFault } from '@hsmlab/protocol/local'
 import { yamlBoolean, yamlNumber } from '@hsmlab/user-files/yaml'
 import { at, duration, type Field, field, flag, type JsonSchema, name, object, text, username, word } from './codecs.ts'
+import { exploreStep } from './explore-step.ts'
 import { command } from './own-programs.ts'
 import { withExamplePlaces } from './places.ts'
 
@@ -64,6 +65,7 @@ export const ACTIONS = {
   'delete-cluster': object('delete-cluster', {}, {}),
   'restore-cluster': object('restore-cluster', { before: name }, {}),
   run: object('run', { command }, { timeout: duration, ...expect }),
+  explore: exploreStep,
   'wait-until-agreed': object('wait-until-agreed', {}, { within: duration }),
 } as const
 export type ActionName = keyof typeof ACTIONS

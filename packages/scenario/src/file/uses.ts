@@ -12,7 +12,7 @@ export const isOwnClient = ({ kind }: Pick<LoadClient, 'kind'>): boolean => kind
 export const runsCommands = (scenario: Scenario): boolean =>
   scenario.program !== undefined ||
   (scenario.load ?? []).some(({ kind }) => kind === 'command') ||
-  actionsOf(scenario).some((action) => action.do === 'run')
+  actionsOf(scenario).some((action) => action.do === 'run' || action.do === 'explore')
 
 /** Whether a scenario tests the user's program, by starting commands or requesting a URL. */
 export const testsOwnProgram = (scenario: Scenario): boolean =>
@@ -45,6 +45,7 @@ export const needsFresh = (scenario: Scenario, hasDocker = false): string | unde
   if (setup?.hsms !== undefined) return 'it sets the number of HSMs'
   const actions = actionsOf(scenario)
   if (actions.some((action) => action.do === 'delete-cluster')) return 'it deletes the cluster'
+  if (actions.some((action) => action.do === 'explore')) return 'it runs a program on copies of its state'
   const hasKmsKey = [...(setup?.keys ?? []), ...actions].some((one) => 'type' in one && one.type === 'kms')
   if (hasKmsKey || actions.some((action) => action.do === 'connect-key-store'))
     return 'it makes a key store, and a cluster takes only one'

@@ -60,7 +60,7 @@ const stepWarnings = (scenario: Scenario, step: Step, i: number, known: Surround
     return mistakeIf(!isThere, [...path, 'heal'], 'no earlier step has begun a fault that this one could heal')
   }
   const { action } = step
-  if (action.do === 'run') return commandWarnings(action.command, path, known)
+  if (action.do === 'run' || action.do === 'explore') return commandWarnings(action.command, path, known)
   if (action.do !== 'restore-cluster') return []
   const made = [
     ...(scenario.setup?.keys ?? []),

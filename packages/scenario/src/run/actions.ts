@@ -5,7 +5,7 @@ import type { Commands } from '../command/commands.ts'
 import { TIMEOUT_MILLIS } from '../file/own-programs.ts'
 import type { Action, KeyType } from '../file/steps.ts'
 import { codeOfError, type Connection, connection } from '../load/connection.ts'
-import { OK } from '../load/samples.ts'
+import { INTERRUPTED, OK } from '../load/samples.ts'
 import { type Thread, type Work, workIn } from '../load/work.ts'
 import type { LoadTarget } from '../load/target.ts'
 import type { Program, Template } from '../program/index.ts'
@@ -183,6 +183,12 @@ export const actions = (actor: Actor): Actions => {
             action.timeout ?? TIMEOUT_MILLIS,
           )
           return why === undefined ? code : `${code}: ${why}`
+        }
+        case 'explore': {
+          const found = await product.explore?.(action, commands.added(), signal)
+          if (found === undefined) return 'this step needs an instance of its own, without NATS'
+          if (signal.aborted) return INTERRUPTED
+          return E.isLeft(found) ? found.left.message : (found.right ?? OK)
         }
         case 'delete-key':
           return deleteKey(action.key)

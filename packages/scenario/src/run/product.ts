@@ -1,5 +1,6 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { Fault, Problem, ProductStatus, Recording, AlarmView } from '@hsmlab/protocol/local'
+import type { ExploreStep } from '../file/explore-step.ts'
 import type { Inventory } from '../file/resources.ts'
 
 /** Left: the reason why a call to hsmlab failed. */
@@ -81,4 +82,13 @@ export interface Product {
   /** Checks that no file of the instance contains any of the texts. `undefined`: the files are not accessible. */
   readonly searchFiles: (texts: ReadonlyArray<string>) => Promise<Verified | undefined>
   readonly containers?: Containers
+  /**
+   * Repeats one run of the search on copies of this instance. `variables` are added to the program's environment. Right: the finding, if
+   * there is one. Only an instance that was started for the scenario has this method.
+   */
+  readonly explore?: (
+    step: ExploreStep,
+    variables: Readonly<Record<string, string>>,
+    signal: AbortSignal,
+  ) => AsyncResult<string | undefined>
 }

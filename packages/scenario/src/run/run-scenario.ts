@@ -105,7 +105,12 @@ const finalState = async (
 }
 
 /** Creates the state that clients and actions share. New passwords are added to `drawn`. */
-const loadTarget = (product: Product, { pin, admin }: RunOptions, drawn: string[], ended: AbortSignal): LoadTarget => {
+export const loadTarget = (
+  product: Product,
+  { pin, admin }: Pick<RunOptions, 'pin' | 'admin'>,
+  drawn: string[],
+  ended: AbortSignal,
+): LoadTarget => {
   const makePassword = (): string => {
     const password = `p${randomBytes(12).toString('hex')}`
     drawn.push(password)

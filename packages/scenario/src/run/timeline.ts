@@ -51,7 +51,7 @@ const meets = (expected: Expected, code: string): boolean => {
 const expectedOf = (action: Action): Expected => ('expect' in action ? (action.expect ?? 'ok') : 'ok')
 
 const actionText = (action: Action): string => {
-  if (action.do === 'run') return `run ${commandText(action.command)}`
+  if (action.do === 'run' || action.do === 'explore') return `${action.do} ${commandText(action.command)}`
   const { do: what, ...rest } = action
   const { expect: _expect, within: _within, session, ...params } = rest as Readonly<Record<string, unknown>>
   return [what, ...Object.values(params).map(String), ...(session === true ? ['in a session'] : [])].join(' ')

@@ -2,13 +2,18 @@ import * as E from 'fp-ts/lib/Either.js'
 import { withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
 import { openHost, type PrivateOptions } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
+import { exploreStepOf } from '../explore/recipe.ts'
+import { exploreStepOn } from '../explore/repeat.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { wantsStrict } from '../file/uses.ts'
 import type { Product } from '../run/product.ts'
 import { type NatsServers, startNatsServers } from './nats-servers.ts'
 
-/** Parses arguments of `hsmlab up`. Left: they are invalid. */
-export type ParseUpArguments = (args: ReadonlyArray<string>) => Promise<E.Either<Problem, PrivateOptions>>
+/** Parses arguments of `hsmlab up`. `hasCopies`: ports and folders of the settings file are ignored. Left: they are invalid. */
+export type ParseUpArguments = (
+  args: ReadonlyArray<string>,
+  hasCopies: boolean,
+) => Promise<E.Either<Problem, PrivateOptions>>
 
 type Use<A> = (dataDirectory: string, around: (product: Product) => Product) => Promise<E.Either<Problem, A>>
 
@@ -23,7 +28,7 @@ const upArguments = (scenario: Scenario, nats: NatsServers | undefined): Readonl
 /** Starts the instance that a scenario needs, with NATS servers if it requires them. Calls `use`, and then removes everything. */
 export const withFreshInstance = async <A>(
   scenario: Scenario,
-  parse: ParseUpArguments,
+  { parseUpArguments, log }: Readonly<{ parseUpArguments: ParseUpArguments; log: (text: string) => void }>,
   use: Use<A>,
 ): Promise<E.Either<Problem, A>> => {
   const servers = scenario.requires === 'nats' ? await startNatsServers() : E.right(undefined)
@@ -31,9 +36,12 @@ export const withFreshInstance = async <A>(
   const nats = servers.right
   const host = openHost(nats && withoutNatsCredentials())
   try {
-    const options = await parse(upArguments(scenario, nats))
-    const started = E.isLeft(options) ? options : await host.start(options.right)
-    return E.isLeft(started) ? started : await use(host.dataDirectory, nats?.around ?? ((product) => product))
+    const options = await parseUpArguments(upArguments(scenario, nats), exploreStepOf(scenario) !== undefined)
+    if (E.isLeft(options)) return options
+    const started = await host.start(options.right)
+    if (E.isLeft(started)) return started
+    const explore = exploreStepOn(host.dataDirectory, options.right, (text) => log(`warning: ${text}`))
+    return await use(host.dataDirectory, nats?.around ?? ((product) => ({ ...product, explore })))
   } finally {
     await host.close()
     await nats?.stop()

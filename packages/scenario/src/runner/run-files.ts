@@ -162,7 +162,7 @@ const runOne = async (word: string, asked: ScenarioOptions, io: RunIo, signal: A
   const use = (address: ProductAddress, around: (product: Product) => Product = (same) => same) =>
     withReached(address, (reached) => onProduct(one, options, reached, around, io, signal))
   const onRunning = () => (docker === undefined ? use(product) : withComposition(docker, io, use))
-  const ran = options.fresh ? await withFreshInstance(one.scenario, io.parseUpArguments, use) : await onRunning()
+  const ran = options.fresh ? await withFreshInstance(one.scenario, io, use) : await onRunning()
   if (E.isLeft(ran)) return { file: word, problem: ran.left }
   return { file: word, report: ran.right, ...(await keep(ran.right, options)) }
 }

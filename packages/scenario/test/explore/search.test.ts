@@ -1,11 +1,12 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { PKCS11_FUNCTIONS, readFault } from '@hsmlab/protocol/local'
-import { faultMembers, keyOf, type Outage, type Plan } from '../../src/explore/plan.ts'
-import { scenarioOf } from '../../src/explore/scenario-file.ts'
-import { search, type SearchResult, type SearchOptions } from '../../src/explore/search.ts'
-import { type Symptom, symptomOfProgram } from '../../src/explore/symptom.ts'
-import { type Call, failureModesOf } from '../../src/explore/failure-modes.ts'
+import { PKCS11_FUNCTIONS, readFault, STALE_ACTIONS } from '@hsmlab/protocol/local'
+import type { Call } from '../../src/explore/failure-modes.ts'
+import { injectionOf, keyOf, type Outage, type Plan, planOfStep } from '../../src/explore/plan.ts'
+import { faultsOf } from '../../src/explore/plans.ts'
+import { exploreStepOf, recipeOf, scenarioOf, setupStep } from '../../src/explore/recipe.ts'
+import { search, type SearchOptions, type SearchResult } from '../../src/explore/search.ts'
+import { hasCrashed, type Symptom } from '../../src/explore/symptom.ts'
 import { readScenario } from '../../src/file/read-scenario.ts'
 
 const callsOf = (name: string, count = 1): ReadonlyArray<Call> =>
@@ -23,49 +24,42 @@ const searched = (
   const run: SearchOptions['run'] = async (plan) => {
     const kind = behave(plan)
     const isStruck = ({ name, nth }: Call): boolean => keyOf(plan).includes(`${name} #${nth} `)
-    const made = calls.map((call) => ({ ...call, atMicros: 0, struck: isStruck(call) }))
     return {
       plan,
-      symptom: kind === false ? undefined : { kind, text: kind },
+      symptom: kind === false ? undefined : { kind, rank: kind === 'fails' ? 5 : 3, text: kind },
       isReached: true,
-      calls: made,
+      hasFailedCleanly: false,
+      waited: undefined,
+      calls: calls.map((call) => ({ ...call, atMicros: 0, struck: isStruck(call) })),
       output: [],
     }
   }
-  return search({
-    calls,
-    outages: [OUTAGE],
-    seed: 1,
-    jobs: 2,
-    run,
-    hasTime: () => true,
-    onProgress: () => undefined,
-    ...more,
-  })
+  const defaults = { outages: [OUTAGE], selection: { only: [], skip: [] }, seed: 1, jobs: 2 }
+  return search({ ...defaults, calls, run, hasTime: () => true, onProgress: () => undefined, ...more })
 }
 
-const told = ({ findings }: SearchResult) => findings.map(({ cause, example }) => [cause, keyOf(example.plan)])
+const causesOf = ({ findings }: SearchResult) => findings.map(({ cause, example }) => [cause, keyOf(example.plan)])
 
 test('errors, lost responses and outages give one finding for a program without retries', async (t) => {
   const found = await searched((plan) => /error|throttled|lost-answer|zone/.test(keyOf(plan)) && 'fails')
-  t.deepEqual(told(found), [['pkcs11-retry', 'C_GenerateKey #1 error']])
+  t.deepEqual(causesOf(found), [['pkcs11-retry', 'C_GenerateKey #1 error']])
 })
 
 test('a lost response is a separate cause for a program that retries', async (t) => {
-  const found = await searched((plan) => keyOf(plan).includes('C_GenerateKey #1 lost-answer') && 'leaves-more')
-  t.deepEqual(told(found), [['lost-answer', 'C_GenerateKey #1 lost-answer']])
+  const found = await searched((plan) => keyOf(plan).includes('C_GenerateKey #1 lost-answer') && 'fails')
+  t.deepEqual(causesOf(found), [['lost-answer', 'C_GenerateKey #1 lost-answer']])
 })
 
 test('a plan with three faults is shrunk to the pair that fails', async (t) => {
-  const found = await searched((plan) => plan.filter(({ _tag }) => _tag === 'call').length === 2 && 'hangs')
-  t.true(found.trials.some(({ plan }) => plan.length === 3))
+  const found = await searched((plan) => plan.filter(({ _tag }) => _tag === 'call').length === 2 && 'fails')
+  t.true([...found.trials.values()].some(({ plan }) => plan.length === 3))
   t.like(found.findings, [{ cause: 'second-fault', repeats: true }])
   t.true(found.findings.flatMap(({ trials }) => trials).every(({ plan }) => plan.length === 2))
 })
 
 test('the pairs depend on the seed and not on the number of jobs', async (t) => {
   const plansOf = async (seed: number, jobs: number) =>
-    (await searched(() => false, { seed, jobs })).trials.map(({ plan }) => keyOf(plan)).sort()
+    [...(await searched(() => false, { seed, jobs })).trials.keys()].sort()
   t.deepEqual(await plansOf(1, 1), await plansOf(1, 5))
   t.notDeepEqual(await plansOf(1, 1), await plansOf(2, 1))
 })
@@ -73,12 +67,25 @@ test('the pairs depend on the seed and not on the number of jobs', async (t) => 
 test('a small budget covers each kind of call, and the other plans are reported as not tried', async (t) => {
   let left = 2
   const calls = [...callsOf('C_Sign', 1000), ...callsOf('kms:Decrypt')]
-  const { trials, untried } = await searched(() => false, { calls, hasTime: () => (left -= 1) >= 0 })
-  t.deepEqual(
-    trials.map(({ plan }) => keyOf(plan)),
-    ['C_Sign #1 error', 'kms:Decrypt #1 error'],
-  )
-  t.true(untried.length > calls.flatMap(failureModesOf).length - 2)
+  const { trials, untried, isFirstRoundComplete } = await searched(() => false, {
+    calls,
+    jobs: 1,
+    hasTime: () => (left -= 1) >= 0,
+  })
+  t.deepEqual([...trials.keys()], ['C_Sign #1 error', 'kms:Decrypt #1 error'])
+  t.true(untried.length > calls.flatMap(faultsOf).length - 2)
+  t.false(isFirstRoundComplete)
+})
+
+test('other kinds of fault come first once a cause is known', async (t) => {
+  const { trials } = await searched((plan) => keyOf(plan).endsWith('error') && 'fails', { jobs: 1 })
+  t.deepEqual([...trials.keys()].slice(0, 2), ['C_GenerateKey #1 error', 'C_GenerateKey #1 persistent'])
+})
+
+test('--only combines calls with faults, and --skip removes from them', async (t) => {
+  const selection = { only: ['C_Sign', 'C_Log*', 'error'], skip: ['C_Sign#2'] }
+  const { trials } = await searched(() => false, { selection })
+  t.deepEqual([...trials.keys()].sort(), ['C_Login #1 error', 'C_Sign #1 error', 'C_Sign #3 error'])
 })
 
 test('a failure that cannot be reproduced is flagged', async (t) => {
@@ -87,37 +94,34 @@ test('a failure that cannot be reproduced is flagged', async (t) => {
 })
 
 test('an exit by signal counts as a crash, also when a shell reports it', (t) => {
-  const kinds = ['CKR_OK', 'exit 1', 'SIGSEGV', 'exit 139', 'no answer'].map(
-    (code) => symptomOfProgram({ code }, 1000)?.kind,
-  )
-  t.deepEqual(kinds, [undefined, 'fails', 'crashes', 'crashes', 'hangs'])
+  const crashes = ['exit 1', 'SIGSEGV', 'exit 139'].map((code) => hasCrashed({ _tag: 'failed', result: { code } }))
+  t.deepEqual(crashes, [false, true, true])
 })
 
 test('every planned fault is valid input for the operator', (t) => {
-  const calls = [...PKCS11_FUNCTIONS, 'kms:CreateKey', 's3:PutObject', 'ec2:CreateVolume'].flatMap((name) =>
+  const calls = [...PKCS11_FUNCTIONS, ...STALE_ACTIONS, 's3:PutObject', 'ec2:CreateVolume'].flatMap((name) =>
     callsOf(name),
   )
-  const faults = calls.flatMap((call) =>
-    failureModesOf(call).map((mode) => readFault(faultMembers({ _tag: 'call', call, mode }, false))),
-  )
+  const faults = calls.flatMap(faultsOf).map((fault) => readFault(injectionOf(fault, calls).members))
   t.deepEqual(faults.filter(E.isLeft), [])
 })
 
-test('the scenario of a finding keeps commands and options as they were typed', async (t) => {
-  const [finding = t.fail()] = (await searched((plan) => plan.length > 1 && keyOf(plan).includes('zone') && 'fails'))
-    .findings
-  const command = ['sh', '-c', 'echo "a: b", {c} # d\nexit 1', '007', 'true'] as const
+test('the scenario of a finding is read back as the same recipe and plan', (t) => {
   const recipe = {
-    command,
-    setup: './keys.sh',
-    check: 'a | b',
-    upArguments: ['--from=my state'],
-    isEmpty: false,
-    timeout: 1500,
+    setup: { options: ['--from=my state'] },
+    strict: false,
+    steps: [setupStep('./keys.sh')],
+    subject: {
+      command: ['sh', '-c', 'echo "a: b", {c} # d\nexit 1', '007', 'true'] as const,
+      check: 'a | b',
+      timeout: 1500,
+      request: { url: 'http://127.0.0.1:$PORT/', headers: { timeout: '5' } },
+      ready: { port: 8443, within: 2000 },
+    },
   }
-  const read = readScenario(scenarioOf(finding, 'It fails: always.', recipe))
+  const plan: Plan = [...faultsOf({ api: 'pkcs11', name: 'C_Sign', nth: 2, phase: 'start-up' }).slice(0, 1), OUTAGE]
+  const read = readScenario(scenarioOf('hangs/error', 'It fails: always.', plan, recipe))
   if (E.isLeft(read)) return t.fail(JSON.stringify(read.left))
-  t.deepEqual(read.right.setup?.options, recipe.upArguments)
-  const runs = read.right.timeline?.flatMap((step) => (step._tag === 'action' ? [step.action] : []))
-  t.like(runs, [{ command: './keys.sh' }, { command, timeout: 1500 }, { command: 'a | b' }])
+  t.deepEqual(recipeOf(read.right), E.right(recipe))
+  t.deepEqual(planOfStep(exploreStepOf(read.right) ?? t.fail(), [OUTAGE]), E.right(plan))
 })

@@ -1,19 +1,9 @@
 import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
-import { packageVersion, type ProductAddress, readNamedBytes } from '@hsmlab/adapter-node/local'
-import {
-  type Acceptance,
-  findings,
-  type FindingsReport,
-  findingsSarif,
-  isCurrent,
-  readAccepted,
-  SEVERITIES,
-  type Severity,
-} from '@hsmlab/inspect'
-import type { Problem } from '@hsmlab/protocol/local'
-import { problemText } from '@hsmlab/user-files'
+import { packageVersion, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { findings, type FindingsReport, findingsSarif, isCurrent, SEVERITIES, type Severity } from '@hsmlab/inspect'
+import { acceptedIn } from '../accepted-file.ts'
 import { EXIT, type ExitCode, type Outcome, lazyResult } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { placeOf } from '../replay/place.ts'
@@ -29,17 +19,6 @@ export type FindingsFlags = Readonly<{
   sarif?: DocumentFlag
   sarifLocation?: string
 }>
-
-const PROBLEMS_MAX = 10
-
-const acceptedIn = async (file: string | undefined): Promise<E.Either<Problem, ReadonlyArray<Acceptance>>> => {
-  if (file === undefined) return E.right([])
-  const bytes = await readNamedBytes(file)
-  if (E.isLeft(bytes)) return E.left({ code: 'AcceptedUnreadable', message: bytes.left })
-  const read = readAccepted(bytes.right)
-  if (E.isRight(read)) return read
-  return E.left({ code: 'AcceptedInvalid', message: problemText(file, read.left.slice(0, PROBLEMS_MAX)) })
-}
 
 /** Code hosting services expect a path relative to the repository. A file outside the current folder gets an absolute URI. */
 const uriOf = (file: string): string => {

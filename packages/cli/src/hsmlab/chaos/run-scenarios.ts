@@ -51,7 +51,7 @@ export const runScenarios = async (
       environment: io.environment,
       log: (text) => void io.errors.write(`${text}\n`),
       progressOf: (scenario) => progressOn(io.errors, scenario),
-      parseUpArguments: (args) => parseUpArguments(args, io.environment),
+      parseUpArguments: (args, hasCopies) => parseUpArguments(args, io.environment, hasCopies),
     },
     stopping.signal,
   )

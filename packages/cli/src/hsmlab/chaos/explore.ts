@@ -1,0 +1,199 @@
+import { mkdir, writeFile } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import type { PrivateOptions } from '@hsmlab/product'
+import type { Problem } from '@hsmlab/protocol/local'
+import { type AsyncResult, type Command, openScenario } from '@hsmlab/scenario'
+import {
+  EMPTY_RECIPE,
+  explore,
+  exploreJunit,
+  exploreStepOf,
+  isSelector,
+  type Recipe,
+  recipeOf,
+  repeatInForeground,
+  type Report,
+  reportText,
+  SELECTOR_NAMES,
+  setupStep,
+  SYMPTOM_KINDS,
+} from '@hsmlab/scenario/explore'
+import { acceptedIn } from '../accepted-file.ts'
+import { commandResult, EXIT, type ExitCode, type Outcome } from '../outcome.ts'
+import type { HsmlabIo } from '../program/context.ts'
+import { parseUpArguments } from '../program/parse-up-arguments.ts'
+import { progressBar } from '../progress-bar.ts'
+import { watchStopSignals } from '../stop-signals.ts'
+
+/** Times are in milliseconds. */
+export type ExploreFlags = Readonly<{
+  setup?: string
+  check?: string
+  input?: string
+  request?: string
+  ready?: string
+  scenario?: string
+  timeout?: number
+  stall?: number
+  seconds?: number
+  jobs?: number
+  only?: ReadonlyArray<string>
+  skip?: ReadonlyArray<string>
+  seed: number
+  strict: boolean
+  report: string
+  junit?: string
+  accepted?: string
+  failOn: Report['failOn']
+  foreground?: string
+}>
+
+/** The command line. `args`: the program and its arguments. `upArguments`: the options of the instance, as they were typed. */
+type Typed = Readonly<{ args: ReadonlyArray<string>; upArguments: ReadonlyArray<string>; flags: ExploreFlags }>
+
+const invalid = (message: string): E.Either<Problem, never> => E.left({ code: 'InvalidArgument', message })
+
+const commandOf = ([program, ...rest]: ReadonlyArray<string>): Command | undefined =>
+  program === undefined ? undefined : [program, ...rest]
+
+const isUrl = (text: string): boolean => /^https?:\/\//.test(text)
+
+const readyOf = (text: string): NonNullable<Recipe['subject']['ready']> => {
+  if (isUrl(text)) return { url: text }
+  return /^\d+$/.test(text) ? { port: Number(text) } : { output: text }
+}
+
+const mistakeIn = ({ flags, upArguments }: Typed, { subject, strict }: Recipe): string | undefined => {
+  const { request, ready, only = [], skip = [] } = flags
+  if (ready !== undefined && subject.request === undefined) return '--ready is for a server. Add its --request.'
+  if ((subject.ready?.port ?? 1) > 65_535 || subject.ready?.port === 0)
+    return '--ready: a port is a number from 1 to 65535.'
+  // A shell replaces an unquoted $PORT with nothing.
+  const isBroken = (url: string): boolean =>
+    /^\w+:\/\/[^/]*:(?:\/|$)/.test(url) || !URL.canParse(url.replaceAll('$PORT', '1'))
+  const broken = [request, ready].find((text) => text !== undefined && isUrl(text) && isBroken(text))
+  if (broken !== undefined) return `${broken} is not a complete URL. Put a URL with $PORT in single quotes.`
+  if (strict && upArguments.includes('--non-private-keys'))
+    return '--non-private-keys has no effect in strict mode, because CloudHSM refuses such keys. Add --no-strict.'
+  const unknown = [...only, ...skip].find((each) => !isSelector(each))
+  return unknown === undefined
+    ? undefined
+    : `--only and --skip do not know '${unknown}'. Name a call, such as C_Sign or kms:Encrypt#2, or one of: ${SELECTOR_NAMES.join(', ')}`
+}
+
+/** Options take precedence over the scenario that `base` comes from. */
+const withOptions = (
+  base: Omit<Recipe, 'subject'>,
+  subject: Recipe['subject'],
+  { flags, upArguments }: Typed,
+): Recipe => {
+  const { setup, check, input, request, ready, timeout, stall } = flags
+  const options = [...(base.setup.options ?? []), ...upArguments]
+  const given = Object.entries({ check, input, timeout, stall }).filter(([, value]) => value !== undefined)
+  return {
+    setup: { ...base.setup, ...(options.length > 0 && { options }) },
+    strict: base.strict && flags.strict,
+    steps: [...base.steps, ...(setup === undefined ? [] : [setupStep(setup)])],
+    subject: {
+      ...subject,
+      ...Object.fromEntries(given),
+      ...(request !== undefined && { request: isUrl(request) ? { url: request } : { command: request } }),
+      ...(ready !== undefined && { ready: readyOf(ready) }),
+    },
+  }
+}
+
+type Opened = Readonly<{ recipe: Recipe; step: ReturnType<typeof exploreStepOf>; instance: PrivateOptions }>
+
+const readRecipe = async (typed: Typed): AsyncResult<Omit<Opened, 'instance'>> => {
+  const { scenario, foreground } = typed.flags
+  const [file, command] = [scenario ?? foreground, commandOf(typed.args)]
+  if (file === undefined) {
+    return command === undefined
+      ? invalid('Name the program after --, or a --scenario. For example: hsmlab chaos explore -- python3 sign.py')
+      : E.right({ recipe: withOptions(EMPTY_RECIPE, { command }, typed), step: undefined })
+  }
+  const opened = await openScenario(file)
+  if (E.isLeft(opened)) return opened
+  const base = recipeOf(opened.right.scenario)
+  if (E.isLeft(base)) return invalid(`${file} cannot be explored, because ${base.left}.`)
+  const subject = { ...base.right.subject, ...(command !== undefined && foreground === undefined && { command }) }
+  return E.right({ recipe: withOptions(base.right, subject, typed), step: exploreStepOf(opened.right.scenario) })
+}
+
+const open = async (typed: Typed, { environment }: HsmlabIo): AsyncResult<Opened> => {
+  const read = await readRecipe(typed)
+  if (E.isLeft(read)) return read
+  const mistake = mistakeIn(typed, read.right.recipe)
+  if (mistake !== undefined) return invalid(mistake)
+  const instance = await parseUpArguments(read.right.recipe.setup.options ?? [], environment, true)
+  return E.isLeft(instance) ? instance : E.right({ ...read.right, instance: instance.right })
+}
+
+const inForeground = async (
+  { recipe, step, instance }: Opened,
+  { args, flags }: Typed,
+  io: HsmlabIo,
+): Promise<Outcome> => {
+  if (step === undefined)
+    return invalid(`${flags.foreground} has no step "do: explore". Use a scenario that a search has written.`)
+  const stop = new AbortController()
+  let hasTerminal = false
+  // Ctrl-C belongs to the program or its debugger while it has the terminal.
+  process.on('SIGINT', () => hasTerminal || stop.abort()).on('SIGTERM', () => stop.abort())
+  const repeated = await repeatInForeground({
+    recipe,
+    step,
+    instance,
+    command: commandOf(args),
+    log: (text) => void io.errors.write(`hsmlab: ${text}\n`),
+    onTerminal: (value) => void (hasTerminal = value),
+    signal: stop.signal,
+  })
+  if (E.isLeft(repeated)) return repeated
+  const { isFinding, isReached, text } = repeated.right
+  const withoutFinding = isReached ? EXIT.done : EXIT.inconclusive
+  return E.right(commandResult(repeated.right, text, isFinding ? EXIT.failed : withoutFinding))
+}
+
+const search = async ({ recipe, instance }: Opened, { flags }: Typed, io: HsmlabIo): AsyncResult<Report> => {
+  const acceptances = await acceptedIn(flags.accepted, SYMPTOM_KINDS)
+  if (E.isLeft(acceptances)) return acceptances
+  const { only = [], skip = [], seconds, jobs, seed, failOn } = flags
+  const stop = new AbortController()
+  void watchStopSignals(io.onStopSignal).first.then(() => stop.abort())
+  const bar = progressBar(io.errors, 'Exploring')
+  return explore({
+    recipe,
+    instance,
+    selection: { only, skip },
+    seconds,
+    jobs,
+    seed,
+    failOn,
+    acceptances: acceptances.right,
+    reportFolder: flags.report,
+    signal: stop.signal,
+    log: (text) => void io.errors.write(`${text}\n`),
+    onProgress: ({ done, planned, findings }) =>
+      bar.show(done, planned, `${done}/${planned} plans, findings: ${findings}`),
+  }).finally(bar.stop)
+}
+
+const exitOf = ({ verdict, isInterrupted }: Report): ExitCode => {
+  if (verdict === 'failed') return EXIT.failed
+  if (isInterrupted) return EXIT.interrupted
+  return verdict === 'passed' ? EXIT.done : EXIT.inconclusive
+}
+
+/** `hsmlab chaos explore`. Left: why the search could not run. */
+export const runExplore = async (typed: Typed, io: HsmlabIo): Promise<Outcome> => {
+  const { foreground, junit } = typed.flags
+  const opened = await open(typed, io)
+  if (E.isRight(opened) && foreground !== undefined) return inForeground(opened.right, typed, io)
+  if (junit !== undefined) await mkdir(dirname(junit), { recursive: true })
+  const found = E.isLeft(opened) ? opened : await search(opened.right, typed, io)
+  if (junit !== undefined) await writeFile(junit, exploreJunit(found))
+  return E.isLeft(found) ? found : E.right(commandResult(found.right, reportText(found.right), exitOf(found.right)))
+}

@@ -1,0 +1,154 @@
+import type { Resource } from '@hsmlab/inspect'
+import { type Changes, groupedBy, identityKey, nameKey } from './changes.ts'
+
+/**
+ * Compares the changes of a run with those of several clean runs. Whatever differs between the clean runs, such as a random name or a
+ * signature, is ignored.
+ */
+
+/** `kept`: the clean run removes the resource. `text`: for example `secret key "master" is gone`. */
+export type Difference = Readonly<{
+  change: 'lost' | 'replaced' | 'changed' | 'missing' | 'kept' | 'extra'
+  kind: Resource['kind']
+  text: string
+  /** For a loss: the clean run does not touch the resource. */
+  isKeptByCleanRun?: true
+}>
+
+type Clean = ReadonlyArray<Changes>
+
+/** DER signatures vary by a few bytes, so two clean runs may agree on a size by chance. */
+const SIZE_TOLERANCE = 8
+/** These fields are compared, but their values would only confuse a message. */
+const OPAQUE_FIELDS = ['content', 'policy']
+
+const difference = (change: Difference['change'], { kind, title }: Resource, text: string): Difference => ({
+  change,
+  kind,
+  text: `${title} ${text}`,
+})
+
+const ofKind = (resources: ReadonlyArray<Resource>, kind: Resource['kind']): ReadonlyArray<Resource> =>
+  resources.filter((each) => each.kind === kind)
+
+/** By how many resources of each kind a run grew the state. */
+const growthOf = ({ created, removed }: Changes): ((kind: Resource['kind']) => number) => {
+  const [more, fewer] = [groupedBy(created, ({ kind }) => kind), groupedBy(removed, ({ kind }) => kind)]
+  return (kind) => (more.get(kind)?.length ?? 0) - (fewer.get(kind)?.length ?? 0)
+}
+
+const createdByName = ({ created }: Changes): ReadonlyMap<string, ReadonlyArray<Resource>> =>
+  groupedBy(created, nameKey)
+
+/** Resources of the starting state that the run destroyed without reason, or before their successor existed. */
+export const lossesOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
+  const removedInClean = new Set(clean.flatMap(({ removed }) => removed.map(identityKey)))
+  const [successors, cleanSuccessors] = [createdByName(run), clean.map(createdByName)]
+  const moved = new Set(run.created.map(({ kind, identity }) => `${kind} ${identity}`))
+  const [growth, cleanGrowths] = [growthOf(run), clean.map(growthOf)]
+  return run.removed.flatMap((resource) => {
+    const { kind, identity } = resource
+    const [successor] = successors.get(nameKey(resource)) ?? []
+    // A renamed resource still has its data.
+    if (moved.has(`${kind} ${identity}`) && resource.fields['size'] !== 0) return []
+    if (!removedInClean.has(identityKey(resource))) {
+      const loss =
+        successor === undefined
+          ? difference('lost', resource, 'is gone')
+          : difference('replaced', resource, 'is replaced')
+      return { ...loss, isKeptByCleanRun: true as const }
+    }
+    const expected = cleanSuccessors.map((byName) => byName.get(nameKey(resource))?.[0])
+    if (successor !== undefined) {
+      const isEmptied = successor.fields['size'] === 0 && expected.every((each) => Number(each?.fields['size']) > 0)
+      return isEmptied ? difference('lost', resource, 'is overwritten with an empty one') : []
+    }
+    const isReplaced = expected.every((each) => each !== undefined) && resource.name !== ''
+    const isTooEarly = growth(kind) < Math.min(0, ...cleanGrowths.map((cleanGrowth) => cleanGrowth(kind)))
+    return isReplaced || isTooEarly ? difference('lost', resource, 'is gone, and has no successor') : []
+  })
+}
+
+const fieldDifferences = (actual: Resource, expected: ReadonlyArray<Resource>): ReadonlyArray<Difference> => {
+  const [{ fields } = actual] = expected
+  const textOf = (value: unknown): string => JSON.stringify(value) ?? 'none'
+  const texts = Object.keys({ ...fields, ...actual.fields }).flatMap((name) => {
+    const [wanted, found] = [textOf(fields[name]), textOf(actual.fields[name])]
+    if (wanted === found || expected.some((each) => textOf(each.fields[name]) !== wanted)) return []
+    if (name === 'size' && found !== '0' && Math.abs(Number(found) - Number(wanted)) <= SIZE_TOLERANCE) return []
+    return OPAQUE_FIELDS.includes(name) ? `a different ${name}` : `${name} ${found} instead of ${wanted}`
+  })
+  return texts.length === 0 ? [] : [difference('changed', actual, `has ${texts.join(' and ')}`)]
+}
+
+const changedOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
+  const all = [run, ...clean]
+  const removed = new Set(all.flatMap((changes) => changes.removed.map(identityKey)))
+  const afters = all.map(({ modified }) => new Map(modified.map(({ before, after }) => [identityKey(before), after])))
+  const befores = new Map(all.flatMap(({ modified }) => modified.map(({ before }) => [identityKey(before), before])))
+  const kept = [...befores].flatMap(([key, before]) => {
+    const [actual = before, ...expected] = afters.map((byIdentity) => byIdentity.get(key) ?? before)
+    return removed.has(key) ? [] : fieldDifferences(actual, expected)
+  })
+  const cleanCreated = clean.map(createdByName)
+  const created = [...createdByName(run)].flatMap(([key, [actual, second]]) => {
+    const expected = cleanCreated.map((byName) => byName.get(key) ?? [])
+    const isUnique = second === undefined && expected.every(({ length }) => length === 1)
+    return actual !== undefined && isUnique ? fieldDifferences(actual, expected.flat()) : []
+  })
+  return [...kept, ...created]
+}
+
+const missingOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
+  const [created, cleanCreated] = [createdByName(run), clean.map(createdByName)]
+  const named = [...(cleanCreated[0] ?? [])].flatMap(([key, resources]) => {
+    const wanted = Math.min(...cleanCreated.map((byName) => byName.get(key)?.length ?? 0))
+    return resources.slice(created.get(key)?.length ?? 0, wanted)
+  })
+  const kinds = new Set(clean[0]?.created.map(({ kind }) => kind))
+  const unnamed = [...kinds].flatMap((kind): ReadonlyArray<Difference> => {
+    const wanted = Math.min(...clean.map((changes) => ofKind(changes.created, kind).length))
+    const found = ofKind(run.created, kind).length
+    if (found >= wanted || ofKind(named, kind).length > 0) return []
+    return [{ change: 'missing', kind, text: `the number of new ${kind} resources is ${found} instead of ${wanted}` }]
+  })
+  const replaced = new Set(clean[0]?.removed.map(nameKey))
+  const textOf = (resource: Resource): string => (replaced.has(nameKey(resource)) ? 'is not replaced' : 'is missing')
+  return [...named.map((resource) => difference('missing', resource, textOf(resource))), ...unnamed]
+}
+
+const keptOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
+  const [removed, ...cleanRemoved] = [run, ...clean].map((changes) => new Set(changes.removed.map(identityKey)))
+  const [created, replaced] = [createdByName(run), new Set(clean[0]?.created.map(nameKey))]
+  return (clean[0]?.removed ?? [])
+    .filter(
+      (resource) =>
+        !removed?.has(identityKey(resource)) && cleanRemoved.every((keys) => keys.has(identityKey(resource))),
+    )
+    .filter((resource) => !replaced.has(nameKey(resource)) || created.has(nameKey(resource)))
+    .map((resource) => difference('kept', resource, 'is not removed'))
+}
+
+/** Changes of the clean runs that the run did not make, or made differently. */
+export const undoneWorkOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => [
+  ...missingOf(run, clean),
+  ...keptOf(run, clean),
+  ...changedOf(run, clean),
+]
+
+/** Resources that the run created beyond those of any clean run. */
+export const extrasOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
+  const [growth, cleanGrowths] = [growthOf(run), clean.map(growthOf)]
+  const cleanCreated = clean.map(createdByName)
+  const cleanTitles = new Set(clean.flatMap(({ created }) => created.map(({ title }) => title)))
+  const surplus = [...createdByName(run)].flatMap(([key, resources]) =>
+    resources
+      .toSorted((a, b) => Number(cleanTitles.has(b.title)) - Number(cleanTitles.has(a.title)))
+      .slice(Math.max(...cleanCreated.map((byName) => byName.get(key)?.length ?? 0))),
+  )
+  return [...new Set(surplus.map(({ kind }) => kind))].flatMap((kind) => {
+    const count = growth(kind) - Math.max(...cleanGrowths.map((cleanGrowth) => cleanGrowth(kind)))
+    const extras = count > 0 ? ofKind(surplus, kind).slice(0, count) : []
+    return extras.map(({ title }): Difference => ({ change: 'extra', kind, text: `an extra ${title}` }))
+  })
+}

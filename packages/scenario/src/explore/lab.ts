@@ -1,0 +1,52 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Resource } from '@hsmlab/inspect'
+import type { Problem, Recording } from '@hsmlab/protocol/local'
+import type { Result } from '../load/samples.ts'
+import type { Injection } from './plan.ts'
+
+/** A running command or request. `stop` and `kill` resolve when it has ended, and may be called again. */
+export type Running = Readonly<{ ended: Promise<Result>; stop: () => Promise<void>; kill: () => Promise<void> }>
+
+/** hsmlab failed, or the search was interrupted. Neither says anything about the user's program, so the run is abandoned. */
+export class LabFailure extends Error {
+  readonly problem: Problem
+  constructor(problem: Problem) {
+    super(problem.message)
+    this.problem = problem
+  }
+}
+
+export const INTERRUPTION: Problem = { code: 'Interrupted', message: 'The search was interrupted.' }
+
+/** Converts a `LabFailure` to a Left. */
+export const catchLabFailure = async <A>(work: () => Promise<A>): Promise<E.Either<Problem, A>> => {
+  try {
+    return E.right(await work())
+  } catch (error) {
+    if (error instanceof LabFailure) return E.left(error.problem)
+    throw error
+  }
+}
+
+/** A private instance and the user's commands, for one run at a time. The methods reject with `LabFailure`. */
+export interface Lab {
+  /** Starts a new instance in the saved state, and discards the output. */
+  readonly reset: () => Promise<void>
+  /** Injects faults, and starts a new recording of calls. */
+  readonly inject: (faults: ReadonlyArray<Injection>) => Promise<void>
+  readonly heal: () => Promise<void>
+  readonly recording: () => Promise<Recording>
+  readonly resources: () => Promise<ReadonlyArray<Resource>>
+  readonly startProgram: () => Promise<Running>
+  /** For a server: the condition that it does not meet yet. */
+  readonly whyNotReady: (signal: AbortSignal) => Promise<string | undefined>
+  readonly startRequest: () => Running
+  /** `undefined`: the user gave no check. */
+  readonly check: (timeoutMillis: number) => Promise<Result | undefined>
+  /** The first and the last lines that the commands printed since the reset. */
+  readonly output: () => ReadonlyArray<string>
+  /** Milliseconds of a monotonic clock. */
+  readonly now: () => number
+  /** Resolves early when the signal is aborted. */
+  readonly pause: (millis: number, signal: AbortSignal) => Promise<void>
+}

@@ -1,0 +1,91 @@
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import { readNamedBytes, withControl } from '@hsmlab/adapter-node/local'
+import { type Host, type PrivateOptions, saveState } from '@hsmlab/product'
+import { READY_MADE } from '@hsmlab/product/facts'
+import type { Subject } from '../file/explore-step.ts'
+import { OK } from '../load/samples.ts'
+import { actions } from '../run/actions.ts'
+import { clusterPlaces } from '../run/cluster-places.ts'
+import { makeKeysAndUsers, prepareProduct } from '../run/prepare.ts'
+import type { AsyncResult } from '../run/product.ts'
+import { loadTarget } from '../run/run-scenario.ts'
+import { runningProduct } from '../runner/product.ts'
+import { withReached } from '../runner/reach.ts'
+import { commandsOn, type Prepared } from './host-lab.ts'
+import type { Outage } from './plan.ts'
+import { outagesOf } from './plans.ts'
+import type { Recipe } from './recipe.ts'
+
+/** `outages`: those that the cluster tolerates. */
+export type StartingState = Prepared & Readonly<{ outages: ReadonlyArray<Outage> }>
+
+const INPUT_BYTES_MAX = 64 * 1024 * 1024
+
+/** Saves the state of a running instance to `file`, so that every run can start from it. `instance`: that instance's options. */
+export const saveStartingState = async (
+  { dataDirectory, file }: Readonly<{ dataDirectory: string; file: string }>,
+  instance: PrivateOptions,
+  subject: Subject,
+  variables: Prepared['variables'],
+): AsyncResult<StartingState> => {
+  const input = subject.input === undefined ? E.right(undefined) : await readNamedBytes(subject.input, INPUT_BYTES_MAX)
+  if (E.isLeft(input)) return E.left({ code: 'InputUnreadable', message: input.left })
+  const status = await withControl(dataDirectory, (control) => control.call('status', {}))
+  if (E.isLeft(status)) return status
+  const saved = await saveState({ dataDirectory, file })
+  if (E.isLeft(saved)) return saved
+  return E.right({
+    subject,
+    variables,
+    input: input.right,
+    instance: { ...instance, stateFile: file, fixturesFile: undefined },
+    outages: outagesOf(status.right),
+  })
+}
+
+/** Starts an instance, runs the setup and the steps of a recipe on it, and saves its state. */
+export const prepare = async (
+  host: Host,
+  options: PrivateOptions,
+  recipe: Recipe,
+  signal: AbortSignal,
+): AsyncResult<StartingState> => {
+  const instance = { ...options, strict: recipe.strict, empty: options.empty || recipe.setup.product === 'empty' }
+  const environment = await host.start(instance)
+  if (E.isLeft(environment)) return environment
+  const commands = commandsOn(environment.right, signal)
+  const done = await withReached(host.dataDirectory, async (reached): AsyncResult<unknown> => {
+    const running = await runningProduct(reached)
+    if (E.isLeft(running)) return running
+    const [product, scenario] = [running.right, { name: 'explore', duration: 0, setup: recipe.setup }]
+    const configured = await prepareProduct(scenario, product, true)
+    if (E.isLeft(configured)) return configured
+    const status = await product.status()
+    if (E.isLeft(status)) return status
+    for (const { clusterId } of status.right.clusters.slice(0, 1)) commands.set('HSMLAB_CLUSTER_ID', clusterId)
+    const { admin, cryptoUser } = READY_MADE
+    const target = loadTarget(product, { pin: `${cryptoUser.username}:${cryptoUser.password}`, admin }, [], signal)
+    const labelOf = (key: string): string => `explore-${key}`
+    const places = clusterPlaces(product, 1, labelOf)
+    places.number(status.right)
+    const actor = actions({ product, places, target, commands, labelOf, signal })
+    try {
+      const made = await makeKeysAndUsers(scenario, actor)
+      for (const step of E.isLeft(made) ? [] : recipe.steps) {
+        const code = await actor.run(step)
+        if (code === OK) continue
+        const what =
+          step.do === 'run' ? `command of --setup failed (${code.split(':')[0]})` : `step ${step.do} failed: ${code}`
+        const output = commands.output().lines.map(({ text }) => text)
+        return E.left({ code: 'SetupFailed', message: [`The ${what}.`, ...output].join('\n  ') })
+      }
+      return made
+    } finally {
+      actor.close()
+    }
+  })
+  if (E.isLeft(done)) return done
+  const place = { dataDirectory: host.dataDirectory, file: join(host.folder, 'state') }
+  return saveStartingState(place, instance, recipe.subject, commands.added())
+}

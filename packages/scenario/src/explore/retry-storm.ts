@@ -1,0 +1,34 @@
+import type { Call, RecordedCall } from './failure-modes.ts'
+
+/** AWS's SDKs make at most ten attempts by default. */
+const ATTEMPTS_MAX = 10
+/** Stays below the capacity of a recording. */
+const FAILURES_MAX = 5000
+/** A shorter time between two attempts is no pause. It allows for the start of a small process. */
+const PAUSE_MICROS = 30_000
+
+/** `attempts`: how often the call failed. */
+export type RetryStorm = Readonly<{ name: string; attempts: number }>
+
+/**
+ * Finds a failing call that is retried many times without a pause. A program that fails once for each of many items does not retry, so the
+ * limit grows with the number of such calls in the `clean` run. Only the later attempts are measured, because backoff starts short.
+ */
+export const retryStormIn = (
+  calls: ReadonlyArray<RecordedCall>,
+  clean: ReadonlyArray<Call>,
+): RetryStorm | undefined => {
+  const failed = calls.filter(({ struck }) => struck === true)
+  for (const name of new Set(failed.map((call) => call.name))) {
+    const attempts = failed.filter((call) => call.name === name)
+    const usual = Math.max(1, clean.filter((call) => call.name === name).length)
+    if (attempts.length <= Math.min(FAILURES_MAX, ATTEMPTS_MAX * usual)) continue
+    const later = attempts.slice(attempts.length >> 1)
+    const hasty = later.filter(({ atMicros }, index) => {
+      const before = later[index - 1]
+      return before !== undefined && atMicros - before.atMicros - (before.micros ?? 0) < PAUSE_MICROS
+    })
+    if (2 * hasty.length >= later.length - 1) return { name, attempts: attempts.length }
+  }
+  return undefined
+}
