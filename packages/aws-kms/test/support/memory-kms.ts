@@ -12,7 +12,7 @@ const unused = (): never => {
 }
 
 /** KMS on an in-memory disk. Its clock is frozen, and `pass` advances it by microseconds. */
-export const memoryKms = async (strict = false) => {
+export const memoryKms = async (strict = false, readyMade: () => Promise<'unreachable' | undefined> = unused) => {
   let micros = 1_800_000_000_000_000
   const random = seededRandom('costs')
   const clock = { wallMicros: () => micros, monotonicMillis: () => 0, after: () => () => undefined }
@@ -25,7 +25,7 @@ export const memoryKms = async (strict = false) => {
     now: clock.wallMicros,
     strict,
   }
-  const stores = { callAws: unused, openClient: unused, isIssuedBy: unused, readyMade: unused }
+  const stores = { callAws: unused, openClient: unused, isIssuedBy: unused, readyMade }
   const opened = await openService(KMS, { ...env, ...stores }, { disk: memoryDisk(), create: true })
   if (E.isLeft(opened)) throw new Error(opened.left._tag)
   const { services, close } = opened.right
@@ -44,7 +44,7 @@ export const memoryKms = async (strict = false) => {
     const row = services[0]?.rows[operation]
     const asks = (await row?.asks?.(input, call)) ?? []
     if ('code' in asks || asks.some((one) => call.caller.refusalOf(one) !== undefined))
-      throw new Error(`${operation} is refused`)
+      throw new Error(`${operation} is refused${'code' in asks ? `: ${asks.code}` : ''}`)
     await meanwhile?.()
     const answer = await row?.run(input, { ...call, allowed: asks })
     if (answer === undefined) throw new Error(`there is no ${operation}`)
