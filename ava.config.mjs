@@ -1,4 +1,4 @@
-/** Tests against whole products take longest. What starts last should be short, so that no core waits for one file. */
+/** Tests against whole instances take longest. What starts last should be short, so that no core waits for one file. */
 const isLong = (file) => /(^|\/)(test\/dist|pkcs11-module|simulation|adapter-node)\//.test(file)
 
 /** The tests that every change must pass. */

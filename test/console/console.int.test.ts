@@ -148,7 +148,7 @@ test.serial('a page from another origin can neither read nor change anything', a
   )
   // The second request needs no CORS preflight, but its response is opaque.
   t.deepEqual(result, ['refused', 'opaque'])
-  t.is((await product.hsmlab('status')).status, 0, 'the product still runs')
+  t.is((await product.hsmlab('status')).status, 0, 'the instance still runs')
 })
 
 test.serial('hsmlab open --print prints the URL, and the page shows nothing without its token', async (t) => {

@@ -11,5 +11,5 @@ test('no acknowledged key is lost over many power cuts', async (t) => {
   const disk = await loopDisk(t, { image: home.file('disk.img'), path: home.data, mebibytes: 256 })
   if (disk === undefined) return
   const { cuts, acknowledged } = await cutPowerAgainAndAgain(t, home, disk, { cuts: CUTS, keys: 8 })
-  finding(t, `power loss: ${cuts} cuts of the disk under a running product, ${acknowledged} keys acknowledged, 0 lost`)
+  finding(t, `power loss: ${cuts} cuts of the disk under a running instance, ${acknowledged} keys acknowledged, 0 lost`)
 })

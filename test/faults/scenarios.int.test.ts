@@ -44,7 +44,7 @@ test.serial('a scenario passes on a fresh instance, and its report covers the wh
   t.notRegex(page, /<script|<link|<img|@import|url\(|(src|href)=/)
   t.true(page.includes('A zone goes &lt;b&gt;for a moment'))
   for (const text of [page, JSON.stringify(report)]) t.false(text.includes(PIN.split(':')[1] ?? ''))
-  t.not((await home.hsmlab('status')).status, 0, 'the product of the run is gone')
+  t.not((await home.hsmlab('status')).status, 0, 'the instance of the run is gone')
 })
 
 const TOO_MUCH_ASKED = `name: too-much-asked
@@ -80,7 +80,7 @@ test.serial('an invalid scenario, or one that needs --fresh, is not run', async 
   t.regex(wrong.text, /wrong\.yaml:4: unknown fault 'kil-az'; did you mean kill-az\?/)
   const own = await product.hsmlab('chaos', 'run', 'first-hsm-replaced')
   t.is(own.status, 2)
-  t.regex(own.text, /needs a product of its own, because it starts with an empty product\. Add --fresh/)
+  t.regex(own.text, /needs an instance of its own, because it starts with an empty instance\. Add --fresh/)
   t.is((await product.hsmlab('chaos', 'run', 'nowhere.yaml')).status, 2)
   t.is((await product.hsmlab('chaos', 'run', 'az-outage', 'latency', '--html', product.file('x.html'))).status, 2)
 })

@@ -257,7 +257,7 @@ test.serial(
     t.not(second, undefined)
     await until(
       async () => readFileSync(region.file('data/log/region.log'), 'utf8'),
-      (log) => log.includes('is not the operator of this product'),
+      (log) => log.includes('is not the operator of this instance'),
     )
     t.deepEqual(await hasKmsKeys(region, key), [true])
   },

@@ -80,5 +80,5 @@ test.serial("the installed jar behaves like CloudHSM's provider, and its errors 
   t.regex(log, /INFO AES-GCM [^]*ERROR IllegalBlockSizeException: [^]*ERROR KeyStoreException: [^]*ERROR C_Login: /)
   t.false(log.includes('not the password'))
   const heard = await readFile(home.file('product.log'), 'utf8')
-  t.regex(heard, /ERROR Cipher: CKR_ARGUMENTS_BAD: IllegalBlockSizeException: /, 'the product hears of them too')
+  t.regex(heard, /ERROR Cipher: CKR_ARGUMENTS_BAD: IllegalBlockSizeException: /, 'the instance hears of them too')
 })

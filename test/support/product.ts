@@ -121,18 +121,18 @@ const untilReady = (child: ChildProcess, said: Running['said']): Promise<Ready> 
     const fail = (why: string): void => reject(new Error(`${why}: ${JSON.stringify(said())}`))
     const late = setTimeout(() => {
       killGroup(child)
-      fail('the product is not ready in time')
+      fail('the instance is not ready in time')
     }, READY_MILLIS_MAX)
     child.once('exit', (status) => {
       clearTimeout(late)
-      fail(`the product ended with ${status}`)
+      fail(`the instance ended with ${status}`)
     })
     child.stdout?.on('data', () => {
       const { output } = said()
       if (!output.endsWith('}\n')) return
       clearTimeout(late)
       const message = JSON.parse(output) as Ready | Readonly<{ error: unknown }>
-      if ('error' in message) fail('the product did not start')
+      if ('error' in message) fail('the instance did not start')
       else resolve(message)
     })
   })

@@ -25,7 +25,7 @@ import { watchMachine } from './machine.ts'
 import { ALL_ROWS, measureRates, QUICK_ROWS } from './measure-rates.ts'
 import { measureS3 } from './measure-s3.ts'
 import { type KeyHolder, keysInModule, missingForTls } from './nginx.ts'
-import { measureStory } from './measure-story.ts'
+import { measureKeyHistory } from './measure-key-history.ts'
 import { replaySpeed } from './replay-speed.ts'
 import { BenchFailure } from './run-tool.ts'
 import { type Product, startProduct, startSoftHsm } from './targets.ts'
@@ -44,7 +44,7 @@ type Closers = Array<() => Promise<unknown>>
 type Stoppable = Readonly<{ stop: () => Promise<unknown> }>
 
 const ROUNDS = 3
-const STORY_EVENTS = 1_000_000
+const HISTORY_EVENTS = 1_000_000
 const STARTS = 3
 const IDLE_SECONDS = { quick: 5, full: 60 }
 const ZONE_LOSSES = 6
@@ -109,7 +109,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('start to ready …\n')
   const { product, readyMillis } = await measureStarts(folder, times(STARTS))
   const embedded = stopAtEnd(product)
-  say('an idle product …\n')
+  say('an idle instance …\n')
   const idle = await measureIdle(embedded, quick ? IDLE_SECONDS.quick : IDLE_SECONDS.full)
   const softHsm = stopAtEnd(await startSoftHsm(join(folder, 'softhsm')))
   if (softHsm === undefined) say('SoftHSM2 or p11-kit is not installed: nothing to compare with.\n')
@@ -155,7 +155,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const replay = await replaySpeed(embedded.data, join(folder, 'replay'))
   const counting = await measureCounting(join(folder, 'counting'))
   say('the history of a key …\n')
-  const story = await measureStory(join(folder, 'story'), quick ? STORY_EVENTS / 10 : STORY_EVENTS)
+  const story = await measureKeyHistory(join(folder, 'story'), quick ? HISTORY_EVENTS / 10 : HISTORY_EVENTS)
   say('a cluster full of keys …\n')
   const manyKeys = await measureManyKeys(load, join(folder, 'many-keys'), quick ? [FEW_KEYS] : MANY_KEYS)
   if (servers !== undefined) say('events that are published …\n')

@@ -73,7 +73,7 @@ export type CountingCost = Readonly<{ useMicros: number; writeMicros: number }>
  * The cost of `hsmlab audit key` with `events` CloudTrail events, of which `uses` are about the key. `peakBytes` is the command's resident
  * memory.
  */
-export type StorySpeed = Readonly<{ events: number; uses: number; millis: number; peakBytes: number }>
+export type KeyHistorySpeed = Readonly<{ events: number; uses: number; millis: number; peakBytes: number }>
 
 /**
  * KMS calls over HTTP. `keys` is the location of the key material: KMS or the HSMs. `ratio` compares with a Node server that only parses
@@ -223,7 +223,7 @@ export type Figures = Readonly<{
   publish?: PublishRate
   largeCluster: LargeCluster
   replay: ReplaySpeed
-  story: StorySpeed
+  story: KeyHistorySpeed
   counting: CountingCost
   memoryPerThousandKeysBytes: number
 }>

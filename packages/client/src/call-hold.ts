@@ -15,7 +15,7 @@ const HOLDABLE: ReadonlySet<number> = new Set([
 ])
 
 /** A hold ends this long after it was last set, because its owner may have crashed. The time is below the timeout of a call. */
-export const HOLD_MILLIS = 8000
+const HOLD_MILLIS = 8000
 
 /**
  * Keeps one call in flight to a chosen HSM, so that a fault of that HSM hits it. A call takes about a millisecond, and a fault would

@@ -109,7 +109,7 @@ export interface Controller extends BackupRequests {
   readonly dueWork: DueWork
 
   /** Converts a cluster from `state` into the view that `clusters` returns. */
-  readonly shown: (cluster: Cluster) => Cluster
+  readonly viewOf: (cluster: Cluster) => Cluster
   /** The state on the disk, and the length of its log. */
   readonly state: () => Readonly<{ plane: ControlPlane; position: number }>
   /** The controller's log, read-only. */

@@ -59,7 +59,7 @@ const runController = (
   }
   const watch = watchHsmNodes(env, { log, hsmNodes, sightings: seen, settings, onSight: changed })
 
-  const shown = (cluster: Cluster): Cluster => withHindrances(withLogGaps(cluster), { sight, settings })
+  const viewOf = (cluster: Cluster): Cluster => withHindrances(withLogGaps(cluster), { sight, settings })
 
   const memberships = (question: Uint8Array): ClusterMemberships => {
     const clusters = allClusters(log.durable().plane).filter(isReachable)
@@ -114,9 +114,9 @@ const runController = (
       const since = log.now() - settings.deletedShownMillis * 1000
       return clustersOf(log.durable().plane, accountRegion)
         .filter((cluster) => cluster.phase !== 'DELETED' || cluster.since >= since)
-        .map(shown)
+        .map(viewOf)
     },
-    shown,
+    viewOf,
     showsTransitions: settings.showsTransitions,
     dueWork: controllerDueWork(env, { log, settings, plan: planNow, planAgain: runner.planAgain, onChange }),
     state: log.durable,

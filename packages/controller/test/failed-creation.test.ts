@@ -52,7 +52,7 @@ const remove = async (lab: VirtualLab, clusterId: ClusterId, hsmId: HsmId): Prom
   await lab.clock.advance(1000)
 }
 
-const viewOf = (lab: VirtualLab, clusterId: ClusterId) => lab.controller().shown(lab.cluster(clusterId))
+const viewOf = (lab: VirtualLab, clusterId: ClusterId) => lab.controller().viewOf(lab.cluster(clusterId))
 
 for (const [cause, fault, message] of CAUSES) {
   test(`a new HSM becomes DEGRADED when ${cause}, and can be deleted and created again`, async (t) => {

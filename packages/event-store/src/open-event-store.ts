@@ -54,10 +54,10 @@ const recordBoot = async ({ disk, seal }: LogContext, store: KeyValueStore, mark
 }
 
 const openVerified = async (context: LogContext, store: KeyValueStore, options: OpenOptions): Opening<EventStore> => {
-  const sound = await verifyLog(context, store, options)
-  if (E.isLeft(sound)) return sound
-  const { head, snapshots, strays } = sound.right
-  const bootCounter = sound.right.bootCounter + 1
+  const verified = await verifyLog(context, store, options)
+  if (E.isLeft(verified)) return verified
+  const { head, snapshots, strays } = verified.right
+  const bootCounter = verified.right.bootCounter + 1
   const mark = { ...head, previousRevision: head.revision, bootCounter, identity: context.identity }
   const booted = await recordBoot(context, store, mark, strays)
   if (E.isLeft(booted)) return booted
@@ -100,10 +100,10 @@ export const inspectLog =
     const context = contextOf(env, options)
     const store = await openStore(env.disk, false, () => readCell(context))
     if (E.isLeft(store)) return store
-    const sound = await verifyLog(context, store.right, { ...options, create: false })
+    const verified = await verifyLog(context, store.right, { ...options, create: false })
     const closed = await store.right.close()()
-    if (E.isLeft(sound)) return sound
+    if (E.isLeft(verified)) return verified
     if (E.isLeft(closed)) return closed
-    const { head, bootCounter } = sound.right
+    const { head, bootCounter } = verified.right
     return E.right({ head, bootCounter })
   }

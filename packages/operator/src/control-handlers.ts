@@ -39,7 +39,7 @@ type Listed = ReadonlyArray<Readonly<{ name: string; description: string }>>
 
 const noScenariosHere = E.left({
   code: 'NotPossibleHere',
-  message: 'This product runs in containers. Start scenarios on the host: hsmlab chaos run NAME --data DIR',
+  message: 'This instance runs in containers. Start scenarios on the host: hsmlab chaos run NAME --data DIR',
 })
 
 const oneProcess = E.left({
@@ -76,7 +76,7 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     },
     holdWrites: async ({ pid }) => {
       if (deps.holdWrites === undefined)
-        return E.left({ code: 'NotPossibleHere', message: 'This product cannot hold its writes.' })
+        return E.left({ code: 'NotPossibleHere', message: 'This instance cannot hold its writes.' })
       deps.holdWrites(pid)
       return E.right({})
     },

@@ -48,7 +48,7 @@ export const localController = (
     const clusters = allClusters(plane).filter(({ phase }) => phase !== 'DELETED')
     return E.right({
       position,
-      clusters: clusters.map(controller.shown).map(summaryOf(controller)),
+      clusters: clusters.map(controller.viewOf).map(summaryOf(controller)),
       problems: controller.problems(),
     })
   },

@@ -121,7 +121,7 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
     case 'CheckpointsDamaged':
       return `${failure.path} is damaged. Remove it, and start again. An outdated copy of a joined service is then not detected until the current one has connected.`
     case 'FolderOfService':
-      return `${failure.path} has the data of a service, and not the keys of a whole product. If it has joined another host, start it with: hsmlab join --data ${failure.path}`
+      return `${failure.path} has the data of a service, and not the keys of a whole instance. If it has joined another host, start it with: hsmlab join --data ${failure.path}`
     case 'ServiceFailed':
       return failure.message
     case 'SocketFailed':

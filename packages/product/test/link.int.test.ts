@@ -16,7 +16,7 @@ const NONE = E.right({ streams: [] })
 const AWAY = { left: { code: 'ServiceAway' } }
 
 /** `errors`: the codes with which the operator answers the first callers. */
-const house = async (t: ExecutionContext, errors: string[] = []) => {
+const startHub = async (t: ExecutionContext, errors: string[] = []) => {
   const roster = {
     ...createCa('operator', Date.now() * 1000),
     port: 0,
@@ -59,13 +59,13 @@ const house = async (t: ExecutionContext, errors: string[] = []) => {
 }
 
 test('a service sends its secret only to a server with the pinned certificate', async (t) => {
-  const { greet, secrets } = await house(t)
+  const { greet, secrets } = await startHub(t)
   t.like(await greet(undefined, { fingerprint: 'x'.repeat(22) }), { left: { code: 'OtherOperator' } })
   t.deepEqual(secrets, [])
 })
 
 test('calls wait for a restarting service, and unanswered calls are retried', async (t) => {
-  const { link, ask } = await house(t)
+  const { link, ask } = await startHub(t)
   let wasAsked = (): void => undefined
   const asked = new Promise<void>((resolve) => (wasAsked = resolve))
   const end = await link(() => new Promise(() => wasAsked()))
@@ -78,7 +78,7 @@ test('calls wait for a restarting service, and unanswered calls are retried', as
 })
 
 test('calls do not wait for a service that never connected or was stopped deliberately', async (t) => {
-  const { link, ask } = await house(t)
+  const { link, ask } = await startHub(t)
   t.like(await ask({ reconnectTimeoutMillis: 60_000 }), AWAY)
   await link()
   t.like(await ask({ reconnectTimeoutMillis: 60_000, isPaused: () => true }), AWAY)
@@ -86,7 +86,7 @@ test('calls do not wait for a service that never connected or was stopped delibe
 })
 
 test('a call over a stalled link fails, and the link recovers when traffic resumes', async (t) => {
-  const { hub, link, ask } = await house(t)
+  const { hub, link, ask } = await startHub(t)
   const sockets: Socket[] = []
   const wire = createServer((near) => {
     const far = connect(hub.port, '127.0.0.1')
@@ -109,7 +109,7 @@ test('a call over a stalled link fails, and the link recovers when traffic resum
 })
 
 test('non-TLS bytes and links that close during a call do not crash the operator', async (t) => {
-  const { hub, link, ask } = await house(t)
+  const { hub, link, ask } = await startHub(t)
   const stranger = connect(hub.port, '127.0.0.1').end('GET / HTTP/1.1\r\n\r\n')
   await new Promise((resolve) => stranger.on('error', resolve).on('close', resolve).resume())
   for (let round = 0; round < 30; round += 1) {
@@ -125,7 +125,7 @@ test('non-TLS bytes and links that close during a call do not crash the operator
 test('a service reconnects after every operator error, and stops only when it is refused', async (t) => {
   const errors = ['OperatorFailed', 'RosterNotWritten', 'InternalError', 'CodeOfALaterVersion', 'ServiceUnknown']
   for (const purpose of ['serve', 'report'] as const) {
-    const { operator, secrets } = await house(t, [...errors])
+    const { operator, secrets } = await startHub(t, [...errors])
     const linked = await keepLinked(
       () => ({ operator, hello: { purpose, title: 'sink', secret: 'word' } }),
       memoryLogger(),

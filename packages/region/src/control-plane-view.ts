@@ -44,7 +44,7 @@ const vpcIn =
 
 /** Clusters and networks as the endpoint's pages and CloudWatch Logs need them. */
 export const controlPlaneView = (controller: Controller): ControlPlaneView => ({
-  clusters: allClusters(controller.state().plane).map(controller.shown).map(clusterIn(controller)),
+  clusters: allClusters(controller.state().plane).map(controller.viewOf).map(clusterIn(controller)),
   vpcs: controller.regions().map(vpcIn(controller)),
   problems: controller.problems(),
 })

@@ -245,7 +245,7 @@ export const looksEverywhere = async (
     ...disk,
     ...busHaystacks(heard()),
     printed(bench.ran),
-    { name: 'what the product printed', bytes: Buffer.from(output + errors) },
+    { name: 'what the instance printed', bytes: Buffer.from(output + errors) },
   ]
   const size = everywhere.reduce((sum, { bytes }) => sum + bytes.length, 0)
   t.log(`${unique.length} secrets, ${disk.length} files, ${heard().length} messages, ${Math.round(size / 1e6)} MB`)

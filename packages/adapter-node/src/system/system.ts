@@ -59,7 +59,7 @@ export interface Processes {
   /** Requests a graceful shutdown of a forked service, even if it is paused. */
   readonly askToEnd: (child: ChildProcess) => void
   /** Call it before creating the resources to clean up, because the hook's process takes milliseconds to start. */
-  readonly cleanupHook: (will: CleanupActions) => CleanupHook
+  readonly cleanupHook: (actions: CleanupActions) => CleanupHook
   /** One line that distinguishes this process from a later process with the same PID. Empty if unavailable. */
   readonly ownIdentity: () => Promise<string>
   readonly hasIdentity: (pid: number, identity: string) => Promise<boolean>

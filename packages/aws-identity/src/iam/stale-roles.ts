@@ -22,14 +22,14 @@ const withRole = (state: IamState, scope: string, name: string, role: Entity | u
 
 /** The changes of roles that can be stale ("Changes that I make are not always immediately visible", IAM User Guide). */
 export const staleRoles = (log: Iam['log']): StaleRoles => {
-  let shown: IamState | undefined
+  let visible: IamState | undefined
   /** Every service reads roles through one directory, and synchronously. So the old state is shown only until `read` returns. */
   const showing = <Result>(state: IamState, read: () => Result): Result => {
-    shown = state
+    visible = state
     try {
       return read()
     } finally {
-      shown = undefined
+      visible = undefined
     }
   }
 
@@ -70,7 +70,7 @@ export const staleRoles = (log: Iam['log']): StaleRoles => {
     }
 
   return {
-    state: () => shown ?? log.state(),
+    state: () => visible ?? log.state(),
     changes: {
       CreateRole: ofRole(),
       UpdateAssumeRolePolicy: ofRole('trustPolicy'),

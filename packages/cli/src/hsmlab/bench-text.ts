@@ -205,7 +205,7 @@ const countingRow = ({ counting: { useMicros, writeMicros }, rates }: Figures): 
 }
 
 const idleRow = ({ seconds, whole: all, metrics }: Figures['idle']): ReadonlyArray<string> => [
-  'An idle product',
+  'An idle instance',
   `${(all * 100).toFixed(2)} % of a core over ${seconds} s; collecting metrics ${(metrics * 100).toFixed(2)} %, the aim is under 1 %`,
 ]
 
@@ -215,7 +215,7 @@ export const figuresText = (figures: Figures): string => {
   const { memoryPerThousandKeysBytes, kms, s3, databases, manyKeys, largeCluster, halfLoad, network, handshakes } =
     figures
   const historyRow = [
-    `A key's story among ${whole(story.events)} events`,
+    `A key's history among ${whole(story.events)} events`,
     `${whole(story.millis)} ms and ${mebibytes(story.peakBytes)}, with ${whole(story.uses)} uses of the key`,
   ]
   const others = [

@@ -53,11 +53,11 @@ const whyEnded = (dataDirectory: string, how: string): string => {
   const crash = readFileSync(path, 'utf8').trim()
   if (/^\s+at /m.test(crash)) {
     const error = /^\w*Error.*$/m.exec(crash)?.[0] ?? 'it hit a defect'
-    return `The product ended: ${error}. The whole error is in ${path}.`
+    return `The instance ended: ${error}. The whole error is in ${path}.`
   }
   rmSync(path)
   const reason = reasonIn(resultPath(dataDirectory)) ?? crash
-  return reason === '' ? `The product ended with ${how} and gave no reason. See ${logPath(dataDirectory)}.` : reason
+  return reason === '' ? `The instance ended with ${how} and gave no reason. See ${logPath(dataDirectory)}.` : reason
 }
 
 type WhenReady<A> = (millis: number) => Promise<E.Either<Problem, A>>
@@ -82,7 +82,7 @@ const untilReady = async <A>(
   }
   return E.left({
     code: 'StartTooSlow',
-    message: `The product is not ready yet; see ${logPath(dataDirectory)}. To stop it, end process ${child.pid ?? ''}.`,
+    message: `The instance is not ready yet; see ${logPath(dataDirectory)}. To stop it, end process ${child.pid ?? ''}.`,
   })
 }
 

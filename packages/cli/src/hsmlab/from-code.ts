@@ -9,7 +9,7 @@ import { addUpCommand } from './program/lifecycle-commands.ts'
 import { addPrivateOptions, privateOptionsOf } from './program/private-options.ts'
 import { oppositeOf } from './settings-file.ts'
 
-/** They concern the command, and not the product. */
+/** They concern the command, and not the instance. */
 const OF_THE_COMMAND: Readonly<Record<string, string>> = {
   detach: 'the cluster always runs in the background',
   json: 'the result has the addresses',

@@ -36,7 +36,7 @@ export const openConsole = (product: ProductAddress, isPrintedOnly: boolean): Pr
     if (E.isLeft(answer)) return answer
     const url = isRemote(product) ? consoleUrlOf(product) : answer.right.console
     if (url === undefined) {
-      const message = 'The product runs without a console. Start it without --no-console.'
+      const message = 'The instance runs without a console. Start it without --no-console.'
       return E.left({ code: 'NoConsole', message })
     }
     if (isPrintedOnly || (await openInBrowser(url))) return E.right(commandResult({ url }, url))

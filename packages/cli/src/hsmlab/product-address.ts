@@ -7,8 +7,8 @@ export class FolderNeeded extends Error implements Problem {
 
   constructor(remote: RemoteInstance) {
     super(
-      `This command works on a data folder, and HSMLAB_URL names a product on the network (${addressText(remote)}). ` +
-        "Run it on that product's host. For a folder here, give --data DIR, or unset HSMLAB_URL.",
+      `This command works on a data folder, and HSMLAB_URL names an instance on the network (${addressText(remote)}). ` +
+        "Run it on that instance's host. For a folder here, give --data DIR, or unset HSMLAB_URL.",
     )
   }
 }

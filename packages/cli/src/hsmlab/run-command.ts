@@ -58,7 +58,7 @@ const startCommand = (host: Host, [program = '', ...args]: ReadonlyArray<string>
   }
 }
 
-/** `hsmlab run`: runs a command beside a private product, and removes the product afterwards. */
+/** `hsmlab run`: runs a command beside a private instance, and removes the instance afterwards. */
 export const runCommand = async (args: ReadonlyArray<string>, options: PrivateOptions): Promise<RunEnd> => {
   let onSignal: Command['pass'] = () => undefined
   const interrupted = new Promise<NodeJS.Signals>((done) => (onSignal = done))

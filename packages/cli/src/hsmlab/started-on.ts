@@ -37,7 +37,7 @@ export const startedOn = async (dataDirectory: string, readyMillis: number): Pro
   return withControl(dataDirectory, async (control): Promise<E.Either<Problem, Started>> => {
     const status = await control.call('status', {})
     if (E.isLeft(status)) return status
-    if (instance === undefined) return E.left({ code: 'NotRunning', message: 'The product has ended.' })
+    if (instance === undefined) return E.left({ code: 'NotRunning', message: 'The instance has ended.' })
     const logins = await control.call('readyMadeLogins', {})
     const [pkcs11, cli] = await Promise.all([
       configuredFor(dataDirectory, 'pkcs11'),

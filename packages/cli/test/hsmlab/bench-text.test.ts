@@ -67,5 +67,5 @@ test('the cost of TCP is printed with both latencies', (t) => {
 })
 
 test('the costs of an idle instance and of its metrics are printed in percent of a core', (t) => {
-  t.regex(rowOf('An idle product', {}) ?? '', /1\.25 % of a core over 60 s; collecting metrics 0\.30 %/)
+  t.regex(rowOf('An idle instance', {}) ?? '', /1\.25 % of a core over 60 s; collecting metrics 0\.30 %/)
 })

@@ -55,5 +55,5 @@ export const signedBy = (head: AuditHead, privateKey: KeyObject, publicKey: KeyO
 })
 
 const noClusters = { ...({} as ProductStatus), version: '', pid: 1, dataDirectory: '', startedAtMicros: 0 }
-/** Of a product without clusters. */
+/** Of an instance without clusters. */
 export const status: ProductStatus = { ...noClusters, controllerPosition: 0, keysInOneZone: 0, clusters: [] }

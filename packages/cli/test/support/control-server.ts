@@ -19,7 +19,7 @@ import {
   type SignedAuditHead,
 } from '@hsmlab/protocol/local'
 
-/** The answers of a fake product, and the requests that it got. */
+/** The answers of a fake instance, and the requests that it got. */
 export type Shown = {
   status: ProductStatus
   records: ChainedAuditRecord[]
@@ -58,7 +58,7 @@ const REGION_TIME = {
   nextDueMicros: NEW_YEAR_MICROS + DAY_MICROS,
 }
 
-const notHere = async () => E.left({ code: 'NotHere', message: 'The product of this test has none.' })
+const notHere = async () => E.left({ code: 'NotHere', message: 'The instance of this test has none.' })
 
 const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   status: async () => E.right(shown.status),

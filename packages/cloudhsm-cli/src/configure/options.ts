@@ -26,7 +26,7 @@ const RESOLUTION: ReadonlyArray<CliOption> = [
     value: 'CLUSTER_ID',
     summary: 'Ask the AWS endpoint for the HSMs of this cluster',
   },
-  { name: 'endpoint', value: 'URL', summary: "The AWS endpoint to ask [default: the running product's]" },
+  { name: 'endpoint', value: 'URL', summary: "The AWS endpoint to ask [default: the running instance's]" },
   { name: 'region', value: 'REGION', summary: 'The Region to ask in [default: us-east-1]' },
 ]
 

@@ -21,7 +21,7 @@ type HistoryResult = Readonly<{ story: KeyHistory; omitted: ResultOf<HistoryMeth
 const NOTHING_OMITTED: HistoryResult['omitted'] = { keys: 0, grants: 0, lines: 0, totals: 0, dependants: 0 }
 
 /** The playground has no server, so the page reads the HSM logs itself. */
-const storyOf = async (
+const historyOf = async (
   call: Call,
   ask: Ask,
   asked: Asked,
@@ -95,7 +95,7 @@ export const Key = ({ name, call, ask }: Readonly<{ name: string; call: Call; as
   const toMicros = end === Infinity ? undefined : Math.round(end)
   const asked = { name, ...(fromMicros !== undefined && { fromMicros }), ...(toMicros !== undefined && { toMicros }) }
   const { answer, problem, isReading, askAgain } = useAnswer(JSON.stringify(asked), (until) =>
-    storyOf(call, ask, asked, until),
+    historyOf(call, ask, asked, until),
   )
   return (
     <div class="key" aria-busy={isReading}>

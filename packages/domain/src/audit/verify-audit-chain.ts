@@ -63,13 +63,13 @@ const headFindings = (
 ): ReadonlyArray<AuditFinding> => {
   const findings: AuditFinding[] = []
   const longest = heads.reduce((length, head) => Math.max(length, head.length), 0)
-  let sound = 0
+  let intactLength = 0
   for (const { length, hash } of [...heads].sort((a, b) => a.length - b.length)) {
     const last = bySequence.get(length - 1)
     if (last !== undefined && last.hash !== hash) {
-      findings.push({ _tag: 'LogRewritten', from: sound, to: length - 1 })
+      findings.push({ _tag: 'LogRewritten', from: intactLength, to: length - 1 })
     }
-    sound = Math.max(sound, length)
+    intactLength = Math.max(intactLength, length)
   }
   if (longest > highest + 1) findings.push({ _tag: 'LogCut', from: highest + 1, to: longest - 1 })
   return findings

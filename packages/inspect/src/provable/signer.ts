@@ -57,7 +57,7 @@ const checkpointsIn = async (
   return E.right({ folder: provableFolder(dataDirectory), logs })
 }
 
-const storyIn = async (
+const bundleIn = async (
   dataDirectory: string,
   name: string,
   period: Period,
@@ -83,7 +83,7 @@ const signIn = (
     case 'growth':
       return proveGrowthIn(dataDirectory, question.since, question.until)
     case 'story':
-      return storyIn(dataDirectory, question.name, { from: question.fromMicros, to: question.toMicros }, progress)
+      return bundleIn(dataDirectory, question.name, { from: question.fromMicros, to: question.toMicros }, progress)
   }
 }
 

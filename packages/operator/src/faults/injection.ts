@@ -14,7 +14,7 @@ export type Injected = Readonly<{ hsmIds: ReadonlyArray<HsmId>; text: string }>
 const named = (hsmIds: ReadonlyArray<HsmId>): string => (hsmIds.length === 0 ? 'no HSM' : hsmIds.join(', '))
 
 const WHY_NOT: Readonly<Record<RunMode, string>> = {
-  embedded: 'all services share one process here; start the product with --nats',
+  embedded: 'all services share one process here; start the instance with --nats',
   processes: 'hsmlab did not start it; stop it yourself',
   compose: 'use docker compose',
 }

@@ -99,7 +99,7 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
     endpoint: () => options.controllerUrl,
     dataDirectory: hostFolder ?? folder,
     file: () => instanceFileOf((name) => join(hostFolder ?? OWN_SOCKETS, name), options.endpoint, undefined),
-    stop: 'This product runs in containers: stop it with docker compose down.',
+    stop: 'This instance runs in containers: stop it with docker compose down.',
   })
   if (E.isLeft(operator)) return abandon(closers, operator.left)
   closers.push(operator.right.close)

@@ -20,24 +20,24 @@ const POLL_MILLIS = 250
  * Adds a service that joined after the roster was backed up. Its secret proves that this operator issued it, and when. A folder that sends
  * no report is left over from an interrupted move.
  */
-const adopt = async (house: HostsDeps, { hello, address }: Caller, service: Service): CallResult<void> => {
+const adopt = async (deps: HostsDeps, { hello, address }: Caller, service: Service): CallResult<void> => {
   const { title, secret, folder } = hello
-  const roster = house.roster()
+  const roster = deps.roster()
   const sinceMicros = folder === undefined ? undefined : issuedAt(roster, title, secret)
   if (sinceMicros === undefined || sinceMicros <= (roster.settledMicros?.[title] ?? 0)) return E.right(undefined)
   const wasHere = titleOf(service) === title && !roster.joined.some((each) => each.title === title)
-  await house.ledger.remove(title)
-  const kept = await changeRoster(house, ({ joined, proxies, settledMicros }) => ({
+  await deps.ledger.remove(title)
+  const kept = await changeRoster(deps, ({ joined, proxies, settledMicros }) => ({
     joined: [...joined.filter((each) => each.title !== title), { title, secretHash: hashOf(secret), address }],
     proxies: Math.max(proxies, Number(/-(\d+)$/.exec(title)?.[1] ?? 0)),
     settledMicros: { ...settledMicros, [title]: sinceMicros },
   }))
   if (E.isLeft(kept)) return kept
-  house.logger.log('warn', 'a service has joined after the backup of this data folder', { service: title, address })
+  deps.logger.log('warn', 'a service has joined after the backup of this data folder', { service: title, address })
   if (!wasHere) return kept
-  await house.home?.stop(service)
-  const keptIn = await setFilesAside(house.instance.paths.root, service)
-  await house.ledger.recordLoss({ service: title, kind: 'superseded', missing: [], keptIn })
+  await deps.home?.stop(service)
+  const keptIn = await setFilesAside(deps.instance.paths.root, service)
+  await deps.ledger.recordLoss({ service: title, kind: 'superseded', missing: [], keptIn })
   return kept
 }
 
@@ -50,16 +50,16 @@ const unknown = ({ roster }: HostsDeps, { hello: { title, secret } }: Caller) =>
   )
 
 /** Records a service's current address. The service is admitted even if the roster cannot be written. */
-const noteWhere = async (house: HostsDeps, { hello: { title, endpoint }, address }: Caller): Promise<void> => {
-  const before = house.roster().joined.find((each) => each.title === title)
+const noteWhere = async (deps: HostsDeps, { hello: { title, endpoint }, address }: Caller): Promise<void> => {
+  const before = deps.roster().joined.find((each) => each.title === title)
   if (before === undefined || (before.address === address && before.endpoint === endpoint)) return
   const now = { address, ...(endpoint !== undefined && { endpoint }) }
-  const kept = await house.inTurn(() =>
-    changeRoster(house, ({ joined }) => ({
+  const kept = await deps.inTurn(() =>
+    changeRoster(deps, ({ joined }) => ({
       joined: joined.map((each) => (each.title === title ? { ...each, ...now } : each)),
     })),
   )
-  if (E.isLeft(kept)) house.logger.log('error', kept.left.message)
+  if (E.isLeft(kept)) deps.logger.log('error', kept.left.message)
 }
 
 const useOf = ({ hello }: Caller): FolderUse => {
@@ -68,37 +68,37 @@ const useOf = ({ hello }: Caller): FolderUse => {
 }
 
 /** Admits or refuses a service that already has credentials. Rejects with the system's error. */
-export const admitService = async (house: HostsDeps, caller: Caller): CallResult<void> => {
+export const admitService = async (deps: HostsDeps, caller: Caller): CallResult<void> => {
   const { hello, address, client } = caller
   const { purpose, title, secret, folder } = hello
-  const service = serviceAmong(house.instance.services, title)
-  if (service === undefined) return unknown(house, caller)
-  const isKnown = (): boolean => proves(house.roster(), title, secret, titleOf(service) === title)
-  const adopted = isKnown() ? E.right(undefined) : await house.inTurn(() => adopt(house, caller, service))
+  const service = serviceAmong(deps.instance.services, title)
+  if (service === undefined) return unknown(deps, caller)
+  const isKnown = (): boolean => proves(deps.roster(), title, secret, titleOf(service) === title)
+  const adopted = isKnown() ? E.right(undefined) : await deps.inTurn(() => adopt(deps, caller, service))
   if (E.isLeft(adopted)) return adopted
-  if (!isKnown()) return unknown(house, caller)
-  const fit = purpose === 'start' ? fits(hello, house.version, systemClock.wallMicros()) : E.right(undefined)
+  if (!isKnown()) return unknown(deps, caller)
+  const fit = purpose === 'start' ? fits(hello, deps.version, systemClock.wallMicros()) : E.right(undefined)
   const alone = E.isLeft(fit) ? fit : await caller.alone()
-  if (E.isLeft(alone) || !house.roster().joined.some((each) => each.title === title)) return alone
-  const current = folder && (await house.ledger.admit({ title, address }, folder, useOf(caller)))
+  if (E.isLeft(alone) || !deps.roster().joined.some((each) => each.title === title)) return alone
+  const current = folder && (await deps.ledger.admit({ title, address }, folder, useOf(caller)))
   if (current !== undefined && E.isLeft(current)) {
-    house.logger.log('warn', 'an outdated copy of a service was refused', { service: title, address })
+    deps.logger.log('warn', 'an outdated copy of a service was refused', { service: title, address })
     return current
   }
   if (purpose === 'report') return E.right(undefined)
-  const credentials = credentialsFor(house, service, title, secret)
+  const credentials = credentialsFor(deps, service, title, secret)
   if (purpose === 'start') return E.map(() => undefined)(await client.call('takeCredentials', credentials))
   if (hello.digest !== credentials.digest) return refusal('SettingsChanged', 'The operator has other settings now.')
-  return E.right(await noteWhere(house, caller))
+  return E.right(await noteWhere(deps, caller))
 }
 
 /** Exchanges checkpoints with a joined service until its link ends. `drop` ends the link, so that the service is checked again. */
-export const pollCheckpoints = async (house: HostsDeps, { hello, client }: Caller, drop: () => void): Promise<void> => {
+export const pollCheckpoints = async (deps: HostsDeps, { hello, client }: Caller, drop: () => void): Promise<void> => {
   while (hello.folder !== undefined) {
-    const shell = house.shell(house.roster())
-    const answer = await client.call('checkpoint', { ...(await house.ledger.copies()), ...(shell && { shell }) })
+    const shell = deps.shell(deps.roster())
+    const answer = await client.call('checkpoint', { ...(await deps.ledger.copies()), ...(shell && { shell }) })
     if (E.isLeft(answer) && answer.left.code === LOCAL_ERROR.connectionClosed) return
-    if (E.isRight(answer) && !(await house.ledger.advance(hello.title, answer.right))) return drop()
+    if (E.isRight(answer) && !(await deps.ledger.advance(hello.title, answer.right))) return drop()
     await after(POLL_MILLIS, undefined, { ref: false })
   }
 }

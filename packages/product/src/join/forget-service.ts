@@ -56,7 +56,7 @@ const prepare = async (
 }
 
 /** Removes a service whose host is lost, and starts it on this host unless it is a client proxy. Right: the message for the user. */
-export const forgetService = async (house: HostsDeps, member: Member, discardsData: boolean): CallResult<string> => {
+export const forgetService = async (deps: HostsDeps, member: Member, discardsData: boolean): CallResult<string> => {
   const { service, title, isElsewhere } = member
   if (!isElsewhere) return refuse('NotElsewhere', `${title} has not joined from another host.`)
   if (title in ONLY_COPY && !discardsData) {
@@ -65,21 +65,21 @@ export const forgetService = async (house: HostsDeps, member: Member, discardsDa
       `No other service has the logs of ${title}. With a backup of its data folder, run on any host: hsmlab join --restore\nWithout one, this gives up ${ONLY_COPY[title]}: hsmlab forget ${shortNameOf(member)} --discard-data`,
     )
   }
-  const link = house.links().of(title)
+  const link = deps.links().of(title)
   if (await link?.answers()) {
     return refuse('StillRunning', `${title} runs on ${link?.address}. Stop it there: hsmlab down`)
   }
-  const prepared = await prepare(house, member)
+  const prepared = await prepare(deps, member)
   if (E.isLeft(prepared)) return prepared
-  const kept = await changeRoster(house, ({ joined, forgotten, settledMicros }) => ({
+  const kept = await changeRoster(deps, ({ joined, forgotten, settledMicros }) => ({
     joined: joined.filter((each) => each.title !== title),
     forgotten: service.isClient === true ? [...forgotten, title] : forgotten,
     settledMicros: { ...settledMicros, [title]: Math.max(settledMicros?.[title] ?? 0, systemClock.wallMicros()) },
   }))
   if (E.isLeft(kept)) return kept
-  house.links().of(title)?.close()
-  house.logger.log('warn', 'a service on another host was given up', { service: title })
-  if (service.isClient !== true) await house.home?.start(service)
-  house.notify()
+  deps.links().of(title)?.close()
+  deps.logger.log('warn', 'a service on another host was given up', { service: title })
+  if (service.isClient !== true) await deps.home?.start(service)
+  deps.notify()
   return E.right(resultText(member))
 }

@@ -48,17 +48,17 @@ export const changeRoster = async (
 
 /** The digest excludes the values that only `hsmlab env` prints, so that changing them restarts no service. */
 export const credentialsFor = (
-  house: HostsDeps,
+  deps: HostsDeps,
   service: Service,
   title: string,
   secret: string,
 ): ServiceCredentials => {
-  const shell = house.shell(house.roster())
-  const own = credentialsOf(house.instance, service, {
+  const shell = deps.shell(deps.roster())
+  const own = credentialsOf(deps.instance, service, {
     title,
     secret,
-    operator: house.operator(),
-    ...house.settings(service),
+    operator: deps.operator(),
+    ...deps.settings(service),
   })
-  return { ...own, ...(shell && { shell }), digest: hashOf(JSON.stringify([own, house.version])) }
+  return { ...own, ...(shell && { shell }), digest: hashOf(JSON.stringify([own, deps.version])) }
 }

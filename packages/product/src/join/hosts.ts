@@ -21,8 +21,8 @@ const INVITATIONS_MAX = 1000
 const drawSecret = (): string => randomBytes(16).toString('base64url')
 
 /** Invites other hosts, moves services to them, and decides who may link to the operator. */
-export const openHosts = (house: HostsDeps): Hosts & Admission => {
-  const { instance, logger, version, roster, links, home, inTurn } = house
+export const openHosts = (deps: HostsDeps): Hosts & Admission => {
+  const { instance, logger, version, roster, links, home, inTurn } = deps
   const members = (): ReadonlyArray<Member> => membersOf(instance.services, roster())
 
   const mayMove = (member: Member): E.Either<Readonly<{ code: string; message: string }>, void> => {
@@ -48,15 +48,15 @@ export const openHosts = (house: HostsDeps): Hosts & Admission => {
       Math.floor(roster().settledMicros?.[title] ?? 0) + 1,
     )
     const secret = joinedSecret(roster(), title, atMicros)
-    const fit = await client.call('takeCredentials', credentialsFor(house, service, title, secret))
+    const fit = await client.call('takeCredentials', credentialsFor(deps, service, title, secret))
     if (E.isLeft(fit)) return fit
-    await house.ledger.remove(title)
+    await deps.ledger.remove(title)
     if (moves) await home?.stop(service)
     const sent = moves ? await sendFiles(instance.paths.root, service, client) : E.right(undefined)
     const synced = E.isLeft(sent) ? sent : await client.call('keep', {})
     const kept = E.isLeft(synced)
       ? synced
-      : await changeRoster(house, ({ joined, invitations, settledMicros }) => ({
+      : await changeRoster(deps, ({ joined, invitations, settledMicros }) => ({
           proxies,
           settledMicros: { ...settledMicros, [title]: atMicros },
           joined: [...joined, { title, secretHash: hashOf(secret), address }],
@@ -83,7 +83,7 @@ export const openHosts = (house: HostsDeps): Hosts & Admission => {
 
   const admit = async (caller: Caller): CallResult<void> => {
     const { hello } = caller
-    if (hello.purpose !== 'join') return admitService(house, caller)
+    if (hello.purpose !== 'join') return admitService(deps, caller)
     const invited = invitationOf(roster(), hello.secret, systemClock.wallMicros())
     if (E.isLeft(invited)) return invited
     const fit = fits(hello, version, systemClock.wallMicros())
@@ -97,13 +97,9 @@ export const openHosts = (house: HostsDeps): Hosts & Admission => {
     const free = mayMove(member)
     if (E.isLeft(free)) return free
     const { title } = member
-    const [secret, operator, untilMicros] = [
-      drawSecret(),
-      house.operator(),
-      systemClock.wallMicros() + forMillis * 1000,
-    ]
+    const [secret, operator, untilMicros] = [drawSecret(), deps.operator(), systemClock.wallMicros() + forMillis * 1000]
     const invitation = { title, secretHash: hashOf(secret), untilMicros, isUsed: false }
-    const kept = await changeRoster(house, ({ invitations }) => ({
+    const kept = await changeRoster(deps, ({ invitations }) => ({
       invitations: [...invitations, invitation].slice(-INVITATIONS_MAX),
     }))
     const token = tokenText({ operator, secret })
@@ -113,7 +109,7 @@ export const openHosts = (house: HostsDeps): Hosts & Admission => {
   const forget: Hosts['forget'] = async ({ service: name, discardData = false }) => {
     const member = memberNamed(members(), name)
     if (member === undefined) return noSuchService(name, members())
-    const done = await forgetService(house, member, discardData)
+    const done = await forgetService(deps, member, discardData)
     return E.isLeft(done) ? done : E.right({ title: member.title, text: done.right })
   }
 
@@ -126,7 +122,7 @@ export const openHosts = (house: HostsDeps): Hosts & Admission => {
         return refuse('OperatorFailed', `The operator has failed: ${systemReason(cause)}.`)
       }
     },
-    follow: (caller, drop) => pollCheckpoints(house, caller, drop),
+    follow: (caller, drop) => pollCheckpoints(deps, caller, drop),
     invite: (params) => inTurn(() => invite(params)),
     forget: (params) => inTurn(() => forget(params)),
     forgotten: () => roster().forgotten,

@@ -25,7 +25,7 @@ export const fits = (hello: LinkHello, version: string, nowMicros: number): E.Ei
 
 /** The invitation of a token's secret, if it can be used now. */
 export const invitationOf = (roster: Roster, secret: string, nowMicros: number): E.Either<LocalError, Invitation> => {
-  const cure = 'Make another one where the product runs: hsmlab invite SERVICE'
+  const cure = 'Make another one where the instance runs: hsmlab invite SERVICE'
   const found = roster.invitations.find(({ secretHash }) => secretHash === hashOf(secret))
   if (found === undefined) return refuse('TokenUnknown', `The operator does not know this token. ${cure}`)
   if (found.isUsed) return refuse('TokenUsed', `This token has been used, and a token works once. ${cure}`)

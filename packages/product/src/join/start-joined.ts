@@ -65,7 +65,7 @@ const folderOf = async (host: JoiningHost, text: string | undefined): CallResult
   const before = await readJoined(root)
   if (E.isLeft(before)) return before
   if (token === undefined) {
-    const cure = 'Give a token. Where the product runs, this prints one: hsmlab invite SERVICE'
+    const cure = 'Give a token. Where the instance runs, this prints one: hsmlab invite SERVICE'
     return before.right ? E.right(before.right) : refuse('TokenMissing', `Nothing has joined with ${root}. ${cure}`)
   }
   if (before.right === undefined) return redeem(host, token.right)

@@ -64,7 +64,7 @@ export const greetOperator = async ({
   const dialed = await dialLink(operator, { ...servers, [STREAMS.greeting]: greeting })
   if (E.isLeft(dialed)) {
     if (dialed.left._tag === 'OperatorUnreachable') return unreachable(dialed.left.why)
-    const message = `What answers at ${at} is not the operator of this product. It may have been reset since.`
+    const message = `What answers at ${at} is not the operator of this instance. It may have been reset since.`
     return E.left({ code: 'OtherOperator', message })
   }
   const verdict = await Promise.race([decided, dialed.right.closed.then(() => unreachable('the connection broke'))])

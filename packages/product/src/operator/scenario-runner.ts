@@ -25,7 +25,7 @@ export const scenarioRunner = (root: string): ScenarioRunner => ({
       ? E.right(listed.right.scenarios)
       : E.left({ code: 'NoScenarios', message: 'The scenarios of hsmlab cannot be listed.' })
   },
-  run: async (name, tell, onGone) => {
+  run: async (name, onLine, onGone) => {
     const folder = await mkdtemp(join(tmpdir(), 'hsmlab-scenario-'))
     try {
       const report = join(folder, 'report.json')
@@ -33,7 +33,7 @@ export const scenarioRunner = (root: string): ScenarioRunner => ({
       const child = startHsmlab(['chaos', 'run', '--from-console', name, '--data', root, '--json', ...paths])
       // The scenario heals its faults before it exits.
       onGone(() => void child.send('stop', () => undefined))
-      if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', tell)
+      if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', onLine)
       const [output] = await Promise.all([outputOf(child), once(child, 'exit')])
       const written = await readFile(report, 'utf8').catch(() => undefined)
       if (written !== undefined) return E.right(parseJson(written))

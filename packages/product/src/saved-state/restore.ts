@@ -58,7 +58,7 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
     const { why, isUnwritable } = manifest.left
     return isUnwritable === true ? unwritable(options, why) : unusable(why)
   }
-  if (!existsSync(instancePaths(draft).controllerKeys)) return unusable('it has no keys of a product')
+  if (!existsSync(instancePaths(draft).controllerKeys)) return unusable('it has no keys of an instance')
   await movePaths(draft, manifest.right.dataDirectory, dataDirectory)
   if (!isTemporary) await syncAllIn(draft)
   // The keys are moved first, because a start that finds them detects every missing log.

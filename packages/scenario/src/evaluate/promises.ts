@@ -133,7 +133,7 @@ const p7 = ({ scenario, samples: all, spans, pidBefore, pidAfter }: Evidence): F
   const isAskedFor = spans.some(({ fault }) => fault.fault === 'call')
   const unanswered = samples.filter(({ code }) => code === NO_ANSWER).length
   const nameless = samples.filter(({ code }) => code === 'CKR_GENERAL_ERROR').length
-  if (pidBefore !== pidAfter) return broken('the product ended during the run')
+  if (pidBefore !== pidAfter) return broken('the instance ended during the run')
   if (isAskedFor) return notChecked('calls were made to fail on purpose')
   if (unanswered > 0) return broken(`${many(unanswered, 'call')} got no answer`)
   if (nameless > 0) return broken(`${many(nameless, 'call')} got CKR_GENERAL_ERROR, which gives no reason`)
@@ -147,7 +147,7 @@ export const evaluatePromises = (evidence: Evidence): ReadonlyArray<PromiseResul
   const { replay, audit, files, passwords } = evidence
   const verified = ({ holds, found }: Readonly<{ holds: boolean; found: string }>): Finding =>
     holds ? held(found) : broken(found)
-  const searched = files === undefined ? notChecked("this run cannot read the product's files") : verified(files)
+  const searched = files === undefined ? notChecked("this run cannot read the instance's files") : verified(files)
   return [
     {
       id: 'P1',

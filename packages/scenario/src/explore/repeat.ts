@@ -20,7 +20,7 @@ import { type Trial, trialRunner } from './trial.ts'
 /** The result of one repeated run. `text` describes the finding, or says that there is none. */
 export type Repeated = Readonly<{ isFinding: boolean; isReached: boolean; text: string }>
 
-const OUTPUT_LINES_MAX = 20
+const OUTPUT_LINES_MAX = 10
 
 const repeatedOf = (trial: Trial): Repeated => {
   const { plan, isReached, output } = trial

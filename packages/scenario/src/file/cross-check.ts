@@ -156,7 +156,7 @@ const checkClient = (scenario: Scenario, client: LoadClient, i: number): Mistake
     ...mistakeIf(usesKms && !isKmsKey(scenario, key ?? ''), path, `${kind} needs a key of type kms in setup.keys`),
     ...(key === undefined ? [] : unknown([...path, 'key'], 'key in setup.keys', key, namesOf(keys))),
     ...mistakeIf(isOtherPair, [...path, 'key'], `${kind} cannot sign with a key of type ${type}`),
-    ...mistakeIf(needsCluster, path, 'this client cannot log in, because the product is empty'),
+    ...mistakeIf(needsCluster, path, 'this client cannot log in, because the instance is empty'),
     ...ofAll,
   ]
 }
@@ -169,7 +169,7 @@ const checkSetup = ({ setup = {} }: Scenario): Mistake[] => {
     ...mistakeIf(
       product === 'empty' && needsCluster,
       ['setup'],
-      'an empty product has no cluster for hsms, keys or users',
+      'an empty instance has no cluster for hsms, keys or users',
     ),
     ...mistakeIf(isAlone, ['setup', 'hsms'], 'a key needs two HSMs, or availabilityCheck: off'),
     ...twice(

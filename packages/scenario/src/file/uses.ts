@@ -39,9 +39,9 @@ export const wantsStrict = (scenario: Scenario): boolean => scenario.strict ?? t
 /** Returns why a scenario needs a new instance, or `undefined` if any instance works. `hasDocker`: docker injects the faults. */
 export const needsFresh = (scenario: Scenario, hasDocker = false): string | undefined => {
   const { requires, setup } = scenario
-  if (requires === 'nats' && !hasDocker) return 'it stops NATS servers, which a running product cannot do'
-  if (setup?.product === 'empty') return 'it starts with an empty product'
-  if (setup?.options !== undefined) return 'it sets options of the product'
+  if (requires === 'nats' && !hasDocker) return 'it stops NATS servers, which a running instance cannot do'
+  if (setup?.product === 'empty') return 'it starts with an empty instance'
+  if (setup?.options !== undefined) return 'it sets options of the instance'
   if (setup?.hsms !== undefined) return 'it sets the number of HSMs'
   const actions = actionsOf(scenario)
   if (actions.some((action) => action.do === 'delete-cluster')) return 'it deletes the cluster'

@@ -50,7 +50,7 @@ export const prepareProduct = async (scenario: Scenario, product: Product, isFre
   const fresh = isFresh ? undefined : needsFresh(scenario, hasDocker)
   if (fresh !== undefined) {
     const hint = hasDocker ? 'Run it with --fresh instead of --docker' : 'Add --fresh'
-    return notRun(`${name} needs a product of its own, because ${fresh}. ${hint}`)
+    return notRun(`${name} needs an instance of its own, because ${fresh}. ${hint}`)
   }
   const status = wantsStrict(scenario) ? await product.status() : undefined
   if (status !== undefined && E.isLeft(status)) return status
@@ -58,7 +58,7 @@ export const prepareProduct = async (scenario: Scenario, product: Product, isFre
     const hint = hasDocker
       ? 'HSMLAB_STRICT=true docker compose up --wait, or add --no-strict'
       : 'hsmlab up --strict, or add --fresh or --no-strict'
-    return notRun(`${name} is a strict run, and the running product is more lenient than AWS. Start it with: ${hint}`)
+    return notRun(`${name} is a strict run, and the running instance is more lenient than AWS. Start it with: ${hint}`)
   }
   const set = setup?.hsms === undefined ? E.right(undefined) : await setHsmCount(product, setup.hsms)
   return E.isRight(set) && setup?.availabilityCheck === 'off' ? product.setKeyAvailabilityCheck(false) : set

@@ -5,13 +5,13 @@ import { type Fault, faultArguments, type Problem } from '@hsmlab/protocol/local
 import type { AsyncResult, Product } from '../run/product.ts'
 
 /**
- * The NATS servers of a run, one for each zone. The run injects their faults, because the product does not control
+ * The NATS servers of a run, one for each zone. The run injects their faults, because the instance does not control
  * them.
  */
 export type NatsServers = Readonly<{
   /** Options of `hsmlab up`. */
   args: ReadonlyArray<string>
-  /** Adds the faults of NATS servers to a product. */
+  /** Adds the faults of NATS servers to an instance. */
   around: (product: Product) => Product
   stop: () => Promise<void>
 }>

@@ -26,18 +26,18 @@ export type ScenarioOptions = Readonly<{
   files: ReadonlyArray<string>
   /** Unused with `fresh` and `docker`. */
   product: ProductAddress
-  /** Given: the product is a composition, and docker does the faults that it can do. */
+  /** Given: the instance is a composition, and docker does the faults that it can do. */
   docker?: MeantFolder | undefined
   /** `undefined`: only for a scenario that starts commands. */
   fresh: boolean | undefined
-  /** A scenario that asserts alarms may move the time of a product that it has not started. */
+  /** A scenario that asserts alarms may move the time of an instance that it has not started. */
   moveTime?: boolean | undefined
   /** `undefined`: as the scenario says. */
   strict: boolean | undefined
   /** Takes the place of the scenarios' clients. `timeout`: for one run of it, in milliseconds. */
   command?: Command | undefined
   timeout?: number | undefined
-  /** Further arguments of `up` for a new product. */
+  /** Further arguments of `up` for a new instance. */
   upArguments: ReadonlyArray<string>
   /** Whoever reaches the console must not be able to start commands or ask URLs with it. */
   isFromConsole: boolean
@@ -52,7 +52,7 @@ export type ScenarioOptions = Readonly<{
 }>
 
 /** Receives the events of one scenario while it runs. */
-export type Progress = Readonly<{ tell: (event: RunEvent) => void; stop: () => void }>
+export type Progress = Readonly<{ onEvent: (event: RunEvent) => void; stop: () => void }>
 
 /** What a run needs from its caller. */
 export type RunIo = Readonly<{
@@ -103,7 +103,7 @@ const onProduct = async (
       variables: reached.variables,
       pin: `${cryptoUser.username}:${cryptoUser.password}`,
       admin,
-      emit: progress.tell,
+      emit: progress.onEvent,
       signal,
     })
   } finally {

@@ -11,13 +11,13 @@ const lineOf = (name: string, { at, kind, text, isUnexpected }: RunEvent): strin
 /** Prints a line for each event, and on a terminal also a progress bar. */
 export const progressOn = (stream: HsmlabIo['errors'], { name, duration }: Scenario): Progress => {
   if (stream.isTTY !== true) {
-    return { tell: (event) => void stream.write(lineOf(name, event)), stop: () => undefined }
+    return { onEvent: (event) => void stream.write(lineOf(name, event)), stop: () => undefined }
   }
   const bars = new MultiBar({ stream, format: FORMAT, hideCursor: true, clearOnComplete: true })
   const bar = bars.create(Math.round(duration / 1000), 0, { name })
   let loading: NodeJS.Timeout | undefined
   return {
-    tell: (event) => {
+    onEvent: (event) => {
       bars.log(lineOf(name, event))
       if (event.kind !== 'phase') return
       clearInterval(loading)

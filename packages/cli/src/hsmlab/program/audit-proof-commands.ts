@@ -19,8 +19,8 @@ const withPeriod = (command: Command): Command =>
 const KEY_EXAMPLES = `
 Examples:
   hsmlab audit key alias/payroll --from tuesday --to tuesday
-  hsmlab audit key release-signing --csv >story.csv
-  hsmlab audit key alias/payroll --bundle story.json && hsmlab audit check story.json
+  hsmlab audit key release-signing --csv >history.csv
+  hsmlab audit key alias/payroll --bundle history.json && hsmlab audit check history.json
 
 Exits with 4 if a log cannot be read, or a record cannot be proved.`
 
@@ -35,7 +35,7 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, produ
     .argument('<NAME>', 'a label, id, handle, alias or ARN, also of a deleted key')
     .option('--all', 'every record, in place of the totals')
     .addOption(new Option('--csv', 'print every record as CSV').conflicts(['json', 'bundle']))
-    .option('--bundle <FILE>', 'write the story with all proofs, for hsmlab audit check')
+    .option('--bundle <FILE>', 'write the history with all proofs, for hsmlab audit check')
     .addHelpText('after', KEY_EXAMPLES)
     .action(async (name: string, options: Common & KeyOptions & Readonly<{ bundle?: string }>) => {
       const { auditKey, auditKeyBundle } = await import('../audit/key/audit-key.ts')
@@ -66,7 +66,7 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, produ
     .description('Check stories, checkpoints, proofs and folders of logs. It reads nothing but these files')
     .argument('<FILE...>', 'files, or folders that hsmlab audit checkpoint has written')
     .option('--json', 'print JSON')
-    .option('--key <KEY>', "the key of the log, or a file with keys [the file keys beside FILE; a story's own key]")
+    .option('--key <KEY>', "the key of the log, or a file with keys [the file keys beside FILE; a history's own key]")
     .action(async (files: ReadonlyArray<string>, options: Common & Readonly<{ key?: string }>) => {
       const { auditCheck } = await import('../audit/prove.ts')
       printOutcome(await auditCheck(files, options.key), options)
@@ -78,7 +78,7 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, produ
       'Write a page for people: who changed and used which key, refusals, gaps. CSV beside it',
     ),
   )
-    .option('--key <NAME>', "only this key's story")
+    .option('--key <NAME>', "only this key's history")
     .option('--out <FILE>', 'the page [audit-FROM-to-TO.html, or audit-key-NAME.html]')
     .action(async (options: Common & ReportOptions) => {
       const { auditReport } = await import('../audit/report.ts')

@@ -33,8 +33,8 @@ export const addBenchCommand = (program: Command, { printOutcome, print, data, d
       wholeNumber(1, 600),
     )
     .option('--quick', 'fewer figures, each measured once')
-    .option('--running', 'measure only the loss of a zone, on the running product')
-    .option('--docker', 'the same for a product in containers; docker stops the zones')
+    .option('--running', 'measure only the loss of a zone, on the running instance')
+    .option('--docker', 'the same for an instance in containers; docker stops the zones')
     .option('--distributed', 'measure only signatures over NATS, beside embedded ones and a bare NATS request')
     .addOption(new Option('--echo <SUBJECT>', 'answer the bare requests of another hsmlab bench').hideHelp())
   for (const option of natsOptions('use this NATS server instead of a new one')) command.addOption(option)

@@ -61,7 +61,7 @@ const joinHere = async (context: Context, token: string | undefined, options: Jo
 }
 
 const addJoinCommand = (program: Command, context: Context): void => {
-  const join = commandUnder(program, 'join', 'Run a service of a product on another host; Ctrl-C stops it')
+  const join = commandUnder(program, 'join', 'Run a service of an instance on another host; Ctrl-C stops it')
     .argument('[TOKEN]', 'what hsmlab invite has printed; later starts need none [HSMLAB_JOIN_TOKEN]')
     .option('--detach', 'run in the background; stop it with: hsmlab down')
     .option('--restore', 'the data folder is a backup: accept that it lacks later changes, and record the loss')

@@ -14,7 +14,7 @@ responsibilities: who is responsible for what, with CloudHSM, with a KMS key sto
 export const addLearnCommand = (program: Command, context: Context): void => {
   const { printOutcome, end, data, print, colour, io } = context
   const names = [...EXERCISES.map(({ name }) => name), RESPONSIBILITIES]
-  commandUnder(program, 'learn', 'Learn CloudHSM and KMS with exercises on the running product')
+  commandUnder(program, 'learn', 'Learn CloudHSM and KMS with exercises on the running instance')
     .addArgument(new Argument('[EXERCISE]', 'an exercise, or responsibilities').choices(names))
     .addHelpText('after', NOTE)
     .action(async (name: string | undefined, options: Common) => {

@@ -8,7 +8,7 @@ import { type Up, upOptionsOf } from './lifecycle-commands.ts'
 import { natsOptions } from './nats-options.ts'
 import { withSettings } from './with-settings.ts'
 
-/** Options of `up` that a private product does not have, or has in another form. */
+/** Options of `up` that a private instance does not have, or has in another form. */
 const NOT_TAKEN = ['--json', '--data', '--detach', '--port', '--console-port', '--no-console']
 
 /** Two products cannot have these in common, so a private one takes them only from the command line. */
@@ -26,7 +26,7 @@ const optionsOfUp = (command: Command): ReadonlyArray<Option> =>
     ? (command.commands.find((each) => each.name() === 'up')?.options ?? [])
     : optionsOfUp(command.parent)
 
-/** Gives a command the options of `up` for a private product, but for those named in `without`. */
+/** Gives a command the options of `up` for a private instance, but for those named in `without`. */
 export const addPrivateOptions = (command: Command, without: ReadonlyArray<string> = []): Command => {
   const port = wholeNumber(0, 65_535)
   const options = [
@@ -38,7 +38,7 @@ export const addPrivateOptions = (command: Command, without: ReadonlyArray<strin
   return command
 }
 
-/** The options of the private product of a command, from its command line and the settings file. */
+/** The options of the private instance of a command, from its command line and the settings file. */
 export const privateOptionsOf = async (
   command: Command,
   environment: Environment,

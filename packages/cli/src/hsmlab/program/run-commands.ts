@@ -5,14 +5,14 @@ import type { Common, Context } from './context.ts'
 import { addPrivateOptions, privateOptionsOf } from './private-options.ts'
 
 const RUN_HELP = `
-The command gets the variables of "hsmlab env". The product has free ports and a temporary folder, and is removed however the
+The command gets the variables of "hsmlab env". The instance has free ports and a temporary folder, and is removed however the
 command ends. Ports, addresses and folders in hsmlab.yaml are ignored, so several can run at once.
 
 Examples:
   hsmlab run -- pytest
   hsmlab run --fixtures keys.yaml -- sh -c 'npm run migrate && npm test'
 
-Exit code: that of the command, or 128 + the signal that ended it; 125 the product did not start,
+Exit code: that of the command, or 128 + the signal that ended it; 125 the instance did not start,
            126 the command cannot be run, 127 it was not found`
 
 /** `run`. */

@@ -23,7 +23,7 @@ import { addWhyCommand } from './why-command.ts'
 import { withDataOfSettings } from './with-settings.ts'
 
 const EXIT_CODES = `
-A product on the network: HSMLAB_URL and HSMLAB_API_TOKEN take the place of the data folder. See: hsmlab env --help
+An instance on the network: HSMLAB_URL and HSMLAB_API_TOKEN take the place of the data folder. See: hsmlab env --help
 
 Exit codes: 0 done, 1 refused or failed, 2 invalid arguments, or a scenario that cannot run,
             3 hsmlab is not running on the data folder, or at HSMLAB_URL,

@@ -59,7 +59,7 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, product, dat
     .usage('[options] <SCENARIO...> [-- COMMAND...]')
     .option(
       '--fresh',
-      'start a new product for each scenario, and remove it afterwards [for commands, unless --data or HSMLAB_URL is given]',
+      'start a new instance for each scenario, and remove it afterwards [for commands, unless --data or HSMLAB_URL is given]',
     )
     .addOption(
       new Option(
@@ -67,10 +67,10 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, product, dat
         'use the composition of this folder; docker kills, pauses and disconnects its containers',
       ).conflicts(['fresh', 'from', 'fixtures', 'mode']),
     )
-    .option('--from <FILE>', 'start that product on a state that hsmlab save wrote')
-    .option('--fixtures <FILE>', 'give that product the users and keys of this file')
-    .addOption(modeOption("mode of that product's cluster [FIPS]"))
-    .option('--move-time', "let a scenario with alarms move the Region's time of a running product, for good")
+    .option('--from <FILE>', 'start that instance on a state that hsmlab save wrote')
+    .option('--fixtures <FILE>', 'give that instance the users and keys of this file')
+    .addOption(modeOption("mode of that instance's cluster [FIPS]"))
+    .option('--move-time', "let a scenario with alarms move the Region's time of a running instance, for good")
     .option('--strict', 'fail calls where AWS does [for your own program]')
     .option('--no-strict', 'be as lenient as hsmlab is by default')
     .option(

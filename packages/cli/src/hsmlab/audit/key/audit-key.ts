@@ -48,7 +48,7 @@ export const auditKeyBundle = (
     const written = await writeNamedFile(file, text)
     if (E.isLeft(written)) return E.left({ code: 'BundleUnwritten', message: written.left })
     const lines = [
-      `Wrote ${file}: the story, with proofs of ${proofs} records.`,
+      `Wrote ${file}: the history, with proofs of ${proofs} records.`,
       `Whoever checks it needs this key from you, by another way than the file:\n  hsmlab audit check FILE --key ${key}`,
       ...lackTexts(bundle.right),
       ...unproved.map((why) => `NOT PROVED: ${why}`),

@@ -6,7 +6,7 @@ import { instancePaths } from '@hsmlab/adapter-node/local'
 import { eventFold, EVENTS_LOG } from '@hsmlab/aws-cloudtrail'
 import { openEventStore } from '@hsmlab/event-store'
 import { type KeyHistory, serviceMacKey } from '@hsmlab/inspect'
-import type { StorySpeed } from './figures.ts'
+import type { KeyHistorySpeed } from './figures.ts'
 import { askKms } from './kms-load.ts'
 import { got } from './replay-speed.ts'
 import { BenchFailure, runTool } from './run-tool.ts'
@@ -50,7 +50,7 @@ const appendEvents = async (data: string, events: number, own: string, other: st
 }
 
 /** Times `hsmlab audit key` on a running instance whose CloudTrail has `events` copies of two real events. */
-export const measureStory = async (folder: string, events: number): Promise<StorySpeed> => {
+export const measureKeyHistory = async (folder: string, events: number): Promise<KeyHistorySpeed> => {
   let product = await startProduct(folder)
   try {
     const { KeyMetadata } = await askKms(Number(new URL(product.endpoint).port), { operation: 'CreateKey', input: {} })
@@ -60,7 +60,7 @@ export const measureStory = async (folder: string, events: number): Promise<Stor
     await appendEvents(folder, events, own, other)
     product = await startProduct(folder)
     const begun = performance.now()
-    const told = await runTool(process.execPath, [
+    const output = await runTool(process.execPath, [
       '--import',
       PRINT_PEAK_MEMORY,
       HSMLAB,
@@ -71,9 +71,9 @@ export const measureStory = async (folder: string, events: number): Promise<Stor
       folder,
     ])
     const millis = performance.now() - begun
-    const uses = Number(/ Encrypt +(\d+) /.exec(told)?.[1])
+    const uses = Number(/ Encrypt +(\d+) /.exec(output)?.[1])
     if (uses !== events / OWN_SHARE + 1) throw new BenchFailure(`hsmlab audit key found ${uses} uses`)
-    return { events, uses, millis, peakBytes: Number(told.trimEnd().split('\n').at(-1)) * 1024 }
+    return { events, uses, millis, peakBytes: Number(output.trimEnd().split('\n').at(-1)) * 1024 }
   } finally {
     await product.stop()
   }
