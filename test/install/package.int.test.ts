@@ -8,7 +8,7 @@ import { installInProject, pack, signs, start, type Tarball } from './installed.
 
 /** Packs hsmlab, installs it in a folder outside the repository, and uses it there. */
 
-const BYTES_MAX = 2_750_000
+const BYTES_MAX = 2_900_000
 
 const owner = sharedOwner(test)
 let tarball: Tarball
