@@ -179,12 +179,12 @@ const distributedTable = ({ oneThread: one, eightThreads: eight, failed, withPro
     ['OVER NATS', 'FIGURE'],
     ['A bare NATS request and reply', `p50 ${microsText(one.bareMicros)}`],
     ['P-256 from 1 thread', `p50 ${microsText(one.overNatsMicros)}, embedded ${microsText(one.embeddedMicros)}`],
-    ['Its ratio to bare request plus embedded', `${one.ratio.toFixed(2)}; the aim is at most 1.5`],
+    ['Its ratio to bare request plus embedded', one.ratio.toFixed(2)],
     [
       'P-256 from 8 threads',
       `${whole(eight.overNatsPerSecond)}/s, embedded ${whole(eight.embeddedPerSecond)}/s; ${failed} failed`,
     ],
-    ['Its ratio to embedded', `${eight.ratio.toFixed(2)}; the aim is at least 0.5`],
+    ['Its ratio to embedded', eight.ratio.toFixed(2)],
     ['Processor time of a signature, 1 thread', signatureCost(one.processorMicros)],
     ['Processor time of a signature, 8 threads', signatureCost(eight.processorMicros)],
     ['No program is connected', upkeepText(idle)],
@@ -206,7 +206,7 @@ const countingRow = ({ counting: { useMicros, writeMicros }, rates }: Figures): 
 
 const idleRow = ({ seconds, whole: all, metrics }: Figures['idle']): ReadonlyArray<string> => [
   'An idle instance',
-  `${(all * 100).toFixed(2)} % of a core over ${seconds} s; collecting metrics ${(metrics * 100).toFixed(2)} %, the aim is under 1 %`,
+  `${(all * 100).toFixed(2)} % of a core over ${seconds} s; collecting metrics ${(metrics * 100).toFixed(2)} %`,
 ]
 
 /** Formats the results of the complete benchmark. */
