@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { optionalTool } from '../support/tools.ts'
 
@@ -9,19 +9,19 @@ import { optionalTool } from '../support/tools.ts'
 const withApplication = async (t: ExecutionContext, name: 'rclone' | 'cosign') => {
   const program = optionalTool(t, name)
   if (program === undefined) return undefined
-  const product = await startProduct(t, '--empty')
-  const own = { HOME: product.folder, AWS_CA_BUNDLE: undefined, AWS_EC2_METADATA_DISABLED: 'true' }
+  const instance = await startInstance(t, '--empty')
+  const own = { HOME: instance.folder, AWS_CA_BUNDLE: undefined, AWS_EC2_METADATA_DISABLED: 'true' }
   const does = async (...args: ReadonlyArray<string>): Promise<void> => {
-    const { status, text } = await run(program, args, { cwd: product.folder, env: { ...product.env, ...own } })
+    const { status, text } = await run(program, args, { cwd: instance.folder, env: { ...instance.env, ...own } })
     t.is(status, 0, text)
   }
-  return { ...product, does, port: new URL(product.ready.endpoint).port }
+  return { ...instance, does, port: new URL(instance.ready.endpoint).port }
 }
 
 test('rclone, configured as for AWS, uploads a multipart file over HTTPS and downloads it', async (t) => {
-  const product = await withApplication(t, 'rclone')
-  if (product === undefined) return
-  const { does, file, port } = product
+  const instance = await withApplication(t, 'rclone')
+  if (instance === undefined) return
+  const { does, file, port } = instance
   const bucket = `:s3,provider=AWS,env_auth,force_path_style,endpoint='https://127.0.0.1:${port}':copies`
   const bytes = randomBytes(12_000_000)
   await writeFile(file('large'), bytes)
@@ -33,9 +33,9 @@ test('rclone, configured as for AWS, uploads a multipart file over HTTPS and dow
 })
 
 test('cosign signs over HTTPS with a key whose name includes the endpoint', async (t) => {
-  const product = await withApplication(t, 'cosign')
-  if (product === undefined) return
-  const { does, file, port } = product
+  const instance = await withApplication(t, 'cosign')
+  if (instance === undefined) return
+  const { does, file, port } = instance
   const key = `awskms://localhost:${port}/alias/releases`
   await writeFile(file('release'), 'Version 1.0')
   await does('generate-key-pair', '--kms', key)

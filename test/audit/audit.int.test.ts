@@ -4,17 +4,17 @@ import test from 'ava'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
-import { ADMIN, USER1, type Arguments } from '../support/product.ts'
+import { ADMIN, USER1, type Arguments } from '../support/instance.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
-const shared = shareProduct(test)
+const shared = shareInstance(test)
 
 test.serial("the audit log has CloudHSM's text format, and is complete and ordered for each HSM", async (t) => {
-  const product = await shared()
-  const { hsmlab, cloudhsmCli } = product
-  await makeKey(t, product, 'first')
+  const instance = await shared()
+  const { hsmlab, cloudhsmCli } = instance
+  await makeKey(t, instance, 'first')
   await cloudhsmCli({ role: 'crypto-user', pin: 'user1:wrongpass' }, 'key', 'list')
   await cloudhsmCli(ADMIN, 'user', 'create', '--username', 'alice', '--role', 'crypto-user', '--password', 'password2')
   await cloudhsmCli(USER1, 'key', 'delete', '--filter', 'attr.label=first')
@@ -55,34 +55,34 @@ type Signed = Readonly<{
 test.serial("Go's transparency log verifier accepts checkpoints, proofs and tiles", async (t) => {
   const verifier = requireTool(t, 'tlog-check')
   if (verifier === undefined) return
-  const product = await shared()
+  const instance = await shared()
   const accepts = async (...args: Arguments): Promise<string> => {
     const { status, text } = await run(verifier, args)
     t.is(status, 0, `${args.join(' ')}\n${text}`)
     return text
   }
   const save = async (name: string, ...args: Arguments): Promise<string> => {
-    const { status, text, stdout } = await product.hsmlab('audit', 'prove', ...args)
+    const { status, text, stdout } = await instance.hsmlab('audit', 'prove', ...args)
     t.is(status, 0, text)
-    await writeFile(product.file(name), stdout)
-    return product.file(name)
+    await writeFile(instance.file(name), stdout)
+    return instance.file(name)
   }
-  const monday = await product.asked<Signed>('audit', 'checkpoint')
+  const monday = await instance.asked<Signed>('audit', 'checkpoint')
   t.is(monday.logs.length, 3)
   const [log] = monday.logs
   if (log === undefined) return
-  await copyFile(join(log.folder, 'checkpoint'), product.file('monday'))
+  await copyFile(join(log.folder, 'checkpoint'), instance.file('monday'))
   const { hsmId, key, records } = log
 
-  await makeKey(t, product, 'second')
+  await makeKey(t, instance, 'second')
   await until(
-    () => product.asked<Signed>('audit', 'checkpoint', '--hsm', hsmId),
+    () => instance.asked<Signed>('audit', 'checkpoint', '--hsm', hsmId),
     ({ logs }) => (logs[0]?.records ?? 0) > records,
   )
   const proof = await save('record.tlog-proof', '--hsm', hsmId, '--record', String(records))
   t.like(JSON.parse(await accepts('record', key, proof)), { hsmId, sequence: records })
-  const growth = await save('growth', '--since', product.file('monday'))
-  t.true((await accepts('growth', key, product.file('monday'), growth)).startsWith(`${records} `))
+  const growth = await save('growth', '--since', instance.file('monday'))
+  t.true((await accepts('growth', key, instance.file('monday'), growth)).startsWith(`${records} `))
   t.true(Number(await accepts('folder', key, log.folder)) > records)
 
   await writeFile(proof, (await readFile(proof, 'utf8')).replace(/^index \d+/m, 'index 0'))
@@ -92,9 +92,9 @@ test.serial("Go's transparency log verifier accepts checkpoints, proofs and tile
 test.serial('the report shows a script that checks the log without hsmlab', async (t) => {
   const [python, openssl] = [requireTool(t, 'python3'), requireTool(t, 'openssl')]
   if (python === undefined || openssl === undefined) return
-  const product = await shared()
-  const { hsmlab, file, asked } = product
-  await makeKey(t, product, '=<i>third</i>')
+  const instance = await shared()
+  const { hsmlab, file, asked } = instance
+  await makeKey(t, instance, '=<i>third</i>')
   const { status, text } = await hsmlab('audit', 'report', '--out', file('report.html'))
   t.is(status, 0, text)
   const page = await readFile(file('report.html'), 'utf8')

@@ -1,7 +1,7 @@
 import type { ExecutionContext } from 'ava'
 import type { KeyHistory } from '@hsmlab/inspect'
 import type { WriteLoad } from '../support/audit/write-load.ts'
-import type { Product, Arguments } from '../support/product.ts'
+import type { Instance, Arguments } from '../support/instance.ts'
 import { hasTools } from '../support/tools.ts'
 
 export const hasLoadTools = (t: ExecutionContext): boolean => hasTools(t, 'pytest with PyKCS11', 'libhsmlab_pkcs11.so')
@@ -13,9 +13,9 @@ const countOf = ({ lines }: KeyHistory, what: string): number =>
  * Runs every reader once, several at a time, and expects no alarm. The load's own counts are the oracle: a history has every use that was
  * acknowledged before its command began.
  */
-export const readEverything = async (t: ExecutionContext, product: Product, load: WriteLoad): Promise<void> => {
+export const readEverything = async (t: ExecutionContext, instance: Instance, load: WriteLoad): Promise<void> => {
   const passes = async (...args: Arguments): Promise<string> => {
-    const { status, text, stdout } = await product.hsmlab(...args)
+    const { status, text, stdout } = await instance.hsmlab(...args)
     t.is(status, 0, `hsmlab ${args.join(' ')}: ${text.slice(-2000)}`)
     return stdout.toString()
   }
@@ -26,14 +26,14 @@ export const readEverything = async (t: ExecutionContext, product: Product, load
     t.deepEqual([history.gaps, history.broken], [[], []])
     const newest = history.lines.findLast((line) => line.what === what)
     await passes('audit', 'prove', newest?.reference ?? 'no reference')
-    const bundle = product.file(`${count}.json`)
+    const bundle = instance.file(`${count}.json`)
     await passes('audit', 'key', key, '--bundle', bundle)
     await passes('audit', 'check', bundle)
   }
   const verify = async (): Promise<void> => {
     await passes('audit', 'verify')
     await passes('replay', '--verify')
-    await passes('audit', 'report', '--out', product.file('report.html'))
+    await passes('audit', 'report', '--out', instance.file('report.html'))
     await passes('audit', 'checkpoint')
   }
   await Promise.all([

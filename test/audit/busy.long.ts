@@ -9,7 +9,7 @@ import { startWriteLoad } from '../support/audit/write-load.ts'
 import { hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
 import { labelsOf } from '../support/nats-services.ts'
 import { overNats, startNats } from '../support/nats.ts'
-import { ADMIN, type Home, makeHome, type Product, startProduct, up, type Arguments } from '../support/product.ts'
+import { ADMIN, type Home, makeHome, type Instance, startInstance, up, type Arguments } from '../support/instance.ts'
 import { rewriteAudit } from '../support/rewrite-audit.ts'
 import { until } from '../support/until.ts'
 import { hasLoadTools, readEverything } from './busy-setup.ts'
@@ -32,7 +32,7 @@ const copyOf = async (t: ExecutionContext, { data }: Home): Promise<Home> => {
   return home
 }
 
-const restart = async (t: ExecutionContext, home: Home, options: Arguments): Promise<Product> => ({
+const restart = async (t: ExecutionContext, home: Home, options: Arguments): Promise<Instance> => ({
   ...home,
   ...(await up(t, home, ...options)),
 })
@@ -47,15 +47,15 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
   test.serial(`${mode}: readers raise no alarm in ${ROUNDS} rounds under load, nor after a kill`, async (t) => {
     const options = await optionsOf(t)
     if (options === undefined) return
-    const product = await startProduct(t, ...options)
-    const load = await startWriteLoad(t, product)
-    for (let round = 0; round < ROUNDS; round += 1) await readEverything(t, product, load)
+    const instance = await startInstance(t, ...options)
+    const load = await startWriteLoad(t, instance)
+    for (let round = 0; round < ROUNDS; round += 1) await readEverything(t, instance, load)
     await load.stop()
-    await startWriteLoad(t, product)
-    await product.kill()
+    await startWriteLoad(t, instance)
+    await instance.kill()
     // Services in separate processes keep their logs locked until they detect the kill.
     const { status, text } = await until(
-      () => product.hsmlab('audit', 'verify'),
+      () => instance.hsmlab('audit', 'verify'),
       (ran) => !/NOT CHECKED|in use/.test(ran.text),
     )
     t.is(status, 0, text)
@@ -64,14 +64,14 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
   test.serial(`${mode}: readers raise no alarm while HSMs are replaced and users are created`, async (t) => {
     const options = await optionsOf(t)
     if (options === undefined) return
-    const product = await startProduct(t, ...options)
-    const load = await startWriteLoad(t, product)
+    const instance = await startInstance(t, ...options)
+    const load = await startWriteLoad(t, instance)
     const work = { isDone: false }
     const changes = async (): Promise<void> => {
-      for (let round = 0; round < 3; round += 1) await replaceHsm(t, product, (await hsmsOf(product))[0])
+      for (let round = 0; round < 3; round += 1) await replaceHsm(t, instance, (await hsmsOf(instance))[0])
       for (let round = 0; round < 10; round += 1) {
         const user = ['--username', `user${round + 10}`, '--role', 'crypto-user', '--password', 'password1']
-        t.is((await product.cloudhsmCli(ADMIN, 'user', 'create', ...user)).status, 0)
+        t.is((await instance.cloudhsmCli(ADMIN, 'user', 'create', ...user)).status, 0)
       }
     }
     const repeat = async (read: () => Promise<void>): Promise<void> => {
@@ -79,10 +79,10 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
     }
     await Promise.all([
       changes().finally(() => (work.isDone = true)),
-      repeat(() => succeeds(t, product, 'replay', '--verify')),
-      repeat(() => succeeds(t, product, 'audit', 'verify')),
+      repeat(() => succeeds(t, instance, 'replay', '--verify')),
+      repeat(() => succeeds(t, instance, 'audit', 'verify')),
       repeat(async () => {
-        const { findings, broken } = await product.asked<FindingsReport>('audit', 'findings')
+        const { findings, broken } = await instance.asked<FindingsReport>('audit', 'findings')
         t.deepEqual([findings.filter(({ rule }) => rule === 'users-out-of-step'), broken], [[], []])
       }),
     ])
@@ -91,7 +91,7 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
 
   test.serial(`${mode}: audit records that an insider has rewritten are found under load`, async (t) => {
     if ((await optionsOf(t)) === undefined) return
-    const original = await startProduct(t)
+    const original = await startInstance(t)
     for (const label of ['first', 'second']) await makeKey(t, original, label)
     const { hsms } = await original.asked<AuditReport>('audit', 'verify')
     const [{ hsmId } = { hsmId: undefined }] = hsms.toSorted((a, b) => b.records - a.records)
@@ -100,19 +100,19 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
     for (const [what, change] of TAMPERINGS) {
       const home = await copyOf(t, original)
       await rewriteAudit(home.data, hsmId, (records) => change(records, hsmId))
-      const product = await restart(t, home, (await optionsOf(t)) ?? [])
-      const load = await startWriteLoad(t, product)
-      for (let round = 0; round < 3; round += 1) t.deepEqual(await accusedBy(product), [hsmId], what)
-      t.is((await product.hsmlab('audit', 'report', '--out', product.file('report.html'))).status, 4, what)
+      const instance = await restart(t, home, (await optionsOf(t)) ?? [])
+      const load = await startWriteLoad(t, instance)
+      for (let round = 0; round < 3; round += 1) t.deepEqual(await accusedBy(instance), [hsmId], what)
+      t.is((await instance.hsmlab('audit', 'report', '--out', instance.file('report.html'))).status, 4, what)
       await load.stop()
-      await product.stop()
+      await instance.stop()
     }
   })
 
   test.serial(`${mode}: an HSM whose whole folder was rolled back is found under load`, async (t) => {
     const options = await optionsOf(t)
     if (options === undefined) return
-    const first = await startProduct(t, ...options)
+    const first = await startInstance(t, ...options)
     const [{ hsmId, availabilityZone } = { hsmId: '', availabilityZone: '' }] = await hsmsOf(first)
     await first.stop()
     const older = await copyOf(t, first)
@@ -124,11 +124,11 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
     const folderIn = ({ data }: Home): string => join(data, 'hsm', availabilityZone, hsmId)
     await rm(folderIn(first), { recursive: true })
     await cp(folderIn(older), folderIn(first), { recursive: true })
-    const product = await restart(t, first, options)
-    await startWriteLoad(t, product)
-    t.deepEqual(await accusedBy(product), [hsmId])
-    t.regex((await product.hsmlab('audit', 'verify')).text, /storage was rolled back or replaced/)
-    const kept = await labelsOf(product)
+    const instance = await restart(t, first, options)
+    await startWriteLoad(t, instance)
+    t.deepEqual(await accusedBy(instance), [hsmId])
+    t.regex((await instance.hsmlab('audit', 'verify')).text, /storage was rolled back or replaced/)
+    const kept = await labelsOf(instance)
     t.deepEqual(
       labels.filter((label) => !kept.includes(label)),
       [],
@@ -139,21 +139,21 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
   test.serial(`${mode}: an object's file that is changed under load is found, and no other`, async (t) => {
     const options = await optionsOf(t)
     if (options === undefined) return
-    const product = await startProduct(t, ...options)
+    const instance = await startInstance(t, ...options)
     const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
-    const { endpoint } = product.ready
+    const { endpoint } = instance.ready
     const client = new s3.S3Client({ endpoint, region: 'us-east-1', credentials, forcePathStyle: true })
     await client.send(new s3.CreateBucketCommand({ Bucket: 'evidence' }))
     await client.send(new s3.PutObjectCommand({ Bucket: 'evidence', Key: 'changed', Body: Buffer.alloc(100_000) }))
-    const folder = join(product.data, 's3', 'objects')
+    const folder = join(instance.data, 's3', 'objects')
     const paths = (await readdir(folder, { recursive: true })).map((name) => join(folder, name))
     const file = paths.find((path) => statSync(path).size > 100_000) ?? ''
-    const load = await startWriteLoad(t, product)
+    const load = await startWriteLoad(t, instance)
     const bytes = await readFile(file)
     bytes.writeUInt8(bytes.readUInt8(50_000) ^ 1, 50_000)
     await writeFile(file, bytes)
     for (let round = 0; round < 3; round += 1) {
-      const { sound, objects } = await product.asked<AuditReport>('audit', 'verify')
+      const { sound, objects } = await instance.asked<AuditReport>('audit', 'verify')
       t.false(sound)
       t.like(objects?.flaws, [{ bucket: 'evidence', key: 'changed', is: 'damaged' }])
       t.is(objects?.flaws.length, 1)

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { Finding, FindingsReport } from '@hsmlab/inspect'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
-import { type As, type Home, type Product, type Arguments } from '../support/product.ts'
+import { type As, type Home, type Instance, type Arguments } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
 import { findTool, toolOf } from '../support/tools.ts'
@@ -42,7 +42,7 @@ export const findingNamed = ({ findings }: FindingsReport, name: string): Findin
   return found
 }
 
-const shellOf = ({ folder, env }: Product, { mend: fix }: Finding) => {
+const shellOf = ({ folder, env }: Instance, { mend: fix }: Finding) => {
   const aws = fix.commands.some((line) => line.startsWith('aws ')) ? findTool('aws') : undefined
   const path = aws === undefined ? [] : [`export PATH='${dirname(aws)}':"$PATH"`]
   const script = ['set -e', PROGRAMS_ON_PATH, ...path, ...fix.commands].join('\n')
@@ -50,16 +50,16 @@ const shellOf = ({ folder, env }: Product, { mend: fix }: Finding) => {
 }
 
 /** Runs the commands of a finding in a shell, as they are printed. */
-export const runFix = async (t: ExecutionContext, product: Product, finding: Finding): Promise<void> => {
+export const runFix = async (t: ExecutionContext, instance: Instance, finding: Finding): Promise<void> => {
   t.true(finding.mend.commands.length > 0, finding.id)
-  const { status, text } = await run(toolOf(t, 'bash'), ...shellOf(product, finding))
+  const { status, text } = await run(toolOf(t, 'bash'), ...shellOf(instance, finding))
   t.is(status, 0, `${finding.mend.commands.join('\n')}\n${text}`)
 }
 
 /** Runs commands that ask for a signed token. `before` is typed first, and `after` once `sign` has signed the file. */
 export const runSignedFix = async (
   t: ExecutionContext,
-  product: Product,
+  instance: Instance,
   finding: Finding,
   {
     token,
@@ -68,7 +68,7 @@ export const runSignedFix = async (
     after,
   }: Readonly<{ token: string; sign: () => Promise<void>; before: Arguments; after: Arguments }>,
 ): Promise<void> => {
-  const shell = launch(toolOf(t, 'bash'), ...shellOf(product, finding))
+  const shell = launch(toolOf(t, 'bash'), ...shellOf(instance, finding))
   t.teardown(() => void shell.kill())
   let output = ''
   for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()))
@@ -104,7 +104,7 @@ const opened = (wrapped: Buffer): ReadonlyArray<Buffer> => {
 /** The methods by which PyKCS11 extracted each key as this user, by label. The list is empty for a key that could not be extracted. */
 export const extractAs = async (
   t: ExecutionContext,
-  { env }: Product,
+  { env }: Instance,
   username: string,
 ): Promise<ReadonlyMap<string, ReadonlyMap<Technique, Buffer>>> => {
   const args = [join(root, 'test/support/audit/extract-keys.py'), `${username}:password1`, KNOWN_KEY.toString('hex')]

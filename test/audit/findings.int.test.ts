@@ -8,12 +8,12 @@ import type { Inventory } from '@hsmlab/inspect'
 import { unpacked } from '../released/data-folder-setup.ts'
 import { agreement, hsmsOf, succeeds } from '../support/cluster.ts'
 import { followSection } from '../support/page.ts'
-import { ADMIN, type Product, startProduct, up, USER1 } from '../support/product.ts'
+import { ADMIN, type Instance, startInstance, up, USER1 } from '../support/instance.ts'
 import { hasTools } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import { cliOf, cycloneDxErrors, findingNamed, namesOf, reportOf, runFix, sarifErrors } from './findings-setup.ts'
 
-const settingsOf = ({ ready }: Product, accessKeyId = '000000000000') => ({
+const settingsOf = ({ ready }: Instance, accessKeyId = '000000000000') => ({
   endpoint: ready.endpoint,
   region: 'us-east-1',
   credentials: { accessKeyId, secretAccessKey: 'anything' },
@@ -33,9 +33,9 @@ const OPEN_POLICY = JSON.stringify({
 
 test.serial('KMS findings disappear when their fix commands are run', async (t) => {
   if (!hasTools(t, 'aws', 'bash')) return
-  const product = await startProduct(t)
-  const client = new kms.KMSClient(settingsOf(product))
-  const s3 = new S3Client({ ...settingsOf(product), forcePathStyle: true })
+  const instance = await startInstance(t)
+  const client = new kms.KMSClient(settingsOf(instance))
+  const s3 = new S3Client({ ...settingsOf(instance), forcePathStyle: true })
   const create = async (name: string, input: kms.CreateKeyCommandInput = {}): Promise<string> => {
     const arn = (await client.send(new kms.CreateKeyCommand(input))).KeyMetadata?.Arn ?? ''
     await client.send(new kms.CreateAliasCommand({ AliasName: `alias/${name}`, TargetKeyId: arn }))
@@ -68,7 +68,7 @@ test.serial('KMS findings disappear when their fix commands are run', async (t) 
   await client.send(new kms.DisconnectCustomKeyStoreCommand({ CustomKeyStoreId: store?.CustomKeyStoreId }))
 
   const report = await until(
-    () => reportOf(product),
+    () => reportOf(instance),
     ({ findings }) =>
       ['is DISCONNECTED', 'has refused'].every((text) => findings.some(({ message }) => message.includes(text))),
   )
@@ -93,11 +93,11 @@ test.serial('KMS findings disappear when their fix commands are run', async (t) 
     report.findings.flatMap((each) => each.evidence).filter(({ reference }) => reference === undefined),
     [],
   )
-  t.is(sarifErrors(await product.asked('audit', 'findings', '--sarif')), null)
+  t.is(sarifErrors(await instance.asked('audit', 'findings', '--sarif')), null)
 
-  for (const each of report.findings) if (OF_KMS.test(each.rule)) await runFix(t, product, each)
+  for (const each of report.findings) if (OF_KMS.test(each.rule)) await runFix(t, instance, each)
   t.deepEqual(
-    namesOf(await reportOf(product), OF_KMS),
+    namesOf(await reportOf(instance), OF_KMS),
     ['in-use', 'paused', 'preset', 'with-data'].map((name) => `rotation-off/alias/${name}`),
   )
   for (const bucket of ['paused', 'preset']) await upload(bucket)
@@ -112,44 +112,44 @@ test.serial('KMS findings disappear when their fix commands are run', async (t) 
 
 test.serial('inconsistent users and a single-zone cluster are reported, and their fixes work', async (t) => {
   if (!hasTools(t, 'aws', 'bash')) return
-  const product = await startProduct(t)
-  const cli = cliOf(t, product)
-  const [, second, third] = (await hsmsOf(product)).map(({ hsmId }) => hsmId)
+  const instance = await startInstance(t)
+  const cli = cliOf(t, instance)
+  const [, second, third] = (await hsmsOf(instance)).map(({ hsmId }) => hsmId)
   await cli(ADMIN, 'user create --username leaver --role crypto-user --password password1')
-  await succeeds(t, product, 'chaos', 'kill-hsm', third ?? '')
+  await succeeds(t, instance, 'chaos', 'kill-hsm', third ?? '')
   await cli(ADMIN, 'user create --username joiner --role crypto-user --password password1')
   await cli(ADMIN, 'user delete --username leaver --role crypto-user')
   await cli(ADMIN, 'user change-password --username user1 --role crypto-user --password password2')
-  await succeeds(t, product, 'chaos', 'heal')
-  await agreement(product, 3)
+  await succeeds(t, instance, 'chaos', 'heal')
+  await agreement(instance, 3)
   await until(
-    () => product.cloudhsmCli(undefined, 'cluster', 'hsm-info'),
+    () => instance.cloudhsmCli(undefined, 'cluster', 'hsm-info'),
     ({ text }) => text.match(/serial-number/g)?.length === 3,
   )
-  const report = await reportOf(product)
+  const report = await reportOf(instance)
   t.deepEqual(
     namesOf(report, /step/),
     ['joiner', 'leaver', 'user1'].map((name) => `users-out-of-step/${name}`),
   )
   t.regex(findingNamed(report, 'users-out-of-step/joiner').message, new RegExp(`is missing on ${third}`))
-  for (const each of report.findings) if (each.rule === 'users-out-of-step') await runFix(t, product, each)
-  t.deepEqual(namesOf(await reportOf(product), /step|zone/), [])
-  t.notRegex((await product.cloudhsmCli(USER1, 'user', 'list')).text, /inconsistent|leaver/)
+  for (const each of report.findings) if (each.rule === 'users-out-of-step') await runFix(t, instance, each)
+  t.deepEqual(namesOf(await reportOf(instance), /step|zone/), [])
+  t.notRegex((await instance.cloudhsmCli(USER1, 'user', 'list')).text, /inconsistent|leaver/)
 
-  const cloudhsm = new CloudHSMV2Client(settingsOf(product))
-  const ClusterId = product.ready.clusters[0]?.clusterId
+  const cloudhsm = new CloudHSMV2Client(settingsOf(instance))
+  const ClusterId = instance.ready.clusters[0]?.clusterId
   for (const HsmId of [second, third]) await cloudhsm.send(new DeleteHsmCommand({ ClusterId, HsmId: HsmId ?? '' }))
-  await agreement(product, 1)
-  await runFix(t, product, findingNamed(await reportOf(product), 'one-zone'))
-  await agreement(product, 2)
-  t.deepEqual(namesOf(await reportOf(product), /step|zone/), [])
+  await agreement(instance, 1)
+  await runFix(t, instance, findingNamed(await reportOf(instance), 'one-zone'))
+  await agreement(instance, 2)
+  t.deepEqual(namesOf(await reportOf(instance), /step|zone/), [])
 })
 
 test.serial('the commands in the documentation of findings work as written', async (t) => {
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   for (const heading of ['Find and fix', 'Accept findings', 'List all keys']) {
-    await followSection(t, product, 'docs/reference/findings.md', heading)
-    await rm(join(product.data, 'page-findings'), { recursive: true, force: true })
+    await followSection(t, instance, 'docs/reference/findings.md', heading)
+    await rm(join(instance.data, 'page-findings'), { recursive: true, force: true })
   }
 })
 
@@ -212,8 +212,8 @@ test.serial(
 )
 
 test.serial("the inventory has every kind of key, and CycloneDX's validator accepts it", async (t) => {
-  const product = await startProduct(t, '--mode', 'NON_FIPS')
-  const cli = cliOf(t, product)
+  const instance = await startInstance(t, '--mode', 'NON_FIPS')
+  const cli = cliOf(t, instance)
   const pair = (name: string) => `--public-label ${name}.pub --private-label ${name}`
   await cli(USER1, 'key generate-symmetric aes --key-length-bytes 16 --label', 'say "hi"\u{1b}[2J')
   await cli(USER1, 'key generate-symmetric generic-secret --key-length-bytes 48 --label mac')
@@ -224,16 +224,16 @@ test.serial("the inventory has every kind of key, and CycloneDX's validator acce
   await cli(USER1, `key generate-asymmetric-pair ml-dsa --mldsa-algorithm ML-DSA-65 ${pair('pq')}`)
   await cli(USER1, `key generate-asymmetric-pair ec --curve secp384r1 ${pair('ec')} --private-attributes sign=true`)
   await cli(USER1, 'crypto sign ecdsa --key-filter attr.label=ec --hash-function sha384 --data aGk=')
-  const client = new kms.KMSClient(settingsOf(product))
+  const client = new kms.KMSClient(settingsOf(instance))
   const { KeyMetadata } = await client.send(
     new kms.CreateKeyCommand({ KeySpec: 'ECC_SECG_P256K1', KeyUsage: 'SIGN_VERIFY' }),
   )
   await client.send(new kms.CreateAliasCommand({ AliasName: 'alias/wallet', TargetKeyId: KeyMetadata?.Arn }))
   await client.send(new kms.EncryptCommand({ KeyId: 'alias/hsmlab', Plaintext: HELLO }))
-  await succeeds(t, product, 'clock', 'forward', '3d')
-  await product.stop()
+  await succeeds(t, instance, 'clock', 'forward', '3d')
+  await instance.stop()
 
-  const { keys } = await product.asked<Inventory>('audit', 'inventory', '--cyclonedx', 'cbom.json')
+  const { keys } = await instance.asked<Inventory>('audit', 'inventory', '--cyclonedx', 'cbom.json')
   const rows = keys
     .filter(({ type }) => type !== 'public-key')
     .map(({ name, algorithm, owner, ageDays, lastUse }) => [
@@ -255,12 +255,12 @@ test.serial("the inventory has every kind of key, and CycloneDX's validator acce
     ['alias/wallet', 'EC secp256k1', 256, true, '000000000000', 3, undefined],
     ['alias/hsmlab', 'AES-256', 256, false, '000000000000', 3, 'Encrypt'],
   ])
-  t.is(keys.at(-1)?.clusterId, product.ready.clusters[0]?.clusterId)
-  const { text } = await product.hsmlab('audit', 'inventory')
+  t.is(keys.at(-1)?.clusterId, instance.ready.clusters[0]?.clusterId)
+  const { text } = await instance.hsmlab('audit', 'inventory')
   t.false(text.includes('\u{1b}'))
   t.regex(text, /^12 keys\. A quantum computer would break 7\.$/m)
 
-  const cbom = await readFile(product.file('cbom.json'), 'utf8')
+  const cbom = await readFile(instance.file('cbom.json'), 'utf8')
   t.is(await cycloneDxErrors(cbom), null)
   t.not(await cycloneDxErrors(cbom.replace('"secret-key"', '"secret"')), null)
   type Component = Readonly<{

@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
 import { approversIn } from '../support/approvers.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { ADMIN, type As, dataOf, type Product, startProduct, USER1 } from '../support/product.ts'
+import { ADMIN, type As, dataOf, type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { hasTools } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import {
@@ -24,8 +24,8 @@ const EXTRACTABLE = /^(readable-key|extractable-.*)$/
 
 const hasClient = (t: ExecutionContext): boolean => hasTools(t, 'pytest with PyKCS11', 'libhsmlab_pkcs11.so', 'bash')
 
-const stepsOn = (t: ExecutionContext, product: Product) => {
-  const cli = cliOf(t, product)
+const stepsOn = (t: ExecutionContext, instance: Instance) => {
+  const cli = cliOf(t, instance)
   const set = (as: As, label: string, name: string, value: boolean) =>
     cli(as, `key set-attribute --filter attr.label=${label} --name ${name} --value ${value}`)
   return {
@@ -44,8 +44,8 @@ const stepsOn = (t: ExecutionContext, product: Product) => {
 type Listed = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<Record<string, string>> }>> }>
 
 /** Whether the bytes are the key: by the check value of an AES key, or the public point of a private key. */
-const isValueOf = async (product: Product, owner: string, label: string, value: Buffer): Promise<boolean> => {
-  const listed = await product.cloudhsmCli(
+const isValueOf = async (instance: Instance, owner: string, label: string, value: Buffer): Promise<boolean> => {
+  const listed = await instance.cloudhsmCli(
     cryptoUser(owner),
     'key',
     'list',
@@ -69,10 +69,10 @@ test.serial(
   'PyKCS11 extracts exactly the keys that are reported as extractable, and none after the fixes',
   async (t) => {
     if (!hasClient(t)) return
-    const product = await startProduct(t)
-    const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
+    const instance = await startInstance(t)
+    const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
     if (programs === undefined) return
-    const { cli, set, user, aes, trust } = stepsOn(t, product)
+    const { cli, set, user, aes, trust } = stepsOn(t, instance)
     for (const name of ['keeper', 'alice', 'bob', 'carol']) await user(name)
     await aes(USER1, 'plain', 'encrypt=true')
     await aes(USER1, 'readable', 'sensitive=false wrap-with-trusted=true')
@@ -81,7 +81,7 @@ test.serial(
     await cli(USER1, 'key generate-asymmetric-pair ec --curve secp256r1 --public-label verifier --private-label signer')
     await aes(KEEPER, 'decrypts', `${ONLY_WRAP} decrypt=true`)
     await aes(KEEPER, 'unwraps', `${ONLY_WRAP} unwrap=true`)
-    await writeFile(product.file('known'), KNOWN_KEY)
+    await writeFile(instance.file('known'), KNOWN_KEY)
     const imported = ['--write-object', 'known', '--type', 'secrkey', '--key-type', 'AES:32', '--label', 'imported']
     await programs.succeeds('--login', '--pin', KEEPER.pin, ...imported, '--sensitive', '--private')
     for (const [name, value] of [
@@ -102,11 +102,12 @@ test.serial(
     const extracted = async () => {
       const ways: Record<string, ReadonlyArray<string>> = {}
       for (const owner of ['user1', 'alice', 'bob', 'carol']) {
-        for (const [label, values] of await extractAs(t, product, owner)) {
+        for (const [label, values] of await extractAs(t, instance, owner)) {
           const [value] = values.values()
           if (value === undefined) continue
           t.true(
-            [...values.values()].every((each) => each.equals(value)) && (await isValueOf(product, owner, label, value)),
+            [...values.values()].every((each) => each.equals(value)) &&
+              (await isValueOf(instance, owner, label, value)),
             label,
           )
           ways[label] = [...values.keys()]
@@ -114,7 +115,7 @@ test.serial(
       }
       return ways
     }
-    const before = await reportOf(product)
+    const before = await reportOf(instance)
     t.deepEqual(namesOf(before, EXTRACTABLE), [
       'extractable-key/plain',
       'extractable-key/signer',
@@ -137,8 +138,8 @@ test.serial(
       'of-carol': ['unwrap'],
     })
 
-    for (const each of before.findings) if (EXTRACTABLE.test(each.rule)) await runFix(t, product, each)
-    const after = await reportOf(product)
+    for (const each of before.findings) if (EXTRACTABLE.test(each.rule)) await runFix(t, instance, each)
+    const after = await reportOf(instance)
     t.deepEqual(namesOf(after, EXTRACTABLE), [])
     t.deepEqual(namesOf(after, /^trusted/), [])
     t.deepEqual(await extracted(), {})
@@ -154,13 +155,13 @@ test.serial(
     ])
     const exported = findingNamed(after, 'exported-key/plain')
     t.like(exported.mend, { needsNewKey: true, commands: [] })
-    const proof = await product.hsmlab('audit', 'prove', exported.evidence[0]?.reference ?? '')
-    await writeFile(product.file('proof'), proof.stdout)
+    const proof = await instance.hsmlab('audit', 'prove', exported.evidence[0]?.reference ?? '')
+    await writeFile(instance.file('proof'), proof.stdout)
     t.regex(
-      (await product.hsmlab('audit', 'check', 'proof', '--key', `${product.data}/audit-log/keys`)).text,
+      (await instance.hsmlab('audit', 'check', 'proof', '--key', `${instance.data}/audit-log/keys`)).text,
       /CN_WRAP_KEY/,
     )
-    const earlier = await reportOf(product, '--at', new Date(before.atMicros / 1000).toISOString())
+    const earlier = await reportOf(instance, '--at', new Date(before.atMicros / 1000).toISOString())
     const idsOf = ({ findings }: typeof before) =>
       findings.filter(({ rule }) => rule !== 'unused-key').map(({ id }) => id)
     t.deepEqual(idsOf(earlier), idsOf(before))
@@ -169,10 +170,10 @@ test.serial(
 
 test.serial('after all findings of a cluster are fixed, PyKCS11 extracts no key', async (t) => {
   if (!hasClient(t)) return
-  const product = await startProduct(t)
-  const people = approversIn(t, product)
+  const instance = await startInstance(t)
+  const people = approversIn(t, instance)
   if (people === undefined) return
-  const { cli, user, aes, trust } = stepsOn(t, product)
+  const { cli, user, aes, trust } = stepsOn(t, instance)
   await user('keeper')
   await aes(KEEPER, 'vault', ONLY_WRAP)
   await trust('vault', 'user1')
@@ -184,9 +185,9 @@ test.serial('after all findings of a cluster are fixed, PyKCS11 extracts no key'
   )
   await cli(USER1, 'crypto sign ecdsa --key-filter attr.label=signer --hash-function sha256 --data aGk=')
   await cli(USER1, 'key wrap aes-no-pad --payload-filter attr.label=guarded --wrapping-filter attr.label=vault')
-  t.is((await product.configure('configure-pkcs11', '--disable-key-availability-check')).status, 0)
+  t.is((await instance.configure('configure-pkcs11', '--disable-key-availability-check')).status, 0)
   const first = await until(
-    () => reportOf(product),
+    () => reportOf(instance),
     (report) => !namesOf(report).includes('unused-key/signer'),
   )
   t.deepEqual(namesOf(first), [
@@ -197,41 +198,41 @@ test.serial('after all findings of a cluster are fixed, PyKCS11 extracts no key'
     'unused-key/idle',
   ])
   for (const name of ['availability-check-off/pkcs11', 'one-admin', 'unused-key/idle'])
-    await runFix(t, product, findingNamed(first, name))
+    await runFix(t, instance, findingNamed(first, name))
 
   const signing = (name: string) => {
-    const token = product.file(`${name}.token`)
+    const token = instance.file(`${name}.token`)
     return { token, sign: () => people.signAll(name, token) }
   }
-  const second = await reportOf(product)
+  const second = await reportOf(instance)
   for (const name of ['admin', 'admin2']) {
     const lines = { before: [], after: [await people.keyPair(name)] }
-    await runSignedFix(t, product, findingNamed(second, `admin-without-mfa/${name}`), { ...signing(name), ...lines })
+    await runSignedFix(t, instance, findingNamed(second, `admin-without-mfa/${name}`), { ...signing(name), ...lines })
   }
-  const quorum = findingNamed(await reportOf(product), 'no-quorum')
+  const quorum = findingNamed(await reportOf(instance), 'no-quorum')
   t.deepEqual(quorum.mend.typed, findingNamed(first, 'no-quorum').mend.typed)
   const [login = '', ...after] = quorum.mend.typed ?? []
-  await rm(product.file('admin.token'))
-  await runSignedFix(t, product, quorum, { ...signing('admin'), before: [login, 'password1'], after })
+  await rm(instance.file('admin.token'))
+  await runSignedFix(t, instance, quorum, { ...signing('admin'), before: [login, 'password1'], after })
 
-  const clean = await product.hsmlab('audit', 'findings', '--key-manager', 'keeper', '--sarif', 'clean.sarif')
+  const clean = await instance.hsmlab('audit', 'findings', '--key-manager', 'keeper', '--sarif', 'clean.sarif')
   t.like(clean, { status: 0, text: 'No findings.\n' })
-  t.like(JSON.parse(await readFile(product.file('clean.sarif'), 'utf8')), { runs: [{ results: [] }] })
-  const tried = await extractAs(t, product, 'user1')
+  t.like(JSON.parse(await readFile(instance.file('clean.sarif'), 'utf8')), { runs: [{ results: [] }] })
+  const tried = await extractAs(t, instance, 'user1')
   t.deepEqual(Object.fromEntries([...tried].map(([label, ways]) => [label, ways.size])), {
     guarded: 0,
     signer: 0,
     vault: 0,
   })
-  t.deepEqual(namesOf(await reportOf(product)), [])
+  t.deepEqual(namesOf(await reportOf(instance)), [])
 })
 
 test.serial(
   'a trusted key is evaluated by its whole history, and by the programs that log in as its owner',
   async (t) => {
     if (!hasClient(t)) return
-    const product = await startProduct(t)
-    const { cli, set, aes } = stepsOn(t, product)
+    const instance = await startInstance(t)
+    const { cli, set, aes } = stepsOn(t, instance)
     await aes(USER1, 'reformed', 'wrap=true decrypt=true sign=false verify=false')
     await set(USER1, 'reformed', 'decrypt', false)
     await set(USER1, 'reformed', 'extractable', false)
@@ -240,13 +241,13 @@ test.serial(
     // CloudHSM CLI does not count as an application.
     await cli(USER1, 'key wrap aes-no-pad --payload-filter attr.label=guarded --wrapping-filter attr.label=reformed')
     const byLife = ['trusted-key-extractable/reformed', 'trusted-key-with-other-uses/reformed']
-    t.deepEqual(namesOf(await reportOf(product), /^trusted/), byLife)
+    t.deepEqual(namesOf(await reportOf(instance), /^trusted/), byLife)
 
-    const waysOut = async () => [...((await extractAs(t, product, 'user1')).get('guarded')?.keys() ?? [])]
+    const waysOut = async () => [...((await extractAs(t, instance, 'user1')).get('guarded')?.keys() ?? [])]
     t.deepEqual(await waysOut(), [])
     // That program has used a key as user1.
     const report = await until(
-      () => reportOf(product),
+      () => reportOf(instance),
       (each) => namesOf(each, /^trusted/).length === 3,
     )
     t.regex(
@@ -258,7 +259,7 @@ test.serial(
     const owned = findingNamed(report, 'trusted-key-of-application/reformed')
     t.regex(owned.message, /belongs to user1, as whom .+ logs in/)
     t.true(owned.evidence.some(({ reference }) => reference?.startsWith('key-uses/')))
-    await runFix(t, product, owned)
-    t.deepEqual(namesOf(await reportOf(product), /^trusted|through/), [])
+    await runFix(t, instance, owned)
+    t.deepEqual(namesOf(await reportOf(instance), /^trusted|through/), [])
   },
 )

@@ -6,15 +6,15 @@ import type { KeyHistory } from '@hsmlab/inspect'
 import { checkedClient } from '../kms/clients.ts'
 import { actsIn, historyOf } from '../support/audit/key-history.ts'
 import { followSection } from '../support/page.ts'
-import { ADMIN, dataOf, makeHome, type Product, startProduct, USER1, type Arguments } from '../support/product.ts'
+import { ADMIN, dataOf, makeHome, type Instance, startInstance, USER1, type Arguments } from '../support/instance.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { findTool, requireTool } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 
-const shared = shareProduct(test)
+const shared = shareInstance(test)
 
-const as = (t: Parameters<typeof checkedClient>[0], { ready }: Product, accessKeyId = '000000000000') =>
+const as = (t: Parameters<typeof checkedClient>[0], { ready }: Instance, accessKeyId = '000000000000') =>
   checkedClient(t, ready.endpoint, undefined, { accessKeyId })
 const entryOf = (proof: string) => Buffer.from(/^extra (.*)$/m.exec(proof)?.[1] ?? '', 'base64').toString()
 const Plaintext = Buffer.from('x')
@@ -22,7 +22,7 @@ const Plaintext = Buffer.from('x')
 type Bundle = { key: string; story: KeyHistory; proofs: Record<string, string> }
 
 test.serial('the commands in docs/start/audit.md show and prove who used a key', async (t) => {
-  await followSection(t, await startProduct(t), 'docs/start/audit.md', 'Who used this key?', {
+  await followSection(t, await startInstance(t), 'docs/start/audit.md', 'Who used this key?', {
     tools: ['aws', 'pkcs11-tool'],
     preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,
   })
@@ -31,9 +31,9 @@ test.serial('the commands in docs/start/audit.md show and prove who used a key',
 test.serial(
   'the history of an HSM key lists its changes, shares, exports, uses and refusals under any of its names',
   async (t) => {
-    const product = await shared()
+    const instance = await shared()
     const cli = async (...args: Arguments) => {
-      const ran = await product.cloudhsmCli(USER1, ...args)
+      const ran = await instance.cloudhsmCli(USER1, ...args)
       t.is(ran.status, 0, ran.text)
       return ran
     }
@@ -49,7 +49,7 @@ test.serial(
         '--attributes',
         ...attributes,
       )
-    await product.cloudhsmCli(
+    await instance.cloudhsmCli(
       ADMIN,
       'user',
       'create',
@@ -66,12 +66,12 @@ test.serial(
     const filter = `key-reference=${made.key['key-reference']}`
     await cli('key', 'share', '--filter', filter, '--username', 'alice', '--role', 'crypto-user')
     const wrap = (key: string, under: string) =>
-      product.cloudhsmCli(USER1, 'key', 'wrap', 'aes-pkcs5-pad', '--payload-filter', key, '--wrapping-filter', under)
+      instance.cloudhsmCli(USER1, 'key', 'wrap', 'aes-pkcs5-pad', '--payload-filter', key, '--wrapping-filter', under)
     t.is((await wrap(filter, 'attr.label=kek')).status, 0)
     t.not((await wrap('attr.label=kek', filter)).status, 0)
     await cli('key', 'delete', '--filter', filter)
 
-    const found = await historyOf(product, '=final')
+    const found = await historyOf(instance, '=final')
     t.deepEqual(
       actsIn(found),
       ['generated', 'changed', 'shared', 'exported', 'wrap', 'deleted'].map((what) => `user1 ${what}`),
@@ -84,12 +84,12 @@ test.serial(
     t.like(found.keys, [{ algorithm: 'AES-256', id: '0a1b', hsms: [], sharedWith: ['alice'] }])
     const handle = made.key['key-reference']
     for (const name of ['draft', '0x0A1B', handle, String(Number(handle))])
-      t.deepEqual(await historyOf(product, name), found, name)
+      t.deepEqual(await historyOf(instance, name), found, name)
 
-    const kek = await historyOf(product, 'kek')
+    const kek = await historyOf(instance, 'kek')
     t.like(kek.dependants, [{ kind: 'wrapped key', name: `${handle} "=final"` }])
     t.like(kek.totals, [{ kind: 'use', by: 'user1', what: 'wrap', count: 1 }])
-    t.regex((await product.hsmlab('replay', '--key', 'kek')).text, /generated +by user1 +reference hsm-\w+\/\d+/)
+    t.regex((await instance.hsmlab('replay', '--key', 'kek')).text, /generated +by user1 +reference hsm-\w+\/\d+/)
 
     // Each reference points to the record of its own line.
     const opcodes = {
@@ -100,7 +100,7 @@ test.serial(
     }
     for (const [what, opcode] of Object.entries(opcodes)) {
       const { reference = '', atMicros } = found.lines.find((line) => line.what === what) ?? {}
-      const { stdout } = await product.hsmlab('audit', 'prove', reference)
+      const { stdout } = await instance.hsmlab('audit', 'prove', reference)
       t.like(JSON.parse(entryOf(stdout.toString())), { opcode: `CN_${opcode}`, timeMicros: atMicros })
     }
   },
@@ -109,27 +109,27 @@ test.serial(
 test.serial(
   'an ambiguous name is refused with the candidates, and an existing key takes precedence over a deleted key',
   async (t) => {
-    const product = await shared()
+    const instance = await shared()
     const generate = ['key', 'generate-symmetric', 'aes', '--label', 'twin', '--key-length-bytes', '16']
-    await product.cloudhsmCli(USER1, ...generate)
-    await product.cloudhsmCli(USER1, ...generate)
-    const { status, text } = await product.hsmlab('audit', 'key', 'twin')
+    await instance.cloudhsmCli(USER1, ...generate)
+    await instance.cloudhsmCli(USER1, ...generate)
+    const { status, text } = await instance.hsmlab('audit', 'key', 'twin')
     t.is(status, 1)
     const [first = '', second = ''] = text.match(/cluster-\w+\/0x\w+/g) ?? []
-    t.is((await historyOf(product, first)).keys[0]?.name, first.split('/')[1])
-    await product.cloudhsmCli(USER1, 'key', 'delete', '--filter', `key-reference=${first.split('/')[1]}`)
-    t.like(await historyOf(product, 'twin'), { keys: [{ name: second.split('/')[1] }], namesakes: [first] })
+    t.is((await historyOf(instance, first)).keys[0]?.name, first.split('/')[1])
+    await instance.cloudhsmCli(USER1, 'key', 'delete', '--filter', `key-reference=${first.split('/')[1]}`)
+    t.like(await historyOf(instance, 'twin'), { keys: [{ name: second.split('/')[1] }], namesakes: [first] })
     t.regex(
-      (await product.hsmlab('audit', 'key', 'twim')).text,
+      (await instance.hsmlab('audit', 'key', 'twim')).text,
       /No key was ever called "twim"\. Did you mean "twin"\?/,
     )
-    t.regex((await product.hsmlab('audit', 'key', 'twin', '--from', '1h', '--to', '2h')).text, /is not before --to/)
+    t.regex((await instance.hsmlab('audit', 'key', 'twin', '--from', '1h', '--to', '2h')).text, /is not before --to/)
   },
 )
 
 test.serial('a bundle is checked without the data folder, and any change to it is found', async (t) => {
-  const product = await shared()
-  const client = as(t, product)
+  const instance = await shared()
+  const client = as(t, instance)
   await client.send(new kms.EncryptCommand({ KeyId: 'alias/hsmlab', Plaintext }))
   const { KeyMetadata } = await client.send(new kms.DescribeKeyCommand({ KeyId: 'alias/hsmlab' }))
   // This call's event exceeds the maximum size of a tile entry.
@@ -140,10 +140,10 @@ test.serial('a bundle is checked without the data folder, and any change to it i
   await client.send(new kms.TagResourceCommand({ KeyId: KeyMetadata?.KeyId, Tags: [{ TagKey: 'a', TagValue: 'b' }] }))
   const elsewhere = await makeHome(t)
   const path = elsewhere.file('story.json')
-  const { key } = await product.asked<{ key: string }>('audit', 'key', 'alias/hsmlab', '--bundle', path)
+  const { key } = await instance.asked<{ key: string }>('audit', 'key', 'alias/hsmlab', '--bundle', path)
   // Writing to a symbolic link must not replace it, or /dev/stdout would break.
   await symlink(path, elsewhere.file('link'))
-  t.is((await product.hsmlab('audit', 'key', 'alias/hsmlab', '--bundle', elsewhere.file('link'))).status, 0)
+  t.is((await instance.hsmlab('audit', 'key', 'alias/hsmlab', '--bundle', elsewhere.file('link'))).status, 0)
   t.true((await lstat(elsewhere.file('link'))).isSymbolicLink())
   const text = await readFile(path, 'utf8')
   const bundle = JSON.parse(text) as Bundle
@@ -168,7 +168,7 @@ test.serial('a bundle is checked without the data folder, and any change to it i
     await check(`\u{feff}${text.replaceAll('\n', '\r\n')}`, '--key', key),
     /^0 story.json proves all [^\n]*\n\nKMS key [^]* tagged +a=b\n/,
   )
-  t.regex(await check(text, '--key', join(product.data, 'audit-log/keys')), /^0 /)
+  t.regex(await check(text, '--key', join(instance.data, 'audit-log/keys')), /^0 /)
   t.regex(await check(text.replace('"Encrypt"', '"Decrypt"')), /^4 .* has a history that differs from the signed one/)
   t.regex(await check(text.slice(0, 5000)), /^4 .* is not a whole file/)
   const [one = '', two = ''] = Object.keys(bundle.proofs).filter((reference) => reference.startsWith('cloudtrail/'))
@@ -182,36 +182,36 @@ test.serial('a bundle is checked without the data folder, and any change to it i
 test.serial("Go's transparency log verifier accepts the proofs, growth and tiles of every kind of log", async (t) => {
   const verifier = requireTool(t, 'tlog-check')
   if (verifier === undefined) return
-  const product = await shared()
+  const instance = await shared()
   const accepts = async (...args: Arguments) => {
     const { status, text } = await run(verifier, args)
     t.is(status, 0, `${args.join(' ')}\n${text}`)
     return text
   }
   const save = async (name: string, ...args: Arguments) => {
-    await writeFile(product.file(name), (await product.hsmlab('audit', 'prove', ...args)).stdout)
-    return product.file(name)
+    await writeFile(instance.file(name), (await instance.hsmlab('audit', 'prove', ...args)).stdout)
+    return instance.file(name)
   }
   type Signed = { otherLogs: ReadonlyArray<{ name: string; folder: string; key: string; records: number }> }
-  const { otherLogs } = await product.asked<Signed>('audit', 'checkpoint')
+  const { otherLogs } = await instance.asked<Signed>('audit', 'checkpoint')
   t.deepEqual(otherLogs.map(({ name }) => name).sort(), ['cloudtrail', 'key-uses', 'kms'])
-  for (const { name, folder } of otherLogs) await cp(join(folder, 'checkpoint'), product.file(name))
+  for (const { name, folder } of otherLogs) await cp(join(folder, 'checkpoint'), instance.file(name))
   // More than one tile of events.
-  const client = as(t, product)
+  const client = as(t, instance)
   for (let i = 0; i < 300; i += 1) await client.send(new kms.GenerateRandomCommand({ NumberOfBytes: 1 }))
   await client.send(new kms.CreateKeyCommand({}))
   for (const { name, key, records } of otherLogs) {
     t.truthy(JSON.parse(await accepts('record', key, await save('proof', `${name}/${records - 1}`))))
-    await accepts('growth', key, product.file(name), await save('growth', '--since', product.file(name)))
+    await accepts('growth', key, instance.file(name), await save('growth', '--since', instance.file(name)))
   }
-  await product.hsmlab('audit', 'checkpoint')
+  await instance.hsmlab('audit', 'checkpoint')
   for (const { key, folder } of otherLogs) await accepts('folder', key, folder)
-  t.is((await product.hsmlab('audit', 'check', join(product.data, 'audit-log'))).status, 0)
+  t.is((await instance.hsmlab('audit', 'check', join(instance.data, 'audit-log'))).status, 0)
 })
 
 test.serial('a deleted KMS key is found by its alias after a clock jump, also when hsmlab is stopped', async (t) => {
-  const product = await startProduct(t)
-  const [client, guest] = [as(t, product), as(t, product, '444455556666')]
+  const instance = await startInstance(t)
+  const [client, guest] = [as(t, instance), as(t, instance, '444455556666')]
   const { KeyId, Arn } = (await client.send(new kms.CreateKeyCommand({}))).KeyMetadata ?? {}
   await client.send(new kms.CreateAliasCommand({ AliasName: 'alias/old', TargetKeyId: KeyId }))
   await t.throwsAsync(guest.send(new kms.EncryptCommand({ KeyId: Arn, Plaintext })))
@@ -219,10 +219,10 @@ test.serial('a deleted KMS key is found by its alias after a clock jump, also wh
   await client.send(new kms.CreateGrantCommand({ KeyId, GranteePrincipal, Operations: ['Encrypt'] }))
   await guest.send(new kms.EncryptCommand({ KeyId: Arn, Plaintext }))
   await client.send(new kms.ScheduleKeyDeletionCommand({ KeyId, PendingWindowInDays: 7 }))
-  await product.hsmlab('clock', 'forward', '8d')
+  await instance.hsmlab('clock', 'forward', '8d')
   await t.throwsAsync(client.send(new kms.EncryptCommand({ KeyId, Plaintext })))
   const whole = await until(
-    () => historyOf(product, 'alias/old'),
+    () => historyOf(instance, 'alias/old'),
     ({ totals }) => totals.length === 3,
   )
   const root = 'arn:aws:iam::000000000000:root'
@@ -240,20 +240,20 @@ test.serial('a deleted KMS key is found by its alias after a clock jump, also wh
     whole.totals.map(({ detail }) => detail.split(':')[0]),
     ['AccessDenied', '', 'NotFoundException'],
   )
-  t.deepEqual(actsIn(await historyOf(product, Arn ?? '', '--from', '2d', '--to', '1h')), ['AWS Internal deleted'])
+  t.deepEqual(actsIn(await historyOf(instance, Arn ?? '', '--from', '2d', '--to', '1h')), ['AWS Internal deleted'])
 
-  const csv = (await product.hsmlab('audit', 'key', 'old', '--csv')).stdout.toString().trimEnd().split('\r\n')
+  const csv = (await instance.hsmlab('audit', 'key', 'old', '--csv')).stdout.toString().trimEnd().split('\r\n')
   t.is(csv.length, whole.lines.length + 1)
-  await product.hsmlab('audit', 'report', '--key', 'old', '--out', 'key.html')
-  await product.hsmlab('audit', 'report', '--out', 'all.html')
+  await instance.hsmlab('audit', 'report', '--key', 'old', '--out', 'key.html')
+  await instance.hsmlab('audit', 'report', '--out', 'all.html')
   for (const file of ['key.html', 'key.csv', 'all.html', 'all-uses.csv']) {
-    t.regex(await readFile(product.file(file), 'utf8'), /444455556666:root/, file)
+    t.regex(await readFile(instance.file(file), 'utf8'), /444455556666:root/, file)
   }
 
-  await product.stop()
-  t.deepEqual(await historyOf(product, KeyId ?? ''), whole)
-  await rm(join(product.data, 'cloudtrail-events'), { recursive: true })
-  const damaged = await product.hsmlab('audit', 'key', 'old')
+  await instance.stop()
+  t.deepEqual(await historyOf(instance, KeyId ?? ''), whole)
+  await rm(join(instance.data, 'cloudtrail-events'), { recursive: true })
+  const damaged = await instance.hsmlab('audit', 'key', 'old')
   t.is(damaged.status, 4)
   t.regex(damaged.text, /INCOMPLETE: .*cloudtrail-events[^]* kms\/\d+ +000000000000:root +KMS +granted/)
 })

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { connectControl } from '@hsmlab/adapter-node/local'
 import { type KeyUse, readUses, withAllLogs } from '@hsmlab/inspect'
 import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { type Home, type Product, startProduct, up } from '../support/product.ts'
+import { type Home, type Instance, startInstance, up } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 
 export const usesIn = async ({ data }: Pick<Home, 'data'>): Promise<ReadonlyArray<KeyUse>> => {
@@ -54,8 +54,8 @@ export const signer = async (
     programs.asUser('--sign', '--mechanism', mechanism, '--id', id, ...files(programs, 'message', 'signature'))
 }
 
-export const ownModule = (t: ExecutionContext, product: Product): Programs | undefined =>
-  systemPrograms(t, product, 'libhsmlab_pkcs11.so')
+export const ownModule = (t: ExecutionContext, instance: Instance): Programs | undefined =>
+  systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
 
 /** The number of records on disk. Querying the log lengths does not flush pending counts. */
 const lengthIn = async ({ data }: Home): Promise<number> => {
@@ -71,34 +71,34 @@ const signatures = async (home: Home): Promise<number | undefined> =>
 
 /** `args`: options of `hsmlab up`. */
 export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<void> => {
-  const product = await startProduct(t, ...args)
-  const programs = ownModule(t, product)
+  const instance = await startInstance(t, ...args)
+  const programs = ownModule(t, instance)
   if (programs === undefined) return
-  const sign = await signer(product, programs)
+  const sign = await signer(instance, programs)
   await sign()
   await until(
-    () => lengthIn(product),
+    () => lengthIn(instance),
     (length) => length === 2,
   )
-  await product.kill()
+  await instance.kill()
   // A client proxy in a separate process keeps the log locked until it detects the exit.
   t.is(
     await until(
-      () => signatures(product).catch(() => undefined),
+      () => signatures(instance).catch(() => undefined),
       (count) => count !== undefined,
     ),
     1,
   )
 
-  const again = await up(t, product, ...args)
-  await product.hsmlab('chaos', 'disk-full', 'proxy')
+  const again = await up(t, instance, ...args)
+  await instance.hsmlab('chaos', 'disk-full', 'proxy')
   await sign()
-  t.is((await until(product.status, ({ logProblems }) => logProblems !== undefined)).logProblems?.[0]?.log, 'key-uses')
+  t.is((await until(instance.status, ({ logProblems }) => logProblems !== undefined)).logProblems?.[0]?.log, 'key-uses')
   await sign()
-  await product.hsmlab('chaos', 'heal')
-  await until(product.status, ({ logProblems }) => logProblems === undefined)
-  t.is(await signatures(product), 3)
+  await instance.hsmlab('chaos', 'heal')
+  await until(instance.status, ({ logProblems }) => logProblems === undefined)
+  t.is(await signatures(instance), 3)
   await sign()
   await again.stop()
-  t.is(await signatures(product), 4)
+  t.is(await signatures(instance), 4)
 }

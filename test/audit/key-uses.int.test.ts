@@ -9,15 +9,15 @@ import { startCluster } from '@hsmlab/testing'
 import { makeKey } from '../support/make-key.ts'
 import { ownAddress, remotePrograms } from '../support/network.ts'
 import { files, systemPrograms } from '../support/pkcs11.ts'
-import { type Home, makeHome, PIN, up, USER1 } from '../support/product.ts'
+import { type Home, makeHome, PIN, up, USER1 } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
 import { outlivesFaults, ownModule, positionOfUse, signer, sumsOf, usesIn } from './key-uses-setup.ts'
 
 const address = ownAddress()
-const shared = shareProduct(test, '--listen', address)
+const shared = shareInstance(test, '--listen', address)
 
 const usesDuring = async (home: Home, work: () => Promise<unknown>): Promise<ReadonlyArray<KeyUse>> => {
   const { length } = await usesIn(home)
@@ -28,16 +28,16 @@ const usesDuring = async (home: Home, work: () => Promise<unknown>): Promise<Rea
 test.serial(
   'each single-part or multi-part operation of pkcs11-tool is one use, and a refusal has its reason',
   async (t) => {
-    const product = await shared()
-    const programs = ownModule(t, product)
+    const instance = await shared()
+    const programs = ownModule(t, instance)
     if (programs === undefined) return
     const { asUser, tool, seen } = programs
-    const sign = await signer(product, programs)
+    const sign = await signer(instance, programs)
     await asUser('--keygen', '--key-type', 'AES:32', '--id', '02', '--usage-decrypt', '--usage-wrap', '--sensitive')
     const cbc = ['--mechanism', 'AES-CBC-PAD', '--iv', '00'.repeat(16), '--id', '02']
     const verify = ['--verify', '--mechanism', 'ECDSA-SHA256', '--id', '01', '--signature-file', seen('signature')]
     const started = Date.now()
-    const uses = await usesDuring(product, async () => {
+    const uses = await usesDuring(instance, async () => {
       await sign()
       await sign()
       await asUser(...verify, '--input-file', seen('message'))
@@ -66,7 +66,7 @@ test.serial(
     })
     t.regex(uses.at(-1)?.refusal?.reason ?? '', /CKM_SHA256_RSA_PKCS/)
     for (const { minuteMicros, clusterId } of uses) {
-      t.is(clusterId, product.ready.clusters[0]?.clusterId ?? '')
+      t.is(clusterId, instance.ready.clusters[0]?.clusterId ?? '')
       t.true(
         minuteMicros % 60_000_000 === 0 && minuteMicros / 1000 > started - 60_000 && minuteMicros / 1000 <= Date.now(),
       )
@@ -75,18 +75,18 @@ test.serial(
 )
 
 test.serial("uses are counted over the network, and without a program name through p11-kit's library", async (t) => {
-  const product = await shared()
-  const [remote, local] = [await remotePrograms(t, product, address), systemPrograms(t, product)]
+  const instance = await shared()
+  const [remote, local] = [await remotePrograms(t, instance, address), systemPrograms(t, instance)]
   if (remote === undefined || local === undefined) return
-  const signers = [await signer(remote.home, remote, '03'), await signer(product, local, '04', 'ECDSA')]
-  const uses = await usesDuring(product, () => Promise.all(signers.map((sign) => sign())))
+  const signers = [await signer(remote.home, remote, '03'), await signer(instance, local, '04', 'ECDSA')]
+  const uses = await usesDuring(instance, () => Promise.all(signers.map((sign) => sign())))
   t.deepEqual(sumsOf(uses), { 'user1 pkcs11-tool sign': 1, 'user1 pkcs11 sign': 1 })
 })
 
 test.serial('wraps by cloudhsm-cli are counted for the wrapping key, and uses by KMS are not counted', async (t) => {
-  const product = await shared()
-  const reference = await makeKey(t, product, 'wrapper')
-  await makeKey(t, product, 'payload')
+  const instance = await shared()
+  const reference = await makeKey(t, instance, 'wrapper')
+  await makeKey(t, instance, 'payload')
   const wrap = [
     'key',
     'wrap',
@@ -96,9 +96,9 @@ test.serial('wraps by cloudhsm-cli are counted for the wrapping key, and uses by
     '--wrapping-filter',
     'attr.label=wrapper',
   ]
-  const uses = await usesDuring(product, async () => {
-    await product.cloudhsmCli(USER1, ...wrap)
-    await product.cloudhsmCli(
+  const uses = await usesDuring(instance, async () => {
+    await instance.cloudhsmCli(USER1, ...wrap)
+    await instance.cloudhsmCli(
       USER1,
       'key',
       'set-attribute',
@@ -109,9 +109,9 @@ test.serial('wraps by cloudhsm-cli are counted for the wrapping key, and uses by
       '--value',
       'true',
     )
-    t.like(await product.cloudhsmCli(USER1, ...wrap), { status: 0 })
+    t.like(await instance.cloudhsmCli(USER1, ...wrap), { status: 0 })
     const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
-    const kms = new KMS({ endpoint: product.ready.endpoint, region: 'us-east-1', credentials })
+    const kms = new KMS({ endpoint: instance.ready.endpoint, region: 'us-east-1', credentials })
     t.teardown(() => kms.destroy())
     await kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext: Buffer.from('in the key store') })
   })
@@ -125,7 +125,7 @@ test.serial('wraps by cloudhsm-cli are counted for the wrapping key, and uses by
 test.serial('a message that Java encrypts in parts is one use', async (t) => {
   const jar = requireTool(t, 'cloudhsm-jce.jar')
   if (jar === undefined) return
-  const product = await shared()
+  const instance = await shared()
   const args = [
     'key',
     'generate-symmetric',
@@ -137,9 +137,9 @@ test.serial('a message that Java encrypts in parts is one use', async (t) => {
     '--attributes',
     'encrypt=true',
   ]
-  await product.cloudhsmCli(USER1, ...args)
-  const env = { ...process.env, HSMLAB_DATA: product.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
-  const uses = await usesDuring(product, async () => {
+  await instance.cloudhsmCli(USER1, ...args)
+  const env = { ...process.env, HSMLAB_DATA: instance.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
+  const uses = await usesDuring(instance, async () => {
     const { status, text } = await run(toolOf(t, 'java'), ['-cp', jar, join(root, 'test/audit/Uses.java'), 'java'], {
       env,
     })
@@ -174,16 +174,16 @@ test.serial('counts survive kill -9, a full disk and a stop, and signing continu
 test.serial(
   'a saved state has the latest uses, and a damaged use log is reported permanently without stopping the instance',
   async (t) => {
-    const product = await shared()
-    const programs = ownModule(t, product)
+    const instance = await shared()
+    const programs = ownModule(t, instance)
     if (programs === undefined) return
     await (
-      await signer(product, programs, '05')
+      await signer(instance, programs, '05')
     )()
-    await product.hsmlab('save', 'state.tgz')
+    await instance.hsmlab('save', 'state.tgz')
     const home = await makeHome(t)
-    const restored = await up(t, home, '--from', product.file('state.tgz'))
-    t.deepEqual(await usesIn(home), await usesIn(product))
+    const restored = await up(t, home, '--from', instance.file('state.tgz'))
+    t.deepEqual(await usesIn(home), await usesIn(instance))
     const there = ownModule(t, { ...home, ...restored })
     if (there === undefined) return
     await (

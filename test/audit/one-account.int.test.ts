@@ -7,7 +7,7 @@ import type { Action, AllActions, Checked, UserHistory } from '@hsmlab/inspect'
 import { seededRandom } from '@hsmlab/ports/memory'
 import { checkedClient } from '../kms/clients.ts'
 import { historyOf } from '../support/audit/key-history.ts'
-import { ADMIN, type As, type Product, startProduct } from '../support/product.ts'
+import { ADMIN, type As, type Instance, startInstance } from '../support/instance.ts'
 
 /** Several users do random things. The test keeps its own list of them, and every audit view must agree with it. */
 
@@ -24,7 +24,7 @@ type Key = { label: string; owner: string; isSigner: boolean; shared: Set<string
 
 const as = (name: string): As => ({ role: 'crypto-user', pin: `${name}:password1` })
 
-const doRandomThings = async (t: ExecutionContext, product: Product): Promise<ReadonlyArray<Done>> => {
+const doRandomThings = async (t: ExecutionContext, instance: Instance): Promise<ReadonlyArray<Done>> => {
   const random = seededRandom(SEED)
   const pick = <A>(list: ReadonlyArray<A>): A | undefined => list[(random.bytes(1)[0] ?? 0) % list.length]
   const done: Done[] = []
@@ -36,13 +36,13 @@ const doRandomThings = async (t: ExecutionContext, product: Product): Promise<Re
     done.push({ by, key, what, from, to: Date.now() + ahead + 1 })
   }
   const cli = async (who: As, words: string) => {
-    const { status, text } = await product.cloudhsmCli(who, ...words.split(' '))
+    const { status, text } = await instance.cloudhsmCli(who, ...words.split(' '))
     if (status !== 0) throw new Error(`${words}: ${text}`)
   }
   const inHsm = (by: string, { label }: Key, what: string, words: string) =>
     doing(by, label, what, () => cli(as(by), words))
   const [own, guest] = ['000000000000', '444455556666'].map((accessKeyId) =>
-    checkedClient(t, product.ready.endpoint, undefined, { accessKeyId }),
+    checkedClient(t, instance.ready.endpoint, undefined, { accessKeyId }),
   ) as [kms.KMSClient, kms.KMSClient]
   let KeyId: string | undefined
   let isGranted = false
@@ -124,11 +124,11 @@ const doRandomThings = async (t: ExecutionContext, product: Product): Promise<Re
         await (isGranted ? sent : t.throwsAsync(sent))
       }),
     loseZone: async () => {
-      t.is((await product.hsmlab('chaos', ...(isZoneLost ? ['heal'] : ['kill-az', 'us-east-1a']))).status, 0)
+      t.is((await instance.hsmlab('chaos', ...(isZoneLost ? ['heal'] : ['kill-az', 'us-east-1a']))).status, 0)
       isZoneLost = !isZoneLost
     },
     moveClock: async () => {
-      t.is((await product.hsmlab('clock', 'forward', '1d')).status, 0)
+      t.is((await instance.hsmlab('clock', 'forward', '1d')).status, 0)
       ahead += DAY_MILLIS
     },
   }
@@ -149,7 +149,7 @@ const doRandomThings = async (t: ExecutionContext, product: Product): Promise<Re
   // Every kind of step runs at least once.
   for (const step of Object.values(steps)) await step()
   for (let step = Object.keys(steps).length; step < STEPS; step += 1) await pick(Object.values(steps))?.()
-  await product.hsmlab('chaos', 'heal')
+  await instance.hsmlab('chaos', 'heal')
   return done
 }
 
@@ -180,11 +180,11 @@ const named = (lines: AllActions['lines']): ReadonlyArray<Seen> =>
   lines.map((line) => ({ ...line, name: line.keyNames?.name }))
 
 test('every audit view agrees with what was done: who, what, order and time', async (t) => {
-  const product = await startProduct(t)
-  const done = await doRandomThings(t, product)
+  const instance = await startInstance(t)
+  const done = await doRandomThings(t, instance)
 
   for (const name of new Set(done.map(({ key }) => key))) {
-    const { lines } = await historyOf(product, name)
+    const { lines } = await historyOf(instance, name)
     agrees(
       t,
       `audit key ${name}`,
@@ -193,7 +193,7 @@ test('every audit view agrees with what was done: who, what, order and time', as
     )
   }
   for (const by of new Set(done.map((each) => each.by))) {
-    const { lines } = await product.asked<UserHistory>('audit', 'user', by)
+    const { lines } = await instance.asked<UserHistory>('audit', 'user', by)
     agrees(
       t,
       `audit user ${by}`,
@@ -202,21 +202,21 @@ test('every audit view agrees with what was done: who, what, order and time', as
     )
   }
 
-  const ofConsole = await withControl(product.data, (control) => control.call('actions', {}))
+  const ofConsole = await withControl(instance.data, (control) => control.call('actions', {}))
   if (E.isLeft(ofConsole)) return t.fail(ofConsole.left.message)
   agrees(t, 'the console', named((ofConsole.right.list as AllActions).lines), done)
 
   const { key: name = '' } = done.find(({ what }) => what === 'unshared') ?? {}
   const ofKey = done.filter(({ key }) => key === name)
-  await product.hsmlab('audit', 'key', name, '--bundle', 'bundle.json')
-  const { checked } = await product.asked<{ checked: ReadonlyArray<Checked> }>('audit', 'check', 'bundle.json')
+  await instance.hsmlab('audit', 'key', name, '--bundle', 'bundle.json')
+  const { checked } = await instance.asked<{ checked: ReadonlyArray<Checked> }>('audit', 'check', 'bundle.json')
   agrees(t, 'a bundle', checked[0]?.history?.lines.map((line) => ({ ...line, name })) ?? [], ofKey)
 
   t.regex(
-    (await product.hsmlab('audit', 'report', '--out', 'report.html')).text,
+    (await instance.hsmlab('audit', 'report', '--out', 'report.html')).text,
     /The clock was moved forward by \d+ day/,
   )
-  const rows = (await readFile(product.file('report-actions.csv'), 'utf8'))
+  const rows = (await readFile(instance.file('report-actions.csv'), 'utf8'))
     .split('\r\n')
     .map((row) => row.slice(1, -1).split('","'))
   const fromCsv = rows.map(([time = '', , kind, , by = '', , what = '', , , , , , key]) => ({
@@ -230,16 +230,16 @@ test('every audit view agrees with what was done: who, what, order and time', as
 
   // Without a refusal, `why` prints no time.
   await t.throwsAsync(
-    checkedClient(t, product.ready.endpoint, undefined).send(new kms.DescribeKeyCommand({ KeyId: 'alias/none' })),
+    checkedClient(t, instance.ready.endpoint, undefined).send(new kms.DescribeKeyCommand({ KeyId: 'alias/none' })),
   )
   for (const command of ['status', 'replay', 'why']) {
-    t.regex((await product.hsmlab(command)).text, /The clock was moved forward by \d+ day/, command)
+    t.regex((await instance.hsmlab(command)).text, /The clock was moved forward by \d+ day/, command)
   }
   for (const command of ['status', 'learn']) {
-    t.true((await product.asked<{ aheadMicros: number }>(command)).aheadMicros > 0, command)
+    t.true((await instance.asked<{ aheadMicros: number }>(command)).aheadMicros > 0, command)
   }
 
-  const page = await readFile(product.file('report.html'), 'utf8')
+  const page = await readFile(instance.file('report.html'), 'utf8')
   for (const key of new Set(done.map((each) => each.key))) {
     const folded = page.split(`<b><bdi>${key}</bdi></b>`)[1]?.split('<h3>Used</h3>')[0]?.split('<b>')[0] ?? ''
     const changes = done.filter((each) => each.key === key && !/sign|Encrypt|refused/.test(each.what))

@@ -5,41 +5,41 @@ import { S3 } from '@aws-sdk/client-s3'
 import type { Change, Diff } from '@hsmlab/inspect'
 import { agreement, hsmsOf } from '../support/cluster.ts'
 import { makeKey } from '../support/make-key.ts'
-import { ADMIN, type As, type Product, USER1, type Arguments } from '../support/product.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { ADMIN, type As, type Instance, USER1, type Arguments } from '../support/instance.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 
-const shared = shareProduct(test)
+const shared = shareInstance(test)
 
 const now = (): string => new Date().toISOString()
 
-const settingsOf = ({ ready }: Product) => ({
+const settingsOf = ({ ready }: Instance) => ({
   endpoint: ready.endpoint,
   region: 'us-east-1',
   credentials: { accessKeyId: '000000000000', secretAccessKey: 'anything' },
 })
 
-const succeeds = async ({ cloudhsmCli }: Product, as: As, ...args: Arguments): Promise<void> => {
+const succeeds = async ({ cloudhsmCli }: Instance, as: As, ...args: Arguments): Promise<void> => {
   const { status, text } = await cloudhsmCli(as, ...args)
   if (status !== 0) throw new Error(text)
 }
 
-const changesOf = async ({ asked }: Product, ...places: Arguments): Promise<ReadonlyArray<Change>> =>
+const changesOf = async ({ asked }: Instance, ...places: Arguments): Promise<ReadonlyArray<Change>> =>
   (await asked<Diff>('replay', '--diff', ...places)).changes
 
 const titlesOf = (changes: ReadonlyArray<Change>): ReadonlyArray<string> =>
   changes.map(({ change, kind, id, name }) => `${change} ${kind} ${name ?? id}`)
 
 test.serial('users, keys, attributes and shares are compared, once for the cluster', async (t) => {
-  const product = await shared()
-  const [kept, gone] = [await makeKey(t, product, 'kept'), await makeKey(t, product, 'gone')]
-  await agreement(product, 3)
+  const instance = await shared()
+  const [kept, gone] = [await makeKey(t, instance, 'kept'), await makeKey(t, instance, 'gone')]
+  await agreement(instance, 3)
   const from = now()
   const user2 = ['--username', 'user2', '--role', 'crypto-user']
-  await succeeds(product, ADMIN, 'user', 'create', ...user2, '--password', 'password2')
-  await succeeds(product, USER1, 'key', 'share', '--filter', `key-reference=${kept}`, ...user2)
+  await succeeds(instance, ADMIN, 'user', 'create', ...user2, '--password', 'password2')
+  await succeeds(instance, USER1, 'key', 'share', '--filter', `key-reference=${kept}`, ...user2)
   await succeeds(
-    product,
+    instance,
     USER1,
     'key',
     'set-attribute',
@@ -50,34 +50,34 @@ test.serial('users, keys, attributes and shares are compared, once for the clust
     '--value',
     'renamed',
   )
-  await makeKey(t, product, 'new')
+  await makeKey(t, instance, 'new')
   const middle = now()
-  await succeeds(product, ADMIN, 'user', 'change-password', ...user2, '--password', 'password3')
-  const [away] = await hsmsOf(product)
-  await product.hsmlab('chaos', 'kill-hsm', away?.hsmId ?? '')
-  await succeeds(product, USER1, 'key', 'delete', '--filter', `key-reference=${gone}`)
+  await succeeds(instance, ADMIN, 'user', 'change-password', ...user2, '--password', 'password3')
+  const [away] = await hsmsOf(instance)
+  await instance.hsmlab('chaos', 'kill-hsm', away?.hsmId ?? '')
+  await succeeds(instance, USER1, 'key', 'delete', '--filter', `key-reference=${gone}`)
 
-  const first = await changesOf(product, from, middle)
+  const first = await changesOf(instance, from, middle)
   t.deepEqual(titlesOf(first).toSorted(), ['added key new', 'added user user2', 'changed key renamed'])
   t.deepEqual(first.find(({ id }) => id === kept)?.fields, [
     { name: 'label', from: 'kept', to: 'renamed' },
     { name: 'shared-users', from: [], to: ['user2'] },
   ])
   // The offline HSM still has the key.
-  const second = (await changesOf(product, middle, 'now')).filter(({ kind }) => kind !== 'hsm')
+  const second = (await changesOf(instance, middle, 'now')).filter(({ kind }) => kind !== 'hsm')
   t.deepEqual(titlesOf(second), ['changed user user2', 'removed key gone'])
   t.deepEqual(second[0]?.fields, [{ name: 'password' }])
   t.regex(
-    (await product.hsmlab('replay', '--diff', from)).text,
+    (await instance.hsmlab('replay', '--diff', from)).text,
     new RegExp(`^ {2}~ ${kept} {2}renamed\n {6}label: kept → renamed$`, 'm'),
   )
-  await product.hsmlab('chaos', 'heal')
-  await agreement(product, 3)
+  await instance.hsmlab('chaos', 'heal')
+  await agreement(instance, 3)
 })
 
 test.serial('keys of KMS, aliases, grants and the statements of policies are compared', async (t) => {
-  const product = await shared()
-  const [kms, s3] = [new KMS(settingsOf(product)), new S3({ ...settingsOf(product), forcePathStyle: true })]
+  const instance = await shared()
+  const [kms, s3] = [new KMS(settingsOf(instance)), new S3({ ...settingsOf(instance), forcePathStyle: true })]
   t.teardown(() => [kms, s3].forEach((client) => client.destroy()))
   const principal = 'arn:aws:iam::000000000000:root'
   const statement = (Sid: string, Action: string, Resource = '*') => ({
@@ -106,7 +106,7 @@ test.serial('keys of KMS, aliases, grants and the statements of policies are com
     Policy: policy(statement('Read', 's3:GetObject', 'arn:aws:s3:::papers/*')),
   })
 
-  const changes = (await changesOf(product, from, 'now')).filter(({ kind }) => kind !== 'hsm')
+  const changes = (await changesOf(instance, from, 'now')).filter(({ kind }) => kind !== 'hsm')
   t.deepEqual(titlesOf(changes).toSorted(), [
     'added alias arn:aws:kms:us-east-1:000000000000:alias/papers',
     'added grant young',
@@ -118,7 +118,7 @@ test.serial('keys of KMS, aliases, grants and the statements of policies are com
     fields: [{ name: 'state', from: 'Enabled', to: 'Disabled' }],
     statements: [{ change: 'changed', sid: 'Use', members: ['Action'] }],
   })
-  const { text } = await product.hsmlab('replay', '--diff', from, 'now')
+  const { text } = await instance.hsmlab('replay', '--diff', from, 'now')
   t.regex(text, /~ statement "Use"\n +Action: "kms:Encrypt" → "kms:Decrypt"\n/)
   t.regex(text, /\+ statement "Read": \{"Effect":"Allow"/)
 })
@@ -126,21 +126,21 @@ test.serial('keys of KMS, aliases, grants and the statements of policies are com
 test.serial(
   'removing an HSM is not reported as removing users or keys, also when the instance is stopped',
   async (t) => {
-    const product = await shared()
-    const client = new CloudHSMV2Client(settingsOf(product))
+    const instance = await shared()
+    const client = new CloudHSMV2Client(settingsOf(instance))
     t.teardown(() => client.destroy())
-    const HsmId = (await hsmsOf(product))[0]?.hsmId ?? ''
+    const HsmId = (await hsmsOf(instance))[0]?.hsmId ?? ''
     const from = now()
-    await client.send(new DeleteHsmCommand({ ClusterId: product.ready.clusters[0]?.clusterId, HsmId }))
+    await client.send(new DeleteHsmCommand({ ClusterId: instance.ready.clusters[0]?.clusterId, HsmId }))
     await until(
-      () => hsmsOf(product),
+      () => hsmsOf(instance),
       ({ length }) => length === 2,
     )
     const to = now()
-    await product.stop()
-    t.deepEqual(titlesOf(await changesOf(product, from, to)), [`removed hsm ${HsmId}`])
-    t.true((await changesOf(product, '0', '0s')).every(({ change }) => change === 'added'))
-    t.regex((await product.hsmlab('replay', '--diff', to, to)).text, /^Nothing is different\.$/m)
+    await instance.stop()
+    t.deepEqual(titlesOf(await changesOf(instance, from, to)), [`removed hsm ${HsmId}`])
+    t.true((await changesOf(instance, '0', '0s')).every(({ change }) => change === 'added'))
+    t.regex((await instance.hsmlab('replay', '--diff', to, to)).text, /^Nothing is different\.$/m)
   },
 )
 

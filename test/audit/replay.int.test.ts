@@ -4,7 +4,7 @@ import test from 'ava'
 import { agreement, hsmsOf } from '../support/cluster.ts'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
-import { startProduct, up, USER1 } from '../support/product.ts'
+import { startInstance, up, USER1 } from '../support/instance.ts'
 
 type History = Readonly<{
   clusters: ReadonlyArray<Readonly<{ clusterId: string; state: string; hsms: ReadonlyArray<unknown> }>>
@@ -34,17 +34,17 @@ const labelsOf = ({ hsms }: History): ReadonlyArray<ReadonlyArray<string>> =>
   hsms.map(({ keys }) => keys.map(({ label }) => label))
 
 test.serial('replay shows the state at a time or a position, and the history of one key', async (t) => {
-  const product = await startProduct(t)
-  const { asked, hsmlab, cloudhsmCli } = product
+  const instance = await startInstance(t)
+  const { asked, hsmlab, cloudhsmCli } = instance
   const replayAt = (place: string) => asked<History>('replay', '--at', place)
 
   const before = now()
-  const reference = await makeKey(t, product, 'first')
+  const reference = await makeKey(t, instance, 'first')
   const between = now()
-  await makeKey(t, product, 'second')
+  await makeKey(t, instance, 'second')
   await cloudhsmCli({ role: 'crypto-user', pin: 'user1:wrongpass' }, 'key', 'list')
-  await agreement(product, 3)
-  const [lost] = await hsmsOf(product)
+  await agreement(instance, 3)
+  const [lost] = await hsmsOf(instance)
   await hsmlab('chaos', 'kill-hsm', lost?.hsmId ?? '')
   const deleted = await cloudhsmCli(USER1, 'key', 'delete', '--filter', `key-reference=${reference}`)
   t.is(deleted.status, 0, deleted.text)
@@ -57,7 +57,7 @@ test.serial('replay shows the state at a time or a position, and the history of 
   )
   await hsmlab('chaos', 'heal')
   await until(
-    () => product.status(),
+    () => instance.status(),
     ({ clusters }) => clusters[0]?.hsms.every(({ keys }) => keys === 1) ?? false,
   )
 
@@ -107,9 +107,9 @@ const LOGS = [
 test.serial(
   'replay --verify gives the live state byte for byte, running and stopped, also after a crash',
   async (t) => {
-    const product = await startProduct(t)
-    const { asked } = product
-    for (const label of ['first', 'second']) await makeKey(t, product, label)
+    const instance = await startInstance(t)
+    const { asked } = instance
+    for (const label of ['first', 'second']) await makeKey(t, instance, label)
     const running = await asked<Verified>('replay', '--verify')
     t.true(running.same && running.compared)
     t.deepEqual(
@@ -118,12 +118,12 @@ test.serial(
     )
     // Verification also works during concurrent writes.
     const [, verified] = await Promise.all([
-      Promise.all(['a', 'b', 'c'].map((label) => makeKey(t, product, label))),
+      Promise.all(['a', 'b', 'c'].map((label) => makeKey(t, instance, label))),
       asked<Verified>('replay', '--verify'),
     ])
     t.true(verified.same)
 
-    await product.kill()
+    await instance.kill()
     const stopped = await asked<Verified>('replay', '--verify')
     t.true(stopped.same)
     t.false(stopped.compared)
@@ -133,7 +133,7 @@ test.serial(
     )
     const result = await asked<History>('replay')
 
-    await up(t, product)
+    await up(t, instance)
     const again = await asked<Verified>('replay', '--verify')
     t.true(again.same && again.compared)
     t.deepEqual(labelsOf(await asked<History>('replay')), labelsOf(result))
@@ -141,19 +141,20 @@ test.serial(
 )
 
 test.serial('replay reports a log that belongs to another HSM, and replays the other logs', async (t) => {
-  const product = await startProduct(t)
-  await makeKey(t, product, 'first')
-  await product.stop()
-  const hsmIn = (zone: string) => join(product.data, 'hsm', zone, readdirSync(join(product.data, 'hsm', zone))[0] ?? '')
+  const instance = await startInstance(t)
+  await makeKey(t, instance, 'first')
+  await instance.stop()
+  const hsmIn = (zone: string) =>
+    join(instance.data, 'hsm', zone, readdirSync(join(instance.data, 'hsm', zone))[0] ?? '')
   const [one, other] = [hsmIn('us-east-1a'), hsmIn('us-east-1b')]
   rmSync(join(other, 'log'), { recursive: true })
   cpSync(join(one, 'log'), join(other, 'log'), { recursive: true })
-  const refused = await product.hsmlab('replay', '--verify')
+  const refused = await instance.hsmlab('replay', '--verify')
   t.is(refused.status, 1)
   t.true(refused.text.includes(other.split('/').at(-1) ?? '?'), refused.text)
   t.regex(refused.text, /NOT REPLAYED: .* is another HSM's|NOT REPLAYED: .*hsm-/)
   t.regex(refused.text, /^1 of \d+ logs cannot be replayed\.$/m)
-  const result = await product.asked<History>('replay')
+  const result = await instance.asked<History>('replay')
   t.deepEqual(labelsOf(result), [['first'], ['first']])
   t.deepEqual(
     result.broken.map(({ log }) => log),

@@ -4,7 +4,7 @@ import type { HsmId } from '@hsmlab/domain'
 import { TAMPERINGS } from '../support/audit/tamperings.ts'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
-import { type Home, makeHome, startProduct, USER1, type Arguments } from '../support/product.ts'
+import { type Home, makeHome, startInstance, USER1, type Arguments } from '../support/instance.ts'
 import { rewriteAudit } from '../support/rewrite-audit.ts'
 
 type AuditVerdicts = Readonly<{
@@ -18,21 +18,21 @@ type AuditVerdicts = Readonly<{
 const audited = async (
   t: ExecutionContext,
 ): Promise<Home & Readonly<{ hsmId: HsmId; copy: (name: string) => Promise<Home> }>> => {
-  const product = await startProduct(t)
-  for (const label of ['first', 'second']) await makeKey(t, product, label)
+  const instance = await startInstance(t)
+  for (const label of ['first', 'second']) await makeKey(t, instance, label)
   const sound = await until(
-    () => product.asked<AuditVerdicts>('audit', 'verify'),
+    () => instance.asked<AuditVerdicts>('audit', 'verify'),
     ({ hsms }) => hsms.length === 3 && hsms.every(({ records, signedUpTo }) => signedUpTo === records),
   )
   t.true(sound.sound)
-  await product.stop()
+  await instance.stop()
   const [best] = [...sound.hsms].sort((a, b) => b.records - a.records)
   return {
-    ...product,
+    ...instance,
     hsmId: (best?.hsmId ?? '') as HsmId,
     copy: async () => {
       const home = await makeHome(t)
-      cpSync(product.data, home.data, { recursive: true })
+      cpSync(instance.data, home.data, { recursive: true })
       return home
     },
   }
@@ -55,17 +55,17 @@ test.serial('audit verify detects changes made with the keys of the audit sink',
 })
 
 test.serial('audit tail prints new records until the instance stops', async (t) => {
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   const tail: Arguments = ['audit', 'tail', '-n', '0', '--json']
-  const following = product.hsmlab(...tail)
+  const following = instance.hsmlab(...tail)
   await until(
     async () => {
-      await product.cloudhsmCli(USER1, 'key', 'list')
-      return (await product.hsmlab('audit', 'show')).text.match(/CN_LOGIN/g)?.length ?? 0
+      await instance.cloudhsmCli(USER1, 'key', 'list')
+      return (await instance.hsmlab('audit', 'show')).text.match(/CN_LOGIN/g)?.length ?? 0
     },
     (logins) => logins > 9,
   )
-  await product.stop()
+  await instance.stop()
   const { status, stdout } = await following
   t.is(status, 0)
   t.regex(stdout.toString(), /"opcode":"CN_LOGIN"/)

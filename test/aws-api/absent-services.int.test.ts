@@ -14,10 +14,10 @@ const CALLS = [
 test('the AWS CLI shows which service hsmlab lacks, and how to send its calls elsewhere', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
+  const instance = await startInProcess()
+  t.teardown(instance.close)
   for (const [service, id, operation] of CALLS) {
-    const message = await refusal(product.aws(command, service), operation)
+    const message = await refusal(instance.aws(command, service), operation)
     t.regex(message, new RegExp(`operation: hsmlab does not have .*, set AWS_ENDPOINT_URL_${id}=https://`), service)
   }
 })

@@ -23,9 +23,9 @@ const kept = ({ ClusterId, HsmType, VpcId, SecurityGroup, SubnetMapping }: Clust
 })
 
 test('infrastructure as code applies, finds nothing to change, changes tags, and destroys', async (t) => {
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const { sdk, subnetIds, until } = product
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const { sdk, subnetIds, until } = instance
   const tagsOf = async (ResourceId: string): Promise<Tags> => {
     const { TagList } = await sdk.send(new ListTagsCommand({ ResourceId }))
     return Object.fromEntries((TagList ?? []).map(({ Key, Value }) => [Key, Value]))
@@ -48,14 +48,14 @@ test('infrastructure as code applies, finds nothing to change, changes tags, and
   t.like(Hsms?.[0], { HsmId: Hsm?.HsmId, EniId: Hsm?.EniId, EniIp: Hsm?.EniIp, SubnetId: Hsm?.SubnetId })
 
   // A second run reads everything again, and plans no changes.
-  t.deepEqual(kept(await product.describe(ClusterId)), applied)
+  t.deepEqual(kept(await instance.describe(ClusterId)), applied)
   t.deepEqual(await tagsOf(ClusterId), { Name: 'signing' })
 
   // Changed tags are removed and set without replacing the cluster.
   await sdk.send(new UntagResourceCommand({ ResourceId: ClusterId, TagKeyList: ['Name'] }))
   await sdk.send(new TagResourceCommand({ ResourceId: ClusterId, TagList: [{ Key: 'Team', Value: 'payments' }] }))
   t.deepEqual(await tagsOf(ClusterId), { Team: 'payments' })
-  t.deepEqual(kept(await product.describe(ClusterId)), applied)
+  t.deepEqual(kept(await instance.describe(ClusterId)), applied)
 
   // Destroy runs in reverse order. A deletion out of order is refused, and changes nothing.
   await t.throwsAsync(sdk.send(new DeleteClusterCommand({ ClusterId })), { name: 'CloudHsmInvalidRequestException' })

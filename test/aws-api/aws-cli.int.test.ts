@@ -9,23 +9,23 @@ test('the AWS CLI and openssl create and activate a cluster, scale it to three H
   const command = requireTool(t, 'aws')
   const openssl = requireTool(t, 'openssl')
   if (command === undefined || openssl === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const aws = product.aws(command)
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const aws = instance.aws(command)
 
-  const create = ['create-cluster', '--hsm-type', 'hsm2m.medium', '--subnet-ids', ...product.subnetIds]
+  const create = ['create-cluster', '--hsm-type', 'hsm2m.medium', '--subnet-ids', ...instance.subnetIds]
   t.regex(await refusal(aws, ...create), /\(CloudHsmInvalidRequestException\).*Mode is required/)
   const { Cluster } = (await aws(...create, '--mode', 'FIPS')) as CreatedCluster
   t.is(Cluster.State, 'CREATE_IN_PROGRESS')
   t.regex(Cluster.SecurityGroup, /^sg-[0-9a-f]{17}$/)
   const clusterId = Cluster.ClusterId
   const ofCluster = ['--cluster-id', clusterId]
-  await product.until(clusterId, ({ State }) => State === 'UNINITIALIZED')
+  await instance.until(clusterId, ({ State }) => State === 'UNINITIALIZED')
 
   const inZone = (zone: string) => ['create-hsm', ...ofCluster, '--availability-zone', zone]
   const { Hsm: first } = (await aws(...inZone('us-east-1a'))) as CreatedHsm
   t.is(first.State, 'CREATE_IN_PROGRESS')
-  const { Certificates } = await product.until(clusterId, ({ Hsms }) => Hsms?.[0]?.State === 'ACTIVE')
+  const { Certificates } = await instance.until(clusterId, ({ Hsms }) => Hsms?.[0]?.State === 'ACTIVE')
   t.true(
     (await refusal(aws, ...inZone('us-east-1b'))).endsWith(
       `Cluster '${clusterId}' already contains an HSM but has not yet been fully activated`,
@@ -33,21 +33,21 @@ test('the AWS CLI and openssl create and activate a cluster, scale it to three H
   )
 
   // Check the HSM's identity as described in "Verify the identity and authenticity of your cluster's HSM".
-  product.write('cluster.csr', Certificates?.ClusterCsr ?? '')
-  product.write('hsm.crt', Certificates?.HsmCertificate ?? '')
+  instance.write('cluster.csr', Certificates?.ClusterCsr ?? '')
+  instance.write('hsm.crt', Certificates?.HsmCertificate ?? '')
   t.is(
-    await product.openssl(t, 'req', '-in', 'cluster.csr', '-noout', '-pubkey'),
-    await product.openssl(t, 'x509', '-in', 'hsm.crt', '-noout', '-pubkey'),
+    await instance.openssl(t, 'req', '-in', 'cluster.csr', '-noout', '-pubkey'),
+    await instance.openssl(t, 'x509', '-in', 'hsm.crt', '-noout', '-pubkey'),
   )
   t.regex(
-    await product.openssl(t, 'req', '-in', 'cluster.csr', '-noout', '-subject'),
+    await instance.openssl(t, 'req', '-in', 'cluster.csr', '-noout', '-subject'),
     /C = US, ST = CA, O = Cavium, OU = N3FIPS, L = SanJose, CN = "HSM:\S+:PARTN:\d+, for FIPS mode"/,
   )
 
   // Certificates that do not match.
-  await makeCa(t, product, 'customerCA')
-  await makeCa(t, product, 'stranger')
-  await product.openssl(
+  await makeCa(t, instance, 'customerCA')
+  await makeCa(t, instance, 'stranger')
+  await instance.openssl(
     t,
     'req',
     '-new',
@@ -61,9 +61,9 @@ test('the AWS CLI and openssl create and activate a cluster, scale it to three H
     '-subj',
     '/CN=x',
   )
-  await signRequest(t, product, 'cluster', 'customerCA', 'good')
-  await signRequest(t, product, 'other', 'customerCA', 'otherKey')
-  await signRequest(t, product, 'cluster', 'customerCA', 'expired', '-1')
+  await signRequest(t, instance, 'cluster', 'customerCA', 'good')
+  await signRequest(t, instance, 'other', 'customerCA', 'otherKey')
+  await signRequest(t, instance, 'cluster', 'customerCA', 'expired', '-1')
   const initialize = (cert: string, ca: string) => {
     const certificates = ['--signed-cert', `file://${cert}.crt`, '--trust-anchor', `file://${ca}.crt`]
     return ['initialize-cluster', ...ofCluster, ...certificates]
@@ -74,21 +74,21 @@ test('the AWS CLI and openssl create and activate a cluster, scale it to three H
     await refusal(aws, ...initialize('good', 'stranger')),
     /was not issued by the next certificate of TrustAnchor/,
   )
-  t.is((await product.describe(clusterId)).State, 'UNINITIALIZED')
+  t.is((await instance.describe(clusterId)).State, 'UNINITIALIZED')
 
   t.deepEqual(await aws(...initialize('good', 'customerCA')), {
     State: 'INITIALIZE_IN_PROGRESS',
     StateMessage: 'Cluster is initializing. State will change to INITIALIZED upon completion.',
   })
-  const initialized = await product.until(clusterId, ({ State }) => State === 'INITIALIZED')
-  t.deepEqual(initialized.Certificates, { ClusterCertificate: product.read('good.crt') })
+  const initialized = await instance.until(clusterId, ({ State }) => State === 'INITIALIZED')
+  t.deepEqual(initialized.Certificates, { ClusterCertificate: instance.read('good.crt') })
 
   // Activation happens on the data plane, and the control plane detects it.
-  await product.cloudhsmCli('cluster', 'activate', '--password', 'password1')
-  await product.until(clusterId, ({ State }) => State === 'ACTIVE')
+  await instance.cloudhsmCli('cluster', 'activate', '--password', 'password1')
+  await instance.until(clusterId, ({ State }) => State === 'ACTIVE')
 
   for (const zone of ['us-east-1b', 'us-east-1c']) await aws(...inZone(zone))
-  const grown = await product.until(
+  const grown = await instance.until(
     clusterId,
     ({ State, Hsms }) => State === 'ACTIVE' && Hsms?.filter((hsm) => hsm.State === 'ACTIVE').length === 3,
   )
@@ -99,12 +99,12 @@ test('the AWS CLI and openssl create and activate a cluster, scale it to three H
 
   t.regex(await refusal(aws, 'delete-cluster', ...ofCluster), /contains 3 HSM\(s\)/)
   t.deepEqual(await aws('delete-hsm', ...ofCluster, '--eni-ip', first.EniIp), { HsmId: first.HsmId })
-  await product.until(clusterId, ({ Hsms }) => Hsms?.length === 2)
-  for (const { HsmId } of (await product.describe(clusterId)).Hsms ?? []) {
+  await instance.until(clusterId, ({ Hsms }) => Hsms?.length === 2)
+  for (const { HsmId } of (await instance.describe(clusterId)).Hsms ?? []) {
     await aws('delete-hsm', ...ofCluster, '--hsm-id', HsmId ?? '')
   }
-  const emptied = await product.until(clusterId, ({ Hsms }) => Hsms?.length === 0)
+  const emptied = await instance.until(clusterId, ({ Hsms }) => Hsms?.length === 0)
   t.is(emptied.State, 'ACTIVE')
   await aws('delete-cluster', ...ofCluster)
-  await product.until(clusterId, ({ State }) => State === 'DELETED')
+  await instance.until(clusterId, ({ State }) => State === 'DELETED')
 })

@@ -8,15 +8,15 @@ import {
   InitializeClusterCommand,
   paginateDescribeClusters,
 } from '@aws-sdk/client-cloudhsm-v2'
-import { type InProcessProduct, startInProcess } from './in-process.ts'
+import { type InProcessInstance, startInProcess } from './in-process.ts'
 
-const clusterRequest = (product: InProcessProduct): CreateClusterCommand =>
-  new CreateClusterCommand({ HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: [...product.subnetIds] })
+const clusterRequest = (instance: InProcessInstance): CreateClusterCommand =>
+  new CreateClusterCommand({ HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: [...instance.subnetIds] })
 
-const create = async (product: InProcessProduct): Promise<string> => {
-  const { Cluster: created } = await product.sdk.send(clusterRequest(product))
+const create = async (instance: InProcessInstance): Promise<string> => {
+  const { Cluster: created } = await instance.sdk.send(clusterRequest(instance))
   const clusterId = created?.ClusterId ?? ''
-  await product.until(clusterId, ({ State }) => State === 'UNINITIALIZED')
+  await instance.until(clusterId, ({ State }) => State === 'UNINITIALIZED')
   return clusterId
 }
 
@@ -27,11 +27,11 @@ const pages = async (client: CloudHSMV2Client, pageSize: number): Promise<Readon
 }
 
 test('the SDK creates, pages and filters clusters, and parses their dates', async (t) => {
-  const product = await startInProcess()
-  t.teardown(product.close)
+  const instance = await startInProcess()
+  t.teardown(instance.close)
   const before = Date.now()
-  const created = [await create(product), await create(product), await create(product)]
-  const found = await pages(product.sdk, 2)
+  const created = [await create(instance), await create(instance), await create(instance)]
+  const found = await pages(instance.sdk, 2)
   t.deepEqual(
     found.map((page) => page.length),
     [2, 1],
@@ -45,42 +45,42 @@ test('the SDK creates, pages and filters clusters, and parses their dates', asyn
 })
 
 test('the SDK sees the exceptions of the model, by name and message', async (t) => {
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const { sdk } = product
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const { sdk } = instance
   const missing = await t.throwsAsync(sdk.send(new DeleteClusterCommand({ ClusterId: 'cluster-aaaaaaaaaaa' })))
   t.is(missing?.name, 'CloudHsmResourceNotFoundException')
   const malformed = await t.throwsAsync(sdk.send(new DeleteClusterCommand({ ClusterId: 'x' })))
   t.is(malformed?.name, 'CloudHsmInvalidRequestException')
   t.regex(malformed?.message ?? '', /^1 validation error detected: Value 'x' at 'clusterId'/)
 
-  const clusterId = await create(product)
+  const clusterId = await create(instance)
   const early = new InitializeClusterCommand({ ClusterId: clusterId, SignedCert: 'x', TrustAnchor: 'x' })
   t.regex((await t.throwsAsync(sdk.send(early)))?.message ?? '', /has no active HSM/)
   await sdk.send(new CreateHsmCommand({ ClusterId: clusterId, AvailabilityZone: 'us-east-1a' }))
-  await product.until(clusterId, ({ Hsms }) => Hsms?.[0]?.State === 'ACTIVE')
+  await instance.until(clusterId, ({ Hsms }) => Hsms?.[0]?.State === 'ACTIVE')
   const wrong = new InitializeClusterCommand({ ClusterId: clusterId, SignedCert: 'x', TrustAnchor: 'x' })
   t.regex((await t.throwsAsync(sdk.send(wrong)))?.message ?? '', /SignedCert is not a PEM encoded X.509 certificate/)
 })
 
 test('accounts and Regions are isolated from each other', async (t) => {
-  const product = await startInProcess()
-  t.teardown(product.close)
-  await create(product)
-  for (const client of [product.sdkFor('111111111111', 'us-east-1'), product.sdkFor('000000000000', 'eu-west-1')]) {
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  await create(instance)
+  for (const client of [instance.sdkFor('111111111111', 'us-east-1'), instance.sdkFor('000000000000', 'eu-west-1')]) {
     t.deepEqual(await pages(client, 25), [[]])
     client.destroy()
   }
 })
 
 test('ten clients that send garbage concurrently do not affect a valid client', async (t) => {
-  const product = await startInProcess()
-  t.teardown(product.close)
+  const instance = await startInProcess()
+  t.teardown(instance.close)
   const garbage = Buffer.from(Array.from({ length: 50_000 }, (_, i) => (i * 7919) % 256))
   const headers = { 'Content-Type': 'application/x-amz-json-1.1', 'X-Amz-Target': 'BaldrApiService.CreateCluster' }
   const answers = await Promise.all(
-    Array.from({ length: 10 }, () => fetch(product.endpoint, { method: 'POST', headers, body: garbage })),
+    Array.from({ length: 10 }, () => fetch(instance.endpoint, { method: 'POST', headers, body: garbage })),
   )
   t.deepEqual(new Set(answers.map(({ status }) => status)), new Set([400]))
-  t.truthy(await create(product))
+  t.truthy(await create(instance))
 })

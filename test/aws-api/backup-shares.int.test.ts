@@ -9,15 +9,15 @@ type Backups = Readonly<{ Backups: ReadonlyArray<Readonly<{ BackupId: string; Ba
 type Created = Readonly<{ Cluster: Readonly<{ SourceBackupId: string }> }>
 
 test('another account can list a backup that AWS RAM shares, and create a cluster from it', async (t) => {
-  const product = await startWithAwsCli(t)
+  const instance = await startWithAwsCli(t)
   const command = requireTool(t, 'aws')
-  if (product === undefined || command === undefined) return
-  const { aws, awsAs, refusalFor, env } = product
+  if (instance === undefined || command === undefined) return
+  const { aws, awsAs, refusalFor, env } = instance
   const ram = (...args: ReadonlyArray<string>) => run(command, ['--output', 'json', 'ram', ...args], { env })
   const [backup] = (await aws<Backups>('describe-backups')).Backups
   const share = ['create-resource-share', '--name', 'backups', '--principals', STRANGER.account, '--resource-arns']
 
-  const subnets = (await subnetsIn(product, 'us-east-1')).map((id) => id.replace('000000000000', STRANGER.account))
+  const subnets = (await subnetsIn(instance, 'us-east-1')).map((id) => id.replace('000000000000', STRANGER.account))
   const kind = ['create-cluster', '--hsm-type', 'hsm2m.medium', '--mode', 'FIPS', '--subnet-ids', ...subnets]
   const create = [...kind, '--source-backup-id', backup?.BackupArn ?? '']
   t.notRegex(await refusalFor(STRANGER)(...create), /^accepted/)

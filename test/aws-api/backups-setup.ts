@@ -12,8 +12,8 @@ import {
 import { until } from '../support/until.ts'
 import { actsIn, historyOf } from '../support/audit/key-history.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import type { Product } from '../support/product.ts'
-import { type ProductWithAwsCli, DEFAULT_ACCOUNT, subnetsIn } from './with-aws-cli.ts'
+import type { Instance } from '../support/instance.ts'
+import { type InstanceWithAwsCli, DEFAULT_ACCOUNT, subnetsIn } from './with-aws-cli.ts'
 
 export type Backup = Readonly<{
   BackupId: string
@@ -32,16 +32,16 @@ export type Backups = Readonly<{ Backups: ReadonlyArray<Backup>; NextToken?: str
 
 export const MISSING = 'backup-aaaaaaaaaaa'
 
-export const newestBackup = async ({ aws }: ProductWithAwsCli): Promise<Backup> => {
+export const newestBackup = async ({ aws }: InstanceWithAwsCli): Promise<Backup> => {
   const [newest] = (await aws<Backups>('describe-backups', '--filters', 'states=READY')).Backups
   if (newest === undefined) throw new Error('there is no backup')
   return newest
 }
 
-export const signInAnotherRegion = async (t: ExecutionContext, product: Product): Promise<void> => {
-  const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
+export const signInAnotherRegion = async (t: ExecutionContext, instance: Instance): Promise<void> => {
+  const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs === undefined) return
-  const { ready, configure, file } = product
+  const { ready, configure, file } = instance
   const client = (region: string): CloudHSMV2Client => {
     const credentials = { accessKeyId: DEFAULT_ACCOUNT, secretAccessKey: 'anything' }
     const made = new CloudHSMV2Client({ endpoint: ready.endpoint, region, credentials })
@@ -87,7 +87,7 @@ export const signInAnotherRegion = async (t: ExecutionContext, product: Product)
   // Delete the original key, so that later signatures must come from the restored key.
   await programs.asUser('--delete-object', '--type', 'privkey', '--id', '07')
   const request = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SourceBackupId: Backups?.[0]?.BackupId ?? '' } as const
-  const SubnetIds = [...(await subnetsIn(product, 'eu-west-1'))]
+  const SubnetIds = [...(await subnetsIn(instance, 'eu-west-1'))]
   const { Cluster } = await there.send(new CreateClusterCommand({ ...request, SubnetIds }))
   const ClusterId = Cluster?.ClusterId ?? ''
   await until(
@@ -111,7 +111,7 @@ export const signInAnotherRegion = async (t: ExecutionContext, product: Product)
   t.regex(await programs.openssl(...verify), /Verified OK/)
 
   // The key has a single history across both clusters.
-  const history = await historyOf(product, 'traveller')
+  const history = await historyOf(instance, 'traveller')
   t.deepEqual([...new Set(actsIn(history))].sort(), [' restored', 'user1 deleted', 'user1 generated', 'user1 sign'])
   const holders = history.keys.flatMap((key) =>
     key.kind === 'hsm' && key.algorithm.endsWith('private key') ? [[key.clusterId, key.hsms.length]] : [],

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { startWithAwsCli } from './with-aws-cli.ts'
 import { type Backup, type Backups, MISSING, newestBackup, signInAnotherRegion } from './backups-setup.ts'
 
@@ -8,9 +8,9 @@ type OneBackup = Readonly<{ Backup: Backup }>
 test.serial(
   'the AWS CLI lists, deletes, restores, keeps and tags backups, and gets errors for bad input',
   async (t) => {
-    const product = await startWithAwsCli(t)
-    if (product === undefined) return
-    const { aws, refusal } = product
+    const instance = await startWithAwsCli(t)
+    if (instance === undefined) return
+    const { aws, refusal } = instance
 
     const { Backups: all } = await aws<Backups>('describe-backups')
     t.true(all.length >= 2, 'one at activation, and those for further HSMs')
@@ -25,7 +25,7 @@ test.serial(
     t.deepEqual(none, [])
     t.regex(await refusal('describe-backups', '--filters', 'colours=red'), /InvalidRequest.*colours is not supported/)
 
-    const { BackupId, ClusterId = '' } = await newestBackup(product)
+    const { BackupId, ClusterId = '' } = await newestBackup(instance)
     const id = ['--backup-id', BackupId]
     const { Backup: deleted } = await aws<OneBackup>('delete-backup', ...id)
     t.is(deleted.BackupState, 'PENDING_DELETION')
@@ -74,10 +74,10 @@ test.serial(
       t.regex(await refusal('untag-resource', ...of, '--tag-key-list', 'a#b'), /CloudHsmTagException/)
     }
     t.regex(await refusal('list-tags', '--resource-id', MISSING), /ResourceNotFound/)
-    t.is((await newestBackup(product)).TagList.length, 1)
+    t.is((await newestBackup(instance)).TagList.length, 1)
   },
 )
 
 test.serial('a key signs in a cluster of another Region, restored from a copy', async (t) => {
-  await signInAnotherRegion(t, await startProduct(t, '--region', 'eu-west-1'))
+  await signInAnotherRegion(t, await startInstance(t, '--region', 'eu-west-1'))
 })

@@ -1,8 +1,8 @@
 import test from 'ava'
 import { startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
-import { ADMIN, dataOf } from '../support/product.ts'
-import { type ProductWithAwsCli, DEFAULT_ACCOUNT, startWithAwsCli, subnetsIn, untilCluster } from './with-aws-cli.ts'
+import { ADMIN, dataOf } from '../support/instance.ts'
+import { type InstanceWithAwsCli, DEFAULT_ACCOUNT, startWithAwsCli, subnetsIn, untilCluster } from './with-aws-cli.ts'
 import { type Backups, MISSING, newestBackup, signInAnotherRegion } from './backups-setup.ts'
 
 type Created = Readonly<{ Cluster: Readonly<{ ClusterId: string; State: string; SourceBackupId: string }> }>
@@ -10,22 +10,22 @@ type Created = Readonly<{ Cluster: Readonly<{ ClusterId: string; State: string; 
 const STRANGER = '111111111111'
 
 const clusterArguments = async (
-  product: ProductWithAwsCli,
+  instance: InstanceWithAwsCli,
   backup: string,
   mode = 'FIPS',
 ): Promise<ReadonlyArray<string>> => {
-  const subnets = await subnetsIn(product, 'us-east-1')
+  const subnets = await subnetsIn(instance, 'us-east-1')
   const kind = ['--hsm-type', 'hsm2m.medium', '--mode', mode]
   return ['create-cluster', ...kind, '--source-backup-id', backup, '--subnet-ids', ...subnets]
 }
 
 test.serial('another account creates a cluster from a backup that a resource policy shares', async (t) => {
-  const product = await startWithAwsCli(t)
-  if (product === undefined) return
-  const { aws, refusal, refusalFor, awsAs } = product
-  const { BackupArn, BackupId } = await newestBackup(product)
+  const instance = await startWithAwsCli(t)
+  if (instance === undefined) return
+  const { aws, refusal, refusalFor, awsAs } = instance
+  const { BackupArn, BackupId } = await newestBackup(instance)
   const of = ['--resource-arn', BackupArn]
-  const subnets = (await subnetsIn(product, 'us-east-1')).map((id) => id.replace(DEFAULT_ACCOUNT, STRANGER))
+  const subnets = (await subnetsIn(instance, 'us-east-1')).map((id) => id.replace(DEFAULT_ACCOUNT, STRANGER))
   const kind = ['--hsm-type', 'hsm2m.medium', '--mode', 'FIPS', '--subnet-ids', ...subnets]
   const theirs = (backup: string) => ['create-cluster', ...kind, '--source-backup-id', backup]
   const stranger = { account: STRANGER }
@@ -52,17 +52,17 @@ test.serial('another account creates a cluster from a backup that a resource pol
 })
 
 test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets the users from a backup', async (t) => {
-  const product = await startWithAwsCli(t)
-  if (product === undefined) return
-  const { aws, refusal, cloudhsmCli, configure } = product
-  const { BackupId, ClusterId: origin = '' } = await newestBackup(product)
-  t.regex(await refusal(...(await clusterArguments(product, MISSING))), /ResourceNotFound/)
+  const instance = await startWithAwsCli(t)
+  if (instance === undefined) return
+  const { aws, refusal, cloudhsmCli, configure } = instance
+  const { BackupId, ClusterId: origin = '' } = await newestBackup(instance)
+  t.regex(await refusal(...(await clusterArguments(instance, MISSING))), /ResourceNotFound/)
   t.regex(
-    await refusal(...(await clusterArguments(product, BackupId, 'NON_FIPS'))),
+    await refusal(...(await clusterArguments(instance, BackupId, 'NON_FIPS'))),
     /InvalidRequest.*cannot be restored/,
   )
 
-  const { Cluster } = await aws<Created>(...(await clusterArguments(product, BackupId)))
+  const { Cluster } = await aws<Created>(...(await clusterArguments(instance, BackupId)))
   t.like(Cluster, { State: 'CREATE_IN_PROGRESS', SourceBackupId: BackupId })
   const active = await untilCluster(aws, Cluster.ClusterId, ({ State }) => State === 'ACTIVE')
   const source = await untilCluster(aws, origin, () => true)
@@ -106,9 +106,9 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
 })
 
 test.serial('with --backup-day, backups are taken daily and deleted when their retention ends', async (t) => {
-  const product = await startWithAwsCli(t, '--backup-day', '300ms')
-  if (product === undefined) return
-  const { aws } = product
+  const instance = await startWithAwsCli(t, '--backup-day', '300ms')
+  if (instance === undefined) return
+  const { aws } = instance
   const { Backups: before } = await aws<Backups>('describe-backups', '--sort-ascending')
   const [first] = before
   const id = first?.BackupId ?? ''
@@ -128,6 +128,6 @@ test.serial('with --backup-day, backups are taken daily and deleted when their r
 })
 
 test.serial('over NATS, a key signs in a cluster of another Region, restored from a copy', async (t) => {
-  const product = await startOverNats(t, '--region', 'eu-west-1')
-  if (product !== undefined) await signInAnotherRegion(t, product)
+  const instance = await startOverNats(t, '--region', 'eu-west-1')
+  if (instance !== undefined) await signInAnotherRegion(t, instance)
 })

@@ -5,12 +5,12 @@ import test, { type ExecutionContext } from 'ava'
 import type { Browser } from 'playwright-core'
 import { openBrowser } from '../console/browser.ts'
 import { bucketWith, keysIn, s3At } from '../s3/sdk.ts'
-import { makeHome } from '../support/product.ts'
+import { makeHome } from '../support/instance.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
-const product = shareProduct(test, '--empty', '--allow-origin', 'http://Allowed.test:*/')
+const instance = shareInstance(test, '--empty', '--allow-origin', 'http://Allowed.test:*/')
 
 const ends: Array<() => unknown> = []
 test.after.always(async () => {
@@ -48,7 +48,7 @@ const LIST_KEYS = {
 const visit = async (t: ExecutionContext, name: string) => {
   const path = requireTool(t, 'chromium')
   if (path === undefined) return undefined
-  const { endpoint } = (await product()).ready
+  const { endpoint } = (await instance()).ready
   browser ??= openBrowser(
     { teardown: (end) => void ends.push(end) },
     path,
@@ -84,7 +84,7 @@ test.serial('a page of another origin can neither delete nor read, and the log h
   await at.s3.putObject({ Bucket: at.Bucket, Key: 'doc', Body: 'secret = 1', ContentType: 'text/javascript' })
   await t.throwsAsync(at.page.addScriptTag({ url: `${at.endpoint}${at.doc}` }))
   t.regex(await at.read(at.endpoint, LIST_KEYS), /Failed to fetch/)
-  t.true((await (await product()).hsmlab('logs')).text.includes(`--allow-origin ${at.origin}`))
+  t.true((await (await instance()).hsmlab('logs')).text.includes(`--allow-origin ${at.origin}`))
 })
 
 test.serial('a link can open an S3 object, but cannot call another service', async (t) => {
@@ -137,7 +137,7 @@ test.serial('--allow-origin lets a page call every service, and allows its host 
 })
 
 test('clients other than browsers can use any host name for the endpoint', async (t) => {
-  const { endpoint } = (await product()).ready
+  const { endpoint } = (await instance()).ready
   const agents = [
     { 'user-agent': 'curl/8.5.0' },
     { 'user-agent': 'node', 'sec-fetch-mode': 'cors', 'accept-language': '*' },

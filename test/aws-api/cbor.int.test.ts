@@ -7,7 +7,7 @@ import test, { type ExecutionContext } from 'ava'
 import { readIamFile } from '@hsmlab/aws-front'
 import { awsModels } from '@hsmlab/product'
 import * as E from 'fp-ts/lib/Either.js'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { requireTool } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -27,9 +27,9 @@ const configOf = (endpoint: string, name: ProtocolName, credentials?: Credential
   maxAttempts: 1,
 })
 
-const product = await startInProcess({ empty: false })
-test.after.always(product.close)
-const over = (name: ProtocolName) => configOf(product.endpoint, name)
+const instance = await startInProcess({ empty: false })
+test.after.always(instance.close)
+const over = (name: ProtocolName) => configOf(instance.endpoint, name)
 
 /** The output or the error of a call, without its request id. */
 const resultOf = (call: Promise<object>): Promise<object> =>
@@ -64,22 +64,22 @@ const runLifeCycle = async (t: ExecutionContext, name: ProtocolName, active: Clu
   }
   const TagList = [{ Key: 'team', Value: 'blü' }]
   const wanted = { HsmType: 'hsm2m.medium', Mode: 'FIPS', TagList } as const
-  const created = await keep('CreateCluster', client.createCluster({ ...wanted, SubnetIds: [...product.subnetIds] }))
+  const created = await keep('CreateCluster', client.createCluster({ ...wanted, SubnetIds: [...instance.subnetIds] }))
   const ClusterId = created.Cluster?.ClusterId ?? ''
-  await product.until(ClusterId, ({ State }) => State === 'UNINITIALIZED')
+  await instance.until(ClusterId, ({ State }) => State === 'UNINITIALIZED')
   const { Hsm } = await keep('CreateHsm', client.createHsm({ ClusterId, AvailabilityZone: 'us-east-1a' }))
-  const { Certificates } = await product.until(ClusterId, ({ Hsms }) => Hsms?.[0]?.State === 'ACTIVE')
-  product.write('cluster.csr', Certificates?.ClusterCsr ?? '')
-  await signRequest(t, product, 'cluster', 'ca', 'cluster')
-  const certificates = { SignedCert: product.read('cluster.crt'), TrustAnchor: product.read('ca.crt') }
+  const { Certificates } = await instance.until(ClusterId, ({ Hsms }) => Hsms?.[0]?.State === 'ACTIVE')
+  instance.write('cluster.csr', Certificates?.ClusterCsr ?? '')
+  await signRequest(t, instance, 'cluster', 'ca', 'cluster')
+  const certificates = { SignedCert: instance.read('cluster.crt'), TrustAnchor: instance.read('ca.crt') }
   await keep('InitializeCluster', client.initializeCluster({ ClusterId, ...certificates }))
-  await product.until(ClusterId, ({ State }) => State === 'INITIALIZED')
+  await instance.until(ClusterId, ({ State }) => State === 'INITIALIZED')
   await keep('DescribeClusters', client.describeClusters({ Filters: { clusterIds: [ClusterId] }, MaxResults: 5 }))
   await keep('TagResource', client.tagResource({ ResourceId: ClusterId, TagList: [{ Key: 'stage', Value: '' }] }))
   await keep('UntagResource', client.untagResource({ ResourceId: ClusterId, TagKeyList: ['team'] }))
   await keep('ListTags', client.listTags({ ResourceId: ClusterId }))
   await keep('DeleteHsm', client.deleteHsm({ ClusterId, HsmId: Hsm?.HsmId }))
-  await product.until(ClusterId, ({ Hsms }) => Hsms?.length === 0)
+  await instance.until(ClusterId, ({ Hsms }) => Hsms?.length === 0)
   await keep('DeleteCluster', client.deleteCluster({ ClusterId }))
 
   const BackupRetentionPolicy = { Type: 'DAYS', Value: '30' } as const
@@ -100,7 +100,7 @@ const runLifeCycle = async (t: ExecutionContext, name: ProtocolName, active: Clu
 
 /** The CloudTrail records of the calls over one protocol, oldest first. */
 const recordsOf = async (name: ProtocolName, source: string, count: number): Promise<ReadonlyArray<object>> => {
-  const reader = new CloudTrail(configOf(product.endpoint, name, { accessKeyId: ACCOUNT, secretAccessKey: 'any' }))
+  const reader = new CloudTrail(configOf(instance.endpoint, name, { accessKeyId: ACCOUNT, secretAccessKey: 'any' }))
   const LookupAttributes = [{ AttributeKey: 'AccessKeyId', AttributeValue: name } as const]
   const read = async () =>
     ((await reader.lookupEvents({ LookupAttributes })).Events ?? []).filter(({ EventSource }) => EventSource === source)
@@ -113,8 +113,8 @@ test.serial(
   'all 18 operations of CloudHSM give the same results and CloudTrail records over CBOR and JSON',
   async (t) => {
     if (requireTool(t, 'openssl') === undefined) return
-    await makeCa(t, product, 'ca')
-    const setup = new CloudHSMV2(configOf(product.endpoint, 'json', { accessKeyId: ACCOUNT, secretAccessKey: 'any' }))
+    await makeCa(t, instance, 'ca')
+    const setup = new CloudHSMV2(configOf(instance.endpoint, 'json', { accessKeyId: ACCOUNT, secretAccessKey: 'any' }))
     const [active = {}] = (await setup.describeClusters({})).Clusters ?? []
     const { Backups } = await until(
       () => setup.describeBackups({ Filters: { states: ['READY'] } }),
@@ -174,7 +174,7 @@ test.serial('KMS exchanges blobs between CBOR and JSON, and CloudTrail records n
   }
   const records = await recordsOf('cbor', 'kms.amazonaws.com', 2)
   t.deepEqual(records.toReversed(), await recordsOf('json', 'kms.amazonaws.com', 2))
-  t.notRegex(JSON.stringify([records, product.logger.lines]), /a secret|YSBzZWNyZXQ/)
+  t.notRegex(JSON.stringify([records, instance.logger.lines]), /a secret|YSBzZWNyZXQ/)
 
   t.deepEqual(await resultOf(cbor.describeKey({ KeyId })), await resultOf(json.describeKey({ KeyId })))
   await t.throwsAsync(cbor.describeKey({ KeyId: 'alias/unknown' }), { instanceOf: NotFoundException })
@@ -220,7 +220,7 @@ test('every service that accepts JSON accepts CBOR, and the other services refus
     )
     const path = `/service/${targetPrefix ?? 'Service'}/operation/${operation}`
     const headers = { ...signedFor(signingName), 'smithy-protocol': 'rpc-v2-cbor' }
-    const answer = await sendRaw(product.endpoint, { method: 'POST', path, headers })
+    const answer = await sendRaw(instance.endpoint, { method: 'POST', path, headers })
     t.is(answer.headers['smithy-protocol'], 'rpc-v2-cbor', serviceId)
     if (targetPrefix === undefined)
       t.true(answer.body.includes(`${title} does not accept Smithy RPC v2 CBOR`), serviceId)
@@ -254,7 +254,7 @@ test('with IAM, the signature of a CBOR request covers its operation and its bod
 })
 
 test('injected faults reach CBOR clients, which retry them, and the metrics count the calls', async (t) => {
-  const running = await startProduct(t, '--empty')
+  const running = await startInstance(t, '--empty')
   const { endpoint } = running.ready
   const chaos = async (...args: ReadonlyArray<string>): Promise<void> => {
     const { status, text } = await running.hsmlab('chaos', ...args)

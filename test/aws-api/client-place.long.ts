@@ -3,7 +3,7 @@ import test from 'ava'
 import { awsOf, CUT_MILLIS_MAX, type Described, losesAndRegains, SUBNET } from '../support/client-place.ts'
 import { moreSignatures } from '../support/cluster.ts'
 import { startOverNats } from '../support/nats.ts'
-import { makeHome, up, type Arguments } from '../support/product.ts'
+import { makeHome, up, type Arguments } from '../support/instance.ts'
 import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -11,9 +11,9 @@ const PLACE = ['--client-subnet', SUBNET]
 
 test('over NATS, a rule of the security group cuts programs off and reconnects them', async (t) => {
   const command = requireTool(t, 'aws')
-  const product = command === undefined ? undefined : await startOverNats(t, ...PLACE)
-  if (command !== undefined && product !== undefined)
-    await losesAndRegains(t, command, product, () => product.asked('chaos', 'restart-service', 'controller'))
+  const instance = command === undefined ? undefined : await startOverNats(t, ...PLACE)
+  if (command !== undefined && instance !== undefined)
+    await losesAndRegains(t, command, instance, () => instance.asked('chaos', 'restart-service', 'controller'))
 })
 
 type Made = Readonly<{

@@ -1,7 +1,7 @@
 import { CreateKeyCommand, DescribeKeyCommand, KMSClient, ScheduleKeyDeletionCommand } from '@aws-sdk/client-kms'
 import test from 'ava'
-import { up } from '../support/product.ts'
-import { type ProductWithAwsCli, startWithAwsCli } from './with-aws-cli.ts'
+import { up } from '../support/instance.ts'
+import { type InstanceWithAwsCli, startWithAwsCli } from './with-aws-cli.ts'
 import { type Clock, DAY_MILLIS, type Forward, isInOrder } from './clock-setup.ts'
 
 // The SDK would warn of Node 20 in every test.
@@ -14,14 +14,14 @@ type Clusters = Readonly<{ Clusters: ReadonlyArray<Readonly<{ ClusterId: string 
 /** Depending on its version, the AWS CLI prints epoch seconds or a date. */
 const millisOf = (time: string | number): number => (typeof time === 'number' ? time * 1000 : Date.parse(time))
 
-const keepSevenDays = async ({ aws }: ProductWithAwsCli): Promise<void> => {
+const keepSevenDays = async ({ aws }: InstanceWithAwsCli): Promise<void> => {
   const { Clusters } = await aws<Clusters>('describe-clusters')
   const policy = ['--backup-retention-policy', 'Type=DAYS,Value=7']
   for (const { ClusterId } of Clusters) await aws('modify-cluster', '--cluster-id', ClusterId, ...policy)
 }
 
 /** Creates a KMS key that is scheduled for deletion in seven days. */
-const dyingKey = async ({ ready }: ProductWithAwsCli) => {
+const dyingKey = async ({ ready }: InstanceWithAwsCli) => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
   const kms = new KMSClient({ endpoint: ready.endpoint, region: 'us-east-1', credentials })
   const { KeyMetadata } = await kms.send(new CreateKeyCommand({}))
@@ -31,13 +31,13 @@ const dyingKey = async ({ ready }: ProductWithAwsCli) => {
 }
 
 test('moving the clock by eight days expires backups and deletes a KMS key, and a restart preserves this', async (t) => {
-  const product = await startWithAwsCli(t)
-  if (product === undefined) return
-  const { aws, asked } = product
-  await keepSevenDays(product)
+  const instance = await startWithAwsCli(t)
+  if (instance === undefined) return
+  const { aws, asked } = instance
+  await keepSevenDays(instance)
   const { Backups: before } = await aws<Backups>('describe-backups')
 
-  const key = await dyingKey(product)
+  const key = await dyingKey(instance)
 
   const { now, aheadMillis, isComplete, work } = await asked<Forward>('clock', 'forward', '8d')
   t.true(isComplete)
@@ -56,8 +56,8 @@ test('moving the clock by eight days expires backups and deletes a KMS key, and 
   const [newest] = after
   t.true(millisOf(newest?.CreateTimestamp ?? 0) > Date.now() + 7 * DAY_MILLIS)
 
-  await product.stop()
-  await up(t, product)
+  await instance.stop()
+  await up(t, instance)
   const again = await asked<Clock>('clock')
   t.true(again.now > now, `${again.now} after ${now}`)
   t.true((await asked<Readonly<{ same: boolean }>>('replay', '--verify')).same)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type { Program } from '@hsmlab/ports/programs'
 import { until } from '../support/until.ts'
-import { type Product, startProduct } from '../support/product.ts'
+import { type Instance, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -10,7 +10,7 @@ type Events = Readonly<{ events: ReadonlyArray<Event>; nextForwardToken: string 
 
 /** Runs `aws logs …`, and resolves to its output. Rejects with its error output if it fails. */
 const logsOf =
-  (command: Program, { env, ready }: Product) =>
+  (command: Program, { env, ready }: Instance) =>
   async <A>(...args: ReadonlyArray<string>): Promise<A> => {
     const options = ['--endpoint-url', ready.endpoint, '--output', 'json', 'logs']
     const { status, stdout, text } = await run(command, [...options, ...args], { env })
@@ -21,9 +21,9 @@ const logsOf =
 test('aws logs reads the audit log of a cluster, a stream for each HSM, as hsmlab audit prints it', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const product = await startProduct(t)
-  const logs = logsOf(command, product)
-  const [cluster] = (await product.status()).clusters
+  const instance = await startInstance(t)
+  const logs = logsOf(command, instance)
+  const [cluster] = (await instance.status()).clusters
   const logGroupName = `/aws/cloudhsm/${cluster?.clusterId}`
   const group = ['--log-group-name', logGroupName]
 
@@ -42,7 +42,7 @@ test('aws logs reads the audit log of a cluster, a stream for each HSM, as hsmla
     hsmIds.toSorted(),
   )
 
-  await product.cloudhsmCli({ role: 'crypto-user', pin: 'mallory:password1' }, 'key', 'list')
+  await instance.cloudhsmCli({ role: 'crypto-user', pin: 'mallory:password1' }, 'key', 'list')
   const search = ['filter-log-events', ...group, '--filter-pattern', 'mallory "HSM Error"']
   const { events: refused } = await until(
     () => logs<Events>(...search),
@@ -60,7 +60,7 @@ test('aws logs reads the audit log of a cluster, a stream for each HSM, as hsmla
     if (nextForwardToken === token) break
     token = nextForwardToken
   }
-  const { stdout } = await product.hsmlab('audit', 'show', '--hsm', hsmId)
+  const { stdout } = await instance.hsmlab('audit', 'show', '--hsm', hsmId)
   t.is(`${pages.map(({ message }) => message).join('\n\n')}\n`, stdout.toString())
 
   const nowhere = logs(
@@ -76,11 +76,11 @@ test('aws logs reads the audit log of a cluster, a stream for each HSM, as hsmla
 test('aws logs tail shows the most recent events', async (t) => {
   const command = requireTool(t, 'aws logs tail')
   if (command === undefined) return
-  const product = await startProduct(t)
-  const [cluster] = (await product.status()).clusters
-  const tail = ['--endpoint-url', product.ready.endpoint, 'logs', 'tail', `/aws/cloudhsm/${cluster?.clusterId}`]
+  const instance = await startInstance(t)
+  const [cluster] = (await instance.status()).clusters
+  const tail = ['--endpoint-url', instance.ready.endpoint, 'logs', 'tail', `/aws/cloudhsm/${cluster?.clusterId}`]
   const output = await until(
-    () => run(command, [...tail, '--since', '1h', '--filter-pattern', 'CN_CREATE_USER'], { env: product.env }),
+    () => run(command, [...tail, '--since', '1h', '--filter-pattern', 'CN_CREATE_USER'], { env: instance.env }),
     ({ status, text }) => status !== 0 || text.includes('user1'),
   )
   t.is(output.status, 0, output.text)

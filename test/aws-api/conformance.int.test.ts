@@ -1,7 +1,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
 import { requireTool } from '../support/tools.ts'
-import { makeCa, type InProcessProduct, signRequest, startInProcess } from './in-process.ts'
+import { makeCa, type InProcessInstance, signRequest, startInProcess } from './in-process.ts'
 import { deviations, matches, readServiceModel, type ServiceModel, shapeOf } from './service-model.ts'
 
 const AUTHORIZATION =
@@ -14,7 +14,7 @@ type Body = Readonly<Record<string, unknown>>
 type RawResponse = Readonly<{ status: number; body: Body; error: string | undefined }>
 
 /** Sends a raw request, because an SDK could hide deviations in the response. */
-const post = async ({ endpoint }: InProcessProduct, operation: string, input: Input): Promise<RawResponse> => {
+const post = async ({ endpoint }: InProcessInstance, operation: string, input: Input): Promise<RawResponse> => {
   const response = await fetch(endpoint, {
     method: 'POST',
     headers: {
@@ -43,9 +43,9 @@ const errorDeviations = (
 
 /** Sends a request, and validates the response against the model. */
 const checkedBy =
-  (t: ExecutionContext, product: InProcessProduct, model: ServiceModel, answered: Map<string, Set<string>>) =>
+  (t: ExecutionContext, instance: InProcessInstance, model: ServiceModel, answered: Map<string, Set<string>>) =>
   async (operation: string, input: Input): Promise<RawResponse> => {
-    const answer = await post(product, operation, input)
+    const answer = await post(instance, operation, input)
     const output = model.operations[operation]?.output ?? { shape: '' }
     const found =
       answer.error === undefined ? deviations(model, output, answer.body) : errorDeviations(model, operation, answer)
@@ -60,32 +60,32 @@ const member = <A>(body: Body, ...path: ReadonlyArray<string>): A =>
   path.reduce<unknown>((value, name) => (value as Body | undefined)?.[name], body) as A
 
 /** Takes a cluster from CreateCluster to ACTIVE, and describes it at each step. */
-const makeCluster = async (t: ExecutionContext, product: InProcessProduct, ask: Ask): Promise<string> => {
+const makeCluster = async (t: ExecutionContext, instance: InProcessInstance, ask: Ask): Promise<string> => {
   const created = await ask('CreateCluster', {
     HsmType: 'hsm2m.medium',
     Mode: 'FIPS',
-    SubnetIds: product.subnetIds,
+    SubnetIds: instance.subnetIds,
     NetworkType: 'DUALSTACK',
     BackupRetentionPolicy: { Type: 'DAYS', Value: '7' },
     TagList: [{ Key: 'stage', Value: 'test' }],
   })
   const ClusterId = member<string>(created.body, 'Cluster', 'ClusterId')
   const described = () => ask('DescribeClusters', { Filters: { clusterIds: [ClusterId] }, MaxResults: 1 })
-  await product.until(ClusterId, ({ State }) => State === 'UNINITIALIZED')
+  await instance.until(ClusterId, ({ State }) => State === 'UNINITIALIZED')
   await described()
   await ask('CreateHsm', { ClusterId, AvailabilityZone: 'us-east-1a' })
   await described()
-  const { Certificates } = await product.until(ClusterId, ({ Hsms }) => Hsms?.[0]?.State === 'ACTIVE')
+  const { Certificates } = await instance.until(ClusterId, ({ Hsms }) => Hsms?.[0]?.State === 'ACTIVE')
   await described()
-  product.write('cluster.csr', Certificates?.ClusterCsr ?? '')
-  await makeCa(t, product, 'ca')
-  await signRequest(t, product, 'cluster', 'ca', 'cluster')
-  const certificates = { SignedCert: product.read('cluster.crt'), TrustAnchor: product.read('ca.crt') }
+  instance.write('cluster.csr', Certificates?.ClusterCsr ?? '')
+  await makeCa(t, instance, 'ca')
+  await signRequest(t, instance, 'cluster', 'ca', 'cluster')
+  const certificates = { SignedCert: instance.read('cluster.crt'), TrustAnchor: instance.read('ca.crt') }
   await ask('InitializeCluster', { ClusterId, ...certificates })
-  await product.until(ClusterId, ({ State }) => State === 'INITIALIZED')
+  await instance.until(ClusterId, ({ State }) => State === 'INITIALIZED')
   await described()
-  await product.cloudhsmCli('cluster', 'activate', '--password', 'password1')
-  await product.until(ClusterId, ({ State }) => State === 'ACTIVE')
+  await instance.cloudhsmCli('cluster', 'activate', '--password', 'password1')
+  await instance.until(ClusterId, ({ State }) => State === 'ACTIVE')
   await described()
   return ClusterId
 }
@@ -159,10 +159,10 @@ test('all responses and errors conform to the service model of the AWS CLI', asy
   const python = requireTool(t, 'botocore')
   if (python === undefined || requireTool(t, 'openssl') === undefined) return
   const model = readServiceModel(python)
-  const product = await startInProcess()
-  t.teardown(product.close)
+  const instance = await startInProcess()
+  t.teardown(instance.close)
   const answered = new Map<string, Set<string>>()
-  const ask = checkedBy(t, product, model, answered)
+  const ask = checkedBy(t, instance, model, answered)
 
   t.deepEqual(Object.keys(NOTHING_THERE), Object.keys(model.operations).sort(), 'every operation is asked')
   for (const [operation, input] of Object.entries(NOTHING_THERE)) {
@@ -171,15 +171,15 @@ test('all responses and errors conform to the service model of the AWS CLI', asy
     await ask(operation, Object.fromEntries(emptied) as Input)
   }
 
-  const ClusterId = await makeCluster(t, product, ask)
+  const ClusterId = await makeCluster(t, instance, ask)
   await useBackups(ask, ClusterId)
   await ask('ModifyCluster', { ClusterId, HsmType: 'hsm2m.medium' })
   await ask('ModifyCluster', { ClusterId, BackupRetentionPolicy: { Type: 'DAYS', Value: '30' } })
-  const { Hsms } = await product.describe(ClusterId)
+  const { Hsms } = await instance.describe(ClusterId)
   await ask('DeleteCluster', { ClusterId })
   await ask('DeleteHsm', { ClusterId, HsmId: Hsms?.[0]?.HsmId })
   await ask('DescribeClusters', {})
-  await product.until(ClusterId, (cluster) => cluster.Hsms?.length === 0)
+  await instance.until(ClusterId, (cluster) => cluster.Hsms?.length === 0)
   await ask('DeleteCluster', { ClusterId })
   await ask('DescribeClusters', {})
 
@@ -196,8 +196,8 @@ test('every request that violates a constraint of the service model is refused',
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
   const model = readServiceModel(python)
-  const product = await startInProcess()
-  t.teardown(product.close)
+  const instance = await startInProcess()
+  t.teardown(instance.close)
   for (const [operation, input] of Object.entries(NOTHING_THERE)) {
     const { members = {}, required = [] } = shapeOf(model, model.operations[operation]?.input ?? { shape: '' })
     const wrong = Object.entries(members).flatMap(([name, named]): ReadonlyArray<readonly [string, Input]> => {
@@ -215,7 +215,7 @@ test('every request that violates a constraint of the service model is refused',
     })
     const missing = required.map((name) => [`without ${name}`, ofType(undefined, input, name)] as const)
     for (const [what, request] of [...wrong, ...missing]) {
-      const { error } = await post(product, operation, request)
+      const { error } = await post(instance, operation, request)
       t.regex(error ?? 'accepted', /^(CloudHsmInvalidRequest|Serialization)Exception$/, `${operation} ${what}`)
     }
   }

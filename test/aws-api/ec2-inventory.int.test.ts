@@ -9,9 +9,9 @@ import { startInProcess } from './in-process.ts'
 test("the EC2 calls of inventory tools return responses that conform to botocore's model", async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const { stdout, stderr } = await run(python, [join(root, 'test/aws-api/ec2-inventory.py'), product.endpoint])
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const { stdout, stderr } = await run(python, [join(root, 'test/aws-api/ec2-inventory.py'), instance.endpoint])
   t.is(stderr, '')
   const seen = JSON.parse(stdout.toString()) as Readonly<{ pages: ReadonlyArray<number> }>
   t.deepEqual(seen, {

@@ -1,19 +1,19 @@
 import test from 'ava'
 import { awsModels } from '@hsmlab/product'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { sendGenerated } from './generated/send-generated.ts'
 
 test('every request generated from the API models gets a response, and never an internal error', async (t) => {
   const home = await makeHome(t)
-  const product = await up(t, home)
-  const { failures, succeeded } = await sendGenerated(product.ready.endpoint, 1, 8)
+  const instance = await up(t, home)
+  const { failures, succeeded } = await sendGenerated(instance.ready.endpoint, 1, 8)
   t.deepEqual(failures, [])
   t.deepEqual(
     (await awsModels()).filter(({ serviceId }) => ![...succeeded].some((call) => call.startsWith(serviceId))),
     [],
   )
   t.true(succeeded.size > 180, `${succeeded.size} operations have succeeded`)
-  await product.stop()
+  await instance.stop()
   // The logs must be readable after a restart, with everything that was accepted.
   await t.notThrowsAsync(up(t, home))
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { sendGenerated } from './generated/send-generated.ts'
 
 /** Valid values that let the generated requests create databases. */
@@ -16,9 +16,9 @@ const DATABASES = {
 }
 
 test('many requests generated from a random seed, also for databases, get no internal error', async (t) => {
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   const seed = Date.now()
-  const { failures } = await sendGenerated(product.ready.endpoint, seed, 100, DATABASES)
+  const { failures } = await sendGenerated(instance.ready.endpoint, seed, 100, DATABASES)
   t.deepEqual(failures, [], `seed ${seed}`)
-  await product.stop()
+  await instance.stop()
 })

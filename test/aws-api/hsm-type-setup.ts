@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava'
 import { activeCluster, type Bench } from '../support/bench.ts'
-import { ADMIN, type Arguments } from '../support/product.ts'
+import { ADMIN, type Arguments } from '../support/instance.ts'
 
 export const ZONES: Arguments = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 export const CREATE_USER1: Arguments = [

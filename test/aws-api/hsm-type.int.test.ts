@@ -1,7 +1,7 @@
 import test from 'ava'
 import { onBench } from '../support/bench.ts'
 import { makeKey } from '../support/cluster.ts'
-import { USER1 } from '../support/product.ts'
+import { USER1 } from '../support/instance.ts'
 import { hsm1Cluster } from './hsm-type-setup.ts'
 
 test.serial(

@@ -5,7 +5,7 @@ import { connectProgram } from '@hsmlab/scenario/program'
 import { activeCluster, type Bench, onBench } from '../support/bench.ts'
 import { moreSignatures, noneFailed } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
-import { ADMIN, PIN, USER1 } from '../support/product.ts'
+import { ADMIN, PIN, USER1 } from '../support/instance.ts'
 import { wireSigners } from '../support/signers.ts'
 import { CREATE_USER1, hsm1Cluster, ZONES } from './hsm-type-setup.ts'
 

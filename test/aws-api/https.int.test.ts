@@ -2,12 +2,12 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import test from 'ava'
 import { createCa } from '@hsmlab/adapter-node'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, exportsOf, type Product, startProduct, up } from '../support/product.ts'
+import { bin, exportsOf, type Instance, startInstance, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
 /** The environment that `hsmlab env` produces in a shell that starts with only `before`. */
-const shellOf = async ({ data }: Product, before: NodeJS.ProcessEnv, ...args: ReadonlyArray<string>) => {
+const shellOf = async ({ data }: Instance, before: NodeJS.ProcessEnv, ...args: ReadonlyArray<string>) => {
   const { PATH, HOME } = process.env
   const env = { PATH, HOME, ...before }
   return { ...env, ...exportsOf((await run(NODE, [bin('hsmlab'), 'env', '--data', data, ...args], { env })).text) }
@@ -15,12 +15,12 @@ const shellOf = async ({ data }: Product, before: NodeJS.ProcessEnv, ...args: Re
 
 test('the endpoint serves HTTPS on the same port, and OpenSSL trusts it through hsmlab env, even after a restart', async (t) => {
   if (!hasTools(t, 'openssl')) return
-  const product = await startProduct(t, '--empty')
-  const env: NodeJS.ProcessEnv = await shellOf(product, { SSL_CERT_DIR: '/of/the/user' })
+  const instance = await startInstance(t, '--empty')
+  const env: NodeJS.ProcessEnv = await shellOf(instance, { SSL_CERT_DIR: '/of/the/user' })
   t.regex(env['SSL_CERT_DIR'] ?? '', /^\/.*:\/of\/the\/user$/)
   t.is(env['AWS_CA_BUNDLE'], undefined)
-  await product.stop()
-  const { host } = new URL((await up(t, product, '--empty')).ready.endpoint)
+  await instance.stop()
+  const { host } = new URL((await up(t, instance, '--empty')).ready.endpoint)
   for (const name of [
     ['-verify_ip', '127.0.0.1'],
     ['-verify_hostname', 'localhost'],
@@ -32,15 +32,15 @@ test('the endpoint serves HTTPS on the same port, and OpenSSL trusts it through 
 
 test("with --https the AWS CLI and Node use HTTPS, and the user's own CAs remain trusted", async (t) => {
   if (!hasTools(t, 'aws')) return
-  const product = await startProduct(t, '--empty')
+  const instance = await startInstance(t, '--empty')
   const own = createCa('of a company', Date.now() * 1000).certificate
-  writeFileSync(product.file('own.pem'), own)
-  const before = { AWS_CA_BUNDLE: product.file('own.pem'), NODE_EXTRA_CA_CERTS: product.file('own.pem') }
-  const env: NodeJS.ProcessEnv = await shellOf(product, before, '--https')
-  const endpoint = product.ready.endpoint.replace('http', 'https')
+  writeFileSync(instance.file('own.pem'), own)
+  const before = { AWS_CA_BUNDLE: instance.file('own.pem'), NODE_EXTRA_CA_CERTS: instance.file('own.pem') }
+  const env: NodeJS.ProcessEnv = await shellOf(instance, before, '--https')
+  const endpoint = instance.ready.endpoint.replace('http', 'https')
   t.is(env['AWS_ENDPOINT_URL'], endpoint)
   for (const name of Object.keys(before)) t.true(readFileSync(env[name] ?? '', 'utf8').includes(own), name)
-  t.deepEqual(await shellOf(product, env, '--https'), env, 'a second time changes nothing')
+  t.deepEqual(await shellOf(instance, env, '--https'), env, 'a second time changes nothing')
   const made = await run(toolOf(t, 'aws'), ['--endpoint-url', endpoint, 'kms', 'create-key'], { env })
   t.regex(made.text, /"KeyState": "Enabled"/)
   t.is(
@@ -49,5 +49,5 @@ test("with --https the AWS CLI and Node use HTTPS, and the user's own CAs remain
     ).text.trim(),
     '200',
   )
-  t.notRegex((await product.hsmlab('env', '--format', 'dotenv')).text, /SSL_CERT_DIR|CA_BUNDLE/)
+  t.notRegex((await instance.hsmlab('env', '--format', 'dotenv')).text, /SSL_CERT_DIR|CA_BUNDLE/)
 })

@@ -4,7 +4,7 @@ import { signedHeaders } from '@hsmlab/adapter-node/aws'
 import { readIamFile } from '@hsmlab/aws-front'
 import * as E from 'fp-ts/lib/Either.js'
 import { requireTool } from '../support/tools.ts'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { refusal, startInProcess } from './in-process.ts'
 import { ACCOUNT, ADMIN, COMMUTER, file, READER } from './iam-setup.ts'
 
@@ -13,24 +13,24 @@ test("IAM policies allow and deny calls of the AWS CLI, with AWS's error message
   if (command === undefined) return
   const iam = readIamFile(file)
   if (E.isLeft(iam)) return t.fail(iam.left)
-  const product = await startInProcess({ iam: iam.right })
-  t.teardown(product.close)
-  const [admin, readerOf] = [product.aws(command, 'cloudhsmv2', ADMIN), product.aws(command, 'cloudhsmv2', READER)]
+  const instance = await startInProcess({ iam: iam.right })
+  t.teardown(instance.close)
+  const [admin, readerOf] = [instance.aws(command, 'cloudhsmv2', ADMIN), instance.aws(command, 'cloudhsmv2', READER)]
 
-  const stranger = product.aws(command, 'cloudhsmv2', { ...ADMIN, accessKeyId: 'AKIANOBODY0000000001' })
+  const stranger = instance.aws(command, 'cloudhsmv2', { ...ADMIN, accessKeyId: 'AKIANOBODY0000000001' })
   t.regex(
     await refusal(stranger, 'describe-clusters'),
     /\(UnrecognizedClientException\).* The security token included in the request is invalid\.$/,
   )
-  const liar = product.aws(command, 'cloudhsmv2', { ...ADMIN, secretAccessKey: 'another secret' })
+  const liar = instance.aws(command, 'cloudhsmv2', { ...ADMIN, secretAccessKey: 'another secret' })
   t.regex(await refusal(liar, 'describe-clusters'), /\(InvalidSignatureException\).* does not match the signature/)
   t.regex(
-    await refusal(product.aws(command, 'ec2', { ...ADMIN, secretAccessKey: 'x' }), 'describe-vpcs'),
+    await refusal(instance.aws(command, 'ec2', { ...ADMIN, secretAccessKey: 'x' }), 'describe-vpcs'),
     /\(AuthFailure\)/,
   )
 
   t.deepEqual(await readerOf('describe-clusters'), { Clusters: [] })
-  const { Subnets } = (await product.aws(command, 'ec2', ADMIN)('describe-subnets')) as {
+  const { Subnets } = (await instance.aws(command, 'ec2', ADMIN)('describe-subnets')) as {
     Subnets: ReadonlyArray<{ SubnetId: string; OwnerId: string }>
   }
   t.deepEqual([...new Set(Subnets.map(({ OwnerId }) => OwnerId))], [ACCOUNT])
@@ -42,8 +42,8 @@ test("IAM policies allow and deny calls of the AWS CLI, with AWS's error message
     ),
   )
   t.regex(await refusal(readerOf, 'describe-clusters', '--region', 'eu-west-1'), /CloudHsmAccessDeniedException/)
-  t.regex(await refusal(product.aws(command, 'ec2', READER), 'describe-vpcs'), /\(UnauthorizedOperation\)/)
-  t.regex(await refusal(product.aws(command, 'cloudhsmv2', COMMUTER), 'describe-clusters'), /AccessDeniedException/)
+  t.regex(await refusal(instance.aws(command, 'ec2', READER), 'describe-vpcs'), /\(UnauthorizedOperation\)/)
+  t.regex(await refusal(instance.aws(command, 'cloudhsmv2', COMMUTER), 'describe-clusters'), /AccessDeniedException/)
 
   const created = async (stage: string): Promise<string> => {
     const { Cluster } = (await admin(...request, '--tag-list', `Key=stage,Value=${stage}`)) as {
@@ -62,10 +62,10 @@ test("IAM policies allow and deny calls of the AWS CLI, with AWS's error message
 test('a request signed an hour ago is refused as expired', async (t) => {
   const iam = readIamFile(file)
   if (E.isLeft(iam)) return t.fail(iam.left)
-  const product = await startInProcess({ iam: iam.right })
-  t.teardown(product.close)
+  const instance = await startInProcess({ iam: iam.right })
+  t.teardown(instance.close)
   const late = {
-    url: product.endpoint,
+    url: instance.endpoint,
     region: 'us-east-1',
     service: 'cloudhsm',
     credentials: ADMIN,
@@ -73,7 +73,7 @@ test('a request signed an hour ago is refused as expired', async (t) => {
     body: '{}',
     at: new Date(Date.now() - 3_600_000),
   }
-  const answer = await fetch(product.endpoint, { method: 'POST', headers: await signedHeaders(late), body: '{}' })
+  const answer = await fetch(instance.endpoint, { method: 'POST', headers: await signedHeaders(late), body: '{}' })
   t.regex(await answer.text(), /"Message":"Signature expired: /)
 })
 

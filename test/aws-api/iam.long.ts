@@ -2,17 +2,17 @@ import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { signedHeaders } from '@hsmlab/adapter-node/aws'
 import { startOverNats } from '../support/nats.ts'
-import { makeHome } from '../support/product.ts'
+import { makeHome } from '../support/instance.ts'
 import { file, READER } from './iam-setup.ts'
 
 test('over NATS the controller verifies signatures too', async (t) => {
   const folder = await makeHome(t)
   await writeFile(folder.file('iam.json'), file)
-  const product = await startOverNats(t, '--iam', folder.file('iam.json'))
-  if (product === undefined) return
-  t.is(product.ready.clusters[0]?.state, 'ACTIVE')
+  const instance = await startOverNats(t, '--iam', folder.file('iam.json'))
+  if (instance === undefined) return
+  t.is(instance.ready.clusters[0]?.state, 'ACTIVE')
   const request = {
-    url: product.ready.endpoint,
+    url: instance.ready.endpoint,
     region: 'us-east-1',
     service: 'cloudhsm',
     target: 'BaldrApiService.DescribeClusters',

@@ -29,7 +29,7 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
   const logger = memoryLogger()
   const started = await startEmbedded({ dataDirectory, port: 0, empty: true, logger, version: 'test', ...options })
   if (E.isLeft(started)) throw new Error(`hsmlab did not start: ${started.left._tag}`)
-  const { instance, stop } = started.right
+  const { instance: file, stop } = started.right
   const env = {
     ...process.env,
     AWS_ACCESS_KEY_ID: CREDENTIALS.accessKeyId,
@@ -38,7 +38,7 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
     HSMLAB_DATA: dataDirectory,
   }
   const sdkFor = (accessKeyId: string, region: string): CloudHSMV2Client =>
-    new CloudHSMV2Client({ endpoint: instance.endpoint, region, credentials: { ...CREDENTIALS, accessKeyId } })
+    new CloudHSMV2Client({ endpoint: file.endpoint, region, credentials: { ...CREDENTIALS, accessKeyId } })
   const sdk = sdkFor(CREDENTIALS.accessKeyId, REGION)
 
   const aws =
@@ -48,7 +48,7 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
       { accessKeyId, secretAccessKey, sessionToken = '' }: Credentials = CREDENTIALS,
     ) =>
     async (...args: ReadonlyArray<string>): Promise<unknown> => {
-      const options = ['--endpoint-url', instance.endpoint, '--output', 'json', service]
+      const options = ['--endpoint-url', file.endpoint, '--output', 'json', service]
       const keys = {
         AWS_ACCESS_KEY_ID: accessKeyId,
         AWS_SECRET_ACCESS_KEY: secretAccessKey,
@@ -81,9 +81,9 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
     }
   }
 
-  const welcome = await (await fetch(instance.endpoint)).text()
+  const welcome = await (await fetch(file.endpoint)).text()
   return {
-    endpoint: instance.endpoint,
+    endpoint: file.endpoint,
     sdk,
     sdkFor,
     aws,
@@ -104,9 +104,9 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
   }
 }
 
-export type InProcessProduct = Awaited<ReturnType<typeof startInProcess>>
+export type InProcessInstance = Awaited<ReturnType<typeof startInProcess>>
 
-export type Aws = ReturnType<InProcessProduct['aws']>
+export type Aws = ReturnType<InProcessInstance['aws']>
 
 /** The error output of `aws` when the service refuses the call. */
 export const refusal = async (aws: Aws, ...args: ReadonlyArray<string>): Promise<string> => {
@@ -118,7 +118,7 @@ export const refusal = async (aws: Aws, ...args: ReadonlyArray<string>): Promise
 }
 
 /** Creates a self-signed CA with this name, as in the User Guide. */
-export const makeCa = async (t: ExecutionContext, { openssl }: InProcessProduct, name: string): Promise<void> => {
+export const makeCa = async (t: ExecutionContext, { openssl }: InProcessInstance, name: string): Promise<void> => {
   await openssl(t, 'genpkey', '-algorithm', 'RSA', '-pkeyopt', 'rsa_keygen_bits:2048', '-out', `${name}.key`)
   const subject = ['-subj', `/C=US/O=Example/CN=${name}`]
   await openssl(t, 'req', '-new', '-x509', '-days', '3652', '-key', `${name}.key`, '-out', `${name}.crt`, ...subject)
@@ -127,7 +127,7 @@ export const makeCa = async (t: ExecutionContext, { openssl }: InProcessProduct,
 /** Signs `<request>.csr`. */
 export const signRequest = async (
   t: ExecutionContext,
-  { openssl }: InProcessProduct,
+  { openssl }: InProcessInstance,
   request: string,
   ca: string,
   name: string,

@@ -15,9 +15,9 @@ type Cluster = Readonly<{ ClusterId: string; VpcId: string; SecurityGroup: strin
 test('the AWS CLI creates and deletes a network and a cluster in it', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const [ec2, cloudhsm] = [product.aws(command, 'ec2'), product.aws(command)]
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const [ec2, cloudhsm] = [instance.aws(command, 'ec2'), instance.aws(command)]
   const asked = async <A>(...parts: ReadonlyArray<string>): Promise<A> => (await ec2(...parts)) as A
 
   const { Vpcs } = await asked<{ Vpcs: ReadonlyArray<{ VpcId: string; IsDefault: boolean }> }>('describe-vpcs')
@@ -26,7 +26,7 @@ test('the AWS CLI creates and deletes a network and a cluster in it', async (t) 
   const byDefault = await asked<{ Subnets: ReadonlyArray<Subnet> }>('describe-subnets')
   t.deepEqual(
     byDefault.Subnets.map(({ SubnetId }) => SubnetId),
-    product.subnetIds,
+    instance.subnetIds,
   )
 
   const { Vpc } = await asked<{ Vpc: { VpcId: string } }>(
@@ -57,13 +57,13 @@ test('the AWS CLI creates and deletes a network and a cluster in it', async (t) 
   )
 
   const create = ['create-cluster', '--hsm-type', 'hsm2m.medium', '--mode', 'FIPS', '--subnet-ids']
-  t.regex(await refusal(cloudhsm, ...create, ...subnets, product.subnetIds[2] ?? ''), /have to be in one VPC/)
+  t.regex(await refusal(cloudhsm, ...create, ...subnets, instance.subnetIds[2] ?? ''), /have to be in one VPC/)
   const { Cluster } = (await cloudhsm(...create, ...subnets)) as { Cluster: Cluster }
   t.is(Cluster.VpcId, Vpc.VpcId)
-  await product.until(Cluster.ClusterId, ({ State }) => State === 'UNINITIALIZED')
+  await instance.until(Cluster.ClusterId, ({ State }) => State === 'UNINITIALIZED')
   const ofCluster = ['--cluster-id', Cluster.ClusterId]
   await cloudhsm('create-hsm', ...ofCluster, '--availability-zone', 'us-east-1a')
-  const { Hsms } = await product.until(Cluster.ClusterId, ({ Hsms: hsms }) => hsms?.[0]?.State === 'ACTIVE')
+  const { Hsms } = await instance.until(Cluster.ClusterId, ({ Hsms: hsms }) => hsms?.[0]?.State === 'ACTIVE')
   t.is(Hsms?.[0]?.EniIp, '10.9.1.10')
 
   const name = `cloudhsm-cluster-${Cluster.ClusterId}-sg`
@@ -88,9 +88,9 @@ test('the AWS CLI creates and deletes a network and a cluster in it', async (t) 
   t.regex(await remove(), /\(DependencyViolation\)/)
   t.regex(await refusal(ec2, 'delete-subnet', '--subnet-id', subnets[0] ?? ''), /\(DependencyViolation\)/)
   await cloudhsm('delete-hsm', ...ofCluster, '--hsm-id', Hsms?.[0]?.HsmId ?? '')
-  await product.until(Cluster.ClusterId, ({ Hsms: hsms }) => hsms?.length === 0)
+  await instance.until(Cluster.ClusterId, ({ Hsms: hsms }) => hsms?.length === 0)
   await cloudhsm('delete-cluster', ...ofCluster)
-  await product.until(Cluster.ClusterId, ({ State }) => State === 'DELETED')
+  await instance.until(Cluster.ClusterId, ({ State }) => State === 'DELETED')
   for (const subnetId of subnets) await ec2('delete-subnet', '--subnet-id', subnetId)
   t.is(await remove(), 'accepted: undefined')
   t.regex(await remove(), /\(InvalidVpcID\.NotFound\).* The vpc ID 'vpc-[0-9a-f]{17}' does not exist$/)

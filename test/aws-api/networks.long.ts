@@ -7,9 +7,9 @@ const OTHER = { accessKeyId: '111111111111', secretAccessKey: 'anything' }
 test('two accounts peer their VPCs with the AWS CLI', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const [mine, theirs] = [product.aws(command, 'ec2'), product.aws(command, 'ec2', OTHER)]
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const [mine, theirs] = [instance.aws(command, 'ec2'), instance.aws(command, 'ec2', OTHER)]
   const vpcOf = async (aws: typeof mine, ...args: ReadonlyArray<string>): Promise<string> =>
     ((await aws('create-vpc', ...args)) as { Vpc: { VpcId: string } }).Vpc.VpcId
   const [own, other] = [
@@ -49,31 +49,35 @@ test('two accounts peer their VPCs with the AWS CLI', async (t) => {
 test('an account shares a subnet through the AWS CLI, and the other account creates a cluster in it', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const theirs = product.aws(command, 'ec2', OTHER)
-  const ram = product.aws(command, 'ram')
-  const subnetArn = `arn:aws:ec2:us-east-1:000000000000:subnet/${product.subnetIds[0] ?? ''}`
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const theirs = instance.aws(command, 'ec2', OTHER)
+  const ram = instance.aws(command, 'ram')
+  const subnetArn = `arn:aws:ec2:us-east-1:000000000000:subnet/${instance.subnetIds[0] ?? ''}`
   const { resourceShare } = (await ram('create-resource-share', '--name', 'hsms', '--resource-arns', subnetArn)) as {
     resourceShare: { resourceShareArn: string; status: string }
   }
   t.is(resourceShare.status, 'ACTIVE')
   const share = ['--resource-share-arn', resourceShare.resourceShareArn]
   const seen = async (): Promise<boolean> =>
-    JSON.stringify(await theirs('describe-subnets')).includes(product.subnetIds[0] ?? 'none')
+    JSON.stringify(await theirs('describe-subnets')).includes(instance.subnetIds[0] ?? 'none')
   t.false(await seen())
   t.like(await ram('associate-resource-share', ...share, '--principals', OTHER.accessKeyId), {
     resourceShareAssociations: [{ associatedEntity: OTHER.accessKeyId, status: 'ASSOCIATED' }],
   })
   t.true(await seen())
-  const received = await product.aws(command, 'ram', OTHER)('get-resource-shares', '--resource-owner', 'OTHER-ACCOUNTS')
+  const received = await instance.aws(command, 'ram', OTHER)(
+    'get-resource-shares',
+    '--resource-owner',
+    'OTHER-ACCOUNTS',
+  )
   t.like(received, { resourceShares: [{ name: 'hsms', owningAccountId: '000000000000' }] })
 
   // A cluster of one account in the subnet of the other.
   const create = ['create-cluster', '--hsm-type', 'hsm2m.medium', '--mode', 'FIPS', '--subnet-ids']
-  const guest = product.aws(command, 'cloudhsmv2', OTHER)
-  t.regex(await refusal(guest, ...create, product.subnetIds[0] ?? ''), /^accepted/)
-  t.regex(await refusal(guest, ...create, product.subnetIds[1] ?? ''), /does not exist/)
+  const guest = instance.aws(command, 'cloudhsmv2', OTHER)
+  t.regex(await refusal(guest, ...create, instance.subnetIds[0] ?? ''), /^accepted/)
+  t.regex(await refusal(guest, ...create, instance.subnetIds[1] ?? ''), /does not exist/)
 
   t.like(await ram('get-resource-share-associations', '--association-type', 'RESOURCE'), {
     resourceShareAssociations: [{ associatedEntity: subnetArn }],

@@ -31,23 +31,23 @@ const ram = (operation: string, input: object): Asked => ({
 })
 
 test('every paginated service refuses a NextToken that belongs to another list', async (t) => {
-  const product = await startInProcess()
-  t.teardown(product.close)
+  const instance = await startInProcess()
+  t.teardown(instance.close)
   const ask = async ({ service, path = '', type, target, body }: Asked) => {
     const named = target === undefined ? {} : { 'x-amz-target': target }
     const headers = { 'content-type': type, authorization: authorizationFor(service), ...named }
-    const answer = await fetch(`${product.endpoint}/${path}`, { method: 'POST', headers, body })
+    const answer = await fetch(`${instance.endpoint}/${path}`, { method: 'POST', headers, body })
     return { status: answer.status, text: await answer.text() }
   }
   const describe = (Action: string, more: Readonly<Record<string, string>>) =>
     form('ec2', { Action, Version: '2016-11-15', ...more })
 
-  const create = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: product.subnetIds.slice(0, 1) }
+  const create = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: instance.subnetIds.slice(0, 1) }
   for (const _each of [1, 2]) await ask(json('cloudhsm', 'BaldrApiService.CreateCluster', create))
   const clusters = await ask(json('cloudhsm', 'BaldrApiService.DescribeClusters', { MaxResults: 1 }))
   const { NextToken: ofClusters } = JSON.parse(clusters.text) as { NextToken: string }
   // The minimum page size is five.
-  const [subnetId = ''] = product.subnetIds
+  const [subnetId = ''] = instance.subnetIds
   const tags = [1, 2, 3, 4, 5, 6].map((i) => [`Tag.${i}.Key`, `key${i}`] as const)
   await ask(describe('CreateTags', { 'ResourceId.1': subnetId, ...Object.fromEntries(tags) }))
   const { text: page } = await ask(describe('DescribeTags', { MaxResults: '5' }))

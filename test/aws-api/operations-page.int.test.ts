@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { membersOf, type ServiceModel, shapeOf } from '@hsmlab/aws-front'
 import { awsModels } from '@hsmlab/product'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { sendRaw } from '../support/raw-aws.ts'
 import { read, root } from '../support/repository.ts'
 import { type Members, requestOf } from './generated/wire.ts'
@@ -45,7 +45,7 @@ const sectionOf = async (endpoint: string, model: ServiceModel): Promise<string>
 }
 
 test(`${PAGE} lists the operations that a running hsmlab instance supports`, async (t) => {
-  const { endpoint } = (await startProduct(t, '--empty')).ready
+  const { endpoint } = (await startInstance(t, '--empty')).ready
   const sections: Array<string> = []
   for (const model of (await awsModels()).toSorted((a, b) => a.serviceId.localeCompare(b.serviceId, 'en'))) {
     sections.push(await sectionOf(endpoint, model))

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module'
 import test from 'ava'
 import { run } from '../support/run.ts'
 import { BOTOCORE, requireTool } from '../support/tools.ts'
-import { type InProcessProduct, REGION, startInProcess } from './in-process.ts'
+import { type InProcessInstance, REGION, startInProcess } from './in-process.ts'
 
 /** The results that both SDKs report: a cluster's creation and deletion, its pages, and the name of an error. */
 type Lived = Readonly<{ created: string; mode: string; years: ReadonlyArray<number>; pages: number; error: string }>
@@ -32,19 +32,19 @@ except client.exceptions.CloudHsmResourceNotFoundException as refusal:
 print(json.dumps({'created': made[0]['State'], 'mode': clusters[0]['Mode'], 'pages': len(pages), 'error': error,
   'years': [cluster['CreateTimestamp'].year for cluster in clusters]}))`
 
-const withProduct = async (use: (product: InProcessProduct) => Promise<Lived>): Promise<Lived> => {
-  const product = await startInProcess()
+const withInstance = async (use: (instance: InProcessInstance) => Promise<Lived>): Promise<Lived> => {
+  const instance = await startInProcess()
   try {
-    return await use(product)
+    return await use(instance)
   } finally {
-    await product.close()
+    await instance.close()
   }
 }
 
 test("boto3's library creates, pages, reads dates and names errors", async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
-  const lived = await withProduct(async ({ endpoint, subnetIds }) => {
+  const lived = await withInstance(async ({ endpoint, subnetIds }) => {
     const { stdout, stderr } = await run(python, ['-c', PYTHON, endpoint, REGION, ...subnetIds])
     t.is(stderr, '')
     return JSON.parse(stdout.toString()) as Lived
@@ -63,7 +63,7 @@ test("AWS's SDK for JavaScript v2 creates, pages, reads dates and names errors",
   if (path === undefined) return
   process.env['AWS_SDK_JS_SUPPRESS_MAINTENANCE_MODE_MESSAGE'] = '1'
   const { CloudHSMV2 } = createRequire(import.meta.url)(path) as OldSdk
-  const lived = await withProduct(async ({ endpoint, subnetIds: SubnetIds }) => {
+  const lived = await withInstance(async ({ endpoint, subnetIds: SubnetIds }) => {
     const client = new CloudHSMV2({ endpoint, region: REGION, accessKeyId: '000000000000', secretAccessKey: 'x' })
     const request = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds }
     const made = (await client.createCluster(request).promise()) as Readonly<{ Cluster: OldCluster }>

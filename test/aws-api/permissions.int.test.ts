@@ -3,7 +3,7 @@ import { signedHeaders } from '@hsmlab/adapter-node/aws'
 import { readIamFile } from '@hsmlab/aws-front'
 import * as E from 'fp-ts/lib/Either.js'
 import { requireTool } from '../support/tools.ts'
-import { type InProcessProduct, refusal, startInProcess } from './in-process.ts'
+import { type InProcessInstance, refusal, startInProcess } from './in-process.ts'
 
 const ACCOUNT = '111122223333'
 
@@ -34,7 +34,7 @@ const file = JSON.stringify({ accounts: { [ACCOUNT]: { users: usersOf(STATEMENTS
 
 /** Signs and sends a CloudWatch Logs request, and returns the response body. */
 const askerOf =
-  ({ endpoint: url }: InProcessProduct) =>
+  ({ endpoint: url }: InProcessInstance) =>
   async (name: string, target: string, input: object): Promise<string> => {
     const body = JSON.stringify(input)
     const request = {
@@ -50,19 +50,19 @@ const askerOf =
     return answer.text()
   }
 
-const startWith = async (t: ExecutionContext, iamFile: string): Promise<InProcessProduct> => {
+const startWith = async (t: ExecutionContext, iamFile: string): Promise<InProcessInstance> => {
   const iam = readIamFile(iamFile)
   if (E.isLeft(iam)) throw new Error(iam.left)
-  const product = await startInProcess({ iam: iam.right })
-  t.teardown(product.close)
-  return product
+  const instance = await startInProcess({ iam: iam.right })
+  t.teardown(instance.close)
+  return instance
 }
 
 test('the AWS CLI is denied if the caller lacks a dependent permission of CloudHSM or EC2', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const product = await startWith(t, file)
-  const as = (name: Name, service = 'cloudhsmv2') => product.aws(command, service, keyOf(name))
+  const instance = await startWith(t, file)
+  const as = (name: Name, service = 'cloudhsmv2') => instance.aws(command, service, keyOf(name))
 
   const { Subnets } = (await as('admin', 'ec2')('describe-subnets')) as {
     Subnets: ReadonlyArray<{ SubnetId: string; VpcId: string }>

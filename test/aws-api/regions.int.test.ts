@@ -1,13 +1,13 @@
 import test, { type ExecutionContext } from 'ava'
 import { hsmsOf, succeeds } from '../support/cluster.ts'
 import { startOverNats } from '../support/nats.ts'
-import { type Product, startProduct, up } from '../support/product.ts'
+import { type Instance, startInstance, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 
 const awsIn =
-  (t: ExecutionContext, { env, ready }: Product, region: string) =>
+  (t: ExecutionContext, { env, ready }: Instance, region: string) =>
   async (line: string): Promise<string> => {
     const where = ['--endpoint-url', ready.endpoint, '--region', region, '--output', 'text']
     return (await run(toolOf(t, 'aws'), [...where, ...line.split(' ')], { env })).text.trim()
@@ -19,33 +19,33 @@ const subnetIn = (zone: string): string =>
 
 test('the first HSM in a zone of any Region starts an HSM node, which accepts faults and survives restarts', async (t) => {
   if (!hasTools(t, 'aws')) return
-  const product = await startProduct(t, '--empty')
-  const aws = awsIn(t, product, 'us-west-2')
+  const instance = await startInstance(t, '--empty')
+  const aws = awsIn(t, instance, 'us-west-2')
   t.is(await aws('ec2 describe-availability-zones --query length(AvailabilityZones)'), '4')
   t.regex(await aws('ec2 describe-regions --query Regions[].RegionName'), /eu-west-1\s[^]*us-east-1\s/)
   const clusterId = await aws(`${CLUSTER} ${await aws(subnetIn('us-west-2d'))}`)
-  await until(product.status, ({ clusters }) => clusters[0]?.state === 'UNINITIALIZED')
+  await until(instance.status, ({ clusters }) => clusters[0]?.state === 'UNINITIALIZED')
   const hsm = `cloudhsmv2 create-hsm --cluster-id ${clusterId} --availability-zone`
   t.regex(await aws(`${hsm} us-west-2a`), /has no subnet in Availability Zone us-west-2a/)
   await aws(`${hsm} us-west-2d`)
   const runs = () =>
     until(
-      () => hsmsOf(product),
+      () => hsmsOf(instance),
       ([first]) => first?.state === 'ACTIVE' && first.digest !== undefined,
     )
   await runs()
-  t.regex((await product.hsmlab('metrics')).text, /us-west-2d/)
-  t.regex((await product.hsmlab('chaos', 'kill-az', 'us-west-2a')).text, /There is no zone us-west-2a/)
-  await succeeds(t, product, 'chaos', 'restart-az', 'us-west-2d')
-  await product.kill()
-  await up(t, product, '--empty')
+  t.regex((await instance.hsmlab('metrics')).text, /us-west-2d/)
+  t.regex((await instance.hsmlab('chaos', 'kill-az', 'us-west-2a')).text, /There is no zone us-west-2a/)
+  await succeeds(t, instance, 'chaos', 'restart-az', 'us-west-2d')
+  await instance.kill()
+  await up(t, instance, '--empty')
   await runs()
-  await succeeds(t, product, 'replay', '--verify')
+  await succeeds(t, instance, 'replay', '--verify')
 })
 
 test('us-east-1 lists three zones, and accepts its other zones by name', async (t) => {
   if (!hasTools(t, 'aws')) return
-  const aws = awsIn(t, await startProduct(t, '--empty'), 'us-east-1')
+  const aws = awsIn(t, await startInstance(t, '--empty'), 'us-east-1')
   t.is(await aws('ec2 describe-availability-zones --query length(AvailabilityZones)'), '3')
   const vpc = await aws('ec2 create-vpc --cidr-block 10.9.0.0/16 --query Vpc.VpcId')
   const subnet = `ec2 create-subnet --vpc-id ${vpc} --cidr-block 10.9.1.0/24 --query Subnet.AvailabilityZone --availability-zone`
@@ -55,9 +55,9 @@ test('us-east-1 lists three zones, and accepts its other zones by name', async (
 })
 
 test('over NATS another Region has zones too, and the error for a cluster there names the option', async (t) => {
-  const product = hasTools(t, 'aws') ? await startOverNats(t, '--empty') : undefined
-  if (product === undefined) return
-  const aws = awsIn(t, product, 'eu-west-1')
+  const instance = hasTools(t, 'aws') ? await startOverNats(t, '--empty') : undefined
+  if (instance === undefined) return
+  const aws = awsIn(t, instance, 'eu-west-1')
   t.regex(
     await aws(`${CLUSTER} ${await aws(subnetIn('eu-west-1b'))}`),
     /No HSM node runs in eu-west-1b.*--region eu-west-1/,

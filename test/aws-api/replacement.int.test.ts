@@ -3,13 +3,13 @@ import test from 'ava'
 import type { Program } from '@hsmlab/ports/programs'
 import { moreSignatures, noneFailed, succeeds } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
-import { type Product, startProduct } from '../support/product.ts'
+import { type Instance, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
 
 /** The default cluster as `aws cloudhsmv2 describe-clusters` prints it. */
-const described = async (aws: Program, { env, ready }: Product): Promise<Cluster> => {
+const described = async (aws: Program, { env, ready }: Instance): Promise<Cluster> => {
   const args = ['--endpoint-url', ready.endpoint, '--output', 'json', 'cloudhsmv2', 'describe-clusters']
   const { status, stdout, text } = await run(aws, args, { env })
   if (status !== 0) throw new Error(text)
@@ -24,24 +24,24 @@ test.serial(
   async (t) => {
     const aws = requireTool(t, 'aws')
     if (aws === undefined) return
-    const product = await startProduct(t)
-    const describe = () => described(aws, product)
-    const signers = await wireSigners(t, product, 3)
+    const instance = await startInstance(t)
+    const describe = () => described(aws, instance)
+    const signers = await wireSigners(t, instance, 3)
     t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
     await moreSignatures(signers, 20)
     const before = await describe()
 
     const killed = inZone(before, 'us-east-1a')
-    await succeeds(t, product, 'chaos', 'kill-hsm', killed?.HsmId ?? '')
+    await succeeds(t, instance, 'chaos', 'kill-hsm', killed?.HsmId ?? '')
     const failed = await until(describe, (cluster) => inZone(cluster, 'us-east-1a')?.State === 'DEGRADED')
     t.is(failed.State, 'DEGRADED')
     t.is(inZone(failed, 'us-east-1a')?.StateMessage, 'The HSM does not answer.')
-    await succeeds(t, product, 'chaos', 'heal')
+    await succeeds(t, instance, 'chaos', 'heal')
     const healed = await until(describe, ({ State }) => State === 'ACTIVE')
     t.is(inZone(healed, 'us-east-1a')?.HsmId, killed?.HsmId, 'it comes back as itself')
 
     const opened = inZone(before, 'us-east-1b')
-    await succeeds(t, product, 'chaos', 'tamper', opened?.HsmId ?? '')
+    await succeeds(t, instance, 'chaos', 'tamper', opened?.HsmId ?? '')
     const replaced = await until(describe, (cluster) => {
       const hsm = inZone(cluster, 'us-east-1b')
       return cluster.State === 'ACTIVE' && hsm?.State === 'ACTIVE' && hsm.HsmId !== opened?.HsmId

@@ -7,8 +7,8 @@ import { type Members, requestOf, type Value } from './generated/wire.ts'
 import { startInProcess } from './in-process.ts'
 import { IMPLEMENTED } from './models/implemented.ts'
 
-const product = await startInProcess()
-test.after.always(product.close)
+const instance = await startInProcess()
+test.after.always(instance.close)
 const models = await awsModels()
 const modelOf = (id: string): ServiceModel => models.find(({ serviceId }) => serviceId === id) as ServiceModel
 
@@ -28,7 +28,7 @@ const gapsIn = (model: ServiceModel, name: string, path: ReadonlyArray<string> =
 }
 
 const send = (model: ServiceModel, operation: string, input: Value) =>
-  sendRaw(product.endpoint, requestOf(model, operation, input as Members))
+  sendRaw(instance.endpoint, requestOf(model, operation, input as Members))
 
 /** Sends a request for each gap, and returns those that were not refused by name. */
 const droppedBy = async (model: ServiceModel): Promise<ReadonlyArray<string>> => {
@@ -132,7 +132,7 @@ const sts = async (operation: string, input: Members, credentialsIn = ''): Promi
   const [keyId, token] = ['AccessKeyId', 'SessionToken'].map((name) => elementOf(credentialsIn, name))
   const authorization = request.headers?.['authorization']?.replace('000000000000', keyId ?? '') ?? ''
   const session = token ? { authorization, 'x-amz-security-token': token } : {}
-  return (await sendRaw(product.endpoint, { ...request, headers: { ...request.headers, ...session } })).body
+  return (await sendRaw(instance.endpoint, { ...request, headers: { ...request.headers, ...session } })).body
 }
 const elementOf = (xml: string, name: string): string => new RegExp(`<${name}>([^<]*)<`).exec(xml)?.[1] ?? ''
 

@@ -4,7 +4,7 @@ import { ACCOUNT, allow, policy, userArn, verdict } from '@hsmlab/aws-front/test
 import { clientsOf, element } from '../policies/lab.ts'
 import { succeeds } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
-import { makeHome, type Owner, up } from '../support/product.ts'
+import { makeHome, type Owner, up } from '../support/instance.ts'
 
 const keyOf = (name: string) => ({ accessKeyId: `AKIA${name.toUpperCase()}`.padEnd(20, '0'), secretAccessKey: name })
 const USERS = {

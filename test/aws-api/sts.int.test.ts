@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Program } from '@hsmlab/ports/programs'
 import { run } from '../support/run.ts'
 import { BOTOCORE, requireTool } from '../support/tools.ts'
-import { type Credentials, type InProcessProduct, refusal, startInProcess } from './in-process.ts'
+import { type Credentials, type InProcessInstance, refusal, startInProcess } from './in-process.ts'
 
 type Issued = Readonly<{ AccessKeyId: string; SecretAccessKey: string; SessionToken: string; Expiration: string }>
 type Assumed = Readonly<{ Credentials: Issued; AssumedRoleUser: Readonly<{ AssumedRoleId: string; Arn: string }> }>
@@ -18,9 +18,9 @@ const credentialsOf = ({ AccessKeyId, SecretAccessKey, SessionToken }: Issued): 
 
 /** Calls STS operations through the AWS CLI. */
 const stsOf =
-  (product: InProcessProduct, command: Program) =>
+  (instance: InProcessInstance, command: Program) =>
   <A>(who: Credentials | undefined, ...args: ReadonlyArray<string>): Promise<A> =>
-    product.aws(command, 'sts', who)(...args) as Promise<A>
+    instance.aws(command, 'sts', who)(...args) as Promise<A>
 
 const assume = (account: string, role: string, ...more: ReadonlyArray<string>) => [
   'assume-role',
@@ -34,9 +34,9 @@ const assume = (account: string, role: string, ...more: ReadonlyArray<string>) =
 test('the AWS CLI gets its caller identity, assumes a role in another account, and makes calls there', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const sts = stsOf(product, command)
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const sts = stsOf(instance, command)
 
   t.deepEqual(await sts(undefined, 'get-caller-identity'), {
     UserId: '000000000000',
@@ -52,22 +52,22 @@ test('the AWS CLI gets its caller identity, assumes a role in another account, a
   const role = credentialsOf(Credentials)
   const { UserId, Account, Arn } = await sts<Identity>(role, 'get-caller-identity')
   t.deepEqual([UserId, Account, Arn], [AssumedRoleUser.AssumedRoleId, '111122223333', AssumedRoleUser.Arn])
-  const { Vpcs } = (await product.aws(command, 'ec2', role)('describe-vpcs')) as {
+  const { Vpcs } = (await instance.aws(command, 'ec2', role)('describe-vpcs')) as {
     Vpcs: ReadonlyArray<{ OwnerId: string }>
   }
   t.is(Vpcs[0]?.OwnerId, '111122223333')
   t.deepEqual(await sts(undefined, 'get-access-key-info', '--access-key-id', Credentials.AccessKeyId), {
     Account: '111122223333',
   })
-  t.deepEqual(await product.aws(command, 'iam')('list-account-aliases'), { AccountAliases: [] })
+  t.deepEqual(await instance.aws(command, 'iam')('list-account-aliases'), { AccountAliases: [] })
 })
 
 test("the AWS CLI shows AWS's errors for invalid STS parameters and for an altered session token", async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const sts = product.aws(command, 'sts')
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const sts = instance.aws(command, 'sts')
   const role = assume('111122223333', 'deploy')
   t.regex(
     await refusal(sts, ...role, '--role-session-name', 'a b'),
@@ -80,7 +80,7 @@ test("the AWS CLI shows AWS's errors for invalid STS parameters and for an alter
   const { Credentials } = (await sts(...role)) as Assumed
   const sessionToken = `${Credentials.SessionToken.slice(0, -8)}AAAAAAA=`
   t.regex(
-    await refusal(product.aws(command, 'sts', { ...credentialsOf(Credentials), sessionToken }), 'get-caller-identity'),
+    await refusal(instance.aws(command, 'sts', { ...credentialsOf(Credentials), sessionToken }), 'get-caller-identity'),
     /\(InvalidClientTokenId\).*The security token included in the request is/,
   )
 })
@@ -108,29 +108,29 @@ test("with IAM, assuming a role needs permission, and the session then has the r
   if (command === undefined) return
   const iam = readIamFile(IAM_FILE)
   if (E.isLeft(iam)) return t.fail(iam.left)
-  const product = await startInProcess({ iam: iam.right })
-  t.teardown(product.close)
-  const sts = stsOf(product, command)
+  const instance = await startInProcess({ iam: iam.right })
+  t.teardown(instance.close)
+  const sts = stsOf(instance, command)
   t.is((await sts<Identity>(ALICE, 'get-caller-identity')).Arn, `arn:aws:iam::${ACCOUNT}:user/alice`)
 
   t.regex(
-    await refusal(product.aws(command, 'sts', BOB), ...assume(ACCOUNT, 'auditor')),
+    await refusal(instance.aws(command, 'sts', BOB), ...assume(ACCOUNT, 'auditor')),
     /\(AccessDenied\).*user\/bob is not authorized to perform: sts:AssumeRole/,
   )
 
   const { Credentials } = await sts<Assumed>(ALICE, ...assume(ACCOUNT, 'auditor'))
   const auditor = credentialsOf(Credentials)
-  const hsm = product.aws(command, 'cloudhsmv2', auditor)
+  const hsm = instance.aws(command, 'cloudhsmv2', auditor)
   t.deepEqual(await hsm('describe-clusters'), { Clusters: [] })
   t.regex(
     await refusal(hsm, 'delete-cluster', '--cluster-id', 'cluster-aaaaaaaaaaa'),
     /assumed-role\/auditor\/ci is not/,
   )
-  const liar = product.aws(command, 'cloudhsmv2', { ...auditor, secretAccessKey: 'x' })
+  const liar = instance.aws(command, 'cloudhsmv2', { ...auditor, secretAccessKey: 'x' })
   t.regex(await refusal(liar, 'describe-clusters'), /\(InvalidSignatureException\)/)
 
   const federated = await sts<Assumed>({ ...BOB }, 'get-session-token')
-  const bob = product.aws(command, 'cloudhsmv2', credentialsOf(federated.Credentials))
+  const bob = instance.aws(command, 'cloudhsmv2', credentialsOf(federated.Credentials))
   t.deepEqual(await bob('describe-clusters'), { Clusters: [] })
 })
 
@@ -146,9 +146,9 @@ print(answer['SubjectFromWebIdentityToken'], answer['Provider'], answer['Assumed
 test("boto3's library exchanges the token of an OpenID Connect provider without a signature", async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
-  const product = await startInProcess()
-  t.teardown(product.close)
-  const { stdout, stderr } = await run(python, ['-c', PYTHON, product.endpoint])
+  const instance = await startInProcess()
+  t.teardown(instance.close)
+  const { stdout, stderr } = await run(python, ['-c', PYTHON, instance.endpoint])
   t.is(stderr, '')
   t.is(stdout.toString().trim(), 'repo:org/app https://idp.example arn:aws:sts::111122223333:assumed-role/ci/build')
 })

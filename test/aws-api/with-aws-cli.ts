@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
-import { type Product, startProduct, type Arguments } from '../support/product.ts'
+import { type Instance, startInstance, type Arguments } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -8,7 +8,7 @@ export type Account = Readonly<{ account?: string; region?: string }>
 export const DEFAULT_ACCOUNT = '000000000000'
 
 /** An hsmlab instance for one test, with the AWS CLI pointed at it. */
-export type ProductWithAwsCli = Product &
+export type InstanceWithAwsCli = Instance &
   Readonly<{
     /** Runs `aws cloudhsmv2 …`, and resolves to its output. Rejects if the service refuses the call. */
     aws: <A>(...args: Arguments) => Promise<A>
@@ -22,29 +22,29 @@ export type ProductWithAwsCli = Product &
 export const startWithAwsCli = async (
   t: ExecutionContext,
   ...options: Arguments
-): Promise<ProductWithAwsCli | undefined> => {
+): Promise<InstanceWithAwsCli | undefined> => {
   const path = requireTool(t, 'aws')
   if (path === undefined) return undefined
-  const product = await startProduct(t, ...options)
+  const instance = await startInstance(t, ...options)
   const call = ({ account = DEFAULT_ACCOUNT, region = 'us-east-1' }: Account, args: Arguments) =>
     run(path, ['--output', 'json', '--region', region, 'cloudhsmv2', ...args], {
-      env: { ...product.env, AWS_ACCESS_KEY_ID: account },
-      cwd: product.folder,
+      env: { ...instance.env, AWS_ACCESS_KEY_ID: account },
+      cwd: instance.folder,
     })
-  const awsAs: ProductWithAwsCli['awsAs'] =
+  const awsAs: InstanceWithAwsCli['awsAs'] =
     (who) =>
     async <A>(...args: Arguments): Promise<A> => {
       const { status, stdout, text } = await call(who, args)
       if (status !== 0) throw new Error(`aws cloudhsmv2 ${args.join(' ')}: ${text}`)
       return (stdout.length === 0 ? undefined : JSON.parse(stdout.toString())) as A
     }
-  const refusalFor: ProductWithAwsCli['refusalFor'] =
+  const refusalFor: InstanceWithAwsCli['refusalFor'] =
     (who) =>
     async (...args) => {
       const { status, stderr, text } = await call(who, args)
       return status === 0 ? `accepted: ${text}` : stderr.trim()
     }
-  return { ...product, aws: awsAs({}), awsAs, refusal: refusalFor({}), refusalFor }
+  return { ...instance, aws: awsAs({}), awsAs, refusal: refusalFor({}), refusalFor }
 }
 
 type Described = Readonly<{
@@ -57,7 +57,7 @@ type Described = Readonly<{
 
 /** Polls until the cluster satisfies the condition. */
 export const untilCluster = (
-  aws: ProductWithAwsCli['aws'],
+  aws: InstanceWithAwsCli['aws'],
   clusterId: string,
   holds: (cluster: Described) => boolean,
 ): Promise<Described> =>
@@ -70,7 +70,7 @@ export const untilCluster = (
   }, holds)
 
 /** The ids of a Region's subnets, as the endpoint lists them. */
-export const subnetsIn = async ({ ready }: Product, region: string): Promise<ReadonlyArray<string>> => {
+export const subnetsIn = async ({ ready }: Instance, region: string): Promise<ReadonlyArray<string>> => {
   const text = await (await fetch(ready.endpoint)).text()
   return [...text.matchAll(/(subnet-[0-9a-f]{17}) (\S+)/g)].flatMap(([, subnetId = '', zone = '']) =>
     zone.startsWith(region) ? [subnetId] : [],

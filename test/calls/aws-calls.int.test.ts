@@ -11,19 +11,19 @@ import { awsModels } from '@hsmlab/product'
 import { transientErrorsOf } from '@hsmlab/protocol/local'
 import { startOverNats } from '../support/nats.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { PIN, type Product } from '../support/product.ts'
+import { PIN, type Instance } from '../support/instance.ts'
 import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 import { addresses, operatorOf } from './operator.ts'
 
 // Otherwise the SDK prints a warning about Node 20 in every test.
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
-const product = shareProduct(test, '--empty')
+const instance = shareInstance(test, '--empty')
 
-const settings = ({ ready: { endpoint } }: Product, maxAttempts: number) => ({
+const settings = ({ ready: { endpoint } }: Instance, maxAttempts: number) => ({
   endpoint,
   region: 'us-east-1',
   credentials: { accessKeyId: '000000000000', secretAccessKey: 'x' },
@@ -33,7 +33,7 @@ const settings = ({ ready: { endpoint } }: Product, maxAttempts: number) => ({
 const CREATE_FAILS = { fault: 'aws', action: 'kms:CreateKey', error: 'KMSInternalException', nth: 1 } as const
 
 test.serial("the SDK's retry creates a second key when only the response was lost", async (t) => {
-  const home = await product()
+  const home = await instance()
   const { only, record } = await operatorOf(t, home)
   const kms = new KMSClient(settings(home, 3))
   const keys = async () => (await kms.send(new ListKeysCommand())).Keys?.length
@@ -49,7 +49,7 @@ test.serial("the SDK's retry creates a second key when only the response was los
 })
 
 test.serial('a recording includes the reason why a call was refused', async (t) => {
-  const home = await product()
+  const home = await instance()
   const { record } = await operatorOf(t, home)
   const tooMany = new GenerateRandomCommand({ NumberOfBytes: 5000 })
   const [call] = await record(() => t.throwsAsync(new KMSClient(settings(home, 1)).send(tooMany)))
@@ -58,7 +58,7 @@ test.serial('a recording includes the reason why a call was refused', async (t) 
 })
 
 test.serial("S3's calls to KMS are not counted, and are affected only by faults without a count", async (t) => {
-  const home = await product()
+  const home = await instance()
   const { only, record } = await operatorOf(t, home)
   const s3 = new S3Client({ ...settings(home, 1), forcePathStyle: true })
   const object = { Bucket: 'counted', Key: 'large' }
@@ -98,7 +98,7 @@ test.serial('over NATS, one recording has the calls of both APIs in order, and f
 })
 
 test.serial('the SDK for JavaScript retries the transient errors of a service', async (t) => {
-  const home = await product()
+  const home = await instance()
   const { only, record } = await operatorOf(t, home)
   const own = settings(home, 2)
   const calls: Readonly<Record<string, () => Promise<unknown>>> = {
@@ -123,7 +123,7 @@ test.serial('the SDK for JavaScript retries the transient errors of a service', 
 test.serial("botocore gets and retries the manual's transient errors of every service", async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
-  const home = await product()
+  const home = await instance()
   const { only } = await operatorOf(t, home)
   const services = (await awsModels()).map((model) => ({ ...model, action: actionsIn(model)[0] ?? '' }))
   // The script makes two attempts in each of two retry modes. With `after`, the input need not be valid.
@@ -151,7 +151,7 @@ test.serial("botocore gets and retries the manual's transient errors of every se
 })
 
 test.serial('a stale change is hidden from the first call that depends on it', async (t) => {
-  const home = await product()
+  const home = await instance()
   const { only, record } = await operatorOf(t, home)
   const kms = new KMS(settings(home, 1))
   const create = async () => (await kms.createKey({})).KeyMetadata?.Arn

@@ -10,19 +10,19 @@ import { providerSettings } from '../openssl/settings.ts'
 import { shakeHands, startServer } from '../openssl/web-server.ts'
 import { ownAddress, remotePrograms } from '../support/network.ts'
 import { type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { PIN, type Product, USER1 } from '../support/product.ts'
+import { PIN, type Instance, USER1 } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { addresses, operatorOf } from './operator.ts'
 
 const address = ownAddress()
-const started = shareProduct(test, '--listen', address)
+const started = shareInstance(test, '--listen', address)
 
-let prepared: Promise<Product> | undefined
+let prepared: Promise<Instance> | undefined
 /** An instance with the key pair `ec` and a digest to sign. */
-const product = (t: ExecutionContext): Promise<Product> =>
+const instance = (t: ExecutionContext): Promise<Instance> =>
   (prepared ??= started().then(async (home) => {
     await makeReference(t, home, 'ec', 'ec')
     await writeFile(home.file('digest'), Buffer.alloc(32, 1))
@@ -32,7 +32,7 @@ const product = (t: ExecutionContext): Promise<Product> =>
 const SIGN_FAILS = { fault: 'call', function: 'C_Sign', error: 'CKR_DEVICE_ERROR' } as const
 const LOGIN = ['--login', '--pin', PIN]
 
-const WAYS: Readonly<Record<string, (t: ExecutionContext, home: Product) => Promise<Programs | undefined>>> = {
+const WAYS: Readonly<Record<string, (t: ExecutionContext, home: Instance) => Promise<Programs | undefined>>> = {
   'the module': async (t, home) => systemPrograms(t, home, 'libhsmlab_pkcs11.so'),
   'p11-kit': async (t, home) => systemPrograms(t, home),
   TCP: (t, home) => remotePrograms(t, home, address),
@@ -40,7 +40,7 @@ const WAYS: Readonly<Record<string, (t: ExecutionContext, home: Product) => Prom
 
 for (const [index, [way, programsOf]] of Object.entries(WAYS).entries()) {
   test.serial(`through ${way}, each fault hits the pkcs11-tool call that the recording identifies`, async (t) => {
-    const home = await product(t)
+    const home = await instance(t)
     const programs = await programsOf(t, home)
     if (programs === undefined) return
     const { only, record } = await operatorOf(t, home)
@@ -95,7 +95,7 @@ for _ in range(4):
 
 test.serial('a fault also applies to a repeated Init call that the module normally handles locally', async (t) => {
   if (!hasTools(t, 'pytest with PyKCS11', 'libhsmlab_pkcs11.so')) return
-  const home = await product(t)
+  const home = await instance(t)
   const { only } = await operatorOf(t, home)
   await only({ ...SIGN_FAILS, function: 'C_DigestInit', nth: 3 })
   const { stdout } = await run(toolOf(t, 'pytest with PyKCS11'), ['-c', FOUR_DIGESTS], { env: home.env })
@@ -115,7 +115,7 @@ for (const [kind, name] of Object.entries(LIBRARIES)) {
   test.serial(`a TLS server with the OpenSSL ${kind} fails only the handshakes that a fault hits`, async (t) => {
     const library = requireTool(t, name)
     if (library === undefined || !hasTools(t, 'openssl')) return
-    const home = await product(t)
+    const home = await instance(t)
     const { only } = await operatorOf(t, home)
     await mkdir(home.file(kind))
     await symlink(library, home.file(`${kind}/cloudhsm.so`))
@@ -150,7 +150,7 @@ for (const [kind, name] of Object.entries(LIBRARIES)) {
 test.serial('a Java program gets an exception for each fault, and signs again afterwards', async (t) => {
   const jar = requireTool(t, 'cloudhsm-jce.jar')
   if (jar === undefined) return
-  const home = await product(t)
+  const home = await instance(t)
   const { only } = await operatorOf(t, home)
   const labels = ['--public-label', 'java-public', '--private-label', 'java', '--private-attributes', 'sign=true']
   await home.cloudhsmCli(USER1, 'key', 'generate-asymmetric-pair', 'ec', '--curve', 'prime256v1', ...labels)
@@ -177,7 +177,7 @@ test.serial('a Java program gets an exception for each fault, and signs again af
 })
 
 test.serial('the timeline of a scenario lists PKCS#11 call faults', async (t) => {
-  const home = await product(t)
+  const home = await instance(t)
   const { record } = await operatorOf(t, home)
   const scenario = `name: struck
 duration: 3s
@@ -195,7 +195,7 @@ assertions: [successRate: { atLeast: 100% }]
 })
 
 test.serial('the command sets a fault, resets its count when repeated, and reports a mistyped argument', async (t) => {
-  const home = await product(t)
+  const home = await instance(t)
   const programs = systemPrograms(t, home)
   if (programs === undefined) return
   await operatorOf(t, home)

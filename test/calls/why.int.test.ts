@@ -6,7 +6,7 @@ import { ACCOUNT, allow, deny, policy, type Statement, to, userArn } from '@hsml
 import { clientsOf, Plaintext } from '../policies/lab.ts'
 import { startOverNats } from '../support/nats.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { bin, dataOf, type Home, makeHome, PIN, startProduct, up, USER1 } from '../support/product.ts'
+import { bin, dataOf, type Home, makeHome, PIN, startInstance, up, USER1 } from '../support/instance.ts'
 import { killGroup, launch } from '../support/run.ts'
 import { until } from '../support/until.ts'
 
@@ -14,12 +14,12 @@ const refusals = async ({ asked }: Home): Promise<ReadonlyArray<Refusal>> =>
   (await asked<Readonly<{ refusals: ReadonlyArray<Refusal> }>>('why', '--last', '400')).refusals
 
 test.serial("pkcs11-tool's refusals appear with cause and fix in its log and in hsmlab why", async (t) => {
-  const product = await startProduct(t)
-  const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
+  const instance = await startInstance(t)
+  const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs === undefined) return
-  t.is((await product.hsmlab('why')).text, 'Nothing was refused since hsmlab started.\n')
+  t.is((await instance.hsmlab('why')).text, 'Nothing was refused since hsmlab started.\n')
   const { tool, asUser, openssl } = programs
-  await product.configure('configure-pkcs11', '--log-file', product.file('log'))
+  await instance.configure('configure-pkcs11', '--log-file', instance.file('log'))
   await asUser('--keypairgen', '--key-type', 'rsa:2048', '--id', '01', '--usage-decrypt')
   await asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--id', '02', '--label', 'agree', '--usage-derive')
   await asUser('--keygen', '--key-type', 'AES:32', '--id', '03', '--usage-wrap', '--sensitive', '--extractable')
@@ -29,7 +29,7 @@ test.serial("pkcs11-tool's refusals appear with cause and fix in its log and in 
     ),
   )
   await openssl(...'pkey -in key -pubout -outform DER -out pub'.split(' '))
-  await writeFile(product.file('in'), Buffer.alloc(32))
+  await writeFile(instance.file('in'), Buffer.alloc(32))
   const cases = [
     [
       '--write-object crt --type cert --id 04',
@@ -59,28 +59,28 @@ test.serial("pkcs11-tool's refusals appear with cause and fix in its log and in 
     ['--read-object --type secrkey --id 03', /C_GetAttributeValue: CKR_ATTRIBUTE_SENSITIVE: .* CKA_SENSITIVE false/],
   ] as const
   for (const [args] of cases) await tool('--login', '--pin', PIN, ...args.split(' '), '-o', 'out')
-  const log = await readFile(product.file('log'), 'utf8')
-  const why = (await refusals(product))
+  const log = await readFile(instance.file('log'), 'utf8')
+  const why = (await refusals(instance))
     .map(({ call, code, cause, cure }) => `${call}: ${code}: ${cause} ${cure}`)
     .join('\n')
   for (const [, reason] of cases) for (const text of [log, why]) t.regex(text, reason)
 
   await tool('--generate-random', '8')
   t.regex(
-    (await product.hsmlab('why', '--last', '1')).text,
+    (await instance.hsmlab('why', '--last', '1')).text,
     /^Not shown: probes .*C_GenerateRandom[^]* C_GetAttributeValue /,
   )
-  t.regex((await product.hsmlab('why', '--last', '1', '--all')).text, /C_GenerateRandom {2}CKR_USER_NOT_LOGGED_IN/)
+  t.regex((await instance.hsmlab('why', '--last', '1', '--all')).text, /C_GenerateRandom {2}CKR_USER_NOT_LOGGED_IN/)
 })
 
 test.serial("cloudhsm-cli prints AWS's error text with a hint, and --follow shows each refusal once", async (t) => {
-  const product = await startProduct(t)
-  const failToLogIn = () => product.cloudhsmCli({ ...USER1, pin: 'user1:not-the-password' }, 'key', 'list')
+  const instance = await startInstance(t)
+  const failToLogIn = () => instance.cloudhsmCli({ ...USER1, pin: 'user1:not-the-password' }, 'key', 'list')
   const ran = await failToLogIn()
   t.is(dataOf(ran), 'RET_USER_LOGIN_FAILURE')
   t.regex(ran.stderr, /^hint: Check the password/)
 
-  const following = launch(NODE, [bin('hsmlab'), 'why', '--follow', '--json', '--data', product.data])
+  const following = launch(NODE, [bin('hsmlab'), 'why', '--follow', '--json', '--data', instance.data])
   t.teardown(() => killGroup(following))
   let printed = ''
   following.stdout.on('data', (chunk: Buffer) => (printed += chunk.toString()))
@@ -92,7 +92,7 @@ test.serial("cloudhsm-cli prints AWS's error text with a hint, and --follow show
   await lines(1)
   await failToLogIn()
   await lines(2)
-  const { kms } = clientsOf(product.ready.endpoint, { accessKeyId: 'test', secretAccessKey: 'test' })
+  const { kms } = clientsOf(instance.ready.endpoint, { accessKeyId: 'test', secretAccessKey: 'test' })
   await t.throwsAsync(kms.describeKey({ KeyId: 'alias/nothing' }))
   t.like(
     (await lines(3)).map((line) => JSON.parse(line) as Refusal),
@@ -105,7 +105,7 @@ test.serial("cloudhsm-cli prints AWS's error text with a hint, and --follow show
   t.false(printed.includes('not-the-password'))
 
   t.regex(
-    (await product.hsmlab('why')).text,
+    (await instance.hsmlab('why')).text,
     /login {2}CKR_PIN_INCORRECT {2}\(cloudhsm-cli, 2 times\)\n {2}Cause: .*\n {2}Cure: /,
   )
 })
@@ -113,14 +113,14 @@ test.serial("cloudhsm-cli prints AWS's error text with a hint, and --follow show
 test.serial(
   'over NATS, hsmlab why merges the refusals of all services, and reports an unreachable service',
   async (t) => {
-    const product = await startOverNats(t)
-    if (product === undefined) return
-    const { kms } = clientsOf(product.ready.endpoint, { accessKeyId: 'test', secretAccessKey: 'test' })
+    const instance = await startOverNats(t)
+    if (instance === undefined) return
+    const { kms } = clientsOf(instance.ready.endpoint, { accessKeyId: 'test', secretAccessKey: 'test' })
     await t.throwsAsync(kms.describeKey({ KeyId: 'alias/nothing' }))
-    await product.cloudhsmCli({ ...USER1, pin: 'user1:not-the-password' }, 'key', 'list')
-    t.like(await refusals(product), [{ call: 'kms:DescribeKey' }, { call: 'login', cause: 'RET_USER_LOGIN_FAILURE' }])
-    await product.hsmlab('chaos', 'kill-service', 'region')
-    t.regex((await product.hsmlab('why')).text, /login[^]*The service region does not answer/)
+    await instance.cloudhsmCli({ ...USER1, pin: 'user1:not-the-password' }, 'key', 'list')
+    t.like(await refusals(instance), [{ call: 'kms:DescribeKey' }, { call: 'login', cause: 'RET_USER_LOGIN_FAILURE' }])
+    await instance.hsmlab('chaos', 'kill-service', 'region')
+    t.regex((await instance.hsmlab('why')).text, /login[^]*The service region does not answer/)
   },
 )
 
@@ -186,13 +186,13 @@ test.serial(
 test.serial(
   'a command reports full HSM disks as the cause of its failure, and succeeds once there is space',
   async (t) => {
-    const product = await startProduct(t)
-    for (const zone of ['a', 'b', 'c']) await product.hsmlab('chaos', 'disk-full', `us-east-1${zone}`)
+    const instance = await startInstance(t)
+    for (const zone of ['a', 'b', 'c']) await instance.hsmlab('chaos', 'disk-full', `us-east-1${zone}`)
     const generate = () =>
-      product.cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', '--label', 'k', '--key-length-bytes', '32')
+      instance.cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', '--label', 'k', '--key-length-bytes', '32')
     t.regex(dataOf<string>(await generate()), /The disk of hsm-\w+, hsm-\w+, hsm-\w+ is full\.$/)
-    t.regex((await product.hsmlab('status')).text, /The disk that holds \S+ log is full/)
-    await product.hsmlab('chaos', 'heal')
+    t.regex((await instance.hsmlab('status')).text, /The disk that holds \S+ log is full/)
+    await instance.hsmlab('chaos', 'heal')
     await until(generate, ({ status }) => status === 0)
   },
 )

@@ -1,5 +1,5 @@
 import { until } from '../support/until.ts'
-import { type As, dataOf, type Home, type Arguments } from '../support/product.ts'
+import { type As, dataOf, type Home, type Arguments } from '../support/instance.ts'
 
 export type User = Readonly<{ username: string; role: string; locked: string; 'cluster-coverage': string }>
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { ADMIN, dataOf, startProduct, USER1 } from '../support/product.ts'
+import { ADMIN, dataOf, startInstance, USER1 } from '../support/instance.ts'
 import { allHsms, toolFor, type User, args } from './crypto-user-setup.ts'
 
 type Key = Readonly<{
@@ -21,8 +21,8 @@ const done = (data: unknown) => ({ code: 0, status: 0, data })
 const refused = (data: string) => ({ code: 1, status: 1, data })
 
 test.serial('an admin can create users, change their passwords and delete them; a crypto user cannot', async (t) => {
-  const product = await startProduct(t)
-  const tool = toolFor(product)
+  const instance = await startInstance(t)
+  const tool = toolFor(instance)
   const admin = tool(ADMIN)
   const alice = { username: 'alice', role: 'crypto-user' }
   const named = '--username Alice --role crypto-user'
@@ -31,7 +31,7 @@ test.serial('an admin can create users, change their passwords and delete them; 
   t.is((await tool(USER1)('user create --username eve --role admin --password password2')).code, 1)
 
   const { users } = dataOf<Readonly<{ users: ReadonlyArray<User> }>>(
-    await product.cloudhsmCli(undefined, 'user', 'list'),
+    await instance.cloudhsmCli(undefined, 'user', 'list'),
   )
   t.deepEqual(
     users.map(({ username, role, locked, 'cluster-coverage': coverage }) => [username, role, locked, coverage]),
@@ -64,8 +64,8 @@ test.serial('an admin can create users, change their passwords and delete them; 
 })
 
 test.serial('a crypto user generates, filters, pages through and deletes keys of every type', async (t) => {
-  const product = await startProduct(t)
-  const tool = toolFor(product)
+  const instance = await startInstance(t)
+  const tool = toolFor(instance)
   const user1 = tool(USER1)
   for (const bytes of [16, 24, 32]) {
     const { data } = await user1(`key generate-symmetric aes --label aes-${bytes} --key-length-bytes ${bytes}`)
@@ -136,9 +136,9 @@ test.serial('a crypto user generates, filters, pages through and deletes keys of
 })
 
 test.serial('missing logins and misspelled commands are reported, and hsm-info needs no login', async (t) => {
-  const product = await startProduct(t)
-  const tool = toolFor(product)
-  const hsms = await allHsms(product)
+  const instance = await startInstance(t)
+  const tool = toolFor(instance)
+  const hsms = await allHsms(instance)
   t.is(new Set(hsms.map((hsm) => hsm['serial-number'])).size, 3)
   t.true(hsms.every((hsm) => hsm['fips-state'] === '2 [FIPS mode with single factor authentication]'))
 
@@ -155,10 +155,13 @@ test.serial('missing logins and misspelled commands are reported, and hsm-info n
   )
   t.is((await tool()('logout')).code, 1)
 
-  const wrong = await product.cloudhsmCli(USER1, 'key', 'lst')
+  const wrong = await instance.cloudhsmCli(USER1, 'key', 'lst')
   t.is(wrong.status, 2)
   t.regex(wrong.stderr, /unrecognized subcommand 'lst'/)
-  const length = await product.cloudhsmCli(USER1, ...args('key generate-symmetric aes --label x --key-length-bytes 17'))
+  const length = await instance.cloudhsmCli(
+    USER1,
+    ...args('key generate-symmetric aes --label x --key-length-bytes 17'),
+  )
   t.is(length.status, 2)
   t.regex(length.stderr, /possible values: 16, 24, 32/)
 })

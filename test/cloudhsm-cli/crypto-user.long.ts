@@ -1,12 +1,12 @@
 import test from 'ava'
-import { ADMIN, startProduct } from '../support/product.ts'
+import { ADMIN, startInstance } from '../support/instance.ts'
 import { allHsms, toolFor, type User } from './crypto-user-setup.ts'
 
 test.serial(
   'more than five wrong passwords lock a user, counted per HSM, until an admin sets a new password',
   async (t) => {
-    const product = await startProduct(t)
-    const tool = toolFor(product)
+    const instance = await startInstance(t)
+    const tool = toolFor(instance)
     const admin = tool(ADMIN)
     for (const name of ['mary', 'john'])
       await admin(`user create --username ${name} --role crypto-user --password password2`)
@@ -29,12 +29,12 @@ test.serial(
     t.is((await as('mary', 'password3')('key list')).code, 0)
 
     // Only one HSM remains to count the failed logins.
-    const [, second, third] = (await product.status()).clusters[0]?.hsms ?? []
-    for (const hsm of [second, third]) await product.hsmlab('chaos', 'kill-hsm', hsm?.hsmId ?? '')
+    const [, second, third] = (await instance.status()).clusters[0]?.hsms ?? []
+    for (const hsm of [second, third]) await instance.hsmlab('chaos', 'kill-hsm', hsm?.hsmId ?? '')
     for (let attempt = 1; attempt <= 6; attempt += 1) await as('john', 'wrongpass')('key list')
     t.is(await lockedOf('john'), 'true')
-    await product.hsmlab('chaos', 'heal')
-    await allHsms(product)
+    await instance.hsmlab('chaos', 'heal')
+    await allHsms(instance)
     t.is(await lockedOf('john'), 'inconsistent')
     await admin('user change-password --username john --role crypto-user --password password3')
     t.is(await lockedOf('john'), 'false')

@@ -3,15 +3,15 @@ import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { agreement, succeeds } from '../support/cluster.ts'
 import { files, systemPrograms } from '../support/pkcs11.ts'
-import { ADMIN, type As, dataOf, startProduct, USER1 } from '../support/product.ts'
+import { ADMIN, type As, dataOf, startInstance, USER1 } from '../support/instance.ts'
 
 const USER2: As = { role: 'crypto-user', pin: 'user2:password2' }
 
 test.serial('programs see that a key was shared and renamed, also on HSMs that were down at the time', async (t) => {
-  const product = await startProduct(t)
-  const programs = systemPrograms(t, product)
+  const instance = await startInstance(t)
+  const programs = systemPrograms(t, instance)
   if (programs === undefined) return
-  const { cloudhsmCli } = product
+  const { cloudhsmCli } = instance
   const cli = async (as: As, ...args: ReadonlyArray<string>): Promise<string> => {
     const ran = await cloudhsmCli(as, ...args)
     t.is(ran.status, 0, ran.text)
@@ -19,7 +19,7 @@ test.serial('programs see that a key was shared and renamed, also on HSMs that w
   }
   await cli(ADMIN, 'user', 'create', '--username', 'user2', '--role', 'crypto-user', '--password', 'password2')
   await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--id', '01', '--label', 'mine', '--private')
-  await writeFile(product.file('digest'), randomBytes(32))
+  await writeFile(instance.file('digest'), randomBytes(32))
   const signAs = ({ pin }: As) =>
     programs.tool(
       '--login',
@@ -34,7 +34,7 @@ test.serial('programs see that a key was shared and renamed, also on HSMs that w
     )
   t.not((await signAs(USER2)).status, 0)
 
-  await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1c')
+  await succeeds(t, instance, 'chaos', 'kill-az', 'us-east-1c')
   const one = ['--filter', 'attr.label=mine', 'attr.class=private-key']
   const user = ['--username', 'user2', '--role', 'crypto-user']
   t.is(await cli(USER1, 'key', 'share', ...one, ...user), 'Key shared successfully')
@@ -44,25 +44,25 @@ test.serial('programs see that a key was shared and renamed, also on HSMs that w
   t.is(await cli(USER1, 'key', 'set-attribute', ...one, ...renamed), 'Attribute set successfully')
   t.not((await cloudhsmCli(USER2, 'key', 'set-attribute', '--filter', 'attr.label=ours', ...renamed)).status, 0)
 
-  await succeeds(t, product, 'chaos', 'heal')
-  await agreement(product, 3)
-  for (const zone of ['us-east-1a', 'us-east-1b']) await succeeds(t, product, 'chaos', 'kill-az', zone)
-  t.is((await product.configure('configure-pkcs11', '--disable-key-availability-check')).status, 0)
+  await succeeds(t, instance, 'chaos', 'heal')
+  await agreement(instance, 3)
+  for (const zone of ['us-east-1a', 'us-east-1b']) await succeeds(t, instance, 'chaos', 'kill-az', zone)
+  t.is((await instance.configure('configure-pkcs11', '--disable-key-availability-check')).status, 0)
   t.is((await signAs(USER2)).status, 0, 'by the HSM that was away')
   t.regex((await programs.asUser('--list-objects', '--type', 'privkey')).text, /label: +ours/)
-  await succeeds(t, product, 'chaos', 'heal')
-  await agreement(product, 3)
+  await succeeds(t, instance, 'chaos', 'heal')
+  await agreement(instance, 3)
 
   const shown = ['--filter', 'attr.label=ours', 'attr.class=private-key']
   t.is(await cli(USER1, 'key', 'unshare', ...shown, ...user), 'Key unshared successfully')
   t.not((await signAs(USER2)).status, 0)
   const { stdout } = await cloudhsmCli(USER1, 'key', 'list', ...shown)
   const [, reference = ''] = /"key-reference": "(0x[0-9a-f]+)"/.exec(stdout.toString()) ?? []
-  const { text: life } = await product.hsmlab('replay', '--key', reference)
+  const { text: life } = await instance.hsmlab('replay', '--key', reference)
   t.regex(life, /shared +with user2 at/)
   t.regex(life, /changed +CKA_LABEL at/)
-  const { text: audit } = await product.hsmlab('audit', 'show')
+  const { text: audit } = await instance.hsmlab('audit', 'show')
   t.regex(audit, /CN_SHARE_OBJECT/)
   t.regex(audit, /CN_MODIFY_OBJECT/)
-  t.true((await product.asked<Readonly<{ same: boolean }>>('replay', '--verify')).same)
+  t.true((await instance.asked<Readonly<{ same: boolean }>>('replay', '--verify')).same)
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { type Envelope, type Exchange, openPrompt } from '../support/prompt.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 
 type Key = Readonly<{ 'key-reference': string; 'key-info': Readonly<Record<string, unknown>> }>
 
@@ -9,10 +9,10 @@ const refused = (data: string): Envelope => ({ error_code: 1, data })
 const password = (text: string): Exchange => ['Enter password: ', text]
 
 test.serial('at a terminal, only a trusted key wraps a restricted key, and a key is shared and unshared', async (t) => {
-  const product = await startProduct(t)
-  const admin = await openPrompt(t, product)
-  const owner = await openPrompt(t, product)
-  const other = await openPrompt(t, product)
+  const instance = await startInstance(t)
+  const admin = await openPrompt(t, instance)
+  const owner = await openPrompt(t, instance)
+  const other = await openPrompt(t, instance)
   if (admin === undefined || owner === undefined || other === undefined) return
   const loggedIn = done({ username: 'admin', role: 'admin' })
   t.deepEqual(await admin.run('login --username admin --role admin', password('password1')), loggedIn)

@@ -3,7 +3,7 @@ import test from 'ava'
 import { hsmsOf, replaceHsm } from '../support/cluster.ts'
 import { ownAddress, remotePrograms } from '../support/network.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { PIN, startProduct, type Arguments } from '../support/product.ts'
+import { PIN, startInstance, type Arguments } from '../support/instance.ts'
 import { openPrompt, type Prompt } from '../support/prompt.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
@@ -13,10 +13,10 @@ const login = ({ run: type }: Prompt) => type('login --username admin --role adm
 test.serial('with mTLS enforced, HSMs accept only clients with a certificate from the customer', async (t) => {
   const opensslPath = requireTool(t, 'openssl')
   const address = ownAddress()
-  const product = await startProduct(t, '--listen', address)
-  const { file, folder } = product
-  const prompt = await openPrompt(t, product)
-  const programs = systemPrograms(t, product)
+  const instance = await startInstance(t, '--listen', address)
+  const { file, folder } = instance
+  const prompt = await openPrompt(t, instance)
+  const programs = systemPrograms(t, instance)
   if (opensslPath === undefined || prompt === undefined || programs === undefined) return
   const openssl = async (...args: Arguments): Promise<void> => {
     const { status, text } = await run(opensslPath, args, { cwd: folder })
@@ -46,9 +46,9 @@ test.serial('with mTLS enforced, HSMs accept only clients with a certificate fro
     '--client-key-hsm-tls-file',
     file('client.key'),
   ]
-  const configured = await product.configure('configure-cli', ...certificate)
+  const configured = await instance.configure('configure-cli', ...certificate)
   t.is(configured.status, 0, configured.text)
-  const trusted = await openPrompt(t, product)
+  const trusted = await openPrompt(t, instance)
   if (trusted === undefined) return
   t.is((await login(trusted)).error_code, 0)
   const enforced = { error_code: 0, data: { message: 'Mtls enforcement level set to Cluster successfully' } }
@@ -59,21 +59,21 @@ test.serial('with mTLS enforced, HSMs accept only clients with a certificate fro
   t.is((await prompt.run('user list')).error_code, 1, 'a connection without a certificate has ended')
   const listing = ['--login', '--pin', PIN, '--list-objects']
   t.not((await programs.tool(...listing)).status, 0)
-  await product.configure('configure-pkcs11', ...certificate)
+  await instance.configure('configure-pkcs11', ...certificate)
   await programs.succeeds(...listing)
 
-  const stranger = await remotePrograms(t, product, address)
-  const known = await remotePrograms(t, product, address, ...certificate)
+  const stranger = await remotePrograms(t, instance, address)
+  const known = await remotePrograms(t, instance, address, ...certificate)
   t.regex((await stranger?.tool('--list-slots'))?.text ?? '', /The cluster wants a client certificate/)
   await known?.succeeds(...listing)
   await openssl('req', '-x509', ...pair, '-keyout', 'own.key', '-subj', '/CN=a stranger', '-out', 'own.crt')
   const own = ['--client-cert-hsm-tls-file', file('own.crt'), '--client-key-hsm-tls-file', file('own.key')]
-  const unknown = await remotePrograms(t, product, address, ...own)
+  const unknown = await remotePrograms(t, instance, address, ...own)
   t.regex((await unknown?.tool('--list-slots'))?.text ?? '', /No trust anchor of the cluster has signed the client/)
 
   // A new HSM restores the mTLS settings from the backup.
-  const [first] = await hsmsOf(product)
-  await replaceHsm(t, product, first)
+  const [first] = await hsmsOf(instance)
+  await replaceHsm(t, instance, first)
   t.deepEqual(await trusted.run('cluster mtls get-enforcement'), level)
   const anchors = { error_code: 0, data: { trust_anchors: [anchor] } }
   t.deepEqual(await trusted.run('cluster mtls list-trust-anchors'), anchors)

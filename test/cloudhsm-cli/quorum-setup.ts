@@ -1,16 +1,16 @@
 import type { ExecutionContext } from 'ava'
 import { type Approvers, approversIn } from '../support/approvers.ts'
-import { type Product, startProduct } from '../support/product.ts'
+import { type Instance, startInstance } from '../support/instance.ts'
 import { type Envelope, openPrompt, type Prompt } from '../support/prompt.ts'
 
-type Bench = Readonly<{ product: Product; people: Approvers; prompt: Prompt }>
+type Bench = Readonly<{ instance: Instance; people: Approvers; prompt: Prompt }>
 
 export const onBench = (body: (t: ExecutionContext, bench: Bench) => Promise<void>) => async (t: ExecutionContext) => {
-  const product = await startProduct(t)
-  const people = approversIn(t, product)
-  const prompt = await openPrompt(t, product)
+  const instance = await startInstance(t)
+  const people = approversIn(t, instance)
+  const prompt = await openPrompt(t, instance)
   if (people === undefined || prompt === undefined) return
-  await body(t, { product, people, prompt })
+  await body(t, { instance, people, prompt })
   await prompt.quit()
 }
 
@@ -30,12 +30,12 @@ export const login = ({ run }: Prompt, username: string, role = 'admin', passwor
 /** Generates and registers a key pair for the logged-in user: the first half of AWS's setup. */
 export const registerKey = async (
   t: ExecutionContext,
-  { product, people, prompt }: Bench,
+  { instance, people, prompt }: Bench,
   username: string,
   role: string,
 ) => {
   const publicKey = await people.keyPair(username)
-  const token = product.file(`${username}.registration`)
+  const token = instance.file(`${username}.registration`)
   const generated = await prompt.run(`quorum token-sign generate --service registration --token ${token}`)
   t.deepEqual(generated, done({ filepath: token, path: token }))
   await people.signAll(username, token)

@@ -4,7 +4,7 @@ import test from 'ava'
 import { hsmsOf, replaceHsm } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { ADMIN } from '../support/product.ts'
+import { ADMIN } from '../support/instance.ts'
 import type { Prompt } from '../support/prompt.ts'
 import { done, login, newPassword, onBench, refused, registerKey, REQUIRED } from './quorum-setup.ts'
 
@@ -20,7 +20,7 @@ const userNamed = async ({ run }: Prompt, username: string): Promise<User | unde
 test.serial(
   'two admins approve the creation of a user by signing a quorum token',
   onBench(async (t, bench) => {
-    const { product, people, prompt } = bench
+    const { instance, people, prompt } = bench
     await login(prompt, 'admin')
     for (const name of ['admin2', 'admin3']) {
       t.deepEqual(
@@ -44,7 +44,7 @@ test.serial(
     const create = 'user create --username carol --role crypto-user'
     t.deepEqual(await prompt.run(create, ...newPassword('password2')), REQUIRED)
 
-    const token = product.file('admin.token')
+    const token = instance.file('admin.token')
     await prompt.run(`quorum token-sign generate --service user --token ${token}`)
     const file = JSON.parse(await readFile(token, 'utf8')) as Readonly<Record<string, unknown>>
     t.deepEqual(Object.keys(file), ['version', 'service', 'approval_data', 'token', 'signatures'])
@@ -77,7 +77,7 @@ test.serial(
 
     // Single commands log out when they finish, so they explain that a token is valid for only one login.
     const alone = async (line: string, status: number) => {
-      const ran = await product.cloudhsmCli(ADMIN, ...line.split(' '))
+      const ran = await instance.cloudhsmCli(ADMIN, ...line.split(' '))
       t.is(ran.status, status, ran.text)
       t.regex(ran.text, /is valid for one login.*cloudhsm-cli interactive/)
     }
@@ -85,15 +85,15 @@ test.serial(
     await people.approve(token, 'admin', 'admin2', 'admin3')
     await alone(`${deletion} --approval ${token}`, 1)
 
-    const [first] = await hsmsOf(product)
+    const [first] = await hsmsOf(instance)
     const audited = await until(
-      () => product.hsmlab('audit', 'show', '--hsm', first?.hsmId ?? ''),
+      () => instance.hsmlab('audit', 'show', '--hsm', first?.hsmId ?? ''),
       ({ text }) => text.includes('CN_APPROVE_TOKEN'),
     )
     for (const opcode of ['CN_SET_M_VALUE', 'CN_GET_TOKEN', 'CN_APPROVE_TOKEN']) t.true(audited.text.includes(opcode))
 
     // A new HSM restores the quorum settings from the backup.
-    await replaceHsm(t, product, first)
+    await replaceHsm(t, instance, first)
     const after = await prompt.run('quorum token-sign list-quorum-values')
     t.deepEqual(after, done({ user: 2, quorum: 1, cluster: 1 }))
     t.deepEqual((await userNamed(prompt, 'admin2'))?.quorum, ENABLED)
@@ -102,9 +102,9 @@ test.serial(
 
 test.serial(
   'a crypto user with MFA can log in only with a signed token for each HSM',
-  onBench(async (t, { product, people, prompt }) => {
+  onBench(async (t, { instance, people, prompt }) => {
     const publicKey = await people.keyPair('user1')
-    const token = product.file('user1.token')
+    const token = instance.file('user1.token')
     const question = 'Enter signed token file path (press enter if same as the unsigned token file):'
     const sign = [question, async () => people.signAll('user1', token).then(() => '')] as const
     await login(prompt, 'user1', 'crypto-user')
@@ -121,7 +121,7 @@ test.serial(
     await prompt.run('logout')
 
     t.deepEqual(await login(prompt, 'user1', 'crypto-user', 'password3'), refused('RET_USER_LOGIN_FAILURE'))
-    const programs = systemPrograms(t, product)
+    const programs = systemPrograms(t, instance)
     const refusedPin = await programs?.tool('--login', '--pin', 'user1:password3', '--list-objects')
     t.regex(refusedPin?.text ?? 'CKR_PIN_INCORRECT', /CKR_PIN_INCORRECT/)
     const mfaLogin = `login --username user1 --role crypto-user mfa-token-sign --token ${token}`

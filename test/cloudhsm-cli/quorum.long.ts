@@ -4,7 +4,7 @@ import { done, login, newPassword, onBench, refused, registerKey, REQUIRED } fro
 test.serial(
   'a key with a quorum of two signs, wraps and is unshared only with both approvals',
   onBench(async (t, bench) => {
-    const { product, people, prompt } = bench
+    const { instance, people, prompt } = bench
     await login(prompt, 'admin')
     await prompt.run('user create --username user2 --role crypto-user', ...newPassword('password1'))
     await prompt.run('logout')
@@ -25,7 +25,7 @@ test.serial(
     })
 
     const approved = async (service: string, label = 'treasury'): Promise<string> => {
-      const token = product.file(`${service}-${label}.token`)
+      const token = instance.file(`${service}-${label}.token`)
       const generated = `quorum token-sign generate --service ${service} --filter attr.label=${label} --token ${token}`
       t.is((await prompt.run(generated)).error_code, 0)
       await people.approve(token, 'crypto-user', 'user1', 'user2')

@@ -101,11 +101,11 @@ resource "aws_cloudtrail" "audit" {
 test('Terraform creates a trail with its bucket and key, finds no drift, changes it, and destroys it', async (t) => {
   const [prepared, aws] = [await withTerraform(t, '--empty'), requireTool(t, 'aws')]
   if (prepared === undefined || aws === undefined) return
-  const { terraform, product, surroundings } = prepared
-  const cwd = join(product.data, 'terraform')
+  const { terraform, instance, surroundings } = prepared
+  const cwd = join(instance.data, 'terraform')
   await mkdir(cwd)
   await writeFile(join(cwd, 'main.tf'), TRAIL)
-  const env = { ...product.env, ...surroundings }
+  const env = { ...instance.env, ...surroundings }
   const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
     const { text } = await run(terraform, args, { cwd, env })
     t.regex(text, shows)

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { bucketWith, s3At } from '../s3/sdk.ts'
 import { until } from '../support/until.ts'
-import { type Product, up } from '../support/product.ts'
+import { type Instance, up } from '../support/instance.ts'
 import { callJson, callQuery, deliveryPolicy, history } from './calls.ts'
 
 export const KINDS = [
@@ -36,7 +36,7 @@ export const KINDS = [
 /** Rolls the history back to before the last change in each log. This simulates a crash between each change and its CloudTrail event. */
 export const recoversEachLog = async (
   t: ExecutionContext,
-  home: Product,
+  home: Instance,
   options: ReadonlyArray<string>,
 ): Promise<void> => {
   const at = home.ready.endpoint
@@ -62,19 +62,19 @@ export const recoversEachLog = async (
 
   const WANTED = ['CreateBucket', 'CreateDBSubnetGroup', 'CreateKey', 'CreateTrail', 'CreateVolume', 'CreateVpc']
   for (const start of ['first', 'second']) {
-    const product = await up(t, home, ...options)
+    const instance = await up(t, home, ...options)
     const recovered = await until(
       async () =>
-        (await history(product.ready.endpoint)).filter((record) => record.additionalEventData?.['hsmlabRecovered']),
+        (await history(instance.ready.endpoint)).filter((record) => record.additionalEventData?.['hsmlabRecovered']),
       ({ length }) => length >= WANTED.length,
     )
     t.deepEqual(recovered.map(({ eventName }) => eventName).sort(), WANTED, `at the ${start} start`)
     t.true(JSON.stringify(recovered).includes(vpc))
     const LookupAttributes = [{ AttributeKey: 'ResourceName', AttributeValue: key.Arn }]
-    t.like(await history(product.ready.endpoint, { LookupAttributes }), [
+    t.like(await history(instance.ready.endpoint, { LookupAttributes }), [
       { eventName: 'CreateKey', userIdentity: { type: 'Root' }, responseElements: { keyMetadata: { arn: key.Arn } } },
     ])
     t.is((await home.status()).callsLost?.length, 1)
-    await product.stop()
+    await instance.stop()
   }
 }

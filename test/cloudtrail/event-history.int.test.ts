@@ -1,15 +1,15 @@
 import test, { type ExecutionContext } from 'ava'
-import { type Credentials, type InProcessProduct, refusal, startInProcess } from '../aws-api/in-process.ts'
+import { type Credentials, type InProcessInstance, refusal, startInProcess } from '../aws-api/in-process.ts'
 import { requireTool } from '../support/tools.ts'
 
 const SECRET = 'bXkgc2VjcmV0IHRleHQ='
 const OTHER: Credentials = { accessKeyId: '444455556666', secretAccessKey: 'x' }
 
-let product: InProcessProduct
+let instance: InProcessInstance
 test.before(async () => {
-  product = await startInProcess()
+  instance = await startInProcess()
 })
-test.after.always(() => product.close())
+test.after.always(() => instance.close())
 
 type Listed = Readonly<Record<'EventId' | 'EventName' | 'ReadOnly' | 'Username' | 'CloudTrailEvent', string>> &
   Readonly<{ Resources: ReadonlyArray<Readonly<{ ResourceType: string; ResourceName: string }>> }>
@@ -18,13 +18,13 @@ type Found = Readonly<{ Events: ReadonlyArray<Listed>; NextToken?: string }>
 const clients = (t: ExecutionContext) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return undefined
-  const kms = product.aws(command, 'kms')
+  const kms = instance.aws(command, 'kms')
   const createKey = async (...args: ReadonlyArray<string>): Promise<string> =>
     ((await kms('create-key', ...args)) as Readonly<{ KeyMetadata: Readonly<{ Arn: string }> }>).KeyMetadata.Arn
   const lookup =
     (credentials?: Credentials) =>
     async (...args: ReadonlyArray<string>): Promise<ReadonlyArray<Listed>> =>
-      ((await product.aws(command, 'cloudtrail', credentials)('lookup-events', ...args)) as Found).Events
+      ((await instance.aws(command, 'cloudtrail', credentials)('lookup-events', ...args)) as Found).Events
   const by = (key: string, value: string) => ['--lookup-attributes', `AttributeKey=${key},AttributeValue=${value}`]
   return { command, kms, createKey, lookup, by }
 }
@@ -63,7 +63,7 @@ test('aws cloudtrail lookup-events shows who used which key, but never the plain
 
 test('the short X-Amz-Target of SDK v3 and Terraform is accepted', async (t) => {
   const scope = `Credential=000000000000/20260101/us-east-1/cloudtrail/aws4_request`
-  const answer = await fetch(product.endpoint, {
+  const answer = await fetch(instance.endpoint, {
     method: 'POST',
     headers: {
       'content-type': 'application/x-amz-json-1.1',
@@ -89,10 +89,10 @@ test("key store passwords are not recorded, and another account's call is record
   const made = clients(t)
   if (made === undefined) return
   const { command, lookup, by } = made
-  product.write('ca.crt', '-----BEGIN CERTIFICATE-----')
+  instance.write('ca.crt', '-----BEGIN CERTIFICATE-----')
   const args = ['--custom-key-store-name', 'orders', '--cloud-hsm-cluster-id', 'cluster-aaaaaaaaaaa']
   const secrets = ['--key-store-password', 'kmsPassword1', '--trust-anchor-certificate', 'file://ca.crt']
-  await refusal(product.aws(command, 'kms', OTHER), 'create-custom-key-store', ...args, ...secrets)
+  await refusal(instance.aws(command, 'kms', OTHER), 'create-custom-key-store', ...args, ...secrets)
   const [event] = await lookup(OTHER)(...by('EventName', 'CreateCustomKeyStore'))
   t.like(event && recordOf(event), {
     errorCode: 'CloudHsmClusterNotFoundException',

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { type InProcessProduct, startInProcess } from '../aws-api/in-process.ts'
+import { type InProcessInstance, startInProcess } from '../aws-api/in-process.ts'
 
 /** The expected records follow the examples in "Logging AWS KMS API calls with AWS CloudTrail". */
 
@@ -9,16 +9,16 @@ type Logged = Members & Readonly<{ eventName: string }>
 const ACCOUNT = '000000000000'
 const KEYS = `arn:aws:kms:us-east-1:${ACCOUNT}`
 
-let product: InProcessProduct
+let instance: InProcessInstance
 test.before(async () => {
-  product = await startInProcess()
+  instance = await startInProcess()
 })
-test.after.always(() => product.close())
+test.after.always(() => instance.close())
 
 const call = async (service: 'cloudtrail' | 'kms', operation: string, input: Members): Promise<Members> => {
   const target = service === 'kms' ? 'TrentService' : 'CloudTrail_20131101'
   const scope = `Credential=${ACCOUNT}/20260101/us-east-1/${service}/aws4_request`
-  const answer = await fetch(product.endpoint, {
+  const answer = await fetch(instance.endpoint, {
     method: 'POST',
     headers: {
       'content-type': 'application/x-amz-json-1.1',

@@ -1,9 +1,9 @@
 import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { TestFn } from 'ava'
-import { type Home, makeHome, startProduct, up } from '../support/product.ts'
+import { type Home, makeHome, startInstance, up } from '../support/instance.ts'
 import { callJson, history } from './calls.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 
 export const remove = (path: string): Promise<void> => rm(path, { recursive: true })
 
@@ -17,7 +17,7 @@ type Damage = readonly [string, (folder: string, older: string) => Promise<unkno
 export const shareIntact = (test: TestFn): (() => Promise<Home>) => {
   const owner = sharedOwner(test)
   const make = async (): Promise<Home> => {
-    const first = await startProduct(owner, '--empty')
+    const first = await startInstance(owner, '--empty')
     await callJson(first.ready.endpoint, 'kms', 'CreateKey')
     await callJson(first.ready.endpoint, 'kms', 'ListAliases')
     await first.stop()

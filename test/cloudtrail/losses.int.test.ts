@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { alterRecord } from '../event-log/damage-oracle.ts'
 import { until } from '../support/until.ts'
-import { makeHome, startProduct, up } from '../support/product.ts'
+import { makeHome, startInstance, up } from '../support/instance.ts'
 import { callJson } from './calls.ts'
 import { damageTests, remove, shareIntact } from './losses-setup.ts'
 
@@ -36,7 +36,7 @@ test.serial("audit verify reports a service's log whose folder is missing", asyn
 })
 
 test('the audit records of a deleted HSM are reported as lost when the audit log is removed', async (t) => {
-  const home = await startProduct(t)
+  const home = await startInstance(t)
   const [cluster] = (await home.status()).clusters
   const HsmId = cluster?.hsms[0]?.hsmId
   await callJson(home.ready.endpoint, 'cloudhsm', 'DeleteHsm', { ClusterId: cluster?.clusterId, HsmId })

@@ -1,12 +1,12 @@
 import { gunzipSync } from 'node:zlib'
 import test from 'ava'
 import { bucketWith, keysIn, s3At } from '../s3/sdk.ts'
-import { startProduct } from '../support/product.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { startInstance } from '../support/instance.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 import { callJson, callQuery, deliveryPolicy, history } from './calls.ts'
 
-const product = shareProduct(test, '--empty')
+const instance = shareInstance(test, '--empty')
 
 const by = (AttributeKey: string, AttributeValue: string): object => ({
   LookupAttributes: [{ AttributeKey, AttributeValue }],
@@ -14,14 +14,14 @@ const by = (AttributeKey: string, AttributeValue: string): object => ({
 
 /** The event names of the matching changes, oldest first. A change is recorded before its call returns. */
 const changes = async (key: string, value: string): Promise<ReadonlyArray<string>> => {
-  const found = await history((await product()).ready.endpoint, by(key, value))
+  const found = await history((await instance()).ready.endpoint, by(key, value))
   return found.flatMap(({ eventName, readOnly }) => (readOnly ? [] : [eventName])).toReversed()
 }
 
 const idIn = (xml: string, name: string): string => new RegExp(`<${name}>([^<]+)`).exec(xml)?.[1] ?? ''
 
 test("a bucket is found by its name and its ARN, under CloudTrail's event names", async (t) => {
-  const { endpoint } = (await product()).ready
+  const { endpoint } = (await instance()).ready
   const s3 = s3At(endpoint)
   const Bucket = await bucketWith(s3)
   const Rules = [{ Status: 'Enabled' as const, Filter: {}, Expiration: { Days: 3 } }]
@@ -39,7 +39,7 @@ test("a bucket is found by its name and its ARN, under CloudTrail's event names"
 })
 
 test('a volume, its snapshot and its key are found by their ids', async (t) => {
-  const { endpoint } = (await product()).ready
+  const { endpoint } = (await instance()).ready
   const ec2 = (Action: string, more: Record<string, string>) =>
     callQuery(endpoint, 'ec2', { Action, Version: '2016-11-15', ...more })
   const { KeyId } = (await callJson<{ KeyMetadata: { KeyId: string } }>(endpoint, 'kms', 'CreateKey')).KeyMetadata
@@ -57,7 +57,7 @@ test('a volume, its snapshot and its key are found by their ids', async (t) => {
 })
 
 test('trails, clusters and databases are found by their names, also in refused calls', async (t) => {
-  const { endpoint } = (await product()).ready
+  const { endpoint } = (await instance()).ready
   const s3 = s3At(endpoint)
   const Bucket = await bucketWith(s3)
   await s3.putBucketPolicy({ Bucket, Policy: deliveryPolicy(Bucket) })
@@ -113,7 +113,7 @@ const delivered = async (endpoint: string): Promise<string> => {
 }
 
 test("a trail that selects by operation name receives the events under CloudTrail's event name, except in strict mode", async (t) => {
-  const [usual, strict] = await Promise.all([product(), startProduct(t, '--empty', '--strict')])
+  const [usual, strict] = await Promise.all([instance(), startInstance(t, '--empty', '--strict')])
   t.regex(await delivered(usual.ready.endpoint), /"eventName":"ListObjects"/)
   t.notRegex(await delivered(strict.ready.endpoint), /ListObjects/)
 })

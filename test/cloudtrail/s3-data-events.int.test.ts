@@ -2,13 +2,13 @@ import { gunzipSync } from 'node:zlib'
 import test from 'ava'
 import { bucketWith, keysIn, s3At } from '../s3/sdk.ts'
 import { until } from '../support/until.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { callJson, deliveryPolicy, type TrailRecord } from './calls.ts'
 
 const [OWNER, GUEST] = ['000000000000', '444455556666']
 
 test('a trail on a bucket records copies into it, listings, DeleteObjects, and allowed and denied reads by outsiders', async (t) => {
-  const { endpoint } = (await startProduct(t, '--empty')).ready
+  const { endpoint } = (await startInstance(t, '--empty')).ready
   const [s3, guest] = [s3At(endpoint), s3At(endpoint, GUEST)]
   const [logs, Bucket, other] = [await bucketWith(s3), await bucketWith(s3), await bucketWith(s3, 'file')]
   const arn = `arn:aws:s3:::${Bucket}`

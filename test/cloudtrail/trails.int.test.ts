@@ -11,7 +11,7 @@ import {
 import test from 'ava'
 import { until } from '../support/until.ts'
 import { historyOf } from '../support/audit/key-history.ts'
-import { type Home, makeHome, type Running, up } from '../support/product.ts'
+import { type Home, makeHome, type Running, up } from '../support/instance.ts'
 import { type Ran, run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -39,11 +39,11 @@ const bucketPolicy = (bucket: string): string =>
 const teardowns: Array<() => unknown> = []
 const owner = { teardown: (end: () => unknown) => void teardowns.push(end) }
 let home: Home
-let product: Running
+let instance: Running
 
 test.before(async () => {
   home = await makeHome(owner)
-  product = await up(owner, home, '--empty')
+  instance = await up(owner, home, '--empty')
 })
 test.after.always(async () => {
   for (const end of teardowns.toReversed()) await end()
@@ -55,7 +55,7 @@ type Members = Readonly<Record<string, unknown>>
 const json = async (service: 'cloudtrail' | 'kms', operation: string, input: Members = {}): Promise<Members> => {
   const target = service === 'kms' ? 'TrentService' : 'CloudTrail_20131101'
   const scope = `Credential=${ACCOUNT}/20260101/us-east-1/${service}/aws4_request`
-  const answer = await fetch(product.ready.endpoint, {
+  const answer = await fetch(instance.ready.endpoint, {
     method: 'POST',
     headers: {
       'content-type': 'application/x-amz-json-1.1',
@@ -69,7 +69,7 @@ const json = async (service: 'cloudtrail' | 'kms', operation: string, input: Mem
 
 const storage = (): S3Client =>
   new S3Client({
-    endpoint: product.ready.endpoint,
+    endpoint: instance.ready.endpoint,
     region: 'us-east-1',
     forcePathStyle: true,
     credentials: { accessKeyId: ACCOUNT, secretAccessKey: 'x' },
@@ -123,7 +123,7 @@ test.serial(
     const aws = requireTool(t, 'aws')
     if (aws === undefined) return
     const args = ['--trail-arn', arnOf('audit'), '--start-time', START, '--verbose']
-    const validated = (): Promise<Ran> => run(aws, ['cloudtrail', 'validate-logs', ...args], { env: product.env })
+    const validated = (): Promise<Ran> => run(aws, ['cloudtrail', 'validate-logs', ...args], { env: instance.env })
     await makeTrail('audit')
     await createKey('before the crash')
     await until(
@@ -131,8 +131,8 @@ test.serial(
       (keys) => keys.length === 1,
     )
     await createKey('just before the crash')
-    await product.kill()
-    product = await up(owner, home, '--empty')
+    await instance.kill()
+    instance = await up(owner, home, '--empty')
     await createKey('after the crash')
     await until(
       () => logged('audit'),

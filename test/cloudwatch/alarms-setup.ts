@@ -1,12 +1,12 @@
 import { CloudWatch, type PutMetricAlarmInput } from '@aws-sdk/client-cloudwatch'
 import type { ExecutionContext } from 'ava'
 import { succeeds } from '../support/cluster.ts'
-import type { Product } from '../support/product.ts'
+import type { Instance } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
-export const optionsOf = ({ ready: { endpoint } }: Pick<Product, 'ready'>) => ({
+export const optionsOf = ({ ready: { endpoint } }: Pick<Instance, 'ready'>) => ({
   endpoint,
   region: 'us-east-1',
   credentials: { accessKeyId: 'test', secretAccessKey: 'test' },
@@ -24,28 +24,28 @@ export const unhealthy = (clusterId: string): PutMetricAlarmInput => ({
   ComparisonOperator: 'GreaterThanOrEqualToThreshold',
 })
 
-export const firesAndClears = async (t: ExecutionContext, product: Product): Promise<void> => {
-  const cloudwatch = new CloudWatch(optionsOf(product))
-  const { clusterId = '', hsms = [] } = (await product.status()).clusters[0] ?? {}
+export const firesAndClears = async (t: ExecutionContext, instance: Instance): Promise<void> => {
+  const cloudwatch = new CloudWatch(optionsOf(instance))
+  const { clusterId = '', hsms = [] } = (await instance.status()).clusters[0] ?? {}
   const stateAfter = async (time: string) => {
-    await succeeds(t, product, 'clock', 'forward', time)
+    await succeeds(t, instance, 'clock', 'forward', time)
     return (await cloudwatch.describeAlarms({})).MetricAlarms?.[0]?.StateValue
   }
   const healthIs = (wanted: RegExp) =>
     until(
-      () => product.hsmlab('metrics'),
+      () => instance.hsmlab('metrics'),
       ({ text }) => wanted.test(text),
     )
   await cloudwatch.putMetricAlarm(unhealthy(clusterId))
   t.is(await stateAfter('3m'), 'OK')
 
-  await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1b')
+  await succeeds(t, instance, 'chaos', 'kill-az', 'us-east-1b')
   const dead = hsms.find(({ availabilityZone }) => availabilityZone === 'us-east-1b')?.hsmId ?? ''
   const { text } = await healthIs(new RegExp(`hsm_unhealthy_average\\{.*${dead}.*\\} 1`))
   t.notRegex(text, new RegExp(`session_count_average\\{.*${dead}`), 'a dead HSM has no sessions')
   t.is(await stateAfter('3m'), 'ALARM')
 
-  await succeeds(t, product, 'chaos', 'heal')
+  await succeeds(t, instance, 'chaos', 'heal')
   await healthIs(/^(?![^]*hsm_unhealthy_average\{.*\} 1)/)
   t.is(await stateAfter('3m'), 'OK')
 }

@@ -2,7 +2,7 @@ import { CloudWatch } from '@aws-sdk/client-cloudwatch'
 import { KMS } from '@aws-sdk/client-kms'
 import test from 'ava'
 import { succeeds } from '../support/cluster.ts'
-import { startProduct, up } from '../support/product.ts'
+import { startInstance, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -12,14 +12,14 @@ import { firesAndClears, optionsOf, unhealthy } from './alarms-setup.ts'
 const around = () => ({ StartTime: new Date(Date.now() - 3_600_000), EndTime: new Date(Date.now() + 3_600_000) })
 
 test('an alarm fires while a zone is down and then clears, and alarms and data survive kill -9', async (t) => {
-  const product = await startProduct(t)
-  await firesAndClears(t, product)
+  const instance = await startInstance(t)
+  await firesAndClears(t, instance)
   const MetricData = [{ MetricName: 'Orders', Value: 7 }]
-  await new CloudWatch(optionsOf(product)).putMetricData({ Namespace: 'Shop', MetricData })
-  await product.kill()
-  t.regex((await product.hsmlab('replay')).text, /alarm:hsm-lost +OK/)
+  await new CloudWatch(optionsOf(instance)).putMetricData({ Namespace: 'Shop', MetricData })
+  await instance.kill()
+  t.regex((await instance.hsmlab('replay')).text, /alarm:hsm-lost +OK/)
 
-  const cloudwatch = new CloudWatch(optionsOf(await up(t, product)))
+  const cloudwatch = new CloudWatch(optionsOf(await up(t, instance)))
   const maximumOf = async (Namespace: string, MetricName: string) => {
     const input = { Namespace, MetricName, ...around(), Period: 7200 }
     return (await cloudwatch.getMetricStatistics({ ...input, Statistics: ['Maximum'] })).Datapoints?.[0]?.Maximum
@@ -32,21 +32,21 @@ test('an alarm fires while a zone is down and then clears, and alarms and data s
     'ALARM',
     'OK',
   ])
-  await succeeds(t, product, 'replay', '--verify')
+  await succeeds(t, instance, 'replay', '--verify')
 })
 
 test('both AWS CLIs list HSM metrics and put alarms, and defective alarms are reported as findings', async (t) => {
   if (!hasTools(t, 'aws', 'aws logs tail')) return
-  const product = await startProduct(t)
-  const clusterId = (await product.status()).clusters[0]?.clusterId ?? ''
+  const instance = await startInstance(t)
+  const clusterId = (await instance.status()).clusters[0]?.clusterId ?? ''
   const defective = [
     ['aws', { AlarmName: 'invented', MetricName: 'HsmState' }],
     ['aws logs tail', { AlarmName: 'upside-down', ComparisonOperator: 'LessThanThreshold' }],
   ] as const
   for (const [tool, changes] of defective) {
     const aws = async (...args: ReadonlyArray<string>): Promise<string> => {
-      const options = ['--endpoint-url', product.ready.endpoint, '--output', 'text', 'cloudwatch']
-      return (await run(toolOf(t, tool), [...options, ...args], { env: product.env })).text.trim()
+      const options = ['--endpoint-url', instance.ready.endpoint, '--output', 'text', 'cloudwatch']
+      return (await run(toolOf(t, tool), [...options, ...args], { env: instance.env })).text.trim()
     }
     t.is(await aws('list-metrics', '--namespace', 'AWS/CloudHSM', '--query', 'length(Metrics)'), '25')
     t.is(await aws('put-metric-alarm', '--cli-input-json', JSON.stringify({ ...unhealthy(clusterId), ...changes })), '')
@@ -55,8 +55,8 @@ test('both AWS CLIs list HSM metrics and put alarms, and defective alarms are re
       /\(ResourceNotFound\).*There is no alarm none/,
     )
   }
-  await new CloudWatch(optionsOf(product)).putMetricAlarm(unhealthy(clusterId))
-  const { text } = await product.hsmlab('audit', 'findings')
+  await new CloudWatch(optionsOf(instance)).putMetricAlarm(unhealthy(clusterId))
+  const { text } = await instance.hsmlab('audit', 'findings')
   t.regex(
     text,
     /HIGH +alarm-without-metric: .*\n  invented  alarm-without-metric\/\S+:invented\n.*has no metric HsmState\.[^]*Did you mean HsmUnhealthy\?/,
@@ -70,17 +70,17 @@ test('both AWS CLIs list HSM metrics and put alarms, and defective alarms are re
 
 test('a metric filter counts each later failed login once, even across a restart, and triggers an alarm', async (t) => {
   if (!hasTools(t, 'aws')) return
-  const product = await startProduct(t)
-  const group = ['--log-group-name', `/aws/cloudhsm/${(await product.status()).clusters[0]?.clusterId}`]
+  const instance = await startInstance(t)
+  const group = ['--log-group-name', `/aws/cloudhsm/${(await instance.status()).clusters[0]?.clusterId}`]
   const logs = async (...args: ReadonlyArray<string>): Promise<string> => {
-    const options = ['--endpoint-url', product.ready.endpoint, '--output', 'text', 'logs']
-    return (await run(toolOf(t, 'aws'), [...options, ...args], { env: product.env })).text.trim()
+    const options = ['--endpoint-url', instance.ready.endpoint, '--output', 'text', 'logs']
+    return (await run(toolOf(t, 'aws'), [...options, ...args], { env: instance.env })).text.trim()
   }
   const pattern = ['--filter-pattern', 'CN_LOGIN "HSM Error"']
   const failures = async () =>
     Number(await logs('filter-log-events', ...group, ...pattern, '--query', 'length(events)'))
   const failLogin = async (): Promise<number> => {
-    await product.cloudhsmCli({ role: 'crypto-user', pin: 'mallory:password1' }, 'key', 'list')
+    await instance.cloudhsmCli({ role: 'crypto-user', pin: 'mallory:password1' }, 'key', 'list')
     return failures()
   }
   const before = await failLogin()
@@ -91,13 +91,13 @@ test('a metric filter counts each later failed login once, even across a restart
   t.is(await logs(...put, ...pattern), '')
   t.is(await logs('describe-metric-filters', '--query', 'metricFilters[].filterName'), 'failed')
   const alarm = { ...unhealthy(''), ...metric, Dimensions: [], EvaluationPeriods: 1 }
-  await new CloudWatch(optionsOf(product)).putMetricAlarm({ ...alarm, TreatMissingData: 'notBreaching' })
+  await new CloudWatch(optionsOf(instance)).putMetricAlarm({ ...alarm, TreatMissingData: 'notBreaching' })
   const after = await failLogin()
   t.true(before > 0 && after > before)
-  await succeeds(t, product, 'clock', 'forward', '10m')
-  await succeeds(t, product, 'down')
+  await succeeds(t, instance, 'clock', 'forward', '10m')
+  await succeeds(t, instance, 'down')
 
-  const cloudwatch = new CloudWatch(optionsOf(await up(t, product)))
+  const cloudwatch = new CloudWatch(optionsOf(await up(t, instance)))
   const { Datapoints } = await cloudwatch.getMetricStatistics({
     ...metric,
     ...around(),
@@ -110,8 +110,8 @@ test('a metric filter counts each later failed login once, even across a restart
 })
 
 test('KMS counts successful and throttled calls by key', async (t) => {
-  const product = await startProduct(t)
-  const [cloudwatch, kms] = [new CloudWatch(optionsOf(product)), new KMS({ ...optionsOf(product), maxAttempts: 1 })]
+  const instance = await startInstance(t)
+  const [cloudwatch, kms] = [new CloudWatch(optionsOf(instance)), new KMS({ ...optionsOf(instance), maxAttempts: 1 })]
   const [own = '', stored = ''] = [
     (await kms.createKey({})).KeyMetadata?.Arn,
     (await kms.describeKey({ KeyId: 'alias/hsmlab' })).KeyMetadata?.Arn,
@@ -121,7 +121,7 @@ test('KMS counts successful and throttled calls by key', async (t) => {
   const { CiphertextBlob } = await kms.encrypt({ KeyId: own, Plaintext })
   await kms.reEncrypt({ CiphertextBlob, DestinationKeyId: stored })
   await t.throwsAsync(kms.decrypt({ CiphertextBlob, EncryptionContext: { wrong: 'context' } }))
-  await succeeds(t, product, 'chaos', 'aws', 'kms:Encrypt', '--error', 'ThrottlingException')
+  await succeeds(t, instance, 'chaos', 'aws', 'kms:Encrypt', '--error', 'ThrottlingException')
   await t.throwsAsync(kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext }), { name: 'ThrottlingException' })
 
   // A read directly after a collection does not collect again, so it can miss the latest calls.

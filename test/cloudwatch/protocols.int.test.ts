@@ -7,8 +7,8 @@ import { sendRaw, signedFor } from '../support/raw-aws.ts'
 
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
-const product = await startInProcess()
-test.after.always(product.close)
+const instance = await startInProcess()
+test.after.always(instance.close)
 
 const PROTOCOLS = [
   ['JSON', AwsJson1_0Protocol, '111111111111'],
@@ -47,7 +47,7 @@ for (const [title, protocol, account] of PROTOCOLS) {
   // The SDK compresses large bodies, but over CBOR it then sends the uncompressed length.
   const disableRequestCompression = title === 'CBOR'
   const client = new CloudWatch({
-    endpoint: product.endpoint,
+    endpoint: instance.endpoint,
     region: REGION,
     credentials,
     protocol,
@@ -128,7 +128,7 @@ test('a compressed body that is corrupt or expands beyond the limit is rejected 
       ...more,
     }
     const path = '/service/GraniteServiceVersion20100801/operation/PutMetricData'
-    const answer = await sendRaw(product.endpoint, { method: 'POST', path, headers, body })
+    const answer = await sendRaw(instance.endpoint, { method: 'POST', path, headers, body })
     t.is(answer.status, 400)
     return answer.body
   }

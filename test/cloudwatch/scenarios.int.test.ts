@@ -5,7 +5,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import type { Report } from '@hsmlab/scenario'
 import { runScenario } from '../faults/scenarios-setup.ts'
 import { startOverNats } from '../support/nats.ts'
-import { bin, type Product, startProduct } from '../support/product.ts'
+import { bin, type Instance, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
@@ -18,7 +18,7 @@ const ALARMS: Readonly<Record<string, Partial<PutMetricAlarmInput>>> = {
   'upside-down': { Statistic: 'Minimum', ComparisonOperator: 'LessThanThreshold' },
 }
 
-const putAlarms = async ({ ready: { endpoint } }: Product): Promise<void> => {
+const putAlarms = async ({ ready: { endpoint } }: Instance): Promise<void> => {
   const credentials = { accessKeyId: 'test', secretAccessKey: 'test' }
   const cloudwatch = new CloudWatch({ endpoint, region: 'us-east-1', credentials })
   for (const [AlarmName, changes] of Object.entries(ALARMS)) {
@@ -63,10 +63,10 @@ const passes = (t: ExecutionContext, { assertions }: Report): void =>
   )
 
 test.serial('a scenario reports which alarms fire and clear, and explains why defective alarms fail', async (t) => {
-  const product = await startProduct(t)
-  await putAlarms(product)
-  const junit = product.file('junit.xml')
-  const { status, report, page } = await runScenario(t, product, WRONG, '--move-time', '--junit', junit)
+  const instance = await startInstance(t)
+  await putAlarms(instance)
+  const junit = instance.file('junit.xml')
+  const { status, report, page } = await runScenario(t, instance, WRONG, '--move-time', '--junit', junit)
   t.is(status, 1)
   passes(t, report)
   const [invented, upsideDown, unknown, slow, stuck, noisy] = report.assertions
@@ -100,12 +100,12 @@ test.serial('a scenario reports which alarms fire and clear, and explains why de
 test.serial(
   'a scenario run against the URL of an instance over NATS advances the clock only with permission',
   async (t) => {
-    const product = await startOverNats(t)
-    if (product === undefined) return
-    await putAlarms(product)
-    await writeFile(product.file('alarms.yaml'), RIGHT)
-    const { HSMLAB_API_URL: HSMLAB_URL, HSMLAB_API_TOKEN } = product.env
-    const options = { cwd: product.folder, env: { ...process.env, HSMLAB_URL, HSMLAB_API_TOKEN } }
+    const instance = await startOverNats(t)
+    if (instance === undefined) return
+    await putAlarms(instance)
+    await writeFile(instance.file('alarms.yaml'), RIGHT)
+    const { HSMLAB_API_URL: HSMLAB_URL, HSMLAB_API_TOKEN } = instance.env
+    const options = { cwd: instance.folder, env: { ...process.env, HSMLAB_URL, HSMLAB_API_TOKEN } }
     const chaosRun = (...args: ReadonlyArray<string>) =>
       run(NODE, [bin('hsmlab'), 'chaos', 'run', 'alarms.yaml', ...args], options)
 
@@ -114,6 +114,6 @@ test.serial(
     t.regex(refused.text, /cannot be undone.*--move-time/)
     const allowed = await chaosRun('--move-time')
     t.is(allowed.status, 0, allowed.text)
-    passes(t, JSON.parse(await readFile(product.file('hsmlab-reports/alarms.json'), 'utf8')) as Report)
+    passes(t, JSON.parse(await readFile(instance.file('hsmlab-reports/alarms.json'), 'utf8')) as Report)
   },
 )

@@ -5,7 +5,7 @@ import { CKR } from '@hsmlab/pkcs11'
 import { succeeds } from '../support/cluster.ts'
 import { loadGenerator } from '../support/load.ts'
 import { until } from '../support/until.ts'
-import { type Product, USER1 } from '../support/product.ts'
+import { type Instance, USER1 } from '../support/instance.ts'
 
 export const THREADS = 24
 export const MILLIS = 2000
@@ -15,10 +15,10 @@ const P256_PER_SECOND = 1500
 const KEY = ['key', 'generate-asymmetric-pair', 'ec', '--curve', 'prime256v1', '--public-label', 'p11-bench']
 
 /** Kills two of the three zones, so that the remaining HSM takes the whole load. */
-export const undersized = async <A extends Product>(t: ExecutionContext, product: A) => {
-  const unchecked = await product.configure('configure-pkcs11', '--disable-key-availability-check')
+export const undersized = async <A extends Instance>(t: ExecutionContext, instance: A) => {
+  const unchecked = await instance.configure('configure-pkcs11', '--disable-key-availability-check')
   t.is(unchecked.status, 0, unchecked.text)
-  const made = await product.cloudhsmCli(
+  const made = await instance.cloudhsmCli(
     USER1,
     ...KEY,
     '--private-label',
@@ -27,21 +27,21 @@ export const undersized = async <A extends Product>(t: ExecutionContext, product
     'sign=true',
   )
   t.is(made.status, 0, made.text)
-  for (const zone of ['us-east-1a', 'us-east-1b']) await succeeds(t, product, 'chaos', 'kill-az', zone)
-  return { product, load: await loadGenerator(t, product) }
+  for (const zone of ['us-east-1a', 'us-east-1b']) await succeeds(t, instance, 'chaos', 'kill-az', zone)
+  return { instance, load: await loadGenerator(t, instance) }
 }
 
 /** Searches the instance's log file, or the client proxy's if that is a separate process. */
-export const wasThrottled = async ({ data }: Product, log = 'hsmlab.log'): Promise<boolean> =>
+export const wasThrottled = async ({ data }: Instance, log = 'hsmlab.log'): Promise<boolean> =>
   (await readFile(join(data, log), 'utf8')).includes('Received error response code from Server. Response Code: 187')
 
 /** Signs until the remaining HSM throttles. */
-export const throttles = async (t: ExecutionContext, product: Product, log?: string): Promise<void> => {
-  const { load } = await undersized(t, product)
+export const throttles = async (t: ExecutionContext, instance: Instance, log?: string): Promise<void> => {
+  const { load } = await undersized(t, instance)
   if (load === undefined) return
   // On a busy machine, the threads may be slower than the HSM for a while.
   const { perSecond, failed, firstFailure } = await until(
-    async () => ({ ...(await load(THREADS, MILLIS)), throttled: await wasThrottled(product, log) }),
+    async () => ({ ...(await load(THREADS, MILLIS)), throttled: await wasThrottled(instance, log) }),
     ({ throttled }) => throttled,
   )
   t.log(`${perSecond} signatures a second, ${failed} throttled to the end`)

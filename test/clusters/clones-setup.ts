@@ -1,5 +1,5 @@
-import { type ProductWithAwsCli, subnetsIn, untilCluster } from '../aws-api/with-aws-cli.ts'
-import type { As, Product } from '../support/product.ts'
+import { type InstanceWithAwsCli, subnetsIn, untilCluster } from '../aws-api/with-aws-cli.ts'
+import type { As, Instance } from '../support/instance.ts'
 
 type Backups = Readonly<{ Backups: ReadonlyArray<Readonly<{ BackupId: string }>> }>
 
@@ -7,12 +7,12 @@ export const onBoth = (as: As): As => ({ ...as, there: as })
 
 /** Clones a cluster as hsm2m.medium with two HSMs, and configures the client for both clusters. */
 export const makeClone = async (
-  product: Product & Pick<ProductWithAwsCli, 'aws'>,
-  source = product.ready.clusters[0]?.clusterId ?? '',
+  instance: Instance & Pick<InstanceWithAwsCli, 'aws'>,
+  source = instance.ready.clusters[0]?.clusterId ?? '',
 ): Promise<readonly [source: string, clone: string]> => {
-  const { aws, configure } = product
+  const { aws, configure } = instance
   const { Backups } = await aws<Backups>('describe-backups', '--filters', 'states=READY')
-  const subnets = await subnetsIn(product, 'us-east-1')
+  const subnets = await subnetsIn(instance, 'us-east-1')
   const kind = ['--hsm-type', 'hsm2m.medium', '--mode', 'FIPS', '--source-backup-id', Backups[0]?.BackupId ?? '']
   const made = await aws<Readonly<{ Cluster: Readonly<{ ClusterId: string }> }>>(
     'create-cluster',

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { startWithAwsCli } from '../aws-api/with-aws-cli.ts'
-import { ADMIN, type As, bin, dataOf, USER1 } from '../support/product.ts'
+import { ADMIN, type As, bin, dataOf, USER1 } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { makeClone, onBoth } from './clones-setup.ts'
 
@@ -12,11 +12,11 @@ const ALICE: As = { role: 'crypto-user', pin: 'alice:password2' }
 test.serial(
   'keys and users can be replicated to a cloned cluster, also after they were deleted from the clone',
   async (t) => {
-    const product = await startWithAwsCli(t)
-    if (product === undefined) return
-    const [source, clone] = await makeClone(product)
+    const instance = await startWithAwsCli(t)
+    if (instance === undefined) return
+    const [source, clone] = await makeClone(instance)
     const cli = async <A>(as: As, line: string, code = 0): Promise<A> => {
-      const ran = await product.cloudhsmCli(as, ...line.split(' '))
+      const ran = await instance.cloudhsmCli(as, ...line.split(' '))
       t.is(ran.status, code, `${line}: ${ran.text}`)
       return dataOf<A>(ran)
     }
@@ -63,7 +63,7 @@ test.serial(
     // In interactive mode, the user logs in to both clusters.
     const login = 'login --username user1 --role crypto-user --password password1'
     const ran = await run(NODE, [bin('cloudhsm-cli'), 'interactive', '--cluster-id', source], {
-      env: { ...process.env, HSMLAB_DATA: product.data },
+      env: { ...process.env, HSMLAB_DATA: instance.data },
       input: [login, `${login} ${there}`, replicate, 'quit', ''].join('\n'),
     })
     t.regex(ran.text, /Successfully replicated key/)

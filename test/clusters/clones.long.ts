@@ -1,6 +1,6 @@
 import test from 'ava'
 import { activeCluster, onBench } from '../support/bench.ts'
-import { ADMIN } from '../support/product.ts'
+import { ADMIN } from '../support/instance.ts'
 import { makeClone, onBoth } from './clones-setup.ts'
 
 test.serial(

@@ -5,7 +5,7 @@ import { connectProgram } from '@hsmlab/scenario/program'
 import { agreement, hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
 import { finding } from '../support/findings.ts'
 import { until } from '../support/until.ts'
-import { PIN, type Product, startProduct, up } from '../support/product.ts'
+import { PIN, type Instance, startInstance, up } from '../support/instance.ts'
 
 const HSMS = 28
 /** The default quota of an account is six HSMs. */
@@ -22,35 +22,35 @@ const memoryOf = (pid: number): string => {
   return `${Math.round(Number(kib) / 1024)} MiB`
 }
 
-const addHsm = async (product: Product, aws: CloudHSMV2Client, count: number): Promise<void> => {
-  const ClusterId = product.ready.clusters[0]?.clusterId ?? ''
+const addHsm = async (instance: Instance, aws: CloudHSMV2Client, count: number): Promise<void> => {
+  const ClusterId = instance.ready.clusters[0]?.clusterId ?? ''
   await aws.send(new CreateHsmCommand({ ClusterId, AvailabilityZone: ZONES[count % ZONES.length] ?? '' }))
   await until(
-    () => hsmsOf(product),
+    () => hsmsOf(instance),
     (hsms) => hsms.length === count + 1 && hsms.every(({ state }) => state === 'ACTIVE'),
   )
 }
 
 test('a cluster of 28 HSMs replicates a key, and converges again after a restart', async (t) => {
-  const product = await startProduct(t, ...QUOTA)
+  const instance = await startInstance(t, ...QUOTA)
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
-  const aws = new CloudHSMV2Client({ endpoint: product.ready.endpoint, region: 'us-east-1', credentials })
+  const aws = new CloudHSMV2Client({ endpoint: instance.ready.endpoint, region: 'us-east-1', credentials })
   t.teardown(() => aws.destroy())
   let begun = performance.now()
   for (let count = 3; count < HSMS; count += 1) {
     begun = performance.now()
-    await addHsm(product, aws, count)
+    await addHsm(instance, aws, count)
   }
   const last = seconds(begun)
   begun = performance.now()
-  await makeKey(t, product, 'on all')
-  await agreement(product, HSMS)
+  await makeKey(t, instance, 'on all')
+  await agreement(instance, HSMS)
   const spread = seconds(begun)
-  const memory = memoryOf(product.ready.pid)
-  await product.stop()
+  const memory = memoryOf(instance.ready.pid)
+  await instance.stop()
   begun = performance.now()
-  await up(t, product, ...QUOTA)
-  await agreement(product, HSMS)
+  await up(t, instance, ...QUOTA)
+  await agreement(instance, HSMS)
   finding(
     t,
     `28 HSMs: the last was added in ${last} s, a new key was on all of them after ${spread} s, ${memory} of memory; ` +
@@ -58,7 +58,7 @@ test('a cluster of 28 HSMs replicates a key, and converges again after a restart
   )
 })
 
-const makeKeys = async (t: ExecutionContext, { ready }: Product, count: number): Promise<void> => {
+const makeKeys = async (t: ExecutionContext, { ready }: Instance, count: number): Promise<void> => {
   const program = await connectProgram(ready.pkcs11Socket)
   t.teardown(program.close)
   const session = await program.openSession()
@@ -67,23 +67,23 @@ const makeKeys = async (t: ExecutionContext, { ready }: Product, count: number):
 }
 
 test('a cluster with the maximum number of keys converges, recovers and replays its logs', async (t) => {
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   let begun = performance.now()
   const share = (connection: number): number =>
     Math.floor(KEYS / CONNECTIONS) + (connection < KEYS % CONNECTIONS ? 1 : 0)
-  await Promise.all(Array.from({ length: CONNECTIONS }, (_, connection) => makeKeys(t, product, share(connection))))
+  await Promise.all(Array.from({ length: CONNECTIONS }, (_, connection) => makeKeys(t, instance, share(connection))))
   const made = seconds(begun)
-  await agreement(product, 3)
+  await agreement(instance, 3)
   t.deepEqual(
-    (await hsmsOf(product)).map(({ keys }) => keys),
+    (await hsmsOf(instance)).map(({ keys }) => keys),
     [KEYS, KEYS, KEYS],
   )
-  await product.kill()
+  await instance.kill()
   begun = performance.now()
-  await up(t, product)
-  await agreement(product, 3)
+  await up(t, instance)
+  await agreement(instance, 3)
   const back = seconds(begun)
-  await succeeds(t, product, 'replay', '--verify')
+  await succeeds(t, instance, 'replay', '--verify')
   finding(
     t,
     `${KEYS} keys: made in ${made} s; after kill -9 all HSMs agreed again within ${back} s, and every log replays`,

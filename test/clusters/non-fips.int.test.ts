@@ -1,7 +1,7 @@
 import { copyFile, mkdtemp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { type ProductWithAwsCli, startWithAwsCli } from '../aws-api/with-aws-cli.ts'
+import { type InstanceWithAwsCli, startWithAwsCli } from '../aws-api/with-aws-cli.ts'
 import { makeNonFipsCluster } from '../support/non-fips-cluster.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
@@ -10,7 +10,7 @@ import { inTrixie, requireTool, toolOf } from '../support/tools.ts'
 type Signed = Readonly<{ signature: string }>
 
 /** Verifies the signature in the test's folder with OpenSSL 3.5, the first release with ML-DSA. */
-const verifyMlDsa = async (t: ExecutionContext, { folder, file }: ProductWithAwsCli): Promise<string | undefined> => {
+const verifyMlDsa = async (t: ExecutionContext, { folder, file }: InstanceWithAwsCli): Promise<string | undefined> => {
   const root = requireTool(t, 'trixie')
   if (root === undefined) return undefined
   const shared = await mkdtemp(join(folder, 'ml-dsa-'))
@@ -24,10 +24,10 @@ test.serial(
   'outside FIPS mode, openssl verifies Ed25519 and ML-DSA signatures and unwraps an RSA-PKCS key',
   async (t) => {
     const path = requireTool(t, 'openssl')
-    const product = path === undefined ? undefined : await startWithAwsCli(t, '--empty')
-    if (path === undefined || product === undefined) return
-    const { file } = product
-    const { openssl, cli } = await makeNonFipsCluster(t, product)
+    const instance = path === undefined ? undefined : await startWithAwsCli(t, '--empty')
+    if (path === undefined || instance === undefined) return
+    const { file } = instance
+    const { openssl, cli } = await makeNonFipsCluster(t, instance)
     await writeFile(file('message'), 'a message')
 
     const usage = '--public-attributes verify=true --private-attributes sign=true'
@@ -46,7 +46,7 @@ test.serial(
 
     await pair('lattice', 'ml-dsa --mldsa-algorithm ML-DSA-65')
     await signed('lattice', 'ml-dsa --data-type raw --hash-function shake256')
-    const output = await verifyMlDsa(t, product)
+    const output = await verifyMlDsa(t, instance)
     if (output !== undefined) t.regex(output, /Signature Verified Successfully/)
 
     await openssl('genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out there.pem')
@@ -60,9 +60,9 @@ test.serial(
 
     const jar = requireTool(t, 'cloudhsm-jce.jar')
     if (jar === undefined) return
-    const settings = join(product.data, 'etc')
+    const settings = join(instance.data, 'etc')
     await copyFile(join(settings, 'cloudhsm-cli.cfg'), join(settings, 'cloudhsm-jce.cfg'))
-    const env = { ...process.env, HSMLAB_DATA: product.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
+    const env = { ...process.env, HSMLAB_DATA: instance.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
     const { text } = await run(toolOf(t, 'java'), ['-cp', jar, join(root, 'test/clusters/CloudHsmOutsideFips.java')], {
       env,
     })

@@ -15,7 +15,7 @@ import {
   writeCertificates,
 } from '../support/bench.ts'
 import { until } from '../support/until.ts'
-import { ADMIN, dataOf, startProduct } from '../support/product.ts'
+import { ADMIN, dataOf, startInstance } from '../support/instance.ts'
 
 test.serial(
   'a cluster can be created, verified, grown to three HSMs and deleted with the AWS CLI and openssl',
@@ -241,7 +241,7 @@ const SCOPE = '000000000000/20260101/us-east-1/cloudhsm/aws4_request'
 const AUTHORIZATION = `AWS4-HMAC-SHA256 Credential=${SCOPE}, SignedHeaders=host, Signature=${'0'.repeat(64)}`
 
 test.serial('invalid input at the AWS endpoint gets the matching error, and the endpoint keeps serving', async (t) => {
-  const { ready, process: running } = await startProduct(t, '--empty')
+  const { ready, process: running } = await startInstance(t, '--empty')
   const good = {
     'content-type': 'application/x-amz-json-1.1',
     'x-amz-target': 'BaldrApiService.DescribeClusters',

@@ -6,7 +6,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import type { Report } from '@hsmlab/scenario'
 import { temporaryFolder } from '../support/ci/machine.ts'
 import { container, type Containers, startContainers } from '../support/compose/composition.ts'
-import { bin } from '../support/product.ts'
+import { bin } from '../support/instance.ts'
 import { launch, type Ran, run } from '../support/run.ts'
 import { until } from '../support/until.ts'
 

@@ -40,20 +40,20 @@ const containersAreConfined = async (t: ExecutionContext, { docker }: Compositio
 }
 
 test('docker compose starts a cluster that serves the AWS CLI and the console, and survives the loss of a zone', async (t) => {
-  const product = await startComposition(t)
-  if (product === undefined) return
-  const programs = systemPrograms(t, product)
+  const instance = await startComposition(t)
+  if (instance === undefined) return
+  const programs = systemPrograms(t, instance)
   if (programs === undefined) return
-  await containersAreConfined(t, product)
-  await awsSeesTheCluster(t, product)
-  await consoleAnswers(t, product)
+  await containersAreConfined(t, instance)
+  await awsSeesTheCluster(t, instance)
+  await consoleAnswers(t, instance)
   await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'pair', '--id', '01', '--private')
-  await agreement(product, 3)
-  await signsAndVerifies(t, product, programs)
-  await product.killZone('us-east-1a')
-  await signsAndVerifies(t, product, programs)
-  t.like((await historyOf(product, 'pair')).totals, [{ by: 'user1', what: 'sign', count: 2 }])
-  await product.compose('down', '--timeout', '10')
-  const replayed = await product.hsmlab('replay', '--verify')
+  await agreement(instance, 3)
+  await signsAndVerifies(t, instance, programs)
+  await instance.killZone('us-east-1a')
+  await signsAndVerifies(t, instance, programs)
+  t.like((await historyOf(instance, 'pair')).totals, [{ by: 'user1', what: 'sign', count: 2 }])
+  await instance.compose('down', '--timeout', '10')
+  const replayed = await instance.hsmlab('replay', '--verify')
   t.is(replayed.status, 0, replayed.text)
 })

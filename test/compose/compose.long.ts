@@ -7,7 +7,7 @@ import { DEBIAN_IMAGE, importFolder } from '../support/compose/images.ts'
 import { finding } from '../support/findings.ts'
 import { until } from '../support/until.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { bin, dataOf, USER1 } from '../support/product.ts'
+import { bin, dataOf, USER1 } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { pkcs11ToolSigner, type Signer, wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
@@ -37,12 +37,12 @@ const signsInAnotherContainer = async (t: ExecutionContext, { compose, dockerd }
   t.regex(text, /Key pair generated[^]*\n 30 4[0-6] 02 /)
 }
 
-const keysOf = (product: Composition) => product.cloudhsmCli(USER1, 'key', 'list', '--max-items', '100', '--verbose')
+const keysOf = (instance: Composition) => instance.cloudhsmCli(USER1, 'key', 'list', '--max-items', '100', '--verbose')
 
 /** Resolves when all three HSMs serve all keys, so that each key stays available on two HSMs if one fails. */
-const allServe = (product: Composition) =>
+const allServe = (instance: Composition) =>
   until(
-    () => keysOf(product),
+    () => keysOf(instance),
     (ran) => ran.status === 0 && !ran.text.includes('inconsistent'),
   )
 
@@ -62,55 +62,55 @@ test.serial(
   'under docker compose, signing survives killed, partitioned and faulty zones and a restart of all NATS servers',
   async (t) => {
     t.timeout(1_200_000)
-    const product = await startComposition(t)
-    if (product === undefined) return
-    const programs = systemPrograms(t, product)
+    const instance = await startComposition(t)
+    if (instance === undefined) return
+    const programs = systemPrograms(t, instance)
     if (programs === undefined) return
-    await awsReadsTheAuditLog(t, product)
+    await awsReadsTheAuditLog(t, instance)
     const aws = requireTool(t, 'aws')
-    if (aws !== undefined) await losesAndRegains(t, aws, product)
+    if (aws !== undefined) await losesAndRegains(t, aws, instance)
     await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'pair', '--id', '01', '--private')
-    await signsAndVerifies(t, product, programs)
-    await signsInAnotherContainer(t, product)
+    await signsAndVerifies(t, instance, programs)
+    await signsInAnotherContainer(t, instance)
     const labels = ['pair', 'pair', 'application', 'application', 'tool', 'tool']
     const makeAnother = async (label: string): Promise<void> => {
-      await makeKey(t, product, label)
+      await makeKey(t, instance, label)
       labels.push(label)
     }
     await makeAnother('before')
 
-    const wire = await wireSigners(t, product, 2)
-    const tool = await pkcs11ToolSigner(product, programs)
+    const wire = await wireSigners(t, instance, 2)
+    const tool = await pkcs11ToolSigner(instance, programs)
     const signers = [...wire, tool]
     t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
     await moreSignatures(signers, 2)
-    await product.killZone('us-east-1a')
+    await instance.killZone('us-east-1a')
     await goOnSigning(t, signers, 'us-east-1a killed')
     t.log(`longest signature when a zone was killed: ${longest(wire)} ms`)
     await makeAnother('us-east-1a is dead')
-    await product.startZone('us-east-1a')
-    await agreement(product, 3)
-    await allServe(product)
+    await instance.startZone('us-east-1a')
+    await agreement(instance, 3)
+    await allServe(instance)
 
-    await product.cutZone('us-east-1b')
+    await instance.cutZone('us-east-1b')
     await goOnSigning(t, signers, 'us-east-1b cut off')
     t.log(`longest signature when a zone was cut off: ${longest(wire)} ms`)
     await makeAnother('us-east-1b is cut off')
-    const digests = new Set((await hsmsOf(product)).map(({ digest }) => digest))
+    const digests = new Set((await hsmsOf(instance)).map(({ digest }) => digest))
     t.true(digests.size > 1 && !digests.has(undefined), 'the operator sees what the network does not')
-    await product.joinZone('us-east-1b')
-    await agreement(product, 3)
+    await instance.joinZone('us-east-1b')
+    await agreement(instance, 3)
     await goOnSigning(t, signers, 'us-east-1b was back')
-    await allServe(product)
+    await allServe(instance)
     await tool.stop()
 
-    await chaosByHand(t, product, wire)
+    await chaosByHand(t, instance, wire)
     labels.push('us-east-1c is of no use')
-    await allServe(product)
+    await allServe(instance)
 
     const servers = ZONES.map((zone) => container(`nats-${zone}`))
-    await product.docker('kill', ...servers)
-    await product.docker('start', ...servers)
+    await instance.docker('kill', ...servers)
+    await instance.docker('start', ...servers)
     await moreSignatures(wire, 3)
     // Calls time out after ten seconds without NATS. A key is unavailable while only one HSM has reconnected.
     const expected = new Set(['CKR_DEVICE_ERROR', 'CKR_FUNCTION_FAILED'])
@@ -119,34 +119,34 @@ test.serial(
         signer.failures().filter((failure) => !expected.has(failure)),
         [],
       )
-    await allServe(product)
+    await allServe(instance)
     await makeAnother('NATS was away')
     await Promise.all(wire.map((signer) => signer.stop()))
 
-    await agreement(product, 3)
-    await scenarios(t, product)
-    await agreement(product, 3)
-    const keys = dataOf<KeyList>(await keysOf(product))
+    await agreement(instance, 3)
+    await scenarios(t, instance)
+    await agreement(instance, 3)
+    const keys = dataOf<KeyList>(await keysOf(instance))
     const listed = keys.matched_keys
       .map(({ attributes }) => attributes.label)
       .filter((label) => label !== '' && !OF_SCENARIOS.test(label))
     t.deepEqual(listed.toSorted(), labels.toSorted())
-    await signsAndVerifies(t, product, programs)
-    const { same, compared, logs } = await product.asked<Verified>('replay', '--verify')
+    await signsAndVerifies(t, instance, programs)
+    const { same, compared, logs } = await instance.asked<Verified>('replay', '--verify')
     t.true(same && compared)
     t.is(logs.filter(({ log }) => log.startsWith('hsm-')).length, 4, 'of three HSMs, and of the one that was replaced')
     const audit = await until(
-      () => product.hsmlab('audit', 'verify'),
+      () => instance.hsmlab('audit', 'verify'),
       (ran) => ran.status === 0 && (ran.text.match(/complete and unaltered/g)?.length ?? 0) >= 3,
     )
     t.is(audit.status, 0, audit.text)
-    const refused = await product.hsmlab('down')
+    const refused = await instance.hsmlab('down')
     t.not(refused.status, 0)
     t.regex(refused.text, /docker compose down/)
 
-    await product.compose('down', '--timeout', '10')
-    t.is((await product.hsmlab('replay', '--verify')).status, 0, 'its logs lie as in any data folder')
-    t.is((await product.hsmlab('audit', 'verify')).status, 0)
+    await instance.compose('down', '--timeout', '10')
+    t.is((await instance.hsmlab('replay', '--verify')).status, 0, 'its logs lie as in any data folder')
+    t.is((await instance.hsmlab('audit', 'verify')).status, 0)
   },
 )
 
@@ -156,11 +156,11 @@ const millisText = (values: ReadonlyArray<number>): string => `${values.map(Math
 
 test.serial('bench --docker measures the loss and the return of each zone, and no signature fails', async (t) => {
   t.timeout(900_000)
-  const product = await startComposition(t)
-  if (product === undefined) return
-  const args = [bin('hsmlab'), 'bench', '--docker', '--quick', '--json', '--data', product.data]
+  const instance = await startComposition(t)
+  if (instance === undefined) return
+  const args = [bin('hsmlab'), 'bench', '--docker', '--quick', '--json', '--data', instance.data]
   // The benchmark may exceed the timeout of `run`.
-  const { stdout } = await execute(NODE, args, { env: product.dockerd.env, timeout: 600_000 })
+  const { stdout } = await execute(NODE, args, { env: instance.dockerd.env, timeout: 600_000 })
   const { zoneLoss, zoneCut } = JSON.parse(stdout) as Readonly<{ zoneLoss: Loss; zoneCut: Loss }>
   for (const [how, { pausesMillis, returnsMillis, failed }] of Object.entries({
     killed: zoneLoss,

@@ -5,9 +5,9 @@ import type { Composition } from '../support/compose/composition.ts'
 import { files, type Programs } from '../support/pkcs11.ts'
 
 /** `pkcs11-tool` signs with the key of id 01, and plain OpenSSL verifies. */
-export const signsAndVerifies = async (t: ExecutionContext, product: Composition, programs: Programs) => {
+export const signsAndVerifies = async (t: ExecutionContext, instance: Composition, programs: Programs) => {
   const { asUser, openssl, seen, exportKey } = programs
-  await writeFile(product.file('message'), randomBytes(1000))
+  await writeFile(instance.file('message'), randomBytes(1000))
   await openssl('dgst', '-sha256', '-binary', '-out', seen('digest'), seen('message'))
   const ecdsa = ['--mechanism', 'ECDSA', '--id', '01', '--signature-format', 'openssl']
   await asUser('--sign', ...ecdsa, ...files(programs, 'digest', 'signature'))

@@ -2,8 +2,8 @@ import type { ExecutionContext, TestFn } from 'ava'
 import { chromium, type Browser, type Page } from 'playwright-core'
 import axe from 'axe-core'
 import { TIMEOUT_MILLIS } from '../support/until.ts'
-import type { Owner } from '../support/product.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import type { Owner } from '../support/instance.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
 /** Disables the browser's startup requests to its vendor, which the test network cannot reach. */

@@ -1,7 +1,7 @@
 import { CloudWatch } from '@aws-sdk/client-cloudwatch'
 import test from 'ava'
 import type { ChartMethods, ResultOf } from '@hsmlab/protocol/local'
-import { type Running, startProduct, up } from '../support/product.ts'
+import { type Running, startInstance, up } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
 
@@ -12,9 +12,9 @@ test.serial(
   async (t) => {
     const browser = await browserFor(t)
     if (browser === undefined) return
-    const product = await startProduct(t)
+    const instance = await startInstance(t)
     const credentials = { accessKeyId: 'test', secretAccessKey: 'test' }
-    const cloudwatch = new CloudWatch({ endpoint: product.ready.endpoint, region: 'us-east-1', credentials })
+    const cloudwatch = new CloudWatch({ endpoint: instance.ready.endpoint, region: 'us-east-1', credentials })
     const rule = {
       Namespace: 'AWS/CloudHSM',
       Statistic: 'Maximum',
@@ -25,8 +25,8 @@ test.serial(
     } as const
     await cloudwatch.putMetricAlarm({ ...rule, AlarmName: 'right', MetricName: 'HsmUnhealthy' })
     await cloudwatch.putMetricAlarm({ ...rule, AlarmName: 'wrong', MetricName: 'HSMUnhealthy' })
-    await product.hsmlab('chaos', 'kill-az', 'us-east-1c')
-    const { page, errors } = await openPage(browser, product.ready.console)
+    await instance.hsmlab('chaos', 'kill-az', 'us-east-1c')
+    const { page, errors } = await openPage(browser, instance.ready.console)
     await page.getByText('zone down').waitFor()
 
     await openView(page, 'Alarms')
@@ -76,14 +76,14 @@ const keysFrom = async ({ ready }: Running, from: number): Promise<ReadonlyArray
 }
 
 test.serial('chart history survives a restart, and a timed fault does not delay shutdown', async (t) => {
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   const from = Math.floor(Date.now() / 1000 / PERIOD_SECONDS) * PERIOD_SECONDS
   const before = await until(
-    () => keysFrom(product, from),
+    () => keysFrom(instance, from),
     (values) => values.includes(0),
   )
-  await product.hsmlab('chaos', 'kill-az', 'us-east-1c', '--for', '1h')
-  t.is((await product.hsmlab('down')).status, 0)
-  const after = await keysFrom(await up(t, product), from)
+  await instance.hsmlab('chaos', 'kill-az', 'us-east-1c', '--for', '1h')
+  t.is((await instance.hsmlab('down')).status, 0)
+  const after = await keysFrom(await up(t, instance), from)
   t.is(after[before.indexOf(0)], 0)
 })

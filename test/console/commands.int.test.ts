@@ -10,25 +10,25 @@ import { EXERCISES } from '@hsmlab/learn/exercises'
 import { callJson } from '../cloudtrail/calls.ts'
 import { makeKey } from '../support/make-key.ts'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
-import { makeHome, type Product, startProduct } from '../support/product.ts'
+import { makeHome, type Instance, startInstance } from '../support/instance.ts'
 import { read, root } from '../support/repository.ts'
 import { killGroup, launch } from '../support/run.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 
 const owner = sharedOwner(test)
-let product: Product
+let instance: Instance
 test.before(async () => {
-  product = await startProduct(owner)
+  instance = await startInstance(owner)
 })
 
-type Place = Pick<Product, 'folder' | 'data'>
+type Place = Pick<Instance, 'folder' | 'data'>
 
 /** A shell that is set up as in docs/guides/console.md. It exits at the first command that fails. */
 const shellWith = (t: ExecutionContext, command: string, { folder, data }: Place) => {
   const aws = command.includes('aws ') ? `PATH='${dirname(toolOf(t, 'aws'))}':"$PATH"` : ''
-  const env = { ...(data === product.data ? product.env : process.env), HSMLAB_DATA: data }
+  const env = { ...(data === instance.data ? instance.env : process.env), HSMLAB_DATA: data }
   const script = ['set -e', PROGRAMS_ON_PATH, aws, command].join('\n')
   const shell = launch(toolOf(t, 'bash'), ['-c', script], { cwd: folder, env })
   t.teardown(() => killGroup(shell))
@@ -42,7 +42,7 @@ const shellWith = (t: ExecutionContext, command: string, { folder, data }: Place
 
 /** Checks that the command exits with `status` and prints `expected`. */
 const ends = async (t: ExecutionContext, command: string, expected: RegExp, status = 0): Promise<void> => {
-  const { seen, ended } = shellWith(t, command, product)
+  const { seen, ended } = shellWith(t, command, instance)
   t.deepEqual(await ended, [status, null], `${command}\n${seen.output}`)
   t.regex(seen.output, expected, command)
 }
@@ -52,7 +52,7 @@ const begins = async (
   t: ExecutionContext,
   command: string,
   expected: RegExp,
-  place: Place = product,
+  place: Place = instance,
 ): Promise<void> => {
   const { shell, seen, ended } = shellWith(t, `exec ${command}`, place)
   await until(
@@ -65,7 +65,7 @@ const begins = async (
 }
 
 const createKmsKey = async (): Promise<string> =>
-  (await callJson<{ KeyMetadata: { Arn: string } }>(product.ready.endpoint, 'kms', 'CreateKey')).KeyMetadata.Arn
+  (await callJson<{ KeyMetadata: { Arn: string } }>(instance.ready.endpoint, 'kms', 'CreateKey')).KeyMetadata.Arn
 
 const nowMicros = (): number => Date.now() * 1000
 
@@ -87,7 +87,7 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   RESPONSIBILITIES: (t) => ends(t, commands.RESPONSIBILITIES, /KMS/),
   LIST_USERS: (t) => ends(t, commands.LIST_USERS, /user1/),
   inCluster: async (t) => {
-    const [cluster] = (await product.status()).clusters
+    const [cluster] = (await instance.status()).clusters
     for (const command of [commands.LIST_USERS, commands.LIST_QUORUM_VALUES, commands.listTokens()]) {
       await ends(t, commands.inCluster(command, cluster?.clusterId), /"error_code": 0/)
     }
@@ -103,20 +103,20 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   replayAt: (t) => ends(t, commands.replayAt(nowMicros()), /user1/),
   auditKey: async (t) => {
     const label = "it's $HOME"
-    const handle = await makeKey(t, product, label)
+    const handle = await makeKey(t, instance, label)
     await ends(t, commands.auditKey(label), new RegExp(handle))
     await ends(t, commands.auditKey(handle, 0, nowMicros()), /user1/)
     await ends(t, commands.auditKey(await createKmsKey()), /root/)
   },
   auditReport: (t) => ends(t, commands.auditReport(nowMicros()), /\.html/),
   keyTaskCommand: async (t) => {
-    const { clusterId = '' } = (await product.status()).clusters[0] ?? {}
+    const { clusterId = '' } = (await instance.status()).clusters[0] ?? {}
     const command = commands.keyTaskCommand({ task: 'generate', clusterId, label: "-it's $PATH" }, 'user1')
     await ends(t, `PASSWORD=password1\n${command}`, /"label": "-it's \$PATH"/)
   },
   prove: async (t) => {
-    for (const name of [await makeKey(t, product, 'proved'), await createKmsKey()]) {
-      const { lines } = await product.asked<KeyHistory>('audit', 'key', name)
+    for (const name of [await makeKey(t, instance, 'proved'), await createKmsKey()]) {
+      const { lines } = await instance.asked<KeyHistory>('audit', 'key', name)
       await ends(t, commands.prove(lines[0]?.reference ?? ''), /\S/)
     }
   },
@@ -130,7 +130,7 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   prepareExercise: async (t) => {
     // For the other exercises, the command is the same as for `learn`.
     const shared = EXERCISES.filter(({ own }) => own === undefined)
-    for (const command of new Set(shared.map((each) => commands.prepareExercise(each, product.data)))) {
+    for (const command of new Set(shared.map((each) => commands.prepareExercise(each, instance.data)))) {
       await ends(t, `unset AWS_ENDPOINT_URL\n${command}\necho "$AWS_ENDPOINT_URL"`, /^http:/)
     }
   },
@@ -141,8 +141,8 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
   },
   scenarioCommand: (t) => begins(t, commands.scenarioCommand(), /kill-az/),
   fixCommand: async (t) => {
-    await Promise.all([makeKey(t, product, 'loose'), createKmsKey(), createKmsKey()])
-    const { findings } = await product.asked<FindingsReport>('audit', 'findings')
+    await Promise.all([makeKey(t, instance, 'loose'), createKmsKey(), createKmsKey()])
+    const { findings } = await instance.asked<FindingsReport>('audit', 'findings')
     const tried: Finding[] = []
     for (const finding of findings) {
       const { rule, subject, mend: fix } = finding
@@ -158,21 +158,21 @@ const TRIALS: Readonly<Record<keyof typeof commands, (t: ExecutionContext) => Pr
     t.true(tried.length > 4)
   },
   injectFault: async (t) => {
-    const [hsm] = (await product.status()).clusters[0]?.hsms ?? []
+    const [hsm] = (await instance.status()).clusters[0]?.hsms ?? []
     if (hsm === undefined) return t.fail('there is no HSM')
     for (const [i, { fault }] of BREAKS.entries()) {
       await ends(t, commands.injectFault(fault(hsm), i % 2 === 0 ? 120 : 0), /hsm-|us-east-1/)
-      await product.hsmlab('chaos', 'heal')
+      await instance.hsmlab('chaos', 'heal')
     }
   },
   restoreBackup: async (t) => {
-    const [cluster] = (await product.asked<History>('replay')).clusters
+    const [cluster] = (await instance.asked<History>('replay')).clusters
     const backup = cluster?.backups.find(({ state }) => state === 'READY')
     if (cluster === undefined || backup === undefined) return t.fail('there is no backup')
     const subnetIds = cluster.subnets.map(({ subnetId }) => subnetId).join(' ')
     await ends(t, commands.restoreBackup({ ...backup, mode: cluster.mode, subnetIds }), /SourceBackupId/)
   },
-  makeCluster: (t) => ends(t, `${commands.makeCluster(product.data)}\necho "$cluster"`, /^cluster-/),
+  makeCluster: (t) => ends(t, `${commands.makeCluster(instance.data)}\necho "$cluster"`, /^cluster-/),
 }
 
 for (const [name, trial] of Object.entries(TRIALS)) {

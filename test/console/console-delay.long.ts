@@ -1,6 +1,6 @@
 import test from 'ava'
 import { openBrowser, openPage, timesOfText } from './browser.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
 
 const ROUNDS = 11
@@ -9,16 +9,16 @@ const ROUNDS = 11
 test('the console shows each lost zone, and the test prints how long that took', async (t) => {
   const path = requireTool(t, 'chromium')
   if (path === undefined) return
-  const product = await startProduct(t)
-  const { page } = await openPage(await openBrowser(t, path), product.ready.console)
+  const instance = await startInstance(t)
+  const { page } = await openPage(await openBrowser(t, path), instance.ready.console)
   const shown = await timesOfText(page, 'zone down')
   const began: number[] = []
   for (let round = 0; round < ROUNDS; round += 1) {
     await page.getByText('3 of 3 HSMs answer').waitFor()
-    await product.hsmlab('chaos', 'kill-az', 'us-east-1b')
+    await instance.hsmlab('chaos', 'kill-az', 'us-east-1b')
     await page.getByText('zone down').waitFor()
-    began.push(((await product.status()).faults[0]?.sinceMicros ?? 0) / 1000)
-    await product.hsmlab('chaos', 'heal')
+    began.push(((await instance.status()).faults[0]?.sinceMicros ?? 0) / 1000)
+    await instance.hsmlab('chaos', 'heal')
   }
   const delays = (await shown()).map((millis, i) => Math.round(millis - (began[i] ?? 0))).sort((a, b) => a - b)
   t.log(`from the fault to the screen, in ms: ${delays.join(', ')}`)

@@ -7,17 +7,17 @@ import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
-import { bin, type Product, startProduct, USER1 } from '../support/product.ts'
+import { bin, type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { killGroup, launch } from '../support/run.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { openPage, shareBrowser } from './browser.ts'
 
 const browserFor = shareBrowser(test)
 const owner = sharedOwner(test)
 
-let product: Product
+let instance: Instance
 test.before(async () => {
-  product = await startProduct(owner)
+  instance = await startInstance(owner)
 })
 
 const HOSTILE = '<img src=x onerror=alert(1)>'
@@ -34,13 +34,13 @@ test.serial('a zone can be killed and healed with the mouse while signing contin
   const browser = await browserFor(t)
   if (browser === undefined) return
 
-  await writeFile(product.file('signing.yaml'), SCENARIO)
-  const args = ['chaos', 'run', product.file('signing.yaml'), '--data', product.data]
-  const signing = launch(NODE, [bin('hsmlab'), ...args], { cwd: product.folder })
+  await writeFile(instance.file('signing.yaml'), SCENARIO)
+  const args = ['chaos', 'run', instance.file('signing.yaml'), '--data', instance.data]
+  const signing = launch(NODE, [bin('hsmlab'), ...args], { cwd: instance.folder })
   t.teardown(() => killGroup(signing))
   const report = wholeText(signing.stdout)
   signing.stderr.resume()
-  const { page, errors } = await openPage(browser, product.ready.console)
+  const { page, errors } = await openPage(browser, instance.ready.console)
   await page.getByText('No call fails.').waitFor()
   const zone = page.getByRole('region', { name: 'us-east-1b', exact: true })
   await zone.getByRole('button', { name: /^Break/ }).click()
@@ -55,8 +55,8 @@ test.serial('a zone can be killed and healed with the mouse while signing contin
   await page.getByText('3 of 3 HSMs answer').waitFor()
   // On a busy machine, no call may have been in flight to the HSM.
   await until(async () => {
-    const isSeen = (await product.hsmlab('calls')).text.includes('Another HSM was asked')
-    if (!isSeen) await product.hsmlab('chaos', 'restart-az', 'us-east-1b')
+    const isSeen = (await instance.hsmlab('calls')).text.includes('Another HSM was asked')
+    if (!isSeen) await instance.hsmlab('chaos', 'restart-az', 'us-east-1b')
     return isSeen
   }, Boolean)
   signing.kill('SIGINT')
@@ -75,7 +75,7 @@ test.serial('a zone can be killed and healed with the mouse while signing contin
 test.serial('the keyboard can break and heal an HSM, and move the time back to before the first HSM', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const { page, errors } = await openPage(browser, product.ready.console)
+  const { page, errors } = await openPage(browser, instance.ready.console)
   const zone = page.getByRole('region', { name: 'us-east-1a', exact: true })
   await zone.getByText('subnet 10.0.1.0/24').waitFor()
   await zone.getByRole('button', { name: /^Break/ }).press('Enter')
@@ -97,12 +97,12 @@ test.serial('the keyboard can break and heal an HSM, and move the time back to b
 test.serial('a refused login is counted in the metrics, and listed with its fix', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const { page, errors } = await openPage(browser, product.ready.console)
+  const { page, errors } = await openPage(browser, instance.ready.console)
   await page.getByRole('link', { name: 'Metrics' }).click()
-  t.is((await product.cloudhsmCli({ ...USER1, pin: 'user1:wrong' }, 'key', 'list')).status, 1)
+  t.is((await instance.cloudhsmCli({ ...USER1, pin: 'user1:wrong' }, 'key', 'list')).status, 1)
   const refused = page.getByRole('region', { name: 'Refused calls of programs' })
   await refused.getByRole('listitem').filter({ hasText: 'cloudhsm-cli login CKR_PIN_INCORRECT' }).waitFor()
-  const { text } = await product.hsmlab('metrics')
+  const { text } = await instance.hsmlab('metrics')
   t.regex(text, /^hsmlab_calls_refused_total\{call="cloudhsm-cli login",code="CKR_PIN_INCORRECT"\} 1$/m)
   t.regex(text, /^hsmlab_aws_requests_total\{service="CloudHSM V2",operation="DescribeClusters",error=""\} \d+$/m)
   await page.getByRole('link', { name: 'Refusals' }).click()
@@ -117,8 +117,8 @@ test.serial('a refused login is counted in the metrics, and listed with its fix'
 test.serial('HTML in a key label is shown as text', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  await makeKey(t, product, HOSTILE)
-  const { page, errors } = await openPage(browser, product.ready.console)
+  await makeKey(t, instance, HOSTILE)
+  const { page, errors } = await openPage(browser, instance.ready.console)
   await page.getByText(`Key ${HOSTILE} created`).waitFor()
   await page.getByRole('link', { name: 'Keys' }).click()
   await page.getByRole('heading', { name: HOSTILE }).waitFor()
@@ -135,7 +135,7 @@ test.serial('a page from another origin can neither read nor change anything', a
   t.teardown(() => stranger.close())
   const { port } = stranger.address() as AddressInfo
   const { page } = await openPage(browser, `http://127.0.0.1:${port}/`)
-  const { origin, hash } = new URL(product.ready.console)
+  const { origin, hash } = new URL(instance.ready.console)
   const result = await page.evaluate(
     async ([url, token]) => {
       const body = '{"id":1,"method":"down","params":{}}'
@@ -148,22 +148,22 @@ test.serial('a page from another origin can neither read nor change anything', a
   )
   // The second request needs no CORS preflight, but its response is opaque.
   t.deepEqual(result, ['refused', 'opaque'])
-  t.is((await product.hsmlab('status')).status, 0, 'the instance still runs')
+  t.is((await instance.hsmlab('status')).status, 0, 'the instance still runs')
 })
 
 test.serial('hsmlab open --print prints the URL, and the page shows nothing without its token', async (t) => {
-  const { text } = await product.hsmlab('open', '--print')
-  t.is(text.trim(), product.ready.console)
+  const { text } = await instance.hsmlab('open', '--print')
+  t.is(text.trim(), instance.ready.console)
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const { page } = await openPage(browser, new URL('/', product.ready.console).href)
+  const { page } = await openPage(browser, new URL('/', instance.ready.console).href)
   await page.getByText('hsmlab open --print').waitFor()
   t.is(
     await page.getByRole('region', { name: 'us-east-1a', exact: true }).count(),
     0,
     'nothing of the cluster is shown',
   )
-  await page.goto(product.ready.console)
+  await page.goto(instance.ready.console)
   await page.getByText('3 of 3 HSMs answer').waitFor()
   t.false(page.url().includes('token'), 'the same tab takes the token')
 })

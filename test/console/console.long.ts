@@ -2,28 +2,28 @@ import test from 'ava'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
-import { type Product, startProduct, up, USER1 } from '../support/product.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { type Instance, startInstance, up, USER1 } from '../support/instance.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
 
 const browserFor = shareBrowser(test)
 const owner = sharedOwner(test)
 
-let product: Product
+let instance: Instance
 test.before(async () => {
   // Avoid the default port, which another instance could take during the restart.
-  product = await startProduct(owner, '--console-port', String(await freePort()))
+  instance = await startInstance(owner, '--console-port', String(await freePort()))
 })
 
 test.serial('the console shows a deleted key in the past, and its URL opens the same moment', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  await makeKey(t, product, 'short-lived')
-  const { page } = await openPage(browser, product.ready.console)
+  await makeKey(t, instance, 'short-lived')
+  const { page } = await openPage(browser, instance.ready.console)
   await page.getByRole('link', { name: 'Keys' }).click()
   const row = page.getByRole('row', { name: /short-lived/ })
   await row.getByRole('img', { name: /us-east-1a, us-east-1b, us-east-1c/ }).waitFor()
-  await product.cloudhsmCli(USER1, 'key', 'delete', '--filter', 'attr.label=short-lived')
+  await instance.cloudhsmCli(USER1, 'key', 'delete', '--filter', 'attr.label=short-lived')
   await row.getByRole('img', { name: 'on no HSM' }).waitFor()
 
   await page.getByRole('link', { name: 'Region' }).click()
@@ -31,7 +31,7 @@ test.serial('the console shows a deleted key in the past, and its URL opens the 
   await page.getByRole('link', { name: 'Keys' }).click()
   await row.getByRole('img', { name: /us-east-1/ }).waitFor()
   t.regex(page.url(), /#keys.*\?at=20\d\d-/)
-  const other = await openPage(browser, product.ready.console)
+  const other = await openPage(browser, instance.ready.console)
   await other.page.goto(page.url())
   await other.page
     .getByRole('row', { name: /short-lived/ })
@@ -44,13 +44,13 @@ const SIGN =
   'crypto sign ecdsa --key-filter attr.label=steady attr.class=private-key --hash-function sha256 --data aGVsbG8='
 const MAKE_PAIR =
   'key generate-asymmetric-pair ec --curve secp256r1 --public-label steady --private-label steady --public-attributes verify=true --private-attributes sign=true'
-const asUser1 = (line: string) => product.cloudhsmCli(USER1, ...line.split(' '))
+const asUser1 = (line: string) => instance.cloudhsmCli(USER1, ...line.split(' '))
 
 test.serial('the steps of an exercise are marked as done after clicks and commands', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   await asUser1(MAKE_PAIR)
-  const { page, errors } = await openPage(browser, product.ready.console)
+  const { page, errors } = await openPage(browser, instance.ready.console)
   await page.getByRole('link', { name: 'Learn' }).click()
   await page.getByRole('link', { name: /Lose a zone/ }).click()
   t.is((await asUser1(SIGN)).status, 0)
@@ -66,7 +66,7 @@ test.serial('the steps of an exercise are marked as done after clicks and comman
     return step('See that signing continues').getByRole('img', { name: 'done' }).isVisible()
   }, Boolean)
   await step('Take a zone away').getByText('kill-az us-east-1a', { exact: true }).waitFor()
-  await makeKey(t, product, 'away')
+  await makeKey(t, instance, 'away')
   await step('Make a key while the zone is gone').getByText('Key away').waitFor()
   await zone.getByRole('button', { name: /^Heal/ }).click()
   await page.getByText('6 of 6 steps done.').waitFor()
@@ -76,7 +76,7 @@ test.serial('the steps of an exercise are marked as done after clicks and comman
 test.serial('a scenario starts from the page, and its report opens in place', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const { page, errors } = await openPage(browser, product.ready.console)
+  const { page, errors } = await openPage(browser, instance.ready.console)
   await page.getByRole('link', { name: 'Scenarios' }).click()
   await page.getByRole('button', { name: 'Run az-outage', exact: true }).click()
   const result = page.getByRole('region', { name: 'az-outage' })
@@ -95,12 +95,12 @@ test.serial(
   async (t) => {
     const browser = await browserFor(t)
     if (browser === undefined) return
-    const { page } = await openPage(browser, product.ready.console)
+    const { page } = await openPage(browser, instance.ready.console)
     await page.getByRole('link', { name: 'Scenarios' }).click()
     await page.getByRole('button', { name: 'Run kms-user-logged-in', exact: true }).click()
     await page.getByRole('region', { name: 'kms-user-logged-in' }).getByText('passed', { exact: true }).waitFor()
     await page.getByText('hsmlab chaos run kms-user-logged-in --fresh').waitFor()
-    t.notRegex((await product.hsmlab('audit', 'show')).text, /kmsuser/)
+    t.notRegex((await instance.hsmlab('audit', 'show')).text, /kmsuser/)
   },
 )
 
@@ -108,7 +108,7 @@ test.serial('every view passes the accessibility checks, in a wide and a narrow 
   const browser = await browserFor(t)
   if (browser === undefined) return
   for (const sizes of [{}, { scheme: 'dark', width: 390, height: 844 }] as const) {
-    const { page } = await openPage(browser, product.ready.console, sizes)
+    const { page } = await openPage(browser, instance.ready.console, sizes)
     await page.getByRole('button', { name: 'Explain' }).click()
     await page.getByText('equal digests, equal keys').first().waitFor()
     for (const name of [
@@ -148,7 +148,7 @@ test.serial('more tabs can be open than a browser has connections', async (t) =>
   const context = await browser.newContext()
   for (let tabs = 0; tabs < 7; tabs += 1) {
     const page = await context.newPage()
-    await page.goto(product.ready.console)
+    await page.goto(instance.ready.console)
     await page.getByText('3 of 3 HSMs answer').waitFor()
     // A headless browser never hides a tab.
     await page.evaluate(
@@ -162,9 +162,9 @@ test.serial('more tabs can be open than a browser has connections', async (t) =>
 test.serial('the page shows past and new calls after a clock jump, and reconnects after a restart', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const { page } = await openPage(browser, product.ready.console)
-  await product.hsmlab('clock', 'forward', '2d')
-  await makeKey(t, product, 'two-days-later')
+  const { page } = await openPage(browser, instance.ready.console)
+  await instance.hsmlab('clock', 'forward', '2d')
+  await makeKey(t, instance, 'two-days-later')
   await page.getByRole('button', { name: /Key two-days-later created/ }).click()
   await page.getByRole('link', { name: 'Keys' }).click()
   await page.getByRole('row', { name: /two-days-later/ }).waitFor()
@@ -176,14 +176,14 @@ test.serial('the page shows past and new calls after a clock jump, and reconnect
     'x-amz-target': 'BaldrApiService.DescribeBackups',
     'content-type': 'application/x-amz-json-1.1',
   }
-  await fetch(product.ready.endpoint, { method: 'POST', headers, body: '{}' })
+  await fetch(instance.ready.endpoint, { method: 'POST', headers, body: '{}' })
   await page.getByRole('row', { name: /DescribeBackups/ }).waitFor()
 
   await page.getByRole('link', { name: 'Region' }).click()
-  await product.kill()
+  await instance.kill()
   await page.getByText('This is the last known state.').waitFor()
-  await up(t, product, '--console-port', new URL(product.ready.console).port)
-  await makeKey(t, product, 'after-the-restart')
+  await up(t, instance, '--console-port', new URL(instance.ready.console).port)
+  await makeKey(t, instance, 'after-the-restart')
   await page.getByText('Key after-the-restart created').waitFor()
   await page.getByText('3 of 3 HSMs answer').waitFor()
   t.false(await page.getByText('This is the last known state.').isVisible())
@@ -192,7 +192,7 @@ test.serial('the page shows past and new calls after a clock jump, and reconnect
 test.serial('an open console drops the keys that a reset has discarded', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const own = await startProduct(t, '--allow-reset')
+  const own = await startInstance(t, '--allow-reset')
   await own.hsmlab('checkpoint')
   await makeKey(t, own, 'discarded')
   const { page } = await openPage(browser, own.ready.console)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { historyOf } from '../support/audit/key-history.ts'
-import { startProduct, USER1 } from '../support/product.ts'
+import { startInstance, USER1 } from '../support/instance.ts'
 import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
 
 const browserFor = shareBrowser(test)
@@ -8,8 +8,8 @@ const browserFor = shareBrowser(test)
 test('a crypto user creates a key in the console and signs with it, and the signature verifies', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const product = await startProduct(t)
-  const { page, errors } = await openPage(browser, product.ready.console, { width: 390 })
+  const instance = await startInstance(t)
+  const { page, errors } = await openPage(browser, instance.ready.console, { width: 390 })
   await openView(page, 'Keys')
   await page.getByText('Create a key and sign with it').click()
   const submit = (name: string) => page.getByRole('button', { name, exact: true }).click()
@@ -25,8 +25,8 @@ test('a crypto user creates a key in the console and signs with it, and the sign
   const signature = await page.getByRole('status').locator('code').innerText()
   const verify =
     'crypto verify ecdsa --key-filter attr.label=my-first-key.pub --hash-function sha256 --data SGVsbG8= --signature'
-  t.is((await product.cloudhsmCli(USER1, ...verify.split(' '), signature)).status, 0)
-  t.like((await historyOf(product, 'my-first-key')).lines, [
+  t.is((await instance.cloudhsmCli(USER1, ...verify.split(' '), signature)).status, 0)
+  t.like((await historyOf(instance, 'my-first-key')).lines, [
     { by: 'user1', what: 'generated' },
     { by: 'user1', what: 'sign' },
   ])

@@ -4,28 +4,28 @@ import type { FindingsReport, KeyHistory } from '@hsmlab/inspect'
 import { callJson } from '../cloudtrail/calls.ts'
 import { bucketWith, s3At } from '../s3/sdk.ts'
 import { makeKey } from '../support/make-key.ts'
-import { type Product, startProduct, USER1 } from '../support/product.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { type Instance, startInstance, USER1 } from '../support/instance.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { barriers, isTooWide, openPage, shareBrowser } from './browser.ts'
 
 const browserFor = shareBrowser(test)
 const owner = sharedOwner(test)
 
 const ALIAS = 'alias/payroll'
-let product: Product
+let instance: Instance
 let arn: string
 let bucket: string
 
 /** Creates a KMS key in the HSMs and an object encrypted under it. The key is then disabled, and refuses a call. */
 test.before(async () => {
-  product = await startProduct(owner)
+  instance = await startInstance(owner)
   const kms = <A>(operation: string, input: object): Promise<A> =>
-    callJson<A>(product.ready.endpoint, 'kms', operation, input)
+    callJson<A>(instance.ready.endpoint, 'kms', operation, input)
   type Described = Readonly<{ KeyMetadata: Readonly<{ Arn: string; CustomKeyStoreId: string }> }>
   const { CustomKeyStoreId } = (await kms<Described>('DescribeKey', { KeyId: 'alias/hsmlab' })).KeyMetadata
   arn = (await kms<Described>('CreateKey', { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId })).KeyMetadata.Arn
   await kms('CreateAlias', { AliasName: ALIAS, TargetKeyId: arn })
-  const s3 = s3At(product.ready.endpoint)
+  const s3 = s3At(instance.ready.endpoint)
   bucket = await bucketWith(s3)
   await s3.putObject({ Bucket: bucket, Key: 'may.csv', Body: 'x', ServerSideEncryption: 'aws:kms', SSEKMSKeyId: arn })
   await kms('DisableKey', { KeyId: arn })
@@ -40,7 +40,7 @@ const region = (page: Page, name: string | RegExp) => page.getByRole('region', {
 test.serial("AWS calls show key and caller, an alias finds its key's calls, and hsmlab's own are hidden", async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const { page, errors } = await openPage(browser, product.ready.console)
+  const { page, errors } = await openPage(browser, instance.ready.console)
   await go(page, 'AWS calls')
   const rows = region(page, 'AWS calls').getByRole('row')
   await rows.filter({ hasText: 'DisabledException' }).waitFor()
@@ -64,11 +64,11 @@ test.serial(
   async (t) => {
     const browser = await browserFor(t)
     if (browser === undefined) return
-    const { page, errors } = await openPage(browser, product.ready.console)
+    const { page, errors } = await openPage(browser, instance.ready.console)
     await go(page, 'KMS')
     await page.getByRole('link', { name: ALIAS }).click()
     await region(page, 'Dependants').getByText(`${bucket}/may.csv`).waitFor()
-    const { lines, keys } = await product.asked<KeyHistory>('audit', 'key', ALIAS)
+    const { lines, keys } = await instance.asked<KeyHistory>('audit', 'key', ALIAS)
     t.deepEqual(
       await region(page, 'History').getByRole('button').allInnerTexts(),
       lines.map(({ reference }) => reference),
@@ -96,9 +96,9 @@ test.serial(
 test.serial('every view that names a key links to its page, even for a deleted key', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  await makeKey(t, product, 'gone')
-  await product.cloudhsmCli(USER1, 'key', 'delete', '--filter', 'attr.label=gone')
-  const { page, errors } = await openPage(browser, product.ready.console)
+  await makeKey(t, instance, 'gone')
+  await instance.cloudhsmCli(USER1, 'key', 'delete', '--filter', 'attr.label=gone')
+  const { page, errors } = await openPage(browser, instance.ready.console)
   for (const [view, link, title] of [
     ['Region', 'History of gone', 'gone'],
     ['Audit', 'gone', 'gone'],
@@ -119,9 +119,9 @@ test.serial('every view that names a key links to its page, even for a deleted k
 test.serial("the findings match the command's output, and link to their keys", async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  await makeKey(t, product, 'loose')
-  const { findings } = await product.asked<FindingsReport>('audit', 'findings')
-  const { page, errors } = await openPage(browser, product.ready.console)
+  await makeKey(t, instance, 'loose')
+  const { findings } = await instance.asked<FindingsReport>('audit', 'findings')
+  const { page, errors } = await openPage(browser, instance.ready.console)
   await go(page, 'Findings')
   await region(page, 'How to fix it').waitFor()
   t.deepEqual(
@@ -137,7 +137,7 @@ test.serial("the findings match the command's output, and link to their keys", a
 test.serial('an audit record is never shown under the heading of another record', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const { page } = await openPage(browser, product.ready.console)
+  const { page } = await openPage(browser, instance.ready.console)
   await go(page, 'Audit')
   await page.getByRole('button', { name: 'HSM records' }).click()
   const record = region(page, 'Record')

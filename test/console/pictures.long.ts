@@ -7,7 +7,7 @@ import { callJson } from '../cloudtrail/calls.ts'
 import { privateHome } from '../own-program/private-home.ts'
 import { s3At } from '../s3/sdk.ts'
 import { finding } from '../support/findings.ts'
-import { ADMIN, type As, type Home, type Product, startProduct, USER1 } from '../support/product.ts'
+import { ADMIN, type As, type Home, type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { hasTools } from '../support/tools.ts'
 import { openPage, shareBrowser } from './browser.ts'
@@ -52,9 +52,9 @@ const homeWithSigners = async (t: ExecutionContext): Promise<Home> => {
   return home
 }
 
-const useHsmKeys = async (t: ExecutionContext, product: Product): Promise<void> => {
+const useHsmKeys = async (t: ExecutionContext, instance: Instance): Promise<void> => {
   const cli = async (as: As, line: string): Promise<void> => {
-    const { status, text } = await product.cloudhsmCli(as, ...line.split(' '))
+    const { status, text } = await instance.cloudhsmCli(as, ...line.split(' '))
     t.is(status, 0, text)
   }
   const sign = 'crypto sign ecdsa --key-filter attr.label=release-signing --hash-function sha256 --data aGk='
@@ -69,7 +69,7 @@ const useHsmKeys = async (t: ExecutionContext, product: Product): Promise<void> 
   await cli(ALICE, `key unshare ${bob}`)
 }
 
-const useKmsKey = async (t: ExecutionContext, { ready: { endpoint } }: Product): Promise<void> => {
+const useKmsKey = async (t: ExecutionContext, { ready: { endpoint } }: Instance): Promise<void> => {
   type Created = Readonly<{ KeyMetadata: Readonly<{ Arn: string }> }>
   const { Arn } = (await callJson<Created>(endpoint, 'kms', 'CreateKey', {})).KeyMetadata
   await callJson(endpoint, 'kms', 'CreateAlias', { AliasName: 'alias/payroll', TargetKeyId: Arn })
@@ -113,36 +113,36 @@ test.serial('a profile warns of a program that searches for its key before each 
 test.serial("a key's page and the audit report show who shared and used a key", async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const product = await startProduct(t)
-  await useHsmKeys(t, product)
-  await useKmsKey(t, product)
-  const { page } = await openPage(browser, product.ready.console, { height: 1060 })
+  const instance = await startInstance(t)
+  await useHsmKeys(t, instance)
+  await useKmsKey(t, instance)
+  const { page } = await openPage(browser, instance.ready.console, { height: 1060 })
   await page.getByRole('navigation', { name: 'Views' }).getByRole('link', { name: 'Keys', exact: true }).click()
   await page.getByRole('link', { name: 'release-signing' }).first().click()
   await page.getByRole('region', { name: 'Uses', exact: true }).getByText('bob').first().waitFor()
-  await takePicture(t, page, product, 'key-history.png')
+  await takePicture(t, page, instance, 'key-history.png')
 
-  const { status, text } = await product.hsmlab('audit', 'report', '--out', 'audit.html')
+  const { status, text } = await instance.hsmlab('audit', 'report', '--out', 'audit.html')
   t.is(status, 0, text)
-  await takePicture(t, await openReport(browser, product.file('audit.html'), /^People$/), product, 'audit-report.png')
+  await takePicture(t, await openReport(browser, instance.file('audit.html'), /^People$/), instance, 'audit-report.png')
 })
 
 test.serial('the console shows a lost zone while programs sign', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   for (const label of LABELS) {
-    await product.cloudhsmCli(USER1, ...`key generate-symmetric aes --key-length-bytes 32 --label ${label}`.split(' '))
+    await instance.cloudhsmCli(USER1, ...`key generate-symmetric aes --key-length-bytes 32 --label ${label}`.split(' '))
   }
-  await writeFile(product.file('picture.yaml'), SCENARIO)
-  const signing = product.hsmlab('chaos', 'run', product.file('picture.yaml'))
-  const { page } = await openPage(browser, product.ready.console, { height: 820 })
+  await writeFile(instance.file('picture.yaml'), SCENARIO)
+  const signing = instance.hsmlab('chaos', 'run', instance.file('picture.yaml'))
+  const { page } = await openPage(browser, instance.ready.console, { height: 820 })
   await page.getByText('No call fails.').waitFor()
   await page.waitForTimeout(60_000)
-  await product.hsmlab('chaos', 'kill-az', 'us-east-1c', '--for', '10m')
+  await instance.hsmlab('chaos', 'kill-az', 'us-east-1c', '--for', '10m')
   await page.getByText('2 of 3 HSMs answer').waitFor()
   await page.waitForTimeout(20_000)
-  await takePicture(t, page, product, 'console.png')
-  await product.hsmlab('chaos', 'heal')
+  await takePicture(t, page, instance, 'console.png')
+  await instance.hsmlab('chaos', 'heal')
   t.is((await signing).status, 0)
 })

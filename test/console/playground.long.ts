@@ -8,7 +8,7 @@ import test from 'ava'
 import type { Browser, Page } from 'playwright-core'
 import { execute, NODE } from '@hsmlab/ports/programs'
 import { root } from '../support/repository.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { barriers, isTooWide, openPage, shareBrowser, timesOfText } from './browser.ts'
 
 /** All tests use the files of one build, served by a static file server. */

@@ -3,32 +3,32 @@ import type { Page } from 'playwright-core'
 import type { History, KeyHistory } from '@hsmlab/inspect'
 import { callJson } from '../cloudtrail/calls.ts'
 import { makeKey } from '../support/make-key.ts'
-import { type Product, startProduct } from '../support/product.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { type Instance, startInstance } from '../support/instance.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 import { isTooWide, openPage, openView, shareBrowser } from './browser.ts'
 
 const browserFor = shareBrowser(test)
 const owner = sharedOwner(test)
 
-let product: Product
+let instance: Instance
 let source: string
 let restored: string
 
 /** Creates a key, moves the clock by three days, which takes a backup, and restores that backup into a cluster with one HSM. */
 test.before(async (t) => {
-  product = await startProduct(owner)
-  await makeKey(t, product, 'early')
-  await product.hsmlab('clock', 'forward', '3d')
+  instance = await startInstance(owner)
+  await makeKey(t, instance, 'early')
+  await instance.hsmlab('clock', 'forward', '3d')
   const { clusters } = await until(
-    () => product.asked<History>('replay'),
+    () => instance.asked<History>('replay'),
     ({ clusters: [first] }) => first?.backups.some((each) => each.takenAtMicros > Date.now() * 1000) === true,
   )
   const [{ clusterId, mode, hsmType, subnets, backups }] = clusters as [History['clusters'][number]]
   source = clusterId
-  await makeKey(t, product, 'late')
+  await makeKey(t, instance, 'late')
   const cloudhsm = <A>(operation: string, input: object): Promise<A> =>
-    callJson<A>(product.ready.endpoint, 'cloudhsm', operation, input)
+    callJson<A>(instance.ready.endpoint, 'cloudhsm', operation, input)
   const { Cluster } = await cloudhsm<{ Cluster: { ClusterId: string } }>('CreateCluster', {
     HsmType: hsmType,
     Mode: mode,
@@ -36,7 +36,7 @@ test.before(async (t) => {
     SourceBackupId: backups.toSorted((a, b) => b.takenAtMicros - a.takenAtMicros)[0]?.backupId,
   })
   restored = Cluster.ClusterId
-  const restoredNow = async () => (await product.status()).clusters.find((each) => each.clusterId === restored)
+  const restoredNow = async () => (await instance.status()).clusters.find((each) => each.clusterId === restored)
   await until(restoredNow, (cluster) => cluster?.state === 'ACTIVE')
   await cloudhsm('CreateHsm', { ClusterId: restored, AvailabilityZone: 'us-east-1a' })
   await until(restoredNow, (cluster) => cluster?.hsms[0]?.state === 'ACTIVE')
@@ -50,7 +50,7 @@ const short = (clusterId: string): string => clusterId.replace('cluster-', '')
 test.serial('rows name their cluster, the selector limits them, and times are on the moved clock', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const { page, errors } = await openPage(browser, product.ready.console)
+  const { page, errors } = await openPage(browser, instance.ready.console)
   await page.getByText(/^The clock was moved forward by 3/).waitFor()
   for (const [view, text] of [
     ['Users', 'user1'],
@@ -75,7 +75,7 @@ test.serial('rows name their cluster, the selector limits them, and times are on
   t.is(await page.getByRole('button', { name: /^Break/ }).count(), 1)
   await page.getByRole('combobox', { name: 'Cluster' }).selectOption('')
 
-  const [made] = (await product.asked<KeyHistory>('audit', 'key', 'late')).lines
+  const [made] = (await instance.asked<KeyHistory>('audit', 'key', 'late')).lines
   const time: string = await page.evaluate(`new Date(${(made?.atMicros ?? 0) / 1000}).toLocaleString('sv')`)
   await openView(page, 'Audit')
   t.regex(await rowsOf(page, 'Actions', 'late').innerText(), new RegExp(`^${time}\\s+user1\\s+generated`))
@@ -124,7 +124,7 @@ test.serial('no view shows a zero or an empty list while its data is delayed or 
       return isFailing ? route.fulfill({ body }) : undefined
     })
     const page = await context.newPage()
-    await page.goto(product.ready.console)
+    await page.goto(instance.ready.console)
     await page.getByText('all HSMs answer').waitFor()
     for (const view of VIEWS) {
       await page.goto(new URL(`#${view}`, page.url()).href)

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { CANARY, databaseTools, untilStatus } from './database-tools.ts'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 
 const keyOf = (name: string) => ({ accessKeyId: `AKIA${name.toUpperCase().padEnd(16, '0')}`, secretAccessKey: name })
 const userOf = (name: string, ...Statement: ReadonlyArray<object>) => ({
@@ -27,11 +27,11 @@ test('creating, copying or restoring a database needs permission on its key, but
   if (tools === undefined) return
   const home = await makeHome(t)
   await writeFile(home.file('iam.json'), JSON.stringify(IAM))
-  const product = await up(t, home, '--empty', '--iam', home.file('iam.json'))
+  const instance = await up(t, home, '--empty', '--iam', home.file('iam.json'))
   const as = (name: string, region = 'us-east-1') => {
     const { accessKeyId, secretAccessKey } = keyOf(name)
-    const env = { ...product.env, AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey }
-    return (...args: ReadonlyArray<string>) => tools.awsAt({ ...product, env })('--region', region, ...args)
+    const env = { ...instance.env, AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey }
+    return (...args: ReadonlyArray<string>) => tools.awsAt({ ...instance, env })('--region', region, ...args)
   }
   const [operator, keyless, far] = [as('operator'), as('keyless'), as('operator', 'eu-west-1')]
   const newKey = (region: string) => as('root', region)('kms', 'create-key', '--query', 'KeyMetadata.Arn')
@@ -47,9 +47,9 @@ test('creating, copying or restoring a database needs permission on its key, but
 
   const shop = ['--db-instance-identifier', 'shop']
   const size = ['--db-instance-class', 'db.t4g.micro', '--allocated-storage', '20', '--engine', 'postgres']
-  const instance = ['rds', 'create-db-instance', ...shop, ...size, '--storage-encrypted', ...login]
-  t.regex(await keyless(...instance), /KMSKeyNotAccessibleFault.*kms:DescribeKey/)
-  t.regex(await operator(...instance), /creating/)
+  const creation = ['rds', 'create-db-instance', ...shop, ...size, '--storage-encrypted', ...login]
+  t.regex(await keyless(...creation), /KMSKeyNotAccessibleFault.*kms:DescribeKey/)
+  t.regex(await operator(...creation), /creating/)
   const sqlAt = async (aws: typeof far, ...statements: ReadonlyArray<string>): Promise<string> => {
     const described = (query: string) => aws('rds', 'describe-db-instances', '--query', `DBInstances[0].${query}`)
     await untilStatus(() => described('DBInstanceStatus'), 'available')

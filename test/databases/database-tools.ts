@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
-import type { Product, Arguments } from '../support/product.ts'
+import type { Instance, Arguments } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -17,7 +17,7 @@ export const databaseTools = (t: ExecutionContext) => {
   return {
     /** Runs the AWS CLI, and resolves to its output in text format. */
     awsAt:
-      ({ ready, env }: Pick<Product, 'env' | 'ready'>) =>
+      ({ ready, env }: Pick<Instance, 'env' | 'ready'>) =>
       async (...args: Arguments): Promise<string> =>
         (await run(command, ['--endpoint-url', ready.endpoint, '--output', 'text', ...args], { env })).text.trim(),
     /** `url`: `USER:PASSWORD@ADDRESS:PORT/DATABASE`. */

@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import test from 'ava'
 import { historyOf } from '../support/audit/key-history.ts'
 import { freePorts } from '../support/free-ports.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { CANARY, databaseTools, hasBytes, untilStatus } from './database-tools.ts'
 
-const shared = shareProduct(test)
+const shared = shareInstance(test)
 
 const WRITE = ['CREATE TABLE t (a text)', `INSERT INTO t VALUES ('${CANARY}')`, 'CHECKPOINT', 'SELECT a FROM t']
 const READ = 'SELECT a FROM t'
@@ -14,8 +14,8 @@ const READ = 'SELECT a FROM t'
 test.serial('psql can use an RDS instance, except while its KMS key is disabled', async (t) => {
   const tools = databaseTools(t)
   if (tools === undefined) return
-  const product = await shared()
-  const [aws, { sql }] = [tools.awsAt(product), tools]
+  const instance = await shared()
+  const [aws, { sql }] = [tools.awsAt(instance), tools]
   const [port] = await freePorts(1)
   const named = ['--db-instance-identifier', 'shop']
   const described = (query: string) =>
@@ -33,13 +33,13 @@ test.serial('psql can use an RDS instance, except while its KMS key is disabled'
   t.is(await aws('rds', 'wait', 'db-instance-available', ...named), '')
   const [address, ...more] = (await described('[Endpoint.Address, Endpoint.Port, KmsKeyId]')).split('\t')
   t.deepEqual(more, [String(port), key])
-  const { dependants, totals } = await historyOf(product, key)
+  const { dependants, totals } = await historyOf(instance, key)
   t.deepEqual(dependants, [{ kind: 'database', name: await described('DBInstanceArn') }])
   t.regex(totals[0]?.through ?? '', /^rds\./)
 
   const url = `owner:pass-word-1@${address}:${port}/shop`
   t.is(await sql(url, ...WRITE), CANARY)
-  t.false(await hasBytes(join(product.data, 'databases'), CANARY))
+  t.false(await hasBytes(join(instance.data, 'databases'), CANARY))
   t.regex(await sql(url, "COPY t TO '/tmp/rows'"), /must be superuser|permission denied/)
 
   await aws('kms', 'disable-key', '--key-id', key)
@@ -54,7 +54,7 @@ test.serial('psql can use an RDS instance, except while its KMS key is disabled'
   await aws('rds', 'delete-db-instance', ...named, '--skip-final-snapshot')
   await becomes('DBInstanceNotFound')
   t.is(await aws('rds', 'wait', 'db-instance-deleted', ...named), '')
-  t.deepEqual(await readdir(join(product.data, 'databases/files')), [])
+  t.deepEqual(await readdir(join(instance.data, 'databases/files')), [])
 })
 
 test.serial(
@@ -62,8 +62,8 @@ test.serial(
   async (t) => {
     const tools = databaseTools(t)
     if (tools === undefined) return
-    const product = await shared()
-    const [aws, { sql }] = [tools.awsAt(product), tools]
+    const instance = await shared()
+    const [aws, { sql }] = [tools.awsAt(instance), tools]
     const [port] = await freePorts(1)
     const named = ['--cluster-identifier', 'sales']
     const described = (query: string) =>
@@ -78,7 +78,7 @@ test.serial(
     await becomes('available')
     const url = `admin:Pass-word-1@${await described('Endpoint.Address')}:${port}/dev`
     t.is(await sql(url, ...WRITE), CANARY)
-    t.false(await hasBytes(join(product.data, 'databases'), CANARY))
+    t.false(await hasBytes(join(instance.data, 'databases'), CANARY))
 
     t.is(await statusAfter('rotate-encryption-key'), 'rotating-keys')
     await becomes('available')
@@ -97,12 +97,12 @@ test.serial(
 
     await aws('kms', 'disconnect-custom-key-store', ...store)
     await becomes('inaccessible-kms-key')
-    t.regex((await product.hsmlab('replay')).text, /redshift +sales +us-east-1 +inaccessible-kms-key/)
+    t.regex((await instance.hsmlab('replay')).text, /redshift +sales +us-east-1 +inaccessible-kms-key/)
     t.regex(
-      (await product.hsmlab('clock', 'forward', '14d')).text,
+      (await instance.hsmlab('clock', 'forward', '14d')).text,
       /cluster sales was without its KMS key for 14 days, and was deleted/,
     )
     t.regex(await described('ClusterStatus'), /ClusterNotFound/)
-    t.deepEqual(await readdir(join(product.data, 'databases/files')), [])
+    t.deepEqual(await readdir(join(instance.data, 'databases/files')), [])
   },
 )

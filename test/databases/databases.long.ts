@@ -3,7 +3,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import test from 'ava'
 import { awsOf } from '../support/client-place.ts'
 import { freePorts } from '../support/free-ports.ts'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
@@ -17,12 +17,12 @@ test('no committed row is lost when hsmlab is killed while programs write', asyn
   const [command, psql] = [requireTool(t, 'aws'), requireTool(t, 'psql')]
   if (command === undefined || psql === undefined || requireTool(t, 'postgres') === undefined) return
   const home = await makeHome(t)
-  let product = await up(t, home, '--empty')
+  let instance = await up(t, home, '--empty')
   const [port] = await freePorts(1)
   const size = ['--db-instance-class', 'db.t4g.micro', '--allocated-storage', '20', '--port', String(port)]
   const login = ['--master-username', 'owner', '--master-user-password', 'pass-word-1', '--storage-encrypted']
   const args = ['--db-instance-identifier', 'shop', '--engine', 'postgres', ...size, ...login]
-  await awsOf(command, product)('rds', 'create-db-instance', ...args)
+  await awsOf(command, instance)('rds', 'create-db-instance', ...args)
 
   const url = `postgresql://owner:pass-word-1@127.0.0.1:${port}/postgres`
   const sql = (...statements: ReadonlyArray<string>) =>
@@ -43,11 +43,11 @@ test('no committed row is lost when hsmlab is killed while programs write', asyn
     const writing = Array.from({ length: WRITERS }, (_none, writer) => write(`${kill}-${writer}`))
     await after(WRITING_MILLIS)
     // PostgreSQL is either killed together with hsmlab, or exits by itself.
-    if (kill % 2 === 0) await product.kill()
-    else product.process.kill('SIGKILL')
-    await product.exited
+    if (kill % 2 === 0) await instance.kill()
+    else instance.process.kill('SIGKILL')
+    await instance.exited
     await Promise.all(writing)
-    product = await up(t, home, '--empty')
+    instance = await up(t, home, '--empty')
     await untilThere()
     const { stdout } = await sql('SELECT id FROM t')
     const there = new Set(stdout.toString().split('\n'))

@@ -1,14 +1,14 @@
 import { join } from 'node:path'
 import test from 'ava'
 import { CANARY, databaseTools, hasBytes, untilStatus } from './database-tools.ts'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 
 test('Redshift data survives key changes, decryption and snapshots, with kill -9 during each', async (t) => {
   const tools = databaseTools(t)
   if (tools === undefined) return
   const home = await makeHome(t)
-  let product = await up(t, home, '--empty')
-  const aws = (...args: ReadonlyArray<string>) => tools.awsAt(product)(...args)
+  let instance = await up(t, home, '--empty')
+  const aws = (...args: ReadonlyArray<string>) => tools.awsAt(instance)(...args)
   const on = (name: string, ...args: ReadonlyArray<string>) => aws('redshift', ...args, '--cluster-identifier', name)
   const described = (name: string, query: string) => on(name, 'describe-clusters', '--query', `Clusters[0].${query}`)
   const sql = async (name: string, ...statements: ReadonlyArray<string>): Promise<string> => {
@@ -19,8 +19,8 @@ test('Redshift data survives key changes, decryption and snapshots, with kill -9
   /** Kills hsmlab as soon as it has responded. */
   const cutShort = async (name: string, ...args: ReadonlyArray<string>): Promise<void> => {
     t.notRegex(await on(name, ...args), /An error occurred/)
-    await product.kill()
-    product = await up(t, home, '--empty')
+    await instance.kill()
+    instance = await up(t, home, '--empty')
   }
   const isReadable = () => hasBytes(join(home.data, 'databases'), CANARY)
   const newKey = () => aws('kms', 'create-key', '--query', 'KeyMetadata.Arn')

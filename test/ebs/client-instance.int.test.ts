@@ -2,7 +2,7 @@ import { createHash, createPrivateKey, createPublicKey } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { type Home, makeHome, type Running, startProduct, up } from '../support/product.ts'
+import { type Home, makeHome, type Running, startInstance, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -14,17 +14,17 @@ test.after.always(async () => {
 })
 const owner = { teardown: (end: () => unknown) => void ends.push(end) }
 
-let lab: Readonly<{ home: Home; product: Running }> | undefined
+let lab: Readonly<{ home: Home; instance: Running }> | undefined
 test.before(async () => {
   const home = await makeHome(owner)
-  lab = { home, product: await up(owner, home, '--empty') }
+  lab = { home, instance: await up(owner, home, '--empty') }
 })
 
 let accounts = 0
 /** Clients for an account that only this test uses. */
 const open = (t: ExecutionContext) => {
   if (lab === undefined) throw new Error('hsmlab did not start')
-  const sdk = sdkFor(t, lab.product.ready.endpoint)
+  const sdk = sdkFor(t, lab.instance.ready.endpoint)
   accounts += 1
   const account = String(accounts).padStart(12, '1')
   if (sdk === undefined) return undefined
@@ -283,11 +283,11 @@ test('an instance shows its IAM instance profile until the profile is removed', 
 for (const options of [[], ['--strict']]) {
   const isStrict = options.length > 0
   test(`${isStrict ? 'strict mode refuses' : 'hsmlab accepts'} unknown key pairs and profiles, and the creation of a cluster's log group`, async (t) => {
-    const product = await startProduct(t, ...options)
-    const client = sdkFor(t, product.ready.endpoint)
+    const instance = await startInstance(t, ...options)
+    const client = sdkFor(t, instance.ready.endpoint)
     if (client === undefined) return
     const [ec2, logs] = [client('EC2'), client('CloudWatchLogs')]
-    const named = { logGroupName: `/aws/cloudhsm/${(await product.status()).clusters[0]?.clusterId}` }
+    const named = { logGroupName: `/aws/cloudhsm/${(await instance.status()).clusters[0]?.clusterId}` }
     await until(
       () => refusal(logs('describeLogStreams', named)),
       (answer) => answer === 'accepted',

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { BOTOCORE, requireTool } from '../support/tools.ts'
 import { refusal, sdkFor } from './sdk.ts'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, type Home, makeHome, type Running, up } from '../support/product.ts'
+import { bin, type Home, makeHome, type Running, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { keyOfAccount, refusal, sdkFor } from './sdk.ts'
@@ -14,17 +14,17 @@ test.after.always(async () => {
 })
 const owner = { teardown: (end: () => unknown) => void ends.push(end) }
 
-type Lab = { readonly home: Home; product: Running }
+type Lab = { readonly home: Home; instance: Running }
 let lab: Lab | undefined
 test.before(async () => {
   const home = await makeHome(owner)
-  lab = { home, product: await up(owner, home, '--empty') }
+  lab = { home, instance: await up(owner, home, '--empty') }
 })
 
 const open = (t: ExecutionContext) => {
   if (lab === undefined) throw new Error('hsmlab did not start')
-  const { home, product } = lab
-  const client = sdkFor(t, product.ready.endpoint)
+  const { home, instance } = lab
+  const client = sdkFor(t, instance.ready.endpoint)
   const volume = (args: ReadonlyArray<string>, input?: string) =>
     run(NODE, [bin('hsmlab'), 'volume', ...args, '--data', home.data], { ...(input && { input }) })
   return { lab, client, volume }
@@ -38,7 +38,7 @@ test.serial(
     const command = requireTool(t, 'aws')
     if (command === undefined) return
     const { lab, volume } = open(t)
-    const { env, ready } = lab.product
+    const { env, ready } = lab.instance
     t.is(env['AWS_ENDPOINT_URL'], ready.endpoint)
     const aws = async (line: string): Promise<string> => {
       const surroundings = { ...env, AWS_EC2_METADATA_DISABLED: 'true', AWS_MAX_ATTEMPTS: '1' }
@@ -49,8 +49,8 @@ test.serial(
     const id = await aws(`${create} --query VolumeId`)
     t.is(await aws(`ec2 wait volume-available --volume-ids ${id}`), '')
     const launch = 'ec2 run-instances --image-id ami-12345678 --instance-type t3.micro'
-    const instance = await aws(`${launch} --query Instances[0].InstanceId`)
-    const attach = `ec2 attach-volume --volume-id ${id} --instance-id ${instance} --device /dev/sdf --query State`
+    const instanceId = await aws(`${launch} --query Instances[0].InstanceId`)
+    const attach = `ec2 attach-volume --volume-id ${id} --instance-id ${instanceId} --device /dev/sdf --query State`
     t.is(await aws(attach), 'attaching')
 
     // These bytes span two blocks.
@@ -240,8 +240,8 @@ test.serial('data written to an attached volume survives kill -9', async (t) => 
   const { Volumes } = await ec2<Page>('describeVolumes', { Filters: [{ Name: 'status', Values: ['in-use'] }] })
   const id = Volumes[0]?.VolumeId ?? ''
   await volume(['write', id, '--offset', '8M'], 'acknowledged')
-  await lab.product.kill()
-  lab.product = await up(owner, lab.home, '--empty')
+  await lab.instance.kill()
+  lab.instance = await up(owner, lab.home, '--empty')
   t.is((await volume(['read', id, '--offset', '8M', '--length', '12'])).text, 'acknowledged')
   const verified = await lab.home.asked<Readonly<{ same: boolean }>>('replay', '--verify')
   t.true(verified.same)

@@ -1,5 +1,5 @@
 import { clientsOf } from '../policies/lab.ts'
-import type { Running } from '../support/product.ts'
+import type { Running } from '../support/instance.ts'
 
 /** AWS SDK clients without retries, and a reader for the endpoint's own HTTP pages. */
 export const clientsAt = ({ ready: { endpoint } }: Running) => {

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import test from 'ava'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { until } from '../support/until.ts'
 import { servesOrExplains, withoutRecord } from './controller-gaps.ts'

@@ -1,7 +1,7 @@
 import { cp, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import { type Home, makeHome, up, USER1 } from '../support/product.ts'
+import { type Home, makeHome, up, USER1 } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 import { edit } from './fixture.ts'
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { until } from '../support/until.ts'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { smallDisk } from '../support/small-disk.ts'
 import { clientsAt } from './clients.ts'
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { levelDisk } from '@hsmlab/adapter-leveldb'
 import { REGION_LOGS } from '@hsmlab/region/services'
-import { type Home, makeHome, startProduct, up, USER1 } from '../support/product.ts'
+import { type Home, makeHome, startInstance, up, USER1 } from '../support/instance.ts'
 import { clientsAt } from './clients.ts'
 import { servesOrExplains, withoutRecord } from './controller-gaps.ts'
 import { alterRecord, valuesOf } from './damage-oracle.ts'
@@ -18,16 +18,16 @@ test.after.always(async () => {
 let undamaged: Home
 let KeyId: string
 test.before(async () => {
-  const product = await startProduct({ teardown: (end) => void ends.push(end) })
-  const { kms, s3, ec2 } = clientsAt(product)
+  const instance = await startInstance({ teardown: (end) => void ends.push(end) })
+  const { kms, s3, ec2 } = clientsAt(instance)
   KeyId = (await kms.createKey({})).KeyMetadata!.KeyId!
   for (const Bucket of ['orders', 'drafts']) await s3.createBucket({ Bucket })
   await s3.putObject({ Bucket: 'orders', Key: 'a', Body: 'first', ServerSideEncryption: 'aws:kms', SSEKMSKeyId: KeyId })
   await s3.putObject({ Bucket: 'drafts', Key: 'b', Body: 'second' })
   await s3.putObject({ Bucket: 'orders', Key: 'c', Body: 'third' })
   await ec2('CreateVolume', { AvailabilityZone: 'us-east-1a', Size: '1' })
-  await product.stop()
-  undamaged = product
+  await instance.stop()
+  undamaged = instance
 })
 
 const copyOfIntact = async (t: ExecutionContext): Promise<Home> => {

@@ -4,21 +4,21 @@ import { CloudHSMV2Client, DeleteHsmCommand } from '@aws-sdk/client-cloudhsm-v2'
 import { agreement, hsmsOf, makeKey, moreSignatures, noneFailed, succeeds } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { PIN, startProduct, USER1 } from '../support/product.ts'
+import { PIN, startInstance, USER1 } from '../support/instance.ts'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectProgram } from '@hsmlab/scenario/program'
 import { wireSigners } from '../support/signers.ts'
 
 test.serial('no signature fails while the HSMs are killed and healed one after another', async (t) => {
-  const product = await startProduct(t)
-  const signers = await wireSigners(t, product, 4)
+  const instance = await startInstance(t)
+  const signers = await wireSigners(t, instance, 4)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
-  for (const { hsmId } of await hsmsOf(product)) {
-    await succeeds(t, product, 'chaos', 'kill-hsm', hsmId)
+  for (const { hsmId } of await hsmsOf(instance)) {
+    await succeeds(t, instance, 'chaos', 'kill-hsm', hsmId)
     await moreSignatures(signers, 20)
     noneFailed(t, signers, `without ${hsmId}`)
-    await succeeds(t, product, 'chaos', 'heal', hsmId)
-    await agreement(product, 3)
+    await succeeds(t, instance, 'chaos', 'heal', hsmId)
+    await agreement(instance, 3)
     noneFailed(t, signers, `${hsmId} back`)
   }
   t.log(`longest ${Math.round(Math.max(...signers.map((signer) => signer.longestMillis())))} ms`)
@@ -30,17 +30,17 @@ const UNAVAILABLE =
 test.serial(
   'a two-HSM cluster that loses one HSM refuses to use its keys until the availability check is disabled',
   async (t) => {
-    const product = await startProduct(t)
-    const programs = systemPrograms(t, product)
+    const instance = await startInstance(t)
+    const programs = systemPrograms(t, instance)
     if (programs === undefined) return
-    const { ready, file, data } = product
-    const hsms = await hsmsOf(product)
+    const { ready, file, data } = instance
+    const hsms = await hsmsOf(instance)
     const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
     const aws = new CloudHSMV2Client({ endpoint: ready.endpoint, region: 'us-east-1', credentials })
     t.teardown(() => aws.destroy())
     await aws.send(new DeleteHsmCommand({ ClusterId: ready.clusters[0]?.clusterId ?? '', HsmId: hsms[2]?.hsmId ?? '' }))
     await until(
-      () => hsmsOf(product),
+      () => hsmsOf(instance),
       (listed) => listed.length === 2,
     )
     await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--id', '01', '--private', '--usage-sign')
@@ -71,7 +71,7 @@ test.serial(
     const signHere = () => program.signDigest(session, key, Buffer.alloc(32))
     t.true(E.isRight(await signHere()))
 
-    await succeeds(t, product, 'chaos', 'kill-hsm', hsms[1]?.hsmId ?? '')
+    await succeeds(t, instance, 'chaos', 'kill-hsm', hsms[1]?.hsmId ?? '')
     // The unresponsive HSM briefly still counts as having the key.
     t.deepEqual(await until(signHere, E.isLeft), E.left('CKR_FUNCTION_FAILED'))
     const refused = await sign()
@@ -79,20 +79,20 @@ test.serial(
     t.regex(refused.text, /function C_Sign\w* failed/, 'it is found, and its use is refused')
     t.regex(await readFile(`${data}/hsmlab.log`, 'utf8'), UNAVAILABLE)
     const args = ['key', 'generate-symmetric', 'aes', '--label', 'alone', '--key-length-bytes', '32']
-    const unmade = await product.cloudhsmCli(USER1, ...args)
+    const unmade = await instance.cloudhsmCli(USER1, ...args)
     t.not(unmade.status, 0)
     t.log(unmade.stdout.toString())
 
-    t.is((await product.configure('configure-pkcs11', '--disable-key-availability-check')).status, 0)
+    t.is((await instance.configure('configure-pkcs11', '--disable-key-availability-check')).status, 0)
     const signed = await sign()
     t.is(signed.status, 0, signed.text)
-    t.not((await product.cloudhsmCli(USER1, ...args)).status, 0, 'each client has a configuration of its own')
-    t.is((await product.configure('configure-cli', '--disable-key-availability-check')).status, 0)
-    await makeKey(t, product, 'by one HSM')
+    t.not((await instance.cloudhsmCli(USER1, ...args)).status, 0, 'each client has a configuration of its own')
+    t.is((await instance.configure('configure-cli', '--disable-key-availability-check')).status, 0)
+    await makeKey(t, instance, 'by one HSM')
 
-    await succeeds(t, product, 'chaos', 'heal')
-    await agreement(product, 2)
-    t.is((await product.configure('configure-pkcs11', '--enable-key-availability-check')).status, 0)
+    await succeeds(t, instance, 'chaos', 'heal')
+    await agreement(instance, 2)
+    t.is((await instance.configure('configure-pkcs11', '--enable-key-availability-check')).status, 0)
     // The client reconnects to the HSM after a backoff that has grown in the meantime.
     t.is((await until(sign, ({ status }) => status === 0)).status, 0)
   },

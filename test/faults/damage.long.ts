@@ -6,7 +6,7 @@ import { alterRecord } from '../event-log/damage-oracle.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
 import { killService } from '../support/processes.ts'
-import { dataOf, type Home, makeHome, up, USER1 } from '../support/product.ts'
+import { dataOf, type Home, makeHome, up, USER1 } from '../support/instance.ts'
 
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 const ZONE = 'us-east-1b'
@@ -42,7 +42,7 @@ const prepare = async (t: ExecutionContext): Promise<Home> => {
 }
 
 /** A stopped instance with two keys. Each test gets its own copy of the same data. */
-const stoppedProduct = async (t: ExecutionContext): Promise<Stopped> => {
+const stoppedInstance = async (t: ExecutionContext): Promise<Stopped> => {
   const labels = LABELS
   const original = await (prepared ??= prepare(t))
   const home = await makeHome(t)
@@ -112,7 +112,7 @@ const servesWithout = async (t: ExecutionContext, stopped: Stopped, logPattern: 
 }
 
 test.serial('an HSM with a flipped bit in a table file is reported and replaced while the others serve', async (t) => {
-  const stopped = await stoppedProduct(t)
+  const stopped = await stoppedInstance(t)
   await alterRecord(stopped.hsm, 1)
   await servesAndReplaces(t, stopped, /is damaged: record \d+/)
 })
@@ -120,20 +120,20 @@ test.serial('an HSM with a flipped bit in a table file is reported and replaced 
 test.serial(
   'an HSM with a flipped bit in its write-ahead log is reported and replaced while the others serve',
   async (t) => {
-    const stopped = await stoppedProduct(t)
+    const stopped = await stoppedInstance(t)
     flipBit(stopped.log, '.log')
     await servesAndReplaces(t, stopped, /is damaged|went back in time|cannot be opened/)
   },
 )
 
 test.serial('an HSM whose log was deleted is reported and replaced while the others serve', async (t) => {
-  const stopped = await stoppedProduct(t)
+  const stopped = await stoppedInstance(t)
   rmSync(stopped.log, { recursive: true })
   await servesAndReplaces(t, stopped, /is missing|went back in time|is gone/)
 })
 
 test.serial('an HSM whose folder was deleted is reported while the others serve', async (t) => {
-  const stopped = await stoppedProduct(t)
+  const stopped = await stoppedInstance(t)
   rmSync(stopped.hsm, { recursive: true })
   await servesWithout(t, stopped, /This zone has no hsm-/)
 })
@@ -191,7 +191,7 @@ test.serial(
 )
 
 test.serial('hsmlab starts with a damaged controller log, and status reports the damage', async (t) => {
-  const stopped = await stoppedProduct(t)
+  const stopped = await stoppedInstance(t)
   await alterRecord(join(stopped.data, 'controller'), 1)
   await up(t, stopped)
   t.like((await stopped.status()).logProblems, [{ log: 'controller', kind: 'damaged' }])
@@ -223,7 +223,7 @@ const DAMAGES: ReadonlyArray<readonly [string, (audit: string) => void]> = [
 ]
 
 test.serial('after any damage to the audit log, hsmlab starts, reports it and recovers every record', async (t) => {
-  const stopped = await stoppedProduct(t)
+  const stopped = await stoppedInstance(t)
   const intact = stopped.file('sound')
   cpSync(stopped.data, intact, { recursive: true })
   const before = (await stopped.hsmlab('audit', 'show', '--json')).text.trim().split('\n')

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { agreement, hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
-import { dataOf, makeHome, up, USER1 } from '../support/product.ts'
+import { dataOf, makeHome, up, USER1 } from '../support/instance.ts'
 import { smallDisk } from '../support/small-disk.ts'
 
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>

@@ -5,18 +5,18 @@ import { startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { servicesOf } from '../support/processes.ts'
-import { type Home, type Product, startProduct } from '../support/product.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { type Home, type Instance, startInstance } from '../support/instance.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { pkcs11ToolSigner, type Signer, wireSigners } from '../support/signers.ts'
 
 const wrongNow = async ({ asked }: Home): Promise<ReadonlyArray<ActiveFault>> =>
   (await asked<Readonly<{ active: ReadonlyArray<ActiveFault> }>>('chaos', 'list')).active
 
 /** Starts two kinds of signers: a new `pkcs11-tool` process for each signature, and clients with long-lived sessions. */
-const startSigners = async (t: ExecutionContext, product: Product): Promise<ReadonlyArray<Signer>> => {
-  const programs = systemPrograms(t, product)
-  const tool = programs === undefined ? [] : [await pkcs11ToolSigner(product, programs)]
-  const signers = [...(await wireSigners(t, product, 2)), ...tool]
+const startSigners = async (t: ExecutionContext, instance: Instance): Promise<ReadonlyArray<Signer>> => {
+  const programs = systemPrograms(t, instance)
+  const tool = programs === undefined ? [] : [await pkcs11ToolSigner(instance, programs)]
+  const signers = [...(await wireSigners(t, instance, 2)), ...tool]
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
   await moreSignatures(signers, 2)
   return signers
@@ -25,17 +25,17 @@ const startSigners = async (t: ExecutionContext, product: Product): Promise<Read
 /** Injects the fault in `args`, signs and creates a key, heals, and waits until the HSMs converge. No client may see a failure. */
 const survivesFault = async (
   t: ExecutionContext,
-  product: Product,
+  instance: Instance,
   signers: ReadonlyArray<Signer>,
   ...args: ReadonlyArray<string>
 ): Promise<void> => {
   const name = args.join(' ')
-  await succeeds(t, product, 'chaos', ...args)
+  await succeeds(t, instance, 'chaos', ...args)
   await moreSignatures(signers, 2)
-  await makeKey(t, product, name)
+  await makeKey(t, instance, name)
   noneFailed(t, signers, name)
-  await succeeds(t, product, 'chaos', 'heal', args[0] ?? '')
-  await agreement(product, 3)
+  await succeeds(t, instance, 'chaos', 'heal', args[0] ?? '')
+  await agreement(instance, 3)
   noneFailed(t, signers, `after ${name}`)
 }
 
@@ -46,9 +46,9 @@ const replayGivesTheLiveState = async (t: ExecutionContext, { asked }: Home): Pr
 test.serial(
   'no client fails during zone, HSM, disk and clock faults, and the HSMs converge after healing',
   async (t) => {
-    const product = await startProduct(t)
-    const signers = await startSigners(t, product)
-    const [first, second, third] = (await hsmsOf(product)).map(({ hsmId }) => hsmId)
+    const instance = await startInstance(t)
+    const signers = await startSigners(t, instance)
+    const [first, second, third] = (await hsmsOf(instance)).map(({ hsmId }) => hsmId)
     for (const args of [
       ['cut', 'us-east-1a', '--one-way'],
       ['cut', 'us-east-1a', '--from', 'us-east-1b'],
@@ -69,58 +69,58 @@ test.serial(
       ['wrong-certificate', String(first)],
       ['self-test-failure', String(second)],
     ]) {
-      await survivesFault(t, product, signers, ...args)
+      await survivesFault(t, instance, signers, ...args)
     }
-    t.deepEqual(await wrongNow(product), [])
-    await replayGivesTheLiveState(t, product)
+    t.deepEqual(await wrongNow(instance), [])
+    await replayGivesTheLiveState(t, instance)
   },
 )
 
 test.serial('an HSM stops responding while its random generator repeats values', async (t) => {
-  const product = await startProduct(t)
-  const signers = await startSigners(t, product)
-  const hsmId = (await hsmsOf(product))[1]?.hsmId ?? ''
+  const instance = await startInstance(t)
+  const signers = await startSigners(t, instance)
+  const hsmId = (await hsmsOf(instance))[1]?.hsmId ?? ''
   const answers = async (): Promise<boolean> =>
-    (await hsmsOf(product)).some((hsm) => hsm.hsmId === hsmId && hsm.position !== undefined)
+    (await hsmsOf(instance)).some((hsm) => hsm.hsmId === hsmId && hsm.position !== undefined)
   t.true(await answers())
-  await succeeds(t, product, 'chaos', 'repeating-random', hsmId)
+  await succeeds(t, instance, 'chaos', 'repeating-random', hsmId)
   await until(answers, (is) => !is)
   await moreSignatures(signers, 2)
-  await succeeds(t, product, 'chaos', 'heal')
+  await succeeds(t, instance, 'chaos', 'heal')
   await until(answers, (is) => is)
-  await agreement(product, 3)
+  await agreement(instance, 3)
   noneFailed(t, signers, 'repeating-random')
 })
 
 /** Waits until a new HSM has replaced `lost`, with the same address, and has the same keys as the others. */
-const replaced = async (t: ExecutionContext, product: Home, lost: HsmStatus | undefined): Promise<void> => {
+const replaced = async (t: ExecutionContext, instance: Home, lost: HsmStatus | undefined): Promise<void> => {
   const hsms = await until(
-    () => hsmsOf(product),
+    () => hsmsOf(instance),
     (listed) => listed.length === 3 && !listed.some(({ hsmId }) => hsmId === lost?.hsmId),
   )
   const another = hsms.find(({ availabilityZone }) => availabilityZone === lost?.availabilityZone)
   t.is(another?.eniIp, lost?.eniIp)
-  await agreement(product, 3)
+  await agreement(instance, 3)
 }
 
 test.serial('a tampered or corrupted HSM is replaced, and never returns a wrong result', async (t) => {
-  const product = await startProduct(t)
-  const signers = await startSigners(t, product)
-  await makeKey(t, product, 'before')
+  const instance = await startInstance(t)
+  const signers = await startSigners(t, instance)
+  await makeKey(t, instance, 'before')
   const damaged: string[] = []
   for (const [zone, fault] of ['tamper', 'flip-bit', 'torn-write', 'roll-back', 'lose-storage'].entries()) {
-    const lost = (await hsmsOf(product))[zone % 3]
-    await succeeds(t, product, 'chaos', fault, lost?.hsmId ?? '')
-    await replaced(t, product, lost)
+    const lost = (await hsmsOf(instance))[zone % 3]
+    await succeeds(t, instance, 'chaos', fault, lost?.hsmId ?? '')
+    await replaced(t, instance, lost)
     noneFailed(t, signers, fault)
     if (fault !== 'tamper') damaged.push(lost?.hsmId ?? '')
   }
   await moreSignatures(signers, 1)
-  await makeKey(t, product, 'after')
-  await agreement(product, 3)
-  t.deepEqual(await wrongNow(product), [], 'what cannot be healed is not listed')
+  await makeKey(t, instance, 'after')
+  await agreement(instance, 3)
+  t.deepEqual(await wrongNow(instance), [], 'what cannot be healed is not listed')
   // The replay reports exactly the damaged logs. The current cluster is healthy.
-  const { status, text } = await product.hsmlab('replay', '--verify')
+  const { status, text } = await instance.hsmlab('replay', '--verify')
   t.is(status, 0, text)
   t.deepEqual(
     [...text.matchAll(/^(\S+) +replaced by hsm-\w+ at \S+Z, its log cannot be replayed: The log of \1 /gm)]
@@ -130,33 +130,33 @@ test.serial('a tampered or corrupted HSM is replaced, and never returns a wrong 
     text,
   )
   t.is(text.match(/^hsm-.*byte for byte the live state$/gm)?.length, 3)
-  const replayReport = await product.asked<Readonly<{ broken: ReadonlyArray<Readonly<{ log: string }>> }>>('replay')
+  const replayReport = await instance.asked<Readonly<{ broken: ReadonlyArray<Readonly<{ log: string }>> }>>('replay')
   t.deepEqual(replayReport.broken.map(({ log }) => log).toSorted(), damaged.toSorted())
 })
 
-const sharedProduct = shareProduct(test)
+const sharedInstance = shareInstance(test)
 
 /** The instance of the next three tests, and its first HSM. The first test injects the faults that the others use. */
-const shared = async (): Promise<Readonly<{ product: Product; hsmId: string }>> => {
-  const product = await sharedProduct()
-  return { product, hsmId: (await hsmsOf(product))[0]?.hsmId ?? '' }
+const shared = async (): Promise<Readonly<{ instance: Instance; hsmId: string }>> => {
+  const instance = await sharedInstance()
+  return { instance, hsmId: (await hsmsOf(instance))[0]?.hsmId ?? '' }
 }
 
 test.serial('an active fault is listed once, until it expires', async (t) => {
-  const { product, hsmId } = await shared()
-  await succeeds(t, product, 'chaos', 'kill-hsm', hsmId)
-  await succeeds(t, product, 'chaos', 'kill-hsm', hsmId)
-  await succeeds(t, product, 'chaos', 'clock-freeze', 'us-east-1b', '--for', '300ms')
-  await succeeds(t, product, 'chaos', 'cut', 'us-east-1c,proxy', '--from', 'audit')
+  const { instance, hsmId } = await shared()
+  await succeeds(t, instance, 'chaos', 'kill-hsm', hsmId)
+  await succeeds(t, instance, 'chaos', 'kill-hsm', hsmId)
+  await succeeds(t, instance, 'chaos', 'clock-freeze', 'us-east-1b', '--for', '300ms')
+  await succeeds(t, instance, 'chaos', 'cut', 'us-east-1c,proxy', '--from', 'audit')
   await until(
-    () => wrongNow(product),
+    () => wrongNow(instance),
     (active) => active.map(({ fault }) => fault.fault).join() === 'kill-hsm,cut',
   )
-  t.is((await product.status()).faults.length, 2)
+  t.is((await instance.status()).faults.length, 2)
 })
 
 test.serial('an invalid fault is rejected with its cause', async (t) => {
-  const { product, hsmId } = await shared()
+  const { instance, hsmId } = await shared()
   for (const [args, message] of [
     [['kill-az', 'us-east-1f'], /There is no zone us-east-1f; there are us-east-1a, us-east-1b, us-east-1c\./],
     [['pause-hsm', 'hsm-zzzzzzzzzzz'], /There is no hsm-zzzzzzzzzzz/],
@@ -168,50 +168,50 @@ test.serial('an invalid fault is rejected with its cause', async (t) => {
     [['heal', 'us-east-1b'], /No fault affects us-east-1b/],
     [['heal', 'f99'], /No fault affects f99/],
   ] as const) {
-    const { status, text } = await product.hsmlab('chaos', ...args)
+    const { status, text } = await instance.hsmlab('chaos', ...args)
     t.is(status, 1, args.join(' '))
     t.regex(text, message)
   }
 })
 
 test.serial('faults are healed by target or all at once', async (t) => {
-  const { product, hsmId } = await shared()
-  await succeeds(t, product, 'chaos', 'heal', 'proxy')
-  t.is((await product.hsmlab('chaos', 'heal', '--all')).text.trim(), `Back: ${hsmId}.`)
-  t.deepEqual(await wrongNow(product), [])
-  await agreement(product, 3)
+  const { instance, hsmId } = await shared()
+  await succeeds(t, instance, 'chaos', 'heal', 'proxy')
+  t.is((await instance.hsmlab('chaos', 'heal', '--all')).text.trim(), `Back: ${hsmId}.`)
+  t.deepEqual(await wrongNow(instance), [])
+  await agreement(instance, 3)
 })
 
 test.serial(
   'over NATS, nothing acknowledged is lost when links are cut or slow and processes pause or crash',
   async (t) => {
-    const product = await startOverNats(t)
-    if (product === undefined) return
-    const signers = await startSigners(t, product)
-    await survivesFault(t, product, signers, 'cut', 'us-east-1a', '--one-way')
-    await survivesFault(t, product, signers, 'latency', 'us-east-1b', '--millis', '30')
-    await survivesFault(t, product, signers, 'pause-az', 'us-east-1c')
-    await survivesFault(t, product, signers, 'kill-service', 'controller')
-    await survivesFault(t, product, signers, 'pause-service', 'audit')
-    await succeeds(t, product, 'chaos', 'lose-feed')
-    await makeKey(t, product, 'after the feed was lost')
-    await agreement(product, 3)
+    const instance = await startOverNats(t)
+    if (instance === undefined) return
+    const signers = await startSigners(t, instance)
+    await survivesFault(t, instance, signers, 'cut', 'us-east-1a', '--one-way')
+    await survivesFault(t, instance, signers, 'latency', 'us-east-1b', '--millis', '30')
+    await survivesFault(t, instance, signers, 'pause-az', 'us-east-1c')
+    await survivesFault(t, instance, signers, 'kill-service', 'controller')
+    await survivesFault(t, instance, signers, 'pause-service', 'audit')
+    await succeeds(t, instance, 'chaos', 'lose-feed')
+    await makeKey(t, instance, 'after the feed was lost')
+    await agreement(instance, 3)
     noneFailed(t, signers, 'the feed was lost')
     await Promise.all(signers.map((signer) => signer.stop()))
 
     // A network cut stays in effect when the affected process restarts.
-    await succeeds(t, product, 'chaos', 'cut', 'us-east-1a')
-    const before = (await servicesOf(product.ready.pid)).get('hsm-node us-east-1a')
-    await succeeds(t, product, 'chaos', 'restart-az', 'us-east-1a')
-    t.not((await servicesOf(product.ready.pid)).get('hsm-node us-east-1a'), before)
-    await makeKey(t, product, 'without us-east-1a')
-    t.is(new Set((await hsmsOf(product)).map(({ digest }) => digest)).size, 2)
-    await succeeds(t, product, 'chaos', 'restart-service', 'proxy')
-    await succeeds(t, product, 'chaos', 'heal')
-    await agreement(product, 3)
-    await replayGivesTheLiveState(t, product)
+    await succeeds(t, instance, 'chaos', 'cut', 'us-east-1a')
+    const before = (await servicesOf(instance.ready.pid)).get('hsm-node us-east-1a')
+    await succeeds(t, instance, 'chaos', 'restart-az', 'us-east-1a')
+    t.not((await servicesOf(instance.ready.pid)).get('hsm-node us-east-1a'), before)
+    await makeKey(t, instance, 'without us-east-1a')
+    t.is(new Set((await hsmsOf(instance)).map(({ digest }) => digest)).size, 2)
+    await succeeds(t, instance, 'chaos', 'restart-service', 'proxy')
+    await succeeds(t, instance, 'chaos', 'heal')
+    await agreement(instance, 3)
+    await replayGivesTheLiveState(t, instance)
     const audited = await until(
-      () => product.hsmlab('audit', 'verify'),
+      () => instance.hsmlab('audit', 'verify'),
       ({ status }) => status === 0,
     )
     t.is(audited.status, 0, audited.text)

@@ -4,35 +4,35 @@ import { connectProgram } from '@hsmlab/scenario/program'
 import { agreement, hsmsOf, moreSignatures, noneFailed, replaceHsm, succeeds } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { PIN, startProduct } from '../support/product.ts'
+import { PIN, startInstance } from '../support/instance.ts'
 import { tlsServerSigner } from '../support/signers.ts'
 
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 
 test.serial('a PKCS#11 session survives the loss of every HSM that it has used', async (t) => {
-  const product = await startProduct(t)
-  const programs = systemPrograms(t, product)
+  const instance = await startInstance(t)
+  const programs = systemPrograms(t, instance)
   if (programs === undefined) return
-  const tls = await tlsServerSigner(t, product, programs)
+  const tls = await tlsServerSigner(t, instance, programs)
   if (tls === undefined) return
   t.teardown(() => tls.stop())
-  const before = await hsmsOf(product)
+  const before = await hsmsOf(instance)
 
   for (const round of ['first', 'second']) {
     for (const { hsmId } of before) {
-      await succeeds(t, product, 'chaos', 'kill-hsm', hsmId)
+      await succeeds(t, instance, 'chaos', 'kill-hsm', hsmId)
       await moreSignatures([tls], 2)
-      await succeeds(t, product, 'chaos', 'heal')
-      await agreement(product, 3)
+      await succeeds(t, instance, 'chaos', 'heal')
+      await agreement(instance, 3)
       noneFailed(t, [tls], `${hsmId} was killed for the ${round} time`)
     }
   }
   for (const hsm of before) {
-    await replaceHsm(t, product, hsm)
+    await replaceHsm(t, instance, hsm)
     await moreSignatures([tls], 2)
     noneFailed(t, [tls], `${hsm.hsmId} was deleted, and another made`)
   }
-  const after = await hsmsOf(product)
+  const after = await hsmsOf(instance)
   t.deepEqual(
     after.filter(({ hsmId }) => before.some((old) => old.hsmId === hsmId)),
     [],
@@ -44,8 +44,8 @@ test.serial('a PKCS#11 session survives the loss of every HSM that it has used',
 test.serial(
   'with all HSMs down, signing fails with CKR_DEVICE_ERROR after ten seconds, and works again when they return',
   async (t) => {
-    const product = await startProduct(t)
-    const program = await connectProgram(product.ready.pkcs11Socket)
+    const instance = await startInstance(t)
+    const program = await connectProgram(instance.ready.pkcs11Socket)
     t.teardown(program.close)
     const session = await program.openSession()
     await program.login(session, PIN)
@@ -53,11 +53,11 @@ test.serial(
     const sign = () => program.signDigest(session, key, Buffer.alloc(32))
     t.true(E.isRight(await sign()))
 
-    for (const zone of ZONES) await succeeds(t, product, 'chaos', 'kill-az', zone)
+    for (const zone of ZONES) await succeeds(t, instance, 'chaos', 'kill-az', zone)
     t.deepEqual(await sign(), E.left('CKR_DEVICE_ERROR'))
     const waiting = sign()
-    await succeeds(t, product, 'chaos', 'heal')
-    await agreement(product, 3)
+    await succeeds(t, instance, 'chaos', 'heal')
+    await agreement(instance, 3)
     // The pending call may have timed out just before the HSMs returned.
     const waited = await waiting
     t.true(E.isRight(waited) || waited.left === 'CKR_DEVICE_ERROR')

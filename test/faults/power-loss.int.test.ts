@@ -1,7 +1,7 @@
 import test from 'ava'
 import { loopDisk } from '../support/loop-disk.ts'
 import { cutPowerAgainAndAgain } from '../support/power-cuts.ts'
-import { makeHome } from '../support/product.ts'
+import { makeHome } from '../support/instance.ts'
 
 test.serial('no acknowledged key is lost when the power of all HSMs is cut', async (t) => {
   const home = await makeHome(t)

@@ -2,7 +2,7 @@ import test from 'ava'
 import { finding } from '../support/findings.ts'
 import { loopDisk } from '../support/loop-disk.ts'
 import { cutPowerAgainAndAgain } from '../support/power-cuts.ts'
-import { makeHome } from '../support/product.ts'
+import { makeHome } from '../support/instance.ts'
 
 const CUTS = Number(process.env['HSMLAB_POWER_CUTS'] ?? 25)
 

@@ -4,7 +4,7 @@ import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import type { Report } from '@hsmlab/scenario'
 import { temporaryFolder } from '../support/ci/machine.ts'
-import { bin, startProduct } from '../support/product.ts'
+import { bin, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -24,15 +24,15 @@ assertions: [{ successRate: { atLeast: 100% } }, { hsms: { active: 4 } }, { audi
 test('a scenario and its commands need only the URL, token and CA of a remote instance', async (t) => {
   const tool = requireTool(t, 'pkcs11-tool')
   if (tool === undefined) return
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   const cwd = await temporaryFolder(t)
   await writeFile(`${cwd}/remote.yaml`, scenario(tool))
-  const { HSMLAB_API_URL = '', HSMLAB_API_TOKEN } = product.env
-  const remote = { HSMLAB_URL: HSMLAB_API_URL.replace('http:', 'https:'), HSMLAB_CA: `${product.data}/consoleCA.crt` }
+  const { HSMLAB_API_URL = '', HSMLAB_API_TOKEN } = instance.env
+  const remote = { HSMLAB_URL: HSMLAB_API_URL.replace('http:', 'https:'), HSMLAB_CA: `${instance.data}/consoleCA.crt` }
   const env = { ...process.env, ...remote, HSMLAB_API_TOKEN }
   const ran = await run(NODE, [bin('hsmlab'), 'chaos', 'run', 'remote.yaml'], { cwd, env })
   t.is(ran.status, 0, ran.text)
-  t.is((await product.status()).clusters[0]?.hsms.length, 4)
+  t.is((await instance.status()).clusters[0]?.hsms.length, 4)
   const report = JSON.parse(await readFile(`${cwd}/hsmlab-reports/remote.json`, 'utf8')) as Report
   t.like(
     report.promises.find(({ id }) => id === 'P5'),
@@ -41,7 +41,7 @@ test('a scenario and its commands need only the URL, token and CA of a remote in
 })
 
 test("the console's port forwards only to the instance's own sockets, and only with the token", async (t) => {
-  const { HSMLAB_API_URL = '', HSMLAB_API_TOKEN = '' } = (await startProduct(t)).env
+  const { HSMLAB_API_URL = '', HSMLAB_API_TOKEN = '' } = (await startInstance(t)).env
   const statusOf = (path: string, token: string): Promise<number | undefined> =>
     new Promise((resolve, reject) => {
       request(HSMLAB_API_URL, { method: 'CONNECT', path, headers: { authorization: `Bearer ${token}` } })

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import type { Report } from '@hsmlab/scenario'
-import type { Home } from '../support/product.ts'
+import type { Home } from '../support/instance.ts'
 import type { Ran } from '../support/run.ts'
 
 /** Runs a scenario, and reads both of its reports. */

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
-import { makeHome, PIN, startProduct } from '../support/product.ts'
+import { makeHome, PIN, startInstance } from '../support/instance.ts'
 import { promiseOf, runScenario } from './scenarios-setup.ts'
 
 const AZ_OUTAGE = `name: short-outage
@@ -73,16 +73,16 @@ test.serial('a scenario with a false assertion fails, and reports the measured v
 })
 
 test.serial('an invalid scenario, or one that needs --fresh, is not run', async (t) => {
-  const product = await startProduct(t)
-  await writeFile(product.file('wrong.yaml'), 'name: wrong\nduration: 5s\ntimeline:\n  - { at: 1s, fault: kil-az }\n')
-  const wrong = await product.hsmlab('chaos', 'run', product.file('wrong.yaml'))
+  const instance = await startInstance(t)
+  await writeFile(instance.file('wrong.yaml'), 'name: wrong\nduration: 5s\ntimeline:\n  - { at: 1s, fault: kil-az }\n')
+  const wrong = await instance.hsmlab('chaos', 'run', instance.file('wrong.yaml'))
   t.is(wrong.status, 2)
   t.regex(wrong.text, /wrong\.yaml:4: unknown fault 'kil-az'; did you mean kill-az\?/)
-  const own = await product.hsmlab('chaos', 'run', 'first-hsm-replaced')
+  const own = await instance.hsmlab('chaos', 'run', 'first-hsm-replaced')
   t.is(own.status, 2)
   t.regex(own.text, /needs an instance of its own, because it starts with an empty instance\. Add --fresh/)
-  t.is((await product.hsmlab('chaos', 'run', 'nowhere.yaml')).status, 2)
-  t.is((await product.hsmlab('chaos', 'run', 'az-outage', 'latency', '--html', product.file('x.html'))).status, 2)
+  t.is((await instance.hsmlab('chaos', 'run', 'nowhere.yaml')).status, 2)
+  t.is((await instance.hsmlab('chaos', 'run', 'az-outage', 'latency', '--html', instance.file('x.html'))).status, 2)
 })
 
 test.serial('every built-in scenario is valid, and is listed with a description', async (t) => {

@@ -5,7 +5,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import type { Report } from '@hsmlab/scenario'
 import { until } from '../support/until.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { bin, makeHome, startProduct } from '../support/product.ts'
+import { bin, makeHome, startInstance } from '../support/instance.ts'
 import { launch } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { promiseOf, runScenario } from './scenarios-setup.ts'
@@ -20,33 +20,33 @@ timeline:
 `
 
 test.serial('Ctrl-C heals the faults of a scenario in a running instance, and keeps its keys', async (t) => {
-  const product = await startProduct(t)
-  const programs = systemPrograms(t, product)
+  const instance = await startInstance(t)
+  const programs = systemPrograms(t, instance)
   if (programs === undefined) return
-  await writeFile(product.file('scenario.yaml'), INTERRUPTED)
-  const args = ['chaos', 'run', product.file('scenario.yaml'), '--data', product.data, '--report', product.folder]
-  const running = launch(NODE, [bin('hsmlab'), ...args], { cwd: product.folder })
+  await writeFile(instance.file('scenario.yaml'), INTERRUPTED)
+  const args = ['chaos', 'run', instance.file('scenario.yaml'), '--data', instance.data, '--report', instance.folder]
+  const running = launch(NODE, [bin('hsmlab'), ...args], { cwd: instance.folder })
   running.stdout.resume()
   running.stderr.resume()
   const exited = once(running, 'exit')
-  const chaos = async () => (await product.status()).clusters[0]?.hsms.map((hsm) => hsm.chaos)
+  const chaos = async () => (await instance.status()).clusters[0]?.hsms.map((hsm) => hsm.chaos)
   await until(chaos, (all) => all?.includes('az-killed') === true)
   running.kill('SIGINT')
   t.is((await exited)[0], 130)
   t.deepEqual(await chaos(), ['none', 'none', 'none'])
-  const report = JSON.parse(await readFile(product.file('interrupted.json'), 'utf8')) as Report
+  const report = JSON.parse(await readFile(instance.file('interrupted.json'), 'utf8')) as Report
   t.is(report.verdict, 'interrupted')
   t.regex((await programs.asUser('--list-objects')).text, /label: +interrupted-\w+-made-by-scenario/)
 })
 
 test.serial('a scenario whose process is killed leaves no fault behind', async (t) => {
-  const product = await startProduct(t)
-  await writeFile(product.file('scenario.yaml'), INTERRUPTED)
-  const args = ['chaos', 'run', product.file('scenario.yaml'), '--data', product.data, '--report', product.folder]
-  const running = launch(NODE, [bin('hsmlab'), ...args], { cwd: product.folder })
+  const instance = await startInstance(t)
+  await writeFile(instance.file('scenario.yaml'), INTERRUPTED)
+  const args = ['chaos', 'run', instance.file('scenario.yaml'), '--data', instance.data, '--report', instance.folder]
+  const running = launch(NODE, [bin('hsmlab'), ...args], { cwd: instance.folder })
   running.stdout.resume()
   running.stderr.resume()
-  const faults = async () => (await product.status()).faults.length
+  const faults = async () => (await instance.status()).faults.length
   await until(faults, (count) => count > 0)
   running.kill('SIGKILL')
   t.is(await until(faults, (count) => count === 0), 0)

@@ -3,27 +3,27 @@ import { createInterface } from 'node:readline'
 import type { ExecutionContext } from 'ava'
 import { moreSignatures, succeeds } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
-import { PIN, type Product } from '../support/product.ts'
+import { PIN, type Instance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { killGroup, launch } from '../support/run.ts'
 import type { Signer } from '../support/signers.ts'
 import { toolOf } from '../support/tools.ts'
 
 /** Takes a zone down while the signers run. Returns their failures, after which they must sign again. */
-export const failuresInLostZone = async (t: ExecutionContext, product: Product, signers: ReadonlyArray<Signer>) => {
+export const failuresInLostZone = async (t: ExecutionContext, instance: Instance, signers: ReadonlyArray<Signer>) => {
   const failures = (): ReadonlyArray<string> => signers.flatMap((signer) => signer.failures())
   const stop = async (): Promise<void> => void (await Promise.all(signers.map((signer) => signer.stop())))
   t.teardown(stop)
   await moreSignatures(signers, 3)
   t.deepEqual(failures(), [])
-  await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1a')
+  await succeeds(t, instance, 'chaos', 'kill-az', 'us-east-1a')
   await until(
     async () => failures(),
     ({ length }) => length > 0,
   )
   await moreSignatures(signers, 10)
   await stop()
-  await succeeds(t, product, 'chaos', 'heal')
+  await succeeds(t, instance, 'chaos', 'heal')
   t.true(failures().length <= signers.length, 'each signer has one call under way')
   return new Set(failures())
 }

@@ -3,39 +3,39 @@ import test from 'ava'
 import { succeeds } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { dataOf, PIN, startProduct, USER1 } from '../support/product.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { dataOf, PIN, startInstance, USER1 } from '../support/instance.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
 import { failuresInLostZone, javaProgram } from './strict-setup.ts'
 
-const strictProduct = shareProduct(test, '--strict')
+const strictInstance = shareInstance(test, '--strict')
 
 test.serial('in strict mode, in-flight signatures in a lost zone fail, and later ones succeed', async (t) => {
-  const product = await strictProduct()
-  t.true((await product.status()).strict)
-  t.regex((await product.hsmlab('status')).text, /^hsmlab .* strict /)
-  const failures = await failuresInLostZone(t, product, await wireSigners(t, product, 6))
+  const instance = await strictInstance()
+  t.true((await instance.status()).strict)
+  t.regex((await instance.hsmlab('status')).text, /^hsmlab .* strict /)
+  const failures = await failuresInLostZone(t, instance, await wireSigners(t, instance, 6))
   t.regex([...failures].join('\n'), /^.*CKR_DEVICE_ERROR.*$/)
 })
 
 test.serial('with --default-retry-mode off, in-flight signatures in a lost zone fail', async (t) => {
-  const product = await startProduct(t)
-  t.is((await product.status()).strict, undefined)
-  t.is((await product.configure('configure-pkcs11', '--default-retry-mode', 'off')).status, 0)
-  const failures = await failuresInLostZone(t, product, await wireSigners(t, product, 6))
+  const instance = await startInstance(t)
+  t.is((await instance.status()).strict, undefined)
+  t.is((await instance.configure('configure-pkcs11', '--default-retry-mode', 'off')).status, 0)
+  const failures = await failuresInLostZone(t, instance, await wireSigners(t, instance, 6))
   t.regex([...failures].join('\n'), /^.*CKR_DEVICE_ERROR.*$/)
 })
 
 test.serial('in strict mode, pkcs11-tool requests that CloudHSM rejects are rejected', async (t) => {
-  const product = await strictProduct()
-  const programs = systemPrograms(t, product)
+  const instance = await strictInstance()
+  const programs = systemPrograms(t, instance)
   if (programs === undefined) return
   const { asUser, tool, seen } = programs
   const pair = ['--keypairgen', '--key-type', 'rsa:2048', '--id', '0a', '--usage-decrypt']
   t.regex((await tool('--login', '--pin', PIN, ...pair)).text, /CKR_ATTRIBUTE_VALUE_INVALID/)
   await asUser(...pair, '--private')
-  await writeFile(product.file('ciphertext'), Buffer.alloc(256, 1))
+  await writeFile(instance.file('ciphertext'), Buffer.alloc(256, 1))
   const decrypt = ['--decrypt', '--mechanism', 'RSA-PKCS', '--id', '0a', '--input-file', seen('ciphertext')]
   const { status, text } = await tool('--login', '--pin', PIN, ...decrypt)
   t.not(status, 0)
@@ -44,7 +44,7 @@ test.serial('in strict mode, pkcs11-tool requests that CloudHSM rejects are reje
 })
 
 test.serial('in strict mode, cloudhsm-cli refuses the attribute token', async (t) => {
-  const { cloudhsmCli } = await strictProduct()
+  const { cloudhsmCli } = await strictInstance()
   const pair = 'generate-asymmetric-pair ec --curve secp256r1 --public-label a --private-label b'
   for (const line of [
     'generate-symmetric aes --label a --key-length-bytes 32 --attributes sign=true token=true',
@@ -60,15 +60,15 @@ test.serial('in strict mode, cloudhsm-cli refuses the attribute token', async (t
 test.serial('in strict mode, an explicit JCE login is lost when the connection to the cluster drops', async (t) => {
   const jar = requireTool(t, 'cloudhsm-jce.jar')
   if (jar === undefined) return
-  const product = await strictProduct()
-  const java = javaProgram(t, jar, product.data)
+  const instance = await strictInstance()
+  const java = javaProgram(t, jar, instance.data)
   t.is(await java('provider', 'login', 'key', 'encrypt', 'search'), 'done, done, done, done, done')
   t.regex(await java('provider'), /ProviderInitializationException: HSM connection is already initialized/)
-  await succeeds(t, product, 'chaos', 'cut', 'proxy')
+  await succeeds(t, instance, 'chaos', 'cut', 'proxy')
   await until(
     () => java('search'),
     (answer) => answer === 'not logged in',
   )
-  await succeeds(t, product, 'chaos', 'heal')
+  await succeeds(t, instance, 'chaos', 'heal')
   t.is(await java('encrypt', 'login', 'encrypt'), 'not logged in, done, done')
 })

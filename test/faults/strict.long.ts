@@ -1,16 +1,16 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { startOverNats } from '../support/nats.ts'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
 import { failuresInLostZone, javaProgram } from './strict-setup.ts'
 
 test.serial('in strict mode over NATS, in-flight signatures in a lost zone fail', async (t) => {
-  const product = await startOverNats(t, '--strict')
-  if (product === undefined) return
-  t.true((await product.status()).strict)
-  const failures = await failuresInLostZone(t, product, await wireSigners(t, product, 6))
+  const instance = await startOverNats(t, '--strict')
+  if (instance === undefined) return
+  t.true((await instance.status()).strict)
+  const failures = await failuresInLostZone(t, instance, await wireSigners(t, instance, 6))
   t.regex([...failures].join('\n'), /^.*CKR_DEVICE_ERROR.*$/)
 })
 

@@ -1,4 +1,4 @@
-import type { Arguments } from '../support/product.ts'
+import type { Arguments } from '../support/instance.ts'
 import type { ToolName } from '../support/tools.ts'
 
 /** A refusal whose hint is a command. `setup`, `call` and `follow` are shell commands, which may use the functions of `functions.sh`. */

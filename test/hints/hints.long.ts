@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import test from 'ava'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { findTool, hasTools, toolOf } from '../support/tools.ts'
@@ -27,17 +27,17 @@ for (const each of [...KEY_CASES, ...SETUP_CASES]) {
   const { title, command, up = [], tools = [] } = each
   test.serial(`the hint "${command}" helps with ${title}`, async (t) => {
     if (!hasTools(t, 'bash', 'cc', 'pkcs11.h', 'openssl', 'pkcs11-tool', 'libhsmlab_pkcs11.so', ...tools)) return
-    const product = await startProduct(t, ...up)
-    t.teardown(() => product.hsmlab('down', '--data', product.file('other'))) // Some cases start a second instance.
+    const instance = await startInstance(t, ...up)
+    t.teardown(() => instance.hsmlab('down', '--data', instance.file('other'))) // Some cases start a second instance.
     const env = {
-      ...product.env,
+      ...instance.env,
       HERE: join(root, 'test/hints'),
       COMMAND: command,
       M: findTool('libhsmlab_pkcs11.so'),
       P11_KIT_MODULE: findTool('p11-kit-client.so'),
       AWS: findTool('aws'),
     }
-    const { status, text } = await run(toolOf(t, 'bash'), ['-c', scriptOf(each)], { cwd: product.folder, env })
+    const { status, text } = await run(toolOf(t, 'bash'), ['-c', scriptOf(each)], { cwd: instance.folder, env })
     t.is(status, 0, text)
   })
 }

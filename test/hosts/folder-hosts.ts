@@ -2,7 +2,7 @@ import { cp, rm } from 'node:fs/promises'
 import { CreateKeyCommand, KMSClient, ListKeysCommand } from '@aws-sdk/client-kms'
 import type { ExecutionContext } from 'ava'
 import { succeeds } from '../support/cluster.ts'
-import { exportsOf, type Home, makeHome, type Arguments, type Owner } from '../support/product.ts'
+import { exportsOf, type Home, makeHome, type Arguments, type Owner } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 
 export const tokenFor = async ({ hsmlab }: Home, ...args: Arguments): Promise<string> =>

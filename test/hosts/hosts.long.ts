@@ -5,7 +5,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import { moreSignatures } from '../support/cluster.ts'
 import { finding } from '../support/findings.ts'
 import type { Host } from '../support/own-hosts.ts'
-import { bin, dataOf, PIN, type Arguments } from '../support/product.ts'
+import { bin, dataOf, PIN, type Arguments } from '../support/instance.ts'
 import { wireSigners } from '../support/signers.ts'
 import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -45,15 +45,15 @@ const keyMakers = (t: ExecutionContext, proxies: ReadonlyArray<Host>) => {
 const silentIn = async ({ status }: Installation): Promise<ReadonlyArray<string>> =>
   ((await status()).services ?? []).flatMap(({ title, isConnected }) => (isConnected ? [] : [title]))
 
-const untilSilent = (product: Installation, ...titles: Arguments) =>
+const untilSilent = (instance: Installation, ...titles: Arguments) =>
   until(
-    () => silentIn(product),
+    () => silentIn(instance),
     (silent) => silent.join() === titles.join(),
   )
 
 /** Waits until all services respond, and three HSMs have the same keys. */
-const untilWhole = (product: Installation) =>
-  until(product.status, ({ services = [], clusters }) => {
+const untilWhole = (instance: Installation) =>
+  until(instance.status, ({ services = [], clusters }) => {
     const hsms = clusters?.[0]?.hsms ?? []
     const isSame = hsms.every(
       ({ digest, state }) => state === 'ACTIVE' && digest !== undefined && digest === hsms[0]?.digest,
@@ -88,20 +88,20 @@ test('with each service on a host of its own, hosts are cut off and killed under
   if (optionalTool(t, 'root') === undefined) return
   const tools = ['ip', 'nft', 'unshare', 'nsenter', 'curl', 'nats-server', 'aws', 'pkcs11-tool'] as const
   if (!hasTools(t, ...tools, 'libhsmlab_pkcs11.so')) return
-  const product = await install(t)
-  const { nats, proxies, hsmlab } = product
+  const instance = await install(t)
+  const { nats, proxies, hsmlab } = instance
   const [near, far] = proxies as [Machine, Machine]
-  await untilWhole(product)
+  await untilWhole(instance)
   const logsOn = (host: Host) =>
     readdirSync(host.file('data')).filter((name) => /^(hsm|controller|audit|kms|keys)$/.test(name))
-  t.deepEqual([product.controller, product.audit, product.region, product['us-east-1a'], near].map(logsOn), [
+  t.deepEqual([instance.controller, instance.audit, instance.region, instance['us-east-1a'], near].map(logsOn), [
     ['controller'],
     ['audit'],
     ['kms'],
     ['hsm'],
     [],
   ])
-  t.deepEqual(readdirSync(product.operator.file('data/hsm')), [])
+  t.deepEqual(readdirSync(instance.operator.file('data/hsm')), [])
 
   const signers = await wireSigners(t, { ready: { pkcs11Socket: near.file('data/pkcs11.sock') } }, 1)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
@@ -112,51 +112,51 @@ test('with each service on a host of its own, hosts are cut off and killed under
   }
   await goesOn()
 
-  await each([product['us-east-1b'], nats[1]], 'cut')
-  await untilSilent(product, 'hsm-node-us-east-1b')
+  await each([instance['us-east-1b'], nats[1]], 'cut')
+  await untilSilent(instance, 'hsm-node-us-east-1b')
   await goesOn()
   t.not((await hsmlab('replay', '--verify')).status, 0, 'nothing is verified without the zone')
-  await each([product['us-east-1b'], nats[1]], 'heal')
-  await untilWhole(product)
+  await each([instance['us-east-1b'], nats[1]], 'heal')
+  await untilWhole(instance)
   t.deepEqual(signers[0]?.failures(), [], 'a zone was cut off')
   finding(
     t,
     `hosts: the longest signature while a zone was cut off: ${Math.round(signers[0]?.longestMillis() ?? 0)} ms`,
   )
 
-  await each([product['us-east-1a'], nats[0]], 'kill')
+  await each([instance['us-east-1a'], nats[0]], 'kill')
   await goesOn()
-  await untilItSucceeds(() => aws(t, product, 'cloudhsmv2', 'describe-clusters'))
-  await each([nats[0], product['us-east-1a']], 'boot')
-  await untilWhole(product)
+  await untilItSucceeds(() => aws(t, instance, 'cloudhsmv2', 'describe-clusters'))
+  await each([nats[0], instance['us-east-1a']], 'boot')
+  await untilWhole(instance)
 
-  await untilItSucceeds(() => aws(t, product, ...ENCRYPT))
-  await product.controller.cut()
-  await succeeds(t, aws(t, product, ...ENCRYPT))
-  t.regex((await aws(t, product, 'cloudhsmv2', 'describe-clusters')).text, /The controller does not answer/)
+  await untilItSucceeds(() => aws(t, instance, ...ENCRYPT))
+  await instance.controller.cut()
+  await succeeds(t, aws(t, instance, ...ENCRYPT))
+  t.regex((await aws(t, instance, 'cloudhsmv2', 'describe-clusters')).text, /The controller does not answer/)
   await goesOn()
-  await product.controller.heal()
-  await untilItSucceeds(() => aws(t, product, 'cloudhsmv2', 'describe-clusters'))
+  await instance.controller.heal()
+  await untilItSucceeds(() => aws(t, instance, 'cloudhsmv2', 'describe-clusters'))
 
   await succeeds(t, hsmlab('chaos', 'latency', 'us-east-1c', '--millis', '20'))
   await each(nats, 'cut')
-  t.deepEqual(await silentIn(product), [], 'the operator needs no NATS')
+  t.deepEqual(await silentIn(instance), [], 'the operator needs no NATS')
   await succeeds(t, hsmlab('chaos', 'heal'))
   await each(nats, 'heal')
   await goesOn()
 
-  const others = [product.operator, product.controller, product.audit, product.region]
+  const others = [instance.operator, instance.controller, instance.audit, instance.region]
   await each(others, 'kill')
   await goesOn()
   await far.kill()
   // These services start without the operator.
   await each([...others.slice(1), far], 'boot')
-  await untilItSucceeds(() => aws(t, product, ...ENCRYPT))
-  await product.operator.boot()
+  await untilItSucceeds(() => aws(t, instance, ...ENCRYPT))
+  await instance.operator.boot()
   await goesOn()
   await keys.stop()
   await Promise.all(signers.map((signer) => signer.stop()))
-  await untilWhole(product)
+  await untilWhole(instance)
 
   const list = [bin('cloudhsm-cli'), 'key', 'list', '--max-items', '5000']
   const listed = await far.run(NODE, list, { CLOUDHSM_ROLE: 'crypto-user', CLOUDHSM_PIN: PIN })
@@ -190,6 +190,6 @@ test('with each service on a host of its own, hosts are cut off and killed under
   t.regex(await succeeds(t, hsmlab('replay', '--verify')), /Replay and live state are the same/)
   const verified = await untilItSucceeds(() => hsmlab('audit', 'verify'))
   t.is(verified.text.match(/^hsm-.*complete and unaltered$/gm)?.length, 3)
-  const groups = await succeeds(t, aws(t, product, 'logs', 'describe-log-groups'))
+  const groups = await succeeds(t, aws(t, instance, 'logs', 'describe-log-groups'))
   t.regex(groups, /\/aws\/cloudhsm\/cluster-/)
 })

@@ -6,16 +6,16 @@ import test, { type ExecutionContext } from 'ava'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import { startJoined } from '@hsmlab/product/join'
 import { agreement, hsmsOf, makeKey, succeeds } from '../support/cluster.ts'
-import { type NatsProduct, overNats, startNats } from '../support/nats.ts'
+import { type NatsInstance, overNats, startNats } from '../support/nats.ts'
 import { labelsOf } from '../support/nats-services.ts'
-import { type Home, makeHome, startProduct, up } from '../support/product.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { type Home, makeHome, startInstance, up } from '../support/instance.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 import { allConnected, otherHost, refused, tokenFor } from './folder-hosts.ts'
 
 /** `before`: the ids of the HSMs before any service moved. `token` invites the zone us-east-1b. */
 type Hosts = Readonly<{
-  product: NatsProduct
+  instance: NatsInstance
   zone: Home
   proxy: Home
   third: Home
@@ -29,11 +29,11 @@ let hosts: Hosts | undefined
 const startHosts = async (t: ExecutionContext): Promise<Hosts | undefined> => {
   const server = await startNats(t, 'always', owner)
   if (server === undefined) return undefined
-  const product = { ...(await startProduct(owner, ...overNats(server))), server }
+  const instance = { ...(await startInstance(owner, ...overNats(server))), server }
   const [zone, proxy, third] = [await otherHost(owner), await otherHost(owner), await otherHost(owner)]
-  await makeKey(t, product, 'before')
-  const before = (await hsmsOf(product)).map(({ hsmId }) => hsmId)
-  return { product, zone, proxy, third, before, token: await tokenFor(product, 'us-east-1b') }
+  await makeKey(t, instance, 'before')
+  const before = (await hsmsOf(instance)).map(({ hsmId }) => hsmId)
+  return { instance, zone, proxy, third, before, token: await tokenFor(instance, 'us-east-1b') }
 }
 
 /** Declares a test on the shared hosts. Each test continues from the state that the previous one left. */
@@ -43,39 +43,39 @@ const step = (title: string, run: (t: ExecutionContext, shared: Hosts) => Promis
     if (hosts !== undefined) await run(t, hosts)
   })
 
-step('join refuses another version, a wrong token and a folder in use', async (t, { product, third, token }) => {
+step('join refuses another version, a wrong token and a folder in use', async (t, { instance, third, token }) => {
   const older = { dataDirectory: third.data, token, version: '0.0.1', logger: memoryLogger(), nats: {}, port: 0 }
   t.like(await startJoined(older), { left: { code: 'WrongVersion' } })
   await refused(t, third, 'TokenUnknown', 'join', `${token.slice(0, -22)}${'A'.repeat(22)}`)
   await refused(t, third, 'TokenMalformed', 'join', token.slice(0, -1))
-  await refused(t, product, 'PidFileHeld', 'join', token)
+  await refused(t, instance, 'PidFileHeld', 'join', token)
 })
 
-step('a zone moves to another host only once', async (t, { product, zone, third, token }) => {
+step('a zone moves to another host only once', async (t, { instance, zone, third, token }) => {
   await succeeds(t, zone, 'join', token, '--detach')
   await refused(t, third, 'TokenUsed', 'join', token)
-  await refused(t, product, 'AlreadyElsewhere', 'invite', 'us-east-1b')
-  t.false(existsSync(join(product.data, 'hsm/us-east-1b')))
+  await refused(t, instance, 'AlreadyElsewhere', 'invite', 'us-east-1b')
+  t.false(existsSync(join(instance.data, 'hsm/us-east-1b')))
 })
 
-step('join refuses an expired token', async (t, { product, proxy }) => {
-  const late = await tokenFor(product, 'proxy', '--for', '1ms')
+step('join refuses an expired token', async (t, { instance, proxy }) => {
+  const late = await tokenFor(instance, 'proxy', '--for', '1ms')
   await after(2)
   await refused(t, proxy, 'TokenExpired', 'join', late)
 })
 
-step('a proxy joins, and creates a key on the same HSMs', async (t, { product, proxy, before }) => {
-  await succeeds(t, proxy, 'join', await tokenFor(product, 'proxy'), '--detach')
-  await agreement(product, 3)
+step('a proxy joins, and creates a key on the same HSMs', async (t, { instance, proxy, before }) => {
+  await succeeds(t, proxy, 'join', await tokenFor(instance, 'proxy'), '--detach')
+  await agreement(instance, 3)
   t.deepEqual(
-    (await hsmsOf(product)).map(({ hsmId }) => hsmId),
+    (await hsmsOf(instance)).map(({ hsmId }) => hsmId),
     before,
   )
   await makeKey(t, proxy, 'beside')
 })
 
-step('the host of a zone does not receive the signing key of the controller', async (t, { product, zone }) => {
-  const { signingKey } = JSON.parse(readFileSync(join(product.data, 'keys/controller.json'), 'utf8')) as {
+step('the host of a zone does not receive the signing key of the controller', async (t, { instance, zone }) => {
+  const { signingKey } = JSON.parse(readFileSync(join(instance.data, 'keys/controller.json'), 'utf8')) as {
     signingKey: { privateKey: string }
   }
   const own = readFileSync(join(zone.data, 'services/hsm-node-us-east-1b/credentials.json'), 'utf8')
@@ -88,41 +88,41 @@ step('a copy of the folder of a running service does not start', async (t, { zon
   await refused(t, third, 'FolderOfService', 'up', '--port', '0')
 })
 
-step('a running service cannot be forgotten', async (t, { product }) => {
-  await refused(t, product, 'StillRunning', 'forget', 'us-east-1b')
+step('a running service cannot be forgotten', async (t, { instance }) => {
+  await refused(t, instance, 'StillRunning', 'forget', 'us-east-1b')
 })
 
-step('services on other hosts restart with changed settings, and keep their keys', async (t, { product, proxy }) => {
-  await product.stop()
-  await refused(t, product, 'ServicesElsewhere', 'up', '--port', '0')
-  await up(owner, product, ...overNats(product.server), '--log-level', 'warn')
-  await allConnected(product)
+step('services on other hosts restart with changed settings, and keep their keys', async (t, { instance, proxy }) => {
+  await instance.stop()
+  await refused(t, instance, 'ServicesElsewhere', 'up', '--port', '0')
+  await up(owner, instance, ...overNats(instance.server), '--log-level', 'warn')
+  await allConnected(instance)
   t.regex(readFileSync(join(proxy.data, 'services/client-proxy/credentials.json'), 'utf8'), /LOG_LEVEL": "warn/)
-  await agreement(product, 3)
+  await agreement(instance, 3)
   t.deepEqual((await labelsOf(proxy)).toSorted(), ['before', 'beside'])
 })
 
-step('the HSM of a lost host is replaced once its zone is forgotten', async (t, { product, zone, before }) => {
+step('the HSM of a lost host is replaced once its zone is forgotten', async (t, { instance, zone, before }) => {
   await succeeds(t, zone, 'down')
-  t.regex((await product.hsmlab('status')).text, /hsm-node-us-east-1b +127\.0\.0\.1 +does not answer/)
-  await succeeds(t, product, 'forget', 'us-east-1b')
+  t.regex((await instance.hsmlab('status')).text, /hsm-node-us-east-1b +127\.0\.0\.1 +does not answer/)
+  await succeeds(t, instance, 'forget', 'us-east-1b')
   await until(
-    () => hsmsOf(product),
+    () => hsmsOf(instance),
     (hsms) => hsms.some(({ hsmId }) => !before.includes(hsmId)),
   )
-  await agreement(product, 3)
+  await agreement(instance, 3)
   await refused(t, zone, 'ServiceUnknown', 'join')
 })
 
-step('save is refused while a service runs on another host', async (t, { product }) => {
-  await refused(t, product, 'KeptElsewhere', 'save', product.file('state'))
+step('save is refused while a service runs on another host', async (t, { instance }) => {
+  await refused(t, instance, 'KeptElsewhere', 'save', instance.file('state'))
 })
 
-step('the history can be replayed after a proxy is forgotten', async (t, { product, proxy }) => {
+step('the history can be replayed after a proxy is forgotten', async (t, { instance, proxy }) => {
   await succeeds(t, proxy, 'down')
-  await succeeds(t, product, 'forget', 'proxy-2')
-  t.regex((await product.hsmlab('status')).text, /client-proxy-2 was forgotten/)
-  await succeeds(t, product, 'replay', '--verify')
+  await succeeds(t, instance, 'forget', 'proxy-2')
+  t.regex((await instance.hsmlab('status')).text, /client-proxy-2 was forgotten/)
+  await succeeds(t, instance, 'replay', '--verify')
 })
 
 test('a single-process instance refuses to invite, and explains how to start for several hosts', async (t) => {

@@ -11,7 +11,7 @@ import type { HsmStatus } from '@hsmlab/protocol/local'
 import { agreement, hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
 import { auditIsComplete, labelsOf } from '../support/nats-services.ts'
-import { type Home, up } from '../support/product.ts'
+import { type Home, up } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 import {
   allConnected,
@@ -60,38 +60,38 @@ const untilExited = (...pids: ReadonlyArray<number>) =>
   )
 
 test.serial('a zone recovers with and without a backup, and a forgotten zone exits when it reconnects', async (t) => {
-  const product = await startOverNats(t)
-  if (product === undefined) return
-  const zone = await move(t, product, 'us-east-1b')
+  const instance = await startOverNats(t)
+  if (instance === undefined) return
+  const zone = await move(t, instance, 'us-east-1b')
   const backup = await backUp(t, zone)
-  await agreement(product, 3)
-  await makeKey(t, product, 'later')
-  await agreement(product, 3)
+  await agreement(instance, 3)
+  await makeKey(t, instance, 'later')
+  await agreement(instance, 3)
   await lose(t, zone)
   await refused(t, backup, 'StaleFolder', 'join')
   await join(t, backup, '--restore')
-  await agreement(product, 3)
-  await lossIsNamed(t, product, /hsm-node-us-east-1b was restored.*\n.*of hsm\/us-east-1b\/hsm-/)
+  await agreement(instance, 3)
+  await lossIsNamed(t, instance, /hsm-node-us-east-1b was restored.*\n.*of hsm\/us-east-1b\/hsm-/)
 
-  const before = (await hsmsOf(product)).map(({ hsmId }) => hsmId)
+  const before = (await hsmsOf(instance)).map(({ hsmId }) => hsmId)
   const pids = [pidOf(backup), servicePidOf(backup)] as const
   process.kill(pids[1], 'SIGSTOP')
-  await succeeds(t, product, 'forget', 'us-east-1b')
+  await succeeds(t, instance, 'forget', 'us-east-1b')
   process.kill(pids[1], 'SIGCONT')
   await untilExited(...pids)
   t.regex(logOf(backup), /was forgotten/)
   await until(
-    () => hsmsOf(product),
+    () => hsmsOf(instance),
     (hsms) => hsms.some(({ hsmId }) => !before.includes(hsmId)),
   )
-  await agreement(product, 3)
-  t.deepEqual(await labelsOf(product), ['later'])
+  await agreement(instance, 3)
+  t.deepEqual(await labelsOf(instance), ['later'])
 })
 
 test.serial('a proxy recovers from a backup, and is replaced if there is no backup', async (t) => {
-  const product = await startOverNats(t)
-  if (product === undefined) return
-  const proxy = await move(t, product, 'proxy')
+  const instance = await startOverNats(t)
+  if (instance === undefined) return
+  const proxy = await move(t, instance, 'proxy')
   await makeKey(t, proxy, 'key')
   const backup = await backUp(t, proxy)
   const pids = [pidOf(proxy), servicePidOf(proxy)]
@@ -100,132 +100,132 @@ test.serial('a proxy recovers from a backup, and is replaced if there is no back
   await refused(t, backup, 'StaleFolder', 'join')
   await join(t, backup, '--restore')
   t.deepEqual(await labelsOf(backup), ['key'])
-  await lossIsNamed(t, product, /client-proxy-2 was restored/)
+  await lossIsNamed(t, instance, /client-proxy-2 was restored/)
   await lose(t, backup)
-  await succeeds(t, product, 'forget', 'proxy-2')
-  t.deepEqual(await labelsOf(await move(t, product, 'proxy')), ['key'])
+  await succeeds(t, instance, 'forget', 'proxy-2')
+  t.deepEqual(await labelsOf(await move(t, instance, 'proxy')), ['key'])
 })
 
 test.serial('the audit sink is rebuilt from the HSMs without a backup, and catches up after a restore', async (t) => {
-  const product = await startOverNats(t)
-  if (product === undefined) return
+  const instance = await startOverNats(t)
+  if (instance === undefined) return
   const records = async (): Promise<number> =>
-    (await product.asked<{ hsms: Array<{ records: number }> }>('audit', 'verify')).hsms.reduce(
+    (await instance.asked<{ hsms: Array<{ records: number }> }>('audit', 'verify')).hsms.reduce(
       (sum, hsm) => sum + hsm.records,
       0,
     )
-  const lost = await move(t, product, 'audit')
-  await auditIsComplete(t, product)
+  const lost = await move(t, instance, 'audit')
+  await auditIsComplete(t, instance)
   const before = await records()
   await lose(t, lost)
-  await makeKey(t, product, 'meanwhile')
-  await succeeds(t, product, 'forget', 'audit')
-  await auditIsComplete(t, product)
+  await makeKey(t, instance, 'meanwhile')
+  await succeeds(t, instance, 'forget', 'audit')
+  await auditIsComplete(t, instance)
   t.true((await records()) > before)
   for (const args of [['status'], ['audit', 'verify']]) {
-    const { text } = await product.hsmlab(...args)
+    const { text } = await instance.hsmlab(...args)
     t.regex(text, /The host of audit-sink was given up/)
     t.notRegex(text, /is kept in/)
   }
 
-  const sink = await move(t, product, 'audit')
+  const sink = await move(t, instance, 'audit')
   const backup = await backUp(t, sink)
   const atBackup = await records()
-  await makeKey(t, product, 'later')
+  await makeKey(t, instance, 'later')
   const atLoss = await until(records, (count) => count > atBackup)
   await lose(t, sink)
   await refused(t, backup, 'StaleFolder', 'join')
   await join(t, backup, '--restore')
   await until(records, (count) => count >= atLoss)
-  await lossIsNamed(t, product, /audit-sink was restored/)
+  await lossIsNamed(t, instance, /audit-sink was restored/)
 })
 
 test.serial('a new audit sink is not reported as complete if an HSM had already left its cluster', async (t) => {
-  const product = await startOverNats(t)
-  if (product === undefined) return
-  await replaceHsm(t, product, (await hsmsOf(product))[0])
-  await lose(t, await move(t, product, 'audit'))
-  await succeeds(t, product, 'forget', 'audit')
-  await lossIsNamed(t, product, /Records of HSMs that no longer exist are lost/)
+  const instance = await startOverNats(t)
+  if (instance === undefined) return
+  await replaceHsm(t, instance, (await hsmsOf(instance))[0])
+  await lose(t, await move(t, instance, 'audit'))
+  await succeeds(t, instance, 'forget', 'audit')
+  await lossIsNamed(t, instance, /Records of HSMs that no longer exist are lost/)
 })
 
 test.serial('the region starts empty without a backup, and the cluster keeps its keys', async (t) => {
-  const product = await startOverNats(t)
-  if (product === undefined) return
-  await makeKey(t, product, 'key')
-  const region = await move(t, product, 'region')
-  const lost = await createKmsKey(product)
+  const instance = await startOverNats(t)
+  if (instance === undefined) return
+  await makeKey(t, instance, 'key')
+  const region = await move(t, instance, 'region')
+  const lost = await createKmsKey(instance)
   await lose(t, region)
-  await refused(t, product, 'NotPossibleHere', 'forget', 'region')
-  await succeeds(t, product, 'forget', 'region', '--discard-data')
-  t.deepEqual(await hasKmsKeys(product, lost, await createKmsKey(product)), [false, true])
-  t.deepEqual(await labelsOf(product), ['key'])
+  await refused(t, instance, 'NotPossibleHere', 'forget', 'region')
+  await succeeds(t, instance, 'forget', 'region', '--discard-data')
+  t.deepEqual(await hasKmsKeys(instance, lost, await createKmsKey(instance)), [false, true])
+  t.deepEqual(await labelsOf(instance), ['key'])
   const named = /host of region was given up.*\n.*records? of kms/
-  await lossIsNamed(t, product, named)
+  await lossIsNamed(t, instance, named)
   // The record stays when hsmlab is stopped, and when it runs in one process.
-  await product.stop()
-  t.regex((await product.hsmlab('audit', 'verify')).text, named)
-  await up(t, product)
-  await lossIsNamed(t, product, named)
+  await instance.stop()
+  t.regex((await instance.hsmlab('audit', 'verify')).text, named)
+  await up(t, instance)
+  await lossIsNamed(t, instance, named)
 })
 
 test.serial('the controller recovers from a backup, and starts empty if there is no backup', async (t) => {
-  const product = await startOverNats(t)
-  if (product === undefined) return
-  const aws = await cloudHsmOn(t, product)
-  const ResourceId = product.ready.clusters[0]?.clusterId
-  const kmsKey = await createKmsKey(product)
-  const controller = await move(t, product, 'controller')
+  const instance = await startOverNats(t)
+  if (instance === undefined) return
+  const aws = await cloudHsmOn(t, instance)
+  const ResourceId = instance.ready.clusters[0]?.clusterId
+  const kmsKey = await createKmsKey(instance)
+  const controller = await move(t, instance, 'controller')
   const backup = await backUp(t, controller)
   await aws.send(new TagResourceCommand({ ResourceId, TagList: [{ Key: 'later', Value: 'yes' }] }))
-  await replaceHsm(t, product, (await hsmsOf(product))[0])
-  await makeKey(t, product, 'key')
+  await replaceHsm(t, instance, (await hsmsOf(instance))[0])
+  await makeKey(t, instance, 'key')
   await lose(t, controller)
   await refused(t, backup, 'StaleFolder', 'join')
   await join(t, backup, '--restore')
   t.false((await aws.send(new ListTagsCommand({ ResourceId }))).TagList?.some(({ Key }) => Key === 'later'))
-  await lossIsNamed(t, product, /controller was restored/)
+  await lossIsNamed(t, instance, /controller was restored/)
   // The backup still lists the HSM that was deleted, and not its successor.
   const isDegraded = ({ state }: HsmStatus): boolean => state === 'DEGRADED'
   const hsms = await until(
-    () => hsmsOf(product),
+    () => hsmsOf(instance),
     (all) => all.some(isDegraded),
   )
-  await replaceHsm(t, product, hsms.find(isDegraded))
-  await makeKey(t, product, 'restored')
-  await agreement(product, 3)
-  t.deepEqual((await labelsOf(product)).toSorted(), ['key', 'restored'])
+  await replaceHsm(t, instance, hsms.find(isDegraded))
+  await makeKey(t, instance, 'restored')
+  await agreement(instance, 3)
+  t.deepEqual((await labelsOf(instance)).toSorted(), ['key', 'restored'])
 
   await lose(t, backup)
-  await succeeds(t, product, 'forget', 'controller', '--discard-data')
+  await succeeds(t, instance, 'forget', 'controller', '--discard-data')
   t.deepEqual((await aws.send(new DescribeClustersCommand({}))).Clusters, [])
-  t.deepEqual(await hasKmsKeys(product, kmsKey), [true])
-  await lossIsNamed(t, product, /host of controller was given up/)
-  await product.stop()
-  await up(t, product, ...overNats(product.server))
-  await makeKey(t, product, 'new')
-  await agreement(product, 3)
-  t.deepEqual(await labelsOf(product), ['new'])
+  t.deepEqual(await hasKmsKeys(instance, kmsKey), [true])
+  await lossIsNamed(t, instance, /host of controller was given up/)
+  await instance.stop()
+  await up(t, instance, ...overNats(instance.server))
+  await makeKey(t, instance, 'new')
+  await agreement(instance, 3)
+  t.deepEqual(await labelsOf(instance), ['new'])
 })
 
 test.serial(
   'an operator restored from an older backup readmits the services that joined later, and reports its data loss',
   async (t) => {
-    const product = await startOverNats(t)
-    if (product === undefined) return
-    const zone = await move(t, product, 'us-east-1b')
-    await product.stop()
-    const backup = await copyOf(t, product)
-    const running = await up(t, product, ...overNats(product.server))
-    await makeKey(t, product, 'later')
-    const [region, proxy] = [await move(t, product, 'region'), await move(t, product, 'proxy')]
-    const kmsKey = await createKmsKey(product)
-    await agreement(product, 3)
+    const instance = await startOverNats(t)
+    if (instance === undefined) return
+    const zone = await move(t, instance, 'us-east-1b')
+    await instance.stop()
+    const backup = await copyOf(t, instance)
+    const running = await up(t, instance, ...overNats(instance.server))
+    await makeKey(t, instance, 'later')
+    const [region, proxy] = [await move(t, instance, 'region'), await move(t, instance, 'proxy')]
+    const kmsKey = await createKmsKey(instance)
+    await agreement(instance, 3)
     const pids = [zone, region, proxy].map(servicePidOf)
     await running.kill()
-    await rm(product.data, { recursive: true })
+    await rm(instance.data, { recursive: true })
 
-    await up(t, backup, ...overNats(product.server))
+    await up(t, backup, ...overNats(instance.server))
     await until(
       backup.status,
       ({ services = [] }) => services.filter((each) => each.isElsewhere && each.isConnected).length === 3,
@@ -247,12 +247,12 @@ test.serial(
 test.serial(
   'without a backup of the operator, joined services keep serving beside a new hsmlab on its port',
   async (t) => {
-    const product = await startOverNats(t, '--empty')
-    if (product === undefined) return
-    const region = await move(t, product, 'region')
+    const instance = await startOverNats(t, '--empty')
+    if (instance === undefined) return
+    const region = await move(t, instance, 'region')
     const key = await createKmsKey(region)
-    const { port } = JSON.parse(readFileSync(product.file('data/keys/operator.json'), 'utf8')) as { port: number }
-    await product.kill()
+    const { port } = JSON.parse(readFileSync(instance.file('data/keys/operator.json'), 'utf8')) as { port: number }
+    await instance.kill()
     const second = await startOverNats(t, '--empty', '--join-at', `127.0.0.1:${port}`)
     t.not(second, undefined)
     await until(
@@ -273,16 +273,16 @@ test.serial(
       JSON.stringify({ accounts: { '111122223333': { root: { accessKeys } } } }),
     )
     const args = ['--empty', '--iam', settings.file('iam.json')]
-    const product = await startOverNats(t, ...args)
-    if (product === undefined) return
+    const instance = await startOverNats(t, ...args)
+    if (instance === undefined) return
     const hosts: Home[] = []
     for (const service of ['region', 'controller', 'audit', 'us-east-1a', 'proxy'])
-      hosts.push(await move(t, product, service))
+      hosts.push(await move(t, instance, service))
     const pids = hosts.map(servicePidOf)
-    await product.kill()
-    await (await up(t, product, ...overNats(product.server), ...args)).stop()
-    await up(t, product, ...overNats(product.server), ...args)
-    await allConnected(product)
+    await instance.kill()
+    await (await up(t, instance, ...overNats(instance.server), ...args)).stop()
+    await up(t, instance, ...overNats(instance.server), ...args)
+    await allConnected(instance)
     t.deepEqual(hosts.map(servicePidOf), pids)
 
     for (const pid of pids) process.kill(pid, 'SIGKILL')
@@ -290,6 +290,6 @@ test.serial(
       async () => hosts.map(logOf),
       (logs) => logs.every((log) => log.includes('died')),
     )
-    t.is((await allConnected(product)).hostLosses, undefined)
+    t.is((await allConnected(instance)).hostLosses, undefined)
   },
 )

@@ -80,9 +80,9 @@ test('npm ci, npm start and npm test work on a bare Debian as the README describ
     return begin(command, inside, env)
   }
   await succeeds(t, there('npm ci'))
-  const product = there('npm start -- --port 0')
+  const instance = there('npm start -- --port 0')
   await until(
-    async () => product.printed(),
+    async () => instance.printed(),
     (printed) => /^hsmlab \S+ is ready/m.test(printed),
   )
   t.regex(
@@ -90,7 +90,7 @@ test('npm ci, npm start and npm test work on a bare Debian as the README describ
     /HSMLAB_PKCS11_MODULE is not set: .*apt-get install/,
   )
   await succeeds(t, there('node_modules/.bin/hsmlab down'))
-  await succeeds(t, product)
+  await succeeds(t, instance)
   const tested = await succeeds(t, there('npm ci && npm test'))
   finding(t, `a Debian without a C compiler: ${/^\d+ passed, .*/m.exec(tested)?.[0] ?? 'no test passed'}`)
 })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { wiredHosts } from '../support/own-network.ts'
 import { until } from '../support/until.ts'
-import { PIN, startProductIn, USER1, type Arguments } from '../support/product.ts'
+import { PIN, startInstanceIn, USER1, type Arguments } from '../support/instance.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { inTrixie, requireTool } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
@@ -54,14 +54,14 @@ test('a TLS server on a clean Debian with only the installed client and Node kee
   const busybox = requireTool(t, 'busybox')
   if (debian === undefined || busybox === undefined) return
   const [host, client] = await wiredHosts(t, busybox)
-  const product = await startProductIn(host.enter, t, '--listen', host.address)
+  const instance = await startInstanceIn(host.enter, t, '--listen', host.address)
   const folder = await makeFolder(t)
   const prefix = join(folder, 'cloudhsm')
-  t.is((await product.hsmlab('install-client', '--prefix', prefix)).status, 0)
+  t.is((await instance.hsmlab('install-client', '--prefix', prefix)).status, 0)
   for (const tool of ['cli', 'pkcs11'] as const) {
     await writeFile(join(prefix, `etc/cloudhsm-${tool}.cfg`), settingsFor(tool, host.address))
   }
-  await copyFile(join(product.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
+  await copyFile(join(instance.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
   await copyFile(process.execPath, join(folder, 'node'), constants.COPYFILE_FICLONE)
 
   const module = '/opt/cloudhsm/lib/libcloudhsm_pkcs11.so'
@@ -104,7 +104,7 @@ test('a TLS server on a clean Debian with only the installed client and Node kee
     t.regex(printed, /^(signed\n)+\w*$/)
   }
   await signsOn()
-  t.is((await product.hsmlab('chaos', 'kill-az', 'us-east-1a')).status, 0)
+  t.is((await instance.hsmlab('chaos', 'kill-az', 'us-east-1a')).status, 0)
   await signsOn()
   t.regex(await type('/opt/cloudhsm/bin/cloudhsm-cli', 'key', 'list'), /"total_key_count": 2/)
 })

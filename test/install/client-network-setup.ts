@@ -2,7 +2,7 @@ import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { ownProgram, type Program } from '@hsmlab/ports/programs'
-import { PIN, type Product, USER1, type Arguments } from '../support/product.ts'
+import { PIN, type Instance, USER1, type Arguments } from '../support/instance.ts'
 import { type Ran, run } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
@@ -17,13 +17,13 @@ type Client = Readonly<{
 
 export const installed = async (
   t: ExecutionContext,
-  product: Product,
+  instance: Instance,
   more: NodeJS.ProcessEnv = {},
 ): Promise<Client> => {
   const prefix = join(await makeFolder(t), 'opt/cloudhsm')
-  const ran = await product.hsmlab('install-client', '--prefix', prefix)
+  const ran = await instance.hsmlab('install-client', '--prefix', prefix)
   t.is(ran.status, 0, ran.text)
-  await copyFile(join(product.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
+  await copyFile(join(instance.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
   const env = { PATH: process.env['PATH'], CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin, ...more }
   const start = (command: Program, args: Arguments): Promise<Ran> => run(command, args, { cwd: prefix, env })
   const login = ['--module', join(prefix, 'lib/libcloudhsm_pkcs11.so'), '--login', '--pin', PIN]

@@ -2,7 +2,7 @@ import { copyFile, mkdir, readFile, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
 import { ownAddress } from '../support/network.ts'
-import { dataOf, PIN, startProduct } from '../support/product.ts'
+import { dataOf, PIN, startInstance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
@@ -17,39 +17,39 @@ test.serial(
   async (t) => {
     if (requireTool(t, 'pkcs11-tool') === undefined) return
     const address = ownAddress()
-    const product = await startProduct(t, '--listen', address, '--host', address)
-    const { prefix, cli, configure, asUser } = await installed(t, product)
+    const instance = await startInstance(t, '--listen', address, '--host', address)
+    const { prefix, cli, configure, asUser } = await installed(t, instance)
     const placeholder = 'Config key hostname has invalid value %%HSM_IP_ADDRESS%%'
     t.true(dataOf<string>(await cli('cluster', 'hsm-info')).startsWith(placeholder))
     t.true((await asUser('--list-objects')).text.includes(placeholder))
 
     t.is((await configure('cli', '-a', address)).status, 0)
     // Configures by cluster id, as AWS recommends. The resulting address is the endpoint's.
-    const [cluster] = product.ready.clusters
+    const [cluster] = instance.ready.clusters
     const named = await configure(
       'pkcs11',
       '--cluster-id',
       cluster?.clusterId ?? '',
       '--endpoint',
-      product.ready.endpoint,
+      instance.ready.endpoint,
     )
     t.is(named.status, 0, named.text)
     await writeFile(join(prefix, 'message'), 'a message')
     t.is((await asUser(...PAIR)).status, 0)
-    await product.hsmlab('chaos', 'kill-az', 'us-east-1a')
+    await instance.hsmlab('chaos', 'kill-az', 'us-east-1a')
     const signed = await asUser(...SIGN)
     t.is(signed.status, 0, signed.text)
     t.like(dataOf(await cli('key', 'list')), { total_key_count: 2 })
-    await product.hsmlab('chaos', 'heal')
+    await instance.hsmlab('chaos', 'heal')
 
     await configure('pkcs11', '--disable-non-private-keys')
     t.regex((await asUser(...PAIR)).text, /CKR_ATTRIBUTE_VALUE_INVALID/, "the program's own settings hold")
     t.regex((await cli('key', 'list', '--cluster-id', 'cluster-aaaaaaaaaaa')).text, /cluster-aaaaaaaaaaa/)
 
-    const other = await startProduct(t)
+    const other = await startInstance(t)
     await copyFile(join(other.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
     t.regex(dataOf<string>(await cli('cluster', 'hsm-info')), /port 2223: its certificate is refused/)
-    await product.stop()
+    await instance.stop()
     t.regex((await asUser('--list-objects')).text, /C_Initialize failed: rv = CKR_GENERAL_ERROR/)
   },
 )
@@ -57,8 +57,8 @@ test.serial(
 test.serial('the client writes the cause of failed calls to the configured log file', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
-  const product = await startProduct(t, '--listen', address)
-  const { prefix, configure, asUser } = await installed(t, product)
+  const instance = await startInstance(t, '--listen', address)
+  const { prefix, configure, asUser } = await installed(t, instance)
   await configure('pkcs11', '-a', address)
   const log = join(prefix, 'run/cloudhsm-pkcs11.log')
   const refused = ['--pin', 'user1:wrong-password', '--list-objects']
@@ -71,7 +71,7 @@ test.serial('the client writes the cause of failed calls to the configured log f
   await asUser(...refused)
   t.regex(await readFile(`${log}.2026-01-31`, 'utf8'), reason)
   t.regex(await readFile(log, 'utf8'), /^\S+Z DEBUG C_OpenSession: CKR_OK$/m)
-  await product.stop()
+  await instance.stop()
   await asUser(...refused)
   t.regex(await readFile(log, 'utf8'), /ERROR \S+ port 2223: Connection refused/)
 })
@@ -79,10 +79,10 @@ test.serial('the client writes the cause of failed calls to the configured log f
 test.serial('~ in client settings expands to the home folder', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
-  const product = await startProduct(t, '--listen', address)
-  const { folder: HOME, file } = product
+  const instance = await startInstance(t, '--listen', address)
+  const { folder: HOME, file } = instance
   const variables = { HOME, CLOUDHSM_CONFIG_FILENAME: '~/own/etc/hsm.cfg' }
-  const { cli, asUser } = await installed(t, product, variables)
+  const { cli, asUser } = await installed(t, instance, variables)
   const cluster = { hsm_ca_file: '~/data/customerCA.crt', servers: [{ hostname: address }] }
   const logging = { log_file: '~/client.log', log_level: 'debug' }
   await mkdir(file('own/etc'), { recursive: true })

@@ -2,7 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
 import { ownAddress } from '../support/network.ts'
-import { dataOf, startProduct } from '../support/product.ts'
+import { dataOf, startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
 import { installed, PAIR } from './client-network-setup.ts'
@@ -10,10 +10,10 @@ import { installed, PAIR } from './client-network-setup.ts'
 test.serial('all programs read the file that CLOUDHSM_CONFIG_FILENAME names', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
-  const product = await startProduct(t, '--listen', address)
+  const instance = await startInstance(t, '--listen', address)
   const folder = await makeFolder(t)
   const file = join(folder, 'own/etc/hsm.json')
-  const { prefix, cli, asUser, configure } = await installed(t, product, { CLOUDHSM_CONFIG_FILENAME: file })
+  const { prefix, cli, asUser, configure } = await installed(t, instance, { CLOUDHSM_CONFIG_FILENAME: file })
   t.regex(dataOf<string>(await cli('cluster', 'hsm-info')), /Cannot read .*hsm\.json: there is no such file/)
 
   await mkdir(join(folder, 'own/etc'), { recursive: true })

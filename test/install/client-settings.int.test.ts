@@ -7,23 +7,23 @@ import type { ClientTool } from '@hsmlab/ports'
 import { ownProgram } from '@hsmlab/ports/programs'
 import { makeReference } from '../openssl/keys.ts'
 import { ownAddress } from '../support/network.ts'
-import { PIN, type Product, USER1 } from '../support/product.ts'
+import { PIN, type Instance, USER1 } from '../support/instance.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { root } from '../support/repository.ts'
 import { type CommandLine, run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, type ToolName, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import { type Case, CASES, type Settings, type Transport, type Where } from './client-settings-cases.ts'
 
 const address = ownAddress()
-const product = shareProduct(test, '--listen', address)
+const instance = shareInstance(test, '--listen', address)
 
 /** `signs`: a command that signs with the only key, run in the instance's home folder. */
 type Client = Readonly<{
   tool: ClientTool
   needs: ReadonlyArray<ToolName>
-  signs: (t: ExecutionContext, file: Product['file']) => CommandLine | Promise<CommandLine>
+  signs: (t: ExecutionContext, file: Instance['file']) => CommandLine | Promise<CommandLine>
 }>
 
 const openssl =
@@ -67,8 +67,8 @@ const CLIENTS: ReadonlyArray<Client> = [
 ]
 
 /** Installs the client, and creates a key in a cluster that has one HSM left. */
-const prepare = async (t: ExecutionContext): Promise<Product> => {
-  const home = await product()
+const prepare = async (t: ExecutionContext): Promise<Instance> => {
+  const home = await instance()
   t.is((await home.hsmlab('install-client', '--prefix', home.file('installed'))).status, 0)
   await makeReference(t, home, 'ec', 'ec')
   const [cluster] = (await home.status()).clusters
@@ -84,10 +84,10 @@ const prepare = async (t: ExecutionContext): Promise<Product> => {
   await until(home.status, ({ clusters }) => clusters[0]?.hsms.length === 1)
   return home
 }
-let prepared: Promise<Product> | undefined
+let prepared: Promise<Instance> | undefined
 
 /** The address is ignored over the socket. `logging` comes first, so that its line numbers are fixed. */
-const textOf = ({ data }: Product, transport: Transport, tool: ClientTool, settings: Settings): string | Buffer => {
+const textOf = ({ data }: Instance, transport: Transport, tool: ClientTool, settings: Settings): string | Buffer => {
   const { signs = false, hasNoServer, logging, saved = String } = settings
   const servers = hasNoServer ? [] : [{ hostname: transport === 'network' ? address : HOSTNAME_PLACEHOLDER }]
   const options = { disable_key_availability_check: signs }
@@ -96,11 +96,16 @@ const textOf = ({ data }: Product, transport: Transport, tool: ClientTool, setti
 }
 
 /** The network cases use a data folder that has settings but no running instance, as on another host. */
-const pathOf = (home: Product, transport: Transport, tool: ClientTool, path: string): string =>
+const pathOf = (home: Instance, transport: Transport, tool: ClientTool, path: string): string =>
   home.file((transport === 'network' ? path.replace(/^data/, 'remote') : path).replace('TOOL', tool))
 
 /** Writes the files of a case, and removes those of the previous case. Resolves to the client's environment. */
-const layOut = async (home: Product, transport: Transport, tool: ClientTool, one: Case): Promise<NodeJS.ProcessEnv> => {
+const layOut = async (
+  home: Instance,
+  transport: Transport,
+  tool: ClientTool,
+  one: Case,
+): Promise<NodeJS.ProcessEnv> => {
   const at = (path: string): string => pathOf(home, transport, tool, path)
   const fileIn = (where: string): string => at(`${where}/etc/cloudhsm-TOOL.cfg`)
   for (const old of ['named', 'remote', 'data/etc', 'data/run', 'installed/run', 'work']) {
@@ -133,7 +138,7 @@ const layOut = async (home: Product, transport: Transport, tool: ClientTool, one
   }
 }
 
-const check = async (t: ExecutionContext, home: Product, transport: Transport, { tool, signs }: Client, one: Case) => {
+const check = async (t: ExecutionContext, home: Instance, transport: Transport, { tool, signs }: Client, one: Case) => {
   const env = await layOut(home, transport, tool, one)
   const [command, ...args] = await signs(t, home.file)
   const { status, stderr, text } = await run(command, args, { cwd: home.file('work'), env, input: 'a letter' })

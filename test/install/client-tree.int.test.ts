@@ -4,16 +4,16 @@ import { cp, mkdir, readFile, readlink, rm, symlink, writeFile } from 'node:fs/p
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { ownProgram } from '@hsmlab/ports/programs'
-import { dataOf, PIN, type Product, USER1, type Arguments } from '../support/product.ts'
+import { dataOf, PIN, type Instance, USER1, type Arguments } from '../support/instance.ts'
 import { type Ran, run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { smallDisk } from '../support/small-disk.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
 
 /** Tests the folder that `hsmlab install-client` creates, with programs that have no other access to hsmlab. */
 
-const productOfAll = shareProduct(test)
+const sharedInstance = shareInstance(test)
 
 type InstallResult = Readonly<{ written: ReadonlyArray<string>; kept: ReadonlyArray<string> }>
 
@@ -33,7 +33,7 @@ const filesIn = (folder: string): ReadonlyArray<string> =>
 
 const install = async (
   t: ExecutionContext,
-  { hsmlab }: Product,
+  { hsmlab }: Instance,
   prefix: string,
   ...args: Arguments
 ): Promise<InstallResult> => {
@@ -54,14 +54,14 @@ const onlyNode = async (t: ExecutionContext): Promise<string> => {
 
 test.serial('the installed commands need only Node, and work from a copy of the folder', async (t) => {
   if (lacksModule(t)) return
-  const product = await productOfAll()
+  const instance = await sharedInstance()
   const prefix = join(await makeFolder(t), 'image/opt/cloudhsm')
-  await install(t, product, prefix)
+  await install(t, instance, prefix)
   const copy = join(await makeFolder(t), 'cloudhsm')
   await cp(prefix, copy, { recursive: true })
   await rm(prefix, { recursive: true })
 
-  const env = { PATH: await onlyNode(t), HSMLAB_DATA: product.data }
+  const env = { PATH: await onlyNode(t), HSMLAB_DATA: instance.data }
   const cli = (variables: NodeJS.ProcessEnv, ...args: Arguments): Promise<Ran> =>
     run(ownProgram(join(copy, 'bin/cloudhsm-cli')), args, { cwd: '/', env: { ...env, ...variables } })
   const user = { CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin }
@@ -88,12 +88,12 @@ test.serial('pkcs11-tool signs with the installed library', async (t) => {
   if (lacksModule(t)) return
   const tool = requireTool(t, 'pkcs11-tool')
   if (tool === undefined) return
-  const product = await productOfAll()
+  const instance = await sharedInstance()
   const folder = await makeFolder(t)
-  await install(t, product, folder)
+  await install(t, instance, folder)
   const sign = async (...args: Arguments): Promise<void> => {
     const all = ['--module', join(folder, 'lib/libcloudhsm_pkcs11.so'), '--login', '--pin', PIN, '--id', '07', ...args]
-    const ran = await run(tool, all, { cwd: folder, env: { HSMLAB_DATA: product.data } })
+    const ran = await run(tool, all, { cwd: folder, env: { HSMLAB_DATA: instance.data } })
     t.is(ran.status, 0, ran.text)
   }
   await writeFile(join(folder, 'message'), 'a message')
@@ -106,7 +106,7 @@ test.serial('a C program compiles against the installed header', async (t) => {
   const compiler = requireTool(t, 'cc')
   if (compiler === undefined) return
   const folder = await makeFolder(t)
-  await install(t, await productOfAll(), folder)
+  await install(t, await sharedInstance(), folder)
   // A stand-in for the PKCS#11 header that applications supply themselves.
   const types = `typedef unsigned long CK_ULONG, CK_MECHANISM_TYPE; typedef void *CK_VOID_PTR;`
   await writeFile(join(folder, 'pkcs11.h'), `#define CKM_VENDOR_DEFINED 0x80000000UL\n${types}\n`)
@@ -127,35 +127,35 @@ test.serial(
   'files that the user changed or added are kept, and the other installed files can be removed',
   async (t) => {
     if (lacksModule(t)) return
-    const product = await productOfAll()
+    const instance = await sharedInstance()
     const above = await makeFolder(t)
     const prefix = join(above, 'opt/cloudhsm')
-    t.true((await install(t, product, prefix)).written.includes('bin/cloudhsm-cli'))
+    t.true((await install(t, instance, prefix)).written.includes('bin/cloudhsm-cli'))
     const installed = filesIn(prefix)
     const settings = '{ "clusters": [] }'
     await writeFile(join(prefix, 'etc/cloudhsm-pkcs11.cfg'), settings)
     await writeFile(join(prefix, 'etc/customerCA.crt'), 'PEM')
     await rm(join(prefix, 'bin/configure-cli'))
 
-    const again = await install(t, product, prefix)
+    const again = await install(t, instance, prefix)
     t.deepEqual(again, { ...again, written: ['bin/configure-cli'], kept: ['etc/cloudhsm-pkcs11.cfg'] })
     t.is(await readFile(join(prefix, 'etc/cloudhsm-pkcs11.cfg'), 'utf8'), settings)
     t.deepEqual(filesIn(prefix), [...installed, 'etc/customerCA.crt'].toSorted())
 
-    const removed = await install(t, product, prefix, '--remove')
+    const removed = await install(t, instance, prefix, '--remove')
     t.deepEqual(removed.kept, ['etc/cloudhsm-pkcs11.cfg', 'etc/customerCA.crt'])
     t.deepEqual(filesIn(prefix), removed.kept)
     t.deepEqual(readdirSync(prefix), ['etc'])
-    const twice = await product.hsmlab('install-client', '--prefix', prefix, '--remove')
+    const twice = await instance.hsmlab('install-client', '--prefix', prefix, '--remove')
     t.is(twice.status, 1)
     t.regex(twice.stderr, /has installed no client in/)
 
     // Settings files that existed before the installation are kept too.
-    t.deepEqual((await install(t, product, prefix)).kept, ['etc/cloudhsm-pkcs11.cfg'])
-    t.deepEqual((await install(t, product, prefix, '--remove')).kept, removed.kept)
+    t.deepEqual((await install(t, instance, prefix)).kept, ['etc/cloudhsm-pkcs11.cfg'])
+    t.deepEqual((await install(t, instance, prefix, '--remove')).kept, removed.kept)
     await rm(join(above, 'opt'), { recursive: true })
-    await install(t, product, prefix)
-    await install(t, product, prefix, '--remove')
+    await install(t, instance, prefix)
+    await install(t, instance, prefix, '--remove')
     t.deepEqual(readdirSync(above), [])
   },
 )
@@ -172,22 +172,22 @@ test.serial(
     ].map((name) => join(image, 'usr/lib', name, 'cloudhsm.so')) as [string, string, string]
     for (const path of [engines, modules, older]) await mkdir(dirname(path), { recursive: true })
     await writeFile(older, 'of AWS')
-    const product = await productOfAll()
+    const instance = await sharedInstance()
     const prefix = join(image, 'opt/cloudhsm')
-    t.like(await install(t, product, prefix), { linked: [engines, modules], skipped: [older] })
+    t.like(await install(t, instance, prefix), { linked: [engines, modules], skipped: [older] })
     t.is(await readlink(engines), '/opt/cloudhsm/lib/libcloudhsm_openssl_engine.so')
     t.is(await readlink(modules), '/opt/cloudhsm/lib/libcloudhsm_openssl_provider.so')
-    t.like(await install(t, product, prefix), { written: [], linked: [engines, modules] })
-    await install(t, product, prefix, '--remove')
+    t.like(await install(t, instance, prefix), { written: [], linked: [engines, modules] })
+    await install(t, instance, prefix, '--remove')
     t.deepEqual(filesIn(image), [older.slice(image.length + 1)])
   },
 )
 
 test.serial('an update removes the files of the previous version', async (t) => {
   if (lacksModule(t)) return
-  const product = await productOfAll()
+  const instance = await sharedInstance()
   const prefix = await makeFolder(t)
-  await install(t, product, prefix)
+  await install(t, instance, prefix)
   const installed = filesIn(prefix)
   const record = join(prefix, 'lib/hsmlab/installed.json')
   const written = JSON.parse(await readFile(record, 'utf8')) as Readonly<{ files: object }>
@@ -195,17 +195,17 @@ test.serial('an update removes the files of the previous version', async (t) => 
   await writeFile(join(prefix, old), 'old')
   const digest = createHash('sha256').update('old').digest('hex')
   await writeFile(record, JSON.stringify({ ...written, files: { ...written.files, [old]: [digest] } }))
-  await install(t, product, prefix)
+  await install(t, instance, prefix)
   t.deepEqual(filesIn(prefix), installed)
 })
 
 test.serial("AWS's own client is not overwritten", async (t) => {
   if (lacksModule(t)) return
-  const product = await productOfAll()
+  const instance = await sharedInstance()
   const prefix = await makeFolder(t)
   await mkdir(join(prefix, 'bin'))
   await writeFile(join(prefix, 'bin/cloudhsm-cli'), 'of AWS')
-  const { status, stderr } = await product.hsmlab('install-client', '--prefix', prefix)
+  const { status, stderr } = await instance.hsmlab('install-client', '--prefix', prefix)
   t.is(status, 1)
   t.regex(stderr, /bin\/cloudhsm-cli was not installed by hsmlab\. Remove it, or choose another folder/)
   t.deepEqual(filesIn(prefix), ['bin/cloudhsm-cli'])
@@ -213,11 +213,11 @@ test.serial("AWS's own client is not overwritten", async (t) => {
 
 test.serial('a conflicting file or a full disk is reported, and leaves no partial installation', async (t) => {
   if (lacksModule(t)) return
-  const product = await productOfAll()
+  const instance = await sharedInstance()
   const folder = await makeFolder(t)
   await writeFile(join(folder, 'file'), '')
   const refusal = async (prefix: string): Promise<string> => {
-    const ran = await product.hsmlab('install-client', '--prefix', prefix, '--json')
+    const ran = await instance.hsmlab('install-client', '--prefix', prefix, '--json')
     t.is(ran.status, 1, ran.text)
     return json<Readonly<{ error: Readonly<{ message: string }> }>>(ran).error.message
   }
@@ -234,7 +234,7 @@ test.serial('a conflicting file or a full disk is reported, and leaves no partia
 test('the library needs only the C library', async (t) => {
   if (!hasTools(t, 'cc', 'objdump')) return
   const prefix = await makeFolder(t)
-  await install(t, await productOfAll(), prefix)
+  await install(t, await sharedInstance(), prefix)
   const { stdout } = await run(toolOf(t, 'objdump'), ['-p', join(prefix, 'lib/libcloudhsm_pkcs11.so')])
   const needed = [...stdout.toString().matchAll(/NEEDED +(\S+)/g)].map(([, name = '']) => name)
   t.deepEqual(

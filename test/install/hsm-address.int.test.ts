@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
 import { NODE, ownProgram } from '@hsmlab/ports/programs'
 import { freePorts } from '../support/free-ports.ts'
-import { bin, type Product, startProduct, type Arguments } from '../support/product.ts'
+import { bin, type Instance, startInstance, type Arguments } from '../support/instance.ts'
 import { type Ran, run } from '../support/run.ts'
 import { hasTools } from '../support/tools.ts'
 
@@ -15,15 +15,15 @@ const clusterIn = async (path: string): Promise<Cluster | undefined> =>
     .clusters[0]?.cluster
 
 /** Installs the client, and returns it with an HSM's address. Its programs get only the variables that the test passes. */
-const installed = async (t: ExecutionContext, product: Product) => {
-  t.is((await product.hsmlab('install-client', '--prefix', product.file('client'))).status, 0)
-  const [cluster] = (await product.status()).clusters
+const installed = async (t: ExecutionContext, instance: Instance) => {
+  t.is((await instance.hsmlab('install-client', '--prefix', instance.file('client'))).status, 0)
+  const [cluster] = (await instance.status()).clusters
   return {
     clusterId: cluster?.clusterId,
     address: cluster?.hsms[0]?.eniIp ?? '',
-    written: (tool: string) => clusterIn(product.file(`client/etc/cloudhsm-${tool}.cfg`)),
+    written: (tool: string) => clusterIn(instance.file(`client/etc/cloudhsm-${tool}.cfg`)),
     program: (name: string, env: NodeJS.ProcessEnv, ...args: Arguments): Promise<Ran> =>
-      run(ownProgram(product.file(`client/bin/${name}`)), args, { cwd: product.folder, env: { PATH, ...env } }),
+      run(ownProgram(instance.file(`client/bin/${name}`)), args, { cwd: instance.folder, env: { PATH, ...env } }),
   }
 }
 
@@ -32,11 +32,11 @@ test.serial(
   async (t) => {
     if (!hasTools(t, 'libhsmlab_pkcs11.so')) return
     const [port] = await freePorts(1)
-    const product = await startProduct(t, '--listen', `127.0.0.1:${port}`)
-    const { clusterId, address, written, program } = await installed(t, product)
+    const instance = await startInstance(t, '--listen', `127.0.0.1:${port}`)
+    const { clusterId, address, written, program } = await installed(t, instance)
     const expected = { cluster_id: clusterId, servers: [{ hostname: '127.0.0.1', port, enable: true }] }
     for (const tool of ['cli', 'pkcs11', 'jce', 'dyn', 'openssl-provider']) {
-      const configured = await program(`configure-${tool}`, { HSMLAB_DATA: product.data }, '-a', address)
+      const configured = await program(`configure-${tool}`, { HSMLAB_DATA: instance.data }, '-a', address)
       t.regex(configured.text, /so the file names 127\.0\.0\.1/)
       t.like(await written(tool), expected)
     }
@@ -50,9 +50,9 @@ test.serial(
   "without a listener, configuring an HSM's address falls back to the data folder or prints a hint",
   async (t) => {
     if (!hasTools(t, 'libhsmlab_pkcs11.so')) return
-    const product = await startProduct(t)
-    const { clusterId, address, written, program } = await installed(t, product)
-    const here = { HSMLAB_DATA: product.data }
+    const instance = await startInstance(t)
+    const { clusterId, address, written, program } = await installed(t, instance)
+    const here = { HSMLAB_DATA: instance.data }
     t.regex((await program('configure-cli', here, '-a', address)).text, /HSMLAB_DATA=\S+.*--listen ADDRESS/)
     if (!t.deepEqual((await written('cli'))?.servers, [])) return
     const again = await program('cloudhsm-cli', here, 'cluster', 'activate', '--password', 'password1')
@@ -64,16 +64,18 @@ test.serial(
     )
     const other = await program('configure-cli', here, '-a', address, '--cluster-id', 'cluster-aaaaaaaaaaa')
     t.regex(other.text, /is an HSM of cluster-\w+, not of cluster-aaaaaaaaaaa/)
-    t.regex((await product.configure('configure-cli', '-a', '127.0.0.1')).text, /No HSM has the address 127\.0\.0\.1/)
+    t.regex((await instance.configure('configure-cli', '-a', '127.0.0.1')).text, /No HSM has the address 127\.0\.0\.1/)
 
     await run(NODE, [bin('configure-jce'), '-a', address], { env: here })
-    t.like(await clusterIn(product.file('data/etc/cloudhsm-jce.cfg')), { cluster_id: clusterId })
+    t.like(await clusterIn(instance.file('data/etc/cloudhsm-jce.cfg')), { cluster_id: clusterId })
 
-    const elsewhere = { PATH, HSMLAB_DATA: product.file('elsewhere'), AWS_ENDPOINT_URL: product.ready.endpoint }
+    const elsewhere = { PATH, HSMLAB_DATA: instance.file('elsewhere'), AWS_ENDPOINT_URL: instance.ready.endpoint }
     t.regex(
       (await run(NODE, [bin('configure-pkcs11'), '-a', address], { env: elsewhere })).text,
       /the host of the AWS endpoint/,
     )
-    t.like(await clusterIn(product.file('elsewhere/etc/cloudhsm-pkcs11.cfg')), { servers: [{ hostname: '127.0.0.1' }] })
+    t.like(await clusterIn(instance.file('elsewhere/etc/cloudhsm-pkcs11.cfg')), {
+      servers: [{ hostname: '127.0.0.1' }],
+    })
   },
 )

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { ADMIN, bin, makeHome, USER1 } from '../support/product.ts'
+import { ADMIN, bin, makeHome, USER1 } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 

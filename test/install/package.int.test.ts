@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { read, root } from '../support/repository.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { findTool, hasTools } from '../support/tools.ts'
 import { installInProject, pack, signs, start, type Tarball } from './installed.ts'
 

@@ -2,7 +2,7 @@ import { readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
 import { read, root } from '../support/repository.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { findTool, requireTool } from '../support/tools.ts'
 import { installInProject, pack, signs, start, type Tarball } from './installed.ts'
 

@@ -2,19 +2,19 @@ import { dirname } from 'node:path'
 import test from 'ava'
 import { followSection } from '../support/page.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { read } from '../support/repository.ts'
 import { findTool } from '../support/tools.ts'
 import { SEARCH, VARYING, ZONE_AND_AUDIT } from './readme-sections.ts'
 
 test.serial('the commands of docs/guides/clusters.md create a cluster that generates keys', async (t) => {
-  const product = await startProduct(t, '--empty')
-  const isFollowed = await followSection(t, product, 'docs/guides/clusters.md', 'Create a cluster with the AWS CLI', {
+  const instance = await startInstance(t, '--empty')
+  const isFollowed = await followSection(t, instance, 'docs/guides/clusters.md', 'Create a cluster with the AWS CLI', {
     tools: ['aws', 'openssl', 'pkcs11-tool'],
     preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,
   })
   if (!isFollowed) return
-  const { clusters } = await product.status()
+  const { clusters } = await instance.status()
   t.deepEqual(
     clusters.map(({ state, hsms }) => [state, hsms.length]),
     [['ACTIVE', 2]],
@@ -31,13 +31,13 @@ test('every section of the README that has commands is run by a test', (t) => {
 })
 
 test.serial("the README's keys survive a lost zone, and it mentions every warning of pkcs11-tool", async (t) => {
-  const product = await startProduct(t)
-  await followSection(t, product, 'README.md', ZONE_AND_AUDIT, {
+  const instance = await startInstance(t)
+  await followSection(t, instance, 'README.md', ZONE_AND_AUDIT, {
     tools: ['aws', 'openssl', 'pkcs11-tool'],
     preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,
     varying: VARYING,
   })
-  const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
+  const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs === undefined) return
   const { stderr } = await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '-a', 'second', '-d', '02')
   const warned = [...stderr.matchAll(/^warning: .*$/gm)].map(([line]) => line)

@@ -7,16 +7,16 @@ import { ownAddress } from '../support/network.ts'
 import { followPage } from '../support/page.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { toolOf } from '../support/tools.ts'
 
 const address = ownAddress()
-const product = shareProduct(test, '--strict', '--listen', address)
+const instance = shareInstance(test, '--strict', '--listen', address)
 
 const sourceOf = (name: string): string => join(root, 'test/jce', `${name}.java`)
 
 test.serial("keytool, jarsigner and a TLS server use a key store of CloudHSM, as in AWS's guide", async (t) => {
-  const home = await product()
+  const home = await instance()
   const tools = ['cloudhsm-jce.jar', 'keytool', 'jarsigner'] as const
   if (!(await followPage(t, home, 'cloudhsm-java', { tools }))) return
   const folder = join(home.data, 'page-cloudhsm-java')

@@ -3,21 +3,21 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { JCE_VERSION } from '@hsmlab/jce-provider'
 import { ownAddress } from '../support/network.ts'
-import { type Home, PIN } from '../support/product.ts'
+import { type Home, PIN } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
 const address = ownAddress()
-const product = shareProduct(test, '--listen', address)
+const instance = shareInstance(test, '--listen', address)
 
 const sourceOf = (name: string): string => join(root, 'test/jce', `${name}.java`)
 
 test.serial('a Java program for CloudHSM logs in, and uses keys in the HSMs', async (t) => {
   const jar = requireTool(t, 'cloudhsm-jce.jar')
   if (jar === undefined) return
-  const { data } = await product()
+  const { data } = await instance()
   const args = ['-cp', jar, sourceOf('CloudHsmProgram'), PIN]
   const { status, text } = await run(toolOf(t, 'java'), args, { env: { ...process.env, HSMLAB_DATA: data } })
   t.is(status, 0, text)
@@ -53,11 +53,11 @@ const makeCertificates = async (t: ExecutionContext, { folder, file }: Home): Pr
 
 test.serial("the installed jar behaves like CloudHSM's provider, and its errors give the reason", async (t) => {
   if (!hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return
-  const home = await product()
+  const home = await instance()
   const { version } = await home.asked<{ version: string }>('install-client', '--prefix', home.file('client'))
   const jars = [version, JCE_VERSION].map((each) => `cloudhsm-jce-${each}.jar`)
   t.deepEqual(await readdir(home.file('client/java')), jars.toSorted())
-  await home.configure('configure-pkcs11', '--log-file', home.file('product.log'))
+  await home.configure('configure-pkcs11', '--log-file', home.file('instance.log'))
   const certificates = await makeCertificates(t, home)
   const args = ['-cp', `client/java/${jars[1]}`, sourceOf('CloudHsmHabits'), ...certificates]
   const env = { ...process.env, HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' }
@@ -79,6 +79,6 @@ test.serial("the installed jar behaves like CloudHSM's provider, and its errors 
   const log = await readFile(home.file('client/run/cloudhsm-jce.log'), 'utf8')
   t.regex(log, /INFO AES-GCM [^]*ERROR IllegalBlockSizeException: [^]*ERROR KeyStoreException: [^]*ERROR C_Login: /)
   t.false(log.includes('not the password'))
-  const heard = await readFile(home.file('product.log'), 'utf8')
+  const heard = await readFile(home.file('instance.log'), 'utf8')
   t.regex(heard, /ERROR Cipher: CKR_ARGUMENTS_BAD: IllegalBlockSizeException: /, 'the instance hears of them too')
 })

@@ -8,7 +8,7 @@ import { shakeHands, startServer, VERSIONS, visit } from '../openssl/web-server.
 import { registerProvider } from '../support/java-security.ts'
 import { ownAddress } from '../support/network.ts'
 import { makeNonFipsCluster } from '../support/non-fips-cluster.ts'
-import { type Home, PIN, startProduct } from '../support/product.ts'
+import { type Home, PIN, startInstance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { type CommandLine, run } from '../support/run.ts'
 import { hasTools, requireTool, type ToolName, toolOf } from '../support/tools.ts'
@@ -124,7 +124,7 @@ test('Tomcat serves TLS with keys in the HSMs during an HSM failure and after an
   const tomcat = requireTool(t, 'tomcat')
   if (tomcat === undefined || !hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return
   const address = ownAddress()
-  const home = await startProduct(t, '--listen', address)
+  const home = await startInstance(t, '--listen', address)
   t.teardown(() => home.hsmlab('down'))
   const classPath = await install(t, home, join(home.data, 'customerCA.crt'), '-a', address)
   const security = await registerProvider(home)

@@ -47,14 +47,14 @@ type Name = 'owner' | 'nobody' | 'clerk' | 'tidy' | 'guest' | 'visitor'
 const start = async (t: ExecutionContext) => {
   const iam = readIamFile(JSON.stringify(file))
   if (E.isLeft(iam)) throw new Error(iam.left)
-  const product = await startInProcess({ iam: iam.right })
-  t.teardown(product.close)
+  const instance = await startInProcess({ iam: iam.right })
+  t.teardown(instance.close)
   const users = { ...file.accounts[ACCOUNT]?.users, ...file.accounts[PARTNER]?.users } as Readonly<
     Record<Name, ReturnType<typeof user>>
   >
   const as = (name: Name): kms.KMSClient => {
     const [credentials = { accessKeyId: '', secretAccessKey: '' }] = users[name].accessKeys
-    const client = new kms.KMSClient({ endpoint: product.endpoint, region: 'us-east-1', credentials, maxAttempts: 1 })
+    const client = new kms.KMSClient({ endpoint: instance.endpoint, region: 'us-east-1', credentials, maxAttempts: 1 })
     t.teardown(() => client.destroy())
     return client
   }

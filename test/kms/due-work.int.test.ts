@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import * as kms from '@aws-sdk/client-kms'
 import test from 'ava'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { checkedClient, importInto } from './clients.ts'
 
 const HELLO = Buffer.from('hello')

@@ -4,7 +4,7 @@ import * as kms from '@aws-sdk/client-kms'
 import * as s3 from '@aws-sdk/client-s3'
 import test from 'ava'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { makeHome, up, USER1 } from '../support/product.ts'
+import { makeHome, up, USER1 } from '../support/instance.ts'
 import { checkedClient } from './clients.ts'
 
 const ID = '11112222-3333-4444-5555-666677778888'

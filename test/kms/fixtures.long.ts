@@ -3,7 +3,7 @@ import * as kms from '@aws-sdk/client-kms'
 import { startCluster } from '@hsmlab/testing'
 import test from 'ava'
 import { startOverNats } from '../support/nats.ts'
-import { makeHome, startProduct } from '../support/product.ts'
+import { makeHome, startInstance } from '../support/instance.ts'
 import { checkedClient } from './clients.ts'
 
 const ID = '11112222-3333-4444-5555-666677778888'
@@ -16,7 +16,7 @@ test("two instances with the same fixtures decrypt each other's ciphertexts", as
     path,
     JSON.stringify({ kms: [{ id: ID, alias: 'alias/orders', material: MATERIAL.toString('hex') }] }),
   )
-  const one = await startProduct(t, '--empty', '--fixtures', path)
+  const one = await startInstance(t, '--empty', '--fixtures', path)
   const other = await startCluster({ fixtures: path })
   t.teardown(other.stop)
   const [from, to] = [one.ready.endpoint, other.endpoint].map((endpoint) => checkedClient(t, endpoint, undefined))
@@ -28,12 +28,12 @@ test("two instances with the same fixtures decrypt each other's ciphertexts", as
 test('an instance over NATS applies its mode, switches, key store keys and buckets at startup', async (t) => {
   const path = (await makeHome(t)).file('fixtures.yaml')
   await writeFile(path, '{ kms: [{ alias: alias/orders, origin: AWS_CLOUDHSM }], buckets: [uploads] }')
-  const product = await startOverNats(t, '--mode', 'NON_FIPS', '--copy-object', '--fixtures', path)
-  if (product === undefined) return
-  t.like(await product.status(), { clusters: [{ mode: 'NON_FIPS' }] })
-  t.regex(await readFile(product.file('data/etc/cloudhsm-pkcs11.cfg'), 'utf8'), /"enable_copy_object": true/)
-  t.like(await product.asked('replay'), { s3: { buckets: [{ name: 'uploads' }] } })
-  const client = checkedClient(t, product.ready.endpoint, undefined)
+  const instance = await startOverNats(t, '--mode', 'NON_FIPS', '--copy-object', '--fixtures', path)
+  if (instance === undefined) return
+  t.like(await instance.status(), { clusters: [{ mode: 'NON_FIPS' }] })
+  t.regex(await readFile(instance.file('data/etc/cloudhsm-pkcs11.cfg'), 'utf8'), /"enable_copy_object": true/)
+  t.like(await instance.asked('replay'), { s3: { buckets: [{ name: 'uploads' }] } })
+  const client = checkedClient(t, instance.ready.endpoint, undefined)
   const { KeyMetadata } = await client.send(new kms.DescribeKeyCommand({ KeyId: 'alias/orders' }))
   t.is(KeyMetadata?.Origin, 'AWS_CLOUDHSM')
 })

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto'
 import { KMS } from '@aws-sdk/client-kms'
 import test from 'ava'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { importInto } from './clients.ts'
 
-const product = shareProduct(test, '--empty')
+const instance = shareInstance(test, '--empty')
 
 const Plaintext = Buffer.from('hello')
 const NEW = { ImportType: 'NEW_KEY_MATERIAL' } as const
@@ -14,7 +14,7 @@ const [FIRST, SECOND, THIRD] = [randomBytes(32), randomBytes(32), randomBytes(32
 
 const kmsIn = async (region: string): Promise<KMS> => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
-  return new KMS({ endpoint: (await product()).ready.endpoint, region, credentials, maxAttempts: 1 })
+  return new KMS({ endpoint: (await instance()).ready.endpoint, region, credentials, maxAttempts: 1 })
 }
 
 /** A key that has the material `FIRST`. */

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import * as kms from '@aws-sdk/client-kms'
 import type { ExecutionContext } from 'ava'
 import { readServiceModel, type ServiceModel } from '../aws-api/service-model.ts'
-import { type Home, makeHome, type Running, up } from '../support/product.ts'
+import { type Home, makeHome, type Running, up } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
 import { checkedClient } from './clients.ts'
 

@@ -1,7 +1,7 @@
 import * as kms from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
-import { ADMIN, up } from '../support/product.ts'
+import { ADMIN, up } from '../support/instance.ts'
 import { checkedClient } from './clients.ts'
 import { type Lab, start } from './key-stores-setup.ts'
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import test from 'ava'
-import { makeHome } from '../support/product.ts'
+import { makeHome } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 
 test('a scenario breaks a KMS custom key store and verifies that it recovers', async (t) => {

@@ -12,23 +12,23 @@ import {
 } from 'node:crypto'
 import * as kms from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
-import { type InProcessProduct, startInProcess } from '../aws-api/in-process.ts'
+import { type InProcessInstance, startInProcess } from '../aws-api/in-process.ts'
 import { readServiceModel, type ServiceModel } from '../aws-api/service-model.ts'
 import { requireTool } from '../support/tools.ts'
 import { checkedClient, importInto } from './clients.ts'
 
-let product: InProcessProduct
+let instance: InProcessInstance
 let model: ServiceModel | undefined
 
 test.before(async (t) => {
-  product = await startInProcess()
+  instance = await startInProcess()
   const python = requireTool(t, 'botocore')
   model = python === undefined ? undefined : readServiceModel(python, 'kms')
 })
-test.after.always(() => product.close())
+test.after.always(() => instance.close())
 
 const clientFor = (t: ExecutionContext, of: Parameters<typeof checkedClient>[3] = {}): kms.KMSClient =>
-  checkedClient(t, product.endpoint, model, of)
+  checkedClient(t, instance.endpoint, model, of)
 
 const text = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString()
 const HELLO = Buffer.from('hello')
@@ -139,7 +139,7 @@ test('ML-DSA keys sign, and ML-KEM keys encapsulate', async (t) => {
   t.true((await client.send(new kms.VerifyCommand({ ...asked, Signature }))).SignatureValid)
 
   // Newer than botocore's model.
-  const newest = checkedClient(t, product.endpoint, undefined)
+  const newest = checkedClient(t, instance.endpoint, undefined)
   const kem = await create(newest, { KeySpec: 'ML_KEM_768', KeyUsage: 'ENCAPSULATE_DECAPSULATE' })
   const KeyId = kem.KeyId
   const EncapsulationAlgorithm = 'ML_KEM'

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module'
 import test from 'ava'
 import { preloadedAws } from '../support/aws-cli/index.ts'
 import { followSection } from '../support/page.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
 
 const PAGE = 'docs/guides/kms.md'
@@ -10,9 +10,9 @@ const PAGE = 'docs/guides/kms.md'
 test('the AWS CLI encrypts without any setup, as the manual shows', async (t) => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   const preparation = `aws() { '${preloadedAws(aws)}' "$@"; }`
-  t.true(await followSection(t, product, PAGE, 'Quick start', { preparation }))
+  t.true(await followSection(t, instance, PAGE, 'Quick start', { preparation }))
 })
 
 type Encrypted = Readonly<{ result: Buffer }>
@@ -33,7 +33,7 @@ test('the AWS Encryption SDK encrypts data under a key in the HSMs', async (t) =
   if (path === undefined) return
   process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
   const sdk = createRequire(import.meta.url)(path) as EncryptionSdk
-  const { ready } = await startProduct(t)
+  const { ready } = await startInstance(t)
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
   const clientProvider = sdk.getClient(sdk.KMS, { endpoint: ready.endpoint, credentials })
   const generatorKeyId = 'arn:aws:kms:us-east-1:000000000000:alias/hsmlab'

@@ -5,7 +5,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import { runScenario } from '../faults/scenarios-setup.ts'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
 import { until } from '../support/until.ts'
-import { bin, startProduct } from '../support/product.ts'
+import { bin, startInstance } from '../support/instance.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
@@ -24,8 +24,8 @@ const asTyped = (command: string): string =>
 for (const { name, steps, own } of EXERCISES) {
   test.serial(`the commands of ${name} complete all its steps`, async (t) => {
     if (!hasTools(t, 'aws', 'openssl', 'bash')) return
-    const product = await startProduct(t)
-    const options = { cwd: product.folder, env: { ...process.env, HSMLAB_DATA: product.data } }
+    const instance = await startInstance(t)
+    const options = { cwd: instance.folder, env: { ...process.env, HSMLAB_DATA: instance.data } }
     if (own !== undefined) t.teardown(() => run(NODE, [bin('hsmlab'), 'down', '--data', own.folder], options))
     const learning = launch(NODE, [bin('hsmlab'), 'learn', name], options)
     t.teardown(() => killGroup(learning))
@@ -37,7 +37,7 @@ for (const { name, steps, own } of EXERCISES) {
         async () => output,
         (all) => all.includes(text),
       )
-    const [useProduct] = /eval .*/.exec(await waitFor('○')) ?? []
+    const [useInstance] = /eval .*/.exec(await waitFor('○')) ?? []
 
     // One shell for all steps: later ones use the variables of earlier ones.
     const shell = launch(toolOf(t, 'bash'), [], options)
@@ -46,7 +46,7 @@ for (const { name, steps, own } of EXERCISES) {
     shell.stdout.resume()
     shell.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()))
     const closed = once(shell, 'exit')
-    shell.stdin.write(`${PROGRAMS_ON_PATH}\n${useProduct}\n`)
+    shell.stdin.write(`${PROGRAMS_ON_PATH}\n${useInstance}\n`)
     for (const { title, command, look = '' } of steps) {
       shell.stdin.write(`{\n${asTyped(command)}\n${look}\n} < /dev/null\n`)
       await waitFor(`  ${title}  `)
@@ -71,19 +71,19 @@ timeline:
 
 test.serial('neither the ready-made cluster nor a scenario completes a step', async (t) => {
   if (!hasTools(t, 'bash')) return
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   const begun = async (): Promise<ReadonlyArray<string>> => {
-    const { exercises } = await product.asked<{ exercises: Array<{ name: string; done: number }> }>('learn')
+    const { exercises } = await instance.asked<{ exercises: Array<{ name: string; done: number }> }>('learn')
     return exercises.filter(({ done }) => done > 0).map(({ name, done }) => `${name} ${done}`)
   }
   t.deepEqual(await begun(), [])
   const first = EXERCISES.filter(({ name }) => name === 'sign-a-file' || name === 'restore-a-backup')
   const script = [PROGRAMS_ON_PATH, ...first.map(({ steps }) => steps[0]?.command)].join('\n')
-  await run(toolOf(t, 'bash'), ['-ec', script], { cwd: product.folder, env: product.env })
+  await run(toolOf(t, 'bash'), ['-ec', script], { cwd: instance.folder, env: instance.env })
   const own = ['sign-a-file 2', 'restore-a-backup 1']
   t.deepEqual(await begun(), own)
 
-  const { report } = await runScenario(t, product, LOOK_ALIKE)
+  const { report } = await runScenario(t, instance, LOOK_ALIKE)
   t.true(report.clients.some(({ calls, failed }) => calls > failed))
   t.deepEqual(await begun(), own)
 })

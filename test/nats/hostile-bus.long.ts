@@ -11,10 +11,10 @@ import { OWN_INBOX, startLying } from '../support/bus/liar.ts'
 import { askWithoutLogin } from '../support/bus/stranger-channel.ts'
 import { flipped, oversized, truncated } from '../support/bus/tamper.ts'
 import { agreement, hsmsOf, makeKey, moreSignatures, replaceHsm, succeeds } from '../support/cluster.ts'
-import { type NatsProduct, startOverNats } from '../support/nats.ts'
+import { type NatsInstance, startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
 import { servicesOf } from '../support/processes.ts'
-import { ADMIN, dataOf, PIN, USER1 } from '../support/product.ts'
+import { ADMIN, dataOf, PIN, USER1 } from '../support/instance.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { type Signer, wireSigners } from '../support/signers.ts'
 
@@ -36,9 +36,9 @@ type Verified = Readonly<{ same: boolean; compared: boolean }>
 type Keys = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ 'key-reference': string }>> }>
 
 /** Runs every kind of operation, to produce traffic for the eavesdropper. */
-const work = async (t: ExecutionContext, product: NatsProduct): Promise<void> => {
-  const done = async (...[as, ...args]: Parameters<NatsProduct['cloudhsmCli']>): Promise<void> => {
-    const { status, text } = await product.cloudhsmCli(as, ...args)
+const work = async (t: ExecutionContext, instance: NatsInstance): Promise<void> => {
+  const done = async (...[as, ...args]: Parameters<NatsInstance['cloudhsmCli']>): Promise<void> => {
+    const { status, text } = await instance.cloudhsmCli(as, ...args)
     t.is(status, 0, text)
   }
   const alice = ['--username', 'alice', '--role', 'crypto-user', '--password']
@@ -46,31 +46,31 @@ const work = async (t: ExecutionContext, product: NatsProduct): Promise<void> =>
   await done(ADMIN, 'user', 'change-password', ...alice, 'password3')
   await done(ADMIN, 'user', 'create', '--username', 'bob', '--role', 'crypto-user', '--password', 'password4')
   await done(ADMIN, 'user', 'delete', '--username', 'bob', '--role', 'crypto-user')
-  await makeKey(t, product, 'kept')
-  await makeKey(t, product, 'deleted')
+  await makeKey(t, instance, 'kept')
+  await makeKey(t, instance, 'deleted')
   await done(USER1, 'key', 'delete', '--filter', 'attr.label=deleted')
-  const programs = systemPrograms(t, product)
+  const programs = systemPrograms(t, instance)
   await programs?.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'pair', '--id', '01', '--private')
   const wrong = await programs?.tool('--login', '--pin', 'user1:wrongpass', '--list-objects')
   t.not(wrong?.status, 0)
   // Hand-over, backup, decommissioning, provisioning, restore and membership go over the bus.
-  const [, , third] = await hsmsOf(product)
-  await replaceHsm(t, product, third)
+  const [, , third] = await hsmsOf(instance)
+  await replaceHsm(t, instance, third)
   // A correct password resets the count of failed logins.
   await done(USER1, 'key', 'list')
 }
 
 /** The state that the attack must not change. */
-const holdings = async (t: ExecutionContext, product: NatsProduct) => {
-  const { cloudhsmCli, ready } = product
-  await agreement(product, 3)
+const holdings = async (t: ExecutionContext, instance: NatsInstance) => {
+  const { cloudhsmCli, ready } = instance
+  await agreement(instance, 3)
   const keys = dataOf<Keys>(await cloudhsmCli(USER1, 'key', 'list', '--verbose', '--max-items', '100'))
   const users = dataOf<unknown>(await cloudhsmCli(undefined, 'user', 'list'))
   for (const as of [ADMIN, ALICE]) t.is((await cloudhsmCli(as, 'key', 'list')).status, 0, as.pin)
   const refused = await cloudhsmCli({ ...ALICE, pin: 'alice:password2' }, 'key', 'list')
   t.is(dataOf<string>(refused), 'RET_USER_LOGIN_FAILURE')
   t.is((await cloudhsmCli(ALICE, 'key', 'list')).status, 0)
-  const hsms = (await hsmsOf(product)).map(({ hsmId, availabilityZone, eniIp, state, keys: count, digest }) => {
+  const hsms = (await hsmsOf(instance)).map(({ hsmId, availabilityZone, eniIp, state, keys: count, digest }) => {
     return { hsmId, availabilityZone, eniIp, state, count, digest }
   })
   return { keys, users, hsms, processes: await servicesOf(ready.pid) }
@@ -91,7 +91,7 @@ const maskingKeyIdIn = (heard: ReadonlyArray<Heard>): string => {
 /** The information about one HSM and its peers that an eavesdropper can get from the bus. */
 const knownOf = (
   heard: ReadonlyArray<Heard>,
-  { ready }: NatsProduct,
+  { ready }: NatsInstance,
   hsms: ReadonlyArray<HsmStatus>,
   hsm: HsmStatus,
   handle: KeyHandle,
@@ -173,7 +173,7 @@ const ASKED_ON_RETURN = [/\.hello$/, /\.handshake$/]
  * that time.
  */
 const lie = async (
-  product: NatsProduct,
+  instance: NatsInstance,
   { nats }: Eavesdropper,
   heard: ReadonlyArray<Heard>,
   invented: Invented,
@@ -186,8 +186,8 @@ const lie = async (
       old: [...old.slice(0, 3), ...old.slice(-1).map(flipped)],
     }
   })
-  const [hsm] = await hsmsOf(product)
-  for (const what of ['kill-hsm', 'heal']) await product.hsmlab('chaos', what, hsm?.hsmId ?? '')
+  const [hsm] = await hsmsOf(instance)
+  for (const what of ['kill-hsm', 'heal']) await instance.hsmlab('chaos', what, hsm?.hsmId ?? '')
   await until(
     async () => [...liar.told()],
     (told) =>
@@ -198,7 +198,7 @@ const lie = async (
   await nats.flush()
 }
 
-const logsOf = async ({ data }: NatsProduct): Promise<string> => {
+const logsOf = async ({ data }: NatsInstance): Promise<string> => {
   const names = await readdir(join(data, 'log'))
   const files = [join(data, 'hsmlab.log'), ...names.map((name) => join(data, 'log', name))]
   return (await Promise.all(files.map((file) => readFile(file, 'utf8')))).join('')
@@ -214,13 +214,13 @@ const wereOnlyKeptWaiting = (t: ExecutionContext, signers: ReadonlyArray<Signer>
 }
 
 test.serial('an attacker on the bus who replays, alters and forges messages can only deny service', async (t) => {
-  const product = await startOverNats(t)
-  if (product === undefined) return
-  const stranger = await eavesdrop(t, product.server)
-  const signers = await wireSigners(t, product, 1)
+  const instance = await startOverNats(t)
+  if (instance === undefined) return
+  const stranger = await eavesdrop(t, instance.server)
+  const signers = await wireSigners(t, instance, 1)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
-  await work(t, product)
-  const before = await holdings(t, product)
+  await work(t, instance)
+  const before = await holdings(t, instance)
   t.is(before.hsms.length, 3)
   t.regex(JSON.stringify(before.keys), /"kept"/)
   t.notRegex(JSON.stringify(before.keys), /"deleted"/)
@@ -239,17 +239,17 @@ test.serial('an attacker on the bus who replays, alters and forges messages can 
 
   const engine = opensslEngine()
   t.teardown(() => engine.close())
-  const hsms = await hsmsOf(product)
+  const hsms = await hsmsOf(instance)
   const handle = Number(before.keys.matched_keys[0]?.['key-reference']) as KeyHandle
   const invented = inventedBy(
     engine,
-    hsms.map((hsm) => knownOf(heard, product, hsms, hsm, handle)),
+    hsms.map((hsm) => knownOf(heard, instance, hsms, hsm, handle)),
   )
   await replay(stranger, heard)
   await invent(stranger, invented)
-  await lie(product, stranger, heard, invented)
+  await lie(instance, stranger, heard, invented)
   for (const hsm of hsms) {
-    const clusterId = product.ready.clusters[0]?.clusterId as Known['clusterId']
+    const clusterId = instance.ready.clusters[0]?.clusterId as Known['clusterId']
     const { refused, done } = await askWithoutLogin(stranger.nats, engine, clusterId, hsm, handle)
     t.true(refused > 100)
     t.deepEqual(done, [], 'nothing that needs a login')
@@ -261,22 +261,22 @@ test.serial('an attacker on the bus who replays, alters and forges messages can 
   await moreSignatures(signers, 3)
   await Promise.all(signers.map((signer) => signer.stop()))
   wereOnlyKeptWaiting(t, signers)
-  const after = await holdings(t, product)
+  const after = await holdings(t, instance)
   t.deepEqual(after, before)
-  const program = systemPrograms(t, product)
+  const program = systemPrograms(t, instance)
   t.regex((await program?.asUser('--list-objects', '--type', 'privkey'))?.text ?? '', /label: +pair/)
   t.not((await program?.tool('--login', '--pin', `${PIN}x`, '--list-objects'))?.status, 0)
-  await makeKey(t, product, 'afterwards')
-  await agreement(product, 3)
-  const { same, compared } = await product.asked<Verified>('replay', '--verify')
+  await makeKey(t, instance, 'afterwards')
+  await agreement(instance, 3)
+  const { same, compared } = await instance.asked<Verified>('replay', '--verify')
   t.true(same && compared)
   await until(
-    () => product.hsmlab('audit', 'verify'),
+    () => instance.hsmlab('audit', 'verify'),
     ({ status, text }) => status === 0 && text.match(/^hsm-.*complete and unaltered$/gm)?.length === 4,
   )
-  const told = await logsOf(product)
+  const told = await logsOf(instance)
   for (const what of REFUSED) t.true(told.includes(what), what)
   t.false(/another history|failed unexpectedly/.test(told), 'nobody is accused, and nothing breaks')
   t.false(SECRETS.test(told))
-  await succeeds(t, product, 'down')
+  await succeeds(t, instance, 'down')
 })

@@ -10,39 +10,39 @@ import {
 } from '../support/nats-services.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { servicesOf } from '../support/processes.ts'
-import { type Home, makeHome, up, type Arguments } from '../support/product.ts'
+import { type Home, makeHome, up, type Arguments } from '../support/instance.ts'
 import { pkcs11ToolSigner, wireSigners } from '../support/signers.ts'
 
 test.serial(
   'over NATS each service is a process, and real programs keep working when an AZ fails and recovers',
   async (t) => {
-    const product = await startOverNats(t)
-    if (product === undefined) return
-    const programs = systemPrograms(t, product)
+    const instance = await startOverNats(t)
+    if (instance === undefined) return
+    const programs = systemPrograms(t, instance)
     if (programs === undefined) return
-    t.deepEqual([...(await servicesOf(product.ready.pid)).keys()].toSorted(), SERVICES)
-    await describedBy(t, product)
+    t.deepEqual([...(await servicesOf(instance.ready.pid)).keys()].toSorted(), SERVICES)
+    await describedBy(t, instance)
     await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'pair', '--id', '01', '--private')
-    await signsAndVerifies(t, product, programs, '01')
-    await makeKey(t, product, 'before')
+    await signsAndVerifies(t, instance, programs, '01')
+    await makeKey(t, instance, 'before')
 
-    const signers = [...(await wireSigners(t, product, 2)), await pkcs11ToolSigner(product, programs)]
+    const signers = [...(await wireSigners(t, instance, 2)), await pkcs11ToolSigner(instance, programs)]
     t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
     await moreSignatures(signers, 2)
-    await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1a')
-    t.false((await servicesOf(product.ready.pid)).has('hsm-node us-east-1a'), 'its process is gone')
+    await succeeds(t, instance, 'chaos', 'kill-az', 'us-east-1a')
+    t.false((await servicesOf(instance.ready.pid)).has('hsm-node us-east-1a'), 'its process is gone')
     await moreSignatures(signers, 3)
     noneFailed(t, signers, 'without us-east-1a')
-    await makeKey(t, product, 'meanwhile')
-    await succeeds(t, product, 'chaos', 'heal')
-    await agreement(product, 3)
+    await makeKey(t, instance, 'meanwhile')
+    await succeeds(t, instance, 'chaos', 'heal')
+    await agreement(instance, 3)
     await moreSignatures(signers, 1)
     noneFailed(t, signers, 'when us-east-1a was back')
-    t.true((await hsmsOf(product)).every(({ chaos, keys }) => chaos === 'none' && keys === 2 + 2 * 2 + 2 + 2))
-    const seen = (await hsmsOf(product)).map(({ traffic }) => traffic?.latencies.some((count) => count > 0))
+    t.true((await hsmsOf(instance)).every(({ chaos, keys }) => chaos === 'none' && keys === 2 + 2 * 2 + 2 + 2))
+    const seen = (await hsmsOf(instance)).map(({ traffic }) => traffic?.latencies.some((count) => count > 0))
     t.deepEqual(seen, [true, true, true], 'the client proxy tells what it saw of each HSM')
-    await replayGivesTheLiveState(t, product)
-    await auditIsComplete(t, product)
+    await replayGivesTheLiveState(t, instance)
+    await auditIsComplete(t, instance)
     t.log(`longest signature ${Math.round(Math.max(...signers.map((signer) => signer.longestMillis())))} ms`)
   },
 )

@@ -18,24 +18,24 @@ import {
 import { until } from '../support/until.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { killService, servicesOf } from '../support/processes.ts'
-import { up } from '../support/product.ts'
+import { up } from '../support/instance.ts'
 import { wireSigners } from '../support/signers.ts'
 
 test.serial(
   'a node, the controller, the proxy, NATS and the audit sink recover from kill -9 with all acknowledged data',
   async (t) => {
-    const product = await startOverNats(t)
-    if (product === undefined) return
-    const programs = systemPrograms(t, product)
+    const instance = await startOverNats(t)
+    if (instance === undefined) return
+    const programs = systemPrograms(t, instance)
     if (programs === undefined) return
-    const { ready, server } = product
+    const { ready, server } = instance
     await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'pair', '--id', '01', '--private')
     const labels = ['pair', 'pair']
     const makeAnother = async (label: string): Promise<void> => {
-      await makeKey(t, product, label)
+      await makeKey(t, instance, label)
       labels.push(label)
     }
-    const signers = await wireSigners(t, product, 1)
+    const signers = await wireSigners(t, instance, 1)
     t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
     await moreSignatures(signers, 2)
 
@@ -44,21 +44,21 @@ test.serial(
       await makeAnother(`after ${name}`)
       await moreSignatures(signers, 3)
       noneFailed(t, signers, `${name} killed`)
-      await agreement(product, 3)
+      await agreement(instance, 3)
     }
     // The address that programs were given is still the right one.
-    await describedBy(t, product)
+    await describedBy(t, instance)
 
     // A service that dies while NATS is down cannot start, but is restarted once NATS is back.
     await server.kill()
     await killService(ready.pid, 'audit-sink')
     await until(
-      () => readFile(join(product.data, 'hsmlab.log'), 'utf8'),
+      () => readFile(join(instance.data, 'hsmlab.log'), 'utf8'),
       (log) => log.includes('audit-sink: No NATS server answers'),
     )
     await server.restart()
     await until(
-      () => product.cloudhsmCli(undefined, 'cluster', 'hsm-info'),
+      () => instance.cloudhsmCli(undefined, 'cluster', 'hsm-info'),
       ({ status }) => status === 0,
     )
     await moreSignatures(signers, 3)
@@ -73,29 +73,29 @@ test.serial(
 
     await killService(ready.pid, 'client-proxy')
     await until(
-      () => product.cloudhsmCli(undefined, 'cluster', 'hsm-info'),
+      () => instance.cloudhsmCli(undefined, 'cluster', 'hsm-info'),
       ({ status }) => status === 0,
     )
-    await signsAndVerifies(t, product, programs, '01')
+    await signsAndVerifies(t, instance, programs, '01')
     await makeAnother('after client-proxy')
-    const listed = (await labelsOf(product)).filter((label) => label !== '')
+    const listed = (await labelsOf(instance)).filter((label) => label !== '')
     t.deepEqual(listed.toSorted(), labels.toSorted())
-    await agreement(product, 3)
-    await replayGivesTheLiveState(t, product)
-    await auditIsComplete(t, product)
+    await agreement(instance, 3)
+    await replayGivesTheLiveState(t, instance)
+    await auditIsComplete(t, instance)
 
     const services = [...(await servicesOf(ready.pid)).values()]
     t.is(services.length, SERVICES.length)
-    await succeeds(t, product, 'down')
-    t.is(await product.exited, 0)
+    await succeeds(t, instance, 'down')
+    t.is(await instance.exited, 0)
     t.deepEqual(
       services.filter((pid) => existsSync(`/proc/${pid}`)),
       [],
     )
-    t.is((await product.hsmlab('replay', '--verify')).status, 0)
-    t.is((await product.hsmlab('audit', 'verify')).status, 0)
+    t.is((await instance.hsmlab('replay', '--verify')).status, 0)
+    t.is((await instance.hsmlab('audit', 'verify')).status, 0)
 
-    const again = { ...product, ...(await up(t, product, ...overNats(server))) }
+    const again = { ...instance, ...(await up(t, instance, ...overNats(server))) }
     t.deepEqual((await labelsOf(again)).filter((label) => label !== '').toSorted(), labels.toSorted())
     await agreement(again, 3)
     await signsAndVerifies(t, again, programs, '01')
@@ -106,18 +106,18 @@ test.serial(
 test.serial(
   'over NATS a key in the HSMs works while the controller is dead, and after kill -9 of the region',
   async (t) => {
-    const product = await startOverNats(t)
-    if (product === undefined) return
-    const client = checkedClient(t, product.ready.endpoint, undefined)
+    const instance = await startOverNats(t)
+    if (instance === undefined) return
+    const client = checkedClient(t, instance.ready.endpoint, undefined)
     const { CiphertextBlob } = await client.send(
       new kms.EncryptCommand({ KeyId: 'alias/hsmlab', Plaintext: Buffer.from('hello') }),
     )
     const decrypt = async () =>
       Buffer.from((await client.send(new kms.DecryptCommand({ CiphertextBlob }))).Plaintext ?? []).toString()
-    t.is((await product.hsmlab('chaos', 'kill-service', 'controller')).status, 0)
+    t.is((await instance.hsmlab('chaos', 'kill-service', 'controller')).status, 0)
     t.is(await decrypt(), 'hello')
-    t.is((await product.hsmlab('chaos', 'heal')).status, 0)
-    t.is((await product.hsmlab('chaos', 'restart-service', 'region')).status, 0)
+    t.is((await instance.hsmlab('chaos', 'heal')).status, 0)
+    t.is((await instance.hsmlab('chaos', 'restart-service', 'region')).status, 0)
     t.is(
       await until(
         () => decrypt().catch(String),

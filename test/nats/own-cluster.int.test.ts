@@ -6,7 +6,7 @@ import { createCa, issueServerCertificate } from '@hsmlab/adapter-node'
 import { makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete } from '../support/nats-services.ts'
 import { servicesOf } from '../support/processes.ts'
-import { type Home, makeHome, up } from '../support/product.ts'
+import { type Home, makeHome, up } from '../support/instance.ts'
 import { read } from '../support/repository.ts'
 import { requireTool } from '../support/tools.ts'
 

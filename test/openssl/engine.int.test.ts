@@ -6,9 +6,9 @@ import { ownProgram } from '@hsmlab/ports/programs'
 import { ownAddress } from '../support/network.ts'
 import { followPage } from '../support/page.ts'
 import { until } from '../support/until.ts'
-import { PIN, type Product, startProduct } from '../support/product.ts'
+import { PIN, type Instance, startInstance } from '../support/instance.ts'
 import { type CommandLine, run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { certifySite, makeReference, opensslIn, useKeys } from './keys.ts'
 import { apacheSettings, nginxSettings } from './settings.ts'
@@ -16,14 +16,14 @@ import { checkSignatures, shakeHands, startServer, visit } from './web-server.ts
 
 /** Clients connect to hsmlab over the network, as CloudHSM clients do. */
 const address = ownAddress()
-const product = shareProduct(test, '--listen', address)
+const instance = shareInstance(test, '--listen', address)
 
-type Ready = Readonly<{ home: Product; env: NodeJS.ProcessEnv }>
+type Ready = Readonly<{ home: Instance; env: NodeJS.ProcessEnv }>
 let ready: Promise<Ready> | undefined
 
 /** The client installed as AWS's packages install it, and files for an RSA and an EC key. */
 const prepare = async (t: ExecutionContext): Promise<Ready> => {
-  const home = await product()
+  const home = await instance()
   await chmod(home.folder, 0o711) // The workers of nginx are not root.
   const prefix = home.file('opt/cloudhsm')
   t.is((await home.hsmlab('install-client', '--prefix', prefix)).status, 0)
@@ -143,5 +143,5 @@ test.serial('Apache works with the settings of the AWS guide', async (t) => {
 
 test.serial('following the page on CloudHSM configurations produces a key file and a certificate', async (t) => {
   const tools = ['libcloudhsm_openssl_engine.so', 'openssl'] as const
-  await followPage(t, await startProduct(t, '--strict'), 'cloudhsm-configuration', { tools })
+  await followPage(t, await startInstance(t, '--strict'), 'cloudhsm-configuration', { tools })
 })

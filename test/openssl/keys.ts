@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
-import { type Home, PIN, USER1 } from '../support/product.ts'
+import { type Home, PIN, USER1 } from '../support/instance.ts'
 import { type Ran, run } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 

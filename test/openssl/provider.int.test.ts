@@ -3,22 +3,22 @@ import { join } from 'node:path'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import test, { type ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
-import { PIN, type Product } from '../support/product.ts'
+import { PIN, type Instance } from '../support/instance.ts'
 import { type CommandLine, killGroup, launch, run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { inTrixie, requireTool, toolOf } from '../support/tools.ts'
 import { certifySite, makeReference, type OpenSsl, opensslIn, useKeys } from './keys.ts'
 import { haproxySettings, nginxSettings, providerSettings } from './settings.ts'
 import { checkSignatures, shakeHands, startServer, VERSIONS, visit } from './web-server.ts'
 
-const product = shareProduct(test, '--ml-dsa-in-fips')
+const instance = shareInstance(test, '--ml-dsa-in-fips')
 
-type Ready = Readonly<{ home: Product; env: NodeJS.ProcessEnv }>
+type Ready = Readonly<{ home: Instance; env: NodeJS.ProcessEnv }>
 let ready: Promise<Ready> | undefined
 
 /** A folder with `cloudhsm.so`, and files for an RSA and an EC key. */
 const prepare = async (t: ExecutionContext, provider: string): Promise<Ready> => {
-  const home = await product()
+  const home = await instance()
   await mkdir(home.file('modules'))
   await symlink(provider, home.file('modules/cloudhsm.so'))
   const path = home.file('cloudhsm.cnf')

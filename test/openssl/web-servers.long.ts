@@ -8,7 +8,7 @@ import { apacheSettings, haproxySettings, nginxSettings, providerSettings } from
 import { shakeHands, startServer, VERSIONS, visit } from './web-server.ts'
 import { ownAddress } from '../support/network.ts'
 import { until } from '../support/until.ts'
-import { PIN, type Product, startProduct } from '../support/product.ts'
+import { PIN, type Instance, startInstance } from '../support/instance.ts'
 import { type CommandLine, run } from '../support/run.ts'
 import { hasTools, requireTool } from '../support/tools.ts'
 
@@ -18,7 +18,7 @@ type Library = 'engine' | 'provider'
 
 /** `args` start the server, and `reload` is the signal that makes it read its settings again. */
 type Server = Readonly<{ words: CommandLine; rsaPort: number; ecPort: number; reload: NodeJS.Signals }>
-type Setup = (home: Product, program: Program, library: Library) => Promise<Server>
+type Setup = (home: Instance, program: Program, library: Library) => Promise<Server>
 
 const nginx: Setup = async ({ folder, file }, program, library) => {
   const port = await freePort()
@@ -53,7 +53,7 @@ const haproxy: Setup = async ({ folder, file }, program) => {
 }
 
 /** Installs and configures the client, and makes the keys and certificates. Resolves to the variables of a server. */
-const prepare = async (t: ExecutionContext, home: Product, address: string, library: Library) => {
+const prepare = async (t: ExecutionContext, home: Instance, address: string, library: Library) => {
   await chmod(home.folder, 0o711) // Workers are not root.
   const prefix = home.file('opt/cloudhsm')
   t.is((await home.hsmlab('install-client', '--prefix', prefix)).status, 0)
@@ -102,7 +102,7 @@ for (const [name, tool, setup, library] of CASES) {
     const program = requireTool(t, tool)
     if (program === undefined || !hasTools(t, 'openssl', `libcloudhsm_openssl_${library}.so`)) return
     const address = ownAddress()
-    const home = await startProduct(t, '--listen', address)
+    const home = await startInstance(t, '--listen', address)
     t.teardown(() => home.hsmlab('down'))
     const env = await prepare(t, home, address, library)
     const ca = await certifySite(home, opensslIn(t, home, {}))

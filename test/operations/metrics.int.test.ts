@@ -1,6 +1,6 @@
 import test from 'ava'
 import { until } from '../support/until.ts'
-import { PIN, startProduct } from '../support/product.ts'
+import { PIN, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 import { scrape } from './metrics-setup.ts'
@@ -17,7 +17,7 @@ test('/metrics is valid for Prometheus, and counts calls and keys', async (t) =>
   const tool = requireTool(t, 'pkcs11-tool')
   const module = requireTool(t, 'libhsmlab_pkcs11.so')
   if (promtool === undefined || tool === undefined || module === undefined) return
-  const { ready, env } = await startProduct(t)
+  const { ready, env } = await startInstance(t)
   const before = await scrape(ready.endpoint)
   const login = ['--module', module, '--login', '--pin', PIN]
   const make = await run(tool, [...login, '--keypairgen', '--key-type', 'EC:prime256v1', '--id', '01'], { env })

@@ -11,9 +11,9 @@ test('over NATS each service serves its own metrics, and aws logs reads the audi
   const aws = requireTool(t, 'aws')
   if (promtool === undefined || aws === undefined) return
   const [first, ...more] = await freePorts(5)
-  const product = await startOverNats(t, '--metrics-port', String(first))
-  if (product === undefined) return
-  const { ready, env } = product
+  const instance = await startOverNats(t, '--metrics-port', String(first))
+  if (instance === undefined) return
+  const { ready, env } = instance
   const urls = [ready.endpoint, ...[first, ...more].map((port) => `http://127.0.0.1:${port}`)]
   const pages = await Promise.all(urls.map(scrape))
   for (const page of pages) {

@@ -1,12 +1,12 @@
 import type { ExecutionContext } from 'ava'
 import type { CollectedSpan, Collector } from '../support/collector.ts'
 import { until } from '../support/until.ts'
-import { PIN, type Product } from '../support/product.ts'
+import { PIN, type Instance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
 /** Generates a key pair and signs with `pkcs11-tool`. Returns false if the tool is not installed. */
-export const signs = async (t: ExecutionContext, { env }: Product): Promise<boolean> => {
+export const signs = async (t: ExecutionContext, { env }: Instance): Promise<boolean> => {
   const tool = requireTool(t, 'pkcs11-tool')
   const module = requireTool(t, 'p11-kit-client.so')
   if (tool === undefined || module === undefined) return false

@@ -1,13 +1,13 @@
 import test from 'ava'
 import { startCollector } from '../support/collector.ts'
 import { until } from '../support/until.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { signatureIn, signs } from './traces-setup.ts'
 
 test('a signature is one trace, from C_Sign in the client proxy to the HSM, without secrets', async (t) => {
   const collector = await startCollector(t)
-  const product = await startProduct(t, '--otlp', collector.url)
-  if (!(await signs(t, product))) return
+  const instance = await startInstance(t, '--otlp', collector.url)
+  if (!(await signs(t, instance))) return
   const { call, work } = await signatureIn(collector)
   t.is(call.name, 'C_Sign')
   t.is(call.traceId, work.traceId)

@@ -1,6 +1,6 @@
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, makeHome, type Arguments } from '../support/product.ts'
+import { bin, makeHome, type Arguments } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { example, NODE_TEST } from './examples-setup.ts'

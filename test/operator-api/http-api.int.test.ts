@@ -6,22 +6,22 @@ import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { API_OPERATIONS, type ApiOperations } from '@hsmlab/protocol/local'
 import { ownAddress } from '../support/network.ts'
-import { bin, makeHome } from '../support/product.ts'
+import { bin, makeHome } from '../support/instance.ts'
 import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
 // The SDK would warn of Node 20 in every test.
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
-const product = shareProduct(test, '--allow-reset')
+const instance = shareInstance(test, '--allow-reset')
 
 type Json = Readonly<Record<string, unknown>>
 type Answer = Readonly<{ status: number; body: Json }>
 
 const ask = async (method: string, path: string, body?: unknown, headers: Json = {}): Promise<Answer> => {
-  const { env } = await product()
+  const { env } = await instance()
   const answer = await fetch(`${env['HSMLAB_API_URL']}${path}`, {
     method,
     // The validators can block this process for longer than the server keeps an idle connection.
@@ -89,7 +89,7 @@ test.serial('the description is valid OpenAPI, and every operation conforms to i
   t.like(await call('listFaults'), { ended: [{ text: 'lose-login' }, { id }] })
 
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
-  const kms = new KMSClient({ endpoint: (await product()).ready.endpoint, region: 'us-east-1', credentials })
+  const kms = new KMSClient({ endpoint: (await instance()).ready.endpoint, region: 'us-east-1', credentials })
   await call('startRecording')
   const KeyId = (await kms.send(new CreateKeyCommand({}))).KeyMetadata?.KeyId ?? ''
   await call('stopRecording')

@@ -5,7 +5,7 @@ import type { AuditReport, FindingsReport, KeyHistory, ReplayReport } from '@hsm
 import { makeKey } from '../support/make-key.ts'
 import { startOverNats } from '../support/nats.ts'
 import { wiredHosts } from '../support/own-network.ts'
-import { makeHome, startProductIn } from '../support/product.ts'
+import { makeHome, startInstanceIn } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { elsewhere, variablesFor } from './remote-setup.ts'
@@ -16,12 +16,12 @@ test.serial('another host needs TLS, and trusts the host names given at startup'
   if (!hasTools(t, 'root', 'busybox', 'curl')) return
   const [host, client] = await wiredHosts(t, toolOf(t, 'busybox'))
   const settings = ['HSMLAB_CONSOLE_HOST=0.0.0.0', 'HSMLAB_CONSOLE_NAMES=lab.test', `HSMLAB_API_TOKEN=${TOKEN}`]
-  const product = await startProductIn(
+  const instance = await startInstanceIn(
     (command, args) => host.enter(toolOf(t, 'busybox'), ['env', ...settings, command, ...args]),
     t,
     '--empty',
   )
-  const caFile = join(product.data, 'consoleCA.crt')
+  const caFile = join(instance.data, 'consoleCA.crt')
   const at = `${host.address}:4581`
   const far = await elsewhere(
     t,
@@ -44,15 +44,15 @@ test.serial('another host needs TLS, and trusts the host names given at startup'
 })
 
 test.serial('an unreachable service is reported, and no check passes without its logs', async (t) => {
-  const product = await startOverNats(t, '--console-port', '0')
-  if (product === undefined) return
-  await makeKey(t, product, 'invoices')
-  const far = await elsewhere(t, await variablesFor(product))
+  const instance = await startOverNats(t, '--console-port', '0')
+  if (instance === undefined) return
+  await makeKey(t, instance, 'invoices')
+  const far = await elsewhere(t, await variablesFor(instance))
   t.like(await far.asked('audit', 'verify'), { sound: true })
 
   await far.hsmlab('chaos', 'kill-az', 'us-east-1b')
   const away = { log: 'us-east-1b', code: 'ServiceAway' }
-  t.like(await product.asked('replay', '--verify'), { same: true, readFromFolder: ['hsm-node-us-east-1b'] })
+  t.like(await instance.asked('replay', '--verify'), { same: true, readFromFolder: ['hsm-node-us-east-1b'] })
   const { same, logs } = await far.asked<ReplayReport>('replay', '--verify')
   t.false(same)
   t.like(logs.at(-1), away)
@@ -74,7 +74,7 @@ test.serial('an unreachable service is reported, and no check passes without its
   const operator = await makeHome(t)
   await mkdir(operator.data)
   for (const name of ['keys', 'instance.json']) {
-    await cp(join(product.data, name), join(operator.data, name), { recursive: true })
+    await cp(join(instance.data, name), join(operator.data, name), { recursive: true })
   }
   const zones = ['a', 'b', 'c'].map((zone) => `hsm-node-us-east-1${zone}`)
   const titles = ['controller', 'region', 'audit-sink', 'client-proxy', 'client-proxy-2', ...zones]

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { NODE } from '@hsmlab/ports/programs'
 import type { Enter } from '../support/own-network.ts'
-import { bin, type Home, makeHome, type Owner, type Arguments } from '../support/product.ts'
+import { bin, type Home, makeHome, type Owner, type Arguments } from '../support/instance.ts'
 import { killGroup, launch, type Ran, run } from '../support/run.ts'
 import { until } from '../support/until.ts'
 
@@ -54,5 +54,5 @@ export const elsewhere = async (
 }
 
 /** The variables that `hsmlab env --remote` prints for another host. */
-export const variablesFor = (product: Home, host = '127.0.0.1'): Promise<Variables> =>
-  product.asked<Variables>('env', '--remote', host)
+export const variablesFor = (instance: Home, host = '127.0.0.1'): Promise<Variables> =>
+  instance.asked<Variables>('env', '--remote', host)

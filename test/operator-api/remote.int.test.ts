@@ -11,30 +11,30 @@ import { openBrowser, openPage } from '../console/browser.ts'
 import { bucketWith, s3At } from '../s3/sdk.ts'
 import { hsmsOf } from '../support/cluster.ts'
 import { makeKey } from '../support/make-key.ts'
-import { type Product, startProduct } from '../support/product.ts'
+import { type Instance, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
-import { sharedOwner } from '../support/shared-product.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
 import { type Elsewhere, elsewhere, type Variables, variablesFor } from './remote-setup.ts'
 
 const owner = sharedOwner(test)
-let product: Product
+let instance: Instance
 let variables: Variables
 let far: Elsewhere
 let url: string
 let caFile: string
 
 test.before(async (t) => {
-  product = await startProduct(owner, '--console-port', '0', '--no-key-availability-check')
-  await makeKey(t, product, 'invoices')
-  variables = await variablesFor(product)
+  instance = await startInstance(owner, '--console-port', '0', '--no-key-availability-check')
+  await makeKey(t, instance, 'invoices')
+  variables = await variablesFor(instance)
   far = await elsewhere(owner, variables)
   url = variables['HSMLAB_URL'] ?? ''
-  caFile = join(product.data, 'consoleCA.crt')
+  caFile = join(instance.data, 'consoleCA.crt')
 })
 
 test.serial('replay and audit print the same over TLS as in the data folder, also for a powered-off HSM', async (t) => {
-  const hsmId = (await hsmsOf(product))[0]?.hsmId ?? ''
+  const hsmId = (await hsmsOf(instance))[0]?.hsmId ?? ''
   t.is((await far.hsmlab('chaos', 'kill-hsm', hsmId)).status, 0)
   t.regex((await far.hsmlab('status')).text, new RegExp(`at ${url}\\n.*${hsmId} .*killed`, 's'))
   const { same, logs } = await far.asked<ReplayReport>('replay', '--verify')
@@ -44,7 +44,7 @@ test.serial('replay and audit print the same over TLS as in the data folder, als
     ['audit', 'key', 'invoices'],
     ['audit', 'show', '--hsm', hsmId],
   ]) {
-    const [here, there] = [await product.hsmlab(...args), await far.hsmlab(...args)]
+    const [here, there] = [await instance.hsmlab(...args), await far.hsmlab(...args)]
     t.deepEqual([there.status, there.text], [0, here.text])
   }
   const { findings } = await far.asked<FindingsReport>('audit', 'findings')
@@ -58,7 +58,7 @@ test.serial('the operator signs for another host, which verifies the proofs with
   const { logs } = await far.asked<Readonly<{ logs: ReadonlyArray<Signed> }>>('audit', 'checkpoint')
   const { checkpoint = '', key = '', hsmId = '' } = logs[0] ?? {}
   await writeFile(far.file('earlier'), checkpoint)
-  await makeKey(t, product, 'later')
+  await makeKey(t, instance, 'later')
   await writeFile(far.file('growth'), (await far.hsmlab('audit', 'prove', '--since', 'earlier')).stdout)
   await writeFile(far.file('record'), (await far.hsmlab('audit', 'prove', `${hsmId}/1`)).stdout)
   t.is((await far.hsmlab('audit', 'key', 'invoices', '--from', '2h', '--bundle', 'story')).status, 0)
@@ -71,11 +71,11 @@ test.serial('the operator signs for another host, which verifies the proofs with
 })
 
 test.serial('audit verify on another host finds a missing file of an object', async (t) => {
-  const s3 = s3At(product.ready.endpoint)
+  const s3 = s3At(instance.ready.endpoint)
   const bucket = await bucketWith(s3)
   await s3.putObject({ Bucket: bucket, Key: 'large', Body: Buffer.alloc(300_000) })
   t.like(await far.asked<AuditReport>('audit', 'verify'), { sound: true, objects: { files: 1 } })
-  await rm(join(product.data, 's3/objects'), { recursive: true })
+  await rm(join(instance.data, 's3/objects'), { recursive: true })
   t.like(await far.asked<AuditReport>('audit', 'verify'), {
     sound: false,
     objects: { flaws: [{ bucket, key: 'large', is: 'missing' }] },
@@ -85,8 +85,8 @@ test.serial('audit verify on another host finds a missing file of an object', as
 test.serial('env and open print addresses for the requesting host, and no paths', async (t) => {
   const named = far.with({ HSMLAB_URL: url.replace('127.0.0.1', 'localhost') })
   const printed = await named.asked<Variables>('env')
-  t.is(printed['AWS_ENDPOINT_URL'], product.ready.endpoint.replace('127.0.0.1', 'localhost'))
-  t.false(JSON.stringify(printed).includes(product.folder))
+  t.is(printed['AWS_ENDPOINT_URL'], instance.ready.endpoint.replace('127.0.0.1', 'localhost'))
+  t.false(JSON.stringify(printed).includes(instance.folder))
   const opened = (await named.hsmlab('open', '--print')).text
   t.is(opened, `${printed['HSMLAB_URL']}/#token=${variables['HSMLAB_API_TOKEN']}\n`)
   t.is((await far.with({ HSMLAB_URL: opened, HSMLAB_API_TOKEN: '', HSMLAB_CA: caFile }).hsmlab('clock')).status, 0)
@@ -95,12 +95,12 @@ test.serial('env and open print addresses for the requesting host, and no paths'
 test.serial(
   '--data overrides HSMLAB_URL, which overrides HSMLAB_DATA; a command that needs a folder refuses',
   async (t) => {
-    const both = far.with({ HSMLAB_DATA: product.data })
+    const both = far.with({ HSMLAB_DATA: instance.data })
     for (const args of [['down'], ['reset', '--yes', '--stop'], ['save', 'state'], ['repair'], ['logs']]) {
       t.like(await both.asked(...args), { error: { code: 'FolderNeeded' } }, args.join(' '))
     }
     t.is((await both.hsmlab('status', '--data', 'none')).status, 3)
-    t.like(await both.asked('env', '--data', product.data), { HSMLAB_URL: '', HSMLAB_DATA: product.data })
+    t.like(await both.asked('env', '--data', instance.data), { HSMLAB_URL: '', HSMLAB_DATA: instance.data })
     const script = 'console.log(process.env.HSMLAB_URL, process.env.HSMLAB_API_TOKEN === process.argv[1])'
     const ran = await far.hsmlab('run', '--empty', '--', NODE, '-e', script, variables['HSMLAB_API_TOKEN'] ?? '')
     t.is(ran.stdout.toString(), 'undefined false\n', ran.text)
@@ -115,14 +115,14 @@ test.serial('each invalid variable is refused with its cause, and without printi
     [{ HSMLAB_API_TOKEN: '' }, 1, /needs its token in HSMLAB_API_TOKEN/],
     [{ HSMLAB_API_TOKEN: 'b'.repeat(32) }, 1, /has another token/],
     [{ HSMLAB_CA: '' }, 1, /not from a CA that is trusted here/],
-    [{ HSMLAB_CA: join(product.data, 'customerCA.crt') }, 1, /not from a CA that is trusted here/],
+    [{ HSMLAB_CA: join(instance.data, 'customerCA.crt') }, 1, /not from a CA that is trusted here/],
     [{ HSMLAB_CA: `sha256:${'0'.repeat(64)}` }, 1, /not from the CA that HSMLAB_CA pins/],
     [{ HSMLAB_CA: 'missing.crt' }, 1, /HSMLAB_CA: Cannot read missing\.crt/],
     [{ HSMLAB_URL: 'localhost:4581' }, 1, /HSMLAB_URL must be/],
-    [{ HSMLAB_URL: product.ready.endpoint }, 1, /is not hsmlab's console/],
+    [{ HSMLAB_URL: instance.ready.endpoint }, 1, /is not hsmlab's console/],
     [{ HSMLAB_URL: `https://127.0.0.1:${(other.address() as AddressInfo).port}` }, 1, /does not speak TLS/],
     [{ HSMLAB_URL: `http://127.0.0.1:${(other.address() as AddressInfo).port}` }, 1, /has version 9\.1\.0/],
-    [{ HSMLAB_URL: `http://127.0.0.1:${await freePort()}`, HSMLAB_DATA: product.data }, 3, /nobody listens there/],
+    [{ HSMLAB_URL: `http://127.0.0.1:${await freePort()}`, HSMLAB_DATA: instance.data }, 3, /nobody listens there/],
   ]
   for (const [wrong, exit, why] of mistakes) {
     const { status, text } = await far.with(wrong).hsmlab('replay')
@@ -156,7 +156,7 @@ test.serial('commands that follow changes print each change, and fail when the i
   await Promise.all([watch.shows(/All HSMs hold the same keys/), tail.shows(/Opcode/)])
   await far.hsmlab('chaos', 'kill-az', 'us-east-1b')
   await watch.shows(/zone killed/)
-  await product.kill()
+  await instance.kill()
   for (const [status, errors] of await Promise.all([watch.ended, tail.ended])) {
     t.regex(errors, /The connection to hsmlab at \S+ is lost/)
     t.is(status, 1)

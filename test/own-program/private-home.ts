@@ -1,6 +1,6 @@
 import { mkdir, readdir } from 'node:fs/promises'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, type Home, makeHome, type Owner, type Arguments } from '../support/product.ts'
+import { bin, type Home, makeHome, type Owner, type Arguments } from '../support/instance.ts'
 import { launch, type Ran, run } from '../support/run.ts'
 
 export type PrivateHome = Home &

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import test from 'ava'
 import type { Profile } from '@hsmlab/scenario/profile'
-import { PIN } from '../support/product.ts'
+import { PIN } from '../support/instance.ts'
 import { hasTools } from '../support/tools.ts'
 import { HABITS, HABITS_VARIABLES } from './habits.ts'
 import { privateHome } from './private-home.ts'

@@ -10,19 +10,19 @@ import {
 } from '@aws-sdk/client-s3'
 import type { ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
-import { makeHome, type Product, up, type Arguments } from '../support/product.ts'
+import { makeHome, type Instance, up, type Arguments } from '../support/instance.ts'
 
 const Bucket = 'orders'
 
-export const clientsOf = ({ ready: { endpoint } }: Pick<Product, 'ready'>) => {
+export const clientsOf = ({ ready: { endpoint } }: Pick<Instance, 'ready'>) => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' }
   const settings = { endpoint, region: 'us-east-1', credentials, maxAttempts: 1 }
   return { kms: new KMSClient(settings), s3: new S3Client({ ...settings, forcePathStyle: true }) }
 }
 
 /** Keeps writing objects, each under a new KMS key, so that a saved state in which S3 is ahead of KMS is unreadable. */
-const keepWriting = async (product: Product) => {
-  const { kms, s3 } = clientsOf(product)
+const keepWriting = async (instance: Instance) => {
+  const { kms, s3 } = clientsOf(instance)
   await s3.send(new CreateBucketCommand({ Bucket }))
   const state = { written: 0, isStopped: false }
   const write = async (): Promise<void> => {
@@ -48,16 +48,16 @@ const keepWriting = async (product: Product) => {
   return { written: () => state.written, stop: () => ((state.isStopped = true), writing) }
 }
 
-export const savesUnderLoad = async (t: ExecutionContext, product: Product, ...way: Arguments): Promise<void> => {
-  await product.configure('configure-pkcs11', '--disable-key-availability-check')
-  const file = product.file('state')
-  const writer = await keepWriting(product)
+export const savesUnderLoad = async (t: ExecutionContext, instance: Instance, ...way: Arguments): Promise<void> => {
+  await instance.configure('configure-pkcs11', '--disable-key-availability-check')
+  const file = instance.file('state')
+  const writer = await keepWriting(instance)
   const before = writer.written()
-  const saved = await product.hsmlab('save', file)
+  const saved = await instance.hsmlab('save', file)
   await writer.stop()
   t.is(saved.status, 0, saved.text)
   t.is((await stat(file)).mode & 0o777, 0o600)
-  await product.stop()
+  await instance.stop()
 
   const home = await makeHome(t)
   const { s3 } = clientsOf(await up(t, home, '--from', file, ...way))
@@ -74,5 +74,5 @@ export const savesUnderLoad = async (t: ExecutionContext, product: Product, ...w
     t.is(verified.status, 0, verified.text)
   }
   const settings = await readFile(join(home.data, 'etc/cloudhsm-pkcs11.cfg'), 'utf8')
-  t.true(settings.includes(home.data) && !settings.includes(product.data), settings)
+  t.true(settings.includes(home.data) && !settings.includes(instance.data), settings)
 }

@@ -2,7 +2,7 @@ import { mkdir, readdir, readFile, symlink, truncate, writeFile } from 'node:fs/
 import { join } from 'node:path'
 import { CreateKeyCommand } from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
-import { type Home, makeHome, startProduct, type Arguments } from '../support/product.ts'
+import { type Home, makeHome, startInstance, type Arguments } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { smallDisk } from '../support/small-disk.ts'
@@ -11,15 +11,15 @@ import { privateHome } from './private-home.ts'
 import { clientsOf, savesUnderLoad } from './save-setup.ts'
 
 test('a state saved under load has every acknowledged write, and starts in another folder', async (t) =>
-  savesUnderLoad(t, await startProduct(t)))
+  savesUnderLoad(t, await startInstance(t)))
 
 test('run --from starts a saved state, and up --from refuses damaged files', async (t) => {
-  const product = await startProduct(t, '--empty')
-  const { KeyMetadata } = await clientsOf(product).kms.send(new CreateKeyCommand({}))
-  await product.stop()
-  const file = product.file('state')
-  t.like(await product.asked('save', file), { file })
-  t.regex((await product.hsmlab('up', '--from', file)).text, /--from does not overwrite the data.*hsmlab reset/)
+  const instance = await startInstance(t, '--empty')
+  const { KeyMetadata } = await clientsOf(instance).kms.send(new CreateKeyCommand({}))
+  await instance.stop()
+  const file = instance.file('state')
+  t.like(await instance.asked('save', file), { file })
+  t.regex((await instance.hsmlab('up', '--from', file)).text, /--from does not overwrite the data.*hsmlab reset/)
 
   const home = await privateHome(t)
   const ask = `const { KMS } = require(process.argv[1])

@@ -4,12 +4,12 @@ import { CANARY, databaseTools, untilStatus } from '../databases/database-tools.
 import { freePorts } from '../support/free-ports.ts'
 import { overNats, startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
-import { makeHome, type Product, startProduct, up } from '../support/product.ts'
+import { makeHome, type Instance, startInstance, up } from '../support/instance.ts'
 import { savesUnderLoad } from './save-setup.ts'
 
 test('over NATS, a state saved under load starts although the feeds are ahead of it', async (t) => {
-  const product = await startOverNats(t)
-  if (product !== undefined) await savesUnderLoad(t, product, ...overNats(product.server))
+  const instance = await startOverNats(t)
+  if (instance !== undefined) await savesUnderLoad(t, instance, ...overNats(instance.server))
 })
 
 test('a database saved during writes runs beside the original, and also starts from a plain copy', async (t) => {
@@ -17,31 +17,31 @@ test('a database saved during writes runs beside the original, and also starts f
   if (tools === undefined) return
   const [port] = await freePorts(1)
   const named = ['--db-instance-identifier', 'shop']
-  const urlAt = async (product: Pick<Product, 'env' | 'ready'>): Promise<string> => {
+  const urlAt = async (instance: Pick<Instance, 'env' | 'ready'>): Promise<string> => {
     const described = (query: string) =>
-      tools.awsAt(product)('rds', 'describe-db-instances', ...named, '--query', `DBInstances[0].${query}`)
+      tools.awsAt(instance)('rds', 'describe-db-instances', ...named, '--query', `DBInstances[0].${query}`)
     await untilStatus(() => described('DBInstanceStatus'), 'available')
     return `owner:pass-word-1@${await described('Endpoint.Address')}:${port}/postgres`
   }
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   const login = ['--master-username', 'owner', '--master-user-password', 'pass-word-1', '--port', String(port)]
   const kind = ['--engine', 'postgres', '--db-instance-class', 'db.t4g.micro', '--allocated-storage', '20']
-  await tools.awsAt(product)('rds', 'create-db-instance', ...named, ...login, ...kind, '--storage-encrypted')
-  const url = await urlAt(product)
+  await tools.awsAt(instance)('rds', 'create-db-instance', ...named, ...login, ...kind, '--storage-encrypted')
+  const url = await urlAt(instance)
   await tools.sql(url, 'CREATE TABLE t (n serial, a text)', `INSERT INTO t (a) VALUES ('${CANARY}')`)
   const writing = tools.sql(url, "DO $$ BEGIN LOOP INSERT INTO t (a) VALUES (''); COMMIT; END LOOP; END $$")
   const rows = await until(
     async () => Number(await tools.sql(url, 'SELECT count(*) FROM t')),
     (count) => count > 1,
   )
-  const saved = await product.hsmlab('save', product.file('state'))
+  const saved = await instance.hsmlab('save', instance.file('state'))
   t.is(saved.status, 0, saved.text)
 
   const second = await makeHome(t)
-  const restored = await up(t, second, '--from', product.file('state'))
+  const restored = await up(t, second, '--from', instance.file('state'))
   const secondUrl = await urlAt(restored)
   t.not(secondUrl, url)
-  await product.stop()
+  await instance.stop()
   await writing
   const isWhole = `SELECT count(*) = max(n) AND count(*) >= ${rows}, max(a) FROM t`
   t.is(await tools.sql(secondUrl, isWhole), `t|${CANARY}`)

@@ -8,10 +8,10 @@ import { connectControl, isRunning } from '@hsmlab/adapter-node/local'
 import { NODE } from '@hsmlab/ports/programs'
 import type { Report } from '@hsmlab/scenario'
 import { until } from '../support/until.ts'
-import { bin, type Home, makeHome } from '../support/product.ts'
+import { bin, type Home, makeHome } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
 const SDK = JSON.stringify(join(root, 'node_modules/@aws-sdk/client-kms'))
@@ -147,37 +147,37 @@ test.serial("a run's instance and child processes stop with the run, even after 
   const { pid } = JSON.parse(await readFile(join(data, 'instance.json'), 'utf8')) as { pid: number }
   running.kill('SIGKILL')
   await once(running, 'exit')
-  const left = async () => ({ command: isRunning(Number(sleeper)), product: isRunning(pid), folder: existsSync(data) })
+  const left = async () => ({ command: isRunning(Number(sleeper)), instance: isRunning(pid), folder: existsSync(data) })
   const found = await until(left, (each) => !Object.values(each).includes(true))
-  t.deepEqual(found, { command: false, product: false, folder: false })
+  t.deepEqual(found, { command: false, instance: false, folder: false })
 })
 
-const productOfAll = shareProduct(test)
+const sharedInstance = shareInstance(test)
 
 test.serial('a non-strict instance rejects a strict scenario', async (t) => {
-  const product = await productOfAll()
-  const refused = await chaosRun(product, THROTTLED, '--data', product.data, '--', 'true')
+  const instance = await sharedInstance()
+  const refused = await chaosRun(instance, THROTTLED, '--data', instance.data, '--', 'true')
   t.is(refused.status, 2)
   t.regex(refused.text, /hsmlab up --strict, or add --fresh or --no-strict/)
 })
 
 test.serial('the console rejects scenarios that run commands or request URLs', async (t) => {
-  const product = await productOfAll()
-  const control = await connectControl(product.data)
+  const instance = await sharedInstance()
+  const control = await connectControl(instance.data)
   if (E.isLeft(control)) return t.fail(control.left.message)
   t.teardown(control.right.close)
-  const touch = `command: [touch, ${JSON.stringify(product.file('ran'))}]`
+  const touch = `command: [touch, ${JSON.stringify(instance.file('ran'))}]`
   for (const lines of [
     `program: { ${touch} }`,
     `timeline: [{ at: 0s, do: run, ${touch} }]`,
     `load: [{ name: a, kind: command, ${touch} }]`,
-    `load: [{ name: a, kind: http, url: '${product.ready.endpoint}' }]`,
+    `load: [{ name: a, kind: http, url: '${instance.ready.endpoint}' }]`,
   ]) {
-    await writeFile(product.file('mine.yaml'), `name: x\nduration: 1s\nstrict: false\n${lines}`)
-    const answer = await control.right.call('runScenario', { name: product.file('mine.yaml') }, () => undefined)
+    await writeFile(instance.file('mine.yaml'), `name: x\nduration: 1s\nstrict: false\n${lines}`)
+    const answer = await control.right.call('runScenario', { name: instance.file('mine.yaml') }, () => undefined)
     t.regex(E.isLeft(answer) ? answer.left.message : 'it ran', /does not start from the console/)
   }
-  t.false(existsSync(product.file('ran')))
+  t.false(existsSync(instance.file('ran')))
 })
 
 test('chaos check accepts the built-in scenarios, and validates AWS action names', async (t) => {

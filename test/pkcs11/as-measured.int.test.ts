@@ -1,15 +1,15 @@
 import test from 'ava'
-import { dataOf, USER1 } from '../support/product.ts'
+import { dataOf, USER1 } from '../support/instance.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 
 /** Checks hsmlab against behaviour that users measured on hsm2m.medium with Client SDK 5.18. */
 
-const productOfAll = shareProduct(test)
+const sharedInstance = shareInstance(test)
 const MODULE = 'libhsmlab_pkcs11.so'
 
 test.serial('the token information matches an hsm2m.medium', async (t) => {
-  const programs = systemPrograms(t, await productOfAll(), MODULE)
+  const programs = systemPrograms(t, await sharedInstance(), MODULE)
   if (programs === undefined) return
   const { text } = await programs.succeeds('--list-slots')
   t.regex(text, /token manufacturer : CloudHSM\n +token model +: LS2\n/)
@@ -20,15 +20,15 @@ test.serial('the token information matches an hsm2m.medium', async (t) => {
 test.serial(
   'pkcs11-tool generates key pairs unless CKA_PRIVATE false is configured to fail as in CloudHSM',
   async (t) => {
-    const product = await productOfAll()
-    const programs = systemPrograms(t, product, MODULE)
+    const instance = await sharedInstance()
+    const programs = systemPrograms(t, instance, MODULE)
     if (programs === undefined) return
     const pair = ['--keypairgen', '--key-type', 'EC:prime256v1', '--id', '21']
     await programs.asUser(...pair)
-    await product.configure('configure-pkcs11', '--disable-non-private-keys')
+    await instance.configure('configure-pkcs11', '--disable-non-private-keys')
     const refused = await programs.tool('--login', '--pin', 'user1:password1', ...pair)
     t.regex(refused.text, /CKR_ATTRIBUTE_VALUE_INVALID/)
-    await product.configure('configure-pkcs11', '--enable-non-private-keys')
+    await instance.configure('configure-pkcs11', '--enable-non-private-keys')
     await programs.asUser(...pair)
   },
 )
@@ -38,7 +38,7 @@ type Made = Readonly<{
 }>
 
 test.serial('a non-extractable key cannot be made extractable', async (t) => {
-  const { cloudhsmCli } = await productOfAll()
+  const { cloudhsmCli } = await sharedInstance()
   const attributes = ['--attributes', 'extractable=false']
   const size = ['--key-length-bytes', '32']
   await cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', '--label', 'fixed', ...size, ...attributes)
@@ -50,7 +50,7 @@ test.serial('a non-extractable key cannot be made extractable', async (t) => {
 })
 
 test.serial('by default a new private key is extractable and cannot sign, and RSA requires an exponent', async (t) => {
-  const { cloudhsmCli } = await productOfAll()
+  const { cloudhsmCli } = await sharedInstance()
   const labels = ['--public-label', 'public', '--private-label', 'private']
   const pair = ['key', 'generate-asymmetric-pair']
   const made = dataOf<Readonly<{ private_key: Made['key'] }>>(
@@ -63,7 +63,7 @@ test.serial('by default a new private key is extractable and cannot sign, and RS
 })
 
 test.serial('cluster-coverage counts only the available HSMs', async (t) => {
-  const { cloudhsmCli, hsmlab } = await productOfAll()
+  const { cloudhsmCli, hsmlab } = await sharedInstance()
   await hsmlab('chaos', 'kill-az', 'us-east-1a')
   const size = ['--key-length-bytes', '32']
   const made = dataOf<Made>(await cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', '--label', 'two', ...size))

@@ -6,7 +6,7 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { hostileLines, hostileP11Streams, poke } from '../support/hostile.ts'
 import { until } from '../support/until.ts'
-import { PIN, type Product, startProduct, USER1 } from '../support/product.ts'
+import { PIN, type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { type Signer, wireSigners } from '../support/signers.ts'
 import { attributes, connectProgram, mechanism, READ_WRITE } from '@hsmlab/scenario/program'
 
@@ -20,33 +20,33 @@ const undisturbed = async (t: ExecutionContext, signers: ReadonlyArray<Signer>, 
   for (const signer of signers) t.deepEqual(signer.failures(), [], what)
 }
 
-const residentBytes = async ({ ready }: Product): Promise<number> =>
+const residentBytes = async ({ ready }: Instance): Promise<number> =>
   Number(/VmRSS:\s+(\d+)/.exec(await readFile(`/proc/${ready.pid}/status`, 'utf8'))?.[1] ?? 0) * 1024
 
 test.serial(
   'garbage on the PKCS#11 socket gets a response or a disconnect, and does not disturb signing',
   async (t) => {
-    const product = await startProduct(t)
-    const signers = await wireSigners(t, product, 2)
+    const instance = await startInstance(t)
+    const signers = await wireSigners(t, instance, 2)
     t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
     for (const [what, stream] of hostileP11Streams()) {
-      const { thrownOut } = await poke(product.ready.pkcs11Socket, ...stream)
+      const { thrownOut } = await poke(instance.ready.pkcs11Socket, ...stream)
       await undisturbed(t, signers, what)
       if (/gigabyte|code zero/.test(what)) t.true(thrownOut, what)
     }
     // Sends all streams concurrently.
-    await Promise.all(hostileP11Streams().map(([, stream]) => poke(product.ready.pkcs11Socket, ...stream)))
+    await Promise.all(hostileP11Streams().map(([, stream]) => poke(instance.ready.pkcs11Socket, ...stream)))
     await undisturbed(t, signers, 'all of them at once')
-    t.is(product.process.exitCode, null)
-    t.is(product.said().errors, '')
+    t.is(instance.process.exitCode, null)
+    t.is(instance.said().errors, '')
   },
 )
 
 test.serial('invalid calls return the error codes that PKCS#11 specifies', async (t) => {
-  const product = await startProduct(t)
-  const program = await connectProgram(product.ready.pkcs11Socket)
+  const instance = await startInstance(t)
+  const program = await connectProgram(instance.ready.pkcs11Socket)
   t.teardown(program.close)
-  const stranger = await connectProgram(product.ready.pkcs11Socket)
+  const stranger = await connectProgram(instance.ready.pkcs11Socket)
   t.teardown(stranger.close)
   const code = async (answer: Promise<E.Either<string, unknown>>): Promise<string> => {
     const given = await answer
@@ -88,9 +88,9 @@ test.serial('invalid calls return the error codes that PKCS#11 specifies', async
 test.serial(
   'garbage on the cloudhsm-cli and hsmlab sockets gets a response or a disconnect, and does not disturb other clients',
   async (t) => {
-    const product = await startProduct(t)
-    const { clientSocket, controlSocket } = product.ready
-    const signers = await wireSigners(t, product, 1)
+    const instance = await startInstance(t)
+    const { clientSocket, controlSocket } = instance.ready
+    const signers = await wireSigners(t, instance, 1)
     t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
     for (const path of [clientSocket, controlSocket]) {
       t.is(statSync(path).mode & 0o077, 0, 'for its owner only')
@@ -100,18 +100,18 @@ test.serial(
       }
       await Promise.all(hostileLines().map(([, lines]) => poke(path, ...lines)))
     }
-    t.is((await product.cloudhsmCli(USER1, 'key', 'list')).status, 0)
-    t.is((await product.hsmlab('status')).status, 0)
-    t.is(product.process.exitCode, null)
+    t.is((await instance.cloudhsmCli(USER1, 'key', 'list')).status, 0)
+    t.is((await instance.hsmlab('status')).status, 0)
+    t.is(instance.process.exitCode, null)
   },
 )
 
 test.serial('a hundred clients that never read their responses do not exhaust memory', async (t) => {
-  const product = await startProduct(t)
-  const signers = await wireSigners(t, product, 1)
+  const instance = await startInstance(t)
+  const signers = await wireSigners(t, instance, 1)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
-  const before = await residentBytes(product)
-  const sockets = Array.from({ length: 100 }, () => createConnection(product.ready.controlSocket).pause())
+  const before = await residentBytes(instance)
+  const sockets = Array.from({ length: 100 }, () => createConnection(instance.ready.controlSocket).pause())
   t.teardown(() => sockets.forEach((socket) => socket.destroy()))
   await Promise.all(sockets.map((socket) => once(socket, 'connect')))
   const requests = Buffer.from('{"id":1,"method":"status","params":{}}\n'.repeat(100))
@@ -120,7 +120,7 @@ test.serial('a hundred clients that never read their responses do not exhaust me
     socket.write(requests)
   }
   await undisturbed(t, signers, 'while nobody listens')
-  const grown = (await residentBytes(product)) - before
+  const grown = (await residentBytes(instance)) - before
   t.log(`${Math.round(grown / 1e6)} MB more`)
   t.true(grown < 500e6)
 })

@@ -1,16 +1,16 @@
 import test from 'ava'
 import { followPage } from '../support/page.ts'
 import { debian13Commands } from '../support/pkcs11.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 
-const product = shareProduct(test, '--strict')
+const instance = shareInstance(test, '--strict')
 
 test.serial('ssh logs in, signs and certifies with a key in the HSM', async (t) =>
-  followPage(t, await product(), 'ssh', { tools: ['ssh-agent', 'sshd', 'pkcs11-tool'], ports: [2222] }),
+  followPage(t, await instance(), 'ssh', { tools: ['ssh-agent', 'sshd', 'pkcs11-tool'], ports: [2222] }),
 )
 
 test.serial('p11tool and certtool sign and certify with a key in the HSM', async (t) =>
-  followPage(t, await product(), 'gnutls', {
+  followPage(t, await instance(), 'gnutls', {
     tools: ['p11tool', 'certtool', 'pkcs11-tool'],
     checks: `
 $ ! p11tool --provider $M --login --generate-privkey ecdsa --label refused --outfile refused.pub pkcs11:token=hsm1
@@ -20,11 +20,11 @@ $ hsmlab why --last 1
 )
 
 test.serial('pkcs11-tool tests the HSM, and finds no error', async (t) =>
-  followPage(t, await product(), 'pkcs11-tool', { tools: ['pkcs11-tool'] }),
+  followPage(t, await instance(), 'pkcs11-tool', { tools: ['pkcs11-tool'] }),
 )
 
 test.serial('OpenSSL 3.5 generates keys in the HSM and uses them through its provider', async (t) => {
-  const shared = await product()
+  const shared = await instance()
   const preparation = debian13Commands(t, shared, 'openssl-provider', ['openssl', 'pkcs11-tool'])
   if (preparation === undefined) return
   // The Debian 13 root sees only the test's folder, as /mnt. p11-kit's module would hide the provider's callback.

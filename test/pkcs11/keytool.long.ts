@@ -1,6 +1,6 @@
 import test from 'ava'
 import { followPage } from '../support/page.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 
 test('keytool keeps a key store in the HSM, and jarsigner signs with it', async (t) =>
-  followPage(t, await startProduct(t, '--strict'), 'java', { tools: ['keytool', 'jarsigner', 'openssl'] }))
+  followPage(t, await startInstance(t, '--strict'), 'java', { tools: ['keytool', 'jarsigner', 'openssl'] }))

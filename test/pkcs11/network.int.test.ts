@@ -5,16 +5,16 @@ import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { ownAddress, remotePrograms } from '../support/network.ts'
 import { files } from '../support/pkcs11.ts'
-import { bin, makeHome, startProduct, up } from '../support/product.ts'
+import { bin, makeHome, startInstance, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 
 const KEY = ['--id', '01']
 
 test.serial("a program on another host signs, given only an address and the customer's CA", async (t) => {
   const address = ownAddress()
-  const product = await startProduct(t, '--listen', address)
-  t.like(product.ready, { network: `${address}:2223` })
-  const programs = await remotePrograms(t, product, address)
+  const instance = await startInstance(t, '--listen', address)
+  t.like(instance.ready, { network: `${address}:2223` })
+  const programs = await remotePrograms(t, instance, address)
   if (programs === undefined) return
   const { asUser, openssl, exportKey, home } = programs
   await writeFile(home.file('message'), 'over the network')
@@ -27,10 +27,10 @@ test.serial("a program on another host signs, given only an address and the cust
   const shake = ['s_client', '-connect', `${address}:2223`, '-CAfile', 'customerCA.crt', '-verify_return_error']
   t.regex(await openssl(...shake, '-allow_proxy_certs'), /Verify return code: 0 \(ok\)/)
 
-  await product.stop()
+  await instance.stop()
   const silent = await programs.tool('--list-slots')
   t.true(silent.text.includes(`${address} port 2223: Connection refused. Does hsmlab up --listen run there?`))
-  await up(t, product, '--listen', address)
+  await up(t, instance, '--listen', address)
   await asUser(...sign, ...files(programs, 'message', 'signature'))
 })
 
@@ -55,14 +55,14 @@ test.serial('an unusable --listen address is refused with the cause and a hint',
 
 test.serial('without a cluster, programs cannot connect and the log gives the reason', async (t) => {
   const address = ownAddress()
-  const ready = await startProduct(t)
-  const product = await startProduct(t, '--empty', '--listen', address)
+  const ready = await startInstance(t)
+  const instance = await startInstance(t, '--empty', '--listen', address)
   const programs = await remotePrograms(t, ready, address)
   if (programs === undefined) return
   const refused = await programs.tool('--list-slots')
   t.regex(refused.text, /it ended the connection without a certificate; the reason is in its log \(hsmlab logs\)/)
   t.regex(
-    (await product.hsmlab('logs')).text,
+    (await instance.hsmlab('logs')).text,
     /No cluster is initialized yet\. If none exists, run: aws cloudhsmv2 create-cluster/,
   )
 })

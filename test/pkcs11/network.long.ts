@@ -15,7 +15,7 @@ import {
 } from '../support/bench.ts'
 import { ownAddress, programsWith, remotePrograms } from '../support/network.ts'
 import { until } from '../support/until.ts'
-import { dataOf, startProduct, USER1 } from '../support/product.ts'
+import { dataOf, startInstance, USER1 } from '../support/instance.ts'
 
 const KEY = ['--id', '01']
 
@@ -23,24 +23,24 @@ test.serial(
   'clusters of two hsmlab instances appear as two slots, each with its own CA and error message',
   async (t) => {
     const [address, otherAddress] = [ownAddress(), ownAddress()]
-    const product = await startProduct(t, '--listen', address)
-    const other = await startProduct(t, '--listen', otherAddress)
+    const instance = await startInstance(t, '--listen', address)
+    const other = await startInstance(t, '--listen', otherAddress)
     const programs = await remotePrograms(t, other, address)
     if (programs === undefined) return
     const refused = await programs.tool('--list-slots')
     t.not(refused.status, 0)
     t.regex(refused.text, /port 2223: its certificate is refused: unable to get local issuer certificate/)
 
-    const idOf = ({ ready }: typeof product): string => ready.clusters[0]?.clusterId ?? ''
+    const idOf = ({ ready }: typeof instance): string => ready.clusters[0]?.clusterId ?? ''
     const { home, tool, asUser } = programs
-    const cluster = (one: typeof product, hostname: string, ca: string) => ({
+    const cluster = (one: typeof instance, hostname: string, ca: string) => ({
       cluster: { cluster_id: idOf(one), hsm_ca_file: ca, servers: [{ hostname }] },
     })
     // Windows exports certificates in DER, and its editors save them in UTF-16.
     const [firstCa, secondCa] = [home.file('first.cer'), home.file('second.crt')]
-    await writeFile(firstCa, new X509Certificate(await readFile(`${product.data}/customerCA.crt`)).raw)
+    await writeFile(firstCa, new X509Certificate(await readFile(`${instance.data}/customerCA.crt`)).raw)
     await writeFile(secondCa, `\u{feff}${await readFile(`${other.data}/customerCA.crt`, 'utf8')}`, 'utf16le')
-    const first = cluster(product, address, firstCa)
+    const first = cluster(instance, address, firstCa)
     const second = cluster(other, otherAddress, secondCa)
     // Windows PowerShell writes such files.
     const save = async (clusters: ReadonlyArray<object>): Promise<void> => {
@@ -60,9 +60,9 @@ test.serial(
     t.regex((await asUser('--slot', '2', '--list-objects')).text, /second/)
     t.notRegex((await asUser('--slot', '1', '--list-objects')).text, /second/)
     t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(other))), { total_key_count: 2 })
-    t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(product))), { total_key_count: 0 })
+    t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(instance))), { total_key_count: 0 })
     const unsaid = dataOf<string>(await home.cloudhsmCli(USER1, 'key', 'list'))
-    t.is(unsaid, `Several clusters are configured; choose one with --cluster-id: ${idOf(product)}, ${idOf(other)}`)
+    t.is(unsaid, `Several clusters are configured; choose one with --cluster-id: ${idOf(instance)}, ${idOf(other)}`)
 
     await save([first, cluster(other, otherAddress, firstCa)])
     const untrusted = await tool('--list-slots')
@@ -70,9 +70,9 @@ test.serial(
     t.regex(untrusted.text, /hsm1/)
 
     await save([first, second])
-    await product.stop()
+    await instance.stop()
     const left = await tool('--list-slots')
-    t.regex(left.text, new RegExp(`${idOf(product)} at ${address} port 2223: Connection refused`))
+    t.regex(left.text, new RegExp(`${idOf(instance)} at ${address} port 2223: Connection refused`))
     t.regex(left.text, /hsm2/)
     await asUser('--slot', '2', '--list-objects')
   },

@@ -1,11 +1,11 @@
 import { join } from 'node:path'
 import test from 'ava'
 import { followPage } from '../support/page.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 
 test('a database stores its master key in the HSM, rotates it, and finds it after a full outage', async (t) => {
-  const product = await startProduct(t, '--strict')
+  const instance = await startInstance(t, '--strict')
   const preparation = `export HSMLAB_STRICT=true; cp '${join(root, 'docs/integrations/oracle-tde.c')}' .`
-  await followPage(t, product, 'oracle-tde', { tools: ['cc', 'pkcs11.h', 'openssl'], ports: [4580], preparation })
+  await followPage(t, instance, 'oracle-tde', { tools: ['cc', 'pkcs11.h', 'openssl'], ports: [4580], preparation })
 })

@@ -1,25 +1,25 @@
 import { chmod } from 'node:fs/promises'
 import test from 'ava'
 import { followPage } from '../support/page.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 
 const tools = ['openssl', 'openssl pkcs11 engine', 'pkcs11-tool'] as const
 
 test.serial('nginx serves TLS with keys in the HSM during a zone outage and after an hsmlab restart', async (t) => {
-  const product = await startProduct(t)
-  t.teardown(() => product.hsmlab('down')) // The page starts another instance.
-  await followPage(t, product, 'nginx', { tools: ['nginx', ...tools], ports: [8443] })
+  const instance = await startInstance(t)
+  t.teardown(() => instance.hsmlab('down')) // The page starts another instance.
+  await followPage(t, instance, 'nginx', { tools: ['nginx', ...tools], ports: [8443] })
 })
 
 test.serial('Apache serves TLS with keys in the HSM, and no handshake fails while an HSM dies', async (t) => {
-  const product = await startProduct(t)
-  await chmod(product.folder, 0o711) // Apache's workers are not root, and must traverse this folder to reach the socket.
-  await followPage(t, product, 'apache', { module: 'p11-kit-client.so', tools: ['apache2', ...tools], ports: [8444] })
+  const instance = await startInstance(t)
+  await chmod(instance.folder, 0o711) // Apache's workers are not root, and must traverse this folder to reach the socket.
+  await followPage(t, instance, 'apache', { module: 'p11-kit-client.so', tools: ['apache2', ...tools], ports: [8444] })
 })
 
 test.serial('in strict mode, nginx and Apache serve TLS while no HSM is lost', async (t) => {
-  const product = await startProduct(t, '--strict')
-  await chmod(product.folder, 0o711)
-  await followPage(t, product, 'nginx', { tools: ['nginx', ...tools], ports: [8443], upTo: 'Lose a zone' })
-  await followPage(t, product, 'apache', { tools: ['apache2', ...tools], ports: [8444], upTo: 'Lose an HSM' })
+  const instance = await startInstance(t, '--strict')
+  await chmod(instance.folder, 0o711)
+  await followPage(t, instance, 'nginx', { tools: ['nginx', ...tools], ports: [8443], upTo: 'Lose a zone' })
+  await followPage(t, instance, 'apache', { tools: ['apache2', ...tools], ports: [8444], upTo: 'Lose an HSM' })
 })

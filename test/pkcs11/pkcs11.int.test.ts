@@ -4,38 +4,38 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { CKA, CKM } from '@hsmlab/pkcs11'
 import { debian13Programs, files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { ADMIN, PIN, type Product, type Arguments } from '../support/product.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { ADMIN, PIN, type Instance, type Arguments } from '../support/instance.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools } from '../support/tools.ts'
 import { connectProgram } from '@hsmlab/scenario/program'
 
-type Bench = Product & Programs
-type Open = (t: ExecutionContext, product: Product) => Programs | undefined
+type Bench = Instance & Programs
+type Open = (t: ExecutionContext, instance: Instance) => Programs | undefined
 
-const shared = shareProduct(test)
+const shared = shareInstance(test)
 
 /** The instance that the tests in this file share, with the keys of earlier tests deleted. */
-const productWithoutKeys = async (): Promise<Product> => {
-  const product = await shared()
-  const program = await connectProgram(product.ready.pkcs11Socket)
+const instanceWithoutKeys = async (): Promise<Instance> => {
+  const instance = await shared()
+  const program = await connectProgram(instance.ready.pkcs11Socket)
   const session = await program.openSession()
   await program.login(session, PIN)
   for (const key of await program.find(session, {})) await program.done('C_DestroyObject', session, key)
   program.close()
-  return product
+  return instance
 }
 
 const onBench =
   (open: Open, body: (t: ExecutionContext, bench: Bench) => Promise<void>) => async (t: ExecutionContext) => {
-    const product = await productWithoutKeys()
-    const programs = open(t, product)
-    if (programs !== undefined) await body(t, { ...product, ...programs })
+    const instance = await instanceWithoutKeys()
+    const programs = open(t, instance)
+    if (programs !== undefined) await body(t, { ...instance, ...programs })
   }
 
 const onDebian12 = (body: (t: ExecutionContext, bench: Bench) => Promise<void>) => onBench(systemPrograms, body)
 const onDebian13 = (body: (t: ExecutionContext, bench: Bench) => Promise<void>) => onBench(debian13Programs, body)
 const withModule = (body: (t: ExecutionContext, bench: Bench) => Promise<void>) =>
-  onBench((t, product) => systemPrograms(t, product, 'libhsmlab_pkcs11.so'), body)
+  onBench((t, instance) => systemPrograms(t, instance, 'libhsmlab_pkcs11.so'), body)
 
 const pair = ({ asUser }: Bench, type: string, id: string, ...usage: Arguments) =>
   asUser('--keypairgen', '--key-type', type, '--label', `pair ${id}`, '--id', id, '--private', ...usage)
@@ -329,8 +329,8 @@ test.serial(
 )
 
 test.serial('session keys end with their session, and no other program sees them', async (t) => {
-  const product = await productWithoutKeys()
-  const path = product.ready.pkcs11Socket
+  const instance = await instanceWithoutKeys()
+  const path = instance.ready.pkcs11Socket
   const [one, other] = [await connectProgram(path), await connectProgram(path)]
   t.teardown(one.close)
   t.teardown(other.close)
@@ -357,8 +357,8 @@ test.serial('session keys end with their session, and no other program sees them
 })
 
 test.serial('signatures from one long-lived connection verify regardless of which HSM signed', async (t) => {
-  const product = await productWithoutKeys()
-  const program = await connectProgram(product.ready.pkcs11Socket, 0)
+  const instance = await instanceWithoutKeys()
+  const program = await connectProgram(instance.ready.pkcs11Socket, 0)
   t.teardown(program.close)
   const session = await program.openSession()
   await program.login(session, PIN)

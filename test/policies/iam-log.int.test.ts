@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { ACCOUNT, allow, policy, to, userArn, verdict } from '@hsmlab/aws-front/testing'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { clientsOf, element } from './lab.ts'
 
 const ROOT = { accessKeyId: 'AKIAROOT000000000000', secretAccessKey: 'the secret of root' }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { leaveOut, NODE, type Program } from '@hsmlab/ports/programs'
 import { ownAddress } from '../support/network.ts'
-import { type Home, makeHome, PIN, startProduct } from '../support/product.ts'
+import { type Home, makeHome, PIN, startInstance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
@@ -38,14 +38,14 @@ const signWithClientsOf = async (t: ExecutionContext, commit: string): Promise<v
   t.true(existsSync(module) && existsSync(jar))
 
   const address = ownAddress()
-  const product = await startProduct(t, '--strict', '--listen', address)
+  const instance = await startInstance(t, '--strict', '--listen', address)
   const remote = await makeHome(t)
   for (const tool of ['configure-pkcs11', 'configure-jce'] as const) {
-    const ca = join(product.data, 'customerCA.crt')
+    const ca = join(instance.data, 'customerCA.crt')
     t.is((await remote.configure(tool, '-a', address, '--hsm-ca-cert', ca)).status, 0)
   }
 
-  for (const [index, home] of [product, remote].entries()) {
+  for (const [index, home] of [instance, remote].entries()) {
     const type = typeIn(t, home, { HSMLAB_DATA: home.data, HSM_USER: 'user1', HSM_PASSWORD: 'password1' })
     const p11 = (line: string) =>
       type(toolOf(t, 'pkcs11-tool'), `--module ${module} --login --pin ${PIN} --id 0${index} ${line}`)

@@ -6,7 +6,7 @@ import { actsIn, historyOf } from '../support/audit/key-history.ts'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
 import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
-import { dataOf, type Home, makeHome, type Product, up, USER1, type Arguments } from '../support/product.ts'
+import { dataOf, type Home, makeHome, type Instance, up, USER1, type Arguments } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
@@ -66,7 +66,7 @@ const keysWork = async (t: ExecutionContext, { file }: Home, programs: Programs)
   t.is(await readFile(file('encrypted'), 'hex'), ENCRYPTED_ZEROS)
 }
 
-const backupCount = async ({ ready }: Product): Promise<number> => {
+const backupCount = async ({ ready }: Instance): Promise<number> => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
   const client = new CloudHSMV2Client({ endpoint: ready.endpoint, region: 'us-east-1', credentials })
   const { Backups = [] } = await client.send(new DescribeBackupsCommand({}))
@@ -94,19 +94,19 @@ const keysHaveHistories = async (t: ExecutionContext, home: Home, release: strin
 }
 
 /** Asserts that a running instance has all the data that the release stored. */
-export const hasAllData = async (t: ExecutionContext, product: Product, release: string): Promise<void> => {
-  t.like(product.ready.clusters, [{ clusterId: CLUSTER, state: 'ACTIVE' }])
-  await agreement(product, 3)
-  t.true((await backupCount(product)) >= 2)
-  const { users } = dataOf<Users>(await product.cloudhsmCli(USER1, 'user', 'list'))
+export const hasAllData = async (t: ExecutionContext, instance: Instance, release: string): Promise<void> => {
+  t.like(instance.ready.clusters, [{ clusterId: CLUSTER, state: 'ACTIVE' }])
+  await agreement(instance, 3)
+  t.true((await backupCount(instance)) >= 2)
+  const { users } = dataOf<Users>(await instance.cloudhsmCli(USER1, 'user', 'list'))
   t.deepEqual(users.map(({ username }) => username).toSorted(), USERS[release])
-  t.deepEqual((await labelsOf(product)).toSorted(), LABELS)
-  t.regex((await product.hsmlab('replay', '--key', DELETED_KEY)).text, /generated +by user1[^]*deleted/)
-  const programs = systemPrograms(t, product, 'libhsmlab_pkcs11.so')
-  if (programs !== undefined) await keysWork(t, product, programs)
-  t.regex((await product.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
-  t.regex((await product.hsmlab('audit', 'key', 'released-ec')).text, /^Uses by PKCS#11 are counted since 20/m)
-  if (release !== '0.1.0') await regionDataIsIntact(t, product, release)
+  t.deepEqual((await labelsOf(instance)).toSorted(), LABELS)
+  t.regex((await instance.hsmlab('replay', '--key', DELETED_KEY)).text, /generated +by user1[^]*deleted/)
+  const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
+  if (programs !== undefined) await keysWork(t, instance, programs)
+  t.regex((await instance.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
+  t.regex((await instance.hsmlab('audit', 'key', 'released-ec')).text, /^Uses by PKCS#11 are counted since 20/m)
+  if (release !== '0.1.0') await regionDataIsIntact(t, instance, release)
 }
 
 export const opensWhole = async (t: ExecutionContext, release: string, args: Arguments): Promise<void> => {
@@ -114,11 +114,11 @@ export const opensWhole = async (t: ExecutionContext, release: string, args: Arg
   const home = await unpacked(t, release)
   await succeeds(t, home, 'replay', '--verify')
   await keysHaveHistories(t, home, release)
-  const product = { ...home, ...(await up(t, home, ...args)) }
-  await hasAllData(t, product, release)
+  const instance = { ...home, ...(await up(t, home, ...args)) }
+  await hasAllData(t, instance, release)
 
   await makeKey(t, home, 'later')
-  await product.kill()
+  await instance.kill()
   await up(t, home, ...args)
   t.deepEqual((await labelsOf(home)).toSorted(), [...LABELS, 'later'].toSorted())
   await replayGivesTheLiveState(t, home)

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import test from 'ava'
 import { succeeds } from '../support/cluster.ts'
-import { makeHome, startProduct } from '../support/product.ts'
+import { makeHome, startInstance } from '../support/instance.ts'
 import { read, root } from '../support/repository.ts'
 import { hasAllData, opensWhole, USERS } from './data-folder-setup.ts'
 
@@ -15,10 +15,10 @@ for (const release of Object.keys(USERS)) {
 }
 
 test.serial('the saved state of 0.3.0 starts with all its data and history', async (t) => {
-  const product = await startProduct(t, '--from', join(root, 'test/released/0.3.0.hsmlab'))
-  await hasAllData(t, product, '0.3.0')
-  await succeeds(t, product, 'replay', '--verify')
-  await succeeds(t, product, 'audit', 'verify')
+  const instance = await startInstance(t, '--from', join(root, 'test/released/0.3.0.hsmlab'))
+  await hasAllData(t, instance, '0.3.0')
+  await succeeds(t, instance, 'replay', '--verify')
+  await succeeds(t, instance, 'audit', 'verify')
 })
 
 test.serial('every record in the audit bundle of 0.3.0 verifies', async (t) => {

@@ -11,7 +11,7 @@ import type { ExecutionContext } from 'ava'
 import { sdkFor } from '../ebs/sdk.ts'
 import { checkedClient } from '../kms/clients.ts'
 import { historyOf } from '../support/audit/key-history.ts'
-import type { Home, Running } from '../support/product.ts'
+import type { Home, Running } from '../support/instance.ts'
 import { read } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
@@ -96,12 +96,12 @@ const trailIsValid = async (t: ExecutionContext, endpoint: string, { trail }: St
   t.notRegex(validated, /INVALID/)
 }
 
-const laterLogsAreIntact = async (t: ExecutionContext, product: Instance, stored: Stored): Promise<void> => {
+const laterLogsAreIntact = async (t: ExecutionContext, instance: Instance, stored: Stored): Promise<void> => {
   const { identity, alarm, logGroup, keyPair, uses } = stored
   if (!identity || !alarm || !logGroup || !keyPair || !uses) return
-  const { totals } = await historyOf(product, uses.key, '--to', '2026-12-27T11:00:00Z')
+  const { totals } = await historyOf(instance, uses.key, '--to', '2026-12-27T11:00:00Z')
   t.true(totals.some(({ through }) => through === uses.program))
-  const sdk = sdkFor(t, product.ready.endpoint)
+  const sdk = sdkFor(t, instance.ready.endpoint)
   if (sdk === undefined) return
   const iam = sdk('IAM')
   t.like(await iam('getRole', { RoleName: identity.role }), { Role: { RoleId: identity.roleId } })
@@ -123,10 +123,10 @@ const laterLogsAreIntact = async (t: ExecutionContext, product: Instance, stored
 }
 
 /** Asserts that the instance has everything that `<release>.json` lists. */
-export const regionDataIsIntact = async (t: ExecutionContext, product: Instance, release: string): Promise<void> => {
+export const regionDataIsIntact = async (t: ExecutionContext, instance: Instance, release: string): Promise<void> => {
   const stored = JSON.parse(read(`test/released/${release}.json`)) as Stored
-  const { endpoint } = product.ready
-  await laterLogsAreIntact(t, product, stored)
+  const { endpoint } = instance.ready
+  await laterLogsAreIntact(t, instance, stored)
   await kmsKeysWork(t, endpoint, stored)
   await objectsAreIntact(t, endpoint, stored)
   await snapshotIsIntact(t, endpoint, stored)

@@ -3,15 +3,15 @@ import * as s3 from '@aws-sdk/client-s3'
 import test from 'ava'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
-const product = shareProduct(test, '--empty')
+const instance = shareInstance(test, '--empty')
 
 test('boto3 reads and changes bucket settings, and the bucket policy controls access', async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
-  const { ready } = await product()
+  const { ready } = await instance()
   const { stdout, stderr } = await run(python, [join(root, 'test/s3/bucket-settings.py'), ready.endpoint])
   t.is(stderr, '')
   const denied = ['AccessDenied', 403]
@@ -59,7 +59,7 @@ test('S3 Control serves bucket tags at a host name that starts with the account 
   if (python === undefined) return
   const { stdout, stderr } = await run(python, [
     join(root, 'test/s3/control-tags.py'),
-    (await product()).ready.endpoint,
+    (await instance()).ready.endpoint,
   ])
   t.is(stderr, '')
   t.deepEqual(JSON.parse(stdout.toString()), {
@@ -80,7 +80,7 @@ test('S3 Control serves bucket tags at a host name that starts with the account 
 })
 
 test("objects expire according to the Region's clock", async (t) => {
-  const { ready, asked } = await product()
+  const { ready, asked } = await instance()
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' }
   const client = new s3.S3Client({ endpoint: ready.endpoint, region: 'us-east-1', credentials, forcePathStyle: true })
   t.teardown(() => client.destroy())

@@ -6,15 +6,15 @@ import * as s3 from '@aws-sdk/client-s3'
 import test, { type ExecutionContext } from 'ava'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
-const product = shareProduct(test, '--empty')
+const instance = shareInstance(test, '--empty')
 const Bucket = 'clients'
 const MIB = 1024 ** 2
 
 const clientFor = async (t: ExecutionContext): Promise<s3.S3Client> => {
-  const { ready } = await product()
+  const { ready } = await instance()
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' }
   const client = new s3.S3Client({ endpoint: ready.endpoint, region: 'us-east-1', credentials, forcePathStyle: true })
   t.teardown(() => client.destroy())
@@ -29,7 +29,7 @@ test('aws s3 sends a large file in parts, and curl fetches it by a presigned URL
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   await clientFor(t)
-  const { env, file } = await product()
+  const { env, file } = await instance()
   const bytes = randomBytes(17 * MIB)
   await writeFile(file('large'), bytes)
   const cli = async (...args: ReadonlyArray<string>): Promise<string> => {
@@ -78,7 +78,7 @@ test('curl uploads a file to a URL that botocore presigned', async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined || !hasTools(t, 'curl')) return
   const client = await clientFor(t)
-  const { ready, file } = await product()
+  const { ready, file } = await instance()
   const script = `import sys; sys.path.insert(0, sys.argv[1])
 from botocore_s3 import s3_client
 members = {'Bucket': '${Bucket}', 'Key': 'by URL', 'ContentType': 'text/x-test'}
@@ -110,7 +110,7 @@ test('a body that does not match its checksum is not stored', async (t) => {
 
 test('a trailing checksum is verified, whichever header announces it', async (t) => {
   const client = await clientFor(t)
-  const { ready } = await product()
+  const { ready } = await instance()
   const scope = 'Credential=000000000000/20261224/us-east-1/s3/aws4_request'
   const put = async (key: string, checksum: string): Promise<number> => {
     const headers = {

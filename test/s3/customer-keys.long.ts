@@ -1,7 +1,7 @@
 import test from 'ava'
 import { preloadedAws } from '../support/aws-cli/index.ts'
 import { followSection } from '../support/page.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
 
 /** Checks the claims that the page makes below its commands. */
@@ -22,7 +22,7 @@ $ hsmlab audit key sse-c-root
 test('the AWS CLI uses SSE-C keys that the HSMs derive, as the manual shows', async (t) => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
-  await followSection(t, await startProduct(t), 'docs/guides/s3.md', 'Keep an SSE-C key in the HSMs', {
+  await followSection(t, await startInstance(t), 'docs/guides/s3.md', 'Keep an SSE-C key in the HSMs', {
     tools: ['pkcs11-tool'],
     preparation: `aws() { '${preloadedAws(aws)}' --endpoint-url "\${AWS_ENDPOINT_URL:?}" "$@"; }`,
     checks: CHECKS,

@@ -3,7 +3,7 @@ import { readdir, readFile, rm, stat, truncate, writeFile } from 'node:fs/promis
 import { join } from 'node:path'
 import test from 'ava'
 import { callQuery } from '../cloudtrail/calls.ts'
-import { startProduct } from '../support/product.ts'
+import { startInstance } from '../support/instance.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { bucketWith, s3At } from './sdk.ts'
 
@@ -22,17 +22,17 @@ const flip = async (path: string): Promise<void> => {
 const cut = async (path: string, bytes: number): Promise<void> => truncate(path, (await stat(path)).size - bytes)
 
 test('audit verify names the bucket and key, or the volume, of each file that is missing or damaged', async (t) => {
-  const product = await startProduct(t, '--empty')
-  const { endpoint } = product.ready
+  const instance = await startInstance(t, '--empty')
+  const { endpoint } = instance.ready
   const s3 = s3At(endpoint)
   const Bucket = await bucketWith(s3)
   const Rules = [{ BlockedEncryptionTypes: { EncryptionType: ['NONE' as const] } }]
   await s3.putBucketEncryption({ Bucket, ServerSideEncryptionConfiguration: { Rules } })
   /** The file that a call has written. */
   const fileOf = async (folder: string, write: () => Promise<unknown>): Promise<string> => {
-    const before = await filesIn(join(product.data, folder))
+    const before = await filesIn(join(instance.data, folder))
     await write()
-    return (await filesIn(join(product.data, folder))).find((path) => !before.includes(path)) ?? ''
+    return (await filesIn(join(instance.data, folder))).find((path) => !before.includes(path)) ?? ''
   }
   const put = (Key: string, more: object = {}) =>
     fileOf('s3/objects', () => s3.putObject({ Bucket, Key, Body: randomBytes(131_072), ...more }))
@@ -68,7 +68,7 @@ test('audit verify names the bucket and key, or the volume, of each file that is
 
   // Remove the trailing checksum, to get the file format of hsmlab 0.2.0.
   for (const path of [files.old, files.oldFlipped, files.oldKms]) await cut(path, 4)
-  const intact = await product.hsmlab('audit', 'verify')
+  const intact = await instance.hsmlab('audit', 'verify')
   t.is(intact.status, 0, intact.text)
   t.regex(intact.text, /^s3\/objects {2}9 files: present and undamaged; 1 of them, .* by size only$/m)
   t.regex(intact.text, /^ebs\/blocks {2}1 file: present and undamaged$/m)
@@ -88,9 +88,9 @@ test('audit verify names the bucket and key, or the volume, of each file that is
     `  volume ${volumeId}, block 7: its file is damaged`,
     `  snapshot ${SnapshotId}, block 7: its file is damaged`,
   ]
-  for (const stop of [async () => undefined, product.stop]) {
+  for (const stop of [async () => undefined, instance.stop]) {
     await stop()
-    const { status, text } = await product.hsmlab('audit', 'verify')
+    const { status, text } = await instance.hsmlab('audit', 'verify')
     t.is(status, 4)
     t.deepEqual(text.trimEnd().split('\n').slice(-expected.length), expected)
   }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { leaveOut } from '@hsmlab/ports/programs'
 import { until } from '../support/until.ts'
-import { type Home, makeHome, type Running, up } from '../support/product.ts'
+import { type Home, makeHome, type Running, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { type SmallDisk, smallDisk } from '../support/small-disk.ts'
 import { requireTool } from '../support/tools.ts'
@@ -20,13 +20,13 @@ test.after.always(async () => {
 })
 const owner = { teardown: (end: () => unknown) => void ends.push(end) }
 
-type Lab = { readonly home: Home; readonly disk: SmallDisk | undefined; product: Running }
+type Lab = { readonly home: Home; readonly disk: SmallDisk | undefined; instance: Running }
 let lab: Lab | undefined
 
 test.before(async (t) => {
   const home = await makeHome(owner)
   const disk = await smallDisk({ ...owner, pass: t.pass, fail: t.fail, log: t.log }, home.data, DISK_MEBIBYTES)
-  lab = { home, disk, product: await up(owner, home, '--empty') }
+  lab = { home, disk, instance: await up(owner, home, '--empty') }
 })
 
 const open = (t: ExecutionContext) => {
@@ -35,7 +35,7 @@ const open = (t: ExecutionContext) => {
   const { home } = lab
   const now = lab
   const aws = async (...args: ReadonlyArray<string>) => {
-    const env = { ...process.env, ...now.product.env, AWS_MAX_ATTEMPTS: '1', AWS_EC2_METADATA_DISABLED: 'true' }
+    const env = { ...process.env, ...now.instance.env, AWS_MAX_ATTEMPTS: '1', AWS_EC2_METADATA_DISABLED: 'true' }
     return run(command, args, { cwd: home.folder, env })
   }
   const done = async (...args: ReadonlyArray<string>): Promise<string> => {
@@ -109,7 +109,7 @@ test.serial('an object is unreadable while its KMS key is disabled', async (t) =
   await api('get-object', ...object, 'out')
   t.is((await read('out')).toString(), 'a secret')
   const headers = { ...signedHeaders(), 'x-amz-server-side-encryption': 'aws:kms' }
-  const wrong = await fetch(`${s3.lab.product.ready.endpoint}/sealed/secret`, { headers })
+  const wrong = await fetch(`${s3.lab.instance.ready.endpoint}/sealed/secret`, { headers })
   t.is(wrong.status, 400)
   t.regex(await wrong.text(), /<Code>InvalidArgument</)
 })
@@ -139,16 +139,16 @@ test.serial('after kill -9 during a PUT, the previous object is intact', async (
   await api('put-object', ...object, '--body', 'before')
   const before = await filledIn(now)
   const headers = { ...signedHeaders(), 'content-length': LARGE_BYTES }
-  const put = request(`${now.product.ready.endpoint}/killed/k`, { method: 'PUT', headers })
+  const put = request(`${now.instance.ready.endpoint}/killed/k`, { method: 'PUT', headers })
   put.on('error', () => undefined)
   put.write(randomBytes(LARGE_BYTES / 2))
   await until(
     () => filledIn(now),
     (count) => count > before,
   )
-  await now.product.kill()
+  await now.instance.kill()
   put.destroy()
-  now.product = await up(owner, now.home, '--empty')
+  now.instance = await up(owner, now.home, '--empty')
   await api('get-object', ...object, 'out')
   t.is((await read('out')).toString(), 'before')
   t.is((await filesIn(now)).length, before)

@@ -1,9 +1,9 @@
 import test from 'ava'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 import { bucketWith, keysIn, s3At } from './sdk.ts'
 
-const product = shareProduct(test, '--empty')
+const instance = shareInstance(test, '--empty')
 
 const PIECES = [
   [' ', '  ', '\t', '\n', '\r', '\r\n', '\u0085', '\u00a0', '\u2028', '\ufeff', 'é', 'e\u0301', '€', '😀'],
@@ -12,7 +12,7 @@ const PIECES = [
 ].flat()
 
 test('unusual object keys survive the paths and queries of the HTTP server', async (t) => {
-  const s3 = s3At((await product()).ready.endpoint)
+  const s3 = s3At((await instance()).ready.endpoint)
   const keys = [...PIECES.map((piece) => `a${piece}b`), '../a//b', 'report ', ' tmp']
   const Bucket = await bucketWith(s3, ...keys)
   t.deepEqual((await keysIn(s3, Bucket)).toSorted(), keys.toSorted())
@@ -20,7 +20,7 @@ test('unusual object keys survive the paths and queries of the HTTP server', asy
 })
 
 test('unusual names survive a round trip through form requests and XML responses', async (t) => {
-  const { endpoint } = (await product()).ready
+  const { endpoint } = (await instance()).ready
   const headers = { ...signedFor('ec2'), 'content-type': 'application/x-www-form-urlencoded' }
   const ec2 = (form: Record<string, string>) =>
     sendRaw(endpoint, { method: 'POST', path: '/', headers, body: new URLSearchParams(form).toString() })
@@ -43,7 +43,7 @@ test('unusual names survive a round trip through form requests and XML responses
 })
 
 test('Latin-1 headers are returned unchanged, and other characters are rejected as on AWS', async (t) => {
-  const { endpoint } = (await product()).ready
+  const { endpoint } = (await instance()).ready
   const s3 = s3At(endpoint)
   const Bucket = await bucketWith(s3)
   const sent = {

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import test from 'ava'
-import { makeHome, up } from '../support/product.ts'
+import { makeHome, up } from '../support/instance.ts'
 import { canary, looksEverywhere } from '../support/secrets/look-everywhere.ts'
 import { findSecrets, planted } from '../support/secrets/needles.ts'
 
@@ -24,6 +24,6 @@ test('the search finds a planted secret in every encoding and at every offset', 
 
 test.serial('an embedded instance leaks no password or key into files or responses', async (t) => {
   const home = await makeHome(t)
-  const product = { ...home, ...(await up(t, home)) }
-  await looksEverywhere(t, product, undefined, () => [])
+  const instance = { ...home, ...(await up(t, home)) }
+  await looksEverywhere(t, instance, undefined, () => [])
 })

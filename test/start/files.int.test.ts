@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, makeHome, up } from '../support/product.ts'
+import { bin, makeHome, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 

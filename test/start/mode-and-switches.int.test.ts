@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { makeHome, PIN, up, USER1 } from '../support/product.ts'
+import { makeHome, PIN, up, USER1 } from '../support/instance.ts'
 
 const ML_DSA = 'key generate-asymmetric-pair ml-dsa --mldsa-algorithm ML-DSA-65 --public-label a --private-label a'
 

@@ -3,7 +3,7 @@ import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { freePorts } from '../support/free-ports.ts'
 import { until } from '../support/until.ts'
-import { bin, makeHome, startProduct, USER1 } from '../support/product.ts'
+import { bin, makeHome, startInstance, USER1 } from '../support/instance.ts'
 import { killGroup, launch } from '../support/run.ts'
 
 type Health = Readonly<{ status: string; missing: ReadonlyArray<string> }>
@@ -43,10 +43,10 @@ test.serial('the first call after /health returns 200 can create a key', async (
 })
 
 test.serial('/health reports the cause while too few HSMs serve, and recovers after the repair', async (t) => {
-  const product = await startProduct(t)
-  const { endpoint } = product.ready
+  const instance = await startInstance(t)
+  const { endpoint } = instance.ready
   const zones = ['us-east-1a', 'us-east-1b']
-  for (const zone of zones) await product.hsmlab('chaos', 'kill-az', zone)
+  for (const zone of zones) await instance.hsmlab('chaos', 'kill-az', zone)
   await until(
     () => statusOf(`${endpoint}/health`),
     (status) => status === 503,
@@ -54,15 +54,15 @@ test.serial('/health reports the cause while too few HSMs serve, and recovers af
   const health = (await (await fetch(`${endpoint}/health`)).json()) as Health
   t.true(health.missing.length > 0)
   t.is(await statusOf(`${endpoint}/_localstack/health`), 503)
-  await product.hsmlab('chaos', 'heal')
+  await instance.hsmlab('chaos', 'heal')
   await until(
     () => statusOf(`${endpoint}/health`),
     (status) => status === 200,
   )
-  t.regex(await (await fetch(endpoint)).text(), new RegExp(product.ready.clusters[0]!.clusterId))
+  t.regex(await (await fetch(endpoint)).text(), new RegExp(instance.ready.clusters[0]!.clusterId))
 })
 
 test.serial('with --empty, 200 means that the endpoint is ready', async (t) => {
-  const product = await startProduct(t, '--empty')
-  t.is(await statusOf(`${product.ready.endpoint}/health`), 200)
+  const instance = await startInstance(t, '--empty')
+  t.is(await statusOf(`${instance.ready.endpoint}/health`), 200)
 })

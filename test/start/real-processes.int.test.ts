@@ -1,9 +1,9 @@
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { canRunInProcess, IN_PROCESS_COMMANDS, type OwnProgram } from '../support/command-runner.ts'
-import { bin, PIN } from '../support/product.ts'
+import { bin, PIN } from '../support/instance.ts'
 import { run } from '../support/run.ts'
-import { shareProduct } from '../support/shared-product.ts'
+import { shareInstance } from '../support/shared-instance.ts'
 
 /** Other tests run these commands in a shared process. Here each command runs as a separate process, and must print its result and exit. */
 
@@ -41,7 +41,7 @@ const COMMANDS: ReadonlyArray<readonly [line: string, output: RegExp, exitCode?:
   ['hsmlab down', /Stopped/],
 ]
 
-const shared = shareProduct(test)
+const shared = shareInstance(test)
 
 for (const [line, output, exitCode = 0] of COMMANDS) {
   test.serial(`${line} runs as a process`, async (t) => {

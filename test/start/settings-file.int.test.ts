@@ -1,7 +1,7 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { bin, makeHome, type Arguments } from '../support/product.ts'
+import { bin, makeHome, type Arguments } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 

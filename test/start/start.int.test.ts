@@ -8,7 +8,7 @@ import { isRunning } from '@hsmlab/adapter-node/local'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import { NODE } from '@hsmlab/ports/programs'
 import { until } from '../support/until.ts'
-import { ADMIN, bin, dataOf, makeHome, startProduct, up, USER1 } from '../support/product.ts'
+import { ADMIN, bin, dataOf, makeHome, startInstance, up, USER1 } from '../support/instance.ts'
 import { launch } from '../support/run.ts'
 
 type Started = Readonly<{ pid: number; clusters: ReadonlyArray<Readonly<{ state: string }>> }>
@@ -80,63 +80,63 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
 })
 
 test.serial('--empty starts without a cluster', async (t) => {
-  const product = await startProduct(t, '--empty')
-  t.deepEqual(product.ready.clusters, [])
-  t.regex((await product.hsmlab('status')).text, /No cluster/)
+  const instance = await startInstance(t, '--empty')
+  t.deepEqual(instance.ready.clusters, [])
+  t.regex((await instance.hsmlab('status')).text, /No cluster/)
   t.deepEqual(
-    readdirSync(product.data).filter((name) => name === 'hsm' || name === 'ready-made'),
+    readdirSync(instance.data).filter((name) => name === 'hsm' || name === 'ready-made'),
     [],
   )
 })
 
 test.serial('Ctrl-C exits with code 0, and removes the sockets and the pid file', async (t) => {
-  const product = await startProduct(t, '--empty')
-  const { controlSocket, clientSocket, pkcs11Socket } = product.ready
+  const instance = await startInstance(t, '--empty')
+  const { controlSocket, clientSocket, pkcs11Socket } = instance.ready
   t.is((await stat(pkcs11Socket)).mode & 0o777, 0o600)
-  process.kill(product.ready.pid, 'SIGINT')
-  t.is(await product.exited, 0)
-  t.regex(product.said().errors, /Stopped\.\n$/)
+  process.kill(instance.ready.pid, 'SIGINT')
+  t.is(await instance.exited, 0)
+  t.regex(instance.said().errors, /Stopped\.\n$/)
   for (const path of [
     controlSocket,
     clientSocket,
     pkcs11Socket,
-    `${product.data}/pid`,
-    `${product.data}/instance.json`,
+    `${instance.data}/pid`,
+    `${instance.data}/instance.json`,
   ]) {
     t.false(existsSync(path), path)
   }
 })
 
 test.serial('after kill -9 the next start has every key and user that was acknowledged', async (t) => {
-  const product = await startProduct(t)
+  const instance = await startInstance(t)
   const acknowledged: string[] = []
   const makeKeys = async (worker: number): Promise<void> => {
     for (let i = 0; ; i += 1) {
       const label = `key-${worker}-${i}`
-      const made = await product.cloudhsmCli(USER1, ...aesKey(label))
+      const made = await instance.cloudhsmCli(USER1, ...aesKey(label))
       if (made.status !== 0) return
       acknowledged.push(label)
-      if (acknowledged.length === 6) await product.kill()
+      if (acknowledged.length === 6) await instance.kill()
     }
   }
-  const made = await product.cloudhsmCli(ADMIN, ...createUser('alice'), '--password', 'password2')
+  const made = await instance.cloudhsmCli(ADMIN, ...createUser('alice'), '--password', 'password2')
   t.is(made.status, 0, made.text)
   // The instance is killed while clients create keys.
   await Promise.all([makeKeys(0), makeKeys(1)])
   t.true(acknowledged.length >= 6)
-  t.true(existsSync(product.ready.pkcs11Socket))
+  t.true(existsSync(instance.ready.pkcs11Socket))
 
-  await up(t, product)
+  await up(t, instance)
   const list = ['key', 'list', '--max-items', '100']
-  const { matched_keys: keys } = dataOf<KeyList>(await product.cloudhsmCli(USER1, ...list))
+  const { matched_keys: keys } = dataOf<KeyList>(await instance.cloudhsmCli(USER1, ...list))
   const labels = keys.map(({ attributes }) => attributes.label)
   for (const label of acknowledged) t.true(labels.includes(label), label)
-  const { users } = dataOf<UserList>(await product.cloudhsmCli(undefined, 'user', 'list'))
+  const { users } = dataOf<UserList>(await instance.cloudhsmCli(undefined, 'user', 'list'))
   t.like(
     users.find(({ username }) => username === 'alice'),
     { 'cluster-coverage': 'full' },
   )
-  const { same, compared } = await product.asked<Readonly<{ same: boolean; compared: boolean }>>('replay', '--verify')
+  const { same, compared } = await instance.asked<Readonly<{ same: boolean; compared: boolean }>>('replay', '--verify')
   t.true(same && compared)
 })
 

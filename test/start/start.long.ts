@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers'
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { until } from '../support/until.ts'
-import { bin, makeHome, up, USER1 } from '../support/product.ts'
+import { bin, makeHome, up, USER1 } from '../support/instance.ts'
 import { killGroup, launch } from '../support/run.ts'
 
 const aesKey = (label: string) => ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']

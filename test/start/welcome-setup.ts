@@ -1,4 +1,4 @@
-import type { Home, Owner, Arguments } from '../support/product.ts'
+import type { Home, Owner, Arguments } from '../support/instance.ts'
 
 /** Starts hsmlab in the background, and returns its output. */
 export const start = async (t: Owner, home: Home, ...args: Arguments): Promise<string> => {

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import test from 'ava'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
-import { makeHome, USER1, type Arguments } from '../support/product.ts'
+import { makeHome, USER1, type Arguments } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { restart, start } from './welcome-setup.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { ADMIN, type Home, makeHome, USER1 } from '../support/product.ts'
+import { ADMIN, type Home, makeHome, USER1 } from '../support/instance.ts'
 import { restart, start } from './welcome-setup.ts'
 
 const loginsIn = async (home: Home): Promise<number> =>

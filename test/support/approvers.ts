@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
-import type { Home } from './product.ts'
+import type { Home } from './instance.ts'
 import { run } from './run.ts'
 import { requireTool } from './tools.ts'
 

@@ -2,12 +2,12 @@ import { writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import type { Cluster } from '@aws-sdk/client-cloudhsm-v2'
 import { until } from './until.ts'
-import { type Product, startProduct, type Arguments } from './product.ts'
+import { type Instance, startInstance, type Arguments } from './instance.ts'
 import { type Ran, run } from './run.ts'
 import { requireTool } from './tools.ts'
 
 /** An empty instance, and the tools that the User Guide uses to create a cluster. */
-export type Bench = Product &
+export type Bench = Instance &
   Readonly<{
     /** Runs `aws cloudhsmv2 …` with only the environment that `hsmlab env` exports. */
     aws: (...args: Arguments) => Promise<Ran>
@@ -21,8 +21,8 @@ const startBench = async (t: ExecutionContext, options: Arguments): Promise<Benc
   const awsPath = requireTool(t, 'aws')
   const opensslPath = requireTool(t, 'openssl')
   if (awsPath === undefined || opensslPath === undefined) return undefined
-  const product = await startProduct(t, '--empty', ...options)
-  const { env, folder: cwd } = product
+  const instance = await startInstance(t, '--empty', ...options)
+  const { env, folder: cwd } = instance
   const aws: Bench['aws'] = (...args) => run(awsPath, ['--output', 'json', 'cloudhsmv2', ...args], { env, cwd })
   const answered = async <A>(...args: Arguments): Promise<A> => {
     const { status, stdout, text } = await aws(...args)
@@ -30,7 +30,7 @@ const startBench = async (t: ExecutionContext, options: Arguments): Promise<Benc
     return (stdout.length === 0 ? undefined : JSON.parse(stdout.toString())) as A
   }
   return {
-    ...product,
+    ...instance,
     aws,
     answered,
     openssl: async (...args) => {

@@ -2,7 +2,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
 import type { Program } from '@hsmlab/ports/programs'
 import { moreSignatures } from './cluster.ts'
-import type { Home, Arguments } from './product.ts'
+import type { Home, Arguments } from './instance.ts'
 import { run } from './run.ts'
 import { wireSigners } from './signers.ts'
 
@@ -11,11 +11,11 @@ export const SUBNET = 'subnet-000000000000487d1'
 /** Packets are dropped at most this long after a rule is revoked. */
 export const CUT_MILLIS_MAX = 1000
 
-type Product = Home & Readonly<{ env: NodeJS.ProcessEnv; ready: Readonly<{ endpoint: string; pkcs11Socket: string }> }>
+type Instance = Home & Readonly<{ env: NodeJS.ProcessEnv; ready: Readonly<{ endpoint: string; pkcs11Socket: string }> }>
 
 /** Runs the AWS CLI against an instance's endpoint. Throws if a command fails. */
 export const awsOf =
-  (command: Program, { env, ready }: Pick<Product, 'env' | 'ready'>) =>
+  (command: Program, { env, ready }: Pick<Instance, 'env' | 'ready'>) =>
   async <A>(...args: Arguments): Promise<A> => {
     const ran = await run(command, ['--endpoint-url', ready.endpoint, '--output', 'json', ...args], { env })
     if (ran.status !== 0) throw new Error(ran.text)
@@ -31,11 +31,11 @@ export type Described = Readonly<{ Clusters: ReadonlyArray<Readonly<{ SecurityGr
 export const losesAndRegains = async (
   t: ExecutionContext,
   command: Program,
-  product: Product,
+  instance: Instance,
   meanwhile: () => Promise<unknown> = async () => undefined,
 ): Promise<void> => {
-  const aws = awsOf(command, product)
-  const signers = await wireSigners(t, product, 2)
+  const aws = awsOf(command, instance)
+  const signers = await wireSigners(t, instance, 2)
   const signed = (): number => signers.reduce((sum, signer) => sum + signer.count(), 0)
   await moreSignatures(signers, 20)
 
@@ -45,8 +45,8 @@ export const losesAndRegains = async (
   await aws('ec2', 'revoke-security-group-ingress', ...rule)
   await after(CUT_MILLIS_MAX)
   const before = signed()
-  t.deepEqual(await product.asked('chaos', 'list'), { active: [] }, 'a rule is no fault')
-  await product.asked('chaos', 'heal')
+  t.deepEqual(await instance.asked('chaos', 'list'), { active: [] }, 'a rule is no fault')
+  await instance.asked('chaos', 'heal')
   await meanwhile()
   await after(CUT_MILLIS_MAX)
   t.is(signed(), before, 'nothing passes a second after the rule is gone')

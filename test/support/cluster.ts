@@ -2,7 +2,7 @@ import { CloudHSMV2Client, CreateHsmCommand, DeleteHsmCommand } from '@aws-sdk/c
 import type { ExecutionContext } from 'ava'
 import type { HsmStatus } from '@hsmlab/protocol/local'
 import { until } from './until.ts'
-import { type Home, type Running, USER1, type Arguments } from './product.ts'
+import { type Home, type Running, USER1, type Arguments } from './instance.ts'
 import type { Signer } from './signers.ts'
 
 /** The HSMs of the default cluster, from `hsmlab status`. */
@@ -50,19 +50,19 @@ export const makeKey = async (t: ExecutionContext, { cloudhsmCli }: Home, label:
 /** Deletes an HSM through the AWS endpoint, and creates another in its zone. Resolves when the HSMs have converged. */
 export const replaceHsm = async (
   t: ExecutionContext,
-  product: Home & Pick<Running, 'ready'>,
+  instance: Home & Pick<Running, 'ready'>,
   hsm: HsmStatus | undefined,
 ): Promise<void> => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
-  const aws = new CloudHSMV2Client({ endpoint: product.ready.endpoint, region: 'us-east-1', credentials })
+  const aws = new CloudHSMV2Client({ endpoint: instance.ready.endpoint, region: 'us-east-1', credentials })
   t.teardown(() => aws.destroy())
-  const ClusterId = product.ready.clusters[0]?.clusterId ?? ''
-  const count = (await hsmsOf(product)).length
+  const ClusterId = instance.ready.clusters[0]?.clusterId ?? ''
+  const count = (await hsmsOf(instance)).length
   await aws.send(new DeleteHsmCommand({ ClusterId, HsmId: hsm?.hsmId ?? '' }))
   await until(
-    () => hsmsOf(product),
+    () => hsmsOf(instance),
     (hsms) => hsms.length === count - 1,
   )
   await aws.send(new CreateHsmCommand({ ClusterId, AvailabilityZone: hsm?.availabilityZone ?? '' }))
-  await agreement(product, count)
+  await agreement(instance, count)
 }

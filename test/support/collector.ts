@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { Owner } from './product.ts'
+import type { Owner } from './instance.ts'
 
 type Attribute = Readonly<{ key: string; value: Readonly<{ stringValue?: string }> }>
 type Span = Readonly<{ name: string; traceId: string; spanId: string; parentSpanId?: string }>

@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises'
-import type { Home } from './product.ts'
+import type { Home } from './instance.ts'
 
 /** Returns the `java` option that registers the JCE provider after OpenJDK's twelve providers, as AWS's guide does. */
 export const registerProvider = async ({ file }: Home): Promise<string> => {

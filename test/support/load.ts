@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { ownProgram } from '@hsmlab/ports/programs'
-import { PIN, type Product } from './product.ts'
+import { PIN, type Instance } from './instance.ts'
 import { root } from './repository.ts'
 import { run } from './run.ts'
 import { requireTool } from './tools.ts'
@@ -15,15 +15,15 @@ export type LoadGenerator = (threads: number, millis: number) => Promise<Load>
 const SOURCE = join(root, 'packages/bench/native/p11-bench.c')
 
 /** Builds a C program that loads p11-kit's client library. Returns `undefined` if the compiler or the library is missing. */
-export const loadGenerator = async (t: ExecutionContext, product: Product): Promise<LoadGenerator | undefined> => {
+export const loadGenerator = async (t: ExecutionContext, instance: Instance): Promise<LoadGenerator | undefined> => {
   const module = requireTool(t, 'p11-kit-client.so')
   const compiler = requireTool(t, 'cc')
   if (module === undefined || compiler === undefined) return undefined
-  const program = ownProgram(product.file('p11-bench'))
+  const program = ownProgram(instance.file('p11-bench'))
   const compiled = await run(compiler, ['-O2', '-pthread', '-o', program, SOURCE, '-ldl'])
   t.is(compiled.status, 0, compiled.text)
   const call = async (...args: ReadonlyArray<string>): Promise<string> => {
-    const ran = await run(program, [module, PIN, ...args], { env: product.env })
+    const ran = await run(program, [module, PIN, ...args], { env: instance.env })
     if (ran.status !== 0) throw new Error(`p11-bench ${args.join(' ')}: ${ran.text}`)
     return ran.stdout.toString()
   }

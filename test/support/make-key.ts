@@ -1,5 +1,5 @@
 import type { ExecutionContext } from 'ava'
-import { dataOf, type Home, USER1 } from './product.ts'
+import { dataOf, type Home, USER1 } from './instance.ts'
 
 /** Generates an AES key for user1 with `cloudhsm-cli`, and resolves to its key reference. */
 export const makeKey = async (t: ExecutionContext, home: Home, label: string): Promise<string> => {

@@ -3,10 +3,10 @@ import { readdirSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import type { NatsProduct } from './nats.ts'
+import type { NatsInstance } from './nats.ts'
 import { until } from './until.ts'
 import { files, type Programs } from './pkcs11.ts'
-import { dataOf, type Home, USER1 } from './product.ts'
+import { dataOf, type Home, USER1 } from './instance.ts'
 import { root } from './repository.ts'
 import { run } from './run.ts'
 import { requireTool } from './tools.ts'
@@ -46,9 +46,9 @@ export const auditIsComplete = async (t: ExecutionContext, { hsmlab }: Home): Pr
 }
 
 /** `pkcs11-tool` signs with the pair of that id, and plain OpenSSL verifies with the exported public key. */
-export const signsAndVerifies = async (t: ExecutionContext, product: NatsProduct, programs: Programs, id: string) => {
+export const signsAndVerifies = async (t: ExecutionContext, instance: NatsInstance, programs: Programs, id: string) => {
   const { asUser, openssl, seen, exportKey } = programs
-  await writeFile(product.file('message'), randomBytes(1000))
+  await writeFile(instance.file('message'), randomBytes(1000))
   await openssl('dgst', '-sha256', '-binary', '-out', seen('digest'), seen('message'))
   const ecdsa = ['--mechanism', 'ECDSA', '--id', id, '--signature-format', 'openssl']
   await asUser('--sign', ...ecdsa, ...files(programs, 'digest', 'signature'))
@@ -56,7 +56,7 @@ export const signsAndVerifies = async (t: ExecutionContext, product: NatsProduct
   t.regex(await openssl(...check), /Verified OK/)
 }
 
-export const describedBy = async (t: ExecutionContext, { env, folder, ready }: NatsProduct): Promise<void> => {
+export const describedBy = async (t: ExecutionContext, { env, folder, ready }: NatsInstance): Promise<void> => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   const ran = await run(aws, ['--output', 'json', 'cloudhsmv2', 'describe-clusters'], { env, cwd: folder })

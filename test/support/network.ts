@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { copyFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import { type Programs, systemPrograms } from './pkcs11.ts'
-import { type Home, makeHome, type Arguments } from './product.ts'
+import { type Home, makeHome, type Arguments } from './instance.ts'
 
 /** A random loopback address, so that concurrent tests can each use port 2223. */
 export const ownAddress = (): string => `127.${randomInt(1, 255)}.${randomInt(1, 255)}.${randomInt(1, 255)}`

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
-import { type ProductWithAwsCli, subnetsIn, untilCluster } from '../aws-api/with-aws-cli.ts'
-import { ADMIN, type As, dataOf, USER1 } from './product.ts'
+import { type InstanceWithAwsCli, subnetsIn, untilCluster } from '../aws-api/with-aws-cli.ts'
+import { ADMIN, type As, dataOf, USER1 } from './instance.ts'
 import { run } from './run.ts'
 import { toolOf } from './tools.ts'
 
@@ -12,19 +12,19 @@ type Cli = <A>(line: string, as?: As) => Promise<A>
 type Commands = Readonly<{ openssl: OpenSsl; cli: Cli }>
 
 /** Creates a non-FIPS cluster with one HSM and a crypto user, and configures `cloudhsm-cli` for it. Its CA is `ca.crt`. */
-export const makeNonFipsCluster = async (t: ExecutionContext, product: ProductWithAwsCli): Promise<Commands> => {
-  const { aws, configure, file, folder: cwd } = product
+export const makeNonFipsCluster = async (t: ExecutionContext, instance: InstanceWithAwsCli): Promise<Commands> => {
+  const { aws, configure, file, folder: cwd } = instance
   const openssl: OpenSsl = async (line) => {
     const ran = await run(toolOf(t, 'openssl'), line.split(' '), { cwd })
     t.is(ran.status, 0, `openssl ${line}: ${ran.text}`)
     return ran.stdout
   }
   const cli: Cli = async (line, as = USER1) => {
-    const ran = await product.cloudhsmCli(as, ...line.split(' '))
+    const ran = await instance.cloudhsmCli(as, ...line.split(' '))
     t.is(ran.status, 0, `${line}: ${ran.text}`)
     return dataOf(ran)
   }
-  const subnets = await subnetsIn(product, 'us-east-1')
+  const subnets = await subnetsIn(instance, 'us-east-1')
   const kind = ['--hsm-type', 'hsm2m.medium', '--mode', 'NON_FIPS', '--subnet-ids', ...subnets]
   const { Cluster } = await aws<Readonly<{ Cluster: Readonly<{ ClusterId: string }> }>>('create-cluster', ...kind)
   const named = ['--cluster-id', Cluster.ClusterId]

@@ -4,7 +4,7 @@ import { freePort } from '@hsmlab/adapter-nats/testing'
 import type { ExecutionContext } from 'ava'
 import { PROGRAMS_ON_PATH } from './on-path.ts'
 import type { Enter } from './own-network.ts'
-import type { Product } from './product.ts'
+import type { Instance } from './instance.ts'
 import { read } from './repository.ts'
 import { killGroup, launch } from './run.ts'
 import { hasTools, type ModuleName, requireTool, type ToolName, toolOf } from './tools.ts'
@@ -97,26 +97,26 @@ const sectionOf = (page: string, heading: string): string => {
 /** Like `followPage`, for one or more sections of the page at `path`. Returns false if the test was skipped because a tool is missing. */
 export const followSection = (
   t: ExecutionContext,
-  product: Product,
+  instance: Instance,
   path: string,
   headings: string | ReadonlyArray<string>,
   options: PageOptions = {},
 ) => {
   const sections = [headings].flat().map((heading) => sectionOf(read(path), heading))
   t.false(sections.includes(''), `${path} lacks one of these sections: ${String(headings)}`)
-  return followText(t, product, basename(path, '.md'), sections.join('\n'), options)
+  return followText(t, instance, basename(path, '.md'), sections.join('\n'), options)
 }
 
 /**
  * Runs the commands of a page in docs/integrations in one shell, in a separate folder beside the instance's data. Checks that they print
  * the output that the page shows. All started processes are stopped after the test.
  */
-export const followPage = (t: ExecutionContext, product: Product, name: string, options: PageOptions = {}) =>
-  followText(t, product, name, read(join('docs/integrations', `${name}.md`)), options)
+export const followPage = (t: ExecutionContext, instance: Instance, name: string, options: PageOptions = {}) =>
+  followText(t, instance, name, read(join('docs/integrations', `${name}.md`)), options)
 
 const followText = async (
   t: ExecutionContext,
-  { data, env }: Product,
+  { data, env }: Instance,
   name: string,
   text: string,
   {

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import { type Home, PIN, type Running, type Arguments } from './product.ts'
+import { type Home, PIN, type Running, type Arguments } from './instance.ts'
 import { type Ran, run } from './run.ts'
 import { hasTools, inTrixie, type ModuleName, requireTool, type ToolName, toolOf } from './tools.ts'
 
@@ -96,30 +96,30 @@ const programs = (
 /** The system's programs, with p11-kit's module by default. Debian 12 has p11-kit 0.24, which filters many mechanisms. */
 export const systemPrograms = (
   t: ExecutionContext,
-  product: Reachable,
+  instance: Reachable,
   name: ModuleName = 'p11-kit-client.so',
 ): Programs | undefined => {
   const module = requireTool(t, name)
   if (module === undefined || !hasTools(t, 'pkcs11-tool', 'openssl')) return undefined
-  const options = { cwd: product.folder, env: environment(product, product.folder) }
-  return programs(t, product, product.file, module, (name, ...toolArgs) => run(toolOf(t, name), toolArgs, options))
+  const options = { cwd: instance.folder, env: environment(instance, instance.folder) }
+  return programs(t, instance, instance.file, module, (name, ...toolArgs) => run(toolOf(t, name), toolArgs, options))
 }
 
 const TRIXIE_MODULE = '/usr/lib/x86_64-linux-gnu/pkcs11/p11-kit-client.so'
 const TRIXIE_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 /** The programs of a Debian 13 root, whose p11-kit 0.25 allows the mechanisms that 0.24 filters. */
-export const debian13Programs = (t: ExecutionContext, product: Reachable): Programs | undefined => {
+export const debian13Programs = (t: ExecutionContext, instance: Reachable): Programs | undefined => {
   const root = requireTool(t, 'trixie')
   if (root === undefined) return undefined
-  const env = { ...environment(product, '/mnt'), PATH: TRIXIE_PATH }
+  const env = { ...environment(instance, '/mnt'), PATH: TRIXIE_PATH }
   return programs(
     t,
-    product,
+    instance,
     (name) => `/mnt/${name}`,
     TRIXIE_MODULE,
     (name, ...toolArgs) => {
-      const [command, args] = inTrixie(root, product.folder, [name, ...toolArgs])
+      const [command, args] = inTrixie(root, instance.folder, [name, ...toolArgs])
       return run(command, args, { env })
     },
   )
@@ -131,14 +131,14 @@ const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\\
 /** Shell setup that makes the page `name` use Debian 13's versions of these commands. */
 export const debian13Commands = (
   t: ExecutionContext,
-  product: Reachable,
+  instance: Reachable,
   page: string,
   names: ReadonlyArray<string>,
 ): string | undefined => {
   const root = requireTool(t, 'trixie')
   if (root === undefined) return undefined
   const inFolder = ['sh', '-c', `cd /mnt/data/page-${page} && exec "$@"`, 'sh']
-  const [command, args] = inTrixie(root, product.folder, inFolder)
+  const [command, args] = inTrixie(root, instance.folder, inFolder)
   const enter = [command, ...args].map(quoted).join(' ')
   const variables = `PATH='${TRIXIE_PATH}' HSMLAB_PKCS11_SOCKET=/mnt/data/pkcs11.sock`
   return names.map((name) => `${name}() { ${variables} ${enter} ${name} "$@"; }`).join('\n')

@@ -5,7 +5,7 @@ import type { ExecutionContext } from 'ava'
 import { agreement, succeeds } from './cluster.ts'
 import type { LoopDisk } from './loop-disk.ts'
 import { until } from './until.ts'
-import { dataOf, type Home, up, USER1 } from './product.ts'
+import { dataOf, type Home, up, USER1 } from './instance.ts'
 
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
 
@@ -47,7 +47,7 @@ export const cutPowerAgainAndAgain = async (
 ): Promise<PowerCuts> => {
   const acknowledged: string[] = []
   for (let cut = 1; cut <= cuts; cut += 1) {
-    const product = await up(t, home)
+    const instance = await up(t, home)
     const wanted = acknowledged.length + keys
     let isOver = false
     const clients = Array.from({ length: CLIENTS }, (_, client) =>
@@ -58,7 +58,7 @@ export const cutPowerAgainAndAgain = async (
       (count) => count >= wanted,
     )
     await new Promise((resolve) => setTimeout(resolve, Math.random() * LATER_MILLIS_MAX))
-    await product.kill()
+    await instance.kill()
     isOver = true
     // Checks that the cut really discards unsynced data.
     const unsynced = join(disk.path, 'unsynced')

@@ -1,5 +1,5 @@
 import type { ExecutionContext } from 'ava'
-import { type Home, bin } from './product.ts'
+import { type Home, bin } from './instance.ts'
 import { launch } from './run.ts'
 import { requireTool } from './tools.ts'
 

@@ -7,7 +7,7 @@ import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { CKA } from '@hsmlab/pkcs11'
 import type { Programs } from './pkcs11.ts'
-import { type Home, PIN, type Product } from './product.ts'
+import { type Home, PIN, type Instance } from './instance.ts'
 import { killGroup, launch } from './run.ts'
 import { hasTools, requireTool, toolOf } from './tools.ts'
 import { connectProgram, type Program } from '@hsmlab/scenario/program'
@@ -67,7 +67,7 @@ distinguished_name = name
 `
 
 /** Writes the configuration that lets OpenSSL load keys through its pkcs11 engine. Returns `undefined` if the engine is missing. */
-const engineEnvironment = async (t: ExecutionContext, { file, env }: Product) => {
+const engineEnvironment = async (t: ExecutionContext, { file, env }: Instance) => {
   const module = requireTool(t, 'p11-kit-client.so')
   if (module === undefined || !hasTools(t, 'openssl', 'openssl pkcs11 engine')) return undefined
   await writeFile(file('openssl.cnf'), engineConfiguration(module))
@@ -91,10 +91,10 @@ const handshake = (port: number, ca: string): Promise<string | undefined> =>
  */
 export const tlsServerSigner = async (
   t: ExecutionContext,
-  product: Product,
+  instance: Instance,
   { asUser }: Programs,
 ): Promise<Signer | undefined> => {
-  const env = await engineEnvironment(t, product)
+  const env = await engineEnvironment(t, instance)
   if (env === undefined) return undefined
   await asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'tls', '--id', 'f0', '--private')
   const key = ['-engine', 'pkcs11', '-keyform', 'engine', '-key', 'pkcs11:token=hsm1;object=tls']
@@ -105,9 +105,9 @@ export const tlsServerSigner = async (
   certify.stdout.on('data', (chunk: Buffer) => pem.push(chunk))
   await once(certify, 'close')
   const certificate = Buffer.concat(pem).toString()
-  await writeFile(product.file('tls.pem'), certificate)
+  await writeFile(instance.file('tls.pem'), certificate)
 
-  const options = ['-cert', product.file('tls.pem'), '-accept', '127.0.0.1:0', '-tls1_3']
+  const options = ['-cert', instance.file('tls.pem'), '-accept', '127.0.0.1:0', '-tls1_3']
   const server = launch(toolOf(t, 'openssl'), ['s_server', ...key, ...options], { env })
   t.teardown(() => killGroup(server))
   server.stderr.resume()
@@ -151,10 +151,10 @@ const sessionSigner = async (program: Program, name: string): Promise<Signer> =>
 }
 
 /** Starts a new `pkcs11-tool` process for each signature. */
-export const pkcs11ToolSigner = async (product: Home, programs: Programs): Promise<Signer> => {
+export const pkcs11ToolSigner = async (instance: Home, programs: Programs): Promise<Signer> => {
   const { asUser, tool, seen } = programs
   await asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--label', 'tool', '--id', 'f1', '--private')
-  await writeFile(product.file('tool-digest'), randomBytes(32))
+  await writeFile(instance.file('tool-digest'), randomBytes(32))
   const files = ['--input-file', seen('tool-digest'), '--output-file', seen('tool-signature')]
   return loop('pkcs11-tool', async () => {
     const ran = await tool('--login', '--pin', PIN, '--sign', '--mechanism', 'ECDSA', '--id', 'f1', ...files)

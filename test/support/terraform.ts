@@ -1,11 +1,11 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import { type Product, startProduct } from './product.ts'
+import { type Instance, startInstance } from './instance.ts'
 import { optionalTool } from './tools.ts'
 
 /** An environment in which only hsmlab is contacted: providers come from a folder, and update checks and EC2 metadata lookups are off. */
-const offline = async ({ data }: Product, providers: string): Promise<Readonly<Record<string, string>>> => {
+const offline = async ({ data }: Instance, providers: string): Promise<Readonly<Record<string, string>>> => {
   const settings = join(data, 'terraform.rc')
   await writeFile(settings, `provider_installation {\n  filesystem_mirror {\n    path = "${providers}"\n  }\n}\n`)
   return {
@@ -29,8 +29,8 @@ export const withProvider = async (
 ) => {
   const [terraform, providers] = [optionalTool(t, 'terraform'), optionalTool(t, PROVIDERS[version])]
   if (terraform === undefined || providers === undefined) return undefined
-  const product = await startProduct(t, ...args)
-  return { terraform, product, surroundings: await offline(product, providers) }
+  const instance = await startInstance(t, ...args)
+  return { terraform, instance, surroundings: await offline(instance, providers) }
 }
 
 /** Like `withProvider`, with version 5, which `.ci/run` installs. */

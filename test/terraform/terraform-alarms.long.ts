@@ -3,7 +3,7 @@ import { delimiter, dirname, join } from 'node:path'
 import test from 'ava'
 import { execute, NODE } from '@hsmlab/ports/programs'
 import type { Report } from '@hsmlab/scenario'
-import { bin } from '../support/product.ts'
+import { bin } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { withProvider } from '../support/terraform.ts'
@@ -17,17 +17,17 @@ for (const version of [5, 6] as const) {
       t.timeout(2 * RUN_MILLIS_MAX)
       const ready = await withProvider(t, version, '--strict')
       if (ready === undefined) return
-      const { terraform, product, surroundings } = ready
-      const cwd = product.file('alarms')
+      const { terraform, instance, surroundings } = ready
+      const cwd = instance.file('alarms')
       await cp(join(root, 'examples/alarms'), cwd, {
         recursive: true,
         filter: (path) => !/\/\.terraform|\.tfstate/.test(path),
       })
       const PATH = `${dirname(terraform)}${delimiter}${process.env['PATH']}`
-      const TF_VAR_cluster_id = (await product.status()).clusters[0]?.clusterId
+      const TF_VAR_cluster_id = (await instance.status()).clusters[0]?.clusterId
       const options = {
         cwd,
-        env: { ...product.env, ...surroundings, PATH, TF_VAR_cluster_id },
+        env: { ...instance.env, ...surroundings, PATH, TF_VAR_cluster_id },
         timeout: RUN_MILLIS_MAX,
       }
       const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> =>
@@ -36,9 +36,9 @@ for (const version of [5, 6] as const) {
       await does(new RegExp(`hashicorp/aws v${version}\\.`), 'init')
       await does(/Apply complete! Resources: 10 added/, 'apply', '-auto-approve')
       await does(/No changes\./, 'plan')
-      t.notRegex((await product.hsmlab('audit', 'findings')).text, /alarm/)
+      t.notRegex((await instance.hsmlab('audit', 'findings')).text, /alarm/)
 
-      const args = ['chaos', 'run', 'alarms.yaml', '--data', product.data, '--move-time']
+      const args = ['chaos', 'run', 'alarms.yaml', '--data', instance.data, '--move-time']
       const ran = await run(NODE, [bin('hsmlab'), ...args], options)
       t.log(ran.text)
       t.is(ran.status, 0)
@@ -46,7 +46,7 @@ for (const version of [5, 6] as const) {
       t.is(new Set(events.flatMap(({ alarm }) => (alarm?.state === 'ALARM' ? [alarm.name] : []))).size, 9)
 
       await does(/Destroy complete! Resources: 10 destroyed/, 'destroy', '-auto-approve')
-      t.is((await product.hsmlab('replay', '--verify')).status, 0)
+      t.is((await instance.hsmlab('replay', '--verify')).status, 0)
     },
   )
 }

@@ -9,13 +9,13 @@ import { withProvider } from '../support/terraform.ts'
 for (const version of [5, 6] as const)
   test(`provider ${version} creates client instances with key pair, rules and log group, updates them in place, and destroys everything`, async (t) => {
     const ready = await withProvider(t, version, '--empty')
-    const client = ready && sdkFor(t, ready.product.ready.endpoint)
+    const client = ready && sdkFor(t, ready.instance.ready.endpoint)
     if (ready === undefined || client === undefined) return
-    const { terraform, product, surroundings } = ready
-    const cwd = join(product.data, 'client')
+    const { terraform, instance, surroundings } = ready
+    const cwd = join(instance.data, 'client')
     await mkdir(cwd)
     await copyFile(join(root, 'test/terraform/client-instance.tf'), join(cwd, 'main.tf'))
-    const env = { ...product.env, ...surroundings }
+    const env = { ...instance.env, ...surroundings }
     const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
       const { status, text } = await run(terraform, args, { cwd, env })
       t.is(status, 0, text)

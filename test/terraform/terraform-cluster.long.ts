@@ -11,7 +11,7 @@ test('Terraform creates a cluster with an HSM that can sign, and destroys both',
   if (ready === undefined || aws === undefined) return
   const exports = Object.entries(ready.surroundings).map(([name, value]) => `export ${name}='${value}'`)
   const preparation = [...exports, `aws() { '${aws}' "$@"; }`].join('\n')
-  await followPage(t, ready.product, 'terraform', {
+  await followPage(t, ready.instance, 'terraform', {
     tools: ['openssl', 'pkcs11-tool'],
     preparation,
     millisMax: PAGE_MILLIS_MAX,

@@ -11,13 +11,13 @@ test('Terraform creates RDS and Redshift databases with subnet groups and snapsh
   if (requireTool(t, 'postgres') === undefined) return
   const ready = await withTerraform(t, '--empty')
   if (ready === undefined) return
-  const { terraform, product, surroundings } = ready
-  const cwd = join(product.data, 'database')
+  const { terraform, instance, surroundings } = ready
+  const cwd = join(instance.data, 'database')
   await mkdir(cwd)
   await copyFile(join(root, 'test/terraform/database.tf'), join(cwd, 'main.tf'))
   const [port] = await freePorts(1)
-  const variables = { TF_VAR_endpoint: product.ready.endpoint, TF_VAR_port: String(port) }
-  const env = { ...product.env, ...surroundings, ...variables }
+  const variables = { TF_VAR_endpoint: instance.ready.endpoint, TF_VAR_port: String(port) }
+  const env = { ...instance.env, ...surroundings, ...variables }
   const does = async (wanted: number, shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
     const { status, text } = await run(terraform, args, { cwd, env })
     t.is(status, wanted, text)

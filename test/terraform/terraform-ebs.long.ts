@@ -8,11 +8,11 @@ import { withTerraform } from '../support/terraform.ts'
 test('Terraform creates an instance with an encrypted volume and a snapshot, finds no drift, and destroys them', async (t) => {
   const ready = await withTerraform(t, '--empty')
   if (ready === undefined) return
-  const { terraform, product, surroundings } = ready
-  const cwd = join(product.data, 'volume')
+  const { terraform, instance, surroundings } = ready
+  const cwd = join(instance.data, 'volume')
   await mkdir(cwd)
   await copyFile(join(root, 'test/terraform/volume.tf'), join(cwd, 'main.tf'))
-  const env = { ...product.env, ...surroundings }
+  const env = { ...instance.env, ...surroundings }
   const does = async (wanted: number, shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
     const { status, text } = await run(terraform, args, { cwd, env })
     t.is(status, wanted, text)

@@ -11,11 +11,11 @@ for (const version of [5, 6] as const) {
     async (t) => {
       const ready = await withProvider(t, version, '--empty')
       if (ready === undefined) return
-      const { terraform, product, surroundings } = ready
-      const cwd = join(product.data, 'configuration')
+      const { terraform, instance, surroundings } = ready
+      const cwd = join(instance.data, 'configuration')
       await mkdir(cwd)
       await copyFile(join(root, 'test/terraform/iam.tf'), join(cwd, 'main.tf'))
-      const env = { ...product.env, ...surroundings }
+      const env = { ...instance.env, ...surroundings }
       const does = async (wanted: number, shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
         const { status, text } = await run(terraform, args, { cwd, env })
         t.is(status, wanted, text)
@@ -28,7 +28,7 @@ for (const version of [5, 6] as const) {
       await does(0, /0 added, 10 changed, 0 destroyed/, 'apply', '-auto-approve', '-var', 'stage=two')
       await does(0, /No changes\./, 'plan', '-detailed-exitcode', '-var', 'stage=two')
       await does(0, /15 destroyed/, 'destroy', '-auto-approve', '-var', 'stage=two')
-      t.regex((await product.hsmlab('replay')).text, /^iam {2}\d+ records\n?$(?!\n {2})/m)
+      t.regex((await instance.hsmlab('replay')).text, /^iam {2}\d+ records\n?$(?!\n {2})/m)
     },
   )
 }

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
-import { ADMIN } from '../support/product.ts'
+import { ADMIN } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { withTerraform } from '../support/terraform.ts'
 import { requireTool } from '../support/tools.ts'
@@ -52,9 +52,9 @@ test('Terraform creates keys, a key store and a key in it, and finds no drift', 
   if (prepared === undefined) return
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
-  const { terraform, product, surroundings } = prepared
-  const { data, env, ready } = product
-  await product.cloudhsmCli(
+  const { terraform, instance, surroundings } = prepared
+  const { data, env, ready } = instance
+  await instance.cloudhsmCli(
     ADMIN,
     'user',
     'create',

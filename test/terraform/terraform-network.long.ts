@@ -8,11 +8,11 @@ import { withTerraform } from '../support/terraform.ts'
 test('Terraform applies an ordinary network, finds no drift, changes tags, destroys it, and applies it again', async (t) => {
   const ready = await withTerraform(t, '--empty')
   if (ready === undefined) return
-  const { terraform, product, surroundings } = ready
-  const cwd = join(product.data, 'network')
+  const { terraform, instance, surroundings } = ready
+  const cwd = join(instance.data, 'network')
   await mkdir(cwd)
   await copyFile(join(root, 'test/terraform/ordinary-network.tf'), join(cwd, 'main.tf'))
-  const env = { ...product.env, ...surroundings }
+  const env = { ...instance.env, ...surroundings }
   const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<string> => {
     const { status, text } = await run(terraform, args, { cwd, env })
     t.is(status, 0, text)

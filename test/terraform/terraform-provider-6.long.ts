@@ -2,7 +2,7 @@ import { copyFile, mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { execute, NODE, SH } from '@hsmlab/ports/programs'
-import { bin } from '../support/product.ts'
+import { bin } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { withProvider } from '../support/terraform.ts'
@@ -14,17 +14,17 @@ const APPLY_MILLIS_MAX = 600_000
 const prepare = async (t: ExecutionContext) => {
   const ready = await withProvider(t, 6, '--empty')
   if (ready === undefined || !hasTools(t, 'aws')) return undefined
-  const { terraform, product, surroundings } = ready
-  const cwd = product.file('terraform')
+  const { terraform, instance, surroundings } = ready
+  const cwd = instance.file('terraform')
   await mkdir(cwd)
-  const env = { ...product.env, ...surroundings }
+  const env = { ...instance.env, ...surroundings }
   const aws = async (...args: ReadonlyArray<string>): Promise<string> => {
-    const where = ['--endpoint-url', product.ready.endpoint, '--region', 'eu-west-1', '--output', 'text']
+    const where = ['--endpoint-url', instance.ready.endpoint, '--region', 'eu-west-1', '--output', 'text']
     const { status, text } = await run(toolOf(t, 'aws'), [...where, ...args], { env })
     t.is(status, 0, text)
     return text.trim()
   }
-  return { terraform, product, cwd, env, aws }
+  return { terraform, instance, cwd, env, aws }
 }
 
 /** These lists must have nothing left over after a destroy. */
@@ -46,18 +46,18 @@ test('provider 6 applies a cluster and its related resources in eu-west-1, finds
   t.timeout(3 * APPLY_MILLIS_MAX)
   const prepared = await prepare(t)
   if (prepared === undefined) return
-  const { terraform, product, cwd, env, aws } = prepared
+  const { terraform, instance, cwd, env, aws } = prepared
   await copyFile(join(root, 'test/terraform/beside-a-cluster.tf'), join(cwd, 'main.tf'))
   const does = async (shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> =>
     void t.regex((await execute(terraform, args, { cwd, env, timeout: APPLY_MILLIS_MAX })).stdout, shows)
   await does(/hashicorp\/aws v6\./, 'init')
   await does(/Apply complete! Resources: 25 added/, 'apply', '-auto-approve')
   await does(/No changes\./, 'plan')
-  t.like((await product.status()).clusters, [{ hsms: [{ availabilityZone: 'eu-west-1a', state: 'ACTIVE' }] }])
+  t.like((await instance.status()).clusters, [{ hsms: [{ availabilityZone: 'eu-west-1a', state: 'ACTIVE' }] }])
   for (const args of LISTS) t.not(await aws(...args), '', args.join(' '))
   await does(/Destroy complete! Resources: 25 destroyed/, 'destroy', '-auto-approve')
   for (const args of LISTS) t.is(await aws(...args), '', args.join(' '))
-  t.is((await product.hsmlab('replay', '--verify')).status, 0)
+  t.is((await instance.hsmlab('replay', '--verify')).status, 0)
 })
 
 const BUCKET = `

@@ -17,17 +17,17 @@ const clientOf = (t: ExecutionContext, endpoint: string) => {
 test('Terraform stores its state in one bucket, creates another bucket, finds no drift, and destroys it', async (t) => {
   const ready = await withTerraform(t, '--empty')
   if (ready === undefined) return
-  const { terraform, product, surroundings } = ready
-  const cwd = join(product.data, 'bucket')
+  const { terraform, instance, surroundings } = ready
+  const cwd = join(instance.data, 'bucket')
   await mkdir(cwd)
   await copyFile(join(root, 'test/terraform/bucket.tf'), join(cwd, 'main.tf'))
-  const env = { ...product.env, ...surroundings }
+  const env = { ...instance.env, ...surroundings }
   const does = async (wanted: number, shows: RegExp, ...args: ReadonlyArray<string>): Promise<void> => {
     const { status, text } = await run(terraform, args, { cwd, env })
     t.is(status, wanted, text)
     t.regex(text, shows)
   }
-  const client = clientOf(t, product.ready.endpoint)
+  const client = clientOf(t, instance.ready.endpoint)
   const state = { Bucket: 'states', Key: 'shop/terraform.tfstate' }
   await client.send(new s3.CreateBucketCommand({ Bucket: state.Bucket }))
 
@@ -67,16 +67,16 @@ resource "terraform_data" "large" { input = sensitive(file("large")) }
 test('Terraform stores a state of more than 10 MB with a multipart upload', async (t) => {
   const ready = await withTerraform(t, '--empty')
   if (ready === undefined) return
-  const { terraform, product, surroundings } = ready
-  const cwd = join(product.data, 'large')
+  const { terraform, instance, surroundings } = ready
+  const cwd = join(instance.data, 'large')
   await mkdir(cwd)
   await writeFile(join(cwd, 'main.tf'), LARGE_STATE)
   await writeFile(join(cwd, 'large'), randomBytes(4_000_000).toString('base64'))
-  const client = clientOf(t, product.ready.endpoint)
+  const client = clientOf(t, instance.ready.endpoint)
   await client.send(new s3.CreateBucketCommand({ Bucket: 'states' }))
 
   for (const args of [['init'], ['apply', '-auto-approve'], ['plan', '-detailed-exitcode']]) {
-    const { status, text } = await run(terraform, args, { cwd, env: { ...product.env, ...surroundings } })
+    const { status, text } = await run(terraform, args, { cwd, env: { ...instance.env, ...surroundings } })
     t.is(status, 0, text.slice(-2000))
   }
   const { ContentLength = 0, ETag = '' } = await client.send(

@@ -4,7 +4,7 @@ import { makeMachine } from '../support/ci/machine.ts'
 import { gitlabJob, workflowJob } from '../support/ci/page-files.ts'
 import { type Machine, runGitlabJob, runWorkflowJob } from '../support/ci/run-job.ts'
 import { ownNetwork } from '../support/own-network.ts'
-import { bin } from '../support/product.ts'
+import { bin } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 

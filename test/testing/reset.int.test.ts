@@ -5,55 +5,55 @@ import { S3 } from '@aws-sdk/client-s3'
 import test from 'ava'
 import { labelsOf } from '../support/nats-services.ts'
 import { makeKey, succeeds } from '../support/cluster.ts'
-import { ADMIN, startProduct, up } from '../support/product.ts'
+import { ADMIN, startInstance, up } from '../support/instance.ts'
 
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
 test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoint, at the same addresses', async (t) => {
-  const product = await startProduct(t, '--allow-reset')
+  const instance = await startInstance(t, '--allow-reset')
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
-  const options = { endpoint: product.ready.endpoint, region: 'us-east-1', credentials, forcePathStyle: true }
+  const options = { endpoint: instance.ready.endpoint, region: 'us-east-1', credentials, forcePathStyle: true }
   const [kms, s3] = [new KMS(options), new S3(options)]
   const object = { Bucket: 'kept', Key: 'k' }
   const state = async () => ({
-    labels: await labelsOf(product),
-    users: (await product.cloudhsmCli(ADMIN, 'user', 'list')).text,
+    labels: await labelsOf(instance),
+    users: (await instance.cloudhsmCli(ADMIN, 'user', 'list')).text,
     keys: (await kms.listKeys()).Keys,
     body: await (await s3.getObject(object)).Body?.transformToString(),
-    faults: (await product.asked<{ faults: Array<{ text: string }> }>('status')).faults.map(({ text }) => text),
-    isAhead: (await product.asked<{ aheadMillis: number }>('clock')).aheadMillis > 60_000,
-    env: await product.asked('env'),
+    faults: (await instance.asked<{ faults: Array<{ text: string }> }>('status')).faults.map(({ text }) => text),
+    isAhead: (await instance.asked<{ aheadMillis: number }>('clock')).aheadMillis > 60_000,
+    env: await instance.asked('env'),
   })
-  t.regex((await product.hsmlab('reset', '--to-checkpoint')).text, /no checkpoint/)
-  await makeKey(t, product, 'kept')
+  t.regex((await instance.hsmlab('reset', '--to-checkpoint')).text, /no checkpoint/)
+  await makeKey(t, instance, 'kept')
   await s3.createBucket({ Bucket: 'kept' })
   await s3.putObject({ ...object, Body: 'before', ServerSideEncryption: 'aws:kms' })
-  await succeeds(t, product, 'chaos', 'aws', 'kms:Sign', '--error', 'ThrottlingException')
+  await succeeds(t, instance, 'chaos', 'aws', 'kms:Sign', '--error', 'ThrottlingException')
   const before = await state()
-  await succeeds(t, product, 'checkpoint')
+  await succeeds(t, instance, 'checkpoint')
 
   for (const round of ['first', 'second']) {
-    await makeKey(t, product, round)
+    await makeKey(t, instance, round)
     const user = ['--username', 'bob', '--role', 'crypto-user', '--password', 'password2']
-    t.is((await product.cloudhsmCli(ADMIN, 'user', 'create', ...user)).status, 0)
+    t.is((await instance.cloudhsmCli(ADMIN, 'user', 'create', ...user)).status, 0)
     await kms.createKey()
     await s3.putObject({ ...object, Body: round })
-    await succeeds(t, product, 'clock', 'forward', '1h')
-    await succeeds(t, product, 'chaos', 'heal')
-    await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1a')
-    await succeeds(t, product, 'reset', '--to-checkpoint')
+    await succeeds(t, instance, 'clock', 'forward', '1h')
+    await succeeds(t, instance, 'chaos', 'heal')
+    await succeeds(t, instance, 'chaos', 'kill-az', 'us-east-1a')
+    await succeeds(t, instance, 'reset', '--to-checkpoint')
     t.deepEqual(await state(), before)
   }
-  await succeeds(t, product, 'audit', 'verify')
+  await succeeds(t, instance, 'audit', 'verify')
 
   // The folder as a kill in the middle of a reset leaves it.
-  await makeKey(t, product, 'discarded')
-  await product.kill()
-  const folder = join(product.data, 'reset-checkpoint')
+  await makeKey(t, instance, 'discarded')
+  await instance.kill()
+  const folder = join(instance.data, 'reset-checkpoint')
   await rename(join(folder, 'draft'), join(folder, 'clearing'))
-  await rename(join(product.data, 'keys'), join(folder, 'old', 'keys'))
-  const restarted = { ...product, ...(await up(t, product)) }
+  await rename(join(instance.data, 'keys'), join(folder, 'old', 'keys'))
+  const restarted = { ...instance, ...(await up(t, instance)) }
   t.deepEqual(await labelsOf(restarted), before.labels)
-  t.false((await readdir(product.data)).includes('reset-checkpoint'))
-  t.regex((await product.hsmlab('checkpoint')).text, /--allow-reset/)
+  t.false((await readdir(instance.data)).includes('reset-checkpoint'))
+  t.regex((await instance.hsmlab('checkpoint')).text, /--allow-reset/)
 })

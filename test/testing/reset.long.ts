@@ -4,7 +4,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
 import { makeKey } from '../support/cluster.ts'
-import { type Product, startProduct } from '../support/product.ts'
+import { type Instance, startInstance } from '../support/instance.ts'
 
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
@@ -16,12 +16,12 @@ const GROWTH_MIB_MAX = 64
 /** The copy for the next reset may be in progress. */
 const MORE_DESCRIPTORS_MAX = 20
 
-const call = async ({ data }: Product, method: 'checkpoint' | 'reset'): Promise<void> => {
+const call = async ({ data }: Instance, method: 'checkpoint' | 'reset'): Promise<void> => {
   const done = await withControl(data, (control) => control.call(method, {}))
   if (E.isLeft(done)) throw new Error(done.left.message)
 }
 
-const usageOf = async ({ ready: { pid }, data }: Product) => ({
+const usageOf = async ({ ready: { pid }, data }: Instance) => ({
   mebibytes: Math.round(Number(/VmRSS:\s+(\d+)/.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024),
   descriptors: (await readdir(`/proc/${pid}/fd`)).length,
   files: (
@@ -34,19 +34,19 @@ const usageOf = async ({ ready: { pid }, data }: Product) => ({
 })
 
 test('memory, descriptors and files do not grow over a thousand resets', async (t) => {
-  const product = await startProduct(t, '--allow-reset')
+  const instance = await startInstance(t, '--allow-reset')
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
-  const kms = new KMS({ endpoint: product.ready.endpoint, region: 'us-east-1', credentials })
+  const kms = new KMS({ endpoint: instance.ready.endpoint, region: 'us-east-1', credentials })
   t.teardown(() => kms.destroy())
   const useAndReset = async (rounds: number) => {
     for (let round = 0; round < rounds; round += 1) {
       await kms.createKey()
-      if (round % 10 === 0) await makeKey(t, product, 'discarded')
-      await call(product, 'reset')
+      if (round % 10 === 0) await makeKey(t, instance, 'discarded')
+      await call(instance, 'reset')
     }
-    return usageOf(product)
+    return usageOf(instance)
   }
-  await call(product, 'checkpoint')
+  await call(instance, 'checkpoint')
   const warm = await useAndReset(WARM_UP_RESETS)
   const last = await useAndReset(RESETS - WARM_UP_RESETS)
   t.log({ warm, last })

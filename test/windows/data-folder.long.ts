@@ -5,7 +5,7 @@ import { unpacked } from '../released/data-folder-setup.ts'
 import { regionDataIsIntact } from '../released/region-data.ts'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
-import { type Home, makeHome, type Ready, up } from '../support/product.ts'
+import { type Home, makeHome, type Ready, up } from '../support/instance.ts'
 import { hasTools } from '../support/tools.ts'
 import { homeOnWindows } from './home.ts'
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { WineRan } from '@hsmlab/ports/wine'
 import type { ProductStatus } from '@hsmlab/protocol/local'
-import type { Home, Ready, Arguments } from '../support/product.ts'
+import type { Home, Ready, Arguments } from '../support/instance.ts'
 import type { Ran } from '../support/run.ts'
 import { ANY_PORTS, type OnWindows, onWindows } from '../support/windows.ts'
 

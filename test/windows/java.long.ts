@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { closeWine, type WineProcess, type WineRan } from '@hsmlab/ports/wine'
 import { ownAddress } from '../support/network.ts'
-import { PIN, USER1, type Arguments } from '../support/product.ts'
+import { PIN, USER1, type Arguments } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, optionalTool, toolOf } from '../support/tools.ts'
@@ -230,8 +230,8 @@ test("the client in AWS's folders works over the pipe and over TCP, and can be r
   // As on another host: only the address and the certificate are known.
   delete env['HSMLAB_DATA']
   t.regex((await cmd(`"${programs}\\bin\\cloudhsm-cli" key list`)).text, /Set it with: configure-cli -a ADDRESS/)
-  const instance = JSON.parse(await readFile(join(folder, '.hsmlab/instance.json'), 'utf8')) as { network: string }
-  const [hostname, port] = instance.network.split(':')
+  const { network } = JSON.parse(await readFile(join(folder, '.hsmlab/instance.json'), 'utf8')) as { network: string }
+  const [hostname, port] = network.split(':')
   for (const tool of ['cli', 'jce']) {
     const settings = JSON.stringify({ clusters: [{ cluster: { servers: [{ hostname, port: Number(port) }] } }] })
     // Uses the encoding in which Windows PowerShell saves files.

@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from 'ava'
 import { closeWine } from '@hsmlab/ports/wine'
 import { agreement, succeeds } from '../support/cluster.ts'
 import { ownAddress } from '../support/network.ts'
-import { type Arguments, dataOf, type Home, USER1 } from '../support/product.ts'
+import { type Arguments, dataOf, type Home, USER1 } from '../support/instance.ts'
 import { homeOnWindows } from './home.ts'
 import { requireConnected, requireMachine, signs } from './ksp/machine.ts'
 
@@ -35,11 +35,11 @@ const SIGNING = ['--private-attributes', 'sign=true']
 test.serial('.NET creates, lists, uses and deletes keys of every algorithm while a zone is lost', async (t) => {
   const machine = await requireConnected(t)
   if (machine === undefined) return
-  const { product, env } = machine
+  const { instance, env } = machine
   const dotnet = machine.startDotnet(env)
   t.is(await dotnet('create', 'Zoë 山', 'RSA'), 'Zoë 山: RSA 2048; Decryption, Signing; None')
   await signs(t, machine, dotnet, ['Zoë 山'])
-  await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1a')
+  await succeeds(t, instance, 'chaos', 'kill-az', 'us-east-1a')
   t.is(await dotnet('create', 'rsa', 'RSA', '4096', 'signing', 'exportable'), 'rsa: RSA 4096; Signing; AllowExport')
   for (const bits of [256, 384, 521]) {
     t.is(await dotnet('create', `p${bits}`, `ECDSA_P${bits}`), `p${bits}: ECDSA_P${bits} ${bits}; Signing; None`)
@@ -58,9 +58,9 @@ test.serial('.NET creates, lists, uses and deletes keys of every algorithm while
   t.is(await dotnet('decrypt', 'Zoë 山'), NTE_NOT_SUPPORTED)
   t.is(await dotnet('create', 'rsa', 'ECDSA_P256'), NTE_EXISTS)
   t.is(await dotnet('create', 'rsa', 'ECDSA_P256', 'overwrite'), 'rsa: ECDSA_P256 256; Signing; None')
-  t.is(await keyCount(product), 10)
+  t.is(await keyCount(instance), 10)
   for (const [name] of uses) t.is(await dotnet('delete', name), 'done')
-  t.deepEqual([await other('exists', 'rsa'), await other('list'), await keyCount(product)], ['False', '', 0])
+  t.deepEqual([await other('exists', 'rsa'), await other('list'), await keyCount(instance)], ['False', '', 0])
 })
 
 test.serial(
@@ -68,10 +68,10 @@ test.serial(
   async (t) => {
     const machine = await requireConnected(t)
     if (machine === undefined) return
-    const { product, env, openssl } = machine
+    const { instance, env, openssl } = machine
     const dotnet = machine.startDotnet(env)
     await dotnet('create', 'signer', 'RSA', '3072')
-    await succeeds(t, product, 'chaos', 'kill-az', 'us-east-1b')
+    await succeeds(t, instance, 'chaos', 'kill-az', 'us-east-1b')
     for (const algorithm of ['RSA', 'ECDSA_P384']) {
       await dotnet('create', algorithm, algorithm)
       t.is(await dotnet('issue', algorithm, algorithm), 'done')
@@ -82,35 +82,35 @@ test.serial(
       const verified = await openssl('cms', '-verify', '-inform', 'DER', '-in', 'signed.der', ...trust)
       t.regex(verified, /^A message to sign.*Verification successful/)
     }
-    await succeeds(t, product, 'chaos', 'heal')
-    await agreement(product, 3)
+    await succeeds(t, instance, 'chaos', 'heal')
+    await agreement(instance, 3)
   },
 )
 
 test.serial('keys of cloudhsm-cli are opened by their label, and the HSMs enforce their attributes', async (t) => {
   const machine = await requireConnected(t, '--mode', 'NON_FIPS')
   if (machine === undefined) return
-  const { product, env, log, cwd } = machine
+  const { instance, env, log, cwd } = machine
   const RSA = ['rsa', '--modulus-size-bits', '2304', '--public-exponent', '65537']
-  await generate(t, product, 'rsa', ...RSA, ...SIGNING)
-  await generate(t, product, 'no-signing', ...P256)
-  await generate(t, product, 'koblitz', 'ec', '--curve', 'secp256k1', ...SIGNING)
-  await generate(t, product, 'lattice', 'ml-dsa', '--mldsa-algorithm', 'ML-DSA-44')
+  await generate(t, instance, 'rsa', ...RSA, ...SIGNING)
+  await generate(t, instance, 'no-signing', ...P256)
+  await generate(t, instance, 'koblitz', 'ec', '--curve', 'secp256k1', ...SIGNING)
+  await generate(t, instance, 'lattice', 'ml-dsa', '--mldsa-algorithm', 'ML-DSA-44')
   const dotnet = machine.startDotnet(env)
   t.is(await dotnet('list'), 'no-signing,rsa')
   t.regex(await dotnet('open', 'rsa'), /^rsa: RSA 2304; Signing;/)
   await signs(t, machine, dotnet, ['rsa'])
-  const file = ['--encoding', 'pem', '--path', product.file('own.pem'), '--filter', 'attr.label=rsa-public']
-  await product.cloudhsmCli(USER1, 'key', 'generate-file', ...file)
-  t.is(await readFile(join(cwd, 'public.pem'), 'utf8'), (await readFile(product.file('own.pem'), 'utf8')).trim())
-  await generate(t, product, 'half', ...P256, ...SIGNING)
-  t.is((await product.cloudhsmCli(USER1, 'key', 'delete', '--filter', 'attr.label=half-public')).status, 0)
+  const file = ['--encoding', 'pem', '--path', instance.file('own.pem'), '--filter', 'attr.label=rsa-public']
+  await instance.cloudhsmCli(USER1, 'key', 'generate-file', ...file)
+  t.is(await readFile(join(cwd, 'public.pem'), 'utf8'), (await readFile(instance.file('own.pem'), 'utf8')).trim())
+  await generate(t, instance, 'half', ...P256, ...SIGNING)
+  t.is((await instance.cloudhsmCli(USER1, 'key', 'delete', '--filter', 'attr.label=half-public')).status, 0)
   await dotnet('open', 'half')
   await signs(t, machine, dotnet, ['half'])
   await dotnet('open', 'no-signing')
   t.is(await dotnet('sign', 'no-signing', 'SHA256', '', 'message', 'signature'), NTE_FAIL)
   t.regex(await readFile(log, 'utf8'), /ERROR NCryptSignHash: NTE_FAIL: .*CKA_SIGN/)
-  await generate(t, product, 'rsa', ...P256)
+  await generate(t, instance, 'rsa', ...P256)
   for (const name of ['rsa', 'koblitz', 'lattice', 'missing']) t.is(await dotnet('open', name), NTE_BAD_KEYSET)
   for (const name of ['rsa', 'lattice']) {
     await dotnet('create', name, 'ECDSA_P256', 'overwrite')
@@ -121,27 +121,27 @@ test.serial('keys of cloudhsm-cli are opened by their label, and the HSMs enforc
 test.serial('injected faults, hsmlab why and the count of key uses cover the provider', async (t) => {
   const machine = await requireConnected(t)
   if (machine === undefined) return
-  const { product, env, log } = machine
+  const { instance, env, log } = machine
   const dotnet = machine.startDotnet(env)
   await dotnet('create', 'counted', 'ECDSA_P256')
-  await succeeds(t, product, 'chaos', 'call', 'C_Sign', '--error', 'CKR_DEVICE_ERROR', '--times', '1')
+  await succeeds(t, instance, 'chaos', 'call', 'C_Sign', '--error', 'CKR_DEVICE_ERROR', '--times', '1')
   t.is(await dotnet('sign', 'counted', 'SHA256', '', 'message', 'signature'), NTE_FAIL)
   await signs(t, machine, dotnet, ['counted'])
   for (const loss of ['lose-login', 'lose-handles']) {
-    await succeeds(t, product, 'chaos', loss)
+    await succeeds(t, instance, 'chaos', loss)
     t.is(await dotnet('list'), 'counted', loss)
-    await succeeds(t, product, 'chaos', loss)
+    await succeeds(t, instance, 'chaos', loss)
     await signs(t, machine, dotnet, ['counted'])
   }
-  await succeeds(t, product, 'chaos', 'lose-sessions')
+  await succeeds(t, instance, 'chaos', 'lose-sessions')
   t.is(await dotnet('list'), NTE_FAIL)
   await signs(t, machine, dotnet, ['counted'])
   t.is(await dotnet('open', 'missing'), NTE_BAD_KEYSET)
-  const why = (await product.hsmlab('why', '--last', '50')).text.replaceAll(/\s+/g, ' ')
+  const why = (await instance.hsmlab('why', '--last', '50')).text.replaceAll(/\s+/g, ' ')
   t.regex(why, /C_Sign.*CKR_DEVICE_ERROR/)
   t.regex(why, /NCryptOpenKey.*NTE_BAD_KEYSET: The user in CLOUDHSM_PIN has 0 private keys with the label "missing"/)
   t.regex(await readFile(log, 'utf8'), /ERROR NCryptOpenKey: .*NTE_BAD_KEYSET/)
-  t.regex((await product.hsmlab('audit', 'key', 'counted')).text, /user1 +pwsh\.exe +sign +4 /)
+  t.regex((await instance.hsmlab('audit', 'key', 'counted')).text, /user1 +pwsh\.exe +sign +4 /)
 })
 
 test.serial('a missing or wrong login fails with its cause in the log, and without the password', async (t) => {
@@ -159,10 +159,10 @@ test.serial('a missing or wrong login fails with its cause in the log, and witho
 test.serial('every function answers null pointers, short buffers and stale handles with an error', async (t) => {
   const machine = await requireConnected(t)
   if (machine === undefined) return
-  const { wine, compile, env, cwd, product } = machine
+  const { wine, compile, env, cwd, instance } = machine
   const { status, text } = await wine.run(await compile('calls'), [], { cwd, env })
   t.regex(text, /^\d{3} checks\n$/)
-  t.deepEqual([status, await keyCount(product)], [0, 0])
+  t.deepEqual([status, await keyCount(instance)], [0, 0])
 })
 
 test.serial("the registration calls Windows' functions for both names, and reports missing rights", async (t) => {

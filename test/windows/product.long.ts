@@ -5,7 +5,7 @@ import { closeWine } from '@hsmlab/ports/wine'
 import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
 import { overNats, startNats } from '../support/nats.ts'
-import { type Ready, USER1 } from '../support/product.ts'
+import { type Ready, USER1 } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { smallDisk } from '../support/small-disk.ts'
@@ -67,16 +67,16 @@ test('Ctrl-C stops hsmlab cleanly, and a second start is rejected while it runs'
   const home = await homeOnWindows(t)
   if (home === undefined) return
   const { wine, nodePath, script, folder } = home.windows
-  const product = wine.start(nodePath, [script('hsmlab'), 'up', ...ANY_PORTS], { cwd: folder })
+  const instance = wine.start(nodePath, [script('hsmlab'), 'up', ...ANY_PORTS], { cwd: folder })
   const { text } = await until(
-    async () => product.printed(),
+    async () => instance.printed(),
     ({ stdout }) => stdout.includes('replay --verify'),
   )
   t.regex(text, /^ +hsmlab env( --data '.+')? \| Invoke-Expression /m)
   t.true(text.includes('pkcs11-tool --module "$env:HSMLAB_PKCS11_MODULE"'), text)
   t.regex((await home.hsmlab('up', ...ANY_PORTS)).text, /is held by process \d+\. Stop it with: hsmlab down/)
-  product.kill('SIGINT')
-  t.is((await product.ended).status, 0)
+  instance.kill('SIGINT')
+  t.is((await instance.ended).status, 0)
   t.false(existsSync(join(home.data, 'instance.json')))
 })
 

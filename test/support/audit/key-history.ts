@@ -1,5 +1,5 @@
 import type { KeyHistory } from '@hsmlab/inspect'
-import type { Home, Arguments } from '../product.ts'
+import type { Home, Arguments } from '../instance.ts'
 
 /** `hsmlab audit key NAME --json`. */
 export const historyOf = (home: Home, ...args: Arguments): Promise<KeyHistory> =>

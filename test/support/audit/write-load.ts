@@ -4,7 +4,7 @@ import * as kms from '@aws-sdk/client-kms'
 import * as s3 from '@aws-sdk/client-s3'
 import type { ExecutionContext } from 'ava'
 import { checkedClient } from '../../kms/clients.ts'
-import type { Product } from '../product.ts'
+import type { Instance } from '../instance.ts'
 import { root } from '../repository.ts'
 import { killGroup, launch } from '../run.ts'
 import { toolOf } from '../tools.ts'
@@ -25,7 +25,7 @@ export type WriteLoad = Readonly<{
 const WRITERS = 3
 
 /** Writes to the logs of HSMs, key uses, KMS, S3 and CloudTrail until it is stopped. Needs PyKCS11 and the module. */
-export const startWriteLoad = async (t: ExecutionContext, { env, ready }: Product): Promise<WriteLoad> => {
+export const startWriteLoad = async (t: ExecutionContext, { env, ready }: Instance): Promise<WriteLoad> => {
   const counts = { wraps: 0, encryptions: 0 }
   const failures: string[] = []
   const writers: Array<Promise<void>> = []

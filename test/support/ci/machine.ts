@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { Enter } from '../own-network.ts'
-import { bin, PIN } from '../product.ts'
+import { bin, PIN } from '../instance.ts'
 import { toolOf } from '../tools.ts'
 import { type Machine, makeProject } from './run-job.ts'
 

@@ -12,7 +12,7 @@ import {
 } from '@aws-sdk/client-kms'
 import type { ExecutionContext } from 'ava'
 import { checkedClient, importInto } from '../../kms/clients.ts'
-import type { Product } from '../product.ts'
+import type { Instance } from '../instance.ts'
 import type { Secret } from './needles.ts'
 
 const sealAndOpen = async (client: KMSClient, KeyId: string, Plaintext: Uint8Array): Promise<void> => {
@@ -21,8 +21,8 @@ const sealAndOpen = async (client: KMSClient, KeyId: string, Plaintext: Uint8Arr
 }
 
 /** Uses KMS, and returns the secrets involved: plaintexts, data keys, random bytes, imported material, and a password of `kmsuser`. */
-export const useKms = async (t: ExecutionContext, product: Product): Promise<ReadonlyArray<Secret>> => {
-  const client = checkedClient(t, product.ready.endpoint, undefined)
+export const useKms = async (t: ExecutionContext, instance: Instance): Promise<ReadonlyArray<Secret>> => {
+  const client = checkedClient(t, instance.ready.endpoint, undefined)
   const [letter, order, material] = [randomBytes(32), randomBytes(32), randomBytes(32)]
   const { KeyMetadata } = await client.send(new CreateKeyCommand({ Origin: 'EXTERNAL' }))
   const KeyId = KeyMetadata?.KeyId ?? ''
@@ -35,8 +35,8 @@ export const useKms = async (t: ExecutionContext, product: Product): Promise<Rea
   const password = `K${randomBytes(12).toString('hex')}`
   const store = {
     CustomKeyStoreName: 'second',
-    CloudHsmClusterId: product.ready.clusters[0]?.clusterId ?? '',
-    TrustAnchorCertificate: await readFile(join(product.data, 'customerCA.crt'), 'utf8'),
+    CloudHsmClusterId: instance.ready.clusters[0]?.clusterId ?? '',
+    TrustAnchorCertificate: await readFile(join(instance.data, 'customerCA.crt'), 'utf8'),
     KeyStorePassword: password,
   }
   const refused = await t.throwsAsync(client.send(new CreateCustomKeyStoreCommand(store)))

@@ -6,7 +6,7 @@ import type { KeyRecord } from '@hsmlab/domain/hsm'
 import type { Heard } from '../bus/eavesdropper.ts'
 import { agreement, hsmsOf, replaceHsm, succeeds } from '../cluster.ts'
 import { files, type Programs, systemPrograms } from '../pkcs11.ts'
-import { ADMIN, type As, type Product, type Arguments } from '../product.ts'
+import { ADMIN, type As, type Instance, type Arguments } from '../instance.ts'
 import type { Ran } from '../run.ts'
 import { useKms } from './kms-secrets.ts'
 import { useS3 } from './s3-secrets.ts'
@@ -34,10 +34,10 @@ const ADMIN_NOW: As = { role: 'admin', pin: `admin:${PASSWORDS["the admin's own"
 const alice = (password: string): As => ({ role: 'crypto-user', pin: `alice:${password}` })
 const ALICE = alice(PASSWORDS['set by the admin'])
 
-type Bench = Readonly<{ product: Product; programs: Programs; ran: Ran[] }>
+type Bench = Readonly<{ instance: Instance; programs: Programs; ran: Ran[] }>
 
-const cli = async ({ product, ran }: Bench, as: As | undefined, ...args: Arguments): Promise<Ran> => {
-  const done = await product.cloudhsmCli(as, ...args)
+const cli = async ({ instance, ran }: Bench, as: As | undefined, ...args: Arguments): Promise<Ran> => {
+  const done = await instance.cloudhsmCli(as, ...args)
   ran.push(done)
   return done
 }
@@ -49,7 +49,7 @@ const usePasswords = async (t: ExecutionContext, bench: Bench): Promise<void> =>
   const change = ['user', 'change-password', ...named]
   const admin = ['--username', 'admin', '--role', 'admin', '--password', PASSWORDS["the admin's own"]]
   // Users are never resynchronized, so an HSM that is unreachable now would never get alice.
-  await agreement(bench.product, 3)
+  await agreement(bench.instance, 3)
   for (const [as, ...args] of [
     [ADMIN, 'user', 'change-password', ...admin],
     [ADMIN_NOW, 'user', 'create', ...named, PASSWORDS.first],
@@ -80,7 +80,7 @@ type Used = Readonly<{ plain: Buffer; encrypted: Buffer; publicKeys: ReadonlyMap
 
 /** Creates keys as alice, and uses them with real programs. */
 const useKeys = async (t: ExecutionContext, bench: Bench): Promise<Used> => {
-  const { programs, product, ran } = bench
+  const { programs, instance, ran } = bench
   const login = ['--login', '--pin', ALICE.pin]
   const publicKeys = new Map<string, KeyObject>()
   for (const [id, type] of [
@@ -91,7 +91,7 @@ const useKeys = async (t: ExecutionContext, bench: Bench): Promise<Used> => {
     ran.push(await programs.succeeds(...login, ...made))
     publicKeys.set(id, createPublicKey(await readFile(await programs.exportKey(id))))
   }
-  await writeFile(product.file('digest'), randomBytes(32))
+  await writeFile(instance.file('digest'), randomBytes(32))
   const sign = ['--sign', '--mechanism', 'ECDSA', '--id', '01', ...files(programs, 'digest', 'signature')]
   ran.push(await programs.succeeds(...login, ...sign))
 
@@ -107,7 +107,7 @@ const useKeys = async (t: ExecutionContext, bench: Bench): Promise<Used> => {
     'encrypt=true',
   ]
   t.is((await cli(bench, ALICE, ...aes)).status, 0)
-  const program = await connectProgram(product.ready.pkcs11Socket)
+  const program = await connectProgram(instance.ready.pkcs11Socket)
   t.teardown(program.close)
   const session = await program.openSession()
   await program.login(session, ALICE.pin)
@@ -120,13 +120,13 @@ const useKeys = async (t: ExecutionContext, bench: Bench): Promise<Used> => {
 }
 
 /** Creates and restores a backup, and takes an HSM away and back. Resolves to the sealing key of the HSM that was permanently removed. */
-const shakeCluster = async (t: ExecutionContext, { product }: Bench): Promise<Secret> => {
-  const [first, , third] = await hsmsOf(product)
-  const sealingKey = await sealingKeyOf(product.data, third?.availabilityZone ?? '', third?.hsmId ?? '')
-  await replaceHsm(t, product, third)
-  await succeeds(t, product, 'chaos', 'kill-hsm', first?.hsmId ?? '')
-  await succeeds(t, product, 'chaos', 'heal')
-  await agreement(product, 3)
+const shakeCluster = async (t: ExecutionContext, { instance }: Bench): Promise<Secret> => {
+  const [first, , third] = await hsmsOf(instance)
+  const sealingKey = await sealingKeyOf(instance.data, third?.availabilityZone ?? '', third?.hsmId ?? '')
+  await replaceHsm(t, instance, third)
+  await succeeds(t, instance, 'chaos', 'kill-hsm', first?.hsmId ?? '')
+  await succeeds(t, instance, 'chaos', 'heal')
+  await agreement(instance, 3)
   return { name: 'the sealing key of a deleted HSM', bytes: sealingKey ?? Buffer.alloc(0) }
 }
 
@@ -209,24 +209,24 @@ const ownSecrets = (t: ExecutionContext, hsm: OpenedHsm): ReadonlyArray<Secret> 
 /** Exercises an instance, stops it, extracts the secrets from its HSMs, and searches all its output for them. */
 export const looksEverywhere = async (
   t: ExecutionContext,
-  product: Product,
+  instance: Instance,
   store: string | undefined,
   heard: () => ReadonlyArray<Heard>,
 ): Promise<void> => {
-  const programs = systemPrograms(t, product)
+  const programs = systemPrograms(t, instance)
   if (programs === undefined) return
-  const bench: Bench = { product, programs, ran: [] }
+  const bench: Bench = { instance, programs, ran: [] }
   // `useKms` logs in with the admin's initial password.
-  const ofAws = [...(await useKms(t, product)), ...(await useS3(t, product))]
+  const ofAws = [...(await useKms(t, instance)), ...(await useS3(t, instance))]
   await usePasswords(t, bench)
   const used = await useKeys(t, bench)
   const destroyed = await shakeCluster(t, bench)
   const inspections = [['status'], ['env'], ['replay'], ['replay', '--json'], ['replay', '--verify'], ['audit', 'show']]
-  for (const args of inspections) bench.ran.push(await product.hsmlab(...args))
+  for (const args of inspections) bench.ran.push(await instance.hsmlab(...args))
   bench.ran.push(await cli(bench, ALICE, 'key', 'list', '--verbose'))
-  await product.stop()
+  await instance.stop()
 
-  const hsms = await openHsms(product.data)
+  const hsms = await openHsms(instance.data)
   t.is(hsms.length, 3)
   const passwords = Object.entries(PASSWORDS).map(([name, text]) => ({ name, bytes: Buffer.from(text) }))
   const inside = hsms.flatMap((hsm) => [...keysIn(t, hsm, used), ...ownSecrets(t, hsm)])
@@ -239,8 +239,8 @@ export const looksEverywhere = async (
     ({ bytes }, i, all) => all.findIndex((each) => each.bytes.equals(bytes)) === i,
   )
 
-  const { output, errors } = product.said()
-  const disk = [...(await filesIn(product.data)), ...(store === undefined ? [] : await filesIn(store))]
+  const { output, errors } = instance.said()
+  const disk = [...(await filesIn(instance.data)), ...(store === undefined ? [] : await filesIn(store))]
   const everywhere = [
     ...disk,
     ...busHaystacks(heard()),

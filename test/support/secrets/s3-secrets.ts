@@ -7,13 +7,13 @@ import {
   S3Client,
 } from '@aws-sdk/client-s3'
 import type { ExecutionContext } from 'ava'
-import type { Product } from '../product.ts'
+import type { Instance } from '../instance.ts'
 import type { Secret } from './needles.ts'
 
 /** Uses S3, and returns the secrets involved: object contents and SSE-C keys. */
-export const useS3 = async (t: ExecutionContext, product: Product): Promise<ReadonlyArray<Secret>> => {
+export const useS3 = async (t: ExecutionContext, instance: Instance): Promise<ReadonlyArray<Secret>> => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
-  const { endpoint } = product.ready
+  const { endpoint } = instance.ready
   const client = new S3Client({ endpoint, region: 'us-east-1', credentials, forcePathStyle: true, maxAttempts: 1 })
   const Bucket = 'secrets'
   await client.send(new CreateBucketCommand({ Bucket }))

@@ -6,7 +6,7 @@ import type { ExecutionContext } from 'ava'
 import { execute, NODE, type Program, spawn } from '@hsmlab/ports/programs'
 import { requireWine, type Wine } from '@hsmlab/ports/wine'
 import { ownAddress } from '../../support/network.ts'
-import { type Arguments, PIN, type Product, startProduct } from '../../support/product.ts'
+import { type Arguments, PIN, type Instance, startInstance } from '../../support/instance.ts'
 import { root } from '../../support/repository.ts'
 import { run } from '../../support/run.ts'
 import { hasTools, optionalTool, toolOf } from '../../support/tools.ts'
@@ -105,7 +105,7 @@ export const requireMachine = async (t: ExecutionContext): Promise<Machine | und
 }
 
 /** `env` has the settings and the login for the provider. `log` is the path of its log. */
-export type Connected = Machine & Readonly<{ product: Product; env: NodeJS.ProcessEnv; log: string }>
+export type Connected = Machine & Readonly<{ instance: Instance; env: NodeJS.ProcessEnv; log: string }>
 
 /** A machine with the provider in System32, which reaches an instance on Linux over TCP. */
 export const requireConnected = async (t: ExecutionContext, ...options: Arguments): Promise<Connected | undefined> => {
@@ -115,13 +115,13 @@ export const requireConnected = async (t: ExecutionContext, ...options: Argument
   await copyFile(join(MODULE, 'dist/ready-made/win32-x64/cloudhsm_ksp.dll'), library)
   t.teardown(() => rm(library))
   const hostname = ownAddress()
-  const product = await startProduct(t, '--listen', hostname, ...options)
+  const instance = await startInstance(t, '--listen', hostname, ...options)
   const settings = join(cwd, 'etc/cloudhsm-ksp.cfg')
   await mkdir(join(cwd, 'etc'))
-  await copyFile(join(product.data, 'customerCA.crt'), join(cwd, 'etc/customerCA.crt'))
+  await copyFile(join(instance.data, 'customerCA.crt'), join(cwd, 'etc/customerCA.crt'))
   await writeFile(settings, JSON.stringify({ clusters: [{ cluster: { servers: [{ hostname }] } }] }))
   const env = { CLOUDHSM_CONFIG_FILENAME: wine.path(settings), CLOUDHSM_PIN: PIN }
-  return { ...machine, product, env, log: join(cwd, 'run/cloudhsm-ksp.log') }
+  return { ...machine, instance, env, log: join(cwd, 'run/cloudhsm-ksp.log') }
 }
 
 /** .NET signs a message with an open key, and OpenSSL verifies the signature with the key that the provider exports. */

@@ -177,16 +177,16 @@ const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promis
 /** Starts an instance on the home's data folder, and waits until it is ready. It is stopped after the test. */
 export const up = (t: Owner, home: Home, ...args: Arguments): Promise<Running> => upIn(here, t, home, args)
 
-export type Product = Home & Running
+export type Instance = Home & Running
 
 /** Starts an instance for one test in a separate network namespace. Commands reach it through its Unix sockets. */
-export const startProductIn = async (enter: Enter, t: Owner, ...args: Arguments): Promise<Product> => {
+export const startInstanceIn = async (enter: Enter, t: Owner, ...args: Arguments): Promise<Instance> => {
   const home = await makeHome(t)
   return { ...home, ...(await upIn(enter, t, home, args)) }
 }
 
 /** Starts an instance for one test. */
-export const startProduct = (t: Owner, ...args: Arguments): Promise<Product> => startProductIn(here, t, ...args)
+export const startInstance = (t: Owner, ...args: Arguments): Promise<Instance> => startInstanceIn(here, t, ...args)
 
 /** The `data` member of a CloudHSM CLI response. */
 export const dataOf = <A>({ stdout, text }: Ran): A => {

@@ -1,5 +1,5 @@
 import type { TestFn } from 'ava'
-import { type Owner, type Product, startProduct } from './product.ts'
+import { type Owner, type Instance, startInstance } from './instance.ts'
 
 /** Owns the resources that the tests of a file share, and tears them down after the last test. */
 export const sharedOwner = (test: Pick<TestFn, 'after'>): Owner => {
@@ -11,8 +11,11 @@ export const sharedOwner = (test: Pick<TestFn, 'after'>): Owner => {
 }
 
 /** Shares one instance among the tests of a file. It starts on first use, and stops after the last test. `args`: options of `hsmlab up`. */
-export const shareProduct = (test: Pick<TestFn, 'after'>, ...args: ReadonlyArray<string>): (() => Promise<Product>) => {
+export const shareInstance = (
+  test: Pick<TestFn, 'after'>,
+  ...args: ReadonlyArray<string>
+): (() => Promise<Instance>) => {
   const owner = sharedOwner(test)
-  let product: Promise<Product> | undefined
-  return () => (product ??= startProduct(owner, ...args))
+  let instance: Promise<Instance> | undefined
+  return () => (instance ??= startInstance(owner, ...args))
 }
