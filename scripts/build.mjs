@@ -82,7 +82,7 @@ const bundling = step(
   'bundled',
   stamps.filter((stamp) => !/^((packages|services)\/[^/]+\/)?test\//.test(stamp)),
   [
-    'packages/cli/dist/bundle/hsmlab.js',
+    'packages/cli/dist/bundle/main.bundle.js',
     'packages/testing/dist/bundle/index.cjs',
     ...foldersIn('services').map((folder) => join(folder, 'dist/bundle/main.js')),
   ],

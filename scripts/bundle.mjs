@@ -2,19 +2,19 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import * as native from 'node:path'
 import { dirname, join, relative } from 'node:path/posix'
 import { build } from 'esbuild'
+import { bundleOf } from '../packages/cli/bin/start.mjs'
 import { directImports } from './direct-imports.mjs'
 import { root } from './sources.mjs'
 
 /**
- * Bundles the compiled programs: the commands of packages/cli, each service, and the cluster of packages/testing. They share
- * their code in one folder (docs/decisions/0007-programs-are-bundled.md).
+ * Bundles the compiled programs: the commands of packages/cli, each service, and hosts and workers. Programs share their code
+ * in a few files, which packages/cli/bin/start.mjs loads (docs/decisions/0007-programs-are-bundled.md).
  */
 
 const BUNDLE = 'packages/cli/dist/bundle'
 const START = 'packages/cli/bin/start.mjs'
 const TESTING = 'packages/testing/dist/src/index.js'
 
-/** The programs that `hsmlab install-client` copies. */
 const CLIENT_COMMANDS = [
   'cloudhsm-cli',
   'configure-cli',
@@ -27,14 +27,14 @@ const CLIENT_COMMANDS = [
 
 const services = readdirSync(native.join(root, 'services'))
 
-/** Names in the shared folder, and their compiled sources. */
-const entryPoints = {
+/** The name of each program, and its compiled source. */
+const programs = {
   hsmlab: 'packages/cli/dist/src/hsmlab.js',
   ...Object.fromEntries(
     CLIENT_COMMANDS.map((command) => [command, `packages/cloudhsm-cli/dist/src/bin/${command}.js`]),
   ),
   ...Object.fromEntries(services.map((service) => [service, `services/${service}/dist/src/main.js`])),
-  cluster: 'packages/testing/dist/src/cluster-process.js',
+  'cluster-process': 'packages/testing/dist/src/cluster-process.js',
   'private-host': 'packages/product/dist/src/private/host-process.js',
   'history-reader': 'packages/product/dist/src/history/history-process.js',
   'simulation-worker': 'packages/cli/dist/src/hsmlab/simulation-worker.js',
@@ -42,12 +42,10 @@ const entryPoints = {
   'checksum-worker': 'packages/adapter-node/dist/src/files/checksum-worker.js',
 }
 
-/** Files that start a program of the shared folder, and the name of that program. */
+/** Files that start a program, and the name of that program. */
 const launchers = {
-  [join(BUNDLE, 'cluster-process.js')]: 'cluster',
-  [join(BUNDLE, 'start-private-host.js')]: 'private-host',
-  [join(BUNDLE, 'start-history-reader.js')]: 'history-reader',
-  'packages/testing/dist/bundle/cluster-process.js': 'cluster',
+  ...Object.fromEntries(Object.keys(programs).map((program) => [join(BUNDLE, `${program}.js`), program])),
+  'packages/testing/dist/bundle/cluster-process.js': 'cluster-process',
   ...Object.fromEntries(services.map((service) => [`services/${service}/dist/bundle/main.js`, service])),
 }
 
@@ -77,24 +75,36 @@ const nativeOutside = {
     ),
 }
 
-const bundlePrograms = (sourceMaps) =>
+/** An object with a function for each program. A module is evaluated only when a program imports it. */
+const indexOf = (file) => {
+  const members = Object.entries(programs)
+    .filter(([program]) => bundleOf(program) === file)
+    .map(([program, source]) => `'${program}': () => import('./${source}')`)
+  return `export default { ${members.join(', ')} }`
+}
+
+/** The text of a bundle is a function that returns the object of `indexOf`. */
+const bundlePrograms = (file, sourceMaps) =>
   build({
     ...common,
-    entryPoints,
-    outdir: BUNDLE,
+    stdin: { contents: indexOf(file), resolveDir: root },
+    outfile: join(BUNDLE, file),
     plugins: [nativeOutside, directImports],
-    splitting: true,
     // No comment links to the source maps, or Node would copy them into the coverage file of every process.
     sourcemap: sourceMaps && 'external',
     sourcesContent: false,
-    format: 'esm',
-    // Libraries load three times as fast as ES modules, which esbuild links, than as CommonJS, which it wraps.
+    format: 'iife',
+    globalName: 'index',
+    banner: { js: '(function (require, bundleUrl) { "use strict";' },
+    footer: { js: 'return index.default })' },
+    define: { 'import.meta.url': 'bundleUrl' },
+    // `vm.Script` has no stable `import()`.
+    supported: { 'dynamic-import': false },
+    // Node prints the line of an uncaught exception.
+    lineLimit: 200,
+    // esbuild leaves out the unused exports of ES modules.
     mainFields: ['module', 'main'],
     alias: { 'fp-ts/lib': 'fp-ts/es6' },
-    // CommonJS libraries load Node's modules with `require`. Every file gets this line, but few call it.
-    banner: {
-      js: "const require = (id) => process.getBuiltinModule('node:module').createRequire(import.meta.url)(id);",
-    },
   })
 
 /** `hsmlab/testing`, for `import` and for runners that load packages by `require`. */
@@ -152,25 +162,21 @@ const bundleConsole = () =>
   })
 
 /**
- * esbuild makes each entry file import every chunk that it reaches, for the chunk's side effects. The chunks have none, and import each
- * other by name. Node would resolve each of these imports again, and they are a quarter of all imports in a start.
+ * The loader reads a bundle as Latin-1, which needs no decoding and half the memory. esbuild escapes other characters, except in regular
+ * expressions, comments and tagged templates. So `String.raw` must have only ASCII.
  */
-const withoutBareImports = ({ path, text }) => [nameOf(path), text.replaceAll(/import"\.\/chunk-\w+\.js";/g, '')]
+const asAscii = (text) =>
+  text.replaceAll(/[\x80-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
+
+/** esbuild wraps each module in an object whose key is its path. Creating thousands of object shapes would slow down every start. */
+const withoutModuleNames = (text) => text.replaceAll(/(__esm|__commonJS)\(\{"[^"]+"\(/g, '$1({load(')
 
 const launcher = ([path, program]) => [
   path,
   `import { start } from '${relative(dirname(path), START)}'\n\nawait start('${program}')\n`,
 ]
 
-const clientFiles = ({ outputs }) => {
-  const found = new Set(CLIENT_COMMANDS.map((command) => join(BUNDLE, `${command}.js`)))
-  for (const path of found) {
-    for (const { path: imported, external } of outputs[path].imports) if (!external) found.add(imported)
-  }
-  return JSON.stringify([...found].map((path) => relative(BUNDLE, path)))
-}
-
-/** Leaves unchanged files in place, because a running instance loads some of them lazily. */
+/** Leaves unchanged files in place, so that their cached code stays valid. */
 const replaceFiles = (files) => {
   for (const [name, content] of files) {
     const path = native.join(root, name)
@@ -186,15 +192,20 @@ const replaceFiles = (files) => {
 
 /** Writes all bundles. `sourceMaps` is for coverage. Rejects after esbuild has printed its errors. */
 export const bundle = async ({ sourceMaps = false } = {}) => {
-  const built = await Promise.all([bundlePrograms(sourceMaps), ...bundleTesting(), bundleConsole()])
+  const files = [...new Set(Object.keys(programs).map(bundleOf))]
+  const [ofPrograms, others] = await Promise.all([
+    Promise.all(files.map((file) => bundlePrograms(file, sourceMaps))),
+    Promise.all([...bundleTesting(), bundleConsole()]),
+  ])
   replaceFiles(
     new Map([
-      ...built.flatMap(({ outputFiles }) => outputFiles).map(({ path, contents }) => [nameOf(path), contents]),
-      // Source maps need the original columns.
-      ...(sourceMaps ? [] : built[0].outputFiles.map(withoutBareImports)),
+      ...ofPrograms
+        .flatMap(({ outputFiles }) => outputFiles)
+        // Source maps need the original columns.
+        .map(({ path, text }) => [nameOf(path), asAscii(sourceMaps ? text : withoutModuleNames(text))]),
+      ...others.flatMap(({ outputFiles }) => outputFiles).map(({ path, contents }) => [nameOf(path), contents]),
       ...Object.entries(launchers).map(launcher),
       [join(CONSOLE_FILES, 'index.html'), readFileSync(native.join(root, CONSOLE_PAGE))],
-      [join(BUNDLE, 'client-files.json'), clientFiles(built[0].metafile)],
     ]),
   )
 }

@@ -21,7 +21,9 @@ const measure = async () => {
   await bundle({ sourceMaps: true })
   try {
     if (node(['scripts/bundle-tests.mjs']) !== 0) throw new Error('The tests cannot be bundled.')
-    const status = node(['scripts/test.mjs', 'all', ...process.argv.slice(2)], { NODE_V8_COVERAGE: RAW })
+    // Cached code has no counters for its blocks.
+    const variables = { NODE_V8_COVERAGE: RAW, NODE_DISABLE_COMPILE_CACHE: '1' }
+    const status = node(['scripts/test.mjs', 'all', ...process.argv.slice(2)], variables)
     writeFileSync(join(MAPPED, 'coverage.json'), JSON.stringify(sourceCoverage(root, RAW, sources())))
     return status
   } finally {

@@ -1,32 +1,36 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import test from 'ava'
-import { root } from '../support/repository.ts'
+import { readFile, writeFile } from 'node:fs/promises'
+import test, { type ExecutionContext } from 'ava'
+import { NODE } from '@hsmlab/ports/programs'
+import { bin, makeHome } from '../support/instance.ts'
+import { run } from '../support/run.ts'
 
-const BUNDLE = join(root, 'packages/cli/dist/bundle')
+/** Appends the name of each of Node's modules and addons that a process requires to the file that `REQUIRED` names. */
+const RECORDER = `
+const { appendFileSync } = require('node:fs')
+const { prototype } = require('node:module')
+const original = prototype.require
+prototype.require = function (name) {
+  appendFileSync(process.env.REQUIRED, name + '\\n')
+  return original.call(this, name)
+}`
 
-/** Text that only this code contains. */
-const MARKERS = {
-  LevelDB: 'classic-level/binding.js',
-  YAML: 'YAMLParseError',
-  'HTTP/2': '"node:http2"',
-  'WebAssembly hashes': 'function createXXHash3',
+const LARGE = { LevelDB: 'classic-level/binding.js', 'HTTP/2': 'node:http2' }
+
+/** The names of the `LARGE` modules that `hsmlab` and its child processes load. */
+const loadedBy = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<ReadonlyArray<string>> => {
+  const { folder, file } = await makeHome(t)
+  await writeFile(file('recorder.cjs'), RECORDER)
+  const env = { ...process.env, REQUIRED: file('required'), NODE_OPTIONS: `--require ${file('recorder.cjs')}` }
+  await run(NODE, [bin('hsmlab'), ...args], { cwd: folder, env })
+  const names = (await readFile(file('required'), 'utf8')).split('\n')
+  t.true(names.includes('node:fs'))
+  return Object.entries(LARGE).flatMap(([title, name]) => (names.includes(name) ? title : []))
 }
 
-/** The names of the `MARKERS` in the files that Node loads before it runs the files that match `entry`. */
-const loadedBy = (entry: RegExp): ReadonlyArray<string> => {
-  const files = new Set(readdirSync(BUNDLE).filter((name) => entry.test(name)))
-  const texts: string[] = []
-  for (const file of files) {
-    const text = readFileSync(join(BUNDLE, file), 'utf8')
-    texts.push(text)
-    for (const [, imported = ''] of text.matchAll(/(?:from|import)"\.\/([^"]+)"/g)) files.add(imported)
-  }
-  return Object.entries(MARKERS).flatMap(([name, marker]) => (texts.some((text) => text.includes(marker)) ? name : []))
-}
+test('a small command does not load the services', async (t) => {
+  t.deepEqual(await loadedBy(t, 'status'), [])
+})
 
-test('commands and an embedded start do not load large libraries that they rarely need', (t) => {
-  t.deepEqual(loadedBy(/\.js$/), Object.keys(MARKERS))
-  t.deepEqual(loadedBy(/^(hsmlab|cloudhsm-cli)\.js$/), [])
-  t.deepEqual(loadedBy(/^(private-host|start-embedded-\w+)\.js$/), ['LevelDB'])
+test('an embedded start does not load the code for separate processes', async (t) => {
+  t.false((await loadedBy(t, 'run', '--empty', '--', 'true')).includes('HTTP/2'))
 })

@@ -1,4 +1,4 @@
-import { readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
 import { read, root } from '../support/repository.ts'
@@ -38,29 +38,6 @@ test.serial('hsmlab env falls back to the next PKCS#11 module if the first does 
   if (findTool('p11-kit-client.so') === undefined) t.regex(stderr, /HSMLAB_PKCS11_MODULE is not set: .*apt-get install/)
   else t.regex(stdout.toString(), /^export HSMLAB_PKCS11_MODULE=\S+p11-kit-client\.so$/m)
 })
-
-test.serial(
-  'S3 is loaded at its first call, and asks for a restart if its code has been removed by then',
-  async (t) => {
-    const place = await installInProject(t, '--ignore-scripts', tarball.path)
-    const bundle = join(place.folder, 'node_modules/hsmlab/packages/cli/dist/bundle')
-    const ofS3 = (await readdir(bundle)).filter((name) => name.startsWith('open-s3-'))
-    t.is(ofS3.length, 1)
-    for (const name of ofS3) await rm(join(bundle, name))
-    const { AWS_ENDPOINT_URL: endpoint = '' } = await start(t, place)
-    const get = (path: string, service: string) => {
-      const date = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, '')
-      const credential = `A/${date.slice(0, 8)}/us-east-1/${service}/aws4_request`
-      const authorization = `AWS4-HMAC-SHA256 Credential=${credential}, SignedHeaders=host, Signature=${'0'.repeat(64)}`
-      return fetch(`${endpoint}${path}`, { headers: { authorization, 'x-amz-date': date } })
-    }
-    const refused = await get('/bucket', 's3')
-    t.is(refused.status, 503)
-    t.regex(await refused.text(), /^S3 cannot be loaded: .* Restart hsmlab\.$/m)
-    t.regex(await (await get('/snapshots/snap-0123456789abcdef0/blocks', 'ebs')).text(), /snap-0123456789abcdef0/)
-    t.is((await fetch(`${endpoint}/health`)).status, 200)
-  },
-)
 
 const SUITE = `
 const cluster: TestCluster = await startCluster()

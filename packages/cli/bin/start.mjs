@@ -1,13 +1,10 @@
 import asyncHooks from 'node:async_hooks'
-import { existsSync, lstatSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs'
-import module from 'node:module'
-import { homedir } from 'node:os'
-import { dirname, isAbsolute, join } from 'node:path'
+import { existsSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
 const OLDEST_NODE = [20, 19]
-/** Limits the compile cache, because Node never removes entries. One build adds at most 300 files. */
-const CACHE_FILES_MAX = 1000
 
 const home = dirname(dirname(fileURLToPath(import.meta.url)))
 
@@ -26,28 +23,6 @@ const obstacle = (bundle) => {
   return `not built yet. Type, in ${root}: ${isInstalled ? 'npm run build' : 'npm ci'}`
 }
 
-const nearestExisting = (path) => (existsSync(path) ? path : nearestExisting(dirname(path)))
-
-/**
- * Enables Node's compile cache (Node 22.8 and newer). Node executes the cached code, so the folder must be private, and Node's default in
- * the shared temporary folder is not. Under sudo, the home folder may belong to another user.
- */
-const useCompileCache = () => {
-  if (module.enableCompileCache === undefined || process.env.NODE_DISABLE_COMPILE_CACHE !== undefined) return
-  try {
-    const folder = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'hsmlab', 'code')
-    if (!isAbsolute(folder) || statSync(nearestExisting(folder)).uid !== process.geteuid()) return
-    mkdirSync(folder, { recursive: true, mode: 0o700 })
-    if ((lstatSync(folder).mode & 0o077) !== 0) return
-    const names = readdirSync(folder, { recursive: true })
-    if (names.length > CACHE_FILES_MAX)
-      for (const name of names) rmSync(join(folder, name), { recursive: true, force: true })
-    module.enableCompileCache(folder)
-  } catch {
-    // The cache is only an optimization, so errors are ignored.
-  }
-}
-
 const heldTicks = []
 
 /**
@@ -56,16 +31,30 @@ const heldTicks = []
  */
 const keepTicksFast = () => process.nextTick(() => heldTicks.push(asyncHooks.executionAsyncResource()))
 
-/** Runs a bundled program: a command or a service. Exits with 1 and a message when it cannot start. */
+/** The file that contains a program. `hsmlab install-client` copies only the client's, and a thread should not need the memory of the main one. */
+export const bundleOf = (program) => {
+  if (program === 'cloudhsm-cli' || program.startsWith('configure-')) return 'client.bundle.js'
+  return program === 'heavy-worker' || program === 'checksum-worker' ? 'threads.bundle.js' : 'main.bundle.js'
+}
+
+/**
+ * Runs a bundled program: a command, a service, a host or a worker. A program runs when it is imported. A bundle cannot have a top-level
+ * `await`, so a program may export a promise as `exitCode`. Exits with 1 and a message when the program cannot start.
+ */
 export const start = async (program) => {
-  const bundle = join(home, 'dist/bundle', `${program}.js`)
+  const bundle = join(home, 'dist/bundle', bundleOf(program))
   const why = obstacle(bundle)
   if (why !== undefined) {
     console.error(`${program}: ${why}`)
     process.exitCode = 1
     return
   }
-  useCompileCache()
   if (major < 24) keepTicksFast()
-  await import(pathToFileURL(bundle).href)
+  // Imported after the check, because it needs a supported Node.
+  const { compileCached } = await import('./code-cache.mjs')
+  const subcommand = /^[a-z-]+$/.exec(process.argv[2] ?? '')?.[0]
+  const evaluate = compileCached(bundle, program, subcommand).runInThisContext()
+  const programs = evaluate(createRequire(bundle), pathToFileURL(bundle).href)
+  const { exitCode } = await programs[program]()
+  if (exitCode !== undefined) process.exitCode = await exitCode
 }

@@ -9,7 +9,7 @@ const ask = async (question: string): Promise<string | undefined> => {
 }
 
 endOnBrokenPipe(process.stdout)
-process.exitCode = await runHsmlab(process.argv.slice(2), {
+export const exitCode = runHsmlab(process.argv.slice(2), {
   environment: process.env,
   output: process.stdout,
   errors: process.stderr,

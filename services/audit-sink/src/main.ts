@@ -2,4 +2,4 @@ import { runService } from '@hsmlab/adapter-node/service'
 import { auditSink } from '@hsmlab/product/services/audit-sink'
 import { startService } from '@hsmlab/product/services/start-service'
 
-process.exitCode = await runService('audit-sink', () => startService(auditSink, process.env))
+export const exitCode = runService('audit-sink', () => startService(auditSink, process.env))

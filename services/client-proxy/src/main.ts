@@ -2,4 +2,4 @@ import { runService } from '@hsmlab/adapter-node/service'
 import { clientProxy } from '@hsmlab/product/services/client-proxy'
 import { startService } from '@hsmlab/product/services/start-service'
 
-process.exitCode = await runService('client-proxy', () => startService(clientProxy, process.env))
+export const exitCode = runService('client-proxy', () => startService(clientProxy, process.env))

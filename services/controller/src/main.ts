@@ -2,4 +2,4 @@ import { runService } from '@hsmlab/adapter-node/service'
 import { controller } from '@hsmlab/product/services/controller'
 import { startService } from '@hsmlab/product/services/start-service'
 
-process.exitCode = await runService('controller', () => startService(controller, process.env))
+export const exitCode = runService('controller', () => startService(controller, process.env))

@@ -2,4 +2,4 @@ import { runService } from '@hsmlab/adapter-node/service'
 import { region } from '@hsmlab/product/services/region'
 import { startService } from '@hsmlab/product/services/start-service'
 
-process.exitCode = await runService('region', () => startService(region, process.env))
+export const exitCode = runService('region', () => startService(region, process.env))

@@ -138,7 +138,6 @@ const startWatched = async (
   { environment, otlpUrl, logLevel = 'info' }: UpOptions,
 ): ReturnType<typeof startEmbedded> => {
   const tracer = await openTracer({ service: 'hsmlab', environment, otlpUrl, logger: part.logger, logLevel })
-  // Imported lazily, so that a run with --nats does not write a compile cache that lacks the embedded start.
   const embedded = await import('../start-embedded.ts')
   const started = await embedded.startEmbedded({ ...part, logger: tracedLogger(part.logger, tracer), tracer })
   if (E.isLeft(started) || tracer === undefined) return started

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { dirname, isAbsolute, join, relative, sep } from 'node:path'
+import { isAbsolute, join, relative, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { findAbove, packageVersion, system } from '@hsmlab/adapter-node/local'
 import { HOSTNAME_PLACEHOLDER, HSM_PORT } from '@hsmlab/client'
@@ -35,7 +35,8 @@ export const nameIn = (prefix: string, path: string): string => {
   return isAbsolute(name) || name.split(sep)[0] === '..' ? path : name.replaceAll(sep, '/')
 }
 
-const BUNDLE = 'packages/cli/dist/bundle'
+/** The loader and the bundle of the client's commands, relative to `packages/cli`. */
+const PROGRAM_FILES = ['bin/start.mjs', 'bin/code-cache.mjs', 'dist/bundle/client.bundle.js']
 
 const program = (path: string, content: string | Uint8Array, mode = 0o644): TreeFile => ({
   path,
@@ -117,9 +118,7 @@ const javaProvider = (): ReadonlyArray<readonly [to: string, from: string]> => {
 export const treeFiles = async (prefix: string): Promise<E.Either<Problem, ReadonlyArray<TreeFile>>> => {
   const module = portableModule()
   if (module === undefined) return E.left({ code: 'ModuleMissing', message: `Nothing was installed: ${NO_MODULE}` })
-  const list = findAbove(import.meta.url, `${BUNDLE}/client-files.json`)
-  const names = JSON.parse(await readFile(list, 'utf8')) as ReadonlyArray<string>
-  const root = list.slice(0, -`/${BUNDLE}/client-files.json`.length)
+  const root = join(findAbove(import.meta.url, 'packages/cli/bin'), '../../..')
   const ofProvider = providerFiles(prefix)
   const copies: ReadonlyArray<readonly [to: string, from: string]> = [
     [MODULE_PATH, module],
@@ -127,8 +126,7 @@ export const treeFiles = async (prefix: string): Promise<E.Either<Problem, Reado
     ...javaProvider(),
     ...ofProvider,
     ['include/pkcs11/cloudhsm_pkcs11_vendor_defs.h', vendorHeader()],
-    [`${PROGRAM_FOLDER}/bin/start.mjs`, join(root, 'packages/cli/bin/start.mjs')],
-    ...names.map((name) => [`${PROGRAM_FOLDER}/dist/bundle/${name}`, join(dirname(list), name)] as const),
+    ...PROGRAM_FILES.map((name) => [`${PROGRAM_FOLDER}/${name}`, join(root, 'packages/cli', name)] as const),
     ['doc/hsmlab/LICENSE', join(root, 'LICENSE')],
     ['doc/hsmlab/NOTICE', join(root, 'NOTICE')],
   ]

@@ -1,0 +1,143 @@
+/**
+ * Compiles a bundle with the code that V8 compiled for it in an earlier run (docs/decisions/0007-programs-are-bundled.md).
+ *
+ * V8 trusts cached code: it verifies no checksum, and compares only the length of the source. So an entry has a checksum, which also
+ * covers the identity of the bundle, and entries are read only from a private folder.
+ *
+ * An entry is: CRC-32 of the identity and the rest (4 bytes), the processor time of the run that wrote it in ms (4 bytes), V8's data.
+ */
+
+// `import` would also load the modules that these load lazily, such as `fs.promises`.
+const fs = process.getBuiltinModule('node:fs')
+const { homedir } = process.getBuiltinModule('node:os')
+const { dirname, isAbsolute, join } = process.getBuiltinModule('node:path')
+const { Script } = process.getBuiltinModule('node:vm')
+const { crc32 } = process.getBuiltinModule('node:zlib')
+
+const CHECKSUM_SIZE = 4
+const HEADER_SIZE = 8
+/** Beyond this size, the oldest entries are removed. The largest entry has about 6 MiB. */
+const FOLDER_SIZE_MAX = 128 * 1024 * 1024
+/**
+ * A program that may be killed cannot wait for its exit, so it also saves at these times after its start. It does not save after the last
+ * one, because V8 discards code that has not run for a while, such as that of the start.
+ */
+const SAVE_AFTER_MILLIS = [2000, 5000, 15_000]
+/**
+ * An entry holds only the functions that have run. A run that needs this many times the processor time of the entry's run has probably
+ * compiled many more, as `hsmlab up` does after `hsmlab up --help`, and replaces the entry.
+ */
+const REPLACE_FACTOR = 1.5
+
+/** Windows has neither user ids nor modes. There the cache is always in the user's profile, which is private. */
+const user = process.geteuid?.()
+
+const isPrivate = ({ uid, mode }) => user === undefined || (uid === user && (mode & 0o077) === 0)
+
+const nearestExisting = (path) =>
+  fs.existsSync(path) || path === dirname(path) ? path : nearestExisting(dirname(path))
+
+/** The cache is only an optimization, so a failure gives `undefined`. */
+const attempt = (action) => {
+  try {
+    return action()
+  } catch {
+    return undefined
+  }
+}
+
+/** Creates the folder. Returns `undefined` if it must not be used. Under sudo, the home folder may belong to another user. */
+const openFolder = () => {
+  const base = (user !== undefined && process.env.XDG_CACHE_HOME) || join(homedir(), '.cache')
+  const folder = join(base, 'hsmlab', 'code')
+  if (!isAbsolute(folder) || (user !== undefined && fs.statSync(nearestExisting(folder)).uid !== user)) return undefined
+  fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
+  const stats = fs.lstatSync(folder)
+  return stats.isDirectory() && isPrivate(stats) ? folder : undefined
+}
+
+/** The status and the content come from one descriptor, because the file may be replaced at any time. */
+const readWithStats = (path) => {
+  const descriptor = fs.openSync(path)
+  try {
+    return { stats: fs.fstatSync(descriptor), content: fs.readFileSync(descriptor) }
+  } finally {
+    fs.closeSync(descriptor)
+  }
+}
+
+const checksumOf = (identity, entry) => crc32(entry.subarray(CHECKSUM_SIZE), crc32(identity))
+
+const readEntry = (path, identity) => {
+  const { stats, content } = readWithStats(path)
+  if (!isPrivate(stats) || content.readUInt32LE(0) !== checksumOf(identity, content)) return undefined
+  return { workMillis: content.readUInt32LE(CHECKSUM_SIZE), code: content.subarray(HEADER_SIZE) }
+}
+
+/** Removes the oldest files beyond the limit, which in time includes those of killed writers. Subfolders are caches of hsmlab 0.4. */
+const trimFolder = (folder) => {
+  const newestFirst = fs
+    .readdirSync(folder)
+    .map((name) => ({ name, stats: fs.lstatSync(join(folder, name), { throwIfNoEntry: false }) }))
+    .filter(({ stats }) => stats !== undefined)
+    .toSorted((a, b) => b.stats.mtimeMs - a.stats.mtimeMs)
+  let size = 0
+  for (const { name, stats } of newestFirst) {
+    size += stats.size
+    if (size > FOLDER_SIZE_MAX || !stats.isFile()) fs.rmSync(join(folder, name), { recursive: true, force: true })
+  }
+}
+
+/** Replaces the entry atomically. It needs no sync, because the checksum detects what a power failure leaves. */
+const writeEntry = (path, identity, workMillis, script) => {
+  const draft = `${path}.${Math.random().toString(36).slice(2)}.tmp`
+  // Created first, so that a read-only folder does not cost a serialization in every run.
+  fs.writeFileSync(draft, '', { flag: 'wx', mode: 0o600 })
+  try {
+    const entry = Buffer.concat([Buffer.alloc(HEADER_SIZE), script.createCachedData()])
+    entry.writeUInt32LE(workMillis, CHECKSUM_SIZE)
+    entry.writeUInt32LE(checksumOf(identity, entry), 0)
+    fs.writeFileSync(draft, entry, { flag: 'r+' })
+    trimFolder(dirname(path))
+    fs.renameSync(draft, path)
+  } finally {
+    fs.rmSync(draft, { force: true })
+  }
+}
+
+/** Calls `write` at each occasion to save, once this run has used `thresholdMillis` of processor time. */
+const scheduleSaves = (thresholdMillis, write) => {
+  const before = process.cpuUsage()
+  const save = () => {
+    const usage = process.cpuUsage(before)
+    const workMillis = Math.ceil((usage.user + usage.system) / 1000)
+    if (workMillis >= thresholdMillis) attempt(() => write(workMillis))
+  }
+  process.once('exit', save)
+  for (const millis of SAVE_AFTER_MILLIS) setTimeout(save, millis).unref()
+  setTimeout(() => process.off('exit', save), SAVE_AFTER_MILLIS.at(-1)).unref()
+}
+
+/**
+ * Returns the `vm.Script` of the file `bundle`, which must be ASCII. Each `program` and `subcommand` runs other functions, so each has its
+ * own entry. Throws only if the bundle cannot be read or compiled.
+ */
+export const compileCached = (bundle, program, subcommand) => {
+  const { stats, content } = readWithStats(bundle)
+  const compile = (cachedData) => new Script(content.toString('latin1'), { filename: bundle, cachedData })
+  const folder = process.env.NODE_DISABLE_COMPILE_CACHE === undefined ? attempt(openFolder) : undefined
+  if (folder === undefined) return compile()
+
+  // V8 rejects code of another version, or that was compiled under other flags.
+  const { version, arch, execArgv, env } = process
+  const key = JSON.stringify([bundle, subcommand, version, arch, execArgv, env.NODE_OPTIONS])
+  const path = join(folder, `${program}-${crc32(key).toString(16)}`)
+  // npm gives all files of all releases one modification time, but no program can choose the change time.
+  const identity = [key, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join()
+
+  const entry = attempt(() => readEntry(path, identity))
+  const script = compile(entry?.code)
+  const thresholdMillis = entry === undefined || script.cachedDataRejected ? 0 : entry.workMillis * REPLACE_FACTOR
+  scheduleSaves(thresholdMillis, (workMillis) => writeEntry(path, identity, workMillis, script))
+  return script
+}
