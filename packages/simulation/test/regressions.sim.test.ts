@@ -2,9 +2,10 @@ import test from 'ava'
 import { ZONES } from '../src/cluster/places.ts'
 import type { ProgramName } from '../src/cluster/programs.ts'
 import { ground } from '../src/ground.ts'
-import { planHistory } from '../src/history/plan.ts'
 import { runHistory } from '../src/history/run-history.ts'
 import { type Fault, type Operation, type Plan, STEADY_AES, type Step } from '../src/history/steps.ts'
+import { REGRESSIONS } from './regressions/all.ts'
+import { runScript } from './regressions/scripted-cluster.ts'
 
 const [A, B, C] = ZONES
 
@@ -121,46 +122,6 @@ test('the audit log check ignores records that are not on the disk yet', async (
   t.deepEqual((await runHistory(ground, { ...plan, seed: 4717, fromNothing: true })).violations, [])
 })
 
-// A returning HSM was asked for its keys before the deletion, and replied after it.
-test('a key that is deleted while an application locates it is not used (seed 50451)', async (t) => {
-  t.deepEqual((await runHistory(ground, planHistory(50451))).violations, [])
-})
-
-// With four HSMs, two returning HSMs satisfied the availability check. Neither knew of the deletion.
-test('a key that was deleted while HSMs were offline is not found (seed 128328898)', async (t) => {
-  t.deepEqual((await runHistory(ground, planHistory(128_328_898))).violations, [])
-})
-
-// The proxy died before the tombstone reached the third HSM. After its restart, it lists that HSM's copy until the next sync.
-test('a key stays deleted when the proxy dies right after the deletion (seed 974216558552)', async (t) => {
-  t.deepEqual((await runHistory(ground, planHistory(974_216_558_552))).violations, [])
-})
-
-// In these seeds recovery is slow: a program that is logged in on only one HSM finds fewer keys, a login is lost on a low-bandwidth link,
-// or a handover request is lost.
-for (const seed of [910_000_237, 910_000_676, 910_001_577, 2_709_134_165, 933_952_892_619]) {
-  test(`the checks wait for a slow recovery (seed ${seed})`, async (t) => {
-    t.deepEqual((await runHistory(ground, planHistory(seed))).violations, [])
-  })
+for (const { title, script, settings = {} } of REGRESSIONS) {
+  test(title, (t) => t.notThrowsAsync(runScript(script, settings, 1)))
 }
-
-// A replaced HSM returned and served the address of its successor.
-for (const seed of [1013, 1079]) {
-  test(`a replaced HSM that returns does not block its successor (seed ${seed})`, async (t) => {
-    t.deepEqual((await runHistory(ground, planHistory(seed))).violations, [])
-  })
-}
-
-// The controller was cut off from all HSMs, considered them unresponsive, and replaced a working HSM.
-test('a controller that is cut off replaces no HSM (seed 2401406271)', async (t) => {
-  t.deepEqual((await runHistory(ground, planHistory(2_401_406_271))).violations, [])
-})
-
-// A lost handshake blocked the controller for longer than the HSM timeout, so it considered a working HSM unresponsive.
-test('the controller reaches all HSMs after a short cut (seed 933952892255)', async (t) => {
-  t.deepEqual((await runHistory(ground, planHistory(933_952_892_255))).violations, [])
-})
-
-test('the outcome of a change counts as unknown when the HSM that executed it is lost (seed 933952888036)', async (t) => {
-  t.deepEqual((await runHistory(ground, planHistory(933_952_888_036))).violations, [])
-})

@@ -2,6 +2,7 @@ import type { CryptoEngine } from '@hsmlab/crypto'
 import type { CertificateVerifier, Random } from '@hsmlab/ports'
 import { type MemoryLogger, memoryLogger, seededRandom, type VirtualClock, virtualClock } from '@hsmlab/ports/memory'
 import { type SeededBus, seededBus } from '../bus/seeded-bus.ts'
+import type { Delivery } from '../bus/wire.ts'
 import { showsSecret } from '../check/secrets.ts'
 import type { NonceWatch } from '../engine/stand-in-engine.ts'
 import { simulatedCertificates } from '../certificates/simulated-certificates.ts'
@@ -43,6 +44,7 @@ export const newWorld = (
   seed: string,
   cryptography: Cryptography,
   trace: TraceHash = noTrace,
+  onDelivery?: (delivery: Delivery) => void,
 ): World => {
   let steps = 0
   const misuse: string[] = []
@@ -57,7 +59,9 @@ export const newWorld = (
   const bus = seededBus({
     clock,
     seed,
-    delivered: ({ kind, from, to, subject, message }) => {
+    delivered: (delivery) => {
+      const { kind, from, to, subject, message } = delivery
+      onDelivery?.(delivery)
       trace.addNumber(clock.monotonicMillis())
       for (const name of [kind, from, to, subject]) trace.addName(name)
       trace.addBytes(message)

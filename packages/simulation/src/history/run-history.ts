@@ -27,7 +27,7 @@ import { applyFault, healEverything, restartHsm } from './apply-fault.ts'
 import { openNew, openPrototype } from './opening.ts'
 import { perform } from './perform.ts'
 import { type Journal, newJournal, type WorkRecord } from './record.ts'
-import { hasSecondProxy, losesStorage, type Plan, type WorkStep } from './steps.ts'
+import { type Fault, hasSecondProxy, losesStorage, type Plan, type WorkStep } from './steps.ts'
 
 export type HistoryResult = Readonly<{
   violations: ReadonlyArray<Violation>
@@ -61,7 +61,7 @@ const AUDIT_MILLIS = 5000
 const LAST_WRITE_MILLIS = 20
 const SAMPLE_MILLIS = [300, 1500] as const
 
-const startWork = (cluster: Cluster, journal: Journal, now: () => number, step: WorkStep): void => {
+const startWork = (cluster: Cluster, journal: Journal, now: () => number, step: WorkStep): WorkRecord => {
   const proxy = proxyNamed(cluster, proxyOf(step.program))
   const record: WorkRecord = {
     step,
@@ -88,6 +88,7 @@ const startWork = (cluster: Cluster, journal: Journal, now: () => number, step: 
     cluster.world.trace.addText(`${step.id} ${JSON.stringify(record.outcome)}`)
   }
   void run()
+  return record
 }
 
 /** Marks the pending calls of dead proxies as abandoned. */
@@ -179,13 +180,37 @@ const readUntilRight = async (cluster: Cluster, plan: Plan, journal: Journal): P
   }
 }
 
-const runPlan = async (
+/** Waits until the audit sink has all records. Returns how many records of each HSM's log it must have on its disk. */
+const letAuditComplete = async (cluster: Cluster): Promise<ReadonlyMap<string, number>> => {
+  const isAudited = await pass(cluster.world, AUDIT_MILLIS, () => auditIsComplete(cluster))
+  const audited = auditedLengths(cluster)
+  // Gives the sink time to write its last records.
+  await cluster.world.clock.advance(LAST_WRITE_MILLIS)
+  if (!isAudited) cluster.findings.push(auditViolation(cluster))
+  return audited
+}
+
+/** A history whose cluster is ready. */
+export interface History {
+  readonly cluster: Cluster
+  /** Milliseconds since the cluster was ready. */
+  readonly now: () => number
+  /** Starts an operation. Its record gets the outcome when the operation returns. */
+  readonly startWork: (step: WorkStep) => WorkRecord
+  /** Starts a fault. Returns a function that ends it. */
+  readonly startFault: (fault: Fault) => () => void
+  /** Ends all faults, waits for the cluster to recover, and checks all promises. `plan` lists the steps that were started. */
+  readonly finish: (plan: Plan) => Promise<ReadonlyArray<Violation>>
+}
+
+/** Starts the cluster that `plan` needs, but none of its steps. */
+export const beginHistory = async (
   ground: Ground,
   world: World,
   plan: Plan,
   chosen: Partial<ClusterOptions>,
   journal: Journal,
-): Promise<ReadonlyArray<Violation>> => {
+): Promise<History> => {
   const { syncPeriodMillis } = plan
   const waivedFor = plan.waived ? (['app-2'] as const) : []
   // A log that will be damaged must be verified from its beginning, so there are no snapshots.
@@ -208,35 +233,47 @@ const runPlan = async (
   const now = (): number => world.clock.monotonicMillis() - readyAt
   const samples: Sample[] = []
   const stopSampling = sampleStates(cluster, plan.seed, samples)
+  const activeFaults = new Set<() => void>()
 
-  /** Active faults. */
-  const standing = new Set<() => void>()
-  for (const step of plan.steps) {
-    world.clock.after(step.at, () => {
-      if (step.kind === 'work') return startWork(cluster, journal, now, step)
-      const end = applyFault(cluster, step.fault)
+  return {
+    cluster,
+    now,
+    startWork: (step) => startWork(cluster, journal, now, step),
+    startFault: (fault) => {
+      const end = applyFault(cluster, fault)
       abandon(cluster, journal)
       const endOnce = (): void => {
-        if (standing.delete(endOnce)) end()
+        if (activeFaults.delete(endOnce)) end()
       }
-      standing.add(endOnce)
-      if ('millis' in step.fault) world.clock.after(step.fault.millis, endOnce)
+      activeFaults.add(endOnce)
+      return endOnce
+    },
+    finish: async (executed) => {
+      healEverything(cluster)
+      for (const end of activeFaults) end()
+      const quiet = await pass(world, LIVENESS_MILLIS, () => isQuiet(cluster, journal))
+      if (!quiet) return [livenessViolation(cluster, journal), ...checkFailures(cluster, journal)]
+      await letKeysConverge(cluster, syncPeriodMillis)
+      cluster.findings.push(...(await readUntilRight(cluster, executed, journal)))
+      const audited = await letAuditComplete(cluster)
+      stopSampling()
+      return await drive(world, checkHistory(cluster, executed, journal, { samples, audited, addresses }))
+    },
+  }
+}
+
+/** Starts each step at its time, and checks all promises at the end. */
+const runSteps = async (history: History, plan: Plan): Promise<ReadonlyArray<Violation>> => {
+  const { clock } = history.cluster.world
+  for (const step of plan.steps) {
+    clock.after(step.at, () => {
+      if (step.kind === 'work') return void history.startWork(step)
+      const end = history.startFault(step.fault)
+      if ('millis' in step.fault) clock.after(step.fault.millis, end)
     })
   }
-  await world.clock.advance(plan.faultsEndAt)
-  healEverything(cluster)
-  for (const end of standing) end()
-  const quiet = await pass(world, LIVENESS_MILLIS, () => isQuiet(cluster, journal))
-  if (!quiet) return [livenessViolation(cluster, journal), ...checkFailures(cluster, journal)]
-  await letKeysConverge(cluster, syncPeriodMillis)
-  cluster.findings.push(...(await readUntilRight(cluster, plan, journal)))
-  const isAudited = await pass(world, AUDIT_MILLIS, () => auditIsComplete(cluster))
-  const audited = auditedLengths(cluster)
-  // Gives the sink time to write its last records.
-  await world.clock.advance(LAST_WRITE_MILLIS)
-  stopSampling()
-  if (!isAudited) cluster.findings.push(auditViolation(cluster))
-  return await drive(world, checkHistory(cluster, plan, journal, { samples, audited, addresses }))
+  await clock.advance(plan.faultsEndAt)
+  return history.finish(plan)
 }
 
 const thrownViolation = (cause: unknown): Violation => ({
@@ -257,7 +294,7 @@ export const runHistory = async (
   const endHearing = ground.strays((cause) => void thrown.push(thrownViolation(cause)))
   let found: ReadonlyArray<Violation>
   try {
-    found = await runPlan(ground, world, plan, options, journal)
+    found = await runSteps(await beginHistory(ground, world, plan, options, journal), plan)
   } catch (cause) {
     found = [thrownViolation(cause)]
   }

@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict'
+import { CLIENT_ZONE, ZONES } from '../../src/cluster/places.ts'
+import { STEADY_AES } from '../../src/history/steps.ts'
+import type { Regression } from './regression.ts'
+
+const [A, B, C] = ZONES
+
+/** The proxy stops resending a tombstone to an HSM that has been unresponsive for one second. */
+const TOMBSTONE_RESENT_MILLIS = 1200
+
+export const DELETED_KEYS: ReadonlyArray<Regression> = [
+  {
+    title: 'a key that is deleted while an application locates it is not used',
+    script: async (cluster) => {
+      const key = await cluster.run('app-1', { type: 'make-aes' })
+      cluster.cut(C, [A, B])
+
+      // B and C report the key to app-2. The request to A is lost, so the look-up lasts until it is resent.
+      const restoreA = cluster.cutOneWay(CLIENT_ZONE, A)
+      const lookUp = cluster.start('app-2', { type: 'get', key })
+      await cluster.wait(5)
+      restoreA()
+      assert.deepEqual(
+        ZONES.map((zone) => cluster.connectionTo(zone)?.outstanding),
+        [1, 0, 0],
+      )
+
+      const restoreC = cluster.cut(CLIENT_ZONE, C)
+      await cluster.until('the proxy avoids C', () => cluster.connectionTo(C)?.connected === false)
+      await cluster.run('app-1', { type: 'delete', key })
+      assert.equal(lookUp.outcome._tag, 'pending')
+      await cluster.outcome(lookUp)
+
+      // C returns with the key, and is the only one of the two former holders that the proxy can use.
+      await cluster.wait(TOMBSTONE_RESENT_MILLIS)
+      restoreC()
+      await cluster.until('the proxy uses C', () => cluster.connectionTo(C)?.connected === true)
+      cluster.cut(CLIENT_ZONE, B)
+      await cluster.until('the proxy avoids B', () => cluster.connectionTo(B)?.connected === false)
+      assert.ok(cluster.hasKey(C, key))
+      await cluster.attempt('app-2', { type: 'crypt', key })
+      await cluster.finish()
+    },
+    bug: {
+      name: 'cache-a-deleted-key',
+      module: 'client/dist/src/application/placements.js',
+      search: ' || cluster.deleted.has(handle)',
+      replacement: '',
+    },
+    symptom: /^P3: step \d+ used \(encrypt\) key #0 .* after its deletion/,
+  },
+  {
+    title: 'a search omits a key that was deleted while an HSM was offline',
+    script: async (cluster) => {
+      const key = await cluster.run('app-1', { type: 'make-aes' })
+      cluster.cut(C, [A, B])
+      const restoreC = cluster.cut(CLIENT_ZONE, C)
+      await cluster.run('app-1', { type: 'delete', key })
+      await cluster.wait(TOMBSTONE_RESENT_MILLIS)
+
+      // Only C answers the search.
+      restoreC()
+      cluster.cut(CLIENT_ZONE, [A, B])
+      await cluster.until('the proxy uses only C', () =>
+        ZONES.every((zone) => cluster.connectionTo(zone)?.connected === (zone === C)),
+      )
+      assert.ok(await cluster.finds('app-2', STEADY_AES))
+      assert.ok(cluster.hasKey(C, key))
+      await cluster.finish()
+    },
+    bug: {
+      name: 'list-a-deleted-key',
+      module: 'client/dist/src/application/find-keys.js',
+      search: '!deleted.has(handle)',
+      replacement: 'true',
+    },
+    symptom: /^P3: step \d+ found key #0 .* after its deletion/,
+  },
+  {
+    title: 'a restarted proxy may list a deleted key that an HSM still has, but cannot use it',
+    script: async (cluster) => {
+      const key = await cluster.run('app-1', { type: 'make-aes' })
+      cluster.cut(C, [A, B])
+      const restoreC = cluster.cut(CLIENT_ZONE, C)
+      await cluster.run('app-1', { type: 'delete', key })
+
+      const restartProxy = cluster.inject({ type: 'kill-proxy', who: 'proxy' })
+      restoreC()
+      restartProxy()
+      await cluster.until('the programs have logged in', () => cluster.isLoggedIn())
+      assert.ok(await cluster.finds('app-1', key))
+      assert.equal(await cluster.attempt('app-1', { type: 'crypt', key }), 'CKR_FUNCTION_FAILED')
+      await cluster.finish()
+    },
+    bug: {
+      name: 'check-searches-across-restarts',
+      module: 'simulation/dist/src/check/keys.js',
+      search: ' && incarnation === deletion?.incarnation',
+      replacement: '',
+    },
+    symptom: /^P3: step \d+ found key #0 .* after its deletion/,
+  },
+]
