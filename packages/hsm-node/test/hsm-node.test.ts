@@ -9,6 +9,7 @@ import type { ControlRequestOf } from '@hsmlab/protocol'
 import type { HsmEnv } from '../src/device/hsm-env.ts'
 import { controlClient } from '@hsmlab/control-channel'
 import { createHsm, openHsm } from '../src/device/open-hsm.ts'
+import { passwordCache } from '../src/operations/password-cache.ts'
 import { startHsmNode } from '../src/node/hsm-node.ts'
 
 const hsmId = 'hsm-aaaaaaaaaaa' as HsmId
@@ -57,6 +58,7 @@ const lab = () => {
     },
     hardware: { roots: { aws: '', manufacturer: '' }, issueIdentity: unasked, certifyListener: unasked },
     settings: { passwordIterations: 1, syncPeriodMillis: 1000, clusterKey: 'ec' },
+    passwordCache: passwordCache(engine),
     backupAuthorities: { manufacturerKey: new Uint8Array(32).fill(1), awsKey: new Uint8Array(32).fill(2) },
   }
   const request: ControlRequestOf<'provisionHsm'> = {

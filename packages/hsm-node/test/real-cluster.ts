@@ -10,6 +10,7 @@ import { type Member, Membership } from '@hsmlab/protocol'
 import type { Hsm } from '../src/device/hsm.ts'
 import type { HsmEnv, HsmSettings } from '../src/device/hsm-env.ts'
 import { createHsm, openHsm } from '../src/device/open-hsm.ts'
+import { passwordCache } from '../src/operations/password-cache.ts'
 
 const CLUSTER_ID = 'cluster-aaaaaaaaaaa' as ClusterId
 const CERTIFICATE = 'certificate of the cluster'
@@ -72,6 +73,7 @@ export const realCluster = async (
     certificates,
     hardware: { roots: { aws: '', manufacturer: '' }, issueIdentity: unneeded, certifyListener: unneeded },
     settings: { passwordIterations: 1000, syncPeriodMillis: 1000, clusterKey: 'ec', ...settings },
+    passwordCache: passwordCache(engine),
     backupAuthorities: { manufacturerKey: new Uint8Array(32).fill(1), awsKey: new Uint8Array(32).fill(2) },
   })
   const homes: ReadonlyArray<DeviceHome> = [0, 1, 2].map((zone) => ({

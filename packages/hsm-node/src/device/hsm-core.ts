@@ -1,4 +1,5 @@
 import type { RuleMode } from '@hsmlab/crypto'
+import type { mutex } from '@hsmlab/event-sourcing'
 import type { HandleAllocator } from '../keys/handle-allocator.ts'
 import type { HsmEnv } from './hsm-env.ts'
 import type { HsmLog } from '../log/hsm-log.ts'
@@ -20,6 +21,8 @@ export type HsmCore = HsmEnv &
     maskingKey: () => MaskingKey | undefined
     mode: () => RuleMode
     atWork: AtWork
+    /** Lets logins finish in the order of their arrival. */
+    inLoginOrder: ReturnType<typeof mutex>
     /** True if the client of this channel has presented a trusted certificate. */
     isMutual: (channelId: string) => boolean
     /** Closes the channels of clients without a trusted certificate. */

@@ -9,6 +9,7 @@ import type {
   HasRandom,
   MayTrace,
 } from '@hsmlab/ports'
+import type { PasswordCache } from '../operations/password-cache.ts'
 import type { Capacity } from './capacity.ts'
 
 export type HsmSettings = Readonly<{
@@ -49,6 +50,8 @@ export type HsmEnv = HasBus &
   Readonly<{
     settings: HsmSettings
     backupAuthorities: BackupAuthorities
+    /** HSMs can share it, and it can outlive them. */
+    passwordCache: PasswordCache
     /** The raw Ed25519 public key of the instance's TLS listener, which the cluster's key certifies. */
     listenerKey?: Uint8Array | undefined
   }>

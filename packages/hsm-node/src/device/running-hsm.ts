@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { canonicalHsmState, type HsmIdentity, type HsmPhase, inLimitedWrite, rootDigest } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
-import { type Base64, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { type Base64, fromBase64, mutex, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type DeviceHome, inTime, type StoreFailure, type Unsubscribe } from '@hsmlab/ports'
 import type { ControlNotification, HsmCondition, HsmDescription, Member, SessionRequest } from '@hsmlab/protocol'
 import { type Addresses, zoneAddresses } from '../node/addresses.ts'
@@ -169,6 +169,7 @@ class RunningHsm {
       maskingKey: this.#masking.get,
       mode: () => (identity.mode === 'FIPS' && env.settings.mlDsaInFips === true ? 'FIPS_WITH_ML_DSA' : identity.mode),
       atWork: { times: undefined },
+      inLoginOrder: mutex(),
       isMutual: (channelId) => this.#channels?.isMutual(channelId) === true,
       dropOthers: () => this.#channels?.dropOthers(),
     }

@@ -31,28 +31,33 @@ const decodeVerifier = (bytes: Uint8Array): PasswordVerifier | undefined => {
   return reader.finished() ? verifier : undefined
 }
 
-type Needs = Pick<HsmCore, 'engine' | 'random' | 'sealer' | 'settings'>
+type Needs = Pick<HsmCore, 'engine' | 'passwordCache' | 'random' | 'sealer' | 'settings'>
 
 /** Hashes with a fresh salt, asynchronously, and seals the result for this user. */
 export const hashPassword = async (
-  { engine, random, sealer, settings }: Needs,
+  { engine, passwordCache, random, sealer, settings }: Needs,
   username: string,
   password: Uint8Array,
 ): Promise<SealedVerifier> => {
   const salt = random.bytes(PASSWORD_SALT_BYTES)
-  const verifier = await passwordVerifier(engine, password, salt, settings.passwordIterations)
-  return sealer.seal(PURPOSE.verifier(username), encodeVerifier(verifier))
+  const verifier = encodeVerifier(await passwordVerifier(engine, password, salt, settings.passwordIterations))
+  passwordCache.add(verifier, password)
+  return sealer.seal(PURPOSE.verifier(username), verifier)
 }
 
-/** Also false for a verifier of another HSM or another user. */
+/** Also false for a verifier of another HSM or another user. A password that has matched before is not hashed again. */
 export const checkPassword = async (
-  { engine, sealer }: Needs,
+  { engine, passwordCache, sealer }: Needs,
   { username, verifier }: UserRecord,
   password: Uint8Array,
 ): Promise<boolean> => {
-  const sealed = sealer.open(PURPOSE.verifier(username), verifier)
-  const opened = sealed === undefined ? undefined : decodeVerifier(sealed)
-  return opened === undefined ? false : isPassword(engine, opened, password)
+  const encoded = sealer.open(PURPOSE.verifier(username), verifier)
+  if (encoded === undefined) return false
+  if (passwordCache.has(encoded, password)) return true
+  const decoded = decodeVerifier(encoded)
+  const matches = decoded !== undefined && (await isPassword(engine, decoded, password))
+  if (matches) passwordCache.add(encoded, password)
+  return matches
 }
 
 /**
@@ -85,7 +90,7 @@ export const loginState = async (
   return user.signer?.mfa === true ? 'second-factor' : 'holds'
 }
 
-/** Takes as long as a real check, so the time does not reveal missing users. */
+/** Takes as long as the check of a wrong password, so that the time does not reveal why a login was refused. */
 export const pretendToCheck = async ({ engine, settings }: Needs, password: Uint8Array): Promise<void> => {
   await isPassword(engine, noOnesVerifier(settings.passwordIterations), password)
 }

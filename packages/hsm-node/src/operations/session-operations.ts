@@ -71,8 +71,8 @@ const withCredentials =
   }
 
 /**
- * Checks the credentials asynchronously. The duration does not reveal whether the user exists, and the result does not reveal whether the
- * password or the signature was wrong.
+ * Checks the credentials asynchronously. Every refusal costs a whole hash, so neither its duration nor the result reveals whether the user
+ * exists, or whether the password or the signature was wrong.
  */
 const verdictOn = async (
   core: HsmCore,
@@ -80,11 +80,11 @@ const verdictOn = async (
   request: Credentials,
 ): Promise<PasswordVerdict | undefined> => {
   const user = findUser(core.log.state, request.username, request.role)
-  if (user === undefined || isLocked(user)) await pretendToCheck(core, request.password)
-  if (user === undefined) return undefined
-  if (isLocked(user)) return { matches: false, verifier: user.verifier }
-  const hasAll = await hasFactor(core, session, user, request.factor)
-  return { matches: (await checkPassword(core, user, request.password)) && hasAll, verifier: user.verifier }
+  if (user !== undefined && !isLocked(user) && (await hasFactor(core, session, user, request.factor))) {
+    return { matches: await checkPassword(core, user, request.password), verifier: user.verifier }
+  }
+  await pretendToCheck(core, request.password)
+  return user && { matches: false, verifier: user.verifier }
 }
 
 const USER_TYPE_NAMES = { PRECO: 'unactivated-admin', admin: 'admin', 'crypto-user': 'crypto-user' } as const
@@ -95,7 +95,9 @@ const ALREADY = refuse('CKR_USER_ALREADY_LOGGED_IN', 'A user is logged in on thi
 export const login = withCredentials<'login'>(async (core, session, request) => {
   const { role, username } = request
   if (session.user !== undefined) return ALREADY
-  const verdict = await verdictOn(core, session, request)
+  // A cached password must not overtake wrong guesses that are still being hashed, or concurrent guesses would escape the lockout.
+  const checking = verdictOn(core, session, request)
+  const verdict = await core.inLoginOrder(() => checking)
   const decision = decideLogin(core.log.state, { session: session.handle, username, role }, verdict)
   if (E.isRight(decision.reply) && !stillOpen(core, session)) return CLOSED
   if (E.isRight(decision.reply) && session.user !== undefined) return ALREADY

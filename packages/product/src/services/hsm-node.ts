@@ -6,7 +6,7 @@ import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { defaultVpc } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyHsmNode } from '@hsmlab/faults'
-import { CAPACITIES, DEFAULT_HSM_SETTINGS, type HsmEnv } from '@hsmlab/hsm-node'
+import { CAPACITIES, DEFAULT_HSM_SETTINGS, type HsmEnv, type PasswordCache, passwordCache } from '@hsmlab/hsm-node'
 import { type HsmNodeHandle, hsmNodeMetrics, localHsmNode, type ServicePower } from '@hsmlab/operator'
 import { subjects } from '@hsmlab/protocol'
 import { HSM_NODE_METHODS, HsmNodeKeys } from '@hsmlab/protocol/local'
@@ -16,6 +16,9 @@ import { ANY, anyHsm } from './any-subject.ts'
 import { rawPair } from './keys.ts'
 import type { Service } from './service.ts'
 import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
+/** One cache for the process, because HSMs that were restored from a backup or reset have the verifiers of others. */
+let passwords: PasswordCache | undefined
+
 
 const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
   const keys = readOwnKeys(host, HsmNodeKeys)
@@ -36,6 +39,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       capacity: CAPACITIES[options.capacity ?? ''],
       mlDsaInFips: options.mlDsaInFips,
     },
+    passwordCache: (passwords ??= passwordCache(engine)),
     backupAuthorities: { manufacturerKey: fromBase64(manufacturerKey), awsKey: fromBase64(awsKey) },
     listenerKey: fromBase64(doorPublicKey),
   }

@@ -1,4 +1,4 @@
-import { type HsmSettings, type HsmNode, startHsmNode } from '@hsmlab/hsm-node'
+import { type HsmSettings, type HsmNode, passwordCache, startHsmNode } from '@hsmlab/hsm-node'
 import type { X25519KeyPair } from '@hsmlab/crypto'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { type DeviceHome, type DeviceStorage, sleep } from '@hsmlab/ports'
@@ -151,6 +151,7 @@ export const newMachine = (world: World, options: MachineOptions): Machine => {
         hardware: simulatedHardware,
         settings: options.settings,
         backupAuthorities: BACKUP_AUTHORITIES,
+        passwordCache: passwordCache(engine),
       },
       mortalStorage(storage, running),
     )
