@@ -9,6 +9,7 @@ import {
   type HasCryptoEngine,
   type HasLogger,
   type HasRandom,
+  inTime,
   subject,
   type Unsubscribe,
 } from '@hsmlab/ports'
@@ -45,6 +46,8 @@ export interface AuditSink {
   readonly signedHeads: () => ReadonlyArray<SignedAuditHead>
   /** Stores the current records and signed head of each HSM. Skips HSMs that do not reply. Takes 5 seconds at most. */
   readonly refresh: () => Promise<void>
+  /** Like `refresh`, but for every read: it hardly waits for an HSM or a controller that did not reply to its last request. */
+  readonly flush: () => Promise<void>
   /** The past repairs of the sink's log. */
   readonly repairs: () => ReadonlyArray<AuditRepair>
   /** Missing records that cannot be refetched, because their HSM has left the cluster. */
@@ -62,6 +65,8 @@ export interface AuditSink {
 const RECOVERY_MILLIS_MAX = 5000
 /** A reader waits no longer than this for the newest records. */
 const REFRESH_MILLIS_MAX = 5000
+/** A flush waits this long for a service that was silent, because that service may be back. */
+const SILENT_MILLIS_MAX = 100
 
 /** The members of all memberships in the reply that the controller has signed. Invalid ones are ignored: anybody can send a reply. */
 const membersIn = (
@@ -112,6 +117,7 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
   let lastMemberships: Uint8Array = new Uint8Array(0)
   let gaps = 0
   let readersWaiting = 0
+  let isControllerSilent = false
   let closed = false
   const deps: FollowerDeps = {
     env,
@@ -125,7 +131,8 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
 
   const followNewMembers = async (): Promise<void> => {
     const reply = await bus.request(subject(subjects.memberships), new Uint8Array(0), REQUEST_MILLIS)()
-    if (E.isLeft(reply) || sameBytes(reply.right, lastMemberships)) return
+    isControllerSilent = E.isLeft(reply)
+    if (closed || E.isLeft(reply) || sameBytes(reply.right, lastMemberships)) return
     lastMemberships = reply.right
     for (const hsm of membersIn(env, options.controllerKey, reply.right)) {
       if (!followers.has(hsm.hsmId)) followers.set(hsm.hsmId, new HsmFollower(deps, hsm))
@@ -142,9 +149,17 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
   }
   let cancelPoll = clock.after(0, () => void poll())
 
-  const refreshAll = async (): Promise<void> => {
-    await followNewMembers()
-    if (!closed) await Promise.all([...followers.values()].map((follower) => follower.refresh()))
+  const refreshAll = async (silentMillisMax: number): Promise<void> => {
+    const reply = (work: Promise<void>, isSilent: boolean): Promise<void> =>
+      isSilent ? inTime(clock, silentMillisMax, work) : work
+    await reply(followNewMembers(), isControllerSilent)
+    if (!closed) await Promise.all([...followers.values()].map((each) => reply(each.refresh(), each.isSilent())))
+  }
+  const forReader = async (silentMillisMax: number): Promise<void> => {
+    await recovery.done
+    readersWaiting += 1
+    await inTime(clock, REFRESH_MILLIS_MAX, refreshAll(silentMillisMax))
+    readersWaiting -= 1
   }
 
   return {
@@ -153,15 +168,8 @@ export const startAuditSink = (env: SinkEnv, options: SinkOptions): AuditSink =>
     streams: catalogue.streams,
     onRecords: log.onRecords,
     signedHeads: () => [...state.logs.values()].flatMap(({ signed }) => signed ?? []),
-    refresh: async () => {
-      await recovery.done
-      readersWaiting += 1
-      await new Promise<void>((resolve) => {
-        const cancelTimeout = clock.after(REFRESH_MILLIS_MAX, resolve)
-        void refreshAll().then(cancelTimeout).then(resolve)
-      })
-      readersWaiting -= 1
-    },
+    refresh: () => forReader(REFRESH_MILLIS_MAX),
+    flush: () => forReader(SILENT_MILLIS_MAX),
     repairs: () => state.repairs,
     lost: () => {
       // Until the controller has sent the memberships, the sink cannot know which HSMs have left.

@@ -50,6 +50,8 @@ export class HsmFollower {
   readonly #hsm: FollowedHsm
   #queue = Promise.resolve()
   #pollsToSkip = 0
+  #queuedRefresh: Promise<void> | undefined
+  #isSilent = false
   readonly unsubscribe: Unsubscribe
 
   constructor(deps: FollowerDeps, hsm: FollowedHsm) {
@@ -73,9 +75,17 @@ export class HsmFollower {
     })
   }
 
-  /** Stores the HSM's current signed head and the records that it covers. */
+  /** Stores the HSM's current signed head and the records that it covers. Callers share a refresh that has not started yet. */
   refresh(): Promise<void> {
-    return this.#enqueue(() => this.#storeHead())
+    return (this.#queuedRefresh ??= this.#enqueue(() => {
+      this.#queuedRefresh = undefined
+      return this.#storeHead()
+    }))
+  }
+
+  /** Whether the HSM did not reply to the last request. */
+  isSilent(): boolean {
+    return this.#isSilent
   }
 
   /** Resolves when all queued work is done. */
@@ -128,6 +138,7 @@ export class HsmFollower {
     const nonce = random.bytes(LOG_NONCE_SIZE)
     const request = encodeLogRequest({ from: this.#stored().length, nonce })
     const reply = await bus.request(subject(subjects.logRecords(this.#hsm)), request, REQUEST_MILLIS)()
+    this.#isSilent = E.isLeft(reply)
     const run = E.isRight(reply) ? decodeLogRun(reply.right) : undefined
     return run === undefined ? undefined : { ...run, nonce }
   }
@@ -154,6 +165,7 @@ export class HsmFollower {
     const { env, drops, isClosed } = this.#deps
     const { hsmId, identityKey } = this.#hsm
     const reply = await env.bus.request(subject(subjects.auditHead(this.#hsm)), new Uint8Array(0), REQUEST_MILLIS)()
+    this.#isSilent = E.isLeft(reply)
     const signed = SignedAuditHead.decode(E.isRight(reply) ? parseJsonBytes(reply.right) : undefined)
     if (E.isLeft(signed) || signed.right.head.hsmId !== hsmId || isClosed()) return undefined
     const statement = utf8Bytes(auditHeadStatement(signed.right.head))

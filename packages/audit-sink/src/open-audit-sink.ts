@@ -187,6 +187,7 @@ export const openAuditSink = async (
     },
     signedHeads: () => sink.signedHeads(),
     refresh: () => sink.refresh(),
+    flush: () => sink.flush(),
     repairs: () => sink.repairs(),
     lost: () => sink.lost(),
     whenWhole: () => sink.whenWhole(),

@@ -44,6 +44,35 @@ test('a refresh stores the newest records and heads at once', async (t) => {
   }
 })
 
+test('a flush stores the newest records, and hardly waits for an HSM that is known to be silent', async (t) => {
+  const cluster = await realCluster()
+  const { clock, hsmIds, settled } = cluster
+  const withoutFeed = { ...cluster.bus, follow: () => () => undefined }
+  const audit = await sinkOf({ ...cluster, bus: withoutFeed }, memoryDisk(), { periodMillis: 3_600_000 })
+  await clock.advance(1000)
+  const user = await cluster.loggedIn()
+  const lastOpcodes = async () => {
+    const all = await recordsOf(audit)
+    return hsmIds.map((id) => all.findLast(({ record }) => record.hsmId === id)?.record.opcode)
+  }
+  await settled(audit.sink.flush())
+  t.deepEqual(await lastOpcodes(), ['CN_LOGIN', 'CN_LOGIN', 'CN_LOGIN'])
+
+  await settled(user.logout())
+  cluster.cut.add(2)
+  await settled(audit.sink.flush())
+  t.deepEqual(await lastOpcodes(), ['CN_LOGOUT', 'CN_LOGOUT', 'CN_LOGIN'])
+  let flushed = 0
+  for (let reader = 0; reader < 20; reader++) void audit.sink.flush().then(() => (flushed += 1))
+  await clock.advance(150)
+  t.is(flushed, 20)
+
+  cluster.cut.delete(2)
+  await clock.advance(2000)
+  await settled(audit.sink.flush())
+  t.deepEqual(await lastOpcodes(), ['CN_LOGOUT', 'CN_LOGOUT', 'CN_LOGOUT'])
+})
+
 test('a signed head is not stored while its records cannot be fetched', async (t) => {
   const cluster = await realCluster()
   const withheld = new Set<string>()

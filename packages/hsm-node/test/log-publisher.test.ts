@@ -1,6 +1,8 @@
 import test from 'ava'
 import { subject } from '@hsmlab/ports'
 import { decodeLogRun, subjects } from '@hsmlab/protocol'
+import { LINGER_MILLIS } from '../src/log/log-publisher.ts'
+import { rawChannel } from './raw-channel.ts'
 import { type RealCluster, realCluster } from './real-cluster.ts'
 
 /** The positions of all records of one HSM's log that are in the feed. */
@@ -38,3 +40,41 @@ test('nothing is republished to a complete feed', async (t) => {
   t.deepEqual(await publishedOf(cluster, 0), before)
   await cluster.close()
 })
+
+/** Collects the number of records in each message that the first HSM publishes from now on. */
+const batchesOf = async (cluster: RealCluster): Promise<ReadonlyArray<number>> => {
+  await cluster.clock.advance(200)
+  const batches: number[] = []
+  const stream = subject(subjects.log('cluster-aaaaaaaaaaa', cluster.members[0]!))
+  cluster.bus.follow(stream, cluster.hsms[0]!.store.durableHead().revision, async ({ message }) => {
+    batches.push(decodeLogRun(message)?.records.length ?? 0)
+  })
+  return batches
+}
+
+test('the records of several calls are published in one message', async (t) => {
+  const cluster = await realCluster()
+  const raw = await rawChannel(cluster, 0)
+  const batches = await batchesOf(cluster)
+  for (let call = 0; call < 3; call++) {
+    void raw.json('openSession', 0, { application: 'test' })
+    await cluster.clock.advance(LINGER_MILLIS / 5)
+  }
+  t.deepEqual(batches, [])
+  await cluster.clock.advance(LINGER_MILLIS)
+  t.deepEqual(batches, [3])
+  await cluster.close()
+})
+
+for (const how of ['stop', 'crash'] as const) {
+  test(`a ${how} publishes the records that wait for their batch`, async (t) => {
+    const cluster = await realCluster()
+    const raw = await rawChannel(cluster, 0)
+    const batches = await batchesOf(cluster)
+    void raw.json('openSession', 0, { application: 'test' })
+    await cluster.clock.advance(LINGER_MILLIS / 5)
+    void cluster.hsms[0]![how]()
+    await cluster.clock.advance(1)
+    t.true(batches.length > 0)
+  })
+}

@@ -2,16 +2,26 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AuditSink } from '@hsmlab/audit-sink'
 import { describeReadFailure } from '@hsmlab/event-store'
+import type { AuditRange } from '@hsmlab/protocol/local'
 import type { AuditReader } from './services.ts'
 
-/** Reads the audit log of a sink in this process. */
-export const localAuditReader = (sink: AuditSink): AuditReader => ({
+type ReadableSink = Pick<AuditSink, 'flush' | 'read' | 'streams'>
+
+const isStored = (sink: ReadableSink, { hsmId, to = Infinity }: AuditRange): boolean =>
+  sink.streams().some((stream) => stream.hsmId === hsmId && to <= stream.records)
+
+/** Reads the audit log of a sink in this process. HSMs publish their records in batches, so each read fetches the newest ones first. */
+export const localAuditReader = (sink: ReadableSink): AuditReader => ({
   read: async (range, visit) => {
+    if (!isStored(sink, range)) await sink.flush()
     const runs: Array<ReadonlyArray<ChainedAuditRecord>> = []
     const read = await sink.read(range, (records) => void runs.push(records))
     if (E.isLeft(read)) return E.left({ code: read.left._tag, message: describeReadFailure(read.left) })
     for (const records of runs) if (!(await visit(records))) break
     return E.right(undefined)
   },
-  streams: async () => E.right(sink.streams()),
+  streams: async () => {
+    await sink.flush()
+    return E.right(sink.streams())
+  },
 })

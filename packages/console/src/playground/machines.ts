@@ -86,7 +86,8 @@ type AuditSink = NonNullable<ReturnType<Cluster['audit']['sink']>>
 
 /** Caches the sink's existing and new audit records. */
 export const keepAudit = async (sink: AuditSink): Promise<AuditHandle> => {
-  const local = localAuditReader(sink)
+  // A flush would take simulated time, which does not pass while the playground is paused.
+  const local = localAuditReader({ ...sink, flush: async () => undefined })
   const records: ChainedAuditRecord[] = []
   const newest = new Map<string, number>()
   const keep = (found: ReadonlyArray<ChainedAuditRecord>): void => {

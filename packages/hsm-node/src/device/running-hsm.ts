@@ -354,7 +354,7 @@ class RunningHsm {
     const open = [...this.#sessions.all()]
     await Promise.all(open.map((session) => closeSession(this.core, session)))
     await this.#log.settled()
-    if (this.#publisher !== undefined) await inTime(this.#env.clock, FAREWELL_MILLIS, this.#publisher.drained())
+    if (this.#publisher !== undefined) await inTime(this.#env.clock, FAREWELL_MILLIS, this.#publisher.flush())
     await this.#snapshots.finish()
     this.#end()
     // A failed close loses nothing: every acknowledged record is durable.

@@ -23,6 +23,8 @@ import type { AuditProgress } from './hsm-snapshot.ts'
 const WAITING_RUNS_MAX = 256
 /** The time between two checks that the feed has the whole log, in milliseconds. */
 const LOOK_MILLIS = 5000
+/** Records wait this long for further records, so that they share one signature, one verification and one write of the audit sink. */
+export const LINGER_MILLIS = 50
 
 export type LogPublisherOptions = Readonly<{
   clusterId: ClusterId
@@ -36,8 +38,8 @@ export type LogPublisherOptions = Readonly<{
 
 export interface LogPublisher {
   readonly auditProgress: () => Promise<AuditProgress>
-  /** Resolves when the feed has accepted or refused every run. */
-  readonly drained: () => Promise<void>
+  /** Publishes the waiting records at once. Resolves when the feed has accepted or refused them. */
+  readonly flush: () => Promise<void>
   readonly close: () => void
 }
 
@@ -45,8 +47,8 @@ const fits = ({ records }: CommittedRun): boolean =>
   records.length <= RUN_RECORDS_MAX && records.reduce((size, { length }) => size + length, 0) <= RUN_BYTES_MAX
 
 /**
- * Publishes an HSM's log. Each run of durable records is sent to the feed in log order, with its signed head. The HSM also serves requests
- * for records from a given position. Records are sent unchanged, because events contain no plaintext secrets.
+ * Publishes an HSM's log. Durable records are sent to the feed in batches and in log order, each batch with its signed head. The HSM also
+ * serves requests for records from a given position. Records are sent unchanged, because events contain no plaintext secrets.
  */
 export const publishLog = (env: HsmEnv, options: LogPublisherOptions): LogPublisher => {
   const { bus, clock, engine, logger } = env
@@ -133,17 +135,27 @@ export const publishLog = (env: HsmEnv, options: LogPublisherOptions): LogPublis
     return from
   }
 
+  let cancelLinger: (() => void) | undefined
   const look = (): void => {
-    publishing ??= catchUp().then(publishWaiting)
+    // Records that wait for their batch are not missing from the feed.
+    if (cancelLinger === undefined) publishing ??= catchUp().then(publishWaiting)
     cancelLook = clock.after(LOOK_MILLIS, look)
   }
   // The first check runs at once, because the previous process may have exited before it published its records.
   let cancelLook = clock.after(0, look)
 
+  const flush = async (): Promise<void> => {
+    cancelLinger?.()
+    cancelLinger = undefined
+    if (waiting.length > 0) publishing ??= publishWaiting()
+    await publishing
+  }
+
   const endCommitted = store.onCommitted((run) => {
     if (waiting.length >= WAITING_RUNS_MAX || !fits(run)) return
     waiting.push(run)
-    publishing ??= publishWaiting()
+    if (waiting.length >= WAITING_RUNS_MAX / 2) void flush()
+    else cancelLinger ??= clock.after(LINGER_MILLIS, () => void flush())
   })
 
   const answer = async (request: Uint8Array): Promise<Uint8Array> => {
@@ -159,8 +171,10 @@ export const publishLog = (env: HsmEnv, options: LogPublisherOptions): LogPublis
 
   return {
     auditProgress: auditHead.progress,
-    drained: async () => publishing,
+    flush,
     close: () => {
+      // After an injected power loss, the HSM's log may be damaged next. The audit sink must know the records to notice their loss.
+      void flush()
       closed = true
       cancelLook()
       endCommitted()
