@@ -5,3 +5,5 @@ export { isLevelDamaged, levelReplacement, newestDamagedFolder, repairLevel } fr
 export { levelStorage } from './level-storage.ts'
 export { harmLevelLog } from './harm-level-log.ts'
 export { type RecordCopy, recordCopy } from './record-copy.ts'
+export { levelFolders, type LogFolders } from './log-folders.ts'
+export { type LogsSnapshot, type MemoryFolders, memoryFolders } from './memory-folders.ts'

@@ -75,6 +75,10 @@ export const levelReplacement = (directory: string): DiskReplacement => {
   }
 }
 
+/** Whether a replacement in `directory` was interrupted, so that `recover` has work to do. */
+export const isBeingReplaced = async (directory: string): Promise<boolean> =>
+  (await namesIn(directory)).some((name) => name.startsWith(READY))
+
 /** The folder to which the last replacement in `directory` moved the damaged log. Empty if there is none. */
 export const newestDamagedFolder = async (directory: string): Promise<string> => {
   const name = (await namesIn(directory))
