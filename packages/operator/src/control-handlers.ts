@@ -37,6 +37,8 @@ export type OperatorDeps = StatusDeps &
     stop: (() => void) | string
     /** Returns when the hold has ended. Missing if the services are not child processes of the operator. */
     holdWrites?: ((pid: number) => void) | undefined
+    /** Missing if the logs are always on the disk. */
+    writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   }>
 
 type Listed = ReadonlyArray<Readonly<{ name: string; description: string }>>
@@ -95,6 +97,7 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
       deps.holdWrites(pid)
       return E.right({})
     },
+    writeLogs: deps.writeLogs ?? (async () => E.right({})),
     checkpoint: notEmbedded,
     reset: notEmbedded,
     chaosInject: async ({ fault, forMillis, whileConnected, by }, { onGone }) => {

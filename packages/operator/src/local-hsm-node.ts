@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { HsmId } from '@hsmlab/domain'
-import type { DeviceStorage } from '@hsmlab/ports'
+import type { DeviceStorage, StoreFailure } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
 import type { Fault, FaultState } from '@hsmlab/protocol/local'
 import { type HsmEnv, type HsmNode, type HsmNodeOptions, startHsmNode, readDeviceKeys } from '@hsmlab/hsm-node'
@@ -31,8 +31,8 @@ export type HsmNodeFaults = Readonly<{
   set: (state: FaultState) => void
   /** The files without injected faults. */
   storage: DeviceStorage
-  /** Damages the files of a stopped HSM. Rejects if there are none. */
-  harmFiles: (hsmId: HsmId, harm: FileHarm) => Promise<void>
+  /** Damages the files of a stopped HSM. Left: a log in memory cannot be written to files. Rejects if there are none. */
+  harmFiles: (hsmId: HsmId, harm: FileHarm) => Promise<E.Either<StoreFailure, void>>
 }>
 
 const RECORDS_BACK = 1
@@ -84,7 +84,10 @@ export const localHsmNode = async (
   const harmOff = async (harm: Exclude<Harm, Readonly<{ fault: 'tamper' }>>): CallResult<void> => {
     if (harm.fault === 'roll-back') return rollBack(harm.hsm, harm.records ?? RECORDS_BACK)
     try {
-      return E.right(await faults.harmFiles(harm.hsm, fileHarm(harm)))
+      return E.mapLeft(({ _tag }: StoreFailure) => ({
+        code: _tag,
+        message: `This fault damages files, and the log of ${harm.hsm} cannot be written to the disk. Check the free space in the temporary folder.`,
+      }))(await faults.harmFiles(harm.hsm, fileHarm(harm)))
     } catch {
       return E.left({ code: 'NothingToHarm', message: `${harm.hsm} has no files that this fault could damage.` })
     }

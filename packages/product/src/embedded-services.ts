@@ -13,8 +13,8 @@ import { drawOwnKey } from './instance/open-iam.ts'
 import { readRoster } from './link/roster.ts'
 import type { Controlled } from './operator/open-operator-server.ts'
 import type { ConsolePort } from './operator/serve-console.ts'
-import { openServices } from './services/open-services.ts'
-import type { OpenService, Profilers, ServiceOptions } from './services/open-service.ts'
+import { type Lasting, openServices } from './services/open-services.ts'
+import type { OpenService, ServiceOptions } from './services/open-service.ts'
 import { titleOf } from './services/service.ts'
 import { allApis } from './services/all-apis.ts'
 import { withClusterKeyAhead } from './ready-made/cluster-key-ahead.ts'
@@ -38,6 +38,8 @@ export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared'> &
     version: string
     /** Allows checkpoints, and resets that discard the history since then. */
     allowReset?: boolean | undefined
+    /** The data is thrown away at the end, so the logs are kept in memory. */
+    isTemporary?: boolean | undefined
     /** Additional Regions whose HSM nodes start immediately. Regions from earlier starts are kept. */
     regions?: ReadonlyArray<string> | undefined
   }>
@@ -58,7 +60,7 @@ const NO_FAULTS = { faults: [], hsms: [] }
 /** Opens the services of a data folder in this process. The caller runs `closers`, also after a failure. */
 export const openEmbeddedServices = async (
   options: EmbeddedOptions,
-  { isStarting, profilers }: Readonly<{ isStarting: () => boolean; profilers: Profilers }>,
+  lasting: Lasting,
   closers: Closers,
 ): Promise<E.Either<StartFailure, EmbeddedServices>> => {
   const plainEngine = opensslEngine()
@@ -91,8 +93,7 @@ export const openEmbeddedServices = async (
       tracer: options.tracer,
       faults: NO_FAULTS,
       socket,
-      isStarting,
-      profilers,
+      lasting,
       onAdded: register,
     },
     closers,

@@ -1,11 +1,13 @@
-import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { systemClock } from '@hsmlab/adapter-node'
-import { removeInstanceFile, takePidFile, writeInstanceFile } from '@hsmlab/adapter-node/local'
+import { removeInstanceFile, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import { callProfiler } from '@hsmlab/faults'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from './closers.ts'
 import { type EmbeddedOptions, type EmbeddedServices, openEmbeddedServices } from './embedded-services.ts'
+import { openMemoryLogs, writeMemoryLogs } from './instance/memory-logs.ts'
+import { takeDataFolder } from './instance/take-data-folder.ts'
 import { openOperatorServer } from './operator/open-operator-server.ts'
 import type { ReadyMade } from './ready-made/make-ready-made.ts'
 import { dropCheckpoint } from './reset/checkpoint-folder.ts'
@@ -31,24 +33,45 @@ export type EmbeddedHere = Embedded &
 
 /** Starts all services in this process. Data that cannot be opened is reported and left unchanged. */
 export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<StartFailure, EmbeddedHere>> => {
-  const held = await takePidFile(join(options.dataDirectory, 'pid'))
+  const held = await takeDataFolder(options.dataDirectory)
   if (E.isLeft(held)) return held
   const ofServices: Closers = []
   const closeServices = (): Promise<void> => closeAll(ofServices.splice(0))
-  const closers: Closers = [held.right.release, () => dropCheckpoint(options.dataDirectory), closeServices]
+  const closers: Closers = [held.right, () => dropCheckpoint(options.dataDirectory), closeServices]
   await dropCheckpoint(options.dataDirectory)
 
+  const inMemory = options.isTemporary === true ? openMemoryLogs(options.dataDirectory) : E.right(undefined)
+  if (E.isLeft(inMemory)) return abandon(closers, inMemory.left)
+  const memory = inMemory.right
+  const writeLogs = memory && (() => writeMemoryLogs(memory, options.dataDirectory))
+
   let isStarting = true
+  let isDiscarding = false
   const profiler = () => callProfiler(systemClock, () => isStarting)
-  const lasting = { isStarting: () => isStarting, profilers: { pkcs11: profiler(), aws: profiler() } }
+  const lasting = {
+    logs: memory ?? levelFolders,
+    isStarting: () => isStarting,
+    isDiscarding: () => isDiscarding,
+    profilers: { pkcs11: profiler(), aws: profiler() },
+  }
   const opened = await openEmbeddedServices(options, lasting, ofServices)
   if (E.isLeft(opened)) return abandon(closers, opened.left)
   let current = opened.right
   const { root, file } = current
 
+  let isStopRequested = false
   let requestStop = (): void => undefined
   const stopRequested = new Promise<void>((resolve) => {
-    requestStop = resolve
+    requestStop = () => {
+      isStopRequested = true
+      resolve()
+    }
+  })
+  // After `hsmlab down`, the data folder of a temporary instance can be read and started like any other.
+  closers.push(async () => {
+    isDiscarding = memory !== undefined && !isStopRequested
+    const written = isDiscarding ? undefined : await writeLogs?.()
+    if (written !== undefined && E.isLeft(written)) options.logger.log('error', written.left.message)
   })
   const resets = resetControl(options.allowReset === true)
   const operator = await openOperatorServer({
@@ -65,6 +88,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     hasIam: options.iam !== undefined,
     stop: requestStop,
     resetHandlers: resets.handlers,
+    writeLogs,
   })
   if (E.isLeft(operator)) return abandon(closers, operator.left)
   closers.push(operator.right.close)
@@ -77,7 +101,12 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     logger: options.logger,
     operator: operator.right,
     requestStop,
-    closeServices,
+    memory,
+    closeServices: async () => {
+      isDiscarding = true
+      await closeServices()
+      isDiscarding = false
+    },
     openServices: async () => {
       isStarting = true
       for (const listener of resetListeners) listener()

@@ -15,6 +15,8 @@ export type StartFailure =
   | PidFileHeld
   | PidFileUnavailable
   | InstanceFailure
+  /** The folder belongs to a temporary instance that was killed. */
+  | Tagged<'LogsLost', { message: string }>
   | RootsUnavailable
   | ReadyMadeFailure
   | OtherMode
@@ -122,6 +124,7 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
       return `${failure.path} is damaged. Remove it, and start again. An outdated copy of a joined service is then not detected until the current one has connected.`
     case 'FolderOfService':
       return `${failure.path} has the data of a service, and not the keys of a whole instance. If it has joined another host, start it with: hsmlab join --data ${failure.path}`
+    case 'LogsLost':
     case 'ServiceFailed':
       return failure.message
     case 'SocketFailed':

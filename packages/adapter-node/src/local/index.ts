@@ -42,3 +42,4 @@ export { isSystemError, systemErrorMessage, systemReason } from './system-reason
 export { usableFolder } from './usable-folder.ts'
 export { MEMORY_ENVIRONMENT, SERVICE_MEMORY_ENVIRONMENT } from './memory-environment.ts'
 export { readHostLosses } from './host-losses.ts'
+export { lostLogsProblem } from './lost-logs.ts'

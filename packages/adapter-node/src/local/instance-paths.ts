@@ -16,6 +16,8 @@ export const instancePaths = (dataDirectory: string) => {
     keyUses: join(root, 'key-uses'),
     hardware: join(root, 'hardware'),
     pid: join(root, 'pid'),
+    /** While this file exists, the running instance may have logs that are only in its memory. */
+    logsInMemory: join(root, 'logs-in-memory'),
     /** While this file exists, process `pid` asks the instance to pause its writes. */
     hold: (pid: number) => join(root, `hold-${pid}`),
     /** The key file of one service. */

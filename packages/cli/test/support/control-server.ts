@@ -83,6 +83,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   startProfile: notHere,
   endProfile: notHere,
   holdWrites: notHere,
+  writeLogs: notHere,
   checkpoint: notHere,
   reset: notHere,
   down: notHere,

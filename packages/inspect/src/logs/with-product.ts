@@ -3,6 +3,7 @@ import {
   connectControl,
   type ControlClient,
   isRemote,
+  lostLogsProblem,
   NOT_RUNNING,
   type ProductAddress,
 } from '@hsmlab/adapter-node/local'
@@ -15,7 +16,11 @@ export const withProduct = async <A>(
   stopped: (dataDirectory: string) => AsyncResult<A>,
 ): AsyncResult<A> => {
   const control = await connectControl(product)
-  if (E.isLeft(control)) return control.left.code === NOT_RUNNING && !isRemote(product) ? stopped(product) : control
+  if (E.isLeft(control)) {
+    if (control.left.code !== NOT_RUNNING || isRemote(product)) return control
+    const lost = lostLogsProblem(product)
+    return lost === undefined ? stopped(product) : E.left(lost)
+  }
   try {
     return await running(control.right)
   } finally {

@@ -40,7 +40,7 @@ export const PID_FILE = 'pid'
 
 /** The files that hsmlab creates in a data folder, including their temporary versions. */
 const FILES =
-  /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|\.gitignore|instance\.json|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
+  /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|\.gitignore|instance\.json|logs-in-memory|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
 
 /** Folders that an instance can start without. NATS's feeds are rebuilt from the logs. */
 const NOT_STATE: ReadonlySet<string> = new Set([

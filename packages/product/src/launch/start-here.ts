@@ -271,6 +271,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
             iam: iam.right?.iam,
             regions,
             allowReset: options.allowReset === true || options.isTemporary,
+            isTemporary: options.isTemporary,
             isRealTime: realTime,
             controllerSettings: withBackupDay(withAllowances(settings, { hsmQuota, allowHsm1 }), backupDay),
           },

@@ -65,6 +65,8 @@ export type OperatorServerOptions = Readonly<{
   stop: (() => void) | string
   /** Set if all services are in this process. */
   resetHandlers?: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset'>
+  /** Set if the instance keeps logs in memory. */
+  writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   /** Receives the fault controller before the first request is served. */
   onChaos?: ((chaos: Chaos) => void) | undefined
 }>
@@ -122,6 +124,7 @@ const openOperator = async (
     readyMadeLogins: READY_MADE_LOGINS,
     stop: options.stop,
     holdWrites: runMode === 'compose' ? undefined : (pid) => holdWrites(options.root, pid),
+    writeLogs: options.writeLogs,
     ...historyReader(options.root),
     macKeyOf: (log) => serviceMacKey(options.root, log),
     scenarios: runMode === 'compose' ? undefined : scenarioRunner(options.root),

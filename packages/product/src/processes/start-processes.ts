@@ -1,7 +1,6 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
-import { takePidFile } from '@hsmlab/adapter-node/local'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { Chaos } from '@hsmlab/operator'
 import type { Logger, LogLevel } from '@hsmlab/ports'
@@ -9,6 +8,7 @@ import { type InstanceFile, type NatsAccess, RegionKeys, type ServiceCredentials
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { instanceFileOf } from '../instance/instance-file.ts'
 import { clearUnfinished, type Instance, keepInstance, lendKeys, openInstance } from '../instance/instance-folder.ts'
+import { takeDataFolder } from '../instance/take-data-folder.ts'
 import { instanceSockets } from '../instance/instance-sockets.ts'
 import { derivedOwnKey } from '../instance/open-iam.ts'
 import { credentialsOf, writeCredentials } from '../link/credentials.ts'
@@ -125,9 +125,9 @@ const regionSecret = ({ keys }: Instance): string => {
 export const startProcesses = async (options: ProcessesOptions): Promise<E.Either<StartFailure, Embedded>> => {
   const { logger } = options
   const closers: Closers = []
-  const held = await takePidFile(join(options.dataDirectory, 'pid'))
+  const held = await takeDataFolder(options.dataDirectory)
   if (E.isLeft(held)) return held
-  closers.push(held.right.release)
+  closers.push(held.right)
   await dropCheckpoint(options.dataDirectory)
   const engine = opensslEngine()
   closers.push(() => engine.close())

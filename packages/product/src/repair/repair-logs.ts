@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { newestDamagedFolder, repairLevel } from '@hsmlab/adapter-leveldb'
 import { opensslEngine, systemClock } from '@hsmlab/adapter-node'
+import { lostLogsProblem } from '@hsmlab/adapter-node/local'
 import {
   CLOUDTRAIL,
   historyLengthKnown,
@@ -164,6 +165,8 @@ const repairIn = async (env: Env, logs: ReadonlyArray<StoredLog>, options: Repai
 /** Replaces the damaged logs of a stopped instance with their intact records, or one log with an empty log. The old files are kept. */
 export const repairLogs = async (options: RepairOptions): Answer<Repaired> => {
   const { dataDirectory, log: wanted, isReset } = options
+  const lost = lostLogsProblem(dataDirectory)
+  if (lost !== undefined) return E.left(lost)
   const engine = opensslEngine()
   const stored = await storedLogs(dataDirectory, engine, options.regionDirectory)
   if (E.isLeft(stored)) return stored

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { system } from '@hsmlab/adapter-node/local'
 import { CHECKPOINT_FOLDER, isState } from '../instance/data-contents.ts'
 import { mirrorOf, passesWhile } from '../saved-state/mirror.ts'
+import { hasSameFiles } from './same-files.ts'
 
 /**
  * The files of a checkpoint. `saved` is the state to return to. A reset copies it to `draft`, renames that to `clearing` while it moves
@@ -30,12 +31,17 @@ const moveState = async (from: string, to: string): Promise<void> => {
   await Promise.all(names.map((name) => system.files.rename(join(from, name), join(to, name))))
 }
 
-/** Copies the state of a running instance. Resolves to false, and keeps the earlier checkpoint, if the files keep changing. */
-export const writeCheckpoint = async (root: string): Promise<boolean> => {
+/**
+ * Copies the files of a running instance. `copyRest` copies the state that is not in files: it runs at a moment when the copy is current,
+ * and returns false if that moment does not suit. Resolves to false, and keeps the earlier checkpoint, if the state keeps changing.
+ */
+export const writeCheckpoint = async (root: string, copyRest: () => boolean): Promise<boolean> => {
   const draft = await emptied(pathOf(root, 'draft'))
   const deadline = performance.now() + SETTLE_MILLIS_MAX
+  const mirror = mirrorOf(root, draft, isState)
+  const pass = async (): Promise<boolean> => (await mirror.pass()) && copyRest()
   try {
-    if (!(await passesWhile(mirrorOf(root, draft, isState), () => performance.now() < deadline))) return false
+    if (!(await passesWhile({ pass }, () => performance.now() < deadline))) return false
     await remove(pathOf(root, 'saved'))
     await system.files.rename(draft, pathOf(root, 'saved'))
     return true
@@ -66,11 +72,14 @@ const finishReset = async (root: string): Promise<void> => {
   await remove(filling)
 }
 
-/** Replaces the state of the stopped services with the copy of `prepareReset`. */
+/** Replaces the files of the stopped services with the copy of `prepareReset`. */
 export const applyReset = async (root: string): Promise<void> => {
   await system.files.rename(pathOf(root, 'draft'), pathOf(root, 'clearing'))
   await finishReset(root)
 }
+
+/** While the logs are in memory, most tests change no file. */
+export const hasCheckpointFiles = (root: string): boolean => hasSameFiles(root, pathOf(root, 'saved'), isState)
 
 /** Removes the checkpoint of a stopped instance, after finishing an interrupted reset. */
 export const dropCheckpoint = async (root: string): Promise<void> => {

@@ -1,19 +1,22 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { LogsSnapshot, MemoryFolders } from '@hsmlab/adapter-leveldb'
 import { systemClock } from '@hsmlab/adapter-node'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import type { CallResult, Chaos } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
 import type { ControlMethods, Fault, LocalHandlers } from '@hsmlab/protocol/local'
 import type { Controlled, OperatorServer } from '../operator/open-operator-server.ts'
-import { writeOpenCounts } from '../saved-state/write-open-counts.ts'
+import { flushRecords } from '../saved-state/flush-records.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
-import { applyReset, prepareReset, writeCheckpoint } from './checkpoint-folder.ts'
+import { applyReset, hasCheckpointFiles, prepareReset, writeCheckpoint } from './checkpoint-folder.ts'
 
 /** An instance whose services can be restarted at the same addresses. */
 type Restartable = Readonly<{
   root: string
   logger: Logger
   operator: OperatorServer
+  /** Set if the instance keeps logs in memory. */
+  memory: MemoryFolders | undefined
   closeServices: () => Promise<void>
   openServices: () => Promise<E.Either<StartFailure, Controlled>>
   requestStop: () => void
@@ -29,6 +32,8 @@ export interface ResetControl {
 
 /** The faults of a checkpoint, each with the time that it had left. */
 type Faults = ReadonlyArray<Readonly<{ fault: Fault; forMillis: number | undefined }>>
+/** The part of a checkpoint that is not in files. */
+type Checkpoint = Readonly<{ faults: Faults; logs: LogsSnapshot | undefined }>
 type Done = CallResult<object>
 
 const NOT_ALLOWED = E.left({
@@ -65,7 +70,7 @@ const injectAll = async (chaos: Chaos, faults: Faults): Done => {
 }
 
 /** An instance without services is useless, so a failure stops it. */
-const restart = async (instance: Restartable, faults: Faults): Done => {
+const restart = async (instance: Restartable, faults: Faults, restore: () => Promise<void>): Done => {
   const { root, operator, logger } = instance
   const stop = (why: string): Awaited<Done> => {
     const message = `The reset failed, and hsmlab stops. ${why}`
@@ -76,7 +81,7 @@ const restart = async (instance: Restartable, faults: Faults): Done => {
   try {
     operator.detach()
     await instance.closeServices()
-    await applyReset(root)
+    await restore()
     const opened = await instance.openServices()
     if (E.isLeft(opened)) return stop(describeStartFailure(opened.left, root))
     logger.log('info', 'the instance was reset to its checkpoint')
@@ -89,7 +94,7 @@ const restart = async (instance: Restartable, faults: Faults): Done => {
 /** Implements checkpoint and reset. The calls run one at a time. */
 export const resetControl = (isAllowed: boolean): ResetControl => {
   let running: Restartable | undefined
-  let faults: Faults | undefined
+  let checkpoint: Checkpoint | undefined
   let last: Promise<unknown> = Promise.resolve()
   let prepared = Promise.resolve(false)
 
@@ -120,18 +125,27 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
 
   return {
     handlers: {
-      checkpoint: inTurn(async ({ root, operator }) => {
-        await writeOpenCounts(root)
-        if (!(await writeCheckpoint(root))) return STILL_WRITING
-        faults = faultsOf(operator)
+      checkpoint: inTurn(async ({ root, operator, memory }) => {
+        await flushRecords(root)
+        let logs: LogsSnapshot | undefined
+        const copyLogs = (): boolean => memory === undefined || (logs = memory.snapshot()) !== undefined
+        if (!(await writeCheckpoint(root, copyLogs))) return STILL_WRITING
+        checkpoint = { faults: faultsOf(operator), logs }
         prepareAhead(root)
         return E.right({})
       }),
       reset: inTurn(async (instance, isPrepared) => {
-        if (faults === undefined) return NO_CHECKPOINT
-        if (!isPrepared) await prepareReset(instance.root)
-        const done = await restart(instance, faults)
-        if (E.isRight(done)) prepareAhead(instance.root)
+        if (checkpoint === undefined) return NO_CHECKPOINT
+        const [{ root, memory }, { faults, logs }] = [instance, checkpoint]
+        if (!isPrepared) await prepareReset(root)
+        let isCopyUnused = false
+        const done = await restart(instance, faults, async () => {
+          if (logs !== undefined) await memory?.restore(logs)
+          isCopyUnused = memory !== undefined && hasCheckpointFiles(root)
+          if (!isCopyUnused) await applyReset(root)
+        })
+        if (isCopyUnused) prepared = Promise.resolve(true)
+        else if (E.isRight(done)) prepareAhead(root)
         return done
       }),
     },

@@ -70,7 +70,10 @@ export const mirrorOf = (source: string, target: string, isWanted: (name: string
 }
 
 /** Repeats passes while `goesOn` holds. Resolves to true when the mirror is a consistent snapshot. */
-export const passesWhile = async (mirror: Mirror, goesOn: (passes: number) => boolean): Promise<boolean> => {
+export const passesWhile = async (
+  mirror: Pick<Mirror, 'pass'>,
+  goesOn: (passes: number) => boolean,
+): Promise<boolean> => {
   for (let passes = 0; goesOn(passes); passes += 1) {
     if (await mirror.pass()) return true
     await after(TICK_MILLIS)

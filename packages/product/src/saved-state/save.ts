@@ -9,17 +9,20 @@ import {
   connectControl,
   instancePaths,
   isSystemError,
+  lostLogsProblem,
+  NOT_RUNNING,
   packageVersion,
   system,
   systemErrorMessage,
   systemReason,
+  withControl,
 } from '@hsmlab/adapter-node/local'
 import { servicesElsewhere } from '@hsmlab/inspect'
 import type { Problem } from '@hsmlab/protocol/local'
 import { isState } from '../instance/data-contents.ts'
+import { flushRecords } from './flush-records.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
 import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'
-import { writeOpenCounts } from './write-open-counts.ts'
 
 export type SaveOptions = Readonly<{
   dataDirectory: string
@@ -48,6 +51,14 @@ const holdWrites = async (dataDirectory: string): Promise<() => Promise<void>> =
     void (await held)
     control.right.close()
   }
+}
+
+/** Ensures that all logs are in the data folder. A temporary instance has them in memory. */
+const writeLogs = async (dataDirectory: string): Promise<E.Either<Problem, unknown>> => {
+  const lost = lostLogsProblem(dataDirectory)
+  if (lost === undefined) return E.right(undefined)
+  const written = await withControl(dataDirectory, ({ call }) => call('writeLogs', {}))
+  return E.isLeft(written) && written.left.code === NOT_RUNNING ? E.left(lost) : written
 }
 
 /** Resolves to true when the mirror is crash-consistent. Every service can recover from such a state. */
@@ -88,9 +99,12 @@ const refuse = (code: string, message: string): E.Either<Problem, never> => E.le
 
 const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Problem, Saved>> => {
   const { dataDirectory, file } = options
-  await writeOpenCounts(dataDirectory)
+  await flushRecords(dataDirectory)
+  const written = await writeLogs(dataDirectory)
+  if (E.isLeft(written)) return written
   const mirror = mirrorOf(dataDirectory, draft, isState)
-  if (!(await settle(mirror, dataDirectory))) {
+  // A reset meanwhile returns the logs to memory, and leaves the mirror without them.
+  if (!(await settle(mirror, dataDirectory)) || existsSync(instancePaths(dataDirectory).logsInMemory)) {
     return refuse(
       'StillWriting',
       `The files in ${dataDirectory} keep changing. Stop the programs that use hsmlab, and save again.`,

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { levelDisk, levelReplacement } from '@hsmlab/adapter-leveldb'
 import { openAuditSink } from '@hsmlab/audit-sink'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService } from '@hsmlab/faults'
 import { auditHandlers, auditMetrics, localAuditReader } from '@hsmlab/operator'
+import { inTime } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import { AUDIT_METHODS, AUDIT_READER_METHODS, AuditSinkKeys } from '@hsmlab/protocol/local'
 import { anyHsm } from './any-subject.ts'
@@ -13,27 +13,34 @@ import { answeringRegion } from './service-calls.ts'
 import type { StartFailure } from '../start-failure.ts'
 
 const PERIOD_MILLIS = 500
+/** A reader waits no longer than this for records that HSMs have not published yet. */
+const FLUSH_MILLIS_MAX = 2000
 
 const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
   const keys = readOwnKeys(host, AuditSinkKeys)
   if (E.isLeft(keys)) return keys
   const answering = answeringRegion(host, 'audit-sink')
   if (E.isLeft(answering)) return answering
-  const { env, paths, isLogToMake } = host
+  const { env, paths, logs, isLogToMake } = host
   const faulty = faultyService('audit', env)
   faulty.set(host.faults)
+  const { disk, replacement } = logs.storageIn(paths.audit)
   const sink = await openAuditSink(
-    { ...env, ...faulty.ports, disk: faulty.disk(levelDisk(paths.audit)) },
+    { ...env, ...faulty.ports, disk: faulty.disk(disk) },
     {
       logMacKey: fromBase64(keys.right.logMacKey),
       controllerKey: fromBase64(keys.right.controllerSigningKey),
       create: isLogToMake('audit'),
       periodMillis: PERIOD_MILLIS,
-      replacement: levelReplacement(paths.audit),
+      replacement,
     },
   )
   if (E.isLeft(sink)) return sink
-  const auditReader = localAuditReader(sink.right)
+  // The sink's own timers wait while it is paused.
+  const flush = async (): Promise<void> => {
+    if (!faulty.gate.isClosed()) await inTime(env.clock, FLUSH_MILLIS_MAX, sink.right.flush())
+  }
+  const auditReader = localAuditReader({ ...sink.right, flush })
   const audit = auditHandlers(sink.right, auditReader)
   return E.right({
     apis: { audit },
@@ -42,7 +49,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     metrics: () => auditMetrics(sink.right),
     forOperator: operatorServer(AUDIT_METHODS, audit),
     answerRegion: answering.right(() => serverOf(AUDIT_READER_METHODS, audit)),
-    close: sink.right.close,
+    close: async () => {
+      // The audit log of a stopped instance has readers too.
+      if (host.isDiscarding?.() !== true) await flush()
+      await sink.right.close()
+    },
   })
 }
 

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { levelLogStorage } from '@hsmlab/adapter-leveldb'
 import { clientFiles, listenOnUnixSocket, serveUnixSocket } from '@hsmlab/adapter-node/local'
 import { pkcs11Server, startClientProxy } from '@hsmlab/client-proxy'
 import { KEY_USES_LOG, openKeyUses, usesMacKey } from '@hsmlab/client-proxy/key-uses'
@@ -37,7 +36,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     setCallFaults(state)
   }
   setFaults(host.faults)
-  const storage = levelLogStorage(paths.keyUses)
+  const storage = host.logs.storageIn(paths.keyUses)
   // Key uses are counted with the system clock, which injected clock faults do not affect.
   const uses = await openKeyUses(
     {

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { levelDisk, levelReplacement, recordCopy } from '@hsmlab/adapter-leveldb'
+import { recordCopy } from '@hsmlab/adapter-leveldb'
 import { keepCustomerCas } from '@hsmlab/adapter-node/local'
 import {
   CONTROLLER_LOG,
@@ -57,18 +57,19 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   if (E.isLeft(keys)) return keys
   const answering = answeringRegion(host, 'controller')
   if (E.isLeft(answering)) return answering
-  const { env, paths, isLogToMake, options } = host
+  const { env, paths, logs, isLogToMake, options } = host
   const { signingKey, channelKey, racks } = keys.right
   const logMacKey = fromBase64(keys.right.logMacKey)
   const faulty = faultyService('controller', env)
   faulty.set(host.faults)
+  const { disk, replacement } = logs.storageIn(paths.controller)
   const opened = await openController(
     {
       ...env,
       ...faulty.ports,
-      disk: faulty.disk(levelDisk(paths.controller)),
-      replacement: levelReplacement(paths.controller),
-      vault: faulty.disk(levelDisk(paths.vault)),
+      disk: faulty.disk(disk),
+      replacement,
+      vault: faulty.disk(logs.storageIn(paths.vault).disk),
     },
     {
       signingKey: rawPair(signingKey),
@@ -101,7 +102,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const controller = opened.right
   keepCustomerCas(controller, paths.root)
   // One lost record can make a whole cluster unusable, and the log is small.
-  const updateCopy = keepRecordCopy(controller.store, recordCopy(paths.controller))
+  const copyRecords = keepRecordCopy(controller.store, recordCopy(paths.controller))
+  const updateCopy = async (): Promise<void> => (logs.isOnDisk(paths.controller) ? copyRecords() : undefined)
   controller.onChange(() => void updateCopy())
   void updateCopy()
   const side = gatedSide(faulty.gate, controllerSide({ controller, random: env.random }))

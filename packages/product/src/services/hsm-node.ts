@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { harmLevelLog, levelStorage } from '@hsmlab/adapter-leveldb'
 import { createCustomerCa, hardwareIssuer } from '@hsmlab/adapter-node'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import { defaultVpc } from '@hsmlab/domain/cluster'
@@ -16,14 +15,14 @@ import { ANY, anyHsm } from './any-subject.ts'
 import { rawPair } from './keys.ts'
 import type { Service } from './service.ts'
 import { operatorServer, type ServiceHost, readOwnKeys, type OpenService } from './open-service.ts'
+
 /** One cache for the process, because HSMs that were restored from a backup or reset have the verifiers of others. */
 let passwords: PasswordCache | undefined
-
 
 const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {
   const keys = readOwnKeys(host, HsmNodeKeys)
   if (E.isLeft(keys)) return keys
-  const { env, paths, options, hardware } = host
+  const { env, paths, logs, options, hardware } = host
   const { clock, engine } = env
   if (hardware === undefined) return E.left({ _tag: 'InstanceKeysDamaged', path: host.keys.path })
   const { availabilityZone, channelKey, controllerPublicKey, manufacturerKey, awsKey, doorPublicKey } = keys.right
@@ -39,21 +38,22 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       capacity: CAPACITIES[options.capacity ?? ''],
       mlDsaInFips: options.mlDsaInFips,
     },
-    passwordCache: (passwords ??= passwordCache(engine)),
     backupAuthorities: { manufacturerKey: fromBase64(manufacturerKey), awsKey: fromBase64(awsKey) },
+    passwordCache: (passwords ??= passwordCache(engine)),
     listenerKey: fromBase64(doorPublicKey),
   }
   const hsms = paths.hsmsIn(availabilityZone)
+  const storage = logs.devicesIn(hsms)
   const hsmNode = await localHsmNode(
     hsmEnv,
     {
       availabilityZone,
       hsmNodeKey: rawPair(channelKey),
       controllerKey: fromBase64(controllerPublicKey),
-      storage: faulty.storage(levelStorage(hsms)),
+      storage: faulty.storage(storage),
       envOf: (hsmId: HsmId): HsmEnv => ({ ...hsmEnv, ...faulty.device(hsmId, engine) }),
     },
-    { set: faulty.set, storage: levelStorage(hsms), harmFiles: (hsmId, harm) => harmLevelLog(join(hsms, hsmId), harm) },
+    { set: faulty.set, storage, harmFiles: (hsmId, harm) => logs.harm(join(hsms, hsmId), harm) },
   )
   return E.right({
     apis: { hsmNodes: [hsmNode] },

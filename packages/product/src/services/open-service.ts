@@ -1,5 +1,6 @@
 import type * as t from 'io-ts'
 import * as E from 'fp-ts/lib/Either.js'
+import type { LogFolders } from '@hsmlab/adapter-leveldb'
 import type { HardwareRoots, OpensslEngine } from '@hsmlab/adapter-node'
 import type { InstancePaths, ServiceKeysFailure } from '@hsmlab/adapter-node/local'
 import type { Iam, OwnKey } from '@hsmlab/aws-front'
@@ -76,6 +77,7 @@ export type ServiceHost = Readonly<{
   env: Pick<HsmEnv, 'bus' | 'clock' | 'random' | 'logger' | 'tracer' | 'certificates'> &
     Readonly<{ engine: OpensslEngine }>
   paths: InstancePaths
+  logs: LogFolders
   keys: Readonly<{ path: string; content: unknown }>
   /** For an HSM node: the roots under which it certifies its hardware. */
   hardware: HardwareRoots | undefined
@@ -96,6 +98,8 @@ export type ServiceHost = Readonly<{
   metrics: () => ReadonlyArray<MetricSource>
   /** Whether the instance is still starting. */
   isStarting?: () => boolean
+  /** Whether the state is being thrown away, so that a closing service need not complete it. */
+  isDiscarding?: () => boolean
   /** Set if profiles must outlive the services, which a reset replaces. */
   profilers?: Profilers | undefined
 }>

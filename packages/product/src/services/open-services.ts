@@ -21,6 +21,9 @@ import { type ServiceHost, type ServiceOptions, type OpenService, readOwnKeys } 
 /** A small feed is enough: its consumers are in this process, and fetch missed records from the HSMs. */
 const FEED_RETENTION = { entriesMax: 1024, bytesMax: 2 * 1024 * 1024, lasting: false } as const
 
+/** The dependencies that outlive the services, which a reset replaces. */
+export type Lasting = Required<Pick<ServiceHost, 'logs' | 'isStarting' | 'isDiscarding' | 'profilers'>>
+
 export type ServicesToOpen = Readonly<{
   instance: Instance
   options: ServiceOptions
@@ -30,8 +33,7 @@ export type ServicesToOpen = Readonly<{
   faults: FaultState
   /** Path of a socket by the name that it has in the data folder. */
   socket: (name: string) => string
-  isStarting: () => boolean
-  profilers?: ServiceHost['profilers']
+  lasting: Lasting
   /** Called for each service that opens later: the HSM node of a zone that gets its first HSM. */
   onAdded: (service: OpenService) => void
 }>
@@ -45,7 +47,7 @@ const byService = (services: ReadonlyArray<Service>): ReadonlyArray<ReadonlyArra
 
 /** Opens all services of an instance in this process, in list order. They communicate over an in-memory bus. */
 export const openServices = async (
-  { instance, options, engine, logger, tracer, faults, socket, isStarting, profilers, onAdded }: ServicesToOpen,
+  { instance, options, engine, logger, tracer, faults, socket, lasting, onAdded }: ServicesToOpen,
   closers: Closers,
 ): Promise<E.Either<StartFailure, OpenServices>> => {
   const { paths, logsToMake } = instance
@@ -67,8 +69,7 @@ export const openServices = async (
     hardware: instance.roots,
     neighbours: { audit: () => provided('auditReader'), controllerSide: () => provided('controllerSide') },
     metrics: () => sources,
-    isStarting,
-    profilers,
+    ...lasting,
   }
   const hostOf = (service: Service, { keys }: Instance = instance): ServiceHost => ({
     ...common,

@@ -1,7 +1,5 @@
-import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { levelDisk, levelLogStorage } from '@hsmlab/adapter-leveldb'
 import {
   checksumThread,
   gzipCompression,
@@ -50,7 +48,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const reached = host.neighbours === undefined ? remoteNeighbours(host) : E.right(host.neighbours)
   if (E.isLeft(reached)) return reached
   const neighbours = reached.right
-  const { env, options, paths, isStarting, isLogToMake } = host
+  const { env, options, paths, logs, isStarting, isLogToMake } = host
   const { logMacKey, rootKey, controllerSigningKey } = keys.right
   const faulty = faultyService('region', env)
   const profiler = host.profilers?.aws ?? callProfiler(env.clock)
@@ -76,14 +74,14 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     iamFile: options.iam,
     isRealTime: options.isRealTime,
     storageOf: (log) => {
-      const storage = levelLogStorage(paths.regionLog(log))
+      const storage = logs.storageIn(paths.regionLog(log))
       return { ...storage, disk: faulty.disk(storage.disk), create: isLogToMake(log) }
     },
     filesIn: (log, folder) => nodeByteFiles(join(paths.regionLog(log), folder)),
     databaseEngine: (secret) => postgresEngine(env, join(paths.regionLog('databases'), 'files'), secret),
     historyDisk: {
-      ...faulty.disk(levelDisk(dataPoints)),
-      remove: () => rm(dataPoints, { recursive: true, force: true }),
+      ...faulty.disk(logs.storageIn(dataPoints).disk),
+      remove: () => logs.remove(dataPoints),
     },
     compression: gzipCompression,
     gunzip: gzipCompression.gunzip,

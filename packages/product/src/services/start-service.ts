@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { describeStartFailure as describeBusFailure, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
 import { nodeCertificateVerifier, opensslEngine, processMetrics, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { servingLines, toSocket } from '@hsmlab/adapter-node/link'
@@ -128,6 +129,7 @@ const runService = async (
       certificates: nodeCertificateVerifier,
     },
     paths: instancePaths(root),
+    logs: levelFolders,
     keys: { path: servicePaths(root, service).credentials, content: credentials.keys },
     hardware: credentials.hardware,
     isLogToMake: (folder) => logsToMake.includes(folder),

@@ -223,6 +223,8 @@ export const CONTROL_METHODS = {
    * most 10 seconds. Responds after the pause.
    */
   holdWrites: { params: t.strict({ pid: t.number }), result: Nothing },
+  /** For `hsmlab save`: moves the logs that a temporary instance has in memory to its data folder. They stay there until a reset. */
+  writeLogs: { params: Nothing, result: Nothing },
   /** Remembers the state of a test instance, in place of an earlier checkpoint. */
   checkpoint: { params: Nothing, result: Nothing },
   /** Returns to the checkpoint. Responds when the instance can be used again. */

@@ -1,0 +1,12 @@
+import { existsSync } from 'node:fs'
+import type { Problem } from '@hsmlab/protocol/local'
+import { instancePaths } from './instance-paths.ts'
+
+/** For a data folder whose instance does not run: the problem, if that instance took logs with it that it had in memory. */
+export const lostLogsProblem = (dataDirectory: string): Problem | undefined =>
+  existsSync(instancePaths(dataDirectory).logsInMemory)
+    ? {
+        code: 'LogsLost',
+        message: `${dataDirectory} lacks its logs. It belongs to a temporary instance, which keeps them in memory, and was killed or copied. To keep the state of such an instance, use hsmlab save or hsmlab down while it runs. To start over: hsmlab reset`,
+      }
+    : undefined
