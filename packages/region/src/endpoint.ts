@@ -1,4 +1,3 @@
-import * as E from 'fp-ts/lib/Either.js'
 import { logs, type LogsEnv } from '@hsmlab/aws-cloudwatch'
 import {
   type Access,
@@ -91,10 +90,7 @@ export const regionEndpoint = (env: EndpointEnv): HttpHandler<HttpIncoming> => {
     return guardBrowsers({ logger, allowedOrigins }, services, metricsRoute(metrics, api))
   })
   return async (incoming) => {
-    const loaded = await env.load?.(apisNeededBy(incoming))
-    if (loaded === undefined || E.isRight(loaded)) return handler()(incoming)
-    const { message } = loaded.left
-    logger.log('error', message)
-    return { status: 503, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: `${message}\n` }
+    await env.load?.(apisNeededBy(incoming))
+    return handler()(incoming)
   }
 }

@@ -134,8 +134,8 @@ const loadedApis = (controller: ControllerSide, services: Services): (() => Read
 const loadingFirst =
   (services: Services, callService: CallService): CallService =>
   async (serviceId, ...rest) => {
-    const loaded = await services.load([serviceId])
-    return E.isLeft(loaded) ? loaded : callService(serviceId, ...rest)
+    await services.load([serviceId])
+    return callService(serviceId, ...rest)
   }
 
 /** Loads a service if necessary, and uses it. */
@@ -144,8 +144,7 @@ const withService = async <State, Event, Env, Running, A>(
   definition: ServiceDefinition<State, Event, Env, Running>,
   use: (running: Running) => Outcome<A> | Promise<Outcome<A>>,
 ): Promise<Outcome<A>> => {
-  const loaded = await services.load(definition.onDemandApis)
-  if (E.isLeft(loaded)) return loaded
+  await services.load(definition.onDemandApis)
   const running = services.running(definition)
   return running === undefined ? E.left(awsError('ServiceUnavailable', 'hsmlab is stopping.', 503)) : use(running)
 }

@@ -1,5 +1,4 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { awsError, type Outcome } from '@hsmlab/aws-front'
 import {
   type OpenService,
   openServiceLog,
@@ -9,8 +8,8 @@ import {
   type ServiceEnv,
   type ServiceLog,
 } from '@hsmlab/aws-kit'
-import type { Tagged } from '@hsmlab/event-sourcing'
-import { describeOpenFailure, type LogStorage, type OpenFailure, type RecordUnreadable } from '@hsmlab/event-store'
+import { invariant, type Tagged } from '@hsmlab/event-sourcing'
+import type { LogStorage, OpenFailure, RecordUnreadable } from '@hsmlab/event-store'
 import { ANY_SERVICES, type AnyService } from './services.ts'
 
 /** A service's log cannot be opened, because of the disk or an unsupported version. A damaged log does not cause this failure. */
@@ -18,6 +17,8 @@ export type StateLogFailed = Tagged<'StateLogFailed', { log: string; cause: Open
 
 type AnyLog = ServiceLog<unknown, unknown>
 type AnyOpen = OpenService<unknown, unknown, RunningService>
+/** A service that is not open yet. `opening` is set from its first call on. */
+type WaitingService = { readonly open: () => Promise<AnyOpen>; opening?: Promise<void> }
 
 /** The Region's services, during and after opening. */
 export interface Services {
@@ -32,8 +33,8 @@ export interface Services {
   ) => Promise<E.Either<StateLogFailed, void>>
   /** Starts the background work of the open services, and of those that are loaded later. */
   readonly start: () => void
-  /** Opens the waiting services that have one of these APIs, or all of them. Left: a service cannot be loaded. */
-  readonly load: (serviceIds?: ReadonlyArray<string>) => Promise<Outcome<void>>
+  /** Opens the waiting services that have one of these APIs, or all of them. */
+  readonly load: (serviceIds?: ReadonlyArray<string>) => Promise<void>
   readonly logs: ReadonlyMap<AnyService, AnyLog>
   /** The open services, in the order of `SERVICES`. The array is replaced when a service is loaded. */
   readonly all: () => ReadonlyArray<AnyOpen>
@@ -50,30 +51,22 @@ export interface Services {
 const canWait = ({ onDemandApis }: AnyService, log: AnyLog): boolean =>
   onDemandApis !== undefined && log.length() === 0 && !log.isDamaged()
 
-const unavailable = ({ title }: AnyService, why: string): Outcome<never> =>
-  E.left(awsError('ServiceUnavailable', `${title} cannot be loaded: ${why}`, 503))
-
-/** Opens a service after the start. By then, an upgrade or a build may have replaced its files. */
-const openLater = async (definition: AnyService, env: ServiceEnv, log: AnyLog): Promise<Outcome<AnyOpen>> => {
-  try {
-    const opened = await openServiceOn(definition, env, log)
-    return E.isRight(opened) ? opened : unavailable(definition, describeOpenFailure(opened.left, definition.name))
-  } catch (cause) {
-    if (!(cause instanceof Error && 'code' in cause && cause.code === 'ERR_MODULE_NOT_FOUND')) throw cause
-    return unavailable(definition, 'the files of hsmlab have changed since its start. Restart hsmlab.')
-  }
+/** A service fails to open only because of its stored data, and a waiting service has none. */
+const openLater = async (definition: AnyService, env: ServiceEnv, log: AnyLog): Promise<AnyOpen> => {
+  const opened = await openServiceOn(definition, env, log)
+  invariant(E.isRight(opened), 'a service with an empty log opens')
+  return opened.right
 }
 
 export const regionServices = (): Services => {
   const logs = new Map<AnyService, AnyLog>()
   const opened = new Map<AnyService, AnyOpen>()
-  /** The services that wait for their first call. */
-  const waiting = new Map<AnyService, () => Promise<Outcome<AnyOpen>>>()
-  const loading = new Map<AnyService, Promise<Outcome<void>>>()
+  const waiting = new Map<AnyService, WaitingService>()
   let all: ReadonlyArray<AnyOpen> = []
   let isStarted = false
 
   const add = (definition: AnyService, service: AnyOpen): void => {
+    waiting.delete(definition)
     opened.set(definition, service)
     all = ANY_SERVICES.flatMap((each) => opened.get(each) ?? [])
     if (isStarted) service.start()
@@ -81,18 +74,15 @@ export const regionServices = (): Services => {
   const load: Services['load'] = async (serviceIds) => {
     const isWanted = ({ onDemandApis = [] }: AnyService): boolean =>
       serviceIds === undefined || onDemandApis.some((id) => serviceIds.includes(id))
-    for (const [definition, open] of waiting) {
-      if (!isWanted(definition)) continue
-      waiting.delete(definition)
-      loading.set(definition, open().then(E.map((service) => add(definition, service))))
-    }
-    const pending = [...loading].filter(([definition]) => !opened.has(definition) && isWanted(definition))
-    const results = await Promise.all(pending.map(([, result]) => result))
-    return results.find(E.isLeft) ?? E.right(undefined)
+    const openings = [...waiting]
+      .filter(([definition]) => isWanted(definition))
+      .map(([definition, each]) => (each.opening ??= each.open().then((service) => add(definition, service))))
+    await Promise.all(openings)
   }
   const close = async (): Promise<void> => {
+    const openings = [...waiting.values()].flatMap(({ opening }) => opening ?? [])
     waiting.clear()
-    await Promise.allSettled(loading.values())
+    await Promise.allSettled(openings)
     for (const [definition, log] of [...logs].toReversed()) {
       await (opened.get(definition) ?? log).close()
       opened.delete(definition)
@@ -111,7 +101,7 @@ export const regionServices = (): Services => {
       for (const [definition, log] of results) if (E.isLeft(log)) return fail(definition, log.left)
       for (const [definition, log] of logs) {
         if (canWait(definition, log)) {
-          waiting.set(definition, () => openLater(definition, envOf(definition), log))
+          waiting.set(definition, { open: () => openLater(definition, envOf(definition), log) })
           continue
         }
         const service = await openServiceOn(definition, envOf(definition), log)

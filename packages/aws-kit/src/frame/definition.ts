@@ -113,7 +113,7 @@ export type ServiceDefinition<
     load: () => Promise<ServiceCode<State, Event, Env, Running>>
     /**
      * The ids of the service's APIs, if it has no work while its log is empty. The Region then loads it at the first call of one of
-     * them, which shortens the start.
+     * them, which shortens the start. Its `open` must not fail.
      */
     onDemandApis?: ReadonlyArray<string>
   }>
