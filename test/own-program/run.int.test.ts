@@ -81,6 +81,12 @@ test('a failed start and a missing command have distinct exit codes', async (t) 
   t.deepEqual(await home.leftBehind(), [])
 })
 
+test('a refused option ends the command, although its host has started already', async (t) => {
+  const home = await privateHome(t)
+  t.like(await home.hsmlab('run', '--no-such-option', '--', 'true'), { status: 2 })
+  t.deepEqual(await home.leftBehind(), [])
+})
+
 const TWO_EMULATORS = `
 const sdk = (name) => require(process.argv[1] + '/node_modules/@aws-sdk/client-' + name)
 if (!process.env.AWS_ENDPOINT_URL) process.exit(1)

@@ -1,5 +1,5 @@
 import { endOnBrokenPipe, openTerminal } from '@hsmlab/adapter-node/local'
-import { runHsmlab } from './hsmlab/program/run.ts'
+import { launchPrivateHost } from '@hsmlab/product'
 
 const ask = async (question: string): Promise<string | undefined> => {
   const terminal = openTerminal({ input: process.stdin, output: process.stderr })
@@ -8,17 +8,32 @@ const ask = async (question: string): Promise<string | undefined> => {
   return answer._tag === 'line' ? answer.text : undefined
 }
 
-endOnBrokenPipe(process.stdout)
-export const exitCode = runHsmlab(process.argv.slice(2), {
-  environment: process.env,
-  output: process.stdout,
-  errors: process.stderr,
-  input: () => process.stdin,
-  ...(process.stdin.isTTY && process.stderr.isTTY ? { ask } : {}),
-  onStopSignal: (run) => {
-    for (const name of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(name, run)
-    // Windows has no signal by which a parent asks its child to stop.
-    process.on('message', (message) => message === 'stop' && run())
-    process.channel?.unref()
-  },
-})
+const onStopSignal = (run: () => void): void => {
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(name, run)
+  // Windows has no signal by which a parent asks its child to stop.
+  process.on('message', (message) => message === 'stop' && run())
+  process.channel?.unref()
+}
+
+const main = async (args: ReadonlyArray<string>): Promise<number> => {
+  // Started first, so that the host and the command line load at the same time.
+  const hostForRun = args[0] === 'run' && args.includes('--') ? launchPrivateHost() : undefined
+  try {
+    const { runHsmlab } = await import('./hsmlab/program/run.ts')
+    endOnBrokenPipe(process.stdout)
+    return await runHsmlab(args, {
+      environment: process.env,
+      output: process.stdout,
+      errors: process.stderr,
+      input: () => process.stdin,
+      ...(process.stdin.isTTY && process.stderr.isTTY ? { ask } : {}),
+      onStopSignal,
+      hostForRun,
+    })
+  } finally {
+    // The host is still running only if the arguments were refused. It has no files before its first instance.
+    hostForRun?.child.kill('SIGKILL')
+  }
+}
+
+export const exitCode = main(process.argv.slice(2))

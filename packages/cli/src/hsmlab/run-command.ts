@@ -2,7 +2,7 @@ import { constants } from 'node:os'
 import { isatty } from 'node:tty'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isSystemError, startProgram, system, systemReason } from '@hsmlab/adapter-node/local'
-import { type Host, openHost, type PrivateOptions, type Warn } from '@hsmlab/product'
+import { type Host, openHost, type PrivateHostProcess, type PrivateOptions, type Warn } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
 import { onlyServices } from './service-endpoints.ts'
 
@@ -21,8 +21,13 @@ export type RunEnd = Readonly<{ exit: number; problem?: Problem }>
 /** Starts to observe an instance before the command runs. The result gets the command's exit code, and returns the final one. */
 export type Observer = (dataDirectory: string) => Promise<E.Either<Problem, (exit: number) => Promise<number>>>
 
-/** `services`: the only ones whose endpoints the command gets. */
-export type RunOptions = Readonly<{ services: ReadonlyArray<string> | undefined; warn: Warn; observe?: Observer }>
+/** `services`: the only ones whose endpoints the command gets. `launched`: a host process that is already starting. */
+export type RunOptions = Readonly<{
+  services: ReadonlyArray<string> | undefined
+  warn: Warn
+  launched: PrivateHostProcess | undefined
+  observe?: Observer
+}>
 
 const PASSED_ON = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGBREAK'] as const
 /** A terminal sends these to the command too. A second one would cut its clean-up short. */
@@ -75,12 +80,12 @@ const startCommand = (host: Host, [program = '', ...args]: ReadonlyArray<string>
 export const runCommand = async (
   args: ReadonlyArray<string>,
   options: PrivateOptions,
-  { services, warn, observe }: RunOptions,
+  { services, warn, launched, observe }: RunOptions,
 ): Promise<RunEnd> => {
   let onSignal: Command['pass'] = () => undefined
   const interrupted = new Promise<NodeJS.Signals>((done) => (onSignal = done))
   for (const name of PASSED_ON) process.on(name, () => onSignal(name))
-  const host = openHost({}, (all) => onlyServices(all, services, options.environment, warn))
+  const host = openHost({}, (all) => onlyServices(all, services, options.environment, warn), launched)
   try {
     const started = await Promise.race([host.start(options), interrupted])
     if (typeof started === 'string') return { exit: exitBy(started) }

@@ -2,13 +2,13 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, withControl } from '@hsmlab/adapter-node/local'
-import { bundledProgram } from '../launch/bundled-program.ts'
 import type { UpOptions } from '../launch/start-here.ts'
 import { stopInstance } from '../launch/stop-instance.ts'
 import type { Variable } from '../variables/remote-variables.ts'
 import { variablesOf } from '../variables/variables.ts'
 import { dataIn, removeTree } from './folder.ts'
-import { type HostProcess, launchHost } from './launch-host.ts'
+import type { HostProcess } from './launch-host.ts'
+import { launchPrivateHost } from './launch-private-host.ts'
 
 /** The options of a private instance. The host chooses its data folder. */
 export type PrivateOptions = Omit<UpOptions, 'dataDirectory'>
@@ -33,12 +33,15 @@ const OF_ANOTHER_INSTANCE: ReadonlySet<string> = new Set([
   'HSMLAB_URL',
 ])
 
-/** Starts a host process. `overrides` replace variables of the environment in all its instances. `select` filters those that an instance adds. */
+/**
+ * Runs instances in `host`, by default a new process. `overrides` replace variables of the environment in all its instances. `select`
+ * filters those that an instance adds.
+ */
 export const openHost = (
   overrides: Environment = {},
   select = (all: ReadonlyArray<Variable>): ReadonlyArray<Variable> => all,
+  host = launchPrivateHost(overrides),
 ): Host => {
-  const host = launchHost<PrivateOptions, undefined>(bundledProgram('private-host'), overrides)
   const dataDirectory = dataIn(host.folder)
 
   let checkpoint:

@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { dataDirectory, type Environment, NOT_RUNNING, type ProductAddress } from '@hsmlab/adapter-node/local'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import type { When } from '@hsmlab/inspect'
-import { remoteProductOf } from '@hsmlab/product'
+import { type PrivateHostProcess, remoteProductOf } from '@hsmlab/product'
 import { CLUSTER_MODES, MODE_EXPECTED, readMode } from '@hsmlab/product/facts'
 import type { Problem } from '@hsmlab/protocol/local'
 import { readDuration } from '@hsmlab/user-files'
@@ -24,6 +24,8 @@ export type HsmlabIo = Readonly<{
   ask?: (question: string) => Promise<string | undefined>
   /** Calls `run` at each SIGINT and SIGTERM, and at Ctrl-Break on Windows. */
   onStopSignal: (run: () => void) => void
+  /** A host process that the caller has started ahead for `hsmlab run`. */
+  hostForRun?: PrivateHostProcess | undefined
 }>
 
 /** The options that all commands share. */

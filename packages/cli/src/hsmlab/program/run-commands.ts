@@ -53,7 +53,7 @@ const runTyped = async (
   const { services, profile, max: limits = [], report: folder = REPORTS, json = false } = typed
   const options = await privateOptionsOf(run, context.io.environment)
   if (E.isLeft(options)) return { exit: RUN_EXIT.notStarted, problem: options.left }
-  const plain = { services, warn: context.warn }
+  const plain = { services, warn: context.warn, launched: context.io.hostForRun }
   if (profile === undefined) return runCommand(args, options.right, plain)
   const { profileRun } = await import('../profile/profile-run.ts')
   const observe = await profileRun({ command: args[0] ?? '', limits, folder, json }, context)
