@@ -36,6 +36,7 @@ const [, , bundle, mode] = process.argv
 const script = compileCached(bundle, 'small')
 const origin = { false: 'cached', true: 'rejected', undefined: 'compiled' }[script.cachedDataRejected]
 console.log(script.runInThisContext(), origin)
+if (mode === 'flag') process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=200')
 if (mode === 'stay') setInterval(() => {}, 1000)
 if (mode === 'work') for (const before = process.cpuUsage(); process.cpuUsage(before).user < 200_000; );
 `
@@ -125,6 +126,12 @@ test('a run that does much more work replaces the entry, and a shorter run does 
   t.false(second.equals(first))
   await output()
   t.true((await readFile(entry)).equals(second))
+})
+
+test("a run that has changed V8's flags saves no code, which the next run would reject", async (t) => {
+  const { output } = await openCache(t)
+  await output({}, 'flag')
+  t.is(await output(), 'one compiled')
 })
 
 test('a program that is killed has saved its code before', async (t) => {

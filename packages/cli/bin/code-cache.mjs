@@ -11,6 +11,7 @@
 const fs = process.getBuiltinModule('node:fs')
 const { homedir } = process.getBuiltinModule('node:os')
 const { dirname, isAbsolute, join } = process.getBuiltinModule('node:path')
+const { cachedDataVersionTag } = process.getBuiltinModule('node:v8')
 const { Script } = process.getBuiltinModule('node:vm')
 const { crc32 } = process.getBuiltinModule('node:zlib')
 
@@ -124,13 +125,14 @@ const scheduleSaves = (thresholdMillis, write) => {
  */
 export const compileCached = (bundle, program, subcommand) => {
   const { stats, content } = readWithStats(bundle)
-  const compile = (cachedData) => new Script(content.toString('latin1'), { filename: bundle, cachedData })
+  const source = content.toString('latin1')
+  const compile = (cachedData) => new Script(source, { filename: bundle, cachedData })
   const folder = process.env.NODE_DISABLE_COMPILE_CACHE === undefined ? attempt(openFolder) : undefined
   if (folder === undefined) return compile()
 
-  // V8 rejects code of another version, or that was compiled under other flags.
-  const { version, arch, execArgv, env } = process
-  const key = JSON.stringify([bundle, subcommand, version, arch, execArgv, env.NODE_OPTIONS])
+  // The tag stands for V8's version and flags. V8 rejects code that was saved under others.
+  const tag = cachedDataVersionTag()
+  const key = JSON.stringify([bundle, subcommand, process.version, tag])
   const path = join(folder, `${program}-${crc32(key).toString(16)}`)
   // npm gives all files of all releases one modification time, but no program can choose the change time.
   const identity = [key, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join()
@@ -138,6 +140,8 @@ export const compileCached = (bundle, program, subcommand) => {
   const entry = attempt(() => readEntry(path, identity))
   const script = compile(entry?.code)
   const thresholdMillis = entry === undefined || script.cachedDataRejected ? 0 : entry.workMillis * REPLACE_FACTOR
-  scheduleSaves(thresholdMillis, (workMillis) => writeEntry(path, identity, workMillis, script))
+  scheduleSaves(thresholdMillis, (workMillis) => {
+    if (cachedDataVersionTag() === tag) writeEntry(path, identity, workMillis, script)
+  })
   return script
 }

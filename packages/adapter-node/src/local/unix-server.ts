@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { ByteConnection, ByteServer } from '@hsmlab/ports'
+import { adaptHeapGrowth } from './heap-growth.ts'
 import { listenAt, type ListenFailure, type Listening } from './listen.ts'
 import type { SocketUsers } from '../system/system.ts'
 
@@ -58,7 +59,10 @@ const plain = (chunk: Buffer): Uint8Array => new Uint8Array(chunk.buffer, chunk.
 
 /** Serves one connected stream socket. */
 export const serveSocket = (socket: Socket, serve: ByteServer): void => {
-  socket.on('data', (chunk: Buffer) => receiver.receive(plain(chunk)))
+  socket.on('data', (chunk: Buffer) => {
+    adaptHeapGrowth(chunk.length)
+    receiver.receive(plain(chunk))
+  })
   const receiver = serve(connectionOf(socket))
   socket.on('error', () => socket.destroy()) // After EPIPE or ECONNRESET, the `close` event notifies the receiver.
   socket.on('close', () => receiver.closed())

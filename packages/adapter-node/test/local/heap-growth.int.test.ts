@@ -1,0 +1,22 @@
+import { execFile } from 'node:child_process'
+import { pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+import test from 'ava'
+import { findAbove } from '../../src/local/find-above.ts'
+
+const MODULE = pathToFileURL(findAbove(import.meta.url, 'packages/adapter-node/dist/src/local/heap-growth.js'))
+
+/** Prints whether V8's flags have changed after each series of chunks. It needs its own process, because flags are global. */
+const SCRIPT = `
+import { cachedDataVersionTag } from 'node:v8'
+import { adaptHeapGrowth } from '${MODULE.href}'
+const before = cachedDataVersionTag()
+for (const [count, size] of [[1000, 1024], [10, 16000], [100, 16000]]) {
+  for (let i = 0; i < count; i++) adaptHeapGrowth(size)
+  console.log(String(cachedDataVersionTag() !== before))
+}`
+
+test('only frequent large calls change the heap flag, and V8 knows that flag', async (t) => {
+  const output = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', SCRIPT])
+  t.deepEqual({ ...output }, { stdout: 'false\nfalse\ntrue\n', stderr: '' })
+})
