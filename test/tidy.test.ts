@@ -137,13 +137,11 @@ test('every test is in a file that npm run test:all or npm run test:long runs', 
   )
 })
 
-test('npm test runs at least one end-to-end file of each subject, and its list names no missing file', (t) => {
-  const quick = read('test/quick-tests.txt').match(/^[^#\n]+/gm) ?? []
-  const files = filesUnder('test').flatMap((path) => /^test\/(.*)\.test\.ts$/.exec(path)?.[1] ?? [])
-  const subjectsOf = (names: ReadonlyArray<string>) => sorted(names.map((name) => name.replace(/\/.*/, '')))
-  t.deepEqual(subjectsOf(quick), subjectsOf(files))
+test('the lists of the test tiers name no missing file', (t) => {
+  const listed = read('scripts/test-tiers.mjs').match(/[\w./-]+\/[\w.-]+\.test\.ts/g) ?? []
+  t.not(listed.length, 0)
   t.deepEqual(
-    quick.filter((name) => !files.includes(name)),
+    listed.filter((path) => !has(path)),
     [],
   )
 })

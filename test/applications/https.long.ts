@@ -9,7 +9,7 @@ import { optionalTool } from '../support/tools.ts'
 const withApplication = async (t: ExecutionContext, name: 'rclone' | 'cosign') => {
   const program = optionalTool(t, name)
   if (program === undefined) return undefined
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { permanent: true, args: ['--empty'] })
   const own = { HOME: instance.folder, AWS_CA_BUNDLE: undefined, AWS_EC2_METADATA_DISABLED: 'true' }
   const does = async (...args: ReadonlyArray<string>): Promise<void> => {
     const { status, text } = await run(program, args, { cwd: instance.folder, env: { ...instance.env, ...own } })

@@ -2,7 +2,7 @@ import { leaveOut } from '@hsmlab/ports/programs'
 import type { ExecutionContext } from 'ava'
 import { ownNetwork } from '../support/own-network.ts'
 import { followSection } from '../support/page.ts'
-import { startInstanceIn, type Arguments } from '../support/instance.ts'
+import { startInstance, type Arguments } from '../support/instance.ts'
 import { read } from '../support/repository.ts'
 import { APPLICATIONS, findTool, hasTools, type ToolName, toolOf } from '../support/tools.ts'
 
@@ -54,7 +54,11 @@ export const followRecipe = async (
   if (!hasTools(t, 'root', 'busybox', ...tools)) return
   const path = `docs/integrations/${page}.md`
   const enter = await ownNetwork(t, toolOf(t, 'busybox'))
-  const instance = await startInstanceIn(enter, t, ...(failsOnAws ? [] : ['--strict']), ...optionsOf(path, heading))
+  const instance = await startInstance(t, {
+    permanent: true,
+    enter,
+    args: [...(failsOnAws ? [] : ['--strict']), ...optionsOf(path, heading)],
+  })
   const preparation = [
     `export HOME=$PWD PATH='${APPLICATIONS}':"$PATH":/usr/sbin`,
     tools.includes('aws') ? `aws() { command '${toolOf(t, 'aws')}' "$@"; }` : '',

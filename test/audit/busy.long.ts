@@ -9,7 +9,15 @@ import { startWriteLoad } from '../support/audit/write-load.ts'
 import { hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
 import { labelsOf } from '../support/nats-services.ts'
 import { overNats, startNats } from '../support/nats.ts'
-import { ADMIN, type Home, makeHome, type Instance, startInstance, up, type Arguments } from '../support/instance.ts'
+import {
+  ADMIN,
+  type Home,
+  makeHome,
+  type PermanentInstance,
+  startInstance,
+  up,
+  type Arguments,
+} from '../support/instance.ts'
 import { rewriteAudit } from '../support/rewrite-audit.ts'
 import { until } from '../support/until.ts'
 import { hasLoadTools, readEverything } from './busy-setup.ts'
@@ -32,7 +40,7 @@ const copyOf = async (t: ExecutionContext, { data }: Home): Promise<Home> => {
   return home
 }
 
-const restart = async (t: ExecutionContext, home: Home, options: Arguments): Promise<Instance> => ({
+const restart = async (t: ExecutionContext, home: Home, options: Arguments): Promise<PermanentInstance> => ({
   ...home,
   ...(await up(t, home, ...options)),
 })
@@ -47,7 +55,7 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
   test.serial(`${mode}: readers raise no alarm in ${ROUNDS} rounds under load, nor after a kill`, async (t) => {
     const options = await optionsOf(t)
     if (options === undefined) return
-    const instance = await startInstance(t, ...options)
+    const instance = await startInstance(t, { permanent: true, args: options })
     const load = await startWriteLoad(t, instance)
     for (let round = 0; round < ROUNDS; round += 1) await readEverything(t, instance, load)
     await load.stop()
@@ -64,7 +72,7 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
   test.serial(`${mode}: readers raise no alarm while HSMs are replaced and users are created`, async (t) => {
     const options = await optionsOf(t)
     if (options === undefined) return
-    const instance = await startInstance(t, ...options)
+    const instance = await startInstance(t, { permanent: true, args: options })
     const load = await startWriteLoad(t, instance)
     const work = { isDone: false }
     const changes = async (): Promise<void> => {
@@ -91,7 +99,7 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
 
   test.serial(`${mode}: audit records that an insider has rewritten are found under load`, async (t) => {
     if ((await optionsOf(t)) === undefined) return
-    const original = await startInstance(t)
+    const original = await startInstance(t, { permanent: true })
     for (const label of ['first', 'second']) await makeKey(t, original, label)
     const { hsms } = await original.asked<AuditReport>('audit', 'verify')
     const [{ hsmId } = { hsmId: undefined }] = hsms.toSorted((a, b) => b.records - a.records)
@@ -112,7 +120,7 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
   test.serial(`${mode}: an HSM whose whole folder was rolled back is found under load`, async (t) => {
     const options = await optionsOf(t)
     if (options === undefined) return
-    const first = await startInstance(t, ...options)
+    const first = await startInstance(t, { permanent: true, args: options })
     const [{ hsmId, availabilityZone } = { hsmId: '', availabilityZone: '' }] = await hsmsOf(first)
     await first.stop()
     const older = await copyOf(t, first)
@@ -139,7 +147,7 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
   test.serial(`${mode}: an object's file that is changed under load is found, and no other`, async (t) => {
     const options = await optionsOf(t)
     if (options === undefined) return
-    const instance = await startInstance(t, ...options)
+    const instance = await startInstance(t, { permanent: true, args: options })
     const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
     const { endpoint } = instance.ready
     const client = new s3.S3Client({ endpoint, region: 'us-east-1', credentials, forcePathStyle: true })

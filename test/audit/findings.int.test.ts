@@ -212,7 +212,7 @@ test.serial(
 )
 
 test.serial("the inventory has every kind of key, and CycloneDX's validator accepts it", async (t) => {
-  const instance = await startInstance(t, '--mode', 'NON_FIPS')
+  const instance = await startInstance(t, { permanent: true, args: ['--mode', 'NON_FIPS'] })
   const cli = cliOf(t, instance)
   const pair = (name: string) => `--public-label ${name}.pub --private-label ${name}`
   await cli(USER1, 'key generate-symmetric aes --key-length-bytes 16 --label', 'say "hi"\u{1b}[2J')

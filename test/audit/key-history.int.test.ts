@@ -210,7 +210,7 @@ test.serial("Go's transparency log verifier accepts the proofs, growth and tiles
 })
 
 test.serial('a deleted KMS key is found by its alias after a clock jump, also when hsmlab is stopped', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const [client, guest] = [as(t, instance), as(t, instance, '444455556666')]
   const { KeyId, Arn } = (await client.send(new kms.CreateKeyCommand({}))).KeyMetadata ?? {}
   await client.send(new kms.CreateAliasCommand({ AliasName: 'alias/old', TargetKeyId: KeyId }))

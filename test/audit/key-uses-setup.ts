@@ -71,7 +71,7 @@ const signatures = async (home: Home): Promise<number | undefined> =>
 
 /** `args`: options of `hsmlab up`. */
 export const outlivesFaults = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<void> => {
-  const instance = await startInstance(t, ...args)
+  const instance = await startInstance(t, { permanent: true, args })
   const programs = ownModule(t, instance)
   if (programs === undefined) return
   const sign = await signer(instance, programs)

@@ -17,7 +17,7 @@ import { requireTool, toolOf } from '../support/tools.ts'
 import { outlivesFaults, ownModule, positionOfUse, signer, sumsOf, usesIn } from './key-uses-setup.ts'
 
 const address = ownAddress()
-const shared = shareInstance(test, '--listen', address)
+const shared = shareInstance(test, { permanent: true, args: ['--listen', address] })
 
 const usesDuring = async (home: Home, work: () => Promise<unknown>): Promise<ReadonlyArray<KeyUse>> => {
   const { length } = await usesIn(home)

@@ -9,7 +9,7 @@ import { ADMIN, type As, type Instance, USER1, type Arguments } from '../support
 import { shareInstance } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 
-const shared = shareInstance(test)
+const shared = shareInstance(test, { permanent: true })
 
 const now = (): string => new Date().toISOString()
 

@@ -107,7 +107,7 @@ const LOGS = [
 test.serial(
   'replay --verify gives the live state byte for byte, running and stopped, also after a crash',
   async (t) => {
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { permanent: true })
     const { asked } = instance
     for (const label of ['first', 'second']) await makeKey(t, instance, label)
     const running = await asked<Verified>('replay', '--verify')
@@ -141,7 +141,7 @@ test.serial(
 )
 
 test.serial('replay reports a log that belongs to another HSM, and replays the other logs', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   await makeKey(t, instance, 'first')
   await instance.stop()
   const hsmIn = (zone: string) =>

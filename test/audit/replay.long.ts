@@ -18,7 +18,7 @@ type AuditVerdicts = Readonly<{
 const audited = async (
   t: ExecutionContext,
 ): Promise<Home & Readonly<{ hsmId: HsmId; copy: (name: string) => Promise<Home> }>> => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   for (const label of ['first', 'second']) await makeKey(t, instance, label)
   const sound = await until(
     () => instance.asked<AuditVerdicts>('audit', 'verify'),
@@ -55,7 +55,7 @@ test.serial('audit verify detects changes made with the keys of the audit sink',
 })
 
 test.serial('audit tail prints new records until the instance stops', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const tail: Arguments = ['audit', 'tail', '-n', '0', '--json']
   const following = instance.hsmlab(...tail)
   await until(

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { requireTool } from '../support/tools.ts'
-import { refusal, startInProcess } from './in-process.ts'
+import { refusal, startWithClients } from './with-clients.ts'
 
 const CALLS = [
   ['dynamodb', 'DYNAMODB', 'list-tables'],
@@ -14,8 +14,7 @@ const CALLS = [
 test('the AWS CLI shows which service hsmlab lacks, and how to send its calls elsewhere', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   for (const [service, id, operation] of CALLS) {
     const message = await refusal(instance.aws(command, service), operation)
     t.regex(message, new RegExp(`operation: hsmlab does not have .*, set AWS_ENDPOINT_URL_${id}=https://`), service)

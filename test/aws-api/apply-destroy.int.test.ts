@@ -9,7 +9,7 @@ import {
   UntagResourceCommand,
 } from '@aws-sdk/client-cloudhsm-v2'
 import test from 'ava'
-import { startInProcess } from './in-process.ts'
+import { startWithClients } from './with-clients.ts'
 
 type Tags = Readonly<Record<string, string>>
 
@@ -23,8 +23,7 @@ const kept = ({ ClusterId, HsmType, VpcId, SecurityGroup, SubnetMapping }: Clust
 })
 
 test('infrastructure as code applies, finds nothing to change, changes tags, and destroys', async (t) => {
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const { sdk, subnetIds, until } = instance
   const tagsOf = async (ResourceId: string): Promise<Tags> => {
     const { TagList } = await sdk.send(new ListTagsCommand({ ResourceId }))

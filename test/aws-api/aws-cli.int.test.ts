@@ -1,6 +1,6 @@
 import test from 'ava'
 import { requireTool } from '../support/tools.ts'
-import { makeCa, refusal, signRequest, startInProcess } from './in-process.ts'
+import { makeCa, refusal, signRequest, startWithClients } from './with-clients.ts'
 
 type CreatedCluster = Readonly<{ Cluster: Readonly<{ ClusterId: string; State: string; SecurityGroup: string }> }>
 type CreatedHsm = Readonly<{ Hsm: Readonly<{ HsmId: string; EniIp: string; State: string }> }>
@@ -9,8 +9,7 @@ test('the AWS CLI and openssl create and activate a cluster, scale it to three H
   const command = requireTool(t, 'aws')
   const openssl = requireTool(t, 'openssl')
   if (command === undefined || openssl === undefined) return
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const aws = instance.aws(command)
 
   const create = ['create-cluster', '--hsm-type', 'hsm2m.medium', '--subnet-ids', ...instance.subnetIds]

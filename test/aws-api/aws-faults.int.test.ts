@@ -12,7 +12,7 @@ process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 const instanceWithAws = async (t: ExecutionContext) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return undefined
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { args: ['--empty'] })
   return {
     aws: (attempts: number, ...args: ReadonlyArray<string>) =>
       run(command, ['--endpoint-url', instance.ready.endpoint, ...args], {
@@ -53,7 +53,7 @@ test('the AWS CLI retries a throttled call until it succeeds', async (t) => {
 })
 
 test("the SDK's retries succeed when a fifth of all KMS calls are throttled", async (t) => {
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { args: ['--empty'] })
   const throttled = ['aws', 'kms:GenerateRandom', '--error', 'ThrottlingException', '--rate', '20%', '--for', '1h']
   const { status, text } = await instance.hsmlab('chaos', ...throttled)
   t.is(status, 0, text)
@@ -81,7 +81,7 @@ test('a slow call still succeeds, unless the client times out', async (t) => {
 })
 
 test('a fault for an unknown action is refused, and the error suggests the closest action', async (t) => {
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { args: ['--empty'] })
   const { status, text } = await instance.hsmlab('chaos', 'aws', 'cloudhsm:CreateHms', '--error', 'ThrottlingException')
   t.is(status, 1)
   t.regex(text, /no action cloudhsm:CreateHms\. Did you mean cloudhsm:CreateHsm\?/)

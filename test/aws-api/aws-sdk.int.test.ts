@@ -8,12 +8,12 @@ import {
   InitializeClusterCommand,
   paginateDescribeClusters,
 } from '@aws-sdk/client-cloudhsm-v2'
-import { type InProcessInstance, startInProcess } from './in-process.ts'
+import { type InstanceWithClients, startWithClients } from './with-clients.ts'
 
-const clusterRequest = (instance: InProcessInstance): CreateClusterCommand =>
+const clusterRequest = (instance: InstanceWithClients): CreateClusterCommand =>
   new CreateClusterCommand({ HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: [...instance.subnetIds] })
 
-const create = async (instance: InProcessInstance): Promise<string> => {
+const create = async (instance: InstanceWithClients): Promise<string> => {
   const { Cluster: created } = await instance.sdk.send(clusterRequest(instance))
   const clusterId = created?.ClusterId ?? ''
   await instance.until(clusterId, ({ State }) => State === 'UNINITIALIZED')
@@ -27,8 +27,7 @@ const pages = async (client: CloudHSMV2Client, pageSize: number): Promise<Readon
 }
 
 test('the SDK creates, pages and filters clusters, and parses their dates', async (t) => {
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const before = Date.now()
   const created = [await create(instance), await create(instance), await create(instance)]
   const found = await pages(instance.sdk, 2)
@@ -45,8 +44,7 @@ test('the SDK creates, pages and filters clusters, and parses their dates', asyn
 })
 
 test('the SDK sees the exceptions of the model, by name and message', async (t) => {
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const { sdk } = instance
   const missing = await t.throwsAsync(sdk.send(new DeleteClusterCommand({ ClusterId: 'cluster-aaaaaaaaaaa' })))
   t.is(missing?.name, 'CloudHsmResourceNotFoundException')
@@ -64,8 +62,7 @@ test('the SDK sees the exceptions of the model, by name and message', async (t) 
 })
 
 test('accounts and Regions are isolated from each other', async (t) => {
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   await create(instance)
   for (const client of [instance.sdkFor('111111111111', 'us-east-1'), instance.sdkFor('000000000000', 'eu-west-1')]) {
     t.deepEqual(await pages(client, 25), [[]])
@@ -74,8 +71,7 @@ test('accounts and Regions are isolated from each other', async (t) => {
 })
 
 test('ten clients that send garbage concurrently do not affect a valid client', async (t) => {
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const garbage = Buffer.from(Array.from({ length: 50_000 }, (_, i) => (i * 7919) % 256))
   const headers = { 'Content-Type': 'application/x-amz-json-1.1', 'X-Amz-Target': 'BaldrApiService.CreateCluster' }
   const answers = await Promise.all(

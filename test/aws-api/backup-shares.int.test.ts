@@ -1,7 +1,8 @@
 import test from 'ava'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
-import { startWithAwsCli, subnetsIn } from './with-aws-cli.ts'
+import { startInstance } from '../support/instance.ts'
+import { withAwsCli, subnetsIn } from './with-aws-cli.ts'
 
 const STRANGER = { account: '111111111111' }
 
@@ -9,7 +10,7 @@ type Backups = Readonly<{ Backups: ReadonlyArray<Readonly<{ BackupId: string; Ba
 type Created = Readonly<{ Cluster: Readonly<{ SourceBackupId: string }> }>
 
 test('another account can list a backup that AWS RAM shares, and create a cluster from it', async (t) => {
-  const instance = await startWithAwsCli(t)
+  const instance = withAwsCli(t, await startInstance(t))
   const command = requireTool(t, 'aws')
   if (instance === undefined || command === undefined) return
   const { aws, awsAs, refusalFor, env } = instance

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { startInstance } from '../support/instance.ts'
-import { startWithAwsCli } from './with-aws-cli.ts'
+import { withAwsCli } from './with-aws-cli.ts'
 import { type Backup, type Backups, MISSING, newestBackup, signInAnotherRegion } from './backups-setup.ts'
 
 type OneBackup = Readonly<{ Backup: Backup }>
@@ -8,7 +8,7 @@ type OneBackup = Readonly<{ Backup: Backup }>
 test.serial(
   'the AWS CLI lists, deletes, restores, keeps and tags backups, and gets errors for bad input',
   async (t) => {
-    const instance = await startWithAwsCli(t)
+    const instance = withAwsCli(t, await startInstance(t))
     if (instance === undefined) return
     const { aws, refusal } = instance
 
@@ -79,5 +79,5 @@ test.serial(
 )
 
 test.serial('a key signs in a cluster of another Region, restored from a copy', async (t) => {
-  await signInAnotherRegion(t, await startInstance(t, '--region', 'eu-west-1'))
+  await signInAnotherRegion(t, await startInstance(t, { args: ['--region', 'eu-west-1'] }))
 })

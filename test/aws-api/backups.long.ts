@@ -1,8 +1,8 @@
 import test from 'ava'
 import { startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
-import { ADMIN, dataOf } from '../support/instance.ts'
-import { type InstanceWithAwsCli, DEFAULT_ACCOUNT, startWithAwsCli, subnetsIn, untilCluster } from './with-aws-cli.ts'
+import { ADMIN, dataOf, startInstance } from '../support/instance.ts'
+import { type InstanceWithAwsCli, DEFAULT_ACCOUNT, withAwsCli, subnetsIn, untilCluster } from './with-aws-cli.ts'
 import { type Backups, MISSING, newestBackup, signInAnotherRegion } from './backups-setup.ts'
 
 type Created = Readonly<{ Cluster: Readonly<{ ClusterId: string; State: string; SourceBackupId: string }> }>
@@ -20,7 +20,7 @@ const clusterArguments = async (
 }
 
 test.serial('another account creates a cluster from a backup that a resource policy shares', async (t) => {
-  const instance = await startWithAwsCli(t)
+  const instance = withAwsCli(t, await startInstance(t, { permanent: true }))
   if (instance === undefined) return
   const { aws, refusal, refusalFor, awsAs } = instance
   const { BackupArn, BackupId } = await newestBackup(instance)
@@ -52,7 +52,7 @@ test.serial('another account creates a cluster from a backup that a resource pol
 })
 
 test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets the users from a backup', async (t) => {
-  const instance = await startWithAwsCli(t)
+  const instance = withAwsCli(t, await startInstance(t, { permanent: true }))
   if (instance === undefined) return
   const { aws, refusal, cloudhsmCli, configure } = instance
   const { BackupId, ClusterId: origin = '' } = await newestBackup(instance)
@@ -106,7 +106,7 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
 })
 
 test.serial('with --backup-day, backups are taken daily and deleted when their retention ends', async (t) => {
-  const instance = await startWithAwsCli(t, '--backup-day', '300ms')
+  const instance = withAwsCli(t, await startInstance(t, { permanent: true, args: ['--backup-day', '300ms'] }))
   if (instance === undefined) return
   const { aws } = instance
   const { Backups: before } = await aws<Backups>('describe-backups', '--sort-ascending')

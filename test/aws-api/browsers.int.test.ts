@@ -10,7 +10,7 @@ import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
-const instance = shareInstance(test, '--empty', '--allow-origin', 'http://Allowed.test:*/')
+const instance = shareInstance(test, { args: ['--empty', '--allow-origin', 'http://Allowed.test:*/'] })
 
 const ends: Array<() => unknown> = []
 test.after.always(async () => {

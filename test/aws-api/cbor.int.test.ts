@@ -4,15 +4,14 @@ import { CloudWatchLogs } from '@aws-sdk/client-cloudwatch-logs'
 import { KMS, NotFoundException } from '@aws-sdk/client-kms'
 import { AwsJson1_1Protocol, AwsSmithyRpcV2CborProtocol } from '@aws-sdk/core/protocols'
 import test, { type ExecutionContext } from 'ava'
-import { readIamFile } from '@hsmlab/aws-front'
 import { awsModels } from '@hsmlab/product'
-import * as E from 'fp-ts/lib/Either.js'
 import { startInstance } from '../support/instance.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { requireTool } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import { ADMIN, file, READER } from './iam-setup.ts'
-import { type Credentials, makeCa, REGION, signRequest, startInProcess } from './in-process.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
+import { type Credentials, makeCa, REGION, signRequest, startWithClients } from './with-clients.ts'
 
 const PROTOCOLS = { json: AwsJson1_1Protocol, cbor: AwsSmithyRpcV2CborProtocol }
 type ProtocolName = keyof typeof PROTOCOLS
@@ -27,8 +26,7 @@ const configOf = (endpoint: string, name: ProtocolName, credentials?: Credential
   maxAttempts: 1,
 })
 
-const instance = await startInProcess({ empty: false })
-test.after.always(instance.close)
+const instance = await startWithClients(sharedOwner(test), { args: ['--log-level', 'debug'] })
 const over = (name: ProtocolName) => configOf(instance.endpoint, name)
 
 /** The output or the error of a call, without its request id. */
@@ -174,7 +172,7 @@ test.serial('KMS exchanges blobs between CBOR and JSON, and CloudTrail records n
   }
   const records = await recordsOf('cbor', 'kms.amazonaws.com', 2)
   t.deepEqual(records.toReversed(), await recordsOf('json', 'kms.amazonaws.com', 2))
-  t.notRegex(JSON.stringify([records, instance.logger.lines]), /a secret|YSBzZWNyZXQ/)
+  t.notRegex(JSON.stringify([records, await instance.logLines()]), /a secret|YSBzZWNyZXQ/)
 
   t.deepEqual(await resultOf(cbor.describeKey({ KeyId })), await resultOf(json.describeKey({ KeyId })))
   await t.throwsAsync(cbor.describeKey({ KeyId: 'alias/unknown' }), { instanceOf: NotFoundException })
@@ -229,10 +227,7 @@ test('every service that accepts JSON accepts CBOR, and the other services refus
 })
 
 test('with IAM, the signature of a CBOR request covers its operation and its body', async (t) => {
-  const iam = readIamFile(file)
-  if (E.isLeft(iam)) return t.fail('the IAM file is invalid')
-  const secured = await startInProcess({ iam: iam.right })
-  t.teardown(secured.close)
+  const secured = await startWithClients(t, { iam: file })
   const clientOf = (credentials: Credentials) => new CloudHSMV2(configOf(secured.endpoint, 'cbor', credentials))
   const altering = (alter: (request: { path: string; body: Uint8Array }) => void): CloudHSMV2 => {
     const client = clientOf(ADMIN)
@@ -254,7 +249,7 @@ test('with IAM, the signature of a CBOR request covers its operation and its bod
 })
 
 test('injected faults reach CBOR clients, which retry them, and the metrics count the calls', async (t) => {
-  const running = await startInstance(t, '--empty')
+  const running = await startInstance(t, { args: ['--empty'] })
   const { endpoint } = running.ready
   const chaos = async (...args: ReadonlyArray<string>): Promise<void> => {
     const { status, text } = await running.hsmlab('chaos', ...args)

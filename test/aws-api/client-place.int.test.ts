@@ -7,5 +7,5 @@ const PLACE = ['--client-subnet', SUBNET]
 
 test('revoking a rule of the security group cuts programs off, and authorizing it reconnects them', async (t) => {
   const command = requireTool(t, 'aws')
-  if (command !== undefined) await losesAndRegains(t, command, await startInstance(t, ...PLACE))
+  if (command !== undefined) await losesAndRegains(t, command, await startInstance(t, { args: PLACE }))
 })

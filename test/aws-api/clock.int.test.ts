@@ -1,7 +1,7 @@
 import { CreateKeyCommand, DescribeKeyCommand, KMSClient, ScheduleKeyDeletionCommand } from '@aws-sdk/client-kms'
 import test from 'ava'
-import { up } from '../support/instance.ts'
-import { type InstanceWithAwsCli, startWithAwsCli } from './with-aws-cli.ts'
+import { up, startInstance } from '../support/instance.ts'
+import { type InstanceWithAwsCli, withAwsCli } from './with-aws-cli.ts'
 import { type Clock, DAY_MILLIS, type Forward, isInOrder } from './clock-setup.ts'
 
 // The SDK would warn of Node 20 in every test.
@@ -31,7 +31,7 @@ const dyingKey = async ({ ready }: InstanceWithAwsCli) => {
 }
 
 test('moving the clock by eight days expires backups and deletes a KMS key, and a restart preserves this', async (t) => {
-  const instance = await startWithAwsCli(t)
+  const instance = withAwsCli(t, await startInstance(t, { permanent: true }))
   if (instance === undefined) return
   const { aws, asked } = instance
   await keepSevenDays(instance)

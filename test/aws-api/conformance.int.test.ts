@@ -1,7 +1,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
 import { requireTool } from '../support/tools.ts'
-import { makeCa, type InProcessInstance, signRequest, startInProcess } from './in-process.ts'
+import { makeCa, type InstanceWithClients, signRequest, startWithClients } from './with-clients.ts'
 import { deviations, matches, readServiceModel, type ServiceModel, shapeOf } from './service-model.ts'
 
 const AUTHORIZATION =
@@ -14,7 +14,7 @@ type Body = Readonly<Record<string, unknown>>
 type RawResponse = Readonly<{ status: number; body: Body; error: string | undefined }>
 
 /** Sends a raw request, because an SDK could hide deviations in the response. */
-const post = async ({ endpoint }: InProcessInstance, operation: string, input: Input): Promise<RawResponse> => {
+const post = async ({ endpoint }: InstanceWithClients, operation: string, input: Input): Promise<RawResponse> => {
   const response = await fetch(endpoint, {
     method: 'POST',
     headers: {
@@ -43,7 +43,7 @@ const errorDeviations = (
 
 /** Sends a request, and validates the response against the model. */
 const checkedBy =
-  (t: ExecutionContext, instance: InProcessInstance, model: ServiceModel, answered: Map<string, Set<string>>) =>
+  (t: ExecutionContext, instance: InstanceWithClients, model: ServiceModel, answered: Map<string, Set<string>>) =>
   async (operation: string, input: Input): Promise<RawResponse> => {
     const answer = await post(instance, operation, input)
     const output = model.operations[operation]?.output ?? { shape: '' }
@@ -60,7 +60,7 @@ const member = <A>(body: Body, ...path: ReadonlyArray<string>): A =>
   path.reduce<unknown>((value, name) => (value as Body | undefined)?.[name], body) as A
 
 /** Takes a cluster from CreateCluster to ACTIVE, and describes it at each step. */
-const makeCluster = async (t: ExecutionContext, instance: InProcessInstance, ask: Ask): Promise<string> => {
+const makeCluster = async (t: ExecutionContext, instance: InstanceWithClients, ask: Ask): Promise<string> => {
   const created = await ask('CreateCluster', {
     HsmType: 'hsm2m.medium',
     Mode: 'FIPS',
@@ -159,8 +159,7 @@ test('all responses and errors conform to the service model of the AWS CLI', asy
   const python = requireTool(t, 'botocore')
   if (python === undefined || requireTool(t, 'openssl') === undefined) return
   const model = readServiceModel(python)
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const answered = new Map<string, Set<string>>()
   const ask = checkedBy(t, instance, model, answered)
 
@@ -196,8 +195,7 @@ test('every request that violates a constraint of the service model is refused',
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
   const model = readServiceModel(python)
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   for (const [operation, input] of Object.entries(NOTHING_THERE)) {
     const { members = {}, required = [] } = shapeOf(model, model.operations[operation]?.input ?? { shape: '' })
     const wrong = Object.entries(members).flatMap(([name, named]): ReadonlyArray<readonly [string, Input]> => {

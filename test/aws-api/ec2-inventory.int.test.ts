@@ -4,13 +4,12 @@ import { DEFAULT_REGIONS } from '@hsmlab/domain/cluster'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
-import { startInProcess } from './in-process.ts'
+import { startWithClients } from './with-clients.ts'
 
 test("the EC2 calls of inventory tools return responses that conform to botocore's model", async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const { stdout, stderr } = await run(python, [join(root, 'test/aws-api/ec2-inventory.py'), instance.endpoint])
   t.is(stderr, '')
   const seen = JSON.parse(stdout.toString()) as Readonly<{ pages: ReadonlyArray<number> }>

@@ -16,7 +16,7 @@ const DATABASES = {
 }
 
 test('many requests generated from a random seed, also for databases, get no internal error', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const seed = Date.now()
   const { failures } = await sendGenerated(instance.ready.endpoint, seed, 100, DATABASES)
   t.deepEqual(failures, [], `seed ${seed}`)

@@ -15,7 +15,7 @@ const shellOf = async ({ data }: Instance, before: NodeJS.ProcessEnv, ...args: R
 
 test('the endpoint serves HTTPS on the same port, and OpenSSL trusts it through hsmlab env, even after a restart', async (t) => {
   if (!hasTools(t, 'openssl')) return
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { permanent: true, args: ['--empty'] })
   const env: NodeJS.ProcessEnv = await shellOf(instance, { SSL_CERT_DIR: '/of/the/user' })
   t.regex(env['SSL_CERT_DIR'] ?? '', /^\/.*:\/of\/the\/user$/)
   t.is(env['AWS_CA_BUNDLE'], undefined)
@@ -32,7 +32,7 @@ test('the endpoint serves HTTPS on the same port, and OpenSSL trusts it through 
 
 test("with --https the AWS CLI and Node use HTTPS, and the user's own CAs remain trusted", async (t) => {
   if (!hasTools(t, 'aws')) return
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { args: ['--empty'] })
   const own = createCa('of a company', Date.now() * 1000).certificate
   writeFileSync(instance.file('own.pem'), own)
   const before = { AWS_CA_BUNDLE: instance.file('own.pem'), NODE_EXTRA_CA_CERTS: instance.file('own.pem') }

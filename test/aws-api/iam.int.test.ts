@@ -1,20 +1,15 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { signedHeaders } from '@hsmlab/adapter-node/aws'
-import { readIamFile } from '@hsmlab/aws-front'
-import * as E from 'fp-ts/lib/Either.js'
 import { requireTool } from '../support/tools.ts'
 import { makeHome, up } from '../support/instance.ts'
-import { refusal, startInProcess } from './in-process.ts'
+import { refusal, startWithClients } from './with-clients.ts'
 import { ACCOUNT, ADMIN, COMMUTER, file, READER } from './iam-setup.ts'
 
 test("IAM policies allow and deny calls of the AWS CLI, with AWS's error messages", async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const iam = readIamFile(file)
-  if (E.isLeft(iam)) return t.fail(iam.left)
-  const instance = await startInProcess({ iam: iam.right })
-  t.teardown(instance.close)
+  const instance = await startWithClients(t, { iam: file })
   const [admin, readerOf] = [instance.aws(command, 'cloudhsmv2', ADMIN), instance.aws(command, 'cloudhsmv2', READER)]
 
   const stranger = instance.aws(command, 'cloudhsmv2', { ...ADMIN, accessKeyId: 'AKIANOBODY0000000001' })
@@ -60,10 +55,7 @@ test("IAM policies allow and deny calls of the AWS CLI, with AWS's error message
 })
 
 test('a request signed an hour ago is refused as expired', async (t) => {
-  const iam = readIamFile(file)
-  if (E.isLeft(iam)) return t.fail(iam.left)
-  const instance = await startInProcess({ iam: iam.right })
-  t.teardown(instance.close)
+  const instance = await startWithClients(t, { iam: file })
   const late = {
     url: instance.endpoint,
     region: 'us-east-1',

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { requireTool } from '../support/tools.ts'
-import { refusal, startInProcess } from './in-process.ts'
+import { refusal, startWithClients } from './with-clients.ts'
 
 type Subnet = Readonly<{ SubnetId: string; VpcId: string; CidrBlock: string; AvailabilityZone: string }>
 type Group = Readonly<{
@@ -15,8 +15,7 @@ type Cluster = Readonly<{ ClusterId: string; VpcId: string; SecurityGroup: strin
 test('the AWS CLI creates and deletes a network and a cluster in it', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const [ec2, cloudhsm] = [instance.aws(command, 'ec2'), instance.aws(command)]
   const asked = async <A>(...parts: ReadonlyArray<string>): Promise<A> => (await ec2(...parts)) as A
 

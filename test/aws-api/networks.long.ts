@@ -1,14 +1,13 @@
 import test from 'ava'
 import { requireTool } from '../support/tools.ts'
-import { refusal, startInProcess } from './in-process.ts'
+import { refusal, startWithClients } from './with-clients.ts'
 
 const OTHER = { accessKeyId: '111111111111', secretAccessKey: 'anything' }
 
 test('two accounts peer their VPCs with the AWS CLI', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const [mine, theirs] = [instance.aws(command, 'ec2'), instance.aws(command, 'ec2', OTHER)]
   const vpcOf = async (aws: typeof mine, ...args: ReadonlyArray<string>): Promise<string> =>
     ((await aws('create-vpc', ...args)) as { Vpc: { VpcId: string } }).Vpc.VpcId
@@ -49,8 +48,7 @@ test('two accounts peer their VPCs with the AWS CLI', async (t) => {
 test('an account shares a subnet through the AWS CLI, and the other account creates a cluster in it', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const theirs = instance.aws(command, 'ec2', OTHER)
   const ram = instance.aws(command, 'ram')
   const subnetArn = `arn:aws:ec2:us-east-1:000000000000:subnet/${instance.subnetIds[0] ?? ''}`

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { startInProcess } from './in-process.ts'
+import { startWithClients } from './with-clients.ts'
 
 const REGION = 'us-east-1'
 const JSON_TYPE = 'application/x-amz-json-1.1'
@@ -31,8 +31,7 @@ const ram = (operation: string, input: object): Asked => ({
 })
 
 test('every paginated service refuses a NextToken that belongs to another list', async (t) => {
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const ask = async ({ service, path = '', type, target, body }: Asked) => {
     const named = target === undefined ? {} : { 'x-amz-target': target }
     const headers = { 'content-type': type, authorization: authorizationFor(service), ...named }

@@ -10,7 +10,7 @@ import { type Members, requestOf } from './generated/wire.ts'
 
 const PAGE = 'docs/reference/aws-operations.md'
 const GENERATED = 'dist/aws-operations.md'
-const REGENERATE = `npx ava test/dist/aws-api/operations-page.int.test.js; cp ${GENERATED} ${PAGE}`
+const REGENERATE = `npm test -- test/aws-api/operations-page.int.test.ts; cp ${GENERATED} ${PAGE}`
 
 const INTRODUCTION = `# AWS operations
 
@@ -45,7 +45,7 @@ const sectionOf = async (endpoint: string, model: ServiceModel): Promise<string>
 }
 
 test(`${PAGE} lists the operations that a running hsmlab instance supports`, async (t) => {
-  const { endpoint } = (await startInstance(t, '--empty')).ready
+  const { endpoint } = (await startInstance(t, { args: ['--empty'] })).ready
   const sections: Array<string> = []
   for (const model of (await awsModels()).toSorted((a, b) => a.serviceId.localeCompare(b.serviceId, 'en'))) {
     sections.push(await sectionOf(endpoint, model))

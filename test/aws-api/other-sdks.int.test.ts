@@ -2,7 +2,7 @@ import { createRequire } from 'node:module'
 import test from 'ava'
 import { run } from '../support/run.ts'
 import { BOTOCORE, requireTool } from '../support/tools.ts'
-import { type InProcessInstance, REGION, startInProcess } from './in-process.ts'
+import { REGION, startWithClients } from './with-clients.ts'
 
 /** The results that both SDKs report: a cluster's creation and deletion, its pages, and the name of an error. */
 type Lived = Readonly<{ created: string; mode: string; years: ReadonlyArray<number>; pages: number; error: string }>
@@ -32,23 +32,13 @@ except client.exceptions.CloudHsmResourceNotFoundException as refusal:
 print(json.dumps({'created': made[0]['State'], 'mode': clusters[0]['Mode'], 'pages': len(pages), 'error': error,
   'years': [cluster['CreateTimestamp'].year for cluster in clusters]}))`
 
-const withInstance = async (use: (instance: InProcessInstance) => Promise<Lived>): Promise<Lived> => {
-  const instance = await startInProcess()
-  try {
-    return await use(instance)
-  } finally {
-    await instance.close()
-  }
-}
-
 test("boto3's library creates, pages, reads dates and names errors", async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
-  const lived = await withInstance(async ({ endpoint, subnetIds }) => {
-    const { stdout, stderr } = await run(python, ['-c', PYTHON, endpoint, REGION, ...subnetIds])
-    t.is(stderr, '')
-    return JSON.parse(stdout.toString()) as Lived
-  })
+  const { endpoint, subnetIds } = await startWithClients(t)
+  const { stdout, stderr } = await run(python, ['-c', PYTHON, endpoint, REGION, ...subnetIds])
+  t.is(stderr, '')
+  const lived = JSON.parse(stdout.toString()) as Lived
   t.true(isRight(lived), JSON.stringify(lived))
 })
 
@@ -63,26 +53,25 @@ test("AWS's SDK for JavaScript v2 creates, pages, reads dates and names errors",
   if (path === undefined) return
   process.env['AWS_SDK_JS_SUPPRESS_MAINTENANCE_MODE_MESSAGE'] = '1'
   const { CloudHSMV2 } = createRequire(import.meta.url)(path) as OldSdk
-  const lived = await withInstance(async ({ endpoint, subnetIds: SubnetIds }) => {
-    const client = new CloudHSMV2({ endpoint, region: REGION, accessKeyId: '000000000000', secretAccessKey: 'x' })
-    const request = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds }
-    const made = (await client.createCluster(request).promise()) as Readonly<{ Cluster: OldCluster }>
-    await client.createCluster(request).promise()
-    const pages: OldPage[] = []
-    do {
-      const NextToken = pages.at(-1)?.NextToken
-      pages.push((await client.describeClusters({ MaxResults: 1, NextToken }).promise()) as OldPage)
-    } while (pages.at(-1)?.NextToken !== undefined)
-    const clusters = pages.flatMap(({ Clusters }) => Clusters)
-    const refused = client.deleteCluster({ ClusterId: 'cluster-aaaaaaaaaaa' }).promise()
-    const error = await refused.then(String, ({ code }: Readonly<{ code: string }>) => code)
-    return {
-      created: made.Cluster.State,
-      mode: clusters[0]?.Mode ?? '',
-      years: clusters.map(({ CreateTimestamp }) => CreateTimestamp.getFullYear()),
-      pages: pages.length,
-      error,
-    }
-  })
+  const { endpoint, subnetIds: SubnetIds } = await startWithClients(t)
+  const client = new CloudHSMV2({ endpoint, region: REGION, accessKeyId: '000000000000', secretAccessKey: 'x' })
+  const request = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds }
+  const made = (await client.createCluster(request).promise()) as Readonly<{ Cluster: OldCluster }>
+  await client.createCluster(request).promise()
+  const pages: OldPage[] = []
+  do {
+    const NextToken = pages.at(-1)?.NextToken
+    pages.push((await client.describeClusters({ MaxResults: 1, NextToken }).promise()) as OldPage)
+  } while (pages.at(-1)?.NextToken !== undefined)
+  const clusters = pages.flatMap(({ Clusters }) => Clusters)
+  const refused = client.deleteCluster({ ClusterId: 'cluster-aaaaaaaaaaa' }).promise()
+  const error = await refused.then(String, ({ code }: Readonly<{ code: string }>) => code)
+  const lived: Lived = {
+    created: made.Cluster.State,
+    mode: clusters[0]?.Mode ?? '',
+    years: clusters.map(({ CreateTimestamp }) => CreateTimestamp.getFullYear()),
+    pages: pages.length,
+    error,
+  }
   t.true(isRight(lived), JSON.stringify(lived))
 })

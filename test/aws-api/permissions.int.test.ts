@@ -1,9 +1,7 @@
 import test, { type ExecutionContext } from 'ava'
 import { signedHeaders } from '@hsmlab/adapter-node/aws'
-import { readIamFile } from '@hsmlab/aws-front'
-import * as E from 'fp-ts/lib/Either.js'
 import { requireTool } from '../support/tools.ts'
-import { type InProcessInstance, refusal, startInProcess } from './in-process.ts'
+import { type InstanceWithClients, refusal, startWithClients } from './with-clients.ts'
 
 const ACCOUNT = '111122223333'
 
@@ -34,7 +32,7 @@ const file = JSON.stringify({ accounts: { [ACCOUNT]: { users: usersOf(STATEMENTS
 
 /** Signs and sends a CloudWatch Logs request, and returns the response body. */
 const askerOf =
-  ({ endpoint: url }: InProcessInstance) =>
+  ({ endpoint: url }: InstanceWithClients) =>
   async (name: string, target: string, input: object): Promise<string> => {
     const body = JSON.stringify(input)
     const request = {
@@ -50,11 +48,8 @@ const askerOf =
     return answer.text()
   }
 
-const startWith = async (t: ExecutionContext, iamFile: string): Promise<InProcessInstance> => {
-  const iam = readIamFile(iamFile)
-  if (E.isLeft(iam)) throw new Error(iam.left)
-  const instance = await startInProcess({ iam: iam.right })
-  t.teardown(instance.close)
+const startWith = async (t: ExecutionContext, iamFile: string): Promise<InstanceWithClients> => {
+  const instance = await startWithClients(t, { iam: iamFile })
   return instance
 }
 

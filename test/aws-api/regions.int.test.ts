@@ -19,7 +19,7 @@ const subnetIn = (zone: string): string =>
 
 test('the first HSM in a zone of any Region starts an HSM node, which accepts faults and survives restarts', async (t) => {
   if (!hasTools(t, 'aws')) return
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { permanent: true, args: ['--empty'] })
   const aws = awsIn(t, instance, 'us-west-2')
   t.is(await aws('ec2 describe-availability-zones --query length(AvailabilityZones)'), '4')
   t.regex(await aws('ec2 describe-regions --query Regions[].RegionName'), /eu-west-1\s[^]*us-east-1\s/)
@@ -45,7 +45,7 @@ test('the first HSM in a zone of any Region starts an HSM node, which accepts fa
 
 test('us-east-1 lists three zones, and accepts its other zones by name', async (t) => {
   if (!hasTools(t, 'aws')) return
-  const aws = awsIn(t, await startInstance(t, '--empty'), 'us-east-1')
+  const aws = awsIn(t, await startInstance(t, { args: ['--empty'] }), 'us-east-1')
   t.is(await aws('ec2 describe-availability-zones --query length(AvailabilityZones)'), '3')
   const vpc = await aws('ec2 create-vpc --cidr-block 10.9.0.0/16 --query Vpc.VpcId')
   const subnet = `ec2 create-subnet --vpc-id ${vpc} --cidr-block 10.9.1.0/24 --query Subnet.AvailabilityZone --availability-zone`

@@ -4,11 +4,11 @@ import { awsModels } from '@hsmlab/product'
 import { sendRaw } from '../support/raw-aws.ts'
 import { sampleOf } from './generated/sample-of.ts'
 import { type Members, requestOf, type Value } from './generated/wire.ts'
-import { startInProcess } from './in-process.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
+import { startWithClients } from './with-clients.ts'
 import { IMPLEMENTED } from './models/implemented.ts'
 
-const instance = await startInProcess()
-test.after.always(instance.close)
+const instance = await startWithClients(sharedOwner(test))
 const models = await awsModels()
 const modelOf = (id: string): ServiceModel => models.find(({ serviceId }) => serviceId === id) as ServiceModel
 

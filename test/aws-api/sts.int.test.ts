@@ -1,10 +1,8 @@
 import test from 'ava'
-import { readIamFile } from '@hsmlab/aws-front'
-import * as E from 'fp-ts/lib/Either.js'
 import type { Program } from '@hsmlab/ports/programs'
 import { run } from '../support/run.ts'
 import { BOTOCORE, requireTool } from '../support/tools.ts'
-import { type Credentials, type InProcessInstance, refusal, startInProcess } from './in-process.ts'
+import { type Credentials, type InstanceWithClients, refusal, startWithClients } from './with-clients.ts'
 
 type Issued = Readonly<{ AccessKeyId: string; SecretAccessKey: string; SessionToken: string; Expiration: string }>
 type Assumed = Readonly<{ Credentials: Issued; AssumedRoleUser: Readonly<{ AssumedRoleId: string; Arn: string }> }>
@@ -18,7 +16,7 @@ const credentialsOf = ({ AccessKeyId, SecretAccessKey, SessionToken }: Issued): 
 
 /** Calls STS operations through the AWS CLI. */
 const stsOf =
-  (instance: InProcessInstance, command: Program) =>
+  (instance: InstanceWithClients, command: Program) =>
   <A>(who: Credentials | undefined, ...args: ReadonlyArray<string>): Promise<A> =>
     instance.aws(command, 'sts', who)(...args) as Promise<A>
 
@@ -34,8 +32,7 @@ const assume = (account: string, role: string, ...more: ReadonlyArray<string>) =
 test('the AWS CLI gets its caller identity, assumes a role in another account, and makes calls there', async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const sts = stsOf(instance, command)
 
   t.deepEqual(await sts(undefined, 'get-caller-identity'), {
@@ -65,8 +62,7 @@ test('the AWS CLI gets its caller identity, assumes a role in another account, a
 test("the AWS CLI shows AWS's errors for invalid STS parameters and for an altered session token", async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const sts = instance.aws(command, 'sts')
   const role = assume('111122223333', 'deploy')
   t.regex(
@@ -106,10 +102,7 @@ const IAM_FILE = JSON.stringify({
 test("with IAM, assuming a role needs permission, and the session then has the role's policies", async (t) => {
   const command = requireTool(t, 'aws')
   if (command === undefined) return
-  const iam = readIamFile(IAM_FILE)
-  if (E.isLeft(iam)) return t.fail(iam.left)
-  const instance = await startInProcess({ iam: iam.right })
-  t.teardown(instance.close)
+  const instance = await startWithClients(t, { iam: IAM_FILE })
   const sts = stsOf(instance, command)
   t.is((await sts<Identity>(ALICE, 'get-caller-identity')).Arn, `arn:aws:iam::${ACCOUNT}:user/alice`)
 
@@ -146,8 +139,7 @@ print(answer['SubjectFromWebIdentityToken'], answer['Provider'], answer['Assumed
 test("boto3's library exchanges the token of an OpenID Connect provider without a signature", async (t) => {
   const python = requireTool(t, 'botocore')
   if (python === undefined) return
-  const instance = await startInProcess()
-  t.teardown(instance.close)
+  const instance = await startWithClients(t)
   const { stdout, stderr } = await run(python, ['-c', PYTHON, instance.endpoint])
   t.is(stderr, '')
   t.is(stdout.toString().trim(), 'repo:org/app https://idp.example arn:aws:sts::111122223333:assumed-role/ci/build')

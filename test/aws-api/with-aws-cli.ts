@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
-import { type Instance, startInstance, type Arguments } from '../support/instance.ts'
+import type { Arguments, Instance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
@@ -19,13 +19,13 @@ export type InstanceWithAwsCli = Instance &
     refusalFor: (who: Account) => (...args: Arguments) => Promise<string>
   }>
 
-export const startWithAwsCli = async (
+/** Returns `undefined` if the AWS CLI is missing. */
+export const withAwsCli = <I extends Instance>(
   t: ExecutionContext,
-  ...options: Arguments
-): Promise<InstanceWithAwsCli | undefined> => {
+  instance: I,
+): (I & InstanceWithAwsCli) | undefined => {
   const path = requireTool(t, 'aws')
   if (path === undefined) return undefined
-  const instance = await startInstance(t, ...options)
   const call = ({ account = DEFAULT_ACCOUNT, region = 'us-east-1' }: Account, args: Arguments) =>
     run(path, ['--output', 'json', '--region', region, 'cloudhsmv2', ...args], {
       env: { ...instance.env, AWS_ACCESS_KEY_ID: account },

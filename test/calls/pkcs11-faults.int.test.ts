@@ -18,7 +18,7 @@ import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 import { addresses, operatorOf } from './operator.ts'
 
 const address = ownAddress()
-const started = shareInstance(test, '--listen', address)
+const started = shareInstance(test, { args: ['--listen', address] })
 
 let prepared: Promise<Instance> | undefined
 /** An instance with the key pair `ec` and a digest to sign. */

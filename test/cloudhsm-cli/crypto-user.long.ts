@@ -5,7 +5,7 @@ import { allHsms, toolFor, type User } from './crypto-user-setup.ts'
 test.serial(
   'more than five wrong passwords lock a user, counted per HSM, until an admin sets a new password',
   async (t) => {
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { permanent: true })
     const tool = toolFor(instance)
     const admin = tool(ADMIN)
     for (const name of ['mary', 'john'])

@@ -13,7 +13,7 @@ const login = ({ run: type }: Prompt) => type('login --username admin --role adm
 test.serial('with mTLS enforced, HSMs accept only clients with a certificate from the customer', async (t) => {
   const opensslPath = requireTool(t, 'openssl')
   const address = ownAddress()
-  const instance = await startInstance(t, '--listen', address)
+  const instance = await startInstance(t, { args: ['--listen', address] })
   const { file, folder } = instance
   const prompt = await openPrompt(t, instance)
   const programs = systemPrograms(t, instance)

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { bucketWith, s3At } from '../s3/sdk.ts'
 import { until } from '../support/until.ts'
-import { type Instance, up } from '../support/instance.ts'
+import { type PermanentInstance, up } from '../support/instance.ts'
 import { callJson, callQuery, deliveryPolicy, history } from './calls.ts'
 
 export const KINDS = [
@@ -36,7 +36,7 @@ export const KINDS = [
 /** Rolls the history back to before the last change in each log. This simulates a crash between each change and its CloudTrail event. */
 export const recoversEachLog = async (
   t: ExecutionContext,
-  home: Instance,
+  home: PermanentInstance,
   options: ReadonlyArray<string>,
 ): Promise<void> => {
   const at = home.ready.endpoint

@@ -6,7 +6,7 @@ import { KINDS, recoversEachLog } from './crashes-setup.ts'
 const idsIn = (text: string, pattern: RegExp): ReadonlyArray<string> => [...new Set(text.match(pattern))].sort()
 
 test('after kill -9, every created resource has exactly one event, and every event has its resource', async (t) => {
-  const home = await startInstance(t, '--empty')
+  const home = await startInstance(t, { permanent: true, args: ['--empty'] })
   let instance: Running = home
   const before = (await Promise.all(KINDS.map(({ list }) => list(home.ready.endpoint)))).join()
   for (const callsBeforeKill of [20, 33, 47]) {
@@ -30,4 +30,4 @@ test('after kill -9, every created resource has exactly one event, and every eve
 })
 
 test('missing events are recovered exactly once from the log of each service', async (t) =>
-  recoversEachLog(t, await startInstance(t, '--empty'), ['--empty']))
+  recoversEachLog(t, await startInstance(t, { permanent: true, args: ['--empty'] }), ['--empty']))

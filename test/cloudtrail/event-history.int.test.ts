@@ -1,15 +1,16 @@
 import test, { type ExecutionContext } from 'ava'
-import { type Credentials, type InProcessInstance, refusal, startInProcess } from '../aws-api/in-process.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
+import { type Credentials, type InstanceWithClients, refusal, startWithClients } from '../aws-api/with-clients.ts'
 import { requireTool } from '../support/tools.ts'
 
 const SECRET = 'bXkgc2VjcmV0IHRleHQ='
 const OTHER: Credentials = { accessKeyId: '444455556666', secretAccessKey: 'x' }
 
-let instance: InProcessInstance
+let instance: InstanceWithClients
+const owner = sharedOwner(test)
 test.before(async () => {
-  instance = await startInProcess()
+  instance = await startWithClients(owner)
 })
-test.after.always(() => instance.close())
 
 type Listed = Readonly<Record<'EventId' | 'EventName' | 'ReadOnly' | 'Username' | 'CloudTrailEvent', string>> &
   Readonly<{ Resources: ReadonlyArray<Readonly<{ ResourceType: string; ResourceName: string }>> }>

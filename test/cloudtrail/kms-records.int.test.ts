@@ -1,5 +1,6 @@
 import test from 'ava'
-import { type InProcessInstance, startInProcess } from '../aws-api/in-process.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
+import { type InstanceWithClients, startWithClients } from '../aws-api/with-clients.ts'
 
 /** The expected records follow the examples in "Logging AWS KMS API calls with AWS CloudTrail". */
 
@@ -9,11 +10,11 @@ type Logged = Members & Readonly<{ eventName: string }>
 const ACCOUNT = '000000000000'
 const KEYS = `arn:aws:kms:us-east-1:${ACCOUNT}`
 
-let instance: InProcessInstance
+let instance: InstanceWithClients
+const owner = sharedOwner(test)
 test.before(async () => {
-  instance = await startInProcess()
+  instance = await startWithClients(owner)
 })
-test.after.always(() => instance.close())
 
 const call = async (service: 'cloudtrail' | 'kms', operation: string, input: Members): Promise<Members> => {
   const target = service === 'kms' ? 'TrentService' : 'CloudTrail_20131101'

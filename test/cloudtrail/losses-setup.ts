@@ -17,7 +17,7 @@ type Damage = readonly [string, (folder: string, older: string) => Promise<unkno
 export const shareIntact = (test: TestFn): (() => Promise<Home>) => {
   const owner = sharedOwner(test)
   const make = async (): Promise<Home> => {
-    const first = await startInstance(owner, '--empty')
+    const first = await startInstance(owner, { permanent: true, args: ['--empty'] })
     await callJson(first.ready.endpoint, 'kms', 'CreateKey')
     await callJson(first.ready.endpoint, 'kms', 'ListAliases')
     await first.stop()

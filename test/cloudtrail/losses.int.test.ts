@@ -36,7 +36,7 @@ test.serial("audit verify reports a service's log whose folder is missing", asyn
 })
 
 test('the audit records of a deleted HSM are reported as lost when the audit log is removed', async (t) => {
-  const home = await startInstance(t)
+  const home = await startInstance(t, { permanent: true })
   const [cluster] = (await home.status()).clusters
   const HsmId = cluster?.hsms[0]?.hsmId
   await callJson(home.ready.endpoint, 'cloudhsm', 'DeleteHsm', { ClusterId: cluster?.clusterId, HsmId })

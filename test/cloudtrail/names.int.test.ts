@@ -6,7 +6,7 @@ import { shareInstance } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 import { callJson, callQuery, deliveryPolicy, history } from './calls.ts'
 
-const instance = shareInstance(test, '--empty')
+const instance = shareInstance(test, { args: ['--empty'] })
 
 const by = (AttributeKey: string, AttributeValue: string): object => ({
   LookupAttributes: [{ AttributeKey, AttributeValue }],
@@ -113,7 +113,7 @@ const delivered = async (endpoint: string): Promise<string> => {
 }
 
 test("a trail that selects by operation name receives the events under CloudTrail's event name, except in strict mode", async (t) => {
-  const [usual, strict] = await Promise.all([instance(), startInstance(t, '--empty', '--strict')])
+  const [usual, strict] = await Promise.all([instance(), startInstance(t, { args: ['--empty', '--strict'] })])
   t.regex(await delivered(usual.ready.endpoint), /"eventName":"ListObjects"/)
   t.notRegex(await delivered(strict.ready.endpoint), /ListObjects/)
 })

@@ -8,7 +8,7 @@ import { callJson, deliveryPolicy, type TrailRecord } from './calls.ts'
 const [OWNER, GUEST] = ['000000000000', '444455556666']
 
 test('a trail on a bucket records copies into it, listings, DeleteObjects, and allowed and denied reads by outsiders', async (t) => {
-  const { endpoint } = (await startInstance(t, '--empty')).ready
+  const { endpoint } = (await startInstance(t, { args: ['--empty'] })).ready
   const [s3, guest] = [s3At(endpoint), s3At(endpoint, GUEST)]
   const [logs, Bucket, other] = [await bucketWith(s3), await bucketWith(s3), await bucketWith(s3, 'file')]
   const arn = `arn:aws:s3:::${Bucket}`

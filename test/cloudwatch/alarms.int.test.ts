@@ -12,7 +12,7 @@ import { firesAndClears, optionsOf, unhealthy } from './alarms-setup.ts'
 const around = () => ({ StartTime: new Date(Date.now() - 3_600_000), EndTime: new Date(Date.now() + 3_600_000) })
 
 test('an alarm fires while a zone is down and then clears, and alarms and data survive kill -9', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   await firesAndClears(t, instance)
   const MetricData = [{ MetricName: 'Orders', Value: 7 }]
   await new CloudWatch(optionsOf(instance)).putMetricData({ Namespace: 'Shop', MetricData })
@@ -70,7 +70,7 @@ test('both AWS CLIs list HSM metrics and put alarms, and defective alarms are re
 
 test('a metric filter counts each later failed login once, even across a restart, and triggers an alarm', async (t) => {
   if (!hasTools(t, 'aws')) return
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const group = ['--log-group-name', `/aws/cloudhsm/${(await instance.status()).clusters[0]?.clusterId}`]
   const logs = async (...args: ReadonlyArray<string>): Promise<string> => {
     const options = ['--endpoint-url', instance.ready.endpoint, '--output', 'text', 'logs']

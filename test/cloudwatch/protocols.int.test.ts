@@ -2,13 +2,13 @@ import { gzipSync } from 'node:zlib'
 import { CloudWatch, type PutMetricAlarmInput, ResourceNotFound } from '@aws-sdk/client-cloudwatch'
 import { AwsJson1_0Protocol, AwsQueryProtocol, AwsSmithyRpcV2CborProtocol } from '@aws-sdk/core/protocols'
 import test from 'ava'
-import { REGION, startInProcess } from '../aws-api/in-process.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
+import { REGION, startWithClients } from '../aws-api/with-clients.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
-const instance = await startInProcess()
-test.after.always(instance.close)
+const instance = await startWithClients(sharedOwner(test))
 
 const PROTOCOLS = [
   ['JSON', AwsJson1_0Protocol, '111111111111'],

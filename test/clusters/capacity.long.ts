@@ -18,7 +18,7 @@ test.serial('service processes over NATS apply the configured capacity and quota
 })
 
 test.serial('without --capacity, a single HSM does not throttle under load', async (t) => {
-  const { instance, load } = await undersized(t, await startInstance(t))
+  const { instance, load } = await undersized(t, await startInstance(t, { permanent: true }))
   if (load === undefined) return
   const { perSecond, failed } = await load(THREADS, MILLIS)
   t.log(`${perSecond} signatures a second`)

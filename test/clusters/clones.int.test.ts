@@ -1,7 +1,7 @@
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { startWithAwsCli } from '../aws-api/with-aws-cli.ts'
-import { ADMIN, type As, bin, dataOf, USER1 } from '../support/instance.ts'
+import { withAwsCli } from '../aws-api/with-aws-cli.ts'
+import { ADMIN, type As, bin, dataOf, USER1, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { makeClone, onBoth } from './clones-setup.ts'
 
@@ -12,7 +12,7 @@ const ALICE: As = { role: 'crypto-user', pin: 'alice:password2' }
 test.serial(
   'keys and users can be replicated to a cloned cluster, also after they were deleted from the clone',
   async (t) => {
-    const instance = await startWithAwsCli(t)
+    const instance = withAwsCli(t, await startInstance(t))
     if (instance === undefined) return
     const [source, clone] = await makeClone(instance)
     const cli = async <A>(as: As, line: string, code = 0): Promise<A> => {

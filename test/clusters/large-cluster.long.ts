@@ -32,7 +32,7 @@ const addHsm = async (instance: Instance, aws: CloudHSMV2Client, count: number):
 }
 
 test('a cluster of 28 HSMs replicates a key, and converges again after a restart', async (t) => {
-  const instance = await startInstance(t, ...QUOTA)
+  const instance = await startInstance(t, { permanent: true, args: QUOTA })
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
   const aws = new CloudHSMV2Client({ endpoint: instance.ready.endpoint, region: 'us-east-1', credentials })
   t.teardown(() => aws.destroy())
@@ -67,7 +67,7 @@ const makeKeys = async (t: ExecutionContext, { ready }: Instance, count: number)
 }
 
 test('a cluster with the maximum number of keys converges, recovers and replays its logs', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   let begun = performance.now()
   const share = (connection: number): number =>
     Math.floor(KEYS / CONNECTIONS) + (connection < KEYS % CONNECTIONS ? 1 : 0)

@@ -8,7 +8,7 @@ test.serial('HSMs in FIPS mode generate ML-DSA keys only with --ml-dsa-in-fips',
   const usual = await startInstance(t)
   const refused = await usual.cloudhsmCli(USER1, ...MAKE, ...LABELS)
   t.is(refused.status, 1, refused.text)
-  const newer = await startInstance(t, '--ml-dsa-in-fips')
+  const newer = await startInstance(t, { args: ['--ml-dsa-in-fips'] })
   const made = await newer.cloudhsmCli(USER1, ...MAKE, ...LABELS)
   t.is(made.status, 0, made.text)
 })

@@ -1,7 +1,8 @@
 import { copyFile, mkdtemp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { type InstanceWithAwsCli, startWithAwsCli } from '../aws-api/with-aws-cli.ts'
+import { startInstance } from '../support/instance.ts'
+import { type InstanceWithAwsCli, withAwsCli } from '../aws-api/with-aws-cli.ts'
 import { makeNonFipsCluster } from '../support/non-fips-cluster.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
@@ -24,7 +25,7 @@ test.serial(
   'outside FIPS mode, openssl verifies Ed25519 and ML-DSA signatures and unwraps an RSA-PKCS key',
   async (t) => {
     const path = requireTool(t, 'openssl')
-    const instance = path === undefined ? undefined : await startWithAwsCli(t, '--empty')
+    const instance = path === undefined ? undefined : withAwsCli(t, await startInstance(t, { args: ['--empty'] }))
     if (path === undefined || instance === undefined) return
     const { file } = instance
     const { openssl, cli } = await makeNonFipsCluster(t, instance)

@@ -241,7 +241,7 @@ const SCOPE = '000000000000/20260101/us-east-1/cloudhsm/aws4_request'
 const AUTHORIZATION = `AWS4-HMAC-SHA256 Credential=${SCOPE}, SignedHeaders=host, Signature=${'0'.repeat(64)}`
 
 test.serial('invalid input at the AWS endpoint gets the matching error, and the endpoint keeps serving', async (t) => {
-  const { ready, process: running } = await startInstance(t, '--empty')
+  const { ready, process: running } = await startInstance(t, { permanent: true, args: ['--empty'] })
   const good = {
     'content-type': 'application/x-amz-json-1.1',
     'x-amz-target': 'BaldrApiService.DescribeClusters',

@@ -76,7 +76,7 @@ const keysFrom = async ({ ready }: Running, from: number): Promise<ReadonlyArray
 }
 
 test.serial('chart history survives a restart, and a timed fault does not delay shutdown', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const from = Math.floor(Date.now() / 1000 / PERIOD_SECONDS) * PERIOD_SECONDS
   const before = await until(
     () => keysFrom(instance, from),

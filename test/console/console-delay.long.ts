@@ -9,7 +9,7 @@ const ROUNDS = 11
 test('the console shows each lost zone, and the test prints how long that took', async (t) => {
   const path = requireTool(t, 'chromium')
   if (path === undefined) return
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const { page } = await openPage(await openBrowser(t, path), instance.ready.console)
   const shown = await timesOfText(page, 'zone down')
   const began: number[] = []

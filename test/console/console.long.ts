@@ -2,17 +2,17 @@ import test from 'ava'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import { makeKey } from '../support/make-key.ts'
 import { until } from '../support/until.ts'
-import { type Instance, startInstance, up, USER1 } from '../support/instance.ts'
+import { type PermanentInstance, startInstance, up, USER1 } from '../support/instance.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser.ts'
 
 const browserFor = shareBrowser(test)
 const owner = sharedOwner(test)
 
-let instance: Instance
+let instance: PermanentInstance
 test.before(async () => {
   // Avoid the default port, which another instance could take during the restart.
-  instance = await startInstance(owner, '--console-port', String(await freePort()))
+  instance = await startInstance(owner, { permanent: true, args: ['--console-port', String(await freePort())] })
 })
 
 test.serial('the console shows a deleted key in the past, and its URL opens the same moment', async (t) => {
@@ -192,7 +192,7 @@ test.serial('the page shows past and new calls after a clock jump, and reconnect
 test.serial('an open console drops the keys that a reset has discarded', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const own = await startInstance(t, '--allow-reset')
+  const own = await startInstance(t, { permanent: true, args: ['--allow-reset'] })
   await own.hsmlab('checkpoint')
   await makeKey(t, own, 'discarded')
   const { page } = await openPage(browser, own.ready.console)

@@ -113,7 +113,7 @@ test.serial('a profile warns of a program that searches for its key before each 
 test.serial("a key's page and the audit report show who shared and used a key", async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   await useHsmKeys(t, instance)
   await useKmsKey(t, instance)
   const { page } = await openPage(browser, instance.ready.console, { height: 1060 })
@@ -130,7 +130,7 @@ test.serial("a key's page and the audit report show who shared and used a key", 
 test.serial('the console shows a lost zone while programs sign', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   for (const label of LABELS) {
     await instance.cloudhsmCli(USER1, ...`key generate-symmetric aes --key-length-bytes 32 --label ${label}`.split(' '))
   }

@@ -6,7 +6,7 @@ import { freePorts } from '../support/free-ports.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { CANARY, databaseTools, hasBytes, untilStatus } from './database-tools.ts'
 
-const shared = shareInstance(test)
+const shared = shareInstance(test, { permanent: true })
 
 const WRITE = ['CREATE TABLE t (a text)', `INSERT INTO t VALUES ('${CANARY}')`, 'CHECKPOINT', 'SELECT a FROM t']
 const READ = 'SELECT a FROM t'

@@ -283,7 +283,7 @@ test('an instance shows its IAM instance profile until the profile is removed', 
 for (const options of [[], ['--strict']]) {
   const isStrict = options.length > 0
   test(`${isStrict ? 'strict mode refuses' : 'hsmlab accepts'} unknown key pairs and profiles, and the creation of a cluster's log group`, async (t) => {
-    const instance = await startInstance(t, ...options)
+    const instance = await startInstance(t, { args: options })
     const client = sdkFor(t, instance.ready.endpoint)
     if (client === undefined) return
     const [ec2, logs] = [client('EC2'), client('CloudWatchLogs')]

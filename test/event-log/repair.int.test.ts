@@ -18,7 +18,7 @@ test.after.always(async () => {
 let undamaged: Home
 let KeyId: string
 test.before(async () => {
-  const instance = await startInstance({ teardown: (end) => void ends.push(end) })
+  const instance = await startInstance({ teardown: (end) => void ends.push(end) }, { permanent: true })
   const { kms, s3, ec2 } = clientsAt(instance)
   KeyId = (await kms.createKey({})).KeyMetadata!.KeyId!
   for (const Bucket of ['orders', 'drafts']) await s3.createBucket({ Bucket })

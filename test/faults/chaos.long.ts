@@ -10,7 +10,7 @@ import { connectProgram } from '@hsmlab/scenario/program'
 import { wireSigners } from '../support/signers.ts'
 
 test.serial('no signature fails while the HSMs are killed and healed one after another', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const signers = await wireSigners(t, instance, 4)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
   for (const { hsmId } of await hsmsOf(instance)) {
@@ -30,7 +30,7 @@ const UNAVAILABLE =
 test.serial(
   'a two-HSM cluster that loses one HSM refuses to use its keys until the availability check is disabled',
   async (t) => {
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { permanent: true })
     const programs = systemPrograms(t, instance)
     if (programs === undefined) return
     const { ready, file, data } = instance

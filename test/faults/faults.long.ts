@@ -46,7 +46,7 @@ const replayGivesTheLiveState = async (t: ExecutionContext, { asked }: Home): Pr
 test.serial(
   'no client fails during zone, HSM, disk and clock faults, and the HSMs converge after healing',
   async (t) => {
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { permanent: true })
     const signers = await startSigners(t, instance)
     const [first, second, third] = (await hsmsOf(instance)).map(({ hsmId }) => hsmId)
     for (const args of [
@@ -77,7 +77,7 @@ test.serial(
 )
 
 test.serial('an HSM stops responding while its random generator repeats values', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const signers = await startSigners(t, instance)
   const hsmId = (await hsmsOf(instance))[1]?.hsmId ?? ''
   const answers = async (): Promise<boolean> =>
@@ -104,7 +104,7 @@ const replaced = async (t: ExecutionContext, instance: Home, lost: HsmStatus | u
 }
 
 test.serial('a tampered or corrupted HSM is replaced, and never returns a wrong result', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const signers = await startSigners(t, instance)
   await makeKey(t, instance, 'before')
   const damaged: string[] = []
@@ -134,7 +134,7 @@ test.serial('a tampered or corrupted HSM is replaced, and never returns a wrong 
   t.deepEqual(replayReport.broken.map(({ log }) => log).toSorted(), damaged.toSorted())
 })
 
-const sharedInstance = shareInstance(test)
+const sharedInstance = shareInstance(test, { permanent: true })
 
 /** The instance of the next three tests, and its first HSM. The first test injects the faults that the others use. */
 const shared = async (): Promise<Readonly<{ instance: Instance; hsmId: string }>> => {

@@ -10,7 +10,7 @@ import { tlsServerSigner } from '../support/signers.ts'
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 
 test.serial('a PKCS#11 session survives the loss of every HSM that it has used', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const programs = systemPrograms(t, instance)
   if (programs === undefined) return
   const tls = await tlsServerSigner(t, instance, programs)
@@ -44,7 +44,7 @@ test.serial('a PKCS#11 session survives the loss of every HSM that it has used',
 test.serial(
   'with all HSMs down, signing fails with CKR_DEVICE_ERROR after ten seconds, and works again when they return',
   async (t) => {
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { permanent: true })
     const program = await connectProgram(instance.ready.pkcs11Socket)
     t.teardown(program.close)
     const session = await program.openSession()

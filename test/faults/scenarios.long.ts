@@ -20,7 +20,7 @@ timeline:
 `
 
 test.serial('Ctrl-C heals the faults of a scenario in a running instance, and keeps its keys', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const programs = systemPrograms(t, instance)
   if (programs === undefined) return
   await writeFile(instance.file('scenario.yaml'), INTERRUPTED)
@@ -40,7 +40,7 @@ test.serial('Ctrl-C heals the faults of a scenario in a running instance, and ke
 })
 
 test.serial('a scenario whose process is killed leaves no fault behind', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   await writeFile(instance.file('scenario.yaml'), INTERRUPTED)
   const args = ['chaos', 'run', instance.file('scenario.yaml'), '--data', instance.data, '--report', instance.folder]
   const running = launch(NODE, [bin('hsmlab'), ...args], { cwd: instance.folder })

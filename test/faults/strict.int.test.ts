@@ -9,7 +9,7 @@ import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
 import { failuresInLostZone, javaProgram } from './strict-setup.ts'
 
-const strictInstance = shareInstance(test, '--strict')
+const strictInstance = shareInstance(test, { args: ['--strict'] })
 
 test.serial('in strict mode, in-flight signatures in a lost zone fail, and later ones succeed', async (t) => {
   const instance = await strictInstance()

@@ -29,7 +29,7 @@ let hosts: Hosts | undefined
 const startHosts = async (t: ExecutionContext): Promise<Hosts | undefined> => {
   const server = await startNats(t, 'always', owner)
   if (server === undefined) return undefined
-  const instance = { ...(await startInstance(owner, ...overNats(server))), server }
+  const instance = { ...(await startInstance(owner, { permanent: true, args: overNats(server) })), server }
   const [zone, proxy, third] = [await otherHost(owner), await otherHost(owner), await otherHost(owner)]
   await makeKey(t, instance, 'before')
   const before = (await hsmsOf(instance)).map(({ hsmId }) => hsmId)

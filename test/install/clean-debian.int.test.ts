@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { wiredHosts } from '../support/own-network.ts'
 import { until } from '../support/until.ts'
-import { PIN, startInstanceIn, USER1, type Arguments } from '../support/instance.ts'
+import { PIN, startInstance, USER1, type Arguments } from '../support/instance.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { inTrixie, requireTool } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
@@ -54,7 +54,7 @@ test('a TLS server on a clean Debian with only the installed client and Node kee
   const busybox = requireTool(t, 'busybox')
   if (debian === undefined || busybox === undefined) return
   const [host, client] = await wiredHosts(t, busybox)
-  const instance = await startInstanceIn(host.enter, t, '--listen', host.address)
+  const instance = await startInstance(t, { permanent: true, enter: host.enter, args: ['--listen', host.address] })
   const folder = await makeFolder(t)
   const prefix = join(folder, 'cloudhsm')
   t.is((await instance.hsmlab('install-client', '--prefix', prefix)).status, 0)

@@ -17,7 +17,7 @@ test.serial(
   async (t) => {
     if (requireTool(t, 'pkcs11-tool') === undefined) return
     const address = ownAddress()
-    const instance = await startInstance(t, '--listen', address, '--host', address)
+    const instance = await startInstance(t, { permanent: true, args: ['--listen', address, '--host', address] })
     const { prefix, cli, configure, asUser } = await installed(t, instance)
     const placeholder = 'Config key hostname has invalid value %%HSM_IP_ADDRESS%%'
     t.true(dataOf<string>(await cli('cluster', 'hsm-info')).startsWith(placeholder))
@@ -57,7 +57,7 @@ test.serial(
 test.serial('the client writes the cause of failed calls to the configured log file', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
-  const instance = await startInstance(t, '--listen', address)
+  const instance = await startInstance(t, { permanent: true, args: ['--listen', address] })
   const { prefix, configure, asUser } = await installed(t, instance)
   await configure('pkcs11', '-a', address)
   const log = join(prefix, 'run/cloudhsm-pkcs11.log')
@@ -79,7 +79,7 @@ test.serial('the client writes the cause of failed calls to the configured log f
 test.serial('~ in client settings expands to the home folder', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
-  const instance = await startInstance(t, '--listen', address)
+  const instance = await startInstance(t, { args: ['--listen', address] })
   const { folder: HOME, file } = instance
   const variables = { HOME, CLOUDHSM_CONFIG_FILENAME: '~/own/etc/hsm.cfg' }
   const { cli, asUser } = await installed(t, instance, variables)

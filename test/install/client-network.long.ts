@@ -10,7 +10,7 @@ import { installed, PAIR } from './client-network-setup.ts'
 test.serial('all programs read the file that CLOUDHSM_CONFIG_FILENAME names', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
-  const instance = await startInstance(t, '--listen', address)
+  const instance = await startInstance(t, { permanent: true, args: ['--listen', address] })
   const folder = await makeFolder(t)
   const file = join(folder, 'own/etc/hsm.json')
   const { prefix, cli, asUser, configure } = await installed(t, instance, { CLOUDHSM_CONFIG_FILENAME: file })

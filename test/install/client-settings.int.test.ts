@@ -17,7 +17,7 @@ import { until } from '../support/until.ts'
 import { type Case, CASES, type Settings, type Transport, type Where } from './client-settings-cases.ts'
 
 const address = ownAddress()
-const instance = shareInstance(test, '--listen', address)
+const instance = shareInstance(test, { args: ['--listen', address] })
 
 /** `signs`: a command that signs with the only key, run in the instance's home folder. */
 type Client = Readonly<{

@@ -32,7 +32,7 @@ test.serial(
   async (t) => {
     if (!hasTools(t, 'libhsmlab_pkcs11.so')) return
     const [port] = await freePorts(1)
-    const instance = await startInstance(t, '--listen', `127.0.0.1:${port}`)
+    const instance = await startInstance(t, { args: ['--listen', `127.0.0.1:${port}`] })
     const { clusterId, address, written, program } = await installed(t, instance)
     const expected = { cluster_id: clusterId, servers: [{ hostname: '127.0.0.1', port, enable: true }] }
     for (const tool of ['cli', 'pkcs11', 'jce', 'dyn', 'openssl-provider']) {

@@ -8,7 +8,7 @@ import { findTool } from '../support/tools.ts'
 import { SEARCH, VARYING, ZONE_AND_AUDIT } from './readme-sections.ts'
 
 test.serial('the commands of docs/guides/clusters.md create a cluster that generates keys', async (t) => {
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { args: ['--empty'] })
   const isFollowed = await followSection(t, instance, 'docs/guides/clusters.md', 'Create a cluster with the AWS CLI', {
     tools: ['aws', 'openssl', 'pkcs11-tool'],
     preparation: `PATH='${dirname(findTool('aws') ?? '/')}':$PATH`,

@@ -5,7 +5,7 @@ import { root } from '../support/repository.ts'
 import { SEARCH, VARYING } from './readme-sections.ts'
 
 test("the README's search finds the lost key, and passes the corrected program", async (t) => {
-  await followSection(t, await startInstance(t), 'README.md', SEARCH, {
+  await followSection(t, await startInstance(t, { permanent: true }), 'README.md', SEARCH, {
     preparation: `mkdir examples && cp -R '${root}/examples/data-key' examples/ && ln -s '${root}/node_modules' .`,
     failing: /buggy\.mjs/,
     varying: VARYING,

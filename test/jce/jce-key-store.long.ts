@@ -11,7 +11,7 @@ import { shareInstance } from '../support/shared-instance.ts'
 import { toolOf } from '../support/tools.ts'
 
 const address = ownAddress()
-const instance = shareInstance(test, '--strict', '--listen', address)
+const instance = shareInstance(test, { permanent: true, args: ['--strict', '--listen', address] })
 
 const sourceOf = (name: string): string => join(root, 'test/jce', `${name}.java`)
 

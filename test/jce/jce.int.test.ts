@@ -10,7 +10,7 @@ import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
 const address = ownAddress()
-const instance = shareInstance(test, '--listen', address)
+const instance = shareInstance(test, { args: ['--listen', address] })
 
 const sourceOf = (name: string): string => join(root, 'test/jce', `${name}.java`)
 

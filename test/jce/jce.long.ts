@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import test, { type ExecutionContext } from 'ava'
 import { ownProgram } from '@hsmlab/ports/programs'
-import { startWithAwsCli } from '../aws-api/with-aws-cli.ts'
+import { withAwsCli } from '../aws-api/with-aws-cli.ts'
 import { shakeHands, startServer, VERSIONS, visit } from '../openssl/web-server.ts'
 import { registerProvider } from '../support/java-security.ts'
 import { ownAddress } from '../support/network.ts'
@@ -55,7 +55,7 @@ const toolIn =
 test('every algorithm, key and login of the provider works, and keytool and jarsigner use each kind of key', async (t) => {
   if (!hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return
   const address = ownAddress()
-  const home = await startWithAwsCli(t, '--empty', '--listen', address)
+  const home = withAwsCli(t, await startInstance(t, { permanent: true, args: ['--empty', '--listen', address] }))
   if (home === undefined) return
   await makeNonFipsCluster(t, home)
   const options = ['--enable-clear-key-extraction-in-software', '--enable-ecdh-without-kdf']
@@ -124,7 +124,7 @@ test('Tomcat serves TLS with keys in the HSMs during an HSM failure and after an
   const tomcat = requireTool(t, 'tomcat')
   if (tomcat === undefined || !hasTools(t, 'cloudhsm-jce.jar', 'openssl')) return
   const address = ownAddress()
-  const home = await startInstance(t, '--listen', address)
+  const home = await startInstance(t, { permanent: true, args: ['--listen', address] })
   t.teardown(() => home.hsmlab('down'))
   const classPath = await install(t, home, join(home.data, 'customerCA.crt'), '-a', address)
   const security = await registerProvider(home)

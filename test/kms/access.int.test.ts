@@ -1,8 +1,6 @@
 import * as kms from '@aws-sdk/client-kms'
-import { readIamFile } from '@hsmlab/aws-front'
 import test, { type ExecutionContext } from 'ava'
-import * as E from 'fp-ts/lib/Either.js'
-import { startInProcess } from '../aws-api/in-process.ts'
+import { startWithClients } from '../aws-api/with-clients.ts'
 
 const ACCOUNT = '111122223333'
 const PARTNER = '444455556666'
@@ -45,10 +43,7 @@ const file = {
 type Name = 'owner' | 'nobody' | 'clerk' | 'tidy' | 'guest' | 'visitor'
 
 const start = async (t: ExecutionContext) => {
-  const iam = readIamFile(JSON.stringify(file))
-  if (E.isLeft(iam)) throw new Error(iam.left)
-  const instance = await startInProcess({ iam: iam.right })
-  t.teardown(instance.close)
+  const instance = await startWithClients(t, { iam: JSON.stringify(file) })
   const users = { ...file.accounts[ACCOUNT]?.users, ...file.accounts[PARTNER]?.users } as Readonly<
     Record<Name, ReturnType<typeof user>>
   >

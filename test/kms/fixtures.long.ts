@@ -16,7 +16,7 @@ test("two instances with the same fixtures decrypt each other's ciphertexts", as
     path,
     JSON.stringify({ kms: [{ id: ID, alias: 'alias/orders', material: MATERIAL.toString('hex') }] }),
   )
-  const one = await startInstance(t, '--empty', '--fixtures', path)
+  const one = await startInstance(t, { permanent: true, args: ['--empty', '--fixtures', path] })
   const other = await startCluster({ fixtures: path })
   t.teardown(other.stop)
   const [from, to] = [one.ready.endpoint, other.endpoint].map((endpoint) => checkedClient(t, endpoint, undefined))

@@ -4,7 +4,7 @@ import test from 'ava'
 import { shareInstance } from '../support/shared-instance.ts'
 import { importInto } from './clients.ts'
 
-const instance = shareInstance(test, '--empty')
+const instance = shareInstance(test, { args: ['--empty'] })
 
 const Plaintext = Buffer.from('hello')
 const NEW = { ImportType: 'NEW_KEY_MATERIAL' } as const

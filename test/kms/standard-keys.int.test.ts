@@ -12,20 +12,21 @@ import {
 } from 'node:crypto'
 import * as kms from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
-import { type InProcessInstance, startInProcess } from '../aws-api/in-process.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
+import { type InstanceWithClients, startWithClients } from '../aws-api/with-clients.ts'
 import { readServiceModel, type ServiceModel } from '../aws-api/service-model.ts'
 import { requireTool } from '../support/tools.ts'
 import { checkedClient, importInto } from './clients.ts'
 
-let instance: InProcessInstance
+let instance: InstanceWithClients
 let model: ServiceModel | undefined
 
+const owner = sharedOwner(test)
 test.before(async (t) => {
-  instance = await startInProcess()
+  instance = await startWithClients(owner)
   const python = requireTool(t, 'botocore')
   model = python === undefined ? undefined : readServiceModel(python, 'kms')
 })
-test.after.always(() => instance.close())
 
 const clientFor = (t: ExecutionContext, of: Parameters<typeof checkedClient>[3] = {}): kms.KMSClient =>
   checkedClient(t, instance.endpoint, model, of)

@@ -9,7 +9,7 @@ const PAGE = 'docs/guides/kms.md'
 test('the AWS CLI creates a key store, as the manual shows', async (t) => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const preparation = `aws() { '${preloadedAws(aws)}' "$@"; }\nln -s "${instance.data}" .hsmlab`
   t.true(await followSection(t, instance, PAGE, 'Create a key store', { preparation }))
 })

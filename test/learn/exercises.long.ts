@@ -24,7 +24,7 @@ const asTyped = (command: string): string =>
 for (const { name, steps, own } of EXERCISES) {
   test.serial(`the commands of ${name} complete all its steps`, async (t) => {
     if (!hasTools(t, 'aws', 'openssl', 'bash')) return
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { permanent: true })
     const options = { cwd: instance.folder, env: { ...process.env, HSMLAB_DATA: instance.data } }
     if (own !== undefined) t.teardown(() => run(NODE, [bin('hsmlab'), 'down', '--data', own.folder], options))
     const learning = launch(NODE, [bin('hsmlab'), 'learn', name], options)
@@ -71,7 +71,7 @@ timeline:
 
 test.serial('neither the ready-made cluster nor a scenario completes a step', async (t) => {
   if (!hasTools(t, 'bash')) return
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const begun = async (): Promise<ReadonlyArray<string>> => {
     const { exercises } = await instance.asked<{ exercises: Array<{ name: string; done: number }> }>('learn')
     return exercises.filter(({ done }) => done > 0).map(({ name, done }) => `${name} ${done}`)

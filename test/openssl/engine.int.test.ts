@@ -16,7 +16,7 @@ import { checkSignatures, shakeHands, startServer, visit } from './web-server.ts
 
 /** Clients connect to hsmlab over the network, as CloudHSM clients do. */
 const address = ownAddress()
-const instance = shareInstance(test, '--listen', address)
+const instance = shareInstance(test, { args: ['--listen', address] })
 
 type Ready = Readonly<{ home: Instance; env: NodeJS.ProcessEnv }>
 let ready: Promise<Ready> | undefined
@@ -143,5 +143,5 @@ test.serial('Apache works with the settings of the AWS guide', async (t) => {
 
 test.serial('following the page on CloudHSM configurations produces a key file and a certificate', async (t) => {
   const tools = ['libcloudhsm_openssl_engine.so', 'openssl'] as const
-  await followPage(t, await startInstance(t, '--strict'), 'cloudhsm-configuration', { tools })
+  await followPage(t, await startInstance(t, { args: ['--strict'] }), 'cloudhsm-configuration', { tools })
 })

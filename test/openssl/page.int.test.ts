@@ -2,7 +2,7 @@ import test from 'ava'
 import { followPage } from '../support/page.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 
-const instance = shareInstance(test, '--strict')
+const instance = shareInstance(test, { args: ['--strict'] })
 const tools = ['openssl', 'openssl pkcs11 engine', 'pkcs11-tool'] as const
 
 test.serial('OpenSSL creates certificates, signs and decrypts with keys in the HSM', async (t) =>

@@ -102,7 +102,7 @@ for (const [name, tool, setup, library] of CASES) {
     const program = requireTool(t, tool)
     if (program === undefined || !hasTools(t, 'openssl', `libcloudhsm_openssl_${library}.so`)) return
     const address = ownAddress()
-    const home = await startInstance(t, '--listen', address)
+    const home = await startInstance(t, { permanent: true, args: ['--listen', address] })
     t.teardown(() => home.hsmlab('down'))
     const env = await prepare(t, home, address, library)
     const ca = await certifySite(home, opensslIn(t, home, {}))

@@ -6,7 +6,7 @@ import { signatureIn, signs } from './traces-setup.ts'
 
 test('a signature is one trace, from C_Sign in the client proxy to the HSM, without secrets', async (t) => {
   const collector = await startCollector(t)
-  const instance = await startInstance(t, '--otlp', collector.url)
+  const instance = await startInstance(t, { args: ['--otlp', collector.url] })
   if (!(await signs(t, instance))) return
   const { call, work } = await signatureIn(collector)
   t.is(call.name, 'C_Sign')

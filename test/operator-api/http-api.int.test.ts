@@ -15,7 +15,7 @@ import { requireTool } from '../support/tools.ts'
 // The SDK would warn of Node 20 in every test.
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
-const instance = shareInstance(test, '--allow-reset')
+const instance = shareInstance(test, { args: ['--allow-reset'] })
 
 type Json = Readonly<Record<string, unknown>>
 type Answer = Readonly<{ status: number; body: Json }>

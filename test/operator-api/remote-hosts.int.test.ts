@@ -5,7 +5,7 @@ import type { AuditReport, FindingsReport, KeyHistory, ReplayReport } from '@hsm
 import { makeKey } from '../support/make-key.ts'
 import { startOverNats } from '../support/nats.ts'
 import { wiredHosts } from '../support/own-network.ts'
-import { makeHome, startInstanceIn } from '../support/instance.ts'
+import { makeHome, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { elsewhere, variablesFor } from './remote-setup.ts'
@@ -16,11 +16,11 @@ test.serial('another host needs TLS, and trusts the host names given at startup'
   if (!hasTools(t, 'root', 'busybox', 'curl')) return
   const [host, client] = await wiredHosts(t, toolOf(t, 'busybox'))
   const settings = ['HSMLAB_CONSOLE_HOST=0.0.0.0', 'HSMLAB_CONSOLE_NAMES=lab.test', `HSMLAB_API_TOKEN=${TOKEN}`]
-  const instance = await startInstanceIn(
-    (command, args) => host.enter(toolOf(t, 'busybox'), ['env', ...settings, command, ...args]),
-    t,
-    '--empty',
-  )
+  const instance = await startInstance(t, {
+    permanent: true,
+    enter: (command, args) => host.enter(toolOf(t, 'busybox'), ['env', ...settings, command, ...args]),
+    args: ['--empty'],
+  })
   const caFile = join(instance.data, 'consoleCA.crt')
   const at = `${host.address}:4581`
   const far = await elsewhere(

@@ -11,21 +11,24 @@ import { openBrowser, openPage } from '../console/browser.ts'
 import { bucketWith, s3At } from '../s3/sdk.ts'
 import { hsmsOf } from '../support/cluster.ts'
 import { makeKey } from '../support/make-key.ts'
-import { type Instance, startInstance } from '../support/instance.ts'
+import { type PermanentInstance, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
 import { type Elsewhere, elsewhere, type Variables, variablesFor } from './remote-setup.ts'
 
 const owner = sharedOwner(test)
-let instance: Instance
+let instance: PermanentInstance
 let variables: Variables
 let far: Elsewhere
 let url: string
 let caFile: string
 
 test.before(async (t) => {
-  instance = await startInstance(owner, '--console-port', '0', '--no-key-availability-check')
+  instance = await startInstance(owner, {
+    permanent: true,
+    args: ['--console-port', '0', '--no-key-availability-check'],
+  })
   await makeKey(t, instance, 'invoices')
   variables = await variablesFor(instance)
   far = await elsewhere(owner, variables)

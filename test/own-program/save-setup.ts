@@ -10,18 +10,18 @@ import {
 } from '@aws-sdk/client-s3'
 import type { ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
-import { makeHome, type Instance, up, type Arguments } from '../support/instance.ts'
+import { makeHome, type PermanentInstance, up, type Arguments } from '../support/instance.ts'
 
 const Bucket = 'orders'
 
-export const clientsOf = ({ ready: { endpoint } }: Pick<Instance, 'ready'>) => {
+export const clientsOf = ({ ready: { endpoint } }: Pick<PermanentInstance, 'ready'>) => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'hsmlab' }
   const settings = { endpoint, region: 'us-east-1', credentials, maxAttempts: 1 }
   return { kms: new KMSClient(settings), s3: new S3Client({ ...settings, forcePathStyle: true }) }
 }
 
 /** Keeps writing objects, each under a new KMS key, so that a saved state in which S3 is ahead of KMS is unreadable. */
-const keepWriting = async (instance: Instance) => {
+const keepWriting = async (instance: PermanentInstance) => {
   const { kms, s3 } = clientsOf(instance)
   await s3.send(new CreateBucketCommand({ Bucket }))
   const state = { written: 0, isStopped: false }
@@ -48,7 +48,11 @@ const keepWriting = async (instance: Instance) => {
   return { written: () => state.written, stop: () => ((state.isStopped = true), writing) }
 }
 
-export const savesUnderLoad = async (t: ExecutionContext, instance: Instance, ...way: Arguments): Promise<void> => {
+export const savesUnderLoad = async (
+  t: ExecutionContext,
+  instance: PermanentInstance,
+  ...way: Arguments
+): Promise<void> => {
   await instance.configure('configure-pkcs11', '--disable-key-availability-check')
   const file = instance.file('state')
   const writer = await keepWriting(instance)

@@ -11,10 +11,10 @@ import { privateHome } from './private-home.ts'
 import { clientsOf, savesUnderLoad } from './save-setup.ts'
 
 test('a state saved under load has every acknowledged write, and starts in another folder', async (t) =>
-  savesUnderLoad(t, await startInstance(t)))
+  savesUnderLoad(t, await startInstance(t, { permanent: true })))
 
 test('run --from starts a saved state, and up --from refuses damaged files', async (t) => {
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { permanent: true, args: ['--empty'] })
   const { KeyMetadata } = await clientsOf(instance).kms.send(new CreateKeyCommand({}))
   await instance.stop()
   const file = instance.file('state')

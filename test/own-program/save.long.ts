@@ -23,7 +23,7 @@ test('a database saved during writes runs beside the original, and also starts f
     await untilStatus(() => described('DBInstanceStatus'), 'available')
     return `owner:pass-word-1@${await described('Endpoint.Address')}:${port}/postgres`
   }
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const login = ['--master-username', 'owner', '--master-user-password', 'pass-word-1', '--port', String(port)]
   const kind = ['--engine', 'postgres', '--db-instance-class', 'db.t4g.micro', '--allocated-storage', '20']
   await tools.awsAt(instance)('rds', 'create-db-instance', ...named, ...login, ...kind, '--storage-encrypted')

@@ -43,7 +43,7 @@ test.serial('a failed PKCS#11 call writes its reason to the configured log file'
 test.serial(
   'cloudhsm-cli writes to the log file set with configure-cli, even when hsmlab is not running',
   async (t) => {
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { permanent: true })
     const log = instance.file('cli.log')
     await instance.configure('configure-cli', '--log-file', log)
     await instance.cloudhsmCli({ role: 'admin', pin: 'admin:not-the-password' }, 'key', 'list')

@@ -26,7 +26,7 @@ const residentBytes = async ({ ready }: Instance): Promise<number> =>
 test.serial(
   'garbage on the PKCS#11 socket gets a response or a disconnect, and does not disturb signing',
   async (t) => {
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { permanent: true })
     const signers = await wireSigners(t, instance, 2)
     t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
     for (const [what, stream] of hostileP11Streams()) {
@@ -43,7 +43,7 @@ test.serial(
 )
 
 test.serial('invalid calls return the error codes that PKCS#11 specifies', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const program = await connectProgram(instance.ready.pkcs11Socket)
   t.teardown(program.close)
   const stranger = await connectProgram(instance.ready.pkcs11Socket)
@@ -88,7 +88,7 @@ test.serial('invalid calls return the error codes that PKCS#11 specifies', async
 test.serial(
   'garbage on the cloudhsm-cli and hsmlab sockets gets a response or a disconnect, and does not disturb other clients',
   async (t) => {
-    const instance = await startInstance(t)
+    const instance = await startInstance(t, { permanent: true })
     const { clientSocket, controlSocket } = instance.ready
     const signers = await wireSigners(t, instance, 1)
     t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
@@ -107,7 +107,7 @@ test.serial(
 )
 
 test.serial('a hundred clients that never read their responses do not exhaust memory', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const signers = await wireSigners(t, instance, 1)
   t.teardown(async () => void (await Promise.all(signers.map((signer) => signer.stop()))))
   const before = await residentBytes(instance)

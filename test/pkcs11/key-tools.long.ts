@@ -3,7 +3,7 @@ import { followPage } from '../support/page.ts'
 import { debian13Commands } from '../support/pkcs11.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 
-const instance = shareInstance(test, '--strict')
+const instance = shareInstance(test, { permanent: true, args: ['--strict'] })
 
 test.serial('ssh logs in, signs and certifies with a key in the HSM', async (t) =>
   followPage(t, await instance(), 'ssh', { tools: ['ssh-agent', 'sshd', 'pkcs11-tool'], ports: [2222] }),

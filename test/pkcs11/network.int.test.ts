@@ -12,7 +12,7 @@ const KEY = ['--id', '01']
 
 test.serial("a program on another host signs, given only an address and the customer's CA", async (t) => {
   const address = ownAddress()
-  const instance = await startInstance(t, '--listen', address)
+  const instance = await startInstance(t, { permanent: true, args: ['--listen', address] })
   t.like(instance.ready, { network: `${address}:2223` })
   const programs = await remotePrograms(t, instance, address)
   if (programs === undefined) return
@@ -56,7 +56,7 @@ test.serial('an unusable --listen address is refused with the cause and a hint',
 test.serial('without a cluster, programs cannot connect and the log gives the reason', async (t) => {
   const address = ownAddress()
   const ready = await startInstance(t)
-  const instance = await startInstance(t, '--empty', '--listen', address)
+  const instance = await startInstance(t, { args: ['--empty', '--listen', address] })
   const programs = await remotePrograms(t, ready, address)
   if (programs === undefined) return
   const refused = await programs.tool('--list-slots')

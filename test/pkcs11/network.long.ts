@@ -23,8 +23,8 @@ test.serial(
   'clusters of two hsmlab instances appear as two slots, each with its own CA and error message',
   async (t) => {
     const [address, otherAddress] = [ownAddress(), ownAddress()]
-    const instance = await startInstance(t, '--listen', address)
-    const other = await startInstance(t, '--listen', otherAddress)
+    const instance = await startInstance(t, { permanent: true, args: ['--listen', address] })
+    const other = await startInstance(t, { permanent: true, args: ['--listen', otherAddress] })
     const programs = await remotePrograms(t, other, address)
     if (programs === undefined) return
     const refused = await programs.tool('--list-slots')

@@ -8,6 +8,7 @@ import { root } from '../support/repository.ts'
 import { GLOBAL_PROBES, OPEN_PROBES } from './global-probes.ts'
 import { IAM_PROBES } from './iam-probes.ts'
 import { KMS_PROBES } from './kms-probes.ts'
+import { until } from '../support/until.ts'
 import { clientsOf, type Lab, Plaintext, shareLab } from './lab.ts'
 import type { Probe, Value } from './probe.ts'
 import { S3_PROBES } from './s3-probes.ts'
@@ -44,14 +45,18 @@ const holds = async (t: ExecutionContext, lab: Lab, { values, attempt }: Probe):
   t.fail('the keys do not have their values in the same request')
 }
 
-const warningsOf = ({ logger }: Lab, owner: string): ReadonlyArray<unknown> =>
-  logger.lines
-    .filter(({ level, fields }) => level === 'warn' && fields['policyOf'] === owner)
-    .map(({ fields }) => fields['keys'])
+/** Waits for the first warning, because the log file is written in batches. */
+const warningsOf = ({ logLines }: Lab, owner: string): Promise<ReadonlyArray<unknown>> =>
+  until(
+    async () =>
+      (await logLines())
+        .filter(({ level, policyOf }) => level === 'warn' && policyOf === owner)
+        .map(({ keys }) => keys),
+    (warnings) => warnings.length > 0,
+  )
 
-// This test must run first, because the logger retains only its last lines.
 test.serial('startup warns about unsupported condition keys in the IAM file', async (t) => {
-  t.deepEqual(warningsOf(await withIam(), roleArn('member')), ['aws:PrincipalOrgID'])
+  t.deepEqual(await warningsOf(await withIam(), roleArn('member')), ['aws:PrincipalOrgID'])
 })
 
 for (const probe of PROBES) {
@@ -94,20 +99,20 @@ const named = (keys: ReadonlyArray<string>) => keys.map((key) => (isPrefix(key) 
 test.serial('the log warns about exactly the unsupported condition keys in a key policy', async (t) => {
   const lab = await withIam()
   const statement = deny('kms:Sign', { ...to(ACCOUNT), ...using(named([...KEYS_WITH_VALUE, ...KEYS_WITHOUT_VALUE])) })
-  t.deepEqual(warningsOf(lab, await lab.newKey({}, statement)), [named(KEYS_WITHOUT_VALUE).join(', ')])
+  t.deepEqual(await warningsOf(lab, await lab.newKey({}, statement)), [named(KEYS_WITHOUT_VALUE).join(', ')])
 })
 
 test.serial('the log warns about unsupported condition keys in bucket policies and session policies', async (t) => {
   const lab = await withoutIam()
   const Bucket = await lab.newBucket()
   await lab.putPolicy(Bucket, deny('s3:GetObject', using(['s3:x-amz-server-side-encription', 's3:prefix'])))
-  t.deepEqual(warningsOf(lab, `arn:aws:s3:::${Bucket}`), ['s3:x-amz-server-side-encription'])
+  t.deepEqual(await warningsOf(lab, `arn:aws:s3:::${Bucket}`), ['s3:x-amz-server-side-encription'])
 
   const Policy = policy(
     allow('*', { Resource: 'arn:aws:s3:::b/${aws:PrincipalOrgID}/${*}', ...using(['rds:DatabaseEngine']) }),
   )
   await lab.assume('admin', { RoleSessionName: 'warned', Policy })
-  t.deepEqual(warningsOf(lab, `arn:aws:sts::${ACCOUNT}:assumed-role/admin/warned`), [
+  t.deepEqual(await warningsOf(lab, `arn:aws:sts::${ACCOUNT}:assumed-role/admin/warned`), [
     'rds:DatabaseEngine, aws:PrincipalOrgID',
   ])
 })

@@ -8,12 +8,14 @@ import {
   policy,
   roleArn,
   type Statement,
-  testIam,
+  IAM_FILE,
   to,
   type UserName,
 } from '@hsmlab/aws-front/testing'
 import type { TestFn } from 'ava'
-import { type Credentials, REGION, startInProcess } from '../aws-api/in-process.ts'
+import { type Credentials, REGION, startWithClients } from '../aws-api/with-clients.ts'
+import type { Owner } from '../support/instance.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 
 // The SDK would warn of Node 20.
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
@@ -81,8 +83,8 @@ export const get = async (url: string, headers: Members = {}): Promise<void> => 
   if (!response.ok) throw new Error(text)
 }
 
-export const startLab = async (hasIam: boolean) => {
-  const { endpoint, logger, close } = await startInProcess(hasIam ? { iam: testIam() } : {})
+export const startLab = async (t: Owner, hasIam: boolean) => {
+  const { endpoint, logLines } = await startWithClients(t, hasIam ? { iam: JSON.stringify(IAM_FILE) } : {})
   const as = (name: UserName, region?: string): Clients => clientsOf(endpoint, credentialsOf(name, hasIam), region)
   const owner = as('owner')
   const sessionIn = (xml: string): Clients =>
@@ -95,8 +97,7 @@ export const startLab = async (hasIam: boolean) => {
     sessionIn(await caller.sts('AssumeRole', { RoleArn: roleArn(role), RoleSessionName: 'job', ...members }))
   return {
     endpoint,
-    logger,
-    close,
+    logLines,
     as,
     owner,
     sessionIn,
@@ -128,6 +129,6 @@ export type Lab = Awaited<ReturnType<typeof startLab>>
 /** One instance, shared by the tests of a file. Without IAM, the users are the root users of their accounts. */
 export const shareLab = (test: Pick<TestFn, 'after'>, hasIam = true): (() => Promise<Lab>) => {
   let lab: Promise<Lab> | undefined
-  test.after.always(async () => (await lab)?.close())
-  return () => (lab ??= startLab(hasIam))
+  const owner = sharedOwner(test)
+  return () => (lab ??= startLab(owner, hasIam))
 }

@@ -4,9 +4,10 @@ import { ACCOUNT, allow, deny, PARTNER, policy, roleArn, to } from '@hsmlab/aws-
 import { awsModels } from '@hsmlab/product'
 import { sampleOf } from '../aws-api/generated/sample-of.ts'
 import { type Members, unsigned } from '../aws-api/generated/wire.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { type Clients, element, startLab } from './lab.ts'
 
-const lab = await startLab(true)
+const lab = await startLab(sharedOwner(test), true)
 const { owner } = lab
 const models = await awsModels()
 
@@ -83,8 +84,6 @@ const SnapshotId = await idOf('CreateSnapshot', { VolumeId }, 'snapshotId')
 const AllocationId = await idOf('AllocateAddress', {}, 'allocationId')
 const RouteTableId = await idOf('CreateRouteTable', { VpcId }, 'routeTableId')
 const AssociationId = await idOf('AssociateRouteTable', { RouteTableId, SubnetId }, 'associationId')
-
-test.after.always(lab.close)
 
 /** The paths of all strings in a shape that name a role or an instance profile. */
 const rolePaths = (

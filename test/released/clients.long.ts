@@ -38,7 +38,7 @@ const signWithClientsOf = async (t: ExecutionContext, commit: string): Promise<v
   t.true(existsSync(module) && existsSync(jar))
 
   const address = ownAddress()
-  const instance = await startInstance(t, '--strict', '--listen', address)
+  const instance = await startInstance(t, { permanent: true, args: ['--strict', '--listen', address] })
   const remote = await makeHome(t)
   for (const tool of ['configure-pkcs11', 'configure-jce'] as const) {
     const ca = join(instance.data, 'customerCA.crt')

@@ -15,7 +15,10 @@ for (const release of Object.keys(USERS)) {
 }
 
 test.serial('the saved state of 0.3.0 starts with all its data and history', async (t) => {
-  const instance = await startInstance(t, '--from', join(root, 'test/released/0.3.0.hsmlab'))
+  const instance = await startInstance(t, {
+    permanent: true,
+    args: ['--from', join(root, 'test/released/0.3.0.hsmlab')],
+  })
   await hasAllData(t, instance, '0.3.0')
   await succeeds(t, instance, 'replay', '--verify')
   await succeeds(t, instance, 'audit', 'verify')

@@ -6,7 +6,7 @@ import { run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 
-const instance = shareInstance(test, '--empty')
+const instance = shareInstance(test, { args: ['--empty'] })
 
 test('boto3 reads and changes bucket settings, and the bucket policy controls access', async (t) => {
   const python = requireTool(t, 'botocore')

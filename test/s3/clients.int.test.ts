@@ -9,7 +9,7 @@ import { run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
-const instance = shareInstance(test, '--empty')
+const instance = shareInstance(test, { args: ['--empty'] })
 const Bucket = 'clients'
 const MIB = 1024 ** 2
 

@@ -22,9 +22,15 @@ $ hsmlab audit key sse-c-root
 test('the AWS CLI uses SSE-C keys that the HSMs derive, as the manual shows', async (t) => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
-  await followSection(t, await startInstance(t), 'docs/guides/s3.md', 'Keep an SSE-C key in the HSMs', {
-    tools: ['pkcs11-tool'],
-    preparation: `aws() { '${preloadedAws(aws)}' --endpoint-url "\${AWS_ENDPOINT_URL:?}" "$@"; }`,
-    checks: CHECKS,
-  })
+  await followSection(
+    t,
+    await startInstance(t, { permanent: true }),
+    'docs/guides/s3.md',
+    'Keep an SSE-C key in the HSMs',
+    {
+      tools: ['pkcs11-tool'],
+      preparation: `aws() { '${preloadedAws(aws)}' --endpoint-url "\${AWS_ENDPOINT_URL:?}" "$@"; }`,
+      checks: CHECKS,
+    },
+  )
 })

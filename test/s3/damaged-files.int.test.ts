@@ -22,7 +22,7 @@ const flip = async (path: string): Promise<void> => {
 const cut = async (path: string, bytes: number): Promise<void> => truncate(path, (await stat(path)).size - bytes)
 
 test('audit verify names the bucket and key, or the volume, of each file that is missing or damaged', async (t) => {
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { permanent: true, args: ['--empty'] })
   const { endpoint } = instance.ready
   const s3 = s3At(endpoint)
   const Bucket = await bucketWith(s3)

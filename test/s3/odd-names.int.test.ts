@@ -3,7 +3,7 @@ import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { bucketWith, keysIn, s3At } from './sdk.ts'
 
-const instance = shareInstance(test, '--empty')
+const instance = shareInstance(test, { args: ['--empty'] })
 
 const PIECES = [
   [' ', '  ', '\t', '\n', '\r', '\r\n', '\u0085', '\u00a0', '\u2028', '\ufeff', 'é', 'e\u0301', '€', '😀'],

@@ -63,6 +63,6 @@ test.serial('/health reports the cause while too few HSMs serve, and recovers af
 })
 
 test.serial('with --empty, 200 means that the endpoint is ready', async (t) => {
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { args: ['--empty'] })
   t.is(await statusOf(`${instance.ready.endpoint}/health`), 200)
 })

@@ -41,7 +41,7 @@ const COMMANDS: ReadonlyArray<readonly [line: string, output: RegExp, exitCode?:
   ['hsmlab down', /Stopped/],
 ]
 
-const shared = shareInstance(test)
+const shared = shareInstance(test, { permanent: true })
 
 for (const [line, output, exitCode = 0] of COMMANDS) {
   test.serial(`${line} runs as a process`, async (t) => {

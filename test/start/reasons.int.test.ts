@@ -6,7 +6,7 @@ import { type Instance, USER1 } from '../support/instance.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 
 /** Clients must report the cause of a failure whenever hsmlab knows it. The last test stops the shared instance. */
-const sharedInstance = shareInstance(test)
+const sharedInstance = shareInstance(test, { permanent: true })
 
 const listSlots = async ({ tool }: Programs): Promise<string> => (await tool('--list-slots')).text
 

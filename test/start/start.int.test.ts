@@ -80,7 +80,7 @@ test.serial('hsmlab up starts three HSMs, prints the settings, and locks its dat
 })
 
 test.serial('--empty starts without a cluster', async (t) => {
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { permanent: true, args: ['--empty'] })
   t.deepEqual(instance.ready.clusters, [])
   t.regex((await instance.hsmlab('status')).text, /No cluster/)
   t.deepEqual(
@@ -90,7 +90,7 @@ test.serial('--empty starts without a cluster', async (t) => {
 })
 
 test.serial('Ctrl-C exits with code 0, and removes the sockets and the pid file', async (t) => {
-  const instance = await startInstance(t, '--empty')
+  const instance = await startInstance(t, { permanent: true, args: ['--empty'] })
   const { controlSocket, clientSocket, pkcs11Socket } = instance.ready
   t.is((await stat(pkcs11Socket)).mode & 0o777, 0o600)
   process.kill(instance.ready.pid, 'SIGINT')
@@ -108,7 +108,7 @@ test.serial('Ctrl-C exits with code 0, and removes the sockets and the pid file'
 })
 
 test.serial('after kill -9 the next start has every key and user that was acknowledged', async (t) => {
-  const instance = await startInstance(t)
+  const instance = await startInstance(t, { permanent: true })
   const acknowledged: string[] = []
   const makeKeys = async (worker: number): Promise<void> => {
     for (let i = 0; ; i += 1) {

@@ -21,7 +21,7 @@ const startBench = async (t: ExecutionContext, options: Arguments): Promise<Benc
   const awsPath = requireTool(t, 'aws')
   const opensslPath = requireTool(t, 'openssl')
   if (awsPath === undefined || opensslPath === undefined) return undefined
-  const instance = await startInstance(t, '--empty', ...options)
+  const instance = await startInstance(t, { permanent: true, args: ['--empty', ...options] })
   const { env, folder: cwd } = instance
   const aws: Bench['aws'] = (...args) => run(awsPath, ['--output', 'json', 'cloudhsmv2', ...args], { env, cwd })
   const answered = async <A>(...args: Arguments): Promise<A> => {

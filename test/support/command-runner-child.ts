@@ -15,7 +15,10 @@ const collect = (chunks: Buffer[]): Writable =>
     },
   })
 
-const exitCodeOf = async ({ program, args, variables }: CommandRequest, output: Writable, errors: Writable) => {
+const exitCodeOf = async (request: CommandRequest, output: Writable, errors: Writable) => {
+  const { program, args, folder, data, variables } = request
+  process.chdir(folder)
+  process.env['HSMLAB_DATA'] = data
   const io = { environment: { ...process.env, ...variables }, output, errors }
   const input = Readable.from([])
   switch (program) {

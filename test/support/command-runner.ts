@@ -2,17 +2,21 @@ import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { NODE } from '@hsmlab/ports/programs'
-import { killGroup, launch, type Ran, RUN_MILLIS_MAX, type RunOptions } from './run.ts'
+import { pool } from './pool.ts'
+import { killGroup, launch, type Ran, RUN_MILLIS_MAX } from './run.ts'
 
 /** The programs of hsmlab that end-to-end tests run. */
 export type OwnProgram = 'hsmlab' | 'cloudhsm-cli' | `configure-${'cli' | 'pkcs11' | 'jce'}`
 
-export type CommandRequest = Readonly<{
-  id: number
+/** `folder`: the working folder. `data`: the value of `HSMLAB_DATA`. */
+type Command = Readonly<{
   program: OwnProgram
   args: ReadonlyArray<string>
+  folder: string
+  data: string
   variables: NodeJS.ProcessEnv
 }>
+export type CommandRequest = Command & Readonly<{ id: number }>
 export type CommandReply = Readonly<{ id: number; status: number; stdoutBase64: string; stderr: string }>
 
 /** These commands only read and call a running instance. The others start processes, take locks or handle signals. */
@@ -37,7 +41,10 @@ export const canRunInProcess = (program: OwnProgram, [command = '', ...rest]: Re
     !(command === 'chaos' && (rest.includes('run') || rest.includes('explore'))))
 
 export type CommandRunner = Readonly<{
-  run: (program: OwnProgram, args: ReadonlyArray<string>, variables: NodeJS.ProcessEnv) => Promise<Ran>
+  /** Commands that run at the same time must have the same `folder` and `data`. */
+  run: (command: Command) => Promise<Ran>
+  /** Whether the process is alive, and runs no command. */
+  isIdle: () => boolean
   close: () => Promise<void>
 }>
 
@@ -47,8 +54,8 @@ const CHILD = fileURLToPath(new URL('./command-runner-child.js', import.meta.url
  * Runs many commands as function calls in one process, which saves a start of Node for each. That process is not the test's own,
  * because concurrent tests need different working folders. A command that hangs kills the process, and all commands then reject.
  */
-export const commandRunner = (options: Pick<RunOptions, 'cwd' | 'env'>): CommandRunner => {
-  const child = launch(NODE, [CHILD], options)
+const commandRunner = (): CommandRunner => {
+  const child = launch(NODE, [CHILD])
   let crash = ''
   child.stderr.on('data', (chunk: Buffer) => (crash += chunk.toString()))
   const closed = once(child, 'close')
@@ -61,8 +68,9 @@ export const commandRunner = (options: Pick<RunOptions, 'cwd' | 'env'>): Command
   let nextId = 0
 
   return {
-    run: async (program, args, variables) => {
-      const request: CommandRequest = { id: nextId++, program, args, variables }
+    run: async (command) => {
+      const { program, args } = command
+      const request: CommandRequest = { ...command, id: nextId++ }
       const replied = new Promise<CommandReply>((resolve) => waiting.set(request.id, resolve))
       child.stdin.write(`${JSON.stringify(request)}\n`)
       const timer = setTimeout(() => killGroup(child), RUN_MILLIS_MAX)
@@ -72,9 +80,13 @@ export const commandRunner = (options: Pick<RunOptions, 'cwd' | 'env'>): Command
       const stdout = Buffer.from(reply.stdoutBase64, 'base64')
       return { status: reply.status, stdout, stderr: reply.stderr, text: stdout.toString() + reply.stderr }
     },
+    isIdle: () => waiting.size === 0 && child.exitCode === null && child.signalCode === null,
     close: async () => {
       child.stdin.end()
       await closed
     },
   }
 }
+
+/** A home borrows a runner at its first command, and returns it at its teardown. */
+export const commandRunners = pool(commandRunner)

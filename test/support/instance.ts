@@ -1,15 +1,16 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import { NODE } from '@hsmlab/ports/programs'
 import type { ProductStatus } from '@hsmlab/protocol/local'
-import { canRunInProcess, type CommandRunner, commandRunner, type OwnProgram } from './command-runner.ts'
+import { canRunInProcess, type CommandRunner, commandRunners, type OwnProgram } from './command-runner.ts'
 import { root } from './repository.ts'
 import type { Enter } from './own-network.ts'
 import { killGroup, launch, type Ran, run } from './run.ts'
+import { borrowHost } from './warm-host.ts'
 
 const READY_MILLIS_MAX = 180_000
 const STOP_MILLIS_MAX = 10_000
@@ -18,7 +19,7 @@ const IS_MEASURING_COVERAGE = process.env['NODE_V8_COVERAGE'] !== undefined
 /** Path of one of the commands that the repository ships. */
 export const bin = (name: OwnProgram): string => join(root, 'packages/cli/bin', `${name}.mjs`)
 
-/** The output of `hsmlab up --json`. */
+/** The addresses and clusters of an instance at its start, as `hsmlab up --json` prints them. */
 export type Ready = Readonly<{
   pid: number
   endpoint: string
@@ -27,7 +28,6 @@ export type Ready = Readonly<{
   pkcs11Socket: string
   /** The URL of the console. */
   console: string
-  readyMillis: number
   clusters: ReadonlyArray<Readonly<{ clusterId: string; state: string }>>
 }>
 
@@ -64,33 +64,56 @@ export type Home = Readonly<{
   configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...args: Arguments) => Promise<Ran>
 }>
 
-/** An instance that runs in its own process. */
-export type Running = Readonly<{
-  ready: Ready
-  /** The variables that `hsmlab env` exports. */
-  env: NodeJS.ProcessEnv
-  process: ChildProcess
-  /** The output of the process so far. */
-  said: () => Readonly<{ output: string; errors: string }>
-  exited: Promise<number | null>
-  /** Sends SIGKILL to the process and all its children. */
-  kill: () => Promise<void>
-  stop: () => Promise<void>
+/** `env`: the environment of this process, with the variables that `hsmlab env` exports. */
+type Started = Readonly<{ ready: Ready; env: NodeJS.ProcessEnv }>
+
+/** The process of `hsmlab up`. */
+export type Running = Started &
+  Readonly<{
+    process: ChildProcess
+    /** The output of the process so far. */
+    said: () => Readonly<{ output: string; errors: string }>
+    exited: Promise<number | null>
+    /** Sends SIGKILL to the process and all its children. */
+    kill: () => Promise<void>
+    stop: () => Promise<void>
+  }>
+
+export type Instance = Home & Started
+export type PermanentInstance = Home & Running
+
+export type InstanceOptions = Readonly<{
+  /** Options of `hsmlab up`. Paths in them must be absolute. */
+  args?: Arguments
+  /** The text of a file for `--iam`. */
+  iam?: string
 }>
 
-export const makeHome = async (t: Owner): Promise<Home> => {
-  const folder = await mkdtemp(join(tmpdir(), 'hsmlab-story-'))
+/** For tests that stop or kill the process, read its output, or read or damage the logs in the data folder. */
+export type PermanentOptions = InstanceOptions &
+  Readonly<{
+    permanent: true
+    /** The network namespace of the instance. Commands reach it through its Unix sockets. */
+    enter?: Enter
+  }>
+
+const homeIn = (t: Owner, folder: string): Home => {
   let runner: CommandRunner | undefined
+  let isTornDown = false
   t.teardown(async () => {
-    await runner?.close()
-    await rm(folder, { recursive: true, force: true })
+    isTornDown = true
+    if (runner?.isIdle() === true) commandRunners.release(runner)
+    else await runner?.close()
   })
   const data = join(folder, 'data')
   const env = { ...process.env, HSMLAB_DATA: data }
-  const node = (name: OwnProgram, args: Arguments, more: NodeJS.ProcessEnv = {}): Promise<Ran> =>
-    canRunInProcess(name, args)
-      ? (runner ??= commandRunner({ cwd: folder, env })).run(name, args, more)
-      : run(NODE, [bin(name), ...args], { cwd: folder, env: { ...env, ...more } })
+  const node = async (program: OwnProgram, args: Arguments, variables: NodeJS.ProcessEnv = {}): Promise<Ran> => {
+    // The runner and the folder may belong to another test by now.
+    if (isTornDown) throw new Error(`${program} ${args[0]} was called after the teardown of its home`)
+    return canRunInProcess(program, args)
+      ? (runner ??= commandRunners.acquire()).run({ program, args, folder, data, variables })
+      : run(NODE, [bin(program), ...args], { cwd: folder, env: { ...env, ...variables } })
+  }
   const asked = async <A>(...args: Arguments): Promise<A> => {
     const { stdout, text } = await node('hsmlab', [...args, '--json'])
     try {
@@ -111,9 +134,21 @@ export const makeHome = async (t: Owner): Promise<Home> => {
   }
 }
 
+/** A home without an instance. */
+export const makeHome = async (t: Owner): Promise<Home> => {
+  const folder = await mkdtemp(join(tmpdir(), 'hsmlab-home-'))
+  t.teardown(() => rm(folder, { recursive: true, force: true }))
+  return homeIn(t, folder)
+}
+
 /** Parses the output of `hsmlab env` into variables. */
 export const exportsOf = (text: string): NodeJS.ProcessEnv =>
   Object.fromEntries([...text.matchAll(/^export (\w+)=(\S*)$/gm)].map(([, name = '', value = '']) => [name, value]))
+
+const environmentOf = async ({ hsmlab }: Home): Promise<NodeJS.ProcessEnv> => ({
+  ...process.env,
+  ...exportsOf((await hsmlab('env')).stdout.toString()),
+})
 
 /** Resolves to the instance's ready message. Rejects with its output if it exits first or reports a failed start. */
 const untilReady = (child: ChildProcess, said: Running['said']): Promise<Ready> =>
@@ -159,10 +194,9 @@ const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promis
     await kill()
   })
   const ready = await untilReady(child, () => said)
-  const { stdout } = await home.hsmlab('env')
   return {
     ready,
-    env: { ...process.env, ...exportsOf(stdout.toString()) },
+    env: await environmentOf(home),
     process: child,
     said: () => said,
     exited,
@@ -174,19 +208,46 @@ const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promis
   }
 }
 
-/** Starts an instance on the home's data folder, and waits until it is ready. It is stopped after the test. */
+/** Runs `hsmlab up` on a data folder that the test has prepared or used before, and waits until it is ready. It is killed at teardown. */
 export const up = (t: Owner, home: Home, ...args: Arguments): Promise<Running> => upIn(here, t, home, args)
 
-export type Instance = Home & Running
-
-/** Starts an instance for one test in a separate network namespace. Commands reach it through its Unix sockets. */
-export const startInstanceIn = async (enter: Enter, t: Owner, ...args: Arguments): Promise<Instance> => {
-  const home = await makeHome(t)
-  return { ...home, ...(await upIn(enter, t, home, args)) }
+const argumentsIn = async ({ file }: Home, { args = [], iam }: InstanceOptions): Promise<Arguments> => {
+  if (iam === undefined) return args
+  await writeFile(file('iam.json'), iam)
+  return [...args, '--iam', file('iam.json')]
 }
 
-/** Starts an instance for one test. */
-export const startInstance = (t: Owner, ...args: Arguments): Promise<Instance> => startInstanceIn(here, t, ...args)
+const startPermanent = async (t: Owner, options: PermanentOptions): Promise<PermanentInstance> => {
+  const home = await makeHome(t)
+  return { ...home, ...(await upIn(options.enter ?? here, t, home, await argumentsIn(home, options))) }
+}
+
+const startThrowAway = async (t: Owner, options: InstanceOptions): Promise<Instance> => {
+  const host = await borrowHost((end) => t.teardown(end))
+  const home = homeIn(t, host.folder)
+  await host.start(await argumentsIn(home, options))
+  const addresses = JSON.parse(await readFile(join(home.data, 'instance.json'), 'utf8')) as Ready
+  const status = await home.status()
+  const clusters = status.clusters.map(({ clusterId, state }) => ({ clusterId, state }))
+  return { ...home, ready: { ...addresses, console: status.console ?? '', clusters }, env: await environmentOf(home) }
+}
+
+/**
+ * Starts an instance with a new cluster, and stops it at the teardown of `t`. By default it is a throw-away instance on a warm host. With
+ * `permanent` it is a process of `hsmlab up` on a permanent data folder, which costs three times as much.
+ */
+export function startInstance(t: Owner, options: PermanentOptions): Promise<PermanentInstance>
+export function startInstance(t: Owner, options?: InstanceOptions): Promise<Instance>
+export function startInstance(t: Owner, options: InstanceOptions | PermanentOptions = {}): Promise<Instance> {
+  return 'permanent' in options ? startPermanent(t, options) : startThrowAway(t, options)
+}
+
+/** The lines that the instance has written to its log file so far. */
+export const logLinesOf = async ({ data }: Home): Promise<ReadonlyArray<Readonly<Record<string, unknown>>>> =>
+  (await readFile(join(data, 'hsmlab.log'), 'utf8'))
+    .split('\n')
+    .slice(0, -1)
+    .map((line) => JSON.parse(line) as Readonly<Record<string, unknown>>)
 
 /** The `data` member of a CloudHSM CLI response. */
 export const dataOf = <A>({ stdout, text }: Ran): A => {

@@ -1,6 +1,6 @@
 import { type NatsServer, startNatsServer } from '@hsmlab/adapter-nats/testing'
 import type { ExecutionContext } from 'ava'
-import { type Owner, startInstance, type Instance, type Arguments } from './instance.ts'
+import { type Owner, startInstance, type PermanentInstance, type Arguments } from './instance.ts'
 import { requireTool } from './tools.ts'
 
 /** Starts a real NATS server for one test. Returns `undefined` if none is installed. */
@@ -19,10 +19,12 @@ export const startNats = async (
 /** The README's options of `hsmlab up` for a NATS server on non-default ports. */
 export const overNats = ({ url, monitor }: NatsServer): Arguments => ['--nats', url, '--nats-monitor', monitor]
 
-export type NatsInstance = Instance & Readonly<{ server: NatsServer }>
+export type NatsInstance = PermanentInstance & Readonly<{ server: NatsServer }>
 
 /** Starts an instance with its own NATS server. */
 export const startOverNats = async (t: ExecutionContext, ...args: Arguments): Promise<NatsInstance | undefined> => {
   const server = await startNats(t)
-  return server === undefined ? undefined : { ...(await startInstance(t, ...overNats(server), ...args)), server }
+  return server === undefined
+    ? undefined
+    : { ...(await startInstance(t, { permanent: true, args: [...overNats(server), ...args] })), server }
 }

@@ -1,8 +1,17 @@
 import type { TestFn } from 'ava'
-import { type Owner, type Instance, startInstance } from './instance.ts'
+import {
+  type Instance,
+  type InstanceOptions,
+  type Owner,
+  type PermanentInstance,
+  type PermanentOptions,
+  startInstance,
+} from './instance.ts'
+
+type FileTests = Pick<TestFn, 'after'>
 
 /** Owns the resources that the tests of a file share, and tears them down after the last test. */
-export const sharedOwner = (test: Pick<TestFn, 'after'>): Owner => {
+export const sharedOwner = (test: FileTests): Owner => {
   const teardowns: Array<() => unknown> = []
   test.after.always(async () => {
     for (const end of teardowns.toReversed()) await end()
@@ -10,12 +19,11 @@ export const sharedOwner = (test: Pick<TestFn, 'after'>): Owner => {
   return { teardown: (end) => void teardowns.push(end) }
 }
 
-/** Shares one instance among the tests of a file. It starts on first use, and stops after the last test. `args`: options of `hsmlab up`. */
-export const shareInstance = (
-  test: Pick<TestFn, 'after'>,
-  ...args: ReadonlyArray<string>
-): (() => Promise<Instance>) => {
+/** Calls `startInstance` once for all tests of a file. The instance starts on first use, and stops after the last test. */
+export function shareInstance(test: FileTests, options: PermanentOptions): () => Promise<PermanentInstance>
+export function shareInstance(test: FileTests, options?: InstanceOptions): () => Promise<Instance>
+export function shareInstance(test: FileTests, options?: InstanceOptions): () => Promise<Instance> {
   const owner = sharedOwner(test)
   let instance: Promise<Instance> | undefined
-  return () => (instance ??= startInstance(owner, ...args))
+  return () => (instance ??= startInstance(owner, options))
 }

@@ -29,7 +29,7 @@ export const withProvider = async (
 ) => {
   const [terraform, providers] = [optionalTool(t, 'terraform'), optionalTool(t, PROVIDERS[version])]
   if (terraform === undefined || providers === undefined) return undefined
-  const instance = await startInstance(t, ...args)
+  const instance = await startInstance(t, { permanent: true, args })
   return { terraform, instance, surroundings: await offline(instance, providers) }
 }
 

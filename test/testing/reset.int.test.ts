@@ -10,7 +10,7 @@ import { ADMIN, startInstance, up } from '../support/instance.ts'
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
 test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoint, at the same addresses', async (t) => {
-  const instance = await startInstance(t, '--allow-reset')
+  const instance = await startInstance(t, { permanent: true, args: ['--allow-reset'] })
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
   const options = { endpoint: instance.ready.endpoint, region: 'us-east-1', credentials, forcePathStyle: true }
   const [kms, s3] = [new KMS(options), new S3(options)]

@@ -34,7 +34,7 @@ const usageOf = async ({ ready: { pid }, data }: Instance) => ({
 })
 
 test('memory, descriptors and files do not grow over a thousand resets', async (t) => {
-  const instance = await startInstance(t, '--allow-reset')
+  const instance = await startInstance(t, { permanent: true, args: ['--allow-reset'] })
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'x' }
   const kms = new KMS({ endpoint: instance.ready.endpoint, region: 'us-east-1', credentials })
   t.teardown(() => kms.destroy())

@@ -6,7 +6,7 @@ import type { KeyRecord } from '@hsmlab/domain/hsm'
 import type { Heard } from '../bus/eavesdropper.ts'
 import { agreement, hsmsOf, replaceHsm, succeeds } from '../cluster.ts'
 import { files, type Programs, systemPrograms } from '../pkcs11.ts'
-import { ADMIN, type As, type Instance, type Arguments } from '../instance.ts'
+import { ADMIN, type As, type PermanentInstance, type Arguments } from '../instance.ts'
 import type { Ran } from '../run.ts'
 import { useKms } from './kms-secrets.ts'
 import { useS3 } from './s3-secrets.ts'
@@ -34,7 +34,7 @@ const ADMIN_NOW: As = { role: 'admin', pin: `admin:${PASSWORDS["the admin's own"
 const alice = (password: string): As => ({ role: 'crypto-user', pin: `alice:${password}` })
 const ALICE = alice(PASSWORDS['set by the admin'])
 
-type Bench = Readonly<{ instance: Instance; programs: Programs; ran: Ran[] }>
+type Bench = Readonly<{ instance: PermanentInstance; programs: Programs; ran: Ran[] }>
 
 const cli = async ({ instance, ran }: Bench, as: As | undefined, ...args: Arguments): Promise<Ran> => {
   const done = await instance.cloudhsmCli(as, ...args)
@@ -209,7 +209,7 @@ const ownSecrets = (t: ExecutionContext, hsm: OpenedHsm): ReadonlyArray<Secret> 
 /** Exercises an instance, stops it, extracts the secrets from its HSMs, and searches all its output for them. */
 export const looksEverywhere = async (
   t: ExecutionContext,
-  instance: Instance,
+  instance: PermanentInstance,
   store: string | undefined,
   heard: () => ReadonlyArray<Heard>,
 ): Promise<void> => {

@@ -115,7 +115,7 @@ export const requireConnected = async (t: ExecutionContext, ...options: Argument
   await copyFile(join(MODULE, 'dist/ready-made/win32-x64/cloudhsm_ksp.dll'), library)
   t.teardown(() => rm(library))
   const hostname = ownAddress()
-  const instance = await startInstance(t, '--listen', hostname, ...options)
+  const instance = await startInstance(t, { permanent: true, args: ['--listen', hostname, ...options] })
   const settings = join(cwd, 'etc/cloudhsm-ksp.cfg')
   await mkdir(join(cwd, 'etc'))
   await copyFile(join(instance.data, 'customerCA.crt'), join(cwd, 'etc/customerCA.crt'))

@@ -27,7 +27,7 @@ const policiesOf = (statement: Statement) => [{ Version: '2012-10-17', Statement
 const ALL = policiesOf(allow('*'))
 
 /** The role `admin` may do everything, and `idle` nothing. */
-const IAM_FILE = {
+export const IAM_FILE = {
   accounts: {
     [ACCOUNT]: {
       users: {

@@ -57,25 +57,19 @@ const unknownOption = (name: string, names: ReadonlyArray<string>): string => {
 }
 
 /**
- * Reads options of `hsmlab up` from an object, such as `{ hsmQuota: 9 }`, with the checks of the command. A settings file
- * is read only if `config` names it. `folder`: the data folder, unless `data` names one. Left: the mistake.
+ * Reads options of `hsmlab up` from arguments, with the checks of the command. A settings file is read only if `--config` names it.
+ * `folder`: the data folder, unless `--data` names one. Left: the mistake.
  */
-export const readOptions = async (
-  given: Readonly<Record<string, unknown>>,
+export const readArguments = async (
+  args: ReadonlyArray<string>,
   folder: string,
   environment: Environment,
 ): Promise<E.Either<string, UpOptions>> => {
   const command = commandForCode()
-  const typed: string[] = []
-  for (const [name, value] of Object.entries(given)) {
-    const option = command.options.find((each) => each.attributeName() === name)
-    if (option === undefined) return E.left(unknownOption(name, optionNames()))
-    const more = argumentsOf(option, value, command.options)
-    if (E.isLeft(more)) return E.left(`the option ${name} must be ${more.left}`)
-    typed.push(...more.right)
-  }
   try {
-    command.setOptionValue('config', false).parseOptions(typed)
+    const { operands, unknown } = command.setOptionValue('config', false).parseOptions([...args])
+    const [unexpected] = [...operands, ...unknown]
+    if (unexpected !== undefined) return E.left(`unexpected argument ${unexpected}`)
   } catch (error) {
     if (error instanceof CommanderError) return E.left(error.message.replace(/^error: /, ''))
     throw error
@@ -89,4 +83,22 @@ export const readOptions = async (
     dataDirectory: resolve(data ?? folder),
     isTemporary: data === undefined,
   })
+}
+
+/** Like `readArguments`, for options in an object, such as `{ hsmQuota: 9 }`. */
+export const readOptions = async (
+  given: Readonly<Record<string, unknown>>,
+  folder: string,
+  environment: Environment,
+): Promise<E.Either<string, UpOptions>> => {
+  const { options } = commandForCode()
+  const args: string[] = []
+  for (const [name, value] of Object.entries(given)) {
+    const option = options.find((each) => each.attributeName() === name)
+    if (option === undefined) return E.left(unknownOption(name, optionNames()))
+    const more = argumentsOf(option, value, options)
+    if (E.isLeft(more)) return E.left(`the option ${name} must be ${more.left}`)
+    args.push(...more.right)
+  }
+  return readArguments(args, folder, environment)
 }

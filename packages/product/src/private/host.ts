@@ -14,7 +14,7 @@ import { launchPrivateHost } from './launch-private-host.ts'
 export type PrivateOptions = Omit<UpOptions, 'dataDirectory'>
 
 /** Runs private instances for a command. `start` resolves to the whole environment for programs that use the instance. */
-export interface Host extends Pick<HostProcess<PrivateOptions, Environment>, 'folder' | 'start' | 'guard'> {
+export interface Host extends Pick<HostProcess<PrivateOptions, Environment>, 'folder' | 'start' | 'stop' | 'guard'> {
   readonly dataDirectory: string
   /** Like `start`, but repeated calls with the same object reset the running instance to its checkpoint, which is quicker. */
   readonly startOver: Host['start']
@@ -85,6 +85,10 @@ export const openHost = (
     dataDirectory,
     start,
     startOver,
+    stop: () => {
+      checkpoint = undefined
+      return host.stop()
+    },
     guard: host.guard,
     // The user's command may have stopped the instance, and started another one on its folder.
     close: () => host.close(() => stopInstance(dataDirectory)),

@@ -15,6 +15,8 @@ export interface HostProcess<Options, Ready> {
   readonly folder: string
   /** Replaces the running instance with a new one. Left: it did not start, or the host has exited. */
   readonly start: (options: Options) => Promise<E.Either<Problem, Ready>>
+  /** Stops the running instance, and keeps the host for the next start. Resolves to false if the host has exited. */
+  readonly stop: () => Promise<boolean>
   /** Makes the host kill a process and its descendants (with a negative `pid`, a group) if this process dies. Returns a function that cancels this. */
   readonly guard: (pid: number) => () => void
   /** Stops the instance and the host. `beforeRemoval` runs between the host's exit and the removal of the folder. */
@@ -59,6 +61,11 @@ export const launchHost = <Options, Ready>(
       send({ type: 'start', options })
       const reply = await Promise.race([replied, died()])
       return reply.type === 'ready' ? E.right(reply.ready) : E.left(reply.problem)
+    },
+    stop: () => {
+      const replied = new Promise<boolean>((done) => child.once('message', () => done(true)))
+      send({ type: 'stop' })
+      return Promise.race([replied, exited.then(() => false)])
     },
     guard: (pid) => {
       send({ type: 'guard', pid })

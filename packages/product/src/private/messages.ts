@@ -4,6 +4,8 @@ import type { Problem } from '@hsmlab/protocol/local'
 export type HostRequest<Options> =
   /** Removes the running instance, if any, and starts another one. */
   | Readonly<{ type: 'start'; options: Options }>
+  /** Stops the running instance, if any. The host replies when it has stopped. */
+  | Readonly<{ type: 'stop' }>
   /** The host kills these processes when its parent exits. */
   | Readonly<{ type: 'guard'; pid: number }>
   | Readonly<{ type: 'release'; pid: number }>

@@ -54,6 +54,10 @@ export const serveHost = <Options, Ready>(
     // If the parent has exited, the `disconnect` event follows.
     process.send?.(started, () => undefined)
   }
+  const stopAndReply = async (): Promise<void> => {
+    await stopRunning()
+    process.send?.({ type: 'stopped' }, () => undefined)
+  }
   const cleanUp = async (): Promise<void> => {
     for (const pid of [...guarded].flatMap(withDescendants)) system.processes.signal(pid, 'SIGKILL')
     await Promise.race([lastStart.then(stopRunning), after(STOP_MILLIS_MAX)])
@@ -63,6 +67,7 @@ export const serveHost = <Options, Ready>(
 
   process.on('message', (request: HostRequest<Options>) => {
     if (request.type === 'start') lastStart = lastStart.then(() => reply(request.options))
+    else if (request.type === 'stop') lastStart = lastStart.then(stopAndReply)
     else if (request.type === 'guard') guarded.add(request.pid)
     else if (request.type === 'release') guarded.delete(request.pid)
   })

@@ -1,13 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { CloudHSMV2Client, type Cluster, DescribeClustersCommand } from '@aws-sdk/client-cloudhsm-v2'
-import { execute, NODE, type Program } from '@hsmlab/ports/programs'
-import { type EmbeddedOptions, startEmbedded } from '@hsmlab/product'
-import { memoryLogger } from '@hsmlab/ports/memory'
+import { execute, type Program } from '@hsmlab/ports/programs'
 import type { ExecutionContext } from 'ava'
-import * as E from 'fp-ts/lib/Either.js'
-import { root } from '../support/repository.ts'
+import { type InstanceOptions, logLinesOf, type Owner, startInstance } from '../support/instance.ts'
 import { toolOf } from '../support/tools.ts'
 
 process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
@@ -22,24 +18,24 @@ export type Failed = Readonly<{ stderr: string }>
 
 export type Credentials = Readonly<{ accessKeyId: string; secretAccessKey: string; sessionToken?: string }>
 
-/** An empty hsmlab instance in the test's process, with its clients: `aws`, `openssl`, `cloudhsm-cli`, and the AWS SDK. */
-export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam' | 'empty'>> = {}) => {
-  const folder = mkdtempSync(join(tmpdir(), 'hsmlab-aws-api-'))
-  const dataDirectory = join(folder, 'data')
-  const logger = memoryLogger()
-  const started = await startEmbedded({ dataDirectory, port: 0, empty: true, logger, version: 'test', ...options })
-  if (E.isLeft(started)) throw new Error(`hsmlab did not start: ${started.left._tag}`)
-  const { instance: file, stop } = started.right
+/** Calls `startInstance`, by default with `--empty`, and adds clients: `aws`, `openssl`, `cloudhsm-cli`, and the AWS SDK. */
+export const startWithClients = async (owner: Owner, options: InstanceOptions = {}) => {
+  const instance = await startInstance(owner, { args: ['--empty'], ...options })
+  const {
+    folder,
+    ready: { endpoint },
+  } = instance
   const env = {
     ...process.env,
     AWS_ACCESS_KEY_ID: CREDENTIALS.accessKeyId,
     AWS_SECRET_ACCESS_KEY: CREDENTIALS.secretAccessKey,
     AWS_DEFAULT_REGION: REGION,
-    HSMLAB_DATA: dataDirectory,
+    AWS_ENDPOINT_URL: endpoint,
   }
   const sdkFor = (accessKeyId: string, region: string): CloudHSMV2Client =>
-    new CloudHSMV2Client({ endpoint: file.endpoint, region, credentials: { ...CREDENTIALS, accessKeyId } })
+    new CloudHSMV2Client({ endpoint, region, credentials: { ...CREDENTIALS, accessKeyId } })
   const sdk = sdkFor(CREDENTIALS.accessKeyId, REGION)
+  owner.teardown(() => sdk.destroy())
 
   const aws =
     (
@@ -48,7 +44,7 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
       { accessKeyId, secretAccessKey, sessionToken = '' }: Credentials = CREDENTIALS,
     ) =>
     async (...args: ReadonlyArray<string>): Promise<unknown> => {
-      const options = ['--endpoint-url', file.endpoint, '--output', 'json', service]
+      const options = ['--endpoint-url', endpoint, '--output', 'json', service]
       const keys = {
         AWS_ACCESS_KEY_ID: accessKeyId,
         AWS_SECRET_ACCESS_KEY: secretAccessKey,
@@ -60,8 +56,9 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
   const openssl = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Promise<string> =>
     (await execute(toolOf(t, 'openssl'), args, { cwd: folder })).stdout
   const cloudhsmCli = async (...args: ReadonlyArray<string>): Promise<unknown> => {
-    const { stdout } = await execute(NODE, [join(root, 'packages/cli/bin/cloudhsm-cli.mjs'), ...args], { env })
-    return JSON.parse(stdout)
+    const { status, stdout, text } = await instance.cloudhsmCli(undefined, ...args)
+    if (status !== 0) throw new Error(`cloudhsm-cli ${args.join(' ')}: ${text}`)
+    return JSON.parse(stdout.toString())
   }
 
   const describe = async (clusterId: string): Promise<Cluster> => {
@@ -81,9 +78,9 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
     }
   }
 
-  const welcome = await (await fetch(file.endpoint)).text()
+  const welcome = await (await fetch(endpoint)).text()
   return {
-    endpoint: file.endpoint,
+    endpoint,
     sdk,
     sdkFor,
     aws,
@@ -91,22 +88,17 @@ export const startInProcess = async (options: Partial<Pick<EmbeddedOptions, 'iam
     cloudhsmCli,
     describe,
     until,
-    logger,
+    logLines: () => logLinesOf(instance),
     /** The default subnets, as listed on the endpoint's root page. */
     subnetIds: [...welcome.matchAll(/subnet-[0-9a-f]{17}/g)].map(([subnetId]) => subnetId),
     write: (name: string, text: string): void => writeFileSync(join(folder, name), text),
     read: (name: string): string => readFileSync(join(folder, name), 'utf8'),
-    close: async (): Promise<void> => {
-      sdk.destroy()
-      await stop()
-      rmSync(folder, { recursive: true, force: true })
-    },
   }
 }
 
-export type InProcessInstance = Awaited<ReturnType<typeof startInProcess>>
+export type InstanceWithClients = Awaited<ReturnType<typeof startWithClients>>
 
-export type Aws = ReturnType<InProcessInstance['aws']>
+export type Aws = ReturnType<InstanceWithClients['aws']>
 
 /** The error output of `aws` when the service refuses the call. */
 export const refusal = async (aws: Aws, ...args: ReadonlyArray<string>): Promise<string> => {
@@ -118,7 +110,7 @@ export const refusal = async (aws: Aws, ...args: ReadonlyArray<string>): Promise
 }
 
 /** Creates a self-signed CA with this name, as in the User Guide. */
-export const makeCa = async (t: ExecutionContext, { openssl }: InProcessInstance, name: string): Promise<void> => {
+export const makeCa = async (t: ExecutionContext, { openssl }: InstanceWithClients, name: string): Promise<void> => {
   await openssl(t, 'genpkey', '-algorithm', 'RSA', '-pkeyopt', 'rsa_keygen_bits:2048', '-out', `${name}.key`)
   const subject = ['-subj', `/C=US/O=Example/CN=${name}`]
   await openssl(t, 'req', '-new', '-x509', '-days', '3652', '-key', `${name}.key`, '-out', `${name}.crt`, ...subject)
@@ -127,7 +119,7 @@ export const makeCa = async (t: ExecutionContext, { openssl }: InProcessInstance
 /** Signs `<request>.csr`. */
 export const signRequest = async (
   t: ExecutionContext,
-  { openssl }: InProcessInstance,
+  { openssl }: InstanceWithClients,
   request: string,
   ca: string,
   name: string,
