@@ -1,13 +1,10 @@
-/** Tests against whole instances take longest. What starts last should be short, so that no core waits for one file. */
-const isLong = (file) => /(^|\/)(test\/dist|pkcs11-module|simulation|adapter-node)\//.test(file)
-
-/** The tests that every change must pass. */
+/** scripts/test.mjs and scripts/test-long.mjs name the files to run, in the order in which they should start. */
 export default {
-  files: ['packages/*/dist/test/**/*.test.js', 'services/*/dist/test/**/*.test.js', 'test/dist/**/*.test.js'],
-  sortTestFiles: (a, b) => Number(isLong(b)) - Number(isLong(a)) || (a < b ? -1 : 1),
+  files: ['dist/tests/**/*.test.js'],
+  sortTestFiles: (a, b) => process.argv.indexOf(a) - process.argv.indexOf(b),
   require: ['./scripts/fail-on-bugs.mjs'],
   timeout: '5m',
   workerThreads: false,
-  // Tests mostly wait for processes that they started.
-  concurrency: 4,
+  // More than there are cores, because tests also wait for timers and for the processes that they started.
+  concurrency: 5,
 }

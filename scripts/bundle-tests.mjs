@@ -1,60 +1,49 @@
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import { withDirectImports } from './direct-imports.mjs'
+import { compiledOf, root, sourcesIn } from './sources.mjs'
 
 /**
- * Bundles the compiled tests of `npm test` into dist/tests. ava starts a process for each file, which costs a second of processor time,
- * plus another second to load hundreds of small modules. So the unit tests of each package are bundled into one file, called a pack. The
- * `.int` and `.sim` tests, and those in test/, each keep their own process and share their imported code. Source maps let a failure show
- * its line in the TypeScript source.
- *
- * Usage: node scripts/bundle-tests.mjs [packages/NAME]
+ * Bundles compiled tests into dist/tests, one file for each process. ava starts a process for each file, which costs a second of processor
+ * time, plus another second to load hundreds of small modules. Source maps let a failure show its line in the TypeScript source.
  */
 
-const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const OUT = 'dist/tests'
-const [onlyPackage] = process.argv.slice(2)
 
-/** The compiler does not delete compiled tests whose source was removed. */
-const hasSource = (path) => existsSync(join(root, path.replace('dist/', '').replace(/js$/, 'ts')))
+/** Scripts are not bundled, so that a process has one copy of their state. */
+const scriptUrl = (name) => pathToFileURL(join(root, 'scripts', name)).href
 
-const filesIn = (folder, ending) =>
-  readdirSync(join(root, folder), { withFileTypes: true, recursive: true })
-    .filter((entry) => entry.isFile() && entry.name.endsWith(ending))
-    .map((entry) => relative(root, join(entry.parentPath, entry.name)))
-    .filter(hasSource)
+const importOf = (source) => `import('./${compiledOf(source)}')`
 
-const tests = ['packages', 'services']
-  .flatMap((group) => readdirSync(join(root, group)).map((name) => join(group, name, 'dist/test')))
-  .filter((folder) => existsSync(join(root, folder)))
-  .concat('test/dist')
-  .filter((folder) => onlyPackage === undefined || folder === join(onlyPackage, 'dist/test'))
-  .flatMap((folder) => filesIn(folder, '.test.js'))
-
-/** Programs that the tests in test/ start, often many times. */
-const children = onlyPackage === undefined ? filesIn('test/dist', '-child.js') : []
-
-const isAlone = (path) => path.startsWith('test/') || /\.(int|sim)\.test\.js$/.test(path)
-const packageOf = (path) => path.slice(0, path.indexOf('/dist/'))
-
-/** `packages/aws-kms/all.test.js` imports the package's tests, with scripts/ava-in-packs.mjs in place of ava. */
-const packing = {
-  name: 'packing',
-  setup: (bundler) => {
-    const standIn = join(root, 'scripts/ava-in-packs.mjs')
-    bundler.onResolve({ filter: /^ava$/ }, () => ({ path: standIn }))
-    bundler.onResolve({ filter: /^real-ava$/ }, () => ({ path: 'ava', external: true }))
-    bundler.onResolve({ filter: /^pack:/ }, ({ path }) => ({ path: path.slice('pack:'.length), namespace: 'pack' }))
-    bundler.onLoad({ filter: /./, namespace: 'pack' }, ({ path: folder }) => {
-      const files = tests
-        .filter((path) => !isAlone(path) && packageOf(path) === folder)
-        .map((path) => `['${/\/dist\/test\/(.*)\.test\.js$/.exec(path)[1]}', () => import('./${path}')]`)
-      return { contents: `import { runPack } from 'ava'\nawait runPack([${files.join()}])`, resolveDir: root }
-    })
-  },
+const packMember = (owner) => (source) => {
+  const name = relative(owner, source).replaceAll(/^test\/|\.test\.ts$/g, '')
+  return `{ name: '${name}', source: '${source}', load: () => ${importOf(source)} }`
 }
+
+const entryText = ({ name, isPack, members }) =>
+  [
+    `import { chargeAtExit } from '${scriptUrl('processor-time.mjs')}'`,
+    `chargeAtExit('${members.at(-1)}')`,
+    isPack
+      ? `import { runPack } from 'ava'\nawait runPack([${members.map(packMember(name)).join()}])`
+      : `await ${importOf(members[0])}`,
+  ].join('\n')
+
+/** Generates the entry file of each process. `ava`: the module that tests get when they import ava. */
+const entries = (processes, ava) => ({
+  name: 'entries',
+  setup: (bundler) => {
+    bundler.onResolve({ filter: /^ava$/ }, () => ({ path: ava, external: true }))
+    bundler.onResolve({ filter: /^file:/ }, () => ({ external: true }))
+    bundler.onResolve({ filter: /^entry:/ }, ({ path }) => ({ path: path.slice('entry:'.length), namespace: 'entry' }))
+    bundler.onLoad({ filter: /./, namespace: 'entry' }, ({ path }) => ({
+      contents: entryText(processes.find(({ name }) => name === path)),
+      resolveDir: root,
+    }))
+  },
+})
 
 /** Tests and sources locate neighbouring files by their own URL, so that URL is preserved. Only child programs run from the bundle. */
 const keepAddresses = {
@@ -96,22 +85,34 @@ const common = {
 /** These packages are native, or read their own files. */
 const OUTSIDE = ['fast-check', 'classic-level', 'playwright-core', 'axe-core', 'typescript', 'esbuild']
 
-const packs = new Set(tests.filter((path) => !isAlone(path)).map(packageOf))
+const entryPointOf = ({ name }) => ({ in: `entry:${name}`, out: `${name}.test` })
 
-rmSync(join(root, OUT), { recursive: true, force: true })
-await Promise.all([
-  build({
-    ...common,
-    entryPoints: [...tests.filter(isAlone), ...children],
-    outbase: '.',
-    // ava registers tests only through its own module instance.
-    external: [...OUTSIDE, 'ava', '@fast-check/ava'],
-    plugins: [keepAddresses],
-  }),
-  build({
-    ...common,
-    entryPoints: [...packs].map((folder) => ({ in: `pack:${folder}`, out: `${folder}/all.test` })),
-    external: OUTSIDE,
-    plugins: [packing, keepAddresses],
-  }),
-])
+/** Programs that the tests in test/ start, often many times. */
+const childPrograms = () =>
+  sourcesIn('test')
+    .filter((source) => source.endsWith('-child.ts'))
+    .map((source) => ({ in: compiledOf(source), out: compiledOf(source).replace(/\.js$/, '') }))
+
+/** `processes`: as from `processesFor` of scripts/test-files.mjs. Resolves to the path of each bundle. */
+export const bundleTests = async (processes) => {
+  const packs = processes.filter(({ isPack }) => isPack)
+  const others = processes.filter(({ isPack }) => !isPack)
+  const hasEndToEnd = packs.some(({ name }) => name.startsWith('test'))
+  rmSync(join(root, OUT), { recursive: true, force: true })
+  await Promise.all([
+    build({
+      ...common,
+      entryPoints: packs.map(entryPointOf),
+      external: OUTSIDE,
+      plugins: [entries(packs, scriptUrl('ava-in-packs.mjs')), keepAddresses],
+    }),
+    build({
+      ...common,
+      entryPoints: [...others.map(entryPointOf), ...(hasEndToEnd ? childPrograms() : [])],
+      // ava registers tests only through its own module instance.
+      external: [...OUTSIDE, '@fast-check/ava'],
+      plugins: [entries(others, 'ava'), keepAddresses],
+    }),
+  ])
+  return processes.map(({ name }) => join(root, OUT, `${name}.test.js`))
+}

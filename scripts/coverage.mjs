@@ -7,7 +7,7 @@ import { root, sources } from './sources.mjs'
 
 /**
  * `npm run coverage`, after the build: runs the tests of `npm run test:all` with V8's coverage, which child processes inherit. Prints
- * the line coverage of each package, and has c8 write coverage/index.html. Arguments go to ava.
+ * the line coverage of each package, and has c8 write coverage/index.html. Arguments go to scripts/test.mjs.
  */
 
 const OUT = join(root, 'coverage')
@@ -20,10 +20,9 @@ const node = (args, variables = {}) =>
 const measure = async () => {
   await bundle({ sourceMaps: true })
   try {
-    if (node(['scripts/bundle-tests.mjs']) !== 0) throw new Error('The tests cannot be bundled.')
     // Cached code has no counters for its blocks.
     const variables = { NODE_V8_COVERAGE: RAW, NODE_DISABLE_COMPILE_CACHE: '1' }
-    const status = node(['scripts/test.mjs', 'all', ...process.argv.slice(2)], variables)
+    const status = node(['scripts/test.mjs', '--tier', 'all', '--no-build', ...process.argv.slice(2)], variables)
     writeFileSync(join(MAPPED, 'coverage.json'), JSON.stringify(sourceCoverage(root, RAW, sources())))
     return status
   } finally {

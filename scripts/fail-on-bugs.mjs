@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { randomUUID } from 'node:crypto'
 
 /**
- * ava loads this before each test file. The file fails if an instance that it started has logged a bug, even if a client retried and no
+ * ava loads this in each test process. The process fails if an instance that it started has logged a bug, even if a client retried and no
  * test noticed.
  */
 
@@ -13,7 +13,7 @@ process.env.HSMLAB_BUG_FILE = path
 
 process.on('exit', () => {
   if (!existsSync(path)) return
-  console.error(`A product of these tests has logged a bug:\n${readFileSync(path, 'utf8').replaceAll('\\n', '\n')}`)
+  console.error(`An instance of these tests has logged a bug:\n${readFileSync(path, 'utf8').replaceAll('\\n', '\n')}`)
   rmSync(path)
   process.exitCode = 1
 })

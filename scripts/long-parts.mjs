@@ -1,44 +1,28 @@
 import { randomInt } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { basename, join } from 'node:path'
+import { AVA } from './run-ava.mjs'
+import { compiledOf, root, sources } from './sources.mjs'
 
 /**
  * The parts that `npm run test:long` can run. A part has an `id` (`subject/name`) and the `args` of a Node process. `findings` extracts the
  * summary lines from its output.
  */
 
-export const root = dirname(dirname(fileURLToPath(import.meta.url)))
 export const OUTPUT = 'dist/test-long'
 
 const HSMLAB = 'packages/cli/bin/hsmlab.mjs'
-export const AVA = 'node_modules/ava/entrypoints/cli.mjs'
-
-const sourcesIn = (folder) =>
-  readdirSync(join(root, folder), { recursive: true })
-    .filter((path) => path.endsWith('.long.ts'))
-    .map((path) => join(folder, path))
 
 /** Each `.long.ts` file. Its subject is its folder in test/, or its package. */
-export const longFiles = () =>
-  ['test', ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/test`)]
-    .flatMap(sourcesIn)
+const fileParts = () =>
+  sources()
+    .filter((source) => source.endsWith('.long.ts'))
     .map((source) => ({
       id: `${source.split('/')[1]}/${basename(source, '.long.ts')}`,
-      source,
-      compiled: source
-        .replace(/^test\//, 'test/dist/')
-        .replace('/test/', '/dist/test/')
-        .replace(/ts$/, 'js'),
+      args: [AVA, '--serial', '--timeout', '2h', compiledOf(source)],
+      isAva: true,
+      usesDocker: readFileSync(join(root, source), 'utf8').includes('/support/compose/'),
     }))
-
-const fileParts = () =>
-  longFiles().map(({ id, source, compiled }) => ({
-    id,
-    args: [AVA, '--config', 'ava.long.config.mjs', compiled],
-    isAva: true,
-    usesDocker: readFileSync(join(root, source), 'utf8').includes('/support/compose/'),
-  }))
 
 const scenarioParts = () =>
   readdirSync(join(root, 'chaos'))

@@ -18,3 +18,9 @@ export const sourcesIn = (folder) =>
   })
 
 export const sources = () => [...FOLDERS.flatMap(sourcesIn), ...SETTINGS]
+
+/** The compiler's output for a source in a test folder. */
+export const compiledOf = (source) =>
+  source
+    .replace(/^test\/|^([^/]+\/[^/]+)\/test\//, (_, owner) => (owner ? `${owner}/dist/test/` : 'test/dist/'))
+    .replace(/ts$/, 'js')

@@ -3,8 +3,9 @@ import { once } from 'node:events'
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { readAvaOutput, reasonLines } from './ava-output.mjs'
-import { isNamed, longParts, OUTPUT, root } from './long-parts.mjs'
+import { isNamed, longParts, OUTPUT } from './long-parts.mjs'
+import { readAvaOutput, reasonLines, testEnvironment } from './run-ava.mjs'
+import { root } from './sources.mjs'
 
 const HELP = `Usage: npm run test:long -- [NAME ...] [--except NAME] [--jobs N]
 
@@ -83,9 +84,8 @@ const runPart = async (part) => {
   mkdirSync(dirname(logPath), { recursive: true })
   writeFileSync(logPath, `$ node ${part.args.join(' ')}\n`)
   writeFileSync(findingsPath, '')
-  // With CI=true a missing tool fails its test. Node needs 0.15 s to read extra certificates, and only npm needs them.
-  const { NODE_EXTRA_CA_CERTS: HSMLAB_REGISTRY_CA_CERTS, ...inherited } = process.env
-  const env = { ...inherited, HSMLAB_REGISTRY_CA_CERTS, HSMLAB_FINDINGS: findingsPath, CI: 'true' }
+  // With CI=true a missing tool fails its test.
+  const env = { ...testEnvironment(), HSMLAB_FINDINGS: findingsPath, CI: 'true' }
   const start = performance.now()
   const child = spawn(process.execPath, part.args, { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'] })
   let stdout = ''

@@ -1,5 +1,15 @@
 import { stripVTControlCharacters } from 'node:util'
 
+/** What scripts/test.mjs and scripts/test-long.mjs need to start ava and to count its results. */
+
+export const AVA = 'node_modules/ava/entrypoints/cli.mjs'
+
+/** Node reads extra certificates at each start, in 0.15 s, and tests start it thousands of times. Only npm needs them. */
+export const testEnvironment = () => {
+  const { NODE_EXTRA_CA_CERTS: HSMLAB_REGISTRY_CA_CERTS, ...inherited } = process.env
+  return { ...inherited, HSMLAB_REGISTRY_CA_CERTS }
+}
+
 /**
  * Parses ava's output. A test that cannot run here logs `left out: REASON` (`leaveOut` of @hsmlab/ports/programs), and ava counts it as
  * passed. The result lists such a test only under `leftOut`, with its first reason.
