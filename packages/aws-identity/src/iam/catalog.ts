@@ -25,23 +25,36 @@ export const arnOfEntity = (
   { account, kind, path, name }: EntityName & Pick<Entity, 'path'>,
 ): string => `arn:${partition}:iam::${account}:${kind}${path}${name}`
 
-/** Returns a function that builds the catalog of a state with these predefined entities. */
-export const catalogsWith = (entities: ReadonlyArray<Entity>): ((state: IamState) => Catalog) => {
-  const given = new Map<string, Map<string, Entity>>()
+/** Entities by scope, and by name in lower case. */
+type Scopes = ReadonlyMap<string, ReadonlyMap<string, Entity>>
+
+const scopesOf = (entities: ReadonlyArray<Entity>): Scopes => {
+  const scopes = new Map<string, Map<string, Entity>>()
   for (const entity of entities) {
-    const scope = given.get(scopeKeyOf(entity)) ?? new Map<string, Entity>()
-    given.set(scopeKeyOf(entity), scope.set(entity.name.toLowerCase(), entity))
+    const scope = scopes.get(scopeKeyOf(entity)) ?? new Map<string, Entity>()
+    scopes.set(scopeKeyOf(entity), scope.set(entity.name.toLowerCase(), entity))
   }
+  return scopes
+}
+
+/** Returns a function that builds the catalog of a state. AWS's entities are built at their first use, because few instances need them. */
+export const catalogsWith = (
+  fileEntities: ReadonlyArray<Entity>,
+  awsEntities: () => ReadonlyArray<Entity>,
+): ((state: IamState) => Catalog) => {
+  const ofFile = scopesOf(fileEntities)
+  let ofAws: Scopes | undefined
+  const given = (account: string): Scopes => (account === AWS ? (ofAws ??= scopesOf(awsEntities())) : ofFile)
   return (state) => {
     const find: Catalog['find'] = (wanted) => {
       const [scope, name] = [scopeKeyOf(wanted), wanted.name.toLowerCase()]
-      return given.get(scope)?.get(name) ?? state.entities.get(scope)?.get(name)
+      return given(wanted.account).get(scope)?.get(name) ?? state.entities.get(scope)?.get(name)
     }
     return {
       find,
       all: (account, kind) => {
         const scope = scopeKeyOf({ account, kind })
-        return [...new Map([...(state.entities.get(scope) ?? []), ...(given.get(scope) ?? [])]).values()]
+        return [...new Map([...(state.entities.get(scope) ?? []), ...(given(account).get(scope) ?? [])]).values()]
       },
       policy: (reference) => {
         const [account = '', name = ''] = reference.split('/')

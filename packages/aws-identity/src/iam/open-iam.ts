@@ -36,7 +36,7 @@ export const open = async (env: IamEnv, log: Iam['log']): Opening<RunningIam> =>
   warnOfHidden(env, log, ofFile)
   const stored = [...log.state().entities.values()].flatMap((scope) => [...scope.values()])
   for (const entity of [...ofFile, ...stored]) warnOfInvalidPolicies(env.logger, entity)
-  const catalogOf = catalogsWith([...awsEntities(uniqueId), ...ofFile])
+  const catalogOf = catalogsWith(ofFile, () => awsEntities(uniqueId))
   const { state, changes } = staleRoles(log)
   const iam: Iam = {
     env,
