@@ -21,6 +21,7 @@ const MILLIS = 1000
 const WARM_UP_MILLIS = 2000
 /** Over NATS, four processes have to warm up, and each sees fewer calls. */
 const NATS_WARM_UP_MILLIS = 20_000
+const EXPLORE_SECONDS = 20
 
 const { values, positionals } = parseArgs({
   options: { products: { type: 'string', default: '3' } },
@@ -40,8 +41,8 @@ const sideAt = async (root) => {
 
 const here = dirname(dirname(fileURLToPath(import.meta.url)))
 const ours = (name) => import(join(here, `packages/bench/dist/src/${name}.js`))
-const [{ ALL_ROWS }, { measureHandshakes }, { keysInModule }] = await Promise.all(
-  ['measure-rates', 'measure-handshakes', 'nginx'].map(ours),
+const [{ ALL_ROWS }, { measureHandshakes }, { keysInModule }, { startTemporary }, ownProgram] = await Promise.all(
+  ['measure-rates', 'measure-handshakes', 'nginx', 'targets', 'measure-own-program'].map(ours),
 )
 const { findNatsServer, startNatsServer } = await import('@hsmlab/adapter-nats/testing')
 
@@ -50,7 +51,7 @@ let [sides, load, folder, turns, folders] = [[], undefined, '', 0, 0]
 const newFolder = () => join(folder, String((folders += 1)))
 
 /**
- * `pair`: the figures of this checkout and of the other, by name. A name that ends with `/s` is a rate. For all other figures, lower is
+ * `pair`: the figures of this checkout and of the other, by name. A name that ends with `/s` or `/min` is a rate. For all other figures, lower is
  * better.
  */
 const note = ([own, others]) => {
@@ -225,6 +226,31 @@ const replaySpeeds = async (dataFolders) => {
   )
 }
 
+const KINDS = {
+  temporary: (side) => startTemporary(side.HSMLAB),
+  permanent: (side) => side.startProduct(newFolder(), ['--allow-reset']),
+}
+
+/** Measures resets, and the calls that wait for a disk or allocate much memory. The sides take turns, so each has all cores. */
+const measureKind = async (kind) => {
+  const instances = await inTurn(async (side) => ({ ...(await KINDS[kind](side)), module: side.module, side }))
+  try {
+    const resets = await inTurn(({ side, data }) => side.withControl(data, ownProgram.timeResets), instances)
+    for (const i of resets[0].keys()) note(resets.map((millis) => ({ [`${kind}: reset, ms`]: millis[i] })))
+    await inTurn(load.makeKeys, instances)
+    for (const operation of ['login', 'session-key', 'token-pair', 'gcm']) {
+      const rate = (millis) => async (instance) => ({
+        [`${kind}: ${sides[0].NAMES[operation]} /s`]: (await load.run(instance, operation, 'threads', 1, millis))
+          .perSecond,
+      })
+      await inTurn(rate(WARM_UP_MILLIS), instances)
+      for (let round = 0; round < ROUNDS; round += 1) note(await inTurn(rate(MILLIS), instances))
+    }
+  } finally {
+    for (const { stop } of instances) await stop()
+  }
+}
+
 /** Each benchmark measures one new instance of each side. */
 const PARTS = {
   start: async () => {
@@ -236,6 +262,18 @@ const PARTS = {
       for (let i = 0; i < 2; i += 1) note(millis('later start, ms', await again()))
     }
   },
+  run: async () => {
+    const run = async (side) => ({ 'hsmlab run -- true, ms': await ownProgram.timeRun(side.HSMLAB) })
+    // The first run fills the cache of compiled code.
+    await inTurn(run)
+    for (let round = 0; round < 2 * ROUNDS; round += 1) note(await inTurn(run))
+  },
+  explore: async () => {
+    const rates = await inTurn((side) => ownProgram.measureExplore(load, newFolder(), EXPLORE_SECONDS, side.HSMLAB))
+    note(rates.map((rate) => ({ 'chaos explore, runs /min': rate })))
+  },
+  temporary: () => measureKind('temporary'),
+  permanent: () => measureKind('permanent'),
   module: () => withProducts((products) => rates(products, 'own', 'own module')),
   'p11-kit': () => withProducts((products) => rates(products, 'product', 'p11-kit')),
   nats: () =>
@@ -320,7 +358,9 @@ const median = (numbers) => {
 
 /** The speed of this checkout relative to the other: the median of the pairs, and its 90 % confidence interval by ranks. */
 const lineOf = ([name, pairs]) => {
-  const ratios = pairs.map(([own, others]) => (name.endsWith('/s') ? own / others : others / own)).sort((a, b) => a - b)
+  const ratios = pairs
+    .map(([own, others]) => (/\/(s|min)$/.test(name) ? own / others : others / own))
+    .sort((a, b) => a - b)
   const rank = Math.max(0, Math.round(ratios.length / 2 - 0.82 * Math.sqrt(ratios.length)) - 1)
   const [own, others] = [0, 1].map((i) => String(Math.round(median(pairs.map((pair) => pair[i])))).padStart(9))
   const [ratio, low, high] = [median(ratios), ratios[rank], ratios.at(-1 - rank)].map((each) => each.toFixed(2))

@@ -28,7 +28,7 @@ import { type KeyHolder, keysInModule, missingForTls } from './nginx.ts'
 import { measureKeyHistory } from './measure-key-history.ts'
 import { replaySpeed } from './replay-speed.ts'
 import { BenchFailure } from './run-tool.ts'
-import { type Product, startProduct, startSoftHsm } from './targets.ts'
+import { type Product, startProduct, startSoftHsm, startTemporary } from './targets.ts'
 
 export type BenchOptions = Readonly<{
   /** Duration of each measurement. */
@@ -47,6 +47,8 @@ const ROUNDS = 3
 const HISTORY_EVENTS = 1_000_000
 const STARTS = 5
 const IDLE_SECONDS = { quick: 5, full: 60 }
+/** `chaos explore` starts several instances in its first seconds, so a short run measures mostly those starts. */
+const EXPLORE_SECONDS = { quick: 5, full: 20 }
 const ZONE_LOSSES = 6
 const FEW_KEYS: ClusterSize = { keys: 1600, records: 0 }
 /** The last size is CloudHSM's quota of keys, with a long history. */
@@ -119,8 +121,10 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const rounds = { rounds: times(ROUNDS), millis: seconds * 1000, rows: quick ? QUICK_ROWS : ALL_ROWS }
   const module = pkcs11Module()
   const ownModule = module === undefined ? undefined : { ...embedded, module }
-  const targets = { embedded, ownModule, softHsm, softHsmInProcess: softHsm?.inProcess, overNats: nats }
+  const temporary = stopAtEnd(module === undefined ? undefined : { ...(await startTemporary()), module })
+  const targets = { embedded, ownModule, temporary, softHsm, softHsmInProcess: softHsm?.inProcess, overNats: nats }
   const rates = await measureRates(load, targets, rounds, say)
+  await temporary?.stop()
   if (nats !== undefined) say('signatures over NATS …\n')
   const distributed =
     servers &&
@@ -163,7 +167,10 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('a cluster of many HSMs …\n')
   const largeCluster = await measureLargeCluster(load, join(folder, 'large'), rounds.millis)
   say('hsmlab run, saved states, resets and chaos explore …\n')
-  const ownProgram = await measureOwnProgram(load, join(folder, 'own'), { starts: times(STARTS), seconds: 5 * seconds })
+  const ownProgram = await measureOwnProgram(load, join(folder, 'own'), {
+    starts: times(STARTS),
+    exploreSeconds: quick ? EXPLORE_SECONDS.quick : EXPLORE_SECONDS.full,
+  })
   const { rounds: roundsRun } = rounds
   return {
     machine: machine(),

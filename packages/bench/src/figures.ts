@@ -16,6 +16,8 @@ export type Rate = Readonly<{
   embedded?: TargetRate
   /** Measured through our own module. */
   ownModule?: TargetRate & Readonly<{ ratio?: number }>
+  /** Measured through our own module, on the instance of `hsmlab run`. */
+  temporary?: TargetRate
   /** Measured behind `p11-kit server`. `ratio` is `embedded` divided by this. */
   softHsm?: TargetRate & Readonly<{ ratio: number }>
   softHsmInProcess?: TargetRate
@@ -166,13 +168,15 @@ export type LargeCluster = Readonly<{
 
 /**
  * `runMillis`: the whole of `hsmlab run -- true`. `emptyNodeMillis`: a Node process that does nothing. `fromStateMillis`: from the start of
- * `up --from` until it is ready. The program of `chaos explore` takes 0.1 s.
+ * `up --from` until it is ready. `resetMillis` is measured on a permanent folder, and `temporaryResetMillis` on the instance of `hsmlab run`.
+ * The program of `chaos explore` takes 0.1 s.
  */
 export type OwnProgram = Readonly<{
   runMillis: ReadonlyArray<number>
   emptyNodeMillis: ReadonlyArray<number>
   fromStateMillis: ReadonlyArray<number>
   resetMillis: ReadonlyArray<number>
+  temporaryResetMillis: ReadonlyArray<number>
   exploreJobs: number
   exploreRunsPerMinute: number
 }>

@@ -6,6 +6,8 @@ import type { LoadGenerator, Target } from './load.ts'
 import { startProduct } from './targets.ts'
 
 const HOST = '127.0.0.1'
+/** The instance is new, so none of its code has been optimized yet. */
+const WARM_UP_MILLIS = 2000
 
 /** Creates a folder with only the configuration that a client on another host would have. */
 const remoteFolder = async (folder: string, data: string, port: number): Promise<string> => {
@@ -51,8 +53,10 @@ export const measureNetwork = async (
   try {
     const env = { HSMLAB_DATA: await remoteFolder(join(folder, 'client'), product.data, port) }
     const socket = { module, pin: product.pin, socket: product.socket }
+    const network = { module, pin: product.pin, env }
     await load.makeKeys(socket)
-    return await compareWays(load, { socket, network: { module, pin: product.pin, env } }, rounds)
+    for (const target of [socket, network]) await load.run(target, 'ecdsa', 'threads', 1, WARM_UP_MILLIS)
+    return await compareWays(load, { socket, network }, rounds)
   } finally {
     await product.stop()
   }

@@ -1,12 +1,12 @@
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
-import { connectControl } from '@hsmlab/adapter-node/local'
-import { READY_MADE } from '@hsmlab/product/facts'
+import * as E from 'fp-ts/lib/Either.js'
+import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
 import type { OwnProgram } from './figures.ts'
 import { got } from './heal.ts'
 import type { LoadGenerator } from './load.ts'
 import { runTool } from './run-tool.ts'
-import { HSMLAB, startProduct } from './targets.ts'
+import { HSMLAB, type Product, readyMadePin, startProduct, startTemporary } from './targets.ts'
 
 const JOBS = 2
 const RESETS = 9
@@ -21,10 +21,15 @@ const nodeMillis = async (...args: ReadonlyArray<string>): Promise<number> => {
   return performance.now() - begin
 }
 
+/** Times `hsmlab run -- true` once. */
+export const timeRun = (hsmlab = HSMLAB): Promise<number> => nodeMillis(hsmlab, 'run', '--', 'true')
+
 const measureRuns = async (runs: number): Promise<Pick<OwnProgram, 'runMillis' | 'emptyNodeMillis'>> => {
   const [runMillis, emptyNodeMillis]: [number[], number[]] = [[], []]
+  // The first run fills the cache of compiled code.
+  await timeRun()
   for (let run = 0; run < runs; run += 1) {
-    runMillis.push(await nodeMillis(HSMLAB, 'run', '--', 'true'))
+    runMillis.push(await timeRun())
     emptyNodeMillis.push(await nodeMillis('-e', '0'))
   }
   return { runMillis, emptyNodeMillis }
@@ -47,46 +52,54 @@ const measureStarts = async (folder: string, starts: number): Promise<ReadonlyAr
   return millis
 }
 
-const measureResets = async (folder: string): Promise<ReadonlyArray<number>> => {
-  const product = await startProduct(join(folder, 'reset'), ['--allow-reset'])
+/** Creates a checkpoint, and times resets to it. The first reset is a warm-up, and is left out. */
+export const timeResets = async (control: ControlClient): Promise<ReadonlyArray<number>> => {
+  got('checkpoint', await control.call('checkpoint', {}))
+  const millis: number[] = []
+  for (let reset = 0; reset <= RESETS; reset += 1) {
+    await after(TEST_MILLIS)
+    const begin = performance.now()
+    got('reset', await control.call('reset', {}))
+    millis.push(performance.now() - begin)
+  }
+  return millis.slice(1)
+}
+
+/** Times the resets of an instance, and stops it. */
+const measureResets = async ({ data, stop }: Pick<Product, 'data' | 'stop'>): Promise<ReadonlyArray<number>> => {
   try {
-    const control = got('connect', await connectControl(product.data))
-    got('checkpoint', await control.call('checkpoint', {}))
-    const millis: number[] = []
-    for (let reset = 0; reset < RESETS; reset += 1) {
-      await after(TEST_MILLIS)
-      const begin = performance.now()
-      got('reset', await control.call('reset', {}))
-      millis.push(performance.now() - begin)
-    }
-    control.close()
-    return millis
+    return got('connect', await withControl(data, async (control) => E.right(await timeResets(control))))
   } finally {
-    await product.stop()
+    await stop()
   }
 }
 
-/** Times `hsmlab run`, starts from a saved state of the ready-made cluster, resets to a checkpoint, and runs `chaos explore` for `seconds`. */
-export const measureOwnProgram = async (
+/** Runs `chaos explore` for `seconds`, with its reports in `folder`. Returns its runs a minute. */
+export const measureExplore = async (
   { program }: LoadGenerator,
   folder: string,
-  { starts, seconds }: Readonly<{ starts: number; seconds: number }>,
-): Promise<OwnProgram> => {
-  const runTimes = await measureRuns(starts)
-  const fromStateMillis = await measureStarts(folder, starts)
-  const resetMillis = await measureResets(folder)
-  const { username, password } = READY_MADE.cryptoUser
+  seconds: number,
+  hsmlab = HSMLAB,
+): Promise<number> => {
   const options = ['--json', '--seconds', String(seconds), '--jobs', String(JOBS), '--report', folder]
-  const command = ['/bin/sh', '-c', PROGRAM, program, `${username}:${password}`]
-  const explore = [process.execPath, HSMLAB, 'chaos', 'explore', ...options, '--', ...command]
+  const command = ['/bin/sh', '-c', PROGRAM, program, readyMadePin()]
+  const explore = [process.execPath, hsmlab, 'chaos', 'explore', ...options, '--', ...command]
   // Findings (exit code 1) and an incomplete first round (5) are expected.
   const report = await runTool('/bin/sh', ['-c', '"$@" || case $? in 1 | 5) ;; *) exit 1 ;; esac', 'sh', ...explore])
   const { runs, millis } = JSON.parse(report) as { runs: number; millis: number }
-  return {
-    ...runTimes,
-    fromStateMillis,
-    resetMillis,
-    exploreJobs: JOBS,
-    exploreRunsPerMinute: (60_000 * runs) / millis,
-  }
+  return (60_000 * runs) / millis
 }
+
+/** Times `hsmlab run`, starts from a saved state of the ready-made cluster, resets to a checkpoint, and `chaos explore`. */
+export const measureOwnProgram = async (
+  load: LoadGenerator,
+  folder: string,
+  { starts, exploreSeconds }: Readonly<{ starts: number; exploreSeconds: number }>,
+): Promise<OwnProgram> => ({
+  ...(await measureRuns(starts)),
+  fromStateMillis: await measureStarts(folder, starts),
+  resetMillis: await measureResets(await startProduct(join(folder, 'reset'), ['--allow-reset'])),
+  temporaryResetMillis: await measureResets(await startTemporary()),
+  exploreJobs: JOBS,
+  exploreRunsPerMinute: await measureExplore(load, folder, exploreSeconds),
+})

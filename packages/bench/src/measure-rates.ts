@@ -1,14 +1,13 @@
 import { type Rate, median, type TargetRate } from './figures.ts'
 import { type Load, type LoadGenerator, type Mode, NAMES, type Operation, type Target } from './load.ts'
 
-/** The measured targets. `ownModule` is the embedded product through our own PKCS#11 module. */
-export type Targets = Readonly<{
-  embedded: Target
-  ownModule: Target | undefined
-  softHsm: Target | undefined
-  softHsmInProcess: Target | undefined
-  overNats: Target | undefined
-}>
+const TARGETS = ['embedded', 'ownModule', 'temporary', 'softHsm', 'softHsmInProcess', 'overNats'] as const
+type TargetName = (typeof TARGETS)[number]
+
+/** The measured targets. `ownModule` is the embedded instance through our own PKCS#11 module. `temporary` uses that module too. */
+export type Targets = Readonly<Record<TargetName, Target | undefined>>
+
+type LoadsByTarget = Readonly<Partial<Record<TargetName, ReadonlyArray<Load>>>>
 
 export type Rounds = Readonly<{ rounds: number; millis: number; rows: ReadonlyArray<Row> }>
 
@@ -37,8 +36,8 @@ export const QUICK_ROWS: ReadonlyArray<Row> = [
   ['rsa', 'threads', 1],
 ]
 
-/** Warm-up time for the just-in-time compiler. */
-const WARM_UP_MILLIS = 2000
+/** The targets whose code a just-in-time compiler must see before it runs at full speed. */
+const WARMED_UP: ReadonlyArray<TargetName> = ['embedded', 'ownModule', 'temporary', 'overNats']
 
 const middle = (loads: ReadonlyArray<Load>): TargetRate => ({
   perSecond: median(loads.map(({ perSecond }) => perSecond)),
@@ -54,51 +53,46 @@ const passes = (operation: Operation, { module }: Target): boolean => operation 
 
 const measureRow = async (
   load: LoadGenerator,
-  { embedded, ownModule, softHsm, softHsmInProcess, overNats }: Targets,
+  targets: Targets,
   { rounds, millis }: Rounds,
   [operation, mode, workers]: Row,
 ): Promise<Rate> => {
-  const own: Load[] = []
-  const module: Load[] = []
-  const soft: Load[] = []
-  const inProcess: Load[] = []
-  const nats: Load[] = []
-  const run = async (target: Target | undefined, into: Load[]): Promise<void> => {
-    if (target !== undefined && passes(operation, target))
-      into.push(await load.run(target, operation, mode, workers, millis))
-  }
+  const measured = TARGETS.flatMap((name) => {
+    const target = targets[name]
+    return target !== undefined && passes(operation, target) ? [{ name, target, loads: [] as Load[] }] : []
+  })
+  const run = (target: Target): Promise<Load> => load.run(target, operation, mode, workers, millis)
+  for (const { name, target } of measured) if (WARMED_UP.includes(name)) await run(target)
   for (let round = 0; round < rounds; round += 1) {
     // The targets take turns in short rounds, so that changes of the machine's speed affect all of them.
-    await run(embedded, own)
-    await run(ownModule, module)
-    await run(softHsm, soft)
-    await run(softHsmInProcess, inProcess)
-    await run(overNats, nats)
+    for (const { target, loads } of measured) loads.push(await run(target))
   }
-  const compared = (loads: ReadonlyArray<Load>) => (soft.length === 0 ? {} : { ratio: median(ratios(loads, soft)) })
+  const { embedded, ownModule, temporary, softHsm, softHsmInProcess, overNats }: LoadsByTarget = Object.fromEntries(
+    measured.map(({ name, loads }) => [name, loads]),
+  )
+  const compared = (loads: ReadonlyArray<Load>) => softHsm && { ratio: median(ratios(loads, softHsm)) }
   return {
     operation,
     mode,
     workers,
-    ...(own.length === 0 ? {} : { embedded: middle(own) }),
-    ...(module.length === 0 ? {} : { ownModule: { ...middle(module), ...compared(module) } }),
-    ...(soft.length === 0 ? {} : { softHsm: { ...middle(soft), ratio: median(ratios(own, soft)) } }),
-    ...(inProcess.length === 0 ? {} : { softHsmInProcess: middle(inProcess) }),
-    ...(nats.length === 0 ? {} : { overNats: middle(nats) }),
+    ...(embedded && { embedded: middle(embedded) }),
+    ...(ownModule && { ownModule: { ...middle(ownModule), ...compared(ownModule) } }),
+    ...(temporary && { temporary: middle(temporary) }),
+    ...(softHsm && { softHsm: { ...middle(softHsm), ratio: median(ratios(embedded ?? [], softHsm)) } }),
+    ...(softHsmInProcess && { softHsmInProcess: middle(softHsmInProcess) }),
+    ...(overNats && { overNats: middle(overNats) }),
   }
 }
 
-/** Creates the keys on every target, then measures row by row. */
+/** Creates the keys on every target, then measures row by row. Each row begins with a round that is not counted. */
 export const measureRates = async (
   load: LoadGenerator,
   targets: Targets,
   rounds: Rounds,
   say: (text: string) => void,
 ): Promise<ReadonlyArray<Rate>> => {
-  for (const target of [targets.embedded, targets.softHsm, targets.overNats]) {
-    if (target === undefined) continue
-    await load.makeKeys(target)
-    await load.run(target, 'ecdsa', 'threads', 1, WARM_UP_MILLIS)
+  for (const target of [targets.embedded, targets.temporary, targets.softHsm, targets.overNats]) {
+    if (target !== undefined) await load.makeKeys(target)
   }
   const rates: Rate[] = []
   for (const row of rounds.rows) {

@@ -14,6 +14,11 @@ const SOFTHSM_MODULES = [
   '/usr/lib/pkcs11/libsofthsm2.so',
 ]
 const SOFTHSM_PIN = '1234'
+/** The command of `hsmlab run`. It prints the data folder and the socket, and keeps the instance running until it gets a signal. */
+const HOLD_INSTANCE = 'printf "%s\\n" "$HSMLAB_DATA" "${P11_KIT_SERVER_ADDRESS#unix:path=}" && exec sleep 86400'
+
+/** The PIN of the ready-made cluster's crypto user. */
+export const readyMadePin = (): string => `${READY_MADE.cryptoUser.username}:${READY_MADE.cryptoUser.password}`
 
 /** The instance under test, in its own process. */
 export type Product = Target &
@@ -42,11 +47,10 @@ export const startProduct = async (
   )
   const readyMillis = performance.now() - begun
   const { pkcs11Socket, endpoint } = JSON.parse(output) as { pkcs11Socket: string; endpoint: string }
-  const { username, password } = READY_MADE.cryptoUser
   return {
     pid: child.pid ?? 0,
     socket: pkcs11Socket,
-    pin: `${username}:${password}`,
+    pin: readyMadePin(),
     data,
     endpoint,
     readyMillis,
@@ -56,6 +60,17 @@ export const startProduct = async (
     },
     stop: () => stopServer(child),
   }
+}
+
+/** The instance of `hsmlab run`, whose data does not outlive it. */
+export type TemporaryInstance = Pick<Product, 'socket' | 'pin' | 'data' | 'stop'>
+
+/** Starts a temporary instance with the program `hsmlab`. */
+export const startTemporary = async (hsmlab = HSMLAB): Promise<TemporaryInstance> => {
+  const args = [hsmlab, 'run', '--', '/bin/sh', '-c', HOLD_INSTANCE]
+  const { child, output } = await startServer(process.execPath, args, {}, (text) => /\n.*\n/.test(text))
+  const [data = '', socket = ''] = output.split('\n')
+  return { socket, pin: readyMadePin(), data, stop: () => stopServer(child) }
 }
 
 /** A SoftHSM2 token. `inProcess` is for a program that loads SoftHSM2 itself. */

@@ -4,6 +4,44 @@ import type { Load, LoadGenerator } from '../src/load.ts'
 import { fullLoad, measureHalfLoad } from '../src/measure-half-load.ts'
 import { connectionsIn } from '../src/measure-handshakes.ts'
 import { compareWays } from '../src/measure-network.ts'
+import { measureRates } from '../src/measure-rates.ts'
+
+const generatorOf = (run: LoadGenerator['run']): LoadGenerator => ({
+  program: 'p11-bench',
+  makeKeys: async () => undefined,
+  fill: async () => undefined,
+  churn: async () => undefined,
+  run,
+})
+
+test('each row warms up every instance with its own operation, and does not count that round', async (t) => {
+  const warm = new Set<string>()
+  const load = generatorOf(async ({ pin }, operation) => {
+    const perSecond = warm.has(`${pin} ${operation}`) ? 100 : 1
+    warm.add(`${pin} ${operation}`)
+    return { done: 1, failed: 0, perSecond, p50Micros: 1, p99Micros: 1, longestMicros: 1 }
+  })
+  const targets = {
+    embedded: { pin: 'p11-kit' },
+    ownModule: { pin: 'own', module: 'own.so' },
+    temporary: { pin: 'temporary', module: 'own.so' },
+    overNats: { pin: 'nats' },
+    softHsm: undefined,
+    softHsmInProcess: undefined,
+  }
+  const rows = [
+    ['login', 'threads', 1],
+    ['gcm', 'threads', 1],
+  ] as const
+  const rates = await measureRates(load, targets, { rounds: 1, millis: 1, rows }, () => undefined)
+  t.deepEqual(
+    rates.map((rate) => [rate.embedded, rate.ownModule, rate.temporary, rate.overNats].map((each) => each?.perSecond)),
+    [
+      [100, 100, 100, 100],
+      [undefined, 100, 100, undefined],
+    ],
+  )
+})
 
 test('the cost of TCP is computed from the latency difference within each round', async (t) => {
   const near = [100, 300, 200]
@@ -16,13 +54,7 @@ test('the cost of TCP is computed from the latency difference within each round'
     p99Micros: 1,
     longestMicros: 1,
   })
-  const load: LoadGenerator = {
-    program: 'p11-bench',
-    makeKeys: async () => undefined,
-    fill: async () => undefined,
-    churn: async () => undefined,
-    run,
-  }
+  const load = generatorOf(run)
   const ways = { socket: { socket: 'x', pin: '' }, network: { pin: '' } }
   const network = await compareWays(load, ways, { rounds: 3, millis: 1 })
   t.deepEqual(network, { socketMicros: 200, networkMicros: 230, addedMicros: 30, failed: 6 })
@@ -54,13 +86,7 @@ test('half load is half the rate of eight threads through our own module', async
     }
     return load
   }
-  const load: LoadGenerator = {
-    program: 'p11-bench',
-    makeKeys: async () => undefined,
-    fill: async () => undefined,
-    churn: async () => undefined,
-    run,
-  }
+  const load = generatorOf(run)
   const measured = await measureHalfLoad(load, { socket: '', pin: '' }, 9001, { rounds: 3, millis: 10 })
   t.deepEqual(measured, { perSecond: 4501, p50Micros: 200, p99Micros: 1000, failed: 3 })
   t.deepEqual(asked, [4501, 4501, 4501])

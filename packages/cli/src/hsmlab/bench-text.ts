@@ -27,15 +27,30 @@ import {
 const whole = (value: number): string => Math.round(value).toLocaleString('en-US')
 const millis = (values: ReadonlyArray<number>): string => `${whole(median(values))} ms`
 
+/**
+ * Ratios and differences are computed from the figures as they are printed, so that a reader can check them. The JSON output has the medians
+ * of each round's ratio or difference instead, which may disagree with the medians of the figures.
+ */
+const ratioText = (figure: number | undefined, baseline: number | undefined): string =>
+  figure === undefined || baseline === undefined || Math.round(baseline) === 0
+    ? '-'
+    : (Math.round(figure) / Math.round(baseline)).toFixed(2)
+
+const differenceText = (micros: number, baselineMicros: number): string => {
+  const difference = Math.round(micros) - Math.round(baselineMicros)
+  return `${whole(Math.abs(difference))} µs ${difference < 0 ? 'less' : 'more'}`
+}
+
 /** Ratios compare with SoftHSM2. */
 const HEADER =
-  'CALLS PER SECOND|FROM|EMBEDDED|P50 µs|P99 µs|SOFTHSM2|P50 µs|RATIO|OWN MODULE|P50 µs|RATIO|SOFTHSM2 IN PROCESS|OVER NATS'.split(
+  'CALLS PER SECOND|FROM|EMBEDDED|P50 µs|P99 µs|SOFTHSM2|P50 µs|RATIO|OWN MODULE|P50 µs|RATIO|TEMPORARY|RATIO|SOFTHSM2 IN PROCESS|OVER NATS'.split(
     '|',
   )
 
 const row = (rate: Rate): ReadonlyArray<string> => {
-  const { operation, mode, workers, embedded, ownModule, softHsm, softHsmInProcess, overNats } = rate
+  const { operation, mode, workers, embedded, ownModule, temporary, softHsm, softHsmInProcess, overNats } = rate
   const rateOf = (target: TargetRate | undefined): string => (target === undefined ? '-' : whole(target.perSecond))
+  const ratioOf = (target: TargetRate | undefined): string => ratioText(target?.perSecond, softHsm?.perSecond)
   return [
     NAMES[operation],
     `${workers} ${workers === 1 ? mode.replace(/e?s$/, '') : mode}`,
@@ -44,10 +59,12 @@ const row = (rate: Rate): ReadonlyArray<string> => {
     embedded === undefined ? '-' : whole(embedded.p99Micros),
     rateOf(softHsm),
     softHsm === undefined ? '-' : whole(softHsm.p50Micros),
-    softHsm === undefined ? '-' : softHsm.ratio.toFixed(2),
+    ratioOf(embedded),
     rateOf(ownModule),
     ownModule === undefined ? '-' : whole(ownModule.p50Micros),
-    ownModule?.ratio?.toFixed(2) ?? '-',
+    ratioOf(ownModule),
+    rateOf(temporary),
+    ratioOf(temporary),
     rateOf(softHsmInProcess),
     rateOf(overNats),
   ]
@@ -88,14 +105,17 @@ const kmsRow = ({ operation, keys, callers, perSecond, ratio }: KmsRate): Readon
 
 const S3_HEADER = 'OBJECTS PER SECOND|SIZE|KEYS|RATE|MIB/S|RATIO TO A BARE SERVER'.split('|')
 
-const s3Row = ({ operation, bytes, encryption, perSecond, ratio }: S3Rate): ReadonlyArray<string> => [
-  operation,
-  bytes < 2 ** 20 ? `${bytes / 1024} KiB` : `${bytes / 2 ** 20} MiB`,
-  encryption,
-  perSecond < 100 ? perSecond.toFixed(1) : whole(perSecond),
-  ((perSecond * bytes) / 2 ** 20).toFixed(1),
-  ratio.toFixed(2),
-]
+const s3Row = ({ operation, bytes, encryption, perSecond, ratio }: S3Rate): ReadonlyArray<string> => {
+  const rate = perSecond < 100 ? Number(perSecond.toFixed(2)) : Math.round(perSecond)
+  return [
+    operation,
+    bytes < 2 ** 20 ? `${bytes / 1024} KiB` : `${bytes / 2 ** 20} MiB`,
+    encryption,
+    perSecond < 100 ? rate.toFixed(2) : whole(rate),
+    ((rate * bytes) / 2 ** 20).toFixed(1),
+    ratio.toFixed(2),
+  ]
+}
 
 const DATABASE_HEADER = 'DATABASE TRANSACTIONS PER SECOND|ENCRYPTED|RATIO TO PLAIN FILES'.split('|')
 
@@ -120,19 +140,19 @@ const halfLoadRow = (halfLoad: HalfLoad | undefined): ReadonlyArray<string> => {
 const networkRow = (network: NetworkCost | undefined): ReadonlyArray<string> => {
   const name = 'P-256 over TCP, own module'
   if (network === undefined) return [name, '-']
-  const { socketMicros, networkMicros, addedMicros, failed } = network
+  const { socketMicros, networkMicros, failed } = network
   return [
     name,
-    `p50 ${whole(networkMicros)} µs, over the socket ${whole(socketMicros)} µs: ${whole(addedMicros)} µs more; ${failed} failed`,
+    `p50 ${whole(networkMicros)} µs, over the socket ${whole(socketMicros)} µs: ${differenceText(networkMicros, socketMicros)}; ${failed} failed`,
   ]
 }
 
 const offloadRow = (rate: HandshakeRate | undefined, key: TlsKey): ReadonlyArray<string> => {
   const name = `The same through the engine cloudhsm, ${NAMES[key]}`
   if (rate?.engine === undefined) return [name, '-']
-  const { engine, engineRatio = Number.NaN, provider, file } = rate
+  const { ownModule, engine, provider, file } = rate
   const others = `provider ${provider === undefined ? '-' : whole(provider)}/s, key in a file ${file === undefined ? '-' : whole(file)}/s`
-  return [name, `${whole(engine)}/s, ratio to PKCS#11 ${engineRatio.toFixed(2)}; ${others}`]
+  return [name, `${whole(engine)}/s, ratio to PKCS#11 ${ratioText(engine, ownModule)}; ${others}`]
 }
 
 const handshakeRows = (handshakes: ReadonlyArray<HandshakeRate>): ReadonlyArray<ReadonlyArray<string>> =>
@@ -140,9 +160,9 @@ const handshakeRows = (handshakes: ReadonlyArray<HandshakeRate>): ReadonlyArray<
     const name = `TLS 1.3 handshakes of nginx, ${NAMES[key]}`
     const rate = handshakes.find((each) => each.key === key)
     if (rate === undefined) return [name, '-']
-    const { ownModule, softHsm, ratio } = rate
+    const { ownModule, softHsm } = rate
     const compared = softHsm === undefined ? '-' : `${whole(softHsm)}/s`
-    return [name, `${whole(ownModule)}/s, SoftHSM2 in process ${compared}, ratio ${ratio?.toFixed(2) ?? '-'}`]
+    return [name, `${whole(ownModule)}/s, SoftHSM2 in process ${compared}, ratio ${ratioText(ownModule, softHsm)}`]
   })
 
 const lossRows = ({
@@ -179,12 +199,15 @@ const distributedTable = ({ oneThread: one, eightThreads: eight, failed, withPro
     ['OVER NATS', 'FIGURE'],
     ['A bare NATS request and reply', `p50 ${microsText(one.bareMicros)}`],
     ['P-256 from 1 thread', `p50 ${microsText(one.overNatsMicros)}, embedded ${microsText(one.embeddedMicros)}`],
-    ['Its ratio to bare request plus embedded', one.ratio.toFixed(2)],
+    [
+      'Its ratio to bare request plus embedded',
+      ratioText(one.overNatsMicros, Math.round(one.bareMicros) + Math.round(one.embeddedMicros)),
+    ],
     [
       'P-256 from 8 threads',
       `${whole(eight.overNatsPerSecond)}/s, embedded ${whole(eight.embeddedPerSecond)}/s; ${failed} failed`,
     ],
-    ['Its ratio to embedded', eight.ratio.toFixed(2)],
+    ['Its ratio to embedded', ratioText(eight.overNatsPerSecond, eight.embeddedPerSecond)],
     ['Processor time of a signature, 1 thread', signatureCost(one.processorMicros)],
     ['Processor time of a signature, 8 threads', signatureCost(eight.processorMicros)],
     ['No program is connected', upkeepText(idle)],
@@ -234,7 +257,10 @@ export const figuresText = (figures: Figures): string => {
       `${millis(ownProgram.runMillis)}; an empty Node process ${millis(ownProgram.emptyNodeMillis)}`,
     ],
     ['From a saved state to ready', millis(ownProgram.fromStateMillis)],
-    ['Reset to a checkpoint', millis(ownProgram.resetMillis)],
+    [
+      'Reset to a checkpoint',
+      `${millis(ownProgram.resetMillis)}; a temporary instance ${millis(ownProgram.temporaryResetMillis)}`,
+    ],
     [
       'chaos explore, a program of 0.1 s',
       `${whole(ownProgram.exploreRunsPerMinute)} runs a minute with ${ownProgram.exploreJobs} jobs`,

@@ -1,6 +1,9 @@
 import test from 'ava'
 import { figuresText } from '../../src/hsmlab/bench-text.ts'
-import type { Figures, HandshakeRate } from '@hsmlab/bench'
+import type { Figures, HandshakeRate, Rate } from '@hsmlab/bench'
+
+/** The median of each round's ratio. It can be far from the ratio of the two medians. */
+const OF_THE_ROUNDS = 7
 
 const loss = { pausesMillis: [160], returnsMillis: [40], failed: 0 }
 const figures: Figures = {
@@ -16,6 +19,7 @@ const figures: Figures = {
     emptyNodeMillis: [40],
     fromStateMillis: [450],
     resetMillis: [150],
+    temporaryResetMillis: [80],
     exploreJobs: 2,
     exploreRunsPerMinute: 200,
   },
@@ -41,7 +45,7 @@ const rowOf = (name: string, more: Partial<Figures>): string | undefined =>
 
 test('the benchmark text compares handshakes with in-process SoftHSM2', (t) => {
   const handshakes: ReadonlyArray<HandshakeRate> = [
-    { key: 'ecdsa', ownModule: 1800.4, softHsm: 2000, ratio: 0.9 },
+    { key: 'ecdsa', ownModule: 1800.4, softHsm: 2000, ratio: OF_THE_ROUNDS },
     { key: 'rsa', ownModule: 900 },
   ]
   const row = (key: string) => rowOf(`TLS 1.3 handshakes of nginx, ${key}`, { handshakes })
@@ -50,7 +54,7 @@ test('the benchmark text compares handshakes with in-process SoftHSM2', (t) => {
 })
 
 test('the benchmark text compares the OpenSSL engine and provider with a key file', (t) => {
-  const others = { engine: 1900, engineRatio: 1.06, provider: 1750.6, file: 2500 }
+  const others = { engine: 1900, engineRatio: OF_THE_ROUNDS, provider: 1750.6, file: 2500 }
   const rate: HandshakeRate = { key: 'ecdsa', ownModule: 1800, ...others }
   t.is(
     rowOf('The same through the engine cloudhsm, ECDSA P-256', { handshakes: [rate] }),
@@ -68,9 +72,52 @@ test('the half-load result is printed with its rate', (t) => {
   t.is(rowOf('P-256 at half load, own module', { halfLoad }), 'p50 191 µs, p99 1,710 µs at 4,000/s; 0 failed')
 })
 
-test('the cost of TCP is printed with both latencies', (t) => {
-  const network = { socketMicros: 200, networkMicros: 230, addedMicros: 30, failed: 6 }
-  t.is(rowOf('P-256 over TCP, own module', { network }), 'p50 230 µs, over the socket 200 µs: 30 µs more; 6 failed')
+test('the cost of TCP is the difference of the two printed latencies', (t) => {
+  const row = (networkMicros: number) =>
+    rowOf('P-256 over TCP, own module', { network: { socketMicros: 427.4, networkMicros, addedMicros: 4, failed: 6 } })
+  t.is(row(510.6), 'p50 511 µs, over the socket 427 µs: 84 µs more; 6 failed')
+  t.is(row(400), 'p50 400 µs, over the socket 427 µs: 27 µs less; 6 failed')
+})
+
+test('each ratio of a PKCS#11 row divides two printed rates', (t) => {
+  const rate = (perSecond: number) => ({ perSecond, p50Micros: 1, p99Micros: 2 })
+  const login: Rate = {
+    operation: 'login',
+    mode: 'threads',
+    workers: 1,
+    embedded: rate(10.4),
+    ownModule: { ...rate(30), ratio: OF_THE_ROUNDS },
+    temporary: rate(50),
+    softHsm: { ...rate(19.6), ratio: OF_THE_ROUNDS },
+  }
+  const cells = (row: Rate) => rowOf('logout and login', { rates: [row] })?.split(/ {2,}/)
+  t.is(cells(login)?.join('|'), '1 thread|10|1|2|20|1|0.50|30|1|1.50|50|2.50|-|-')
+  const stalled = { ...login, softHsm: { ...rate(0.2), ratio: OF_THE_ROUNDS } }
+  t.is(cells(stalled)?.join('|'), '1 thread|10|1|2|0|1|-|30|1|-|50|-|-|-')
+})
+
+test('the ratios over NATS divide the printed figures', (t) => {
+  const processorMicros = { embedded: 1, proxy: 1, server: 1, hsmNodes: 1 }
+  const upkeep = { framesPerSecond: 1, processorMicrosPerSecond: processorMicros }
+  const common = { ratio: OF_THE_ROUNDS, processorMicros }
+  const distributed = {
+    oneThread: { ...common, bareMicros: 570, embeddedMicros: 410, overNatsMicros: 1073 },
+    eightThreads: { ...common, embeddedPerSecond: 4884, overNatsPerSecond: 3352 },
+    failed: 0,
+    withProgram: upkeep,
+    idle: upkeep,
+  }
+  t.is(rowOf('Its ratio to bare request plus embedded', { distributed }), '1.09')
+  t.is(rowOf('Its ratio to embedded', { distributed }), '0.69')
+})
+
+test('the throughput of S3 is the printed rate times the size', (t) => {
+  const put = { operation: 'PUT', bytes: 64 * 2 ** 20, encryption: 'SSE-S3', perSecond: 0.8549, ratio: 0.36 } as const
+  t.deepEqual(rowOf('PUT', { s3: [put] })?.split(/ {2,}/), ['64 MiB', 'SSE-S3', '0.85', '54.4', '0.36'])
+})
+
+test('a reset is printed for both kinds of instance', (t) => {
+  t.is(rowOf('Reset to a checkpoint', {}), '150 ms; a temporary instance 80 ms')
 })
 
 test('the costs of an idle instance and of its metrics are printed in percent of a core', (t) => {

@@ -1,0 +1,22 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import test from 'ava'
+import { p11KitModule, pkcs11Module } from '@hsmlab/pkcs11-module'
+import { leaveOut } from '@hsmlab/ports/programs'
+import { loadGenerator } from '../src/load.ts'
+import { measureOwnProgram } from '../src/measure-own-program.ts'
+
+test('the benchmark times starts, resets of both kinds of instance, and chaos explore', async (t) => {
+  if (p11KitModule() === undefined || pkcs11Module() === undefined)
+    return leaveOut(t, 'this machine lacks p11-kit or a C compiler')
+  const folder = mkdtempSync(join(tmpdir(), 'hsmlab-bench-'))
+  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const figures = await measureOwnProgram(await loadGenerator(folder), folder, { starts: 1, exploreSeconds: 2 })
+  const { runMillis, fromStateMillis, resetMillis, temporaryResetMillis, exploreRunsPerMinute } = figures
+  t.deepEqual(
+    [runMillis, fromStateMillis, resetMillis, temporaryResetMillis].map(({ length }) => length),
+    [1, 1, 9, 9],
+  )
+  t.true(exploreRunsPerMinute > 0)
+})
