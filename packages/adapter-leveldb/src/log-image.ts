@@ -16,8 +16,9 @@ export type LogImage = {
 
 /** What V8 needs for the objects around a key and a value. */
 const ENTRY_OVERHEAD_BYTES = 512
-/** A flipped bit destroys a whole batch of a LevelDB, so an image is written in batches of the size that services write. */
-const BATCH_BYTES = 4096
+/** An image is written in about this many batches: a flipped bit destroys a whole batch, and each batch delays the calls that wait. */
+const BATCHES = 64
+const BATCH_BYTES_MIN = 4096
 
 /** No key of a log is this long. */
 export const ALL_KEYS: KeyRange = { from: new Uint8Array(0), to: new Uint8Array(256).fill(0xff) }
@@ -63,15 +64,19 @@ export const applyBatch = (image: LogImage, operations: Batch): void => {
 }
 
 /** The batches that give an empty store the entries of an image. */
-export function* batchesOf({ entries = orderedBytes(), newest }: LogImage): Generator<Batch> {
+export function* batchesOf({ entries = orderedBytes(), bytes, newest }: LogImage): Generator<Batch> {
   const older = entries.copy()
   for (const operation of newest.undo) apply(older, operation)
   let batch: StoreOperation[] = []
+  let batchBytes = 0
   for (const { key, value } of older.range(ALL_KEYS)) {
-    batch.push({ type: 'put', key, value })
-    if (growthOf(batch) < BATCH_BYTES) continue
+    const put = operationOf(key, value)
+    batch.push(put)
+    batchBytes += sizeOf(put)
+    if (batchBytes < Math.max(BATCH_BYTES_MIN, bytes / BATCHES)) continue
     yield batch
     batch = []
+    batchBytes = 0
   }
   yield* [batch, newest.batch].filter(({ length }) => length > 0)
 }
