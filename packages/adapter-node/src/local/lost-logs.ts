@@ -7,6 +7,6 @@ export const lostLogsProblem = (dataDirectory: string): Problem | undefined =>
   existsSync(instancePaths(dataDirectory).logsInMemory)
     ? {
         code: 'LogsLost',
-        message: `${dataDirectory} lacks its logs. It belongs to a temporary instance, which keeps them in memory, and was killed or copied. To keep the state of such an instance, use hsmlab save or hsmlab down while it runs. To start over: hsmlab reset`,
+        message: `${dataDirectory} lacks its logs. A temporary instance had them in memory, and was killed, or stopped on a full disk, or this folder is a copy. To keep the state of such an instance, use hsmlab save or hsmlab down while it runs. To start over: hsmlab reset`,
       }
     : undefined

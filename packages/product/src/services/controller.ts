@@ -100,7 +100,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     return E.right({ ...stopped, close: async () => undefined })
   }
   const controller = opened.right
-  keepCustomerCas(controller, paths.root)
+  keepCustomerCas(controller, paths.root, env.logger)
   // One lost record can make a whole cluster unusable, and the log is small.
   const copyRecords = keepRecordCopy(controller.store, recordCopy(paths.controller))
   const updateCopy = async (): Promise<void> => (logs.isOnDisk(paths.controller) ? copyRecords() : undefined)
