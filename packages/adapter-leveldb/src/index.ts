@@ -1,7 +1,7 @@
 export { freeBytes, levelDisk } from './level-disk.ts'
 export { intactHeadCell } from './head-file.ts'
 export { levelLogStorage } from './level-log-storage.ts'
-export { isLevelDamaged, levelReplacement, newestDamagedFolder, repairLevel } from './level-replacement.ts'
+export { isLevelDamaged, newestDamagedFolder, repairLevel } from './level-replacement.ts'
 export { levelStorage } from './level-storage.ts'
 export { harmLevelLog } from './harm-level-log.ts'
 export { type RecordCopy, recordCopy } from './record-copy.ts'

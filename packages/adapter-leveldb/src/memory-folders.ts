@@ -24,7 +24,7 @@ import { MovableLog } from './movable-log.ts'
  */
 
 /** The default limit for the logs of one instance. A snapshot keeps at most as much again. */
-export const MEMORY_LOG_BYTES_MAX = 64 << 20
+const MEMORY_LOG_BYTES_MAX = 64 << 20
 
 /** The logs in memory at one moment, by folder. `undefined` marks a log that was on the disk. */
 export type LogsSnapshot = Readonly<{ images: ReadonlyMap<string, LogImage | undefined>; isWritten: boolean }>

@@ -21,7 +21,7 @@ export { type AwsApiClient, awsApiClient, type DescribedCluster } from './ready-
 export { finishCluster } from './ready-made/make-ready-made.ts'
 export { type Fixtures } from './fixtures/fixtures-file.ts'
 export { DEFAULT_ZONES } from './zones.ts'
-export { type Embedded, type EmbeddedHere, startEmbedded } from './start-embedded.ts'
+export type { Embedded, EmbeddedHere } from './start-embedded.ts'
 export type { EmbeddedOptions } from './embedded-services.ts'
 export { keyTypes, templateOfType } from './fixtures/key-types.ts'
 export { describeStartFailure, type StartFailure } from './start-failure.ts'

@@ -1,9 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { stopInstance } from '@hsmlab/product'
+import { lostLogsProblem } from '@hsmlab/adapter-node/local'
+import { logPath, stopInstance } from '@hsmlab/product'
 import { type Outcome, commandResult } from './outcome.ts'
 
 /** Implements `hsmlab down`. */
-export const down = async (dataDirectory: string): Promise<Outcome> =>
-  E.map((pid: number) => commandResult({ pid, stopped: true }, `Stopped (pid ${pid}).`))(
-    await stopInstance(dataDirectory),
-  )
+export const down = async (dataDirectory: string): Promise<Outcome> => {
+  const stopped = await stopInstance(dataDirectory)
+  if (E.isLeft(stopped)) return stopped
+  const pid = stopped.right
+  if (lostLogsProblem(dataDirectory) === undefined)
+    return E.right(commandResult({ pid, stopped: true }, `Stopped (pid ${pid}).`))
+  return E.left({
+    code: 'LogsLost',
+    message: `hsmlab has stopped (pid ${pid}), but could not write the logs that it had in memory. Check whether the disk is full, and see ${logPath(dataDirectory)}.`,
+  })
+}
