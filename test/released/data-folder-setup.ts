@@ -1,3 +1,4 @@
+import { verify } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { CloudHSMV2Client, DescribeBackupsCommand } from '@aws-sdk/client-cloudhsm-v2'
@@ -7,7 +8,7 @@ import { agreement, makeKey, succeeds } from '../support/cluster.ts'
 import { auditIsComplete, labelsOf, replayGivesTheLiveState } from '../support/nats-services.ts'
 import { files, type Programs, systemPrograms } from '../support/pkcs11.ts'
 import { dataOf, type Home, makeHome, type Instance, up, USER1, type Arguments } from '../support/instance.ts'
-import { root } from '../support/repository.ts'
+import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { regionDataIsIntact } from './region-data.ts'
@@ -19,13 +20,21 @@ const EC_PUBLIC_KEY =
 const ENCRYPTED_ZEROS = '55111846895b256d841d22f632eb36ff2cd7d7d32d7f2242c2ca94642dde600b'
 const DELETED_KEY = '0x000042e3f2000006'
 const LABELS = ['away', 'released-aes', 'released-ec', 'released-ec', 'released-rsa', 'released-rsa']
+const LABELS_SINCE_4 = ['released-4-ec', 'released-4-ec', 'released-4-rsa', 'released-4-rsa']
 export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.1.0': ['admin', 'app_user', 'auditor2', 'user1'],
   '0.2.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
   '0.3.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
+  '0.4.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
 }
 
 type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
+
+/** A key pair in `<release>.json`. `publicKey` is a SubjectPublicKeyInfo in base64. */
+type Pair = Readonly<{ id: string; mechanism: string; publicKey: string }>
+
+const labelsIn = (release: string): ReadonlyArray<string> =>
+  release < '0.4.0' ? LABELS : [...LABELS, ...LABELS_SINCE_4].toSorted()
 
 export const unpacked = async (t: ExecutionContext, release: string): Promise<Home> => {
   const home = await makeHome(t)
@@ -66,6 +75,19 @@ const keysWork = async (t: ExecutionContext, { file }: Home, programs: Programs)
   t.is(await readFile(file('encrypted'), 'hex'), ENCRYPTED_ZEROS)
 }
 
+/** Asserts that each pair in `<release>.json` signs, and that the public key of that time verifies the signature. */
+const pairsSign = async (t: ExecutionContext, { file }: Home, programs: Programs, release: string): Promise<void> => {
+  const { pairs } = JSON.parse(read(`test/released/${release}.json`)) as Readonly<{ pairs: ReadonlyArray<Pair> }>
+  const message = Buffer.from('signed by a later release')
+  await writeFile(file('message'), message)
+  for (const { id, mechanism, publicKey } of pairs) {
+    const how = ['--mechanism', mechanism, '--id', id, '--signature-format', 'openssl']
+    await programs.asUser('--sign', ...how, ...files(programs, 'message', 'signature'))
+    const key = { key: Buffer.from(publicKey, 'base64'), format: 'der', type: 'spki' } as const
+    t.true(verify('sha256', message, key, await readFile(file('signature'))), mechanism)
+  }
+}
+
 const backupCount = async ({ ready }: Instance): Promise<number> => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
   const client = new CloudHSMV2Client({ endpoint: ready.endpoint, region: 'us-east-1', credentials })
@@ -100,10 +122,11 @@ export const hasAllData = async (t: ExecutionContext, instance: Instance, releas
   t.true((await backupCount(instance)) >= 2)
   const { users } = dataOf<Users>(await instance.cloudhsmCli(USER1, 'user', 'list'))
   t.deepEqual(users.map(({ username }) => username).toSorted(), USERS[release])
-  t.deepEqual((await labelsOf(instance)).toSorted(), LABELS)
+  t.deepEqual((await labelsOf(instance)).toSorted(), labelsIn(release))
   t.regex((await instance.hsmlab('replay', '--key', DELETED_KEY)).text, /generated +by user1[^]*deleted/)
   const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs !== undefined) await keysWork(t, instance, programs)
+  if (programs !== undefined && release >= '0.4.0') await pairsSign(t, instance, programs, release)
   t.regex((await instance.hsmlab('audit', 'verify')).text, /^key-uses {2}\d+ records: complete and unaltered$/m)
   t.regex((await instance.hsmlab('audit', 'key', 'released-ec')).text, /^Uses by PKCS#11 are counted since 20/m)
   if (release !== '0.1.0') await regionDataIsIntact(t, instance, release)
@@ -120,7 +143,7 @@ export const opensWhole = async (t: ExecutionContext, release: string, args: Arg
   await makeKey(t, home, 'later')
   await instance.kill()
   await up(t, home, ...args)
-  t.deepEqual((await labelsOf(home)).toSorted(), [...LABELS, 'later'].toSorted())
+  t.deepEqual((await labelsOf(home)).toSorted(), [...labelsIn(release), 'later'].toSorted())
   await replayGivesTheLiveState(t, home)
   await auditIsComplete(t, home)
 }

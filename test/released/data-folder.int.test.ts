@@ -1,7 +1,8 @@
 import { join } from 'node:path'
-import test from 'ava'
+import test, { type ExecutionContext } from 'ava'
+import { privateHome } from '../own-program/private-home.ts'
 import { succeeds } from '../support/cluster.ts'
-import { makeHome, startInstance } from '../support/instance.ts'
+import { bin, type Instance, makeHome, startInstance } from '../support/instance.ts'
 import { read, root } from '../support/repository.ts'
 import { hasAllData, opensWhole, USERS } from './data-folder-setup.ts'
 
@@ -14,17 +15,46 @@ for (const release of Object.keys(USERS)) {
   test.serial(`the data folder of ${release} opens with all its data and history`, (t) => opensWhole(t, release, []))
 }
 
-test.serial('the saved state of 0.3.0 starts with all its data and history', async (t) => {
-  const instance = await startInstance(t, {
-    permanent: true,
-    args: ['--from', join(root, 'test/released/0.3.0.hsmlab')],
-  })
-  await hasAllData(t, instance, '0.3.0')
+const savedState = (release: string): string => join(root, `test/released/${release}.hsmlab`)
+
+const startsWhole = async (t: ExecutionContext, instance: Instance, release: string): Promise<void> => {
+  await hasAllData(t, instance, release)
   await succeeds(t, instance, 'replay', '--verify')
   await succeeds(t, instance, 'audit', 'verify')
-})
+}
 
-test.serial('every record in the audit bundle of 0.3.0 verifies', async (t) => {
-  const { bundle } = JSON.parse(read('test/released/0.3.0.json')) as { bundle: { file: string; key: string } }
-  await succeeds(t, await makeHome(t), 'audit', 'check', join(root, 'test/released', bundle.file), '--key', bundle.key)
+for (const release of ['0.3.0', '0.4.0']) {
+  const args = ['--from', savedState(release)]
+
+  test.serial(`the saved state of ${release} starts in a permanent folder with all its data and history`, async (t) => {
+    await startsWhole(t, await startInstance(t, { permanent: true, args }), release)
+  })
+
+  test.serial(
+    `the saved state of ${release} starts in a temporary instance with all its data and history`,
+    async (t) => {
+      await startsWhole(t, await startInstance(t, { args }), release)
+    },
+  )
+
+  test.serial(`every record in the audit bundle of ${release} verifies`, async (t) => {
+    const { bundle } = JSON.parse(read(`test/released/${release}.json`)) as { bundle: { file: string; key: string } }
+    await succeeds(
+      t,
+      await makeHome(t),
+      'audit',
+      'check',
+      join(root, 'test/released', bundle.file),
+      '--key',
+      bundle.key,
+    )
+  })
+}
+
+test.serial('the command of hsmlab run finds a key of 0.4.0 and its uses in the saved state', async (t) => {
+  const { hsmlab } = await privateHome(t)
+  const command = [process.execPath, bin('hsmlab'), 'audit', 'key', 'released-4-ec']
+  const { status, text } = await hsmlab('run', '--from', savedState('0.4.0'), '--', ...command)
+  t.is(status, 0, text)
+  t.regex(text, /user1 +pkcs11-tool +sign +1 +2026-12-29 07:33:17 /)
 })

@@ -32,7 +32,8 @@ type StoredSince3 = Readonly<{
   alarm: Readonly<{ name: string; threshold: number }>
   logGroup: Readonly<{ name: string; days: number }>
   keyPair: Readonly<{ name: string; fingerprint: string }>
-  uses: Readonly<{ key: string; program: string }>
+  /** The release used the key `before` this time. Later uses are those of the tests. */
+  uses: Readonly<{ key: string; before: string; program: string }>
 }>
 
 type Instance = Home & Pick<Running, 'ready'>
@@ -99,7 +100,7 @@ const trailIsValid = async (t: ExecutionContext, endpoint: string, { trail }: St
 const laterLogsAreIntact = async (t: ExecutionContext, instance: Instance, stored: Stored): Promise<void> => {
   const { identity, alarm, logGroup, keyPair, uses } = stored
   if (!identity || !alarm || !logGroup || !keyPair || !uses) return
-  const { totals } = await historyOf(instance, uses.key, '--to', '2026-12-27T11:00:00Z')
+  const { totals } = await historyOf(instance, uses.key, '--to', uses.before)
   t.true(totals.some(({ through }) => through === uses.program))
   const sdk = sdkFor(t, instance.ready.endpoint)
   if (sdk === undefined) return
