@@ -8,17 +8,24 @@ const CRCS: Readonly<Record<string, readonly [number, bigint]>> = {
   CRC64NVME: [8, 0x9a6c9329ac4bc9b5n],
 }
 
+const remainderOf = (byte: number, polynomial: bigint): bigint => {
+  let remainder = BigInt(byte)
+  for (let bit = 0; bit < 8; bit += 1) remainder = (remainder >> 1n) ^ ((remainder & 1n) * polynomial)
+  return remainder
+}
+
 const crcOf = (bytes: Uint8Array, [width, polynomial]: readonly [number, bigint]): Uint8Array => {
   const ones = (1n << BigInt(8 * width)) - 1n
+  const remainders: bigint[] = []
   let crc = ones
   for (const byte of bytes) {
-    crc ^= BigInt(byte)
-    for (let bit = 0; bit < 8; bit += 1) crc = (crc >> 1n) ^ ((crc & 1n) * polynomial)
+    const index = Number(crc & 0xffn) ^ byte
+    crc = (crc >> 8n) ^ (remainders[index] ??= remainderOf(index, polynomial))
   }
   return Buffer.from((crc ^ ones).toString(16).padStart(2 * width, '0'), 'hex')
 }
 
-/** Correct but slow checksums: the CRCs are computed bit by bit. */
+/** Correct but slow checksums: the CRCs are computed byte by byte, with `bigint`. */
 export const startChecksum: StartChecksum = (kind) => {
   const chunks: Uint8Array[] = []
   return {

@@ -38,7 +38,7 @@ testProp(
   (t, messages) => {
     const begun = messages.map((message) => ({ message, writer: byteWriter(message.length % 50).raw(message) }))
     const written = begun.map(({ message, writer }) => ({ message, bytes: writer.raw(message).finish() }))
-    for (const { message, bytes } of written) t.deepEqual([...bytes], [...message, ...message])
+    for (const { message, bytes } of written) t.is(Buffer.compare(bytes, Buffer.concat([message, message])), 0)
   },
 )
 
