@@ -41,8 +41,8 @@ const sideAt = async (root) => {
 
 const here = dirname(dirname(fileURLToPath(import.meta.url)))
 const ours = (name) => import(join(here, `packages/bench/dist/src/${name}.js`))
-const [{ ALL_ROWS }, { measureHandshakes }, { keysInModule }, { startTemporary }, ownProgram] = await Promise.all(
-  ['measure-rates', 'measure-handshakes', 'nginx', 'targets', 'measure-own-program'].map(ours),
+const [{ ALL_ROWS }, { measureHandshakes }, { keysInModule }, { startTemporary }, commands] = await Promise.all(
+  ['measure-rates', 'measure-handshakes', 'nginx', 'targets', 'time-commands'].map(ours),
 )
 const { findNatsServer, startNatsServer } = await import('@hsmlab/adapter-nats/testing')
 
@@ -235,7 +235,7 @@ const KINDS = {
 const measureKind = async (kind) => {
   const instances = await inTurn(async (side) => ({ ...(await KINDS[kind](side)), module: side.module, side }))
   try {
-    const resets = await inTurn(({ side, data }) => side.withControl(data, ownProgram.timeResets), instances)
+    const resets = await inTurn(({ side, data }) => side.withControl(data, commands.timeResets), instances)
     for (const i of resets[0].keys()) note(resets.map((millis) => ({ [`${kind}: reset, ms`]: millis[i] })))
     await inTurn(load.makeKeys, instances)
     for (const operation of ['login', 'session-key', 'token-pair', 'gcm']) {
@@ -263,13 +263,13 @@ const PARTS = {
     }
   },
   run: async () => {
-    const run = async (side) => ({ 'hsmlab run -- true, ms': await ownProgram.timeRun(side.HSMLAB) })
+    const run = async (side) => ({ 'hsmlab run -- true, ms': await commands.timeRun(side.HSMLAB) })
     // The first run fills the cache of compiled code.
     await inTurn(run)
     for (let round = 0; round < 2 * ROUNDS; round += 1) note(await inTurn(run))
   },
   explore: async () => {
-    const rates = await inTurn((side) => ownProgram.measureExplore(load, newFolder(), EXPLORE_SECONDS, side.HSMLAB))
+    const rates = await inTurn((side) => commands.measureExplore(load, newFolder(), EXPLORE_SECONDS, side.HSMLAB))
     note(rates.map((rate) => ({ 'chaos explore, runs /min': rate })))
   },
   temporary: () => measureKind('temporary'),

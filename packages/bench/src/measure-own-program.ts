@@ -1,28 +1,12 @@
 import { join } from 'node:path'
-import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
+import { withControl } from '@hsmlab/adapter-node/local'
 import type { OwnProgram } from './figures.ts'
 import { got } from './heal.ts'
 import type { LoadGenerator } from './load.ts'
 import { runTool } from './run-tool.ts'
-import { HSMLAB, type Product, readyMadePin, startProduct, startTemporary } from './targets.ts'
-
-const JOBS = 2
-const RESETS = 9
-/** The time of a short test between two resets. */
-const TEST_MILLIS = 100
-/** Waits 0.1 s and creates keys. This gives enough calls to inject faults for the whole measurement. */
-const PROGRAM = 'sleep 0.1 && "$0" "$HSMLAB_PKCS11_MODULE" "$1" fill 10'
-
-const nodeMillis = async (...args: ReadonlyArray<string>): Promise<number> => {
-  const begin = performance.now()
-  await runTool(process.execPath, args)
-  return performance.now() - begin
-}
-
-/** Times `hsmlab run -- true` once. */
-export const timeRun = (hsmlab = HSMLAB): Promise<number> => nodeMillis(hsmlab, 'run', '--', 'true')
+import { HSMLAB, type Product, startProduct, startTemporary } from './targets.ts'
+import { EXPLORE_JOBS, measureExplore, nodeMillis, timeResets, timeRun } from './time-commands.ts'
 
 const measureRuns = async (runs: number): Promise<Pick<OwnProgram, 'runMillis' | 'emptyNodeMillis'>> => {
   const [runMillis, emptyNodeMillis]: [number[], number[]] = [[], []]
@@ -52,19 +36,6 @@ const measureStarts = async (folder: string, starts: number): Promise<ReadonlyAr
   return millis
 }
 
-/** Creates a checkpoint, and times resets to it. The first reset is a warm-up, and is left out. */
-export const timeResets = async (control: ControlClient): Promise<ReadonlyArray<number>> => {
-  got('checkpoint', await control.call('checkpoint', {}))
-  const millis: number[] = []
-  for (let reset = 0; reset <= RESETS; reset += 1) {
-    await after(TEST_MILLIS)
-    const begin = performance.now()
-    got('reset', await control.call('reset', {}))
-    millis.push(performance.now() - begin)
-  }
-  return millis.slice(1)
-}
-
 /** Times the resets of an instance, and stops it. */
 const measureResets = async ({ data, stop }: Pick<Product, 'data' | 'stop'>): Promise<ReadonlyArray<number>> => {
   try {
@@ -72,22 +43,6 @@ const measureResets = async ({ data, stop }: Pick<Product, 'data' | 'stop'>): Pr
   } finally {
     await stop()
   }
-}
-
-/** Runs `chaos explore` for `seconds`, with its reports in `folder`. Returns its runs a minute. */
-export const measureExplore = async (
-  { program }: LoadGenerator,
-  folder: string,
-  seconds: number,
-  hsmlab = HSMLAB,
-): Promise<number> => {
-  const options = ['--json', '--seconds', String(seconds), '--jobs', String(JOBS), '--report', folder]
-  const command = ['/bin/sh', '-c', PROGRAM, program, readyMadePin()]
-  const explore = [process.execPath, hsmlab, 'chaos', 'explore', ...options, '--', ...command]
-  // Findings (exit code 1) and an incomplete first round (5) are expected.
-  const report = await runTool('/bin/sh', ['-c', '"$@" || case $? in 1 | 5) ;; *) exit 1 ;; esac', 'sh', ...explore])
-  const { runs, millis } = JSON.parse(report) as { runs: number; millis: number }
-  return (60_000 * runs) / millis
 }
 
 /** Times `hsmlab run`, starts from a saved state of the ready-made cluster, resets to a checkpoint, and `chaos explore`. */
@@ -100,6 +55,6 @@ export const measureOwnProgram = async (
   fromStateMillis: await measureStarts(folder, starts),
   resetMillis: await measureResets(await startProduct(join(folder, 'reset'), ['--allow-reset'])),
   temporaryResetMillis: await measureResets(await startTemporary()),
-  exploreJobs: JOBS,
+  exploreJobs: EXPLORE_JOBS,
   exploreRunsPerMinute: await measureExplore(load, folder, exploreSeconds),
 })

@@ -1,0 +1,53 @@
+import { setTimeout as after } from 'node:timers/promises'
+import type { ControlClient } from '@hsmlab/adapter-node/local'
+import { got } from './heal.ts'
+import type { LoadGenerator } from './load.ts'
+import { runTool } from './run-tool.ts'
+import { HSMLAB, readyMadePin } from './targets.ts'
+
+/** Times the commands that test suites use. `hsmlab` may be the program of another checkout, for scripts/compare-bench.mjs. */
+
+export const EXPLORE_JOBS = 2
+const RESETS = 9
+/** The time of a short test between two resets. */
+const TEST_MILLIS = 100
+/** Waits 0.1 s and creates keys. This gives enough calls to inject faults for the whole measurement. */
+const PROGRAM = 'sleep 0.1 && "$0" "$HSMLAB_PKCS11_MODULE" "$1" fill 10'
+
+export const nodeMillis = async (...args: ReadonlyArray<string>): Promise<number> => {
+  const begin = performance.now()
+  await runTool(process.execPath, args)
+  return performance.now() - begin
+}
+
+/** Times `hsmlab run -- true` once. */
+export const timeRun = (hsmlab = HSMLAB): Promise<number> => nodeMillis(hsmlab, 'run', '--', 'true')
+
+/** Creates a checkpoint, and times resets to it. The first reset is a warm-up, and is left out. */
+export const timeResets = async (control: ControlClient): Promise<ReadonlyArray<number>> => {
+  got('checkpoint', await control.call('checkpoint', {}))
+  const millis: number[] = []
+  for (let reset = 0; reset <= RESETS; reset += 1) {
+    await after(TEST_MILLIS)
+    const begin = performance.now()
+    got('reset', await control.call('reset', {}))
+    millis.push(performance.now() - begin)
+  }
+  return millis.slice(1)
+}
+
+/** Runs `chaos explore` for `seconds`, with its reports in `folder`. Returns its runs a minute. */
+export const measureExplore = async (
+  { program }: LoadGenerator,
+  folder: string,
+  seconds: number,
+  hsmlab = HSMLAB,
+): Promise<number> => {
+  const options = ['--json', '--seconds', String(seconds), '--jobs', String(EXPLORE_JOBS), '--report', folder]
+  const command = ['/bin/sh', '-c', PROGRAM, program, readyMadePin()]
+  const explore = [process.execPath, hsmlab, 'chaos', 'explore', ...options, '--', ...command]
+  // Findings (exit code 1) and an incomplete first round (5) are expected.
+  const report = await runTool('/bin/sh', ['-c', '"$@" || case $? in 1 | 5) ;; *) exit 1 ;; esac', 'sh', ...explore])
+  const { runs, millis } = JSON.parse(report) as { runs: number; millis: number }
+  return (60_000 * runs) / millis
+}
