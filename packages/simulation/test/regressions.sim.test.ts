@@ -3,7 +3,7 @@ import { ZONES } from '../src/cluster/places.ts'
 import type { ProgramName } from '../src/cluster/programs.ts'
 import { ground } from '../src/ground.ts'
 import { runHistory } from '../src/history/run-history.ts'
-import { type Fault, type Operation, type Plan, STEADY_AES, type Step } from '../src/history/steps.ts'
+import { type Fault, type Operation, type Plan, type Step } from '../src/history/steps.ts'
 import { REGRESSIONS } from './regressions/all.ts'
 import { runScript } from './regressions/scripted-cluster.ts'
 
@@ -67,34 +67,6 @@ test('an HSM whose disk fails at any point of its start does not run on the stop
     )
     t.deepEqual((await runHistory(ground, plan)).violations, [], `${moment} ms after it began`)
   }
-})
-
-// Seed 2737.
-test('events that a slow disk failed to write are not part of the state', async (t) => {
-  const plan = planOf(
-    200,
-    1585,
-    [18, 'app-1', { type: 'crypt', key: STEADY_AES }],
-    [71, 'app-1', { type: 'make-aes' }],
-    [227, 'app-1', { type: 'make-aes' }],
-    [384, { type: 'disk-slow', zones: [B], factor: 300, millis: 278 }],
-    [417, 'app-1', { type: 'make-aes' }],
-    [883, { type: 'disk-error', zone: B, millis: 45 }],
-  )
-  t.deepEqual((await runHistory(ground, { ...plan, seed: 2737, waived: true })).violations, [])
-})
-
-// Seed 3830.
-test('events that a slow disk had no room for are not part of the state', async (t) => {
-  const plan = planOf(
-    200,
-    2081,
-    [750, { type: 'disk-slow', zones: [B], factor: 300, millis: 253 }],
-    [806, 'admin', { type: 'create-user' }],
-    [1087, 'admin', { type: 'create-user' }],
-    [1120, { type: 'disk-full', zone: B, millis: 390 }],
-  )
-  t.deepEqual((await runHistory(ground, { ...plan, seed: 3830 })).violations, [])
 })
 
 // Seed 3713.

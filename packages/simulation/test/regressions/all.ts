@@ -1,6 +1,12 @@
 import { DELETED_KEYS } from './deleted-keys.ts'
+import { FAILED_WRITES } from './failed-writes.ts'
 import type { Regression } from './regression.ts'
 import { REPLACED_HSMS } from './replaced-hsms.ts'
 import { SLOW_RECOVERIES } from './slow-recoveries.ts'
 
-export const REGRESSIONS: ReadonlyArray<Regression> = [...DELETED_KEYS, ...REPLACED_HSMS, ...SLOW_RECOVERIES]
+export const REGRESSIONS: ReadonlyArray<Regression> = [
+  ...DELETED_KEYS,
+  ...FAILED_WRITES,
+  ...REPLACED_HSMS,
+  ...SLOW_RECOVERIES,
+]
