@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import {
@@ -18,7 +17,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
-import { NODE } from '@hsmlab/ports/programs'
+import { NODE, spawn } from '@hsmlab/ports/programs'
 import { bin, makeHome } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
@@ -136,7 +135,7 @@ test("a run that has changed V8's flags saves no code, which the next run would 
 
 test('a program that is killed has saved its code before', async (t) => {
   const { driver, bundle, env, output, names } = await openCache(t)
-  const child = spawn(process.execPath, [driver, bundle, 'stay'], { env, stdio: 'ignore' })
+  const child = spawn(NODE, [driver, bundle, 'stay'], { env, stdio: 'ignore' })
   t.teardown(() => void child.kill('SIGKILL'))
   while (!(await names()).some((name) => !name.endsWith('.tmp'))) await setTimeout(50)
   child.kill('SIGKILL')

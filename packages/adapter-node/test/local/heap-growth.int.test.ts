@@ -1,7 +1,6 @@
-import { execFile } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
-import { promisify } from 'node:util'
 import test from 'ava'
+import { execute, NODE } from '@hsmlab/ports/programs'
 import { findAbove } from '../../src/local/find-above.ts'
 
 const MODULE = pathToFileURL(findAbove(import.meta.url, 'packages/adapter-node/dist/src/local/heap-growth.js'))
@@ -17,6 +16,6 @@ for (const [count, size] of [[1000, 1024], [10, 16000], [100, 16000]]) {
 }`
 
 test('only frequent large calls change the heap flag, and V8 knows that flag', async (t) => {
-  const output = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', SCRIPT])
+  const output = await execute(NODE, ['--input-type=module', '--eval', SCRIPT])
   t.deepEqual({ ...output }, { stdout: 'false\nfalse\ntrue\n', stderr: '' })
 })
