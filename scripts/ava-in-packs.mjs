@@ -25,6 +25,7 @@ export default Object.assign(addTo('concurrent'), {
   serial: addTo('serial'),
   before: addTo('before'),
   after: { always: addTo('after') },
+  afterEach: { always: addTo('afterEach') },
 })
 
 const runHooks = async (hooks, t) => {
@@ -49,7 +50,7 @@ const enter = async (file, t) => {
 export const runPack = async (files) => {
   // ava accepts no tests after it has started, so all files are imported first.
   for (const { name, source, load } of files) {
-    loading = { name, source, serial: [], concurrent: [], before: [], after: [] }
+    loading = { name, source, serial: [], concurrent: [], before: [], after: [], afterEach: [] }
     open.add(loading)
     await load()
     chargeTo(source)
@@ -58,6 +59,7 @@ export const runPack = async (files) => {
     // As in ava, serial tests run first.
     for (const [title, run, ...args] of [...file.serial, ...file.concurrent]) {
       ava.serial(`${file.name} › ${title}`, async (t) => {
+        t.teardown(() => runHooks(file.afterEach, t))
         await enter(file, t)
         return run(t, ...args)
       })

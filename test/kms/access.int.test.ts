@@ -40,10 +40,13 @@ const file = {
   },
 }
 
+/** Serialized at once, because the SDK adds members to the credentials that it is given. */
+const IAM_FILE = JSON.stringify(file)
+
 type Name = 'owner' | 'nobody' | 'clerk' | 'tidy' | 'guest' | 'visitor'
 
 const start = async (t: ExecutionContext) => {
-  const instance = await startWithClients(t, { iam: JSON.stringify(file) })
+  const instance = await startWithClients(t, { iam: IAM_FILE })
   const users = { ...file.accounts[ACCOUNT]?.users, ...file.accounts[PARTNER]?.users } as Readonly<
     Record<Name, ReturnType<typeof user>>
   >
