@@ -234,7 +234,7 @@ const startThrowAway = async (t: Owner, options: InstanceOptions): Promise<Insta
 
 /**
  * Starts an instance with a new cluster, and stops it at the teardown of `t`. By default it is a throw-away instance on a warm host. With
- * `permanent` it is a process of `hsmlab up` on a permanent data folder, which costs three times as much.
+ * `permanent` it is a process of `hsmlab up` on a permanent data folder, which is more expensive to start.
  */
 export function startInstance(t: Owner, options: PermanentOptions): Promise<PermanentInstance>
 export function startInstance(t: Owner, options?: InstanceOptions): Promise<Instance>

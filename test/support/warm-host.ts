@@ -8,7 +8,7 @@ import { pool } from './pool.ts'
 
 /**
  * Most of the cost of a start is loading and compiling hsmlab. So tests borrow the host process of `hsmlab run`, and return it when their
- * instance has stopped. The next instance on that host starts in about a third of the processor time.
+ * instance has stopped. The next instance on that host finds its code loaded.
  */
 
 const STOP_MILLIS_MAX = 15_000

@@ -4,7 +4,7 @@ import { PLANTED_BUGS, SEEDS_MAX } from './planted-bugs.ts'
 
 type PlantedBug = (typeof PLANTED_BUGS)[number]
 
-/** `npm test` plants one bug for each promise. `npm run test:long` plants the others. */
+/** `npm run test:rest` plants one bug for each promise. `npm run test:long` plants the others. */
 export const isFirstOfItsPromise = (bug: PlantedBug): boolean =>
   bug === PLANTED_BUGS.find(({ promise }) => promise === bug.promise)
 
