@@ -25,8 +25,13 @@ const startRun = async (t: ExecutionContext, ...args: ReadonlyArray<string>): Pr
   return home
 }
 
-const databasesIn = async ({ data }: Home): Promise<ReadonlyArray<string>> =>
-  (await readdir(`${data}/`, { recursive: true })).filter((path) => path.endsWith('CURRENT'))
+/** The folder of the checkpoint is left out, because a reset removes the old files from it in the background. */
+const databasesIn = async ({ data }: Home): Promise<ReadonlyArray<string>> => {
+  const entries = await readdir(data, { withFileTypes: true })
+  const folders = entries.filter((entry) => entry.isDirectory() && entry.name !== 'reset-checkpoint')
+  const paths = await Promise.all(folders.map(({ name }) => readdir(`${data}/${name}`, { recursive: true })))
+  return paths.flat().filter((path) => path.endsWith('CURRENT'))
+}
 
 test('a temporary instance has no log files, and its history can be read while a zone is down', async (t) => {
   const home = await startRun(t)
@@ -53,7 +58,7 @@ test('a torn write moves one log to the disk, and its HSM is replaced', async (t
   )
   t.deepEqual(await labelsOf(home), ['first'])
   t.regex((await home.hsmlab('replay', '--verify')).text, new RegExp(`${hsmId} +replaced by .* cannot be replayed`))
-  t.true((await databasesIn(home)).every((path) => path.includes(hsmId)))
+  t.deepEqual(new Set((await databasesIn(home)).map((path) => path.split('/')[1])), new Set([hsmId]))
 
   await succeeds(t, home, 'reset', '--to-checkpoint')
   t.deepEqual(
