@@ -31,6 +31,20 @@ const makeAlone = async (cluster: RealCluster): Promise<void> => {
   raw.close()
 }
 
+test('an HSM that starts before its peers gets their keys as soon as they start', async (t) => {
+  const cluster = await realCluster(1, undefined, { syncPeriodMillis: 60_000 })
+  const { hsms, clock } = cluster
+  await makeAlone(cluster)
+  for (const hsm of hsms) await cluster.settled(hsm.stop())
+  await cluster.settled(cluster.open(1))
+  await clock.advance(100)
+  t.like(hsms[1]!.describe(), { condition: 'serving', keys: 0 })
+  await cluster.settled(cluster.open(0))
+  await clock.advance(10)
+  t.is(hsms[1]!.describe().keys, 1)
+  await cluster.close()
+})
+
 test('a leaving HSM hands its keys over to the reachable peers without waiting for a lost zone', async (t) => {
   const cluster = await realCluster()
   const { hsms, cut, soon } = cluster

@@ -62,18 +62,24 @@ export const startPeerSync = (env: HsmEnv, options: PeerSyncOptions): PeerSync =
   const heads = peerHeads(env, hsmId)
   const questionDrops = dropCounter(logger, 'a request from an unknown peer was dropped', { hsmId })
   const answerDrops = dropCounter(logger, 'a reply from an unknown peer was dropped', { hsmId })
+  /** The peers that `roundWithAll` did not reach, until they send a request. */
+  const missed = new Set<HsmId>()
   let closed = false
   let turn = 0
 
   const serveAnswer = async (request: Uint8Array): Promise<Uint8Array> => {
     const masking = options.maskingKey()
     if (masking === undefined) throw new Error('no masking key')
-    const isPeer = (sender: HsmId): boolean => options.peers().some((peer) => peer.hsmId === sender)
+    let sender: Member | undefined
+    const isPeer = (id: HsmId): boolean => (sender = options.peers().find((peer) => peer.hsmId === id)) !== undefined
     const replied = answer({ clusterId, hsmId, hmac: masking.peerHmac, isPeer }, log.keys, request)
     if (E.isLeft(replied)) {
       questionDrops.add({ why: replied.left._tag })
       throw new Error(replied.left._tag)
     }
+    // The HSMs of an instance start together. The first one must not serve for a whole period without the keys of the others: if its
+    // folder was rolled back, it would give their handles to new keys.
+    if (sender !== undefined && missed.delete(sender.hsmId)) void compareWith(sender)
     // Reply only with durable state. A peer must not replicate a key that this HSM could still lose.
     if ((await log.settled()) === false) throw new Error('log stopped')
     return replied.right
@@ -178,18 +184,24 @@ export const startPeerSync = (env: HsmEnv, options: PeerSyncOptions): PeerSync =
   }
 
   const roundWithAll = async (): Promise<boolean> => {
-    const results = await Promise.all(options.peers().map(freshRound))
+    const peers = options.peers()
+    const results = await Promise.all(peers.map(freshRound))
+    for (const peer of peers.filter((_, i) => results[i] === 'unreachable')) missed.add(peer.hsmId)
     return results.every((result) => result !== 'failed')
+  }
+
+  const compareWith = async (peer: Member): Promise<void> => {
+    try {
+      await freshRound(peer)
+    } catch (cause) {
+      logger.log('error', 'comparing keys with a peer failed unexpectedly', { hsmId, cause: String(cause) })
+    }
   }
 
   const periodic = async (): Promise<void> => {
     const peers = options.peers()
     const peer = peers[turn++ % Math.max(peers.length, 1)]
-    try {
-      if (peer !== undefined) await freshRound(peer)
-    } catch (cause) {
-      logger.log('error', 'comparing keys with a peer failed unexpectedly', { hsmId, cause: String(cause) })
-    }
+    if (peer !== undefined) await compareWith(peer)
     if (!closed) cancel = clock.after(env.settings.syncPeriodMillis, () => void periodic())
   }
 
