@@ -10,7 +10,7 @@
 // `import` would also load the modules that these load lazily, such as `fs.promises`.
 const fs = process.getBuiltinModule('node:fs')
 const { homedir } = process.getBuiltinModule('node:os')
-const { dirname, isAbsolute, join } = process.getBuiltinModule('node:path')
+const paths = process.getBuiltinModule('node:path')
 const { cachedDataVersionTag } = process.getBuiltinModule('node:v8')
 const { Script } = process.getBuiltinModule('node:vm')
 const { crc32 } = process.getBuiltinModule('node:zlib')
@@ -36,7 +36,7 @@ const user = process.geteuid?.()
 const isPrivate = ({ uid, mode }) => user === undefined || (uid === user && (mode & 0o077) === 0)
 
 const nearestExisting = (path) =>
-  fs.existsSync(path) || path === dirname(path) ? path : nearestExisting(dirname(path))
+  fs.existsSync(path) || path === paths.dirname(path) ? path : nearestExisting(paths.dirname(path))
 
 /** The cache is only an optimization, so a failure gives `undefined`. */
 const attempt = (action) => {
@@ -49,9 +49,10 @@ const attempt = (action) => {
 
 /** Creates the folder. Returns `undefined` if it must not be used. Under sudo, the home folder may belong to another user. */
 const openFolder = () => {
-  const base = (user !== undefined && process.env.XDG_CACHE_HOME) || join(homedir(), '.cache')
-  const folder = join(base, 'hsmlab', 'code')
-  if (!isAbsolute(folder) || (user !== undefined && fs.statSync(nearestExisting(folder)).uid !== user)) return undefined
+  const base = (user !== undefined && process.env.XDG_CACHE_HOME) || paths.join(homedir(), '.cache')
+  const folder = paths.join(base, 'hsmlab', 'code')
+  if (!paths.isAbsolute(folder) || (user !== undefined && fs.statSync(nearestExisting(folder)).uid !== user))
+    return undefined
   fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
   const stats = fs.lstatSync(folder)
   return stats.isDirectory() && isPrivate(stats) ? folder : undefined
@@ -79,13 +80,13 @@ const readEntry = (path, identity) => {
 const trimFolder = (folder) => {
   const newestFirst = fs
     .readdirSync(folder)
-    .map((name) => ({ name, stats: fs.lstatSync(join(folder, name), { throwIfNoEntry: false }) }))
+    .map((name) => ({ name, stats: fs.lstatSync(paths.join(folder, name), { throwIfNoEntry: false }) }))
     .filter(({ stats }) => stats !== undefined)
     .toSorted((a, b) => b.stats.mtimeMs - a.stats.mtimeMs)
   let size = 0
   for (const { name, stats } of newestFirst) {
     size += stats.size
-    if (size > FOLDER_SIZE_MAX || !stats.isFile()) fs.rmSync(join(folder, name), { recursive: true, force: true })
+    if (size > FOLDER_SIZE_MAX || !stats.isFile()) fs.rmSync(paths.join(folder, name), { recursive: true, force: true })
   }
 }
 
@@ -99,7 +100,7 @@ const writeEntry = (path, identity, workMillis, script) => {
     entry.writeUInt32LE(workMillis, CHECKSUM_SIZE)
     entry.writeUInt32LE(checksumOf(identity, entry), 0)
     fs.writeFileSync(draft, entry, { flag: 'r+' })
-    trimFolder(dirname(path))
+    trimFolder(paths.dirname(path))
     fs.renameSync(draft, path)
   } finally {
     fs.rmSync(draft, { force: true })
@@ -133,7 +134,7 @@ export const compileCached = (bundle, program, subcommand) => {
   // The tag stands for V8's version and flags. V8 rejects code that was saved under others.
   const tag = cachedDataVersionTag()
   const key = JSON.stringify([bundle, subcommand, process.version, tag])
-  const path = join(folder, `${program}-${crc32(key).toString(16)}`)
+  const path = paths.join(folder, `${program}-${crc32(key).toString(16)}`)
   // npm gives all files of all releases one modification time, but no program can choose the change time.
   const identity = [key, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join()
 
