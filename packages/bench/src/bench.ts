@@ -17,7 +17,7 @@ import { measureIdle } from './measure-idle.ts'
 import { measureKms } from './measure-kms.ts'
 import { measureLargeCluster } from './measure-large.ts'
 import { type ClusterSize, measureManyKeys } from './measure-many-keys.ts'
-import { byChaos, measureMemory, measureStarts, measureZoneLoss } from './measure-product.ts'
+import { byChaos, KEYS_FILLED, measureMemory, measureStarts, measureZoneLoss } from './measure-product.ts'
 import { measureNetwork } from './measure-network.ts'
 import { measureOwnProgram } from './measure-own-program.ts'
 import { measurePublish } from './measure-publish.ts'
@@ -153,8 +153,12 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const databases = await measureDatabases(embedded, { rounds: rounds.rounds, seconds })
   if (databases.length === 0) say('pgbench is not installed: no databases.\n')
   say('memory of keys …\n')
-  const memoryPerThousandKeysBytes = await measureMemory(load, embedded)
+  // The replay is measured with the events of these keys.
+  await load.fill(embedded, KEYS_FILLED)
   await embedded.stop()
+  const unused = stopAtEnd(await startProduct(join(folder, 'memory')))
+  const memoryPerThousandKeysBytes = await measureMemory(load, unused)
+  await unused.stop()
   say('replay …\n')
   const replay = await replaySpeed(embedded.data, join(folder, 'replay'))
   const counting = await measureCounting(join(folder, 'counting'))
