@@ -311,9 +311,10 @@ const PARTS = {
     }),
   memory: () =>
     withProducts(async (products) => {
-      const memory = async ({ side, product }) => ({
-        'memory of 1,000 keys, KiB': (await side.measureMemory(load, product)) / 1024,
-      })
+      const memory = async ({ product }) => {
+        await load.fill(product, 2000)
+        return { 'memory with 2,000 keys, KiB': (await product.residentBytes()) / 1024 }
+      }
       note(await atOnce(memory, products))
     }),
   replay: async () => {

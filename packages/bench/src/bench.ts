@@ -16,8 +16,8 @@ import { type HandshakeRounds, measureHandshakes } from './measure-handshakes.ts
 import { measureIdle } from './measure-idle.ts'
 import { measureKms } from './measure-kms.ts'
 import { measureLargeCluster } from './measure-large.ts'
-import { type ClusterSize, measureManyKeys } from './measure-many-keys.ts'
-import { byChaos, KEYS_FILLED, measureMemory, measureStarts, measureZoneLoss } from './measure-product.ts'
+import { type ClusterSize, measureManyKeys, memoryPerThousandKeys } from './measure-many-keys.ts'
+import { byChaos, measureStarts, measureZoneLoss } from './measure-product.ts'
 import { measureNetwork } from './measure-network.ts'
 import { measureOwnProgram } from './measure-own-program.ts'
 import { measurePublish } from './measure-publish.ts'
@@ -46,6 +46,7 @@ type Stoppable = Readonly<{ stop: () => Promise<unknown> }>
 const ROUNDS = 3
 const HISTORY_EVENTS = 1_000_000
 const STARTS = 5
+const REPLAYED_KEYS = 2000
 const IDLE_SECONDS = { quick: 5, full: 60 }
 /** `chaos explore` starts several instances in its first seconds, so a short run measures mostly those starts. */
 const EXPLORE_SECONDS = { quick: 5, full: 20 }
@@ -111,6 +112,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('start to ready …\n')
   const { product, readyMillis } = await measureStarts(folder, times(STARTS))
   const embedded = stopAtEnd(product)
+  const withoutKeys = { keys: 0, residentBytes: await embedded.residentBytes() }
   say('an idle instance …\n')
   const idle = await measureIdle(embedded, quick ? IDLE_SECONDS.quick : IDLE_SECONDS.full)
   const softHsm = stopAtEnd(await startSoftHsm(join(folder, 'softhsm')))
@@ -152,14 +154,9 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('databases …\n')
   const databases = await measureDatabases(embedded, { rounds: rounds.rounds, seconds })
   if (databases.length === 0) say('pgbench is not installed: no databases.\n')
-  say('memory of keys …\n')
-  // The replay is measured with the events of these keys.
-  await load.fill(embedded, KEYS_FILLED)
-  await embedded.stop()
-  const unused = stopAtEnd(await startProduct(join(folder, 'memory')))
-  const memoryPerThousandKeysBytes = await measureMemory(load, unused)
-  await unused.stop()
   say('replay …\n')
+  await load.fill(embedded, REPLAYED_KEYS)
+  await embedded.stop()
   const replay = await replaySpeed(embedded.data, join(folder, 'replay'))
   const counting = await measureCounting(join(folder, 'counting'))
   say('the history of a key …\n')
@@ -199,7 +196,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
     manyKeys,
     ...(publish === undefined ? {} : { publish }),
     largeCluster,
-    memoryPerThousandKeysBytes,
+    memoryPerThousandKeysBytes: memoryPerThousandKeys([withoutKeys, ...manyKeys]),
   }
 }
 

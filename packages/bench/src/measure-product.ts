@@ -9,9 +9,6 @@ import type { Figures, ZoneLoss } from './figures.ts'
 import type { Load, LoadGenerator, Target } from './load.ts'
 import { type Product, startProduct } from './targets.ts'
 
-export const KEYS_FILLED = 2000
-const SETTLE_MILLIS = 1000
-
 /** Starts instances in new folders, and then restarts in the last folder. That instance keeps running. */
 export const measureStarts = async (
   folder: string,
@@ -111,12 +108,3 @@ export const measureZoneLoss = (
     }
     return E.right({ pausesMillis, returnsMillis, failed })
   }).then((measured) => got('chaos', measured))
-
-/** Measures the resident memory of 1,000 keys on all three HSMs together. After other load, an instance would free more than they take. */
-export const measureMemory = async (load: LoadGenerator, product: Product): Promise<number> => {
-  await after(SETTLE_MILLIS)
-  const before = await product.residentBytes()
-  await load.fill(product, KEYS_FILLED)
-  await after(SETTLE_MILLIS)
-  return (((await product.residentBytes()) - before) / KEYS_FILLED) * 1000
-}

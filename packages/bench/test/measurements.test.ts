@@ -3,6 +3,7 @@ import type { Rate } from '../src/figures.ts'
 import type { Load, LoadGenerator } from '../src/load.ts'
 import { fullLoad, measureHalfLoad } from '../src/measure-half-load.ts'
 import { connectionsIn } from '../src/measure-handshakes.ts'
+import { memoryPerThousandKeys } from '../src/measure-many-keys.ts'
 import { compareWays } from '../src/measure-network.ts'
 import { measureRates } from '../src/measure-rates.ts'
 
@@ -97,4 +98,15 @@ test('the connection count is parsed from openssl s_time, and other output is an
     'Collecting connection statistics for 2 seconds\ntttt\n\n1358 connections in 0.70s; 1940.00 connections/user sec, bytes read 0\n1358 connections in 3 real seconds, 0 bytes read per connection\n'
   t.is(connectionsIn(printed), 1358)
   t.throws(() => connectionsIn('ERROR'), { message: /s_time printed ERROR/ })
+})
+
+test('the memory of keys is the growth between two clusters of clearly different sizes', (t) => {
+  const clusters = [
+    { keys: 0, residentBytes: 100 },
+    { keys: 2000, residentBytes: 120 },
+    { keys: 16_000, residentBytes: 190 },
+    { keys: 17_000, residentBytes: 180 },
+  ]
+  t.is(memoryPerThousandKeys(clusters), 4)
+  t.is(memoryPerThousandKeys(clusters.slice(0, 2)), 10)
 })
