@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises'
+import { readdir, readFile, writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { makeHome, PIN, startInstance } from '../support/instance.ts'
 import { promiseOf, runScenario } from './scenarios-setup.ts'
@@ -93,4 +93,23 @@ test.serial('every built-in scenario is valid, and is listed with a description'
   )
   t.true(scenarios.length >= 12)
   for (const { name, description } of scenarios) t.true(description.length > 20, name)
+})
+
+test.serial('scenarios with the same name get reports and JUnit suites of their own', async (t) => {
+  const { home } = await startInstance(t)
+  await writeFile(home.file('first.yaml'), 'name: outage\nduration: 100ms')
+  await writeFile(home.file('second.yaml'), 'name: Outage\nduration: 100ms')
+  const reports = ['--report', home.file('reports'), '--junit', home.file('junit.xml')]
+  const { status, text } = await home.hsmlab(
+    'chaos',
+    'run',
+    home.file('first.yaml'),
+    home.file('second.yaml'),
+    ...reports,
+  )
+  t.is(status, 0, text)
+  t.regex(text, /second\.yaml is reported as Outage-2/)
+  const pages = (await readdir(home.file('reports'))).filter((name) => name.endsWith('.html'))
+  t.deepEqual(pages.toSorted(), ['Outage-2.html', 'outage.html'])
+  t.regex(await readFile(home.file('junit.xml'), 'utf8'), /<testsuite name="outage"[^]*<testsuite name="Outage-2"/)
 })

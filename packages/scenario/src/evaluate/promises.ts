@@ -1,4 +1,5 @@
 import type { Fault, FaultName } from '@hsmlab/protocol/local'
+import { AGREEMENT_MILLIS_MAX } from '../file/scenario.ts'
 import { isOwnClient } from '../file/uses.ts'
 import { TOKEN_KEY_KINDS } from '../load/work.ts'
 import { NO_ANSWER, OK } from '../load/samples.ts'
@@ -14,10 +15,6 @@ export type PromiseResult = Readonly<{
 }>
 type Finding = Pick<PromiseResult, 'verdict' | 'found'>
 
-/** HSMs compare their keys once per second. */
-const SYNC_PERIOD_MILLIS = 1000
-/** Added to two sync periods, to allow for a busy machine and for the polling interval. */
-const GRACE_MILLIS = 8000
 const LISTED_NAMES_MAX = 5
 
 const held = (found: string): Finding => ({ verdict: 'held', found })
@@ -113,15 +110,15 @@ const p2 = (evidence: Evidence): Finding => {
   )
 }
 
-/** Within two sync periods after all faults are healed, all HSMs hold the same keys. A deleted key never comes back. */
+/** Within the scenario's `convergence` after all faults are healed, all HSMs hold the same keys. A deleted key never comes back. */
 const p3 = (evidence: Evidence): Finding => {
   const { scenario, convergedMillis, ledger } = evidence
   const there = labelsOnHsms(evidence)
   const back = withState(ledger.keys, 'deleted').filter((label) => there.has(label))
   if (back.length > 0) return broken(`deleted keys came back: ${listText(back)}`)
-  if (scenario.convergence === 'none') return notChecked('the scenario has convergence: none')
-  if (convergedMillis === undefined) return broken('the HSMs do not hold the same keys')
-  const limit = 2 * SYNC_PERIOD_MILLIS + GRACE_MILLIS
+  const { convergence: limit = AGREEMENT_MILLIS_MAX } = scenario
+  if (limit === 'none') return notChecked('the scenario has convergence: none')
+  if (convergedMillis === undefined) return broken(`the HSMs did not hold the same keys within ${seconds(limit)}`)
   const found = `all HSMs held the same keys ${seconds(convergedMillis)} after all faults were healed`
   return convergedMillis <= limit ? held(found) : broken(`${found}; at most ${seconds(limit)} is allowed`)
 }

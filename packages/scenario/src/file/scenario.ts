@@ -22,6 +22,9 @@ export const LOAD_KINDS = [
 ] as const
 export type LoadKind = (typeof LOAD_KINDS)[number]
 
+/** The default of `convergence`, and of the step `wait-until-agreed`. */
+export const AGREEMENT_MILLIS_MAX = 60_000
+
 const CONNECTIONS_MAX = 1000
 const SESSIONS_MAX = 100
 

@@ -25,6 +25,9 @@ export const NO_ANSWER = 'no answer'
 /** The run was interrupted during the call. Such a call is not counted. */
 export const INTERRUPTED = 'interrupted'
 
+/** The time at which a report shows a call. A failure is dated by its end, because the fault may have begun during the call. */
+export const reportedAt = ({ code, at, millis }: Sample): number => (code === OK ? at : at + millis)
+
 /** The load stops at this number of calls. An hour at full speed on a small machine stays below it. */
 const SAMPLES_MAX = 20_000_000
 

@@ -1,6 +1,6 @@
 import { isOwnClient } from '../file/uses.ts'
 import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
-import { OK, type Sample } from '../load/samples.ts'
+import { OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { RunEvent } from '../run/events.ts'
 import { isFailure } from './program-calls.ts'
 import type { Failure, Report } from './report.ts'
@@ -92,7 +92,7 @@ export const failuresOf = (evidence: Evidence): ReadonlyArray<Failure> => {
         ...reasons,
         ...(output.length > 0 && { output }),
         count,
-        firstAt: at,
+        firstAt: reportedAt(first),
         during: [...during],
       }
     })

@@ -5,6 +5,7 @@ export type HistoryEntry = Readonly<{ at: number; kind: string; text: string; is
 
 const callEntry = ({
   at,
+  millis,
   name,
   nth,
   result,
@@ -14,17 +15,26 @@ const callEntry = ({
 }: Report['calls']['listed'][number]): HistoryEntry => {
   const end = `${result ?? 'no answer yet'}${struck === true ? ', struck by a fault' : ''}`
   return {
-    at,
+    // The fault may have begun while the call was in progress.
+    at: failed ? at + millis : at,
     kind: 'call',
     text: `${name} #${nth}: ${end}${reason === undefined ? '' : `: ${reason}`}`,
     isBad: failed,
   }
 }
 
+/** A step such as `delete-hsm` is dated by its start, because calls may fail while it runs. The result of a command follows its output. */
+const eventEntry = ({ at, kind, text, step, isUnexpected = false }: Report['events'][number]): HistoryEntry => ({
+  at: step?.isCommand === false ? step.from : at,
+  kind,
+  text,
+  isBad: isUnexpected,
+})
+
 /** Merges faults, steps, HSM state changes, calls and command output in chronological order. */
 export const historyOf = ({ events, calls, output }: Report): ReadonlyArray<HistoryEntry> =>
   [
     ...output.lines.map(({ at, of, text }) => ({ at, kind: `output of ${of}`, text, isBad: false })),
-    ...events.map(({ at, kind, text, isUnexpected = false }) => ({ at, kind, text, isBad: isUnexpected })),
+    ...events.map(eventEntry),
     ...calls.listed.map(callEntry),
   ].toSorted((a, b) => a.at - b.at)

@@ -6,7 +6,7 @@ import { errorCounts, latencies, longestPause, missedIn } from '../evaluate/stat
 import type { Assertion } from '../file/assertions.ts'
 import { isAboutProgram } from '../file/uses.ts'
 import type { Acknowledged } from '../load/ledger.ts'
-import { OK, type Sample } from '../load/samples.ts'
+import { OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { HsmContent } from '../run/product.ts'
 import { failuresOf, withStepOutput } from './failures.ts'
 import { hsmBuckets, hsmTotals } from './hsm-traffic.ts'
@@ -40,8 +40,14 @@ export const bucketsOf = (
   loadMillis: number,
   bucketMillis: number,
 ): ReadonlyArray<Bucket> => {
-  const groups = Array.from({ length: Math.ceil(loadMillis / bucketMillis) }, (): Sample[] => [])
-  for (const sample of samples) groups[Math.floor(sample.at / bucketMillis)]?.push(sample)
+  const indexOf = (sample: Sample): number => Math.floor(reportedAt(sample) / bucketMillis)
+  // A call that began during the load may fail after its end.
+  const length = samples.reduce(
+    (most, sample) => (sample.code === OK ? most : Math.max(most, indexOf(sample) + 1)),
+    Math.ceil(loadMillis / bucketMillis),
+  )
+  const groups = Array.from({ length }, (): Sample[] => [])
+  for (const sample of samples) groups[indexOf(sample)]?.push(sample)
   return groups.map((group, i) => ({
     at: i * bucketMillis,
     calls: group.length,
@@ -158,8 +164,8 @@ const userTally = ({ contents, ledger, scenario }: Evidence): Tally => {
 
 /** Evaluates a run, and puts all results into one report. */
 export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
-  const { scenario, endedAt, spans, events, convergedMillis } = evidence
-  const bucketMillis = bucketMillisFor(endedAt)
+  const { scenario, samples, endedAt, spans, events, convergedMillis } = evidence
+  const bucketMillis = bucketMillisFor(samples.reduce((last, sample) => Math.max(last, reportedAt(sample)), endedAt))
   const assertions = (scenario.assertions ?? []).map((each) => ({
     ...evaluateAssertion(each, evidence),
     ...(facts.hasCommand === true && OF_HSMLAB.has(each._tag) && { isAboutHsmlab: true }),

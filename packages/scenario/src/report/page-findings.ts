@@ -23,7 +23,7 @@ export const brokenTable = ({ assertions, events, promises }: Report): Markup =>
       ({ text, found, output }) =>
         html`<tr>
           <td class="broken">${text}</td>
-          <td>${found}${outputBlock(output)}</td>
+          <td class="reason">${found}${outputBlock(output)}</td>
         </tr>`,
     )}
   </table>`
@@ -45,7 +45,9 @@ export const failureTable = ({ failures }: Report): Markup =>
         <td>${of}</td>
         <td>${count}</td>
         <td>${code}</td>
-        <td>${printed}${caused}<span class="faint">${whenText(failure)}</span>${outputBlock(failure.output)}</td>
+        <td class="reason">
+          ${printed}${caused}<span class="faint">${whenText(failure)}</span>${outputBlock(failure.output)}
+        </td>
       </tr>`
     })}
   </table>`

@@ -54,11 +54,12 @@ const nice = (value: number): number => {
   return ([1, 2, 5, 10].find((each) => each * unit >= value) ?? 10) * unit
 }
 
-/** From 0 to a round number above `max`. */
+/** From 0 to a round number above `max`. The labels are whole numbers. */
 export const linear = (max: number, height: number, text: (value: number) => string): Scale => {
   const top = nice(Math.max(max, 1e-9))
   const y = (value: number): number => TOP + (1 - value / top) * (height - TOP - BOTTOM)
-  return { y, ticks: [0, top / 2, top].map((value) => ({ at: y(value), text: text(value) })) }
+  const values = Number.isInteger(top / 2) ? [0, top / 2, top] : [0, top]
+  return { y, ticks: values.map((value) => ({ at: y(value), text: text(value) })) }
 }
 
 /** A logarithmic axis, which shows both a pause of a second and a call of a millisecond. */

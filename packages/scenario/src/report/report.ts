@@ -59,6 +59,7 @@ export type Failure = Readonly<{
   /** The output of the user's program during the first failure. */
   output?: ReadonlyArray<string>
   count: number
+  /** When the first of these calls ended. */
   firstAt: number
   during: ReadonlyArray<string>
 }>

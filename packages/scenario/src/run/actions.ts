@@ -3,6 +3,7 @@ import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKA, CKK } from '@hsmlab/pkcs11'
 import type { Commands } from '../command/commands.ts'
 import { TIMEOUT_MILLIS } from '../file/own-programs.ts'
+import { AGREEMENT_MILLIS_MAX } from '../file/scenario.ts'
 import type { Action, KeyType } from '../file/steps.ts'
 import { codeOfError, type Connection, connection } from '../load/connection.ts'
 import { INTERRUPTED, OK } from '../load/samples.ts'
@@ -23,8 +24,6 @@ export type Actor = Readonly<{
   labelOf: (key: string) => string
   signal: AbortSignal
 }>
-
-export const AGREEMENT_MILLIS_MAX = 60_000
 
 const labelled = (label: string, template: Template): Template => ({ CKA_LABEL: utf8Bytes(label), ...template })
 

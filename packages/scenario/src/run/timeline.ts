@@ -117,7 +117,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     await release?.()
     if (E.isLeft(injected)) return problem(`${text} was refused: ${injected.left.message}`)
     spans.push(span)
-    emit({ at: now(), kind: 'fault', text })
+    emit({ at: span.from, kind: 'fault', text })
     const { id } = injected.right
     if (id === undefined) {
       span.to = now()

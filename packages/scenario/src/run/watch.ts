@@ -71,12 +71,11 @@ export const watch = (
 ): Watch => {
   const observations: Observation[] = []
   const look = async (): Promise<void> => {
-    const at = now()
     const status = await product.status()
     if (E.isLeft(status)) return
     seen(status.right)
-    const observation = observationOf(at, status.right)
-    for (const event of changes(observations.at(-1), observation)) emit({ ...event, at: now() })
+    const observation = observationOf(now(), status.right)
+    for (const event of changes(observations.at(-1), observation)) emit(event)
     observations.push(observation)
   }
   const loop = async (): Promise<void> => {

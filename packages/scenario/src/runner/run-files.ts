@@ -138,10 +138,28 @@ const asAsked = (opened: ScenarioFile, { command, timeout, strict, upArguments }
   }
 }
 
-const runOne = async (word: string, asked: ScenarioOptions, io: RunIo, signal: AbortSignal): Promise<Ran> => {
+/** Returns a name that no earlier scenario of the run has, and adds it to `taken`. Some file systems ignore case. */
+const unusedName = (name: string, taken: Set<string>): string => {
+  let unused = name
+  for (let number = 2; taken.has(unused.toLowerCase()); number += 1) unused = `${name}-${number}`
+  taken.add(unused.toLowerCase())
+  return unused
+}
+
+const runOne = async (
+  word: string,
+  taken: Set<string>,
+  asked: ScenarioOptions,
+  io: RunIo,
+  signal: AbortSignal,
+): Promise<Ran> => {
   const opened = await openScenario(word)
   if (E.isLeft(opened)) return { file: word, problem: opened.left }
-  const one = asAsked(opened.right, asked)
+  const { scenario } = opened.right
+  const name = unusedName(scenario.name, taken)
+  if (name !== scenario.name)
+    io.log(`warning: an earlier scenario is also named ${scenario.name}, so ${word} is reported as ${name}`)
+  const one = asAsked({ ...opened.right, scenario: { ...scenario, name } }, asked)
   if (asked.isFromConsole && testsOwnProgram(one.scenario)) {
     const message = `A scenario that runs commands or asks URLs does not start from the console. Use: hsmlab chaos run ${word}`
     return { file: word, problem: { code: 'ScenarioNotRun', message } }
@@ -176,8 +194,9 @@ export const runScenarioFiles = async (
   signal: AbortSignal,
 ): Promise<ReadonlyArray<Ran>> => {
   const all: Ran[] = []
+  const taken = new Set<string>()
   for (const file of options.files) {
-    if (!signal.aborted) all.push(await runOne(file, options, io, signal))
+    if (!signal.aborted) all.push(await runOne(file, taken, options, io, signal))
   }
   if (options.junit !== undefined) await written(options.junit, junitXml(all, options.requireHit))
   return all

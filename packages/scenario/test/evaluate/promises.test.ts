@@ -63,9 +63,16 @@ test('P2 applies only to token keys on HSMs in three zones', (t) => {
   t.is(verdict('P2', { samples: failure, observations: [two] }), 'not checked')
 })
 
+test("the scenario's convergence is the time limit of P3, and its default is a minute", (t) => {
+  const within = (convergence: number, convergedMillis: number) =>
+    verdict('P3', { convergedMillis, scenario: { ...SCENARIO, convergence } })
+  t.deepEqual([within(120_000, 90_000), within(2000, 2000), within(2000, 2001)], ['held', 'held', 'broken'])
+  t.is(verdict('P3', { convergedMillis: 60_000 }), 'held')
+  t.is(verdict('P3', { convergedMillis: 60_001 }), 'broken')
+})
+
 test('P3 is broken when HSMs do not converge or a deleted key reappears', (t) => {
   t.is(verdict('P3', { convergedMillis: undefined }), 'broken')
-  t.is(verdict('P3', { convergedMillis: 60_000 }), 'broken')
   t.is(verdict('P3', { convergedMillis: undefined, scenario: { ...SCENARIO, convergence: 'none' } }), 'not checked')
   t.is(verdict('P3', { ledger: { keys: new Map([['k1', 'deleted' as const]]), users: new Map() } }), 'broken')
 })

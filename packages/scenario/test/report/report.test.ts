@@ -109,6 +109,26 @@ test('a chart has at most 120 time buckets, each a multiple of 250 ms', (t) => {
   }
 })
 
+test('a failure is never shown before the fault that began during its call', (t) => {
+  const report = reported({
+    endedAt: 4000,
+    samples: [{ client: 0, at: 1840, millis: 2400, code: 'CKR_DEVICE_ERROR' }],
+    calls: [{ name: 'C_Sign', nth: 1, at: 1900, millis: 2300, result: 'CKR_DEVICE_ERROR' }],
+    spans: [injected({ fault: 'kill-az', zone: 'us-east-1a' as never }, ['us-east-1a'], 3700, 5000)],
+    events: [
+      { at: 3700, kind: 'fault', text: 'kill-az us-east-1a' },
+      { at: 4500, kind: 'action', text: 'delete-hsm hsm-1: done', step: { from: 3800, isCommand: false } },
+    ],
+  })
+  t.regex(reportText(report), /first at 4\.24 s, during kill-az/)
+  t.regex(historyLines(report).join(), /kill-az.*delete-hsm.*C_Sign/)
+  const bars = report.clients[0]?.series.filter(({ errors }) => 'CKR_DEVICE_ERROR' in errors)
+  t.deepEqual(
+    bars?.map(({ at }) => at),
+    [4000],
+  )
+})
+
 test('every call is counted in exactly one time bucket', (t) => {
   const buckets = bucketsOf(calls(10), 10_000, 300)
   t.is(
