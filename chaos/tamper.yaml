@@ -3,7 +3,7 @@ name: tamper
 description: |
   Somebody opens the case of one HSM, and it destroys its keys.
   The two others keep serving, and no acknowledged key is lost: each is on two HSMs at least. The service replaces the HSM
-  that was opened: another one, with an id of its own, takes its place and its address, and gets everything from a backup
+  that was opened: another one, with a new id and a new address, takes its place, and gets everything from a backup
   and its peers.
 duration: 10s
 

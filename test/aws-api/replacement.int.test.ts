@@ -47,7 +47,8 @@ test.serial(
       return cluster.State === 'ACTIVE' && hsm?.State === 'ACTIVE' && hsm.HsmId !== opened?.HsmId
     })
     const { EniId, EniIp, SubnetId } = inZone(replaced, 'us-east-1b') ?? {}
-    t.deepEqual({ EniId, EniIp, SubnetId }, { EniId: opened?.EniId, EniIp: opened?.EniIp, SubnetId: opened?.SubnetId })
+    t.deepEqual({ EniIp, SubnetId }, { EniIp: '10.0.2.11', SubnetId: opened?.SubnetId })
+    t.not(EniId, opened?.EniId)
     t.is(replaced.Hsms?.length, 3)
 
     // The signing programs notice only a pause.

@@ -90,15 +90,15 @@ export const chaosByHand = async (
   noneFailed(t, signers, 'chaos by hand')
 }
 
-/** Runs built-in scenarios against the running containers. A tampered HSM is replaced at the same address. */
+/** Runs built-in scenarios against the running containers. A tampered HSM is replaced in its zone. */
 export const scenarios = async (t: ExecutionContext, instance: Composition): Promise<void> => {
   const before = await hsmsOf(instance)
   const ran = await instance.hsmlab('chaos', 'run', 'az-outage', 'tamper', '--report', instance.file('reports'))
   t.is(ran.status, 0, ran.text)
   t.regex(ran.text, /2 scenarios: 2 passed/)
   const after = await hsmsOf(instance)
-  const addresses = (hsms: typeof before) => hsms.map(({ eniIp }) => eniIp).toSorted()
-  t.deepEqual(addresses(after), addresses(before))
+  const zones = (hsms: typeof before) => hsms.map(({ availabilityZone }) => availabilityZone).toSorted()
+  t.deepEqual(zones(after), zones(before))
   const known = new Set(before.map(({ hsmId }) => hsmId))
   t.is(after.filter(({ hsmId }) => !known.has(hsmId)).length, 1)
 }

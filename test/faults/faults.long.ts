@@ -92,14 +92,14 @@ test.serial('an HSM stops responding while its random generator repeats values',
   noneFailed(t, signers, 'repeating-random')
 })
 
-/** Waits until a new HSM has replaced `lost`, with the same address, and has the same keys as the others. */
+/** Waits until a new HSM has replaced `lost`, at a new address, and has the same keys as the others. */
 const replaced = async (t: ExecutionContext, instance: Home, lost: HsmStatus | undefined): Promise<void> => {
   const hsms = await until(
     () => hsmsOf(instance),
     (listed) => listed.length === 3 && !listed.some(({ hsmId }) => hsmId === lost?.hsmId),
   )
   const another = hsms.find(({ availabilityZone }) => availabilityZone === lost?.availabilityZone)
-  t.is(another?.eniIp, lost?.eniIp)
+  t.not(another?.eniIp ?? lost?.eniIp, lost?.eniIp)
   await agreement(instance, 3)
 }
 

@@ -35,7 +35,11 @@ export type SharedThroughRam = (backupArn: string, account: string) => boolean
 export type TransitionDelays = Readonly<{
   createCluster: number
   createHsm: number
+  /** From CreateHsm to the backup for the new HSM. Later changes to users do not reach that HSM. */
+  backUpForHsm: number
   initialize: number
+  /** From `cluster activate` to the state ACTIVE. */
+  activate: number
   deleteHsm: number
   deleteCluster: number
   /** For each HSM. */
@@ -75,7 +79,16 @@ const MINUTE = 60_000
 /** Transitions have no minimum time: they take milliseconds. */
 export const DEFAULT_CONTROLLER_SETTINGS: ControllerSettings = {
   limits: DEFAULT_LIMITS,
-  delays: { createCluster: 0, createHsm: 0, initialize: 0, deleteHsm: 0, deleteCluster: 0, changeHsmType: 0 },
+  delays: {
+    createCluster: 0,
+    createHsm: 0,
+    backUpForHsm: 0,
+    initialize: 0,
+    activate: 0,
+    deleteHsm: 0,
+    deleteCluster: 0,
+    changeHsmType: 0,
+  },
   showsTransitions: true,
   pollMillis: 1000,
   silenceMillis: 3000,
@@ -90,13 +103,18 @@ export const DEFAULT_CONTROLLER_SETTINGS: ControllerSettings = {
   backupDayMillis: 24 * 60 * MINUTE,
 }
 
-/** `--time-scale real`: about as long as on AWS, which says "several minutes". */
+/**
+ * `--time-scale real`. AWS says only "several minutes". The times of CreateHsm, activation and DeleteHsm were measured on hsm2m.medium
+ * (RadiumGu/pix-proxy-samples), where the backup for a new HSM was taken between 34 and 65 seconds after the request.
+ */
 export const REAL_TIME_CONTROLLER_SETTINGS: ControllerSettings = {
   ...DEFAULT_CONTROLLER_SETTINGS,
   delays: {
     createCluster: MINUTE,
-    createHsm: 6 * MINUTE,
+    createHsm: 313_000,
+    backUpForHsm: 50_000,
     initialize: 2 * MINUTE,
+    activate: 80_000,
     deleteHsm: 2 * MINUTE,
     deleteCluster: MINUTE,
     changeHsmType: 30 * MINUTE,

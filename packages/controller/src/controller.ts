@@ -5,6 +5,7 @@ import type {
   Cluster,
   ClusterMode,
   ControlPlane,
+  Hsm,
   HsmReference,
   NetworkRejection,
   NetworkRequest,
@@ -18,7 +19,7 @@ import type { Cause, CauseOf } from '@hsmlab/event-sourcing'
 import type { DueWork, Unsubscribe } from '@hsmlab/ports'
 import type { HsmDescription, SignedMembership } from '@hsmlab/protocol'
 import type { EventStore } from '@hsmlab/event-store'
-import type { LogProblem } from '@hsmlab/protocol/local'
+import type { Fault, LogProblem } from '@hsmlab/protocol/local'
 import type { BackupRequests } from './backup-requests.ts'
 import type { ControllerRefusal, ControllerUnavailable } from './refusal.ts'
 
@@ -74,6 +75,8 @@ export interface Controller extends BackupRequests {
     accountRegion: AccountRegion,
     request: Readonly<{ clusterId: ClusterId; which: HsmReference }>,
   ) => TaskEither<ControllerRefusal, Readonly<{ hsmId: HsmId }>>
+  /** Starts to replace an HSM as AWS does for maintenance. `successorOf` finds the new HSM. */
+  readonly retireHsm: (clusterId: ClusterId, hsmId: HsmId) => TaskEither<ControllerRefusal, Cluster>
   readonly deleteCluster: (
     accountRegion: AccountRegion,
     request: Readonly<{ clusterId: ClusterId }>,
@@ -107,6 +110,13 @@ export interface Controller extends BackupRequests {
 
   /** Scheduled work: the creation, expiry and deletion of backups, and delayed state transitions. */
   readonly dueWork: DueWork
+
+  /** Applies `slow-join`, `slow-activation` and `backup`, and ignores other faults. Each call replaces the previous list. */
+  readonly setFaults: (faults: ReadonlyArray<Fault>) => void
+  /** Removes the minimum time from the transitions of a cluster that have already begun. */
+  readonly hurry: (clusterId: ClusterId) => void
+  /** True if the creation of an HSM waits for a fault to be healed, or for its minimum time. */
+  readonly isDelayed: (hsm: Hsm) => boolean
 
   /** Converts a cluster from `state` into the view that `clusters` returns. */
   readonly viewOf: (cluster: Cluster) => Cluster

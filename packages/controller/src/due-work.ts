@@ -38,6 +38,8 @@ const sentenceOf = (event: ControlEvent): string | undefined => {
       return `${event.clusterId} was created.`
     case 'ClusterInitialized':
       return `${event.clusterId} was initialized.`
+    case 'ClusterActivated':
+      return `${event.clusterId} became ACTIVE.`
     case 'ClusterRestored':
       return `${event.clusterId} was restored from a backup.`
     case 'ClusterDeleted':

@@ -5,7 +5,7 @@ import { toBase64 } from '@hsmlab/event-sourcing'
 import type { ControlRefusal } from '@hsmlab/protocol'
 import { forgetUnneeded } from './backup-steps.ts'
 import { restoreBackup, takeBackup } from './backups.ts'
-import { drawBackupId, drawHsmId, drawLane } from './draw-ids.ts'
+import { drawBackupId, drawEniId, drawHsmId, drawLane } from './draw-ids.ts'
 import { STATE_MESSAGE_LENGTH_MAX } from './hindrances.ts'
 import type { Step } from './plan.ts'
 import { salvage } from './salvage.ts'
@@ -105,12 +105,12 @@ export const restore = async (
   step: StepOf<'restore'>,
   { cluster }: Subject,
 ): Promise<StepOutcome> => {
-  const { hsmId, backupId } = step
+  const { hsmId, backupId, joinsLater } = step
   const backup = [...cluster.backups, cluster.source].find((candidate) => candidate?.backupId === backupId)
   if (backup === undefined) return 'later'
   const restored = await restoreBackup({ ...tools.env, ...tools }, step, backup)
   if (E.isLeft(restored)) return refusedBy(tools, step, restored.left)
-  return submit(tools, { ...reportOf(tools, 'RecordRestore', step), hsmId, backupId })
+  return submit(tools, { ...reportOf(tools, 'RecordRestore', step), hsmId, backupId, joinsLater })
 }
 
 /** True if all responsive members have the newest membership, so that they accept requests from a new HSM. */
@@ -197,6 +197,7 @@ export const replace = async (tools: StepTools, step: StepOf<'replace'>): Promis
     ...reportOf(tools, 'ReplaceHsm', step),
     hsmId,
     replacementId,
+    eniId: drawEniId(tools.env.random),
     lane: drawLane(tools.env.random),
   }
   const submitted = await tools.log.submit(command)()

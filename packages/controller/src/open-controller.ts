@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
-import { allClusters, type Cluster, clustersOf, neededBackups } from '@hsmlab/domain/cluster'
+import { allClusters, type Cluster, clustersOf, hasContent, neededBackups } from '@hsmlab/domain/cluster'
 import { logProblem } from '@hsmlab/event-store'
 import { subject } from '@hsmlab/ports'
 import { ClusterMemberships, subjects } from '@hsmlab/protocol'
@@ -15,6 +15,7 @@ import { controllerDueWork } from './due-work.ts'
 import { fallbackProblems } from './fallbacks.ts'
 import { logGapProblems, lostBackupProblems, readyBackups, withLogGaps } from './log-gaps.ts'
 import { controllerNetworks } from './networks.ts'
+import { NORMAL_PACE, paceWith } from './pace.ts'
 import { plan } from './plan.ts'
 import { withHindrances } from './hindrances.ts'
 import { connectHsmNodes } from './hsm-nodes.ts'
@@ -37,11 +38,12 @@ const runController = (
 ): Controller => {
   const { bus, clock, engine, logger } = env
   const { settings, signingKey } = identity
-  const seen = sightings(clock, settings.pollMillis)
+  const seen = sightings(clock, settings.pollMillis, log.now)
   const listeners = new Set<() => void>()
   const sight = seen.of
+  let pace = NORMAL_PACE
 
-  const planNow = () => plan(log.durable().plane, { sight, settings, nowMicros: log.now() })
+  const planNow = () => plan(log.durable().plane, { sight, settings, pace, nowMicros: log.now() })
   const hsmNodes = connectHsmNodes(
     env,
     identity,
@@ -119,6 +121,17 @@ const runController = (
     viewOf,
     showsTransitions: settings.showsTransitions,
     dueWork: controllerDueWork(env, { log, settings, plan: planNow, planAgain: runner.planAgain, onChange }),
+    setFaults: (faults) => {
+      pace = paceWith(pace, faults, log.durable().plane)
+      runner.follow(planNow())
+    },
+    hurry: (clusterId) => {
+      if (![...planNow().values()].some((step) => step.clusterId === clusterId && step.waitMillis > 0)) return
+      pace = { ...pace, hurriedMicros: new Map([...pace.hurriedMicros, [clusterId, log.now()]]) }
+      runner.planAgain()
+    },
+    isDelayed: (hsm) =>
+      hsm.state === 'CREATE_IN_PROGRESS' && (settings.delays.createHsm > 0 || (pace.holdsJoins && hasContent(hsm))),
     state: log.durable,
     store: log.store,
     problems: () => {

@@ -9,12 +9,15 @@ import {
   mayBeRetired,
   newestBackup,
   restorableFrom,
+  successorOf,
   targetType,
 } from '@hsmlab/domain/cluster'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '@hsmlab/domain'
+import type { TransitionDelays } from './controller-env.ts'
 import { whyNotMade } from './hindrances.ts'
 import { backupSteps, type BackupStep, isBackupDue } from './plan-backups.ts'
-import { type PlanContext, remaining, stepOn } from './plan-context.ts'
+import { isBackupRequested } from './pace.ts'
+import { delayOf, type PlanContext, remaining, stepOn } from './plan-context.ts'
 import { typeChangeSteps } from './plan-type-change.ts'
 import type { Sighting } from './sightings.ts'
 
@@ -30,11 +33,15 @@ export type Step = (
   | Readonly<{ kind: 'completeClusterDeletion' } & OfCluster>
   | Readonly<{ kind: 'completeClusterRestore' } & OfCluster>
   | Readonly<{ kind: 'installCertificate' } & OfHsm>
+  | Readonly<{ kind: 'recordActivation' } & OfHsm>
+  /** Does nothing. The HSM's next step is planned when this one is due. */
+  | Readonly<{ kind: 'wait' } & OfHsm>
   | Readonly<{ kind: 'provision' } & OfHsm>
   | Readonly<{ kind: 'takeBackup' } & OfHsm>
-  | Readonly<{ kind: 'restore'; backupId: BackupId } & OfHsm>
+  | Readonly<{ kind: 'restore'; backupId: BackupId; joinsLater: boolean } & OfHsm>
   /** The new HSM needs a backup, and no HSM is healthy enough to create one. */
   | Readonly<{ kind: 'awaitSource' } & OfHsm>
+  | Readonly<{ kind: 'enrol' } & OfHsm>
   | Readonly<{ kind: 'admit' } & OfHsm>
   | Readonly<{ kind: 'failCreation'; reason: string } & OfHsm>
   | Readonly<{ kind: 'pushMembership' } & OfHsm>
@@ -51,6 +58,9 @@ export type Step = (
 ) &
   /** Milliseconds until the step may start, so that the transition takes its minimum time. */
   Readonly<{ waitMillis: number }>
+
+/** The time for running clients to connect to a successor, before the HSM that it replaces stops serving. */
+const SUCCESSION_MILLIS = 1000
 
 /** Identifies a step across plans. */
 const stepKey = (step: Step): string => {
@@ -72,22 +82,32 @@ const backupSource = (cluster: Cluster, context: PlanContext, except?: HsmId): H
   return [...live].sort((a, b) => context.sight(a.hsmId).troubles - context.sight(b.hsmId).troubles)[0]
 }
 
+const creationDelay = (cluster: Cluster, hsm: Hsm, context: PlanContext): number =>
+  delayOf(context, cluster, targetType(cluster) === undefined ? 'createHsm' : 'changeHsmType', hsm.since)
+
+/** True if a new HSM must stay outside the membership after its restore. Clients do not know it, so changes to users do not reach it. */
+const joinsLater = (cluster: Cluster, hsm: Hsm, context: PlanContext): boolean =>
+  context.pace.holdsJoins || creationDelay(cluster, hsm, context) > 0
+
 /**
  * The step that gives a new HSM its users and keys. If another HSM has content, the backup must be newer than the new HSM. Otherwise the
  * newest backup is used, or the cluster's source backup, which starts a new incarnation.
  */
 const contentStep = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
   const { backupId } = cluster.typeChange ?? {}
+  const restore = { kind: 'restore', ...stepOn(cluster, hsm), joinsLater: joinsLater(cluster, hsm, context) } as const
   // Nothing is written while the type changes, so the backup for the change stays current.
   if (targetType(cluster) !== undefined && backupId !== undefined) {
-    return [{ kind: 'restore', ...stepOn(cluster, hsm), backupId }]
+    return [{ ...restore, backupId }]
   }
   const newest = newestBackup(cluster)
   const isFresh = newest !== undefined && newest.number > hsm.backupsBefore
   const from = restorableFrom(cluster)
   if (from !== undefined && (isFresh || !othersHaveContent(cluster, hsm, context))) {
-    return [{ kind: 'restore', ...stepOn(cluster, hsm), backupId: from.backupId }]
+    return [{ ...restore, backupId: from.backupId }]
   }
+  const waitMillis = delayOf(context, cluster, 'backUpForHsm', hsm.since)
+  if (waitMillis > 0) return [{ kind: 'wait', ...stepOn(cluster, hsm), waitMillis }]
   const source = backupSource(cluster, context, hsm.hsmId)
   return [
     source === undefined
@@ -120,10 +140,15 @@ const comingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readonly
     return [{ kind: 'replace', ...stepOn(cluster, hsm), waitMillis }]
   }
   if (hsm.serialNumber === undefined) return [{ kind: 'provision', ...stepOn(cluster, hsm) }]
-  if (!hasContent(hsm)) return isItsTurn(cluster, hsm, context) ? contentStep(cluster, hsm, context) : []
-  const { createHsm, changeHsmType } = context.settings.delays
-  const waitMillis = remaining(context, hsm.since, targetType(cluster) === undefined ? createHsm : changeHsmType)
-  return [{ kind: 'admit', ...stepOn(cluster, hsm), waitMillis }]
+  const isNext = isItsTurn(cluster, hsm, context)
+  if (!hasContent(hsm)) {
+    // An HSM that joins later waits for its turn after the restore.
+    const mayGoAhead = joinsLater(cluster, hsm, context) && backupSource(cluster, context) !== undefined
+    return isNext || mayGoAhead ? contentStep(cluster, hsm, context) : []
+  }
+  const waitMillis = creationDelay(cluster, hsm, context)
+  if (isMember(cluster, hsm.hsmId)) return [{ kind: 'admit', ...stepOn(cluster, hsm), waitMillis }]
+  return isNext && !context.pace.holdsJoins ? [{ kind: 'enrol', ...stepOn(cluster, hsm), waitMillis }] : []
 }
 
 /** True if the HSM has no content, is broken, or has been unresponsive for so long that its deletion stops waiting. */
@@ -133,15 +158,39 @@ const isLost = (cluster: Cluster, hsm: Hsm, context: PlanContext): boolean => {
   return !hasContent(hsm) || isBroken(sighting) || (isSilent && othersHaveContent(cluster, hsm, context))
 }
 
+/** Hands over the keys of a leaving HSM, once the HSMs that take its place are ready for them. */
+const handOverSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
+  const hsms = hsmsOf(cluster)
+  // A restored HSM that is not a member yet lacks the newest keys, and only an ACTIVE HSM could pass them on.
+  const isAwaited = hsms.some(
+    (other) => other.state === 'CREATE_IN_PROGRESS' && hasContent(other) && !isMember(cluster, other.hsmId),
+  )
+  if (isAwaited && !hsms.some(({ state }) => state === 'ACTIVE')) return []
+  const hasSuccessor = successorOf(cluster, hsm.hsmId) !== undefined
+  const waitMillis = hasSuccessor ? remaining(context, hsm.since, SUCCESSION_MILLIS) : 0
+  return [{ kind: 'handOver', ...stepOn(cluster, hsm), mayGiveUp: false, waitMillis }]
+}
+
+/** The cluster becomes ACTIVE some time after its HSM. A leaving HSM ends the delay, because only an ACTIVE cluster is backed up. */
+const activationSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
+  const { activatedMicros } = context.sight(hsm.hsmId)
+  if (cluster.phase !== 'INITIALIZED' || activatedMicros === undefined || hsm.creationFailed) return []
+  const isLeaving = hsm.state === 'DELETE_IN_PROGRESS'
+  if (context.pace.holdsActivation && !isLeaving) return []
+  const waitMillis = isLeaving ? 0 : delayOf(context, cluster, 'activate', activatedMicros)
+  return [{ kind: waitMillis > 0 ? 'wait' : 'recordActivation', ...stepOn(cluster, hsm), waitMillis }]
+}
+
 const leavingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
+  if (activationSteps(cluster, hsm, context).length > 0) return []
   const mayGiveUp = isLost(cluster, hsm, context)
   // Without an active cluster or a membership, the HSM has no keys that the others lack.
   if (cluster.phase === 'ACTIVE' && isMember(cluster, hsm.hsmId) && !mayGiveUp) {
-    if (!hsm.handedOver) return [{ kind: 'handOver', ...stepOn(cluster, hsm), mayGiveUp: false }]
+    if (!hsm.handedOver) return handOverSteps(cluster, hsm, context)
     if (!hsm.backedUp) return [{ kind: 'takeBackup', ...stepOn(cluster, hsm) }]
   }
   if (isMember(cluster, hsm.hsmId)) return [{ kind: 'dismiss', ...stepOn(cluster, hsm) }]
-  const waitMillis = remaining(context, hsm.since, context.settings.delays.deleteHsm)
+  const waitMillis = delayOf(context, cluster, 'deleteHsm', hsm.since)
   return [{ kind: 'decommission', ...stepOn(cluster, hsm), mayGiveUp, waitMillis }]
 }
 
@@ -173,19 +222,20 @@ const timeOf = ({ nowMicros, settings }: PlanContext) => ({
 
 const phaseSteps = (cluster: Cluster, context: PlanContext): ReadonlyArray<Step> => {
   const { clusterId, phase, since } = cluster
-  const { delays } = context.settings
+  const delay = (transition: keyof TransitionDelays): number => delayOf(context, cluster, transition, since)
   if (phase === 'CREATE_IN_PROGRESS') {
-    return [{ kind: 'completeClusterCreation', clusterId, waitMillis: remaining(context, since, delays.createCluster) }]
+    return [{ kind: 'completeClusterCreation', clusterId, waitMillis: delay('createCluster') }]
   }
   if (phase === 'DELETE_IN_PROGRESS') {
-    return [{ kind: 'completeClusterDeletion', clusterId, waitMillis: remaining(context, since, delays.deleteCluster) }]
+    return [{ kind: 'completeClusterDeletion', clusterId, waitMillis: delay('deleteCluster') }]
   }
   if (phase === 'INITIALIZE_IN_PROGRESS') {
-    const waitMillis = remaining(context, since, delays.initialize)
+    const waitMillis = delay('initialize')
     if (cluster.source !== undefined) return [{ kind: 'completeClusterRestore', clusterId, waitMillis }]
     return hsmsOf(cluster).map((hsm) => ({ kind: 'installCertificate', ...stepOn(cluster, hsm), waitMillis }))
   }
-  const source = isBackupDue(cluster, timeOf(context)) ? backupSource(cluster, context) : undefined
+  const isDue = isBackupDue(cluster, timeOf(context)) || isBackupRequested(context.pace, cluster)
+  const source = isDue ? backupSource(cluster, context) : undefined
   return source === undefined ? [] : [{ kind: 'takeBackup', ...stepOn(cluster, source) }]
 }
 
@@ -200,6 +250,7 @@ export const plan = (plane: ControlPlane, context: PlanContext): ReadonlyMap<str
   for (const cluster of allClusters(plane)) {
     const planned = [
       ...hsmsOf(cluster).flatMap((hsm) => hsmSteps(cluster, hsm, context)),
+      ...hsmsOf(cluster).flatMap((hsm) => activationSteps(cluster, hsm, context)),
       ...typeChangeSteps(cluster, context),
       ...phaseSteps(cluster, context),
       ...remainsSteps(cluster),

@@ -52,7 +52,7 @@ const hsmMatching = ({ hsms }: Cluster, { by, value }: HsmReference): HsmId | un
 
 type Requests = Pick<
   Controller,
-  'createCluster' | 'createHsm' | 'initializeCluster' | 'deleteHsm' | 'deleteCluster' | 'changeHsmType'
+  'createCluster' | 'createHsm' | 'initializeCluster' | 'deleteHsm' | 'retireHsm' | 'deleteCluster' | 'changeHsmType'
 >
 
 /** Turns API requests into commands: generates ids, verifies certificates and adds the time. */
@@ -202,6 +202,18 @@ export const controllerRequests = (
         invariant(hsmId !== undefined, 'an HSM stays on the log while it is being deleted')
         return E.right({ hsmId })
       },
+    retireHsm: (clusterId, hsmId) => async () => {
+      const submitted = await submitDrawn(() => ({
+        type: 'RetireHsm',
+        at: log.now(),
+        clusterId,
+        hsmId,
+        replacementId: drawHsmId(random),
+        eniId: drawEniId(random),
+        lane: drawLane(random),
+      }))
+      return E.isLeft(submitted) ? submitted : E.right(clusterIn(submitted.right, clusterId))
+    },
     deleteCluster:
       (accountRegion, { clusterId }) =>
       async () => {

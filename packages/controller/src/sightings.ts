@@ -7,6 +7,8 @@ export type Sighting = Readonly<{
   description: HsmDescription | undefined
   /** Version of the newest membership that the HSM has confirmed. */
   membershipVersion: number | undefined
+  /** When the HSM first reported that it is activated, in the Region's time. */
+  activatedMicros: number | undefined
   silentMillis: number
   /** `silentMillis` minus the time in which no hsm-node responded, because the controller itself may have been disconnected then. */
   missedMillis: number
@@ -32,6 +34,7 @@ export interface Sightings {
 type Kept = {
   description: HsmDescription | undefined
   membershipVersion: number | undefined
+  activatedMicros?: number | undefined
   heardAt: number
   troubles: number
   hindrance?: Readonly<{ why: string; since: number }> | undefined
@@ -40,8 +43,8 @@ type Kept = {
 /** After this many polls without any reply, the controller assumes that it is disconnected from all hsm-nodes. */
 const BREAK_POLLS = 2
 
-/** `pollMillis` is the interval between polls of an hsm-node. */
-export const sightings = (clock: Clock, pollMillis: number): Sightings => {
+/** `pollMillis` is the interval between polls of an hsm-node. `nowMicros` returns the Region's time. */
+export const sightings = (clock: Clock, pollMillis: number, nowMicros = clock.wallMicros): Sightings => {
   /** No HSM counts as unresponsive for longer than the controller has been running. */
   const startedAt = clock.monotonicMillis()
   let hsmNodeHeardAt = startedAt
@@ -63,17 +66,18 @@ export const sightings = (clock: Clock, pollMillis: number): Sightings => {
         why === undefined ? undefined : { why, since: entry.hindrance?.since ?? clock.monotonicMillis() }
     },
     of: (hsmId) => {
-      const { description, membershipVersion, heardAt, troubles, hindrance: noted } = keptOf(hsmId)
+      const { description, membershipVersion, activatedMicros, heardAt, troubles, hindrance: noted } = keptOf(hsmId)
       const silentMillis = clock.monotonicMillis() - Math.max(heardAt, startedAt)
       const missedMillis = Math.max(hsmNodeHeardAt - Math.max(heardAt, hearingSince), 0)
       const hindrance = noted && { why: noted.why, millis: clock.monotonicMillis() - noted.since }
-      return { description, membershipVersion, silentMillis, missedMillis, troubles, hindrance }
+      return { description, membershipVersion, activatedMicros, silentMillis, missedMillis, troubles, hindrance }
     },
     descriptions: () => [...kept.values()].flatMap(({ description }) => description ?? []),
     describe: (description) => {
       const entry = keptOf(description.hsmId)
       entry.description = description
       entry.membershipVersion = description.membershipVersion
+      if (description.activated) entry.activatedMicros ??= nowMicros()
       entry.heardAt = clock.monotonicMillis()
     },
     hearHsmNode: () => {

@@ -42,6 +42,12 @@ export const stepExecutor = (tools: StepTools): ((step: Step) => Promise<StepOut
         return submit(tools, reportOf(tools, 'CompleteClusterDeletion', step))
       case 'completeClusterRestore':
         return submit(tools, reportOf(tools, 'CompleteClusterRestore', step))
+      case 'wait':
+        return 'done'
+      case 'recordActivation':
+        return submit(tools, { ...reportOf(tools, 'RecordActivation', step), hsmId: step.hsmId })
+      case 'enrol':
+        return submit(tools, { ...reportOf(tools, 'EnrolHsm', step), hsmId: step.hsmId })
       case 'clearRemains':
         return clearRemains(tools, step)
       case 'completeTypeChange':

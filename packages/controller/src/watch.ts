@@ -29,12 +29,9 @@ const reportsOn = (
   at: number,
 ): ReadonlyArray<ClusterReport> => {
   if (creationFailed) return []
-  const { clusterId, phase } = cluster
+  const { clusterId } = cluster
   const { description } = sighting
   const reports: ClusterReport[] = []
-  if (phase === 'INITIALIZED' && description?.activated === true) {
-    reports.push({ type: 'RecordActivation', at, clusterId, hsmId })
-  }
   const reason = whyUnwell(sighting, settings)
   if (state === 'ACTIVE' && reason !== undefined) {
     reports.push({ type: 'ReportHsmDegraded', at, clusterId, hsmId, reason })

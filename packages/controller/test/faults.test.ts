@@ -75,7 +75,7 @@ test('an HSM whose hsm-node is silent is DEGRADED, and ACTIVE again when it answ
   await lab.close()
 })
 
-test('a zeroized HSM is replaced by a new HSM at the same address, restored from a live peer', async (t) => {
+test('a zeroized HSM is replaced by a new HSM at a new address, restored from a live peer', async (t) => {
   const lab = await virtualLab()
   const { clusterId } = await activeCluster(lab)
   const second = await createHsm(lab, clusterId, zoneB)
@@ -85,9 +85,10 @@ test('a zeroized HSM is replaced by a new HSM at the same address, restored from
   lab.hsmNode(zoneB).notify({ hsmId: second, what: 'failed' })
   await lab.until(() => lab.cluster(clusterId).gone[second]?.decommissioned === true)
   await lab.until(() => hsmsOf(lab.cluster(clusterId)).every(({ state }) => state === 'ACTIVE'))
-  const replacement = hsmsOf(lab.cluster(clusterId)).find(({ place: { eniId } }) => eniId === place?.eniId)
+  const replacement = hsmsOf(lab.cluster(clusterId)).find(({ isReplacement }) => isReplacement)
   t.not(replacement?.hsmId, second)
-  t.deepEqual(replacement?.place, place)
+  t.like(replacement?.place, { subnetId: place?.subnetId, eniIp: '10.0.2.11' })
+  t.not(replacement?.place.eniId, place?.eniId)
   t.not(replacement?.lane, lane)
   t.false(lab.hsmNode(zoneB).hsms.has(second))
   t.deepEqual(lab.controller().problems(), [])

@@ -4,6 +4,7 @@ import { fromBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { stateOf } from '@hsmlab/domain/cluster'
 import { subject } from '@hsmlab/ports'
 import { ClusterMemberships, subjects } from '@hsmlab/protocol'
+import { DEFAULT_CONTROLLER_SETTINGS } from '../src/controller-env.ts'
 import { LAB_REGION } from '../src/lab/controller-lab.ts'
 import { activeCluster, createCluster, createHsm, initialize, right, virtualLab, zoneA, zoneB, zoneC } from './lab.ts'
 
@@ -168,7 +169,7 @@ test('a cluster without HSMs can be deleted, and stays listed for a while', asyn
 test('transitions take the configured time', async (t) => {
   const lab = await virtualLab({
     settings: {
-      delays: { createCluster: 60_000, createHsm: 0, initialize: 0, deleteHsm: 0, deleteCluster: 0, changeHsmType: 0 },
+      delays: { ...DEFAULT_CONTROLLER_SETTINGS.delays, createCluster: 60_000 },
     },
   })
   const started = lab.clock.monotonicMillis()

@@ -6,6 +6,7 @@ import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { DEFAULT_CONTROLLER_SETTINGS } from '../src/controller-env.ts'
 import { controllerFold } from '../src/controller-fold.ts'
 import { logGapProblems, withLogGaps } from '../src/log-gaps.ts'
+import { NORMAL_PACE } from '../src/pace.ts'
 import { plan } from '../src/plan.ts'
 import type { Sighting } from '../src/sightings.ts'
 
@@ -23,6 +24,7 @@ const goldenLog = (path: string): ReadonlyArray<ControlFact> =>
 const UNSEEN: Sighting = {
   description: undefined,
   membershipVersion: undefined,
+  activatedMicros: undefined,
   silentMillis: 0,
   missedMillis: 0,
   troubles: 0,
@@ -44,7 +46,12 @@ test('with any one record missing, the controller still plans and reports no unv
       let plane = emptyControlPlane
       for (const fact of facts.toSpliced(position, 1)) {
         plane = evolveControl(plane, fact)
-        plan(plane, { sight: () => UNSEEN, settings: DEFAULT_CONTROLLER_SETTINGS, nowMicros: fact.at })
+        plan(plane, {
+          sight: () => UNSEEN,
+          settings: DEFAULT_CONTROLLER_SETTINGS,
+          pace: NORMAL_PACE,
+          nowMicros: fact.at,
+        })
         const unusable = allClusters(plane)
           .map(withLogGaps)
           .filter(({ phase }) => phase === 'ACTIVE')

@@ -34,6 +34,6 @@ test('in real time transitions take minutes and show their states', async (t) =>
   minutes['DeleteHsm'] = await minutesOf(lab, isHsmIn('DELETE_IN_PROGRESS'))
   right(await lab.controller().deleteCluster(LAB_REGION, { clusterId })())
   minutes['DeleteCluster'] = await minutesOf(lab, isIn('DELETE_IN_PROGRESS'))
-  t.deepEqual(minutes, { CreateCluster: 1, CreateHsm: 6, InitializeCluster: 2, DeleteHsm: 2, DeleteCluster: 1 })
+  t.deepEqual(minutes, { CreateCluster: 1, CreateHsm: 5, InitializeCluster: 2, DeleteHsm: 2, DeleteCluster: 1 })
   await lab.close()
 })

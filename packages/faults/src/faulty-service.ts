@@ -1,7 +1,13 @@
 import type { CryptoEngine } from '@hsmlab/crypto'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import type { DeviceStorage, Disk, HasBus, HasClock, HasRandom } from '@hsmlab/ports'
-import type { Fault, FaultState, Place, ServicePlace } from '@hsmlab/protocol/local'
+import {
+  BACKUP_PERCENT_DEFAULT,
+  type Fault,
+  type FaultState,
+  type Place,
+  type ServicePlace,
+} from '@hsmlab/protocol/local'
 import { type Rng, rngOf } from './rng.ts'
 import { directoryOf, type End } from './directory.ts'
 import { type BusFault, faultyBus } from './faulty-bus.ts'
@@ -30,7 +36,10 @@ export interface FaultyService {
 
 /** The ports of a zone's hsm-node, and of each of its HSMs. */
 export interface FaultyHsmNode extends FaultyService {
-  readonly device: (hsmId: HsmId, engine: CryptoEngine) => FaultyPorts & HasRandom & Readonly<{ engine: CryptoEngine }>
+  readonly device: (
+    hsmId: HsmId,
+    engine: CryptoEngine,
+  ) => FaultyPorts & HasRandom & Readonly<{ engine: CryptoEngine; failsForBackup: () => boolean }>
   readonly storage: (storage: DeviceStorage) => DeviceStorage
 }
 
@@ -109,6 +118,7 @@ export const faultyHsmNode = (
   const service = faultyService(zone, ports)
   const stands = new Map<string, Stand>()
   let state = NOTHING
+  let backupPercent = 0
 
   const standOf = (hsmId: string): Stand => {
     const known = stands.get(hsmId)
@@ -123,6 +133,10 @@ export const faultyHsmNode = (
     ...service,
     set: (next) => {
       state = next
+      const shares = next.faults.map((fault) =>
+        fault.fault === 'backup' ? (fault.percent ?? BACKUP_PERCENT_DEFAULT) : 0,
+      )
+      backupPercent = Math.max(0, ...shares)
       service.set(next)
       for (const stand of stands.values()) stand.set(next)
     },
@@ -137,6 +151,7 @@ export const faultyHsmNode = (
         random: faultyRandom(ports.random, is('repeating-random')),
         bus: disguisedBus(stand.ports.bus, is('wrong-certificate'), foreignCertificate),
         engine: lyingEngine(slowEngine(engine, late, ports.clock), is('self-test-failure')),
+        failsForBackup: () => backupPercent > 0 && rng.happens(backupPercent),
       }
     },
     storage: (storage) => ({

@@ -6,6 +6,7 @@ import { type ClusterSummary, CONTROLLER_METHODS, failingApi, type LogProblem } 
 import { dueWorkHandlers } from './clock/due-work-handlers.ts'
 import { logHandlers } from './log-handlers.ts'
 import { readStore } from './read-store.ts'
+import { replacementHandlers } from './replacement-handlers.ts'
 import type { ControllerHandle, LogOwner } from './services.ts'
 
 const summaryOf =
@@ -43,6 +44,11 @@ export const localController = (
 ): ControllerHandle => ({
   ...logHandlers(controllerLog(controller), engine),
   ...dueWorkHandlers(controller.dueWork),
+  ...replacementHandlers(controller),
+  hurry: async ({ clusterId }) => {
+    controller.hurry(clusterId)
+    return E.right({})
+  },
   clusters: async () => {
     const { plane, position } = controller.state()
     const clusters = allClusters(plane).filter(({ phase }) => phase !== 'DELETED')

@@ -47,7 +47,9 @@ export const openRegion = async ({
   const passTo = (millis: number): Promise<void> => clock.advance(Math.max(0, millis - nowMillis()))
 
   const inject = (fault: Fault, forMillis: number | undefined) =>
-    ['call', 'aws', 'aws-error'].includes(fault.fault) ? refuse() : chaos.inject(fault, forMillis)
+    ['call', 'aws', 'aws-error', 'replace-hsm', 'slow-join', 'slow-activation'].includes(fault.fault)
+      ? refuse()
+      : chaos.inject(fault, forMillis)
 
   const repeat = async (action: Action): Promise<void> => {
     const done = await ('heal' in action ? chaos.heal(whichOf(action.heal)) : inject(action.fault, action.forMillis))

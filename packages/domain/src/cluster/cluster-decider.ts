@@ -16,12 +16,14 @@ const decide =
       case 'CreateHsm':
       case 'InitializeCluster':
       case 'DeleteHsm':
+      case 'RetireHsm':
       case 'DeleteCluster':
       case 'ChangeHsmType':
         return decideRequest(command, plane, limits)
       case 'CompleteClusterCreation':
       case 'RecordHsmProvisioning':
       case 'RecordRestore':
+      case 'EnrolHsm':
       case 'CompleteHsmCreation':
       case 'FailHsmCreation':
       case 'CompleteInitialization':

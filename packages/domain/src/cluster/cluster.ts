@@ -16,6 +16,8 @@ export type Hsm = Readonly<{
   origin: M.HsmOrigin
   /** The HSM replaces another one automatically. No customer requested it. */
   isReplacement?: true | undefined
+  /** The HSM that is deleted when this one becomes ACTIVE. */
+  replaces?: HsmId | undefined
   /** The HSM's creation was abandoned. It is not a member, and can only be deleted. */
   creationFailed?: true | undefined
   /** The cluster's backup count when this HSM was created. If any HSM has content, this HSM must be restored from a later backup. */
@@ -139,6 +141,10 @@ export const stateOf = (cluster: Cluster, showsTransitions = true): M.ClusterSta
   if (states.has('CREATE_IN_PROGRESS') || states.has('DELETE_IN_PROGRESS')) return 'UPDATE_IN_PROGRESS'
   return states.has('DEGRADED') ? 'DEGRADED' : 'ACTIVE'
 }
+
+/** The HSM that was created to take over from `hsmId`, unless it is being deleted. */
+export const successorOf = (cluster: Cluster, hsmId: HsmId): Hsm | undefined =>
+  hsmsOf(cluster).find(({ replaces, state }) => replaces === hsmId && state !== 'DELETE_IN_PROGRESS')
 
 export const isMember = (cluster: Cluster, hsmId: HsmId): boolean => cluster.membership.members.includes(hsmId)
 

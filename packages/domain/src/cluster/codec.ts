@@ -71,6 +71,8 @@ const HsmReplacementStartedV1 = eventStruct(
   { hsmType: t.string },
 )
 
+const HsmInterfaceAssignedV1 = eventStruct({ ...OfHsm, eniId: t.string, eniIp: t.string }, { eniIpV6: t.string })
+
 const HsmTypeRollbackStartedV1 = eventStruct(OfCluster, { reason: t.string })
 
 /** `clusterId` is always the cluster that was backed up, even for a copy, which belongs to no cluster. */
@@ -120,6 +122,12 @@ export const CLUSTER_EVENTS = {
   HsmRecovered: t.strict(OfHsm),
   /** The new HSM inherits the network interface, and the old identity is fenced. `hsmType` is the type of the new HSM. */
   HsmReplacementStarted: HsmReplacementStartedV1,
+  /** A replacement gets a network interface of its own, instead of the inherited one. */
+  HsmInterfaceAssigned: HsmInterfaceAssignedV1,
+  /** `hsmId` keeps serving until the new HSM `replacementId` is ACTIVE. */
+  HsmRetirementScheduled: t.strict({ ...OfHsm, replacementId: HsmIdCodec }),
+  /** A customer has chosen an earlier address. Automatic addresses continue after `lastHost`, so that none is assigned twice. */
+  LastHostKept: t.strict({ ...OfCluster, subnetId: t.string, lastHost: t.number }),
   ClusterDeletionStarted: t.strict(OfCluster),
   ClusterDeleted: t.strict(OfCluster),
   /** All HSMs will be replaced by HSMs of this type, one at a time. */

@@ -1,12 +1,22 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { isLaneTaken, restorableFrom } from './backups.ts'
-import { allClusters, type Cluster, clustersOf, type ControlPlane, hasContent, hsmsOf } from './cluster.ts'
-import { type Decision, facts, findCluster, forbids, type Limits } from './decision.ts'
+import {
+  allClusters,
+  type Cluster,
+  clustersOf,
+  type ControlPlane,
+  hasContent,
+  type Hsm,
+  hsmsOf,
+  successorOf,
+} from './cluster.ts'
+import { type Decision, facts, findCluster, forbids, type Limits, nothingNew } from './decision.ts'
 import type * as M from './messages.ts'
 import { addressIn, cidrOf, hostIn, ipV6Of, nextHost } from './network.ts'
 import { targetType } from './type-change.ts'
 
 type CreateHsm = Extract<M.ClusterRequest, { type: 'CreateHsm' }>
+type RetireHsm = Extract<M.ClusterRequest, { type: 'RetireHsm' }>
 
 const HSM_COUNT_MAX = 28
 
@@ -40,9 +50,12 @@ export const takenHosts = (plane: ControlPlane, subnet: M.Subnet): ReadonlySet<n
 }
 
 /** The requested address, which must be free. Without a request, the next free address. */
-const hostFor = (command: CreateHsm, plane: ControlPlane, subnet: M.Subnet): E.Either<M.ClusterRejection, number> => {
+const hostFor = (
+  ipAddress: string | undefined,
+  plane: ControlPlane,
+  subnet: M.Subnet,
+): E.Either<M.ClusterRejection, number> => {
   const { subnetId } = subnet
-  const { ipAddress } = command
   const taken = takenHosts(plane, subnet)
   if (ipAddress === undefined) {
     const host = nextHost(subnet, plane.lastHosts[subnetId], taken)
@@ -51,6 +64,20 @@ const hostFor = (command: CreateHsm, plane: ControlPlane, subnet: M.Subnet): E.E
   const host = hostIn(subnet, ipAddress)
   if (host === undefined) return E.left({ _tag: 'AddressOutsideSubnet', ipAddress, subnetId, cidr: cidrOf(subnet) })
   return taken.has(host) ? E.left({ _tag: 'AddressInUse', ipAddress, subnetId }) : E.right(host)
+}
+
+const placeAt = ({ networkType }: Cluster, subnet: M.Subnet, host: number, eniId: string): M.HsmPlace => {
+  const { availabilityZone, subnetId } = subnet
+  const eniIp = addressIn(subnet, host)
+  return { availabilityZone, subnetId, eniId, eniIp, ...(networkType === 'DUALSTACK' && { eniIpV6: ipV6Of(eniIp) }) }
+}
+
+/** A network interface with the next free address in the subnet of `hsm`. `undefined` if the subnet is full. */
+export const placeBeside = (plane: ControlPlane, cluster: Cluster, hsm: Hsm, eniId: string): M.HsmPlace | undefined => {
+  const subnet = cluster.subnets.find(({ subnetId }) => subnetId === hsm.place.subnetId)
+  if (subnet === undefined) return undefined
+  const host = hostFor(undefined, plane, subnet)
+  return E.isLeft(host) ? undefined : placeAt(cluster, subnet, host.right, eniId)
 }
 
 const quotaFor = (plane: ControlPlane, cluster: Cluster, limits: Limits): M.ClusterRejection | undefined => {
@@ -80,16 +107,36 @@ export const decideCreateHsm = (command: CreateHsm, plane: ControlPlane, limits:
   if (E.isLeft(origin)) return origin
   const overQuota = quotaFor(plane, cluster, limits)
   if (overQuota !== undefined) return E.left(overQuota)
-  const host = hostFor(command, plane, subnet)
+  const host = hostFor(command.ipAddress, plane, subnet)
   if (E.isLeft(host)) return host
+  const place = placeAt(cluster, subnet, host.right, eniId)
+  const started: M.ClusterEvent = { type: 'HsmCreationStarted', clusterId, hsmId, ...place, lane, origin: origin.right }
   const { subnetId } = subnet
-  const eniIp = addressIn(subnet, host.right)
-  const place: M.HsmPlace = {
-    availabilityZone,
-    subnetId,
-    eniId,
-    eniIp,
-    ...(cluster.networkType === 'DUALSTACK' ? { eniIpV6: ipV6Of(eniIp) } : {}),
+  const lastHost = plane.lastHosts[subnetId] ?? 0
+  return command.ipAddress !== undefined && host.right < lastHost
+    ? facts(at, started, { type: 'LastHostKept', clusterId, subnetId, lastHost })
+    : facts(at, started)
+}
+
+/** The customer's quotas do not apply, because AWS creates this HSM. A repeated request changes nothing. */
+export const decideRetireHsm = (command: RetireHsm, plane: ControlPlane): Decision => {
+  const { at, clusterId, hsmId, replacementId, eniId, lane } = command
+  const cluster = plane.clusters[clusterId]
+  const hsm = cluster?.hsms[hsmId]
+  if (cluster === undefined || hsm === undefined) {
+    return E.left({ _tag: 'HsmNotFound', clusterId, which: { by: 'HsmId', value: hsmId } })
   }
-  return facts(at, { type: 'HsmCreationStarted', clusterId, hsmId, ...place, lane, origin: origin.right })
+  if (successorOf(cluster, hsmId) !== undefined) return nothingNew
+  if (cluster.phase !== 'ACTIVE' || targetType(cluster) !== undefined) return forbids(cluster, 'RetireHsm')
+  const hasServed = hsm.state === 'ACTIVE' || (hsm.state === 'DEGRADED' && hsm.creationFailed !== true)
+  if (!hasServed) return E.left({ _tag: 'HsmStateForbids', hsmId, state: hsm.state })
+  if (isIdTaken(plane, replacementId)) return E.left({ _tag: 'IdTaken', id: replacementId })
+  if (isLaneTaken(plane, cluster, lane)) return E.left({ _tag: 'LaneTaken', lane })
+  const place = placeBeside(plane, cluster, hsm, eniId)
+  if (place === undefined) return E.left({ _tag: 'SubnetFull', subnetId: hsm.place.subnetId })
+  return facts(
+    at,
+    { type: 'HsmCreationStarted', clusterId, hsmId: replacementId, ...place, lane, origin: 'backup' },
+    { type: 'HsmRetirementScheduled', clusterId, hsmId, replacementId },
+  )
 }

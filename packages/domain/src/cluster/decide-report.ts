@@ -1,7 +1,7 @@
 import type { HsmId } from '../identifiers.ts'
 import { isLaneTaken, restorableFrom } from './backups.ts'
 import { type Cluster, type ControlPlane, hasContent, type Hsm, hsmsOf, isMember } from './cluster.ts'
-import { isIdTaken } from './decide-create-hsm.ts'
+import { isIdTaken, placeBeside } from './decide-create-hsm.ts'
 import { decideTypeChangeReport } from './decide-type-change.ts'
 import { type Decision, facts, nothingNew } from './decision.ts'
 import type * as M from './messages.ts'
@@ -40,13 +40,24 @@ const provisioned = (report: ReportOf<'RecordHsmProvisioning'>, cluster: Cluster
 }
 
 const restored = (
-  { at, clusterId, hsmId, backupId }: ReportOf<'RecordRestore'>,
+  { at, clusterId, hsmId, backupId, joinsLater }: ReportOf<'RecordRestore'>,
   cluster: Cluster,
   hsm: Hsm,
 ): Decision => {
   const isWaiting = hsm.state === 'CREATE_IN_PROGRESS' && hsm.serialNumber !== undefined && hsm.origin === 'backup'
   if (!isWaiting || hsm.restoredFrom !== undefined) return nothingNew
-  return facts(at, { type: 'HsmRestored', clusterId, hsmId, backupId }, membershipWith(cluster, hsmId))
+  const event: M.ClusterEvent = { type: 'HsmRestored', clusterId, hsmId, backupId }
+  return joinsLater === true ? facts(at, event) : facts(at, event, membershipWith(cluster, hsmId))
+}
+
+/** The deletion of the HSM that the new one replaces begins in the same decision. */
+const created = ({ at, clusterId, hsmId }: ReportOf<'CompleteHsmCreation'>, cluster: Cluster, hsm: Hsm): Decision => {
+  if (hsm.state !== 'CREATE_IN_PROGRESS' || !hasContent(hsm) || !isMember(cluster, hsmId)) return nothingNew
+  const event: M.ClusterEvent = { type: 'HsmCreated', clusterId, hsmId }
+  const old = hsm.replaces === undefined ? undefined : cluster.hsms[hsm.replaces]
+  return old === undefined || old.state === 'DELETE_IN_PROGRESS'
+    ? facts(at, event)
+    : facts(at, event, { type: 'HsmDeletionStarted', clusterId, hsmId: old.hsmId })
 }
 
 /** A replacement does not fail, because no customer would delete it and try again. */
@@ -68,7 +79,24 @@ const dismissed = ({ at, hsmId }: ReportOf<'DismissHsm'>, cluster: Cluster, hsm:
   return facts(at, membershipWithout(cluster, hsmId))
 }
 
-/** Replaces an HSM by a new one with the same address, provided that another HSM or a backup has the content. */
+/**
+ * Gives a replacement a new address. It keeps the old one in a type change ("Migrating from hsm1.medium to hsm2m.medium"), if the old HSM
+ * was still being created, or if the subnet is full.
+ */
+const newInterface = (
+  { clusterId, replacementId, eniId }: ReportOf<'ReplaceHsm'>,
+  plane: ControlPlane,
+  cluster: Cluster,
+  hsm: Hsm,
+): ReadonlyArray<M.ClusterEvent> => {
+  const keepsAddress = targetType(cluster) !== undefined || hsm.state === 'CREATE_IN_PROGRESS'
+  const place = keepsAddress ? undefined : placeBeside(plane, cluster, hsm, eniId)
+  if (place === undefined) return []
+  const { availabilityZone: _zone, subnetId: _subnet, ...networkInterface } = place
+  return [{ type: 'HsmInterfaceAssigned', clusterId, hsmId: replacementId, ...networkInterface }]
+}
+
+/** Replaces an HSM by a new one, provided that another HSM or a backup has the content. */
 const replaced = (report: ReportOf<'ReplaceHsm'>, plane: ControlPlane, cluster: Cluster, hsm: Hsm): Decision => {
   const { at, clusterId, hsmId, replacementId, lane } = report
   // An HSM that breaks during its creation has no keys that the others lack.
@@ -89,7 +117,8 @@ const replaced = (report: ReportOf<'ReplaceHsm'>, plane: ControlPlane, cluster: 
     origin,
     ...(hsmType === undefined ? {} : { hsmType }),
   }
-  return isMember(cluster, hsmId) ? facts(at, event, membershipWithout(cluster, hsmId)) : facts(at, event)
+  const dismissal = isMember(cluster, hsmId) ? [membershipWithout(cluster, hsmId)] : []
+  return facts(at, event, ...newInterface(report, plane, cluster, hsm), ...dismissal)
 }
 
 const decideOnHsm = (report: HsmReport, plane: ControlPlane, cluster: Cluster): Decision => {
@@ -111,10 +140,12 @@ const decideOnHsm = (report: HsmReport, plane: ControlPlane, cluster: Cluster): 
       return provisioned(report, cluster, hsm)
     case 'RecordRestore':
       return restored(report, cluster, hsm)
-    case 'CompleteHsmCreation': {
-      const isReady = hsm.state === 'CREATE_IN_PROGRESS' && hasContent(hsm) && isMember(cluster, hsmId)
-      return isReady ? facts(at, { type: 'HsmCreated', clusterId, hsmId }) : nothingNew
+    case 'EnrolHsm': {
+      const isWaiting = hsm.state === 'CREATE_IN_PROGRESS' && hasContent(hsm) && !isMember(cluster, hsmId)
+      return isWaiting ? facts(at, membershipWith(cluster, hsmId)) : nothingNew
     }
+    case 'CompleteHsmCreation':
+      return created(report, cluster, hsm)
     case 'FailHsmCreation':
       return failed(report, cluster, hsm)
     case 'RecordActivation':

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlPlane, type Hsm, hsmsOf } from './cluster.ts'
 import { decideCreateCluster } from './decide-create-cluster.ts'
-import { decideCreateHsm } from './decide-create-hsm.ts'
+import { decideCreateHsm, decideRetireHsm } from './decide-create-hsm.ts'
 import { decideChangeHsmType } from './decide-type-change.ts'
 import { type Decision, facts, findCluster, forbids, type Limits } from './decision.ts'
 import type * as M from './messages.ts'
@@ -71,6 +71,8 @@ export const decideRequest = (command: M.ClusterRequest, plane: ControlPlane, li
       return initialize(command, plane)
     case 'DeleteHsm':
       return deleteHsm(command, plane)
+    case 'RetireHsm':
+      return decideRetireHsm(command, plane)
     case 'DeleteCluster':
       return deleteCluster(command, plane)
     case 'ChangeHsmType':

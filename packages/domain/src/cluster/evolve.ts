@@ -35,7 +35,7 @@ const started = (event: EventOf<'ClusterCreationStarted'>, at: number): Cluster 
   backupDue: false,
 })
 
-type Coming = Pick<Hsm, 'hsmId' | 'place' | 'lane' | 'origin' | 'hsmType' | 'isReplacement'>
+type Coming = Pick<Hsm, 'hsmId' | 'place' | 'lane' | 'origin' | 'hsmType' | 'isReplacement' | 'replaces'>
 
 const freshHsm = ({ backupsTaken, incarnation }: Cluster, coming: Coming, at: number): Hsm => ({
   ...coming,
@@ -94,8 +94,15 @@ const replaced = (cluster: Cluster, event: EventOf<'HsmReplacementStarted'>, at:
   const old = cluster.hsms[event.hsmId]
   if (old === undefined) return cluster
   const { replacementId: hsmId, lane, origin, hsmType = old.hsmType } = event
-  const fresh = freshHsm(cluster, { hsmId, place: old.place, lane, origin, hsmType, isReplacement: true }, at)
+  const { place, replaces } = old
+  const fresh = freshHsm(cluster, { hsmId, place, lane, origin, hsmType, isReplacement: true, replaces }, at)
   return withHsm({ ...withoutHsm(cluster, event.hsmId), lanes: [...cluster.lanes, lane] }, fresh)
+}
+
+const interfaceAssigned = (cluster: Cluster, event: EventOf<'HsmInterfaceAssigned'>): Cluster => {
+  const { hsmId, eniId, eniIp, eniIpV6 } = event
+  const hsm = cluster.hsms[hsmId]
+  return hsm === undefined ? cluster : withHsm(cluster, { ...hsm, place: { ...hsm.place, eniId, eniIp, eniIpV6 } })
 }
 
 const backedUp = (cluster: Cluster, event: EventOf<'BackupTaken'>, at: number): Cluster => {
@@ -184,6 +191,12 @@ const change = (cluster: Cluster, event: ClusterChange, at: number): Cluster => 
       return changeHsm(cluster, event.hsmId, { state: 'DEGRADED', since: at, stateMessage: event.reason })
     case 'HsmReplacementStarted':
       return replaced(cluster, event, at)
+    case 'HsmInterfaceAssigned':
+      return interfaceAssigned(cluster, event)
+    case 'HsmRetirementScheduled':
+      return changeHsm(cluster, event.replacementId, { isReplacement: true, replaces: event.hsmId })
+    case 'LastHostKept':
+      return cluster
     case 'ClusterDeletionStarted':
       return inPhase(cluster, 'DELETE_IN_PROGRESS', at)
     case 'ClusterDeleted':
@@ -201,10 +214,12 @@ const change = (cluster: Cluster, event: ClusterChange, at: number): Cluster => 
 
 /** Remembers the assigned address, so that the next HSM gets a different one. */
 const lastHostAfter = (plane: ControlPlane, cluster: Cluster, event: ClusterChange): ControlPlane['lastHosts'] => {
-  if (event.type !== 'HsmCreationStarted') return plane.lastHosts
-  const subnet = cluster.subnets.find(({ subnetId }) => subnetId === event.subnetId)
-  const host = subnet === undefined ? undefined : hostIn(subnet, event.eniIp)
-  return host === undefined ? plane.lastHosts : { ...plane.lastHosts, [event.subnetId]: host }
+  if (event.type === 'LastHostKept') return { ...plane.lastHosts, [event.subnetId]: event.lastHost }
+  if (event.type !== 'HsmCreationStarted' && event.type !== 'HsmInterfaceAssigned') return plane.lastHosts
+  const subnet = cluster.subnets.find(({ subnetId }) => subnetId === cluster.hsms[event.hsmId]?.place.subnetId)
+  if (subnet === undefined) return plane.lastHosts
+  const host = hostIn(subnet, event.eniIp)
+  return host === undefined ? plane.lastHosts : { ...plane.lastHosts, [subnet.subnetId]: host }
 }
 
 const withCluster = (plane: ControlPlane, clusterId: ClusterId, cluster: Cluster): ControlPlane => ({
@@ -217,6 +232,6 @@ export const evolveControlPlane = (plane: ControlPlane, { at, event }: M.Cluster
   if (event.type === 'ClusterCreationStarted') return withCluster(plane, event.clusterId, started(event, at))
   const cluster = plane.clusters[event.clusterId]
   if (cluster === undefined) return plane
-  const lastHosts = lastHostAfter(plane, cluster, event)
-  return { ...withCluster(plane, event.clusterId, change(cluster, event, at)), lastHosts }
+  const changed = change(cluster, event, at)
+  return { ...withCluster(plane, event.clusterId, changed), lastHosts: lastHostAfter(plane, changed, event) }
 }

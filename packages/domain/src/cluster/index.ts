@@ -23,6 +23,7 @@ export {
   hsmsOf,
   isMember,
   stateOf,
+  successorOf,
 } from './cluster.ts'
 export { clusterDecider } from './cluster-decider.ts'
 export { expiryOf, findOwnBackup, RECOVERY_DAYS } from './decide-backups.ts'

@@ -70,6 +70,7 @@ export type ClusterSource = Readonly<TypeOf<typeof Source>>
 type Moment = Readonly<{ at: number }>
 type OfCluster = Readonly<{ clusterId: ClusterId }>
 type OfHsm = OfCluster & Readonly<{ hsmId: HsmId }>
+type Replacement = Readonly<{ replacementId: HsmId; eniId: string; lane: number }>
 
 /** Customer requests through the API. The handler generates ids and lanes. `at` is in wall microseconds. */
 export type ClusterRequest =
@@ -98,6 +99,8 @@ export type ClusterRequest =
     >
   | Message<'InitializeCluster', Moment & AccountRegion & OfCluster & { certificate: string; trustAnchor: string }>
   | Message<'DeleteHsm', Moment & AccountRegion & OfCluster & { which: HsmReference }>
+  /** AWS replaces a working HSM, as for maintenance: it creates the new HSM first, and then deletes the old one. */
+  | Message<'RetireHsm', Moment & OfHsm & Replacement>
   | Message<'DeleteCluster', Moment & AccountRegion & OfCluster>
   /** ModifyCluster with HsmType. `isInUse` is true if clients are known to use the cluster's HSMs. */
   | Message<'ChangeHsmType', Moment & AccountRegion & OfCluster & { hsmType: string; isInUse: boolean }>
@@ -114,7 +117,9 @@ export type ClusterReport =
       'RecordHsmProvisioning',
       Moment & OfHsm & { serialNumber: string; identityKey: Base64; certificates: IdentityCertificateTexts | undefined }
     >
-  | Message<'RecordRestore', Moment & OfHsm & { backupId: BackupId }>
+  /** The HSM also becomes a member, unless `joinsLater` leaves that to `EnrolHsm`. */
+  | Message<'RecordRestore', Moment & OfHsm & { backupId: BackupId; joinsLater?: boolean }>
+  | Message<'EnrolHsm', Moment & OfHsm>
   | Message<'CompleteHsmCreation', Moment & OfHsm>
   | Message<'CompleteInitialization', Moment & OfCluster>
   | Message<'FailInitialization', Moment & OfCluster & { reason: string }>
@@ -127,7 +132,7 @@ export type ClusterReport =
   | Message<'FailHsmCreation', Moment & OfHsm & { reason: string }>
   | Message<'ReportHsmDegraded', Moment & OfHsm & { reason: string }>
   | Message<'ReportHsmRecovered', Moment & OfHsm>
-  | Message<'ReplaceHsm', Moment & OfHsm & { replacementId: HsmId; lane: number }>
+  | Message<'ReplaceHsm', Moment & OfHsm & Replacement>
   | Message<'CompleteClusterDeletion', Moment & OfCluster>
   | Message<'CompleteHsmTypeChange', Moment & OfCluster>
   | Message<'FailHsmTypeChange', Moment & OfCluster & { reason: string }>

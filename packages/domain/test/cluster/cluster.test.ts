@@ -369,20 +369,20 @@ test(
     .when(report('ReportHsmRecovered', { hsmId: second }))
     .thenEvents(fact({ type: 'HsmRecovered', clusterId, hsmId: second })),
 )
-const replaceSecond = report('ReplaceHsm', { hsmId: second, replacementId: third, lane: 3 })
+const replaceSecond = report('ReplaceHsm', { hsmId: second, replacementId: third, eniId: 'eni-3', lane: 3 })
 test(
   'a healthy HSM is not replaced',
   given(...withSecondHsm)
     .when(replaceSecond)
     .thenEvents(),
 )
-test('a replacement has a new id and lane, and the old address', (t) => {
+test('a replacement has a new id, lane and address', (t) => {
   const decision = decider.decide(replaceSecond, replay(decider, degraded))
   const events = E.isRight(decision) ? decision.right : []
   const cluster = clusterAfter([...degraded, ...events])
   const hsm = cluster.hsms[third]
   t.deepEqual(cluster.membership, { version: 3, members: [first] })
-  t.deepEqual(hsm?.place, clusterAfter(degraded).hsms[second]?.place)
+  t.deepEqual(hsm?.place, { ...clusterAfter(degraded).hsms[second]?.place, eniId: 'eni-3', eniIp: '10.0.1.12' })
   t.is(hsm?.state, 'CREATE_IN_PROGRESS')
   t.is(hsm?.lane, 3)
   t.false(cluster.gone[second]?.decommissioned)

@@ -137,7 +137,7 @@ const takenFrom = (hsmId: HsmId, letter: string) =>
 const change = (hsmId: HsmId, replacementId: HsmId, lane: number): ReadonlyArray<ClusterCommand> => [
   report('RecordHandOver', { hsmId }),
   takenFrom(hsmId, String.fromCharCode(97 + (lane % 26))),
-  report('ReplaceHsm', { hsmId, replacementId, lane }),
+  report('ReplaceHsm', { hsmId, replacementId, eniId: 'eni-unused', lane }),
   report('RecordHsmProvisioning', { hsmId: replacementId, serialNumber: '1', identityKey: 'AAAA' }),
   report('RecordRestore', { hsmId: replacementId, backupId: 'backup-aaaaaaaaaaa' }),
   report('CompleteHsmCreation', { hsmId: replacementId }),
@@ -145,7 +145,7 @@ const change = (hsmId: HsmId, replacementId: HsmId, lane: number): ReadonlyArray
 const fourth = 'hsm-ddddddddddd' as HsmId
 
 test('an HSM is replaced only after its handover and backup', (t) => {
-  const replace = report('ReplaceHsm', { hsmId: first, replacementId: third, lane: 9 })
+  const replace = report('ReplaceHsm', { hsmId: first, replacementId: third, eniId: 'eni-unused', lane: 9 })
   t.deepEqual(after(modifying, replace), modifying)
   const left = after(modifying, report('RecordHandOver', { hsmId: first }))
   t.deepEqual(after(left, replace), left)

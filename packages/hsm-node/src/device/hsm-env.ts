@@ -54,4 +54,6 @@ export type HsmEnv = HasBus &
     passwordCache: PasswordCache
     /** The raw Ed25519 public key of the instance's TLS listener, which the cluster's key certifies. */
     listenerKey?: Uint8Array | undefined
+    /** Decides whether the next call fails because of the fault `backup`. */
+    failsForBackup?: (() => boolean) | undefined
   }>

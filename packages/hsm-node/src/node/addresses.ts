@@ -8,7 +8,7 @@ export type Claim = Readonly<{
 }>
 
 /**
- * Assigns the addresses of one zone. A replaced HSM may return while its successor already has its address. The HSM
+ * Assigns the addresses of one zone. A removed HSM may return while a new HSM already has its address. The HSM
  * with the newest membership gets the address.
  */
 export interface Addresses {

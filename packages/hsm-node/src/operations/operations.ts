@@ -20,6 +20,29 @@ const NOT_SERVING = refuse('CKR_DEVICE_ERROR', 'The HSM does not serve keys yet:
 const UNKNOWN = refuse('CKR_FUNCTION_NOT_SUPPORTED', 'The HSM does not know this operation.')
 const FOR_CRYPTO_USERS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only a crypto user may do this.', 'Log in as a crypto user.')
 const FOR_ADMINS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only an admin may do this.', 'Log in with the role admin.')
+/** "Known issues for hsm2m.medium" gives no code. The client neither repeats a call with this one, nor moves it to another HSM. */
+const BACKUP_RUNS = refuse(
+  'CKR_FUNCTION_FAILED',
+  'The cluster is taking a backup, during which some calls fail.',
+  'Retry the call. To end the fault: hsmlab chaos heal backup',
+)
+
+/** The operations that can fail during a backup. Each is one call of a program, on one HSM. */
+const DISTURBED_BY_BACKUP: ReadonlySet<number> = new Set(
+  (
+    [
+      'random',
+      'sign',
+      'verify',
+      'encrypt',
+      'decrypt',
+      'generateKey',
+      'generateKeyPair',
+      'createKey',
+      'wrapKey',
+    ] as const
+  ).map((name) => OPERATIONS[name].code),
+)
 
 const refusalOf = (asker: Asker, { user }: Session): Refused | undefined => {
   switch (asker) {
@@ -85,6 +108,7 @@ export const answerRequest = (
   const session = core.sessions.find(channel, handle)
   if (session === undefined) return NO_SESSION
   if (route.phase === 'serving' && !serving) return NOT_SERVING
+  if (core.failsForBackup?.() === true && DISTURBED_BY_BACKUP.has(operation)) return BACKUP_RUNS
   if (times === undefined) return route.answer(core, session, body)
   core.atWork.times = times
   try {

@@ -19,6 +19,7 @@ import type { Killed } from '../clusters-status.ts'
 import { type Injected, injection } from './injection.ts'
 import { faultState, placesOf, refusal } from './places.ts'
 import { powerOf } from './power.ts'
+import { untilReplaced } from './until-replaced.ts'
 
 export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies'> &
   Readonly<{
@@ -202,7 +203,13 @@ export const startChaos = ({
       }
       return { zones, hsms }
     },
-    inject: (fault, forMillis, by) => inTurn(() => injectNow(fault, forMillis, by)),
+    inject: async (fault, forMillis, by) => {
+      const injected = await inTurn(() => injectNow(fault, forMillis, by))
+      if (E.isLeft(injected) || fault.fault !== 'replace-hsm') return injected
+      // The wait does not block other requests, because one of them may heal a fault that delays the replacement.
+      const replaced = await untilReplaced(clock, controller, fault.hsm, () => isClosed)
+      return E.isLeft(replaced) ? replaced : E.right({ ...injected.right, ...replaced.right })
+    },
     heal: ({ id, what }) =>
       inTurn(async () => {
         const wanted = id ?? what

@@ -7,6 +7,7 @@ import type { Harm } from '../local-hsm-node.ts'
 import type { CallResult, ControllerHandle, ProxyHandle, ServiceHandle } from '../services.ts'
 import { type Places, refusal } from './places.ts'
 import type { Power } from './power.ts'
+import { describeReplacement } from './until-replaced.ts'
 
 /** The HSMs that a fault affects, and the message for the user. */
 export type Injected = Readonly<{ hsmIds: ReadonlyArray<HsmId>; text: string }>
@@ -38,6 +39,9 @@ const PORT_FAULTS = [
   'self-test-failure',
   'repeating-random',
   'wrong-certificate',
+  'backup',
+  'slow-join',
+  'slow-activation',
   'call',
   'aws',
   'aws-error',
@@ -61,7 +65,7 @@ export interface Injection {
 export type InjectionDeps = Readonly<{
   places: Places
   power: Power
-  controller: Pick<ControllerHandle, 'loseFeed'>
+  controller: Pick<ControllerHandle, 'loseFeed' | 'replaceHsm'>
   proxies: ReadonlyArray<Pick<ProxyHandle, 'lose'>>
   services: ReadonlyArray<ServiceHandle>
   runMode: RunMode
@@ -186,6 +190,10 @@ export const injection = ({ places, power, controller, proxies, services, runMod
         case 'roll-back':
         case 'lose-storage':
           return harm(fault)
+        case 'replace-hsm': {
+          const started = await controller.replaceHsm({ hsmId: fault.hsm })
+          return E.isLeft(started) ? started : E.right(describeReplacement(fault.hsm, started.right))
+        }
         case 'lose-feed':
           return loseFeed()
         case 'lose-sessions':

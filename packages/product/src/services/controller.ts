@@ -100,6 +100,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     return E.right({ ...stopped, close: async () => undefined })
   }
   const controller = opened.right
+  controller.setFaults(host.faults.faults)
   keepCustomerCas(controller, paths.root, env.logger)
   // One lost record can make a whole cluster unusable, and the log is small.
   const copyRecords = keepRecordCopy(controller.store, recordCopy(paths.controller))
@@ -109,6 +110,10 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const side = gatedSide(faulty.gate, controllerSide({ controller, random: env.random }))
   return E.right({
     ...serviceOf(localController(controller, env.engine, host.loseFeed), side),
+    setFaults: (state) => {
+      faulty.set(state)
+      controller.setFaults(state.faults)
+    },
     onChange: controller.onChange,
     close: async () => {
       await updateCopy()

@@ -31,6 +31,9 @@ const ALL: ReadonlyArray<RunMode> = ['embedded', 'processes', 'compose']
 /** The maximum duration of a fault, in milliseconds: one day. */
 export const FAULT_MILLIS_MAX = 86_400_000
 
+/** The share of calls that fail during `backup`. AWS publishes no figure. */
+export const BACKUP_PERCENT_DEFAULT = 20
+
 type FaultDefinition<Required extends FaultParams, Optional extends FaultParams> = Readonly<{
   /** The parameter that is positional on the command line; `undefined` if the fault has none. */
   target: keyof Required | undefined
@@ -171,6 +174,16 @@ export const FAULTS = {
   'self-test-failure': lasting('hsm', 'Restart an HSM with a crypto processor that fails its self-test', hsm, none),
   'repeating-random': lasting('hsm', 'Make the random numbers of an HSM repeat', hsm, none),
   'wrong-certificate': lasting('hsm', 'Make an HSM present the certificate of another customer', hsm, none),
+
+  'replace-hsm': atOnce('hsm', 'Replace an HSM as AWS does; the new HSM has a new address', hsm, none),
+  backup: lasting(
+    undefined,
+    'Take a backup, during which some calls fail',
+    {},
+    { percent: numberParam('N', `the percentage of failing calls [${BACKUP_PERCENT_DEFAULT}]`, 1, 100) },
+  ),
+  'slow-join': lasting(undefined, 'Keep new HSMs in CREATE_IN_PROGRESS after their restore', {}, none),
+  'slow-activation': lasting(undefined, 'Keep clusters INITIALIZED after their activation', {}, none),
 
   call: lasting(
     'function',

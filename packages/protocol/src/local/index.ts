@@ -51,6 +51,7 @@ export {
 } from './fault-params.ts'
 export {
   Fault,
+  BACKUP_PERCENT_DEFAULT,
   FAULT_MILLIS_MAX,
   faultKind,
   type FaultName,
@@ -128,6 +129,7 @@ export {
   PROXY_METHODS,
   type ProxyMethods,
   type ClusterSummary,
+  type HsmReplacement,
   HSM_NODE_METHODS,
   type HsmNodeMethods,
 } from './service-methods.ts'

@@ -151,6 +151,13 @@ export const PROXY_METHODS = {
 } as const
 export type ProxyMethods = typeof PROXY_METHODS
 
+/** `delayed`: the new HSM waits for `slow-join` or the real time scale. `complete`: the old HSM is gone. */
+const HsmReplacement = t.strict({
+  successor: HsmAddress,
+  stage: t.keyof({ running: null, delayed: null, complete: null }),
+})
+export type HsmReplacement = t.TypeOf<typeof HsmReplacement>
+
 /** The methods of the controller, for the operator. */
 export const CONTROLLER_METHODS = {
   ...LOG_METHODS,
@@ -164,6 +171,11 @@ export const CONTROLLER_METHODS = {
     }),
   },
   customerCa: CONTROL_METHODS.customerCa,
+  /** Starts to replace an HSM, unless its replacement has already begun. */
+  replaceHsm: { params: OneHsm, result: HsmReplacement },
+  hsmReplacement: { params: OneHsm, result: HsmReplacement },
+  /** Removes the minimum time from the transitions of a cluster that have already begun. */
+  hurry: { params: t.strict({ clusterId: ClusterIdCodec }), result: Nothing },
   /** Discards all feed messages of all HSMs. */
   loseFeed: { params: Nothing, result: Nothing },
 } as const

@@ -10,14 +10,14 @@ import type { HsmLogFacts } from './durability.ts'
 import type { Holdings } from './holdings.ts'
 import type { Violation } from './violation.ts'
 
-/** The locations of the HSMs: zone, network interface and address. */
+/** The locations of the HSMs. An address is not part of it, because a replacement gets a new one. */
 export const addressesOf = ({ controller }: Pick<Cluster, 'controller'>): ReadonlyArray<string> => {
   const cluster = controller.cluster()
   const hsms = cluster === undefined ? [] : hsmsOf(cluster)
-  return hsms.map(({ place: { availabilityZone, eniId, eniIp } }) => `${availabilityZone} ${eniId} ${eniIp}`).sort()
+  return hsms.map(({ place: { availabilityZone, subnetId } }) => `${availabilityZone} ${subnetId}`).sort()
 }
 
-/** P2: a replacement HSM has the address of the old one, because clients are configured with it. */
+/** P2: a replacement HSM is in the zone and subnet of the old one. */
 export const checkAddresses = (
   plan: Plan,
   before: ReadonlyArray<string>,

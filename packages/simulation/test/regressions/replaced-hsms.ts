@@ -19,11 +19,11 @@ const UNSHARED_ADDRESSES: Mutant = {
 
 export const REPLACED_HSMS: ReadonlyArray<Regression> = [
   {
-    title: 'a new HSM takes over the address of a replaced HSM that is still running',
-    settings: REPLACING,
+    title: 'a new HSM takes over the address of a deleted HSM that is still running',
     script: async (cluster) => {
       const replaced = cluster.memberIn(C)
       const restart = cluster.inject({ type: 'crash-hsm', zone: C })
+      await cluster.recreateHsm(C)
       await cluster.until('a new HSM is restored', () => cluster.hsmIn(C)?.describe().condition === 'restored')
 
       // The controller stops the old HSM only when an active HSM can take over its keys.
@@ -41,11 +41,11 @@ export const REPLACED_HSMS: ReadonlyArray<Regression> = [
     symptom: /has a server already/,
   },
   {
-    title: 'a replaced HSM that restarts leaves its address to the new HSM, and is removed',
-    settings: REPLACING,
+    title: 'a deleted HSM that restarts leaves its address to the new HSM, and is removed',
     script: async (cluster) => {
       const replaced = cluster.memberIn(C)
       const restart = cluster.inject({ type: 'crash-hsm', zone: C })
+      await cluster.recreateHsm(C)
       await cluster.until('a new HSM serves', () => cluster.memberIn(C) !== replaced && cluster.stateIn(C) === 'ACTIVE')
 
       restart()

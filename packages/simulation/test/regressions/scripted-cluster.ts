@@ -5,6 +5,7 @@ import type { Hsm } from '@hsmlab/hsm-node'
 import type { OperationName } from '@hsmlab/protocol'
 import type { Zone } from '../../src/bus/network.ts'
 import type { Delivery } from '../../src/bus/wire.ts'
+import { CUSTOMER } from '../../src/cluster/controller-machine.ts'
 import { type Placement, placementsOf, proxyNamed } from '../../src/cluster/cluster.ts'
 import type { ProgramName } from '../../src/cluster/programs.ts'
 import { newWorld } from '../../src/cluster/world.ts'
@@ -126,6 +127,21 @@ class ScriptedCluster {
     network.setFaults({ delayMin: millis, delayMax: millis })
     for (const [source, target] of linksBetween(from, to)) assert.equal(network.transit(source, target, 0).length, 1)
     network.calm()
+  }
+
+  /** Deletes the zone's member, and asks for a new HSM at its address. */
+  async recreateHsm(availabilityZone: AvailabilityZone): Promise<void> {
+    const machine = this.#history.cluster.controller
+    const [controller, cluster, hsmId] = [machine.controller(), machine.cluster(), this.memberIn(availabilityZone)]
+    assert.ok(controller !== undefined && cluster !== undefined, 'the controller is down')
+    const { clusterId } = cluster
+    const ipAddress = cluster.hsms[hsmId]?.place.eniIp
+    const count = (): number => Object.keys(machine.cluster()?.hsms ?? {}).length
+    const before = count()
+    void controller.deleteHsm(CUSTOMER, { clusterId, which: { by: 'HsmId', value: hsmId } })()
+    await this.until('the HSM is deleted', () => count() < before)
+    void controller.createHsm(CUSTOMER, { clusterId, availabilityZone, ipAddress })()
+    await this.until('a new HSM is listed', () => count() === before)
   }
 
   /** The id of the zone's member of the cluster, according to the controller. */

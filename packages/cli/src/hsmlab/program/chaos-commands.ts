@@ -28,6 +28,7 @@ const FAULT_GROUPS: CommandGroups<FaultName> = {
     'pause-service',
     'restart-service',
   ],
+  'Incidents of a cluster:': ['replace-hsm', 'backup', 'slow-join', 'slow-activation'],
   'Network faults:': ['cut', 'flap', 'latency', 'loss', 'duplicate', 'reorder', 'alter', 'bandwidth'],
   'Disk faults:': ['disk-full', 'disk-error', 'disk-slow', 'torn-write', 'flip-bit', 'roll-back', 'lose-storage'],
   'Faults of HSM hardware:': ['slow-hsm', 'tamper', 'self-test-failure', 'repeating-random', 'wrong-certificate'],

@@ -1,0 +1,37 @@
+import type { ClusterId } from '@hsmlab/domain'
+import { allClusters, type Cluster, type ControlPlane } from '@hsmlab/domain/cluster'
+import type { Fault } from '@hsmlab/protocol/local'
+
+/** Requests that delay or hasten the controller's steps. They are kept in memory only, so the operator repeats them after a restart. */
+export type Pace = Readonly<{
+  /** `slow-join`: a restored HSM does not become a member. */
+  holdsJoins: boolean
+  /** `slow-activation`: an activated cluster stays INITIALIZED. */
+  holdsActivation: boolean
+  /** `backup`: the number of backups that each cluster had when the fault began. Each cluster takes one more. */
+  backupsBefore: ReadonlyMap<ClusterId, number> | undefined
+  /** A cluster's transitions that began at or before this time have no minimum duration. */
+  hurriedMicros: ReadonlyMap<ClusterId, number>
+}>
+
+export const NORMAL_PACE: Pace = {
+  holdsJoins: false,
+  holdsActivation: false,
+  backupsBefore: undefined,
+  hurriedMicros: new Map(),
+}
+
+/** The pace while exactly these faults are active. */
+export const paceWith = (pace: Pace, faults: ReadonlyArray<Fault>, plane: ControlPlane): Pace => {
+  const has = (name: Fault['fault']): boolean => faults.some(({ fault }) => fault === name)
+  const counts = () => new Map(allClusters(plane).map(({ clusterId, backupsTaken }) => [clusterId, backupsTaken]))
+  return {
+    ...pace,
+    holdsJoins: has('slow-join'),
+    holdsActivation: has('slow-activation'),
+    backupsBefore: has('backup') ? (pace.backupsBefore ?? counts()) : undefined,
+  }
+}
+
+export const isBackupRequested = ({ backupsBefore }: Pace, { clusterId, phase, backupsTaken }: Cluster): boolean =>
+  phase === 'ACTIVE' && backupsBefore?.get(clusterId) === backupsTaken
