@@ -28,7 +28,7 @@ const UNAVAILABLE =
   /Key 0x[0-9a-f]{16} does not meet the availability requirements - The key must be available on at least 2 HSMs before being used\./
 
 test.serial(
-  'a two-HSM cluster that loses one HSM refuses to use its keys until the availability check is disabled',
+  'a two-HSM cluster that loses one HSM refuses its keys to new programs until the availability check is disabled',
   async (t) => {
     const instance = await startInstance(t, { permanent: true })
     const programs = systemPrograms(t, instance)
@@ -72,9 +72,8 @@ test.serial(
     t.true(E.isRight(await signHere()))
 
     await succeeds(t, instance, 'chaos', 'kill-hsm', hsms[1]?.hsmId ?? '')
-    // The unresponsive HSM briefly still counts as having the key.
-    t.deepEqual(await until(signHere, E.isLeft), E.left('CKR_FUNCTION_FAILED'))
     const refused = await sign()
+    t.true(E.isRight(await signHere()))
     t.not(refused.status, 0)
     t.regex(refused.text, /function C_Sign\w* failed/, 'it is found, and its use is refused')
     t.regex(await readFile(`${data}/hsmlab.log`, 'utf8'), UNAVAILABLE)

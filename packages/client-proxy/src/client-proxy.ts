@@ -2,6 +2,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   type CallHold,
   callHold,
+  type KeySyncDelay,
+  keySyncDelay,
   type CallTracker,
   type ClientLog,
   type ClusterClient,
@@ -94,6 +96,7 @@ export interface ClientProxy {
   readonly watch: CallWatch | undefined
   readonly lose: Cryptoki['lose']
   readonly holdCall: CallHold['set']
+  readonly delayKeySync: KeySyncDelay['set']
   readonly callTracker: CallTracker
   /** The latest calls of each kind, with their steps. */
   readonly calls: () => ReadonlyArray<RecordedCall>
@@ -140,7 +143,8 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
   const pkcs11 = openCryptoki(env)
   const { callTracker, calls, refusals } = openCallTracker(env)
   const hold = callHold(env.clock)
-  const clients = openClusterClients({ ...env, callTracker, uses, hold })
+  const syncDelay = keySyncDelay(env.clock)
+  const clients = openClusterClients({ ...env, callTracker, uses, hold, keySyncDelay: syncDelay })
   const selector = clusterSelector(env, controllerKey, clients)
 
   /** Returns the clusters that a program can use as PKCS#11 slots, or the reason why there is none. */
@@ -200,6 +204,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
     watch,
     lose: pkcs11.lose,
     holdCall: hold.set,
+    delayKeySync: syncDelay.set,
     callTracker,
     calls,
     refusals,

@@ -49,7 +49,14 @@ export type ClusterUser = Readonly<{
 export type ClusterKey = Readonly<{ key: KeyView; coverage: 'full' | 'session' | 'inconsistent'; holders: number }>
 
 /** The part of the matches to return: `limit` keys after the first `skip`, by handle. Default: all. */
-export type KeyWindow = Readonly<{ skip?: number; limit?: number; /** No certificates. */ keysOnly?: boolean }>
+export type KeyWindow = Readonly<{
+  skip?: number
+  limit?: number
+  /** No certificates. */
+  keysOnly?: boolean
+  /** With one HSM left, a search that finds a token key fails the availability check, as in CloudHSM CLI and the JCE provider. */
+  checksAvailability?: boolean
+}>
 /** `total` counts all matches, also those outside the window. */
 export type FoundKeys = Readonly<{ keys: ReadonlyArray<ClusterKey>; total: number }>
 
@@ -122,10 +129,12 @@ export interface Application {
   /** Certificates have the CKA_CLASS CKO_CERTIFICATE. `findKeys`, `getKey` and `destroyKey` work on them too. */
   readonly createCertificate: (certificate: CertificateTemplate) => ClientResult<KeyView>
   readonly changeCertificate: (handle: KeyHandle, changes: CertificateChanges) => ClientResult<void>
-  /** Queries every HSM. Without a login it finds only public keys. Keys that fail the availability check are found, but cannot be used. */
+  /** Queries every HSM. Without a login it finds only public keys. Keys on too few HSMs are found too. */
   readonly findKeys: (filter: KeyFilter) => ClientResult<ReadonlyArray<ClusterKey>>
   /** Returns one window of the matching keys. The cost depends on the size of the window. */
   readonly findKeysIn: (filter: KeyFilter, window: KeyWindow) => ClientResult<FoundKeys>
+  /** Runs the availability check for a token key now, even if the key has passed it before. */
+  readonly checkKey: (handle: KeyHandle) => ClientResult<void>
   /** Queries one HSM each time, without a cache, as C_GetAttributeValue does on CloudHSM. */
   readonly getKey: (handle: KeyHandle) => ClientResult<KeyView>
   readonly destroyKey: (handle: KeyHandle) => ClientResult<void>
@@ -177,7 +186,7 @@ export interface Application {
 
 /** Settings for this client's programs. Only `keyAvailabilityCheck` also applies outside PKCS #11. */
 export type LibrarySettings = Readonly<{
-  /** "Key availability": a token key can be used only when two HSMs hold it. */
+  /** "Key availability": a program can begin to use a token key only when two HSMs hold it. */
   keyAvailabilityCheck: boolean
   /** `--enable-ecdsa-with-weak-hash-function`: allows ECDSA with a hash weaker than its curve, even in FIPS mode. */
   ecdsaWithWeakHashFunction: boolean

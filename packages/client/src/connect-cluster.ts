@@ -28,7 +28,6 @@ const newCluster = (env: ClientEnv, settings: ClusterSettings): Cluster => ({
   calls: 0,
   highestStamp: undefined,
   lastChangedAt: 0,
-  deleted: new Set(),
   now: env.clock.monotonicMillis(),
   awakeSince: env.clock.monotonicMillis(),
   waiters: [],

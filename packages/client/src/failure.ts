@@ -89,5 +89,8 @@ export const availabilityMessage = (handle: number): string =>
 export const availabilityFailure = (handle: number): Rejection =>
   rejection('CKR_FUNCTION_FAILED', availabilityMessage(handle), AVAILABILITY_HINT)
 
+/** The error of AWS's CloudHSM CLI 5.18 in a cluster with one HSM left, word for word. */
+export const TOO_FEW_HSMS = `Cannot perform the requested key operation as the key must be available on at least ${AVAILABILITY_HOLDERS} HSMs`
+
 /** Formats a handle like a key reference of CloudHSM CLI. */
 export const hexHandle = (handle: KeyHandle | number): string => `0x${handle.toString(16).padStart(16, '0')}`

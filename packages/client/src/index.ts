@@ -14,7 +14,9 @@ export {
   unnamedCluster,
 } from './configuration.ts'
 export { type ReadConfiguration, readClientConfiguration } from './read-configuration.ts'
+export { AVAILABILITY_HOLDERS } from './limits.ts'
 export { type CallHold, callHold } from './call-hold.ts'
+export { type KeySyncDelay, keySyncDelay } from './key-sync-delay.ts'
 export type { CallTracker, CallNotes, CallWatchers } from './calls/call-notes.ts'
 export { isAskedOnPurpose, openCallTracker, type RefusedCalls } from './calls/open-call-tracker.ts'
 export { type ClientLog, configurationOf, openClientLog } from './client-log.ts'

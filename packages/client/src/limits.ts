@@ -58,6 +58,8 @@ export const CALLS_OF_LOOP = 60
 export const APPLICATIONS_MAX = 1_024
 /** The maximum number of cached key placements. The oldest entries are evicted first. */
 export const PLACEMENTS_MAX = 65_536
+/** The interval at which a key in use is looked for on HSMs that are not known to have it, such as a new HSM. */
+export const REFRESH_MILLIS = 250
 /** The delay before an unresponsive HSM that may have a key is queried again. */
 export const LOOK_UP_WAIT_MILLIS = 100
 /** The maximum number of times that one call may fail over to another HSM. */

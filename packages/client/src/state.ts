@@ -20,6 +20,7 @@ import type { LoggedInRole, Member, Membership, Role } from '@hsmlab/protocol'
 import type { CallHold } from './call-hold.ts'
 import type { CallTracker, CallNotes, HsmAttempt } from './calls/call-notes.ts'
 import type { ClusterSettings } from './api.ts'
+import type { KeySyncDelay } from './key-sync-delay.ts'
 import type { TrafficCounter } from './link/traffic.ts'
 import type { UseCounter } from './use-counter.ts'
 
@@ -38,6 +39,8 @@ export type ClientEnv = HasClock &
     uses?: UseCounter | undefined
     /** If omitted, no call is held. */
     hold?: CallHold | undefined
+    /** If omitted, new keys are never late. */
+    keySyncDelay?: KeySyncDelay | undefined
   }>
 
 /** Seals and opens the frames of one Noise channel. */
@@ -170,8 +173,8 @@ export type HsmSession = {
   challenge: Base64 | undefined
 }
 
-/** The HSMs that are known to have a token key. */
-export type Placement = { holders: ReadonlyArray<Link> }
+/** The HSMs that are known to have a token key. The other HSMs are not queried again before `refreshAt`. */
+export type Placement = { holders: ReadonlyArray<Link>; refreshAt: number }
 
 export type SessionKey = Readonly<{ hsmSession: HsmSession; incarnation: number; tag: number }>
 
@@ -204,6 +207,10 @@ export type ApplicationState = {
   /** The number of logins and logouts so far. Work that started under an earlier number is discarded. */
   loginNumber: number
   readonly placements: Map<number, Placement>
+  /** The token keys that have passed the availability check in this application. */
+  readonly checkedKeys: Set<number>
+  /** The keys that this application deleted most recently, with the time. An HSM that was offline may still report them. */
+  readonly deletedKeys: Map<number, number>
   readonly sessionKeys: Map<number, SessionKey>
   /** The HSM that hosts all of the application's session keys, and the session that owns them. */
   sessionKeyHost: Readonly<{ hsmSession: HsmSession; incarnation: number }> | undefined
@@ -236,8 +243,6 @@ export type Cluster = {
   highestStamp: Stamp | undefined
   /** The time of this client's last change of an account, in microseconds of Unix time. */
   lastChangedAt: number
-  /** The keys most recently deleted through this client. An HSM that was offline may still report them. */
-  readonly deleted: Set<number>
   /** Monotonic milliseconds at the last tick. */
   now: number
   /** The last time when all HSMs were silent. */

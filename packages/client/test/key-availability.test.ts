@@ -1,27 +1,57 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { clusterWithKey, signWith } from './scripted/with-key.ts'
+import { clusterWithKey, signerOf, signWith } from './scripted/with-key.ts'
 
 const hexOf = (handle: number): string => `0x${handle.toString(16).padStart(16, '0')}`
 const lineFor = (handle: number): string =>
   `Key ${hexOf(handle)} does not meet the availability requirements - The key must be available on at least 2 HSMs before being used.`
 
-test("a two-HSM cluster refuses its keys with AWS's message while one HSM is down", async (t) => {
-  const { client, clock, application, handle, hsms, logger, settled } = await clusterWithKey({ hsms: 2 })
+test("with one HSM left, a running program signs on, and a new program gets AWS's message", async (t) => {
+  const { client, clock, application, handle, hsms, logger, loggedIn, settled } = await clusterWithKey({ hsms: 2 })
+  const [finder, signer, idle] = [await loggedIn(), await loggedIn(), await loggedIn()]
+  await settled(finder.findKeys({}))
+  await settled(signWith(signer, handle))
   hsms[0]!.cut = true
   await clock.advance(2500)
-  const refused = await settled(signWith(application, handle))
-  t.like(refused, { left: { _tag: 'CKR_FUNCTION_FAILED', message: lineFor(handle) } })
+  const late = await loggedIn()
+  for (const running of [application, finder, signer]) t.true(E.isRight(await settled(signWith(running, handle))))
+  for (const other of [idle, late]) {
+    t.like(await settled(signWith(other, handle)), { left: { _tag: 'CKR_FUNCTION_FAILED', message: lineFor(handle) } })
+  }
   t.true(logger.lines.some(({ message }) => message === lineFor(handle)))
-  t.like(await settled(application.getKey(handle)), { right: { handle } }, 'its attributes can be read')
-
-  const waived = client.openApplication('waived', { keyAvailabilityCheck: false })
-  await settled(waived.login('crypto-user', 'user1', Buffer.from('password1')))
-  t.true(E.isRight(await settled(signWith(waived, handle))))
+  t.like(await settled(late.getKey(handle)), { right: { handle } }, 'its attributes can be read')
+  t.true(E.isRight(await settled(signWith(await loggedIn(false), handle))))
 
   hsms[0]!.cut = false
   await clock.advance(1500)
+  t.true(E.isRight(await settled(signWith(late, handle))))
+  await settled(client.close())
+})
+
+test('with one HSM left, a running program cannot list, check or delete the key that it still uses', async (t) => {
+  const { client, clock, application, handle, hsms, settled } = await clusterWithKey({ hsms: 2 })
+  hsms[0]!.cut = true
+  await clock.advance(2500)
+  t.like(await settled(application.findKeysIn({}, { checksAvailability: true })), {
+    left: { message: 'Cannot perform the requested key operation as the key must be available on at least 2 HSMs' },
+  })
+  t.like(await settled(application.checkKey(handle)), { left: { message: lineFor(handle) } })
+  t.like(await settled(application.destroyKey(handle)), { left: { message: lineFor(handle) } })
   t.true(E.isRight(await settled(signWith(application, handle))))
+  await settled(client.close())
+})
+
+test('a running program outlives the HSMs on which it checked its key', async (t) => {
+  const { client, clock, handle, hsms, loggedIn, settled } = await clusterWithKey()
+  const record = hsms[2]!.keys.get(handle)!
+  hsms[2]!.keys.delete(handle)
+  const running = await loggedIn()
+  await settled(running.findKeys({}))
+  hsms[2]!.keys.set(handle, record)
+  hsms[0]!.cut = true
+  hsms[1]!.cut = true
+  await clock.advance(2500)
+  t.is(signerOf(await settled(signWith(running, handle))), hsms[2]!.member.hsmId)
   await settled(client.close())
 })
 
@@ -36,7 +66,7 @@ test('a briefly unresponsive HSM still counts for key availability', async (t) =
 })
 
 test('keys on too few HSMs are found, but their use is refused with the reason', async (t) => {
-  const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
+  const { client, clock, application, handle, hsms, loggedIn, settled } = await clusterWithKey()
   const whole = await settled(application.findKeys({}))
   t.like(whole, { right: [{ coverage: 'full', holders: 3 }] })
 
@@ -49,7 +79,7 @@ test('keys on too few HSMs are found, but their use is refused with the reason',
   hsms[1]!.cut = true
   await clock.advance(2500)
   t.like(await settled(application.findKeys({})), { right: [{ holders: 1 }] })
-  t.like(await settled(signWith(application, handle)), { left: { message: lineFor(handle) } })
+  t.like(await settled(signWith(await loggedIn(), handle)), { left: { message: lineFor(handle) } })
   await settled(client.close())
 })
 
@@ -81,7 +111,8 @@ test('a replica that the service added later is found when the key seems unavail
 })
 
 test('an HSM that reconnects just after the look-up still counts for the call', async (t) => {
-  const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
+  const { client, clock, handle, hsms, loggedIn, settled } = await clusterWithKey()
+  const application = await loggedIn()
   const record = hsms[1]!.keys.get(handle)!
   hsms[2]!.keys.delete(handle)
   hsms[0]!.cut = true
@@ -121,7 +152,8 @@ test('reading one key queries only one HSM', async (t) => {
 })
 
 test('a newly joined HSM immediately replaces a removed HSM for key availability', async (t) => {
-  const { client, clock, application, handle, hsms, addHsm, memberAt, signed, settled } = await clusterWithKey()
+  const { client, clock, handle, hsms, addHsm, memberAt, signed, loggedIn, settled } = await clusterWithKey()
+  const application = await loggedIn()
   const record = hsms[0]!.keys.get(handle)!
   const members = [hsms[1]!.member, hsms[2]!.member, memberAt(3)]
   const late = addHsm(memberAt(3), signed(2, members))

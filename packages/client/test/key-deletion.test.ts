@@ -88,3 +88,17 @@ test('a deletion moves to the next HSM if the first lacks the key', async (t) =>
   t.true(hsms.every((hsm) => hsm.tombstones.has(handle)))
   await settled(client.close())
 })
+
+test('a program finds a key that it deleted again once the key is restored on every HSM', async (t) => {
+  const { client, clock, application, handle, hsms, settled } = await clusterWithKey()
+  const record = hsms[0]!.keys.get(handle)!
+  await settled(application.destroyKey(handle))
+  await clock.advance(100)
+  for (const hsm of hsms) {
+    hsm.tombstones.delete(handle)
+    hsm.keys.set(handle, record)
+  }
+  t.like(await settled(application.findKeys({})), { right: [{ holders: 3 }] })
+  t.true(E.isRight(await settled(signWith(application, handle))))
+  await settled(client.close())
+})

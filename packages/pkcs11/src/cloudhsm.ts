@@ -25,6 +25,9 @@ export const CKA_HSMLAB_KEY_REFERENCE = 0x8048_5302
 /** A read-only hsmlab extension: the SubjectPublicKeyInfo of a public key. No other attribute exposes an ML-DSA key. */
 export const CKA_HSMLAB_PUBLIC_KEY_INFO = 0x8048_5303
 
+/** An hsmlab extension for the searches of the JCE provider: the search itself runs the key availability check. */
+export const CKA_HSMLAB_AVAILABLE = 0x8048_5304
+
 /** ANSI X9.63 KDFs; `CKD_SHA…_KDF` of the standard mean the same. */
 export const CLOUDHSM_CKD = {
   CKD_CLOUDHSM_X963_SHA1_KDF: 0x8048_5301,

@@ -8,7 +8,13 @@ export { CKM, type CkmName } from './ckm.ts'
 export { CKO, type CkoName } from './cko.ts'
 export { CKR, type CkrName } from './ckr.ts'
 export { CKS } from './cks.ts'
-export { CKA_HSMLAB_KEY_REFERENCE, CKA_HSMLAB_PUBLIC_KEY_INFO, CKP, type CkpName } from './cloudhsm.ts'
+export {
+  CKA_HSMLAB_AVAILABLE,
+  CKA_HSMLAB_KEY_REFERENCE,
+  CKA_HSMLAB_PUBLIC_KEY_INFO,
+  CKP,
+  type CkpName,
+} from './cloudhsm.ts'
 export { CKU } from './cku.ts'
 export { CKZ } from './ckz.ts'
 export { nameOf } from './name-of.ts'

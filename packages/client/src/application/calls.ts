@@ -22,6 +22,7 @@ import {
   CALLS_MAX,
   LOOK_UP_WAIT_MILLIS,
   MOVES_MAX,
+  REFRESH_MILLIS,
   SESSION_KEY_TIMEOUT_MILLIS,
   THROTTLED,
 } from '../limits.ts'
@@ -30,7 +31,7 @@ import type { ApplicationState, Call, Cluster, Link, Loss, Placement, Reply, Hsm
 import { chooseHsm, chooseHsmForCall } from './choose-hsm.ts'
 import { findHolders, type LookUpResult } from './find-holders.ts'
 import { noteFailure, notePosted, noteResult, notesOf } from './note-call.ts'
-import { isAvailable, removeHolder } from './placements.ts'
+import { passesCheck, removeHolder } from './placements.ts'
 import { restoreSession } from './present-password.ts'
 import { dropSession, hasSession, isReady } from './hsm-sessions.ts'
 import { throttleWait } from './throttled.ts'
@@ -100,10 +101,19 @@ const dispatch = (request: Call): void => {
   if (sessionKey !== undefined) return placeSessionKey(request, sessionKey)
   const placement = application.placements.get(handle)
   if (placement === undefined) return lookUp(request)
-  if (application.keyAvailabilityCheck && !isAvailable(placement) && !isReadable(request, placement)) {
+  if (!passesCheck(application, handle, placement) && !isReadable(request, placement)) {
     return handleTooFewHolders(request)
   }
+  if (application.cluster.now >= placement.refreshAt) refresh(application, handle, placement)
   place(request, placement)
+}
+
+/** Looks for the key on the other HSMs in the background, so that a program can outlive all the HSMs on which it found the key. */
+const refresh = (application: ApplicationState, handle: number, placement: Placement): void => {
+  placement.refreshAt = application.cluster.now + REFRESH_MILLIS
+  const isOther = (hsmSession: HsmSession): boolean =>
+    isReady(application, hsmSession) && hsmSession.link.serving && !placement.holders.includes(hsmSession.link)
+  if (!application.lookUps.has(handle) && application.hsmSessions.some(isOther)) void lookUpFor(application, handle, [])
 }
 
 /** The "key availability" check restricts only the use of a key. Its attributes can be read from a single HSM. */
@@ -118,8 +128,16 @@ const place = (request: Call, placement: Placement | undefined): void => {
   park(request)
 }
 
+/** The fault `key-sync-delay` spares the reading of a key, which clients do as a step of its creation. */
+const lateFailure = ({ application, handle, operation }: Call, { link }: HsmSession): Rejection | undefined =>
+  operation === OPERATION.getKey || operation === OPERATION.revealKey
+    ? undefined
+    : application.cluster.env.keySyncDelay?.failure(application, handle, link)
+
 const send = (request: Call, hsmSession: HsmSession): void => {
   if (request.moves >= MOVES_MAX) return settle(request, E.left(unreachableFailure(request.application.cluster)))
+  const late = lateFailure(request, hsmSession)
+  if (late !== undefined) return settle(request, E.left(late))
   request.moves += 1
   request.hsmSession = hsmSession
   request.session = hsmSession.session
@@ -166,24 +184,15 @@ const noSuchKey = ({ operation }: Call): Rejection =>
 /** Finds the HSMs that have the key. Concurrent calls for the same handle share one look-up. */
 const lookUp = (request: Call): void => {
   const { application, handle } = request
-  if (application.cluster.deleted.has(handle)) return settle(request, E.left(noSuchKey(request)))
   if (request.lookUps >= LOOK_UPS_MAX) return settle(request, E.left(noSuchKey(request)))
   const waiting = application.lookUps.get(handle)
-  if (waiting !== undefined) {
-    waiting.push(request)
-    return
-  }
-  const requests = [request]
-  application.lookUps.set(handle, requests)
-  void lookUpFor(application, handle, requests)
+  if (waiting === undefined) void lookUpFor(application, handle, [request])
+  else waiting.push(request)
 }
 
-const lookUpFor = async (
-  application: ApplicationState,
-  handle: number,
-  requests: ReadonlyArray<Call>,
-): Promise<void> => {
-  const found = await findHolders(application, handle)
+const lookUpFor = async (application: ApplicationState, handle: number, requests: Call[]): Promise<void> => {
+  application.lookUps.set(handle, requests)
+  const found = await findHolders(application, handle, 'use')
   application.lookUps.delete(handle)
   for (const request of requests) afterLookUp(request, found)
 }
@@ -264,7 +273,9 @@ const keyUnknown = (request: Call): void => {
   }
   request.tried = [...request.tried, hsmSession.link]
   removeHolder(application, handle, hsmSession.link)
-  dispatch(request)
+  // Another program may have deleted the key. The look-up finds its tombstone, before an HSM that missed the deletion gets the call.
+  if (request.lookUps === 0) lookUp(request)
+  else dispatch(request)
 }
 
 /** Handles CKR_DEVICE_ERROR: the HSM is not serving, or its storage is broken. With failover, the call moves to another HSM. */

@@ -58,7 +58,7 @@ export const adoptKey = async (application: ApplicationState, record: KeyRecord)
   if (E.isLeft(adopted)) return combineResults('Key', application, [adopted])
   const { record: here } = adopted.right
   noteStampsOf(cluster, here)
-  cluster.deleted.delete(here.handle)
+  application.deletedKeys.delete(here.handle)
   const copies = await Promise.all(others.map((hsmSession) => insert(application, hsmSession, here)))
   const holders = [first, ...others.filter((_, place) => E.isRight(copies[place] ?? adopted))]
   for (const { link } of holders) addHolder(application, here.handle, link)

@@ -11,7 +11,7 @@ import type { ApplicationState, Link, HsmSession, SessionKey } from '../state.ts
 import { commandId } from './command-id.ts'
 import { askFirstHolder, findTokenKey } from './first-holder.ts'
 import { persist } from './persist.ts'
-import { forgetKey } from './placements.ts'
+import { noteDeletion } from './placements.ts'
 import { holdersNeeded, noteStamp, othersThan, spreadTo } from './replicate.ts'
 import { hasSession } from './hsm-sessions.ts'
 
@@ -63,7 +63,7 @@ export const spreadTombstone = (
   tombstone: Tombstone,
 ): Promise<ReadonlyArray<Link>> => {
   const { handle, stamp } = tombstone
-  forgetKey(application.cluster, handle)
+  noteDeletion(application, handle)
   noteStamp(application.cluster, stamp)
   return spreadTo(application, othersThan(application, first), [first.link], async (other) =>
     E.isRight(await destroyOn(application, other, handle, ABSENT_MILLIS, tombstone)),
@@ -89,7 +89,7 @@ export const destroyKey = async (application: ApplicationState, handle: KeyHandl
   if (E.isLeft(first)) return first
   const { hsmSession, answer } = first.right
   const { tombstone } = answer
-  forgetKey(cluster, handle)
+  noteDeletion(application, handle)
   if (tombstone === undefined) return E.right(undefined)
   const holdersOfIt = await spreadTombstone(application, hsmSession, tombstone)
   if (holdersOfIt.length >= holdersNeeded(application)) return E.right(undefined)

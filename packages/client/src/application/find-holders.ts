@@ -4,11 +4,11 @@ import { isReachable, isReachSettled, mayConnect } from '../cluster/reach.ts'
 import { CALL_MILLIS } from '../limits.ts'
 import type { ApplicationState, Cluster, Link, HsmSession } from '../state.ts'
 import { askPage } from './ask-keys.ts'
-import { isAvailable, setHolders } from './placements.ts'
+import { forgetKey, isAvailable, passesCheck, setHolders, staysDeleted } from './placements.ts'
 import { isExcluded, isReady } from './hsm-sessions.ts'
 import { isTokenKey } from './session-keys.ts'
 
-type KeyPresence = 'token' | 'session' | 'none' | 'unanswered'
+type KeyPresence = 'token' | 'session' | 'none' | 'deleted' | 'unanswered'
 
 /**
  * - `absent`: no HSM has the key.
@@ -17,9 +17,19 @@ type KeyPresence = 'token' | 'session' | 'none' | 'unanswered'
  */
 export type LookUpResult = 'found' | 'absent' | 'undecided' | 'out-of-reach'
 
+export type Purpose = 'use' | 'change'
+
+/** True if the availability check refuses the key for this purpose. */
+export const isShort = (application: ApplicationState, handle: number, purpose: Purpose): boolean => {
+  const placement = application.placements.get(handle)
+  if (placement === undefined || !application.keyAvailabilityCheck) return false
+  return !(purpose === 'use' ? passesCheck(application, handle, placement) : isAvailable(placement))
+}
+
 const look = async (application: ApplicationState, hsmSession: HsmSession, handle: number): Promise<KeyPresence> => {
   const answer = await askPage(application, hsmSession, { filter: { handle: handle as KeyHandle }, after: 0, limit: 1 })
   if (E.isLeft(answer)) return 'unanswered'
+  if (answer.right.isDeleted === true) return 'deleted'
   const [key] = answer.right.keys
   if (key === undefined || key.handle !== handle) return 'none'
   return isTokenKey(key) ? 'token' : 'session'
@@ -32,12 +42,11 @@ const isLongUnreachable = (cluster: Cluster, { silence }: Link): boolean =>
 const handleTooFewHolders = (
   application: ApplicationState,
   handle: number,
+  purpose: Purpose,
   undecided: ReadonlyArray<Link>,
 ): LookUpResult => {
-  const placement = application.placements.get(handle)
-  const isShort = application.keyAvailabilityCheck && placement !== undefined && !isAvailable(placement)
   const mayRespond = (link: Link): boolean => isReachable(link) || mayConnect(application.cluster, link)
-  return isShort && undecided.some(mayRespond) ? 'undecided' : 'found'
+  return isShort(application, handle, purpose) && undecided.some(mayRespond) ? 'undecided' : 'found'
 }
 
 /** No HSM has reported the key. It counts as absent only when every HSM has confirmed that. */
@@ -48,10 +57,15 @@ const handleNoHolder = (cluster: Cluster, undecided: ReadonlyArray<Link>): LookU
 
 /**
  * Queries all reachable HSMs for the key and caches the result. Unresponsive HSMs keep their cached state. An HSM that refused the login is
- * ignored, because the application cannot use its replica.
+ * ignored, because the application cannot use its replica. One tombstone outweighs the replicas of HSMs that missed the deletion.
  */
-export const findHolders = async (application: ApplicationState, handle: number): Promise<LookUpResult> => {
+export const findHolders = async (
+  application: ApplicationState,
+  handle: number,
+  purpose: Purpose,
+): Promise<LookUpResult> => {
   const { cluster } = application
+  const askedAt = cluster.now
   const hsmSessions = application.hsmSessions.filter(
     (hsmSession) => isReady(application, hsmSession) && hsmSession.link.serving,
   )
@@ -65,17 +79,20 @@ export const findHolders = async (application: ApplicationState, handle: number)
   }
   const holders = sessionsWhere('token').map(({ link }) => link)
   const nonHolders = sessionsWhere('none').map(({ link }) => link)
+  if (presences.includes('deleted') || staysDeleted(application, handle, holders.length, askedAt)) {
+    forgetKey(application, handle)
+    return 'absent'
+  }
   if (holders.length + nonHolders.length === 0) return 'undecided'
 
   const isUndecided = (link: Link): boolean => !link.closed && !holders.includes(link) && !nonHolders.includes(link)
   const stillCached = (application.placements.get(handle)?.holders ?? []).filter(isUndecided)
   setHolders(application, handle, [...holders, ...stillCached])
-  if (cluster.deleted.has(handle)) return 'absent'
   const undecided = application.hsmSessions.filter(
     (hsmSession) => isUndecided(hsmSession.link) && !isExcluded(application, hsmSession),
   )
   const links = undecided.map(({ link }) => link)
   return holders.length + stillCached.length > 0
-    ? handleTooFewHolders(application, handle, links)
+    ? handleTooFewHolders(application, handle, purpose, links)
     : handleNoHolder(cluster, links)
 }

@@ -1,14 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { placeOf } from '@hsmlab/domain/hsm'
-import type { Rejection } from '@hsmlab/pkcs11'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { KeyFilter, KeyView } from '@hsmlab/protocol'
 import type { ClientResult, ClusterKey, FoundKeys, KeyWindow } from '../api.ts'
+import { TOO_FEW_HSMS } from '../failure.ts'
 import { FIND_PAGE } from '../limits.ts'
 import type { ApplicationState, HsmSession } from '../state.ts'
 import { findOn, type Found, viewsOn } from './ask-keys.ts'
-import { addHolder } from './placements.ts'
+import { checkKey } from './first-holder.ts'
+import { setHolders, staysDeleted } from './placements.ts'
 import { sessionsWhere } from './ready-sessions.ts'
+import { holdersNeeded } from './replicate.ts'
 import { isReady } from './hsm-sessions.ts'
 import { isTokenKey } from './session-keys.ts'
 
@@ -33,9 +36,16 @@ const merged = (some: ReadonlyArray<KeyHandle>, others: ReadonlyArray<KeyHandle>
   return all.concat(others.slice(at))
 }
 
-const learn = (application: ApplicationState, hsmSession: HsmSession, key: KeyView): void => {
-  if (isTokenKey(key)) addHolder(application, key.handle, hsmSession.link)
-  else if (!application.sessionKeys.has(key.handle)) {
+/** Caches where a search found the key. An HSM that did not answer no longer counts for the next availability check. */
+const learn = (application: ApplicationState, holders: ReadonlyArray<HsmSession>, key: KeyView): void => {
+  const [hsmSession] = holders
+  if (isTokenKey(key))
+    setHolders(
+      application,
+      key.handle,
+      holders.map(({ link }) => link),
+    )
+  else if (hsmSession !== undefined && !application.sessionKeys.has(key.handle)) {
     application.sessionKeys.set(key.handle, { hsmSession, incarnation: hsmSession.incarnation, tag: 0 })
   }
 }
@@ -93,20 +103,36 @@ const viewsOf = async (
   return missing.length > 0 && why !== undefined ? E.left(why) : E.right(views)
 }
 
+/** Runs the availability check for a search that too few HSMs answered. The check waits for an HSM that is about to reconnect. */
+const checkFound = async (
+  application: ApplicationState,
+  keys: ReadonlyArray<ClusterKey>,
+): Promise<Rejection | undefined> => {
+  const found = keys.find(({ key }) => isTokenKey(key) && key.attributes.CKA_CLASS !== 'CKO_CERTIFICATE')
+  const checked = found && (await checkKey(application, found.key.handle))
+  if (checked === undefined || E.isRight(checked)) return undefined
+  const { _tag, message, cure } = checked.left
+  return _tag === 'CKR_FUNCTION_FAILED' ? rejection(_tag, TOO_FEW_HSMS, `${message} ${cure}`) : undefined
+}
+
 /**
  * Finds keys on every HSM and returns the attributes of the keys in the window. Keys on too few HSMs are included; only their use is
- * refused. Keys deleted through this client are omitted, even if an HSM that was offline still reports them.
+ * refused. Keys that the application has deleted are omitted, even if an HSM that was offline still reports them.
  */
 export const findKeysIn = async (
   application: ApplicationState,
   filter: KeyFilter,
   window: KeyWindow,
 ): ClientResult<FoundKeys> => {
+  const { cluster, deletedKeys } = application
+  const askedAt = cluster.now
   const allMatches = await askAll(application, filter, window)
   if (E.isLeft(allMatches)) return allMatches
-  const { deleted } = application.cluster
+  const holdersOf = (handle: KeyHandle) => allMatches.right.filter((hsmMatches) => holds(hsmMatches, handle))
+  const isDeleted = (handle: KeyHandle): boolean =>
+    deletedKeys.has(handle) && staysDeleted(application, handle, holdersOf(handle).length, askedAt)
   const union = allMatches.right.map(({ handles }) => handles).reduce(merged, [])
-  const handles = deleted.size === 0 ? union : union.filter((handle) => !deleted.has(handle))
+  const handles = deletedKeys.size === 0 ? union : union.filter((handle) => !isDeleted(handle))
 
   const { skip = 0, limit = handles.length } = window
   const wanted = handles.slice(skip, skip + limit)
@@ -118,12 +144,17 @@ export const findKeysIn = async (
     for (const handle of page) {
       const key = views.right.get(handle)
       if (key === undefined) continue
-      const holders = allMatches.right.filter((hsmMatches) => holds(hsmMatches, handle))
-      for (const { hsmSession } of holders) learn(application, hsmSession, key)
+      const matches = holdersOf(handle).map(({ hsmSession }) => hsmSession)
+      learn(application, matches, key)
+      const holders = matches.filter(
+        ({ link }) => cluster.env.keySyncDelay?.isMissing(application, handle, link) !== true,
+      )
       keys.push({ key, holders: holders.length, coverage: coverageOf(key, holders.length, allMatches.right.length) })
     }
   }
-  return E.right({ keys, total: handles.length })
+  const isChecked = window.checksAvailability === true && allMatches.right.length < holdersNeeded(application)
+  const refused = isChecked ? await checkFound(application, keys) : undefined
+  return refused === undefined ? E.right({ keys, total: handles.length }) : E.left(refused)
 }
 
 export const findKeys = async (

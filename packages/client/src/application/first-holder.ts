@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { sleep } from '@hsmlab/ports'
+import type { ClientResult } from '../api.ts'
 import { anyAlive, isReachSettled } from '../cluster/reach.ts'
 import { waitUntil } from '../cluster/waiters.ts'
 import {
@@ -12,23 +13,27 @@ import {
   outcomeUnknownFailure,
   unreachableFailure,
 } from '../failure.ts'
-import { LOOK_UP_WAIT_MILLIS } from '../limits.ts'
+import { CALL_MILLIS, LOOK_UP_WAIT_MILLIS } from '../limits.ts'
 import type { AskResult } from '../link/ask.ts'
 import type { ApplicationState, Link, HsmSession } from '../state.ts'
 import { chooseHsm } from './choose-hsm.ts'
-import { findHolders } from './find-holders.ts'
-import { isAvailable, removeHolder } from './placements.ts'
+import { findHolders, isShort, type Purpose } from './find-holders.ts'
+import { removeHolder } from './placements.ts'
 
-/** Waits until the HSMs that have the key are known, and checks that there are enough of them. */
+/**
+ * Waits until the HSMs that have the key are known, and checks that there are enough of them. For a `use`, an earlier check of the
+ * application suffices. A change needs enough HSMs now.
+ */
 export const findTokenKey = async (
   application: ApplicationState,
   handle: KeyHandle,
   deadline: number,
+  purpose: Purpose = 'change',
 ): Promise<E.Either<Rejection, ReadonlyArray<Link>>> => {
   const { cluster } = application
   await waitUntil(cluster, () => anyAlive(cluster) && isReachSettled(cluster), deadline)
   for (;;) {
-    const found = await findHolders(application, handle)
+    const found = await findHolders(application, handle, purpose)
     if (found === 'absent') return E.left(noSuchObjectFailure)
     if (found === 'found') break
     if (found === 'out-of-reach' || cluster.now >= deadline || application.closed) {
@@ -38,11 +43,16 @@ export const findTokenKey = async (
   }
   const placement = application.placements.get(handle)
   if (placement === undefined) return E.left(noSuchObjectFailure)
-  if (application.keyAvailabilityCheck && !isAvailable(placement)) {
+  if (isShort(application, handle, purpose)) {
     cluster.env.logger.log('error', availabilityMessage(handle))
     return E.left(availabilityFailure(handle))
   }
   return E.right(placement.holders)
+}
+
+export const checkKey = async (application: ApplicationState, handle: KeyHandle): ClientResult<void> => {
+  const found = await findTokenKey(application, handle, application.cluster.now + CALL_MILLIS)
+  return E.isLeft(found) ? found : E.right(undefined)
 }
 
 /**

@@ -6,7 +6,7 @@ import { noSuchKeyFailure, sessionKeyLostFailure } from '../failure.ts'
 import { LOOK_UP_WAIT_MILLIS } from '../limits.ts'
 import type { ApplicationState, Link } from '../state.ts'
 import { findTokenKey } from './first-holder.ts'
-import { isAvailable, removeHolder } from './placements.ts'
+import { isAvailable, passesCheck, removeHolder } from './placements.ts'
 import { hasSession } from './hsm-sessions.ts'
 
 type Holders = E.Either<Rejection, ReadonlyArray<Link>>
@@ -32,8 +32,10 @@ const holdersOf = async (application: ApplicationState, handle: KeyHandle, deadl
   const host = hostOfSessionKey(application, handle)
   if (host !== undefined) return host
   const placement = application.placements.get(handle)
-  if (placement !== undefined && isAvailable(placement)) return E.right(placement.holders)
-  const found = await findTokenKey(application, handle, deadline)
+  if (placement !== undefined && passesCheck(application, handle, placement) && isAvailable(placement)) {
+    return E.right(placement.holders)
+  }
+  const found = await findTokenKey(application, handle, deadline, 'use')
   const sessionKeyHost = hostOfSessionKey(application, handle)
   if (sessionKeyHost !== undefined) return sessionKeyHost
   return E.isLeft(found) && found.left._tag === 'CKR_OBJECT_HANDLE_INVALID' ? E.left(noSuchKeyFailure) : found

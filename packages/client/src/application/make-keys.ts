@@ -12,6 +12,7 @@ import {
   outcomeUnknownFailure,
   unreachableFailure,
 } from '../failure.ts'
+import { lateKeyFailure } from '../key-sync-delay.ts'
 import { CALL_MILLIS, KEY_MAKING_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import type { AskResult, AskOptions } from '../link/ask.ts'
 import type { ApplicationState, Link, HsmSession } from '../state.ts'
@@ -83,6 +84,8 @@ const make = async <Reply>(
     const hsmSession = maker.right
     const tooFew = tag === 0 ? await tooFewForKeys(application, hsmSession) : undefined
     if (tooFew !== undefined) return E.left(tooFew)
+    const late = lateKeyFailure(application, through, hsmSession.link)
+    if (late !== undefined) return E.left(late)
     const id = commandId(cluster)
     let incarnation = hsmSession.incarnation
     const answer = await persist(application, hsmSession, PERSISTENCE, ({ link }, options) => {

@@ -23,6 +23,7 @@ import { countingCalls, countingMisses, missCounter, useBeginner } from './count
 import { createKey } from './create-key.ts'
 import { destroyKey } from './destroy-key.ts'
 import { findKeys, findKeysIn } from './find-keys.ts'
+import { checkKey } from './first-holder.ts'
 import { generateKey, generateKeyPair } from './generate.ts'
 import { forgetIdentity, login, logout } from './login.ts'
 import { restoreSession } from './present-password.ts'
@@ -110,6 +111,8 @@ const newApplication = (
   loggingIn: false,
   loginNumber: 0,
   placements: new Map(),
+  checkedKeys: new Set(),
+  deletedKeys: new Map(),
   sessionKeys: new Map(),
   sessionKeyHost: undefined,
   approvedOn: undefined,
@@ -154,6 +157,7 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     changeCertificate: (handle, changes) => changeCertificate(application, handle, changes),
     findKeys: (filter) => findKeys(application, filter),
     findKeysIn: (filter, window) => findKeysIn(application, filter, window),
+    checkKey: (handle) => checkKey(application, handle),
     getKey: (handle) => getKey(application, handle),
     destroyKey: (handle) => destroyKey(application, handle),
     changeKey: (handle, change) => changeKey(application, handle, change),

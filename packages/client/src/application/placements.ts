@@ -1,6 +1,6 @@
 import { isReachable } from '../cluster/reach.ts'
-import { AVAILABILITY_HOLDERS, PLACEMENTS_MAX } from '../limits.ts'
-import type { ApplicationState, Cluster, Link, Placement } from '../state.ts'
+import { AVAILABILITY_HOLDERS, PLACEMENTS_MAX, REFRESH_MILLIS } from '../limits.ts'
+import type { ApplicationState, Link, Placement } from '../state.ts'
 
 /** True if at least two reachable HSMs have the key ("Key availability"). */
 export const isAvailable = ({ holders }: Placement): boolean => {
@@ -9,23 +9,37 @@ export const isAvailable = ({ holders }: Placement): boolean => {
   return count >= AVAILABILITY_HOLDERS
 }
 
+const evictOldest = (cache: Map<number, unknown> | Set<number>): void => {
+  if (cache.size <= PLACEMENTS_MAX) return
+  const [oldest] = cache.keys()
+  if (oldest !== undefined) cache.delete(oldest)
+}
+
+/**
+ * True if the application may use the key. CloudHSM's SDK checks the availability of a key once in each process, so a key that has passed
+ * stays usable when HSMs are lost.
+ */
+export const passesCheck = (application: ApplicationState, handle: number, placement: Placement): boolean => {
+  const { keyAvailabilityCheck, checkedKeys } = application
+  if (!keyAvailabilityCheck || checkedKeys.has(handle)) return true
+  if (!isAvailable(placement)) return false
+  evictOldest(checkedKeys.add(handle))
+  return true
+}
+
 /** Caches which HSMs have a key. The oldest entry is evicted when the cache is full. */
 export const setHolders = (application: ApplicationState, handle: number, holders: ReadonlyArray<Link>): void => {
-  const { placements, cluster } = application
+  const { placements, deletedKeys, cluster } = application
   placements.delete(handle)
-  if (holders.length === 0 || cluster.deleted.has(handle)) return
-  placements.set(handle, { holders })
-  if (placements.size <= PLACEMENTS_MAX) return
-  for (const oldest of placements.keys()) {
-    placements.delete(oldest)
-    return
-  }
+  if (holders.length === 0 || deletedKeys.has(handle)) return
+  const placement = { holders, refreshAt: cluster.now + REFRESH_MILLIS }
+  evictOldest(placements.set(handle, placement))
+  passesCheck(application, handle, placement)
 }
 
 export const addHolder = (application: ApplicationState, handle: number, holder: Link): void => {
-  const known = application.placements.get(handle)
-  if (known === undefined) setHolders(application, handle, [holder])
-  else if (!known.holders.includes(holder)) known.holders = [...known.holders, holder]
+  const holders = application.placements.get(handle)?.holders ?? []
+  if (!holders.includes(holder)) setHolders(application, handle, [...holders, holder])
 }
 
 export const removeHolder = (application: ApplicationState, handle: number, holder: Link): void => {
@@ -35,12 +49,34 @@ export const removeHolder = (application: ApplicationState, handle: number, hold
   if (known.holders.length === 0) application.placements.delete(handle)
 }
 
-/** Removes a deleted key from the caches of all applications. An HSM that was offline may still have the key. */
-export const forgetKey = ({ applications, deleted }: Cluster, handle: number): void => {
-  for (const { placements } of applications) placements.delete(handle)
-  deleted.add(handle)
-  const [oldest] = deleted
-  if (deleted.size > PLACEMENTS_MAX && oldest !== undefined) deleted.delete(oldest)
+/** Removes a key from the application's caches, so that its next use needs a look-up and a new availability check. */
+export const forgetKey = ({ placements, checkedKeys }: ApplicationState, handle: number): void => {
+  placements.delete(handle)
+  checkedKeys.delete(handle)
+}
+
+/** Records that the application has deleted a key. An HSM that was offline may still have the key. */
+export const noteDeletion = (application: ApplicationState, handle: number): void => {
+  forgetKey(application, handle)
+  evictOldest(application.deletedKeys.set(handle, application.cluster.now))
+}
+
+/**
+ * True if the application has deleted this key, which `holders` HSMs reported to a query that began at `askedAt`. If a query after the
+ * deletion finds the key on every HSM, `key replicate` has restored it.
+ */
+export const staysDeleted = (
+  application: ApplicationState,
+  handle: number,
+  holders: number,
+  askedAt: number,
+): boolean => {
+  const { deletedKeys, hsmSessions } = application
+  const deletedAt = deletedKeys.get(handle)
+  if (deletedAt === undefined) return false
+  if (askedAt <= deletedAt || holders < hsmSessions.length) return true
+  deletedKeys.delete(handle)
+  return false
 }
 
 /** Removes an HSM that has left the cluster from all cached placements. */

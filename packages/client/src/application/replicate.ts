@@ -100,7 +100,7 @@ export const replicate = async (
   // After a failed extraction only the creator has the keys, which the caller reports as too few replicas.
   if (records.length < handles.length) return [creator.link]
 
-  return spreadTo(application, targets, [creator.link], async (hsmSession) => {
+  const holders = await spreadTo(application, targets, [creator.link], async (hsmSession) => {
     const answers = await Promise.all(records.map((record) => insert(application, hsmSession, record)))
     for (const [i, record] of records.entries()) {
       const answer = answers[i]
@@ -109,4 +109,8 @@ export const replicate = async (
     }
     return answers.every(E.isRight)
   })
+  // Only an HSM that the acknowledgement does not need can be late.
+  const late = holders.length > holdersNeeded(application) ? holders.at(-1) : undefined
+  if (late !== undefined) for (const handle of handles) application.cluster.env.keySyncDelay?.created(handle, late)
+  return holders
 }

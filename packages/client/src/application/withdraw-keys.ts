@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { waitUntil } from '../cluster/waiters.ts'
-import { hexHandle, AVAILABILITY_HINT, SEE_STATUS, withFullDisks } from '../failure.ts'
+import { hexHandle, AVAILABILITY_HINT, SEE_STATUS, TOO_FEW_HSMS, withFullDisks } from '../failure.ts'
 import { ABSENT_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import type { ApplicationState, HsmSession } from '../state.ts'
 import { destroyOn, spreadTombstone } from './destroy-key.ts'
@@ -20,7 +20,7 @@ export const tooFewForKeys = async (
     1 + othersThan(application, maker).filter((hsmSession) => !isExcluded(application, hsmSession)).length
   if (await waitUntil(cluster, () => count() >= needed, cluster.now + ABSENT_MILLIS)) return undefined
   const message =
-    `Nothing was made: token keys must be on at least ${needed} HSMs, and ${count()} of ${hsmSessions.length} can be used now. ` +
+    `${TOO_FEW_HSMS}, and ${count()} of ${hsmSessions.length} can be used now. Nothing was created. ` +
     'configure-cli and configure-pkcs11 waive this with --disable-key-availability-check.'
   return withFullDisks(cluster, rejection('CKR_FUNCTION_FAILED', message, `${AVAILABILITY_HINT} ${SEE_STATUS}`))
 }

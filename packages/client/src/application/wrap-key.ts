@@ -4,6 +4,7 @@ import type { Mechanism } from '@hsmlab/pkcs11'
 import { waitUntil } from '../cluster/waiters.ts'
 import { connectionLostFailure, noSuchKeyFailure, unreachableFailure } from '../failure.ts'
 import type { ClientResult } from '../api.ts'
+import { lateKeyFailure } from '../key-sync-delay.ts'
 import { ABSENT_MILLIS, CALL_MILLIS } from '../limits.ts'
 import { ask } from '../link/ask.ts'
 import type { ApplicationState, Link, HsmSession } from '../state.ts'
@@ -34,6 +35,8 @@ export const wrapKey = async (
     const isChosen = (): boolean => (hsmSession = chooseHsm(application, holders.right, tried)) !== undefined
     const isTried = holders.right?.every((link) => tried.includes(link)) === true
     if (isTried || !(await waitUntil(cluster, isChosen, deadline)) || hsmSession === undefined) break
+    const late = lateKeyFailure(application, [wrappingHandle, handle], hsmSession.link)
+    if (late !== undefined) return E.left(late)
     const answer = await persist(application, hsmSession, { silenceTimeout: ABSENT_MILLIS }, ({ link }, options) =>
       ask(cluster, link, 'wrapKey', request, options),
     )

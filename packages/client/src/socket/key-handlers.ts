@@ -57,7 +57,9 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
       }),
     findKeys: async ({ clusterId, filter, skip, limit }, { emit }) => {
       // CloudHSM CLI does not show certificates.
-      const found = await ask(clusterId, ({ findKeysIn }) => findKeysIn(filter, { skip, limit, keysOnly: true }))
+      const found = await ask(clusterId, ({ findKeysIn }) =>
+        findKeysIn(filter, { skip, limit, keysOnly: true, checksAvailability: true }),
+      )
       if (E.isLeft(found)) return found
       const { keys, total } = found.right
       for (let at = 0; at < keys.length; at += KEYS_PER_EVENT_MAX) {

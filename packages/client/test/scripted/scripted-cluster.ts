@@ -5,6 +5,7 @@ import { canonicalJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Bus, LENIENT, STRICT, subject } from '@hsmlab/ports'
 import { memoryBus, memoryLogger, seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import { type Member, Membership, type SignedMembership, subjects } from '@hsmlab/protocol'
+import { keySyncDelay } from '../../src/key-sync-delay.ts'
 import { callHold } from '../../src/call-hold.ts'
 import { connectCluster } from '../../src/connect-cluster.ts'
 import type { Application, ClusterSettings } from '../../src/api.ts'
@@ -101,8 +102,9 @@ export const scriptedCluster = ({
   const afterInput: Bus['afterInput'] = gathers ? (send) => void clock.after(0, send) : undefined
   const env = { bus: { ...bus, afterInput }, clock, random, logger, engine: watched, certificates: toyVerifier(engine) }
   const hold = callHold(clock)
+  const syncDelay = keySyncDelay(clock)
   const client = connectCluster(
-    { ...env, hold },
+    { ...env, hold, keySyncDelay: syncDelay },
     {
       servers: members.slice(0, 1).map(({ eniIp }) => eniIp),
       hsmCaCertificate: CA,
@@ -153,6 +155,7 @@ export const scriptedCluster = ({
     engine,
     env,
     hold,
+    syncDelay,
     client,
     hsms,
     memberAt,

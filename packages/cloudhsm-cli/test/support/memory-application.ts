@@ -173,6 +173,7 @@ export const memoryCluster = (clusterId: string, accounts: ReadonlyArray<Omit<Ac
         return E.right(undefined)
       },
       beginUse: () => () => undefined,
+      checkKey: async () => E.right(undefined),
       countMiss: () => undefined,
       endTag: async () => undefined,
       sign: notOffered,

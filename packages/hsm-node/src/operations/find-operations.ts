@@ -12,7 +12,7 @@ import {
   visibility,
 } from '@hsmlab/domain/hsm'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import type { KeyView, RequestOf } from '@hsmlab/protocol'
+import type { KeyView, ReplyOf, RequestOf } from '@hsmlab/protocol'
 import { certificateView } from './certificate-view.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 import type { Handler } from './handler.ts'
@@ -144,7 +144,11 @@ const viewsOf = (
 
 /** One page of matches: their handles, and the attributes of the first ones. */
 export const findKeys: Handler<'findKeys'> = (core, session, request) =>
-  whenSettled(core, () => {
+  whenSettled(core, (): E.Either<never, ReplyOf<'findKeys'>> => {
+    const { handle: wanted } = request.filter
+    if (wanted !== undefined && core.log.state.tombstones.has(wanted)) {
+      return E.right({ handles: [], keys: [], more: false, isDeleted: true })
+    }
     const candidates = candidatesOf(core, session, request)
     const from = placeOf(candidates, request.after + 1)
     const looked = candidates.slice(from, from + FIND_LOOKS_MAX)

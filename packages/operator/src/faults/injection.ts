@@ -42,6 +42,7 @@ const PORT_FAULTS = [
   'backup',
   'slow-join',
   'slow-activation',
+  'key-sync-delay',
   'call',
   'aws',
   'aws-error',

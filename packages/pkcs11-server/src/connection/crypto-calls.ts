@@ -5,7 +5,7 @@ import { CKM, nameOf } from '@hsmlab/pkcs11'
 import { DONE, type Reply, whenDone } from '../call-result.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
-import { beginKeyOperation, withCurrentUsage } from '../operations/begin.ts'
+import { beginKeyOperation, withCheckedKey } from '../operations/begin.ts'
 import { decryptOperation, encryptOperation } from '../operations/cipher.ts'
 import { digestOperation } from '../operations/digest.ts'
 import { type KeyOperation, signOperation, verifyOperation } from '../operations/sign.ts'
@@ -92,7 +92,7 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
     make: (operation: KeyOperation) => OperationOf<K>,
   ): Reply<void> =>
     init(handle, kind, mechanism, (session, given) =>
-      withCurrentUsage(session, kind, key, () => {
+      withCheckedKey(session, kind, key, () => {
         const begun = beginKeyOperation(beginContext(connection, session), session, kind, given, key)
         const use = beginUse(session, kind, key)
         session.uses[kind] = use

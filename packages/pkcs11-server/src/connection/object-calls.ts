@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Application } from '@hsmlab/client'
+import { type Application, AVAILABILITY_HOLDERS, type ClusterKey } from '@hsmlab/client'
 import { setAttributeCommand, whyUnchangeable } from '@hsmlab/domain/hsm'
-import { type CkrName, refuse, type Rejection } from '@hsmlab/pkcs11'
+import { CKA_HSMLAB_AVAILABLE, type CkrName, refuse, type Rejection } from '@hsmlab/pkcs11'
 import { type CallResult, DONE, type Reply } from '../call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from '../attribute.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
@@ -10,7 +10,7 @@ import { searchFor } from '../keys/search.ts'
 import { certificateChanges, keyChanges } from '../keys/templates.ts'
 import { NO_OBJECT, NO_OPERATION, OPERATION_ACTIVE, READ_ONLY_SESSION } from '../refusals.ts'
 import type { KnownObject } from '../session/object-table.ts'
-import type { Session } from '../session/session.ts'
+import type { Session, Token } from '../session/session.ts'
 import { type Connection, inSession } from './state.ts'
 
 type Template = ReadonlyArray<Attribute>
@@ -82,18 +82,29 @@ const findObjectsInit = (session: Session, template: Template): Reply<void> => {
   const { operations, token } = session
   const { settings } = token
   if (operations.find !== undefined) return OPERATION_ACTIVE
-  const search = searchFor(template)
+  const search = searchFor(template.filter(({ type }) => type !== CKA_HSMLAB_AVAILABLE))
   if (search === undefined) {
     operations.find = { keys: [], finds: () => false, next: 0 }
     return DONE
   }
   const isVisible = ({ kind }: KnownObject): boolean => kind !== 'certificate' || settings.certificateStorage
-  return token.application.findKeys(search.filter).then((answer) => {
+  const checksAvailability = template.some(({ type }) => type === CKA_HSMLAB_AVAILABLE)
+  return token.application.findKeysIn(search.filter, { checksAvailability }).then((answer) => {
     if (E.isLeft(answer)) return answer
-    const keys = answer.right.map(({ key }) => key)
+    const { keys } = answer.right
     operations.find = { keys, finds: (known) => isVisible(known) && search.finds(known), next: 0 }
     return DONE
   })
+}
+
+/** As on CloudHSM, a search finds a key that too few HSMs have, and the use of its result fails. */
+const rememberFound = ({ objects, settings }: Token, { key, coverage, holders }: ClusterKey): KnownObject => {
+  const isTokenKey = coverage !== 'session' && key.attributes.CKA_CLASS !== 'CKO_CERTIFICATE'
+  const isShort = settings.keyAvailabilityCheck && isTokenKey && holders < AVAILABILITY_HOLDERS
+  if (isShort) return objects.rememberUnchecked(key)
+  const known = objects.remember(key, 0)
+  objects.markChecked(known.object)
+  return known
 }
 
 const findObjects = ({ operations, token }: Session, countMax: number): CallResult<ReadonlyArray<number>> => {
@@ -102,7 +113,7 @@ const findObjects = ({ operations, token }: Session, countMax: number): CallResu
   const found: number[] = []
   for (; find.next < find.keys.length && found.length < countMax; find.next += 1) {
     const key = find.keys[find.next]
-    const known = key === undefined ? undefined : token.objects.remember(key, 0)
+    const known = key === undefined ? undefined : rememberFound(token, key)
     if (known !== undefined && find.finds(known)) found.push(known.object)
   }
   return E.right(found)

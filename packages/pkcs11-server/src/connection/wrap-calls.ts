@@ -8,7 +8,7 @@ import type { Attribute } from '../attribute.ts'
 import type { CallMechanism } from '../call-mechanism.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { keyTemplate, statedKind } from '../keys/templates.ts'
-import { beginKeyOperation, withCurrentUsage } from '../operations/begin.ts'
+import { beginKeyOperation, withCheckedKey } from '../operations/begin.ts'
 import { splitNewIv, underNewIv } from '../operations/new-iv.ts'
 import type { KeyOperation } from '../operations/sign.ts'
 import { fit, type Room, type Sealed } from '../output.ts'
@@ -88,7 +88,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
   ): Reply<A> =>
     inSession(connection, handle, (session) => {
       const use = beginUse(session, operation, key)
-      const reply = withCurrentUsage(session, operation, key, () => run(session))
+      const reply = withCheckedKey(session, operation, key, () => run(session))
       return whenDone(reply, (answer) => {
         use(answer)
         return answer

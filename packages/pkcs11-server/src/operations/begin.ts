@@ -120,7 +120,7 @@ const NO_DECRYPTION: Pick<Application, 'decrypt'> = {
 }
 
 /** Calls `run`. If the key's last known attributes forbid the use, it reads them again first: the owner may have changed them. */
-export const withCurrentUsage = <A>(
+const withCurrentUsage = <A>(
   { token }: Session,
   wanted: KeyFunction,
   object: number,
@@ -132,6 +132,24 @@ export const withCurrentUsage = <A>(
     // If the read fails, the known attributes refuse the call. A logout in the meantime has removed the handle.
     if (E.isRight(view) && token.objects.key(object) !== undefined) token.objects.remember(view.right, key.session)
     return run()
+  })
+}
+
+/** Calls `run` when the client knows enough about the key. A handle from a search on too few HSMs must pass the availability check first. */
+export const withCheckedKey = <A>(
+  session: Session,
+  wanted: KeyFunction,
+  object: number,
+  run: () => Reply<A>,
+): Reply<A> => {
+  const { objects, application } = session.token
+  const key = objects.needsCheck(object) ? objects.key(object) : undefined
+  if (key === undefined) return withCurrentUsage(session, wanted, object, run)
+  return application.checkKey(key.handle).then((checked) => {
+    if (E.isRight(checked)) objects.markChecked(object)
+    // The operation itself reports a missing key, with the return value of its function.
+    else if (checked.left._tag !== 'CKR_OBJECT_HANDLE_INVALID') return checked
+    return withCurrentUsage(session, wanted, object, run)
   })
 }
 

@@ -1,4 +1,4 @@
-import type { ClusterClient, Application } from '@hsmlab/client'
+import type { ClusterClient, ClusterKey, Application } from '@hsmlab/client'
 import type { CallResult } from '../call-result.ts'
 import type {
   CipherOperation,
@@ -7,7 +7,6 @@ import type {
   SignOperation,
   VerifyOperation,
 } from '../operations/operation.ts'
-import type { KeyView } from '@hsmlab/protocol'
 import type { CryptokiSettings } from '../settings.ts'
 import type { KnownObject, ObjectTable } from './object-table.ts'
 
@@ -16,7 +15,7 @@ import type { KnownObject, ObjectTable } from './object-table.ts'
  * returned.
  */
 export type Find = {
-  readonly keys: ReadonlyArray<KeyView>
+  readonly keys: ReadonlyArray<ClusterKey>
   readonly finds: (object: KnownObject) => boolean
   next: number
 }

@@ -160,6 +160,7 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftToken): Appli
         const all = found(filter)
         return E.right({ keys: all.slice(skip, skip + limit), total: all.length })
       }),
+    checkKey: async () => E.right(undefined),
     getKey: (handle) =>
       counted('getKey', () => {
         const view = keys.get(handle)?.view ?? certificates.get(handle)

@@ -8,7 +8,7 @@ import { callProfiler, faultyService, gatedBytes, gatedLines, watchCalls } from 
 import { clientSettingsIn } from '@hsmlab/inspect'
 import { logHandlers, type ProxyHandle, proxyMetrics, refusalHandlers } from '@hsmlab/operator'
 import type { ByteServer } from '@hsmlab/ports'
-import { ClientProxyKeys, type FaultState, PROXY_METHODS } from '@hsmlab/protocol/local'
+import { ClientProxyKeys, type FaultState, keySyncDelayOf, PROXY_METHODS } from '@hsmlab/protocol/local'
 import { placedBus, readPlaceVariables } from '@hsmlab/reachability'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import type { StartFailure } from '../start-failure.ts'
@@ -31,11 +31,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const faulty = faultyService('proxy', { ...env, bus: placed.bus })
   const profiler = host.profilers?.pkcs11 ?? callProfiler(env.clock)
   const { watch, recorder, set: setCallFaults, close: releaseCalls } = watchCalls('pkcs11', env, profiler)
-  const setFaults = (state: FaultState): void => {
+  const setPortFaults = (state: FaultState): void => {
     faulty.set(state)
     setCallFaults(state)
   }
-  setFaults(host.faults)
+  setPortFaults(host.faults)
   const storage = host.logs.storageIn(paths.keyUses)
   // Key uses are counted with the system clock, which injected clock faults do not affect.
   const uses = await openKeyUses(
@@ -52,6 +52,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root) },
     { controllerKey, strictness: profiler.strictness(options.strict === true), watch, uses: uses.counter },
   )
+  proxy.delayKeySync(keySyncDelayOf(host.faults.faults))
+  const setFaults = (state: FaultState): void => {
+    setPortFaults(state)
+    proxy.delayKeySync(keySyncDelayOf(state.faults))
+  }
   const metrics = () => proxyMetrics(proxy.operations(), proxy.refusals())
   const api: ProxyHandle = {
     title: 'client-proxy',

@@ -33,6 +33,8 @@ export const FAULT_MILLIS_MAX = 86_400_000
 
 /** The share of calls that fail during `backup`. AWS publishes no figure. */
 export const BACKUP_PERCENT_DEFAULT = 20
+/** The default delay of `key-sync-delay`. AWS publishes no figure. */
+const KEY_SYNC_DELAY_MILLIS = 1000
 
 type FaultDefinition<Required extends FaultParams, Optional extends FaultParams> = Readonly<{
   /** The parameter that is positional on the command line; `undefined` if the fault has none. */
@@ -184,6 +186,9 @@ export const FAULTS = {
   ),
   'slow-join': lasting(undefined, 'Keep new HSMs in CREATE_IN_PROGRESS after their restore', {}, none),
   'slow-activation': lasting(undefined, 'Keep clusters INITIALIZED after their activation', {}, none),
+  'key-sync-delay': lasting(undefined, 'Make new token keys reach one HSM late, so that calls there fail', none, {
+    millis: numberParam('MILLIS', `the time until a new key is on all HSMs [${KEY_SYNC_DELAY_MILLIS}]`, 1, 600_000),
+  }),
 
   call: lasting(
     'function',
@@ -328,6 +333,13 @@ export const Fault = new t.Type<Fault>(
   },
   (fault) => fault,
 )
+
+/** The longest delay of the `key-sync-delay` faults in the list, in milliseconds, or 0. */
+export const keySyncDelayOf = (faults: ReadonlyArray<Fault>): number =>
+  Math.max(
+    0,
+    ...faults.map((fault) => (fault.fault === 'key-sync-delay' ? (fault.millis ?? KEY_SYNC_DELAY_MILLIS) : 0)),
+  )
 
 /** All places that a fault names. */
 export const placesNamedBy = (fault: Fault): ReadonlyArray<string> => [

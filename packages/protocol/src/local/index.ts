@@ -61,6 +61,7 @@ export {
   placesNamedBy,
   isFaultName,
   isLasting,
+  keySyncDelayOf,
   readFault,
   type RunMode,
 } from './faults.ts'

@@ -62,11 +62,11 @@ export const FIND_KEYS = {
       { among: t.readonlyArray(KeyHandleCodec), keysOnly: t.boolean },
     ),
   ),
-  /** `lookedTo`: the next page begins after this handle. Default: after the last of `handles`. */
+  /** `lookedTo`: the next page begins after this handle. Default: after the last of `handles`. `isDeleted`: the filter's handle has a tombstone. */
   reply: jsonAsItIs(
     struct(
       { handles: t.readonlyArray(KeyHandleCodec), keys: t.readonlyArray(KeyView), more: t.boolean },
-      { lookedTo: KeyHandleCodec },
+      { lookedTo: KeyHandleCodec, isDeleted: t.boolean },
     ),
   ),
 }

@@ -76,7 +76,7 @@ const isForAllZones = (fault: Fault): boolean => {
   return Object.values(fault).flat().includes('proxy')
 }
 
-const OF_CALLS: ReadonlyArray<FaultName> = ['call', 'lose-sessions', 'lose-login', 'lose-handles']
+const OF_CALLS: ReadonlyArray<FaultName> = ['call', 'key-sync-delay', 'lose-sessions', 'lose-login', 'lose-handles']
 
 /**
  * A disturbance that ended up to this long before a call still counts, because a returning HSM first syncs its keys.

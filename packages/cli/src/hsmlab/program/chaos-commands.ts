@@ -27,6 +27,7 @@ const FAULT_GROUPS: CommandGroups<FaultName> = {
     'kill-service',
     'pause-service',
     'restart-service',
+    'key-sync-delay',
   ],
   'Incidents of a cluster:': ['replace-hsm', 'backup', 'slow-join', 'slow-activation'],
   'Network faults:': ['cut', 'flap', 'latency', 'loss', 'duplicate', 'reorder', 'alter', 'bandwidth'],

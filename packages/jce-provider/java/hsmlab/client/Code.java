@@ -3,6 +3,7 @@ package hsmlab.client;
 /** The PKCS#11 return values that this client distinguishes. */
 public final class Code {
   public static final long OK = 0;
+  public static final long FUNCTION_FAILED = 6;
   public static final long ARGUMENTS_BAD = 7;
   public static final long DEVICE_ERROR = 0x30;
   public static final long DEVICE_REMOVED = 0x32;

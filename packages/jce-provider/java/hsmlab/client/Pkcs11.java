@@ -54,6 +54,8 @@ public final class Pkcs11 {
   public static final long CKA_HSMLAB_KEY_REFERENCE = 0x80485302L;
   /** An hsmlab extension: the X.509 encoding of a public key. */
   public static final long CKA_HSMLAB_PUBLIC_KEY_INFO = 0x80485303L;
+  /** An hsmlab extension, for searches only: the search itself runs the key availability check. */
+  public static final long CKA_HSMLAB_AVAILABLE = 0x80485304L;
 
   public static final long CKM_RSA_PKCS_KEY_PAIR_GEN = 0;
   public static final long CKM_RSA_PKCS = 1;

@@ -18,6 +18,8 @@ final class Failures {
   private static final String HOW_TO_LOG_IN = "Set HSM_USER and HSM_PASSWORD, or call login.";
   private static final String WRONG_USAGE =
       "An attempt has been made to use a key for a cryptographic purpose that the key's attributes are not set to allow it to do.";
+  /** Each message of the key availability check contains this text. */
+  private static final String TOO_FEW_HSMS = "must be available on at least 2 HSMs";
 
   private Failures() {}
 
@@ -41,6 +43,7 @@ final class Failures {
     if (cause.code == Code.PIN_INCORRECT) return unauthenticated(withReason("The user name or the password is wrong.", cause));
     if (cause.code == Code.PIN_LOCKED) return unauthenticated(withReason("The user is locked.", cause));
     if (cause.code == Code.KEY_FUNCTION_NOT_PERMITTED) return new KeyUsageException(WRONG_USAGE + " " + message);
+    if (cause.code == Code.FUNCTION_FAILED && message.contains(TOO_FEW_HSMS)) return new KeyUsageException(message);
     if (cause.code == Code.TEMPLATE_INCOMPLETE) return new AttributeException("Attributes being specified are incomplete: " + message);
     boolean isLost = cause.code == Code.DEVICE_ERROR || cause.code == Code.SESSION_HANDLE_INVALID;
     return isLost ? new ProviderException(message) : new InternalException(message);

@@ -52,7 +52,7 @@ public final class HsmKeyStore extends KeyStoreSpi {
   private List<Key> find(Template wanted) {
     requireLogin();
     List<Key> keys = new ArrayList<>();
-    for (long handle : Failures.guarded(hsm, session -> session.find(wanted))) {
+    for (long handle : Failures.guarded(hsm, session -> session.find(wanted.set(CKA_HSMLAB_AVAILABLE, true)))) {
       HsmKey key = Keys.found(hsm, handle);
       if (key != null) keys.add(key);
     }
