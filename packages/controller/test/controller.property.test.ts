@@ -8,6 +8,8 @@ const action = fc.oneof(
   { weight: 3, arbitrary: fc.record({ what: fc.constant('create'), zone }) },
   { weight: 3, arbitrary: fc.record({ what: fc.constant('delete'), index: fc.nat(5) }) },
   { weight: 3, arbitrary: fc.record({ what: fc.constant('zeroize'), index: fc.nat(5) }) },
+  { weight: 3, arbitrary: fc.record({ what: fc.constant('retire'), index: fc.nat(5) }) },
+  { weight: 3, arbitrary: fc.record({ what: fc.constantFrom('slow-join', 'backup', 'heal') }) },
   { weight: 2, arbitrary: fc.record({ what: fc.constant('down'), zone }) },
   { weight: 3, arbitrary: fc.record({ what: fc.constant('up'), zone }) },
   { weight: 1, arbitrary: fc.record({ what: fc.constant('die') }) },
@@ -31,6 +33,9 @@ const perform = async (
     const scripted = lab.hsmNode(hsm.place.availabilityZone).hsms.get(hsm.hsmId)
     if (scripted !== undefined) scripted.condition = 'zeroized'
   }
+  if (act.what === 'retire' && hsm !== undefined) await lab.controller().retireHsm(clusterId, hsm.hsmId)()
+  if (act.what === 'slow-join' || act.what === 'backup') lab.controller().setFaults([{ fault: act.what }])
+  if (act.what === 'heal') lab.controller().setFaults([])
   if (act.what === 'down' && act.zone !== undefined) lab.hsmNode(act.zone).down()
   if (act.what === 'up' && act.zone !== undefined) lab.hsmNode(act.zone).up()
   if (act.what === 'die') {
@@ -48,6 +53,7 @@ testProp(
     const { clusterId } = await activeCluster(lab)
     for (const act of actions) await perform(lab, clusterId, act)
     for (const each of LAB_ZONES) lab.hsmNode(each).up()
+    lab.controller().setFaults([])
 
     const isSettled = (): boolean => {
       const { hsms, gone, membership } = lab.cluster(clusterId)

@@ -3,11 +3,13 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { fc, testProp } from '@fast-check/ava'
 import { replay, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
-import { decodeClusterFact, encodeClusterFact } from '../../src/cluster/codec.ts'
+import { CLUSTER_EVENTS, decodeClusterFact, encodeClusterFact } from '../../src/cluster/codec.ts'
 import { canonicalControlPlane, clusterDecider } from '../../src/cluster/index.ts'
 
 const golden = (name: string) => readFileSync(new URL(`../../../test/cluster/golden/${name}`, import.meta.url), 'utf8')
 const lines = golden('v1.jsonl').trim().split('\n')
+/** The same log, continued with the events that give replacements their own addresses. */
+const allLines = [...lines, ...golden('replacement-v1.jsonl').trim().split('\n')]
 
 test('the golden log of version 1 folds to the recorded state', (t) => {
   const facts = lines.map((line) => decodeClusterFact(utf8Bytes(line)))
@@ -16,13 +18,24 @@ test('the golden log of version 1 folds to the recorded state', (t) => {
   t.is(canonicalControlPlane(replay(clusterDecider(), read)), golden('v1.state.txt').trim())
 })
 
+test('the golden log of replacements folds to a successor with its own interface', (t) => {
+  const facts = allLines.map((line) => decodeClusterFact(utf8Bytes(line)))
+  const plane = replay(
+    clusterDecider(),
+    facts.flatMap((fact) => (E.isRight(fact) ? [fact.right] : [])),
+  )
+  const place = { eniId: 'eni-00000000000000011', eniIp: '10.0.1.101', eniIpV6: 'fd00:0:0:1::65' }
+  const hsms = { 'hsm-ggggggggggg': { isReplacement: true, replaces: 'hsm-zzzzzzzzzzz', place } }
+  t.like(plane, { clusters: { 'cluster-hhhhhhhhhhh': { hsms } }, lastHosts: { 'subnet-00000000000000009': 120 } })
+})
+
 test('the golden log holds every type of event', (t) => {
-  const types = new Set(lines.map((line) => String((JSON.parse(line) as { type: unknown }).type)))
-  t.is(types.size, 37)
+  const types = new Set(allLines.map((line) => String((JSON.parse(line) as { type: unknown }).type)))
+  t.is(types.size, Object.keys(CLUSTER_EVENTS).length)
 })
 
 test('the current encoder reproduces the golden log of version 1', (t) => {
-  for (const line of lines) {
+  for (const line of allLines) {
     const fact = decodeClusterFact(utf8Bytes(line))
     t.is(E.isRight(fact) ? utf8Text(encodeClusterFact(fact.right)) : undefined, line)
   }

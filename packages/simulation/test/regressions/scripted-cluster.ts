@@ -7,6 +7,7 @@ import type { Zone } from '../../src/bus/network.ts'
 import type { Delivery } from '../../src/bus/wire.ts'
 import { CUSTOMER } from '../../src/cluster/controller-machine.ts'
 import { type Placement, placementsOf, proxyNamed } from '../../src/cluster/cluster.ts'
+import { CONTROL_ZONE } from '../../src/cluster/places.ts'
 import type { ProgramName } from '../../src/cluster/programs.ts'
 import { newWorld } from '../../src/cluster/world.ts'
 import { ground } from '../../src/ground.ts'
@@ -129,7 +130,7 @@ class ScriptedCluster {
     network.calm()
   }
 
-  /** Deletes the zone's member, and asks for a new HSM at its address. */
+  /** Deletes the zone's member, and asks for a new HSM at its address. The zone is cut off meanwhile, so the old HSM survives. */
   async recreateHsm(availabilityZone: AvailabilityZone): Promise<void> {
     const machine = this.#history.cluster.controller
     const [controller, cluster, hsmId] = [machine.controller(), machine.cluster(), this.memberIn(availabilityZone)]
@@ -138,8 +139,10 @@ class ScriptedCluster {
     const ipAddress = cluster.hsms[hsmId]?.place.eniIp
     const count = (): number => Object.keys(machine.cluster()?.hsms ?? {}).length
     const before = count()
+    const reconnect = this.cut(CONTROL_ZONE, availabilityZone)
     void controller.deleteHsm(CUSTOMER, { clusterId, which: { by: 'HsmId', value: hsmId } })()
     await this.until('the HSM is deleted', () => count() < before)
+    reconnect()
     void controller.createHsm(CUSTOMER, { clusterId, availabilityZone, ipAddress })()
     await this.until('a new HSM is listed', () => count() === before)
   }
