@@ -25,7 +25,9 @@ export const setUp = async (
   deps: ReadyMadeDeps,
   apis: ServiceApis,
 ): Promise<E.Either<StartFailure, ReadyMade | undefined>> => {
-  const made = empty ? E.right(undefined) : await makeReadyMade(deps, mode)
+  // A request that fails is repeated with the next poll of the cluster.
+  const hurry: ReadyMadeDeps['hurry'] = (clusterId) => apis.controller.hurry({ clusterId })
+  const made = empty ? E.right(undefined) : await makeReadyMade({ ...deps, hurry }, mode)
   if (E.isLeft(made)) return made
   const switched = await writeSwitches(deps.dataDirectory, switches)
   if (E.isLeft(switched)) return switched

@@ -13,8 +13,11 @@ import { startedOn } from './started-on.ts'
 
 const BIN = findAbove(import.meta.url, 'bin/hsmlab.mjs')
 const POLL_MILLIS = 10
-/** A first start takes about a second; a machine under load may take much longer. */
-const READY_MILLIS_MAX = 120_000
+/**
+ * A first start takes about a second. The child gives each of its steps a minute, and then reports the cause. This limit is longer than all
+ * those steps together, so that it does not hide that report.
+ */
+const READY_MILLIS_MAX = 600_000
 
 /**
  * The child writes its JSON result to one file, and crash output to another. The file names are unique, because two starts may run at the

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { createCustomerCa, signClusterCsr } from '@hsmlab/adapter-node'
 import { connectToUnixSocket, readFileIfAny, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { OwnKey } from '@hsmlab/aws-front'
-import type { AvailabilityZone, Username } from '@hsmlab/domain'
+import type { AvailabilityZone, ClusterId, Username } from '@hsmlab/domain'
 import { type ClusterMode, CREATION_FAILED, defaultVpc } from '@hsmlab/domain/cluster'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Clock, inTime, sleep, type Unsubscribe } from '@hsmlab/ports'
@@ -29,6 +29,8 @@ export type ReadyMadeDeps = Readonly<{
   key?: OwnKey | undefined
   /** Subscribes to cluster changes. Without it, the endpoint is polled frequently. */
   onChange?: ((listener: () => void) => Unsubscribe) | undefined
+  /** Ends the cluster's running transitions early. With `--time-scale real` they would take minutes. */
+  hurry?: ((clusterId: ClusterId) => Promise<unknown>) | undefined
 }>
 
 /** The ready-made cluster could not be created. `step` names the step that failed. */
@@ -63,8 +65,17 @@ const nextChange = ({ clock, onChange }: ReadyMadeDeps): Promise<void> =>
     const cancel = clock.after(onChange === undefined ? POLL_MILLIS : TOLD_POLL_MILLIS, settle)
   })
 
+const isSettled = ({ State }: DescribedCluster): boolean =>
+  State !== 'CREATE_IN_PROGRESS' && State !== 'INITIALIZE_IN_PROGRESS'
+
 const failedHsms = ({ Hsms }: DescribedCluster): DescribedCluster['Hsms'] =>
   Hsms.filter(({ StateMessage = '' }) => StateMessage.startsWith(CREATION_FAILED))
+
+const describeProgress = ({ State, Hsms }: DescribedCluster): string =>
+  [
+    `The cluster is ${State}.`,
+    ...Hsms.map(({ HsmId, State: state, StateMessage = '' }) => `${HsmId} is ${state}. ${StateMessage}`.trimEnd()),
+  ].join(' ')
 
 /** Resolves when the cluster satisfies `wanted`, or when the creation of one of its HSMs has failed. */
 const waitFor = async (
@@ -75,17 +86,20 @@ const waitFor = async (
 ): Step<DescribedCluster> => {
   const { api, clock } = working
   const start = clock.monotonicMillis()
+  let progress = 'The cluster is not listed.'
   while (clock.monotonicMillis() - start < STEP_MILLIS_MAX) {
     const changed = nextChange(working)
+    await working.hurry?.(clusterId as ClusterId)
     const described = await taken(step, api.describeClusters())
     if (E.isLeft(described)) return described
     const cluster = described.right.find(({ ClusterId }) => ClusterId === clusterId)
     if (cluster !== undefined && wanted(cluster)) return E.right(cluster)
     const [{ StateMessage: why } = {}] = cluster === undefined ? [] : failedHsms(cluster)
     if (why !== undefined) return failed(step, `${why.slice(CREATION_FAILED.length + 1)} The next start tries again.`)
+    if (cluster !== undefined) progress = describeProgress(cluster)
     await changed
   }
-  return failed(step, 'it took too long')
+  return failed(step, `it took more than ${STEP_MILLIS_MAX / 1000} seconds. ${progress} The next start continues.`)
 }
 
 /** The CA of the ready-made cluster. It is stored, so that an interrupted start can resume. */
@@ -108,7 +122,8 @@ const existingOrNew = async (deps: Working): Step<DescribedCluster> => {
   const described = await taken(step, deps.api.describeClusters())
   if (E.isLeft(described)) return described
   const existing = described.right.find(({ State }) => State !== 'DELETED')
-  if (existing !== undefined) return E.right(existing)
+  // An earlier start may have been interrupted during a transition.
+  if (existing !== undefined) return waitFor(deps, existing.ClusterId, step, isSettled)
   const accountRegion = { account: READY_MADE.account, region: READY_MADE.region }
   const { subnets } = defaultVpc(accountRegion, deps.zones)
   const created = await taken(
@@ -179,7 +194,7 @@ const makeCryptoUser = async ({ call }: Tool): Step<unknown> => {
 }
 
 /** Activates the cluster and creates its users, through the socket of `cloudhsm-cli`. */
-const activate = async (deps: Working, { ClusterId, State }: DescribedCluster): Step<DescribedCluster> => {
+const activate = async (deps: Working, { ClusterId }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'activate the cluster'
   const connected = await connectToUnixSocket(deps.clientSocket, (connection) =>
     localClient(CLIENT_METHODS, connection),
@@ -192,7 +207,10 @@ const activate = async (deps: Working, { ClusterId, State }: DescribedCluster): 
     // The CA that clients trust is stored shortly after the cluster is initialized.
     const known = await waitForCluster(deps, tool)
     if (!known) return failed(step, 'no HSM answered')
-    if (State === 'INITIALIZED') {
+    const listed = await asked(step, tool.call('listUsers', {}))
+    if (E.isLeft(listed)) return listed
+    // The cluster's state lags behind its HSM, which an interrupted start may have activated already.
+    if (listed.right.users.some(({ role }) => role === 'unactivated-admin')) {
       const activated = await asked(step, tool.call('activate', { password: password(READY_MADE.admin.password) }))
       if (E.isLeft(activated)) return activated
     }
