@@ -1,14 +1,27 @@
 import os
+import time
 
 import PyKCS11
 import pytest
 
 
+def first_slot(library):
+    """On a busy machine, no HSM may answer in time. The library must then be initialized again."""
+    deadline = time.monotonic() + 60
+    while True:
+        try:
+            library.load(os.environ["HSMLAB_PKCS11_MODULE"])
+            return library.getSlotList()[0]
+        except (PyKCS11.PyKCS11Error, IndexError):
+            if time.monotonic() > deadline:
+                raise
+            time.sleep(0.5)
+
+
 @pytest.fixture
 def session():
     library = PyKCS11.PyKCS11Lib()
-    library.load(os.environ["HSMLAB_PKCS11_MODULE"])
-    opened = library.openSession(library.getSlotList()[0], PyKCS11.CKF_RW_SESSION)
+    opened = library.openSession(first_slot(library), PyKCS11.CKF_RW_SESSION)
     opened.login("user1:password1")
     yield opened
     opened.closeSession()
