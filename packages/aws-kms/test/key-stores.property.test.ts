@@ -88,6 +88,7 @@ const clientIn = (trouble: Trouble): ClusterClient => {
     connections: () => [],
     applications: () => [],
     openApplication: () => application as unknown as Application,
+    greetHsms: async () => [],
     certifyListener: async () =>
       E.left({ _tag: 'CKR_FUNCTION_NOT_SUPPORTED', hsmReturn: 0, message: 'KMS asks for none' }),
     close: async () => undefined,

@@ -1,25 +1,122 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { HasCertificateVerifier, HasClock } from '@hsmlab/ports'
-import type { ListenerIdentity } from '@hsmlab/protocol'
+import type { GreetedHsm } from '@hsmlab/client'
+import {
+  acceptsCertificate,
+  type AdmissionRefusal,
+  admissionRefusal,
+  type CertificateStatus,
+  type HsmAtStart,
+  PROGRAMS_MAX,
+} from '@hsmlab/domain'
+import type { TrustAnchor } from '@hsmlab/domain/hsm'
+import { type Rejection, rejection } from '@hsmlab/pkcs11'
+import type { ClientTool, HasCertificateVerifier, HasClock, Strictness } from '@hsmlab/ports'
+import type { ClusterClients } from './cluster-clients.ts'
+import type { SelectedCluster } from './cluster-selector.ts'
 
-const HOW = 'Name one with: configure-pkcs11 --client-cert-hsm-tls-file FILE --client-key-hsm-tls-file FILE'
+type AdmissionEnv = HasCertificateVerifier & HasClock
 
-/** A program that connects over the network. `certificates` is its PEM chain, leaf first, or empty if it presented none. */
-export type RemoteProgram = Readonly<{ certificates: string }>
+export type Start = Readonly<{
+  strictness: Strictness
+  /** A running program connects again. */
+  isResumed: boolean
+  /** Waits for silent HSMs even where the program would be admitted without them. */
+  waitsForHsms: boolean
+}>
 
-/**
- * Checks a remote program against the cluster's mTLS enforcement ("cluster mtls set-enforcement"). Returns the reason for refusing it, or
- * `undefined` if it is admitted.
- */
-export const programRefusal = (
-  { certificates: verifier, clock }: HasCertificateVerifier & HasClock,
-  { mtls }: ListenerIdentity,
-  { certificates }: RemoteProgram,
-): string | undefined => {
-  if (mtls.level !== 'cluster') return undefined
-  if (certificates === '') return `The cluster wants a client certificate, and this program has none. ${HOW}`
-  const isTrusted = mtls.anchors.some((anchor) =>
-    E.isRight(verifier.verifyClient(certificates, anchor.certificate, clock.wallMicros())),
-  )
-  return isTrusted ? undefined : `No trust anchor of the cluster has signed the client certificate. ${HOW}`
+/** Admits a program to one cluster. Right: a function that frees its connection, and may be called more than once. */
+export type AdmitProgram = (cluster: SelectedCluster, start: Start) => Promise<E.Either<Rejection, () => void>>
+
+/** Every start waits this long for silent HSMs. */
+const FIRST_WAIT_MILLIS = 1000
+/** The longest wait of a start. The client libraries give up after 10 s. */
+export const START_MILLIS = 8000
+
+/** AWS publishes neither a code nor a text ("Known issues for hsm2m.medium instances"). */
+export const MASS_START = rejection(
+  'CKR_GENERAL_ERROR',
+  'The connection to the cluster failed to initialize, because the fault mass-start is active.',
+  'Retry the start. To end the fault: hsmlab chaos heal',
+)
+
+const statusOf = (
+  { certificates: verifier, clock }: AdmissionEnv,
+  certificates: string | undefined,
+  anchors: ReadonlyArray<TrustAnchor>,
+): CertificateStatus => {
+  if (certificates === undefined) return 'missing'
+  const results = anchors.map(({ certificate }) => verifier.verifyClient(certificates, certificate, clock.wallMicros()))
+  if (results.some(E.isRight)) return 'trusted'
+  const reasons = new Set(results.flatMap((result) => (E.isLeft(result) ? [result.left._tag] : [])))
+  if (reasons.has('CertificateExpired')) return 'expired'
+  return reasons.has('CertificateNotYetValid') ? 'not-yet-valid' : 'untrusted'
 }
+
+const CERTIFICATE_PROBLEMS = {
+  missing: 'The cluster wants a client certificate, and this program has none.',
+  untrusted: 'No trust anchor of the cluster has signed the client certificate.',
+  expired: 'The client certificate, or a certificate of its chain, has expired.',
+  'not-yet-valid': 'The client certificate, or a certificate of its chain, is not valid yet.',
+} as const
+
+const certificateFix = (tool: ClientTool): string =>
+  `Name a valid one with: configure-${tool} --client-cert-hsm-tls-file FILE --client-key-hsm-tls-file FILE`
+
+/** C_Initialize of AWS's library returns CKR_GENERAL_ERROR if it cannot connect (measured with Client SDK 5.18). */
+const rejectionOf = (refusal: AdmissionRefusal, { client, addresses, tool, whyNoCertificate }: SelectedCluster) => {
+  const clusterId = client.clusterId() ?? 'ID'
+  const failed = (cause: string, fix: string): Rejection => rejection('CKR_GENERAL_ERROR', cause, fix)
+  switch (refusal._tag) {
+    case 'CertificateRefused': {
+      const detail = whyNoCertificate === undefined ? '' : ` ${whyNoCertificate}.`
+      return failed(CERTIFICATE_PROBLEMS[refusal.certificate] + detail, certificateFix(tool))
+    }
+    case 'NoHsmReachable':
+      return failed('No HSM of the cluster can be reached.', 'To see the HSMs and the active faults: hsmlab status')
+    case 'AddressesStale':
+      return failed(
+        `No reachable HSM of ${clusterId} has a configured address (${addresses.join(', ')}).`,
+        `Write the current addresses before each start: configure-${tool} --cluster-id ${clusterId}`,
+      )
+    case 'TooManyPrograms':
+      return failed(
+        `${PROGRAMS_MAX} programs are connected to ${clusterId}, which is the quota of a cluster.`,
+        'Stop some of them. Each process counts, forked workers too.',
+      )
+  }
+}
+
+export const programAdmission =
+  (env: AdmissionEnv, clients: ClusterClients): AdmitProgram =>
+  async (cluster, { strictness, isResumed, waitsForHsms }) => {
+    const { client, addresses, certificates } = cluster
+    const statuses = new Map<string, CertificateStatus>()
+    const atStart = ({ address, isReachable, mtls }: GreetedHsm): HsmAtStart => {
+      if (mtls?.level !== 'cluster') return { address, isReachable, mtlsLevel: 'none', certificate: 'trusted' }
+      const key = JSON.stringify(mtls.anchors)
+      const certificate = statuses.get(key) ?? statusOf(env, certificates, mtls.anchors)
+      statuses.set(key, certificate)
+      return { address, isReachable, mtlsLevel: 'cluster', certificate }
+    }
+    const needsAddress = addresses.length > 0 && !isResumed && strictness.isChecked()
+    const isEnough = (hsms: ReadonlyArray<GreetedHsm>): boolean =>
+      hsms.some(
+        (hsm) =>
+          hsm.isReachable && (!needsAddress || addresses.includes(hsm.address)) && acceptsCertificate(atStart(hsm)),
+      )
+    // Only an HSM can tell whether a certificate is still trusted, so that leniency is not for programs with a certificate.
+    const needsHsm = certificates !== undefined || (!isResumed && strictness.enforces('start-without-hsm'))
+
+    let hsms = await client.greetHsms(isEnough, FIRST_WAIT_MILLIS)
+    if (hsms.length > 0 && !isEnough(hsms) && (needsHsm || waitsForHsms)) {
+      hsms = await client.greetHsms(isEnough, START_MILLIS - FIRST_WAIT_MILLIS)
+    }
+    const refusal: AdmissionRefusal | undefined =
+      needsHsm && !hsms.some(({ isReachable }) => isReachable)
+        ? { _tag: 'NoHsmReachable' }
+        : admissionRefusal(
+            { addresses, hsms: hsms.map(atStart), programs: clients.programsBeside(client), isResumed },
+            strictness.refuses,
+          )
+    return refusal === undefined ? E.right(clients.addProgram(client)) : E.left(rejectionOf(refusal, cluster))
+  }

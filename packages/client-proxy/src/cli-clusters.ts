@@ -2,15 +2,31 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ClientSocket, ServedCluster } from '@hsmlab/client'
 import { ClusterIdCodec } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import type { RemoteProgram } from './admit-program.ts'
-import type { ClusterClients } from './cluster-clients.ts'
+import type { Rejection } from '@hsmlab/pkcs11'
+import type { LocalError } from '@hsmlab/protocol/local'
+import { type AdmitProgram, MASS_START } from './admit-program.ts'
 import type { ClusterSelector, SelectedCluster } from './cluster-selector.ts'
+import type { RemoteProgram } from './own-settings.ts'
 import { damagedSettings, notReached } from './why-no-cluster.ts'
 
-const servedCluster = async ({
-  client,
-  library: { keyAvailabilityCheck },
-}: SelectedCluster): Promise<E.Either<string, ServedCluster>> => {
+type Needs = Readonly<{ selector: ClusterSelector; admit: AdmitProgram; failsStart: () => boolean }>
+
+const refused = ({ message, cure }: Rejection): LocalError => ({
+  code: 'ClientRefused',
+  message,
+  ...(cure && { cure }),
+})
+
+const admission =
+  ({ admit, failsStart }: Needs, cluster: SelectedCluster): NonNullable<ServedCluster['admit']> =>
+  async (strictness) =>
+    E.mapLeft(refused)(
+      failsStart() ? E.left(MASS_START) : await admit(cluster, { strictness, isResumed: false, waitsForHsms: false }),
+    )
+
+const servedCluster = async (needs: Needs, cluster: SelectedCluster): Promise<E.Either<string, ServedCluster>> => {
+  const { client } = cluster
+  const { keyAvailabilityCheck } = cluster.library
   let why = 'Its HSMs name no cluster.'
   // A client that is configured with addresses only must get the cluster id from an HSM.
   if (client.clusterId() === undefined) {
@@ -23,21 +39,23 @@ const servedCluster = async ({
   const clusterId = ClusterIdCodec.decode(client.clusterId())
   return E.isLeft(clusterId)
     ? E.left(notReached(undefined, why))
-    : E.right({ clusterId: clusterId.right, client, keyAvailabilityCheck })
+    : E.right({ clusterId: clusterId.right, client, keyAvailabilityCheck, admit: admission(needs, cluster) })
 }
 
 /** Lists the clusters that one `cloudhsm-cli` can use. Fails with the first cluster's reason if none is usable. */
 export const cliClusters =
-  (selector: ClusterSelector, clients: ClusterClients, remote?: RemoteProgram): ClientSocket['clusters'] =>
+  (needs: Needs, remote?: RemoteProgram): ClientSocket['clusters'] =>
   async (note, wanted, own) => {
-    const selected = await selector.select('cli', { note, wanted, own: own === undefined ? undefined : utf8Bytes(own) })
+    const { selector } = needs
+    const selected = await selector.select('cli', {
+      note,
+      wanted,
+      remote,
+      own: own === undefined ? undefined : utf8Bytes(own),
+    })
     if (E.isLeft(selected))
       return E.left({ code: 'ConfigurationMalformed', message: damagedSettings(selected.left, own !== undefined) })
-    const refusals = await Promise.all(selected.right.map(({ client }) => clients.whyRefused(client, remote)))
-    const [refusal] = refusals.filter((why) => why !== undefined)
-    const admitted = selected.right.filter((_, i) => refusals[i] === undefined)
-    if (admitted.length === 0 && refusal !== undefined) return E.left({ code: 'ClientRefused', message: refusal })
-    const results = await Promise.all(admitted.map(servedCluster))
+    const results = await Promise.all(selected.right.map((cluster) => servedCluster(needs, cluster)))
     // A cluster whose id is unknown cannot be addressed, and must not block the other clusters.
     const clusters = results.flatMap((cluster) => (E.isRight(cluster) ? [cluster.right] : []))
     if (clusters.length > 0) return E.right(clusters)

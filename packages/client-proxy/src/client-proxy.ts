@@ -39,11 +39,12 @@ import {
   type ProxyTraffic,
   type RecordedCall,
 } from '@hsmlab/protocol/local'
-import type { RemoteProgram } from './admit-program.ts'
+import { MASS_START, programAdmission } from './admit-program.ts'
 import { cliClusters } from './cli-clusters.ts'
 import { type ClusterClients, openClusterClients } from './cluster-clients.ts'
 import { type ClusterSelector, clusterSelector } from './cluster-selector.ts'
-import type { OwnSettings } from './own-settings.ts'
+import type { OwnSettings, RemoteProgram } from './own-settings.ts'
+import { programSlots, type Slots } from './program-slots.ts'
 import { damagedSettings } from './why-no-cluster.ts'
 
 export type ClientProxyEnv = HasBus &
@@ -64,6 +65,21 @@ type ClientProxyOptions = Readonly<{
   watch?: CallWatch
   /** If omitted, key uses are not counted. */
   uses?: UseCounter
+  /** Called once for each start of a program. True makes that start fail. */
+  failsStart?: () => boolean
+  /** True for an address of this machine. In a program's settings, it means hsmlab's listener. */
+  isOwnAddress: (address: string) => boolean
+}>
+
+/** A PKCS#11 program that calls C_Initialize. */
+type StartingProgram = Readonly<{
+  log: ClientLog
+  /** Set for a program on the network. */
+  remote: RemoteProgram | undefined
+  /** The program's own settings file, which overrides the configuration of this machine. */
+  own: OwnSettings | undefined
+  /** The program is running, and has lost its earlier connection. */
+  isResumed: boolean
 }>
 
 /** Request statistics of one operation on one HSM. */
@@ -71,11 +87,10 @@ export type ProxyOperation = OperationTraffic & Readonly<{ hsmId: HsmId }>
 
 /** Does the work of CloudHSM's client library for all programs on this machine. */
 export interface ClientProxy {
-  /**
-   * Opens the PKCS#11 library for a program, with the current configuration and clusters. `remote` is set for a program on
-   * the network. `own` is the program's own settings file, which overrides the configuration of this machine.
-   */
-  readonly cryptoki: (log?: ClientLog, remote?: RemoteProgram, own?: OwnSettings) => Promise<CryptokiConnection>
+  /** Admits a program, and opens the PKCS#11 library for it with the current configuration and clusters. */
+  readonly cryptoki: (program: StartingProgram) => Promise<CryptokiConnection>
+  /** The library of a program that has connected, and has not called C_Initialize yet. */
+  readonly uninitialized: () => CryptokiConnection
   /**
    * Returns the certificates with which the TLS listener proves that it belongs to the named cluster, or to the default
    * cluster. Left: the reason why they are unavailable, with a hint.
@@ -125,69 +140,56 @@ const certifyListener = async (
   clients: ClusterClients,
   clusterId: string | undefined,
 ): Promise<E.Either<string, ListenerIdentity>> => {
-  const chosen = clusterId === undefined ? undefined : { clusters: [{ cluster: { cluster_id: clusterId } }] }
-  const own = chosen && utf8Bytes(JSON.stringify(chosen))
+  const own = utf8Bytes(JSON.stringify({ clusters: [{ cluster: { cluster_id: clusterId } }] }))
   const selected = await selector.select('pkcs11', { wanted: clusterId, own })
   if (E.isLeft(selected)) return E.left(damagedSettings(selected.left))
-  let why: string | undefined
-  for (const { client } of selected.right) {
-    const identity = await clients.listenerIdentity(client)
-    if (E.isRight(identity)) return identity
-    why ??= identity.left
-  }
-  return E.left(why ?? (await selector.whyNoCluster()))
+  const [cluster] = selected.right
+  return cluster === undefined ? E.left(await selector.whyNoCluster()) : clients.listenerIdentity(cluster.client)
 }
 
 export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOptions): ClientProxy => {
-  const { controllerKey, strictness = LENIENT, watch, uses } = options
+  const { strictness = LENIENT, watch, uses, failsStart = () => false } = options
   const pkcs11 = openCryptoki(env)
   const { callTracker, calls, refusals } = openCallTracker(env)
   const hold = callHold(env.clock)
   const syncDelay = keySyncDelay(env.clock)
   const clients = openClusterClients({ ...env, callTracker, uses, hold, keySyncDelay: syncDelay })
-  const selector = clusterSelector(env, controllerKey, clients)
+  const selector = clusterSelector(env, options, clients)
+  const admit = programAdmission(env, clients)
+  const settings = { ...DEFAULT_SETTINGS, strictness }
 
-  /** Returns the clusters that a program can use as PKCS#11 slots, or the reason why there is none. */
-  const findSlots = async (log?: ClientLog, remote?: RemoteProgram, own?: OwnSettings) => {
-    const selected = await selector.select('pkcs11', { note: (text) => log?.('warn', text), own })
+  const findSlots = async ({ log, remote, own, isResumed }: StartingProgram): Promise<Slots> => {
+    if (!isResumed && failsStart()) return { slots: [], refusal: MASS_START }
+    const selected = await selector.select('pkcs11', { note: (text) => log('warn', text), own, remote })
     if (E.isLeft(selected)) {
       env.logger.log('error', selected.left)
-      log?.('error', selected.left)
+      log('error', selected.left)
       return { slots: [], whyNone: damagedSettings(selected.left, own !== undefined) }
     }
     if (selected.right.length === 0) return { slots: [], whyNone: await selector.whyNoCluster() }
-    const reasons = await Promise.all(
-      selected.right.map(
-        async ({ client }) => (await clients.whyInactive(client)) ?? clients.whyRefused(client, remote),
-      ),
-    )
-    const slots = selected.right.filter((_, i) => reasons[i] === undefined)
-    return { slots, whyNone: slots.length > 0 ? undefined : reasons.join(' ') }
+    return programSlots({ clock: env.clock, clients, admit }, selected.right, { strictness, isResumed })
   }
 
-  const cryptoki: ClientProxy['cryptoki'] = async (log, remote, own) => {
-    const { slots, whyNone } = await findSlots(log, remote, own)
-    if (whyNone !== undefined) {
-      log?.('warn', `the program finds no slot. ${whyNone}`)
-      callTracker.latest.add({ client: 'PKCS#11', call: 'C_GetSlotList', code: 'no slot', cause: whyNone })
+  const cryptoki: ClientProxy['cryptoki'] = async (program) => {
+    const { slots, ...outcome } = await findSlots(program)
+    if (outcome.whyNone !== undefined) {
+      program.log('warn', `the program finds no slot. ${outcome.whyNone}`)
+      callTracker.latest.add({ client: 'PKCS#11', call: 'C_GetSlotList', code: 'no slot', cause: outcome.whyNone })
     }
-    return pkcs11.openConnection({
-      clients: slots.map(({ client }) => client),
-      whyNone,
-      settings: { ...DEFAULT_SETTINGS, strictness },
-      ofClusters: slots.map(({ library }) => library),
-    })
+    const ofClusters = slots.map(({ library }) => library)
+    return pkcs11.openConnection({ ...outcome, clients: slots.map(({ client }) => client), settings, ofClusters })
   }
 
   return {
     cryptoki,
+    uninitialized: () => pkcs11.openConnection({ clients: [], settings }),
     certifyListener: (clusterId) => certifyListener(selector, clients, clusterId),
     programLog: () =>
       openClientLog(env, 'pkcs11', (level, text) =>
         env.logger.log(level === 'trace' ? 'debug' : level, `PKCS#11 client: ${text}`),
       ),
     serveCli: (connection, remote) => {
-      const socket = { clusters: cliClusters(selector, clients, remote), strictness }
+      const socket = { clusters: cliClusters({ selector, admit, failsStart }, remote), strictness }
       return serveApplication(socket, connection, { tracer: env.tracer, callTracker })
     },
     warmUp: async () => {
@@ -198,7 +200,9 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
     disconnectedHsms: () =>
       clients
         .all()
-        .flatMap((client) => client.connections().flatMap(({ hsmId, connected }) => (connected ? [] : [hsmId]))),
+        .flatMap((client) =>
+          client.connections().flatMap(({ hsmId, connected, isRefused }) => (connected || isRefused ? [] : [hsmId])),
+        ),
     traffic: () => trafficOfClients(clients.all()),
     operations: () => operationsOf(clients.all()),
     watch,

@@ -1,31 +1,48 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ClientEnv, type ClusterClient, type ClusterSettings, connectCluster } from '@hsmlab/client'
+import {
+  type ClientEnv,
+  type ClusterClient,
+  type ClusterSettings,
+  connectCluster,
+  type GreetedHsm,
+} from '@hsmlab/client'
 import type { ListenerIdentity } from '@hsmlab/protocol'
-import { programRefusal, type RemoteProgram } from './admit-program.ts'
 import { notActivated, notReached } from './why-no-cluster.ts'
 
-/** The proxy's connections to clusters. Programs with the same settings share one client. */
+/** The proxy's connections to clusters. Programs with the same cluster, CA, certificate and retry mode share one client. */
 export interface ClusterClients {
   /** Returns the client for these settings, and connects on first use. */
   readonly clientFor: (settings: ClusterSettings) => ClusterClient
   readonly all: () => ReadonlyArray<ClusterClient>
-  /** Explains why the cluster cannot be used. Resolves to `undefined` if it is active. */
-  readonly whyInactive: (client: ClusterClient) => Promise<string | undefined>
+  readonly isKnownActive: (client: ClusterClient) => boolean
+  /** Explains why the cluster cannot be used. Resolves to `undefined` if it is active. Waits for the HSMs up to `millis`. */
+  readonly whyInactive: (client: ClusterClient, millis?: number) => Promise<string | undefined>
   /** Returns the TLS listener's certificates from this cluster, or the reason why they are unavailable. */
   readonly listenerIdentity: (client: ClusterClient) => Promise<E.Either<string, ListenerIdentity>>
-  /** Explains why the cluster refuses a program on the network. Resolves to `undefined` for an admitted or local program. */
-  readonly whyRefused: (client: ClusterClient, remote: RemoteProgram | undefined) => Promise<string | undefined>
+  /** The number of programs on all clients of this client's cluster. */
+  readonly programsBeside: (client: ClusterClient) => number
+  /** Counts a program until the returned function is called. */
+  readonly addProgram: (client: ClusterClient) => () => void
   readonly close: () => Promise<void>
 }
 
-/** How long a connecting program waits to learn whether a cluster is active. */
+/** The default wait to learn whether a cluster is active. */
 const ACTIVE_WAIT_MILLIS = 2000
+/** How long a TLS handshake waits for the first HSM. `cloudhsm-cli` gives up after 5 s. */
+const LISTENER_WAIT_MILLIS = 4000
+/** Above this number of clients, unused clients with a certificate are closed, because each new certificate adds a client. */
+const CLIENTS_MAX = 64
 
+/** The addresses serve only to find the cluster. Admission checks them for each program. */
 const keyOf = ({ servers, hsmCaCertificate, retryMode, clusterId, credentials }: ClusterSettings): string =>
-  JSON.stringify([servers, hsmCaCertificate, retryMode, clusterId, credentials?.certificates])
+  JSON.stringify([clusterId ?? servers, hsmCaCertificate, retryMode, credentials?.certificates])
+
+const isAnyReachable = (hsms: ReadonlyArray<GreetedHsm>): boolean => hsms.some(({ isReachable }) => isReachable)
 
 /** A cluster is active once it has an admin. Before that, its only user is the unactivated admin. */
-const checkActive = async (client: ClusterClient): Promise<string | undefined> => {
+const checkActive = async (client: ClusterClient, millis: number): Promise<string | undefined> => {
+  // Only an admin can have enforced mTLS.
+  if ((await client.greetHsms(isAnyReachable, millis)).some(({ mtls }) => mtls?.level === 'cluster')) return undefined
   const application = client.openApplication('slot', { keyAvailabilityCheck: true })
   const users = await application.listUsers()
   await application.close()
@@ -33,53 +50,82 @@ const checkActive = async (client: ClusterClient): Promise<string | undefined> =
   return users.right.some(({ role }) => role === 'admin') ? undefined : notActivated(client.clusterId())
 }
 
-const timeOut = ({ clock }: ClientEnv, client: ClusterClient): Promise<string> =>
+const timeOut = ({ clock }: ClientEnv, client: ClusterClient, millis: number): Promise<string> =>
   new Promise((resolve) => {
-    const why = `No HSM answered within ${ACTIVE_WAIT_MILLIS / 1000} s.`
-    clock.after(ACTIVE_WAIT_MILLIS, () => resolve(notReached(client.clusterId(), why)))
+    clock.after(millis, () => resolve(notReached(client.clusterId(), 'No HSM answered in time.')))
   })
 
+type Entry = Readonly<{ client: ClusterClient; hasCertificate: boolean }>
+
 export const openClusterClients = (env: ClientEnv): ClusterClients => {
-  const clients = new Map<string, ClusterClient>()
+  /** The least recently used client is first. */
+  const entries = new Map<string, Entry>()
+  const programs = new Map<ClusterClient, number>()
   const active = new WeakSet<ClusterClient>()
   /** Cached, so that programs on the network can connect while no HSM responds, as local programs can. */
   const listenerIdentities = new WeakMap<ClusterClient, ListenerIdentity>()
+  const all = (): ReadonlyArray<ClusterClient> => [...entries.values()].map(({ client }) => client)
 
-  const whyInactive: ClusterClients['whyInactive'] = async (client) => {
-    if (active.has(client)) return undefined
-    const why = await Promise.race([checkActive(client), timeOut(env, client)])
-    if (why === undefined) active.add(client)
-    return why
+  const count = (client: ClusterClient, change: number): void => {
+    const sum = (programs.get(client) ?? 0) + change
+    if (sum === 0) programs.delete(client)
+    else programs.set(client, sum)
   }
 
-  const listenerIdentity: ClusterClients['listenerIdentity'] = async (client) => {
-    const inactive = await whyInactive(client)
+  const closeUnused = (): void => {
+    const unused = [...entries].filter(([, { client, hasCertificate }]) => hasCertificate && !programs.has(client))
+    for (const [key, { client }] of unused.slice(0, -CLIENTS_MAX)) {
+      entries.delete(key)
+      void client.close()
+    }
+  }
+
+  const certify = async (client: ClusterClient): Promise<E.Either<string, ListenerIdentity>> => {
+    await client.greetHsms(isAnyReachable, LISTENER_WAIT_MILLIS)
     const certified = await client.certifyListener()
-    if (E.isRight(certified)) listenerIdentities.set(client, certified.right)
-    const identity = listenerIdentities.get(client)
-    if (identity !== undefined) return E.right(identity)
-    return E.left(inactive ?? notReached(client.clusterId(), E.isLeft(certified) ? certified.left.message : ''))
+    if (E.isLeft(certified)) return E.left(notReached(client.clusterId(), certified.left.message))
+    listenerIdentities.set(client, certified.right)
+    return certified
   }
 
   return {
     clientFor: (settings) => {
       const key = keyOf(settings)
-      const client = clients.get(key) ?? connectCluster(env, settings)
-      clients.set(key, client)
-      return client
+      const known = entries.get(key)
+      if (known === undefined) closeUnused()
+      const entry = known ?? {
+        client: connectCluster(env, settings),
+        hasCertificate: settings.credentials !== undefined,
+      }
+      if (entry.hasCertificate) entries.delete(key)
+      entries.set(key, entry)
+      return entry.client
     },
-    all: () => [...clients.values()],
-    whyInactive,
-    listenerIdentity,
-    // Each cluster has its own mTLS rules, and a program's settings may choose any cluster.
-    whyRefused: async (client, remote) => {
-      if (remote === undefined) return undefined
-      const identity = await listenerIdentity(client)
-      return E.isLeft(identity) ? identity.left : programRefusal(env, identity.right, remote)
+    all,
+    isKnownActive: (client) => active.has(client),
+    whyInactive: async (client, millis = ACTIVE_WAIT_MILLIS) => {
+      if (active.has(client)) return undefined
+      const why = await Promise.race([checkActive(client, millis), timeOut(env, client, millis)])
+      if (why === undefined) active.add(client)
+      return why
+    },
+    listenerIdentity: async (client) => {
+      const known = listenerIdentities.get(client)
+      return known === undefined ? certify(client) : E.right(known)
+    },
+    programsBeside: (client) =>
+      [...programs].reduce((sum, [other, own]) => (other.clusterId() === client.clusterId() ? sum + own : sum), 0),
+    addProgram: (client) => {
+      let isCounted = true
+      count(client, 1)
+      return () => {
+        if (isCounted) count(client, -1)
+        isCounted = false
+      }
     },
     close: async () => {
-      await Promise.all([...clients.values()].map((client) => client.close()))
-      clients.clear()
+      await Promise.all(all().map((client) => client.close()))
+      entries.clear()
     },
   }
 }

@@ -1,14 +1,22 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClusterClient, LibrarySettings } from '@hsmlab/client'
+import type { ClusterClient } from '@hsmlab/client'
+import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ClientTool, HasBus, HasClientFiles, HasClock, HasCryptoEngine, HasLogger } from '@hsmlab/ports'
 import type { ClusterClients } from './cluster-clients.ts'
-import { type ConfigurationProblem, type ConfiguredClient, configuredClients } from './configured-clusters.ts'
+import {
+  type Authority,
+  type ConfigurationProblem,
+  type ConfiguredClient,
+  configuredClients,
+  unconfigured,
+} from './configured-clusters.ts'
 import { rememberClusters } from './known-clusters.ts'
-import { type OwnSettings, withOwnSettings } from './own-settings.ts'
+import { ownClients, type OwnSettings, type RemoteProgram } from './own-settings.ts'
 import { noCluster, notActivated } from './why-no-cluster.ts'
 
-/** A cluster's client, with the library settings of the tool that uses it. */
-export type SelectedCluster = Readonly<{ client: ClusterClient; library: LibrarySettings }>
+/** A cluster's shared client, with the settings of one program. `certificates` is that program's chain in PEM. */
+export type SelectedCluster = Omit<ConfiguredClient, 'settings'> &
+  Readonly<{ client: ClusterClient; certificates: string | undefined }>
 
 type Preferences = Readonly<{
   /** Receives a hint for the user if there are several clusters and none is configured. */
@@ -17,6 +25,8 @@ type Preferences = Readonly<{
   wanted?: string | undefined
   /** The program's own settings file, which overrides the configuration of this machine. */
   own?: OwnSettings | undefined
+  /** Set for a program on the network. It never gets the certificate or the addresses of this machine's settings. */
+  remote?: RemoteProgram | undefined
 }>
 
 /** Decides which clusters a client tool uses. */
@@ -29,6 +39,8 @@ export interface ClusterSelector {
   /** The message for the user when `select` has found no cluster. */
   readonly whyNoCluster: () => Promise<string>
 }
+
+const NO_SETTINGS = utf8Bytes('{}')
 
 /** Returns the first activated cluster. An unreachable cluster is not skipped, because its programs would silently switch clusters. */
 const defaultCluster = async (
@@ -58,7 +70,7 @@ const chooser =
 
 export const clusterSelector = (
   env: HasBus & HasClientFiles & HasClock & HasCryptoEngine & HasLogger,
-  controllerKey: Uint8Array,
+  { controllerKey, isOwnAddress }: Pick<Authority, 'controllerKey' | 'isOwnAddress'>,
   clients: ClusterClients,
 ): ClusterSelector => {
   const knownClusters = rememberClusters(env, controllerKey)
@@ -72,14 +84,24 @@ export const clusterSelector = (
 
   return {
     select: async (tool, preferences = {}) => {
-      const { own } = preferences
-      const authority = { controllerKey, knownClusters, choose: chooser(clients, tool, preferences) }
-      const present = await configuredClients(env, authority, tool, warn)
-      const configured =
-        E.isLeft(present) || own === undefined ? present : await withOwnSettings(authority, tool, present.right, own)
+      const { remote, own = remote && NO_SETTINGS } = preferences
+      const authority = { controllerKey, isOwnAddress, knownClusters, choose: chooser(clients, tool, preferences) }
+      const ofDataFolder = () => configuredClients(env, authority, tool, warn)
+      // An error in the data folder's settings must not stop a program that has its own.
+      const defaults = async (): Promise<ReadonlyArray<ConfiguredClient>> => {
+        const present = await ofDataFolder()
+        return E.isRight(present) ? present.right : unconfigured(authority, tool)
+      }
+      const configured = await (own === undefined
+        ? ofDataFolder()
+        : ownClients(env, authority, { tool, own, remote }, defaults))
       if (E.isLeft(configured)) return configured
       return E.right(
-        configured.right.map(({ settings, library }) => ({ client: clients.clientFor(settings), library })),
+        configured.right.map(({ settings, ...program }) => ({
+          ...program,
+          client: clients.clientFor(settings),
+          certificates: settings.credentials?.certificates,
+        })),
       )
     },
     whyNoCluster: async () => noCluster(await knownClusters.ids()),

@@ -6,66 +6,109 @@ import {
   readClientConfiguration,
   unnamedCluster,
 } from '@hsmlab/client'
-import { utf8Bytes } from '@hsmlab/event-sourcing'
-import type { ClientTool } from '@hsmlab/ports'
+import { utf8Text } from '@hsmlab/event-sourcing'
+import type { ClientCredentials, ClientTool, HasClientFiles } from '@hsmlab/ports'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
+import { clusterAt, hsmAddressesOf } from './configured-addresses.ts'
 import type { Authority, ConfigurationProblem, ConfiguredClient } from './configured-clusters.ts'
 
 /** The bytes of a settings file sent by a program. A library appends its tool name and the file's path, each after a zero byte. */
 export type OwnSettings = Uint8Array
 
-type Origin = Readonly<{ bytes: Uint8Array; isOfJava: boolean; name: string }>
+/** A program that connects over the network. `credentials` stand for the certificate of its TLS connection, if it presented one. */
+export type RemoteProgram = Readonly<{ credentials: ClientCredentials | undefined }>
 
-const originOf = (own: OwnSettings, tool: ClientTool): Origin => {
+export type Program = Readonly<{ tool: ClientTool; own: OwnSettings; remote: RemoteProgram | undefined }>
+
+type Origin = Readonly<{ bytes: Uint8Array; tool: ClientTool; name: string }>
+
+/** The clusters of the data folder's settings. They are read only for a program that names no cluster. */
+type Defaults = () => Promise<ReadonlyArray<ConfiguredClient>>
+
+const TOOLS: ReadonlyArray<ClientTool> = ['pkcs11', 'cli', 'jce', 'dyn', 'openssl-provider', 'ksp']
+
+const originOf = ({ own, tool }: Program): Origin => {
   const second = own.lastIndexOf(0)
   const first = second < 1 ? -1 : own.lastIndexOf(0, second - 1)
   const path = readText(own.subarray(second + 1))
-  if (first < 0 || E.isLeft(path)) return { bytes: own, isOfJava: false, name: `cloudhsm-${tool}.cfg` }
-  const isOfJava = own.subarray(first + 1, second).join() === utf8Bytes('jce').join()
-  return { bytes: own.subarray(0, first), isOfJava, name: path.right }
+  if (first < 0 || E.isLeft(path)) return { bytes: own, tool, name: `cloudhsm-${tool}.cfg` }
+  const named = utf8Text(own.subarray(first + 1, second))
+  return { bytes: own.subarray(0, first), tool: TOOLS.find((one) => one === named) ?? tool, name: path.right }
 }
 
-const clusterOf = async (
-  { controllerKey, knownClusters }: Authority,
-  present: ReadonlyArray<ConfiguredClient>,
-  { cluster: { cluster_id: clusterId } }: ConfiguredCluster,
-): Promise<E.Either<ConfigurationProblem, ConfiguredClient | undefined>> => {
-  const found = clusterId === undefined ? present[0] : present.find(({ settings }) => settings.clusterId === clusterId)
-  if (found !== undefined || clusterId === undefined) return E.right(found)
+/** Relative paths start at the parent of the settings file's folder. */
+const pathFrom = (settingsPath: string, path: string): string =>
+  /^(?:[/\\~]|[a-z]:)/i.test(path) ? path : `${settingsPath}/../../${path}`
+
+/**
+ * A program on the socket has its files on this machine. If they cannot be read, as from a container, the program starts without a
+ * certificate, and a refusal gives the reason.
+ */
+const certificateOf = async (
+  { clientFiles }: HasClientFiles,
+  { name }: Origin,
+  remote: RemoteProgram | undefined,
+  { cluster: { client_cert_path: certificatePath, client_key_path: keyPath } }: ConfiguredCluster,
+): Promise<Readonly<{ credentials?: ClientCredentials | undefined; whyNoCertificate?: string }>> => {
+  if (remote !== undefined) return remote
+  if (certificatePath === undefined || keyPath === undefined) return {}
+  const read = await clientFiles.credentials(pathFrom(name, certificatePath), pathFrom(name, keyPath))
+  return E.isLeft(read) ? { whyNoCertificate: read.left } : { credentials: read.right }
+}
+
+type Target = Pick<ConfiguredClient['settings'], 'servers' | 'hsmCaCertificate' | 'controllerKey' | 'clusterId'>
+
+/** The id selects the cluster, else the HSM addresses, else the settings of the data folder. */
+const targetOf = async (
+  authority: Authority,
+  defaults: Defaults,
+  named: string | undefined,
+  addresses: ReadonlyArray<string>,
+): Promise<E.Either<ConfigurationProblem, Target | undefined>> => {
+  const { controllerKey, knownClusters } = authority
+  const usual = named === undefined ? (await defaults())[0]?.settings : undefined
+  const clusterId = named ?? (await clusterAt(authority, addresses, (id) => id === usual?.clusterId))
+  if (clusterId === undefined || clusterId === usual?.clusterId) {
+    if (usual === undefined) return E.right(undefined)
+    const { credentials: _ofDataFolder, ...target } = usual
+    return E.right(target)
+  }
   const hsmCaCertificate = await knownClusters.customerCa(clusterId)
   if (hsmCaCertificate === undefined) return E.left(`There is no cluster ${clusterId} here`)
-  const settings = { servers: [], hsmCaCertificate, controllerKey, clusterId, retryMode: 'standard' } as const
-  return E.right({ settings, library: librarySettings() })
+  return E.right({ servers: [], hsmCaCertificate, controllerKey, clusterId })
 }
 
 /**
- * Applies a program's settings file to the clusters configured here. Its cluster ids and options take effect. Its addresses and paths refer
- * to the program's machine, and are ignored.
+ * Returns the clusters of a program's own settings file, with its own addresses, certificate and options. The file's `hsm_ca_file` is for
+ * the program's TLS connection, and is ignored here.
  */
-export const withOwnSettings = async (
+export const ownClients = async (
+  env: HasClientFiles,
   authority: Authority,
-  tool: ClientTool,
-  present: ReadonlyArray<ConfiguredClient>,
-  own: OwnSettings,
+  program: Program,
+  defaults: Defaults,
 ): Promise<E.Either<ConfigurationProblem, ReadonlyArray<ConfiguredClient>>> => {
-  const { bytes, isOfJava, name } = originOf(own, tool)
-  const text = readText(bytes)
+  const origin = originOf(program)
+  const { tool, name } = origin
+  const text = readText(origin.bytes)
   const read = E.isLeft(text) ? text : readClientConfiguration(text.right)
-  if (E.isLeft(read)) {
-    return E.mapLeft((problem: FileProblem) => problemText(name, [problem]))(read)
-  }
-  const { clusters: all } = read.right.configuration
-  // The JCE provider uses one cluster, and its key store copies session keys to persist them.
-  const clusters = isOfJava ? [all[0] ?? unnamedCluster('')] : all
-  if (clusters.length === 0) return E.right(present)
+  if (E.isLeft(read)) return E.mapLeft((problem: FileProblem) => problemText(name, [problem]))(read)
+  const [first = unnamedCluster(''), ...others] = read.right.configuration.clusters
   const clients: ConfiguredClient[] = []
-  for (const configured of clusters) {
-    const client = await clusterOf(authority, present, configured)
-    if (E.isLeft(client)) return client
-    if (client.right === undefined) continue
+  // The JCE provider uses one cluster, and its key store copies session keys to persist them.
+  for (const configured of tool === 'jce' ? [first] : [first, ...others]) {
+    const addresses = await hsmAddressesOf(authority, configured, program.remote === undefined ? 'socket' : 'network')
+    const target = await targetOf(authority, defaults, configured.cluster.cluster_id, addresses)
+    if (E.isLeft(target)) return target
+    if (target.right === undefined) continue
+    const { credentials, whyNoCertificate } = await certificateOf(env, origin, program.remote, configured)
     const { retryMode } = clientSettings(configured, '')
-    const library = librarySettings({ ...configured.cluster.options, ...(isOfJava && { enable_copy_object: true }) })
-    clients.push({ settings: { ...client.right.settings, retryMode }, library })
+    const settings = { ...target.right, retryMode, ...(credentials && { credentials }) }
+    const library = librarySettings({
+      ...configured.cluster.options,
+      ...(tool === 'jce' && { enable_copy_object: true }),
+    })
+    clients.push({ settings, library, addresses, tool, whyNoCertificate })
   }
   return E.right(clients)
 }

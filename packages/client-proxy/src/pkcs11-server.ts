@@ -1,12 +1,12 @@
 import { servePkcs11 } from '@hsmlab/pkcs11-server/p11-kit'
 import type { ByteReceiver, ByteServer, Logger, Tracer } from '@hsmlab/ports'
 import { callLog, errorLine } from './call-log.ts'
-import type { RemoteProgram } from './admit-program.ts'
 import type { ClientProxy } from './client-proxy.ts'
+import type { RemoteProgram } from './own-settings.ts'
 
 /**
- * Serves PKCS#11 programs on p11-kit's socket. A program gets the clusters and settings that apply when it connects, and its requests are
- * buffered until these are loaded. `remote` is set for a program on the network.
+ * Serves PKCS#11 programs on p11-kit's socket. A program gets the clusters and settings that apply when it calls C_Initialize. Its
+ * requests are buffered until its log is open. `remote` is set for a program on the network.
  */
 export const pkcs11Server =
   (proxy: ClientProxy, logger: Logger, tracer?: Tracer, remote?: RemoteProgram): ByteServer =>
@@ -17,11 +17,14 @@ export const pkcs11Server =
 
     const open = async (): Promise<void> => {
       const log = await proxy.programLog()
-      const cryptoki = await proxy.cryptoki(log, remote)
       if (closed) return
-      const own = { open: (settings: Uint8Array) => proxy.cryptoki(log, remote, settings), logLine: errorLine }
+      const own = {
+        open: (settings: Uint8Array | undefined, isResumed: boolean) =>
+          proxy.cryptoki({ log, remote, own: settings, isResumed }),
+        logLine: errorLine,
+      }
       receiver = servePkcs11(
-        () => cryptoki,
+        proxy.uninitialized,
         logger,
         { tracer, callTracker: proxy.callTracker, watch: proxy.watch },
         callLog(log),

@@ -6,6 +6,7 @@ import type {
   KeyQuorum,
   KeyRecord,
   KeyTemplate,
+  MtlsPolicy,
 } from '@hsmlab/domain/hsm'
 import type { HsmId, KeyHandle, Username } from '@hsmlab/domain'
 import type { Base64 } from '@hsmlab/event-sourcing'
@@ -237,6 +238,8 @@ export type HsmConnection = Readonly<{
   hsmId: HsmId
   availabilityZone: string
   connected: boolean
+  /** The HSM responds, but refuses the client's certificate. */
+  isRefused: boolean
   serving: boolean
   silence: number
   outstanding: number
@@ -273,6 +276,9 @@ export type ConnectedApplication = Readonly<{
   failed: number
 }>
 
+/** An HSM at the start of a program. `mtls` is missing if the HSM is unreachable, or has just shown that it accepts the client. */
+export type GreetedHsm = Readonly<{ address: string; isReachable: boolean; mtls?: MtlsPolicy }>
+
 /** One cluster, as a PKCS#11 slot or a CLI uses it. */
 export interface ClusterClient {
   /** `undefined` until the cluster has been found. */
@@ -282,6 +288,11 @@ export interface ClusterClient {
   /** The programs that use the cluster or have used it, with the number of their calls. */
   readonly applications: () => ReadonlyArray<ConnectedApplication>
   readonly openApplication: (name: string, settings: ApplicationSettings) => Application
+  /** Lists the HSMs for the admission of a program. Waits up to `millis` for responses, unless `isEnough` accepts the list earlier. */
+  readonly greetHsms: (
+    isEnough: (hsms: ReadonlyArray<GreetedHsm>) => boolean,
+    millis: number,
+  ) => Promise<ReadonlyArray<GreetedHsm>>
   /** Gets the certificates of the instance's TLS listener from the first HSM that responds. */
   readonly certifyListener: () => ClientResult<ListenerIdentity>
   readonly close: () => Promise<void>

@@ -25,7 +25,10 @@ const port = written(t.number, (given) =>
 const keyword = <Keywords extends Record<string, unknown>>(keywords: Keywords, expected: string) =>
   written(t.keyof(keywords, expected), asText)
 
-const Server = t.type({ hostname: t.string, port, enable: flag }, 'an object')
+const Endpoint = t.type({ hostname: t.string, port, enable: flag }, 'an object')
+/** `listener` marks hsmlab's own listener at an address that a simulated HSM could have. */
+const Marks = t.partial({ listener: flag }, 'an object')
+const Server = t.intersection([Endpoint, Marks], 'an object')
 
 /** Options that the client uses, and options that it only keeps in the file. */
 const Options = t.partial(
@@ -54,6 +57,8 @@ const Trusted = t.type({ hsm_ca_file: t.string, servers: t.readonlyArray(Server,
 const Named = t.partial(
   {
     cluster_id: ClusterIdCodec,
+    /** The HSM addresses that the user gave to a configure tool, if `servers` has hsmlab's listener in their place. */
+    hsm_addresses: t.readonlyArray(t.string, 'a list'),
     client_cert_path: t.string,
     client_key_path: t.string,
     options: Options,
@@ -79,7 +84,7 @@ export const ClientLogging = t.partial(
 
 /**
  * `cloudhsm-pkcs11.cfg` and `cloudhsm-cli.cfg` as AWS's configure tools write them. The names `cluster_id` and `default_retry_mode` are our
- * own, because no public file shows AWS's names. `enable_copy_object`, `disable_non_private_keys` and the values of `aes_key_wrap_mapping`
+ * own, because no public file shows AWS's names. `hsm_addresses`, `listener`, `enable_copy_object`, `disable_non_private_keys` and the values of `aes_key_wrap_mapping`
  * exist only in hsmlab.
  */
 export const ClientConfiguration = t.type(
@@ -93,7 +98,7 @@ export const SETTINGS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '': Object.keys(ClientConfiguration.props),
   'clusters.*': Object.keys(ConfiguredCluster.props),
   'clusters.*.cluster': Object.keys({ ...Trusted.props, ...Named.props }),
-  'clusters.*.cluster.servers.*': Object.keys(Server.props),
+  'clusters.*.cluster.servers.*': Object.keys({ ...Endpoint.props, ...Marks.props }),
   'clusters.*.cluster.options': Object.keys(Options.props),
   logging: Object.keys(ClientLogging.props),
 }

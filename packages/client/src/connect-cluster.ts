@@ -3,8 +3,8 @@ import { abandonCalls, callLost, callReplied, retryParked } from './application/
 import { linkJoined, linkLeft, linkOpened, restoreSessions } from './application/members-changed.ts'
 import { openApplication } from './application/open-application.ts'
 import { bootstrap, needsBootstrap } from './cluster/bootstrap.ts'
-import { certifyListener } from './cluster/certify-listener.ts'
 import { lookForFullDisks } from './cluster/full-disks.ts'
+import { certifyListener, greetHsms } from './cluster/greet-hsms.ts'
 import { askMembership, type MemberEvents, startConnecting, applyMembership } from './cluster/members.ts'
 import { anyAlive } from './cluster/reach.ts'
 import { notifyWaiters } from './cluster/waiters.ts'
@@ -85,6 +85,7 @@ const connectionOf = (link: Link): HsmConnection => ({
   hsmId: link.member.hsmId,
   availabilityZone: link.member.availabilityZone,
   connected: link.alive,
+  isRefused: link.refusal !== undefined,
   serving: link.alive && link.serving,
   silence: link.silence,
   outstanding: link.pending.size,
@@ -133,6 +134,10 @@ export const connectCluster = (env: ClientEnv, settings: ClusterSettings): Clust
       }
       open.add(close)
       return { ...application, close }
+    },
+    greetHsms: (isEnough, millis) => {
+      ticker.wake()
+      return greetHsms(cluster, isEnough, millis)
     },
     certifyListener: () => {
       ticker.wake()

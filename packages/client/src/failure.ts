@@ -2,6 +2,7 @@ import type { KeyHandle } from '@hsmlab/domain'
 import { NO_OBJECT } from '@hsmlab/domain/hsm'
 import { CKR, type CkrName, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { bodyReason } from '@hsmlab/protocol'
+import { isRefused } from './cluster/reach.ts'
 import { AVAILABILITY_HOLDERS, THROTTLED } from './limits.ts'
 import type { Cluster } from './state.ts'
 
@@ -38,7 +39,13 @@ export const withFullDisks = ({ links, fullDisks }: Cluster, failure: Rejection)
 }
 
 const UNREACHABLE = rejection('CKR_DEVICE_ERROR', 'No HSM of the cluster can be reached.', SEE_STATUS)
-export const unreachableFailure = (cluster: Cluster): Rejection => withFullDisks(cluster, UNREACHABLE)
+const DISCONNECTED = rejection(
+  'CKR_DEVICE_ERROR',
+  `${UNREACHABLE.message} The HSMs enforce mTLS, and the program has no valid certificate from a registered trust anchor.`,
+  'Give the configure tool of the client a valid certificate with --client-cert-hsm-tls-file and --client-key-hsm-tls-file, and restart the program.',
+)
+export const unreachableFailure = (cluster: Cluster): Rejection =>
+  isRefused(cluster) ? DISCONNECTED : withFullDisks(cluster, UNREACHABLE)
 export const isUnreachable = ({ message }: Rejection): boolean => message.startsWith(UNREACHABLE.message)
 
 export const holdersUnreachableFailure = rejection(

@@ -31,6 +31,7 @@ export type {
   ClusterSettings,
   ClusterUser,
   GenerateOptions,
+  GreetedHsm,
   OperationTraffic,
   LibrarySettings,
 } from './api.ts'

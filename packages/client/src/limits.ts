@@ -54,8 +54,8 @@ export const CALLS_MAX = 16_384
 export const CALLS_IN_FRAME_MAX = 8
 /** After this many calls an application counts as a busy loop, and its calls within one tick may all go to one HSM. */
 export const CALLS_OF_LOOP = 60
-/** The maximum number of applications (PKCS#11 connections and command-line tools) per client. */
-export const APPLICATIONS_MAX = 1_024
+/** The maximum number of applications (PKCS#11 connections and command-line tools) per client: as many as an HSM has sessions. */
+export const APPLICATIONS_MAX = 2_048
 /** The maximum number of cached key placements. The oldest entries are evicted first. */
 export const PLACEMENTS_MAX = 65_536
 /** The interval at which a key in use is looked for on HSMs that are not known to have it, such as a new HSM. */

@@ -16,7 +16,7 @@ import type {
   Subject,
   TraceContext,
 } from '@hsmlab/ports'
-import type { LoggedInRole, Member, Membership, Role } from '@hsmlab/protocol'
+import type { ListenerIdentity, LoggedInRole, Member, Membership, Role } from '@hsmlab/protocol'
 import type { CallHold } from './call-hold.ts'
 import type { CallTracker, CallNotes, HsmAttempt } from './calls/call-notes.ts'
 import type { ClusterSettings } from './api.ts'
@@ -143,6 +143,8 @@ export type Link = {
   connecting: boolean
   /** The first connection attempt has succeeded or failed. */
   attempted: boolean
+  /** Set if the HSM refused the client's certificate at the latest attempt. */
+  refusal: ListenerIdentity | undefined
   connectAt: number
   connectWait: number
   closed: boolean

@@ -16,3 +16,13 @@ export {
   type Username,
   UsernameCodec,
 } from './identifiers.ts'
+export {
+  acceptsCertificate,
+  type AdmissionRefusal,
+  admissionRefusal,
+  type CertificateStatus,
+  type HsmAtStart,
+  isDefaultHsmAddress,
+  PROGRAMS_MAX,
+  type ProgramStart,
+} from './admission.ts'

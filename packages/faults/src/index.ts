@@ -2,3 +2,4 @@ export { type FaultyHsmNode, faultyHsmNode, type FaultyService, faultyService } 
 export { gatedBytes, gatedHttp, gatedLines } from './gated-servers.ts'
 export { type CallProfiler, callProfiler } from './profile/call-profiler.ts'
 export { watchCalls } from './watch-calls.ts'
+export { startFaults } from './start-faults.ts'

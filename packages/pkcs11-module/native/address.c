@@ -30,9 +30,14 @@ static place_t place_of_product(const char *data, char path[PATH_ROOM]) {
   return join(path, data, "pkcs11.sock") && exists(path) ? SOCKET : NOWHERE;
 }
 
-static bool names_servers(const char *configuration) {
+/* With `is_instance_near`, the addresses of simulated HSMs do not count, because that instance resolves them. */
+static bool names_servers(const char *configuration, bool is_instance_near) {
   remote_t *remote = malloc(sizeof *remote);
-  bool named = remote != NULL && read_remote(configuration, 0, remote);
+  bool named = false;
+  for (size_t cluster = 0; remote != NULL && !named && cluster < count_remotes(configuration); cluster++) {
+    if (!read_remote(configuration, cluster, remote)) break;
+    for (size_t i = 0; i < remote->server_count; i++) named = named || !is_instance_near || !remote->servers[i].is_simulated;
+  }
   free(remote);
   return named;
 }
@@ -125,7 +130,7 @@ static place_t find_place(char path[PATH_ROOM]) {
   bool is_chosen = has_data && is_data_named() && (is_product(data) || !exists_in(data, "etc/" SETTINGS_NAME));
   if (!is_chosen && has_settings) {
     if (find_product_of(path, beside)) return place_of_product(beside, path);
-    if (names_servers(path)) return NETWORK;
+    if (names_servers(path, has_data && is_product(data))) return NETWORK;
   }
   return has_data ? place_of_product(data, path) : NOWHERE;
 }

@@ -58,6 +58,32 @@ static void read_path(const char *configuration, const char *value, const char *
   else *resolved = '\0';
 }
 
+/* Whether an HSM in a default subnet can have the address: 10.0.1.4 to 10.0.15.254. */
+static bool read_hsm_address(const char *name, uint8_t address[4]) {
+  unsigned parts[4] = { 0 };
+  size_t last = 0;
+  for (const char *at = name; *at != '\0'; at++) {
+    if (*at == '.' && last < 3) last++;
+    else if (*at >= '0' && *at <= '9' && parts[last] < 100) parts[last] = parts[last] * 10 + (unsigned)(*at - '0');
+    else return false;
+  }
+  for (size_t i = 0; i < 4; i++) address[i] = (uint8_t)parts[i];
+  return parts[0] == 10 && parts[1] == 0 && parts[2] >= 1 && parts[2] <= 15 && parts[3] >= 4 && parts[3] <= 254;
+}
+
+static bool is_endpoint_host(const char *name) {
+  char url[PATH_ROOM];
+  const char *host = read_variable("AWS_ENDPOINT_URL", url) ? strstr(url, "//") : NULL;
+  return host != NULL && strcspn(host + 2, ":/") == strlen(name) && strncmp(host + 2, name, strlen(name)) == 0;
+}
+
+/* The rule of all clients (docs/decisions/0039-each-program-is-admitted-on-its-own.md). */
+static bool is_simulated(const char *name, const char *listener) {
+  uint8_t address[4];
+  bool is_marked = listener != NULL && !json_is_false(listener) && *listener != 'n';
+  return read_hsm_address(name, address) && !is_marked && !is_endpoint_host(name) && !is_own_address(address);
+}
+
 static void read_servers(const char *servers, remote_t *remote) {
   for (const char *each = json_first(servers); each != NULL; each = json_next(each)) {
     server_t *server = &remote->servers[remote->server_count];
@@ -67,6 +93,7 @@ static void read_servers(const char *servers, remote_t *remote) {
     if (!json_text(json_member(each, "port"), server->port, sizeof server->port)) strcpy(server->port, "2223");
     /* Drops a decimal fraction, because spreadsheets write the port as 2223.0. */
     server->port[strcspn(server->port, ".")] = '\0';
+    server->is_simulated = is_simulated(server->name, json_member(each, "listener"));
     remote->server_count++;
   }
 }

@@ -8,6 +8,8 @@ enum { SERVERS_MAX = 28, CLUSTERS_MAX = 64 };
 
 typedef struct {
   char name[256], port[8];
+  /* The address stands for a simulated HSM. It is never dialled, because a real HSM may have it in the user's network. */
+  bool is_simulated;
 } server_t;
 
 /* The files are PEM. The client's paths are empty if it has no certificate. */

@@ -18,6 +18,8 @@ typedef struct {
   link_t *current;
   /* The end of the reconnect back-off, on the monotonic clock. */
   int64_t look_again_at_nanos;
+  /* The server answered the latest attempt, but did not admit the program. */
+  bool is_refused;
 } line_t;
 
 static line_t lines[CLUSTERS_MAX] = { [0 ... CLUSTERS_MAX - 1] = { .lock = MUTEX_INITIALIZER } };
@@ -66,23 +68,24 @@ static void put_seed_and_settings(message_t *request, size_t cluster) {
 }
 
 /* Writes a frame header with the program's file name in its options. The server counts key uses under that name. */
-static void put_header_and_program(message_t *request) {
-  static const char option[] = "program ";
+static void put_header_and_program(message_t *request, bool is_resumed) {
+  const char *option = is_resumed ? "resumed program " : "program ";
   char path[PATH_ROOM];
   const char *name = find_program(path) ? name_in(path) : "";
   size_t name_length = strlen(name) < NAME_LENGTH_MAX ? strlen(name) : NAME_LENGTH_MAX;
   put_u32(request, 0);
-  put_u32(request, (uint32_t)(sizeof option - 1 + name_length));
+  put_u32(request, (uint32_t)(strlen(option) + name_length));
   put_u32(request, 0);
-  put_bytes(request, option, sizeof option - 1);
+  put_bytes(request, option, strlen(option));
   put_bytes(request, name, name_length);
 }
 
-static bool greet(connection_t *connection, size_t cluster) {
+/* `is_resumed`: the program had a connection before, so the server does not treat this one as a start. */
+static bool greet(connection_t *connection, size_t cluster, bool is_resumed) {
   message_t request, answer;
   message_start(&request);
   message_start(&answer);
-  put_header_and_program(&request);
+  put_header_and_program(&request, is_resumed);
   put_u32(&request, INITIALIZE);
   put_u8(&request, 1);
   put_string(&request, HANDSHAKE, sizeof HANDSHAKE - 1);
@@ -91,7 +94,10 @@ static bool greet(connection_t *connection, size_t cluster) {
   put_seed_and_settings(&request, cluster);
   bool answered = connection_exchange(connection, &request, &answer, GREETING_SECONDS_MAX) == ANSWERED;
   reader_t reader = { answer.bytes, answer.bytes + answer.length, false };
-  bool welcome = answered && get_u32(&reader) == INITIALIZE && reader.at == reader.end;
+  uint32_t number = answered ? get_u32(&reader) : UINT32_MAX;
+  bool welcome = number == INITIALIZE && reader.at == reader.end;
+  lines[cluster].is_refused = number == 0 && get_u64(&reader) == CKR_GENERAL_ERROR;
+  if (lines[cluster].is_refused) tell_reason(&reader);
   message_end(&request);
   message_end(&answer);
   return welcome;
@@ -115,7 +121,7 @@ static link_t *link_new(size_t cluster, const link_t *broken) {
   if (broken != NULL) sessions_share(broken->sessions);
   wire_t wire;
   if (link->sessions != NULL && connect_to_product(cluster, &wire)) link->connection = connection_open(wire);
-  if (link->connection != NULL && greet(link->connection, cluster)) {
+  if (link->connection != NULL && greet(link->connection, cluster, broken != NULL)) {
     atomic_store(&link->users, 1); /* The reference held by `current`. */
     return link;
   }
@@ -140,12 +146,13 @@ static void drop_current(line_t *line) {
 static CK_RV connect_line(line_t *line) {
   int64_t begin = now_nanos();
   keep_reason("", 0);
+  line->is_refused = false;
   link_t *next = link_new((size_t)(line - lines), line->current);
   if (next == NULL) {
     int64_t end = now_nanos();
     line->look_again_at_nanos = end + (end - begin) * PAUSE_FACTOR;
     const char *why = *last_reason() != '\0' ? last_reason() : "it does not answer. See whether it runs: hsmlab status";
-    return refusal(CKR_DEVICE_ERROR, "There is no connection to hsmlab: %s", why);
+    return refusal(CKR_DEVICE_ERROR, "%s%s", line->is_refused ? "" : "There is no connection to hsmlab: ", why);
   }
   drop_current(line);
   line->current = next;
@@ -240,7 +247,7 @@ static CK_RV begin_links(void) {
   problem_t problem = draw_random(object_seed, sizeof object_seed);
   if (problem != 0) return refusal(CKR_GENERAL_ERROR, "The system gives no random bytes: %s", explain_problem(problem, text));
   if (connect_all()) return CKR_OK;
-  if (!is_product_remote()) tell_no_product();
+  if (!is_product_remote() && !lines[0].is_refused) tell_no_product();
   return refusal(CKR_GENERAL_ERROR, "%s", last_reason());
 }
 

@@ -9,6 +9,11 @@
 enum { WHY_ROOM = 512 };
 
 static bool connect_to(const remote_t *remote, const server_t *server, wire_t *wire, char why[WHY_ROOM]) {
+  if (server->is_simulated) {
+    strcpy(why, "this is the address of a simulated HSM, which is never dialled. Set HSMLAB_DATA, or name the address of hsmlab up "
+                "--listen with: " CONFIGURE_TOOL " -a ADDRESS. If hsmlab does listen there, add --listener");
+    return false;
+  }
   connected_t connected = stream_open_to(server->name, server->port, &wire->stream, why, EXPLANATION_ROOM);
   if (connected == NOT_CONNECTED) strcat(why, ". Does hsmlab up --listen run there?");
   if (connected != CONNECTED) return false;

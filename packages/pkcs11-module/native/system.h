@@ -103,6 +103,8 @@ bool stream_open_here(const char *path, stream_t *stream, char *why, size_t room
 /* Connects over TCP. On failure, `why` has the reason. */
 typedef enum { CONNECTED, UNKNOWN_HOST, NOT_CONNECTED } connected_t;
 connected_t stream_open_to(const char *host, const char *port, stream_t *stream, char *why, size_t room);
+/* Whether a network interface of this machine has the IPv4 address. Sends nothing. */
+bool is_own_address(const uint8_t address[4]);
 /* Returns how many bytes may have been sent. If that is less than `length`, the stream is unusable. */
 size_t stream_send(const stream_t *stream, const void *bytes, size_t length, int64_t deadline_nanos);
 /* Waits up to one second. Returns the number of bytes, 0 on timeout, or -1 if the stream has ended. */

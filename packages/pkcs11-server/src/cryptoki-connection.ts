@@ -24,6 +24,7 @@ export interface CryptokiConnection {
    * each part as a complete operation.
    */
   readonly markLaterPart: (session: number) => void
+  readonly isInitialized: () => boolean
   readonly isLaterPart: (session: number) => boolean
   readonly state: CallingProcess['state']
   /** Counts a leniency that the JCE provider has granted itself. Unknown names are ignored. */

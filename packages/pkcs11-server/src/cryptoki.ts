@@ -31,11 +31,13 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
   }
   return {
     lose: async (what) => (await Promise.all([...shared.programs].map((each) => lose(each, what)))).length,
-    openConnection: ({ clients, whyNone, settings, ofClusters = [] }) => {
+    openConnection: ({ clients, whyNone, refusal, release, settings, ofClusters = [] }) => {
       const connection: Connection = {
         shared,
         clients,
         whyNone,
+        refusal,
+        release,
         settings,
         ofClusters,
         program: undefined,
@@ -63,6 +65,7 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
           for (const { objects } of connection.tokens.values()) sessionKeys += objects.sessionObjectCount()
           return { program: connection.program, sessions: connection.sessions.size, sessionKeys }
         },
+        isInitialized: () => connection.initialized,
         isLaterPart: (handle) => connection.sessions.get(handle)?.isLaterPart === true,
         noteLeniency: (name) => {
           const leniency = LENIENCIES.find((each) => each === name)

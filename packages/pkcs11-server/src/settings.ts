@@ -1,5 +1,6 @@
 import { type ClusterClient, librarySettings, type LibrarySettings } from '@hsmlab/client'
 import type { CryptoEngine } from '@hsmlab/crypto'
+import type { Rejection } from '@hsmlab/pkcs11'
 import { LENIENT, type Logger, type Random, type Strictness } from '@hsmlab/ports'
 
 /**
@@ -39,6 +40,10 @@ export type CryptokiConfiguration = Readonly<{
   ofClusters?: ReadonlyArray<Partial<LibrarySettings>>
   /** Explains to the user why `clients` is empty. */
   whyNone?: string | undefined
+  /** Set if the program may not start. C_Initialize returns it. */
+  refusal?: Rejection | undefined
+  /** Called when the program finalizes the library or disconnects, possibly more than once. */
+  release?: () => void
 }>
 
 /** Sessions that one application may have open (CloudHSM User Guide, "Client SDK 5 PKCS #11 library"). */

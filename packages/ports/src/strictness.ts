@@ -2,6 +2,9 @@
 export const LENIENCIES = [
   'failover',
   'repeated-request',
+  'stale-address',
+  'start-without-hsm',
+  'connection-quota',
   'explicit-login',
   'second-provider',
   'session-callback',

@@ -1,6 +1,7 @@
 export {
   type Beat,
   BEAT_ROW_OPERATION,
+  CLOSING_ROW,
   type CryptoRequest,
   decodeBeat,
   decodeCryptoRequest,
@@ -45,6 +46,7 @@ export {
   channelPrologue,
   ClientProof,
   clientStatement,
+  listenerStatement,
   ClusterMemberships,
   HsmHello,
   PROXY_ID_SIZE,

@@ -1,4 +1,12 @@
-import { createECDH, createPrivateKey, createPublicKey, hkdfSync, type JsonWebKey, X509Certificate } from 'node:crypto'
+import {
+  createECDH,
+  createPrivateKey,
+  createPublicKey,
+  hkdfSync,
+  type JsonWebKey,
+  sign,
+  X509Certificate,
+} from 'node:crypto'
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema'
 import {
   AttributeTypeAndValue,
@@ -51,6 +59,13 @@ const derivePair = (storedKey: Uint8Array): Readonly<{ scalar: Uint8Array; point
 
 /** The public key for the HSMs to certify, derived from the private half of the client proxy's stored key. */
 export const listenerPublicKey = (storedKey: Uint8Array): Uint8Array => derivePair(storedKey).point
+
+/** Signs with the listener's key: ECDSA with SHA-256, in DER. */
+export const listenerSigner = (storedKey: Uint8Array): ((message: Uint8Array) => Uint8Array) => {
+  const { scalar, point } = derivePair(storedKey)
+  const key = createPrivateKey({ key: { ...publicJwk(point), d: raw(scalar) }, format: 'jwk' })
+  return (message) => sign('sha256', message, key)
+}
 
 /** RFC 3820 §3.4: the issuer's name and one more common name. */
 const nameUnder = (issuer: Name): Name => {

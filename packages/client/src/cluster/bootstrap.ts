@@ -8,7 +8,7 @@ import type { Cluster } from '../state.ts'
 import { trustFailureText } from '../trust/trust-failure.ts'
 import { verifyHello } from '../trust/verify-hello.ts'
 import { verifyMembership } from '../trust/verify-membership.ts'
-import { anyAlive } from './reach.ts'
+import { anyAlive, isRefused } from './reach.ts'
 import { notifyWaiters } from './waiters.ts'
 
 const NO_BYTES = new Uint8Array(0)
@@ -55,7 +55,7 @@ const newest = (memberships: ReadonlyArray<Membership | undefined>): Membership 
 }
 
 export const needsBootstrap = (cluster: Cluster): boolean =>
-  !cluster.bootstrapping && cluster.now >= cluster.bootstrapAt && !anyAlive(cluster)
+  !cluster.bootstrapping && cluster.now >= cluster.bootstrapAt && !anyAlive(cluster) && !isRefused(cluster)
 
 /**
  * Networks of different accounts and Regions may use the same addresses, so an HSM of another cluster may respond. The client then gets the

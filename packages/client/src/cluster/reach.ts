@@ -8,11 +8,16 @@ export const isReachable = ({ silence }: Link): boolean => silence < ABSENT_MILL
 
 export const anyAlive = ({ links }: Cluster): boolean => links.some(({ alive }) => alive)
 
+/** True if an HSM responds, but refuses the client's certificate. */
+export const isRefused = ({ links }: Cluster): boolean => links.some(({ refusal }) => refusal !== undefined)
+
 /**
  * True if the HSM has not responded but may still connect: shortly after a start, after it has joined, or after a total network failure.
  */
 export const mayConnect = ({ awakeSince, now }: Cluster, link: Link): boolean =>
-  !isReachable(link) && !(link.attempted && now - Math.max(awakeSince, link.joinedAt) >= ABSENT_MILLIS)
+  !isReachable(link) &&
+  link.refusal === undefined &&
+  !(link.attempted && now - Math.max(awakeSince, link.joinedAt) >= ABSENT_MILLIS)
 
 /** True if every silent HSM has had enough time to connect. */
 export const isReachSettled = (cluster: Cluster): boolean =>

@@ -8,8 +8,8 @@ export interface Ticker {
   readonly stop: () => void
 }
 
-const isSettled = ({ alive, serving, connecting, pending }: Link): boolean =>
-  alive && serving && !connecting && pending.size === 0
+const isSettled = ({ alive, serving, connecting, pending, refusal }: Link): boolean =>
+  ((alive && serving) || refusal !== undefined) && !connecting && pending.size === 0
 
 const hasNothingToDo = ({ applications, waiters, bootstrapping, links }: Cluster): boolean =>
   applications.size === 0 && waiters.length === 0 && !bootstrapping && links.length > 0 && links.every(isSettled)
@@ -47,7 +47,8 @@ export const startTicker = (cluster: Cluster, tick: () => void): Ticker => {
     if (!hasNothingToDo(cluster)) stayAwake(IDLE_AFTER_MILLIS)
     else if (!cluster.isIdle) {
       if (cluster.now >= idleAt) setIdle(true)
-    } else if (cluster.links.some(({ silence }) => silence > 0)) stayAwake(IDLE_RETRY_MILLIS)
+    } else if (cluster.links.some(({ silence, refusal }) => silence > 0 && refusal === undefined))
+      stayAwake(IDLE_RETRY_MILLIS)
     else next(KEEP_ALIVE_MILLIS, () => setIdle(true))
   }
   run()

@@ -1,8 +1,9 @@
+import * as E from 'fp-ts/lib/Either.js'
 import { channel, FRAME_OVERHEAD_BYTES, handshake, type Primitives } from '@hsmlab/crypto'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ClientCredentials } from '@hsmlab/ports'
-import { CHANNEL_ID_SIZE, channelPrologue, ClientProof, clientStatement } from '@hsmlab/protocol'
-import { writeBytes } from '../json.ts'
+import { CHANNEL_ID_SIZE, channelPrologue, ClientProof, clientStatement, ListenerIdentity } from '@hsmlab/protocol'
+import { readBytes, writeBytes } from '../json.ts'
 import type { FrameChannel } from '../state.ts'
 import type { KnownHsm } from '../trust/verify-hello.ts'
 
@@ -25,8 +26,8 @@ export const FRAME_OVERHEAD = CHANNEL_ID_SIZE + FRAME_OVERHEAD_BYTES
 export type Opening = Readonly<{
   /** The handshake request. */
   request: Uint8Array
-  /** Completes the channel with the HSM's reply. Returns `undefined` if the reply is not authentic. */
-  complete: (reply: Uint8Array) => FrameChannel | undefined
+  /** Completes the channel with the HSM's reply. Left: the HSM refuses the client's certificate. `undefined`: the reply is not authentic. */
+  complete: (reply: Uint8Array) => E.Either<ListenerIdentity, FrameChannel> | undefined
 }>
 
 const startsWith = (bytes: Uint8Array, prefix: Uint8Array): boolean => {
@@ -55,12 +56,17 @@ export const openChannel = (
   request.set(proxyId)
   request.set(first, proxyId.length)
 
-  const complete = (reply: Uint8Array): FrameChannel | undefined => {
+  const complete: Opening['complete'] = (reply) => {
     if (reply.length < CHANNEL_ID_SIZE) return undefined
     const channelId = reply.slice(0, CHANNEL_ID_SIZE)
-    if (noise.read(reply.subarray(CHANNEL_ID_SIZE)) === undefined) return undefined
+    const answer = noise.read(reply.subarray(CHANNEL_ID_SIZE))
+    if (answer === undefined) return undefined
+    if (answer.length > 0) {
+      const refusal = readBytes(ListenerIdentity, answer)
+      return refusal && E.left(refusal)
+    }
     const result = noise.result()
-    return result && frameChannel(channelId, channel(engine, result))
+    return result && E.right(frameChannel(channelId, channel(engine, result)))
   }
   return { request, complete }
 }

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import { type RequestFailure, sleep, subject } from '@hsmlab/ports'
-import { type Membership, subjects } from '@hsmlab/protocol'
+import { type ListenerIdentity, type Membership, subjects } from '@hsmlab/protocol'
 import { BEAT_MILLIS, CONNECT_MILLIS, RECONNECT_BACKOFF, RECONNECT_MILLIS, SUSPECT_MILLIS } from '../limits.ts'
 import type { Cluster, FrameChannel, Link } from '../state.ts'
 import { type TrustFailure, trustFailureText } from '../trust/trust-failure.ts'
@@ -14,8 +14,10 @@ const NO_BYTES = new Uint8Array(0)
 type ConnectFailure =
   | RequestFailure
   | TrustFailure
-  /** The HSM has no room for another client, or needs a trusted client certificate. */
+  /** The HSM has no room for another client. */
   | Tagged<'HandshakeRefused'>
+  /** The HSM enforces mTLS, and the client has no trusted certificate. */
+  | Tagged<'ClientRefused', { refusal: ListenerIdentity }>
   /** The reply to the handshake is not authentic. */
   | Tagged<'HandshakeForged'>
   /** The old channel works again. */
@@ -25,9 +27,11 @@ type ConnectFailure =
 /** A random time between half of `wait` and `wait`, so that many clients do not connect at once. */
 export const jittered = ({ env }: Cluster, wait: number): number => wait * (0.5 + (env.random.bytes(1)[0] ?? 0) / 512)
 
+/** An HSM that has refused the client is not asked again until a program needs it. */
 export const needsConnection = (cluster: Cluster, link: Link): boolean =>
   !link.closed &&
   !link.connecting &&
+  (link.refusal === undefined || cluster.applications.size > 0 || cluster.waiters.length > 0) &&
   cluster.now >= link.connectAt &&
   (link.channel === undefined || link.silence >= RECONNECT_MILLIS)
 
@@ -64,7 +68,8 @@ const makeChannel = async (
   if (reply.right.length === 0) return E.left({ _tag: 'HandshakeRefused' })
   const channel = complete(reply.right)
   if (channel === undefined) return E.left({ _tag: 'HandshakeForged' })
-  return link.closed ? E.left({ _tag: 'LinkClosed' }) : E.right(channel)
+  if (E.isLeft(channel)) return E.left({ _tag: 'ClientRefused', refusal: channel.left })
+  return link.closed ? E.left({ _tag: 'LinkClosed' }) : channel
 }
 
 const textOf = (why: ConnectFailure): string => (why._tag === 'CertificateRejected' ? trustFailureText(why) : why._tag)
@@ -80,6 +85,8 @@ export const connectLink = async (
   const channel = await makeChannel(cluster, link, learn)
   link.connecting = false
   link.attempted = true
+  const wasRefused = link.refusal !== undefined
+  link.refusal = E.isLeft(channel) && channel.left._tag === 'ClientRefused' ? channel.left.refusal : undefined
   if (E.isRight(channel)) {
     cluster.env.logger.log('info', 'channel to HSM opened', { hsmId: link.member.hsmId, channel: link.generation + 1 })
     installChannel(cluster, link, channel.right, events)
@@ -88,7 +95,7 @@ export const connectLink = async (
   link.connectAt = cluster.now + jittered(cluster, link.connectWait)
   link.connectWait = Math.min(link.connectWait * 2, RECONNECT_BACKOFF.max)
   const why = channel.left._tag
-  if (why === 'ChannelSurvived' || why === 'LinkClosed') return
+  if (why === 'ChannelSurvived' || why === 'LinkClosed' || (why === 'ClientRefused' && wasRefused)) return
   const anySucceeded = why !== 'NoResponder' && why !== 'RequestTimedOut' && why !== 'OutcomeUnknown'
   cluster.env.logger.log(anySucceeded ? 'warn' : 'debug', 'connection to HSM failed', {
     hsmId: link.member.hsmId,

@@ -2,6 +2,7 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import { scratchRoom } from '@hsmlab/crypto'
 import {
   BEAT_ROW_OPERATION,
+  CLOSING_ROW,
   decodeBeat,
   decodeReplies,
   encodeBeat,
@@ -60,6 +61,7 @@ export const createLink = (cluster: Cluster, member: Member, events: LinkEvents)
     asksMembership: false,
     connecting: false,
     attempted: false,
+    refusal: undefined,
     connectAt: 0,
     connectWait: RECONNECT_BACKOFF.first,
     closed: false,
@@ -200,6 +202,7 @@ const receive = (cluster: Cluster, link: Link, events: LinkEvents, frame: Uint8A
   markAlive(cluster, link)
   for (const reply of replies) {
     if (reply.requestId === 0) {
+      if (reply.ckr === CLOSING_ROW) return dropChannel(link, 'channel', events)
       if (!storeTimes(link, reply)) handleBeat(cluster, link, events, reply.body)
       continue
     }
@@ -308,15 +311,19 @@ const checkPending = (cluster: Cluster, link: Link, request: Request, events: Li
   if (link.alive && cluster.now >= request.resendAt) resend(cluster, link, request)
 }
 
-/** Closes the link permanently, because the HSM has left the cluster or the client is closing. */
-export const closeLink = (link: Link, events: LinkEvents): void => {
+const dropChannel = (link: Link, why: Loss, events: LinkEvents): void => {
   const orphans = [...link.pending.values()]
-  link.closed = true
   link.alive = false
   link.silence = Infinity
   link.channel = undefined
   link.pending.clear()
   link.outbox = []
+  for (const request of orphans) lose(link, request, why, events)
+}
+
+/** Closes the link permanently, because the HSM has left the cluster or the client is closing. */
+export const closeLink = (link: Link, events: LinkEvents): void => {
+  link.closed = true
   link.unsubscribe()
-  for (const request of orphans) lose(link, request, 'closed', events)
+  dropChannel(link, 'closed', events)
 }

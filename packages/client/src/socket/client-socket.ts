@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
+import { mutex } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
 import { LENIENT, type Strictness } from '@hsmlab/ports'
 import type { LocalError } from '@hsmlab/protocol/local'
@@ -10,6 +11,8 @@ export type ServedCluster = Readonly<{
   clusterId: ClusterId
   client: Pick<ClusterClient, 'openApplication'>
   keyAvailabilityCheck: boolean
+  /** Admits the tool as a new program. Resolves to a function that ends its connection. Default: every program is admitted. */
+  admit?: (strictness: Strictness) => Promise<E.Either<LocalError, () => void>>
 }>
 
 /**
@@ -62,10 +65,37 @@ const chosen = (
 
 /** `warn` receives hints for the user. Hints about the choice of a cluster are sent only once. */
 export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: string) => void): Applications => {
-  const opened = new Map<ClusterId, Application>()
+  /** By the cluster's id, and under `undefined` if the tool named none. A running tool keeps the settings with which it started. */
+  const opened = new Map<ClusterId | undefined, Application>()
+  const releases: Array<() => void> = []
+  const inTurn = mutex()
+  let isClosed = false
   const noted = new Set<string>()
   let own: string | undefined
   let { strictness = LENIENT } = socket
+
+  const noteOnce = (text: string): void => {
+    if (!noted.has(text)) warn(text)
+    noted.add(text)
+  }
+
+  const open: Applications['of'] = async (wanted) => {
+    if (isClosed) return refusal('CKR_SESSION_CLOSED', 'The connection has ended.')
+    const clusters = await socket.clusters(noteOnce, wanted, own)
+    const cluster = E.isLeft(clusters) ? clusters : chosen(clusters.right, wanted)
+    if (E.isLeft(cluster)) return cluster
+    const { clusterId, client, keyAvailabilityCheck, admit } = cluster.right
+    let application = opened.get(clusterId)
+    if (application === undefined) {
+      const admitted = await admit?.(strictness)
+      if (admitted !== undefined && E.isLeft(admitted)) return admitted
+      if (admitted !== undefined) releases.push(admitted.right)
+      application = client.openApplication(name, { keyAvailabilityCheck, strictness, warn })
+    }
+    opened.set(clusterId, application).set(wanted, application)
+    return E.right(application)
+  }
+
   return {
     strictness: () => strictness,
     relax: () => {
@@ -76,28 +106,17 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
     },
     clusters: () => socket.clusters(() => undefined, undefined, own),
     of: async (clusterId) => {
-      const clusters = await socket.clusters(
-        (text) => {
-          if (!noted.has(text)) warn(text)
-          noted.add(text)
-        },
-        clusterId,
-        own,
-      )
-      const cluster = E.isLeft(clusters) ? clusters : chosen(clusters.right, clusterId)
-      if (E.isLeft(cluster)) return cluster
-      const before = opened.get(cluster.right.clusterId)
-      if (before !== undefined) return E.right(before)
-      const { client, keyAvailabilityCheck } = cluster.right
-      const application = client.openApplication(name, { keyAvailabilityCheck, strictness, warn })
-      opened.set(cluster.right.clusterId, application)
-      return E.right(application)
+      const running = opened.get(clusterId)
+      return running === undefined ? inTurn(() => open(clusterId)) : E.right(running)
     },
-    close: async () => {
-      const applications = [...opened.values()]
-      opened.clear()
-      for (const application of applications) await application.close()
-    },
+    close: () =>
+      inTurn(async () => {
+        const applications = new Set(opened.values())
+        isClosed = true
+        opened.clear()
+        for (const release of releases.splice(0)) release()
+        for (const application of applications) await application.close()
+      }),
   }
 }
 

@@ -5,6 +5,7 @@ import {
   connectToNetwork,
   dataDirectory,
   type Environment,
+  isOfProduct,
   keyOfCertificate,
   namedPath,
   readPemFile,
@@ -19,6 +20,7 @@ import {
   type LocalClient,
   type LocalError,
 } from '@hsmlab/protocol/local'
+import { isSimulated, simulatedRefusal } from '../simulated-address.ts'
 import { findSettings, isDataChosen, type OwnSettings, readOwnSettings } from './own-settings.ts'
 
 type Connected = Promise<E.Either<LocalError, LocalClient<ClientMethods>>>
@@ -50,10 +52,16 @@ const trustOf = async (
 const overNetwork = async (
   own: OwnSettings,
   configured: ConfiguredCluster,
+  endpoint: string | undefined,
   warn: (text: string) => void,
 ): Connected => {
   const problems: string[] = []
-  for (const { hostname: host, port } of enabledServers(configured)) {
+  for (const server of enabledServers(configured)) {
+    const { hostname: host, port } = server
+    if (isSimulated(server, endpoint)) {
+      problems.push(`${host} port ${port}: ${simulatedRefusal('cli')}`)
+      continue
+    }
     if (host === HOSTNAME_PLACEHOLDER) {
       // The message matches that of AWS's tools.
       problems.push(`Config key hostname has invalid value ${host}. Set it with: configure-cli -a ADDRESS`)
@@ -74,6 +82,17 @@ const overNetwork = async (
 const configured = async (client: LocalClient<ClientMethods>, settings: string): Connected => {
   const answer = await client.call('configure', { settings })
   return E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.unknownMethod ? answer : E.right(client)
+}
+
+/** Over the socket, hsmlab reads the client certificate itself, and does not know the folder of the settings. */
+const withAbsolutePaths = ({ configuration, folder }: OwnSettings): string => {
+  const clusters = configuration.clusters.map((one) => {
+    const { client_cert_path: certificate, client_key_path: key } = one.cluster
+    if (certificate === undefined || key === undefined) return one
+    const paths = { client_cert_path: namedPath(certificate, folder), client_key_path: namedPath(key, folder) }
+    return { ...one, cluster: { ...one.cluster, ...paths } }
+  })
+  return JSON.stringify(ClientConfiguration.encode({ ...configuration, clusters }))
 }
 
 const addressesOf = (cluster: ConfiguredCluster): string =>
@@ -119,7 +138,11 @@ export const connectToProduct = async (
   if (E.isLeft(read)) return refuse(read.left)
   const own = read.right
   const data = dataDirectory(undefined, environment)
-  const local = isDataChosen(environment) ? data : file?.product
+  const endpoint = environment['AWS_ENDPOINT_URL']
+  const servers = own?.configuration.clusters.flatMap(enabledServers) ?? []
+  const namesOnlyHsms = servers.length > 0 && servers.every((server) => isSimulated(server, endpoint))
+  const nearest = namesOnlyHsms && isOfProduct(data) ? data : undefined
+  const local = isDataChosen(environment) ? data : (file?.product ?? nearest)
   const chosen = local !== undefined || own === undefined ? E.right(undefined) : settingsFor(own, clusterId)
   if (E.isLeft(chosen)) return refuse(chosen.left)
   if (own !== undefined && local === undefined && chosen.right === undefined && !existsSync(data)) {
@@ -128,6 +151,8 @@ export const connectToProduct = async (
   const client =
     own === undefined || chosen.right === undefined
       ? await connectToInstance(local ?? data, ({ clientSocket }) => clientSocket, CLIENT_METHODS, warn)
-      : await overNetwork(own, chosen.right.remote, warn)
-  return E.isLeft(client) || own === undefined ? client : configured(client.right, chosen.right?.text ?? own.text)
+      : await overNetwork(own, chosen.right.remote, endpoint, warn)
+  return E.isLeft(client) || own === undefined
+    ? client
+    : configured(client.right, chosen.right?.text ?? withAbsolutePaths(own))
 }

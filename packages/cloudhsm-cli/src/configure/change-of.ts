@@ -90,6 +90,7 @@ export const changeOf = (given: CliArguments, allowsNames: boolean): E.Either<st
   return E.right({
     ...only('clusterId', clusterId.right),
     ...only('addresses', addresses.length === 0 ? undefined : addresses),
+    ...only('isListener', given['listener'] === true ? true : undefined),
     ...only('hsmCaFile', fileOf(given, 'hsm-ca-cert')),
     ...only('clientCertPath', fileOf(given, 'client-cert-hsm-tls-file')),
     ...only('clientKeyPath', fileOf(given, 'client-key-hsm-tls-file')),

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClusterId } from '@hsmlab/domain'
+import { type ClusterId, isDefaultHsmAddress } from '@hsmlab/domain'
 import {
   type ClientConfiguration,
   type ClientOptions,
@@ -12,6 +12,10 @@ import {
 /** The requested changes. Missing members stay unchanged. */
 export type ConfigurationChange = Readonly<{
   addresses?: ReadonlyArray<string>
+  /** The addresses are hsmlab's listener, even if a simulated HSM could have them. */
+  isListener?: boolean
+  /** The HSM addresses that `addresses` replace. */
+  hsmAddresses?: ReadonlyArray<string>
   /** The port for the addresses, if it differs from CloudHSM's. */
   port?: number
   clusterId?: ClusterId
@@ -23,15 +27,28 @@ export type ConfigurationChange = Readonly<{
   logging: ClientConfiguration['logging']
 }>
 
+/** New addresses replace both the servers and the HSM addresses that those stood for. */
+const withAddresses = (
+  cluster: ConfiguredCluster['cluster'],
+  { addresses, port = HSM_PORT, isListener, hsmAddresses }: ConfigurationChange,
+): ConfiguredCluster['cluster'] => {
+  if (addresses === undefined) return cluster
+  const { hsm_addresses: _replaced, ...rest } = cluster
+  const servers = addresses.map((hostname) => ({
+    hostname,
+    port,
+    enable: true,
+    ...(isListener === true && isDefaultHsmAddress(hostname) && { listener: true }),
+  }))
+  return { ...rest, servers, ...(hsmAddresses && { hsm_addresses: hsmAddresses }) }
+}
+
 const changedCluster = (configured: ConfiguredCluster, change: ConfigurationChange): ConfiguredCluster => ({
   ...configured,
   type: change.hsmType ?? configured.type,
   cluster: {
-    ...configured.cluster,
+    ...withAddresses(configured.cluster, change),
     ...(change.hsmCaFile === undefined ? {} : { hsm_ca_file: change.hsmCaFile }),
-    ...(change.addresses === undefined
-      ? {}
-      : { servers: change.addresses.map((hostname) => ({ hostname, port: change.port ?? HSM_PORT, enable: true })) }),
     ...(change.clusterId === undefined ? {} : { cluster_id: change.clusterId }),
     ...(change.clientCertPath === undefined ? {} : { client_cert_path: change.clientCertPath }),
     ...(change.clientKeyPath === undefined ? {} : { client_key_path: change.clientKeyPath }),

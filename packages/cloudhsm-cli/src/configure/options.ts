@@ -130,19 +130,27 @@ const ADDRESSES: CliOption = {
   many: 'some',
 }
 
+const LISTENER: CliOption = {
+  name: 'listener',
+  value: '',
+  flag: true,
+  summary: "The address of -a is that of hsmlab's --listen, although an HSM could have it (not in CloudHSM)",
+}
+
 /** The commands of the configure tools ("Client SDK 5 configure tool"). */
 export const configureSyntax = (tool: Tool) =>
   ({
     change: {
       path: [],
       summary: `Change the settings of ${PROGRAMS[tool]}`,
-      options: [ADDRESSES, ...RESOLUTION, ...toolOptions(tool)],
+      options: [ADDRESSES, LISTENER, ...RESOLUTION, ...toolOptions(tool)],
     },
     add: {
       path: ['add-cluster'],
       summary: 'Add a cluster',
       options: [
         ADDRESSES,
+        LISTENER,
         ...RESOLUTION.map((option) => (option.name === 'cluster-id' ? { ...option, required: true as const } : option)),
         ...TRUST,
         ...CHECKS,

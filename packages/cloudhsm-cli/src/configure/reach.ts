@@ -1,10 +1,10 @@
 import { isIP } from 'node:net'
-import { networkInterfaces } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import type { AwsEndpoint } from '@hsmlab/adapter-node/aws'
-import { withControl } from '@hsmlab/adapter-node/local'
+import { isOfThisMachine, withControl } from '@hsmlab/adapter-node/local'
 import { readListenAddress } from '@hsmlab/product/facts'
 import type { InstanceFile } from '@hsmlab/protocol/local'
+import { hostOf, isSimulated } from '../simulated-address.ts'
 import type { ConfigurationChange } from './change.ts'
 import { hsmsAt, type PlacedHsm, resolveCluster } from './resolve-cluster.ts'
 
@@ -24,12 +24,6 @@ export type Reached = Readonly<{ change: ConfigurationChange; note?: string }>
 
 const SIMULATED = 'Nothing listens at the addresses of simulated HSMs'
 
-const isOfThisMachine = (address: string): boolean =>
-  address.startsWith('127.') ||
-  Object.values(networkInterfaces()).some((own) => own?.some((one) => one.address === address))
-
-const hostOf = (url: string): string => new URL(url).hostname.replaceAll(/^\[|\]$/g, '')
-
 /** Prefers the control socket, which lists the HSMs of all accounts and needs no credentials. */
 const knownHsms = async ({ endpoint, local }: Surroundings): Promise<ReadonlyArray<PlacedHsm>> => {
   const status = local && (await withControl(local.dataDirectory, (control) => control.call('status', {})))
@@ -39,8 +33,12 @@ const knownHsms = async ({ endpoint, local }: Surroundings): Promise<ReadonlyArr
   )
 }
 
-/** Replaces HSM addresses with hsmlab's listener. Without a listener, the client falls back to the socket in the data folder. */
-const throughProduct = (change: ConfigurationChange, url: string, { local }: Surroundings): Reached => {
+/**
+ * Replaces HSM addresses with hsmlab's listener, and keeps them for the admission of programs. Without a listener, the client falls back to
+ * the socket in the data folder.
+ */
+const throughProduct = (given: ConfigurationChange, url: string, { local }: Surroundings): Reached => {
+  const change = { ...given, isListener: true, hsmAddresses: given.addresses ?? [] }
   if (local === undefined) {
     const note = `${SIMULATED}, so the file names ${hostOf(url)}, the host of the AWS endpoint. hsmlab must run there with --listen.`
     return { change: { ...change, addresses: [hostOf(url)] }, note }
@@ -84,6 +82,10 @@ const warningOf = (
       ? undefined
       : `No HSM has the address ${addresses.join(' or ')}. Settings in a data folder name HSMs: ${known}`
   }
+  const simulated = addresses.find((hostname) => isSimulated({ hostname }, endpoint?.url))
+  if (simulated !== undefined) {
+    return `${SIMULATED}, so programs never dial ${simulated}. They need HSMLAB_DATA. Or name the address of hsmlab's --listen instead, or add --endpoint with hsmlab's AWS endpoint. If hsmlab does listen at ${simulated}, add --listener.`
+  }
   const suspect = addresses.find(
     (one) => isIP(one) !== 0 && !isOfThisMachine(one) && (endpoint === undefined || one !== hostOf(endpoint.url)),
   )
@@ -105,13 +107,21 @@ export const reach = async (
   const { endpoint, isOutside } = surroundings
   if (addresses === undefined)
     return named === undefined ? E.right({ change }) : byClusterId({ ...change, clusterId: named }, surroundings)
+  if (change.isListener === true) return E.right({ change })
   const hsms = await knownHsms(surroundings)
   // Clusters in different VPCs may have the same addresses.
   const ids = [...new Set(hsms.flatMap(({ address, clusterId }) => (addresses.includes(address) ? [clusterId] : [])))]
   const [found] = ids
   if (found === undefined || endpoint === undefined) {
+    // A setup script may name an HSM that is gone. Its programs then see what a stale address causes.
+    const isGone = hsms.length > 0 && addresses.every((hostname) => isSimulated({ hostname }, endpoint?.url))
+    if (isGone && isOutside && endpoint !== undefined) {
+      const reached = throughProduct(change, endpoint.url, surroundings)
+      return E.right({ ...reached, note: `No HSM has the address ${addresses.join(' or ')}. ${reached.note ?? ''}` })
+    }
     const note = warningOf(addresses, hsms, surroundings)
-    return E.right({ change, ...(note !== undefined && { note }) })
+    const isListener = endpoint !== undefined && addresses.every((one) => one === hostOf(endpoint.url))
+    return E.right({ change: { ...change, isListener }, ...(note !== undefined && { note }) })
   }
   if (named !== undefined && !ids.includes(named))
     return E.left(`${addresses.join(', ')} is an HSM of ${found}, not of ${named}`)

@@ -1,4 +1,5 @@
-import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
+import * as E from 'fp-ts/lib/Either.js'
 import { channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
 import { invariant, utf8Bytes } from '@hsmlab/event-sourcing'
 import { refuse } from '@hsmlab/pkcs11'
@@ -8,6 +9,7 @@ import {
   BEAT_ROW_OPERATION,
   CHANNEL_ID_SIZE,
   channelPrologue,
+  CLOSING_ROW,
   decodeRequests,
   decodeTraceContext,
   operationOf,
@@ -18,12 +20,12 @@ import {
 } from '@hsmlab/protocol'
 import type { Addresses } from '../node/addresses.ts'
 import type { HsmEnv } from '../device/hsm-env.ts'
-import type { Admission } from '../operations/mtls-operations.ts'
 import { startHeartbeats } from './heartbeats.ts'
 import {
   begin,
   BUSY,
   channelKey,
+  type ClientCertificate,
   end,
   proxyChannel,
   type ProxyChannel,
@@ -34,8 +36,8 @@ import {
 import { isTimesRow, noteAnswered, queueTimes, timed, type TimedRequest } from './request-times.ts'
 import { type Answer, failureOf } from '../operations/reply.ts'
 
-/** The maximum number of proxies connected to one HSM ("AWS CloudHSM quotas": concurrent client connections). */
-const CHANNELS_MAX = 900
+/** The maximum number of channels of one HSM. Programs share channels, so the client proxy counts them against the cluster's quota. */
+const CHANNELS_MAX = 2048
 /** Limits on the number and size of a channel's outstanding requests. Further requests get the HSM's busy code. */
 const OUTSTANDING_MAX = 1024
 const OUTSTANDING_BYTES_MAX = 32 * 1024 * 1024
@@ -45,6 +47,9 @@ const EPHEMERAL_KEY_SIZE = 32
 
 const FAULT: Answer = refuse('CKR_GENERAL_ERROR', 'The HSM failed to process the request.')
 const NOTHING = new Uint8Array(0)
+
+/** The result of a handshake. Left: the payload that explains the refusal, or no bytes. */
+export type Admission = E.Either<Uint8Array, ClientCertificate | undefined>
 
 export type ChannelServerOptions = Readonly<{
   clusterId: string
@@ -66,7 +71,6 @@ export type ChannelServerOptions = Readonly<{
   admit?: (payload: Uint8Array, ephemeralKey: Uint8Array) => Admission
   /** Called when a channel closes, so that its sessions can be closed too. */
   ended: (channelId: string) => void
-  /** Default: CloudHSM's quota. */
   channelsMax?: number
 }>
 
@@ -76,9 +80,9 @@ export interface ChannelServer {
   readonly served: () => number
   /** The number of dropped frames: stale, forged or for an unknown channel. */
   readonly dropped: () => number
-  readonly isMutual: (channelId: string) => boolean
-  /** Closes the channels of clients without a trusted certificate. */
-  readonly dropOthers: () => void
+  readonly certificateOf: (channelId: string) => ClientCertificate | undefined
+  /** Closes the channels whose certificate is refused, and notifies their proxies. The channel `callerId` first gets its pending reply. */
+  readonly closeChannels: (isRefused: (client: ClientCertificate | undefined) => boolean, callerId: string) => void
   /** Notifies idle proxies of a new membership immediately. */
   readonly announce: () => void
   readonly close: () => void
@@ -125,8 +129,11 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
     const first = message.subarray(PROXY_ID_SIZE)
     const payload = proxyId.length < PROXY_ID_SIZE ? undefined : shake.read(first)
     if (payload === undefined) return NOTHING
-    const admitted = options.admit?.(payload, first.subarray(0, EPHEMERAL_KEY_SIZE)) ?? 'plain'
-    if (admitted === 'refused') return NOTHING
+    const admitted = options.admit?.(payload, first.subarray(0, EPHEMERAL_KEY_SIZE)) ?? E.right(undefined)
+    if (E.isLeft(admitted)) {
+      const refusal = admitted.left.length === 0 ? undefined : shake.write(admitted.left)
+      return refusal === undefined ? NOTHING : concatBytes(new Uint8Array(CHANNEL_ID_SIZE), refusal)
+    }
     const answer = shake.write(NOTHING)
     const keys = shake.result()
     if (answer === undefined || keys === undefined || !makeRoom()) return NOTHING
@@ -134,15 +141,11 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
     const [key, id] = [channelKey(header), bytesToHex(header)]
     const replyTo = subject(subjects.proxyFrames(bytesToHex(proxyId), options.availabilityZone))
     const cipher = channel(engine, keys)
-    const isMutual = admitted === 'mutual'
     const lastHeard = clock.monotonicMillis()
-    const opened = proxyChannel({ key, id, header, replyTo, cipher, isMutual, lastHeard })
+    const opened = proxyChannel({ key, id, header, replyTo, cipher, certificate: admitted.right, lastHeard })
     channels.set(key, opened)
     heartbeats.resume(opened)
-    const reply = new Uint8Array(CHANNEL_ID_SIZE + answer.length)
-    reply.set(header)
-    reply.set(answer, CHANNEL_ID_SIZE)
-    return reply
+    return concatBytes(header, answer)
   }
 
   const flush = (to: ProxyChannel): void => {
@@ -151,6 +154,13 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
     const frames = takeFrames(to)
     if (to.timed.size > 0) queueTimes(to, clock)
     for (const frame of frames) bus.send(to.replyTo, frame, true)
+  }
+
+  const closeWithNotice = (to: ProxyChannel): void => {
+    if (channels.get(to.key) !== to) return
+    to.replies.push({ requestId: 0, ckr: CLOSING_ROW, hsmReturn: 0, body: NOTHING })
+    flush(to)
+    drop(to)
   }
 
   const fault = (request: SessionRequest, cause: unknown): Answer => {
@@ -276,9 +286,13 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
     outstanding: () => outstanding,
     served: () => served,
     dropped: drops.count,
-    isMutual: (channelId) => [...channels.values()].some(({ id, isMutual }) => id === channelId && isMutual),
-    dropOthers: () => {
-      for (const each of channels.values()) if (!each.isMutual) drop(each)
+    certificateOf: (channelId) => [...channels.values()].find(({ id }) => id === channelId)?.certificate,
+    closeChannels: (isRefused, callerId) => {
+      for (const each of channels.values()) {
+        if (!isRefused(each.certificate)) continue
+        if (each.id === callerId) clock.after(0, () => closeWithNotice(each))
+        else closeWithNotice(each)
+      }
     },
     announce: heartbeats.announce,
     close: () => {

@@ -28,6 +28,9 @@ const TOO_LONG: Answer = refuse('CKR_FUNCTION_FAILED', 'The reply does not fit i
 export const channelKey = (header: Uint8Array): number =>
   (header[0] ?? 0) * 0x1_00_0000 + ((header[1] ?? 0) << 16) + ((header[2] ?? 0) << 8) + (header[3] ?? 0)
 
+/** The certificates whose key a client has proved to hold, and the time of that handshake. */
+export type ClientCertificate = Readonly<{ certificates: string; provedAtMicros: number }>
+
 /** The HSM's end of the channel with one proxy. */
 export type ProxyChannel = {
   readonly key: number
@@ -35,8 +38,8 @@ export type ProxyChannel = {
   readonly header: Uint8Array
   readonly replyTo: Subject
   readonly cipher: Channel
-  /** The proxy has presented a certificate that chains to a trust anchor. */
-  readonly isMutual: boolean
+  /** All programs on a channel have the same certificate, or none. */
+  readonly certificate: ClientCertificate | undefined
   /** The size of the body of each unanswered request, by request id. */
   readonly outstanding: Map<number, number>
   outstandingBytes: number
@@ -54,7 +57,7 @@ export type ProxyChannel = {
 }
 
 export const proxyChannel = (
-  made: Pick<ProxyChannel, 'key' | 'id' | 'header' | 'replyTo' | 'cipher' | 'isMutual' | 'lastHeard'>,
+  made: Pick<ProxyChannel, 'key' | 'id' | 'header' | 'replyTo' | 'cipher' | 'certificate' | 'lastHeard'>,
 ): ProxyChannel => ({
   ...made,
   outstanding: new Map(),

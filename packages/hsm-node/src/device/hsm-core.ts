@@ -7,6 +7,7 @@ import type { MaskingKey } from '../keys/masking-key.ts'
 import type { OpenKeys } from '../keys/open-keys.ts'
 import type { Sealer } from '../keys/sealer.ts'
 import type { AtWork } from '../channel/request-times.ts'
+import type { ChannelServer } from '../channel/channel-server.ts'
 import type { SessionTable } from '../channel/session-table.ts'
 
 /** The components of a running HSM that its operations use. */
@@ -23,8 +24,6 @@ export type HsmCore = HsmEnv &
     atWork: AtWork
     /** Lets logins finish in the order of their arrival. */
     inLoginOrder: ReturnType<typeof mutex>
-    /** True if the client of this channel has presented a trusted certificate. */
-    isMutual: (channelId: string) => boolean
-    /** Closes the channels of clients without a trusted certificate. */
-    dropOthers: () => void
+    certificateOf: ChannelServer['certificateOf']
+    closeChannels: ChannelServer['closeChannels']
   }>

@@ -170,8 +170,8 @@ class RunningHsm {
       mode: () => (identity.mode === 'FIPS' && env.settings.mlDsaInFips === true ? 'FIPS_WITH_ML_DSA' : identity.mode),
       atWork: { times: undefined },
       inLoginOrder: mutex(),
-      isMutual: (channelId) => this.#channels?.isMutual(channelId) === true,
-      dropOthers: () => this.#channels?.dropOthers(),
+      certificateOf: (channelId) => this.#channels?.certificateOf(channelId),
+      closeChannels: (isRefused, callerId) => this.#channels?.closeChannels(isRefused, callerId),
     }
   }
 
@@ -227,7 +227,7 @@ class RunningHsm {
       addresses: this.#options.addresses ?? zoneAddresses(),
       staticKey: { privateKey: this.#staticPrivate, publicKey: fromBase64(this.#identity.staticKey) },
       hello: () => this.#hello,
-      admit: (payload, ephemeralKey) => admission(this.#env, this.#state, this.#identity, payload, ephemeralKey),
+      admit: (payload, ephemeralKey) => admission(this.core, this.#identity, payload, ephemeralKey),
       answer: this.#answer,
       beat: () => this.#beat(),
       isInUse: (channelId) => this.#sessions.ofChannel(channelId).some(({ user }) => user !== undefined),

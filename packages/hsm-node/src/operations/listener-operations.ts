@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { mtlsPolicyOf } from '@hsmlab/domain/hsm'
-import { refuse } from '@hsmlab/pkcs11'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
+import type { ListenerIdentity } from '@hsmlab/protocol'
 import { clusterKeyOf } from '../backup/content.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { privateBytesOf } from '../keys/cluster-key.ts'
@@ -30,10 +31,11 @@ const issue = (core: HsmCore, listenerKey: Uint8Array): Issued | undefined => {
 }
 
 /** Certifies the hsm-node's configured listener key with the cluster's key. A client cannot get any other key certified. */
-export const certifyListener: Handler<'certifyDoor'> = (core) =>
-  whenSettled(core, () => {
-    if (core.listenerKey === undefined) return NO_LISTENER
-    const made = issue(core, core.listenerKey)
-    if (made === undefined) return NO_CERTIFICATE
-    return E.right({ certificates: made.certificates, mtls: mtlsPolicyOf(core.log.state) })
-  })
+export const listenerIdentity = (core: HsmCore): E.Either<Rejection, ListenerIdentity> => {
+  if (core.listenerKey === undefined) return NO_LISTENER
+  const made = issue(core, core.listenerKey)
+  if (made === undefined) return NO_CERTIFICATE
+  return E.right({ certificates: made.certificates, mtls: mtlsPolicyOf(core.log.state) })
+}
+
+export const certifyListener: Handler<'certifyDoor'> = (core) => whenSettled(core, () => listenerIdentity(core))

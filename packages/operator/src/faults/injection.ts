@@ -44,6 +44,7 @@ const PORT_FAULTS = [
   'slow-activation',
   'key-sync-delay',
   'call',
+  'mass-start',
   'aws',
   'aws-error',
   'feed-down',

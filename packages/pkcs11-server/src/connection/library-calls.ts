@@ -81,6 +81,7 @@ const tokenInfo = (connection: Connection, slotId: number, info: HsmInfo | undef
 const finalize = async (connection: Connection): Promise<void> => {
   const tokens = [...connection.tokens.values()]
   connection.initialized = false
+  connection.release?.()
   connection.shared.programs.delete(connection)
   connection.tokens.clear()
   connection.sessions.clear()
@@ -111,6 +112,7 @@ export const libraryCalls = (connection: Connection): LibraryCalls => {
       if (connection.initialized)
         return refuse('CKR_CRYPTOKI_ALREADY_INITIALIZED', 'The library is initialized already.')
       if (connection.isClosed) return refuse('CKR_DEVICE_ERROR', 'The connection of the program has ended.')
+      if (connection.refusal !== undefined) return E.left(connection.refusal)
       connection.initialized = true
       shared.programs.add(connection)
       connection.objectSeed = objectSeed

@@ -1,5 +1,5 @@
 import type { ClusterClient } from '@hsmlab/client'
-import { refuse } from '@hsmlab/pkcs11'
+import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { CallResult, Reply } from '../call-result.ts'
 import { NO_SESSION, NOT_INITIALIZED } from '../refusals.ts'
 import type { ClusterFacts } from '../session/cluster-facts.ts'
@@ -19,6 +19,8 @@ export type Connection = {
   readonly clients: ReadonlyArray<ClusterClient>
   /** The reason for a missing slot, for C_GetSlotInfo. */
   readonly whyNone: string | undefined
+  readonly refusal: Rejection | undefined
+  readonly release: (() => void) | undefined
   /** The settings of the whole library. Each slot also has its own. */
   readonly settings: CryptokiSettings
   readonly ofClusters: ReadonlyArray<Partial<CryptokiSettings>>

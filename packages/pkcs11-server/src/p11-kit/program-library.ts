@@ -7,7 +7,7 @@ import { watchedConnection } from '../watched-connection.ts'
 import type { CallName } from './calls.ts'
 import { notSupported, type Request } from './served-calls.ts'
 
-/** The library of one connected program. It is replaced if the program sends its own settings file. */
+/** The library of one connected program. It is replaced when the program starts, at C_Initialize. */
 export interface ProgramLibrary {
   readonly current: () => CryptokiConnection
   readonly hasOwnSettings: () => boolean
@@ -16,7 +16,7 @@ export interface ProgramLibrary {
   /** Runs the handler of a call. It never throws. */
   readonly start: (request: Request) => Reply<unknown>
   /** Switches to the library that `open` resolves to, and runs the call there. */
-  readonly reopen: (request: Request, open: Promise<CryptokiConnection>) => Promise<CallResult<unknown>>
+  readonly reopen: (request: Request, open: Promise<CryptokiConnection>, isOwn: boolean) => Promise<CallResult<unknown>>
   /** Logs a bug in hsmlab, and returns the error for the current call. The process keeps serving the other programs. */
   readonly defect: (name: CallName, cause: unknown) => CallResult<never>
   readonly close: () => void
@@ -62,13 +62,13 @@ export const programLibrary = (
       tracer === undefined
         ? startNow
         : (request) => tracer.run({ name: request.served.name }, () => startNow(request), failureOf),
-    reopen: async (request, open) => {
+    reopen: async (request, open, isOwn) => {
       const next = await open
       const before = watched ?? cryptoki
       cryptoki = next
       if (programName !== undefined) next.nameProgram(programName)
       watched = undefined
-      hasOwnSettings = true
+      hasOwnSettings = isOwn
       await before.close()
       // The program has disconnected in the meantime.
       if (!isOpen) await next.close()

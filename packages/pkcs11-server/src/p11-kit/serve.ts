@@ -22,9 +22,10 @@ const PENDING_REQUESTS_MAX = 1_024
 /** Called for each call before its response is sent. */
 export type CallListener = (call: string, answer: CallResult<unknown>) => void
 
-/** Supports programs that send their own settings file. */
+/** Gives each program a library of its own when it calls C_Initialize. */
 export type OwnSettings = Readonly<{
-  open: (settings: Uint8Array) => Promise<CryptokiConnection>
+  /** `settings` is the program's own settings file, if it has one. `isResumed` is true if a running program connects again. */
+  open: (settings: Uint8Array | undefined, isResumed: boolean) => Promise<CryptokiConnection>
   /** Returns the line that the program should write to its own log about a call. */
   logLine: (call: string, answer: CallResult<unknown>) => string | undefined
 }>
@@ -53,7 +54,7 @@ const TOO_LONG: RefusedRequest = {
 }
 
 /** `dialect` is the encoding of the latest request, which responses use too, and `code` identifies that request. */
-type PeerState = { dialect: Dialect; code: number; isOpen: boolean }
+type PeerState = { dialect: Dialect; code: number; isOpen: boolean; isResumed: boolean }
 
 /** Announces each call that will hang to our own client libraries. */
 const announcingHangs = (watch: CallWatch, peer: ByteConnection, state: Readonly<PeerState>): CallWatch => ({
@@ -112,7 +113,9 @@ const createResponder = (
     }
     const { request: call, settings } = withoutSettings(request, state.dialect)
     const begin = (): Reply<unknown> =>
-      settings === undefined || own === undefined ? library.start(call) : library.reopen(call, own.open(settings))
+      !isInitialize || own === undefined || library.current().isInitialized()
+        ? library.start(call)
+        : library.reopen(call, own.open(settings, state.isResumed), settings !== undefined)
     const reply = notes === undefined || program === undefined ? begin() : program.run(notes, begin)
     if (!(reply instanceof Promise)) return answer(reply)
     if (notes !== undefined) notes.hasWaited = true
@@ -136,7 +139,7 @@ const serveClient = (
   logger: Logger,
   observers: Observers,
 ): ByteReceiver => {
-  const state: PeerState = { dialect: DIALECTS[0][0], code: 0, isOpen: true }
+  const state: PeerState = { dialect: DIALECTS[0][0], code: 0, isOpen: true, isResumed: false }
   const watch = observers.watch && announcingHangs(observers.watch, peer, state)
   const library = programLibrary(opened, logger, observers.tracer, watch)
   const { arrived, run, refuseUnread } = createResponder(peer, state, library, observers)
@@ -164,6 +167,7 @@ const serveClient = (
   const takeOptions: FrameSink = (_, source, from, to, length) => {
     const options = readFrameOptions(source.subarray(from - length, from))
     library.nameProgram(options.program)
+    state.isResumed ||= options.isResumed === true
     const step = options.isLaterPart && beginningOf(reader, source, from, to, state.dialect)
     if (step !== undefined) library.current().markLaterPart(step.session)
   }

@@ -19,7 +19,7 @@ export interface ClusterFacts {
 const isFips = ({ fipsState }: HsmInfo): boolean => !fipsState.startsWith('0')
 
 export const createClusterFacts = (): ClusterFacts => {
-  const byClient = new Map<ClusterClient, Readonly<{ clusterId: string | undefined; info: HsmInfo }>>()
+  const byClient = new WeakMap<ClusterClient, Readonly<{ clusterId: string | undefined; info: HsmInfo }>>()
 
   const known = (client: ClusterClient): HsmInfo | undefined => {
     const entry = byClient.get(client)

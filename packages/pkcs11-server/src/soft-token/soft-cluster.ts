@@ -60,6 +60,7 @@ export const softCluster = ({ engine, randomBytes, users, mode, clusterId }: Sof
     connections: () => [],
     applications: () => [],
     openApplication: () => openSoftApplication({ state, users, hsmInfo: hsmInfo(mode) }),
+    greetHsms: async () => [],
     certifyListener: async () => refuse('CKR_FUNCTION_NOT_SUPPORTED', 'There is no HSM.'),
     close: async () => undefined,
     keys: state.keys,

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { clientFiles, listenOnUnixSocket, serveUnixSocket } from '@hsmlab/adapter-node/local'
+import { clientFiles, isOfThisMachine, listenOnUnixSocket, serveUnixSocket } from '@hsmlab/adapter-node/local'
 import { pkcs11Server, startClientProxy } from '@hsmlab/client-proxy'
 import { KEY_USES_LOG, openKeyUses, usesMacKey } from '@hsmlab/client-proxy/key-uses'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { callProfiler, faultyService, gatedBytes, gatedLines, watchCalls } from '@hsmlab/faults'
+import { callProfiler, faultyService, gatedBytes, gatedLines, startFaults, watchCalls } from '@hsmlab/faults'
 import { clientSettingsIn } from '@hsmlab/inspect'
 import { logHandlers, type ProxyHandle, proxyMetrics, refusalHandlers } from '@hsmlab/operator'
 import type { ByteServer } from '@hsmlab/ports'
@@ -31,9 +31,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const faulty = faultyService('proxy', { ...env, bus: placed.bus })
   const profiler = host.profilers?.pkcs11 ?? callProfiler(env.clock)
   const { watch, recorder, set: setCallFaults, close: releaseCalls } = watchCalls('pkcs11', env, profiler)
+  const starts = startFaults()
   const setPortFaults = (state: FaultState): void => {
     faulty.set(state)
     setCallFaults(state)
+    starts.set(state)
   }
   setPortFaults(host.faults)
   const storage = host.logs.storageIn(paths.keyUses)
@@ -50,7 +52,14 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   )
   const proxy = startClientProxy(
     { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root) },
-    { controllerKey, strictness: profiler.strictness(options.strict === true), watch, uses: uses.counter },
+    {
+      controllerKey,
+      strictness: profiler.strictness(options.strict === true),
+      watch,
+      uses: uses.counter,
+      failsStart: starts.fails,
+      isOwnAddress: isOfThisMachine,
+    },
   )
   proxy.delayKeySync(keySyncDelayOf(host.faults.faults))
   const setFaults = (state: FaultState): void => {

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { listenerPrivateKey } from '@hsmlab/adapter-node'
+import { listenerPrivateKey, listenerSigner } from '@hsmlab/adapter-node'
 import { type Listening, serveTls, type TlsIdentity } from '@hsmlab/adapter-node/local'
 import { cliOrPrograms, type ClientProxy, pkcs11Server } from '@hsmlab/client-proxy'
 import { ClusterIdCodec } from '@hsmlab/domain'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import type { ListenerIdentity } from '@hsmlab/protocol'
+import { type ListenerIdentity, listenerStatement } from '@hsmlab/protocol'
 import type { ByteServer } from '@hsmlab/ports'
 import type { KeyPair } from '@hsmlab/protocol/local'
 import type { ListenAddress } from './listen-address.ts'
@@ -32,9 +32,13 @@ export const openTlsListener = async (
       certificates,
     }))(certified)
   }
+  const signAsListener = listenerSigner(storedKey)
   const serve = (certificates: string): ByteServer => {
-    const programs = pkcs11Server(proxy, env.logger, env.tracer, { certificates })
-    return gated(cliOrPrograms((connection) => proxy.serveCli(connection, { certificates }), programs))
+    // The program has proved its key in the TLS handshake, and the listener attests that to the HSMs.
+    const sign = (statement: Uint8Array): Uint8Array => signAsListener(listenerStatement(statement, certificates))
+    const remote = { credentials: certificates === '' ? undefined : { certificates, sign } }
+    const programs = pkcs11Server(proxy, env.logger, env.tracer, remote)
+    return gated(cliOrPrograms((connection) => proxy.serveCli(connection, remote), programs))
   }
   const refused = (why: string, from: string): void =>
     env.logger.log('warn', `a program on the network could not connect. ${why}`, { from })

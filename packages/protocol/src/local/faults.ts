@@ -204,6 +204,9 @@ export const FAULTS = {
     },
     ['error', 'latency', 'lose', 'hang'],
   ),
+  'mass-start': lasting(undefined, 'Make new programs fail to initialize, as when many start at once', none, {
+    percent: numberParam('N', 'the percentage of starts that fail [100]', 1, 100),
+  }),
   'lose-sessions': atOnce(undefined, 'Close the sessions of all PKCS#11 programs', {}, none),
   'lose-login': atOnce(undefined, 'End the login of all PKCS#11 programs', {}, none),
   'lose-handles': atOnce(undefined, 'Make the object handles of all PKCS#11 programs stale', {}, none),

@@ -101,6 +101,8 @@ export const decodeRandomRequest = (body: Uint8Array): number | undefined => {
 
 /** The operation code of a heartbeat. Its `requestId` is 0, and it needs no answer. */
 export const BEAT_ROW_OPERATION = 1
+/** The `ckr` of a row with request id 0 and no body, with which an HSM announces that it closes the channel. */
+export const CLOSING_ROW = 29
 
 /**
  * The heartbeat of client and HSM. The HSM sends one every 50 ms, with its log position and whether it serves keys. A client

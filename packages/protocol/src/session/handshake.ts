@@ -60,8 +60,16 @@ export const clientStatement = (clusterId: string, hsmId: string, ephemeralKey: 
   `hsmlab client 1\n${clusterId}\n${hsmId}\n${ephemeralKey}\n`
 
 /**
+ * The text that the TLS listener's key signs in the place of a client's key. The listener has verified in its own handshake that a program
+ * on the network holds the key of `certificates`. `statement` is the `clientStatement`.
+ */
+export const listenerStatement = (statement: Uint8Array, certificates: string): Uint8Array =>
+  Uint8Array.from([...utf8Bytes(`hsmlab listener 1\n${certificates}\n`), ...statement])
+
+/**
  * Handshake request: `proxyId` (16 bytes, chosen by the proxy) and Noise message 1. Reply: channel number (8 bytes) and
- * Noise message 2. `proxyId` is also the name under which the proxy listens for the HSM's frames.
+ * Noise message 2. `proxyId` is also the name under which the proxy listens for the HSM's frames. An HSM that refuses the
+ * client's certificate opens no channel, and sends its `ListenerIdentity` as the payload of message 2.
  */
 export const PROXY_ID_SIZE = 16
 export const CHANNEL_ID_SIZE = 8

@@ -10,6 +10,18 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'A request was sent again after the connection to its HSM was lost.',
     'On AWS, the call fails and may have taken effect. Retry it, and first check whether its key or change exists.',
   ],
+  'stale-address': [
+    'The program started although no reachable HSM had one of its configured addresses.',
+    'On AWS, the start fails. Run the configure tool with --cluster-id before each start of the program.',
+  ],
+  'start-without-hsm': [
+    'The program started while no HSM of its cluster was reachable.',
+    'On AWS, C_Initialize returns CKR_GENERAL_ERROR. Retry the start.',
+  ],
+  'connection-quota': [
+    'The program started while 900 others were connected to its cluster.',
+    'A cluster on AWS takes 900 connections, and each process is one. Run fewer processes, with more threads in each.',
+  ],
   'explicit-login': [
     'An explicit login of the JCE provider was repeated after a lost connection.',
     "AWS's provider repeats only the login by HSM_USER. Use that login, or log in again after an AuthenticationException.",

@@ -95,7 +95,7 @@ public final class Hsm {
     byte[] settings = place.settings().forProduct();
     byte[] hello = Arrays.copyOf(seed, SEED_SIZE + settings.length);
     System.arraycopy(settings, 0, hello, SEED_SIZE, settings.length);
-    next.exchange(new Request(Call.INITIALIZE).fromProgram(programName()).data(HANDSHAKE).u8(0).data(hello));
+    next.exchange(new Request(Call.INITIALIZE).fromProgram(programName(), connection != null).data(HANDSHAKE).u8(0).data(hello));
   }
 
   /** The name of the launcher's file: java, keytool, jarsigner. */

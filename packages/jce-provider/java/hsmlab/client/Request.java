@@ -29,8 +29,8 @@ public final class Request {
   }
 
   /** Sets the program name under which hsmlab counts key usage. */
-  Request fromProgram(String name) {
-    options = "program " + name;
+  Request fromProgram(String name, boolean isResumed) {
+    options = (isResumed ? "resumed program " : "program ") + name;
     return this;
   }
 

@@ -6,6 +6,7 @@
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <sys/time.h>
 #include <sys/un.h>
@@ -111,6 +112,15 @@ connected_t stream_open_to(const char *host, const char *port, stream_t *stream,
   set(stream->socket, IPPROTO_TCP, TCP_NODELAY, 1);
   watch_peer(stream->socket);
   return CONNECTED;
+}
+
+bool is_own_address(const uint8_t address[4]) {
+  struct sockaddr_in own = { .sin_family = AF_INET };
+  memcpy(&own.sin_addr, address, 4);
+  int socket = new_socket(AF_INET);
+  bool is_own = socket >= 0 && bind(socket, (const struct sockaddr *)&own, sizeof own) == 0;
+  if (socket >= 0) close(socket);
+  return is_own;
 }
 
 static bool may_go_on(void) { return errno == EAGAIN || errno == EINTR; }

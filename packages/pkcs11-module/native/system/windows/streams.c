@@ -5,6 +5,7 @@
 #include <ws2tcpip.h>
 #include <mstcpip.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "pipe.h"
 
@@ -55,6 +56,18 @@ static connected_t open_socket(const char *host, const char *port, SOCKET *made,
   }
   FreeAddrInfoW(found);
   return *problem == 0 ? CONNECTED : NOT_CONNECTED;
+}
+
+bool is_own_address(const uint8_t address[4]) {
+  WSADATA winsock;
+  if (WSAStartup(MAKEWORD(2, 2), &winsock) != 0) return false;
+  struct sockaddr_in own = { .sin_family = AF_INET };
+  memcpy(&own.sin_addr, address, 4);
+  SOCKET made = WSASocketW(AF_INET, SOCK_STREAM, 0, NULL, 0, WSA_FLAG_NO_HANDLE_INHERIT);
+  bool is_own = made != INVALID_SOCKET && bind(made, (const struct sockaddr *)&own, sizeof own) == 0;
+  if (made != INVALID_SOCKET) closesocket(made);
+  WSACleanup();
+  return is_own;
 }
 
 /* Winsock is reference-counted. Each socket holds a reference, so no cleanup is needed under the loader lock. */
