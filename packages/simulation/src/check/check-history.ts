@@ -13,7 +13,7 @@ import { checkController } from './controller.ts'
 import { checkDamage } from './damage.ts'
 import { checkDurability, type HsmLogFacts } from './durability.ts'
 import { type Holdings, holdingsOf } from './holdings.ts'
-import { checkConvergence, checkHandles, checkKeys } from './keys.ts'
+import { checkConvergence, checkHandles, checkKeptKeys, checkKeys } from './keys.ts'
 import { readFacts } from './log-facts.ts'
 import { checkOnce } from './once.ts'
 import { addressesOf, checkAddresses, checkRemains, remainsOf } from './replaced.ts'
@@ -154,6 +154,7 @@ export const checkHistory = async (
     ...checkHandles(journal),
     ...checkOnce(logs),
     ...checkUsers(plan, journal, holdings),
+    ...checkKeptKeys(journal),
     ...checkSteadyUse(plan, journal),
     ...checkReadYourWrites(plan, journal),
     ...checkFailures(cluster, journal),

@@ -1,5 +1,4 @@
-import type { Journal, MadeKey, WorkRecord } from '../history/record.ts'
-import { proxyOf } from '../cluster/programs.ts'
+import type { Journal, MadeKey, Use, WorkRecord } from '../history/record.ts'
 import { createsHsm, losesStorage, type Plan, replacesSilent, type WorkStep } from '../history/steps.ts'
 import type { Holdings } from './holdings.ts'
 import type { Violation } from './violation.ts'
@@ -59,49 +58,65 @@ const checkKept = (key: number, { views }: MadeKey, fate: Fate, holdings: Readon
     }),
   )
 
+const touches = ({ step: { id, operation } }: WorkRecord, key: number): boolean =>
+  id === key || operation.type === 'find' || ('key' in operation && operation.key === key)
+
 /**
- * Once a deletion is acknowledged, no new operation may use the key. No search may find it either, until the proxy restarts: a search lists
- * the keys of every HSM, and only the proxy's memory hides the copy on an HSM that missed the deletion.
+ * After its acknowledged deletion, the deleting process neither uses nor finds a key. Another process may use the replica on an HSM that
+ * missed the deletion, but only if it had checked the key before: with three HSMs, two tombstones leave too few replicas for a new check.
  */
 const checkUnused = (
+  plan: Plan,
   key: number,
   { views }: MadeKey,
-  deletedAt: number,
   { records, uses, found }: Journal,
 ): ReadonlyArray<Violation> => {
+  const deletion = records.find(({ step, outcome }) => deletes(step, key) && outcome._tag === 'ok')
+  if (deletion?.returnedAt === undefined) return []
+  const { returnedAt: deletedAt } = deletion
+  const checks = ({ program }: WorkStep): boolean => !plan.waived || program !== 'app-2'
+  const hasMajority = checks(deletion.step) && !createsHsm(plan) && !replacesSilent(plan)
+  const informed = new Set(
+    records.filter((each) => each.invokedAt <= deletedAt && touches(each, key)).map(({ process }) => process),
+  )
+  const isForbidden = ({ step, call }: Use): boolean => {
+    const process = records.find((record) => record.step === step)?.process
+    return process === deletion.process || (hasMajority && checks(step) && call !== 'get' && !informed.has(process))
+  }
   const violation = (step: number, did: string, at: number): Violation => ({
     promise: 'P3',
     what: `step ${step} ${did} key #${key} at ${at} ms, after its deletion was acknowledged at ${deletedAt} ms`,
   })
   const used = uses
-    .filter((use) => use.key === key && use.invokedAt > deletedAt)
+    .filter((use) => use.key === key && use.invokedAt > deletedAt && isForbidden(use))
     .map(({ step, call, invokedAt }) => violation(step.id, `used (${call})`, invokedAt))
-  const deletion = records.find(({ step, returnedAt }) => deletes(step, key) && returnedAt === deletedAt)
   const seen = records
-    .filter(({ step, invokedAt, incarnation }) => {
-      const handles = invokedAt > deletedAt && incarnation === deletion?.incarnation ? found.get(step.id) : undefined
+    .filter(({ step, invokedAt, process }) => {
+      const handles = invokedAt > deletedAt && process === deletion.process ? found.get(step.id) : undefined
       return views.some(({ handle }) => handles?.includes(handle) === true)
     })
     .map(({ step, invokedAt }) => violation(step.id, 'found', invokedAt))
   return [...used, ...seen]
 }
 
-/** Splits the journal by proxy. If two HSMs may not be a majority, also splits it at each restart of the proxy. */
-const throughOne = (plan: Plan, { records, uses, ...journal }: Journal): ReadonlyArray<Journal> => {
-  const { waived } = plan
-  const incarnations =
-    createsHsm(plan) || replacesSilent(plan) ? [...new Set(records.map(({ incarnation }) => incarnation))] : [undefined]
-  return (['proxy', 'proxy-2'] as const).flatMap((proxy) =>
-    incarnations.map((incarnation) => {
-      const counted = records.filter(
-        ({ step, incarnation: own }) =>
-          proxyOf(step.program) === proxy &&
-          (incarnation === undefined || own === incarnation) &&
-          (!waived || step.program !== 'app-2'),
-      )
-      const steps = new Set(counted.map(({ step }) => step.id))
-      return { ...journal, records: counted, uses: uses.filter(({ step }) => steps.has(step.id)) }
-    }),
+/** P2: the availability check never refuses a key to a process that has already used it, however many HSMs are lost. */
+export const checkKeptKeys = ({ records }: Journal): ReadonlyArray<Violation> => {
+  const firstUses = new Map<string, number>()
+  return records.flatMap(
+    ({ step: { id, operation }, process, invokedAt, returnedAt = Infinity, outcome }): ReadonlyArray<Violation> => {
+      if (operation.type !== 'sign' && operation.type !== 'crypt') return []
+      const use = `${process} ${operation.key}`
+      const usedAt = firstUses.get(use) ?? Infinity
+      if (outcome._tag === 'ok') firstUses.set(use, Math.min(usedAt, returnedAt))
+      const isRefused = outcome._tag === 'failed' && outcome.message.includes('availability requirements')
+      if (!isRefused || invokedAt <= usedAt || fateOf(records, operation.key).deletionTried) return []
+      return [
+        {
+          promise: 'P2',
+          what: `step ${id} was refused key #${operation.key}, which its process had used at ${usedAt} ms`,
+        },
+      ]
+    },
   )
 }
 
@@ -115,14 +130,9 @@ export const checkKeys = (
   holdings: ReadonlyArray<Holdings>,
 ): ReadonlyArray<Violation> => {
   const isStorageLost = losesStorage(plan)
-  const groups = isStorageLost ? [] : throughOne(plan, journal)
   return [...journal.keys].flatMap(([step, key]) => {
     const kept = plan.waived && isStorageLost ? [] : checkKept(step, key, fateOf(journal.records, step), holdings)
-    const unused = groups.flatMap((through) => {
-      const { deletedAt } = fateOf(through.records, step)
-      return deletedAt === undefined ? [] : checkUnused(step, key, deletedAt, through)
-    })
-    return [...kept, ...unused]
+    return [...kept, ...(isStorageLost ? [] : checkUnused(plan, step, key, journal))]
   })
 }
 

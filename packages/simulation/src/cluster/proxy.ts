@@ -41,15 +41,20 @@ export interface Proxy {
   /** Pauses the process. Returns a function that resumes it. */
   readonly pause: () => () => void
   readonly client: () => ClusterClient | undefined
-  /** `undefined` while the proxy does not run. */
+  /** `undefined` while the program or the proxy does not run. */
   readonly application: (program: string) => Application | undefined
+  /** Names the program's current process. */
+  readonly processOf: (program: string) => string | undefined
+  /** Stops a program. Returns a function that starts it again. */
+  readonly stopProgram: (program: string) => () => void
   /** Starts `count` more programs at once. Each logs in, lists all keys and exits. */
   readonly herd: (count: number) => () => void
   /** Whether all programs of the proxy are logged in. */
   readonly isLoggedIn: () => boolean
 }
 
-type Running = Readonly<{ process: Process; client: ClusterClient; applications: ReadonlyMap<string, Application> }>
+type RunningProgram = Readonly<{ application: Application; process: string }>
+type Running = Readonly<{ process: Process; client: ClusterClient; programs: Map<string, RunningProgram> }>
 
 /** Retries the login until it succeeds. Each attempt times out after 10 s. */
 const logIn = async (application: Application, program: Program, isWanted: () => boolean): Promise<void> => {
@@ -62,6 +67,25 @@ const logIn = async (application: Application, program: Program, isWanted: () =>
 export const newProxy = (world: World, options: ProxyOptions): Proxy => {
   let running: Running | undefined
   let incarnation = 0
+  let programStarts = 0
+
+  const startProgram = (program: Program): void => {
+    if (running === undefined || running.programs.has(program.name)) return
+    const { client, process, programs } = running
+    programStarts += 1
+    const started = {
+      application: client.openApplication(program.name, program),
+      process: `${program.name}/${programStarts}`,
+    }
+    programs.set(program.name, started)
+    void logIn(started.application, program, () => process.isAlive() && programs.get(program.name) === started)
+  }
+
+  const stopProgram = (name: string): (() => void) => {
+    void running?.programs.get(name)?.application.close()
+    running?.programs.delete(name)
+    return () => options.programs.filter((program) => program.name === name).forEach(startProgram)
+  }
 
   const start = (): void => {
     if (running !== undefined) return
@@ -77,14 +101,8 @@ export const newProxy = (world: World, options: ProxyOptions): Proxy => {
         clusterId: options.clusterId,
       },
     )
-    const applications = new Map(
-      options.programs.map((program) => [program.name, client.openApplication(program.name, program)]),
-    )
-    running = { process, client, applications }
-    for (const program of options.programs) {
-      const application = applications.get(program.name)
-      if (application !== undefined) void logIn(application, program, process.isAlive)
-    }
+    running = { process, client, programs: new Map() }
+    options.programs.forEach(startProgram)
   }
 
   const herd = (count: number): (() => void) => {
@@ -107,6 +125,7 @@ export const newProxy = (world: World, options: ProxyOptions): Proxy => {
   return {
     name: options.name,
     herd,
+    stopProgram,
     incarnation: () => incarnation,
     start,
     kill: () => {
@@ -115,8 +134,9 @@ export const newProxy = (world: World, options: ProxyOptions): Proxy => {
     },
     pause: () => running?.process.pause() ?? (() => undefined),
     client: () => running?.client,
-    application: (program) => running?.applications.get(program),
+    application: (program) => running?.programs.get(program)?.application,
+    processOf: (program) => running?.programs.get(program)?.process,
     isLoggedIn: () =>
-      running !== undefined && [...running.applications.values()].every((each) => each.loggedIn() !== undefined),
+      options.programs.every(({ name }) => running?.programs.get(name)?.application.loggedIn() !== undefined),
   }
 }

@@ -1,6 +1,7 @@
 import type { AvailabilityZone } from '@hsmlab/domain'
 import type { Network, Zone } from '../bus/network.ts'
 import { type Cluster, proxyNamed, type Placement, placementsOf } from '../cluster/cluster.ts'
+import { proxyOf } from '../cluster/programs.ts'
 import type { Damage, Machine } from '../cluster/machine.ts'
 import type { ProxyName } from '../cluster/programs.ts'
 import type { DiskFaults } from '../disk/seeded-disk.ts'
@@ -141,6 +142,8 @@ export const applyFault = (cluster: Cluster, fault: Fault): Undo => {
       return () => feed.setDown(false)
     case 'herd':
       return proxyNamed(cluster, 'proxy')?.herd(fault.programs) ?? NOTHING
+    case 'stop-program':
+      return proxyNamed(cluster, proxyOf(fault.who))?.stopProgram(fault.who) ?? NOTHING
     case 'kill-proxy': {
       const proxy = proxyNamed(cluster, fault.who)
       proxy?.kill()

@@ -82,6 +82,8 @@ const faultText = (fault: Fault): string => {
       return `the feed is down for ${fault.millis} ms`
     case 'herd':
       return `${fault.programs} more programs log in at once, for ${fault.millis} ms at most`
+    case 'stop-program':
+      return `${fault.who} exits, and starts again after ${fault.millis} ms`
     case 'kill-proxy':
       return `the ${fault.who} is killed for ${fault.millis} ms`
     case 'kill-audit':

@@ -6,6 +6,7 @@ import { planController } from './plan-controller.ts'
 import { planCrowd } from './plan-crowd.ts'
 import { planFaults } from './plan-faults.ts'
 import { planLostAnswers } from './plan-lost-answers.ts'
+import { planRestarts } from './plan-restarts.ts'
 import { planSecondProxyFaults, withSecondProxy } from './plan-second-proxy.ts'
 import { planSilence } from './plan-silence.ts'
 import { ZONES } from '../cluster/places.ts'
@@ -197,6 +198,7 @@ export const planHistory = (seed: number): Plan => {
       ? planSecondProxyFaults(rngFrom(`${seed}/second-proxy/nemesis`), durationMillis)
       : []),
     ...silence.happenings,
+    ...(faultyZone === undefined ? planRestarts(rngFrom(`${seed}/restarts`), durationMillis) : []),
   ]
   return {
     seed,

@@ -5,7 +5,7 @@ export type Outcome =
   | Readonly<{ _tag: 'pending' }>
   | Readonly<{ _tag: 'ok' }>
   | Readonly<{ _tag: 'failed'; ckr: string; message: string }>
-  /** The step could not run: its key did not exist, or the proxy was down. */
+  /** The step could not run: its key did not exist, or its program did not run. */
   | Readonly<{ _tag: 'skipped' }>
   /** The proxy died before it replied. */
   | Readonly<{ _tag: 'abandoned' }>
@@ -15,6 +15,8 @@ export type WorkRecord = {
   readonly step: WorkStep
   /** Identifies the start of the proxy that handled the operation. */
   readonly incarnation: number
+  /** The process of the program, which differs after each start. `undefined` if the program did not run. */
+  readonly process: string | undefined
   readonly invokedAt: number
   returnedAt: number | undefined
   outcome: Outcome

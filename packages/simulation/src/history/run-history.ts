@@ -66,6 +66,7 @@ const startWork = (cluster: Cluster, journal: Journal, now: () => number, step: 
   const record: WorkRecord = {
     step,
     incarnation: proxy?.incarnation() ?? 0,
+    process: proxy?.processOf(step.program),
     invokedAt: now(),
     returnedAt: undefined,
     outcome: { _tag: 'pending' },

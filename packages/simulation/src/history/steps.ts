@@ -60,6 +60,8 @@ export type Fault =
   | Readonly<{ type: 'feed-down'; millis: number }>
   /** Additional programs log in through the first proxy at once, list all keys, and exit. */
   | Readonly<{ type: 'herd'; programs: number; millis: number }>
+  /** Stops a program, and starts it again after `millis`. The new process knows nothing about any key. */
+  | Readonly<{ type: 'stop-program'; who: ProgramName; millis: number }>
   | Readonly<{ type: 'kill-proxy'; who: ProxyName; millis: number }>
   | Readonly<{ type: 'kill-audit'; millis: number }>
   | Readonly<{ type: 'kill-controller'; power: boolean; millis: number }>

@@ -74,14 +74,26 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     },
   },
   {
-    title: 'a client that lets one application use a key that another deleted',
+    title: 'a client that lets an application use a key that it has deleted',
     promise: 'P3',
-    first: 92,
+    first: 134,
     mutant: {
       name: 'use-after-delete',
       module: 'client/dist/src/application/placements.js',
-      search: 'placements.delete(handle);\n    deleted.add(handle);',
+      search:
+        'forgetKey(application, handle);\n    evictOldest(application.deletedKeys.set(handle, application.cluster.now));',
       replacement: ';',
+    },
+  },
+  {
+    title: 'a client that checks the availability of a key at every use',
+    promise: 'P2',
+    first: 33,
+    mutant: {
+      name: 'check-at-every-use',
+      module: 'client/dist/src/application/placements.js',
+      search: ' || checkedKeys.has(handle)',
+      replacement: '',
     },
   },
   {

@@ -10,7 +10,7 @@ const TOMBSTONE_RESENT_MILLIS = 1200
 
 export const DELETED_KEYS: ReadonlyArray<Regression> = [
   {
-    title: 'a key that is deleted while an application locates it is not used',
+    title: 'a key that an application deletes while it locates the key is not used',
     script: async (cluster) => {
       const key = await cluster.run('app-1', { type: 'make-aes' })
       cluster.cut(C, [A, B])
@@ -27,16 +27,18 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
 
       const restoreC = cluster.cut(CLIENT_ZONE, C)
       await cluster.until('the proxy avoids C', () => cluster.connectionTo(C)?.connected === false)
-      await cluster.run('app-1', { type: 'delete', key })
+      await cluster.run('app-2', { type: 'delete', key })
       assert.equal(lookUp.outcome._tag, 'pending')
       await cluster.outcome(lookUp)
 
-      // C returns with the key, and is the only one of the two former holders that the proxy can use.
+      // C returns with the key, and is the only HSM that the proxy can use.
       await cluster.wait(TOMBSTONE_RESENT_MILLIS)
       restoreC()
       await cluster.until('the proxy uses C', () => cluster.connectionTo(C)?.connected === true)
-      cluster.cut(CLIENT_ZONE, B)
-      await cluster.until('the proxy avoids B', () => cluster.connectionTo(B)?.connected === false)
+      cluster.cut(CLIENT_ZONE, [A, B])
+      await cluster.until('the proxy avoids A and B', () =>
+        [A, B].every((zone) => cluster.connectionTo(zone)?.connected === false),
+      )
       assert.ok(cluster.hasKey(C, key))
       await cluster.attempt('app-2', { type: 'crypt', key })
       await cluster.finish()
@@ -44,13 +46,13 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
     bug: {
       name: 'cache-a-deleted-key',
       module: 'client/dist/src/application/placements.js',
-      search: ' || cluster.deleted.has(handle)',
+      search: 'evictOldest(application.deletedKeys.set(handle, application.cluster.now));',
       replacement: '',
     },
     symptom: /^P3: step \d+ used \(encrypt\) key #0 .* after its deletion/,
   },
   {
-    title: 'a search omits a key that was deleted while an HSM was offline',
+    title: 'a search omits a key that its program deleted while an HSM was offline',
     script: async (cluster) => {
       const key = await cluster.run('app-1', { type: 'make-aes' })
       cluster.cut(C, [A, B])
@@ -64,40 +66,71 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
       await cluster.until('the proxy uses only C', () =>
         ZONES.every((zone) => cluster.connectionTo(zone)?.connected === (zone === C)),
       )
-      assert.ok(await cluster.finds('app-2', STEADY_AES))
+      assert.ok(await cluster.finds('app-1', STEADY_AES))
       assert.ok(cluster.hasKey(C, key))
       await cluster.finish()
     },
     bug: {
       name: 'list-a-deleted-key',
       module: 'client/dist/src/application/find-keys.js',
-      search: '!deleted.has(handle)',
+      search: '!isDeleted(handle)',
       replacement: 'true',
     },
     symptom: /^P3: step \d+ found key #0 .* after its deletion/,
   },
   {
-    title: 'a restarted proxy may list a deleted key that an HSM still has, but cannot use it',
+    title: 'a restarted program may list a deleted key that an HSM still has, but cannot use it',
     script: async (cluster) => {
       const key = await cluster.run('app-1', { type: 'make-aes' })
       cluster.cut(C, [A, B])
       const restoreC = cluster.cut(CLIENT_ZONE, C)
       await cluster.run('app-1', { type: 'delete', key })
 
-      const restartProxy = cluster.inject({ type: 'kill-proxy', who: 'proxy' })
+      await cluster.wait(TOMBSTONE_RESENT_MILLIS)
+
+      const restart = cluster.inject({ type: 'stop-program', who: 'app-1' })
       restoreC()
-      restartProxy()
+      await cluster.until('the proxy uses C', () => cluster.connectionTo(C)?.connected === true)
+      restart()
       await cluster.until('the programs have logged in', () => cluster.isLoggedIn())
       assert.ok(await cluster.finds('app-1', key))
-      assert.equal(await cluster.attempt('app-1', { type: 'crypt', key }), 'CKR_FUNCTION_FAILED')
+      assert.equal(await cluster.attempt('app-1', { type: 'crypt', key }), 'CKR_KEY_HANDLE_INVALID')
       await cluster.finish()
     },
     bug: {
       name: 'check-searches-across-restarts',
       module: 'simulation/dist/src/check/keys.js',
-      search: ' && incarnation === deletion?.incarnation',
+      search: ' && process === deletion.process',
       replacement: '',
     },
     symptom: /^P3: step \d+ found key #0 .* after its deletion/,
+  },
+  {
+    title: 'a running program does not use a key whose tombstone it has seen, although another HSM still has the key',
+    script: async (cluster) => {
+      const key = await cluster.run('app-1', { type: 'make-aes' })
+      await cluster.run('app-2', { type: 'crypt', key })
+      cluster.cut(C, [A, B])
+      const restoreC = cluster.cut(CLIENT_ZONE, C)
+      await cluster.run('app-1', { type: 'delete', key })
+      await cluster.wait(TOMBSTONE_RESENT_MILLIS)
+      assert.equal(
+        await cluster.attempt('app-2', { type: 'crypt', key }),
+        'CKR_KEY_HANDLE_INVALID',
+        'no prompt refusal',
+      )
+      restoreC()
+      await cluster.until('the proxy uses C', () => cluster.connectionTo(C)?.connected === true)
+      assert.ok(cluster.hasKey(C, key))
+      assert.equal(await cluster.attempt('app-2', { type: 'crypt', key }), 'CKR_KEY_HANDLE_INVALID')
+      await cluster.finish()
+    },
+    bug: {
+      name: 'ignore-a-tombstone',
+      module: 'client/dist/src/application/find-holders.js',
+      search: "presences.includes('deleted') || ",
+      replacement: '',
+    },
+    symptom: /^no prompt refusal/,
   },
 ]
