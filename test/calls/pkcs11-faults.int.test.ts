@@ -137,6 +137,7 @@ for (const [kind, name] of Object.entries(LIBRARIES)) {
       [{ ...SIGN_FAILS, nth: 2, after: true }, 'ok lost ok'],
       [{ ...SIGN_FAILS, function: 'C_SignInit', nth: 2 }, 'ok lost ok'],
       [{ ...SIGN_FAILS, function: 'C_SignInit', error: 'CKR_FUNCTION_FAILED', nth: 2, after: true }, 'ok lost ok'],
+      [{ fault: 'backup', percent: 100 }, 'lost lost lost'],
       [{ fault: 'lose-sessions' }, 'lost ok ok'],
       [{ fault: 'lose-login' }, 'ok ok ok'],
       [{ fault: 'lose-handles' }, 'ok ok ok'],
@@ -166,6 +167,7 @@ test.serial('a Java program gets an exception for each fault, and signs again af
   for (const [fault, expected] of [
     [{ ...SIGN_FAILS, nth: 2 }, 'signed ProviderException signed'],
     [{ ...SIGN_FAILS, function: 'C_SignInit', nth: 1, after: true }, 'ProviderException signed signed'],
+    [{ fault: 'backup', percent: 100 }, 'SignatureException SignatureException SignatureException'],
     [{ fault: 'lose-sessions' }, 'ProviderException signed signed'],
     [{ fault: 'call', function: 'C_Sign', nth: 2, lose: 'login' }, 'signed AuthenticationException signed'],
     [{ fault: 'lose-handles' }, 'SignatureException SignatureException SignatureException'],

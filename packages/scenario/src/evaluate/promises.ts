@@ -76,7 +76,14 @@ const isForAllZones = (fault: Fault): boolean => {
   return Object.values(fault).flat().includes('proxy')
 }
 
-const OF_CALLS: ReadonlyArray<FaultName> = ['call', 'key-sync-delay', 'lose-sessions', 'lose-login', 'lose-handles']
+const OF_CALLS: ReadonlyArray<FaultName> = [
+  'call',
+  'backup',
+  'key-sync-delay',
+  'lose-sessions',
+  'lose-login',
+  'lose-handles',
+]
 
 /**
  * A disturbance that ended up to this long before a call still counts, because a returning HSM first syncs its keys.
