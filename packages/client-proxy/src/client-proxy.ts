@@ -16,7 +16,7 @@ import {
   type UseCounter,
 } from '@hsmlab/client'
 import { type Cryptoki, type CryptokiConnection, DEFAULT_SETTINGS, openCryptoki } from '@hsmlab/pkcs11-server'
-import type { HsmId } from '@hsmlab/domain'
+import { ClusterIdCodec, type HsmId } from '@hsmlab/domain'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import {
   type CallWatch,
@@ -95,7 +95,7 @@ export interface ClientProxy {
    * Returns the certificates with which the TLS listener proves that it belongs to the named cluster, or to the default
    * cluster. Left: the reason why they are unavailable, with a hint.
    */
-  readonly certifyListener: (clusterId?: string) => Promise<E.Either<string, ListenerIdentity>>
+  readonly certifyListener: (serverName?: string) => Promise<E.Either<string, ListenerIdentity>>
   /** Opens the log for a PKCS#11 program's calls, as currently configured. */
   readonly programLog: () => Promise<ClientLog>
   /** Serves one `cloudhsm-cli`. `remote` is set if it connects over the network. */
@@ -135,7 +135,7 @@ const operationsOf = (clients: Iterable<ClusterClient>): ReadonlyArray<ProxyOper
   return [...all.values()]
 }
 
-const certifyListener = async (
+const certifyFor = async (
   selector: ClusterSelector,
   clients: ClusterClients,
   clusterId: string | undefined,
@@ -145,6 +145,21 @@ const certifyListener = async (
   if (E.isLeft(selected)) return E.left(damagedSettings(selected.left))
   const [cluster] = selected.right
   return cluster === undefined ? E.left(await selector.whyNoCluster()) : clients.listenerIdentity(cluster.client)
+}
+
+/** Clients that are configured for a cluster send its id as the server name, and the jar may send its CAs. Others may send a host name. */
+const certifyListener = async (
+  selector: ClusterSelector,
+  clients: ClusterClients,
+  serverName = '',
+): Promise<E.Either<string, ListenerIdentity>> => {
+  if (ClusterIdCodec.is(serverName)) return certifyFor(selector, clients, serverName)
+  const fingerprints = serverName.match(/(?<=\bca-)[\da-f]{32}/g)
+  for (const clusterId of fingerprints === null ? [] : await selector.clustersOfCa(fingerprints)) {
+    const identity = await certifyFor(selector, clients, clusterId)
+    if (E.isRight(identity)) return identity
+  }
+  return certifyFor(selector, clients, undefined)
 }
 
 export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOptions): ClientProxy => {
@@ -183,7 +198,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
   return {
     cryptoki,
     uninitialized: () => pkcs11.openConnection({ clients: [], settings }),
-    certifyListener: (clusterId) => certifyListener(selector, clients, clusterId),
+    certifyListener: (serverName) => certifyListener(selector, clients, serverName),
     programLog: () =>
       openClientLog(env, 'pkcs11', (level, text) =>
         env.logger.log(level === 'trace' ? 'debug' : level, `PKCS#11 client: ${text}`),

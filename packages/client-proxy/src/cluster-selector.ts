@@ -11,6 +11,7 @@ import {
   unconfigured,
 } from './configured-clusters.ts'
 import { rememberClusters } from './known-clusters.ts'
+import { clustersOfCa } from './named-cluster.ts'
 import { ownClients, type OwnSettings, type RemoteProgram } from './own-settings.ts'
 import { noCluster, notActivated } from './why-no-cluster.ts'
 
@@ -36,6 +37,8 @@ export interface ClusterSelector {
     tool: ClientTool,
     preferences?: Preferences,
   ) => Promise<E.Either<ConfigurationProblem, ReadonlyArray<SelectedCluster>>>
+  /** The ids of the clusters whose customer CA has one of these fingerprints. */
+  readonly clustersOfCa: (fingerprints: ReadonlyArray<string>) => Promise<ReadonlyArray<string>>
   /** The message for the user when `select` has found no cluster. */
   readonly whyNoCluster: () => Promise<string>
 }
@@ -104,6 +107,7 @@ export const clusterSelector = (
         })),
       )
     },
+    clustersOfCa: (fingerprints) => clustersOfCa(env, { knownClusters }, fingerprints),
     whyNoCluster: async () => noCluster(await knownClusters.ids()),
   }
 }

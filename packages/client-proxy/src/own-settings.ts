@@ -7,10 +7,11 @@ import {
   unnamedCluster,
 } from '@hsmlab/client'
 import { utf8Text } from '@hsmlab/event-sourcing'
-import type { ClientCredentials, ClientTool, HasClientFiles } from '@hsmlab/ports'
+import type { ClientCredentials, ClientTool, HasClientFiles, HasCryptoEngine } from '@hsmlab/ports'
 import { type FileProblem, problemText, readText } from '@hsmlab/user-files'
 import { clusterAt, hsmAddressesOf } from './configured-addresses.ts'
 import type { Authority, ConfigurationProblem, ConfiguredClient } from './configured-clusters.ts'
+import { namedCluster } from './named-cluster.ts'
 
 /** The bytes of a settings file sent by a program. A library appends its tool name and the file's path, each after a zero byte. */
 export type OwnSettings = Uint8Array
@@ -83,7 +84,7 @@ const targetOf = async (
  * the program's TLS connection, and is ignored here.
  */
 export const ownClients = async (
-  env: HasClientFiles,
+  env: HasClientFiles & HasCryptoEngine,
   authority: Authority,
   program: Program,
   defaults: Defaults,
@@ -98,7 +99,14 @@ export const ownClients = async (
   // The JCE provider uses one cluster, and its key store copies session keys to persist them.
   for (const configured of tool === 'jce' ? [first] : [first, ...others]) {
     const addresses = await hsmAddressesOf(authority, configured, program.remote === undefined ? 'socket' : 'network')
-    const target = await targetOf(authority, defaults, configured.cluster.cluster_id, addresses)
+    const { cluster_id: clusterId, hsm_ca_fingerprints: fingerprints } = configured.cluster
+    const isVerified = program.remote !== undefined
+    const named =
+      fingerprints === undefined
+        ? E.right(clusterId)
+        : await namedCluster(env, authority, { clusterId, addresses, fingerprints, isVerified })
+    if (E.isLeft(named)) return named
+    const target = await targetOf(authority, defaults, named.right, addresses)
     if (E.isLeft(target)) return target
     if (target.right === undefined) continue
     const { credentials, whyNoCertificate } = await certificateOf(env, origin, program.remote, configured)

@@ -59,6 +59,8 @@ const Named = t.partial(
     cluster_id: ClusterIdCodec,
     /** The HSM addresses that the user gave to a configure tool, if `servers` has hsmlab's listener in their place. */
     hsm_addresses: t.readonlyArray(t.string, 'a list'),
+    /** Sent by a Java provider that is configured in code, so that its CA can select the cluster. */
+    hsm_ca_fingerprints: t.readonlyArray(t.string, 'a list'),
     client_cert_path: t.string,
     client_key_path: t.string,
     options: Options,

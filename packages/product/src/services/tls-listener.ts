@@ -2,7 +2,6 @@ import * as E from 'fp-ts/lib/Either.js'
 import { listenerPrivateKey, listenerSigner } from '@hsmlab/adapter-node'
 import { type Listening, serveTls, type TlsIdentity } from '@hsmlab/adapter-node/local'
 import { cliOrPrograms, type ClientProxy, pkcs11Server } from '@hsmlab/client-proxy'
-import { ClusterIdCodec } from '@hsmlab/domain'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { type ListenerIdentity, listenerStatement } from '@hsmlab/protocol'
 import type { ByteServer } from '@hsmlab/ports'
@@ -24,9 +23,8 @@ export const openTlsListener = async (
   { proxy, listenerKey, gated }: Needs,
 ): Promise<E.Either<StartFailure, Listening>> => {
   const storedKey = fromBase64(listenerKey.privateKey)
-  /** Clients that are configured for a cluster send its id as the server name. Other clients may send a host name. */
   const identity = async (name?: string): Promise<E.Either<string, TlsIdentity>> => {
-    const certified = await proxy.certifyListener(ClusterIdCodec.is(name) ? name : undefined)
+    const certified = await proxy.certifyListener(name)
     return E.map(({ certificates }: ListenerIdentity) => ({
       privateKey: listenerPrivateKey(storedKey, certificates),
       certificates,

@@ -21,7 +21,7 @@ public final class Hsm {
 
   /** Object handles are derived from this seed, so they stay the same on a new connection. */
   private final byte[] seed = new byte[SEED_SIZE];
-  private final Place place;
+  private volatile Place place;
   private final Deque<Session> free = new ArrayDeque<>();
   private final Reports reports = new Reports();
   private volatile Connection connection;
@@ -49,12 +49,23 @@ public final class Hsm {
   public synchronized void connect() throws IOException {
     CONNECTING.set(true);
     try {
-      connectNow();
+      connectAnywhere();
     } catch (IOException failure) {
       log().error(failure.getMessage());
       throw failure;
     } finally {
       CONNECTING.set(false);
+    }
+  }
+
+  private void connectAnywhere() throws IOException {
+    try {
+      connectNow();
+    } catch (IOException failure) {
+      Place other = connection == null ? place.insteadAfter(failure) : null;
+      if (other == null) throw failure;
+      place = other;
+      connectNow();
     }
   }
 

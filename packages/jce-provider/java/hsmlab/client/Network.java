@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.List;
 
 /** An hsmlab instance on another host or in another container. Its servers are tried in order. */
-public final class Network implements Place {
+final class Network implements Place {
   private final Settings settings;
 
-  public Network(Settings settings) {
+  Network(Settings settings) {
     this.settings = settings;
   }
 
@@ -21,6 +21,7 @@ public final class Network implements Place {
         throw new IOException("Config key hostname has invalid value " + server.name() + ". Set it with: configure-jce -a ADDRESS");
       }
       try {
+        if (Addresses.isSimulated(server)) throw new IOException(Addresses.NEVER_DIALLED);
         return new TlsWire(server, settings);
       } catch (IOException cause) {
         last = new IOException(server.name() + " port " + server.port() + ": " + cause.getMessage(), cause);

@@ -7,4 +7,9 @@ public interface Place {
   Wire open() throws IOException;
 
   Settings settings();
+
+  /** The place to try after the first connection has failed, or `null`. */
+  default Place insteadAfter(IOException failure) {
+    return null;
+  }
 }

@@ -26,6 +26,13 @@ public final class Places {
   }
 
   public static Place find() throws IOException {
+    Place place = findAny();
+    if (place == null) throw new IOException("no hsmlab answers; is it up, and HSMLAB_DATA set?");
+    return place;
+  }
+
+  /** Returns `null` if there are neither settings nor a data folder. */
+  static Place findAny() throws IOException {
     Path named = variable("HSMLAB_DATA");
     Path data = named == null ? nearestData() : named;
     Path file = settingsFile(data, named != null);
@@ -38,10 +45,9 @@ public final class Places {
       // Settings in a data folder contain the addresses of simulated HSMs, where nothing listens.
       Path folder = file.toRealPath().getParent().getParent();
       if (folder != null && Product.has(folder)) return Product.in(folder, settings);
-      if (data == null || !settings.servers().isEmpty()) return new Network(settings);
+      if (data == null || !settings.listeners().isEmpty()) return new Network(settings);
     }
-    if (data == null) throw new IOException("no hsmlab answers; is it up, and HSMLAB_DATA set?");
-    return Product.in(data, settings);
+    return data == null ? null : Product.in(data, settings);
   }
 
   private static Path nearestData() {

@@ -27,6 +27,10 @@ final class Product implements Place {
     return new Product(named instanceof String path ? Path.of(path) : Platform.socketIn(data), settings);
   }
 
+  Product with(Settings other) {
+    return new Product(socket, other);
+  }
+
   @Override
   public Wire open() throws IOException {
     try {

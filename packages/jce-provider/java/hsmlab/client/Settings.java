@@ -4,11 +4,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The content of `cloudhsm-jce.cfg`: the cluster and its options. */
 public final class Settings {
@@ -16,8 +21,14 @@ public final class Settings {
   private static final int PORT_MAX = 65_535;
   private static final String UNUSABLE = "The settings of the client cannot be used: ";
 
-  /** A server of the cluster. */
-  public record Server(String name, int port) {}
+  /** The form of the ids that CloudHSM and hsmlab assign. */
+  private static final String CLUSTER_ID = "cluster-[2-7a-z]{11}";
+  /** As many fingerprints as fit into a TLS server name, and the bytes of SHA-256 in each. */
+  private static final int FINGERPRINTS_MAX = 6;
+  private static final int FINGERPRINT_SIZE = 16;
+
+  /** A server of the cluster. `isListener` marks hsmlab's listener at an address that a simulated HSM could have. */
+  public record Server(String name, int port, boolean isListener) {}
 
   /** `null` if the settings were built in code or are absent. */
   private final Path file;
@@ -43,16 +54,49 @@ public final class Settings {
     return new Settings(null, null, Path.of(""), null);
   }
 
-  /** Settings built in code. `ca` and `id` may be `null`. */
-  public static Settings of(String id, String ca, List<Server> servers, Map<String, Boolean> options) {
+  /** Settings built in code. `name` is the provider's, and selects the cluster if it is an id. `files` has paths by their setting. */
+  public static Settings of(String name, Map<String, String> files, List<Server> servers, Map<String, Boolean> options) {
     Settings settings = none();
-    if (id != null) settings.cluster.put("cluster_id", id);
-    if (ca != null) settings.cluster.put("hsm_ca_file", ca);
-    List<Object> listed = new ArrayList<>();
-    for (Server server : servers) listed.add(Map.of("hostname", server.name, "port", (double) server.port));
-    settings.cluster.put("servers", listed);
+    if (name.matches(CLUSTER_ID)) settings.cluster.put("cluster_id", name);
+    settings.cluster.putAll(files);
+    settings.cluster.values().removeIf(path -> path == null);
     settings.cluster.put("options", new LinkedHashMap<>(options));
-    return settings;
+    return settings.withServers(servers);
+  }
+
+  /** A copy of settings that were built in code, with another value of one setting. */
+  private Settings with(String setting, Object value) {
+    Settings copy = new Settings(null, null, home, root);
+    copy.cluster.put(setting, value);
+    return copy;
+  }
+
+  Settings withServers(List<Server> servers) {
+    List<Object> listed = new ArrayList<>();
+    for (Server server : servers) listed.add(Map.of("hostname", server.name, "port", (double) server.port, "listener", server.isListener));
+    return with("servers", listed);
+  }
+
+  Settings withHsmAddresses(List<String> addresses) {
+    return with("hsm_addresses", addresses);
+  }
+
+  /** Adds what hsmlab needs to select the cluster by its CA, and makes the paths that hsmlab reads absolute. */
+  Settings withCaFingerprints() throws IOException {
+    List<String> fingerprints = new ArrayList<>();
+    try {
+      for (X509Certificate certificate : UserFiles.certificates(caFile())) {
+        byte[] hash = MessageDigest.getInstance("SHA-256", "SUN").digest(certificate.getEncoded());
+        fingerprints.add(HexFormat.of().formatHex(hash, 0, FINGERPRINT_SIZE));
+      }
+    } catch (GeneralSecurityException cause) {
+      throw new IOException(cause.getMessage(), cause);
+    }
+    Settings copy = with("hsm_ca_fingerprints", fingerprints);
+    for (String setting : List.of("client_cert_path", "client_key_path")) {
+      if (file(setting) != null) copy.cluster.put(setting, file(setting).toAbsolutePath().toString());
+    }
+    return copy;
   }
 
   /** `logging` as in the file, such as `log_file`. */
@@ -103,14 +147,25 @@ public final class Settings {
       Object port = Json.member(each, "port");
       boolean isOff = "false".equalsIgnoreCase(String.valueOf(Json.member(each, "enable")));
       if (isOff || !(Json.member(each, "hostname") instanceof String name)) continue;
-      servers.add(new Server(name, portOf(port)));
+      boolean isListener = "true".equalsIgnoreCase(String.valueOf(Json.member(each, "listener")));
+      servers.add(new Server(name, portOf(port), isListener));
     }
     return servers;
   }
 
-  /** Returns `null` if the file has no cluster id. */
-  String clusterId() {
-    return cluster.get("cluster_id") instanceof String id ? id : null;
+  /** The servers that may be dialled. */
+  List<Server> listeners() throws IOException {
+    List<Server> listeners = new ArrayList<>();
+    for (Server server : servers()) if (!Addresses.isSimulated(server)) listeners.add(server);
+    return listeners;
+  }
+
+  /** The TLS server name, by which the listener chooses its certificate: the cluster's id, or the CA. `null` for the default cluster. */
+  String serverName() {
+    boolean isByAddress = file == null && cluster.containsKey("hsm_addresses");
+    if (!isByAddress && cluster.get("cluster_id") instanceof String id) return id;
+    if (!(cluster.get("hsm_ca_fingerprints") instanceof List<?> fingerprints)) return null;
+    return fingerprints.stream().limit(FINGERPRINTS_MAX).map(each -> "ca-" + each).collect(Collectors.joining("."));
   }
 
   /** The path of a file that a setting names; `null` where it names none. */

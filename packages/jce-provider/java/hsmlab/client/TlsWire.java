@@ -33,7 +33,7 @@ final class TlsWire implements Wire {
       plain.setKeepAlive(true);
       plain.setSoTimeout(HANDSHAKE_MILLIS_MAX);
       socket = (SSLSocket) context.getSocketFactory().createSocket(plain, server.name(), server.port(), true);
-      if (settings.clusterId() != null) nameCluster(settings.clusterId());
+      if (settings.serverName() != null) nameCluster(settings.serverName());
       socket.startHandshake();
       socket.setSoTimeout(0);
       in = socket.getInputStream();
@@ -45,9 +45,9 @@ final class TlsWire implements Wire {
   }
 
   /** Names the cluster, so that an instance with several clusters presents the right certificate. */
-  private void nameCluster(String id) {
+  private void nameCluster(String name) {
     SSLParameters parameters = socket.getSSLParameters();
-    parameters.setServerNames(List.of(new SNIHostName(id)));
+    parameters.setServerNames(List.of(new SNIHostName(name)));
     socket.setSSLParameters(parameters);
   }
 

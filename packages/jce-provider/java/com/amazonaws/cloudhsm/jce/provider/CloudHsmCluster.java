@@ -15,7 +15,7 @@ public class CloudHsmCluster {
 
   private CloudHsmCluster(Builder builder) {
     name = builder.name == null ? UUID.randomUUID().toString() : builder.name;
-    settings = Settings.of(null, builder.caFile, builder.servers, builder.options);
+    settings = Settings.of(name, builder.files, builder.servers, builder.options);
   }
 
   public static Builder builder() {
@@ -35,23 +35,40 @@ public class CloudHsmCluster {
   public static class Builder {
     private final List<Settings.Server> servers = new ArrayList<>();
     private final Map<String, Boolean> options = new TreeMap<>();
+    private final Map<String, String> files = new TreeMap<>(Map.of("hsm_ca_file", Platform.AWS_CERTIFICATE.toString()));
     private String name;
-    private String caFile = Platform.AWS_CERTIFICATE.toString();
 
-    /** Sets the provider's name. The default is a random name. */
+    /** Sets the provider's name. The default is a random name. A cluster's id also selects that cluster. */
     public Builder withClusterUniqueIdentifier(String name) {
       this.name = name;
       return this;
     }
 
     public Builder withHsmCAFilePath(String path) {
-      caFile = path;
+      files.put("hsm_ca_file", path);
+      return this;
+    }
+
+    /** Accepted and ignored: every type works with every cluster. */
+    public Builder withClusterType(String type) {
+      return this;
+    }
+
+    /** Sets the certificate for mTLS. AWS documents no method for it, so the name is hsmlab's. */
+    public Builder withClientCertPath(String path) {
+      files.put("client_cert_path", path);
+      return this;
+    }
+
+    /** Sets the private key of that certificate. */
+    public Builder withClientKeyPath(String path) {
+      files.put("client_key_path", path);
       return this;
     }
 
     /** May be called for several servers. They are tried in their order. */
     public Builder withServer(CloudHsmServer server) {
-      servers.add(new Settings.Server(server.hostIp(), server.port()));
+      servers.add(new Settings.Server(server.hostIp(), server.port(), false));
       return this;
     }
 

@@ -1,9 +1,9 @@
 package com.amazonaws.cloudhsm.jce.provider;
 
 import com.amazonaws.cloudhsm.jce.jni.exception.ProviderInitializationException;
+import hsmlab.client.ConfiguredPlace;
 import hsmlab.client.Hsm;
 import hsmlab.client.HsmException;
-import hsmlab.client.Network;
 import hsmlab.client.Place;
 import hsmlab.client.Places;
 import hsmlab.jce.Algorithms;
@@ -51,7 +51,7 @@ public class CloudHsmProvider extends AuthProvider {
 
   /** Connects to the cluster of `config`. The provider has the cluster's name. */
   public CloudHsmProvider(CloudHsmProviderConfig config) throws IOException, ProviderInitializationException, LoginException {
-    this(config.cluster().name(), new Network(config.cluster().settings()));
+    this(config.cluster().name(), ConfiguredPlace.of(config.cluster().settings()));
   }
 
   private CloudHsmProvider(String name, Place place) throws IOException, ProviderInitializationException, LoginException {

@@ -1,6 +1,6 @@
 package com.amazonaws.cloudhsm.jce.provider;
 
-/** The address of an HSM. For hsmlab, use the address given to `hsmlab up --listen`. */
+/** The address of an HSM. For hsmlab, it may also be the address given to `hsmlab up --listen`. */
 public class CloudHsmServer {
   private static final int PORT = 2223;
 
