@@ -17,6 +17,10 @@ const READ_ONLY = /^(?:hsmlab (?:status|logs|why)|cloudhsm-cli \w+ list)$/
 const EXEMPT: ReadonlyArray<string> = [
   // It reports a damaged log, and refuses no call. audit/key-uses.int.test.ts repairs that log.
   'client-proxy/src/key-uses/key-uses.ts: hsmlab repair',
+  // They name the option --listen, and a test must not try these addresses outside a network namespace.
+  // admission/simulated-address.int.test.ts follows the rest of the hint there.
+  'cloudhsm-cli/src/simulated-address.ts: hsmlab up',
+  'pkcs11-module/native/network.c: hsmlab up',
   // It needs a server with another protocol.
   'pkcs11-module/native/call.c: hsmlab install-client',
   // It needs a key file whose modulus has another size than its key. The case for keys/hsm.c runs the same command.

@@ -95,7 +95,6 @@ export const SETUP_CASES: ReadonlyArray<HintCase> = [
   {
     title: 'a program without a client certificate',
     command: 'configure-pkcs11 --client-cert-hsm-tls-file',
-    source: 'client-proxy/src/admit-program.ts',
     up: LISTEN,
     setup: `certificate ca; certificate app -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE
       admin cloudhsm-cli cluster mtls register-trust-anchor --path ca.crt
@@ -104,6 +103,21 @@ export const SETUP_CASES: ReadonlyArray<HintCase> = [
       go_remote; configure-pkcs11 -a ${ADDRESS} --log-type term; M=$PWD/client/lib/libcloudhsm_pkcs11.so`,
     call: 'p11 -O',
     follow: 'hint FILE=$PWD/app.crt FILE=$PWD/app.key',
+  },
+  {
+    title: 'a stale address',
+    command: 'configure-pkcs11 --cluster-id',
+    up: ['--strict'],
+    setup: `configure-pkcs11 -a 10.0.1.10
+      hsmlab chaos replace-hsm "$(hsmlab status --json | grep -o 'hsm-[a-z2-7]\\{11\\}' | head -n 1)"`,
+    call: 'p11 -O',
+  },
+  {
+    title: 'a mass start',
+    command: 'hsmlab chaos',
+    source: 'client-proxy/src/admit-program.ts',
+    setup: 'hsmlab chaos mass-start',
+    call: 'p11 -O',
   },
   {
     title: "Java's client key in PKCS#1",

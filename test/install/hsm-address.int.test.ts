@@ -34,7 +34,11 @@ test.serial(
     const [port] = await freePorts(1)
     const instance = await startInstance(t, { args: ['--listen', `127.0.0.1:${port}`] })
     const { clusterId, address, written, program } = await installed(t, instance)
-    const expected = { cluster_id: clusterId, servers: [{ hostname: '127.0.0.1', port, enable: true }] }
+    const expected = {
+      cluster_id: clusterId,
+      hsm_addresses: [address],
+      servers: [{ hostname: '127.0.0.1', port, enable: true }],
+    }
     for (const tool of ['cli', 'pkcs11', 'jce', 'dyn', 'openssl-provider']) {
       const configured = await program(`configure-${tool}`, { HSMLAB_DATA: instance.data }, '-a', address)
       t.regex(configured.text, /so the file names 127\.0\.0\.1/)
@@ -60,7 +64,7 @@ test.serial(
 
     t.regex(
       (await program('configure-dyn', {}, '-a', address)).text,
-      /is an EniIp, name the address of hsmlab's --listen/,
+      /programs never dial .* name the address of hsmlab's --listen/,
     )
     const other = await program('configure-cli', here, '-a', address, '--cluster-id', 'cluster-aaaaaaaaaaa')
     t.regex(other.text, /is an HSM of cluster-\w+, not of cluster-aaaaaaaaaaa/)

@@ -1,0 +1,62 @@
+import { mkdir, symlink } from 'node:fs/promises'
+import test, { type ExecutionContext } from 'ava'
+import { ownProgram, type Program } from '@hsmlab/ports/programs'
+import { hsmsOf, succeeds } from '../support/cluster.ts'
+import { type Arguments, type Instance, PIN, startInstance } from '../support/instance.ts'
+import { run } from '../support/run.ts'
+import { hasTools, toolOf } from '../support/tools.ts'
+
+const NEVER_DIALLED = /10\.0\.1\.10 port 2223: this is the address of a simulated HSM, which is never dialled/
+/** In a namespace without a route, this error shows that the client has tried to connect. */
+const DIALLED = /unreachable|ENETUNREACH/i
+
+/** Installs the client. Its programs run in a network namespace without a route, so that no test can reach a real address. */
+const isolatedClient = async (t: ExecutionContext, instance: Instance) => {
+  const { file, data } = instance
+  if (!hasTools(t, 'unshare', 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return undefined
+  t.is((await instance.hsmlab('install-client', '--prefix', file('client'))).status, 0)
+  await symlink(`${data}/customerCA.crt`, file('client/etc/customerCA.crt'))
+  await mkdir(file('elsewhere'))
+  const isolated = async (program: Program, args: Arguments, variables: NodeJS.ProcessEnv): Promise<string> => {
+    const env = { PATH: process.env['PATH'], ...variables }
+    return (await run(toolOf(t, 'unshare'), ['-rn', program, ...args], { cwd: file('elsewhere'), env })).text
+  }
+  const own = (name: string): Program => ownProgram(file(`client/bin/${name}`))
+  const listing = ['--module', file('client/lib/libcloudhsm_pkcs11.so'), '--login', '--pin', PIN, '--list-slots']
+  return {
+    configure: (...args: Arguments) =>
+      Promise.all(['configure-cli', 'configure-pkcs11'].map((name) => isolated(own(name), args, {}))),
+    outputs: (variables: NodeJS.ProcessEnv = {}) =>
+      Promise.all([
+        isolated(own('cloudhsm-cli'), ['user', 'list'], variables),
+        isolated(toolOf(t, 'pkcs11-tool'), listing, variables),
+      ]),
+  }
+}
+
+test.serial("an HSM's address is resolved through hsmlab or refused, and dialled only as a listener", async (t) => {
+  const instance = await startInstance(t, { args: ['--strict'] })
+  const client = await isolatedClient(t, instance)
+  if (client === undefined) return
+  const { configure, outputs } = client
+  const allMatch = (texts: ReadonlyArray<string>, pattern: RegExp): void => {
+    for (const text of texts) t.regex(text, pattern)
+  }
+  const works = /"username": "user1"|token label/
+
+  allMatch(await configure('-a', '10.0.1.10', '--listener'), /^Wrote \S+\n$/)
+  allMatch(await outputs(), DIALLED)
+  await configure('-a', '192.168.7.10')
+  allMatch(await outputs(), DIALLED)
+
+  allMatch(await configure('-a', '10.0.1.10'), /programs never dial 10\.0\.1\.10/)
+  allMatch(await outputs(), NEVER_DIALLED)
+  allMatch(await outputs({ AWS_ENDPOINT_URL: 'http://10.0.1.10:4580' }), DIALLED)
+  allMatch(await outputs({ HSMLAB_DATA: instance.data }), works)
+  await symlink(instance.data, instance.file('elsewhere/.hsmlab'))
+  allMatch(await outputs(), works)
+
+  const [first] = await hsmsOf(instance)
+  await succeeds(t, instance, 'chaos', 'replace-hsm', first?.hsmId ?? '')
+  allMatch(await outputs(), /has a configured address \(10\.0\.1\.10\)/)
+})
