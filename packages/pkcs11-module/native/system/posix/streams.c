@@ -1,6 +1,7 @@
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
+#include <ifaddrs.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -114,12 +115,16 @@ connected_t stream_open_to(const char *host, const char *port, stream_t *stream,
   return CONNECTED;
 }
 
+/* A trial `bind` would not do: Linux accepts any address while no interface is up, or with ip_nonlocal_bind. */
 bool is_own_address(const uint8_t address[4]) {
-  struct sockaddr_in own = { .sin_family = AF_INET };
-  memcpy(&own.sin_addr, address, 4);
-  int socket = new_socket(AF_INET);
-  bool is_own = socket >= 0 && bind(socket, (const struct sockaddr *)&own, sizeof own) == 0;
-  if (socket >= 0) close(socket);
+  struct ifaddrs *all = NULL;
+  if (getifaddrs(&all) != 0) return false;
+  bool is_own = false;
+  for (const struct ifaddrs *each = all; each != NULL && !is_own; each = each->ifa_next) {
+    const struct sockaddr_in *own = (const void *)each->ifa_addr;
+    is_own = own != NULL && own->sin_family == AF_INET && memcmp(&own->sin_addr, address, 4) == 0;
+  }
+  freeifaddrs(all);
   return is_own;
 }
 
