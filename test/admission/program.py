@@ -13,6 +13,7 @@ module.C_GetFunctionList(ctypes.byref(functions))
 # The list begins with its version, and then has C_Initialize.
 initialize = ctypes.CFUNCTYPE(ctypes.c_ulong, ctypes.c_void_p)(functions[1])
 library = p.PyKCS11Lib()
+NAMES = {**p.CKR, 0x1B: "CKR_ACTION_PROHIBITED"}
 session = key = None
 workers = []
 
@@ -83,4 +84,4 @@ for line in sys.stdin:
         result = COMMANDS[name](*arguments)
         print(result if isinstance(result, str) else "ok", flush=True)
     except p.PyKCS11Error as error:
-        print(p.CKR.get(error.value, error), flush=True)
+        print(NAMES.get(error.value, error), flush=True)

@@ -2,7 +2,8 @@ import { mkdir, symlink } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
 import { ownProgram, type Program } from '@hsmlab/ports/programs'
 import { hsmsOf, succeeds } from '../support/cluster.ts'
-import { type Arguments, type Instance, PIN, startInstance } from '../support/instance.ts'
+import { type Arguments, type Instance, makeHome, PIN, startInstance } from '../support/instance.ts'
+import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
@@ -59,4 +60,21 @@ test.serial("an HSM's address is resolved through hsmlab or refused, and dialled
   const [first] = await hsmsOf(instance)
   await succeeds(t, instance, 'chaos', 'replace-hsm', first?.hsmId ?? '')
   allMatch(await outputs(), /has a configured address \(10\.0\.1\.10\)/)
+})
+
+test.serial('clients reach a listener on their own machine at an address that an HSM could have', async (t) => {
+  if (!hasTools(t, 'unshare', 'busybox', 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
+  const { folder: cwd } = await makeHome(t)
+  const script = `${PROGRAMS_ON_PATH}
+    set -e; "$1" ip link set lo up; "$1" ip addr add 10.0.9.7/32 dev lo
+    trap 'hsmlab down --data data' EXIT
+    hsmlab up --detach --strict --data data --port 0 --listen 10.0.9.7
+    hsmlab install-client --prefix client; cp data/customerCA.crt client/etc
+    client/bin/configure-cli -a 10.0.9.7; client/bin/cloudhsm-cli user list
+    client/bin/configure-pkcs11 -a 10.0.9.7
+    pkcs11-tool --module client/lib/libcloudhsm_pkcs11.so --login --pin ${PIN} --list-objects
+    HSMLAB_DATA=data client/bin/cloudhsm-cli user list`
+  const args = ['-rn', 'sh', '-c', script, 'sh', toolOf(t, 'busybox')]
+  const { status, text } = await run(toolOf(t, 'unshare'), args, { cwd, env: { PATH: process.env['PATH'] } })
+  t.is(status, 0, text)
 })
