@@ -10,6 +10,7 @@ import {
 } from '@hsmlab/protocol/local'
 import { type Rng, rngOf } from './rng.ts'
 import { directoryOf, type End } from './directory.ts'
+import { type EvenShare, evenShare } from './even-share.ts'
 import { type BusFault, faultyBus } from './faulty-bus.ts'
 import { type ClockFault, clockFaultOf, faultyClock } from './faulty-clock.ts'
 import { diskFaultOf, faultyDisk, faultyNvram } from './faulty-disk.ts'
@@ -61,16 +62,24 @@ const pauses = (fault: Fault, own: End): boolean => {
 
 const isAt = (fault: Fault, own: End): boolean => 'place' in fault && own.some((place) => place === fault.place)
 
+const backupPercentOf = (fault: Fault, own: End): number =>
+  fault.fault === 'backup' && (fault.hsm === undefined || own.includes(fault.hsm))
+    ? (fault.percent ?? BACKUP_PERCENT_DEFAULT)
+    : 0
+
 /** The ports of one end, with its faults. */
 type Stand = Readonly<{
   set: (state: FaultState) => void
   ports: FaultyPorts
   gate: Gate
+  /** The calls that fail during a backup. */
+  backup: EvenShare
   own: () => ReadonlyArray<Fault>
 }>
 
 const standAt = (own: End, { bus, clock }: FaultyPorts, rng: Rng): Stand => {
   const held = gate()
+  const backup = evenShare()
   let clockFault: ClockFault = { skewMicros: 0, frozenAtMicros: undefined }
   let busFault = CALM
   let faults: ReadonlyArray<Fault> = []
@@ -83,6 +92,7 @@ const standAt = (own: End, { bus, clock }: FaultyPorts, rng: Rng): Stand => {
         links: linksFrom(own, state.faults.filter(isLinkFault), directoryOf(state.hsms), clock, rng),
         feedDown: state.faults.some(({ fault }) => fault === 'feed-down'),
       }
+      backup.set(Math.max(0, ...state.faults.map((fault) => backupPercentOf(fault, own))))
       held.set(state.faults.some((fault) => pauses(fault, own)))
     },
     ports: {
@@ -90,6 +100,7 @@ const standAt = (own: End, { bus, clock }: FaultyPorts, rng: Rng): Stand => {
       clock: faultyClock(clock, () => clockFault, held),
     },
     gate: held,
+    backup,
     own: () => faults,
   }
 }
@@ -118,7 +129,6 @@ export const faultyHsmNode = (
   const service = faultyService(zone, ports)
   const stands = new Map<string, Stand>()
   let state = NOTHING
-  let backupPercent = 0
 
   const standOf = (hsmId: string): Stand => {
     const known = stands.get(hsmId)
@@ -133,10 +143,6 @@ export const faultyHsmNode = (
     ...service,
     set: (next) => {
       state = next
-      const shares = next.faults.map((fault) =>
-        fault.fault === 'backup' ? (fault.percent ?? BACKUP_PERCENT_DEFAULT) : 0,
-      )
-      backupPercent = Math.max(0, ...shares)
       service.set(next)
       for (const stand of stands.values()) stand.set(next)
     },
@@ -151,7 +157,7 @@ export const faultyHsmNode = (
         random: faultyRandom(ports.random, is('repeating-random')),
         bus: disguisedBus(stand.ports.bus, is('wrong-certificate'), foreignCertificate),
         engine: lyingEngine(slowEngine(engine, late, ports.clock), is('self-test-failure')),
-        failsForBackup: () => backupPercent > 0 && rng.happens(backupPercent),
+        failsForBackup: stand.backup.next,
       }
     },
     storage: (storage) => ({

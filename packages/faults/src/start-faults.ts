@@ -1,4 +1,5 @@
 import type { FaultState } from '@hsmlab/protocol/local'
+import { evenShare } from './even-share.ts'
 
 export type StartFaults = Readonly<{
   set: (state: FaultState) => void
@@ -6,20 +7,12 @@ export type StartFaults = Readonly<{
   fails: () => boolean
 }>
 
-/** The fault `mass-start`. The first start fails, and later failures are spread evenly, so that a short test sees the exact share. */
+/** The fault `mass-start`. */
 export const startFaults = (): StartFaults => {
-  let percent = 0
-  let starts = 0
-  const failuresAfter = (count: number): number => Math.ceil((count * percent) / 100)
+  const failing = evenShare()
   return {
-    set: ({ faults }) => {
-      const next = Math.max(0, ...faults.map((fault) => (fault.fault === 'mass-start' ? (fault.percent ?? 100) : 0)))
-      if (next !== percent) starts = 0
-      percent = next
-    },
-    fails: () => {
-      starts += 1
-      return failuresAfter(starts) > failuresAfter(starts - 1)
-    },
+    set: ({ faults }) =>
+      failing.set(Math.max(0, ...faults.map((fault) => (fault.fault === 'mass-start' ? (fault.percent ?? 100) : 0)))),
+    fails: failing.next,
   }
 }

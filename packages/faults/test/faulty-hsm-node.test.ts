@@ -168,3 +168,14 @@ test('only the HSM with the random fault repeats its random numbers', (t) => {
   hsmNode.set(faultsOf())
   t.notDeepEqual(a.bytes(16), a.bytes(16))
 })
+
+test('a backup fails the first call of each HSM and then an even share, or only the calls of the HSM that it names', (t) => {
+  const { hsmNode } = hsmNodeIn()
+  const devices = [hsmNode.device(A, engine), hsmNode.device(B, engine)]
+  const failures = () =>
+    devices.map(({ failsForBackup }) => Array.from({ length: 8 }, () => (failsForBackup() ? 'x' : '.')).join(''))
+  hsmNode.set(faultsOf({ fault: 'backup', percent: 25 }))
+  t.deepEqual(failures(), ['x...x...', 'x...x...'])
+  hsmNode.set(faultsOf({ fault: 'backup', hsm: B }))
+  t.deepEqual(failures(), ['........', 'x....x..'])
+})

@@ -182,7 +182,10 @@ export const FAULTS = {
     undefined,
     'Take a backup, during which some calls fail',
     {},
-    { percent: numberParam('N', `the percentage of failing calls [${BACKUP_PERCENT_DEFAULT}]`, 1, 100) },
+    {
+      percent: numberParam('N', `the percentage of failing calls [${BACKUP_PERCENT_DEFAULT}]`, 1, 100),
+      hsm: { ...hsmParam, summary: 'fail only the calls to this HSM [all HSMs]' },
+    },
   ),
   'slow-join': lasting(undefined, 'Keep new HSMs in CREATE_IN_PROGRESS after their restore', {}, none),
   'slow-activation': lasting(undefined, 'Keep clusters INITIALIZED after their activation', {}, none),
@@ -347,7 +350,7 @@ export const keySyncDelayOf = (faults: ReadonlyArray<Fault>): number =>
 /** All places that a fault names. */
 export const placesNamedBy = (fault: Fault): ReadonlyArray<string> => [
   ...('zone' in fault ? [fault.zone] : []),
-  ...('hsm' in fault ? [fault.hsm] : []),
+  ...('hsm' in fault && fault.hsm !== undefined ? [fault.hsm] : []),
   ...('service' in fault ? [fault.service] : []),
   ...('place' in fault ? [fault.place] : []),
   ...('places' in fault ? [...fault.places, ...(fault.from ?? [])] : []),
