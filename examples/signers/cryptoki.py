@@ -5,6 +5,7 @@ import os
 
 ULONG = c.c_ulong
 CODES = {
+    0x005: "CKR_GENERAL_ERROR",
     0x006: "CKR_FUNCTION_FAILED",
     0x030: "CKR_DEVICE_ERROR",
     0x060: "CKR_KEY_HANDLE_INVALID",
@@ -67,9 +68,9 @@ def find_key(session, label):
     return key if count.value else None
 
 
-def make_key(session, label):
+def make_key(session, label, token=True):
     public, private = ULONG(), ULONG()
-    both = {CKA_TOKEN: b"\1", CKA_LABEL: label}
+    both = {CKA_TOKEN: bytes([token]), CKA_LABEL: label}
     templates = *template({**both, CKA_EC_PARAMS: P256}), *template({**both, CKA_SIGN: b"\1"})
     mechanism = c.byref(Triple(CKM_EC_KEY_PAIR_GEN, None, 0))
     call("C_GenerateKeyPair", session, mechanism, *templates, c.byref(public), c.byref(private))

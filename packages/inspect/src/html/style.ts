@@ -29,7 +29,7 @@ ${[0, 1, 2, 3, 4, 5, 6, 7].map((n) => `.line.c${n}{stroke:var(--c${n})}rect.c${n
 .legend{margin:2px 0 4px 78px;display:flex;gap:16px;flex-wrap:wrap;font-size:12px;color:var(--faint)}
 .legend i{display:inline-block;width:10px;height:10px;border-radius:3px;margin-right:6px}
 pre{margin:0;overflow-x:auto;font:12.5px/1.5 ui-monospace,'SF Mono',Consolas,monospace}code{font:13px ui-monospace,Consolas,monospace}
-.reason{overflow-wrap:anywhere}.reason pre{white-space:pre-wrap}
+a{color:var(--c0)}.result{white-space:nowrap}.reason{overflow-wrap:anywhere}.reason pre{white-space:pre-wrap}
 details summary{cursor:pointer;font-weight:600}main>details{margin-top:14px}
 .story{max-height:460px;overflow-y:auto}.story td{padding-block:2px;overflow-wrap:anywhere}.story td:not(:last-child){white-space:nowrap}.fault{color:var(--mid);font-weight:600}
 @media print{section.card{break-inside:avoid}}

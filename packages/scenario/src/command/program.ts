@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Command, PORT } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { seconds } from '../evaluate/format.ts'
-import { OK, type Result } from '../load/samples.ts'
+import { INTERRUPTED, OK, type Result } from '../load/samples.ts'
 import { poll } from '../run/clock.ts'
 import type { Containers } from '../run/product.ts'
 import type { Commands } from './commands.ts'
@@ -10,8 +10,16 @@ import { freePort, READY_MILLIS, whyNotReady } from './readiness.ts'
 
 /** The number of output lines that are reported when a program does not become ready. */
 const LAST_LINES_MAX = 10
+/** Without `ready.within`, a restart may take this long, plus a multiple of the time of the first start. */
+const RESTART_MILLIS = 10_000
+const RESTART_FACTOR = 5
 
-export type RunningProgram = Readonly<{ port: number; stop: () => Promise<void> }>
+export type RunningProgram = Readonly<{
+  port: () => number
+  stop: () => Promise<void>
+  /** Stops the program, calls `beforeStart`, and starts the program on a new port. Resolves to the reason why it is not ready again. */
+  restart: (beforeStart: () => Promise<Result>) => Promise<string | undefined>
+}>
 
 const endText = ({ code, why }: Result): string =>
   `the program ended: ${code === OK ? 'exit 0' : code}${why === undefined ? '' : `: ${why}`}`
@@ -21,6 +29,8 @@ export type ProgramOptions = Readonly<{
   containers: Containers | undefined
   /** Whether a URL in the scenario refers to the program's port. */
   needsPort: boolean
+  /** A request that must succeed before the program counts as ready. `timeout` is in milliseconds. */
+  probe?: ((port: number, timeout: number) => Promise<Result>) | undefined
   /** Called if the program exits before it is stopped. */
   onEnd: (text: string) => void
   signal: AbortSignal
@@ -28,6 +38,8 @@ export type ProgramOptions = Readonly<{
 
 type Program = NonNullable<Scenario['program']>
 type Launch = Readonly<{ command: Command; port: number; leave?: () => Promise<void> }>
+type Process = Readonly<{ port: number; stop: () => Promise<void> }>
+type StartFailure = Readonly<{ why: string; lines: ReadonlyArray<string> }>
 
 /** Returns the command that starts a program, or that follows the output of its container. */
 const launchOf = async (
@@ -46,18 +58,21 @@ const launchOf = async (
   )
 }
 
-/**
- * Starts the `program` of a scenario with its port in PORT, and waits until it is ready. Left: why it did not become ready.
- */
-export const startProgram = async (
+const whyProbeFails = async ({ probe }: ProgramOptions, port: number, timeout: number): Promise<string | undefined> => {
+  const { code, why } = (await probe?.(port, timeout)) ?? { code: OK }
+  return code === OK ? undefined : `the request fails (${code})${why === undefined ? '' : `: ${why}`}`
+}
+
+const startProcess = async (
   program: Program,
+  defaultWithin: number,
   options: ProgramOptions,
-): Promise<E.Either<string, RunningProgram>> => {
+): Promise<E.Either<StartFailure, Process>> => {
   const { commands, onEnd, signal } = options
   const { ready = {} } = program
-  const { output, within = READY_MILLIS } = ready
+  const { output, within = defaultWithin } = ready
   const launch = await launchOf(program, options)
-  if (E.isLeft(launch)) return launch
+  if (E.isLeft(launch)) return E.left({ why: launch.left, lines: [] })
   const { command, port, leave } = launch.right
   commands.set('PORT', String(port))
   let lines: ReadonlyArray<string> = []
@@ -76,7 +91,7 @@ export const startProgram = async (
 
   let lack: string | undefined
   await poll(within, signal, async () => {
-    lack = await whyNotReady(ready, { port, hasPrinted }, signal)
+    lack = (await whyNotReady(ready, { port, hasPrinted }, signal)) ?? (await whyProbeFails(options, port, within))
     return end !== undefined || lack === undefined ? true : undefined
   })
   const stop = async (): Promise<void> => {
@@ -88,5 +103,30 @@ export const startProgram = async (
   if (isWatched) return E.right({ port, stop })
   const why = end ?? `the program was not ready within ${seconds(within)}: ${lack}`
   await stop()
-  return E.left([commands.masked(why), ...lines.map((line) => `  | ${line}`)].join('\n'))
+  return E.left({ why: commands.masked(why), lines })
+}
+
+/** Starts the `program` of a scenario with its port in PORT, and waits until it is ready. Left: why it did not become ready. */
+export const startProgram = async (
+  program: Program,
+  options: ProgramOptions,
+): Promise<E.Either<string, RunningProgram>> => {
+  const began = performance.now()
+  const first = await startProcess(program, READY_MILLIS, options)
+  if (E.isLeft(first)) return E.left([first.left.why, ...first.left.lines.map((line) => `  | ${line}`)].join('\n'))
+  const restartMillis = Math.round(RESTART_MILLIS + RESTART_FACTOR * (performance.now() - began))
+  let current = first.right
+  return E.right({
+    port: () => current.port,
+    stop: () => current.stop(),
+    restart: async (beforeStart) => {
+      await current.stop()
+      const { code, why } = await beforeStart()
+      const started = code === OK ? await startProcess(program, restartMillis, options) : E.left({ why: why ?? code })
+      if (options.signal.aborted && E.isLeft(started)) return INTERRUPTED
+      if (E.isLeft(started)) return started.left.why
+      current = started.right
+      return undefined
+    },
+  })
 }

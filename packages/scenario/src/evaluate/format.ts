@@ -1,3 +1,4 @@
+import type { SeenCall } from './evidence.ts'
 import type { MissedCounts } from './statistics.ts'
 
 /** A duration as text: `12 ms`, `1.50 s`. */
@@ -27,3 +28,13 @@ export const missedText = ({ whileFailing, behind }: MissedCounts): string =>
 
 /** Formats a count with its noun: `3 keys`, `1 key`. */
 export const many = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`
+
+/** The first sentence of a text, on one line. */
+export const firstSentence = (text: string): string => text.split(/(?<=\.)\s/)[0]?.replaceAll(/\s+/g, ' ') ?? ''
+
+/** A failed call, with hsmlab's reason. */
+export const callText = ({ name, result, reason }: SeenCall): string =>
+  `${name} gave ${result}${reason === undefined ? '' : `: ${reason}`}`
+
+/** A part of hsmlab's reason for an error that the fault `call` or `aws` has injected. */
+export const INJECTED = 'asked for this error'

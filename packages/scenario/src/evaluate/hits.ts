@@ -8,10 +8,10 @@ export type Hits = Readonly<{ calls: number; text: string }>
 
 /** The errors that a lost HSM, session or key store causes. */
 const OUTAGE_ERROR =
-  /^CKR_(?:DEVICE_|FUNCTION_FAILED|SESSION_(?:HANDLE_INVALID|CLOSED)|USER_NOT_LOGGED_IN|(?:KEY|OBJECT)_HANDLE_INVALID)|^(?:KMSInvalidState|KMSInternal|CloudHsm|CustomKeyStore|DependencyTimeout)/
+  /^CKR_(?:DEVICE_|GENERAL_ERROR|TOKEN_NOT_PRESENT|FUNCTION_FAILED|SESSION_(?:HANDLE_INVALID|CLOSED)|USER_NOT_LOGGED_IN|(?:KEY|OBJECT)_HANDLE_INVALID)|^(?:KMSInvalidState|KMSInternal|CloudHsm|CustomKeyStore|DependencyTimeout)/
 
 /** The run and hsmlab read their clocks at slightly different times. */
-const SLACK_MILLIS = 20
+export const SLACK_MILLIS = 20
 
 /** Hits are counted only if the program runs while the scenario disturbs hsmlab, and no built-in client makes PKCS#11 or KMS calls. */
 const isCounted = ({ scenario }: Evidence): boolean => {
@@ -22,36 +22,59 @@ const isCounted = ({ scenario }: Evidence): boolean => {
   return program !== undefined || load.length > 0 || timeline.slice(first).some(isCommandStep)
 }
 
-const whyNone = ({ calls, recordingFailure }: Evidence): string => {
+const UNTESTED = 'No call of the program was seen to be hit by a fault, so its error handling was not tested. '
+
+const whyNone = ({ calls, recordingFailure, scenario: { incident }, isConfigured }: Evidence): string => {
   if (recordingFailure !== undefined) return 'The calls could not be recorded.'
   if (calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call.'
+  if (incident?.needs === 'configure' && !isConfigured)
+    return "hsmlab's own client settings follow the cluster. Name the command that configures your client with --configure."
+  if (incident !== undefined) return 'The program made no call that this incident affects.'
   return 'A lost HSM affects only PKCS#11 calls, and KMS keys in a custom key store. To fail each call, use: hsmlab chaos explore'
 }
 
-/** Counts the calls that were held at a faulty HSM, were struck by a call fault, or got an error that first appeared after a fault. */
-export const hitsOf = (evidence: Evidence): Hits | undefined => {
-  if (!isCounted(evidence)) return undefined
+/** Some incidents are survived without any error. Every PKCS#11 call after their first fault then shows that the program was exposed. */
+const callsDuringIncident = ({
+  scenario: { incident },
+  isConfigured,
+  spans,
+  calls,
+}: Evidence): ReadonlyArray<SeenCall> => {
+  if (incident?.hitBy !== 'call' || (incident.needs === 'configure' && !isConfigured)) return []
+  const from = Math.min(...spans.map((span) => span.from))
+  return calls.filter(({ name, at }) => name.startsWith('C_') && at >= from)
+}
+
+const isOutageError = ({ result = '' }: SeenCall): boolean => OUTAGE_ERROR.test(result)
+
+/** The calls that were struck by a fault, or got an error that first appeared after one. */
+export const harmedCalls = (evidence: Evidence): ReadonlyArray<SeenCall> => {
   const { calls, spans, events } = evidence
   const steps = events.filter(({ step }) => step?.isCommand === false)
   const firstAt = Math.min(...spans.map(({ from }) => from), ...steps.map(({ step }) => step?.from ?? Infinity))
-  const errors = calls.filter(({ result = '' }) => OUTAGE_ERROR.test(result))
   const kindOf = ({ name, result }: SeenCall): string => `${name} ${result}`
-  const usual = new Set(errors.filter(({ at, millis }) => at + millis < firstAt).map(kindOf))
+  const usual = new Set(calls.filter(({ at, millis }) => at + millis < firstAt).map(kindOf))
   const isOfStep = ({ at, result = '' }: SeenCall): boolean =>
     steps.some((each) => at >= (each.step?.from ?? 0) - SLACK_MILLIS && at <= each.at && each.text.includes(result))
-  const hit = new Set([
-    ...calls.filter(({ struck }) => struck === true),
-    ...errors.filter((call) => !usual.has(kindOf(call)) && !isOfStep(call)),
-  ])
+  return calls.filter(
+    (call) => call.struck === true || (isOutageError(call) && !usual.has(kindOf(call)) && !isOfStep(call)),
+  )
+}
+
+/** Counts the calls that were harmed, were held at a faulty HSM, or were exposed to an incident. */
+export const hitsOf = (evidence: Evidence): Hits | undefined => {
+  if (!isCounted(evidence)) return undefined
+  const { spans } = evidence
+  const hit = harmedCalls(evidence)
   const heldUnharmed = spans.filter(
     ({ hasHeldCall, from }) =>
-      hasHeldCall === true && ![...hit].some(({ at, millis }) => at <= from + SLACK_MILLIS && at + millis >= from),
+      hasHeldCall === true && !hit.some(({ at, millis }) => at <= from + SLACK_MILLIS && at + millis >= from),
   )
-  const count = hit.size + heldUnharmed.length
-  const failed = [...hit].filter(({ result = 'OK' }) => result !== 'OK').length
+  const count = new Set([...hit, ...callsDuringIncident(evidence)]).size + heldUnharmed.length
+  const failed = hit.filter(({ result = 'OK' }) => result !== 'OK').length
   const text =
     count === 0
-      ? `No call of the program was seen to be hit by a fault, so its error handling was not tested. ${whyNone(evidence)}`
+      ? `${evidence.scenario.incident === undefined ? UNTESTED : ''}${whyNone(evidence)}`
       : `The faults hit ${many(count, 'call')} of the program, and ${failed} of them got an error.`
   return { calls: count, text }
 }

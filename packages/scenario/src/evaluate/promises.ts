@@ -131,12 +131,14 @@ const p3 = (evidence: Evidence): Finding => {
 }
 
 /** Every call gets a return code, also with bad input and during faults. Nothing crashes or hangs. */
-const p7 = ({ scenario, samples: all, spans, pidBefore, pidAfter }: Evidence): Finding => {
+const p7 = ({ scenario, samples: all, calls, spans, pidBefore, pidAfter }: Evidence): Finding => {
   const isOwn = (scenario.load ?? []).map(isOwnClient)
   const samples = all.filter(({ client }) => isOwn[client] !== true)
   const isAskedFor = spans.some(({ fault }) => fault.fault === 'call')
   const unanswered = samples.filter(({ code }) => code === NO_ANSWER).length
-  const nameless = samples.filter(({ code }) => code === 'CKR_GENERAL_ERROR').length
+  // A program that the cluster does not admit gets this code on AWS too, and hsmlab then has a reason.
+  const isStartRefused = calls.some(({ name, reason }) => name === 'C_Initialize' && reason !== undefined)
+  const nameless = isStartRefused ? 0 : samples.filter(({ code }) => code === 'CKR_GENERAL_ERROR').length
   if (pidBefore !== pidAfter) return broken('the instance ended during the run')
   if (isAskedFor) return notChecked('calls were made to fail on purpose')
   if (unanswered > 0) return broken(`${many(unanswered, 'call')} got no answer`)

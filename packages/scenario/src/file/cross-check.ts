@@ -52,6 +52,12 @@ const checkPlace = (scenario: Scenario, step: number, path: Mistake['path'], pla
   switch (place._tag) {
     case 'any':
       return []
+    case 'all':
+      return mistakeIf(
+        path.at(-1) !== 'hsm' || scenario.timeline?.[step]?._tag !== 'fault',
+        path,
+        'several HSMs can be named only in the key hsm of a fault',
+      )
     case 'creator':
       return namesOf(keysOf(scenario)).includes(place.key)
         ? mistakeIf(!namesOf(keysOf(scenario, step)).includes(place.key), path, `the key ${place.key} is made later`)
@@ -83,6 +89,8 @@ const checkStep = (scenario: Scenario, step: Step, i: number): Mistake[] => {
     const isUnclear = (action.request.url === undefined) === (action.request.command === undefined)
     return mistakeIf(isUnclear, [...path, 'request'], 'request needs url or command, and not both')
   }
+  if (action.do === 'restart')
+    return mistakeIf(scenario.program?.service !== undefined, path, 'restart cannot restart a container')
   if (needsRows(action)) {
     const hasRows = (scenario.load ?? []).some(({ kind }) => kind === 'write-rows')
     return mistakeIf(!hasRows, path, `${action.do} needs a client of the kind write-rows`)

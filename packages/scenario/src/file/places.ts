@@ -1,13 +1,14 @@
 /**
  * Symbolic names of places, which work on any cluster. `zone-1` to `zone-9` are the zones in order, and `hsm-1` to `hsm-29` are the HSMs in
- * zone order. `creator of k1` is the HSM that created the key k1. The seed of the run chooses `any-zone` and `any-hsm`. All other names are
- * literal.
+ * zone order. `creator of k1` is the HSM that created the key k1. The seed of the run chooses `any-zone` and `any-hsm`. `all-hsms` and
+ * `all-hsms-but-one` repeat a fault for each of these HSMs. All other names are literal.
  */
 export type SymbolicPlace =
   | Readonly<{ _tag: 'zone'; number: number; isNats: boolean }>
   | Readonly<{ _tag: 'hsm'; number: number }>
   | Readonly<{ _tag: 'creator'; key: string }>
   | Readonly<{ _tag: 'any'; what: 'zone' | 'hsm' }>
+  | Readonly<{ _tag: 'all'; spared: 0 | 1 }>
 
 export const symbolicPlace = (text: string): SymbolicPlace | undefined => {
   const zone = /^(nats-)?zone-([1-9])$/.exec(text)
@@ -16,6 +17,8 @@ export const symbolicPlace = (text: string): SymbolicPlace | undefined => {
   if (hsm !== null) return { _tag: 'hsm', number: Number(hsm[1]) }
   if (text === 'any-zone') return { _tag: 'any', what: 'zone' }
   if (text === 'any-hsm') return { _tag: 'any', what: 'hsm' }
+  if (text === 'all-hsms') return { _tag: 'all', spared: 0 }
+  if (text === 'all-hsms-but-one') return { _tag: 'all', spared: 1 }
   const creator = /^creator of ([A-Za-z][A-Za-z0-9_-]*)$/.exec(text)
   return creator?.[1] === undefined ? undefined : { _tag: 'creator', key: creator[1] }
 }

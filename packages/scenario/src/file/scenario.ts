@@ -1,6 +1,7 @@
 import * as t from 'io-ts'
 import { assertion } from './assertions.ts'
 import { count, duration, field, flag, listOf, name, object, rate, text, username, word } from './codecs.ts'
+import { incident } from './incident.ts'
 import { command, program, REQUEST } from './own-programs.ts'
 import { KEY_TYPES, ROLES, step } from './steps.ts'
 
@@ -74,6 +75,7 @@ export const Scenario = object(
   { name, duration },
   {
     description: text,
+    incident,
     requires: word('way to run', ['nats']),
     /** Makes hsmlab as strict as AWS where it is lenient by default. Scenarios that test the user's program should use this. */
     strict: flag,

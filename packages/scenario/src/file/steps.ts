@@ -64,6 +64,9 @@ export const ACTIONS = {
   'finish-cluster': object('finish-cluster', {}, {}),
   'delete-cluster': object('delete-cluster', {}, {}),
   'restore-cluster': object('restore-cluster', { before: name }, {}),
+  'pause-load': object('pause-load', {}, {}),
+  'resume-load': object('resume-load', {}, {}),
+  restart: object('restart', {}, expect),
   run: object('run', { command }, { timeout: duration, ...expect }),
   explore: exploreStep,
   'wait-until-agreed': object('wait-until-agreed', {}, { within: duration }),
@@ -71,6 +74,9 @@ export const ACTIONS = {
 export type ActionName = keyof typeof ACTIONS
 type ActionOf<N extends ActionName> = Readonly<{ do: N }> & t.TypeOf<(typeof ACTIONS)[N]>
 export type Action = { [N in ActionName]: ActionOf<N> }[ActionName]
+
+/** The actions that control the program and the clients of the scenario. */
+export type LoadStep = 'pause-load' | 'resume-load' | 'restart'
 
 type Timed = Readonly<{ at: number; name?: string }>
 /** One step of the timeline. Places in a fault are still symbolic. */

@@ -20,6 +20,9 @@ export const testsOwnProgram = (scenario: Scenario): boolean =>
 
 export const isCommandStep = (step: Step): boolean => step._tag === 'action' && 'command' in step.action
 
+/** Whether an action starts the user's program or another of the user's commands. Its failure is then not hsmlab's. */
+export const startsCommand = (action: Action): boolean => 'command' in action || action.do === 'restart'
+
 /** Whether the user's program is the subject of a scenario. Its report then shows hsmlab's own checks only if they fail. */
 export const isAboutProgram = ({ program, load = [], timeline = [] }: Scenario): boolean => {
   if (program !== undefined) return true

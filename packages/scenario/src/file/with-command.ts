@@ -1,14 +1,15 @@
 import type { Assertion } from './assertions.ts'
-import type { Command } from './own-programs.ts'
-import type { Scenario } from './scenario.ts'
+import type { Subject } from './explore-step.ts'
+import type { LoadClient, Scenario } from './scenario.ts'
 import { actionsOf, needsRows } from './uses.ts'
 
-const NAME = 'command'
+/** Requests per second to a server. A request that is a command starts again as soon as it exits. */
+const REQUEST_RATE = 20
 
 type Rate = Extract<Assertion, Readonly<{ _tag: 'successRate' }>>
 
 /** The highest success rate that the scenario requires in each time window. By default, every run must succeed. */
-const ratesOf = (assertions: ReadonlyArray<Assertion>): ReadonlyArray<Rate> => {
+const ratesOf = (assertions: ReadonlyArray<Assertion>, of: string): ReadonlyArray<Rate> => {
   const byWindow = new Map<string, Rate['params']>()
   for (const { _tag, params } of assertions) {
     if (_tag !== 'successRate') continue
@@ -16,23 +17,36 @@ const ratesOf = (assertions: ReadonlyArray<Assertion>): ReadonlyArray<Rate> => {
     if (params.atLeast >= (byWindow.get(window)?.atLeast ?? 0)) byWindow.set(window, params)
   }
   const rates = byWindow.size === 0 ? [{ atLeast: 1 }] : [...byWindow.values()]
-  return rates.map((params) => ({ _tag: 'successRate', params: { ...params, of: NAME } }))
+  return rates.map((params) => ({ _tag: 'successRate', params: { ...params, of } }))
 }
 
 /** These assertions are about single calls, so their limits and return codes do not apply to a whole program. */
 const OF_CALLS: ReadonlySet<Assertion['_tag']> = new Set(['successRate', 'longestPause', 'slowestCall', 'errors'])
 
+const clientOf = ({ command, request, timeout }: Subject): LoadClient => {
+  const limit = timeout === undefined ? {} : { timeout }
+  if (request === undefined) return { name: 'command', kind: 'command', command, ...limit }
+  const kind =
+    request.url === undefined ? ({ kind: 'command' } as const) : ({ kind: 'http', rate: REQUEST_RATE } as const)
+  return { name: 'request', ...kind, ...request, ...limit }
+}
+
 /**
- * Replaces the clients of a scenario with a command. A client is kept only if a step needs its database. `timeout`: the limit for one run
- * of the command, in milliseconds.
+ * Replaces the clients of a scenario with the user's command. A command with a request is a server: it becomes the scenario's program, and
+ * the request replaces the clients. A client is kept only if a step needs its database.
  */
-export const withCommand = (scenario: Scenario, command: Command, timeout?: number): Scenario => {
+export const withCommand = (scenario: Scenario, subject: Subject): Scenario => {
   const { load = [], assertions = [] } = scenario
+  const { command, request, ready } = subject
   const kept = actionsOf(scenario).some(needsRows) ? load.filter(({ kind }) => kind === 'write-rows') : []
+  const client = clientOf(subject)
+  const what = request === undefined ? 'A command runs again and again' : 'A server gets requests'
   return {
     ...scenario,
-    description: 'A command runs again and again in the place of the clients of this scenario.',
-    load: [{ name: NAME, kind: 'command', command, ...(timeout !== undefined && { timeout }) }, ...kept],
-    assertions: [...ratesOf(assertions), ...assertions.filter(({ _tag }) => !OF_CALLS.has(_tag))],
+    // The description of another scenario tells what its own clients see.
+    ...(scenario.incident === undefined && { description: `${what} in the place of the clients of this scenario.` }),
+    ...(request !== undefined && { program: { command, ...(ready !== undefined && { ready }) } }),
+    load: [client, ...kept],
+    assertions: [...ratesOf(assertions, client.name), ...assertions.filter(({ _tag }) => !OF_CALLS.has(_tag))],
   }
 }

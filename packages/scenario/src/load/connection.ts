@@ -42,6 +42,7 @@ export const connection = (target: Target): Connection => {
         (program) => program.close(),
         () => undefined,
       )
+      current = undefined
     },
   }
 }

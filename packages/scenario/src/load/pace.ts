@@ -1,5 +1,6 @@
 import type { LoadClient } from '../file/scenario.ts'
 import { pause } from '../run/clock.ts'
+import type { LoadGate } from './gate.ts'
 import { INTERRUPTED, OK, type Recorder, type Result } from './samples.ts'
 
 /** How long a thread without a rate pauses after a failed call. */
@@ -30,16 +31,17 @@ export type Paced = Readonly<{
   /** The time at which `ended` was aborted, and `Infinity` until then. */
   endedAt: () => number
   recorder: Recorder
+  gate: LoadGate
 }>
 
 /**
  * Sends the calls of one thread until the load ends. Each call has a scheduled time, and its latency counts from that time even if the
- * previous call was late. Every scheduled call is recorded as sent or as missed.
+ * previous call was late. Every scheduled call is recorded as sent or as missed. No call is scheduled while the load is paused.
  */
 export const keepPace = async (
   { client, first, every, stop }: Pace,
   call: () => Promise<Result>,
-  { now, ended, endedAt, recorder }: Paced,
+  { now, ended, endedAt, recorder, gate }: Paced,
 ): Promise<void> => {
   let due = first
   const missUntil = (until: number, whileFailing: boolean): void => {
@@ -50,9 +52,14 @@ export const keepPace = async (
   }
   while (!ended.aborted && !recorder.isFull()) {
     await pause(due - now(), ended)
+    if (gate.isClosed()) {
+      await gate.opened()
+      due = Math.max(due, now())
+      continue
+    }
     const begin = every === 0 ? now() : due
     if (ended.aborted || begin >= stop) break
-    const result = await call()
+    const result = await gate.track(call())
     if (result.code === INTERRUPTED) return
     recorder.record({ client, at: begin, millis: now() - begin, ...result })
     due += every

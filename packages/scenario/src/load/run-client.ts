@@ -13,6 +13,8 @@ const ANSWER_MILLIS_MAX = 60_000
 export type RunningClient = Readonly<{
   /** Connects, logs in and creates the keys. Rejects if a step fails. */
   prepare: () => Promise<void>
+  /** Closes the connections, so that the next calls come from new programs. */
+  disconnect: () => void
   /** Runs until the load ends. */
   run: (paced: Paced) => Promise<void>
 }>
@@ -69,7 +71,13 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
     return { code }
   }
 
+  const disconnect = (): void => {
+    for (const program of programs) program.close()
+    prepared.clear()
+  }
+
   return {
+    disconnect,
     prepare: async () => {
       // Threads log in sequentially, because many simultaneous logins would add load.
       for (const loop of loops) {
@@ -80,7 +88,7 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
     run: async (paced) => {
       const paces = pacesOf(client, index, loops.length)
       await Promise.all(paces.map((pace, i) => keepPace(pace, () => call(loops[i] as Loop), paced)))
-      for (const program of programs) program.close()
+      disconnect()
     },
   }
 }

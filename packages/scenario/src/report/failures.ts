@@ -1,5 +1,6 @@
 import { isOwnClient } from '../file/uses.ts'
 import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
+import { callText, INJECTED } from '../evaluate/format.ts'
 import { OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { RunEvent } from '../run/events.ts'
 import { isFailure } from './program-calls.ts'
@@ -10,9 +11,6 @@ const FAILURES_MAX = 20
 
 /** Normalizes a reason, so that reasons that differ only in numbers and ids are grouped together. */
 const kindOf = (why = ''): string => why.replaceAll(/\b(?:hsm-)\w+|[\da-f-]*\d[\da-f-]*/gi, '#')
-
-const callText = ({ name, result, reason }: SeenCall): string =>
-  `${name} gave ${result}${reason === undefined ? '' : `: ${reason}`}`
 
 /** The client and hsmlab read their clocks at slightly different times. */
 const SLACK_MILLIS = 5
@@ -45,12 +43,13 @@ const printed = (
 export const withStepOutput = (event: RunEvent, evidence: Evidence): Report['events'][number] => {
   const { step, at, isUnexpected } = event
   if (isUnexpected !== true || step?.isCommand !== true) return event
-  const others = ['program', ...(evidence.scenario.load ?? []).map(({ name }) => name)]
+  // The output of the program belongs to a failed step only if that step has restarted it.
+  const server = event.text.startsWith('restart') ? 'readiness' : 'program'
+  const others = [server, ...(evidence.scenario.load ?? []).map(({ name }) => name)]
   return { ...event, output: printed(evidence, step.from, at, (of) => !others.includes(of)) }
 }
 
 /** A Java stack trace ends with its cause, which is hsmlab's own message for an injected error. An earlier line is the program's. */
-const INJECTED = 'asked for this error'
 const ownReason = (why: string | undefined, output: ReadonlyArray<string>): string | undefined => {
   if (why?.includes(INJECTED) !== true) return why
   const errors = output.filter((line) => /^(?!\s|libhsmlab).*(?:error|exception|fail|CKR_)/i.test(line))
@@ -81,11 +80,12 @@ export const failuresOf = (evidence: Evidence): ReadonlyArray<Failure> => {
     .map(({ first, count, during }) => {
       const { code, at, millis } = first
       const client = scenario.load?.[first.client]
-      const source = client?.kind === 'http' ? 'program' : client?.name
-      const output = printed(evidence, at, at + millis, (of) => of === source)
+      const sources = [client?.name, ...(client !== undefined && isOwnClient(client) ? ['program'] : [])]
+      const output = printed(evidence, at, at + millis, (of) => sources.includes(of))
       const why = ownReason(first.why, output)
       const cause = causeOf(first, client !== undefined && isOwnClient(client), failed)
       const reasons = { ...(why !== undefined && { why }), ...(cause !== undefined && { cause }) }
+      const earlier = during.size === 0 ? spans.findLast(({ from }) => from <= at) : undefined
       return {
         of: client?.name ?? '',
         code,
@@ -94,6 +94,7 @@ export const failuresOf = (evidence: Evidence): ReadonlyArray<Failure> => {
         count,
         firstAt: reportedAt(first),
         during: [...during],
+        ...(earlier !== undefined && { after: earlier.text }),
       }
     })
 }

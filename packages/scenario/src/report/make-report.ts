@@ -1,6 +1,7 @@
 import { evaluateAssertion } from '../evaluate/assertions.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { hitsOf } from '../evaluate/hits.ts'
+import { evaluateIncident } from '../evaluate/incident.ts'
 import { evaluatePromises } from '../evaluate/promises.ts'
 import { errorCounts, latencies, longestPause, missedIn } from '../evaluate/statistics.ts'
 import type { Assertion } from '../file/assertions.ts'
@@ -177,15 +178,18 @@ export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
     promises.every(({ verdict }) => verdict !== 'broken') &&
     events.every(({ isUnexpected }) => isUnexpected !== true)
   const { file, source, seed, startedAt, environment, isInterrupted } = facts
+  const incident = evaluateIncident(evidence, { hits, promises, isInterrupted })
   return {
     version: 1,
     verdict: isInterrupted ? 'interrupted' : hasPassed ? 'passed' : 'failed',
     ...(!isInterrupted && hasPassed && hits?.calls === 0 && { warning: 'no call was hit by a fault' }),
     subject: isAboutProgram(scenario) ? 'program' : 'hsmlab',
     ...(hits !== undefined && { hits }),
+    ...(incident !== undefined && { incident }),
     scenario: { name: scenario.name, description: scenario.description ?? '', file, source },
     seed,
     isStrict: evidence.isStrict,
+    hsmsAtStart: evidence.observations[0]?.hsms.length ?? 0,
     startedAt,
     loadMillis: Math.round(endedAt),
     bucketMillis,

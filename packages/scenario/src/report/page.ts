@@ -13,7 +13,7 @@ import {
 import { brokenTable, callTable, failureTable, historyTable } from './page-findings.ts'
 import type { Frame } from './plot.ts'
 import type { ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
-import { aboutSubject, succeeded, verdictText } from './text.ts'
+import { aboutSubject, fixLines, succeeded, verdictText } from './text.ts'
 
 const card = (title: string, content: Markup): Markup =>
   html`<h2>${title}</h2>
@@ -169,46 +169,43 @@ const paragraphs = (text: string): ReadonlyArray<Markup> =>
     .filter((each) => each.trim() !== '')
     .map((each) => html`<p class="lead faint">${each.trim().replaceAll(/\s+/g, ' ')}</p>`)
 
-/** The report as one HTML page, which loads no other files. */
-export const reportPage = (whole: Report): string => {
+/** Everything below the heading of a report. */
+export const reportSections = (whole: Report): Markup => {
   const report = aboutSubject(whole)
   const isAboutProgram = report.subject === 'program'
   const { scenario, verdict, faults, hsms, clients } = report
   const frame = frameOf(report)
   const hasErrors = clients.some(({ failed }) => failed > 0)
-  const body = html`<header>
-      <h1>
-        ${scenario.name}
-        <span class="badge ${report.warning === undefined ? verdict : ''}">${verdictText(report)}</span>
-      </h1>
-      ${paragraphs(scenario.description)}
-    </header>
-    ${verdict === 'failed' ? card('What broke', brokenTable(report)) : NOTHING}
-    ${report.failures.length === 0 ? NOTHING : card('Why calls failed', failureTable(report))}
-    ${isAboutProgram ? programFigures(report) : figures(report)}
-    ${isAboutProgram && report.assertions.length === 0 ? NOTHING : card('Assertions', assertionTable(report))}
-    ${card(report.events.some(({ alarm }) => alarm?.state === 'ALARM') ? 'Faults and alarms' : 'Faults', html`${faults.length === 0 ? html`<p class="faint">None.</p>` : faultChart(report, frame)}${alarmChart(report, frame)}`)}
-    ${clients.length === 0 ? NOTHING : card('Clients', html`${clients.map((client) => clientSection(client, report, frame))}`)}
-    ${hasErrors ? card('Failed calls by return code', errorChart(report, frame)) : NOTHING}
-    ${card('Faults, calls and output', historyTable(report))}
-    ${report.calls.byName.length === 0 ? NOTHING : card('Calls to PKCS#11 and AWS', callTable(report))}
-    ${card(
-      'HSMs',
-      html`${stateChart(hsms, frame)}
-        <h3>Requests answered <span class="faint">per second, counted by each HSM</span></h3>
-        ${servedChart(hsms, frame)}`,
-    )}
-    ${hsms.length === 0 ? NOTHING : folded('Requests from the client proxy to each HSM', html`${hsms.map((hsm) => hsmSection(hsm, report, frame))}`)}
-    ${report.promises.length === 0 ? NOTHING : folded('Promises of hsmlab', promiseTable(report))}
-    ${folded('Keys on each HSM', matrix('key', report.keys, report))}
-    ${folded('Users on each HSM', matrix('user', report.users, report))}
-    ${folded('Environment', environmentTable(report))} ${folded('Scenario', html`<pre>${scenario.source}</pre>`)}`
-  return `<!doctype html>
+  return html`${paragraphs(scenario.description)}
+  ${verdict === 'failed' ? card('What broke', brokenTable(report)) : NOTHING}
+  ${report.failures.length === 0 ? NOTHING : card('Why calls failed', failureTable(report))}
+  ${isAboutProgram ? programFigures(report) : figures(report)}
+  ${isAboutProgram && report.assertions.length === 0 ? NOTHING : card('Assertions', assertionTable(report))}
+  ${card(report.events.some(({ alarm }) => alarm?.state === 'ALARM') ? 'Faults and alarms' : 'Faults', html`${faults.length === 0 ? html`<p class="faint">None.</p>` : faultChart(report, frame)}${alarmChart(report, frame)}`)}
+  ${clients.length === 0 ? NOTHING : card('Clients', html`${clients.map((client) => clientSection(client, report, frame))}`)}
+  ${hasErrors ? card('Failed calls by return code', errorChart(report, frame)) : NOTHING}
+  ${card('Faults, calls and output', historyTable(report))}
+  ${report.calls.byName.length === 0 ? NOTHING : card('Calls to PKCS#11 and AWS', callTable(report))}
+  ${card(
+    'HSMs',
+    html`${stateChart(hsms, frame)}
+      <h3>Requests answered <span class="faint">per second, counted by each HSM</span></h3>
+      ${servedChart(hsms, frame)}`,
+  )}
+  ${hsms.length === 0 ? NOTHING : folded('Requests from the client proxy to each HSM', html`${hsms.map((hsm) => hsmSection(hsm, report, frame))}`)}
+  ${report.promises.length === 0 ? NOTHING : folded('Promises of hsmlab', promiseTable(report))}
+  ${folded('Keys on each HSM', matrix('key', report.keys, report))}
+  ${folded('Users on each HSM', matrix('user', report.users, report))}
+  ${folded('Environment', environmentTable(report))} ${folded('Scenario', html`<pre>${scenario.source}</pre>`)}`
+}
+
+/** An HTML page that loads no other files. */
+export const wholePage = (title: string, body: Markup): string => `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${html`${scenario.name}: ${verdictText(report)}`.markup}</title>
+<title>${html`${title}`.markup}</title>
 <style>${STYLE}</style>
 </head>
 <body><main>
@@ -216,4 +213,16 @@ ${body.markup}
 </main></body>
 </html>
 `
+
+export const reportPage = (report: Report): string => {
+  const { scenario, verdict, warning, incident } = report
+  const body = html`<header>
+      <h1>
+        ${scenario.name}
+        <span class="badge ${warning === undefined ? verdict : ''}">${verdictText(report)}</span>
+      </h1>
+      ${fixLines(incident).map((line) => html`<p class="lead">${line}</p>`)}
+    </header>
+    ${reportSections(report)}`
+  return wholePage(`${scenario.name}: ${verdictText(report)}`, body)
 }

@@ -2,6 +2,7 @@ import type { Output } from '../command/output.ts'
 import type { AssertionResult } from '../evaluate/assertions.ts'
 import type { SeenCall } from '../evaluate/evidence.ts'
 import type { Hits } from '../evaluate/hits.ts'
+import type { IncidentResult } from '../evaluate/incident.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'
 import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
 import type { FaultSpan, RunEvent } from '../run/events.ts'
@@ -62,6 +63,8 @@ export type Failure = Readonly<{
   /** When the first of these calls ended. */
   firstAt: number
   during: ReadonlyArray<string>
+  /** If no fault was active: the last one before the first failure. */
+  after?: string
 }>
 
 /** The PKCS#11 and AWS calls of all programs. `unrecorded`: successful calls past the limit of the recording. */
@@ -85,9 +88,12 @@ export type Report = Readonly<{
   /** What the scenario tests. For `program`, the text, page and JUnit file show hsmlab's own checks only if they fail. */
   subject: 'hsmlab' | 'program'
   hits?: Hits
+  /** Given if the scenario is an incident, and its subject is the user's program. */
+  incident?: IncidentResult
   scenario: Readonly<{ name: string; description: string; file: string; source: string }>
   seed: number
   isStrict: boolean
+  hsmsAtStart: number
   /** ISO 8601. */
   startedAt: string
   loadMillis: number

@@ -20,8 +20,10 @@ const clientText = (client: ClientReport): string => {
 }
 
 /** Describes when a kind of failure first occurred, and which faults were active. */
-export const whenText = ({ firstAt, during }: Failure): string =>
-  `first at ${seconds(firstAt)}, ${during.length === 0 ? 'with no fault active' : `during ${during.join(' and ')}`}`
+export const whenText = ({ firstAt, during, after }: Failure): string => {
+  const without = after === undefined ? 'with no fault active' : `after ${after}`
+  return `first at ${seconds(firstAt)}, ${during.length === 0 ? without : `during ${during.join(' and ')}`}`
+}
 
 /** The verdict, with its warning if the run tested less than it seems. */
 export const verdictText = ({ verdict, warning }: Report): string =>
@@ -50,6 +52,10 @@ export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
       ...quoted(output),
     ]
   })
+
+/** One line if an incident has a fix for the program's failure, and otherwise none. */
+export const fixLines = (incident: Report['incident']): ReadonlyArray<string> =>
+  incident?.fix === undefined ? [] : [`Fix in the ${incident.fix.in}: ${incident.fix.text}`]
 
 /** One line if the calls could not be recorded, and otherwise none. */
 export const recordingFailureLines = ({ calls: { recordingFailure } }: Report): ReadonlyArray<string> =>
@@ -86,6 +92,7 @@ export const reportText = (report: Report): string => {
     ...promised(false),
     ...[...failureLines(report), ...recordingFailureLines(report)].map((line) => `  ${line}`),
     ...(hits === undefined ? [] : [`  ${hits.text}`]),
+    ...fixLines(report.incident).map((line) => `  ${line}`),
     ...clients.map(clientText),
     ...asserted(true),
     ...promised(true),

@@ -4,7 +4,7 @@ import { CKA, CKK } from '@hsmlab/pkcs11'
 import type { Commands } from '../command/commands.ts'
 import { TIMEOUT_MILLIS } from '../file/own-programs.ts'
 import { AGREEMENT_MILLIS_MAX } from '../file/scenario.ts'
-import type { Action, KeyType } from '../file/steps.ts'
+import type { Action, KeyType, LoadStep } from '../file/steps.ts'
 import { codeOfError, type Connection, connection } from '../load/connection.ts'
 import { INTERRUPTED, OK } from '../load/samples.ts'
 import { type Thread, type Work, workIn } from '../load/work.ts'
@@ -22,6 +22,8 @@ export type Actor = Readonly<{
   target: LoadTarget
   commands: Commands
   labelOf: (key: string) => string
+  /** Missing if the actions only prepare a state, without a load. */
+  onLoad?: (step: LoadStep) => Promise<string> | undefined
   signal: AbortSignal
 }>
 
@@ -189,6 +191,10 @@ export const actions = (actor: Actor): Actions => {
           if (signal.aborted) return INTERRUPTED
           return E.isLeft(found) ? found.left.message : (found.right ?? OK)
         }
+        case 'pause-load':
+        case 'resume-load':
+        case 'restart':
+          return actor.onLoad?.(action.do) ?? OK
         case 'delete-key':
           return deleteKey(action.key)
         case 'sign':

@@ -4,13 +4,17 @@ import { Fault, type ProductStatus } from '@hsmlab/protocol/local'
 import { placesIn, replacePlaces, symbolicPlace, type SymbolicPlace } from '../file/places.ts'
 import type { AsyncResult, Product } from './product.ts'
 
+type SymbolicFault = Readonly<Record<string, unknown>>
+
 /** Resolves the symbolic places of a scenario, such as `zone-1` and `creator of k1`, to the cluster's zones and HSMs. */
 export type ClusterPlaces = Readonly<{
   /** Numbers the HSMs. An HSM keeps its number; new ones get the next numbers. */
   number: (status: ProductStatus) => void
   zone: (word: string) => string
   hsm: (word: string) => AsyncResult<string>
-  fault: (symbolic: Readonly<Record<string, unknown>>) => AsyncResult<Fault>
+  /** Returns a fault for each HSM that `all-hsms` or `all-hsms-but-one` names now. Any other fault is returned as it is. */
+  expand: (symbolic: SymbolicFault) => ReadonlyArray<SymbolicFault>
+  fault: (symbolic: SymbolicFault) => AsyncResult<Fault>
   /** The zones that a fault affects. */
   zonesOf: (fault: Fault) => ReadonlyArray<string>
 }>
@@ -27,6 +31,7 @@ export const clusterPlaces = (product: Product, seed: number, labelOf: (key: str
   let zones: ReadonlyArray<string> = []
   const hsms: string[] = []
   const zoneOfHsm = new Map<string, string>()
+  let members: ReadonlyArray<string> = []
   let turn = 0
 
   const creatorOf = async (key: string): AsyncResult<string> => {
@@ -50,6 +55,8 @@ export const clusterPlaces = (product: Product, seed: number, labelOf: (key: str
       }
       case 'creator':
         return creatorOf(place.key)
+      case 'all':
+        return refused('This step takes only one HSM.')
       case 'any': {
         const all = place.what === 'zone' ? zones : hsms
         const one = all[drawn(seed, turn++, all.length)]
@@ -63,6 +70,7 @@ export const clusterPlaces = (product: Product, seed: number, labelOf: (key: str
       const [cluster] = clusters
       zones = [...(cluster?.availabilityZones ?? [])].sort(byText)
       const sorted = [...(cluster?.hsms ?? [])].sort((a, b) => byText(a.availabilityZone, b.availabilityZone))
+      members = sorted.map(({ hsmId }) => hsmId)
       for (const { hsmId, availabilityZone } of sorted) {
         if (!hsms.includes(hsmId)) hsms.push(hsmId)
         zoneOfHsm.set(hsmId, availabilityZone)
@@ -75,6 +83,11 @@ export const clusterPlaces = (product: Product, seed: number, labelOf: (key: str
     hsm: async (word) => {
       const place = symbolicPlace(word)
       return place === undefined ? E.right(word) : resolve(place)
+    },
+    expand: (symbolic) => {
+      const [place] = placesIn(symbolic['hsm'])
+      if (place?._tag !== 'all') return [symbolic]
+      return members.slice(0, members.length - place.spared).map((hsm) => ({ ...symbolic, hsm }))
     },
     fault: async (symbolic) => {
       const real: Record<string, unknown> = {}

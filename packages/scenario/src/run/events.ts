@@ -9,6 +9,8 @@ export type RunEvent = Readonly<{
   alarm?: Readonly<{ name: string; state: string }>
   /** The scenario expected another result. */
   isUnexpected?: boolean
+  /** For the kind `problem`: the user's program has exited. */
+  isExit?: boolean
   /** For the kind `action`: when the step began, and whether it ran a command of the user. */
   step?: Readonly<{ from: number; isCommand: boolean }>
 }>

@@ -15,17 +15,19 @@ export type HoldDeps = Readonly<{
   hsms: () => ReadonlyArray<Readonly<{ hsmId: string; availabilityZone: string }>>
   /** The duration of the longest run or request so far. */
   runMillis: () => number
+  /** No call can be held while the load is paused. */
+  isPaused: () => boolean
   signal: AbortSignal
 }>
 
 export const holdCall =
-  ({ product, hsms, runMillis, signal }: HoldDeps): HoldCall =>
+  ({ product, hsms, runMillis, isPaused, signal }: HoldDeps): HoldCall =>
   async (fault) => {
     const places = placesNamedBy(fault).map((place) => place.replace(/^nats-/, ''))
     const hsmIds = hsms()
       .filter(({ hsmId, availabilityZone }) => places.includes(hsmId) || places.includes(availabilityZone))
       .map(({ hsmId }) => hsmId)
-    if (hsmIds.length === 0) return undefined
+    if (hsmIds.length === 0 || isPaused()) return undefined
     // A hold that cannot be released ends by itself.
     const release = async (): Promise<void> => void (await product.holdCall([]))
     const isHeld = await poll(Math.min(WAIT_MILLIS_MIN + 2 * runMillis(), WAIT_MILLIS_MAX), signal, async () => {

@@ -3,30 +3,27 @@ import { setMaxListeners } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
-import { type RunningProgram, startProgram } from '../command/program.ts'
-import type { Command } from '../file/own-programs.ts'
+import type { Subject } from '../file/explore-step.ts'
 import { AGREEMENT_MILLIS_MAX, type Scenario } from '../file/scenario.ts'
-import { isAboutProgram, isOwnClient, usesPort } from '../file/uses.ts'
+import { isAboutProgram, isOwnClient } from '../file/uses.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { database } from '../load/database.ts'
 import { keyStore } from '../load/key-store.ts'
 import { ledger } from '../load/ledger.ts'
-import { ownClient } from '../load/own-client.ts'
 import { recorder } from '../load/samples.ts'
-import { runningClient } from '../load/run-client.ts'
 import type { LoadTarget } from '../load/target.ts'
 import { makeReport } from '../report/make-report.ts'
 import type { Report } from '../report/report.ts'
 import { actions } from './actions.ts'
 import { untilAgreed } from './agreement.ts'
 import { alarmWatch } from './alarm-watch.ts'
-import { cleanRuns } from './clean-runs.ts'
 import { poll, runClock } from './clock.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import type { RunEvent } from './events.ts'
 import { holdCall } from './hold-call.ts'
 import { makeKeysAndUsers, notRun, prepareProduct, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
 import type { AsyncResult, Product, Verified } from './product.ts'
+import { type Configure, type Load, runConfigure, startLoad } from './start-load.ts'
 import { timeline } from './timeline.ts'
 import { watch } from './watch.ts'
 
@@ -34,8 +31,9 @@ export type RunOptions = Readonly<{
   file: string
   source: string
   seed: number
-  /** The command that replaces the scenario's clients. It must succeed without faults before the load begins. */
-  command?: Command | undefined
+  /** The program from the command line, which has replaced the scenario's clients. */
+  subject?: Subject | undefined
+  configure?: Configure | undefined
   /** Whether the instance was started for this run, and is removed afterwards. */
   isFresh: boolean
   environment: Readonly<Record<string, string>>
@@ -132,7 +130,7 @@ export const loadTarget = (
 
 /** Runs a scenario on an instance. Left: why the scenario could not run. */
 export const runScenario = async (scenario: Scenario, product: Product, options: RunOptions): AsyncResult<Report> => {
-  const { signal, emit: onEvent, seed, isFresh } = options
+  const { signal, emit: onEvent, seed, isFresh, subject, configure } = options
   const startedAt = new Date().toISOString()
   const prepared = await prepareProduct(scenario, product, isFresh)
   if (E.isLeft(prepared)) return prepared
@@ -155,8 +153,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   // Every thread of every client listens to these signals.
   for (const each of [loadEnd.signal, signal]) setMaxListeners(0, each)
   const target = loadTarget(product, options, drawn, loadEnd.signal)
-  const { setup, duration, load = [] } = scenario
-  const { containers } = product
+  const { setup, duration } = scenario
   const isEmpty = setup?.product === 'empty'
 
   phase('steady state')
@@ -169,43 +166,38 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   const places = clusterPlaces(product, seed, (key) => actor.labelOf(key))
   places.number(first.right)
   for (const { clusterId } of first.right.clusters.slice(0, 1)) commands.set('HSMLAB_CLUSTER_ID', clusterId)
-  const actor = actions({ product, places, target, commands, labelOf, signal })
-  let program: RunningProgram | undefined
+  const [hsm] = (first.right.clusters[0]?.hsms ?? []).toSorted((a, b) =>
+    a.availabilityZone.localeCompare(b.availabilityZone),
+  )
+  if (hsm !== undefined) commands.set('HSMLAB_HSM_IP', hsm.eniIp)
+  let load: Load | undefined
+  const actor = actions({ product, places, target, commands, labelOf, onLoad: (step) => load?.take(step), signal })
   const stopAll = async <A>(outcome: A): Promise<A> => {
     loadEnd.abort()
     actor.close()
-    await program?.stop()
+    await load?.stop()
     return outcome
   }
   phase('setup')
+  const { why: unconfigured } = configure === undefined ? {} : await runConfigure(commands, configure)
+  if (unconfigured !== undefined) return stopAll(notRun(unconfigured))
   const made = await makeKeysAndUsers(scenario, actor)
   if (E.isLeft(made)) return stopAll(made)
-  if (scenario.program !== undefined) {
-    const onEnd = (text: string): void => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true })
-    const started = await startProgram(scenario.program, {
-      commands,
-      containers,
-      needsPort: usesPort(scenario),
-      onEnd,
-      signal,
-    })
-    if (E.isLeft(started)) return stopAll(notRun(started.left))
-    program = started.right
-  }
-  const { command } = options
-  if (command !== undefined) phase('runs without faults')
-  const clean = command === undefined ? E.right(0) : await cleanRuns(command, scenario, product, commands)
-  if (E.isLeft(clean)) return stopAll(clean)
-  const clients = load.map((client, index) => {
-    if (isOwnClient(client)) return ownClient(client, index, { commands, port: program?.port ?? 0, signal })
-    const key = client.key === undefined ? {} : { key: actor.labelOf(client.key) }
-    return runningClient({ ...client, ...key }, index, `${scenario.name}-${run}`, target)
+  const started = await startLoad(scenario, {
+    product,
+    target,
+    commands,
+    subject,
+    configure,
+    prefix: `${scenario.name}-${run}`,
+    labelOf: actor.labelOf,
+    onPhase: phase,
+    onEnd: (text) => emit({ at: clock.now(), kind: 'problem', text, isUnexpected: true, isExit: true }),
+    signal,
   })
-  try {
-    for (const client of clients) await client.prepare()
-  } catch (error) {
-    return stopAll(notRun(`a client cannot start: ${error instanceof Error ? error.message : String(error)}`))
-  }
+  if (E.isLeft(started)) return stopAll(started)
+  load = started.right
+  const { cleanMillis, gate } = load
 
   const stopRecording = await product.record()
   const beganMillis = Date.now()
@@ -217,13 +209,13 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   const record = recorder()
   const hsms = () => watching.observations().at(-1)?.hsms ?? first.right.clusters.flatMap((cluster) => cluster.hsms)
   const runMillis = (): number =>
-    record.samples().reduce((longest, { millis }) => Math.max(longest, millis), clean.right)
-  const isAimed = isAboutProgram(scenario) && load.some(isOwnClient)
-  const hold = isAimed ? holdCall({ product, hsms, runMillis, signal }) : undefined
+    record.samples().reduce((longest, { millis }) => Math.max(longest, millis), cleanMillis)
+  const isAimed = isAboutProgram(scenario) && (scenario.load ?? []).some(isOwnClient)
+  const hold = isAimed ? holdCall({ product, hsms, runMillis, isPaused: gate.isClosed, signal }) : undefined
   const line = timeline({ product, places, actions: actor, alarms, holdCall: hold, now: clock.now, emit, signal })
   let endedAt = Infinity
   const paced = { now: clock.now, ended: loadEnd.signal, endedAt: () => endedAt, recorder: record }
-  const loads = Promise.all(clients.map((client) => client.run(paced)))
+  const loads = load.run(paced)
   await line.run(scenario.timeline ?? [], duration)
   endedAt = clock.now()
   loadEnd.abort()
@@ -251,6 +243,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
     ...recordedCalls(recording, beganMillis),
     output: commands.output(),
     isStrict: first.right.strict === true,
+    isConfigured: configure !== undefined,
     endedAt,
     observations: watching.observations(),
     spans: line.spans(),
@@ -267,6 +260,6 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
     Object.entries(options.environment).map(([key, text]) => [key, commands.masked(text)]),
   )
   const source = commands.masked(options.source)
-  const facts = { file, source, seed, startedAt, environment, hasCommand: command !== undefined }
+  const facts = { file, source, seed, startedAt, environment, hasCommand: subject !== undefined }
   return E.right(makeReport(evidence, { ...facts, isInterrupted: signal.aborted }))
 }

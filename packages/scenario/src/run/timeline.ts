@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { faultArguments } from '@hsmlab/protocol/local'
 import { commandText } from '../file/own-programs.ts'
 import type { Action, Expected, Step } from '../file/steps.ts'
+import { startsCommand } from '../file/uses.ts'
 import { INTERRUPTED, OK } from '../load/samples.ts'
 import type { Actions } from './actions.ts'
 import type { AlarmWatch } from './alarm-watch.ts'
@@ -34,6 +35,7 @@ export type TimelineDeps = Readonly<{
   signal: AbortSignal
 }>
 
+type FaultStep = Step & Readonly<{ _tag: 'fault' }>
 type Active = Readonly<{ id: string; span: InjectedFault; step: Step }>
 
 /** The scheduled healing of a fault with `for`. `planned`: the time in the scenario. `done` resolves to the actual time. */
@@ -105,8 +107,8 @@ export const timeline = (deps: TimelineDeps): Timeline => {
   }
 
   /** Returns whether the fault lasts until it is healed, or `undefined` if it was refused. */
-  const inject = async (step: Step & Readonly<{ _tag: 'fault' }>): Promise<boolean | undefined> => {
-    const fault = await places.fault(step.fault)
+  const inject = async (step: FaultStep, symbolic: FaultStep['fault']): Promise<boolean | undefined> => {
+    const fault = await places.fault(symbolic)
     if (E.isLeft(fault)) return problem(fault.left.message)
     const text = faultArguments(fault.right)
     const release = step.at === lastFaultAt ? undefined : await holdCall?.(fault.right)
@@ -131,7 +133,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
   }
 
   const act = async (action: Action): Promise<void> => {
-    const step = { from: now(), isCommand: 'command' in action }
+    const step = { from: now(), isCommand: startsCommand(action) }
     const code = await actions.run(action)
     if (code === INTERRUPTED) return
     const isExpected = meets(expectedOf(action), code)
@@ -141,8 +143,11 @@ export const timeline = (deps: TimelineDeps): Timeline => {
 
   const take = async (step: Step): Promise<boolean | undefined> => {
     switch (step._tag) {
-      case 'fault':
-        return inject(step)
+      case 'fault': {
+        let lasts: boolean | undefined
+        for (const fault of places.expand(step.fault)) lasts = await inject(step, fault)
+        return lasts
+      }
       case 'action':
         await act(step.action)
         return false

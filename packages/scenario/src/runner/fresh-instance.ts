@@ -25,9 +25,13 @@ const upArguments = (scenario: Scenario, nats: NatsServers | undefined): Readonl
   '--port=0',
 ]
 
-/** Starts the instance that a scenario needs, with NATS servers if it requires them. Calls `use`, and then removes everything. */
+/**
+ * Starts the instance that a scenario needs, with NATS servers if it requires them.
+ * Calls `use`, and then removes everything. `stateFile` replaces the fixtures and the saved state of the options.
+ */
 export const withFreshInstance = async <A>(
   scenario: Scenario,
+  stateFile: string | undefined,
   { parseUpArguments, log }: Readonly<{ parseUpArguments: ParseUpArguments; log: (text: string) => void }>,
   use: Use<A>,
 ): Promise<E.Either<Problem, A>> => {
@@ -38,7 +42,10 @@ export const withFreshInstance = async <A>(
   try {
     const options = await parseUpArguments(upArguments(scenario, nats), exploreStepOf(scenario) !== undefined)
     if (E.isLeft(options)) return options
-    const started = await host.start(options.right)
+    const started = await host.start({
+      ...options.right,
+      ...(stateFile !== undefined && { stateFile, fixturesFile: undefined }),
+    })
     if (E.isLeft(started)) return started
     const explore = exploreStepOn(host.dataDirectory, options.right, (text) => log(`warning: ${text}`))
     return await use(host.dataDirectory, nats?.around ?? ((product) => ({ ...product, explore })))

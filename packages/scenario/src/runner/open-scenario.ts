@@ -1,10 +1,11 @@
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { findAbove, readNamedFile, withHome } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { problemText } from '@hsmlab/user-files'
+import { firstSentence } from '../evaluate/format.ts'
 import { warningsAbout, readScenario } from '../file/read-scenario.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { needsFresh } from '../file/uses.ts'
@@ -12,13 +13,16 @@ import { needsFresh } from '../file/uses.ts'
 const SHIPPED = join(findAbove(import.meta.url, 'chaos/az-outage.yaml'), '..')
 const ENDING = '.yaml'
 
-export type ScenarioFile = Readonly<{ file: string; source: string; scenario: Scenario }>
+/** `word`: the name or path as the user gave it. */
+export type ScenarioFile = Readonly<{ word: string; file: string; source: string; scenario: Scenario }>
 
 /** Resolves a file path, or the name of a scenario that ships with hsmlab. */
 const pathOf = (nameOrPath: string): string => {
-  if (existsSync(withHome(nameOrPath))) return withHome(nameOrPath)
+  const own = withHome(nameOrPath)
   const shipped = join(SHIPPED, `${basename(nameOrPath, ENDING)}${ENDING}`)
-  return existsSync(shipped) ? shipped : nameOrPath
+  // A folder may have the name of a shipped scenario.
+  const isFile = existsSync(own) && !statSync(own).isDirectory()
+  return !isFile && existsSync(shipped) ? shipped : own
 }
 
 /** Reads and validates a scenario. Left: its errors, one per line. */
@@ -33,7 +37,7 @@ export const openScenario = async (nameOrPath: string): Promise<E.Either<Problem
   const source = await readNamedFile(file)
   if (E.isLeft(source)) return E.left({ code: 'ScenarioUnreadable', message: source.left })
   const scenario = readScenario(source.right)
-  if (E.isRight(scenario)) return E.right({ file, source: source.right, scenario: scenario.right })
+  if (E.isRight(scenario)) return E.right({ word: nameOrPath, file, source: source.right, scenario: scenario.right })
   return E.left({ code: 'ScenarioInvalid', message: problemText(file, scenario.left) })
 }
 
@@ -44,12 +48,11 @@ export const warningsText = async ({ file, source, scenario }: ScenarioFile): Pr
   return warnings.length === 0 ? undefined : problemText(file, warnings)
 }
 
-const firstSentence = (text: string): string => text.split(/(?<=\.)\s/)[0]?.replaceAll(/\s+/g, ' ') ?? ''
-
-export const TOPICS = ['Zones and HSMs', 'Network', 'Disks and clocks', 'KMS key stores', 'NATS'] as const
+export const TOPICS = ['Incidents', 'Zones and HSMs', 'Network', 'Disks and clocks', 'KMS key stores', 'NATS'] as const
 
 /** A shipped scenario's topic is the service in its name. If the name has no service, the first fault decides. */
-const topicOf = ({ name, timeline = [] }: Scenario): (typeof TOPICS)[number] => {
+const topicOf = ({ name, incident, timeline = [] }: Scenario): (typeof TOPICS)[number] => {
+  if (incident !== undefined) return 'Incidents'
   if (/^(kms|rds)-/.test(name)) return 'KMS key stores'
   if (name.startsWith('nats-')) return 'NATS'
   const first = String(timeline.find((step) => step._tag === 'fault')?.fault['fault'])
@@ -70,25 +73,22 @@ export type ShippedScenario = Readonly<{
   isFresh: boolean
 }>
 
-/** The scenarios that come with hsmlab, by name. */
-export const listShippedScenarios = async (): Promise<E.Either<Problem, ReadonlyArray<ShippedScenario>>> => {
+/** Reads the scenarios that come with hsmlab, in the order of their names. */
+export const openShippedScenarios = async (): Promise<E.Either<Problem, ReadonlyArray<ScenarioFile>>> => {
   const names = (await readdir(SHIPPED)).filter((name) => name.endsWith(ENDING)).toSorted()
-  const opened = await Promise.all(names.map((name) => openScenario(join(SHIPPED, name))))
-  const scenarios: ShippedScenario[] = []
-  for (const one of opened) {
-    if (E.isLeft(one)) return one
-    const { file, scenario } = one.right
-    const { description = '', duration, requires } = scenario
-    const [name, topic] = [basename(file, ENDING), topicOf(scenario)]
-    scenarios.push({
-      name,
-      file,
-      description: firstSentence(description),
-      duration,
-      requires,
-      topic,
-      isFresh: needsFresh(scenario) !== undefined,
-    })
-  }
-  return E.right(scenarios)
+  return E.sequenceArray(await Promise.all(names.map((name) => openScenario(join(SHIPPED, name)))))
 }
+
+const summaryOf = ({ file, scenario }: ScenarioFile): ShippedScenario => ({
+  name: basename(file, ENDING),
+  file,
+  description: firstSentence(scenario.description ?? ''),
+  duration: scenario.duration,
+  requires: scenario.requires,
+  topic: topicOf(scenario),
+  isFresh: needsFresh(scenario) !== undefined,
+})
+
+/** Summarizes the scenarios that come with hsmlab. */
+export const listShippedScenarios = async (): Promise<E.Either<Problem, ReadonlyArray<ShippedScenario>>> =>
+  E.map((files: ReadonlyArray<ScenarioFile>) => files.map(summaryOf))(await openShippedScenarios())

@@ -90,3 +90,10 @@ test('P7 is broken by a crash, an unanswered call or CKR_GENERAL_ERROR', (t) => 
   t.is(verdict('P7', { samples: calls(1, () => 'CKR_GENERAL_ERROR') }), 'broken')
   t.is(verdict('P7', { samples: calls(1, () => 'CKR_DEVICE_ERROR') }), 'held')
 })
+
+test('P7 accepts CKR_GENERAL_ERROR for a start that was refused with a reason', (t) => {
+  const samples = [{ client: 0, at: 0, millis: 1, code: 'CKR_GENERAL_ERROR' }]
+  const start = { name: 'C_Initialize', nth: 1, at: 0, millis: 1, result: 'CKR_GENERAL_ERROR' }
+  t.is(verdict('P7', { samples, calls: [start] }), 'broken')
+  t.is(verdict('P7', { samples, calls: [{ ...start, reason: 'No HSM of the cluster can be reached.' }] }), 'held')
+})

@@ -84,7 +84,7 @@ for (const [lines, message] of [
 const replaced = (lines: string) => {
   const read = readScenario(sourceOf(lines))
   if (E.isLeft(read)) throw new Error(JSON.stringify(read.left))
-  return withCommand(read.right, ['pytest'])
+  return withCommand(read.right, { command: ['pytest'] })
 }
 
 test('a command inherits the highest success rate of each window, but no limits for single calls', (t) => {

@@ -1,5 +1,6 @@
 import test from 'ava'
 import { missedIn } from '../../src/evaluate/statistics.ts'
+import { loadGate } from '../../src/load/gate.ts'
 import { keepPace } from '../../src/load/pace.ts'
 import { recorder } from '../../src/load/samples.ts'
 
@@ -23,6 +24,7 @@ const paced = async (call: (turn: number) => readonly [millis: number, code: str
     ended: ended.signal,
     endedAt,
     recorder: record,
+    gate: loadGate(),
   })
   return { made: record.samples().length, ...missedIn(record.missed(), { from: 0, to: END }), missed: record.missed() }
 }

@@ -27,7 +27,7 @@ const run = async (steps: ReadonlyArray<Step>, durationMillis: number, slow: str
       inject: async ({ zone }: { zone: string }) => perform(`kill ${zone}`).then(() => E.right({ id: zone })),
       heal: async (zone: string) => perform(`heal ${zone}`).then(() => E.right(undefined)),
     },
-    places: { fault: async (fault: unknown) => E.right(fault), zonesOf: () => [] },
+    places: { expand: (fault: unknown) => [fault], fault: async (fault: unknown) => E.right(fault), zonesOf: () => [] },
     actions: { run: () => perform('action').then(() => 'ok') },
     alarms: {
       begin: async (_: Step, take: () => Promise<unknown>) => void (await take()),

@@ -3,21 +3,17 @@ import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, tryFile } from '@hsmlab/adapter-node/local'
 import type { PrivateOptions } from '@hsmlab/product'
-import type { Problem } from '@hsmlab/protocol/local'
-import { type AsyncResult, type Command, openScenario } from '@hsmlab/scenario'
+import { type AsyncResult, openScenario } from '@hsmlab/scenario'
 import {
-  EMPTY_RECIPE,
   explore,
   exploreJunit,
   exploreStepOf,
   isSelector,
   type Recipe,
-  recipeOf,
   repeatInForeground,
   type Report,
   reportText,
   SELECTOR_NAMES,
-  setupStep,
   SYMPTOM_KINDS,
 } from '@hsmlab/scenario/explore'
 import { acceptedIn } from '../accepted-file.ts'
@@ -26,55 +22,27 @@ import type { HsmlabIo } from '../program/context.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
 import { progressBar } from '../progress-bar.ts'
 import { watchStopSignals } from '../stop-signals.ts'
+import { commandOf, invalid, type ProgramFlags, readRecipe } from './read-recipe.ts'
 
-/** Times are in milliseconds. */
-export type ExploreFlags = Readonly<{
-  setup?: string
-  check?: string
-  input?: string
-  request?: string
-  ready?: string
-  scenario?: string
-  timeout?: number
-  stall?: number
-  seconds?: number
-  jobs?: number
-  only?: ReadonlyArray<string>
-  skip?: ReadonlyArray<string>
-  seed: number
-  strict: boolean
-  report: string
-  junit?: string
-  accepted?: string
-  failOn: Report['failOn']
-  foreground?: string
-}>
+export type ExploreFlags = ProgramFlags &
+  Readonly<{
+    scenario?: string
+    seconds?: number
+    jobs?: number
+    only?: ReadonlyArray<string>
+    skip?: ReadonlyArray<string>
+    seed: number
+    report: string
+    junit?: string
+    accepted?: string
+    failOn: Report['failOn']
+    foreground?: string
+  }>
 
 /** The command line. `args`: the program and its arguments. `upArguments`: the options of the instance, as they were typed. */
 type Typed = Readonly<{ args: ReadonlyArray<string>; upArguments: ReadonlyArray<string>; flags: ExploreFlags }>
 
-const invalid = (message: string): E.Either<Problem, never> => E.left({ code: 'InvalidArgument', message })
-
-const commandOf = ([program, ...rest]: ReadonlyArray<string>): Command | undefined =>
-  program === undefined ? undefined : [program, ...rest]
-
-const isUrl = (text: string): boolean => /^https?:\/\//.test(text)
-
-const readyOf = (text: string): NonNullable<Recipe['subject']['ready']> => {
-  if (isUrl(text)) return { url: text }
-  return /^\d+$/.test(text) ? { port: Number(text) } : { output: text }
-}
-
-const mistakeIn = ({ flags, upArguments }: Typed, { subject, strict }: Recipe): string | undefined => {
-  const { request, ready, only = [], skip = [] } = flags
-  if (ready !== undefined && subject.request === undefined) return '--ready is for a server. Add its --request.'
-  if ((subject.ready?.port ?? 1) > 65_535 || subject.ready?.port === 0)
-    return '--ready: a port is a number from 1 to 65535.'
-  // A shell replaces an unquoted $PORT with nothing.
-  const isBroken = (url: string): boolean =>
-    /^\w+:\/\/[^/]*:(?:\/|$)/.test(url) || !URL.canParse(url.replaceAll('$PORT', '1'))
-  const broken = [request, ready].find((text) => text !== undefined && isUrl(text) && isBroken(text))
-  if (broken !== undefined) return `${broken} is not a complete URL. Put a URL with $PORT in single quotes.`
+const mistakeIn = ({ flags: { only = [], skip = [] }, upArguments }: Typed, { strict }: Recipe): string | undefined => {
   if (strict && upArguments.includes('--non-private-keys'))
     return '--non-private-keys has no effect in strict mode, because CloudHSM refuses such keys. Add --no-strict.'
   const unknown = [...only, ...skip].find((each) => !isSelector(each))
@@ -83,59 +51,32 @@ const mistakeIn = ({ flags, upArguments }: Typed, { subject, strict }: Recipe): 
     : `--only and --skip do not know '${unknown}'. Name a call, such as C_Sign or kms:Encrypt#2, or one of: ${SELECTOR_NAMES.join(', ')}`
 }
 
-/** Options take precedence over the scenario that `base` comes from. */
-const withOptions = (
-  base: Omit<Recipe, 'subject'>,
-  subject: Recipe['subject'],
-  { flags, upArguments }: Typed,
-): Recipe => {
-  const { setup, check, input, request, ready, timeout, stall } = flags
-  const options = [...(base.setup.options ?? []), ...upArguments]
-  const given = Object.entries({ check, input, timeout, stall }).filter(([, value]) => value !== undefined)
-  return {
-    setup: { ...base.setup, ...(options.length > 0 && { options }) },
-    strict: base.strict && flags.strict,
-    steps: [...base.steps, ...(setup === undefined ? [] : [setupStep(setup)])],
-    subject: {
-      ...subject,
-      ...Object.fromEntries(given),
-      ...(request !== undefined && { request: isUrl(request) ? { url: request } : { command: request } }),
-      ...(ready !== undefined && { ready: readyOf(ready) }),
-    },
-  }
-}
-
 /** `step`: the finding that `--foreground` repeats. */
 type Opened = Readonly<{ recipe: Recipe; step: ReturnType<typeof exploreStepOf>; instance: PrivateOptions }>
 
-const readRecipe = async (typed: Typed): AsyncResult<Omit<Opened, 'instance'>> => {
-  const { scenario, foreground } = typed.flags
-  const [file, command] = [scenario ?? foreground, commandOf(typed.args)]
-  if (file === undefined) {
-    return command === undefined
-      ? invalid('Name the program after --, or a --scenario. For example: hsmlab chaos explore -- python3 sign.py')
-      : E.right({ recipe: withOptions(EMPTY_RECIPE, { command }, typed), step: undefined })
-  }
+const readFinding = async (file: string): AsyncResult<Opened['step']> => {
   const opened = await openScenario(file)
   if (E.isLeft(opened)) return opened
   const step = exploreStepOf(opened.right.scenario)
-  if (foreground !== undefined && step === undefined)
-    return invalid(`${file} has no step "do: explore". Use a scenario that a search has written.`)
-  const base = recipeOf(opened.right.scenario, foreground === undefined ? command : undefined)
-  if (E.isLeft(base)) return invalid(`${file} cannot be explored, because ${base.left}.`)
-  return E.right({
-    recipe: withOptions(base.right, base.right.subject, typed),
-    step: foreground === undefined ? undefined : step,
-  })
+  return step === undefined
+    ? invalid(`${file} has no step "do: explore". Use a scenario that a search has written.`)
+    : E.right(step)
 }
 
 const open = async (typed: Typed, { environment }: HsmlabIo): AsyncResult<Opened> => {
-  const read = await readRecipe(typed)
+  const { scenario, foreground } = typed.flags
+  const step = foreground === undefined ? E.right(undefined) : await readFinding(foreground)
+  if (E.isLeft(step)) return step
+  const command = foreground === undefined ? commandOf(typed.args) : undefined
+  const read = await readRecipe({ ...typed, command, file: scenario ?? foreground })
   if (E.isLeft(read)) return read
-  const mistake = mistakeIn(typed, read.right.recipe)
+  const recipe = read.right
+  if (recipe === undefined)
+    return invalid('Name the program after --, or a --scenario. For example: hsmlab chaos explore -- python3 sign.py')
+  const mistake = mistakeIn(typed, recipe)
   if (mistake !== undefined) return invalid(mistake)
-  const instance = await parseUpArguments(read.right.recipe.setup.options ?? [], environment, true)
-  return E.isLeft(instance) ? instance : E.right({ ...read.right, instance: instance.right })
+  const instance = await parseUpArguments(recipe.setup.options ?? [], environment, true)
+  return E.isLeft(instance) ? instance : E.right({ recipe, step: step.right, instance: instance.right })
 }
 
 const inForeground = async (

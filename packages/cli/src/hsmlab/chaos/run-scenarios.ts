@@ -1,10 +1,14 @@
+import { statSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, system } from '@hsmlab/adapter-node/local'
-import { type Ran, reportText, runScenarioFiles, type ScenarioOptions } from '@hsmlab/scenario'
+import type { Problem } from '@hsmlab/protocol/local'
+import { type Ran, reportText, type RunIo, runScenarioFiles, type ScenarioOptions } from '@hsmlab/scenario'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
+import { incidentsResult } from './incidents.ts'
 import { progressOn } from './progress.ts'
+import { readRecipe, type TypedProgram } from './read-recipe.ts'
 
 const textOf = ({ file, html, report, problem }: Ran): string =>
   report === undefined
@@ -36,37 +40,73 @@ const inconclusiveLines = (all: ReadonlyArray<Ran>, { requireHit = false }: Scen
   return files.length === 0 ? [] : [`INCONCLUSIVE: no fault of ${files.join(', ')} hit a call of the program.${hint}`]
 }
 
+/** The word that stands for all shipped incidents, unless a file has this name. */
+const isIncidents = (word: string): boolean =>
+  word === 'incidents' && statSync(word, { throwIfNoEntry: false })?.isFile() !== true
+
+const notRun = (error: Problem): Outcome =>
+  E.right(
+    commandResult({ runs: [], error }, error.message, error.code === 'Interrupted' ? EXIT.interrupted : EXIT.usage),
+  )
+
+const mistakeIn = (
+  files: ReadonlyArray<string>,
+  { flags }: TypedProgram,
+  options: ScenarioOptions,
+): string | undefined => {
+  const { html, jsonReport, recipe, fresh } = options
+  if (files.length > 1 && files.some(isIncidents)) return 'incidents cannot run together with other scenarios.'
+  if (files.length > 1 && (html !== undefined || jsonReport !== undefined))
+    return '--html and --json-report work with one scenario only. For several, use --report DIR'
+  if (recipe === undefined && files.some(isIncidents))
+    return 'Name your program after --. For example: hsmlab chaos run incidents -- python3 sign.py'
+  if (fresh === false && files.some(isIncidents))
+    return 'Incidents replace HSMs, so each needs an instance of its own. Remove --data, --docker or HSMLAB_URL, or add --fresh.'
+  const option = (['setup', 'request', 'ready'] as const).find((name) => flags[name] !== undefined)
+  return recipe === undefined && option !== undefined ? `--${option} is for your program. Name it after --.` : undefined
+}
+
+const whyNotRunnable = ({ command }: TypedProgram): string | undefined => {
+  const [program] = typeof command === 'object' ? command : []
+  if (program === undefined || canStart(program)) return undefined
+  const hint = /\s/.test(program) ? 'Remove the quotes around the whole command' : 'Check its name and the PATH'
+  return `There is no program ${program} here. ${hint}. For shell syntax, use: -- ${system.shellLine}`
+}
+
 /** Runs scenarios one after the other. Ctrl-C heals the faults and stops. */
 export const runScenarios = async (
-  options: ScenarioOptions,
+  files: ReadonlyArray<string>,
+  typed: TypedProgram,
+  chosen: ScenarioOptions,
   io: Pick<HsmlabIo, 'environment' | 'errors' | 'onStopSignal'>,
 ): Promise<Outcome> => {
-  const { files, html, jsonReport } = options
-  if (files.length > 1 && (html !== undefined || jsonReport !== undefined)) {
-    const message = '--html and --json-report work with one scenario only. For several, use --report DIR'
-    return E.right(commandResult({ runs: [] }, message, EXIT.usage))
-  }
-  const [program] = typeof options.command === 'object' ? options.command : []
-  if (program !== undefined && !canStart(program)) {
-    const hint = /\s/.test(program) ? 'Remove the quotes around the whole command' : 'Check its name and the PATH'
-    const message = `There is no program ${program} here. ${hint}. For shell syntax, use: -- ${system.shellLine}`
-    return E.right(commandResult({ runs: [], error: { code: 'CommandNotRunnable', message } }, message, EXIT.usage))
-  }
+  const read = await readRecipe(typed)
+  if (E.isLeft(read)) return notRun(read.left)
+  const recipe = read.right
+  const strict = recipe?.strict === false ? (chosen.strict ?? false) : chosen.strict
+  const options = { ...chosen, recipe, strict, upArguments: recipe?.setup.options ?? chosen.upArguments }
+  const mistake = mistakeIn(files, typed, options)
+  if (mistake !== undefined) return notRun({ code: 'InvalidArgument', message: mistake })
+  const missing = whyNotRunnable(typed)
+  if (missing !== undefined) return notRun({ code: 'CommandNotRunnable', message: missing })
   const stopping = new AbortController()
   io.onStopSignal(() => {
     if (stopping.signal.aborted) process.exit(EXIT.interrupted)
     stopping.abort()
   })
-  const all = await runScenarioFiles(
-    options,
-    {
-      environment: io.environment,
-      log: (text) => void io.errors.write(`${text}\n`),
-      progressOf: (scenario) => progressOn(io.errors, scenario),
-      parseUpArguments: (args, hasCopies) => parseUpArguments(args, io.environment, hasCopies),
-    },
-    stopping.signal,
-  )
+  const runIo: RunIo = {
+    environment: io.environment,
+    log: (text) => void io.errors.write(`${text}\n`),
+    progressOf: (scenario) => progressOn(io.errors, scenario),
+    parseUpArguments: (args, hasCopies) => parseUpArguments(args, io.environment, hasCopies),
+  }
+  if (recipe !== undefined && files.some(isIncidents)) {
+    const result = await incidentsResult({ ...options, recipe }, runIo, stopping.signal)
+    return E.isLeft(result) ? notRun(result.left) : result
+  }
+  const ran = await runScenarioFiles(files, options, runIo, stopping.signal)
+  if (E.isLeft(ran)) return notRun(ran.left)
+  const all = ran.right
   const text = [...all.map(textOf), ...summary(all), ...inconclusiveLines(all, options)].join('\n\n')
   return E.right(commandResult({ runs: all }, text, exitOf(all, options)))
 }

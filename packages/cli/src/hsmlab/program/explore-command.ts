@@ -2,9 +2,9 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ExploreFlags } from '../chaos/explore.ts'
 import { EXIT } from '../outcome.ts'
-import { type Common, type Context, durationArgument, textArgument, wholeNumber } from './context.ts'
+import { type Common, type Context, durationArgument, wholeNumber } from './context.ts'
 import { addPrivateOptions, EXCLUSIVE, typedArguments } from './private-options.ts'
-import { REPORTS, SEED_MAX } from './scenario-commands.ts'
+import { addServerOptions, REPORTS, SEED_MAX, shellLine } from './scenario-commands.ts'
 
 const HOUR_MILLIS = 3_600_000
 const JOBS_MAX = 64
@@ -39,7 +39,6 @@ Examples:
   hsmlab chaos explore --request 'http://127.0.0.1:$PORT/sign' -- node server.js
   hsmlab chaos explore --foreground hsmlab-reports/explore-hangs-error.yaml -- gdb -return-child-result --args ./signer`
 
-const shellLine = textArgument(/\S/, 'A line for the shell.')
 const time = durationArgument(HOUR_MILLIS, 'A time from 1ms to 1h, such as 30s.')
 
 /** Collects the values of a repeated option. One value may hold several, separated by commas. */
@@ -69,17 +68,6 @@ const addProgramOptions = (command: Command): Command =>
       time,
     )
     .option('--stall <TIME>', 'report a missing timeout if the program waits this long for one response [65s]', time)
-    .optionsGroup('If the program is a server:')
-    .option(
-      '--request <URL|COMMAND>',
-      'request to send to the server, which gets a free port in the variable PORT',
-      shellLine,
-    )
-    .option(
-      '--ready <URL|PORT|TEXT>',
-      "the server is ready when this URL succeeds, this port is open, or it prints this text [when the request's port is open, or the request succeeds]",
-      textArgument(/\S/, 'A URL, a port, or text that the server prints.'),
-    )
 
 const addSearchOptions = (command: Command): Command =>
   command
@@ -123,7 +111,9 @@ export const addExploreCommand = (chaos: Command, context: Context): void => {
     .description('Find the faults that break your program')
     .usage('[options] -- COMMAND...')
     .argument('[COMMAND...]', 'a program and its arguments; exit code 0 means success')
-  addSearchOptions(addProgramOptions(command)).optionsGroup('Options:')
+  addSearchOptions(
+    addServerOptions(addProgramOptions(command), "when the request's port is open, or the request succeeds"),
+  ).optionsGroup('Options:')
   const own = command.options.length
   addPrivateOptions(command, [...EXCLUSIVE, '--strict']).addHelpText('after', HELP)
   const upArguments = typedArguments(command, command.options.slice(own))

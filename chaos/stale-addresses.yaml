@@ -1,0 +1,29 @@
+# yaml-language-server: $schema=scenario.schema.json
+name: stale-addresses
+description: |
+  The program starts after all HSMs were replaced.
+  Each new HSM has a new address. A running program learns it from the cluster, but a new one knows only the addresses
+  in its settings.
+incident:
+  source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/cluster-connect.html
+  fixIn: deployment
+  fix: >
+    Configure before each start. Run the configure tool with --cluster-id whenever the program starts, and not only when
+    its image is built. To try that here, add --reconfigure.
+  hitBy: call
+  needs: configure
+strict: true
+duration: 1500ms
+
+load:
+  - { name: signers, kind: sign-p256, rate: 20/s }
+
+timeline:
+  - { at: 500ms, do: pause-load }
+  - { at: 500ms, fault: replace-hsm, hsm: all-hsms }
+  - { at: 500ms, do: wait-until-agreed }
+  - { at: 500ms, do: restart }
+  - { at: 500ms, do: resume-load }
+
+assertions:
+  - successRate: { of: signers, atLeast: 100% }

@@ -1,0 +1,57 @@
+import * as E from 'fp-ts/lib/Either.js'
+import {
+  countsText,
+  detailLines,
+  type IncidentRow,
+  type RanIncidents,
+  runIncidents,
+  type RunIo,
+  shortFix,
+  TABLE_HEAD,
+} from '@hsmlab/scenario'
+import { commandResult, EXIT, type ExitCode, type Outcome } from '../outcome.ts'
+import { textTable } from '../table.ts'
+
+type Options = Parameters<typeof runIncidents>[0]
+
+const isUntested = ({ incidents }: RanIncidents): boolean => incidents.every(({ outcome }) => outcome === 'not hit')
+
+const detailText = (row: IncidentRow): string =>
+  [`${row.title} (${row.name}): ${row.outcome}`, ...detailLines(row)].join('\n').replaceAll('\n', '\n  ')
+
+/** The table comes last, so that it stays on the screen. */
+const textOf = (table: RanIncidents): string => {
+  const { incidents, deployment, html } = table
+  const rows = incidents.map((row) => [row.title, row.outcome, shortFix(row)])
+  const closing = [
+    `${isUntested(table) ? 'INCONCLUSIVE: ' : ''}${countsText(table)} ${deployment}`,
+    'To repeat one incident, put its name in the place of "incidents".',
+    `Report: ${html}`,
+  ]
+  return [
+    ...incidents.filter(({ outcome }) => outcome !== 'survived').map(detailText),
+    textTable([TABLE_HEAD, ...rows]),
+    closing.join('\n'),
+  ].join('\n\n')
+}
+
+const exitOf = (table: RanIncidents, { requireHit = false }: Options, signal: AbortSignal): ExitCode => {
+  const outcomes = table.incidents.map(({ outcome }) => outcome)
+  if (signal.aborted) return EXIT.interrupted
+  if (outcomes.includes('not run')) return EXIT.usage
+  if (outcomes.includes('failed')) return EXIT.failed
+  return requireHit && isUntested(table) ? EXIT.inconclusive : EXIT.done
+}
+
+/** `chaos run incidents`. Its progress is one line for each incident. Left: why no incident could run. */
+export const incidentsResult = async (options: Options, io: RunIo, signal: AbortSignal): Promise<Outcome> => {
+  io.log('Running the incidents one after the other, each on a new instance.')
+  const ran = await runIncidents(
+    options,
+    { ...io, progressOf: () => ({ onEvent: () => undefined, stop: () => undefined }) },
+    ({ name, outcome }, done, all) => io.log(`${String(done).padStart(2)}/${all} ${name}: ${outcome}`),
+    signal,
+  )
+  if (E.isLeft(ran)) return ran
+  return E.right(commandResult(ran.right, textOf(ran.right), exitOf(ran.right, options, signal)))
+}

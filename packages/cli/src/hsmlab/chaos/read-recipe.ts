@@ -1,0 +1,87 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Problem } from '@hsmlab/protocol/local'
+import { type AsyncResult, type Command, openScenario } from '@hsmlab/scenario'
+import { EMPTY_RECIPE, type Recipe, recipeOf, setupStep } from '@hsmlab/scenario/explore'
+
+/** The options that describe the user's program, for `chaos explore` and `chaos run`. Times are in milliseconds. */
+export type ProgramFlags = Readonly<{
+  setup?: string
+  check?: string
+  input?: string
+  request?: string
+  ready?: string
+  timeout?: number
+  stall?: number
+  strict?: boolean
+}>
+
+/** `file`: the scenario that describes the program. `upArguments`: the options of the instance, as they were typed. */
+export type TypedProgram = Readonly<{
+  command: Command | undefined
+  file: string | undefined
+  upArguments: ReadonlyArray<string>
+  flags: ProgramFlags
+}>
+
+export const invalid = (message: string): E.Either<Problem, never> => E.left({ code: 'InvalidArgument', message })
+
+export const commandOf = ([program, ...rest]: ReadonlyArray<string>): Command | undefined =>
+  program === undefined ? undefined : [program, ...rest]
+
+const isUrl = (text: string): boolean => /^https?:\/\//.test(text)
+
+const readyOf = (text: string): NonNullable<Recipe['subject']['ready']> => {
+  if (isUrl(text)) return { url: text }
+  return /^\d+$/.test(text) ? { port: Number(text) } : { output: text }
+}
+
+const serverMistake = ({ request, ready }: ProgramFlags, { subject }: Recipe): string | undefined => {
+  if (ready !== undefined && subject.request === undefined) return '--ready is for a server. Add its --request.'
+  if ((subject.ready?.port ?? 1) > 65_535 || subject.ready?.port === 0)
+    return '--ready: a port is a number from 1 to 65535.'
+  // A shell replaces an unquoted $PORT with nothing.
+  const isBroken = (url: string): boolean =>
+    /^\w+:\/\/[^/]*:(?:\/|$)/.test(url) || !URL.canParse(url.replaceAll('$PORT', '1'))
+  const broken = [request, ready].find((text) => text !== undefined && isUrl(text) && isBroken(text))
+  return broken === undefined ? undefined : `${broken} is not a complete URL. Put a URL with $PORT in single quotes.`
+}
+
+/** Options take precedence over the scenario that `base` comes from. */
+const withOptions = (
+  base: Omit<Recipe, 'subject'>,
+  subject: Recipe['subject'],
+  { flags, upArguments }: TypedProgram,
+): Recipe => {
+  const { setup, check, input, request, ready, timeout, stall } = flags
+  const options = [...(base.setup.options ?? []), ...upArguments]
+  const given = Object.entries({ check, input, timeout, stall }).filter(([, value]) => value !== undefined)
+  return {
+    setup: { ...base.setup, ...(options.length > 0 && { options }) },
+    strict: base.strict && flags.strict !== false,
+    steps: [...base.steps, ...(setup === undefined ? [] : [setupStep(setup)])],
+    subject: {
+      ...subject,
+      ...Object.fromEntries(given),
+      ...(request !== undefined && { request: isUrl(request) ? { url: request } : { command: request } }),
+      ...(ready !== undefined && { ready: readyOf(ready) }),
+    },
+  }
+}
+
+const readUnchecked = async (typed: TypedProgram): AsyncResult<Recipe | undefined> => {
+  const { command, file } = typed
+  if (file === undefined)
+    return E.right(command === undefined ? undefined : withOptions(EMPTY_RECIPE, { command }, typed))
+  const opened = await openScenario(file)
+  if (E.isLeft(opened)) return opened
+  const base = recipeOf(opened.right.scenario, command)
+  if (E.isLeft(base)) return invalid(`${file} cannot describe your program, because ${base.left}.`)
+  return E.right(withOptions(base.right, base.right.subject, typed))
+}
+
+/** Reads the user's program and its setup from the command line. `undefined`: neither a command nor a scenario is named. */
+export const readRecipe = async (typed: TypedProgram): AsyncResult<Recipe | undefined> => {
+  const recipe = await readUnchecked(typed)
+  const mistake = E.isRight(recipe) && recipe.right !== undefined ? serverMistake(typed.flags, recipe.right) : undefined
+  return mistake === undefined ? recipe : invalid(mistake)
+}

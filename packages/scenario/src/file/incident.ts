@@ -1,0 +1,25 @@
+import type * as t from 'io-ts'
+import { object, text, word } from './codecs.ts'
+
+/** Where a fix belongs. */
+export const FIX_PLACES = ['program', 'deployment'] as const
+export type FixPlace = (typeof FIX_PLACES)[number]
+
+/** Makes a scenario an incident: something that happens on AWS, and that a program or its deployment can survive. */
+export const incident = object(
+  'incident',
+  {
+    /** The page or measurement that says that this happens on AWS. */
+    source: text,
+    fixIn: word('place of the fix', FIX_PLACES),
+    /** The table of incidents shows the first sentence. */
+    fix: text,
+  },
+  {
+    /** `error`: only a call that fails or is in flight is hit. `call`: so is any PKCS#11 call after the first fault. */
+    hitBy: word('kind of hit', ['error', 'call']),
+    /** Without a server, or without a command that configures the client, the incident cannot affect a program. */
+    needs: word('need', ['server', 'configure']),
+  },
+)
+export type Incident = t.TypeOf<typeof incident>

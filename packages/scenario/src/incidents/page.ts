@@ -1,0 +1,54 @@
+import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
+import type { IncidentOutcome } from '../evaluate/incident.ts'
+import { reportSections, wholePage } from '../report/page.ts'
+import { countsText, detailLines, type IncidentRow, type IncidentTable, shortFix, TABLE_HEAD } from './table.ts'
+
+const STYLE_OF: Readonly<Record<IncidentOutcome, string>> = {
+  survived: 'held',
+  failed: 'broken',
+  'not hit': 'unchecked',
+  'not run': 'fault',
+}
+
+const tableRow = (row: IncidentRow): Markup =>
+  html`<tr>
+    <td><a href="#${row.name}">${row.title}</a></td>
+    <td class="${STYLE_OF[row.outcome]} result">${row.outcome}</td>
+    <td>${shortFix(row)}</td>
+  </tr>`
+
+const section = (row: IncidentRow): Markup => {
+  const { name, title, outcome, source, report } = row
+  const run =
+    report === undefined
+      ? NOTHING
+      : html`<details>
+          <summary>The run of the scenario ${name}</summary>
+          ${reportSections(report)}
+        </details>`
+  return html`<h2 id="${name}">${title}: <span class="${STYLE_OF[outcome]}">${outcome}</span></h2>
+    <section class="card">
+      ${detailLines(row).map((line) => html`<p class="reason">${line}</p>`)}
+      <p class="faint">Source: ${source}</p>
+      ${run}
+    </section>`
+}
+
+/** The table of incidents and the report of each run, as one HTML page that loads no other files. */
+export const incidentsPage = (table: IncidentTable): string =>
+  wholePage(
+    `hsmlab: ${countsText(table)}`,
+    html`<header>
+        <h1>hsmlab: CloudHSM incidents</h1>
+        <p class="lead reason"><code>${table.command}</code><br />${table.deployment} ${countsText(table)}</p>
+      </header>
+      <section class="card">
+        <table>
+          <tr>
+            ${TABLE_HEAD.map((name) => html`<th>${name}</th>`)}
+          </tr>
+          ${table.incidents.map(tableRow)}
+        </table>
+      </section>
+      ${table.incidents.map(section)}`,
+  )

@@ -1,0 +1,113 @@
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import { firstSentence, many } from '../evaluate/format.ts'
+import type { IncidentResult } from '../evaluate/incident.ts'
+import { commandsOn } from '../explore/host-lab.ts'
+import type { Recipe } from '../explore/recipe.ts'
+import type { Incident } from '../file/incident.ts'
+import { commandText } from '../file/own-programs.ts'
+import type { Report } from '../report/report.ts'
+import type { AsyncResult } from '../run/product.ts'
+import { openShippedScenarios, type ScenarioFile } from '../runner/open-scenario.ts'
+import { NEEDS_SERVER, type RunIo, runOpened, type ScenarioOptions } from '../runner/run-opened.ts'
+import { withSetup } from '../runner/with-setup.ts'
+import { prepareReports, writeReport } from '../runner/write-report.ts'
+import { incidentsJunit } from './junit.ts'
+import { incidentsPage } from './page.ts'
+import type { IncidentRow, IncidentTable } from './table.ts'
+
+/** The table, and the paths of its files. */
+export type RanIncidents = IncidentTable & Readonly<{ html: string; json: string; junit: string }>
+
+export type IncidentOptions = ScenarioOptions & Readonly<{ recipe: Recipe }>
+
+/** Receives each result as soon as it is known. */
+export type OnIncident = (row: IncidentRow, done: number, all: number) => void
+
+type IncidentFile = ScenarioFile & Readonly<{ incident: Incident }>
+
+/** The incidents whose usual fix is in the program come first. */
+const incidentsAmong = (files: ReadonlyArray<ScenarioFile>): ReadonlyArray<IncidentFile> =>
+  files
+    .flatMap((file) => (file.scenario.incident === undefined ? [] : [{ ...file, incident: file.scenario.incident }]))
+    .toSorted((a, b) => b.incident.fixIn.localeCompare(a.incident.fixIn))
+
+const rowOf = ({ scenario, incident }: IncidentFile, result: IncidentResult, report?: Report): IncidentRow => ({
+  name: scenario.name,
+  title: firstSentence(scenario.description ?? '').replace(/\.$/, ''),
+  source: incident.source.trim(),
+  ...result,
+  ...(report !== undefined && { report }),
+})
+
+const deploymentText = (rows: ReadonlyArray<IncidentRow>, { configure }: IncidentOptions): string => {
+  const hsms = rows.find(({ report }) => report !== undefined)?.report?.hsmsAtStart
+  const when = configure?.isRepeated === true ? 'before each start' : 'once'
+  const client = configure === undefined ? "hsmlab's own client settings" : `a client that is configured ${when}`
+  return `The deployment has ${hsms === undefined ? '' : `${many(hsms, 'HSM')}, and `}${client}.`
+}
+
+const runAll = async (
+  files: ReadonlyArray<IncidentFile>,
+  options: ScenarioOptions,
+  io: RunIo,
+  onIncident: OnIncident,
+  signal: AbortSignal,
+): AsyncResult<ReadonlyArray<IncidentRow>> => {
+  const rows: IncidentRow[] = []
+  const run = async (file: IncidentFile): AsyncResult<IncidentRow> => {
+    const ran = signal.aborted ? undefined : await runOpened(file, options, io, signal)
+    if (ran !== undefined && E.isRight(ran) && ran.right.incident !== undefined)
+      return E.right(rowOf(file, ran.right.incident, ran.right))
+    if (ran === undefined || E.isRight(ran) || signal.aborted)
+      return E.right(rowOf(file, { outcome: 'not run', found: 'The run was interrupted.' }))
+    const { code, message: found } = ran.left
+    if (code === NEEDS_SERVER) return E.right(rowOf(file, { outcome: 'not hit', found }))
+    // A program that does not work without faults would fail in the same way before every incident.
+    return rows.some(({ report }) => report !== undefined) ? E.right(rowOf(file, { outcome: 'not run', found })) : ran
+  }
+  for (const file of files) {
+    const row = await run(file)
+    if (E.isLeft(row)) return row
+    rows.push(row.right)
+    if (!signal.aborted) onIncident(row.right, rows.length, files.length)
+  }
+  return E.right(rows)
+}
+
+/**
+ * `hsmlab chaos run incidents`: runs the user's program through each shipped incident on a new instance, and writes the table as HTML, JSON
+ * and JUnit. Left: why no incident could run, or why a file cannot be written.
+ */
+export const runIncidents = async (
+  options: IncidentOptions,
+  io: RunIo,
+  onIncident: OnIncident,
+  signal: AbortSignal,
+): AsyncResult<RanIncidents> => {
+  const inFolder = (ending: string): string => join(options.reportFolder, `incidents.${ending}`)
+  const { html = inFolder('html'), jsonReport: json = inFolder('json'), junit = inFolder('xml') } = options
+  const writable = await prepareReports([html, json, junit])
+  if (E.isLeft(writable)) return writable
+  const shipped = await openShippedScenarios()
+  if (E.isLeft(shipped)) return shipped
+  const rows = await withSetup(options, io, signal, (prepared) =>
+    runAll(incidentsAmong(shipped.right), prepared, io, onIncident, signal),
+  )
+  if (E.isLeft(rows)) return rows
+  const table = {
+    command: commandsOn(io.environment, signal).masked(commandText(options.recipe.subject.command)),
+    deployment: deploymentText(rows.right, options),
+    incidents: rows.right,
+  }
+  const texts = [
+    [html, incidentsPage(table)],
+    [json, `${JSON.stringify(table, undefined, 2)}\n`],
+    [junit, incidentsJunit(table)],
+  ] as const
+  for (const [path, text] of texts) {
+    const written = await writeReport(path, text)
+    if (E.isLeft(written)) return written
+  }
+  return E.right({ ...table, html, json, junit })
+}

@@ -1,0 +1,135 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Commands } from '../command/commands.ts'
+import { type RunningProgram, startProgram } from '../command/program.ts'
+import type { Subject } from '../file/explore-step.ts'
+import { type Command, TIMEOUT_MILLIS } from '../file/own-programs.ts'
+import type { Scenario } from '../file/scenario.ts'
+import type { LoadStep } from '../file/steps.ts'
+import { isOwnClient, usesPort } from '../file/uses.ts'
+import { type LoadGate, loadGate } from '../load/gate.ts'
+import { ownCall, ownClient } from '../load/own-client.ts'
+import type { Paced } from '../load/pace.ts'
+import { runningClient } from '../load/run-client.ts'
+import { OK, type Result } from '../load/samples.ts'
+import type { LoadTarget } from '../load/target.ts'
+import { cleanRuns } from './clean-runs.ts'
+import { notRun } from './prepare.ts'
+import type { AsyncResult, Product } from './product.ts'
+
+/** The command with which the user's deployment configures its client. `isRepeated`: it runs again before each start. */
+export type Configure = Readonly<{ command: Command; isRepeated: boolean }>
+
+/** The program and the clients of a scenario, ready to run. */
+export type Load = Readonly<{
+  gate: LoadGate
+  /** The duration of the longest run without faults, in milliseconds. */
+  cleanMillis: number
+  /** Runs the clients until `paced.ended`, and waits for their last calls. */
+  run: (paced: Omit<Paced, 'gate'>) => Promise<void>
+  /** Resolves to CKR_OK, or to the reason why the program did not start again. */
+  take: (step: LoadStep) => Promise<string>
+  stop: () => Promise<void>
+}>
+
+export type LoadDeps = Readonly<{
+  product: Product
+  target: LoadTarget
+  commands: Commands
+  /** The program from the command line. It must succeed without faults before the load begins. */
+  subject: Subject | undefined
+  configure: Configure | undefined
+  /** The prefix of the labels that clients choose, and the label of a key in `setup`. */
+  prefix: string
+  labelOf: (key: string) => string
+  onPhase: (text: string) => void
+  /** Called if the program exits by itself. */
+  onEnd: (text: string) => void
+  signal: AbortSignal
+}>
+
+/** Runs the command that configures the client. The result is that of the command. */
+export const runConfigure = async (commands: Commands, { command }: Configure): Promise<Result> => {
+  const { code, why } = await commands.run('configure', command, TIMEOUT_MILLIS)
+  return code === OK ? { code } : { code, why: `the command of --configure failed: ${why ?? code}` }
+}
+
+/** Starts the program of a scenario, tries the user's command without faults, and connects the clients. */
+export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult<Load> => {
+  const { product, target, commands, subject, configure, signal } = deps
+  const { load = [] } = scenario
+  const gate = loadGate()
+  const beforeStart = async (): Promise<Result> =>
+    configure?.isRepeated === true ? runConfigure(commands, configure) : { code: OK }
+
+  let program: RunningProgram | undefined
+  const stop = async (): Promise<void> => program?.stop()
+  const port = (): number => program?.port() ?? 0
+  // Without a server, each run of a command is a start of the user's program.
+  const ownTarget = { commands, port, signal, ...(scenario.program === undefined && { beforeStart }) }
+  const [first] = load
+
+  if (scenario.program !== undefined) {
+    const isProbed = subject?.request !== undefined && subject.ready === undefined && first !== undefined
+    const started = await startProgram(scenario.program, {
+      ...deps,
+      containers: product.containers,
+      needsPort: usesPort(scenario),
+      probe: isProbed
+        ? (own, timeout) => ownCall({ ...first, name: 'readiness', timeout }, { ...ownTarget, port: () => own })
+        : undefined,
+    })
+    if (E.isLeft(started)) return notRun(started.left)
+    program = started.right
+  }
+
+  let cleanMillis = 0
+  if (subject !== undefined && first !== undefined) {
+    deps.onPhase('runs without faults')
+    const clean = await cleanRuns(
+      (name) => ownCall({ ...first, name }, ownTarget),
+      subject,
+      scenario,
+      product,
+      commands,
+    )
+    if (E.isLeft(clean)) return stop().then(() => clean)
+    cleanMillis = clean.right
+  }
+
+  const clients = load.map((client, index) => {
+    if (isOwnClient(client)) return ownClient(client, index, ownTarget)
+    const key = client.key === undefined ? {} : { key: deps.labelOf(client.key) }
+    return runningClient({ ...client, ...key }, index, deps.prefix, target)
+  })
+  try {
+    for (const client of clients) await client.prepare()
+  } catch (error) {
+    await stop()
+    return notRun(`a client cannot start: ${error instanceof Error ? error.message : String(error)}`)
+  }
+
+  const restart = async (): Promise<string> => {
+    const wasClosed = gate.isClosed()
+    await gate.close()
+    for (const client of clients) client.disconnect()
+    const failure = await program?.restart(beforeStart)
+    if (!wasClosed) gate.open()
+    return failure ?? OK
+  }
+
+  return E.right({
+    gate,
+    cleanMillis,
+    stop,
+    run: async (paced) => {
+      paced.ended.addEventListener('abort', gate.open)
+      await Promise.all(clients.map((client) => client.run({ ...paced, gate })))
+    },
+    take: async (step) => {
+      if (step === 'restart') return restart()
+      if (step === 'pause-load') await gate.close()
+      else gate.open()
+      return OK
+    },
+  })
+}

@@ -1,0 +1,24 @@
+import test from 'ava'
+import { homeWith, runIncidents } from '../own-program/incidents.ts'
+import { read } from '../support/repository.ts'
+import { hasTools, type ToolName } from '../support/tools.ts'
+
+const hasItsTable = test.macro(async (t, server: string, tool: string, tools: ReadonlyArray<ToolName>) => {
+  if (!hasTools(t, 'curl', ...tools)) return
+  const { table, text } = await runIncidents(
+    await homeWith(t, 'web-servers'),
+    ...['--hsms', '2', '--configure', `client/bin/${tool} --cluster-id $HSMLAB_CLUSTER_ID`],
+    ...['--setup', `sh ${server}.sh setup`, '--request', "curl -sSk --noproxy '*' https://127.0.0.1:$PORT/"],
+    ...['--', 'sh', `${server}.sh`, 'serve'],
+  )
+  const documented = read('docs/guides/incidents.md').split(`-- sh ${server}.sh serve`)[1]?.split('```')[2]
+  t.is(documented, `text\n${table}\n`, text)
+})
+
+test.serial("the manual has nginx's table of incidents", hasItsTable, 'nginx', 'configure-dyn', ['nginx', 'openssl'])
+
+test.serial("the manual has Tomcat's table of incidents", hasItsTable, 'tomcat', 'configure-jce', [
+  'tomcat',
+  'keytool',
+  'cloudhsm-jce.jar',
+])

@@ -1,0 +1,83 @@
+import { readdir, readFile, writeFile } from 'node:fs/promises'
+import test from 'ava'
+import type { Report } from '@hsmlab/scenario'
+import { read } from '../support/repository.ts'
+import { requireTool } from '../support/tools.ts'
+import { homeWith, runIncidents } from './incidents.ts'
+import type { PrivateHome } from './private-home.ts'
+
+const SERVER = ['--request', 'http://127.0.0.1:$PORT/', '--']
+const CONFIGURE = ['--configure', 'configure-pkcs11 --cluster-id $HSMLAB_CLUSTER_ID']
+
+const incidentOf = async (home: PrivateHome, name: string, ...args: ReadonlyArray<string>) => {
+  const { text } = await home.hsmlab('chaos', 'run', name, '--json-report', 'one.json', ...args)
+  const { incident } = JSON.parse(await readFile(home.file('one.json'), 'utf8')) as Report
+  return { ...incident, text }
+}
+
+test.serial('a careless server fails each incident that reaches it, and a careful one survives them', async (t) => {
+  const python = requireTool(t, 'python3')
+  if (python === undefined) return
+  const homes = [await homeWith(t, 'signers'), await homeWith(t, 'signers')] as const
+  const [careless, careful] = await Promise.all([
+    runIncidents(homes[0], '--hsms', '2', ...CONFIGURE, ...SERVER, python, 'server_careless.py'),
+    runIncidents(homes[1], '--reconfigure', ...CONFIGURE, ...SERVER, python, 'server_careful.py'),
+  ])
+  const all = (outcome: string) =>
+    Object.fromEntries(Object.keys(careful.outcomes).map((name) => [name, name === 'new-key' ? 'not hit' : outcome]))
+  t.is(Object.keys(careful.outcomes).length, 10, careful.text)
+  t.deepEqual(careless.outcomes, all('failed'), careless.text)
+  t.deepEqual(careful.outcomes, all('survived'), careful.text)
+  t.deepEqual([careless.status, careful.status], [1, 0])
+  t.true(read('docs/guides/incidents.md').includes(careless.table), careless.table)
+
+  t.regex(careless.junit, /<testsuite name="incidents" tests="10" failures="9" errors="0" skipped="1"/)
+  t.regex(careless.page, /The deployment has 2 HSMs, and a client that is configured once/)
+  t.notRegex(careless.page, /<script|<link|<img|src=|password1/)
+  t.deepEqual(await readdir(homes[0].file('hsmlab-reports')), ['incidents.html', 'incidents.json', 'incidents.xml'])
+  t.deepEqual(await homes[0].leftBehind(), [])
+})
+
+test.serial('a command that uses a new key at once fails, unless it retries', async (t) => {
+  const python = requireTool(t, 'python3')
+  if (python === undefined) return
+  const home = await homeWith(t, 'signers')
+  const careless = await incidentOf(home, 'new-key', '--', python, 'new_key.py')
+  t.like(careless, { outcome: 'failed', fix: { in: 'program' } }, careless.text)
+  t.regex(careless.text, /Fix in the program: Retry the first uses of a new key/)
+  const careful = await incidentOf(home, 'new-key', '--', python, 'new_key.py', '--retry')
+  t.is(careful.outcome, 'survived', careful.text)
+})
+
+test.serial('a fixed address gets its own fix in any incident, and the setup runs once for all runs', async (t) => {
+  const python = requireTool(t, 'python3')
+  if (python === undefined) return
+  const home = await homeWith(t, 'signers')
+  await writeFile(
+    home.file('sign.py'),
+    'from cryptoki import *\ns = open_session(); log_in(s); sign(s, find_key(s, b"orders"), b"x")',
+  )
+  const deployment = ['--configure', 'configure-pkcs11 -a $HSMLAB_HSM_IP', '--setup', `'${python}' corrected.py`]
+  const { text, ...incident } = await incidentOf(home, 'start-without-an-hsm', ...deployment, '--', python, 'sign.py')
+  t.like(incident, { outcome: 'failed', fix: { in: 'deployment' } }, text)
+  t.regex(text, /Fix in the deployment: Configure/)
+})
+
+test.serial('incidents are refused with the cause if they cannot say anything about the program', async (t) => {
+  const home = await homeWith(t, 'signers')
+  const cases = [
+    [['incidents'], /Name your program after --/],
+    [['incidents', 'az-outage', '--', 'true'], /cannot run together/],
+    [['incidents', '--data', 'lab', '--', 'true'], /each needs an instance of its own/],
+    [['incidents', '--reconfigure', '--', 'true'], /--reconfigure needs --configure/],
+    [['incidents', '--request', 'http://127.0.0.1:/', '--', 'true'], /in single quotes/],
+    [['incidents', '--report', 'retry.py/reports', '--', 'true'], /Cannot create the folder retry\.py/],
+    [['incidents', '--', 'false'], /^false fails without any fault/m],
+    [['one-hsm-left', '--', 'true'], /only a program that keeps running/],
+  ] as const
+  for (const [args, cause] of cases) {
+    const { status, text } = await home.hsmlab('chaos', 'run', ...args)
+    t.is(status, 2, text)
+    t.regex(text, cause)
+  }
+})

@@ -1,0 +1,28 @@
+import { cp, readFile } from 'node:fs/promises'
+import { delimiter, join } from 'node:path'
+import type { ExecutionContext } from 'ava'
+import type { RanIncidents } from '@hsmlab/scenario'
+import { root } from '../support/repository.ts'
+import { type PrivateHome, privateHome } from './private-home.ts'
+
+/** A folder with a copy of an example, in which commands find hsmlab's programs. */
+export const homeWith = async (t: ExecutionContext, example: string): Promise<PrivateHome> => {
+  const PATH = [join(root, 'node_modules/.bin'), process.env['PATH'], '/usr/sbin'].join(delimiter)
+  const home = await privateHome(t, { PATH })
+  await cp(join(root, 'examples', example), home.folder, { recursive: true })
+  return home
+}
+
+/** Runs `hsmlab chaos run incidents`. `table` is the printed table. */
+export const runIncidents = async (home: PrivateHome, ...args: ReadonlyArray<string>) => {
+  const ran = await home.hsmlab('chaos', 'run', 'incidents', ...args)
+  const read = (ending: string) => readFile(home.file(`hsmlab-reports/incidents.${ending}`), 'utf8').catch(() => '')
+  const { incidents = [] } = JSON.parse((await read('json')) || '{}') as Partial<RanIncidents>
+  return {
+    ...ran,
+    table: /^Incident +Result[^]*?(?=\n\n)/m.exec(ran.stdout.toString())?.[0] ?? 'no table',
+    outcomes: Object.fromEntries(incidents.map(({ name, outcome }): [string, string] => [name, outcome])),
+    page: await read('html'),
+    junit: await read('xml'),
+  }
+}
