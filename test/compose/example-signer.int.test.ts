@@ -4,6 +4,7 @@ import { freePort } from '@hsmlab/adapter-nats/testing'
 import test, { type ExecutionContext } from 'ava'
 import { hsmsOf, succeeds } from '../support/cluster.ts'
 import { type Instance, PIN, startInstance } from '../support/instance.ts'
+import { startOverNats } from '../support/nats.ts'
 import { root } from '../support/repository.ts'
 import { killGroup, launch } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
@@ -49,6 +50,17 @@ test.serial('the example signer starts although no HSM answers at first, and the
     await succeeds(t, instance, 'chaos', ...fault.split(' '))
     t.is(await sign(), 200, `${fault}: ${await errors()}`)
   }
+})
+
+test.serial('the example signer connects again after the client proxy has restarted', async (t) => {
+  if (!hasTools(t, 'pytest with PyKCS11', 'libhsmlab_pkcs11.so')) return
+  const instance = await startOverNats(t)
+  if (instance === undefined) return
+  const { sign } = await startSigner(t, instance, PIN)
+  const signs = () => until(sign, (status) => status === 200)
+  await signs()
+  await succeeds(t, instance, 'chaos', 'restart-service', 'proxy')
+  t.is(await signs(), 200)
 })
 
 test.serial('the example signer exits after one wrong password', async (t) => {

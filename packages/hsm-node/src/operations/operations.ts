@@ -16,7 +16,7 @@ import { HANDLERS } from './handlers.ts'
 import { type Answer, MALFORMED, NOT_LOGGED_IN, type Refused } from './reply.ts'
 
 const NO_SESSION = refuse('CKR_SESSION_HANDLE_INVALID', 'This HSM has no such session.')
-const NOT_SERVING = refuse('CKR_DEVICE_ERROR', 'The HSM does not serve keys yet: it compares them with its peers.')
+const NOT_SERVING = refuse('CKR_DEVICE_ERROR', 'The HSM does not serve keys now: it is joining or leaving its cluster.')
 const UNKNOWN = refuse('CKR_FUNCTION_NOT_SUPPORTED', 'The HSM does not know this operation.')
 const FOR_CRYPTO_USERS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only a crypto user may do this.', 'Log in as a crypto user.')
 const FOR_ADMINS = refuse('CKR_USER_NOT_LOGGED_IN', 'Only an admin may do this.', 'Log in with the role admin.')
