@@ -7,7 +7,8 @@
 #include "host.h"
 #include "login.h"
 
-enum { IDLE_MAX = 1024, KNOWN_MAX = 64 };
+/* The cache has room for all 3,333 asymmetric keys of a cluster, because a second look-up fails when one HSM is left. */
+enum { IDLE_MAX = 1024, KNOWN_MAX = 4096 };
 #define CKO_PRIVATE_KEY 3UL
 #define CKA_CLASS 0x0UL
 #define CKA_CHECK_VALUE 0x90UL
@@ -32,7 +33,7 @@ void hsm_forget(void) {
 }
 
 static bool is_same(const reference_t *one, const reference_t *other) {
-  return one->handle == other->handle && memcmp(one->check, other->check, CHECK_BYTES) == 0;
+  return one->handle == other->handle && one->load == other->load && memcmp(one->check, other->check, CHECK_BYTES) == 0;
 }
 
 /* Returns NULL if the key is not in the cache. */

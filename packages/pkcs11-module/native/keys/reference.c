@@ -4,7 +4,7 @@
 
 bool reference_read(const uint8_t *bytes, size_t length, reference_t *reference) {
   if (length != REFERENCE_BYTES || memcmp(bytes, REFERENCE_MARK, MARK_BYTES) != 0) return false;
-  reference->handle = 0;
+  *reference = (reference_t){ 0 };
   for (size_t i = 0; i < HANDLE_BYTES; i++) reference->handle = reference->handle << 8 | bytes[MARK_BYTES + i];
   memcpy(reference->check, bytes + MARK_BYTES + HANDLE_BYTES, CHECK_BYTES);
   return true;

@@ -18,6 +18,8 @@ typedef struct {
   uint64_t handle;
   /* CKA_CHECK_VALUE, or zeros if the key has none. It detects that a new cluster has reused the handle for another key. */
   uint8_t check[CHECK_BYTES];
+  /* Numbers the provider's loads of key files, and is 0 elsewhere. Each loaded key is looked up anew, so its availability is checked. */
+  unsigned load;
 } reference_t;
 
 /* Returns false if the bytes are a real private number and not a reference. */

@@ -2,6 +2,7 @@
  * Reads the files that `cloudhsm-cli key generate-file` writes (provider-decoder), in the two steps in which OpenSSL reads all
  * keys: from PEM to DER, and from DER to a key.
  */
+#include <stdatomic.h>
 #include <string.h>
 
 #include "provider.h"
@@ -66,6 +67,8 @@ static pkey_t *parse(const provider_t *provider, const unsigned char *der, size_
   pkey_t *key = key_new(provider);
   if (key == NULL) return NULL;
   key->public = libcrypto.d2i_PUBKEY_ex(NULL, &at, end - at, provider->software, NULL);
+  static atomic_uint loads;
+  reference.load = ++loads;
   key->reference = reference;
   key->is_in_hsm = true;
   if (key->public != NULL) return key;
