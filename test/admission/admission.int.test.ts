@@ -121,6 +121,9 @@ test.serial('a client with a certificate connects after a restart of an instance
   await up(t, instance, '--listen', listener)
   t.regex(await startOnce(t, instance, { listener, certificate: 'own' }), CLUSTER_ID)
   t.is(await startOnce(t, instance, { listener }), REFUSED)
+  await issue(t, instance, 'next', 'root')
+  await succeeds(t, instance, 'chaos', 'cut', 'controller')
+  t.regex(await startOnce(t, instance, { listener, certificate: 'next' }), CLUSTER_ID, 'the controller is not needed')
 })
 
 test.serial('mass-start fails its share of the starts of every client, and no running program', async (t) => {

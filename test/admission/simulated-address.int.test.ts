@@ -50,6 +50,8 @@ test.serial("an HSM's address is resolved through hsmlab or refused, and dialled
   await configure('-a', '192.168.7.10')
   allMatch(await outputs(), DIALLED)
 
+  await configure('-a', '::ffff:10.0.1.10')
+  allMatch(await outputs(), NEVER_DIALLED)
   allMatch(await configure('-a', '10.0.1.10'), /programs never dial 10\.0\.1\.10/)
   allMatch(await outputs(), NEVER_DIALLED)
   allMatch(await outputs({ AWS_ENDPOINT_URL: 'http://10.0.1.10:4580' }), DIALLED)

@@ -104,11 +104,11 @@ export const programAdmission =
         (hsm) =>
           hsm.isReachable && (!needsAddress || addresses.includes(hsm.address)) && acceptsCertificate(atStart(hsm)),
       )
-    // Only an HSM can tell whether a certificate is still trusted, so that leniency is not for programs with a certificate.
+    // Only an HSM can tell whether a certificate is still trusted, so a program with a certificate never starts without one.
     const needsHsm = certificates !== undefined || (!isResumed && strictness.enforces('start-without-hsm'))
 
     let hsms = await client.greetHsms(isEnough, FIRST_WAIT_MILLIS)
-    if (hsms.length > 0 && !isEnough(hsms) && (needsHsm || waitsForHsms)) {
+    if (client.clusterId() !== undefined && !isEnough(hsms) && (needsHsm || waitsForHsms)) {
       hsms = await client.greetHsms(isEnough, START_MILLIS - FIRST_WAIT_MILLIS)
     }
     const refusal: AdmissionRefusal | undefined =

@@ -19,10 +19,13 @@ const refused = ({ message, cure }: Rejection): LocalError => ({
 
 const admission =
   ({ admit, failsStart }: Needs, cluster: SelectedCluster): NonNullable<ServedCluster['admit']> =>
-  async (strictness) =>
-    E.mapLeft(refused)(
-      failsStart() ? E.left(MASS_START) : await admit(cluster, { strictness, isResumed: false, waitsForHsms: false }),
-    )
+  async (strictness) => {
+    if (failsStart()) return E.left(refused(MASS_START))
+    // A profile must not report a leniency for a client that is still opening its first channels.
+    const isConnecting = cluster.client.connections().every(({ silence }) => silence === Infinity)
+    const waitsForHsms = isConnecting && strictness.isChecked()
+    return E.mapLeft(refused)(await admit(cluster, { strictness, isResumed: false, waitsForHsms }))
+  }
 
 const servedCluster = async (needs: Needs, cluster: SelectedCluster): Promise<E.Either<string, ServedCluster>> => {
   const { client } = cluster

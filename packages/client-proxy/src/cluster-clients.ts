@@ -30,8 +30,8 @@ export interface ClusterClients {
 const ACTIVE_WAIT_MILLIS = 2000
 /** How long a TLS handshake waits for the first HSM. `cloudhsm-cli` gives up after 5 s. */
 const LISTENER_WAIT_MILLIS = 4000
-/** Above this number of clients, unused clients with a certificate are closed, because each new certificate adds a client. */
-const CLIENTS_MAX = 64
+/** Each new certificate adds a client. At most this many of them are kept without a program. */
+const UNUSED_CLIENTS_MAX = 64
 
 /** The addresses serve only to find the cluster. Admission checks them for each program. */
 const keyOf = ({ servers, hsmCaCertificate, retryMode, clusterId, credentials }: ClusterSettings): string =>
@@ -50,9 +50,10 @@ const checkActive = async (client: ClusterClient, millis: number): Promise<strin
   return users.right.some(({ role }) => role === 'admin') ? undefined : notActivated(client.clusterId())
 }
 
-const timeOut = ({ clock }: ClientEnv, client: ClusterClient, millis: number): Promise<string> =>
+const checkActiveWithin = ({ clock }: ClientEnv, client: ClusterClient, millis: number): Promise<string | undefined> =>
   new Promise((resolve) => {
-    clock.after(millis, () => resolve(notReached(client.clusterId(), 'No HSM answered in time.')))
+    const cancel = clock.after(millis, () => resolve(notReached(client.clusterId(), 'No HSM answered in time.')))
+    void checkActive(client, millis).then(resolve).finally(cancel)
   })
 
 type Entry = Readonly<{ client: ClusterClient; hasCertificate: boolean }>
@@ -74,7 +75,7 @@ export const openClusterClients = (env: ClientEnv): ClusterClients => {
 
   const closeUnused = (): void => {
     const unused = [...entries].filter(([, { client, hasCertificate }]) => hasCertificate && !programs.has(client))
-    for (const [key, { client }] of unused.slice(0, -CLIENTS_MAX)) {
+    for (const [key, { client }] of unused.slice(0, -UNUSED_CLIENTS_MAX)) {
       entries.delete(key)
       void client.close()
     }
@@ -105,7 +106,7 @@ export const openClusterClients = (env: ClientEnv): ClusterClients => {
     isKnownActive: (client) => active.has(client),
     whyInactive: async (client, millis = ACTIVE_WAIT_MILLIS) => {
       if (active.has(client)) return undefined
-      const why = await Promise.race([checkActive(client, millis), timeOut(env, client, millis)])
+      const why = await checkActiveWithin(env, client, millis)
       if (why === undefined) active.add(client)
       return why
     },

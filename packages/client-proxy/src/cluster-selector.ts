@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClusterClient } from '@hsmlab/client'
+import type { ClusterClient, ClusterSettings } from '@hsmlab/client'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import type { ClientTool, HasBus, HasClientFiles, HasClock, HasCryptoEngine, HasLogger } from '@hsmlab/ports'
 import type { ClusterClients } from './cluster-clients.ts'
@@ -85,6 +85,12 @@ export const clusterSelector = (
     warned.add(text)
   }
 
+  /** A certificate's first program needs a new client, which must find the HSMs while the controller is down too. */
+  const clientFor = (settings: ClusterSettings): ClusterClient => {
+    const known = settings.credentials === undefined ? [] : knownClusters.lastAddresses(settings.clusterId)
+    return clients.clientFor(known.length === 0 ? settings : { ...settings, servers: known })
+  }
+
   return {
     select: async (tool, preferences = {}) => {
       const { remote, own = remote && NO_SETTINGS } = preferences
@@ -102,7 +108,7 @@ export const clusterSelector = (
       return E.right(
         configured.right.map(({ settings, ...program }) => ({
           ...program,
-          client: clients.clientFor(settings),
+          client: clientFor(settings),
           certificates: settings.credentials?.certificates,
         })),
       )

@@ -14,6 +14,8 @@ export type KnownClusters = Readonly<{
   customerCa: (clusterId: string) => Promise<string | undefined>
   /** Returns the addresses of the HSMs, in the order of the clusters. Does not wait for the controller's first response. */
   addresses: () => Promise<ReadonlyArray<KnownAddress>>
+  /** Returns the addresses of a cluster's HSMs from the controller's last response, without a request. */
+  lastAddresses: (clusterId: string | undefined) => ReadonlyArray<string>
 }>
 
 const REQUEST_MILLIS = 1000
@@ -80,6 +82,8 @@ export const rememberClusters = (
       if (clock.monotonicMillis() - askedAt > FRESH_MILLIS) await ask()
       return addresses
     },
+    lastAddresses: (id) =>
+      addresses.flatMap(({ address, clusterId, isGone }) => (clusterId === id && !isGone ? [address] : [])),
     customerCa: async (clusterId) => {
       if (!customerCas.has(clusterId)) await ids()
       return customerCas.get(clusterId)

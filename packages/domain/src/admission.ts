@@ -62,6 +62,6 @@ export const admissionRefusal = (
  * rule (docs/decisions/0039-each-program-is-admitted-on-its-own.md).
  */
 export const isDefaultHsmAddress = (address: string): boolean => {
-  const [, zone = 0, host = 0] = (/^10\.0\.(\d{1,2})\.(\d{1,3})$/.exec(address) ?? []).map(Number)
+  const [, zone = 0, host = 0] = (/^(?:::ffff:)?10\.0\.(\d{1,2})\.(\d{1,3})$/i.exec(address) ?? []).map(Number)
   return zone >= 1 && zone <= 15 && host >= 4 && host <= 254
 }

@@ -63,7 +63,7 @@ test('no leniency admits a certificate that the HSMs refuse, even for a running 
 })
 
 test('only host addresses of the default subnets can belong to an HSM by default', (t) => {
-  const inside = ['10.0.1.4', '10.0.3.10', '10.0.15.254']
+  const inside = ['10.0.1.4', '10.0.3.10', '10.0.15.254', '::ffff:10.0.1.10']
   const outside = ['10.0.0.10', '10.0.1.3', '10.0.1.255', '10.0.16.10', '10.1.1.10', '110.0.1.10', '10.0.1.10.example']
   t.deepEqual([...inside, ...outside].filter(isDefaultHsmAddress), inside)
 })

@@ -62,6 +62,8 @@ static void read_path(const char *configuration, const char *value, const char *
 static bool read_hsm_address(const char *name, uint8_t address[4]) {
   unsigned parts[4] = { 0 };
   size_t last = 0;
+  static const char mapped[] = "::ffff:";
+  if (strncasecmp(name, mapped, sizeof mapped - 1) == 0) name += sizeof mapped - 1;
   for (const char *at = name; *at != '\0'; at++) {
     if (*at == '.' && last < 3) last++;
     else if (*at >= '0' && *at <= '9' && parts[last] < 100) parts[last] = parts[last] * 10 + (unsigned)(*at - '0');

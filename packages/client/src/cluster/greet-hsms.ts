@@ -62,7 +62,7 @@ export const greetHsms = async (
   const isComplete = (): boolean => {
     const hsms = cluster.links.map(greeted)
     if (isEnough(hsms)) return true
-    if (hsms.length > 0 && hsms.every((hsm) => hsm.isReachable)) return true
+    if (cluster.membership !== undefined && hsms.every((hsm) => hsm.isReachable)) return true
     return hsms.some((hsm) => hsm.isReachable) && isReachSettled(cluster) && !cluster.links.some(isAwaited)
   }
   await waitUntil(cluster, isComplete, cluster.now + millis)
