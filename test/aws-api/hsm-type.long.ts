@@ -104,6 +104,8 @@ test.serial(
     t.is((await cloudhsmCli(ADMIN, ...CREATE_USER1)).status, 0)
     const label = ['--label', 'kept', '--key-length-bytes', '32']
     t.is((await cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', ...label)).status, 0)
+    // Only one HSM serves while the other is replaced, and the availability check refuses `key list` then.
+    t.is((await bench.configure('configure-cli', '--disable-key-availability-check')).status, 0)
     t.is((await modify(bench, clusterId, 'hsm2m.medium')).status, 0)
     const state = async () => (await describe(clusterId)).State
     let looks = 0
