@@ -22,4 +22,4 @@ timeline:
   - { at: 500ms, do: resume-load }
 
 assertions:
-  - errors: { of: signers, atLeast: 1 }
+  - errors: { of: signers, only: [CKR_GENERAL_ERROR], atLeast: 1 }

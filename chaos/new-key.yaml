@@ -17,7 +17,7 @@ load:
 
 timeline:
   - { at: 500ms, do: pause-load }
-  - { at: 500ms, fault: key-sync-delay, millis: 200 }
+  - { at: 500ms, fault: key-sync-delay }
   - { at: 500ms, do: restart }
   - { at: 500ms, do: resume-load }
 

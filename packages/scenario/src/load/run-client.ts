@@ -19,7 +19,8 @@ export type RunningClient = Readonly<{
   run: (paced: Paced) => Promise<void>
 }>
 
-type Loop = Readonly<{ connection: Connection; label: string }>
+/** One thread. Its label changes at a restart, so that it generates a new key. */
+type Loop = { readonly connection: Connection; label: string }
 
 const workOf = async (
   { kind, key }: LoadClient,
@@ -71,8 +72,11 @@ export const runningClient = (client: LoadClient, index: number, prefix: string,
     return { code }
   }
 
+  let restarts = 0
   const disconnect = (): void => {
     for (const program of programs) program.close()
+    restarts += 1
+    for (const loop of loops) loop.label = loop.label.replace(/(\+\d+)?$/, `+${restarts}`)
     prepared.clear()
   }
 
