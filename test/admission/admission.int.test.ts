@@ -166,13 +166,19 @@ test.serial('with --strict, a cluster takes 900 programs of any kind, and a kill
   t.is(await parent.ask('fork 1'), '0')
 })
 
-test.serial('a program that starts while the HSMs pause for 3 s waits for them', async (t) => {
+test.serial('with --strict, a start fails while no HSM answers, and waits for HSMs that return soon', async (t) => {
   if (!hasProgramTools(t)) return
   const instance = await startInstance(t, { args: ['--strict'] })
   const program = await launchProgram(t, instance)
   await succeeds(t, instance, 'chaos', 'cut', 'proxy')
-  const started = setTimeout(1500).then(() => program.ask('start'))
-  await setTimeout(4500)
+  // The proxy needs a second of silence to count the HSMs as unreachable.
+  await until(
+    () => startOnce(t, instance),
+    (result) => result === REFUSED,
+  )
+  t.regex(await why(instance), /C_Initialize.*No HSM of the cluster can be reached/)
+  const started = program.ask('start')
+  await setTimeout(2500)
   await succeeds(t, instance, 'chaos', 'heal')
   t.regex(await started, CLUSTER_ID)
 })
