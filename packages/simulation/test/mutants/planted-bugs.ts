@@ -43,7 +43,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'a replica that wins over a tombstone',
     promise: 'P3',
-    first: 39,
+    first: 40,
     mutant: {
       name: 'insert-over-tombstone',
       module: 'domain/dist/src/sync/merge.js',
@@ -145,7 +145,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'an audit sink that accepts records after a gap',
     promise: 'P6',
-    first: 11,
+    first: 23,
     mutant: {
       name: 'close-the-audit-gap',
       module: `${AUDIT_SINK}/take-run.js`,

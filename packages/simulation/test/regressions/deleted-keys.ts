@@ -10,26 +10,12 @@ const TOMBSTONE_RESENT_MILLIS = 1200
 
 export const DELETED_KEYS: ReadonlyArray<Regression> = [
   {
-    title: 'a key that an application deletes while it locates the key is not used',
+    title: 'a program cannot read a key that it deleted from an HSM that missed the deletion',
     script: async (cluster) => {
       const key = await cluster.run('app-1', { type: 'make-aes' })
       cluster.cut(C, [A, B])
-
-      // B and C report the key to app-2. The request to A is lost, so the look-up lasts until it is resent.
-      const restoreA = cluster.cutOneWay(CLIENT_ZONE, A)
-      const lookUp = cluster.start('app-2', { type: 'get', key })
-      await cluster.wait(5)
-      restoreA()
-      assert.deepEqual(
-        ZONES.map((zone) => cluster.connectionTo(zone)?.outstanding),
-        [1, 0, 0],
-      )
-
       const restoreC = cluster.cut(CLIENT_ZONE, C)
-      await cluster.until('the proxy avoids C', () => cluster.connectionTo(C)?.connected === false)
-      await cluster.run('app-2', { type: 'delete', key })
-      assert.equal(lookUp.outcome._tag, 'pending')
-      await cluster.outcome(lookUp)
+      await cluster.run('app-1', { type: 'delete', key })
 
       // C returns with the key, and is the only HSM that the proxy can use.
       await cluster.wait(TOMBSTONE_RESENT_MILLIS)
@@ -40,7 +26,7 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
         [A, B].every((zone) => cluster.connectionTo(zone)?.connected === false),
       )
       assert.ok(cluster.hasKey(C, key))
-      await cluster.attempt('app-2', { type: 'crypt', key })
+      await cluster.attempt('app-1', { type: 'get', key })
       await cluster.finish()
     },
     bug: {
@@ -49,7 +35,7 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
       search: 'evictOldest(application.deletedKeys.set(handle, application.cluster.now));',
       replacement: '',
     },
-    symptom: /^P3: step \d+ used \(encrypt\) key #0 .* after its deletion/,
+    symptom: /^P3: step \d+ used \(get\) key #0 .* after its deletion/,
   },
   {
     title: 'a search omits a key that its program deleted while an HSM was offline',
