@@ -5,7 +5,7 @@ description: |
   Each new HSM has a new address. A running program learns it from the cluster, but a new one knows only the addresses
   in its settings.
 incident:
-  source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/cluster-connect.html
+  source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshooting-lost-connection.html
   fixIn: deployment
   fix: >
     Configure before each start. Run the configure tool with --cluster-id whenever the program starts, and not only when

@@ -24,8 +24,6 @@ export type Evidence = Readonly<{
   recordingFailure?: string
   output: Output
   isStrict: boolean
-  /** Whether a command of the user has configured the client. */
-  isConfigured: boolean
   /** When the load ended. */
   endedAt: number
   observations: ReadonlyArray<Observation>

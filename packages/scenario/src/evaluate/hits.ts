@@ -24,25 +24,23 @@ const isCounted = ({ scenario }: Evidence): boolean => {
 
 const UNTESTED = 'No call of the program was seen to be hit by a fault, so its error handling was not tested. '
 
-const whyNone = ({ calls, recordingFailure, scenario: { incident }, isConfigured }: Evidence): string => {
+const whyNone = ({ calls, recordingFailure, scenario: { incident } }: Evidence): string => {
   if (recordingFailure !== undefined) return 'The calls could not be recorded.'
   if (calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call.'
-  if (incident?.needs === 'configure' && !isConfigured)
-    return "hsmlab's own client settings follow the cluster. Name the command that configures your client with --configure."
+  if (incident?.needs === 'configure')
+    return 'The client did not depend on HSM addresses. Name the command that writes them in your deployment with --configure.'
   if (incident !== undefined) return 'The program made no call that this incident affects.'
   return 'A lost HSM affects only PKCS#11 calls, and KMS keys in a custom key store. To fail each call, use: hsmlab chaos explore'
 }
 
 /** Some incidents are survived without any error. Every PKCS#11 call after their first fault then shows that the program was exposed. */
-const callsDuringIncident = ({
-  scenario: { incident },
-  isConfigured,
-  spans,
-  calls,
-}: Evidence): ReadonlyArray<SeenCall> => {
-  if (incident?.hitBy !== 'call' || (incident.needs === 'configure' && !isConfigured)) return []
+const callsDuringIncident = ({ scenario: { incident }, spans, calls }: Evidence): ReadonlyArray<SeenCall> => {
+  if (incident?.hitBy !== 'call') return []
   const from = Math.min(...spans.map((span) => span.from))
-  return calls.filter(({ name, at }) => name.startsWith('C_') && at >= from)
+  const later = calls.filter(({ at }) => at >= from)
+  // A program that starts without looking the new addresses up has none of its own. On AWS, every client has some.
+  if (incident.needs === 'configure' && !later.some(({ name }) => name === 'cloudhsm:DescribeClusters')) return []
+  return later.filter(({ name }) => name.startsWith('C_'))
 }
 
 const isOutageError = ({ result = '' }: SeenCall): boolean => OUTAGE_ERROR.test(result)

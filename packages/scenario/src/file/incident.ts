@@ -18,7 +18,7 @@ export const incident = object(
   {
     /** `error`: only a call that fails or is in flight is hit. `call`: so is any PKCS#11 call after the first fault. */
     hitBy: word('kind of hit', ['error', 'call']),
-    /** Without a server, or without a command that configures the client, the incident cannot affect a program. */
+    /** `server`: a command that exits is not run. `configure`: calls count as hit only if the HSMs' addresses were looked up again. */
     needs: word('need', ['server', 'configure']),
   },
 )

@@ -40,11 +40,12 @@ const rowOf = ({ scenario, incident }: IncidentFile, result: IncidentResult, rep
   ...(report !== undefined && { report }),
 })
 
-const deploymentText = (rows: ReadonlyArray<IncidentRow>, { configure }: IncidentOptions): string => {
+const deploymentText = (rows: ReadonlyArray<IncidentRow>, { configure, strict }: IncidentOptions): string => {
   const hsms = rows.find(({ report }) => report !== undefined)?.report?.hsmsAtStart
   const when = configure?.isRepeated === true ? 'before each start' : 'once'
   const client = configure === undefined ? "hsmlab's own client settings" : `a client that is configured ${when}`
-  return `The deployment has ${hsms === undefined ? '' : `${many(hsms, 'HSM')}, and `}${client}.`
+  const lenient = strict === false ? ' Strict mode was off, so a program that survived may still fail on AWS.' : ''
+  return `The deployment has ${hsms === undefined ? '' : `${many(hsms, 'HSM')}, and `}${client}.${lenient}`
 }
 
 const runAll = async (

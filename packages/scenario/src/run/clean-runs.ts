@@ -22,7 +22,7 @@ const fixOf = ({ code }: Result, hasCalled: boolean, { request }: Subject, { set
   if (code === NO_ANSWER) return 'The command must exit by itself. Raise --timeout, or give a server its --request.'
   if (setup?.product === 'empty') return 'This scenario starts without a cluster. Choose another scenario.'
   return hasCalled
-    ? 'If the command needs keys or users, create them with --fixtures FILE, or start from a saved state with --from FILE.'
+    ? 'If the command needs keys or users, create them with --fixtures FILE or --setup COMMAND, or start from a saved state with --from FILE.'
     : `hsmlab recorded no call of it. Check the command and its files: it runs in ${process.cwd()}, without input.`
 }
 

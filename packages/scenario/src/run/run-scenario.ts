@@ -243,7 +243,6 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
     ...recordedCalls(recording, beganMillis),
     output: commands.output(),
     isStrict: first.right.strict === true,
-    isConfigured: configure !== undefined,
     endedAt,
     observations: watching.observations(),
     spans: line.spans(),

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
+import { DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
 import { openHost, type PrivateOptions } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
 import { exploreStepOf } from '../explore/recipe.ts'
@@ -17,7 +18,12 @@ export type ParseUpArguments = (
 
 type Use<A> = (dataDirectory: string, around: (product: Product) => Product) => Promise<E.Either<Problem, A>>
 
+/** AWS raises its quota of HSMs on request. The scenario's own options come later, and can override this. */
+const quotaArguments = ({ setup: { hsms = 0 } = {} }: Scenario): ReadonlyArray<string> =>
+  hsms > DEFAULT_LIMITS.hsmsPerRegion ? [`--hsm-quota=${hsms}`] : []
+
 const upArguments = (scenario: Scenario, nats: NatsServers | undefined): ReadonlyArray<string> => [
+  ...quotaArguments(scenario),
   ...(scenario.setup?.options ?? []),
   ...(scenario.setup?.product === 'empty' ? ['--empty'] : []),
   ...(wantsStrict(scenario) ? ['--strict'] : []),

@@ -40,11 +40,14 @@ test('a program survives an incident only if one of its calls was hit', (t) => {
   t.is(resultOf({ calls: [{ ...call(3000), name: 'kms:Sign' }] }, { hitBy: 'call' })?.outcome, 'not hit')
 })
 
-test('stale addresses cannot hit a client that nobody has configured', (t) => {
+test('a program survives stale addresses only if the new ones were looked up', (t) => {
   const incident = { hitBy: 'call', needs: 'configure' } as const
   t.regex(resultOf({ calls: [call(3000)] }, incident)?.found ?? '', /--configure/)
   t.is(resultOf({ calls: [call(3000)] }, incident)?.outcome, 'not hit')
-  t.is(resultOf({ calls: [call(3000)], isConfigured: true }, incident)?.outcome, 'survived')
+  t.is(
+    resultOf({ calls: [{ ...call(2500), name: 'cloudhsm:DescribeClusters' }, call(3000)] }, incident)?.outcome,
+    'survived',
+  )
 })
 
 test("a failure after a harmed call gets the incident's fix, or the fix for that call's cause", (t) => {

@@ -58,7 +58,6 @@ export const evidence = (change: Partial<Evidence> = {}): Evidence => ({
   unrecorded: 0,
   output: { lines: [], leftOut: 0 },
   isStrict: false,
-  isConfigured: false,
   endedAt: 10_000,
   observations: [observation(0), observation(5000), observation(9999)],
   spans: [],
