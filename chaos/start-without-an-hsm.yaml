@@ -8,7 +8,7 @@ incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshoot-key-availability-check.html
   fixIn: deployment
   fix: >
-    Add a third HSM. Spread the HSMs over three Availability Zones, so that two of them remain when one is lost.
+    Add a third HSM. With three HSMs in three Availability Zones, two remain when one is lost.
   hitBy: call
 strict: true
 duration: 3500ms

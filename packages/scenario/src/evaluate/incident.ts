@@ -72,18 +72,19 @@ const failedAt = ({ samples, events }: Evidence): number =>
 
 /** Chooses the fix by the last harmed call before the first failure, because the program has survived the earlier ones. */
 const remedyOf = (evidence: Evidence, usual: Fix): Pick<IncidentResult, 'cause' | 'fix'> => {
-  const { scenario, spans } = evidence
+  const { scenario, spans, output } = evidence
   const until = failedAt(evidence)
   if (spans.every(({ from }) => from > until)) return {}
   const harmed = harmedCalls(evidence).findLast((call) => call.at <= until + SLACK_MILLIS)
-  if (harmed === undefined)
-    return spans.some(({ hasHeldCall }) => hasHeldCall) || usesOnlyUnrecordedCalls(evidence) ? { fix: usual } : {}
+  const fixFor = (text: string): Fix =>
+    FIXES_BY_CAUSE.find(({ cause, only = scenario.name }) => cause.test(text) && only === scenario.name)?.fix ?? usual
+  if (harmed === undefined) {
+    if (usesOnlyUnrecordedCalls(evidence)) return { fix: fixFor(output.lines.map(({ text }) => text).join('\n')) }
+    return spans.some(({ hasHeldCall }) => hasHeldCall) ? { fix: usual } : {}
+  }
   // The reason of an injected error only names the fault.
   const cause = harmed.reason?.includes(INJECTED) === true ? `${harmed.name} gave ${harmed.result}` : callText(harmed)
-  const special = FIXES_BY_CAUSE.find(
-    (each) => each.cause.test(cause) && (each.only ?? scenario.name) === scenario.name,
-  )
-  return { cause, fix: special?.fix ?? usual }
+  return { cause, fix: fixFor(cause) }
 }
 
 /** Evaluates the user's program in an incident. `undefined`: the scenario is no incident, or its subject is not the user's program. */

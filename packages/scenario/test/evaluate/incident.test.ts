@@ -71,6 +71,14 @@ test('a failure that the incident does not explain gets no fix', (t) => {
   for (const result of [beforeFault, withoutError]) t.like(result, { outcome: 'failed', fix: undefined })
 })
 
+test('the fix for a script with cloudhsm-cli, whose calls are not recorded, comes from its output', (t) => {
+  const lines = [
+    { at: 3001, of: 'command', text: 'No reachable HSM of cluster-a has a configured address (10.0.1.10).' },
+  ]
+  t.deepEqual(resultOf({ samples: failingAt(3000) })?.fix, USUAL)
+  t.is(resultOf({ samples: failingAt(3000), output: { lines, leftOut: 0 } })?.fix?.in, 'deployment')
+})
+
 test('a server that exits has failed, even if no request has', (t) => {
   const events = [
     { at: 9990, kind: 'problem', text: 'the program ended: exit 1', isUnexpected: true, isExit: true } as const,
