@@ -41,7 +41,8 @@ export const servesOrExplains = async (t: ExecutionContext, home: Home): Promise
   const message = status.logProblems?.[0]?.message
   if (message !== undefined) t.regex(message, /The controller's log has lost .*\n {2}To get it back, /)
   if (reached > 0) {
-    const listed = await home.cloudhsmCli(USER1, 'key', 'list')
+    // The availability check refuses `key list` with one HSM.
+    const listed = await home.cloudhsmCli(USER1, reached > 1 ? 'key' : 'user', 'list')
     t.is(listed.status, 0, listed.text)
   } else t.false(status.clusters.some(({ state }) => state === 'ACTIVE'))
   await running.stop()

@@ -21,6 +21,13 @@ const EXEMPT: ReadonlyArray<string> = [
   // admission/simulated-address.int.test.ts follows the rest of the hint there.
   'cloudhsm-cli/src/simulated-address.ts: hsmlab up',
   'pkcs11-module/native/network.c: hsmlab up',
+  // The same holds for the jar. jce/clusters.int.test.ts checks these refusals in a network namespace.
+  'jce-provider/java/hsmlab/client/Addresses.java: configure-jce -a',
+  'jce-provider/java/hsmlab/client/Addresses.java: hsmlab up',
+  'jce-provider/java/hsmlab/client/ConfiguredPlace.java: configure-jce -a',
+  // The tests of these faults, in test/faults, heal them.
+  'client/src/key-sync-delay.ts: hsmlab chaos',
+  'hsm-node/src/operations/operations.ts: hsmlab chaos',
   // It needs a server with another protocol.
   'pkcs11-module/native/call.c: hsmlab install-client',
   // It needs a key file whose modulus has another size than its key. The case for keys/hsm.c runs the same command.
