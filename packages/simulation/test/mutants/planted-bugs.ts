@@ -114,8 +114,9 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     mutant: {
       name: 'forget-reserved-handles',
       module: `${HSM}/keys/handle-allocator.js`,
-      search: 'let next = state.reservedUpTo;',
-      replacement: 'let next = 1;',
+      // The allocator also skips the handles that it knows, so the bug replaces that loop. The first call starts again at 1.
+      search: 'while (isKnown(lane * LANE_SIZE + next) || isKnown(lane * LANE_SIZE + next + count - 1))',
+      replacement: 'if (!isKnown.hasRun) [isKnown.hasRun, next] = [true, 1]; while (false)',
     },
   },
   {
