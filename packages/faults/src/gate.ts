@@ -17,8 +17,10 @@ export const gate = (): Gate => {
 
   const hold = (run: () => void): (() => void) => {
     const entry = (): void => run()
-    if (held.size < HELD_MAX) held.add(entry)
-    return () => void held.delete(entry)
+    // A task may be cancelled by an earlier one while the gate opens, when `held` is already a new set.
+    const own = held
+    if (own.size < HELD_MAX) own.add(entry)
+    return () => void own.delete(entry)
   }
 
   const open = (): void => {

@@ -1,0 +1,13 @@
+import test from 'ava'
+import { gate } from '../src/gate.ts'
+
+test('a held task does not run if an earlier one cancels it while the gate opens', (t) => {
+  const paused = gate()
+  const ran: string[] = []
+  paused.set(true)
+  paused.hold(() => cancel())
+  const cancel = paused.hold(() => ran.push('cancelled'))
+  paused.hold(() => ran.push('kept'))
+  paused.set(false)
+  t.deepEqual(ran, ['kept'])
+})
