@@ -49,11 +49,13 @@ test.serial('a scenario passes on a fresh instance, and its report covers the wh
 
 const TOO_MUCH_ASKED = `name: too-much-asked
 duration: 4s
+setup: { keys: [{ name: k0 }] }
 load:
-  - { name: signers, kind: sign-p256, rate: 20/s }
+  - { name: signers, kind: sign-p256, key: k0, rate: 20/s }
 timeline:
   - { at: 1s, fault: kill-az, zone: zone-1 }
   - { at: 1s, fault: kill-az, zone: zone-2 }
+  - { at: 3s, do: restart }
 assertions:
   - successRate: { of: signers, atLeast: 100% }
   - errors: { of: signers, only: [CKR_FUNCTION_FAILED, CKR_DEVICE_ERROR], atLeast: 1 }
