@@ -184,8 +184,11 @@ const decideOnCluster = (report: ClusterWideReport, cluster: Cluster): Decision 
       if (phase !== 'INITIALIZE_IN_PROGRESS' || source === undefined) return nothingNew
       return facts(at, { type: 'ClusterRestored', clusterId })
     case 'ReportNewerMembership': {
-      const { version, members } = cluster.membership
+      const { version, members: known } = cluster.membership
       if (report.version <= version) return nothingNew
+      // An ACTIVE HSM has joined, even if the log has lost that record.
+      const active = hsmsOf(cluster).flatMap(({ hsmId, state }) => (state === 'ACTIVE' ? [hsmId] : []))
+      const members = [...new Set([...known, ...active])]
       return facts(at, { type: 'MembershipChanged', clusterId, version: report.version + VERSION_LEAD, members })
     }
     case 'FailInitialization': {
