@@ -24,7 +24,7 @@ const why = async ({ hsmlab }: Instance): Promise<string> => (await hsmlab('why'
 
 /** Configures the data folder with the first HSM's address, and returns a function that replaces that HSM. */
 const configureOneAddress = async (t: ExecutionContext, instance: Instance) => {
-  const [{ eniIp = '', hsmId = '' } = {}] = await hsmsOf(instance)
+  const { eniIp, hsmId } = (await hsmsOf(instance))[0]!
   for (const tool of ['configure-pkcs11', 'configure-cli'] as const) await instance.configure(tool, '-a', eniIp)
   return { eniIp, replace: () => succeeds(t, instance, 'chaos', 'replace-hsm', hsmId) }
 }

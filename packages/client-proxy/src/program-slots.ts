@@ -51,5 +51,6 @@ export const programSlots = async (
     return { slots: clusters.filter((_, i) => results[i]?._tag === 'Right'), release }
   }
   const refusal = problems.find((problem) => typeof problem !== 'string')
-  return refusal === undefined ? { slots: [], whyNone: problems.join(' ') } : { slots: [], refusal }
+  if (refusal !== undefined) return { slots: [], refusal }
+  return { slots: [], whyNone: problems.filter((problem) => typeof problem === 'string').join(' ') }
 }
