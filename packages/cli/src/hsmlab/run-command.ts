@@ -18,8 +18,13 @@ export const RUN_EXIT = {
 /** The exit code of `hsmlab run`. `problem` explains why the command did not run. */
 export type RunEnd = Readonly<{ exit: number; problem?: Problem }>
 
-/** Starts to observe an instance before the command runs. The result gets the command's exit code, and returns the final one. */
-export type Observer = (dataDirectory: string) => Promise<E.Either<Problem, (exit: number) => Promise<number>>>
+/** Observes the instances of a run. A test suite with parallel workers has several. */
+export interface Observer {
+  /** Starts to observe an instance before programs use it. The result collects the observations before that instance stops. */
+  readonly watch: (dataDirectory: string) => Promise<E.Either<Problem, () => Promise<void>>>
+  /** Gets the command's exit code after all instances are collected, and returns the final code. */
+  readonly end: (exit: number) => Promise<number>
+}
 
 /** `services`: the only ones whose endpoints the command gets. `launched`: a host process that is already starting. */
 export type RunOptions = Readonly<{
@@ -90,14 +95,16 @@ export const runCommand = async (
     const started = await Promise.race([host.start(options), interrupted])
     if (typeof started === 'string') return { exit: exitBy(started) }
     if (E.isLeft(started)) return { exit: RUN_EXIT.notStarted, problem: started.left }
-    const observed = await Promise.race([observe?.(host.dataDirectory), interrupted])
+    const observed = await Promise.race([observe?.watch(host.dataDirectory), interrupted])
     if (typeof observed === 'string') return { exit: exitBy(observed) }
     if (observed !== undefined && E.isLeft(observed)) return { exit: RUN_EXIT.notStarted, problem: observed.left }
     const command = startCommand(host, args, started.right)
     onSignal = command.pass
     const ended = await command.ended
     onSignal = () => undefined
-    return observed === undefined || ended.problem !== undefined ? ended : { exit: await observed.right(ended.exit) }
+    if (observe === undefined || ended.problem !== undefined) return ended
+    await observed?.right()
+    return { exit: await observe.end(ended.exit) }
   } finally {
     onSignal = () => undefined
     await host.close()

@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { NOT_RUNNING, systemReason, withControl } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { CallCounts, Problem } from '@hsmlab/protocol/local'
 import { type Limit, limitProblem, type Profile, profileOf, profilePage } from '@hsmlab/scenario/profile'
 import { EXIT } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
@@ -71,22 +71,34 @@ export const profileRun = async (
   if (message !== undefined) return E.left({ exit: EXIT.usage, problem: { code: 'InvalidArgument', message } })
   const problem = await clearFiles(folder)
   if (problem !== undefined) return E.left({ exit: RUN_EXIT.notStarted, problem })
-  return E.right(async (dataDirectory) => {
-    const started = await withControl(dataDirectory, ({ call }) => call('startProfile', {}))
-    if (E.isLeft(started)) return started
-    const atMicros = Math.round(systemClock.wallMicros())
-    return E.right(async (exitCode) => {
-      const micros = Math.round(systemClock.wallMicros()) - atMicros
-      const ended = await withControl(dataDirectory, ({ call }) => call('endProfile', {}))
-      const counted = E.isLeft(ended)
-        ? E.left(ended.left.code === NOT_RUNNING ? STOPPED : ended.left)
-        : E.right(ended.right.services)
-      const profile = profileOf({ command, exitCode, atMicros, micros }, counted, limits)
+  const counted: E.Either<Problem, ReadonlyArray<CallCounts>>[] = []
+  let startMicros: number | undefined
+  return E.right({
+    watch: async (dataDirectory) => {
+      const started = await withControl(dataDirectory, ({ call }) => call('startProfile', {}))
+      if (E.isLeft(started)) return started
+      startMicros ??= Math.round(systemClock.wallMicros())
+      return E.right(async () => {
+        const ended = await withControl(dataDirectory, ({ call }) => call('endProfile', {}))
+        counted.push(
+          E.isLeft(ended)
+            ? E.left(ended.left.code === NOT_RUNNING ? STOPPED : ended.left)
+            : E.right(ended.right.services),
+        )
+      })
+    },
+    end: async (exitCode) => {
+      const endMicros = Math.round(systemClock.wallMicros())
+      const atMicros = startMicros ?? endMicros
+      const services = E.map((lists: ReadonlyArray<ReadonlyArray<CallCounts>>) => lists.flat())(
+        E.sequenceArray(counted),
+      )
+      const profile = profileOf({ command, exitCode, atMicros, micros: endMicros - atMicros }, services, limits)
       const failure = await writeFiles(folder, profile)
       if (failure !== undefined) warn(failure.message)
       const page = failure === undefined ? `\nPage: ${join(folder, FILES.page)}` : ''
       io.errors.write(`\n${json ? JSON.stringify(profile) : profileText(profile) + page}\n`)
       return exitOf(profile, failure === undefined)
-    })
+    },
   })
 }
