@@ -3,6 +3,8 @@ import { join } from 'node:path'
 import { KMS } from '@aws-sdk/client-kms'
 import { S3 } from '@aws-sdk/client-s3'
 import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { withControl } from '@hsmlab/adapter-node/local'
 import { labelsOf } from '../support/nats-services.ts'
 import { makeKey, succeeds } from '../support/cluster.ts'
 import { ADMIN, startInstance, up } from '../support/instance.ts'
@@ -56,4 +58,24 @@ test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoi
   t.deepEqual(await labelsOf(restarted), before.labels)
   t.false((await readdir(instance.data)).includes('reset-checkpoint'))
   t.regex((await instance.hsmlab('checkpoint')).text, /--allow-reset/)
+})
+
+test('a named checkpoint is separate from that of the user, and a reset to it drops a newer checkpoint of the user', async (t) => {
+  const instance = await startInstance(t)
+  const call = async (method: 'checkpoint' | 'reset', params = {}): Promise<string> => {
+    const done = await withControl(instance.data, (control) => control.call(method, params))
+    return E.isLeft(done) ? done.left.code : (await labelsOf(instance)).toSorted().join()
+  }
+  const early = await call('checkpoint', { name: 'early' })
+  await makeKey(t, instance, 'first')
+  const ofUser = await call('checkpoint')
+  await makeKey(t, instance, 'second')
+  const late = await call('checkpoint', { name: 'late' })
+  t.is(new Set([early, ofUser, late]).size, 3)
+
+  t.is(await call('reset'), ofUser)
+  t.is(await call('reset', { name: 'late' }), late)
+  t.is(await call('reset'), ofUser)
+  t.is(await call('reset', { name: 'early' }), early)
+  t.is(await call('reset'), 'NoCheckpoint')
 })

@@ -7,12 +7,12 @@ import { mirrorOf, passesWhile } from '../saved-state/mirror.ts'
 import { hasSameFiles } from './same-files.ts'
 
 /**
- * The files of a checkpoint. `saved` is the state to return to. A reset copies it to `draft`, renames that to `clearing` while it moves
+ * The files of a checkpoint. `saved-N` is the state of checkpoint number N. A reset copies it to `draft`, renames that to `clearing` while it moves
  * the current state to `old`, and to `filling` while it moves the copy into place. A start can therefore finish a reset that was killed.
  * All functions reject with the system's error.
  */
 
-type Stage = 'saved' | 'draft' | 'clearing' | 'filling' | 'old'
+type Stage = `saved-${number}` | 'draft' | 'clearing' | 'filling' | 'old'
 
 const SETTLE_MILLIS_MAX = 10_000
 
@@ -33,28 +33,29 @@ const moveState = async (from: string, to: string): Promise<void> => {
 
 /**
  * Copies the files of a running instance. `copyRest` copies the state that is not in files: it runs at a moment when the copy is current,
- * and returns false if that moment does not suit. Resolves to false, and keeps the earlier checkpoint, if the state keeps changing.
+ * and returns false if that moment does not suit. Resolves to false if the state keeps changing.
  */
-export const writeCheckpoint = async (root: string, copyRest: () => boolean): Promise<boolean> => {
+export const writeCheckpoint = async (root: string, id: number, copyRest: () => boolean): Promise<boolean> => {
   const draft = await emptied(pathOf(root, 'draft'))
   const deadline = performance.now() + SETTLE_MILLIS_MAX
   const mirror = mirrorOf(root, draft, isState)
   const pass = async (): Promise<boolean> => (await mirror.pass()) && copyRest()
   try {
     if (!(await passesWhile({ pass }, () => performance.now() < deadline))) return false
-    await remove(pathOf(root, 'saved'))
-    await system.files.rename(draft, pathOf(root, 'saved'))
+    await system.files.rename(draft, pathOf(root, `saved-${id}`))
     return true
   } finally {
     await remove(draft)
   }
 }
 
+export const removeCheckpoint = (root: string, id: number): Promise<void> => remove(pathOf(root, `saved-${id}`))
+
 /** Makes the copy for the next reset. The services may still run, so a full disk leaves them intact. */
-export const prepareReset = async (root: string): Promise<void> => {
+export const prepareReset = async (root: string, id: number): Promise<void> => {
   const [draft] = await Promise.all([emptied(pathOf(root, 'draft')), emptied(pathOf(root, 'old'))])
   try {
-    await mirrorOf(pathOf(root, 'saved'), draft, isState).pass()
+    await mirrorOf(pathOf(root, `saved-${id}`), draft, isState).pass()
   } catch (cause) {
     await remove(draft)
     throw cause
@@ -79,9 +80,10 @@ export const applyReset = async (root: string): Promise<void> => {
 }
 
 /** While the logs are in memory, most tests change no file. */
-export const hasCheckpointFiles = (root: string): boolean => hasSameFiles(root, pathOf(root, 'saved'), isState)
+export const hasCheckpointFiles = (root: string, id: number): boolean =>
+  hasSameFiles(root, pathOf(root, `saved-${id}`), isState)
 
-/** Removes the checkpoint of a stopped instance, after finishing an interrupted reset. */
+/** Removes the checkpoints of a stopped instance, after finishing an interrupted reset. */
 export const dropCheckpoint = async (root: string): Promise<void> => {
   await finishReset(root)
   await remove(join(root, CHECKPOINT_FOLDER))

@@ -8,7 +8,7 @@ import type { ControlMethods, Fault, LocalHandlers } from '@hsmlab/protocol/loca
 import type { Controlled, OperatorServer } from '../operator/open-operator-server.ts'
 import { flushRecords } from '../saved-state/flush-records.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
-import { applyReset, hasCheckpointFiles, prepareReset, writeCheckpoint } from './checkpoint-folder.ts'
+import { applyReset, hasCheckpointFiles, prepareReset, removeCheckpoint, writeCheckpoint } from './checkpoint-folder.ts'
 
 /** An instance whose services can be restarted at the same addresses. */
 type Restartable = Readonly<{
@@ -32,9 +32,11 @@ export interface ResetControl {
 
 /** The faults of a checkpoint, each with the time that it had left. */
 type Faults = ReadonlyArray<Readonly<{ fault: Fault; forMillis: number | undefined }>>
-/** The part of a checkpoint that is not in files. */
-type Checkpoint = Readonly<{ faults: Faults; logs: LogsSnapshot | undefined }>
+/** The part of a checkpoint that is not in files. A newer checkpoint has a greater `id`. */
+type Checkpoint = Readonly<{ id: number; faults: Faults; logs: LogsSnapshot | undefined }>
 type Done = CallResult<object>
+/** `copied`: the id of the checkpoint whose files are already copied for a reset. */
+type Work = (instance: Restartable, name: string | undefined, copied: number | undefined) => Done
 
 const NOT_ALLOWED = E.left({
   code: 'ResetNotAllowed',
@@ -94,61 +96,76 @@ const restart = async (instance: Restartable, faults: Faults, restore: () => Pro
 /** Implements checkpoint and reset. The calls run one at a time. */
 export const resetControl = (isAllowed: boolean): ResetControl => {
   let running: Restartable | undefined
-  let checkpoint: Checkpoint | undefined
+  /** The user's checkpoint has the name `undefined`. */
+  const checkpoints = new Map<string | undefined, Checkpoint>()
+  let lastId = 0
   let last: Promise<unknown> = Promise.resolve()
-  let prepared = Promise.resolve(false)
-
-  /** The copy for the next reset is made while the test runs. If that fails, the reset tries again and reports why. */
-  const prepareAhead = (root: string): void => {
-    prepared = prepareReset(root).then(
-      () => true,
-      () => false,
+  /** The id of the checkpoint whose files are copied for the next reset. */
+  let prepared: Promise<number | undefined> = Promise.resolve(undefined)
+  /**
+   * The copy for the next reset is made while the test runs. If that fails, the reset tries again and reports why. The user's checkpoint
+   * has priority, because a suite resets to it before every test.
+   */
+  const prepareAhead = (root: string, used: Checkpoint, copied?: number): void => {
+    const { id } = checkpoints.get(undefined) ?? used
+    prepared = (id === copied ? Promise.resolve() : prepareReset(root, id)).then(
+      () => id,
+      () => undefined,
     )
   }
-  const inTurn = (work: (instance: Restartable, isPrepared: boolean) => Done) => async (): Done => {
-    if (!isAllowed) return NOT_ALLOWED
-    const done = last
-      .then(async (): Done => {
-        const isPrepared = await prepared
-        prepared = Promise.resolve(false)
-        return running === undefined ? NOT_READY : work(running, isPrepared)
-      })
-      .catch((cause: unknown) =>
-        E.left({
-          code: 'StateNotCopied',
-          message: `The state cannot be copied, and is unchanged: ${systemErrorMessage(cause)}`,
-        }),
-      )
-    last = done
+
+  const createCheckpoint: Work = async ({ root, operator, memory }, name) => {
+    await flushRecords(root)
+    let logs: LogsSnapshot | undefined
+    const copyLogs = (): boolean => memory === undefined || (logs = memory.snapshot()) !== undefined
+    const id = (lastId += 1)
+    if (!(await writeCheckpoint(root, id, copyLogs))) return STILL_WRITING
+    const [earlier, created] = [checkpoints.get(name), { id, faults: faultsOf(operator), logs }]
+    checkpoints.set(name, created)
+    if (earlier !== undefined) await removeCheckpoint(root, earlier.id)
+    prepareAhead(root, created)
+    return E.right({})
+  }
+
+  const reset: Work = async (instance, name, copied) => {
+    const [checkpoint, ofUser] = [checkpoints.get(name), checkpoints.get(undefined)]
+    if (checkpoint === undefined) return NO_CHECKPOINT
+    const [{ root, memory }, { id, faults, logs }] = [instance, checkpoint]
+    if (copied !== id) await prepareReset(root, id)
+    let isCopyUnused = false
+    const done = await restart(instance, faults, async () => {
+      if (logs !== undefined) await memory?.restore(logs)
+      isCopyUnused = memory !== undefined && hasCheckpointFiles(root, id)
+      if (!isCopyUnused) await applyReset(root)
+      if (ofUser === undefined || ofUser.id <= id) return
+      checkpoints.delete(undefined)
+      await removeCheckpoint(root, ofUser.id)
+    })
+    if (E.isRight(done)) prepareAhead(root, checkpoint, isCopyUnused ? id : undefined)
     return done
   }
 
-  return {
-    handlers: {
-      checkpoint: inTurn(async ({ root, operator, memory }) => {
-        await flushRecords(root)
-        let logs: LogsSnapshot | undefined
-        const copyLogs = (): boolean => memory === undefined || (logs = memory.snapshot()) !== undefined
-        if (!(await writeCheckpoint(root, copyLogs))) return STILL_WRITING
-        checkpoint = { faults: faultsOf(operator), logs }
-        prepareAhead(root)
-        return E.right({})
-      }),
-      reset: inTurn(async (instance, isPrepared) => {
-        if (checkpoint === undefined) return NO_CHECKPOINT
-        const [{ root, memory }, { faults, logs }] = [instance, checkpoint]
-        if (!isPrepared) await prepareReset(root)
-        let isCopyUnused = false
-        const done = await restart(instance, faults, async () => {
-          if (logs !== undefined) await memory?.restore(logs)
-          isCopyUnused = memory !== undefined && hasCheckpointFiles(root)
-          if (!isCopyUnused) await applyReset(root)
+  const inTurn =
+    (work: Work) =>
+    async ({ name }: Readonly<{ name?: string | undefined }>): Done => {
+      if (!isAllowed) return NOT_ALLOWED
+      const done = last
+        .then(async (): Done => {
+          const copied = await prepared
+          prepared = Promise.resolve(undefined)
+          return running === undefined ? NOT_READY : work(running, name, copied)
         })
-        if (isCopyUnused) prepared = Promise.resolve(true)
-        else if (E.isRight(done)) prepareAhead(root)
-        return done
-      }),
-    },
+        .catch((cause: unknown) =>
+          E.left({
+            code: 'StateNotCopied',
+            message: `The state cannot be copied, and is unchanged: ${systemErrorMessage(cause)}`,
+          }),
+        )
+      last = done
+      return done
+    }
+  return {
+    handlers: { checkpoint: inTurn(createCheckpoint), reset: inTurn(reset) },
     open: (instance) => void (running = instance),
     close: () => {
       running = undefined

@@ -225,10 +225,16 @@ export const CONTROL_METHODS = {
   holdWrites: { params: t.strict({ pid: t.number }), result: Nothing },
   /** For `hsmlab save`: moves the logs that a temporary instance has in memory to its data folder. They stay there until a reset. */
   writeLogs: { params: Nothing, result: Nothing },
-  /** Remembers the state of a test instance, in place of an earlier checkpoint. */
-  checkpoint: { params: Nothing, result: Nothing },
-  /** Returns to the checkpoint. Responds when the instance can be used again. */
-  reset: { params: Nothing, result: Nothing },
+  /**
+   * Remembers the state of a test instance, in place of an earlier checkpoint of the same name. The user's checkpoint has no name. Names
+   * are for hsmlab's own commands.
+   */
+  checkpoint: { params: optional({ name: t.string }), result: Nothing },
+  /**
+   * Returns to a checkpoint, and responds when the instance can be used again. A reset to a named checkpoint drops the user's checkpoint
+   * if that is newer.
+   */
+  reset: { params: optional({ name: t.string }), result: Nothing },
 
   /**
    * Starts a fault for a time in milliseconds, or until it is healed. `hsmIds` are the affected HSMs. `whileConnected`:
