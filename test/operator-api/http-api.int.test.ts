@@ -82,7 +82,7 @@ test.serial('the description is valid OpenAPI, and every operation conforms to i
   const { id } = await call('injectFault', { fault: 'kill-az', zone: 'us-east-1a', forMillis: 600_000 })
   await call('injectFault', { fault: 'latency', places: ['us-east-1b'], millis: 1 })
   await call('injectFault', { fault: 'lose-login' })
-  t.like(await call('listRefusals'), { silent: [] })
+  t.like(await call('listRefusals'), { silent: [], summary: '' })
   t.like(await call('getStatus'), { faults: [{ id, text: 'kill-az us-east-1a' }] })
   t.like(await call('heal', undefined, String(id)), { healed: [{ id }] })
   t.like(await call('healAll'), { healed: [{ fault: { fault: 'latency' } }] })

@@ -2,27 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import { timeText } from '@hsmlab/inspect'
-import { LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
+import { isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import type { Colour } from './colour.ts'
 import { clockFollower, movedClock, onClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 
 const NONE = 'Nothing was refused since hsmlab started.'
 const LOOK_MILLIS = 250
-
-/** Calls that libraries such as pkcs11-provider and NSS try, with the return value that they expect and ignore. */
-const PROBES: Readonly<Record<string, string>> = {
-  C_Initialize: 'CKR_CRYPTOKI_ALREADY_INITIALIZED',
-  C_GetMechanismInfo: 'CKR_MECHANISM_INVALID',
-  C_Login: 'CKR_USER_ALREADY_LOGGED_IN',
-  C_Logout: 'CKR_USER_NOT_LOGGED_IN',
-  C_GenerateRandom: 'CKR_USER_NOT_LOGGED_IN',
-  C_SeedRandom: 'CKR_FUNCTION_NOT_SUPPORTED',
-  C_GetOperationState: 'CKR_FUNCTION_NOT_SUPPORTED',
-  C_WaitForSlotEvent: 'CKR_FUNCTION_NOT_SUPPORTED',
-}
-
-const isProbe = ({ call, code }: Refusal): boolean => PROBES[call] === code
 
 const probesText = (probes: ReadonlyArray<Refusal>): string => {
   const calls = new Set(probes.map(({ call }) => call))

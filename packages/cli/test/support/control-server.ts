@@ -94,6 +94,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   alarmChart: notHere,
   charts: notHere,
   refusals: notHere,
+  refusalCauses: notHere,
   calls: async () => E.right({ calls: shown.calls }),
   metrics: async () => E.right({ metrics: shown.metrics }),
   volumeSize: async () => E.right({ bytes: shown.volume.length }),

@@ -27,7 +27,7 @@ import {
   type LocalHandlers,
   PROXY_METHODS,
   type RecordedCall,
-  type Refusal,
+  latestRefusals,
   REGION_METHODS,
 } from '@hsmlab/protocol/local'
 import {
@@ -95,14 +95,14 @@ export const startSimulatedCluster = async ({
   const world = newWorld(ground, `playground ${seed}`, 'real')
   const faults = faultsBetween()
   let calls: () => ReadonlyArray<RecordedCall> = () => []
-  let refusals: () => ReadonlyArray<Refusal> = () => []
+  let refusals = latestRefusals(world.clock.wallMicros)
   const between: Between = {
     ...faults.between,
     proxy: (ports) => {
       const own = faults.between.proxy(ports)
       const opened = openCallTracker(own)
       calls = opened.calls
-      refusals = opened.callTracker.latest.all
+      refusals = opened.callTracker.latest
       return { ...own, callTracker: opened.callTracker }
     },
   }
@@ -119,7 +119,7 @@ export const startSimulatedCluster = async ({
     {
       ...failingApi(PROXY_METHODS, NO_SERVER_ERROR),
       ...NO_LOGS,
-      ...refusalHandlers({ all: () => refusals() }),
+      ...refusalHandlers({ all: () => refusals.all(), causes: () => refusals.causes() }),
       title: 'client-proxy',
       logProblems: async () => E.right({ problems: [] }),
       traffic: async () => {
@@ -159,7 +159,7 @@ export const startSimulatedCluster = async ({
   const region: RegionHandle = {
     ...failingApi(REGION_METHODS, NO_SERVER_ERROR),
     ...NO_LOGS,
-    ...refusalHandlers({ all: () => [] }),
+    ...refusalHandlers(latestRefusals(world.clock.wallMicros)),
     logStatus: async () => E.right({ losses: [], repairs: [], problems: [] }),
     charts: async (query) => readCharts(history, query),
   }

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Clock, LENIENT, type QuotaMeter, STRICT, type Strictness } from '@hsmlab/ports'
-import type { ProfileApi } from '@hsmlab/protocol/local'
+import { type EarlierRefusals, earlierRefusals, type ProfileApi } from '@hsmlab/protocol/local'
 import { type CallCounter, callCounter } from './call-counter.ts'
 
 /** Profiles the calls that one service receives. */
@@ -11,6 +11,8 @@ export interface CallProfiler {
   /** The service's strictness. Outside strict mode, it reports leniencies to the running profile. */
   readonly strictness: (isStrict: boolean) => Strictness
   readonly quotaMeter: QuotaMeter
+  /** These are kept even if no profile runs, because `hsmlab run` reports them after every failure. */
+  readonly refusals: EarlierRefusals
 }
 
 const LOST = E.left({
@@ -46,5 +48,6 @@ export const callProfiler = (clock: Pick<Clock, 'wallMicros'>, isPaused = (): bo
     counter,
     strictness: (isStrict) => (isStrict ? STRICT : observed),
     quotaMeter: { isOn, count: (quota) => counter()?.countQuota(quota) },
+    refusals: earlierRefusals(clock.wallMicros()),
   }
 }

@@ -10,6 +10,7 @@ import {
   type LocalError,
   type LocalHandlers,
   readFault,
+  refusalSummary,
   type WorkDone,
 } from '@hsmlab/protocol/local'
 import type { CallResult } from '../services.ts'
@@ -53,7 +54,14 @@ export const apiOperations = (
   },
   healAll: () => handlers.chaosHeal({}, collecting()),
   heal: ({ what }) => handlers.chaosHeal({ what: String(what) }, collecting()),
-  listRefusals: () => handlers.refusals({}, collecting()),
+  listRefusals: async () => {
+    const [latest, causes] = await Promise.all([
+      handlers.refusals({}, collecting()),
+      handlers.refusalCauses({}, collecting()),
+    ])
+    if (E.isLeft(latest)) return latest
+    return E.isLeft(causes) ? causes : E.right({ ...latest.right, summary: refusalSummary(causes.right) })
+  },
   getClock: () => handlers.clock({}, collecting()),
   forwardClock: async (given) => {
     const wrong = validationError(API_OPERATIONS.forwardClock.body, { millis: undefined, ...given })

@@ -9,6 +9,7 @@ import {
   type EventSink,
   failingApi,
   HSM_NODE_METHODS,
+  latestRefusals,
   type LocalClient,
   localClient,
   type LocalHandlers,
@@ -19,7 +20,7 @@ import {
   serveLocal,
   type ServiceApi,
 } from '@hsmlab/protocol/local'
-import { controlHandlers, startChaos } from '../../src/index.ts'
+import { controlHandlers, refusalHandlers, startChaos } from '../../src/index.ts'
 
 export const CLUSTER = 'cluster-aaaaaaaaaaa' as ClusterId
 export const [ZONE_A, ZONE_B] = ['us-east-1a' as AvailabilityZone, 'us-east-1b' as AvailabilityZone]
@@ -123,7 +124,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
     availabilityZone,
     ...remote(`hsm-node-${availabilityZone}`, HSM_NODE_METHODS, hsmNodeWith(hsmId, handles)),
   })
-  const noRefusals = async () => E.right({ refusals: [], silent: [] })
+  const noRefusals = refusalHandlers(latestRefusals(() => 0))
   const proxy = (title: string, log: string) => ({
     title,
     logNames: [log],
@@ -135,7 +136,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
       logs: async () => E.right({ logs: [{ log, length: 0 }] }),
       clientSettings: async () => E.right({ waived: [], unread: [], mistakes: [] }),
       lose: async () => E.right({ programs: 1 }),
-      refusals: noRefusals,
+      ...noRefusals,
     }),
   })
   const apis = {
@@ -157,7 +158,7 @@ export const memoryOperator = (keysInA: ReadonlyArray<number> = [1, 2], keysInB 
         logStatus: async () => E.right({ losses: [], repairs: [], problems: [] }),
         logs: async () => E.right({ logs: [{ log: 'kms', length: 3 }] }),
         volumeSize: async ({ volumeId }) => E.right({ bytes: volumeId.length }),
-        refusals: noRefusals,
+        ...noRefusals,
       }),
     },
   }

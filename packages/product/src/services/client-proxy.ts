@@ -71,7 +71,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     title: 'client-proxy',
     logNames: [KEY_USES_LOG],
     ...logHandlers(keyUsesLog(uses), env.engine),
-    ...refusalHandlers(proxy.callTracker.latest),
+    ...refusalHandlers(proxy.callTracker.latest, profiler.refusals),
     ...recorder,
     ...profiler.api,
     clientSettings: async () => E.right(await clientSettingsIn(paths.root)),
@@ -115,6 +115,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     serve,
     clients: proxy.warmUp,
     close: async () => {
+      profiler.refusals.keep(proxy.callTracker.latest.causes())
       await proxy.close()
       placed.close()
       await uses.close()

@@ -34,7 +34,6 @@ const LOOPBACK = '127.0.0.1'
 const regionApi = (opened: Region, engine: ServiceHost['env']['engine']) => ({
   ...logHandlers(opened.logs, engine),
   ...dueWorkHandlers(opened.dueWork),
-  ...refusalHandlers(opened.refusals),
   ...volumeDisks(opened.disk),
   ...opened.awsCalls,
   ...opened.cloudwatch,
@@ -126,6 +125,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const holdCall: RegionHandle['holdCall'] = async ({ hsmIds }) => E.right({ isHeld: hold.set(hsmIds) })
   const api = {
     ...regionApi(opened.right, env.engine),
+    ...refusalHandlers(opened.right.refusals, profiler.refusals),
     ...recorder,
     ...profiler.api,
     holdCall,
@@ -139,6 +139,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     forOperator: operatorServer(REGION_METHODS, api),
     serve,
     close: async () => {
+      profiler.refusals.keep(opened.right.refusals.causes())
       neighbours.close?.()
       await opened.right.close()
       await checksums.close()

@@ -59,8 +59,8 @@ export const API_OPERATIONS = {
   listRefusals: {
     method: 'GET',
     path: '/v1/refusals',
-    summary: 'List the latest refused PKCS#11 and AWS calls, with cause and cure',
-    result: CONTROL_METHODS.refusals.result,
+    summary: 'List the latest refused PKCS#11 and AWS calls, with cause and fix, and summarize them as text',
+    result: t.strict({ ...CONTROL_METHODS.refusals.result.type.props, summary: t.string }),
   },
   getClock: { method: 'GET', path: '/v1/clock', summary: "Show the Region's time", result: clock.result },
   forwardClock: {

@@ -147,6 +147,17 @@ export {
 } from './traffic.ts'
 export { type VolumeMethods } from './volume-methods.ts'
 export { unknownAction } from './unknown-action.ts'
+export {
+  causeGaps,
+  causeRows,
+  causeTitle,
+  type EarlierRefusals,
+  earlierRefusals,
+  isProbe,
+  mergedCauses,
+  type RefusalCauses,
+  refusalSummary,
+} from './refusal-causes.ts'
 export { type LatestRefusals, latestRefusals, type NewRefusal, Refusal, type RefusalMethods } from './refusals.ts'
 export { HISTORY_METHODS, type HistoryMethods } from './history-methods.ts'
 export { type KeyTask, keyTaskArguments } from './key-task.ts'

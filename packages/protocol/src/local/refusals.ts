@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
+import { causeCounter, isProbe, type RefusalCause, RefusalCauses } from './refusal-causes.ts'
 
 /** A refused call of a program or to the AWS endpoint, with the reason. It contains no secret. */
 export const Refusal = struct(
@@ -26,6 +27,11 @@ export const REFUSAL_METHODS = {
     params: t.strict({}),
     result: t.strict({ refusals: t.readonlyArray(Refusal), silent: t.readonlyArray(t.string) }),
   },
+  /**
+   * All refusals since the last reset, grouped by cause and without probes. With `sinceMicros`, the time at which the caller began to
+   * observe the instance, the result includes those before resets, and reports services that have restarted since then.
+   */
+  refusalCauses: { params: t.partial({ sinceMicros: t.number }), result: RefusalCauses },
 } as const
 export type RefusalMethods = typeof REFUSAL_METHODS
 
@@ -44,14 +50,27 @@ export interface LatestRefusals {
   readonly add: (refusal: NewRefusal) => void
   /** The oldest first. */
   readonly all: () => ReadonlyArray<Refusal>
+  /** Includes the refusals that `all` has evicted. */
+  readonly causes: () => RefusalCauses
 }
 
 const shortened = (text: string): string =>
   text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)} …` : text
 
+const causeOf = ({ atMicros, call, code, cause, cure, resource }: Refusal): RefusalCause => ({
+  atMicros,
+  count: 1,
+  calls: [call],
+  code,
+  cause,
+  ...(cure !== undefined && { fix: cure }),
+  ...(resource !== undefined && resource !== '' && { resource }),
+})
+
 /** `now`: microseconds of Unix time. */
 export const latestRefusals = (now: () => number): LatestRefusals => {
   const kept = new Map<string, Refusal>()
+  const counter = causeCounter()
   return {
     add: (refusal) => {
       const texts = Object.entries(refusal).flatMap(([name, text]) =>
@@ -60,10 +79,13 @@ export const latestRefusals = (now: () => number): LatestRefusals => {
       const key = JSON.stringify(texts)
       const count = (kept.get(key)?.count ?? 0) + 1
       kept.delete(key)
-      kept.set(key, { atMicros: Math.round(now()), count, ...Object.fromEntries(texts) } as Refusal)
+      const added = { atMicros: Math.round(now()), count, ...Object.fromEntries(texts) } as Refusal
+      kept.set(key, added)
+      if (!isProbe(added)) counter.add(causeOf(added))
       const [oldest] = kept.keys()
       if (kept.size > REFUSALS_MAX && oldest !== undefined) kept.delete(oldest)
     },
     all: () => [...kept.values()],
+    causes: counter.counted,
   }
 }
