@@ -17,7 +17,8 @@ const onStopSignal = (run: () => void): void => {
 
 const main = async (args: ReadonlyArray<string>): Promise<number> => {
   // Started first, so that the host and the command line load at the same time.
-  const hostForRun = args[0] === 'run' && args.includes('--') ? launchPrivateHost() : undefined
+  const needsHost = args[0] === 'run' ? args.includes('--') : args[0] === 'temporary' && !process.env['HSMLAB_RUN']
+  const hostForRun = needsHost ? launchPrivateHost() : undefined
   try {
     const { runHsmlab } = await import('./hsmlab/program/run.ts')
     endOnBrokenPipe(process.stdout)

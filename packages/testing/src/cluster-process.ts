@@ -1,48 +1,70 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { connectControl, giveUpDurability } from '@hsmlab/adapter-node/local'
-import { readOptions } from '@hsmlab/cli/from-code'
+import { connectControl, giveUpDurability, readInstanceFile } from '@hsmlab/adapter-node/local'
+import { ownOptionsOf, readOptions } from '@hsmlab/cli/from-code'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
-import { LENIENT, STRICT } from '@hsmlab/ports'
-import { type Embedded, type Hosted, serveHost, startHere, type UpOptions } from '@hsmlab/product'
+import {
+  clientCalls,
+  type Hosted,
+  INSTANCE_ENDED,
+  serveHost,
+  startHere,
+  surroundingRun,
+  type UpOptions,
+} from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
 import { serveCalls } from './serve-calls.ts'
 
-/** The program that `startCluster` launches. It runs one cluster, and exits with the test process. */
+/** The program that `startCluster` launches. It runs or borrows one cluster, and exits with the test process. */
 
-/** Connects to the operator of a started instance, and serves the calls of the tests from then on. */
-const connect = async (running: Embedded, options: UpOptions): Promise<E.Either<Problem, ClusterFacts>> => {
-  const { dataDirectory, switches } = options
+type Result<A> = Promise<E.Either<Problem, A>>
+/** A running instance. `ready` is its data folder, and `serve` handles the calls of typed clients. */
+type Started = Hosted<string>
+
+/** Borrows an instance from the surrounding run. Without a run, the instance starts in this process. */
+const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions): Result<Started> => {
+  const borrow = await surroundingRun(process.env)
+  if (borrow !== undefined) {
+    const own = await ownOptionsOf({ ...options, keptFolder: isTemporary ? undefined : dataDirectory })
+    const loan = await borrow(own, (text) => void process.stderr.write(`hsmlab: ${text}\n`))
+    if (E.isLeft(loan)) return loan
+    const { ended, end, call } = loan.right
+    return E.right({ instance: { stop: end, stopRequested: ended }, ready: loan.right.dataDirectory, serve: call })
+  }
+  if (isTemporary === true) giveUpDurability()
+  const started = await startHere({ ...options, dataDirectory, isTemporary: isTemporary === true })
+  if (E.isLeft(started)) return started
+  return E.right({ instance: started.right, ready: dataDirectory, serve: clientCalls(started.right, options) })
+}
+
+/** Connects to the operator of a started instance. */
+const connect = async ({ instance, ready: dataDirectory, serve }: Started): Result<Hosted<ClusterFacts>> => {
   const control = await connectControl(dataDirectory)
   if (E.isLeft(control)) return control
   const [status, env] = await Promise.all([control.right.call('status', {}), control.right.call('env', {})])
   if (E.isLeft(status)) return status
   if (E.isLeft(env)) return env
-  const { strict = false, clusters } = status.right
-  serveCalls(running, control.right, {
-    keyAvailabilityCheck: switches?.keyAvailabilityCheck !== false,
-    strictness: strict ? STRICT : LENIENT,
-  })
-  const { endpoint, region, pkcs11Socket } = running.instance
+  const file = await readInstanceFile(dataDirectory)
+  if (file === undefined) return INSTANCE_ENDED
+  const { endpoint, region, pkcs11Socket } = file
   const pkcs11Module = moduleForPrograms()
   const variables = {
     ...Object.fromEntries(env.right.variables.map(({ name, value }) => [name, value])),
     ...(pkcs11Module !== undefined && { HSMLAB_PKCS11_MODULE: pkcs11Module }),
   }
-  const clusterId = clusters[0]?.clusterId ?? ''
-  return E.right({ clusterId, endpoint, region, dataDirectory, pkcs11Socket, pkcs11Module, variables })
+  const clusterId = status.right.clusters[0]?.clusterId ?? ''
+  const ready = { clusterId, endpoint, region, dataDirectory, pkcs11Socket, pkcs11Module, variables }
+  return E.right({ instance, ready, serve: serveCalls(control.right, serve) })
 }
 
-serveHost(async (given: ClusterOptions, folder): Promise<E.Either<Problem, Hosted<ClusterFacts>>> => {
+serveHost(async (given: ClusterOptions, folder): Result<Hosted<ClusterFacts>> => {
   // The other variables of `hsmlab up` name addresses and folders, which two clusters cannot share.
   const environment = { HSMLAB_STRICT: process.env['HSMLAB_STRICT'], HSMLAB_MODE: process.env['HSMLAB_MODE'] }
   const options = await readOptions(given, folder, environment)
   if (E.isLeft(options)) return E.left({ code: 'InvalidArgument', message: options.left })
-  if (options.right.isTemporary === true) giveUpDurability()
-  const started = await startHere(options.right)
+  const started = await start(options.right)
   if (E.isLeft(started)) return started
-  const facts = await connect(started.right, options.right)
-  if (E.isRight(facts)) return E.right({ instance: started.right, ready: facts.right })
-  await started.right.stop()
-  return facts
+  const hosted = await connect(started.right)
+  if (E.isLeft(hosted)) await started.right.instance.stop()
+  return hosted
 })

@@ -83,18 +83,3 @@ export type ClusterFacts = Readonly<{
   pkcs11Module: string | undefined
   variables: Readonly<Record<string, string>>
 }>
-
-/** A method call from the tests. `target` is the operator, or the index of a client. */
-export type Call = Readonly<{
-  type: 'call'
-  id: number
-  target: 'operator' | number
-  method: string
-  args: ReadonlyArray<unknown>
-}>
-export type Failure = Readonly<{ code: string; message: string }>
-
-/** The reply of the cluster's process to a `Call`. */
-export type CallReply =
-  | Readonly<{ type: 'result'; id: number; result: unknown }>
-  | Readonly<{ type: 'refused'; id: number; failure: Failure }>

@@ -1,12 +1,11 @@
-import type { ChildProcess } from 'node:child_process'
 import { Socket } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
-import { type HostProcess, launchHost } from '@hsmlab/product'
+import { type Call, type HostProcess, INSTANCE_ENDED, launchHost } from '@hsmlab/product'
 import type { ProductStatus, WorkDone } from '@hsmlab/protocol/local'
 import { HsmError } from './application-methods.ts'
 import { hsmClient } from './hsm-client.ts'
-import type { Call, CallReply, ClusterFacts, ClusterOptions } from './messages.ts'
+import type { ClusterFacts, ClusterOptions } from './messages.ts'
 import type { ChaosResult, Login, StartOptions, TestCluster } from './test-cluster.ts'
 
 const CHILD = fileURLToPath(new URL('../bundle/cluster-process.js', import.meta.url))
@@ -15,8 +14,6 @@ const TIMEOUT_MILLIS = 60_000
 const PASSWORD = 'password1'
 const ADMIN = { username: 'admin', password: PASSWORD } as const
 const CRYPTO_USER = { username: 'user1', password: PASSWORD } as const
-
-type Waiting = Readonly<{ resolve: (result: unknown) => void; reject: (why: Error) => void }>
 
 type ClusterHost = HostProcess<ClusterOptions, ClusterFacts>
 
@@ -40,38 +37,25 @@ const detach = ({ child }: ClusterHost): void => {
 }
 
 /** Returns a function that calls methods in the cluster's process. Only a pending call keeps the test process alive. */
-const callsTo = (child: ChildProcess) => {
-  const waiting = new Map<number, Waiting>()
-  let nextId = 1
-  const rest = (): void => {
-    if (waiting.size === 0) child.channel?.unref()
-  }
-  child.on('message', (answer: CallReply) => {
-    const caller = waiting.get(answer.id)
-    waiting.delete(answer.id)
-    rest()
-    if (answer.type === 'result') caller?.resolve(answer.result)
-    else caller?.reject(new HsmError(answer.failure.code, answer.failure.message))
-  })
-  child.once('exit', () => {
-    for (const { reject } of waiting.values()) reject(new Error('the cluster has ended'))
-    waiting.clear()
-  })
-  rest()
-  return (target: 'operator' | number, method: string, args: ReadonlyArray<unknown>): Promise<unknown> =>
-    new Promise((resolve, reject) => {
-      if (!child.connected) return reject(new Error('the cluster has ended'))
-      const id = nextId++
-      waiting.set(id, { resolve, reject })
-      child.channel?.ref()
-      child.send({ type: 'call', id, target, method, args } satisfies Call)
+const callsTo = ({ child, call }: ClusterHost) => {
+  let pending = 0
+  child.channel?.unref()
+  return async (target: Call['target'], method: string, args: Call['args']): Promise<unknown> => {
+    pending += 1
+    child.channel?.ref()
+    const result = await call({ target, method, args }).finally(() => {
+      if ((pending -= 1) === 0) child.channel?.unref()
     })
+    if (E.isRight(result)) return result.right
+    const { code, message } = result.left
+    throw code === INSTANCE_ENDED.left.code ? new Error(message) : new HsmError(code, message)
+  }
 }
 
 /**
  * Starts a cluster that is ready to sign, on free ports and in a temporary folder. It runs in its own process, so a PKCS#11 module can
- * safely block the caller's process. It stops on `stop`, or when the caller's process exits. Rejects with the reason if an option is
- * unknown or invalid, or if the start fails.
+ * safely block the caller's process. It stops on `stop`, or when the caller's process exits. Under `hsmlab run` and
+ * `hsmlab chaos explore`, the cluster belongs to that run. Rejects with the reason if an option is unknown or invalid, or if the start fails.
  */
 export const startCluster = async ({
   patience: timeoutMillis = TIMEOUT_MILLIS,
@@ -87,7 +71,7 @@ export const startCluster = async ({
   detach(host)
   // The cluster removes its folder itself, unless it is killed.
   host.child.once('exit', () => void host.close())
-  const call = callsTo(host.child)
+  const call = callsTo(host)
   const operator = <A>(method: string, params: object): Promise<A> => call('operator', method, [params]) as Promise<A>
   return {
     ...facts,

@@ -23,6 +23,7 @@ export { type TerminalInput, openTerminal, type Terminal, type TerminalOptions }
 export { serveTls, type TlsIdentity } from './tls-server.ts'
 export { serveUnixSocket } from './unix-server.ts'
 export { connectToUnixSocket, listenOnUnixSocket } from './unix-socket.ts'
+export { connectForValues, listenForValues, type ValueConnection } from './value-socket.ts'
 export { connectToNetwork, type TlsTrust } from './tls-client.ts'
 export { clientConfigurationPath, clientFiles, keyOfCertificate } from './client-files.ts'
 export { findAbove, findAboveIfAny } from './find-above.ts'

@@ -3,7 +3,7 @@ import { Command, CommanderError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Environment } from '@hsmlab/adapter-node/local'
 import { closest } from '@hsmlab/event-sourcing'
-import type { UpOptions } from '@hsmlab/product'
+import { differences, type OwnOptions, type PrivateOptions, type UpOptions } from '@hsmlab/product'
 import { expandPathOptions } from './path-options.ts'
 import { addPrivateOptions, privateOptionsOf } from './program/private-options.ts'
 import { addUpCommand } from './program/up-options.ts'
@@ -83,6 +83,15 @@ export const readArguments = async (
     dataDirectory: resolve(data ?? folder),
     isTemporary: data === undefined,
   })
+}
+
+/** The options that differ from the defaults. Under `hsmlab run`, the run supplies all others. */
+export const ownOptionsOf = async (options: PrivateOptions): Promise<OwnOptions> => {
+  const { environment } = options
+  const defaults = await readArguments([], '.', environment)
+  if (E.isLeft(defaults)) throw new Error(defaults.left)
+  // The run compares these options with its own environment, which may differ from this one.
+  return { ...differences(options, defaults.right), strict: options.strict, mode: options.mode, environment }
 }
 
 /** Like `readArguments`, for options in an object, such as `{ hsmQuota: 9 }`. */

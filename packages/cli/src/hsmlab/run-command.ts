@@ -2,7 +2,14 @@ import { constants } from 'node:os'
 import { isatty } from 'node:tty'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isSystemError, startProgram, system, systemReason } from '@hsmlab/adapter-node/local'
-import { type Host, openHost, type PrivateHostProcess, type PrivateOptions, type Warn } from '@hsmlab/product'
+import {
+  type Host,
+  lendInParallel,
+  openHost,
+  type PrivateHostProcess,
+  type PrivateOptions,
+  type Warn,
+} from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
 import { onlyServices } from './service-endpoints.ts'
 
@@ -91,6 +98,8 @@ export const runCommand = async (
   const interrupted = new Promise<NodeJS.Signals>((done) => (onSignal = done))
   for (const name of PASSED_ON) process.on(name, () => onSignal(name))
   const host = openHost({}, (all) => onlyServices(all, services, options.environment, warn), launched)
+  const openFurtherHost = (): Host =>
+    openHost({}, (all) => onlyServices(all, services, options.environment, () => undefined))
   try {
     const started = await Promise.race([host.start(options), interrupted])
     if (typeof started === 'string') return { exit: exitBy(started) }
@@ -98,11 +107,15 @@ export const runCommand = async (
     const observed = await Promise.race([observe?.watch(host.dataDirectory), interrupted])
     if (typeof observed === 'string') return { exit: exitBy(observed) }
     if (observed !== undefined && E.isLeft(observed)) return { exit: RUN_EXIT.notStarted, problem: observed.left }
-    const command = startCommand(host, args, started.right)
+    const watch = observe?.watch ?? (async () => E.right(async () => undefined))
+    const lending = await host.lend(lendInParallel({ host, options, openHost: openFurtherHost, watch }))
+    if (E.isLeft(lending)) return { exit: RUN_EXIT.notStarted, problem: lending.left }
+    const command = startCommand(host, args, { ...started.right, ...lending.right })
     onSignal = command.pass
     const ended = await command.ended
     onSignal = () => undefined
     if (observe === undefined || ended.problem !== undefined) return ended
+    await host.endLoans()
     await observed?.right()
     return { exit: await observe.end(ended.exit) }
   } finally {

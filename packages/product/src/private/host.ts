@@ -2,6 +2,9 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, withControl } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/protocol/local'
+import type { LentInstance } from '../lending/messages.ts'
+import { type Lend, type LoanServer, serveLoans } from '../lending/serve-loans.ts'
 import type { UpOptions } from '../launch/start-here.ts'
 import { stopInstance } from '../launch/stop-instance.ts'
 import type { Variable } from '../variables/remote-variables.ts'
@@ -10,12 +13,28 @@ import { dataIn, removeTree } from './folder.ts'
 import type { HostProcess } from './launch-host.ts'
 import { launchPrivateHost } from './launch-private-host.ts'
 
-/** The options of a private instance. The host chooses its data folder. */
-export type PrivateOptions = Omit<UpOptions, 'dataDirectory'>
+/** The options of a private instance. */
+export type PrivateOptions = Omit<UpOptions, 'dataDirectory'> &
+  Readonly<{
+    /** A data folder that stays after the stop. By default, the host chooses a temporary one. */
+    keptFolder?: string | undefined
+    /** The options that created the state in `stateFile`, if hsmlab has saved that state itself. */
+    stateOrigin?: Pick<UpOptions, 'stateFile' | 'fixturesFile'>
+  }>
 
 /** Runs private instances for a command. `start` resolves to the whole environment for programs that use the instance. */
-export interface Host extends Pick<HostProcess<PrivateOptions, Environment>, 'folder' | 'start' | 'stop' | 'guard'> {
+export interface Host extends Pick<
+  HostProcess<PrivateOptions, Environment>,
+  'folder' | 'start' | 'stop' | 'guard' | 'call' | 'exited'
+> {
+  /** The temporary data folder. */
   readonly dataDirectory: string
+  /** The instance of the last start, if that start succeeded. */
+  readonly instance: () => LentInstance | undefined
+  /** Lets test kits borrow instances from `lend` until the next start or stop. Resolves to the variables that tell them so. */
+  readonly lend: (lend: Lend) => Promise<E.Either<Problem, LoanServer['variables']>>
+  /** Takes back all lent instances. */
+  readonly endLoans: () => Promise<void>
   /** Like `start`, but repeated calls with the same object reset the running instance to its checkpoint, which is quicker. */
   readonly startOver: Host['start']
   /** Stops the instance, and removes the folder. */
@@ -23,7 +42,7 @@ export interface Host extends Pick<HostProcess<PrivateOptions, Environment>, 'fo
 }
 
 /** These variables name the sockets and addresses of another instance. */
-const OF_ANOTHER_INSTANCE: ReadonlySet<string> = new Set([
+export const OF_ANOTHER_INSTANCE: ReadonlySet<string> = new Set([
   'HSMLAB_API_TOKEN',
   'HSMLAB_CA',
   'HSMLAB_ENDPOINT',
@@ -47,24 +66,36 @@ export const openHost = (
   let checkpoint:
     Readonly<{ options: PrivateOptions; environment: Environment; names: ReadonlyArray<string> }> | undefined
 
+  let running: LentInstance | undefined
+  let loans: LoanServer | undefined
+
+  const endLoans = async (): Promise<void> => {
+    await loans?.close()
+    loans = undefined
+  }
   const start: Host['start'] = async (options) => {
-    checkpoint = undefined
+    await endLoans()
+    checkpoint = running = undefined
     const inherited = Object.entries(options.environment).filter(([name]) => !OF_ANOTHER_INSTANCE.has(name))
     const environment = { ...Object.fromEntries(inherited), ...overrides }
     const started = await host.start({ ...options, environment })
     if (E.isLeft(started)) return started
-    const variables = await variablesOf(dataDirectory)
-    if (E.isLeft(variables)) return variables
+    const folder = options.keptFolder ?? dataDirectory
+    const all = await variablesOf(folder)
+    if (E.isLeft(all)) return all
+    const variables = select(all.right)
+    running = { dataDirectory: folder, variables }
     return E.right({
       ...environment,
-      ...Object.fromEntries(select(variables.right).map(({ name, value }) => [name, value])),
+      ...Object.fromEntries(variables.map(({ name, value }) => [name, value])),
     })
   }
 
   // Services on NATS have no checkpoints. A new instance takes the place of a reset that is refused.
   const succeeds = async (method: 'checkpoint' | 'reset'): Promise<boolean> =>
-    E.isRight(await withControl(dataDirectory, ({ call }) => call(method, {})))
+    E.isRight(await withControl(dataDirectory, ({ call }) => call(method, { name: 'start' })))
   const startOver: Host['start'] = async (options) => {
+    await endLoans()
     if (checkpoint?.options === options) {
       const { names, environment } = checkpoint
       // Imported lazily, because it loads the definitions of all services, and `hsmlab run` does not need them.
@@ -85,12 +116,27 @@ export const openHost = (
     dataDirectory,
     start,
     startOver,
-    stop: () => {
-      checkpoint = undefined
+    stop: async () => {
+      await endLoans()
+      checkpoint = running = undefined
       return host.stop()
     },
+    instance: () => running,
+    lend: async (lend) => {
+      await endLoans()
+      const served = await serveLoans(host.folder, lend)
+      if (E.isLeft(served)) return served
+      loans = served.right
+      return E.right(loans.variables)
+    },
+    endLoans,
     guard: host.guard,
+    call: host.call,
+    exited: host.exited,
     // The user's command may have stopped the instance, and started another one on its folder.
-    close: () => host.close(() => stopInstance(dataDirectory)),
+    close: async () => {
+      await endLoans()
+      await host.close(() => stopInstance(dataDirectory))
+    },
   }
 }

@@ -6,17 +6,22 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, MEMORY_ENVIRONMENT, systemReason } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { removeHostFolder } from './folder.ts'
-import type { HostRequest, StartReply } from './messages.ts'
+import type { Call, CallResult, HostReply, HostRequest, StartReply } from './messages.ts'
+import { pendingCalls } from './pending-calls.ts'
 
 /** A child process that runs throw-away instances, one at a time. It cleans up when this process exits, even by SIGKILL. */
 export interface HostProcess<Options, Ready> {
   readonly child: ChildProcess
+  /** Resolves when the process has exited. */
+  readonly exited: Promise<void>
   /** A temporary folder that exists from the first start on. Callers may keep files in it. */
   readonly folder: string
   /** Replaces the running instance with a new one. Left: it did not start, or the host has exited. */
   readonly start: (options: Options) => Promise<E.Either<Problem, Ready>>
   /** Stops the running instance, and keeps the host for the next start. Resolves to false if the host has exited. */
   readonly stop: () => Promise<boolean>
+  /** Calls a method that the running instance serves. */
+  readonly call: (call: Call) => Promise<CallResult>
   /** Makes the host kill a process and its descendants (with a negative `pid`, a group) if this process dies. Returns a function that cancels this. */
   readonly guard: (pid: number) => () => void
   /** Stops the instance and the host. `beforeRemoval` runs between the host's exit and the removal of the folder. */
@@ -52,18 +57,26 @@ export const launchHost = <Options, Ready>(
   }
   // A failed send means that the host has exited, which `died` reports.
   const send = (request: HostRequest<Options>): void => void child.send(request, () => undefined)
+  const calls = pendingCalls(send)
+  void exited.then(calls.end)
+  let onReply: (reply: Exclude<HostReply<Ready>, { type: 'result' }>) => void = () => undefined
+  child.on('message', (reply: HostReply<Ready>) => (reply.type === 'result' ? calls.receive(reply) : onReply(reply)))
 
   return {
     child,
+    exited: exited.then(() => undefined),
+    call: calls.call,
     folder,
     start: async (options) => {
-      const replied = new Promise<StartReply<Ready>>((done) => child.once('message', done))
+      const replied = new Promise<StartReply<Ready>>(
+        (done) => (onReply = (reply) => reply.type !== 'stopped' && done(reply)),
+      )
       send({ type: 'start', options })
       const reply = await Promise.race([replied, died()])
       return reply.type === 'ready' ? E.right(reply.ready) : E.left(reply.problem)
     },
     stop: () => {
-      const replied = new Promise<boolean>((done) => child.once('message', () => done(true)))
+      const replied = new Promise<boolean>((done) => (onReply = () => done(true)))
       send({ type: 'stop' })
       return Promise.race([replied, exited.then(() => false)])
     },

@@ -5,17 +5,22 @@ import { isSystemError, system, systemErrorMessage, withDescendants } from '@hsm
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Embedded } from '../start-embedded.ts'
 import { dataIn, removeHostFolder, removeTree } from './folder.ts'
-import type { HostRequest, StartReply } from './messages.ts'
+import type { Call, CallReply, CallRequest, CallResult, HostRequest, StartReply } from './messages.ts'
+import { INSTANCE_ENDED } from './pending-calls.ts'
 
-/** A started instance, and the value that the parent's `start` resolves to. */
-export type Hosted<Ready> = Readonly<{ instance: Pick<Embedded, 'stop' | 'stopRequested'>; ready: Ready }>
+/** A started instance. `ready`: the value that the parent's `start` resolves to. `serve` handles the parent's `call`. */
+export type Hosted<Ready> = Readonly<{
+  instance: Pick<Embedded, 'stop' | 'stopRequested'>
+  ready: Ready
+  serve: (call: Call) => Promise<CallResult>
+}>
 
 /** Limits the wait for a slow stop. Services and database servers exit with this process. */
 const STOP_MILLIS_MAX = 15_000
 
 /**
  * The child's side of `launchHost`: calls `startInstance` with an empty data folder for each start. When the parent disconnects or
- * dies, this process stops the instance, removes the folder and exits. Messages of other types are left to the caller.
+ * dies, this process stops the instance, removes the folder and exits.
  */
 export const serveHost = <Options, Ready>(
   startInstance: (options: Options, dataDirectory: string) => Promise<E.Either<Problem, Hosted<Ready>>>,
@@ -23,11 +28,11 @@ export const serveHost = <Options, Ready>(
   const [, , folder] = process.argv
   if (folder === undefined || process.send === undefined) throw new Error('Only hsmlab itself starts this program.')
   const guarded = new Set<number>()
-  let running: Hosted<Ready>['instance'] | undefined
+  let running: Hosted<Ready> | undefined
   let lastStart: Promise<unknown> = Promise.resolve()
 
   const stopRunning = async (): Promise<void> => {
-    await running?.stop()
+    await running?.instance.stop()
     running = undefined
   }
   /** `hsmlab down` waits for the process to exit, and expects the data to stay. */
@@ -42,8 +47,8 @@ export const serveHost = <Options, Ready>(
     await removeTree(dataIn(folder))
     const started = await startInstance(options, dataIn(folder))
     if (E.isLeft(started)) return { type: 'failed', problem: started.left }
-    running = started.right.instance
-    void exitOnDown(running)
+    running = started.right
+    void exitOnDown(running.instance)
     return { type: 'ready', ready: started.right.ready }
   }
   const reply = async (options: Options): Promise<void> => {
@@ -58,6 +63,12 @@ export const serveHost = <Options, Ready>(
     await stopRunning()
     process.send?.({ type: 'stopped' }, () => undefined)
   }
+  const serve = async ({ id, call }: CallRequest): Promise<void> => {
+    const result = await running
+      ?.serve(call)
+      .catch((cause: unknown) => E.left({ code: 'CKR_GENERAL_ERROR', message: String(cause) }))
+    process.send?.({ type: 'result', id, result: result ?? INSTANCE_ENDED } satisfies CallReply, () => undefined)
+  }
   const cleanUp = async (): Promise<void> => {
     for (const pid of [...guarded].flatMap(withDescendants)) system.processes.signal(pid, 'SIGKILL')
     await Promise.race([lastStart.then(stopRunning), after(STOP_MILLIS_MAX)])
@@ -68,6 +79,7 @@ export const serveHost = <Options, Ready>(
   process.on('message', (request: HostRequest<Options>) => {
     if (request.type === 'start') lastStart = lastStart.then(() => reply(request.options))
     else if (request.type === 'stop') lastStart = lastStart.then(stopAndReply)
+    else if (request.type === 'call') void serve(request)
     else if (request.type === 'guard') guarded.add(request.pid)
     else if (request.type === 'release') guarded.delete(request.pid)
   })

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, type Environment, withControl } from '@hsmlab/adapter-node/local'
 import { type Resource, resourcesOf } from '@hsmlab/inspect'
-import type { Host, PrivateOptions } from '@hsmlab/product'
+import { type Host, lendInTurn, type PrivateOptions } from '@hsmlab/product'
 import { READY_MADE } from '@hsmlab/product/facts'
 import { type Problem, readFault, wholeRecording } from '@hsmlab/protocol/local'
 import { commands, type Commands } from '../command/commands.ts'
@@ -126,6 +126,7 @@ export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, for
   const { subject } = prepared
   const { input } = foreground ?? prepared
   let runner = commandsOn({}, signal)
+  const lender = lendInTurn(host, prepared.instance)
   let [port, hasPrinted] = [0, false]
   const control = <A>(step: string, use: (client: ControlClient) => Promise<E.Either<Problem, A>>): Promise<A> =>
     required(step, withControl(host.dataDirectory, use))
@@ -143,7 +144,8 @@ export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, for
   return {
     reset: async () => {
       const variables = await required('start an instance', host.startOver(prepared.instance))
-      runner = commandsOn({ ...variables, ...prepared.variables }, signal)
+      const lending = await required('lend its instance', host.lend(lender.lend))
+      runner = commandsOn({ ...variables, ...lending, ...prepared.variables }, signal)
     },
     inject: (faults) =>
       control('inject a fault', async (client): AsyncResult<undefined> => {
@@ -164,6 +166,7 @@ export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, for
     startProgram: async () => {
       if (subject.request !== undefined) runner.set('PORT', String((port = await freePort())))
       hasPrinted = false
+      lender.keepState()
       const see = (line: string): void => void (hasPrinted ||= line.includes(subject.ready?.output ?? ''))
       const options = { input, isForeground: foreground !== undefined }
       const started = runner.start('program', foreground?.command ?? subject.command, see, options)
@@ -180,7 +183,10 @@ export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, for
       return code === OK ? undefined : `the request fails (${code})${why === undefined ? '' : `: ${why}`}`
     },
     startRequest: () => startRequest(),
-    check: async (millis) => (subject.check === undefined ? undefined : runner.run('check', subject.check, millis)),
+    check: async (millis) => {
+      lender.keepState()
+      return subject.check === undefined ? undefined : runner.run('check', subject.check, millis)
+    },
     output: () => {
       const lines = runner.output().lines.map(({ text }) => text)
       const half = OUTPUT_LINES_MAX / 2

@@ -39,7 +39,12 @@ export const saveStartingState = async (
     subject,
     variables,
     input: input.right,
-    instance: { ...instance, stateFile: file, fixturesFile: undefined },
+    instance: {
+      ...instance,
+      stateFile: file,
+      fixturesFile: undefined,
+      stateOrigin: instance.stateOrigin ?? { stateFile: instance.stateFile, fixturesFile: instance.fixturesFile },
+    },
     outages: outagesOf(status.right),
   })
 }

@@ -24,7 +24,7 @@ export type HsmlabIo = Readonly<{
   ask?: (question: string) => Promise<string | undefined>
   /** Calls `run` at each SIGINT and SIGTERM, and at Ctrl-Break on Windows. */
   onStopSignal: (run: () => void) => void
-  /** A host process that the caller has started ahead for `hsmlab run`. */
+  /** A host process that the caller has started ahead for `hsmlab run` or `hsmlab temporary`. */
   hostForRun?: PrivateHostProcess | undefined
 }>
 

@@ -19,13 +19,14 @@ import { addLifecycleCommands } from './lifecycle-commands.ts'
 import { addMetricsCommand } from './metrics-command.ts'
 import { addRunCommands } from './run-commands.ts'
 import { addSimulateCommand } from './simulate-command.ts'
+import { addTemporaryCommand } from './temporary-command.ts'
 import { addVolumeCommands } from './volume-commands.ts'
 import { addWhyCommand } from './why-command.ts'
 import { withDataOfSettings } from './with-settings.ts'
 
 const GROUPS: CommandGroups = {
   'Start and stop:': ['up', 'open', 'env', 'status', 'down'],
-  'Test your program:': ['run', 'chaos', 'clock'],
+  'Test your program:': ['run', 'temporary', 'chaos', 'clock'],
   'Debug:': ['why', 'calls', 'logs', 'metrics'],
   'Audit:': ['audit', 'replay'],
   'Manage the data:': ['save', 'checkpoint', 'reset', 'repair', 'volume'],
@@ -67,6 +68,7 @@ export const programOf = (context: Context): Command => {
     .hook('preAction', (_program, command) => expandPathOptions(command))
   addLifecycleCommands(program, context)
   addRunCommands(program, context)
+  addTemporaryCommand(program, context)
   addHostCommands(program, context)
   addClientCommands(program, context)
   addDataCommands(program, context)

@@ -1,0 +1,56 @@
+import type { Command } from 'commander'
+import * as E from 'fp-ts/lib/Either.js'
+import { type Loan, openHost, startLoan, surroundingRun } from '@hsmlab/product'
+import type { Problem } from '@hsmlab/protocol/local'
+import { holdInstance } from '../hold-instance.ts'
+import { RUN_EXIT } from '../run-command.ts'
+import { servicesOption } from '../service-endpoints.ts'
+import type { Common, Context } from './context.ts'
+import { addPrivateOptions, privateOptionsOf } from './private-options.ts'
+
+type TemporaryFlags = Common & Readonly<{ services?: ReadonlyArray<string> }>
+
+const HELP = `
+This command is for test suites that start their own instance. When the instance
+is ready, the command prints the variables of "hsmlab env" as one line of JSON.
+An empty value means that the variable must be unset. When standard input
+closes, as it does when the suite exits or is killed, the instance is removed.
+
+Under "hsmlab run" and "hsmlab chaos explore", the instance belongs to that run,
+and has the run's options in place of those in hsmlab.yaml.
+
+Exit codes:
+  0    standard input closed, or a signal stopped the instance
+  1    the instance stopped early
+  125  the instance did not start
+
+Example:
+  hsmlab temporary --strict --fixtures keys.yaml`
+
+const obtainInstance = async (command: Command, { io, warn }: Context): Promise<E.Either<Problem, Loan>> => {
+  const borrow = await surroundingRun(io.environment)
+  // The run has read the settings file already, unless it was told not to.
+  if (borrow !== undefined && command.getOptionValueSource('config') !== 'cli') command.setOptionValue('config', false)
+  const options = await privateOptionsOf(command, io.environment)
+  if (E.isLeft(options)) return options
+  if (borrow === undefined) return startLoan(openHost({}, undefined, io.hostForRun), options.right)
+  const { ownOptionsOf } = await import('../from-code.ts')
+  return borrow(await ownOptionsOf(options.right), warn)
+}
+
+/** Registers `temporary`. */
+export const addTemporaryCommand = (program: Command, context: Context): void => {
+  const command = program
+    .command('temporary')
+    .description('Start a temporary instance that stops when standard input closes')
+    .option('--json', 'print errors as JSON too')
+    .addOption(servicesOption())
+  addPrivateOptions(command)
+    .addHelpText('after', HELP)
+    .action(async (typed: TemporaryFlags) => {
+      const loan = await obtainInstance(command, context)
+      const ended = E.isLeft(loan) ? loan : await holdInstance(loan.right, typed.services, context)
+      context.end(ended, typed)
+      if (E.isLeft(loan)) context.end(E.right(RUN_EXIT.notStarted), typed)
+    })
+}

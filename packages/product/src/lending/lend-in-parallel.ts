@@ -1,0 +1,80 @@
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import { withControl } from '@hsmlab/adapter-node/local'
+import type { Problem } from '@hsmlab/protocol/local'
+import type { Host, PrivateOptions } from '../private/host.ts'
+import { saveState } from '../saved-state/save.ts'
+import type { Loan } from './borrow.ts'
+import { differences, furtherOptions, hasOwnState, type OwnOptions } from './own-options.ts'
+import type { Lend } from './serve-loans.ts'
+import { loanOf, startLoan } from './start-loan.ts'
+
+/** A run: its instance, the options of that instance, and what it does with each further instance. */
+export type Run = Readonly<{
+  host: Host
+  options: PrivateOptions
+  openHost: () => Host
+  /** Starts to observe an instance. The result is called before that instance stops. */
+  watch: (dataDirectory: string) => Promise<E.Either<Problem, () => Promise<void>>>
+}>
+
+type Lent = E.Either<Problem, Loan>
+
+const CHECKPOINT = { name: 'loan' }
+
+/**
+ * The policy of `hsmlab run`. The first borrower without options of its own gets the run's instance, which is reset when it is returned.
+ * Every other borrower gets a further instance at once. That instance starts from the state that the run's instance had before the loan.
+ */
+export const lendInParallel = ({ host, options, openHost, watch }: Run): Lend => {
+  /** Is set while the run's instance is lent. */
+  let stateBeforeLoan: string | undefined
+  let saves = 0
+  let last: Promise<unknown> = Promise.resolve()
+  /** Only one step at a time uses the run's instance. */
+  const inTurn = <A>(step: () => Promise<A>): Promise<A> => {
+    const done = last.then(step)
+    last = done.catch(() => undefined)
+    return done
+  }
+
+  const savedState = async (): Promise<E.Either<Problem, string>> => {
+    if (stateBeforeLoan !== undefined) return E.right(stateBeforeLoan)
+    const file = join(host.folder, `state-${(saves += 1)}`)
+    return E.map(() => file)(await saveState({ dataDirectory: host.dataDirectory, file }))
+  }
+
+  const takeBack = (): Promise<void> =>
+    inTurn(async () => {
+      const reset = await withControl(host.dataDirectory, ({ call }) => call('reset', CHECKPOINT))
+      // An instance with the leftovers of a suite is not lent again.
+      if (E.isRight(reset)) stateBeforeLoan = undefined
+    })
+
+  /** `undefined`: the instance is lent already, or it cannot be reset. */
+  const lendOwnInstance = async (): Promise<Lent | undefined> => {
+    if (stateBeforeLoan !== undefined) return undefined
+    if (E.isLeft(await withControl(host.dataDirectory, ({ call }) => call('checkpoint', CHECKPOINT)))) return undefined
+    const state = await savedState()
+    if (E.isLeft(state)) return state
+    const loan = loanOf(host, takeBack)
+    if (E.isRight(loan)) stateBeforeLoan = state.right
+    return loan
+  }
+
+  const lendFurtherInstance = async (own: OwnOptions): Promise<Lent> => {
+    const state = hasOwnState(own) ? E.right(undefined) : await inTurn(savedState)
+    if (E.isLeft(state)) return state
+    const loan = await startLoan(openHost(), furtherOptions(options, own, state.right))
+    if (E.isLeft(loan)) return loan
+    const collect = await watch(loan.right.dataDirectory)
+    if (E.isRight(collect)) return E.right({ ...loan.right, end: () => collect.right().finally(loan.right.end) })
+    await loan.right.end()
+    return collect
+  }
+
+  return async (request) => {
+    const own = differences(request.options, options)
+    return (Object.keys(own).length === 0 ? await inTurn(lendOwnInstance) : undefined) ?? lendFurtherInstance(own)
+  }
+}

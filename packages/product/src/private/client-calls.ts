@@ -1,0 +1,47 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Application } from '@hsmlab/client'
+import { LENIENT, STRICT } from '@hsmlab/ports'
+import type { UpOptions } from '../launch/start-here.ts'
+import type { Embedded, EmbeddedHere } from '../start-embedded.ts'
+import type { Call, CallResult } from './messages.ts'
+
+type Methods = Record<string, (...args: ReadonlyArray<unknown>) => Promise<unknown>>
+type ClientFailure = Readonly<{ _tag: string; message: string }>
+
+const ENDED = E.left({
+  code: 'CKR_SESSION_HANDLE_INVALID',
+  message: 'This client ended with a reset. Call cluster.login() again.',
+})
+
+/** Serves the typed clients of `hsmlab/testing`. The method `openClient` returns the number of a new client. */
+export const clientCalls = (
+  instance: Embedded | EmbeddedHere,
+  { switches, strict, environment }: Pick<UpOptions, 'switches' | 'strict' | 'environment'>,
+): ((call: Call) => Promise<CallResult>) => {
+  const settings = {
+    keyAvailabilityCheck: switches?.keyAvailabilityCheck !== false,
+    strictness: (strict ?? environment['HSMLAB_STRICT'] === 'true') ? STRICT : LENIENT,
+  }
+  const applications = new Map<Call['target'], Application>()
+  let lastId = 0
+  if ('onReset' in instance) instance.onReset(() => applications.clear())
+
+  const openClient = async (): Promise<CallResult> => {
+    if (!('clients' in instance)) {
+      return E.left({ code: 'NotEmbedded', message: 'With nats there is no login(). Use PKCS#11 or cloudhsm-cli.' })
+    }
+    const [cluster] = await instance.clients()
+    if (cluster === undefined) return E.left({ code: 'NoCluster', message: 'There is no cluster.' })
+    applications.set((lastId += 1), cluster.openApplication('tests', settings))
+    return E.right(lastId)
+  }
+
+  return async ({ target, method, args }) => {
+    if (method === 'openClient') return openClient()
+    const application = applications.get(target) as unknown as Methods | undefined
+    if (application === undefined) return method === 'close' ? E.right(undefined) : ENDED
+    const answer = (await application[method]?.(...args)) as E.Either<ClientFailure, unknown> | undefined
+    if (answer === undefined) return E.right(undefined)
+    return E.mapLeft(({ _tag: code, message }: ClientFailure) => ({ code, message }))(answer)
+  }
+}
