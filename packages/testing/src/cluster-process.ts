@@ -1,3 +1,5 @@
+import { rmdir } from 'node:fs/promises'
+import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, giveUpDurability, readInstanceFile } from '@hsmlab/adapter-node/local'
 import { ownOptionsOf, readOptions } from '@hsmlab/cli/from-code'
@@ -22,9 +24,11 @@ type Result<A> = Promise<E.Either<Problem, A>>
 type Started = Hosted<string>
 
 /** Borrows an instance from the surrounding run. Without a run, the instance starts in this process. */
-const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions): Result<Started> => {
+const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions, folder: string): Result<Started> => {
   const borrow = await surroundingRun(process.env)
   if (borrow !== undefined) {
+    // This process may be killed with the run's command, and could then not remove the folder that it does not need.
+    await rmdir(dirname(folder))
     const own = await ownOptionsOf({ ...options, keptFolder: isTemporary ? undefined : dataDirectory })
     const loan = await borrow(own, (text) => void process.stderr.write(`hsmlab: ${text}\n`))
     if (E.isLeft(loan)) return loan
@@ -62,7 +66,7 @@ serveHost(async (given: ClusterOptions, folder): Result<Hosted<ClusterFacts>> =>
   const environment = { HSMLAB_STRICT: process.env['HSMLAB_STRICT'], HSMLAB_MODE: process.env['HSMLAB_MODE'] }
   const options = await readOptions(given, folder, environment)
   if (E.isLeft(options)) return E.left({ code: 'InvalidArgument', message: options.left })
-  const started = await start(options.right)
+  const started = await start(options.right, folder)
   if (E.isLeft(started)) return started
   const hosted = await connect(started.right)
   if (E.isLeft(hosted)) await started.right.instance.stop()

@@ -87,7 +87,8 @@ export const readArguments = async (
 
 /** The options that differ from the defaults. Under `hsmlab run`, the run supplies all others. */
 export const ownOptionsOf = async (options: PrivateOptions): Promise<OwnOptions> => {
-  const { environment } = options
+  const { HSMLAB_STRICT, HSMLAB_MODE } = options.environment
+  const environment = { HSMLAB_STRICT, HSMLAB_MODE }
   const defaults = await readArguments([], '.', environment)
   if (E.isLeft(defaults)) throw new Error(defaults.left)
   // The run compares these options with its own environment, which may differ from this one.

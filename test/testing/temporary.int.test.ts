@@ -1,0 +1,125 @@
+import { once } from 'node:events'
+import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { text as textOf } from 'node:stream/consumers'
+import test, { type ExecutionContext } from 'ava'
+import { NODE } from '@hsmlab/ports/programs'
+import { explored, idsOf } from '../own-program/explored.ts'
+import { type PrivateHome, privateHome } from '../own-program/private-home.ts'
+import { bin } from '../support/instance.ts'
+import { root } from '../support/repository.ts'
+import { killGroup } from '../support/run.ts'
+import { until } from '../support/until.ts'
+
+const startTemporary = async (t: ExecutionContext, environment: NodeJS.ProcessEnv = {}) => {
+  const home = await privateHome(t, environment)
+  await writeFile(home.file('hsmlab.yaml'), 'empty: true\nport: 4590\n')
+  const child = home.launch('temporary')
+  t.teardown(() => killGroup(child))
+  const [line] = (await once(child.stdout, 'data')) as [Buffer]
+  t.regex(line.toString(), /^\{.*\}\n$/)
+  return { home, child, variables: JSON.parse(line.toString()) as Record<string, string> }
+}
+
+test('hsmlab temporary prints its variables, outlives Ctrl-C, and stops when standard input closes', async (t) => {
+  const { home, child, variables } = await startTemporary(t, { HSMLAB_URL: 'https://localhost:1', HSMLAB_RUN: 'ended' })
+  const { AWS_ENDPOINT_URL: endpoint = '', HSMLAB_URL: inherited } = variables
+  t.is(inherited, '')
+  child.kill('SIGINT')
+  t.is((await fetch(endpoint)).status, 200)
+  t.notRegex(endpoint, /:4590$/)
+  child.stdin.end()
+  t.deepEqual(await once(child, 'exit'), [0, null])
+  t.deepEqual(await home.leftBehind(), [])
+})
+
+test('hsmlab temporary leaves nothing behind after SIGKILL', async (t) => {
+  const { home, child } = await startTemporary(t)
+  killGroup(child)
+  await until(home.leftBehind, ({ length }) => length === 0)
+})
+
+test('hsmlab temporary reports an instance that stops early, or does not start', async (t) => {
+  const { home, child, variables } = await startTemporary(t)
+  const [errors, exit] = [textOf(child.stderr), once(child, 'exit')]
+  process.kill(Number.parseInt(await readFile(join(variables['HSMLAB_DATA'] ?? '', 'pid'), 'utf8')), 'SIGKILL')
+  t.deepEqual(await exit, [1, null])
+  t.regex(await errors, /stopped before standard input closed/)
+  const refused = await home.hsmlab('temporary', '--fixtures', 'missing.yaml')
+  t.deepEqual([refused.status, refused.stdout.toString()], [125, ''])
+  t.regex(refused.stderr, /missing\.yaml/)
+  t.deepEqual(await home.leftBehind(), [])
+})
+
+/** Creates a project with `suite.mjs`, in which `kms(cluster)` is a client of the AWS SDK. */
+const projectWith = async (t: ExecutionContext, suite: string): Promise<PrivateHome> => {
+  const home = await privateHome(t)
+  await mkdir(home.file('node_modules'))
+  await symlink(root, home.file('node_modules/hsmlab'))
+  await symlink(join(root, 'node_modules/@aws-sdk'), home.file('node_modules/@aws-sdk'))
+  await writeFile(
+    home.file('suite.mjs'),
+    `import { KMS } from '@aws-sdk/client-kms'
+    import { startCluster } from 'hsmlab/testing'
+    const kms = ({ endpoint }) => new KMS({ endpoint })
+    const ofRun = { endpoint: process.env.AWS_ENDPOINT_URL }
+    ${suite}`,
+  )
+  return home
+}
+
+test('the clusters of a suite have the state and the options of hsmlab run, and its profile counts their calls', async (t) => {
+  const home = await projectWith(
+    t,
+    `import { execFileSync } from 'node:child_process'
+    const keysOf = async (cluster) => (await kms(cluster).listKeys({})).Keys.length
+    await kms(ofRun).createKey({})
+    const first = await startCluster()
+    await kms(first).createKey({})
+    await first.inject({ fault: 'kill-az', zone: 'us-east-1a' })
+    const second = await startCluster()
+    const third = await startCluster({ empty: true })
+    const [signer, other] = await Promise.all([first.login(), second.login()])
+    const key = await other.generateKey('AES-256', { label: 'orders' })
+    const encrypted = await other.encrypt(key, 'AES-GCM', Buffer.alloc(16_000, 7))
+    const seen = {
+      isOfRun: [first, second].map(({ endpoint }) => endpoint === ofRun.endpoint),
+      keys: [await keysOf(first), await keysOf(second), await keysOf(third)],
+      hsmKeys: (await signer.findKeys('orders')).length,
+      decrypted: Buffer.alloc(16_000, 7).equals(await other.decrypt(key, 'AES-GCM', encrypted)),
+      strict: [(await second.status()).strict, (await third.status()).strict],
+    }
+    await first.stop()
+    const lent = JSON.parse(execFileSync(process.execPath, [process.argv[2], 'temporary'], { input: '' }))
+    console.log(JSON.stringify({ ...seen, keysAfter: await keysOf(ofRun), isLentAgain: lent.AWS_ENDPOINT_URL === ofRun.endpoint }))`,
+  )
+  const ran = await home.hsmlab('run', '--strict', '--profile', '--', NODE, 'suite.mjs', bin('hsmlab'))
+  t.is(ran.status, 0, ran.text)
+  t.deepEqual(JSON.parse(ran.stdout.toString()), {
+    isOfRun: [true, false],
+    keys: [3, 2, 0],
+    hsmKeys: 0,
+    decrypted: true,
+    strict: [true, true],
+    keysAfter: 2,
+    isLentAgain: true,
+  })
+  const { calls } = JSON.parse(await readFile(home.file('hsmlab-reports/profile.json'), 'utf8')) as {
+    calls: ReadonlyArray<{ name: string; count: number }>
+  }
+  t.deepEqual(Object.fromEntries(calls.map(({ name, count }) => [name, count])), {
+    'kms:CreateKey': 2,
+    'kms:ListKeys': 4,
+  })
+  t.deepEqual(await home.leftBehind(), [])
+})
+
+test('explore reaches the calls of a suite that starts its own cluster', async (t) => {
+  const home = await projectWith(t, 'await kms(await startCluster({ empty: true })).createKey({})')
+  const search = ['--only', 'lost-answer', '--jobs', '1', '--timeout', '50s', '--', NODE, 'suite.mjs']
+  t.deepEqual(idsOf(await explored(home, '--empty', ...search)), ['leaves-more/kms-key'])
+  const refused = await home.hsmlab('chaos', 'explore', ...search)
+  t.is(refused.status, 2)
+  t.regex(refused.text, /give the same options to hsmlab chaos explore/)
+  t.deepEqual(await home.leftBehind(), [])
+})
