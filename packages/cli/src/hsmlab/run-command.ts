@@ -27,8 +27,11 @@ export type RunEnd = Readonly<{ exit: number; problem?: Problem }>
 
 /** Observes the instances of a run. A test suite with parallel workers has several. */
 export interface Observer {
-  /** Starts to observe an instance before programs use it. The result collects the observations before that instance stops. */
-  readonly watch: (dataDirectory: string) => Promise<E.Either<Problem, () => Promise<void>>>
+  /**
+   * Starts to observe an instance before programs use it. The result collects the observations before that instance stops, and gets the
+   * command's exit code if it is known by then.
+   */
+  readonly watch: (dataDirectory: string) => Promise<E.Either<Problem, (exit?: number) => Promise<void>>>
   /** Gets the command's exit code after all instances are collected, and returns the final code. */
   readonly end: (exit: number) => Promise<number>
 }
@@ -38,7 +41,7 @@ export type RunOptions = Readonly<{
   services: ReadonlyArray<string> | undefined
   warn: Warn
   launched: PrivateHostProcess | undefined
-  observe?: Observer
+  observe: Observer
 }>
 
 const PASSED_ON = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGBREAK'] as const
@@ -104,19 +107,18 @@ export const runCommand = async (
     const started = await Promise.race([host.start(options), interrupted])
     if (typeof started === 'string') return { exit: exitBy(started) }
     if (E.isLeft(started)) return { exit: RUN_EXIT.notStarted, problem: started.left }
-    const observed = await Promise.race([observe?.watch(host.dataDirectory), interrupted])
+    const observed = await Promise.race([observe.watch(host.dataDirectory), interrupted])
     if (typeof observed === 'string') return { exit: exitBy(observed) }
-    if (observed !== undefined && E.isLeft(observed)) return { exit: RUN_EXIT.notStarted, problem: observed.left }
-    const watch = observe?.watch ?? (async () => E.right(async () => undefined))
-    const lending = await host.lend(lendInParallel({ host, options, openHost: openFurtherHost, watch }))
+    if (E.isLeft(observed)) return { exit: RUN_EXIT.notStarted, problem: observed.left }
+    const lending = await host.lend(lendInParallel({ host, options, openHost: openFurtherHost, watch: observe.watch }))
     if (E.isLeft(lending)) return { exit: RUN_EXIT.notStarted, problem: lending.left }
     const command = startCommand(host, args, { ...started.right, ...lending.right })
     onSignal = command.pass
     const ended = await command.ended
     onSignal = () => undefined
-    if (observe === undefined || ended.problem !== undefined) return ended
+    if (ended.problem !== undefined) return ended
     await host.endLoans()
-    await observed?.right()
+    await observed.right(ended.exit)
     return { exit: await observe.end(ended.exit) }
   } finally {
     onSignal = () => undefined

@@ -155,6 +155,7 @@ export {
   earlierRefusals,
   isProbe,
   mergedCauses,
+  probesLines,
   type RefusalCauses,
   refusalSummary,
 } from './refusal-causes.ts'

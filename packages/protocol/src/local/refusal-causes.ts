@@ -11,7 +11,7 @@ const RefusalCause = struct(
     code: t.string,
     cause: t.string,
   },
-  { fix: t.string, resource: t.string },
+  { fix: t.string, resource: t.string, isProbe: t.literal(true) },
 )
 export type RefusalCause = t.TypeOf<typeof RefusalCause>
 
@@ -55,13 +55,15 @@ const IDENTIFIERS = new RegExp(
     /\b(?:cluster|hsm|backup)-[2-7a-z]{11,16}\b/,
     /\balias\/[\w/-]+/,
     /(?<=\bsession )\d+/,
+    /(?<=\bkey) "(?:[^"\\]|\\.)*"/,
   ]
     .map(({ source }) => source)
     .join('|'),
   'g',
 )
 
-const keyOf = ({ code, cause, fix = '' }: RefusalCause): string => `${code} ${cause} ${fix}`.replace(IDENTIFIERS, '*')
+const keyOf = ({ code, cause, fix, isProbe }: RefusalCause): string =>
+  [code, cause, fix, isProbe].join(' ').replace(IDENTIFIERS, '')
 
 const merged = (one: RefusalCause, other: RefusalCause): RefusalCause => {
   const [first, second] = other.atMicros < one.atMicros ? [other, one] : [one, other]
@@ -132,19 +134,31 @@ export const causeRows = ({ count, resource, cause, fix }: RefusalCause): Readon
     text === undefined || text === '' ? [] : [[label, text] as const],
   )
 
+const withoutProbes = ({ causes }: RefusalCauses): ReadonlyArray<RefusalCause> =>
+  causes.filter(({ isProbe }) => isProbe !== true)
+
+/** One line about the probes, if there were any. A program that does not expect such a refusal can fail because of it. */
+export const probesLines = ({ causes }: RefusalCauses): ReadonlyArray<string> => {
+  const titles = causes.filter(({ isProbe }) => isProbe === true).map(causeTitle)
+  return titles.length === 0
+    ? []
+    : [`Refused, but usually harmless, because libraries expect it: ${titles.join('; ')}.`]
+}
+
 /** Says what a list lacks if only its first `shown` causes are displayed. */
-export const causeGaps = ({ causes, omitted, missing }: RefusalCauses, shown = CAUSES_MAX): ReadonlyArray<string> => {
-  const hidden = omitted + countOf(causes.slice(shown))
+export const causeGaps = (list: RefusalCauses, shown = CAUSES_MAX): ReadonlyArray<string> => {
+  const { omitted, missing } = list
+  const hidden = omitted + countOf(withoutProbes(list).slice(shown))
   return [...(hidden === 0 ? [] : [`Not listed: ${callsText(hidden)} with other causes.`]), ...missing]
 }
 
-/** Plain text for the report of a failed command or test. It is empty if nothing was refused and every service answered. */
+/** Plain text for the report of a failed command or test. It omits probes, and is empty if there is nothing else to say. */
 export const refusalSummary = (list: RefusalCauses): string => {
-  const { causes, omitted } = list
+  const causes = withoutProbes(list)
   const entries = causes.slice(0, PRINTED_MAX).map((each, index) => {
     const rows = causeRows(each).map(([label, text]) => `   ${`${label}:`.padEnd(6)} ${text}`)
     return [`${index + 1}. ${causeTitle(each)}`, ...rows].map(printable).join('\n')
   })
-  const heading = causes.length === 0 ? [] : [`hsmlab refused ${callsText(countOf(causes) + omitted)}:`]
+  const heading = causes.length === 0 ? [] : [`hsmlab refused ${callsText(countOf(causes) + list.omitted)}:`]
   return [...heading, ...entries, ...causeGaps(list, PRINTED_MAX).map(printable)].join('\n\n')
 }

@@ -28,7 +28,7 @@ export const REFUSAL_METHODS = {
     result: t.strict({ refusals: t.readonlyArray(Refusal), silent: t.readonlyArray(t.string) }),
   },
   /**
-   * All refusals since the last reset, grouped by cause and without probes. With `sinceMicros`, the time at which the caller began to
+   * All refusals since the last reset, grouped by cause. With `sinceMicros`, the time at which the caller began to
    * observe the instance, the result includes those before resets, and reports services that have restarted since then.
    */
   refusalCauses: { params: t.partial({ sinceMicros: t.number }), result: RefusalCauses },
@@ -65,6 +65,7 @@ const causeOf = ({ atMicros, call, code, cause, cure, resource }: Refusal): Refu
   cause,
   ...(cure !== undefined && { fix: cure }),
   ...(resource !== undefined && resource !== '' && { resource }),
+  ...(isProbe({ call, code }) && { isProbe: true }),
 })
 
 /** `now`: microseconds of Unix time. */
@@ -81,7 +82,7 @@ export const latestRefusals = (now: () => number): LatestRefusals => {
       kept.delete(key)
       const added = { atMicros: Math.round(now()), count, ...Object.fromEntries(texts) } as Refusal
       kept.set(key, added)
-      if (!isProbe(added)) counter.add(causeOf(added))
+      counter.add(causeOf(added))
       const [oldest] = kept.keys()
       if (kept.size > REFUSALS_MAX && oldest !== undefined) kept.delete(oldest)
     },

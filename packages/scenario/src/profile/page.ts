@@ -1,6 +1,7 @@
 import { html, type Markup, NOTHING, STYLE } from '@hsmlab/inspect/html'
 import { many } from '../evaluate/format.ts'
 import type { Measured, Profile } from './profile.ts'
+import { refusalCards } from './refusal-cards.ts'
 import { profileTables, summaryLines, type Table } from './text.ts'
 import { timelineCharts } from './timeline.ts'
 import type { Warning } from './warnings.ts'
@@ -46,7 +47,7 @@ const tableCard = ({ title, rows: [heads = [], ...rows] }: Table): Markup =>
     </section>`
 
 const sections = (profile: Profile & Measured): Markup =>
-  html`${profile.warnings.map(warningCard)}
+  html`${profile.warnings.map(warningCard)} ${refusalCards(profile.refusals)}
   ${
     profile.calls.length === 0
       ? NOTHING
@@ -69,7 +70,7 @@ export const profilePage = (profile: Profile): string =>
         <main>
           <h1>Profile of your program ${badgeOf(profile)}</h1>
           <p class="lead"><code>${profile.command}</code>${summaryLines(profile).map((text) => html`<br />${text}`)}</p>
-          ${profile.verdict === 'not-recorded' ? NOTHING : sections(profile)}
+          ${profile.verdict === 'not-recorded' ? refusalCards(profile.refusals) : sections(profile)}
         </main>
       </body>
     </html>`.markup

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallCounts, Problem } from '@hsmlab/protocol/local'
+import type { CallCounts, Problem, RefusalCauses } from '@hsmlab/protocol/local'
 import { type CheckedLimit, checkLimit, type Limit } from './limits.ts'
 import { type Usage, usageOf } from './usage.ts'
 import { type Warning, warningsOf } from './warnings.ts'
@@ -12,6 +12,7 @@ type Run = Readonly<{
   /** The start, in microseconds of Unix time, and the duration. */
   atMicros: number
   micros: number
+  refusals: RefusalCauses
 }>
 
 export type Measured = Omit<Usage, 'retries' | 'leniencies'> &

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { callProfiler, watchCalls } from '@hsmlab/faults'
 import type { CallDetails } from '@hsmlab/ports'
 import { seededRandom } from '@hsmlab/ports/memory'
+import { mergedCauses } from '@hsmlab/protocol/local'
 import type { Limit } from '../../src/profile/limits.ts'
 import { type Measured, type Profile, profileOf } from '../../src/profile/profile.ts'
 
@@ -56,7 +57,13 @@ export const profiled = async () => {
     sleep: (millis: number) => void (micros += millis * 1000),
     end: async (limits: ReadonlyArray<Limit> = [], command = 'model'): Promise<Profile & Measured> => {
       const ended = await profiler.api.endProfile()
-      const run = { command, exitCode: 0, atMicros: START_MICROS, micros: micros - START_MICROS }
+      const run = {
+        command,
+        exitCode: 0,
+        atMicros: START_MICROS,
+        micros: micros - START_MICROS,
+        refusals: mergedCauses([]),
+      }
       const profile = profileOf(run, E.isLeft(ended) ? ended : E.right(ended.right.services), limits)
       if (profile.verdict === 'not-recorded') throw new Error(profile.reason)
       return profile

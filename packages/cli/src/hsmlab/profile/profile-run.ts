@@ -9,6 +9,7 @@ import { type Limit, limitProblem, type Profile, profileOf, profilePage } from '
 import { EXIT } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
 import { type Observer, RUN_EXIT, type RunEnd } from '../run-command.ts'
+import { refusalsText, runRefusals } from './run-refusals.ts'
 import { profileText } from './text.ts'
 
 export type ProfileOptions = Readonly<{ command: string; limits: ReadonlyArray<Limit>; folder: string; json: boolean }>
@@ -72,13 +73,16 @@ export const profileRun = async (
   const problem = await clearFiles(folder)
   if (problem !== undefined) return E.left({ exit: RUN_EXIT.notStarted, problem })
   const counted: E.Either<Problem, ReadonlyArray<CallCounts>>[] = []
+  const refused = runRefusals()
   let startMicros: number | undefined
   return E.right({
     watch: async (dataDirectory) => {
       const started = await withControl(dataDirectory, ({ call }) => call('startProfile', {}))
       if (E.isLeft(started)) return started
       startMicros ??= Math.round(systemClock.wallMicros())
+      const collectRefusals = refused.watch(dataDirectory)
       return E.right(async () => {
+        await collectRefusals()
         const ended = await withControl(dataDirectory, ({ call }) => call('endProfile', {}))
         counted.push(
           E.isLeft(ended)
@@ -93,11 +97,17 @@ export const profileRun = async (
       const services = E.map((lists: ReadonlyArray<ReadonlyArray<CallCounts>>) => lists.flat())(
         E.sequenceArray(counted),
       )
-      const profile = profileOf({ command, exitCode, atMicros, micros: endMicros - atMicros }, services, limits)
+      const refusals = refused.collected()
+      const profile = profileOf(
+        { command, exitCode, atMicros, micros: endMicros - atMicros, refusals },
+        services,
+        limits,
+      )
       const failure = await writeFiles(folder, profile)
       if (failure !== undefined) warn(failure.message)
       const page = failure === undefined ? `\nPage: ${join(folder, FILES.page)}` : ''
       io.errors.write(`\n${json ? JSON.stringify(profile) : profileText(profile) + page}\n`)
+      if (!json && exitCode !== 0) io.errors.write(refusalsText(refusals))
       return exitOf(profile, failure === undefined)
     },
   })

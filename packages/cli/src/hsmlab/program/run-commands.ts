@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Limit } from '@hsmlab/scenario/profile'
+import { refusalObserver } from '../profile/run-refusals.ts'
 import { RUN_EXIT, runCommand, type RunEnd } from '../run-command.ts'
 import { servicesOption } from '../service-endpoints.ts'
 import type { Common, Context } from './context.ts'
@@ -14,6 +15,7 @@ const RUN_HELP = `
 The command gets the variables of "hsmlab env". The instance uses free ports and
 a temporary folder, and is removed even if the command fails. Ports, addresses
 and folders in hsmlab.yaml are ignored, so several runs can work in parallel.
+If the command fails, its refused calls are printed, with their causes and fixes.
 
 --profile counts the command's PKCS#11, JCE and AWS calls, and warns of patterns
 that are slow or fail on AWS. It prints the result to standard error, and writes
@@ -54,7 +56,8 @@ const runTyped = async (
   const options = await privateOptionsOf(run, context.io.environment)
   if (E.isLeft(options)) return { exit: RUN_EXIT.notStarted, problem: options.left }
   const plain = { services, warn: context.warn, launched: context.io.hostForRun }
-  if (profile === undefined) return runCommand(args, options.right, plain)
+  if (profile === undefined)
+    return runCommand(args, options.right, { ...plain, observe: refusalObserver(json, context) })
   const { profileRun } = await import('../profile/profile-run.ts')
   const observe = await profileRun({ command: args[0] ?? '', limits, folder, json }, context)
   return E.isLeft(observe) ? observe.left : runCommand(args, options.right, { ...plain, observe: observe.right })
@@ -67,7 +70,7 @@ export const addRunCommands = (program: Command, context: Context): void => {
     .description('Run a command with a temporary instance')
     .usage('[options] -- COMMAND...')
     .argument('<COMMAND...>', 'a program and its arguments')
-    .option('--json', "print hsmlab's own errors and the profile as JSON")
+    .option('--json', "print hsmlab's own errors, the refused calls and the profile as JSON")
     .option('--profile', 'report how the command used the HSMs and KMS')
     .addOption(
       new Option('--max <NAME=N>', 'fail if a figure of the profile exceeds N; repeatable')
