@@ -97,11 +97,11 @@ test('the clusters of a suite have the state and the options of hsmlab run, and 
   t.is(ran.status, 0, ran.text)
   t.deepEqual(JSON.parse(ran.stdout.toString()), {
     isOfRun: [true, false],
-    keys: [3, 2, 0],
+    keys: [2, 1, 0],
     hsmKeys: 0,
     decrypted: true,
     strict: [true, true],
-    keysAfter: 2,
+    keysAfter: 1,
     isLentAgain: true,
   })
   const { calls } = JSON.parse(await readFile(home.file('hsmlab-reports/profile.json'), 'utf8')) as {
