@@ -71,8 +71,7 @@ const projectWith = async (t: ExecutionContext, suite: string): Promise<PrivateH
 test('the clusters of a suite have the state and the options of hsmlab run, and its profile counts their calls', async (t) => {
   const home = await projectWith(
     t,
-    `import { execFileSync } from 'node:child_process'
-    const keysOf = async (cluster) => (await kms(cluster).listKeys({})).Keys.length
+    `const keysOf = async (cluster) => (await kms(cluster).listKeys({})).Keys.length
     await kms(ofRun).createKey({})
     const first = await startCluster()
     await kms(first).createKey({})
@@ -90,10 +89,10 @@ test('the clusters of a suite have the state and the options of hsmlab run, and 
       strict: [(await second.status()).strict, (await third.status()).strict],
     }
     await first.stop()
-    const lent = JSON.parse(execFileSync(process.execPath, [process.argv[2], 'temporary'], { input: '' }))
-    console.log(JSON.stringify({ ...seen, keysAfter: await keysOf(ofRun), isLentAgain: lent.AWS_ENDPOINT_URL === ofRun.endpoint }))`,
+    console.log(JSON.stringify({ ...seen, keysAfter: await keysOf(ofRun) }))`,
   )
-  const ran = await home.hsmlab('run', '--strict', '--profile', '--', NODE, 'suite.mjs', bin('hsmlab'))
+  const script = `'${NODE}' suite.mjs && '${NODE}' '${bin('hsmlab')}' temporary | grep -qF "$HSMLAB_DATA"`
+  const ran = await home.hsmlab('run', '--strict', '--profile', '--', 'sh', '-c', script)
   t.is(ran.status, 0, ran.text)
   t.deepEqual(JSON.parse(ran.stdout.toString()), {
     isOfRun: [true, false],
@@ -102,7 +101,6 @@ test('the clusters of a suite have the state and the options of hsmlab run, and 
     decrypted: true,
     strict: [true, true],
     keysAfter: 1,
-    isLentAgain: true,
   })
   const { calls } = JSON.parse(await readFile(home.file('hsmlab-reports/profile.json'), 'utf8')) as {
     calls: ReadonlyArray<{ name: string; count: number }>
