@@ -64,15 +64,15 @@ export const byChaos =
 /** Signs until `done` resolves, and for one more loop, because a returning zone is slower at first. */
 const signMeanwhile = async (sign: () => Promise<Load>, done: Promise<void>): Promise<ReadonlyArray<Load>> => {
   let isDone = false
-  const ended = done.finally(() => {
-    isDone = true
-  })
+  const finish = (): void => void (isDone = true)
+  // A failure of `done` is thrown after the last loop. Without a handler now, it would end the process during that loop.
+  done.then(finish, finish)
   const loops: Load[] = []
   for (let isLast = false; !isLast;) {
     isLast = isDone
     loops.push(await sign())
   }
-  await ended
+  await done
   return loops
 }
 
