@@ -116,7 +116,7 @@ export const ownClients = async (
       ...configured.cluster.options,
       ...(tool === 'jce' && { enable_copy_object: true }),
     })
-    clients.push({ settings, library, addresses, tool, whyNoCertificate })
+    clients.push({ settings, library: { ...library, isJce: tool === 'jce' }, addresses, tool, whyNoCertificate })
   }
   return E.right(clients)
 }

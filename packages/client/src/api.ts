@@ -195,6 +195,8 @@ export type LibrarySettings = Readonly<{
   certificateStorage: boolean
   /** `--enable-copy-object` (not in CloudHSM): allows C_CopyObject, and C_SetAttributeValue on keys. Java needs both. */
   copyObject: boolean
+  /** The client is the JCE provider, which copies and changes keys only where AWS's provider has its own means. */
+  isJce?: boolean
   /** `--enable-ecdh-without-kdf`: allows the raw shared secret as a key (CKD_NULL), even in FIPS mode. */
   ecdhWithoutKdf: boolean
   /** `--aes-key-wrap-mapping`: the padding that CKM_AES_KEY_WRAP stands for. */

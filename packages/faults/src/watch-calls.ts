@@ -12,7 +12,7 @@ export type WatchedCalls = Readonly<{
   /** The remaining members are for the operator. */
   set: (state: FaultState) => void
   recorder: ProgramCallRecorder
-  /** Heals all faults for good, so that a service that stops does not wait for held calls. */
+  /** Heals all faults for good, so that a service that stops does not wait for held calls. The profile treats this as a reset. */
   close: () => void
 }>
 
@@ -31,7 +31,7 @@ export const watchCalls = (api: Api, env: HasClock & HasRandom, profiler?: CallP
         const { before, after, staleness } = faults.strikes(name, true, (isHeld) => note?.setHeld(isHeld))
         const isStruck = before !== undefined || after !== undefined || staleness !== undefined
         const note: CallNote | undefined = recorder.isOn() ? recorder.note(name, isStruck) : undefined
-        const count = profiler?.counter()?.begin(name, isStruck, details)
+        const count = details.isReplayed === true ? undefined : profiler?.counter()?.begin(name, isStruck, details)
         return {
           before,
           after,
@@ -50,6 +50,7 @@ export const watchCalls = (api: Api, env: HasClock & HasRandom, profiler?: CallP
     },
     close: () => {
       isClosed = true
+      profiler?.counter()?.reset()
       faults.set({ faults: [], hsms: [] })
     },
     recorder: {

@@ -64,5 +64,8 @@ test('refusals and client settings report the proxies that did not respond', asy
   const { handlers, unreachable } = memoryOperator()
   unreachable.add('client-proxy-2')
   t.deepEqual(await handlers.refusals({}, sinkOf()), E.right({ refusals: [], silent: ['client-proxy-2'] }))
+  t.like(await handlers.refusalCauses({}, sinkOf()), {
+    right: { missing: ['The service client-proxy-2 did not answer, so its refusals are unknown.'] },
+  })
   t.like(await handlers.clientSettings({}, sinkOf()), { right: { silent: 1 } })
 })

@@ -17,6 +17,9 @@
 
 static const uint8_t NOTHING[1];
 
+/* The frame option of the calls that restore the sessions on a new connection. A profile does not count them. */
+static const char REPLAYED[] = "replayed";
+
 #define NAME_OF(name, arguments) #name,
 static const char *const NAMES[] = { PKCS11_FUNCTIONS(NAME_OF, NAME_OF) };
 
@@ -65,6 +68,11 @@ void begin_on(call_t *call, link_t *link, uint32_t number) {
   link_share(link);
   call->link = link;
   call->bound = true;
+  call->request.length = 0;
+  put_u32(&call->request, 0);
+  put_u32(&call->request, sizeof REPLAYED - 1);
+  put_u32(&call->request, 0);
+  put_bytes(&call->request, REPLAYED, sizeof REPLAYED - 1);
   put_u32(&call->request, number);
 }
 
@@ -151,7 +159,8 @@ bool perform(call_t *call) {
   call->code = exchange(call);
   if (call->code != CKR_OK) return false;
   call->answer = (reader_t){ call->received.bytes, call->received.bytes + call->received.length, false };
-  reader_t request = { call->request.bytes + FRAME_HEADER, call->request.bytes + call->request.length, false };
+  size_t body_at = FRAME_HEADER + (call->bound ? sizeof REPLAYED - 1 : 0);
+  reader_t request = { call->request.bytes + body_at, call->request.bytes + call->request.length, false };
   uint32_t number = get_u32(&call->answer);
   if (number & WATCHED) atomic_fetch_add(&call->link->changes, 1);
   number &= ~WATCHED;

@@ -5,6 +5,7 @@ import type { Attribute, AttributeReadings, AttributeRoom } from './attribute.ts
 import type { CallMechanism } from './call-mechanism.ts'
 import type { LibraryInfo, SessionInfo, SlotInfo, TokenInfo } from './infos.ts'
 import type { Output, Room, Sealed } from './output.ts'
+import type { KeyObject } from './session/object-table.ts'
 
 type Template = ReadonlyArray<Attribute>
 /** `undefined` cancels the operation (PKCS#11 v3.0 §5.8). */
@@ -27,6 +28,8 @@ export interface CryptokiConnection {
   readonly isInitialized: () => boolean
   readonly isLaterPart: (session: number) => boolean
   readonly state: CallingProcess['state']
+  /** The last known state of a key that the program has a handle for. */
+  readonly keyOf: (session: number, object: number) => KeyObject | undefined
   /** Counts a leniency that the JCE provider has granted itself. Unknown names are ignored. */
   readonly noteLeniency: (name: string) => void
   /** A program that passes the `objectSeed` of its earlier connection keeps its object handles. Without a seed, it gets new handles. */

@@ -65,6 +65,7 @@ export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
           for (const { objects } of connection.tokens.values()) sessionKeys += objects.sessionObjectCount()
           return { program: connection.program, sessions: connection.sessions.size, sessionKeys }
         },
+        keyOf: (session, object) => connection.sessions.get(session)?.token.objects.key(object),
         isInitialized: () => connection.initialized,
         isLaterPart: (handle) => connection.sessions.get(handle)?.isLaterPart === true,
         noteLeniency: (name) => {

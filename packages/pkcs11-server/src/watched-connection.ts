@@ -12,6 +12,7 @@ import {
 import { PKCS11_FUNCTIONS, type Pkcs11Function } from '@hsmlab/protocol/local'
 import { type CallResult, type Reply, whenDone } from './call-result.ts'
 import type { CryptokiConnection } from './cryptoki-connection.ts'
+import { unusableKeys } from './unusable-keys.ts'
 
 type Values = ReadonlyArray<unknown>
 type Run = (...values: Values) => Reply<unknown>
@@ -77,7 +78,8 @@ const faultedCall = async (
 
 /** Wraps a connection so that `watch` can count calls, record them and inject faults. */
 export const watchedConnection = (connection: CryptokiConnection, watch: CallWatch): CryptokiConnection => {
-  const caller: CallingProcess = { state: connection.state }
+  const unusable = unusableKeys(connection)
+  const caller: CallingProcess = { state: connection.state, takeUnusableKeys: unusable.take }
   const usual: CallDetails = { process: caller }
   /** The sessions whose current operation continues a message. */
   const continuing = new Set<number>()
@@ -96,6 +98,7 @@ export const watchedConnection = (connection: CryptokiConnection, watch: CallWat
       const call = watch.begin(name, detailsOf(name, values))
       const isStruck = call.before !== undefined || call.after !== undefined
       return whenDone(isStruck ? faultedCall(connection, name, values, call) : run(...values), (answer) => {
+        unusable.observe(name, values, answer)
         call.end(errorOf(answer))
         return answer
       })

@@ -34,6 +34,8 @@ export type WatchedCall = Readonly<{
 export interface CallingProcess {
   /** The name of its program, and what it holds now. */
   readonly state: () => Readonly<{ program: string | undefined; sessions: number; sessionKeys: number }>
+  /** The number of keys that it created without a usage attribute since the last call of this function, by creating call. */
+  readonly takeUnusableKeys: () => Readonly<Record<string, number>>
 }
 
 /** What a profile needs to know about a call, besides its name. */
@@ -41,6 +43,8 @@ export type CallDetails = Readonly<{
   process?: CallingProcess
   /** The call continues a message that the JCE provider sends as several complete operations. */
   isLaterPart?: boolean
+  /** The client library made the call by itself, to restore its state on a new connection. */
+  isReplayed?: boolean
   /** Calls with equal arguments have equal fingerprints. See `fingerprintOf`. */
   fingerprint?: () => number
 }>

@@ -43,7 +43,15 @@ export type {
   WatchedCall,
 } from './call-watch.ts'
 export { fingerprintOf } from './fingerprint.ts'
-export { LENIENCIES, type Leniency, LENIENT, STRICT, type Strictness } from './strictness.ts'
+export {
+  type Extension,
+  EXTENSIONS,
+  LENIENCIES,
+  type Leniency,
+  LENIENT,
+  STRICT,
+  type Strictness,
+} from './strictness.ts'
 export { type Clock, type HasClock, inTime, sleep } from './clock.ts'
 export type { CryptoEngine, HasCryptoEngine } from './crypto-engine.ts'
 export type { DiskCipher, HasDiskCipher } from './disk-cipher.ts'

@@ -33,15 +33,33 @@ export const LENIENCIES = [
 ] as const
 export type Leniency = (typeof LENIENCIES)[number]
 
+/** Every case in which a call succeeds in hsmlab, even with `--strict`, although it fails on AWS. Most need an option. */
+export const EXTENSIONS = [
+  'copy-object',
+  'change-key',
+  'own-gcm-iv',
+  'ml-dsa-in-fips',
+  'hsm1-cluster',
+  'hsm-quota',
+] as const
+export type Extension = (typeof EXTENSIONS)[number]
+
 /** The only access of services to strict mode. Each decision names its leniency, so that a profile can report it. */
 export interface Strictness {
   /** Call this when a request needs the leniency. True in strict mode. Otherwise the running profile counts the use. */
   readonly refuses: (leniency: Leniency) => boolean
   /** True in strict mode. Nothing is counted, so another place must call `refuses` for this leniency. */
   readonly enforces: (leniency: Leniency) => boolean
+  /** Call this when a request has used an extension. The running profile counts the use. */
+  readonly noteExtension: (extension: Extension) => void
   /** False if neither strict mode nor a profile needs to know about leniencies, so that costly checks can be skipped. */
   readonly isChecked: () => boolean
 }
 
-export const LENIENT: Strictness = { refuses: () => false, enforces: () => false, isChecked: () => false }
-export const STRICT: Strictness = { refuses: () => true, enforces: () => true, isChecked: () => true }
+export const LENIENT: Strictness = {
+  refuses: () => false,
+  enforces: () => false,
+  noteExtension: () => undefined,
+  isChecked: () => false,
+}
+export const STRICT: Strictness = { ...LENIENT, refuses: () => true, enforces: () => true, isChecked: () => true }

@@ -38,6 +38,7 @@ import {
   type Logger,
   type MayTrace,
   type MetricSource,
+  LENIENT,
 } from '@hsmlab/ports'
 import { latestRefusals, type LatestRefusals } from '@hsmlab/protocol/local'
 import { clusterGroups } from './cluster-groups.ts'
@@ -56,6 +57,7 @@ import { kmsMetrics } from './metrics/kms-metrics.ts'
 import { regionServices, type Services, type StateLogFailed } from './open-services.ts'
 import { regionDueWork } from './region-time.ts'
 import type { AnyService, ListedService } from './services.ts'
+import { withExtensions } from './with-extensions.ts'
 
 type Code = Awaited<ReturnType<ListedService['load']>>
 /** The intersection of the dependencies of all services, so that the compiler reports a dependency that a new service lacks. */
@@ -170,7 +172,7 @@ const profileFinder =
 export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFailed, Region>> => {
   const { clock, controller, sessions, watch } = env
   const services = regionServices()
-  const apis = loadedApis(controller, services)
+  const apis = loadedApis(withExtensions(controller, env.strictness ?? LENIENT), services)
   let audit: Serving['audit'] | undefined
   let ofFilters: ReturnType<typeof filterCounts> | undefined
   const trail = () => services.running(CLOUDTRAIL)

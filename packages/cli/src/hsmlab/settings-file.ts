@@ -1,15 +1,20 @@
 import { dirname } from 'node:path'
 import { InvalidArgumentError, type Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { isMap, isScalar, isSeq, type Pair } from 'yaml'
+import { isMap, isNode, isPair, isScalar, isSeq, type Pair } from 'yaml'
 import { namedPath, withHome } from '@hsmlab/adapter-node/local'
 import { closest } from '@hsmlab/event-sourcing'
+import type { Limit } from '@hsmlab/scenario/profile'
 import { type FileProblem, problemText, withPlainYamlSpaces } from '@hsmlab/user-files'
 import { decodeYaml, type ReadYaml, yamlBoolean } from '@hsmlab/user-files/yaml'
 import { takesPath } from './path-options.ts'
+import { readLimit } from './profile/limit-argument.ts'
 
 /** One setting from the file: the option, its value, and the equivalent command-line arguments. */
 export type Setting = Readonly<{ option: Option; value: unknown; args: ReadonlyArray<string> }>
+
+/** The setting with the limits of the profile. Only `hsmlab run` reads it. */
+const LIMITS = 'max'
 
 const nameOf = (option: Option): string => option.long?.replace(/^--/, '') ?? ''
 
@@ -108,9 +113,10 @@ const settingsIn = (
   const read = ({ key, value }: Pair): void => {
     const position = isScalar(key) ? (key.range?.[0] ?? 0) : 0
     const name = String(isScalar(key) ? key.value : key)
+    if (name === LIMITS) return
     const option = options.find((each) => nameOf(each) === name)
     if (option === undefined) {
-      const near = nearest(name, options.map(nameOf))
+      const near = nearest(name, [...options.map(nameOf), LIMITS])
       return addProblem(position, `there is no setting '${name}'${near === undefined ? '' : `; did you mean ${near}?`}`)
     }
     const isFlag = option.isBoolean() || option.negate
@@ -135,6 +141,32 @@ export const readSettings = (
   options: ReadonlyArray<Option>,
 ): E.Either<string, ReadonlyArray<Setting>> => {
   const read = decodeSettings(source, (yaml) => settingsIn(yaml, dirname(file), options))
+  return E.isLeft(read) ? E.left(problemText(file, read.left)) : read
+}
+
+const LIMITS_EXPECTED = `${LIMITS}: A name and a number on each line, such as "warnings: 0" or "searches-per-operation: 0.1".`
+
+/** An entry of a map, or `NAME=N` as on the command line. */
+const limitIn = (item: unknown): Limit | undefined =>
+  readLimit(isPair(item) ? `${textOf(item.key) ?? ''}=${textOf(item.value) ?? ''}` : (textOf(item) ?? ''))
+
+/** Reads the limits of the profile. `origin` has the file and line, for later errors. Left: all errors, each with its line. */
+export const readLimits = (
+  file: string,
+  source: string,
+): E.Either<string, ReadonlyArray<Readonly<{ limit: Limit; origin: string }>>> => {
+  const read = decodeSettings(source, ({ contents, lineOfOffset }) => {
+    const node: unknown = isMap(contents) ? contents.get(LIMITS, true) : undefined
+    const itemsOf = (each: unknown): ReadonlyArray<unknown> =>
+      isSeq(each) ? each.items.flatMap(itemsOf) : isMap(each) ? each.items : [each]
+    const entries = (node === undefined ? [] : itemsOf(node)).map((item) => {
+      const start = isPair(item) ? item.key : item
+      return { limit: limitIn(item), line: lineOfOffset(isNode(start) ? (start.range?.[0] ?? 0) : 0) }
+    })
+    const invalid = entries.filter(({ limit }) => limit === undefined)
+    if (invalid.length > 0) return E.left(invalid.map(({ line }) => ({ line, message: LIMITS_EXPECTED })))
+    return E.right(entries.flatMap(({ limit, line }) => (limit ? { limit, origin: `${file}:${line}: ${LIMITS}` } : [])))
+  })
   return E.isLeft(read) ? E.left(problemText(file, read.left)) : read
 }
 

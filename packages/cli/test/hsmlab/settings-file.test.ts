@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { Command, Option } from 'commander'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { dataFolderIn, readSettings } from '../../src/hsmlab/settings-file.ts'
+import { dataFolderIn, readLimits, readSettings } from '../../src/hsmlab/settings-file.ts'
 import { wholeNumber } from '../../src/hsmlab/program/context.ts'
 
 const OPTIONS = new Command()
@@ -105,5 +105,19 @@ test('a leading ~ or $HOME expands to the home folder in every path', (t) => {
   for (const [written, path] of Object.entries(paths)) {
     t.like(read(`iam: ${written}`), { right: [{ value: path }] })
     t.is(dataFolderIn('/home/you/hsmlab.yaml', `data: ${written}`), path)
+  }
+})
+
+test('limits are a map or a list, and the other settings ignore even invalid ones', (t) => {
+  const limitsIn = (source: string) => {
+    const limits = readLimits('hsmlab.yaml', source)
+    return E.isLeft(limits) ? limits.left : limits.right.map(({ limit }) => `${limit.name}=${limit.max}`).join(' ')
+  }
+  for (const source of ["max:\n  warnings: 0\n  kms:*: '0.5'", "max: [warnings=0, 'kms:*=0.5']"])
+    t.is(limitsIn(source), 'warnings=0 kms:*=0.5')
+  t.is(limitsIn('port: 1'), '')
+  for (const value of ['\n  warnings: none', '\n  warnings: -1', '\n  warnings:', '\n  - 3']) {
+    t.regex(limitsIn(`max:${value}`), /^hsmlab\.yaml:2: max: A name and a number/)
+    t.is(problems(`max:${value}`), 'nothing')
   }
 })

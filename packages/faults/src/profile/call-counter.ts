@@ -1,4 +1,4 @@
-import type { CallDetails, CallingProcess, Clock, Leniency, RequestQuota, WatchedCall } from '@hsmlab/ports'
+import type { CallDetails, CallingProcess, Clock, Extension, Leniency, RequestQuota, WatchedCall } from '@hsmlab/ports'
 import type { CallCounts } from '@hsmlab/protocol/local'
 import { kindOf } from './call-kind.ts'
 import { programUsages } from './program-usage.ts'
@@ -26,7 +26,9 @@ export interface CallCounter {
   readonly begin: (name: string, isStruck: boolean, details: CallDetails) => WatchedCall['end']
   readonly disconnected: (process: CallingProcess) => void
   readonly countQuota: (quota: RequestQuota) => void
-  readonly countLeniency: (name: Leniency) => void
+  readonly countDifference: (name: Leniency | Extension) => void
+  /** Call this before a reset closes the connections. The calls that follow belong to another test. */
+  readonly reset: () => void
   readonly finish: () => CallCounts
 }
 
@@ -41,7 +43,7 @@ const countEnd = (named: Named, micros: number, code: string | undefined): void 
 
 export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCounter => {
   const calls = new Map<string, Named>()
-  const leniencies = new Map<Leniency, CallCounts['leniencies'][number]>()
+  const leniencies = new Map<string, CallCounts['leniencies'][number]>()
   const [programs, retries, quotas, overTime] = [programUsages(), retryTracker(), quotaPeaks(), timeline()]
   /** A call can end after its process has disconnected. */
   const gone = new WeakSet<CallingProcess>()
@@ -69,6 +71,7 @@ export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCoun
       const [kind, atMicros] = [kindOf(name, isLaterPart), wallMicros()]
       // The arguments of a PKCS#11 call are valid only until it ends.
       const search = kind === 'searches' ? fingerprint?.() : undefined
+      if (caller !== undefined && !gone.has(caller)) programs.begin(caller, name)
       return (error) => {
         const micros = Math.max(0, wallMicros() - atMicros)
         countEnd(named, micros, error?.code)
@@ -83,7 +86,11 @@ export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCoun
       programs.remove(caller)
     },
     countQuota: (quota) => quotas.add(quota, wallMicros()),
-    countLeniency: (name) => {
+    reset: () => {
+      for (const caller of programs.reset()) gone.add(caller)
+      retries.endAll()
+    },
+    countDifference: (name) => {
       const { count = 0, atMicros = wallMicros() } = leniencies.get(name) ?? {}
       leniencies.set(name, { name, count: count + 1, atMicros })
     },

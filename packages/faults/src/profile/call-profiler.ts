@@ -8,7 +8,7 @@ export interface CallProfiler {
   readonly api: ProfileApi
   /** `undefined` while no calls are to be counted. */
   readonly counter: () => CallCounter | undefined
-  /** The service's strictness. Outside strict mode, it reports leniencies to the running profile. */
+  /** The service's strictness. It reports the use of leniencies and extensions to the running profile. */
   readonly strictness: (isStrict: boolean) => Strictness
   readonly quotaMeter: QuotaMeter
   /** These are kept even if no profile runs, because `hsmlab run` reports them after every failure. */
@@ -25,11 +25,13 @@ export const callProfiler = (clock: Pick<Clock, 'wallMicros'>, isPaused = (): bo
   let running: CallCounter | undefined
   const counter = (): CallCounter | undefined => (running === undefined || isPaused() ? undefined : running)
   const isOn = (): boolean => counter() !== undefined
+  const noteExtension: Strictness['noteExtension'] = (extension) => counter()?.countDifference(extension)
   const observed: Strictness = {
     ...LENIENT,
+    noteExtension,
     isChecked: isOn,
     refuses: (leniency) => {
-      counter()?.countLeniency(leniency)
+      counter()?.countDifference(leniency)
       return false
     },
   }
@@ -46,7 +48,7 @@ export const callProfiler = (clock: Pick<Clock, 'wallMicros'>, isPaused = (): bo
       },
     },
     counter,
-    strictness: (isStrict) => (isStrict ? STRICT : observed),
+    strictness: (isStrict) => (isStrict ? { ...STRICT, noteExtension } : observed),
     quotaMeter: { isOn, count: (quota) => counter()?.countQuota(quota) },
     refusals: earlierRefusals(clock.wallMicros()),
   }

@@ -1,7 +1,7 @@
 import type { CallingProcess } from '@hsmlab/ports'
-import type { ProgramUsage } from '@hsmlab/protocol/local'
+import { addedCounts, mostHeld, type ProgramUsage } from '@hsmlab/protocol/local'
 import type { CallKind } from './call-kind.ts'
-import { heldCount, type HeldCount, mostHeld, NOTHING_HELD } from './held-count.ts'
+import { heldCount, type HeldCount, NOTHING_HELD } from './held-count.ts'
 
 /** Further programs share one row. */
 const PROGRAMS_MAX = 50
@@ -17,6 +17,9 @@ const OTHER_WORK: ReadonlySet<string> = new Set([
   'C_Digest',
   'C_DigestFinal',
 ])
+
+/** These calls destroy the session keys of one session or of all. */
+const ENDING_KEYS: ReadonlySet<string> = new Set(['C_CloseSession', 'C_CloseAllSessions', 'C_Logout'])
 
 /** A program that starts again for each operation also repeats its login and searches, so this outlives a process. */
 type History = { readonly searches: Set<number>; hasOperated: boolean }
@@ -34,12 +37,17 @@ type Process = {
   /** Repeated searches and logins that no operation has followed yet. There is at most one of each for a session. */
   readonly repeated: { searches: number; logins: number }
   work: number
+  /** The running calls of `ENDING_KEYS`. Another thread's call can see their effect before they end. */
+  endingKeys: number
 }
 
 export interface ProgramUsages {
+  readonly begin: (caller: CallingProcess, name: string) => void
   /** Counts a call that has ended. `search` is the fingerprint of its template. */
   readonly add: (caller: CallingProcess, name: string, kind: CallKind, isDone: boolean, search?: number) => void
   readonly remove: (caller: CallingProcess) => void
+  /** Ends all processes and their histories, because a reset forces programs to log in and search again. Returns the processes. */
+  readonly reset: () => ReadonlyArray<CallingProcess>
   /** The name under which a process is counted. */
   readonly nameOf: (caller: CallingProcess) => string
   /** The open sessions of all processes of a program. */
@@ -62,6 +70,7 @@ const newProgram = (program: string): Program => ({
     afterRepeatedLogin: 0,
     heldSessions: NOTHING_HELD,
     heldSessionKeys: NOTHING_HELD,
+    unusableKeys: {},
   },
   ended: [],
 })
@@ -109,31 +118,44 @@ export const programUsages = (): ProgramUsages => {
     programs.set(name, program)
     const history = program.ended.pop() ?? { searches: new Set(), hasOperated: false }
     const repeated = { searches: 0, logins: 0 }
-    const own = { program, history, sessions: heldCount(), sessionKeys: heldCount(), repeated, work: 0 }
+    const own = { program, history, sessions: heldCount(), sessionKeys: heldCount(), repeated, work: 0, endingKeys: 0 }
     processes.set(caller, own)
     return own
   }
-  const remove = (caller: CallingProcess): void => {
+  const remove = (caller: CallingProcess, isReset = false): void => {
     const own = processes.get(caller)
     if (own === undefined) return
     processes.delete(caller)
     const { usage, ended } = own.program
-    usage.heldSessions = mostHeld(usage.heldSessions, own.sessions.summary(own.work))
-    usage.heldSessionKeys = mostHeld(usage.heldSessionKeys, own.sessionKeys.summary(own.work))
+    usage.heldSessions = mostHeld(usage.heldSessions, own.sessions.summary(own.work, isReset))
+    usage.heldSessionKeys = mostHeld(usage.heldSessionKeys, own.sessionKeys.summary(own.work, isReset))
+    usage.unusableKeys = addedCounts(usage.unusableKeys, caller.takeUnusableKeys())
     held.sessions -= own.sessions.current()
     held.sessionKeys -= own.sessionKeys.current()
     if (own.history.hasOperated && ended.length < ENDED_MAX) ended.push(own.history)
   }
   return {
+    begin: (caller, name) => {
+      const own = processes.get(caller) ?? open(caller)
+      if (ENDING_KEYS.has(name)) own.endingKeys += 1
+    },
     add: (caller, name, kind, isDone, search) => {
       const own = processes.get(caller) ?? open(caller)
       const { sessions, sessionKeys } = caller.state()
-      held.sessions += own.sessions.set(sessions, own.work, name === 'C_CloseSession')
-      held.sessionKeys += own.sessionKeys.set(sessionKeys, own.work, name === 'C_DestroyObject')
+      held.sessions += own.sessions.set(sessions, own.work, name === 'C_CloseSession' ? 'released' : 'dropped')
+      const ofKeys = name === 'C_DestroyObject' ? 'released' : own.endingKeys > 0 ? 'released-together' : 'dropped'
+      held.sessionKeys += own.sessionKeys.set(sessionKeys, own.work, ofKeys)
+      if (ENDING_KEYS.has(name)) own.endingKeys = Math.max(0, own.endingKeys - 1)
       if (isDone) countDone(own, name, kind, search)
       if (isDone && name === 'C_Finalize') remove(caller)
     },
     remove,
+    reset: () => {
+      const callers = [...processes.keys()]
+      for (const caller of callers) remove(caller, true)
+      for (const { ended } of programs.values()) ended.length = 0
+      return callers
+    },
     nameOf,
     sessionsOf: (name) =>
       [...processes.values()].reduce(

@@ -23,6 +23,7 @@ export interface RetryTracker {
   readonly isAny: () => boolean
   readonly failed: (key: string, failure: Failure) => void
   readonly succeeded: (key: string) => void
+  readonly endAll: () => void
   readonly finish: () => ReadonlyArray<RetrySeries>
 }
 
@@ -44,6 +45,9 @@ export const retryTracker = (): RetryTracker => {
     if (series !== undefined) evaluate(series)
     open.delete(key)
   }
+  const endAll = (): void => {
+    for (const key of open.keys()) end(key)
+  }
   return {
     isAny: () => open.size > 0,
     failed: (key, failure) => {
@@ -60,8 +64,9 @@ export const retryTracker = (): RetryTracker => {
       if (open.size > SERIES_MAX) end(oldest)
     },
     succeeded: end,
+    endAll,
     finish: () => {
-      for (const key of open.keys()) end(key)
+      endAll()
       return [...longest.values()]
     },
   }

@@ -12,9 +12,11 @@ import { ulongOf } from '../keys/attribute-values.ts'
 import { importedValue } from '../keys/imported-value.ts'
 import { type KeyKind, onCurve } from '../keys/object-kind.ts'
 import { certificateTemplate, keyTemplate, statedKind } from '../keys/templates.ts'
+import { noteMlDsa } from '../operations/begin.ts'
 import { NO_MECHANISM, NO_OBJECT, READ_ONLY_SESSION, takesNoParameter, withTemplateError } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
-import { handleOf, newHandle, placeFor } from './new-objects.ts'
+import { beginContext } from './begin-context.ts'
+import { byCopySwitch, handleOf, newHandle, placeFor } from './new-objects.ts'
 import { type Connection, inSession } from './state.ts'
 
 type Template = ReadonlyArray<Attribute>
@@ -107,7 +109,8 @@ export const creationCalls = (connection: Connection): CreationCalls => {
     if (E.isLeft(changes)) return changes
     const place = placeFor(session, [{ CKA_TOKEN: changes.right.CKA_TOKEN ?? original.attributes.CKA_TOKEN === true }])
     if (E.isLeft(place)) return place
-    return handleOf(session, session.token.application.copyKey(original.handle, changes.right, place.right))
+    const copy = session.token.application.copyKey(original.handle, changes.right, place.right)
+    return handleOf(session, copy).then(byCopySwitch(session, 'copy-object'))
   }
 
   /** Validates the templates of a key generation, and determines the session that owns the keys. */
@@ -151,10 +154,10 @@ export const creationCalls = (connection: Connection): CreationCalls => {
     if (E.isLeft(prepared)) return prepared
     const { templates, options } = prepared.right
     return session.token.application.generateKeyPair(templates[0] ?? {}, templates[1] ?? {}, options).then(
-      E.map(({ publicKey, privateKey }) => ({
-        publicKey: newHandle(session, publicKey),
-        privateKey: newHandle(session, privateKey),
-      })),
+      E.map(({ publicKey, privateKey }) => {
+        noteMlDsa(beginContext(connection, session), privateKey.attributes.CKA_KEY_TYPE)
+        return { publicKey: newHandle(session, publicKey), privateKey: newHandle(session, privateKey) }
+      }),
     )
   }
 

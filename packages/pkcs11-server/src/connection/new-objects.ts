@@ -26,6 +26,14 @@ export const placeFor = (
 export const newHandle = ({ handle, token }: Session, made: KeyView): number =>
   token.objects.remember(made, made.attributes.CKA_TOKEN === true ? 0 : handle).object
 
+/** Passes a result on. If it is a success, the profile learns that the program has relied on the switch `--copy-object`. */
+export const byCopySwitch =
+  ({ token: { settings } }: Session, extension: 'copy-object' | 'change-key') =>
+  <A>(answer: CallResult<A>): CallResult<A> => {
+    if (E.isRight(answer) && settings.isJce !== true) settings.strictness.noteExtension(extension)
+    return answer
+  }
+
 export const handleOf = async (session: Session, made: ClientResult<KeyView>): Promise<CallResult<number>> => {
   const answer = await made
   return E.isLeft(answer) ? answer : E.right(newHandle(session, answer.right))

@@ -11,6 +11,7 @@ import { certificateChanges, keyChanges } from '../keys/templates.ts'
 import { NO_OBJECT, NO_OPERATION, OPERATION_ACTIVE, READ_ONLY_SESSION } from '../refusals.ts'
 import type { KnownObject } from '../session/object-table.ts'
 import type { Session, Token } from '../session/session.ts'
+import { byCopySwitch } from './new-objects.ts'
 import { type Connection, inSession } from './state.ts'
 
 type Template = ReadonlyArray<Attribute>
@@ -136,7 +137,10 @@ const setAttributeValue = (session: Session, object: number, template: Template)
   const attributes = keyChanges(template, known.shape.kind, settings)
   return E.isLeft(attributes)
     ? attributes
-    : application.changeKey(known.handle, { attributes: attributes.right }).then(toObjectResult)
+    : application
+        .changeKey(known.handle, { attributes: attributes.right })
+        .then(toObjectResult)
+        .then(byCopySwitch(session, 'change-key'))
 }
 
 type ObjectCalls = Pick<

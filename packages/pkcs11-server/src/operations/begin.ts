@@ -110,6 +110,11 @@ const failsInDecrypt = ({ settings, mode }: BeginContext, type: number, wanted: 
   mode !== 'NON_FIPS' &&
   settings.strictness.refuses('pkcs1-decryption')
 
+/** A FIPS cluster has ML-DSA keys only with `--ml-dsa-in-fips`. */
+export const noteMlDsa = ({ settings, mode }: BeginContext, keyType: string | undefined): void => {
+  if (keyType === 'CKK_CLOUDHSM_ML_DSA' && mode !== 'NON_FIPS') settings.strictness.noteExtension('ml-dsa-in-fips')
+}
+
 const NO_DECRYPTION: Pick<Application, 'decrypt'> = {
   decrypt: async () =>
     refuse(
@@ -194,6 +199,9 @@ export const beginKeyOperation = (
   if (weak !== undefined) return weak
   const checked = checkedMechanism({ mechanism, facts, shape, wanted, mode: context.mode, settings: context.settings })
   if (E.isLeft(checked)) return checked
+  noteMlDsa(context, shape.keyType)
+  const usesOwnIv = type === CKM.CKM_AES_GCM && (wanted === 'encrypt' || wanted === 'wrap') && !checked.right.makesIv
+  if (usesOwnIv) context.settings.strictness.noteExtension('own-gcm-iv')
   const application = failsLater ? { ...token.application, ...NO_DECRYPTION } : token.application
   return E.right({ application, engine: context.engine, key, facts, ...checked.right })
 }

@@ -53,14 +53,14 @@ const TOO_LONG: RefusedRequest = {
   ),
 }
 
-/** `dialect` is the encoding of the latest request, which responses use too, and `code` identifies that request. */
-type PeerState = { dialect: Dialect; code: number; isOpen: boolean; isResumed: boolean }
+/** `dialect` is the encoding of the latest request, which responses use too, and `code` and `isReplayed` describe that request. */
+type PeerState = { dialect: Dialect; code: number; isOpen: boolean; isResumed: boolean; isReplayed: boolean }
 
-/** Announces each call that will hang to our own client libraries. */
-const announcingHangs = (watch: CallWatch, peer: ByteConnection, state: Readonly<PeerState>): CallWatch => ({
+/** Marks replayed calls, and announces each call that will hang to our own client libraries. */
+const watchOfPeer = (watch: CallWatch, peer: ByteConnection, state: Readonly<PeerState>): CallWatch => ({
   ...watch,
   begin: (name, details) => {
-    const call = watch.begin(name, details)
+    const call = watch.begin(name, state.isReplayed ? { ...details, isReplayed: true } : details)
     const hangs = call.before?.hangs === true || call.after?.hangs === true
     if (hangs && state.isOpen && state.dialect.ofModule) peer.send(heldFrame(state.code))
     return call
@@ -139,8 +139,8 @@ const serveClient = (
   logger: Logger,
   observers: Observers,
 ): ByteReceiver => {
-  const state: PeerState = { dialect: DIALECTS[0][0], code: 0, isOpen: true, isResumed: false }
-  const watch = observers.watch && announcingHangs(observers.watch, peer, state)
+  const state: PeerState = { dialect: DIALECTS[0][0], code: 0, isOpen: true, isResumed: false, isReplayed: false }
+  const watch = observers.watch && watchOfPeer(observers.watch, peer, state)
   const library = programLibrary(opened, logger, observers.tracer, watch)
   const { arrived, run, refuseUnread } = createResponder(peer, state, library, observers)
   const frames = createFrameReader()
@@ -168,12 +168,14 @@ const serveClient = (
     const options = readFrameOptions(source.subarray(from - length, from))
     library.nameProgram(options.program)
     state.isResumed ||= options.isResumed === true
+    state.isReplayed = options.isResumed === true || options.isReplayed === true
     const step = options.isLaterPart && beginningOf(reader, source, from, to, state.dialect)
     if (step !== undefined) library.current().markLaterPart(step.session)
   }
 
   const onFrame: FrameSink = (code, source, from, to, options) => {
     if (!state.isOpen) return
+    state.isReplayed = false
     if (options > 0 && state.dialect.ofModule) takeOptions(code, source, from, to, options)
     const request = decodeInSomeDialect(reader, source, from, to, generation ?? 0, state.dialect)
     const { decoded } = request

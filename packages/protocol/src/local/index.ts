@@ -72,6 +72,7 @@ export {
   recordingPage,
   wholeRecording,
 } from './recording-methods.ts'
+export { addedCounts, mostHeld } from './profile-methods.ts'
 export type { CallCounts, Held, Interval, ProfileApi, ProgramUsage, QuotaPeak, RetrySeries } from './profile-methods.ts'
 export { emptyInterval, widerIntervals } from './intervals.ts'
 export { lacksPauses, RETRY_ATTEMPTS_MAX, type RetryAttempt } from './retry-storm.ts'

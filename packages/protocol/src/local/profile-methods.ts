@@ -17,12 +17,26 @@ const NamedCalls = t.strict({
 /** The sessions or session keys of a program. Each figure is the maximum over its processes. */
 const Held = t.strict({
   peak: t.number,
-  /** How many were still held at the end, or ended together instead of being released one by one. */
+  /** How many were still held at the end, or ended without being released. Closing a session releases its keys. */
   left: t.number,
-  /** How many of `left` accumulated between other work, if that growth lasted into the second half of the work. Otherwise 0. */
+  /** How many were held when a reset ended them. The program may have meant to release them later. */
+  atReset: t.number,
+  /** How many of these accumulated between other work, if that growth lasted into the second half of the work. Otherwise 0. */
   grown: t.number,
 })
 export type Held = t.TypeOf<typeof Held>
+
+export const mostHeld = (one: Held, other: Held): Held => ({
+  peak: Math.max(one.peak, other.peak),
+  left: Math.max(one.left, other.left),
+  atReset: Math.max(one.atReset, other.atReset),
+  grown: Math.max(one.grown, other.grown),
+})
+
+type Counts = Readonly<Record<string, number>>
+
+export const addedCounts = (one: Counts, other: Counts): Counts =>
+  Object.fromEntries(Object.keys({ ...one, ...other }).map((name) => [name, (one[name] ?? 0) + (other[name] ?? 0)]))
 
 /** The PKCS#11 calls of all processes with one name. Only successful calls count. */
 const ProgramUsage = t.strict({
@@ -40,6 +54,8 @@ const ProgramUsage = t.strict({
   afterRepeatedLogin: t.number,
   heldSessions: Held,
   heldSessionKeys: Held,
+  /** The keys without a usage attribute, by the call that created them. */
+  unusableKeys: t.record(t.string, t.number),
 })
 export type ProgramUsage = t.TypeOf<typeof ProgramUsage>
 
@@ -74,7 +90,7 @@ const CallCounts = t.strict({
   programs: t.readonlyArray(ProgramUsage),
   retries: t.readonlyArray(RetrySeries),
   quotas: t.readonlyArray(QuotaPeak),
-  /** The uses of each leniency, with the time of the first one. */
+  /** The uses of each leniency and extension, with the time of the first one. */
   leniencies: t.readonlyArray(t.strict({ name: t.string, count: t.number, atMicros: t.number })),
   /** Intervals begin at multiples of this length, which is a power of two in milliseconds. */
   intervalMicros: t.number,

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { latestRefusals } from '../../src/local/index.ts'
+import { latestRefusals, mergedCauses, probesLines, refusalSummary } from '../../src/local/index.ts'
 
 const refusal = (cause: string) => ({ client: 'AWS', call: 'kms:Decrypt', code: 'AccessDenied', cause }) as const
 
@@ -20,4 +20,37 @@ test('the number of refusals and the length of their texts are limited', (t) => 
   for (let i = 0; i < 1000; i++) add(refusal(`${i} ${'x'.repeat(10_000)}`))
   t.is(all().length, 200)
   t.regex(all().at(-1)?.cause ?? '', /^999 x{1496} …$/)
+})
+
+test('refusals that differ only in a key, handle or session have one cause', (t) => {
+  const { add, causes } = latestRefusals(() => 0)
+  for (let i = 1000; i < 1300; i++) {
+    add(refusal(`Key 'arn:aws:kms:us-east-1:000000000000:key/1234abcd-12ab-34cd-56ef-12345678${i}' does not exist`))
+    add(refusal(`Alias alias/tests/${i} is not found.`))
+    add({ ...refusal(`The key "test ${i}" has CKA_SIGN false.`), cure: `Change key-reference=0x000000000000${i}` })
+    add(refusal(`This process has no session ${i}.`))
+    add(refusal(`The volume 'vol-0123456789abc${i}' does not exist.`))
+    add(refusal(`There is no mechanism 0x0000100${i % 2}.`))
+  }
+  t.deepEqual(
+    causes().causes.map(({ count }) => count),
+    [300, 300, 300, 300, 300, 150, 150],
+  )
+})
+
+test('a summary keeps the first causes, and counts the calls that it leaves out', (t) => {
+  let now = 0
+  const [one, other] = [latestRefusals(() => (now += 1)), latestRefusals(() => (now += 1))]
+  for (let i = 0; i < 1000; i++) (i % 2 === 0 ? other : one).add(refusal(`cause ${i}\u001b`))
+  const summary = refusalSummary(mergedCauses([one.causes(), other.causes()]))
+  t.regex(summary, /^hsmlab refused 1000 calls:\n\n1\. kms:Decrypt: AccessDenied \(1 call\)\n {3}Cause: cause 0 \n/)
+  t.regex(summary, /cause 19 \n\nNot listed: 980 calls with other causes\.$/)
+})
+
+test('a summary omits probes, but not a service that did not answer', (t) => {
+  const { add, causes } = latestRefusals(() => 0)
+  add({ client: 'PKCS#11', call: 'C_SeedRandom', code: 'CKR_FUNCTION_NOT_SUPPORTED', cause: 'No seed.' })
+  t.is(refusalSummary(causes()), '')
+  t.regex(probesLines(causes()).join(), /C_SeedRandom: CKR_FUNCTION_NOT_SUPPORTED \(1 call\)/)
+  t.is(refusalSummary({ ...causes(), missing: ['No answer.'] }), 'No answer.')
 })

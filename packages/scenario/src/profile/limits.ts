@@ -18,8 +18,8 @@ const NAMES: ReadonlyArray<string> = [
   ...PER_OPERATION.map((kind) => `${kind}-per-operation`),
 ]
 
-/** Explains the first limit with an unknown name. Such a limit would always hold. */
-export const limitProblem = async (limits: ReadonlyArray<Limit>): Promise<string | undefined> => {
+/** Explains the first limit with an unknown name. Such a limit would always hold. `origin` says where the user wrote it. */
+export const limitProblem = async (limits: ReadonlyArray<Limit>, origin = '--max'): Promise<string | undefined> => {
   const ofCalls = limits.filter(({ name }) => !NAMES.includes(name))
   if (ofCalls.length === 0) return undefined
   const calls = [...PKCS11_FUNCTIONS, ...(await surroundings()).awsActions]
@@ -30,7 +30,7 @@ export const limitProblem = async (limits: ReadonlyArray<Limit>): Promise<string
     near === undefined
       ? `Name a call, such as C_Login or kms:Decrypt, or one of: ${NAMES.join(', ')}.`
       : `Did you mean ${near}?`
-  return `--max: ${unknown} is neither a figure nor a call. ${hint}`
+  return `${origin}: ${unknown} is neither a figure nor a call. ${hint}`
 }
 
 const valueOf = (name: string, { calls, programs }: Usage, warnings: ReadonlyArray<Warning>): number | undefined => {

@@ -15,7 +15,7 @@ type Run = Readonly<{
   refusals: RefusalCauses
 }>
 
-export type Measured = Omit<Usage, 'retries' | 'leniencies'> &
+export type Measured = Omit<Usage, 'retries' | 'leniencies' | 'programsOfServices'> &
   Readonly<{ verdict: 'no-warnings' | 'warnings' | 'no-calls'; warnings: ReadonlyArray<Warning> }>
 
 /** The output of `hsmlab run --profile --json`. A profile that was not recorded has no lists, so that none looks empty. */

@@ -1,11 +1,23 @@
-import { type CallCounts, type Interval, widerIntervals } from '@hsmlab/protocol/local'
+import {
+  addedCounts,
+  type CallCounts,
+  type Interval,
+  mostHeld,
+  type ProgramUsage,
+  type QuotaPeak,
+  widerIntervals,
+} from '@hsmlab/protocol/local'
 
 /** The timeline has at most this many intervals. */
 const INTERVALS_MAX = 120
 
 /** The counts of all services. Calls are sorted by their count. */
 export type Usage = Omit<CallCounts, 'intervalMicros' | 'intervals'> &
-  Readonly<{ timeline: Readonly<{ intervalMicros: number; intervals: ReadonlyArray<Interval> }> }>
+  Readonly<{
+    /** The programs as each service has counted them. `programs` has their sums by name. */
+    programsOfServices: ReadonlyArray<ProgramUsage>
+    timeline: Readonly<{ intervalMicros: number; intervals: ReadonlyArray<Interval> }>
+  }>
 
 type NamedCalls = CallCounts['calls'][number]
 
@@ -15,20 +27,35 @@ const added = (one: NamedCalls, other: NamedCalls): NamedCalls => ({
   failed: one.failed + other.failed,
   micros: one.micros + other.micros,
   microsMax: Math.max(one.microsMax, other.microsMax),
-  errors: Object.fromEntries(
-    Object.keys({ ...one.errors, ...other.errors }).map((code) => [
-      code,
-      (one.errors[code] ?? 0) + (other.errors[code] ?? 0),
-    ]),
-  ),
+  errors: addedCounts(one.errors, other.errors),
 })
 
-/** Several client proxies can report the same name. */
-const byName = <A extends Readonly<{ name: string }>>(all: ReadonlyArray<A>, add: (one: A, other: A) => A): A[] => {
+const addedUsage = (one: ProgramUsage, other: ProgramUsage): ProgramUsage => ({
+  program: one.program,
+  starts: one.starts + other.starts,
+  operations: one.operations + other.operations,
+  searches: one.searches + other.searches,
+  logins: one.logins + other.logins,
+  sessions: one.sessions + other.sessions,
+  afterRepeatedSearch: one.afterRepeatedSearch + other.afterRepeatedSearch,
+  afterRepeatedLogin: one.afterRepeatedLogin + other.afterRepeatedLogin,
+  heldSessions: mostHeld(one.heldSessions, other.heldSessions),
+  heldSessionKeys: mostHeld(one.heldSessionKeys, other.heldSessionKeys),
+  unusableKeys: addedCounts(one.unusableKeys, other.unusableKeys),
+})
+
+const shareOf = ({ peak, perSecond }: QuotaPeak): number => peak / perSecond
+
+/** Several client proxies, and several instances, can report the same name. */
+const byName = <A extends Readonly<{ name: string } | { program: string }>>(
+  all: ReadonlyArray<A>,
+  add: (one: A, other: A) => A,
+): A[] => {
   const merged = new Map<string, A>()
   for (const each of all) {
-    const before = merged.get(each.name)
-    merged.set(each.name, before === undefined ? each : add(before, each))
+    const name = 'name' in each ? each.name : each.program
+    const before = merged.get(name)
+    merged.set(name, before === undefined ? each : add(before, each))
   }
   return [...merged.values()]
 }
@@ -41,13 +68,20 @@ export const usageOf = (services: ReadonlyArray<CallCounts>, spanMicros = 0): Us
     services.flatMap((each) => each.calls),
     added,
   )
+  const programsOfServices = services.flatMap(({ programs }) => programs)
   return {
     calls: calls.sort((one, other) => other.count - one.count || other.micros - one.micros),
-    programs: services.flatMap(({ programs }) => programs),
-    retries: services.flatMap(({ retries }) => retries),
-    quotas: services
-      .flatMap(({ quotas }) => quotas)
-      .sort((one, other) => other.peak / other.perSecond - one.peak / one.perSecond),
+    programs: byName(programsOfServices, addedUsage),
+    programsOfServices,
+    retries: byName(
+      services.flatMap(({ retries }) => retries),
+      (one, other) => (other.attempts > one.attempts ? other : one),
+    ),
+    // Each instance has its own quotas.
+    quotas: byName(
+      services.flatMap(({ quotas }) => quotas),
+      (one, other) => (shareOf(other) > shareOf(one) ? other : one),
+    ).sort((one, other) => shareOf(other) - shareOf(one)),
     leniencies: byName(
       services.flatMap(({ leniencies }) => leniencies),
       (one, other) => ({

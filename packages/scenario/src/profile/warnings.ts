@@ -1,6 +1,7 @@
-import type { Leniency } from '@hsmlab/ports'
+import { EXTENSIONS, type Leniency } from '@hsmlab/ports'
 import type { Held, ProgramUsage, QuotaPeak, RetrySeries } from '@hsmlab/protocol/local'
 import { many, seconds } from '../evaluate/format.ts'
+import { EXTENSION_TEXTS } from './extension-texts.ts'
 import { LENIENCY_TEXTS } from './leniency-texts.ts'
 import type { Usage } from './usage.ts'
 
@@ -12,10 +13,12 @@ export const RULES = [
   'retry-storm',
   'kms-quota',
   'not-strict',
+  'not-on-aws',
+  'unusable-key',
 ] as const
 type Rule = (typeof RULES)[number]
 
-/** `subject` is the program, call, quota or leniency. `atMicros` is the Unix time of the evidence, if it has one. */
+/** `subject` is the program, call, quota, leniency or extension. `atMicros` is the Unix time of the evidence, if it has one. */
 export type Warning = Readonly<{ rule: Rule; subject: string; evidence: string; advice: string; atMicros?: number }>
 
 /** Fewer repetitions are no habit. The share allows for several operations in one request of a server. */
@@ -26,7 +29,7 @@ const LEAK = { grown: 20, sessions: 256, sessionKeys: 1000 }
 const NEAR_QUOTA = { share: 0.8, count: 2 }
 
 /** From "AWS CloudHSM application integration best practices", "AWS CloudHSM quotas", and "Request quotas" of AWS KMS. */
-const ADVICE: Readonly<Record<Exclude<Rule, 'not-strict'>, string>> = {
+const ADVICE: Readonly<Record<Exclude<Rule, 'not-strict' | 'not-on-aws'>, string>> = {
   'repeated-search':
     'On AWS, each search queries every HSM of the cluster. AWS recommends finding a key once at start-up, and caching its handle or key object.',
   'repeated-login':
@@ -39,6 +42,8 @@ const ADVICE: Readonly<Record<Exclude<Rule, 'not-strict'>, string>> = {
     'Immediate retries add load to a service that already fails or throttles. AWS recommends exponential backoff. Also limit the number of attempts.',
   'kms-quota':
     'KMS throttles calls beyond the quota, which all programs of an account share in a Region. AWS recommends retries with backoff, and caching data keys. You can request a higher quota, except for a key store.',
+  'unusable-key':
+    'In CloudHSM, usage attributes are false by default, except CKA_SIGN and CKA_VERIFY of a generated secret key. In SoftHSM, most are true. Set CKA_SIGN, CKA_VERIFY, CKA_ENCRYPT, CKA_DECRYPT, CKA_WRAP, CKA_UNWRAP or CKA_DERIVE in the template.',
 }
 
 const warning = (rule: keyof typeof ADVICE, subject: string, evidence: string): Warning => ({
@@ -51,10 +56,11 @@ const warning = (rule: keyof typeof ADVICE, subject: string, evidence: string): 
 const isHabit = (repeated: number, operations: number): boolean =>
   repeated >= REPEATED.count && repeated >= operations * REPEATED.share
 
-const leakText = ({ left, grown }: Held, what: string, leftMax: number): string | undefined => {
-  if (grown >= LEAK.grown)
-    return `${many(left, what)} in one process. Their number kept growing while the process worked.`
-  return left >= leftMax ? `${many(left, what)} in one process.` : undefined
+const leakText = ({ left, atReset, grown }: Held, what: string, leftMax: number): string | undefined => {
+  const count = Math.max(left, atReset)
+  const text = `${many(count, what)} in one process${atReset > left ? ' before a reset' : ''}.`
+  if (grown >= LEAK.grown) return `${text} Their number kept growing while the process worked.`
+  return count >= leftMax ? text : undefined
 }
 
 const ofProgram = (usage: ProgramUsage): ReadonlyArray<Warning> => {
@@ -62,7 +68,10 @@ const ofProgram = (usage: ProgramUsage): ReadonlyArray<Warning> => {
   const ofAll = `of its ${many(operations, 'operation')}.${starts > 1 ? ` It initialized the library ${starts} times.` : ''}`
   const sessions = leakText(usage.heldSessions, 'session', LEAK.sessions)
   const keys = leakText(usage.heldSessionKeys, 'session key', LEAK.sessionKeys)
+  const unusable = Object.entries(usage.unusableKeys).map(([call, count]) => `${many(count, 'key')} with ${call}`)
   return [
+    unusable.length > 0 &&
+      warning('unusable-key', program, `${program} created keys without a usage attribute: ${unusable.join(', ')}.`),
     isHabit(afterRepeatedSearch, operations) &&
       warning(
         'repeated-search',
@@ -74,6 +83,13 @@ const ofProgram = (usage: ProgramUsage): ReadonlyArray<Warning> => {
     sessions !== undefined && warning('session-leak', program, `${program} did not close ${sessions}`),
     keys !== undefined && warning('session-key-leak', program, `${program} did not destroy ${keys}`),
   ].filter((each) => each !== false)
+}
+
+/** A habit in one instance gets a warning even if a careful program of the same name dilutes it in the sums. */
+const ofPrograms = ({ programs, programsOfServices }: Usage): ReadonlyArray<Warning> => {
+  const all = [...programs, ...programsOfServices].flatMap(ofProgram)
+  const first = new Map(all.toReversed().map((each) => [`${each.rule} ${each.subject}`, each]))
+  return all.filter((each) => first.get(`${each.rule} ${each.subject}`) === each)
 }
 
 const ofRetries = ({ name, code, attempts, atMicros, micros, program }: RetrySeries): Warning => {
@@ -88,16 +104,17 @@ const ofQuota = ({ name, peak, perSecond, atMicros }: QuotaPeak): ReadonlyArray<
   return [{ ...warning('kms-quota', name, evidence), atMicros }]
 }
 
-const ofLeniency = ({ name, count, atMicros }: Usage['leniencies'][number]): Warning => {
-  const [what, advice] = LENIENCY_TEXTS[name as Leniency]
+const ofDifference = ({ name, count, atMicros }: Usage['leniencies'][number]): Warning => {
+  const extension = EXTENSIONS.find((each) => each === name)
+  const [what, advice] = extension === undefined ? LENIENCY_TEXTS[name as Leniency] : EXTENSION_TEXTS[extension]
   const evidence = `${what} This happened ${count === 1 ? 'once' : `${count} times`}.`
-  return { rule: 'not-strict', subject: name, evidence, advice, atMicros }
+  return { rule: extension === undefined ? 'not-strict' : 'not-on-aws', subject: name, evidence, advice, atMicros }
 }
 
 /** The warnings about a program's calls. Those that would break it on AWS come first. */
-export const warningsOf = ({ programs, retries, quotas, leniencies }: Usage): ReadonlyArray<Warning> => [
-  ...leniencies.map(ofLeniency),
-  ...programs.flatMap(ofProgram),
-  ...retries.map(ofRetries),
-  ...quotas.flatMap(ofQuota),
+export const warningsOf = (usage: Usage): ReadonlyArray<Warning> => [
+  ...usage.leniencies.map(ofDifference),
+  ...ofPrograms(usage),
+  ...usage.retries.map(ofRetries),
+  ...usage.quotas.flatMap(ofQuota),
 ]

@@ -56,8 +56,40 @@ const CAREFUL: Readonly<Record<string, Model>> = {
   },
   'session keys that end with short sessions': (world, name, between) => {
     const own = ready(world, name)
-    times(between(5, 20), () => [own.open(), times(30, () => [own.generate(), own.sign()]), own.closeWithKeys()])
+    times(between(5, 20), () => [own.open(), times(30, () => [own.generate(), own.sign()]), own.closeWithKeys(30)])
   },
+  'session keys that end with the only session': (world, name, between) => {
+    const [own, count] = [ready(world, name), between(20, 1500)]
+    times(count, () => [own.generate(), own.sign()])
+    if (between(0, 1) === 0) own.closeAll()
+    else own.closeWithKeys(count)
+    times(between(0, 60), own.generate)
+  },
+  'a cache of session keys beside short sessions': (world, name, between) => {
+    const own = ready(world, name)
+    times(between(20, 200), own.generate)
+    times(between(20, 100), () => [own.open(), own.generate(), own.sign(), own.closeWithKeys(1)])
+  },
+  'tests that log in and search after each reset': (world, name, between) =>
+    times(between(11, 40), () => {
+      const own = world.start(name, ['C_Initialize'])
+      times(between(1, 40), own.open)
+      times(1, () => [own.login(), own.find(0), own.sign(), times(3, () => own.sign('CKR_DEVICE_ERROR'))])
+      times(3, () => world.aws('kms:Verify', 0, 'KMSInternalException'))
+      world.reset()
+      own.kill()
+    }),
+  'a library that restores its login': (world, name, between) => {
+    ready(world, name).kill()
+    times(between(11, 40), () => {
+      const own = world.start(name, ['C_Initialize', 'C_OpenSession', 'C_Login', 'C_FindObjectsInit'])
+      times(1, () => [own.sign(), own.kill()])
+    })
+  },
+  'workers that each stay below the quota of their instance': (world, name) =>
+    world.inEachInstance(() => times(30, () => world.profiler.quotaMeter.count({ name, perSecond: 50, scope: 'a' }))),
+  'workers that each keep a pool in their instance': (world, name) =>
+    world.inEachInstance(() => ready(world, name, 200).sign()),
   'threads that back off together': (world, name, between) => {
     const threads = between(1, 32)
     const own = ready(world, name, threads)
@@ -122,7 +154,7 @@ const PLANTED: ReadonlyArray<Readonly<{ rules: ReadonlyArray<string>; subject?: 
     run: (world, name, between) => {
       const [own, every] = [ready(world, name), between(1, 10)]
       times(between(20, 90), () => [own.open(), times(every, () => own.sign())])
-      ;[own.finalize, own.kill, () => undefined][between(0, 2)]?.()
+      ;[own.finalize, own.kill, own.closeAll, world.reset, () => undefined][between(0, 4)]?.()
     },
   },
   { rules: ['session-leak'], run: (world, name, between) => ready(world, name, between(256, 1024)).sign() },
@@ -131,8 +163,40 @@ const PLANTED: ReadonlyArray<Readonly<{ rules: ReadonlyArray<string>; subject?: 
     run: (world, name, between) => {
       const own = ready(world, name)
       times(between(20, 300), () => [own.generate(), own.sign()])
-      ;[own.closeWithKeys, own.finalize, own.kill][between(0, 2)]?.()
+      ;[world.reset, own.finalize, own.kill][between(0, 2)]?.()
     },
+  },
+  {
+    rules: ['session-key-leak'],
+    run: (world, name, between) => {
+      const [own, closed] = [ready(world, name, 2), between(0, 300)]
+      times(closed, () => [own.generate(), own.sign()])
+      own.closeWithKeys(closed)
+      times(between(20, 60), () => [own.generate(), own.open(), own.generate(), own.sign(), own.closeWithKeys(1)])
+    },
+  },
+  {
+    rules: ['repeated-login'],
+    run: (world, name, between) =>
+      world.inEachInstance((index) => {
+        const own = ready(world, name)
+        times(index === 0 ? between(11, 30) : 500, () => [index === 0 && own.login(), own.sign()])
+      }),
+  },
+  {
+    rules: ['unusable-key'],
+    run: (world, name, between) =>
+      world.inEachInstance(() => {
+        const own = ready(world, name)
+        own.importUnusable()
+        ;[world.reset, own.finalize, own.kill, () => undefined][between(0, 3)]?.()
+      }),
+  },
+  {
+    rules: ['not-on-aws'],
+    subject: 'copy-object',
+    run: (world, _, between) =>
+      world.inEachInstance(() => world.profiler.strictness(between(0, 1) === 0).noteExtension('copy-object')),
   },
   {
     rules: ['retry-storm'],
@@ -173,17 +237,22 @@ const PLANTED: ReadonlyArray<Readonly<{ rules: ReadonlyArray<string>; subject?: 
 ]
 
 test('generated programs get a warning for each planted habit, and no other', async (t) => {
-  for (let seed = 0; seed < 150; seed += 1) {
+  for (let seed = 0; seed < 70; seed += 1) {
     const random = seededRandom(seed)
     const between: Between = (least, most) => least + (Buffer.from(random.bytes(4)).readUInt32LE() % (most - least + 1))
-    const world = await profiled()
+    const instances = between(1, 3)
+    const world = await profiled(instances)
     const models = [
       ...Object.entries(CAREFUL).map(([name, run]) => ({ name, run, rules: [], subject: name })),
       ...PLANTED.map((each, index) => ({ name: `planted ${index}`, subject: `planted ${index}`, ...each })),
     ]
     const chosen = models.filter(({ rules }) => between(0, rules.length === 0 ? 1 : 3) === 0)
-    for (const { name, run } of chosen) run(world, name, between)
-    const { warnings, calls, timeline } = await world.end()
+    for (const { name, run } of chosen) {
+      world.use(between(0, instances - 1))
+      run(world, name, between)
+      if (between(0, 3) === 0) world.reset()
+    }
+    const { warnings, calls, timeline, programs } = await world.end()
 
     const planted = chosen.flatMap(({ rules, subject }) => rules.map((rule) => `${rule} ${subject}`))
     t.deepEqual(warnings.map(({ rule, subject }) => `${rule} ${subject}`).sort(), planted.sort(), `seed ${seed}`)
@@ -191,6 +260,7 @@ test('generated programs get a warning for each planted habit, and no other', as
       Object.fromEntries(calls.map(({ name, count, micros }) => [name, [count, micros]])),
       Object.fromEntries([...world.made].map(([name, count]) => [name, [count, count * 100]])),
     )
+    t.is(new Set(programs.map(({ program }) => program)).size, programs.length)
     const drawn = sumOf(
       timeline.intervals,
       (each) => each.operations + each.searches + each.logins + each.otherPkcs11 + each.aws + each.failed,

@@ -1,15 +1,17 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Limit } from '@hsmlab/scenario/profile'
+import { LIMIT_EXPECTED, readLimit } from '../profile/limit-argument.ts'
 import { refusalObserver } from '../profile/run-refusals.ts'
 import { RUN_EXIT, runCommand, type RunEnd } from '../run-command.ts'
 import { servicesOption } from '../service-endpoints.ts'
 import type { Common, Context } from './context.ts'
 import { addPrivateOptions, privateOptionsOf } from './private-options.ts'
 import { REPORTS } from './scenario-commands.ts'
+import { limitsOfSettings } from './with-settings.ts'
 
 type RunFlags = Common &
-  Readonly<{ services?: ReadonlyArray<string>; profile?: true; max?: ReadonlyArray<Limit>; report?: string }>
+  Readonly<{ services?: ReadonlyArray<string>; profile?: boolean; max?: ReadonlyArray<Limit>; report?: string }>
 
 const RUN_HELP = `
 The command gets the variables of "hsmlab env". The instance uses free ports and
@@ -22,11 +24,13 @@ that are slow or fail on AWS. It prints the result to standard error, and writes
 profile.html and profile.json. --max can limit these figures:
   warnings    all warnings
   a rule      repeated-search, repeated-login, session-leak, session-key-leak,
-              retry-storm, kms-quota or not-strict
+              retry-storm, kms-quota, not-strict, not-on-aws or unusable-key
   calls       all calls
   a call      such as C_Login, kms:Decrypt or 'kms:*'
   a ratio     searches-per-operation, logins-per-operation or
               sessions-per-operation
+Limits can also stand in hsmlab.yaml, such as "max: { warnings: 0 }". --max
+overrides the limit of the same name.
 
 The exit code is that of the command, or 128 plus the signal that stopped it, or:
   122  the command succeeded, but a limit of --max could not be checked
@@ -41,9 +45,9 @@ Examples:
   hsmlab run --max warnings=0 --max kms:Decrypt=100 -- ./your-app`
 
 const limitArgument = (text: string, before: ReadonlyArray<Limit> = []): ReadonlyArray<Limit> => {
-  const [, name, max] = /^([\w:*-]{1,100})=(\d{1,15}(?:\.\d{1,15})?)$/.exec(text) ?? []
-  if (name !== undefined) return [...before, { name, max: Number(max) }]
-  throw new InvalidArgumentError('A name and a number, such as warnings=0 or searches-per-operation=0.1.')
+  const limit = readLimit(text)
+  if (limit === undefined) throw new InvalidArgumentError(LIMIT_EXPECTED)
+  return [...before, limit]
 }
 
 const runTyped = async (
@@ -52,11 +56,14 @@ const runTyped = async (
   typed: RunFlags,
   context: Context,
 ): Promise<RunEnd> => {
-  const { services, profile, max: limits = [], report: folder = REPORTS, json = false } = typed
+  const { services, profile, max = [], report: folder = REPORTS, json = false } = typed
   const options = await privateOptionsOf(run, context.io.environment)
   if (E.isLeft(options)) return { exit: RUN_EXIT.notStarted, problem: options.left }
   const plain = { services, warn: context.warn, launched: context.io.hostForRun }
-  if (profile === undefined)
+  const ofFile = profile === false ? E.right([]) : await limitsOfSettings(run)
+  if (E.isLeft(ofFile)) return { exit: RUN_EXIT.notStarted, problem: ofFile.left }
+  const limits = [...ofFile.right.filter(({ name }) => !max.some((each) => each.name === name)), ...max]
+  if (profile !== true && limits.length === 0)
     return runCommand(args, options.right, { ...plain, observe: refusalObserver(json, context) })
   const { profileRun } = await import('../profile/profile-run.ts')
   const observe = await profileRun({ command: args[0] ?? '', limits, folder, json }, context)
@@ -72,6 +79,7 @@ export const addRunCommands = (program: Command, context: Context): void => {
     .argument('<COMMAND...>', 'a program and its arguments')
     .option('--json', "print hsmlab's own errors, the refused calls and the profile as JSON")
     .option('--profile', 'report how the command used the HSMs and KMS')
+    .option('--no-profile', 'ignore the limits in hsmlab.yaml, which imply --profile')
     .addOption(
       new Option('--max <NAME=N>', 'fail if a figure of the profile exceeds N; repeatable')
         .argParser(limitArgument)

@@ -4,6 +4,7 @@ import type { Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, readNamedFile } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
+import type { Limit } from '@hsmlab/scenario/profile'
 
 /** Whether HSMLAB_DATA sets the data folder. All tools read that variable. */
 const namesData = ({ HSMLAB_DATA: named = '' }: Environment): boolean => named !== ''
@@ -48,6 +49,23 @@ export const withSettings = async (
   )
   for (const { option, value } of untyped) command.setOptionValueWithSource(option.attributeName(), value, 'config')
   return E.right({ file, args: untyped.flatMap(({ args }) => args) })
+}
+
+/** The limits of the profile in the settings file of `command`. */
+export const limitsOfSettings = async (command: Command): Promise<E.Either<Problem, ReadonlyArray<Limit>>> => {
+  const file = fileFor(command.getOptionValue('config') as string | boolean | undefined)
+  if (file === undefined) return E.right([])
+  const text = await readNamedFile(file, undefined, { mayBeEmpty: true })
+  if (E.isLeft(text)) return E.left({ code: 'SettingsUnreadable', message: text.left })
+  const { readLimits } = await import('../settings-file.ts')
+  const read = readLimits(file, text.right)
+  if (E.isLeft(read)) return E.left({ code: 'SettingsMalformed', message: read.left })
+  for (const { limit, origin } of read.right) {
+    const { limitProblem } = await import('@hsmlab/scenario/profile')
+    const message = await limitProblem([limit], origin)
+    if (message !== undefined) return E.left({ code: 'SettingsMalformed', message })
+  }
+  return E.right(read.right.map(({ limit }) => limit))
 }
 
 /**

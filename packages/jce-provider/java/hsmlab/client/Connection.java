@@ -35,6 +35,9 @@ final class Connection {
   private static final String LOST =
       "The underlying Provider connection was lost: Communication with the device was lost during the execution of the function.";
 
+  /** Whether this thread restores the program's state on a new connection. A profile does not count such calls. */
+  static final ThreadLocal<Boolean> REPLAYING = ThreadLocal.withInitial(() -> false);
+
   private final Wire wire;
   private final Log log;
   private final AtomicInteger lastCode = new AtomicInteger();
@@ -73,7 +76,7 @@ final class Connection {
         });
     timeouts.put(code, timeout);
     waiting.put(code, answer);
-    byte[] options = request.options.getBytes(StandardCharsets.UTF_8);
+    byte[] options = (request.options.isEmpty() && REPLAYING.get() ? "replayed" : request.options).getBytes(StandardCharsets.UTF_8);
     ByteBuffer buffer = ByteBuffer.allocate(HEADER_SIZE + options.length + body.length);
     byte[] frame = buffer.putInt(code).putInt(options.length).putInt(body.length).put(options).put(body).array();
     if (request.call == Call.LOGOUT) hasLogin = false;

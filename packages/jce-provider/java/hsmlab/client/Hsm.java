@@ -48,6 +48,7 @@ public final class Hsm {
   /** Throws if hsmlab does not respond. */
   public synchronized void connect() throws IOException {
     CONNECTING.set(true);
+    Connection.REPLAYING.set(connection != null);
     try {
       connectAnywhere();
     } catch (IOException failure) {
@@ -55,6 +56,7 @@ public final class Hsm {
       throw failure;
     } finally {
       CONNECTING.set(false);
+      Connection.REPLAYING.set(false);
     }
   }
 
@@ -130,7 +132,13 @@ public final class Hsm {
 
   /** hsmlab recognises an object's handle only after a search has returned it. */
   private synchronized void renewHandles(Session session) {
-    if (hasOldHandles) session.find(new Template());
+    boolean wasReplaying = Connection.REPLAYING.get();
+    Connection.REPLAYING.set(true);
+    try {
+      if (hasOldHandles) session.find(new Template());
+    } finally {
+      Connection.REPLAYING.set(wasReplaying);
+    }
     hasOldHandles = false;
   }
 

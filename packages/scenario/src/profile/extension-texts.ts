@@ -1,0 +1,29 @@
+import type { Extension } from '@hsmlab/ports'
+
+/** What the program did, and what it must do on AWS. docs/reference/fidelity has the sources. */
+export const EXTENSION_TEXTS: Readonly<Record<Extension, readonly [evidence: string, advice: string]>> = {
+  'copy-object': [
+    'C_CopyObject succeeded because of the switch --copy-object.',
+    "CloudHSM does not have C_CopyObject. Create the key with its final attributes. In Java, use CloudHSM's JCE provider instead of the key store of SunPKCS11.",
+  ],
+  'change-key': [
+    'C_SetAttributeValue changed a key because of the switch --copy-object.',
+    "CloudHSM's C_SetAttributeValue changes only certificates. Create the key with its final attributes, or change it with CloudHSM CLI.",
+  ],
+  'own-gcm-iv': [
+    "CKM_AES_GCM used the program's IV, because p11-kit's client library cannot return the HSM's IV.",
+    "CloudHSM generates the IV, and takes none from a program. Load hsmlab's own module, pass 12 zero bytes, and read the IV from that buffer afterwards.",
+  ],
+  'ml-dsa-in-fips': [
+    'An ML-DSA key was generated or used in a FIPS cluster because of the option --ml-dsa-in-fips.',
+    'AWS has only announced ML-DSA for FIPS mode. Use a cluster in the mode NON_FIPS.',
+  ],
+  'hsm1-cluster': [
+    'A cluster of type hsm1.medium was created because of the option --allow-hsm1.',
+    'AWS no longer creates such clusters. Use hsm2m.medium.',
+  ],
+  'hsm-quota': [
+    'CreateHsm exceeded the default quota of 6 HSMs in a Region because of the option --hsm-quota.',
+    'AWS refuses that call, unless it has raised the quota of your account. Request a higher quota first.',
+  ],
+}
