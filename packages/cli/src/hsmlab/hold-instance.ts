@@ -4,7 +4,7 @@ import { type Loan, OF_ANOTHER_INSTANCE } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode } from './outcome.ts'
 import type { Context } from './program/context.ts'
-import { onlyServices } from './service-endpoints.ts'
+import { againstAwsSettings, onlyServices } from './service-endpoints.ts'
 
 const STOPPED_EARLY: Problem = {
   code: 'InstanceEnded',
@@ -26,7 +26,8 @@ export const holdInstance = async (
     process.on('SIGINT', () => isatty(0) && release())
   })
   const stale = [...OF_ANOTHER_INSTANCE].filter((name) => io.environment[name]).map((name) => ({ name, value: '' }))
-  const all = [...stale, ...onlyServices(variables, services, io.environment, warn)]
+  const own = onlyServices(variables, services, io.environment, warn)
+  const all = [...stale, ...own, ...againstAwsSettings(own, io.environment)]
   print(`${JSON.stringify(Object.fromEntries(all.map(({ name, value }) => [name, value])))}\n`)
   const isReleased = await Promise.race([released, ended])
   input.destroy()

@@ -58,3 +58,23 @@ export const onlyServices = (
     ...names.map((name) => ({ name, value: valueOf(name) ?? endpoint })),
   ]
 }
+
+/** These variables make some SDKs ignore the credentials of the instance, or send a real session token. */
+const OF_AN_ACCOUNT = ['AWS_PROFILE', 'AWS_DEFAULT_PROFILE', 'AWS_SESSION_TOKEN', 'AWS_SECURITY_TOKEN']
+
+/** Neutralizes the AWS settings of a developer's shell that would override `variables`. An empty value means unset. */
+export const againstAwsSettings = (
+  variables: ReadonlyArray<Variable>,
+  inherited: Environment,
+): ReadonlyArray<Variable> => {
+  const has = (name: string): boolean => variables.some((each) => each.name === name)
+  const overriding = [
+    ...(has(GLOBAL) ? [...SERVICES.values()].map((service) => `${GLOBAL}_${service}`) : []),
+    ...(has('AWS_ACCESS_KEY_ID') ? OF_AN_ACCOUNT : []),
+  ]
+  return [
+    ...overriding.filter((name) => inherited[name] && !has(name)).map((name) => ({ name, value: '' })),
+    // ~/.aws/config can have this setting too, and the variable overrides it.
+    { name: 'AWS_IGNORE_CONFIGURED_ENDPOINT_URLS', value: 'false' },
+  ]
+}
