@@ -89,14 +89,21 @@ static const char *path_in(const char *variable, char expanded[PATH_ROOM]) {
   return read_variable(variable, path) && (with_home(path, expanded) || copy_path(expanded, path)) ? expanded : NULL;
 }
 
+/* A copy of this library in `<data>/bound` uses that instance. It serves programs that cannot change their environment, such as a JVM. */
+static bool find_bound_data(char data[PATH_ROOM]) {
+  return find_this_library(data) && to_parent(data) && strcmp(name_in(data), "bound") == 0 && to_parent(data) && is_product(data);
+}
+
+static const char *named_data(char data[PATH_ROOM]) { return find_bound_data(data) ? data : path_in("HSMLAB_DATA", data); }
+
 static bool is_data_named(void) {
   char path[PATH_ROOM];
-  return path_in("HSMLAB_DATA", path) != NULL;
+  return named_data(path) != NULL;
 }
 
 static bool find_data(char data[PATH_ROOM]) {
   char expanded[PATH_ROOM];
-  const char *named = path_in("HSMLAB_DATA", expanded);
+  const char *named = named_data(expanded);
   return named == NULL ? find_data_here(data) : copy_path(data, named);
 }
 
@@ -123,7 +130,7 @@ static place_t find_place(char path[PATH_ROOM]) {
   char named[PATH_ROOM], data[PATH_ROOM], beside[PATH_ROOM];
   bool has_settings = find_settings(path);
   if (has_settings && check_readable(path) != 0) return NOWHERE;
-  const char *socket = path_in("HSMLAB_PKCS11_SOCKET", named);
+  const char *socket = find_bound_data(data) ? NULL : path_in("HSMLAB_PKCS11_SOCKET", named);
   if (socket != NULL) return copy_path(path, socket) ? SOCKET : NOWHERE;
   bool has_data = find_data(data);
   /* A folder that has settings but no instance belongs to a client on another host. */

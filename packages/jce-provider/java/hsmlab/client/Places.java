@@ -16,8 +16,9 @@ public final class Places {
 
   private Places() {}
 
+  /** A system property overrides the variable of the same name, because a JVM cannot change its environment. */
   private static Path variable(String name) throws IOException {
-    String value = System.getenv(name);
+    String value = System.getProperty(name, System.getenv(name));
     try {
       return value == null || value.isEmpty() ? null : UserFiles.path(value);
     } catch (InvalidPathException cause) {
