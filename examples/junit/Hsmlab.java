@@ -3,24 +3,31 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A client for hsmlab's HTTP API, configured by the environment of `hsmlab run` or `hsmlab env`. Every test starts from the same state. */
-final class Hsmlab implements BeforeEachCallback {
-  private static boolean hasCheckpoint;
-
+/**
+ * An extension for an hsmlab instance that is already running, such as a container. It reads the variables of `hsmlab env` or `hsmlab run`.
+ * Every test starts from the same state. To let JUnit start its own instances, use HsmlabExtension, as SigningTest does.
+ */
+final class Hsmlab implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback {
   private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  /** Sends JSON and returns JSON. A rejected request fails the test with its reason. */
-  String call(String method, String path, String body) throws IOException, InterruptedException {
+  private HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(System.getenv("HSMLAB_API_URL") + "/v1/" + path))
             .header("Authorization", "Bearer " + System.getenv("HSMLAB_API_TOKEN"))
             .header("Content-Type", "application/json")
             .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build();
-    HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+    return client.send(request, HttpResponse.BodyHandlers.ofString());
+  }
+
+  /** Sends JSON and returns JSON. A rejected request fails the test with its reason. */
+  String call(String method, String path, String body) throws IOException, InterruptedException {
+    HttpResponse<String> answer = send(method, path, body);
     if (answer.statusCode() != 200) throw new AssertionError(answer.body());
     return answer.body();
   }
@@ -29,9 +36,28 @@ final class Hsmlab implements BeforeEachCallback {
     call("POST", "faults", fault);
   }
 
+  /** Returns false if the instance has no checkpoint yet. */
+  private boolean reset() throws IOException, InterruptedException {
+    HttpResponse<String> answer = send("POST", "reset", "");
+    if (answer.statusCode() != 200 && !answer.body().contains("\"NoCheckpoint\"")) throw new AssertionError(answer.body());
+    return answer.statusCode() == 200;
+  }
+
+  /** An interrupted run may have left faults, which `@BeforeAll` must not see. */
+  @Override
+  public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
+    reset();
+  }
+
+  /** Only the first run on an instance takes the checkpoint. It contains the keys of the first `@BeforeAll`. */
   @Override
   public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
-    call("POST", hasCheckpoint ? "reset" : "checkpoint", "");
-    hasCheckpoint = true;
+    if (!reset()) call("POST", "checkpoint", "");
+  }
+
+  /** The checkpoint is lost when the instance stops, so the last test must not leave its keys. */
+  @Override
+  public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
+    reset();
   }
 }

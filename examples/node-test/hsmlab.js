@@ -7,6 +7,13 @@ export const hsmlab = async (method, path, body) => {
     ...(body !== undefined && { body: JSON.stringify(body) }),
   })
   const result = await answer.json()
-  if (!answer.ok) throw new Error(result.message)
+  if (!answer.ok) throw Object.assign(new Error(result.message), { code: result.code })
   return result
 }
+
+/** Only the first run on an instance takes the checkpoint. Later runs return to it, which also cleans up after an interrupted run. */
+export const startFromCheckpoint = () =>
+  hsmlab('POST', 'reset').catch((error) => {
+    if (error.code !== 'NoCheckpoint') throw error
+    return hsmlab('POST', 'checkpoint')
+  })

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
-import { beforeEach, test } from 'node:test'
+import { afterEach, test } from 'node:test'
 import { CreateKeyCommand, GenerateRandomCommand, KMSClient, ListKeysCommand } from '@aws-sdk/client-kms'
-import { hsmlab } from './hsmlab.js'
+import { hsmlab, startFromCheckpoint } from './hsmlab.js'
 
 const kms = new KMSClient({ endpoint: process.env.AWS_ENDPOINT_URL })
 
-await hsmlab('POST', 'checkpoint')
-beforeEach(() => hsmlab('POST', 'reset'))
+await startFromCheckpoint()
+afterEach(() => hsmlab('POST', 'reset'))
 
 const keys = async () => (await kms.send(new ListKeysCommand())).Keys.length
 const before = await keys()

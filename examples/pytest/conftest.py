@@ -1,4 +1,7 @@
-"""Fixtures for the hsmlab instance that `hsmlab run` or `hsmlab env` selected."""
+"""
+Fixtures for an hsmlab instance that is already running, such as a container. They read the variables of `hsmlab env` or `hsmlab run`.
+To let pytest start its own instances, use the plug-in instead: docs/guides/pytest.md.
+"""
 
 import json
 import os
@@ -8,8 +11,8 @@ import urllib.request
 import pytest
 
 
-def call(method, path, body=None):
-    """Calls hsmlab's HTTP API. A rejected request fails the test with its reason."""
+def call(method, path, body=None, allowed=()):
+    """Calls hsmlab's HTTP API. A rejected request fails the test with its reason, unless its code is allowed."""
     request = urllib.request.Request(
         f"{os.environ['HSMLAB_API_URL']}/v1/{path}",
         method=method,
@@ -20,17 +23,22 @@ def call(method, path, body=None):
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as answer:
             return json.load(answer)
     except urllib.error.HTTPError as refusal:
-        pytest.fail(json.load(refusal)["message"])
+        error = json.load(refusal)
+    if error["code"] not in allowed:
+        pytest.fail(error["message"])
+    return None
 
 
 @pytest.fixture(scope="session")
 def checkpoint():
-    """Create the keys and users that all tests share before this call."""
-    call("POST", "checkpoint")
+    """Only the first run on an instance takes the checkpoint. Later runs return to it, which also cleans up after an interrupted run."""
+    if call("POST", "reset", allowed=["NoCheckpoint"]) is None:
+        # Create the keys and users that all tests share here.
+        call("POST", "checkpoint")
 
 
 @pytest.fixture(autouse=True)
 def hsmlab(checkpoint):
-    """The API client. Every test starts from the checkpoint."""
+    """The API client. Every test starts from the checkpoint, and leaves nothing behind."""
+    yield call
     call("POST", "reset")
-    return call
