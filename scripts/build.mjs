@@ -21,6 +21,7 @@ const LIBRARIES = [
   'packages/pkcs11-module/dist/libhsmlab_pkcs11.so',
   'packages/adapter-postgres/dist/libhsmlab_postgres.so',
   'packages/jce-provider/dist/cloudhsm-jce.jar',
+  'packages/jce-provider/dist/hsmlab-junit.jar',
 ]
 
 const isPreparing = process.argv.includes('--prepare')

@@ -9,12 +9,14 @@ import com.amazonaws.cloudhsm.jce.provider.attributes.EcParams;
 import com.amazonaws.cloudhsm.jce.provider.attributes.KeyAttribute;
 import com.amazonaws.cloudhsm.jce.provider.attributes.KeyAttributesMapBuilder;
 import com.amazonaws.cloudhsm.jce.provider.attributes.KeyPairAttributesMapBuilder;
+import hsmlab.junit.HsmlabExtension;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.Security;
 import java.security.Signature;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The provider logs in with HSM_USER and HSM_PASSWORD. */
 class SigningTest {
-  @RegisterExtension static final Hsmlab HSMLAB = new Hsmlab();
+  @RegisterExtension static final HsmlabExtension HSMLAB = new HsmlabExtension();
 
   private static final byte[] MESSAGE = {1, 2, 3};
 
@@ -64,8 +66,7 @@ class SigningTest {
   @Test
   void aFailedSignatureCanBeRepeated() throws Exception {
     KeyPair pair = newKey();
-    HSMLAB.inject("""
-        {"fault": "call", "function": "C_Sign", "error": "CKR_DEVICE_ERROR", "times": 1}""");
+    HSMLAB.inject("call", Map.of("function", "C_Sign", "error", "CKR_DEVICE_ERROR", "times", 1));
     assertThrows(ProviderException.class, () -> signsAndVerifies(pair));
     assertTrue(signsAndVerifies(pair));
   }
@@ -73,8 +74,7 @@ class SigningTest {
   @Test
   void signingGoesOnWhileAZoneIsAway() throws Exception {
     KeyPair pair = newKey();
-    HSMLAB.inject("""
-        {"fault": "kill-az", "zone": "us-east-1a"}""");
+    HSMLAB.inject("kill-az", Map.of("zone", "us-east-1a"));
     assertTrue(signsAndVerifies(pair));
   }
 }

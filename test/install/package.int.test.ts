@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { read, root } from '../support/repository.ts'
+import { filesUnder, read, root } from '../support/repository.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { findTool, hasTools } from '../support/tools.ts'
 import { installInProject, pack, signs, start, type Tarball } from './installed.ts'
@@ -27,8 +27,11 @@ test('the package contains the files that are needed at run time, and no sources
   )
   t.deepEqual(needless, [])
   for (const name of scenarios) t.true(files.includes(`chaos/${name}`), name)
-  const jar = 'packages/jce-provider/dist/cloudhsm-jce.jar'
-  t.is(files.includes(jar), findTool('cloudhsm-jce.jar') !== undefined)
+  for (const jar of ['cloudhsm-jce.jar', 'hsmlab-junit.jar']) {
+    t.is(files.includes(`packages/jce-provider/dist/${jar}`), findTool('cloudhsm-jce.jar') !== undefined, jar)
+  }
+  const plugin = filesUnder('packages/testing/pytest').filter((path) => path.endsWith('.py'))
+  for (const path of ['pyproject.toml', ...plugin]) t.true(files.includes(path), path)
   if (!hasTools(t, 'cc')) return
   const module = `packages/pkcs11-module/dist/ready-made/${process.platform}-${process.arch}/libhsmlab_pkcs11.so`
   t.true(files.includes(module), module)

@@ -101,8 +101,8 @@ const inCi = (path: string) => (): string | undefined => {
 /** Libraries of the examples in the tools folder. */
 const inTools = (path: string) => (): string | undefined => [join(TOOLS_FOLDER, path)].find((each) => existsSync(each))
 
-const findPytest = (): string | undefined =>
-  ['/usr/bin/python3'].find((python) => spawnSync(python, ['-c', 'import pytest, PyKCS11']).status === 0)
+const debianPythonWith = (modules: string) => (): string | undefined =>
+  ['/usr/bin/python3'].find((python) => spawnSync(python, ['-c', `import ${modules}`]).status === 0)
 
 /** The folders in which Terraform looks for providers ("Implied Local Mirror Directories"), and those that packagers use. */
 const PROVIDER_FOLDERS = [
@@ -157,6 +157,8 @@ const finders = {
   dockerd: () => (process.getuid?.() === 0 ? onPath('dockerd') : undefined),
   /** Validates `.gitlab-ci.yml` against GitLab's own schema. */
   'gitlab-ci-local': inCi('gitlab-ci-local/dist/index.js'),
+  go: () => inTools('go/bin/go')() ?? onPath('go'),
+  gradle: () => inTools('gradle/bin/gradle')() ?? onPath('gradle'),
   haproxy: inSbin('haproxy'),
   ip: inSbin('ip'),
   jarsigner: () => onPath('jarsigner'),
@@ -196,7 +198,8 @@ const finders = {
   /** The client of PostgreSQL. */
   psql: () => onPath('psql'),
   /** Debian's Python. */
-  'pytest with PyKCS11': findPytest,
+  'pytest with PyKCS11': debianPythonWith('pytest, PyKCS11'),
+  'pytest with xdist': debianPythonWith('pytest, PyKCS11, xdist, pip'),
   python3: () => onPath('python3'),
   p11tool: () => onPath('p11tool'),
   rclone: inApplications('rclone'),
@@ -256,10 +259,12 @@ const COMMANDS = [
   'losetup',
   'mkfs.ext4',
   'mount',
+  'mvn',
   'npm',
   'nsenter',
   'objdump',
   'perl',
+  'pyflakes3',
   'sbsign',
   'sqv',
   'tar',

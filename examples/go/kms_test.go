@@ -1,0 +1,56 @@
+package orders
+
+import (
+	"io"
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+)
+
+// kms sends a request as the AWS SDK does, so that this example needs no module. It returns the status and the body.
+func kms(t *testing.T, action, input string) (int, string) {
+	t.Helper()
+	request, err := http.NewRequest("POST", os.Getenv("AWS_ENDPOINT_URL"), strings.NewReader(input))
+	if err != nil {
+		t.Fatal(err)
+	}
+	request.Header.Set("Content-Type", "application/x-amz-json-1.1")
+	request.Header.Set("X-Amz-Target", "TrentService."+action)
+	// hsmlab checks signatures only with --iam.
+	scope := os.Getenv("AWS_ACCESS_KEY_ID") + "/20260101/" + os.Getenv("AWS_REGION") + "/kms/aws4_request"
+	request.Header.Set("Authorization", "AWS4-HMAC-SHA256 Credential="+scope+", SignedHeaders=host, Signature=0")
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return response.StatusCode, string(body)
+}
+
+const encrypt = `{"KeyId": "alias/hsmlab", "Plaintext": "c2VjcmV0"}`
+
+func TestEncryptionSurvivesALostZone(t *testing.T) {
+	t.Parallel()
+	hsmlab := freshCluster(t)
+	hsmlab("POST", "faults", `{"fault": "kill-az", "zone": "us-east-1a"}`)
+	if status, body := kms(t, "Encrypt", encrypt); status != http.StatusOK {
+		t.Fatal(body)
+	}
+}
+
+func TestAThrottledCallCanBeRepeated(t *testing.T) {
+	t.Parallel()
+	hsmlab := freshCluster(t)
+	hsmlab("POST", "faults", `{"fault": "aws", "action": "kms:Encrypt", "error": "ThrottlingException", "times": 1}`)
+	if _, body := kms(t, "Encrypt", encrypt); !strings.Contains(body, "ThrottlingException") {
+		t.Fatal(body)
+	}
+	if status, body := kms(t, "Encrypt", encrypt); status != http.StatusOK {
+		t.Fatal(body)
+	}
+}

@@ -1,0 +1,5 @@
+"""A pytest plug-in that gives each test a fresh simulated CloudHSM cluster. See docs/guides/pytest.md in hsmlab's manual."""
+
+from .instance import Hsmlab, HsmlabError
+
+__all__ = ["Hsmlab", "HsmlabError"]

@@ -1,0 +1,146 @@
+"""Starts `hsmlab temporary`, and calls the HTTP API of that instance."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import urllib.error
+import urllib.parse
+import urllib.request
+from datetime import timedelta
+from http.client import HTTPException
+from pathlib import Path
+from typing import Any
+
+CALL_SECONDS_MAX = 300
+STOP_SECONDS_MAX = 60
+# A dying instance closes its connections shortly before its command exits.
+EXIT_SECONDS_MAX = 2
+IS_WINDOWS = os.name == "nt"
+
+
+class HsmlabError(Exception):
+    """hsmlab did not start, did not answer, or rejected a request."""
+
+
+def find_command(root: Path, setting: list[str]) -> list[str]:
+    """Returns the configured command, else the project's installation, else the program on the PATH."""
+    if setting:
+        program = shutil.which(str(root / setting[0]) if os.path.dirname(setting[0]) else setting[0])
+        if program is None:
+            raise HsmlabError(f"hsmlab_command names {setting[0]}, which is not a program. Relative paths start at {root}.")
+        return [program, *setting[1:]]
+    name = "hsmlab.cmd" if IS_WINDOWS else "hsmlab"
+    candidates = [str(folder / "node_modules" / ".bin" / name) for folder in (root, *root.parents)]
+    for candidate in (*candidates, name):
+        program = shutil.which(candidate)
+        if program is not None:
+            return [os.path.abspath(program)]
+    raise HsmlabError(
+        f"The command hsmlab is neither in node_modules/.bin of {root} or its parents, nor on the PATH. "
+        "Install it as docs/start/install.md describes, or set hsmlab_command in pytest's configuration."
+    )
+
+
+def _millis(duration: timedelta) -> int:
+    return round(duration / timedelta(milliseconds=1))
+
+
+class Hsmlab:
+    """A temporary instance. The fixture `hsmlab` has this type."""
+
+    environment: dict[str, str]
+    """The variables of the instance, which are also in `os.environ`. An empty value means that the variable is unset."""
+
+    def __init__(self, command: list[str], options: list[str], folder: Path):
+        # A file cannot fill up as a pipe does, and this one has no name that could be left behind.
+        self._stderr = tempfile.TemporaryFile()
+        try:
+            self._process = subprocess.Popen(
+                [*command, "temporary", *options],
+                cwd=folder,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=self._stderr,
+                # Ctrl-C must not stop the instance before the fixtures have cleaned up.
+                start_new_session=not IS_WINDOWS,
+                creationflags=subprocess.CREATE_NEW_PROCESS_GROUP if IS_WINDOWS else 0,
+            )
+        except OSError as cause:
+            self._stderr.close()
+            raise HsmlabError(f"{command[0]} cannot be run: {cause}") from None
+        # The instance runs until the pipe closes, so a forked child must not keep the pipe open.
+        if hasattr(os, "register_at_fork"):
+            os.register_at_fork(after_in_child=self._process.stdin.close)
+        line = self._process.stdout.readline()
+        try:
+            self.environment = json.loads(line)
+        except ValueError:
+            raise HsmlabError(f"hsmlab did not start. {self._stop() or line.decode(errors='replace')}") from None
+
+    def __repr__(self) -> str:
+        return f"<hsmlab at {self.environment['HSMLAB_API_URL']}>"
+
+    def __call__(self, method: str, path: str, body: Any = None) -> Any:
+        """Calls the HTTP API, as in `hsmlab("GET", "status")`. Raises `HsmlabError` with the reason of a rejection."""
+        __tracebackhide__ = True
+        request = urllib.request.Request(
+            f"{self.environment['HSMLAB_API_URL']}/v1/{path}",
+            method=method,
+            data=None if body is None else json.dumps(body).encode(),
+            headers={"Authorization": f"Bearer {self.environment['HSMLAB_API_TOKEN']}", "Content-Type": "application/json"},
+        )
+        try:
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=CALL_SECONDS_MAX) as response:
+                return json.load(response)
+        except urllib.error.HTTPError as rejection:
+            with rejection:
+                message = json.load(rejection)["message"]
+        except (OSError, HTTPException) as cause:
+            message = self._why_no_answer(cause)
+        raise HsmlabError(message)
+
+    def inject(self, fault: str, *, duration: timedelta | None = None, **options: Any) -> str:
+        """Injects a fault of `hsmlab chaos`, and returns its id. `--one-way` is `one_way=True`, and `--from` is `from_`."""
+        __tracebackhide__ = True
+        body = {re.sub("_(.?)", lambda match: match[1].upper(), name): value for name, value in options.items()}
+        if duration is not None:
+            body["forMillis"] = _millis(duration)
+        return self("POST", "faults", {"fault": fault, **body})["id"]
+
+    def heal(self, what: str | None = None) -> None:
+        """Heals all faults, or those with this id, place or kind."""
+        __tracebackhide__ = True
+        self("DELETE", "faults" if what is None else f"faults/{urllib.parse.quote(what, safe='')}")
+
+    def forward_clock(self, duration: timedelta) -> None:
+        """Moves the simulated time forward, and returns when the work that became due is done."""
+        __tracebackhide__ = True
+        self("POST", "clock/forward", {"millis": _millis(duration)})
+
+    def _messages(self) -> str:
+        self._stderr.seek(0)
+        return self._stderr.read().decode(errors="replace").strip()
+
+    def _why_no_answer(self, cause: Exception) -> str:
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            self._process.wait(EXIT_SECONDS_MAX)
+        if self._process.returncode is None:
+            return f"hsmlab does not answer: {cause}. {self._messages()}".strip()
+        return f"hsmlab has stopped with the exit code {self._process.returncode}. {self._messages()}".strip()
+
+    def _stop(self) -> str:
+        """Stops the instance, and returns its standard error."""
+        self._process.stdin.close()
+        try:
+            self._process.wait(STOP_SECONDS_MAX)
+        except subprocess.TimeoutExpired:
+            self._process.terminate()
+        self._process.stdout.close()
+        with self._stderr:
+            return self._messages()

@@ -1,0 +1,115 @@
+"""The entry point for pytest. With --hsmlab, each process that runs tests starts one instance before it imports any of the suite."""
+
+import contextlib
+import os
+import sys
+
+import pytest
+
+from . import environment
+from .fresh_cluster import SHARED, FreshCluster
+from .instance import Hsmlab, HsmlabError, find_command
+
+INSTANCE = pytest.StashKey[Hsmlab]()
+START_FAILURE = pytest.StashKey[str]()
+# Closes everything that the plug-in has started or changed.
+CLEANUP = pytest.StashKey[contextlib.ExitStack]()
+
+# With these options, pytest runs no test and no fixture.
+LISTINGS = ["collectonly", "help", "version", "markers", "showfixtures", "show_fixtures_per_test", "setupplan", "cacheshow"]
+NOT_ENABLED = "The fixture hsmlab needs the option --hsmlab. Add this line to pytest's configuration: addopts = --hsmlab"
+
+
+def pytest_addoption(parser):
+    parser.getgroup("hsmlab").addoption("--hsmlab", action="store_true", help="give each test a fresh simulated CloudHSM cluster")
+    parser.addini("hsmlab_options", "options of the instance, as for hsmlab run", type="args")
+    parser.addini("hsmlab_command", "the command hsmlab (default: from node_modules/.bin, else from the PATH)", type="args")
+
+
+def _only_lists(options):
+    return any(getattr(options, name, None) for name in LISTINGS)
+
+
+def _command(config):
+    return find_command(config.rootpath, config.getini("hsmlab_command"))
+
+
+def _stop(instance):
+    messages = instance._stop()
+    if messages:
+        print(messages, file=sys.stderr)
+
+
+def _start(config):
+    cleanup = config.stash[CLEANUP]
+    environment.remove_placeholders()
+    try:
+        instance = Hsmlab(_command(config), config.getini("hsmlab_options"), config.rootpath)
+    except HsmlabError as error:
+        if "PYTEST_XDIST_WORKER" not in os.environ:
+            raise pytest.UsageError(str(error)) from None
+        # xdist would report a crash and start the worker again, so the collection reports the failure.
+        config.stash[START_FAILURE] = str(error)
+        cleanup.enter_context(environment.placeholders())
+        return
+    cleanup.callback(_stop, instance)
+    cleanup.enter_context(environment.applied(instance.environment))
+    config.stash[INSTANCE] = instance
+    config.pluginmanager.register(FreshCluster(instance), "hsmlab-fresh-cluster")
+
+
+def _prepare(config, options):
+    cleanup = config.stash[CLEANUP] = contextlib.ExitStack()
+    config.add_cleanup(cleanup.close)
+    cleanup.enter_context(environment.botocore_redirected())
+    has_workers = getattr(options, "numprocesses", None) or getattr(options, "tx", None)
+    if _only_lists(options) or (has_workers and "PYTEST_XDIST_WORKER" not in os.environ):
+        cleanup.enter_context(environment.placeholders())
+    else:
+        _start(config)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_load_initial_conftests(early_config):
+    if early_config.known_args_namespace.hsmlab:
+        _prepare(early_config, early_config.known_args_namespace)
+
+
+def pytest_configure(config):
+    config.addinivalue_line("markers", f"{SHARED}: hsmlab does not reset the cluster between the tests of this class or module")
+    # A conftest.py may load the plug-in, or set the option.
+    if config.option.hsmlab and CLEANUP not in config.stash:
+        _prepare(config, config.option)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_sessionstart(session):
+    """xdist decides only now whether it uses workers: with `-n auto --pdb` it does not."""
+    config = session.config
+    is_waiting = config.option.hsmlab and INSTANCE not in config.stash and START_FAILURE not in config.stash
+    if is_waiting and not _only_lists(config.option) and not config.pluginmanager.has_plugin("dsession"):
+        _start(config)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_make_collect_report(collector):
+    failure = collector.config.stash.get(START_FAILURE, None)
+    return None if failure is None else pytest.CollectReport(collector.nodeid, "failed", failure, [])
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item):
+    """Without --hsmlab, a test that wants the fixture fails before its other fixtures can call AWS."""
+    if INSTANCE in item.config.stash or _only_lists(item.config.option):
+        return
+    definitions = getattr(getattr(item, "_fixtureinfo", None), "name2fixturedefs", {}).get("hsmlab")
+    if definitions and definitions[-1].func.__module__ == __name__:
+        pytest.fail(NOT_ENABLED, pytrace=False)
+
+
+@pytest.fixture(scope="session")
+def hsmlab(pytestconfig) -> Hsmlab:
+    """The instance of this process: `inject`, `heal`, `forward_clock`, and the HTTP API as in `hsmlab("GET", "status")`."""
+    if INSTANCE not in pytestconfig.stash:
+        pytest.fail(NOT_ENABLED, pytrace=False)
+    return pytestconfig.stash[INSTANCE]
