@@ -19,7 +19,7 @@ func kms(t *testing.T, action, input string) (int, string) {
 	request.Header.Set("X-Amz-Target", "TrentService."+action)
 	// hsmlab checks signatures only with --iam.
 	scope := os.Getenv("AWS_ACCESS_KEY_ID") + "/20260101/" + os.Getenv("AWS_REGION") + "/kms/aws4_request"
-	request.Header.Set("Authorization", "AWS4-HMAC-SHA256 Credential="+scope+", SignedHeaders=host, Signature=0")
+	request.Header.Set("Authorization", "AWS4-HMAC-SHA256 Credential="+scope+", SignedHeaders=host, Signature="+strings.Repeat("0", 64))
 	response, err := http.DefaultClient.Do(request)
 	if err != nil {
 		t.Fatal(err)

@@ -37,6 +37,9 @@ class LifecycleTest {
 
   private static final String ENDPOINT = System.getProperty("aws.endpointUrl");
 
+  private static final String AUTHORIZATION =
+      "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/kms/aws4_request, SignedHeaders=host, Signature=" + "0".repeat(64);
+
   /** The faults of another test would fail this initializer. */
   private final Key shared = find("shared");
 
@@ -65,11 +68,15 @@ class LifecycleTest {
         HttpRequest.newBuilder(URI.create(ENDPOINT))
             .header("Content-Type", "application/x-amz-json-1.1")
             .header("X-Amz-Target", "TrentService.DescribeKey")
-            .header("Authorization", "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/kms/aws4_request, SignedHeaders=host, Signature=0")
+            .header("Authorization", AUTHORIZATION)
             .POST(HttpRequest.BodyPublishers.ofString("{\"KeyId\": \"" + key + "\"}"))
             .build();
     HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+  }
+
+  private static String compact(String path) {
+    return HSMLAB.call("GET", path, "").replaceAll("\\s", "");
   }
 
   @BeforeAll
@@ -100,11 +107,11 @@ class LifecycleTest {
     String id = HSMLAB.inject("kill-az", Map.of("zone", "us-east-1a"));
     HSMLAB.inject("cut", Map.of("places", List.of("us-east-1b", "us-east-1c"), "oneWay", true));
     HSMLAB.heal(id);
-    assertFalse(HSMLAB.call("GET", "faults", "").contains("\"active\":[]"));
+    assertFalse(compact("faults").contains("\"active\":[]"));
     HSMLAB.heal();
-    assertTrue(HSMLAB.call("GET", "faults", "").contains("\"active\":[]"));
+    assertTrue(compact("faults").contains("\"active\":[]"));
     HSMLAB.forwardClock(Duration.ofHours(1));
-    assertTrue(HSMLAB.call("GET", "clock", "").matches(".*\"aheadMicros\":3\\d{9}\\D.*"));
+    assertTrue(compact("clock").matches(".*\"aheadMicros\":3\\d{9}\\D.*"));
     var rejection = assertThrows(IllegalStateException.class, () -> HSMLAB.inject("kill-az", Map.of("zone", "us-east-1z")));
     assertTrue(rejection.getMessage().contains("us-east-1z"));
   }
