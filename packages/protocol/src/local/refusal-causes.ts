@@ -130,9 +130,11 @@ export const causeTitle = ({ calls, code, count }: RefusalCause): string =>
 
 /** The further lines of a cause, each with its label. */
 export const causeRows = ({ count, resource, cause, fix }: RefusalCause): ReadonlyArray<readonly [string, string]> =>
-  Object.entries({ Cause: cause, [count === 1 ? 'About' : 'First']: resource, Fix: fix }).flatMap(([label, text]) =>
-    text === undefined || text === '' ? [] : [[label, text] as const],
-  )
+  Object.entries({
+    Cause: cause,
+    About: count === 1 ? resource : resource && `${resource} (first call)`,
+    Fix: fix,
+  }).flatMap(([label, text]) => (text === undefined || text === '' ? [] : [[label, text] as const]))
 
 const withoutProbes = ({ causes }: RefusalCauses): ReadonlyArray<RefusalCause> =>
   causes.filter(({ isProbe }) => isProbe !== true)

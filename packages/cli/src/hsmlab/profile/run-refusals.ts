@@ -7,10 +7,10 @@ import type { Observer } from '../run-command.ts'
 /** The operator waits 2 s for each service. This limit applies if the instance itself is suspended. */
 const ANSWER_MILLIS_MAX = 10_000
 
-/** Matches the fixes that name a command for a running instance. */
+/** Matches the texts that name a command for a running instance. */
 const NEEDS_INSTANCE = /\b(?:hsmlab (?!run\b)[a-z]+|cloudhsm-cli|configure-[a-z]+)/
 const INSTANCE_IS_GONE =
-  'The instance of this run is removed, so the commands in these fixes work only within the command of hsmlab run. Options of hsmlab up and switches of the configure tools are also options of hsmlab run. See: hsmlab run --help'
+  'The instance of this run is gone. Put the commands of these fixes into the command that you run. Options of hsmlab up and switches of the configure tools are also options of hsmlab run.'
 
 const unknown = (why: string): RefusalCauses => ({
   causes: [],
@@ -55,7 +55,9 @@ export const runRefusals = (): RunRefusals => {
 /** The text that ends the output of a failed command. It is empty if there is nothing to report. */
 export const refusalsText = (list: RefusalCauses): string => {
   const summary = refusalSummary(list)
-  const needsInstance = list.causes.some(({ fix = '', isProbe }) => isProbe !== true && NEEDS_INSTANCE.test(fix))
+  const needsInstance = list.causes.some(
+    ({ cause, fix, isProbe }) => isProbe !== true && NEEDS_INSTANCE.test(`${cause} ${fix}`),
+  )
   const paragraphs = [summary, ...probesLines(list), needsInstance ? INSTANCE_IS_GONE : '']
   return paragraphs.map((text) => (text === '' ? '' : `\n${text}\n`)).join('')
 }

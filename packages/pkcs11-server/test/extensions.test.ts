@@ -1,0 +1,37 @@
+import test, { type ExecutionContext } from 'ava'
+import { CKM } from '@hsmlab/pkcs11'
+import { type Extension, LENIENT } from '@hsmlab/ports'
+import type { CryptokiSettings } from '../src/index.ts'
+import { attribute, code, done, generateAes, program, text } from './support/program.ts'
+
+const noting = async (t: ExecutionContext, settings: Partial<CryptokiSettings>) => {
+  const noted: Extension[] = []
+  const strictness = { ...LENIENT, noteExtension: (name: Extension) => void noted.push(name) }
+  const { p11, session } = await program(t, { ...settings, strictness })
+  return { p11, session, noted, key: await generateAes(t, p11, session) }
+}
+
+test('a successful copy or change of a key is an extension, except for the JCE provider', async (t) => {
+  for (const isJce of [false, true]) {
+    const { p11, session, key, noted } = await noting(t, { copyObject: true, isJce })
+    t.is(await code(p11.C_CopyObject(session, 0, [])), 'CKR_OBJECT_HANDLE_INVALID')
+    await done(t, p11.C_CopyObject(session, key, []))
+    await done(t, p11.C_SetAttributeValue(session, key, [attribute('CKA_ID', text('alias'))]))
+    t.deepEqual(noted, isJce ? [] : ['copy-object', 'change-key'])
+  }
+})
+
+test("encrypting with the program's own GCM IV is an extension, but decrypting with it is not", async (t) => {
+  const { p11, session, key, noted } = await noting(t, {})
+  const gcm = (fill: number) =>
+    ({
+      type: CKM.CKM_AES_GCM,
+      parameter: { _tag: 'gcm', iv: new Uint8Array(12).fill(fill), aad: text(''), tagBits: 128 },
+    }) as const
+  await done(t, p11.C_DecryptInit(session, gcm(1), key))
+  await done(t, p11.C_EncryptInit(session, { ...gcm(0), returnsParameter: true }, key))
+  await done(t, p11.C_EncryptInit(session, undefined, 0))
+  t.deepEqual(noted, [])
+  await done(t, p11.C_EncryptInit(session, gcm(1), key))
+  t.deepEqual(noted, ['own-gcm-iv'])
+})
