@@ -6,7 +6,7 @@ import { freePorts } from '../support/free-ports.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { CANARY, databaseTools, hasBytes, untilStatus } from './database-tools.ts'
 
-const shared = shareInstance(test, { permanent: true })
+const shared = shareInstance(test, { permanent: true, args: ['--allow-reset'] })
 
 const WRITE = ['CREATE TABLE t (a text)', `INSERT INTO t VALUES ('${CANARY}')`, 'CHECKPOINT', 'SELECT a FROM t']
 const READ = 'SELECT a FROM t'
@@ -39,6 +39,10 @@ test.serial('psql can use an RDS instance, except while its KMS key is disabled'
 
   const url = `owner:pass-word-1@${address}:${port}/shop`
   t.is(await sql(url, ...WRITE), CANARY)
+  t.like(await instance.hsmlab('checkpoint'), { status: 0 })
+  await sql(url, 'DELETE FROM t')
+  t.like(await instance.hsmlab('reset', '--to-checkpoint'), { status: 0 })
+  t.is(await sql(url, READ), CANARY, 'the first query after a reset succeeds')
   t.false(await hasBytes(join(instance.data, 'databases'), CANARY))
   t.regex(await sql(url, "COPY t TO '/tmp/rows'"), /must be superuser|permission denied/)
 

@@ -19,4 +19,4 @@ export { openHardwareRoots, type RootsUnavailable } from './x509/hardware-roots-
 export { createCustomerCa, signClusterCsr } from './x509/customer-ca.ts'
 export { createCa, issueServerCertificate } from './x509/server-certificate.ts'
 export { isInContainer, ownAddresses, peerAt } from './http/peers.ts'
-export { type HttpUnavailable, serveHttp } from './http/serve-http.ts'
+export { type HttpServer, type HttpUnavailable, serveHttp } from './http/serve-http.ts'

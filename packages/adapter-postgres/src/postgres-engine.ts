@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events'
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
@@ -28,10 +29,15 @@ const tried = async <A>(run: () => AsyncResult<A>): AsyncResult<A> => {
 /** The version that is fetched where the customer names no version. */
 const FETCHED_MAJOR = 18
 
+/** `isDiscarding`: the files are being thrown away, so `close` kills all programs. */
+type PostgresEnv = HasLogger & Readonly<{ isDiscarding?: (() => boolean) | undefined }>
+
 /** Servers of PostgreSQL, each with its files in a subfolder of `root`. `secret`: 32 bytes that stay the same for this folder. */
-export const postgresEngine = (env: HasLogger, root: string, secret: Uint8Array): DatabaseEngine => {
+export const postgresEngine = (env: PostgresEnv, root: string, secret: Uint8Array): DatabaseEngine => {
   const password = adminPassword(secret)
   const closing = new AbortController()
+  const discarding = new AbortController()
+  setMaxListeners(0, discarding.signal)
   const folderOf = (id: string): string => join(root, id)
 
   /** Local installations take precedence. */
@@ -56,7 +62,13 @@ export const postgresEngine = (env: HasLogger, root: string, secret: Uint8Array)
     if (E.isLeft(library)) return library
     const installation = await find(majorOf(version))
     if (E.isLeft(installation)) return installation
-    return E.right({ installation: installation.right, library: library.right, folder: folderOf(id), dataKey })
+    return E.right({
+      installation: installation.right,
+      library: library.right,
+      folder: folderOf(id),
+      dataKey,
+      discarded: discarding.signal,
+    })
   }
 
   return {
@@ -98,6 +110,9 @@ export const postgresEngine = (env: HasLogger, root: string, secret: Uint8Array)
       for (const id of unnamed) await rm(folderOf(id), { recursive: true, force: true })
       return unnamed.length
     },
-    close: () => closing.abort(),
+    close: () => {
+      closing.abort()
+      if (env.isDiscarding?.() === true) discarding.abort()
+    },
   }
 }

@@ -21,6 +21,8 @@ export type Program = Readonly<{
   folder: string
   /** 64 bytes; `undefined`: the files are plain. */
   dataKey: Uint8Array | undefined
+  /** Kills the program, because its files are thrown away. */
+  discarded?: AbortSignal | undefined
 }>
 
 export type Ended = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>
@@ -38,7 +40,7 @@ export type Running = Readonly<{
  * standard input.
  */
 export const runProgram = (
-  { installation, library, folder, dataKey }: Program,
+  { installation, library, folder, dataKey, discarded }: Program,
   name: 'initdb' | 'postgres',
   args: ReadonlyArray<string>,
   input = '',
@@ -57,6 +59,11 @@ export const runProgram = (
     stdio: ['pipe', 'pipe', 'pipe', 'pipe', ...descriptors],
   })
   for (const descriptor of descriptors) closeSync(descriptor)
+  // SIGQUIT lets PostgreSQL end its child processes and free its shared memory.
+  const kill = (): void => void child.kill('SIGQUIT')
+  if (discarded?.aborted === true) kill()
+  discarded?.addEventListener('abort', kill)
+  child.once('close', () => discarded?.removeEventListener('abort', kill))
 
   const lines: string[] = []
   const listeners: Array<(line: string) => void> = []

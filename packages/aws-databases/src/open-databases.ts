@@ -66,6 +66,10 @@ export const open = async (env: DatabasesEnv, log: Fleet['log']): Opening<Runnin
       await databases.removeUnnamed((id) => named.has(id))
     },
     start: rounds.start,
+    ready: async () => {
+      const available = [...log.state().instances.values()].filter(({ status }) => status === 'available')
+      await Promise.all(available.map(servers.idle))
+    },
     close: async () => {
       databases.close()
       await Promise.all([rounds.close(), servers.close()])

@@ -15,6 +15,15 @@ const onStopSignal = (run: () => void): void => {
   process.channel?.unref()
 }
 
+/** Long enough for a process without leftover work to exit by itself. */
+const EXIT_MILLIS = 200
+
+/** Ends a process whose instance has stopped, even if a timer or a socket is left. Its output is flushed first. */
+const exitSoon = (): void => {
+  const exit = (): void => void process.stdout.write('', () => process.stderr.write('', () => process.exit()))
+  setTimeout(exit, EXIT_MILLIS).unref()
+}
+
 const main = async (args: ReadonlyArray<string>): Promise<number> => {
   // Started first, so that the host and the command line load at the same time.
   const needsHost = args[0] === 'run' ? args.includes('--') : args[0] === 'temporary' && !process.env['HSMLAB_RUN']
@@ -34,6 +43,7 @@ const main = async (args: ReadonlyArray<string>): Promise<number> => {
   } finally {
     // The host is still running only if the arguments were refused. It has no files before its first instance.
     hostForRun?.child.kill('SIGKILL')
+    if (args[0] === 'up' || args[0] === 'join') exitSoon()
   }
 }
 

@@ -5,6 +5,7 @@ import {
   type KeySyncDelay,
   keySyncDelay,
   type CallTracker,
+  type ClientEnv,
   type ClientLog,
   type ClusterClient,
   openClientLog,
@@ -54,7 +55,8 @@ export type ClientProxyEnv = HasBus &
   HasCryptoEngine &
   HasCertificateVerifier &
   HasClientFiles &
-  MayTrace
+  MayTrace &
+  Pick<ClientEnv, 'isDiscarding'>
 
 type ClientProxyOptions = Readonly<{
   /** The controller's raw Ed25519 public key, which verifies memberships. */
@@ -63,6 +65,8 @@ type ClientProxyOptions = Readonly<{
   strictness?: Strictness | undefined
   /** Injects faults into PKCS#11 calls and records them. */
   watch?: CallWatch
+  /** Identifies the latest reset of the instance, if there was one. */
+  resetId?: Uint8Array | undefined
   /** If omitted, key uses are not counted. */
   uses?: UseCounter
   /** Called once for each start of a program. True makes that start fail. */
@@ -109,6 +113,7 @@ export interface ClientProxy {
   /** Request statistics per HSM and operation. */
   readonly operations: () => ReadonlyArray<ProxyOperation>
   readonly watch: CallWatch | undefined
+  readonly resetId: Uint8Array | undefined
   readonly lose: Cryptoki['lose']
   readonly holdCall: CallHold['set']
   readonly delayKeySync: KeySyncDelay['set']
@@ -221,6 +226,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
     traffic: () => trafficOfClients(clients.all()),
     operations: () => operationsOf(clients.all()),
     watch,
+    resetId: options.resetId,
     lose: pkcs11.lose,
     holdCall: hold.set,
     delayKeySync: syncDelay.set,

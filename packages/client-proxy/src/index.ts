@@ -1,4 +1,5 @@
 export type { RefusedCalls } from '@hsmlab/client'
+export { serverSwitch } from '@hsmlab/pkcs11-server/p11-kit'
 export { cliOrPrograms } from './cli-or-programs.ts'
 export { type ClientProxy, type ProxyOperation, startClientProxy } from './client-proxy.ts'
 export { pkcs11Server } from './pkcs11-server.ts'

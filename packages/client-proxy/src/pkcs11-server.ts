@@ -26,7 +26,7 @@ export const pkcs11Server =
       receiver = servePkcs11(
         proxy.uninitialized,
         logger,
-        { tracer, callTracker: proxy.callTracker, watch: proxy.watch },
+        { tracer, callTracker: proxy.callTracker, watch: proxy.watch, resetId: proxy.resetId },
         callLog(log),
         own,
       )(connection)

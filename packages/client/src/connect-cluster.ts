@@ -99,7 +99,8 @@ const closeCluster = async (
   events: MemberEvents,
   applications: ReadonlyArray<() => Promise<void>>,
 ) => {
-  await Promise.all(applications.map((close) => close()))
+  const closed = Promise.all(applications.map((close) => close()))
+  if (cluster.env.isDiscarding?.() !== true) await closed
   cluster.closed = true
   for (const application of cluster.applications) abandonCalls(application)
   for (const link of cluster.links) closeLink(link, events)

@@ -37,6 +37,8 @@ export type ClientEnv = HasClock &
     callTracker?: CallTracker | undefined
     /** If omitted, key uses are not counted. */
     uses?: UseCounter | undefined
+    /** True if the HSMs are being thrown away, so that a closing client need not wait for its sessions to end. */
+    isDiscarding?: (() => boolean) | undefined
     /** If omitted, no call is held. */
     hold?: CallHold | undefined
     /** If omitted, new keys are never late. */

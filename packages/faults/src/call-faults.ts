@@ -126,7 +126,7 @@ export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): C
     return true
   }
 
-  /** Healing a counting or hanging fault releases its delayed calls, so that hsmlab does not wait for them when it stops. */
+  /** Healing a counting or hanging fault releases its delayed calls. */
   const delay = async ({ latencyMillis, isCounting, hangs, waiting }: Rule): Promise<void> => {
     let end = (): void => undefined
     const healed = new Promise<void>((resolve) => (end = resolve))

@@ -4,6 +4,7 @@ import type { DeviceStorage, Disk, HasBus, HasClock, HasRandom } from '@hsmlab/p
 import {
   BACKUP_PERCENT_DEFAULT,
   type Fault,
+  type FaultName,
   type FaultState,
   type Place,
   type ServicePlace,
@@ -11,6 +12,7 @@ import {
 import { type Rng, rngOf } from './rng.ts'
 import { directoryOf, type End } from './directory.ts'
 import { type EvenShare, evenShare } from './even-share.ts'
+import { type FaultDelays, faultDelays } from './fault-delays.ts'
 import { type BusFault, faultyBus } from './faulty-bus.ts'
 import { type ClockFault, clockFaultOf, faultyClock } from './faulty-clock.ts'
 import { diskFaultOf, faultyDisk, faultyNvram } from './faulty-disk.ts'
@@ -33,6 +35,8 @@ export interface FaultyService {
   readonly disk: (disk: Disk) => Disk
   /** Closed while the service is paused: incoming connections and messages wait. */
   readonly gate: Gate
+  /** Ends all pauses and delays for good, so that a service that stops does not wait for them. Other faults stay. */
+  readonly release: () => void
 }
 
 /** The ports of a zone's hsm-node, and of each of its HSMs. */
@@ -46,6 +50,17 @@ export interface FaultyHsmNode extends FaultyService {
 
 const CALM: BusFault = { links: undefined, feedDown: false }
 const NOTHING: FaultState = { faults: [], hsms: [] }
+/** The faults that make work wait, and lose none of it. */
+const WAITS: ReadonlySet<FaultName> = new Set([
+  'pause-az',
+  'pause-hsm',
+  'pause-service',
+  'latency',
+  'bandwidth',
+  'reorder',
+  'disk-slow',
+  'slow-hsm',
+])
 
 const pauses = (fault: Fault, own: End): boolean => {
   switch (fault.fault) {
@@ -72,6 +87,8 @@ type Stand = Readonly<{
   set: (state: FaultState) => void
   ports: FaultyPorts
   gate: Gate
+  delays: FaultDelays
+  release: () => void
   /** The calls that fail during a backup. */
   backup: EvenShare
   own: () => ReadonlyArray<Fault>
@@ -80,20 +97,33 @@ type Stand = Readonly<{
 const standAt = (own: End, { bus, clock }: FaultyPorts, rng: Rng): Stand => {
   const held = gate()
   const backup = evenShare()
+  const delays = faultDelays(clock)
+  let isReleased = false
+  let latest = NOTHING
   let clockFault: ClockFault = { skewMicros: 0, frozenAtMicros: undefined }
   let busFault = CALM
   let faults: ReadonlyArray<Fault> = []
 
+  const set = (given: FaultState): void => {
+    latest = given
+    const state = isReleased ? { ...given, faults: given.faults.filter(({ fault }) => !WAITS.has(fault)) } : given
+    faults = state.faults.filter((fault) => isAt(fault, own))
+    clockFault = clockFaultOf(faults, clock, clockFault)
+    busFault = {
+      links: linksFrom(own, state.faults.filter(isLinkFault), directoryOf(state.hsms), delays, rng),
+      feedDown: state.faults.some(({ fault }) => fault === 'feed-down'),
+    }
+    backup.set(Math.max(0, ...state.faults.map((fault) => backupPercentOf(fault, own))))
+    held.set(state.faults.some((fault) => pauses(fault, own)))
+  }
+
   return {
-    set: (state) => {
-      faults = state.faults.filter((fault) => isAt(fault, own))
-      clockFault = clockFaultOf(faults, clock, clockFault)
-      busFault = {
-        links: linksFrom(own, state.faults.filter(isLinkFault), directoryOf(state.hsms), clock, rng),
-        feedDown: state.faults.some(({ fault }) => fault === 'feed-down'),
-      }
-      backup.set(Math.max(0, ...state.faults.map((fault) => backupPercentOf(fault, own))))
-      held.set(state.faults.some((fault) => pauses(fault, own)))
+    set,
+    delays,
+    release: () => {
+      isReleased = true
+      delays.release()
+      set(latest)
     },
     ports: {
       bus: faultyBus(bus, { fault: () => busFault, gate: held, clock }),
@@ -112,7 +142,8 @@ export const faultyService = (place: ServicePlace, ports: FaultyPorts & HasRando
     set: stand.set,
     ports: stand.ports,
     gate: stand.gate,
-    disk: (disk) => faultyDisk(disk, () => diskFaultOf(stand.own()), ports.clock),
+    release: stand.release,
+    disk: (disk) => faultyDisk(disk, () => diskFaultOf(stand.own()), stand.delays),
   }
 }
 
@@ -129,12 +160,14 @@ export const faultyHsmNode = (
   const service = faultyService(zone, ports)
   const stands = new Map<string, Stand>()
   let state = NOTHING
+  let isReleased = false
 
   const standOf = (hsmId: string): Stand => {
     const known = stands.get(hsmId)
     if (known !== undefined) return known
     const stand = standAt([zone, hsmId as Place], ports, rng)
     stand.set(state)
+    if (isReleased) stand.release()
     stands.set(hsmId, stand)
     return stand
   }
@@ -146,6 +179,11 @@ export const faultyHsmNode = (
       service.set(next)
       for (const stand of stands.values()) stand.set(next)
     },
+    release: () => {
+      isReleased = true
+      service.release()
+      for (const stand of stands.values()) stand.release()
+    },
     device: (hsmId, engine) => {
       const stand = standOf(hsmId)
       const late = (): number =>
@@ -156,7 +194,7 @@ export const faultyHsmNode = (
         ...stand.ports,
         random: faultyRandom(ports.random, is('repeating-random')),
         bus: disguisedBus(stand.ports.bus, is('wrong-certificate'), foreignCertificate),
-        engine: lyingEngine(slowEngine(engine, late, ports.clock), is('self-test-failure')),
+        engine: lyingEngine(slowEngine(engine, late, stand.delays), is('self-test-failure')),
         failsForBackup: stand.backup.next,
       }
     },
@@ -165,11 +203,12 @@ export const faultyHsmNode = (
       remove: storage.remove,
       home: (name) => {
         const { disk, deviceKey, ...home } = storage.home(name)
-        const fault = () => diskFaultOf(standOf(name).own())
+        const { own, delays } = standOf(name)
+        const fault = () => diskFaultOf(own())
         return {
           ...home,
-          disk: faultyDisk(disk, fault, ports.clock),
-          deviceKey: faultyNvram(deviceKey, fault, ports.clock),
+          disk: faultyDisk(disk, fault, delays),
+          deviceKey: faultyNvram(deviceKey, fault, delays),
         }
       },
     }),

@@ -3,6 +3,7 @@ import type { CallWatch, HasClock, HasRandom } from '@hsmlab/ports'
 import { type FaultState, type ProgramCallRecorder, recordingPage } from '@hsmlab/protocol/local'
 import { type Api, callFaults } from './call-faults.ts'
 import { type CallNote, callRecorder } from './call-recorder.ts'
+import { faultDelays } from './fault-delays.ts'
 import { hiddenChanges } from './hidden-changes.ts'
 import type { CallProfiler } from './profile/call-profiler.ts'
 
@@ -12,7 +13,7 @@ export type WatchedCalls = Readonly<{
   /** The remaining members are for the operator. */
   set: (state: FaultState) => void
   recorder: ProgramCallRecorder
-  /** Heals all faults for good, so that a service that stops does not wait for held calls. The profile treats this as a reset. */
+  /** Heals all faults for good, so that a service that stops does not wait for held or delayed calls. The profile treats this as a reset. */
   close: () => void
 }>
 
@@ -20,7 +21,8 @@ const unrecorded = (): void => undefined
 
 /** The faults, the recording and the profile of the calls of one API. Give it a clock without faults. */
 export const watchCalls = (api: Api, env: HasClock & HasRandom, profiler?: CallProfiler): WatchedCalls => {
-  const faults = callFaults(api, env)
+  const delays = faultDelays(env.clock)
+  const faults = callFaults(api, { random: env.random, clock: delays })
   const recorder = callRecorder(api, env.clock)
   const staleAccess = hiddenChanges(env.clock)
   let isClosed = false
@@ -52,6 +54,7 @@ export const watchCalls = (api: Api, env: HasClock & HasRandom, profiler?: CallP
       isClosed = true
       profiler?.counter()?.reset()
       faults.set({ faults: [], hsms: [] })
+      delays.release()
     },
     recorder: {
       startRecording: async () => {

@@ -55,6 +55,7 @@ export const localHsmNode = async (
   faults: HsmNodeFaults,
 ): Promise<LocalHsmNode> => {
   let hsmNode: HsmNode | undefined = await startHsmNode(env, options)
+  let isStopped = false
   const running = runningHsmLogs(() => hsmNode)
   /** Serializes all work that opens or closes logs outside a running hsm-node. */
   let turn: Promise<unknown> = Promise.resolve()
@@ -99,9 +100,10 @@ export const localHsmNode = async (
       return E.left({ code: 'HsmUnknown', message: `${hsm} does not run here.` })
     }
     if (harm.fault === 'tamper') return hsmNode.zeroizeHsm(hsm)
-    await hsmNode.crashHsm(hsm)
-    const harmed = await inTurn(() => harmOff(harm))
-    await hsmNode.restartHsm(hsm)
+    const node = hsmNode
+    await node.crashHsm(hsm)
+    const harmed = await inTurn(async () => (isStopped ? E.right(undefined) : harmOff(harm)))
+    await node.restartHsm(hsm)
     return harmed
   }
 
@@ -127,10 +129,15 @@ export const localHsmNode = async (
     },
     restart: () =>
       inTurn(async () => {
-        hsmNode ??= await startHsmNode(env, options)
+        // A restart that was under way must not outlive the stop.
+        if (!isStopped) hsmNode ??= await startHsmNode(env, options)
         return E.right({})
       }),
     descriptions: () => hsmNode?.describe() ?? [],
-    stop: () => end('stop'),
+    stop: async () => {
+      isStopped = true
+      await turn.catch(() => undefined)
+      await end('stop')
+    },
   }
 }

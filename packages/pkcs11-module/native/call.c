@@ -82,7 +82,7 @@ void begin_unnumbered(call_t *call, CK_SESSION_HANDLE session) {
   call->code = link_take(cluster < link_count() ? cluster : 0, &call->link);
   if (call->link != NULL) call->session = sessions_find(call->link->sessions, session);
   refuse_unless(call, call->session != NULL, CKR_SESSION_HANDLE_INVALID,
-                "This process has no session %lu: it was closed, or never opened. A child process opens its own sessions",
+                "This process has no session %lu: it was closed, or never opened, or hsmlab was reset. A child process opens its own sessions",
                 session);
   if (call->code == CKR_OK) call->code = resume_session(call->link, call->session);
 }
@@ -117,6 +117,9 @@ void refuse_null(call_t *call, const void *pointer, const char *what) {
 static CK_RV move(call_t *call) {
   link_t *next;
   CK_RV code = link_take(call->link->cluster, &next);
+  if (code == CKR_OK && call->session != NULL && next->sessions != call->link->sessions) {
+    code = refusal(CKR_SESSION_HANDLE_INVALID, "A reset of hsmlab has ended the session. Open a new one, and log in again");
+  }
   if (code != CKR_OK) {
     if (next != NULL) link_return(next);
     return code;

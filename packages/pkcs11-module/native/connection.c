@@ -7,8 +7,8 @@
 /* The byte that both sides send first: hsmlab's dialect of p11-kit's RPC protocol. */
 enum { GREETING = 0x48, FIRST_ROOM = 16 * 1024 };
 
-/* The code of a frame that is no response: its body is the code of a call that an injected fault holds. */
-enum { HELD_NOTICE = 0 };
+/* The code of a frame that is no response. Its body is the code of a call that an injected fault holds, or the id of the latest reset. */
+enum { NOTICE = 0, HELD_SIZE = 4, RESET_SIZE = 8 };
 
 typedef struct waiter {
   uint32_t code;
@@ -26,6 +26,7 @@ struct connection {
   /* Protects the fields below. It is released while a thread waits for data. */
   mutex_t lock;
   atomic_bool broken;
+  _Atomic uint64_t reset_id;
   bool greeted, reading;
   uint32_t last_code;
   waiter_t *waiting;
@@ -52,6 +53,8 @@ connection_t *connection_open(wire_t wire) {
 }
 
 bool connection_is_broken(connection_t *connection) { return atomic_load(&connection->broken); }
+
+uint64_t connection_reset_id(connection_t *connection) { return atomic_load(&connection->reset_id); }
 
 /* Fails all pending calls. The socket stays open, because a thread may still be reading from it. */
 static void break_locked(connection_t *connection) {
@@ -104,9 +107,10 @@ static bool deliver(connection_t *connection) {
     if (options != 0 || body > BODY_MAX) return false;
     if (connection->to - connection->from < FRAME_HEADER + (size_t)body) return true;
     connection->from += FRAME_HEADER + (size_t)body;
-    if (code == HELD_NOTICE && body == 4) {
+    if (code == NOTICE) {
       reader_t notice = { start + FRAME_HEADER, start + FRAME_HEADER + body, false };
-      waiter_t *held = find(connection, get_u32(&notice));
+      if (body == RESET_SIZE) atomic_store(&connection->reset_id, get_u64(&notice));
+      waiter_t *held = body == HELD_SIZE ? find(connection, get_u32(&notice)) : NULL;
       if (held != NULL) held->held = true;
       continue;
     }
@@ -170,15 +174,26 @@ static void wait_for_answer(connection_t *connection, waiter_t *self, int64_t de
   mutex_unlock(&connection->lock);
 }
 
-static bool begin_waiting(connection_t *connection, waiter_t *self) {
-  mutex_lock(&connection->lock);
-  /* Check for a closed connection before sending. If other threads are waiting, one of them detects the close at once. */
+/* If other threads are waiting, one of them detects a close at once. */
+static bool is_open_locked(connection_t *connection, bool (*should_read)(const wire_t *)) {
   while (connection->waiting == NULL && !connection->reading && !connection_is_broken(connection) &&
-         wire_has_news(&connection->wire)) {
+         should_read(&connection->wire)) {
     read_for_all(connection);
     wake_next_reader(connection);
   }
-  bool open = !connection_is_broken(connection);
+  return !connection_is_broken(connection);
+}
+
+bool connection_is_open(connection_t *connection) {
+  mutex_lock(&connection->lock);
+  bool open = is_open_locked(connection, wire_is_readable);
+  mutex_unlock(&connection->lock);
+  return open;
+}
+
+static bool begin_waiting(connection_t *connection, waiter_t *self) {
+  mutex_lock(&connection->lock);
+  bool open = is_open_locked(connection, wire_has_news);
   if (open) {
     self->code = connection->last_code = connection->last_code == UINT32_MAX ? 1 : connection->last_code + 1;
     self->next = connection->waiting;

@@ -18,6 +18,10 @@ connection_t *connection_open(wire_t wire);
 /* Marks the connection as broken and wakes all waiting threads. */
 void connection_break(connection_t *connection);
 bool connection_is_broken(connection_t *connection);
+/* Like the opposite of `connection_is_broken`, but it also asks the system whether the server has closed the socket. */
+bool connection_is_open(connection_t *connection);
+/* The id of the instance's latest reset, or 0 if there was none. The server sends it before its first response. */
+uint64_t connection_reset_id(connection_t *connection);
 /* Call only when no thread uses the connection any more. */
 void connection_free(connection_t *connection);
 /* Closes only the socket. For a forked child, in which the threads that used the connection do not exist. */

@@ -109,7 +109,12 @@ static void link_free(link_t *link) {
   free(link);
 }
 
-/* Connects a new link, which takes over the sessions of `broken`. Returns NULL if no server responds. */
+static bool was_reset(const link_t *link, const link_t *broken) {
+  uint64_t id = connection_reset_id(link->connection);
+  return id != 0 && id != connection_reset_id(broken->connection);
+}
+
+/* Connects a new link, which takes over the sessions of `broken` unless a reset has ended them. Returns NULL if no server responds. */
 static link_t *link_new(size_t cluster, const link_t *broken) {
   static _Atomic uint64_t serial;
   link_t *link = calloc(1, sizeof *link);
@@ -117,11 +122,14 @@ static link_t *link_new(size_t cluster, const link_t *broken) {
   link->serial = atomic_fetch_add(&serial, 1) + 1;
   link->cluster = cluster;
   atomic_store(&link->changes, link->serial << 32);
-  link->sessions = broken == NULL ? sessions_new(cluster) : broken->sessions;
-  if (broken != NULL) sessions_share(broken->sessions);
   wire_t wire;
-  if (link->sessions != NULL && connect_to_product(cluster, &wire)) link->connection = connection_open(wire);
+  if (connect_to_product(cluster, &wire)) link->connection = connection_open(wire);
   if (link->connection != NULL && greet(link->connection, cluster, broken != NULL)) {
+    bool inherits = broken != NULL && !was_reset(link, broken);
+    link->sessions = inherits ? broken->sessions : sessions_new(cluster);
+    if (inherits) sessions_share(broken->sessions);
+  }
+  if (link->sessions != NULL) {
     atomic_store(&link->users, 1); /* The reference held by `current`. */
     return link;
   }
@@ -188,6 +196,19 @@ size_t link_count(void) { return atomic_load(&line_count); }
 CK_RV link_take(size_t cluster, link_t **link) { return take(&lines[cluster], link, false); }
 
 CK_RV link_look(size_t cluster, link_t **link) { return take(&lines[cluster], link, link_count() > 1); }
+
+CK_RV link_check_session(CK_SESSION_HANDLE session, bool *exists) {
+  link_t *link;
+  size_t cluster = sessions_cluster(session) < link_count() ? sessions_cluster(session) : 0;
+  CK_RV code = link_take(cluster, &link);
+  if (code == CKR_OK && !connection_is_open(link->connection)) {
+    link_return(link);
+    code = link_take(cluster, &link);
+  }
+  *exists = link != NULL && sessions_find(link->sessions, session) != NULL;
+  if (link != NULL) link_return(link);
+  return code;
+}
 
 /*
  * Runs in a forked child, where the threads that held locks no longer exist. The sockets belong to the parent. A link that another thread

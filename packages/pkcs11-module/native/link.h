@@ -15,7 +15,7 @@ typedef struct {
   /* The index of the cluster in the settings. */
   size_t cluster;
   connection_t *connection;
-  /* Inherited from the previous link, if there was one. */
+  /* Inherited from the previous link, if there was one and the instance was not reset since. */
   sessions_t *sessions;
   /* Incremented by every change that may affect which Init calls succeed. */
   _Atomic uint64_t changes;
@@ -34,6 +34,8 @@ size_t link_count(void);
 CK_RV link_take(size_t cluster, link_t **link);
 /* Like `link_take`, for calls that visit all clusters. Backs off after a failed connection attempt. */
 CK_RV link_look(size_t cluster, link_t **link);
+/* Finds out whether a session has survived the resets of the instance. It reconnects if necessary, and fails like `link_take`. */
+CK_RV link_check_session(CK_SESSION_HANDLE session, bool *exists);
 void link_share(link_t *link);
 void link_return(link_t *link);
 

@@ -75,7 +75,8 @@ static CK_RV begin_operation(kind_t kind, uint32_t number, CK_SESSION_HANDLE ses
   size_t length = call.request.length - opening;
   fingerprint = mix(mix(fingerprint, key == NULL ? 0 : *key), atomic_load(&call.link->changes) * KINDS + kind);
   bool short_enough = length <= OPENING_MAX && !call.request.failed;
-  if (operation->progress == IDLE && short_enough && session_has_accepted(call.session, fingerprint)) {
+  if (operation->progress == IDLE && short_enough && session_has_accepted(call.session, fingerprint) &&
+      connection_is_open(call.link->connection)) {
     defer(operation, call.request.bytes + opening, length, new_iv_of(mechanism));
     return end(&call);
   }

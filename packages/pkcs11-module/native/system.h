@@ -109,7 +109,7 @@ bool is_own_address(const uint8_t address[4]);
 size_t stream_send(const stream_t *stream, const void *bytes, size_t length, int64_t deadline_nanos);
 /* Waits up to one second. Returns the number of bytes, 0 on timeout, or -1 if the stream has ended. */
 ptrdiff_t stream_receive(const stream_t *stream, void *bytes, size_t room);
-/* Whether `stream_receive` would not wait. Only for TCP. */
+/* Whether `stream_receive` would not wait. */
 bool stream_is_readable(const stream_t *stream);
 /* Wakes other threads that are blocked on the stream. */
 void stream_break(const stream_t *stream);

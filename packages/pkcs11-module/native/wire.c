@@ -12,6 +12,8 @@ ptrdiff_t wire_receive(const wire_t *wire, void *bytes, size_t room) {
 
 bool wire_has_news(const wire_t *wire) { return wire->tls != NULL && stream_is_readable(&wire->stream); }
 
+bool wire_is_readable(const wire_t *wire) { return stream_is_readable(&wire->stream); }
+
 void wire_close(const wire_t *wire) {
   stream_close(&wire->stream);
   if (wire->tls != NULL) tls_free(wire->tls);

@@ -18,6 +18,8 @@ ptrdiff_t wire_receive(const wire_t *wire, void *bytes, size_t room);
  * would then not know that the request was never read and is safe to retry.
  */
 bool wire_has_news(const wire_t *wire);
+/* Whether `wire_receive` would not wait, for any kind of stream. */
+bool wire_is_readable(const wire_t *wire);
 void wire_close(const wire_t *wire);
 
 #endif

@@ -4,6 +4,8 @@ export interface ByteConnection {
   readonly send: (bytes: Uint8Array) => void
   /** Sends the queued bytes, then closes. */
   readonly close: () => void
+  /** Closes both directions at once, so that the next write of the peer fails. Without it, use `close`. */
+  readonly drop?: () => void
   /** Nothing more is received until `resume`. */
   readonly pause: () => void
   readonly resume: () => void

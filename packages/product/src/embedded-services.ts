@@ -51,6 +51,8 @@ export type EmbeddedServices = Readonly<{
   controlled: Controlled
   /** Returns one client for each cluster that PKCS#11 programs see. */
   clients: () => Promise<ReadonlyArray<ClusterClient>>
+  /** Resolves when the resources that start in the background, such as databases, can be used. */
+  ready: () => Promise<unknown>
   /** Creates the resources that are missing, and resolves when programs can use them. */
   makeReady: (wanted: SetUp) => Promise<E.Either<StartFailure, ReadyMade | undefined>>
 }>
@@ -111,6 +113,9 @@ export const openEmbeddedServices = async (
     closers.push(served.right.close)
     endpoint = served.right.endpoint ?? endpoint
   }
+  closers.push(async () => {
+    for (const service of open.right.values()) service.release()
+  })
   const file = instanceFileOf(socket, endpoint, options.listen)
 
   const apis = { ...allApis(all.map((service) => service.apis)), hsmNodes }
@@ -136,5 +141,6 @@ export const openEmbeddedServices = async (
     if (E.isRight(listed) && !listed.right.problems.some(({ kind }) => kind === 'damaged')) await clients()
     return made
   }
-  return E.right({ root, file, controlled: { apis, services, metrics }, clients, makeReady })
+  const ready = () => Promise.all(all.map(async (service) => service.ready?.()))
+  return E.right({ root, file, controlled: { apis, services, metrics }, clients, ready, makeReady })
 }

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { levelFolders } from '@hsmlab/adapter-leveldb'
-import { systemClock } from '@hsmlab/adapter-node'
-import { removeInstanceFile, writeInstanceFile } from '@hsmlab/adapter-node/local'
+import { systemClock, systemRandom } from '@hsmlab/adapter-node'
+import { removeInstanceFile, serveUnixSocket, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import { callProfiler } from '@hsmlab/faults'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from './closers.ts'
@@ -11,8 +11,12 @@ import { takeDataFolder } from './instance/take-data-folder.ts'
 import { openOperatorServer } from './operator/open-operator-server.ts'
 import type { ReadyMade } from './ready-made/make-ready-made.ts'
 import { dropCheckpoint } from './reset/checkpoint-folder.ts'
+import { lastingSocket } from './reset/lasting-socket.ts'
 import { resetControl } from './reset/reset-control.ts'
 import type { StartFailure } from './start-failure.ts'
+
+/** The size that our module and the JCE provider expect. */
+const RESET_ID_BYTES = 8
 
 /** A running instance in this process. */
 export interface Embedded {
@@ -36,8 +40,9 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   const held = await takeDataFolder(options.dataDirectory)
   if (E.isLeft(held)) return held
   const ofServices: Closers = []
-  const closeServices = (): Promise<void> => closeAll(ofServices.splice(0))
-  const closers: Closers = [held.right, () => dropCheckpoint(options.dataDirectory), closeServices]
+  const closeServices = (): Promise<void> => closeAll(ofServices)
+  const programs = lastingSocket()
+  const closers: Closers = [held.right, () => dropCheckpoint(options.dataDirectory), closeServices, programs.close]
   await dropCheckpoint(options.dataDirectory)
 
   const inMemory = options.isTemporary === true ? openMemoryLogs(options.dataDirectory) : E.right(undefined)
@@ -47,11 +52,14 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
 
   let isStarting = true
   let isDiscarding = false
+  let resetId: Uint8Array | undefined
   const profiler = () => callProfiler(systemClock, () => isStarting)
   const lasting = {
     logs: memory ?? levelFolders,
     isStarting: () => isStarting,
     isDiscarding: () => isDiscarding,
+    resetId: () => resetId,
+    servePrograms: options.allowReset === true ? programs.serve : serveUnixSocket,
     profilers: { pkcs11: profiler(), aws: profiler() },
   }
   const opened = await openEmbeddedServices(options, lasting, ofServices)
@@ -109,16 +117,17 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     },
     openServices: async () => {
       isStarting = true
+      resetId = systemRandom.bytes(RESET_ID_BYTES)
       for (const listener of resetListeners) listener()
       const port = options.port || Number(new URL(file.endpoint).port)
       const next = await openEmbeddedServices({ ...options, port }, lasting, ofServices)
       if (E.isLeft(next)) return next
       current = next.right
       // Fixtures and switches are part of the checkpoint.
-      const ready = await current.makeReady({ empty: options.empty })
-      isStarting = false
-      return E.isLeft(ready) ? ready : E.right(current.controlled)
+      const remade = await current.makeReady({ empty: options.empty })
+      return E.isLeft(remade) ? remade : E.right(current.controlled)
     },
+    untilReady: (wait) => wait(current.ready()).finally(() => (isStarting = false)),
   })
   await writeInstanceFile(root, file)
   closers.push(() => removeInstanceFile(root), resets.close)

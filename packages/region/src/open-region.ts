@@ -109,6 +109,8 @@ export type Region = Readonly<{
   /** The disks of EC2 instances. */
   disk: () => Promise<Outcome<Disk>>
   metrics: MetricSource
+  /** Resolves when the available databases accept connections. Call it after `serve`. */
+  ready: () => Promise<unknown>
   close: () => Promise<void>
 }>
 
@@ -287,6 +289,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     refusals,
     disk: () => withService(services, EBS, ({ disk }) => E.right(disk)),
     metrics: counter.metrics,
+    ready: () => Promise.all(services.all().map(async ({ running }) => running.ready?.())),
     close: services.close,
   })
 }

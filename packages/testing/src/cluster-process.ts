@@ -58,7 +58,7 @@ const connect = async ({ instance, ready: dataDirectory, serve }: Started): Resu
   }
   const clusterId = status.right.clusters[0]?.clusterId ?? ''
   const ready = { clusterId, endpoint, region, dataDirectory, pkcs11Socket, pkcs11Module, variables }
-  return E.right({ instance, ready, serve: serveCalls(control.right, serve) })
+  return E.right({ instance, ready, serve: serveCalls(control.right, dataDirectory, serve) })
 }
 
 serveHost(async (given: ClusterOptions, folder): Result<Hosted<ClusterFacts>> => {

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlClient } from '@hsmlab/adapter-node/local'
+import { connectControl, type ControlClient } from '@hsmlab/adapter-node/local'
 import type { Call, CallResult } from '@hsmlab/product'
-import type { CONTROL_METHODS, WorkDone } from '@hsmlab/protocol/local'
+import type { CONTROL_METHODS, LocalError, WorkDone } from '@hsmlab/protocol/local'
 
 type Serve = (call: Call) => Promise<CallResult>
 
@@ -15,12 +15,29 @@ const forwardClock = async (control: ControlClient, params: { millis: number }):
   })
 }
 
-/** Passes each call of the test process to the operator, or to the typed clients. */
-export const serveCalls =
-  (control: ControlClient, serveClients: Serve): Serve =>
-  (call) => {
-    const { target, method, args } = call
-    if (target !== 'operator' || method === 'openClient') return serveClients(call)
-    if (method === 'clockForward') return forwardClock(control, args[0] as { millis: number })
-    return control.call(method as keyof typeof CONTROL_METHODS, args[0] as never)
+/** Passes each call of the test process to the operator, or to the typed clients. `connected` leads to the instance of `dataDirectory`. */
+export const serveCalls = (connected: ControlClient, dataDirectory: string, serveClients: Serve): Serve => {
+  let control: Promise<E.Either<LocalError, ControlClient>> = Promise.resolve(E.right(connected))
+  /** The calls in progress that a fault may hold up. */
+  let openCalls = 0
+  const reconnect = async (earlier: typeof control): typeof control => {
+    const client = await earlier
+    if (E.isRight(client)) client.right.close()
+    return connectControl(dataDirectory)
   }
+  const callOperator = async ({ method, args }: Call): Promise<CallResult> => {
+    const client = await control
+    if (E.isLeft(client)) return client
+    if (method === 'clockForward') return forwardClock(client.right, args[0] as { millis: number })
+    return client.right.call(method as keyof typeof CONTROL_METHODS, args[0] as never)
+  }
+  return (call) => {
+    const { target, method } = call
+    if (target !== 'operator' || method === 'openClient') return serveClients(call)
+    // A connection serves one call at a time, so a reset must not queue behind the calls that a test has left.
+    if (method === 'reset' && openCalls > 0) control = reconnect(control)
+    if (method === 'reset' || method === 'checkpoint') return callOperator(call)
+    openCalls += 1
+    return callOperator(call).finally(() => (openCalls -= 1))
+  }
+}

@@ -12,9 +12,11 @@ import {
   type HttpHead,
   type HttpIncoming,
   type HttpResponse,
+  inTime,
   logBug,
   type Logger,
 } from '@hsmlab/ports'
+import { systemClock } from '../clock.ts'
 import type { TlsIdentity } from '../local/tls-server.ts'
 import { acceptTls } from './accept-tls.ts'
 import { serveTunnel, type Tunnels } from './tunnel.ts'
@@ -43,8 +45,13 @@ export type HttpServer = Readonly<{
   /** The URL for local clients, without a trailing slash, such as `http://127.0.0.1:4580`. */
   url: string
   port: number
-  /** Finishes the requests in flight, then frees the port. */
-  close: () => Promise<void>
+  /**
+   * Closes all connections, and frees the port. A request that has arrived completely gets `graceMillis` for its response, by default a
+   * second. No time is given to a client that is still sending, or is behind with reading.
+   */
+  close: (graceMillis?: number) => Promise<void>
+  /** Resolves when the handlers of all current requests have returned. A handler may outlive its connection. */
+  idle: () => Promise<unknown>
 }>
 
 /** A slow client can hold a socket for this long, plus at most one second. */
@@ -56,6 +63,8 @@ const SLOW_CLIENTS_CHECK_MILLIS = 1000
  * header. So the timeout is far longer than the pauses in a test.
  */
 const KEEP_ALIVE_MILLIS = 3_600_000
+
+const CLOSE_GRACE_MILLIS = 1000
 
 /** Waits for data from a client. On timeout, closes the connection and rejects with `ClientGone`. */
 type WithTimeout = <A>(arriving: Promise<A>) => Promise<A>
@@ -222,12 +231,18 @@ const listening = async (server: Server, { host, port }: HttpOptions): Promise<n
   return typeof address === 'object' && address !== null ? address.port : port
 }
 
-const closed = async (server: Server, underWay: Answers, endOthers?: () => void): Promise<void> => {
+const closed = async (
+  server: Server,
+  underWay: Answers,
+  graceMillis: number,
+  endOthers?: () => void,
+): Promise<void> => {
   const free = once(server, 'close')
   server.close()
-  const asked = [...underWay].flatMap(([{ complete }, answering]) => (complete ? [answering] : []))
-  await Promise.allSettled(asked)
-  // The remaining connections have not sent a complete request.
+  const asked = [...underWay].flatMap(([{ complete, socket }, answering]) =>
+    complete && socket.writableLength === 0 ? [answering] : [],
+  )
+  await inTime(systemClock, graceMillis, Promise.allSettled(asked))
   server.closeAllConnections()
   endOthers?.()
   await free
@@ -264,7 +279,12 @@ export const serveHttp = (
       server.on('connect', serveTunnel(options.tunnels))
       const endOthers = options.tls && acceptTls(server, options.tls, millisMax)
       const port = await listening(server, options)
-      return { url: urlOf(options.host, port), port, close: () => closed(server, underWay, endOthers) }
+      return {
+        url: urlOf(options.host, port),
+        port,
+        close: (graceMillis = CLOSE_GRACE_MILLIS) => closed(server, underWay, graceMillis, endOthers),
+        idle: () => Promise.allSettled(underWay.values()),
+      }
     },
     (cause) => ({ _tag: 'HttpUnavailable', host: options.host, port: options.port, cause }),
   )

@@ -43,6 +43,7 @@ const connectionOf = (socket: Socket): ByteConnection => {
       flush()
       socket.end()
     },
+    drop: () => void socket.destroy(),
     pause: () => {
       isPausedByReceiver = true
       settle()

@@ -22,6 +22,8 @@ export interface Servers {
   readonly end: (instance: Subject, how: 'kill' | 'stop') => Promise<void>
   /** True while hsmlab shuts down. Server exits after that point must not change the status of instances. */
   readonly isClosed: () => boolean
+  /** Resolves when the queued tasks of an instance have ended. */
+  readonly idle: (subject: Subject) => Promise<void>
   readonly close: () => Promise<void>
 }
 
@@ -61,12 +63,13 @@ export const databaseServers = ({ databases, logger }: HasDatabases & HasLogger)
         await server.ended
         if (running.get(resourceId) !== server) return
         running.delete(resourceId)
-        crashed()
+        if (!isClosed) crashed()
       }
       void watch()
       return E.right(undefined)
     },
     end: ({ resourceId }, how) => end(resourceId, how),
+    idle: async ({ resourceId }) => busy.get(resourceId)?.work,
     isClosed: () => isClosed,
     close: async () => {
       isClosed = true

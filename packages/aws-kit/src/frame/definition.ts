@@ -40,6 +40,8 @@ export type RunningService = Readonly<{
   removeUnnamed?: () => Promise<void>
   /** Resumes work that a shutdown interrupted. The other services are available by then. Never called for a damaged log. */
   start?: () => void
+  /** Resolves when the resources that the state lists as usable can be used again after `start`. */
+  ready?: () => Promise<void>
   /** The frame closes the log afterwards. */
   close?: () => Promise<void>
 }>

@@ -5,6 +5,9 @@ import { clearDataFolder, isOfContainers } from '@hsmlab/product'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 
+/** `cluster.reset()` and `POST /v1/reset` have the same name as this command, and delete nothing. */
+const INSTEAD = 'To return a running instance to its checkpoint, use: hsmlab reset --to-checkpoint'
+
 const clear = async (dataDirectory: string): Promise<Outcome> => {
   try {
     const { removed, kept } = await clearDataFolder(dataDirectory)
@@ -25,10 +28,17 @@ export const reset = async (options: ChangeOptions): Promise<Outcome> => {
     return E.right(commandResult({ dataDirectory, removed: [], kept: [] }, `There is nothing in ${dataDirectory}.`))
   }
   const all = `all clusters, users, keys, backups and logs in ${dataDirectory}`
-  const texts = { question: `Remove ${all}?`, refusal: `This removes ${all}.`, declined: 'Nothing was removed.' }
-  return whileStopped(
+  const removes = `Without that option, this removes ${all}.`
+  const texts = {
+    question: `${INSTEAD}\nRemove ${all}?`,
+    refusal: `${INSTEAD}\n${removes}`,
+    declined: 'Nothing was removed.',
+  }
+  const outcome = await whileStopped(
     options,
     () => clear(dataDirectory),
     () => confirmed(options, texts),
   )
+  if (E.isRight(outcome) || outcome.left.code !== 'StillRunning') return outcome
+  return refuse('StillRunning', `${INSTEAD}\n${removes} ${outcome.left.message}`)
 }

@@ -16,6 +16,7 @@ test("reset removes all of hsmlab's files and keeps all other files", async (t) 
   t.regex(running.errors, /runs on \S+\. Stop it first: hsmlab down --data \S+, or add --stop\n$/)
   const unsure = await hsmlab(data, 'reset --stop')
   t.regex(unsure.errors, /removes all clusters, users, keys, backups and logs in \S+\. Add --yes/)
+  for (const { errors } of [running, unsure]) t.regex(errors, /^hsmlab: [^\n]*hsmlab reset --to-checkpoint\n/)
   t.regex((await hsmlab(data, 'reset --stop', { answer: 'no' })).errors, /Nothing was removed/)
   t.is((await hsmlab(data, 'status')).code, 0)
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { LOCAL_ERROR, type LocalClient, type LocalError, type LocalMethods } from '@hsmlab/protocol/local'
 
-/** A client that connects at its first call, and again after the connection was lost. */
+/** A client that connects at its first call, and again after the connection was lost. `onLost` reports a loss during a call. */
 export const reconnecting = <Methods extends LocalMethods>(
   connect: () => Promise<E.Either<LocalError, LocalClient<Methods>>>,
   onLost: () => void,
@@ -9,6 +9,8 @@ export const reconnecting = <Methods extends LocalMethods>(
   let connected: LocalClient<Methods> | undefined
   return {
     call: async (method, params, receive) => {
+      // A reset or a restart between two commands does not fail the second one.
+      if (connected?.hasEnded?.() === true) connected = undefined
       if (connected === undefined) {
         const client = await connect()
         if (E.isLeft(client)) return client
@@ -22,6 +24,7 @@ export const reconnecting = <Methods extends LocalMethods>(
       }
       return answer
     },
+    hasEnded: () => connected?.hasEnded?.() === true,
     close: () => connected?.close(),
   }
 }

@@ -71,6 +71,7 @@ export const cliSession = (
       return E.isLeft(result) ? taken : undefined
     },
     run: async (command, given) => {
+      if (connection.hasEnded?.() === true) logins.clear()
       const checked = await checkStrictMode(given)
       if (E.isLeft(checked)) return checked
       if (textOf(given, 'cluster-id') === undefined) return command.run(context(defaultClusterId), given)

@@ -30,6 +30,12 @@ export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies'>
     awsActions: () => Promise<ReadonlyArray<string>>
   }>
 
+/** The faults of users, each with the time that it had left, and the number of the last id. */
+export type SavedFaults = Readonly<{
+  faults: ReadonlyArray<Readonly<{ id: string; fault: Fault; forMillis: number | undefined }>>
+  lastId: number
+}>
+
 /** Injects and heals faults, one request at a time. */
 export interface Chaos {
   /**
@@ -49,6 +55,10 @@ export interface Chaos {
     which: Readonly<{ id?: string; what?: string }>,
   ) => CallResult<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }>>
   readonly killed: () => Killed
+  /** The faults of a scenario end with their scenario, so they are not saved. */
+  readonly save: () => SavedFaults
+  /** Starts saved faults again under their ids. Call it before any other fault is injected. */
+  readonly restore: (saved: SavedFaults) => Promise<void>
   /** The faults that were last sent to the services. */
   readonly state: () => FaultState
   /** Stops the broadcast, and cancels the expiry timers, which would keep the process alive. */
@@ -149,6 +159,22 @@ export const startChaos = ({
 
   const viewOf = ({ cancel: _cancel, ...rest }: TrackedFault): ActiveFault => rest
 
+  const activate = async (view: ActiveFault, forMillis: number | undefined): Promise<void> => {
+    const { id, fault } = view
+    const cancel =
+      forMillis === undefined
+        ? () => undefined
+        : clock.after(
+            forMillis,
+            () => void inTurn(async () => healNow([...active.values()].filter((each) => each.id === id))),
+          )
+    const untilMicros = forMillis === undefined ? {} : { untilMicros: clock.wallMicros() + forMillis * 1000 }
+    active.set(id, { ...view, ...untilMicros, cancel })
+    if (isBroadcast(fault)) await broadcast()
+    await follow(fault)
+    keepBroadcasting()
+  }
+
   const injectNow: Chaos['inject'] = async (fault, forMillis, by) => {
     const { where, atOnce } = faultKind(fault.fault)
     if (!where.includes(runMode)) return refusal('NotPossibleHere', `${fault.fault} is not possible in ${runMode}.`)
@@ -170,20 +196,28 @@ export const startChaos = ({
     before?.cancel()
     // Services keep a fault's call count as long as the fault is broadcast. One broadcast without it resets the count.
     if (('nth' in fault || 'times' in fault) && active.delete(id)) await broadcast()
-    const sinceMicros = before?.sinceMicros ?? clock.wallMicros()
-    const cancel =
-      forMillis === undefined
-        ? () => undefined
-        : clock.after(
-            forMillis,
-            () => void inTurn(async () => healNow([...active.values()].filter((each) => each.id === id))),
-          )
-    const untilMicros = forMillis === undefined ? {} : { untilMicros: clock.wallMicros() + forMillis * 1000 }
-    active.set(id, { id, fault, sinceMicros, text, ...untilMicros, ...injector, cancel })
-    if (isBroadcast(fault)) await broadcast()
-    await follow(fault)
-    keepBroadcasting()
+    await activate({ id, fault, sinceMicros: before?.sinceMicros ?? clock.wallMicros(), text, ...injector }, forMillis)
     return E.right({ id, ...done.right })
+  }
+
+  const restoreNow = async (saved: SavedFaults): Promise<void> => {
+    lastId = saved.lastId
+    // These faults stop or restart HSMs, which the delays of the others would hold up.
+    const isEarly = ({ fault }: SavedFaults['faults'][number]): boolean =>
+      !isBroadcast(fault) || fault.fault === 'self-test-failure'
+    for (const { id, fault, forMillis } of [
+      ...saved.faults.filter(isEarly),
+      ...saved.faults.filter((each) => !isEarly(each)),
+    ]) {
+      // A fault whose HSM has been deleted is refused. It stays listed without an effect, as it was when it was saved.
+      void (await begin(fault, id))
+      await activate({ id, fault, sinceMicros: clock.wallMicros(), text: faultArguments(fault) }, forMillis)
+    }
+    for (const { id } of saved.faults) {
+      const tracked = active.get(id)
+      // Setting a key again restores the order of the list.
+      if (tracked !== undefined && active.delete(id)) active.set(id, tracked)
+    }
   }
 
   return {
@@ -191,6 +225,17 @@ export const startChaos = ({
       isClosed = true
       for (const { cancel } of active.values()) cancel()
     },
+    save: () => ({
+      lastId,
+      faults: [...active.values()]
+        .filter(({ by }) => by === undefined)
+        .map(({ id, fault, untilMicros }) => ({
+          id,
+          fault,
+          forMillis: untilMicros && Math.max(1, Math.round((untilMicros - clock.wallMicros()) / 1000)),
+        })),
+    }),
+    restore: (saved) => inTurn(() => restoreNow(saved)),
     state: () => state,
     active: () => [...active.values()].map(viewOf),
     ended: () => ended,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "../component.h"
+#include "../link.h"
 #include "host.h"
 #include "login.h"
 
@@ -52,12 +53,26 @@ static void remember(const reference_t *key, CK_OBJECT_HANDLE object) {
 }
 
 /* Takes an idle session and the key's cached object handle. Each is 0 if there is none. */
-static void take(const reference_t *key, CK_SESSION_HANDLE *session, CK_OBJECT_HANDLE *object) {
+static void take_any(const reference_t *key, CK_SESSION_HANDLE *session, CK_OBJECT_HANDLE *object) {
   mutex_lock(&lock);
   const known_t *found = find_known(key);
   *object = found == NULL ? 0 : found->object;
   *session = idle_count == 0 ? 0 : idle[--idle_count];
   mutex_unlock(&lock);
+}
+
+/* Like `take_any`, but drops the sessions that a reset has ended. Fails if hsmlab cannot be reached. */
+static CK_RV take(const reference_t *key, CK_SESSION_HANDLE *session, CK_OBJECT_HANDLE *object) {
+  for (take_any(key, session, object); *session != 0; take_any(key, session, object)) {
+    bool exists;
+    CK_RV code = link_check_session(*session, &exists);
+    if (code != CKR_OK || exists) return code;
+    login_doubt();
+    mutex_lock(&lock);
+    known_count = 0;
+    mutex_unlock(&lock);
+  }
+  return CKR_OK;
 }
 
 void hsm_return_session(CK_SESSION_HANDLE session, CK_RV last) {
@@ -138,9 +153,9 @@ size_t hsm_work(work_t work, const reference_t *key, CK_MECHANISM *mechanism, co
   task_t task = { work, mechanism, (CK_BYTE *)input, length, output, room, 0 };
   CK_SESSION_HANDLE session;
   CK_OBJECT_HANDLE object;
-  take(key, &session, &object);
+  CK_RV code = take(key, &session, &object);
   if (session == 0 && !login_open(&session, problem)) return 0;
-  CK_RV code = perform_with(session, key, object, &task);
+  if (code == CKR_OK) code = perform_with(session, key, object, &task);
   bool logged_in = code != CKR_USER_NOT_LOGGED_IN || login_again(session, problem);
   if (code == CKR_USER_NOT_LOGGED_IN && logged_in) code = perform_with(session, key, 0, &task);
   if (code != CKR_OK && logged_in) explain(reported(work == HSM_SIGN ? "C_Sign" : "C_Decrypt", code), key, problem);

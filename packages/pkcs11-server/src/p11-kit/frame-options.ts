@@ -5,7 +5,7 @@ export type FrameOptions = Readonly<{ program?: string; isLaterPart?: true; isRe
 
 const PROGRAM = 'program '
 /** Precedes the program's name if a running program connects again. */
-const RESUMED = 'resumed '
+export const RESUMED = 'resumed '
 const LATER_PART = 'later part'
 /** The client library makes the call by itself, to restore its sessions, login or handles on a new connection. */
 const REPLAYED = 'replayed'

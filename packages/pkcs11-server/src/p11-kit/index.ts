@@ -2,6 +2,7 @@ export type { CallName, RequestOf, ResponseOf } from './calls.ts'
 export { createP11KitClient, type P11KitClient } from './client.ts'
 export type { Generation } from './dialect.ts'
 export { type CallListener, servePkcs11 } from './serve.ts'
+export { serverSwitch } from './server-switch.ts'
 
 // The JCE provider duplicates these constants, and a test compares them.
 export { CKU_EXPLICIT_USER } from '../connection/session-calls.ts'

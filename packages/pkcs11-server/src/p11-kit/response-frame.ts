@@ -110,3 +110,14 @@ export const heldFrame = (code: number): Uint8Array => {
   frame.setUint32(FRAME_HEADER_SIZE, code)
   return new Uint8Array(frame.buffer)
 }
+
+/**
+ * Tells our module and JCE provider which reset was the latest. A client that knows another one does not restore its sessions and its login.
+ * Earlier releases ignore the frame, as they do with `heldFrame`.
+ */
+export const resetFrame = (resetId: Uint8Array): Uint8Array => {
+  const frame = new Uint8Array(FRAME_HEADER_SIZE + resetId.length)
+  new DataView(frame.buffer).setUint32(BODY_LENGTH_AT, resetId.length)
+  frame.set(resetId, FRAME_HEADER_SIZE)
+  return frame
+}

@@ -11,7 +11,7 @@ import { BODY_SIZE_MAX, createFrameReader, type FrameSink } from './frames.ts'
 import { programNotes } from './note-calls.ts'
 import { type ProgramLibrary, programLibrary } from './program-library.ts'
 import { LENIENCY_REPORT } from './reported-refusal.ts'
-import { errorFrame, heldFrame, responseFrame } from './response-frame.ts'
+import { errorFrame, heldFrame, resetFrame, responseFrame } from './response-frame.ts'
 import { beginningOf, decodeInSomeDialect, type RefusedRequest, type Request, withoutSettings } from './served-calls.ts'
 import { createWireReader } from './wire-reader.ts'
 import { createWireWriter } from './wire-writer.ts'
@@ -30,8 +30,8 @@ export type OwnSettings = Readonly<{
   logLine: (call: string, answer: CallResult<unknown>) => string | undefined
 }>
 
-/** `watch` injects faults into individual calls and records them. */
-type Watchers = CallWatchers & Readonly<{ watch?: CallWatch | undefined }>
+/** `watch` injects faults into individual calls and records them. `resetId` has 8 bytes, and identifies the latest reset, if any. */
+type Watchers = CallWatchers & Readonly<{ watch?: CallWatch | undefined; resetId?: Uint8Array | undefined }>
 
 /** C_GetAttributeValue can fail, and still return values. */
 const outcomeOf = (name: CallName, answer: CallResult<unknown>): CallResult<unknown> => {
@@ -177,6 +177,9 @@ const serveClient = (
     if (!state.isOpen) return
     state.isReplayed = false
     if (options > 0 && state.dialect.ofModule) takeOptions(code, source, from, to, options)
+    // p11-kit's library sends options of its own. Only the C_Initialize that `serverSwitch` repeats has ours.
+    else if (options > 0 && !library.current().isInitialized())
+      state.isResumed = readFrameOptions(source.subarray(from - options, from)).isResumed === true
     const request = decodeInSomeDialect(reader, source, from, to, generation ?? 0, state.dialect)
     const { decoded } = request
     state.dialect = request.dialect
@@ -191,6 +194,7 @@ const serveClient = (
     generation = generationOf(chunk[0] ?? 0)
     state.dialect = DIALECTS[generation][0]
     peer.send(Uint8Array.of(generation))
+    if (state.dialect.ofModule && observers.resetId !== undefined) peer.send(resetFrame(observers.resetId))
     return chunk.subarray(1)
   }
 

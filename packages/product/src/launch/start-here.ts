@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { limitedFile, pinoLogger } from '@hsmlab/adapter-node'
+import { limitedFile, pinoLogger, systemClock } from '@hsmlab/adapter-node'
 import { type Environment, packageVersion, readNamedFile } from '@hsmlab/adapter-node/local'
 import { openTracer, tracedLogger } from '@hsmlab/adapter-node/tracing'
 import type { Iam } from '@hsmlab/aws-front'
@@ -10,9 +10,10 @@ import {
   withBackupDay,
 } from '@hsmlab/controller'
 import type { ClientPlace, ClusterMode } from '@hsmlab/domain/cluster'
-import type { LogLevel } from '@hsmlab/ports'
+import { inTime, type LogLevel } from '@hsmlab/ports'
 import type { NatsAccess, Problem } from '@hsmlab/protocol/local'
 import { busRights } from '../bus-rights.ts'
+import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import type { Fixtures } from '../fixtures/fixtures-file.ts'
 import { dataFolderProblem } from '../instance/data-folder-problem.ts'
 import { logPath } from '../instance/log-path.ts'
@@ -132,6 +133,8 @@ const natsAccessOf = async ({
 
 type StartEmbedded = Parameters<typeof startEmbedded>[0]
 
+const TRACES_MILLIS_MAX = 2000
+
 /** Starts all services in this process, with tracing if it is enabled. */
 const startWatched = async (
   part: StartEmbedded,
@@ -143,7 +146,12 @@ const startWatched = async (
   if (E.isLeft(started) || tracer === undefined) return started
   const stop = async (): Promise<void> => {
     await started.right.stop()
-    await tracer.close()
+    // Spans that the collector does not take are lost.
+    await inTime(
+      systemClock,
+      TRACES_MILLIS_MAX,
+      tracer.close().catch(() => undefined),
+    )
   }
   return E.right({ ...started.right, stop })
 }
@@ -282,7 +290,12 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     return E.left({ code: started.left._tag, message: failureText(started.left, options) })
   }
   const stop = async (): Promise<void> => {
-    await started.right.stop()
+    const stopped = await inTime(
+      systemClock,
+      CLOSE_MILLIS_MAX,
+      started.right.stop().then(() => true),
+    )
+    if (stopped === undefined) common.logger.log('error', 'the services did not close in time, and are abandoned')
     await logFile.close()
   }
   return E.right({ ...started.right, stop })

@@ -77,7 +77,7 @@ export type Controlled = Pick<OperatorServerOptions, 'apis' | 'services' | 'metr
 export interface OperatorServer {
   /** The URL of the console, if there is one. */
   readonly console: string | undefined
-  readonly activeFaults: Chaos['active']
+  readonly saveFaults: Chaos['save']
   /** Releases the services. Clients stay connected, and their calls wait for `attach`. */
   readonly detach: () => void
   /** Takes control of other services. `prepare` runs before the waiting calls. */
@@ -152,7 +152,8 @@ export const openOperatorServer = async (
   // The start ends by printing these logins. This call only warms the HSMs' cache of password hashes, so a failure can be ignored.
   clusterLogins(options.apis, READY_MADE_LOGINS).catch(() => undefined)
   const switched = handlerSwitch<ControlMethods>(operator.handlers)
-  const handlers = { ...switched.handlers, ...options.resetHandlers }
+  // `down` needs no service, so it does not wait for a reset.
+  const handlers = { ...switched.handlers, ...options.resetHandlers, down: operator.handlers.down }
   const control = await listenOnUnixSocket(controlSocket, (connection) =>
     serveLocal(CONTROL_METHODS, { handlers, ended: () => undefined }, connection),
   )()
@@ -176,7 +177,7 @@ export const openOperatorServer = async (
   }
   return E.right({
     console: served?.url,
-    activeFaults: () => operator.chaos.active(),
+    saveFaults: () => operator.chaos.save(),
     detach: () => {
       switched.detach()
       operator.close()

@@ -14,8 +14,6 @@ import { hasSameFiles } from './same-files.ts'
 
 type Stage = `saved-${number}` | 'draft' | 'clearing' | 'filling' | 'old'
 
-const SETTLE_MILLIS_MAX = 10_000
-
 const pathOf = (root: string, stage: Stage): string => join(root, CHECKPOINT_FOLDER, stage)
 
 const remove = (path: string): Promise<void> => rm(path, { recursive: true, force: true, maxRetries: 5 })
@@ -26,22 +24,31 @@ const emptied = async (folder: string): Promise<string> => {
   return folder
 }
 
+/** A tool such as `configure-cli` may have created an entry again after a reset was interrupted. It is replaced. */
 const moveState = async (from: string, to: string): Promise<void> => {
   const names = (await readdir(from)).filter(isState)
-  await Promise.all(names.map((name) => system.files.rename(join(from, name), join(to, name))))
+  const move = async (name: string): Promise<void> => {
+    if (existsSync(join(to, name))) await remove(join(to, name))
+    await system.files.rename(join(from, name), join(to, name))
+  }
+  await Promise.all(names.map(move))
 }
 
 /**
  * Copies the files of a running instance. `copyRest` copies the state that is not in files: it runs at a moment when the copy is current,
- * and returns false if that moment does not suit. Resolves to false if the state keeps changing.
+ * and returns false if that moment does not suit. Resolves to false if the state still changes when `goesOn` ends.
  */
-export const writeCheckpoint = async (root: string, id: number, copyRest: () => boolean): Promise<boolean> => {
+export const writeCheckpoint = async (
+  root: string,
+  id: number,
+  copyRest: () => boolean,
+  goesOn: (passes: number) => boolean,
+): Promise<boolean> => {
   const draft = await emptied(pathOf(root, 'draft'))
-  const deadline = performance.now() + SETTLE_MILLIS_MAX
   const mirror = mirrorOf(root, draft, isState)
   const pass = async (): Promise<boolean> => (await mirror.pass()) && copyRest()
   try {
-    if (!(await passesWhile({ pass }, () => performance.now() < deadline))) return false
+    if (!(await passesWhile({ pass }, goesOn))) return false
     await system.files.rename(draft, pathOf(root, `saved-${id}`))
     return true
   } finally {
@@ -78,6 +85,10 @@ export const applyReset = async (root: string): Promise<void> => {
   await system.files.rename(pathOf(root, 'draft'), pathOf(root, 'clearing'))
   await finishReset(root)
 }
+
+/** True while a reset replaces the files, and after it was killed at that stage. */
+export const isResetUnfinished = (root: string): boolean =>
+  existsSync(pathOf(root, 'clearing')) || existsSync(pathOf(root, 'filling'))
 
 /** While the logs are in memory, most tests change no file. */
 export const hasCheckpointFiles = (root: string, id: number): boolean =>

@@ -2,9 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { LogsSnapshot, MemoryFolders } from '@hsmlab/adapter-leveldb'
 import { systemClock } from '@hsmlab/adapter-node'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
-import type { CallResult, Chaos } from '@hsmlab/operator'
-import type { Logger } from '@hsmlab/ports'
-import type { ControlMethods, Fault, LocalHandlers } from '@hsmlab/protocol/local'
+import type { CallResult, SavedFaults } from '@hsmlab/operator'
+import { inTime, type Logger } from '@hsmlab/ports'
+import type { ControlMethods, LocalHandlers } from '@hsmlab/protocol/local'
+import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import type { Controlled, OperatorServer } from '../operator/open-operator-server.ts'
 import { flushRecords } from '../saved-state/flush-records.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
@@ -19,6 +20,8 @@ type Restartable = Readonly<{
   memory: MemoryFolders | undefined
   closeServices: () => Promise<void>
   openServices: () => Promise<E.Either<StartFailure, Controlled>>
+  /** Ends the restart. `wait` gets a promise that resolves when the databases are ready. */
+  untilReady: (wait: (ready: Promise<unknown>) => Promise<boolean>) => Promise<boolean>
   requestStop: () => void
 }>
 
@@ -26,17 +29,16 @@ export interface ResetControl {
   readonly handlers: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset'>
   /** Call this when the instance is ready. */
   readonly open: (instance: Restartable) => void
-  /** Waits for the call in progress, and refuses later ones. */
+  /** Cuts the call in progress short, waits for it, and refuses later ones. */
   readonly close: () => Promise<unknown>
 }
 
-/** The faults of a checkpoint, each with the time that it had left. */
-type Faults = ReadonlyArray<Readonly<{ fault: Fault; forMillis: number | undefined }>>
 /** The part of a checkpoint that is not in files. A newer checkpoint has a greater `id`. */
-type Checkpoint = Readonly<{ id: number; faults: Faults; logs: LogsSnapshot | undefined }>
+type Checkpoint = Readonly<{ id: number; faults: SavedFaults; logs: LogsSnapshot | undefined }>
 type Done = CallResult<object>
-/** `copied`: the id of the checkpoint whose files are already copied for a reset. */
-type Work = (instance: Restartable, name: string | undefined, copied: number | undefined) => Done
+/** `copied`: the id of the checkpoint whose files are already copied for a reset. `arrivedAt`: the monotonic time of the call. */
+type Turn = Readonly<{ name: string | undefined; copied: number | undefined; arrivedAt: number }>
+type Work = (instance: Restartable, turn: Turn) => Done
 
 const NOT_ALLOWED = E.left({
   code: 'ResetNotAllowed',
@@ -54,25 +56,37 @@ const STILL_WRITING = E.left({
   message: 'The state keeps changing. Stop the programs that use hsmlab, and create the checkpoint again.',
 })
 
-/** Faults of a scenario end with their scenario, so only those of users are kept. */
-const faultsOf = ({ activeFaults }: OperatorServer): Faults =>
-  activeFaults()
-    .filter(({ by }) => by === undefined)
-    .map(({ fault, untilMicros }) => ({
-      fault,
-      forMillis: untilMicros && Math.max(1, Math.round((untilMicros - systemClock.wallMicros()) / 1000)),
-    }))
+const DATABASES_LATE = E.left({
+  code: 'DatabasesNotReady',
+  message: 'hsmlab was reset, but its databases do not accept connections yet. For the cause, see: hsmlab logs',
+})
 
-const injectAll = async (chaos: Chaos, faults: Faults): Done => {
-  for (const { fault, forMillis } of faults) {
-    const injected = await chaos.inject(fault, forMillis)
-    if (E.isLeft(injected)) return injected
+/** With `CLOSE_MILLIS_MAX`, these limits add up to the bound in docs/start/testing.md. */
+const SETTLE_MILLIS_MAX = 10_000
+const READY_MILLIS_MAX = 30_000
+/** A checkpoint that has waited for its turn still gets these passes, which suffice for an instance at rest. */
+const PASSES_MIN = 4
+
+/** Resolves to true if `work` ends in time, and before the instance begins to stop. */
+const unlessStopping = async (stopping: AbortSignal, millisMax: number, work: Promise<unknown>): Promise<boolean> => {
+  let giveUp = (): void => undefined
+  const stopped = new Promise<false>((resolve) => (giveUp = () => resolve(false)))
+  if (stopping.aborted) giveUp()
+  stopping.addEventListener('abort', giveUp)
+  try {
+    return (await inTime(systemClock, millisMax, Promise.race([work.then(() => true), stopped]))) ?? false
+  } finally {
+    stopping.removeEventListener('abort', giveUp)
   }
-  return E.right({})
 }
 
 /** An instance without services is useless, so a failure stops it. */
-const restart = async (instance: Restartable, faults: Faults, restore: () => Promise<void>): Done => {
+const restart = async (
+  instance: Restartable,
+  faults: SavedFaults,
+  restore: () => Promise<void>,
+  stopping: AbortSignal,
+): Done => {
   const { root, operator, logger } = instance
   const stop = (why: string): Awaited<Done> => {
     const message = `The reset failed, and hsmlab stops. ${why}`
@@ -82,12 +96,20 @@ const restart = async (instance: Restartable, faults: Faults, restore: () => Pro
   }
   try {
     operator.detach()
-    await instance.closeServices()
+    const closed = await inTime(
+      systemClock,
+      CLOSE_MILLIS_MAX,
+      instance.closeServices().then(() => true),
+    )
+    if (closed === undefined) return stop(`Its services did not close within ${CLOSE_MILLIS_MAX / 1000} seconds.`)
     await restore()
     const opened = await instance.openServices()
     if (E.isLeft(opened)) return stop(describeStartFailure(opened.left, root))
+    const isReady = await instance.untilReady((ready) => unlessStopping(stopping, READY_MILLIS_MAX, ready))
     logger.log('info', 'the instance was reset to its checkpoint')
-    return await operator.attach(opened.right, (chaos) => injectAll(chaos, faults))
+    await operator.attach(opened.right, (chaos) => chaos.restore(faults))
+    if (isReady) return E.right({})
+    return stopping.aborted ? NOT_READY : DATABASES_LATE
   } catch (cause) {
     return stop(systemErrorMessage(cause))
   }
@@ -98,6 +120,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
   let running: Restartable | undefined
   /** The user's checkpoint has the name `undefined`. */
   const checkpoints = new Map<string | undefined, Checkpoint>()
+  const stopping = new AbortController()
   let lastId = 0
   let last: Promise<unknown> = Promise.resolve()
   /** The id of the checkpoint whose files are copied for the next reset. */
@@ -114,33 +137,37 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     )
   }
 
-  const createCheckpoint: Work = async ({ root, operator, memory }, name) => {
-    await flushRecords(root)
+  const createCheckpoint: Work = async ({ root, operator, memory }, { name, arrivedAt }) => {
+    // The time counts from the arrival, so that any number of queued checkpoints delays a reset no longer than one does.
+    const millisLeft = (): number => arrivedAt + SETTLE_MILLIS_MAX - performance.now()
+    const goesOn = (passes: number): boolean => !stopping.signal.aborted && (passes < PASSES_MIN || millisLeft() > 0)
+    await unlessStopping(stopping.signal, millisLeft(), flushRecords(root))
     let logs: LogsSnapshot | undefined
     const copyLogs = (): boolean => memory === undefined || (logs = memory.snapshot()) !== undefined
     const id = (lastId += 1)
-    if (!(await writeCheckpoint(root, id, copyLogs))) return STILL_WRITING
-    const [earlier, created] = [checkpoints.get(name), { id, faults: faultsOf(operator), logs }]
+    if (!(await writeCheckpoint(root, id, copyLogs, goesOn))) return stopping.signal.aborted ? NOT_READY : STILL_WRITING
+    const [earlier, created] = [checkpoints.get(name), { id, faults: operator.saveFaults(), logs }]
     checkpoints.set(name, created)
     if (earlier !== undefined) await removeCheckpoint(root, earlier.id)
     prepareAhead(root, created)
     return E.right({})
   }
 
-  const reset: Work = async (instance, name, copied) => {
+  const reset: Work = async (instance, { name, copied }) => {
     const [checkpoint, ofUser] = [checkpoints.get(name), checkpoints.get(undefined)]
     if (checkpoint === undefined) return NO_CHECKPOINT
     const [{ root, memory }, { id, faults, logs }] = [instance, checkpoint]
     if (copied !== id) await prepareReset(root, id)
     let isCopyUnused = false
-    const done = await restart(instance, faults, async () => {
+    const restore = async (): Promise<void> => {
       if (logs !== undefined) await memory?.restore(logs)
       isCopyUnused = memory !== undefined && hasCheckpointFiles(root, id)
       if (!isCopyUnused) await applyReset(root)
       if (ofUser === undefined || ofUser.id <= id) return
       checkpoints.delete(undefined)
       await removeCheckpoint(root, ofUser.id)
-    })
+    }
+    const done = await restart(instance, faults, restore, stopping.signal)
     if (E.isRight(done)) prepareAhead(root, checkpoint, isCopyUnused ? id : undefined)
     return done
   }
@@ -149,11 +176,12 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     (work: Work) =>
     async ({ name }: Readonly<{ name?: string | undefined }>): Done => {
       if (!isAllowed) return NOT_ALLOWED
+      const arrivedAt = performance.now()
       const done = last
         .then(async (): Done => {
           const copied = await prepared
           prepared = Promise.resolve(undefined)
-          return running === undefined ? NOT_READY : work(running, name, copied)
+          return running === undefined ? NOT_READY : work(running, { name, copied, arrivedAt })
         })
         .catch((cause: unknown) =>
           E.left({
@@ -169,6 +197,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     open: (instance) => void (running = instance),
     close: () => {
       running = undefined
+      stopping.abort()
       return last.then(() => prepared)
     },
   }

@@ -46,6 +46,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     apis: { audit },
     auditReader,
     setFaults: faulty.set,
+    release: faulty.release,
     metrics: () => auditMetrics(sink.right),
     forOperator: operatorServer(AUDIT_METHODS, audit),
     answerRegion: answering.right(() => serverOf(AUDIT_READER_METHODS, audit)),

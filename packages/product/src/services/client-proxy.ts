@@ -51,11 +51,12 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     usesMacKey(env.engine, keys.right),
   )
   const proxy = startClientProxy(
-    { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root) },
+    { ...env, ...faulty.ports, clientFiles: clientFiles(paths.root), isDiscarding: host.isDiscarding },
     {
       controllerKey,
       strictness: profiler.strictness(options.strict === true),
       watch,
+      resetId: host.resetId?.(),
       uses: uses.counter,
       failsStart: starts.fails,
       isOwnAddress: isOfThisMachine,
@@ -88,7 +89,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     const [cli, pkcs11] = [socketAt('HSMLAB_SOCKET'), socketAt('HSMLAB_PKCS11_SOCKET')]
     const gated = (server: ByteServer): ByteServer => gatedBytes(faulty.gate, server)
     const programs = gated(pkcs11Server(proxy, env.logger, env.tracer))
-    const bytes = await serveUnixSocket(pkcs11, programs, options.isShared === true ? 'everybody' : 'owner')()
+    const { servePrograms = serveUnixSocket } = host
+    const bytes = await servePrograms(pkcs11, programs, options.isShared === true ? 'everybody' : 'owner')()
     if (E.isLeft(bytes)) return E.left({ _tag: 'SocketFailed', path: pkcs11, cause: bytes.left })
     const closers: Closers = [bytes.right.close]
     const lines = await listenOnUnixSocket(cli, gatedLines(faulty.gate, proxy.serveCli))()
@@ -99,12 +101,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       if (E.isLeft(network)) return abandon(closers, network.left)
       closers.push(network.right.close)
     }
-    return E.right({
-      close: () => {
-        releaseCalls()
-        return closeAll(closers)
-      },
-    })
+    return E.right({ close: () => closeAll(closers) })
   }
 
   return E.right({
@@ -114,6 +111,10 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     forOperator: operatorServer(PROXY_METHODS, api),
     serve,
     clients: proxy.warmUp,
+    release: () => {
+      faulty.release()
+      releaseCalls()
+    },
     close: async () => {
       profiler.refusals.keep(proxy.callTracker.latest.causes())
       await proxy.close()

@@ -84,6 +84,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const serviceOf = (controller: ControllerHandle, side: ControllerSide) => ({
     apis: { controller },
     setFaults: faulty.set,
+    release: faulty.release,
     metrics: side.metrics,
     forOperator: operatorServer(CONTROLLER_METHODS, controller),
     answerRegion: answering.right(() => serverOf(AWS_METHODS, controllerSideHandlers(env, side))),

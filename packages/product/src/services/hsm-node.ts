@@ -58,6 +58,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   return E.right({
     apis: { hsmNodes: [hsmNode] },
     setFaults: faulty.set,
+    release: faulty.release,
     metrics: () => hsmNodeMetrics(availabilityZone, hsmNode.descriptions()),
     forOperator: operatorServer(HSM_NODE_METHODS, hsmNode),
     close: hsmNode.stop,

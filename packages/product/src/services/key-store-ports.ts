@@ -7,10 +7,19 @@ import type { ControllerSide } from '@hsmlab/region'
 import { READY_MADE } from '../ready-made/facts.ts'
 import type { ServiceHost } from './open-service.ts'
 
+type KeyStorePorts = Pick<KmsEnv, 'openClient' | 'isIssuedBy' | 'readyMade'>
+type KeyStoreClients = Readonly<{ open: OpenClient; close: () => Promise<void> }>
+
 /** KMS connects to clusters like any client: over the bus, from the subnets of its network interfaces. */
-const clientOpener =
-  (env: ServiceHost['env'], ports: FaultyService['ports'], controllerKey: Uint8Array, hold: CallHold): OpenClient =>
-  ({ clusterId, trustAnchor }, places) => {
+const keyStoreClients = (
+  { env, isDiscarding }: ServiceHost,
+  ports: FaultyService['ports'],
+  controllerKey: Uint8Array,
+  hold: CallHold,
+): KeyStoreClients => {
+  const closers = new Set<() => Promise<void>>()
+  let isClosed = false
+  const open: OpenClient = ({ clusterId, trustAnchor }, places) => {
     const placed = placedBus({ ...env, ...ports }, { places, controllerKey })
     const settings = {
       servers: [],
@@ -19,28 +28,38 @@ const clientOpener =
       controllerKey,
       clusterId,
     } as const
-    const client = connectCluster({ ...env, ...ports, bus: placed.bus, hold }, settings)
-    return {
-      ...client,
-      close: async () => {
-        await client.close()
+    const client = connectCluster({ ...env, ...ports, bus: placed.bus, hold, isDiscarding }, settings)
+    let closed: Promise<void> | undefined
+    const close = (): Promise<void> =>
+      (closed ??= client.close().then(() => {
         placed.close()
-      },
-    }
+        closers.delete(close)
+      }))
+    closers.add(close)
+    if (isClosed) void close()
+    return { ...client, close }
   }
+  const close = async (): Promise<void> => {
+    isClosed = true
+    await Promise.all([...closers].map((closeClient) => closeClient()))
+  }
+  return { open, close }
+}
 
-/** The ports through which KMS reaches the clusters of its key stores. */
+/** The ports through which KMS reaches the clusters of its key stores. `close` also ends the clients that are still logging in. */
 export const keyStorePorts = (
-  { env, options }: ServiceHost,
+  host: ServiceHost,
   faulty: FaultyService,
   controller: ControllerSide,
   controllerKey: Uint8Array,
   hold: CallHold,
-): Pick<KmsEnv, 'openClient' | 'isIssuedBy' | 'readyMade'> => {
+): Readonly<{ ports: KeyStorePorts; close: () => Promise<void> }> => {
+  const { env, options } = host
+  const clients = keyStoreClients(host, faulty.ports, controllerKey, hold)
   const { account, region, admin } = READY_MADE
   const accountRegion = { account, region }
-  return {
-    openClient: clientOpener(env, faulty.ports, controllerKey, hold),
+  const ports: KeyStorePorts = {
+    openClient: clients.open,
     isIssuedBy: (clusterCertificate, trustAnchor) =>
       E.isRight(env.certificates.verifyChain(clusterCertificate, trustAnchor, env.clock.wallMicros())),
     readyMade: async () => {
@@ -54,4 +73,5 @@ export const keyStorePorts = (
       return found && trustAnchor ? { accountRegion, clusterId: found.clusterId, trustAnchor, admin } : undefined
     },
   }
+  return { ports, close: clients.close }
 }

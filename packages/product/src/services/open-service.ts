@@ -2,7 +2,7 @@ import type * as t from 'io-ts'
 import * as E from 'fp-ts/lib/Either.js'
 import type { LogFolders } from '@hsmlab/adapter-leveldb'
 import type { HardwareRoots, OpensslEngine } from '@hsmlab/adapter-node'
-import type { InstancePaths, ServiceKeysFailure } from '@hsmlab/adapter-node/local'
+import type { InstancePaths, serveUnixSocket, ServiceKeysFailure } from '@hsmlab/adapter-node/local'
 import type { Iam, OwnKey } from '@hsmlab/aws-front'
 import type { ClusterClient } from '@hsmlab/client'
 import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab/controller'
@@ -100,6 +100,10 @@ export type ServiceHost = Readonly<{
   isStarting?: () => boolean
   /** Whether the state is being thrown away, so that a closing service need not complete it. */
   isDiscarding?: () => boolean
+  /** Identifies the latest reset, if there was one. */
+  resetId?: () => Uint8Array | undefined
+  /** Opens the PKCS#11 socket. It is set if that socket must outlive the services. */
+  servePrograms?: typeof serveUnixSocket
   /** Set if profiles must outlive the services, which a reset replaces. */
   profilers?: Profilers | undefined
 }>
@@ -140,6 +144,10 @@ export type OpenService = Readonly<{
   clients?: () => Promise<ReadonlyArray<ClusterClient>>
   /** Subscribes to changes of the clusters. */
   onChange?: Controller['onChange']
+  /** Resolves when resources that start in the background can be used. Call it after `serve`. */
+  ready?: () => Promise<unknown>
+  /** Ends the waits that faults cause. It is called for all services of a process before any of them closes. */
+  release: () => void
   close: () => Promise<unknown>
 }>
 

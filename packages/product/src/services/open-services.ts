@@ -15,6 +15,7 @@ import { type FaultState, HsmNodeKeys } from '@hsmlab/protocol/local'
 import type { Closers } from '../closers.ts'
 import { type Instance, openInstance } from '../instance/instance-folder.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
+import { closableClock } from './closable-clock.ts'
 import type { Service } from './service.ts'
 import { type ServiceHost, type ServiceOptions, type OpenService, readOwnKeys } from './open-service.ts'
 
@@ -22,7 +23,9 @@ import { type ServiceHost, type ServiceOptions, type OpenService, readOwnKeys } 
 const FEED_RETENTION = { entriesMax: 1024, bytesMax: 2 * 1024 * 1024, lasting: false } as const
 
 /** The dependencies that outlive the services, which a reset replaces. */
-export type Lasting = Required<Pick<ServiceHost, 'logs' | 'isStarting' | 'isDiscarding' | 'profilers'>>
+export type Lasting = Required<
+  Pick<ServiceHost, 'logs' | 'isStarting' | 'isDiscarding' | 'resetId' | 'servePrograms' | 'profilers'>
+>
 
 export type ServicesToOpen = Readonly<{
   instance: Instance
@@ -51,7 +54,13 @@ export const openServices = async (
   closers: Closers,
 ): Promise<E.Either<StartFailure, OpenServices>> => {
   const { paths, logsToMake } = instance
-  const clock = systemClock
+  const { clock, close: closeClock } = closableClock(systemClock)
+  const starting = new Set<Promise<unknown>>()
+  // An HSM node that is still starting adds its closer meanwhile.
+  closers.push(
+    async () => closeClock(),
+    () => Promise.allSettled(starting),
+  )
   const bus = memoryBus({ clock, turn: turnWhenStuck(), feedRetention: FEED_RETENTION })
   const open = new Map<Service, OpenService>()
   const sources: MetricSource[] = [processMetrics()]
@@ -73,7 +82,11 @@ export const openServices = async (
   }
   const hostOf = (service: Service, { keys }: Instance = instance): ServiceHost => ({
     ...common,
-    startHsmNode,
+    startHsmNode: (zone) => {
+      const started = startHsmNode(zone)
+      starting.add(started)
+      return started
+    },
     keys: { path: paths.keyFile(service.keyFile), content: keys.get(service) },
     isLogToMake: (folder) => logsToMake.some((log) => log.folder === folder),
     socketAt: (variable) => socket(service.sockets?.[variable] ?? ''),

@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   checksumThread,
   gzipCompression,
+  type HttpServer,
   nodeByteFiles,
   nodeChecksums,
   opensslDiskCipher,
@@ -14,6 +15,7 @@ import { callHold } from '@hsmlab/client'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { callProfiler, faultyService, gatedHttp, watchCalls } from '@hsmlab/faults'
 import { dueWorkHandlers, logHandlers, refusalHandlers, type RegionHandle } from '@hsmlab/operator'
+import { inTime } from '@hsmlab/ports'
 import { subjects } from '@hsmlab/protocol'
 import { type FaultState, REGION_METHODS, RegionKeys } from '@hsmlab/protocol/local'
 import { openRegion, type Region } from '@hsmlab/region'
@@ -30,6 +32,10 @@ import { openEndpointTls } from './endpoint-tls.ts'
 import { operatorServer, type ServiceHost, type ServiceOptions, readOwnKeys, type OpenService } from './open-service.ts'
 
 const LOOPBACK = '127.0.0.1'
+/** A reset gives released calls a moment to respond. An SDK would repeat a call whose connection is cut, and so change the new state. */
+const RESET_GRACE_MILLIS = 200
+/** Requests whose connection was cut fail within milliseconds once their services have closed. */
+const IDLE_MILLIS_MAX = 1000
 
 const regionApi = (opened: Region, engine: ServiceHost['env']['engine']) => ({
   ...logHandlers(opened.logs, engine),
@@ -47,7 +53,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const reached = host.neighbours === undefined ? remoteNeighbours(host) : E.right(host.neighbours)
   if (E.isLeft(reached)) return reached
   const neighbours = reached.right
-  const { env, options, paths, logs, isStarting, isLogToMake } = host
+  const { env, options, paths, logs, isStarting, isDiscarding, isLogToMake } = host
   const { logMacKey, rootKey, controllerSigningKey } = keys.right
   const faulty = faultyService('region', env)
   const profiler = host.profilers?.aws ?? callProfiler(env.clock)
@@ -63,9 +69,10 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const openingTls = openEndpointTls(host)
   const dataPoints = join(paths.regionLog('cloudwatch'), 'data-points')
   const hold = callHold(env.clock)
+  const keyStores = keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey), hold)
   const opened = await openRegion({
     ...env,
-    ...keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey), hold),
+    ...keyStores.ports,
     clock: faulty.ports.clock,
     rootKey: fromBase64(rootKey),
     strictness: profiler.strictness(options.strict === true),
@@ -77,7 +84,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       return { ...storage, disk: faulty.disk(storage.disk), create: isLogToMake(log) }
     },
     filesIn: (log, folder) => nodeByteFiles(join(paths.regionLog(log), folder)),
-    databaseEngine: (secret) => postgresEngine(env, join(paths.regionLog('databases'), 'files'), secret),
+    databaseEngine: (secret) =>
+      postgresEngine({ ...env, isDiscarding }, join(paths.regionLog('databases'), 'files'), secret),
     historyDisk: {
       ...faulty.disk(logs.storageIn(dataPoints).disk),
       remove: () => logs.remove(dataPoints),
@@ -97,6 +105,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     return opened
   }
 
+  let server: HttpServer | undefined
   /** Serves the AWS API and `/metrics` on the configured port. */
   const serve: OpenService['serve'] = async () => {
     const { host: address = LOOPBACK, port = 0, empty = false, iam, ownKey, allowedOrigins } = options
@@ -111,15 +120,10 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       health: { isEmpty: empty, ...(isStarting && { isStarting }) },
     })
     const endpoint = await serveHttp(api, { host: address, port, logger: env.logger, tls })()
-    return E.isLeft(endpoint)
-      ? E.left({ _tag: 'EndpointUnavailable', host: address, port, cause: endpoint.left })
-      : E.right({
-          close: () => {
-            releaseCalls()
-            return endpoint.right.close()
-          },
-          endpoint: endpoint.right.url,
-        })
+    if (E.isLeft(endpoint)) return E.left({ _tag: 'EndpointUnavailable', host: address, port, cause: endpoint.left })
+    server = endpoint.right
+    const close = () => endpoint.right.close(isDiscarding?.() === true ? RESET_GRACE_MILLIS : undefined)
+    return E.right({ close, endpoint: server.url })
   }
 
   const holdCall: RegionHandle['holdCall'] = async ({ hsmIds }) => E.right({ isHeld: hold.set(hsmIds) })
@@ -138,10 +142,20 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     metrics: opened.right.metrics,
     forOperator: operatorServer(REGION_METHODS, api),
     serve,
+    ready: opened.right.ready,
+    release: () => {
+      faulty.release()
+      releaseCalls()
+      hold.set([])
+      // Calls that wait for unreachable HSMs then fail at once.
+      if (isDiscarding?.() === true) void keyStores.close()
+    },
     close: async () => {
       profiler.refusals.keep(opened.right.refusals.causes())
       neighbours.close?.()
       await opened.right.close()
+      await keyStores.close()
+      if (server !== undefined) await inTime(env.clock, IDLE_MILLIS_MAX, server.idle())
       await checksums.close()
     },
   })

@@ -187,7 +187,7 @@ const runService = async (
           takes: { checkpoint: reporting.checkpoint },
         }
   const linked = await keepLinked(greeting, logger)
-  closers.push(linked.close)
+  closers.push(linked.close, async () => running.release())
   const refused = linked.refused.then(async (refusal) => {
     if (reporting !== undefined) await storeRefusal(root, refusal)
     return refusal.message

@@ -13,6 +13,8 @@ export interface LocalClient<Methods extends LocalMethods> {
     params: ParamsOf<Methods[Name]>,
     receive?: (event: EventOf<Methods[Name]>) => void,
   ) => Promise<E.Either<LocalError, ResultOf<Methods[Name]>>>
+  /** True if the connection is known to have ended, so that no further call can be sent. */
+  readonly hasEnded?: () => boolean
   readonly close: () => void
 }
 
@@ -85,6 +87,7 @@ export const localClient = <Methods extends LocalMethods>(
         })
         void connection.send(JSON.stringify({ id: lastId, method, params: known.params.encode(params) }))
       }),
+    hasEnded: () => closed !== undefined,
     close: () => {
       end(failure(LOCAL_ERROR.connectionClosed, 'the connection is closed'))
       connection.close()

@@ -87,14 +87,14 @@ export const addDataCommands = (program: Command, context: Context): void => {
       printOutcome(await callCheckpoint(context.product(options), 'checkpoint'), options),
     )
 
-  commandUnder(program, 'reset', 'Delete all clusters, users, keys, backups and logs')
-    .option('--yes', 'do not ask for confirmation')
-    .option('--stop', 'stop hsmlab first')
+  commandUnder(program, 'reset', 'With --to-checkpoint, return to it; else delete all data')
     .addOption(
       new Option('--to-checkpoint', 'keep running, and return to the state of the last "hsmlab checkpoint"').conflicts(
         'stop',
       ),
     )
+    .option('--yes', 'delete all clusters, users, keys, backups and logs without confirmation')
+    .option('--stop', 'stop hsmlab before deleting its data')
     .action(async (options: Common & Readonly<{ yes?: true; stop?: true; toCheckpoint?: true }>) => {
       if (options.toCheckpoint === true)
         return printOutcome(await callCheckpoint(context.product(options), 'reset'), options)

@@ -1,5 +1,7 @@
 import { Command, CommanderError } from 'commander'
 import { isSystemError, packageVersion, systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { finishInterruptedReset } from '@hsmlab/product'
+import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
 import { FolderNeeded } from '../product-address.ts'
@@ -9,7 +11,7 @@ import { addChaosCommands } from './chaos-commands.ts'
 import { addClientCommands } from './client-commands.ts'
 import { addClockCommands } from './clock-commands.ts'
 import { addCompletionCommand } from './completion-command.ts'
-import { type Context, contextOf, type HsmlabIo } from './context.ts'
+import { type Common, type Context, contextOf, type HsmlabIo } from './context.ts'
 import { addDataCommands } from './data-commands.ts'
 import { type CommandGroups, groupCommands, HELP_LAYOUT } from './help.ts'
 import { addHistoryCommands } from './history-commands.ts'
@@ -53,6 +55,24 @@ Examples:
   hsmlab run -- pytest                 run your tests with a temporary cluster
   hsmlab chaos explore -- ./your-app   find the faults that break your program`
 
+/** A problem that ends a command before its action. */
+class CommandRefused extends Error {
+  readonly problem: Problem
+
+  constructor(problem: Problem) {
+    super(problem.message)
+    this.problem = problem
+  }
+}
+
+/** No command may see the data folder in the middle of a reset that was killed. */
+const finishReset = async (context: Context, command: Command): Promise<void> => {
+  const options = command.opts<Common>()
+  const product = command.options.some(({ long }) => long === '--data') ? context.product(options) : undefined
+  const problem = typeof product === 'string' ? await finishInterruptedReset(product) : undefined
+  if (problem !== undefined) throw new CommandRefused(problem)
+}
+
 /** Builds `hsmlab` with all its commands. */
 export const programOf = (context: Context): Command => {
   const { io, print } = context
@@ -66,6 +86,7 @@ export const programOf = (context: Context): Command => {
     .showHelpAfterError('(add --help for more)')
     .addHelpText('after', HELP)
     .hook('preAction', (_program, command) => expandPathOptions(command))
+    .hook('preAction', (_program, command) => finishReset(context, command))
   addLifecycleCommands(program, context)
   addRunCommands(program, context)
   addTemporaryCommand(program, context)
@@ -97,6 +118,7 @@ export const runHsmlab = async (args: ReadonlyArray<string>, io: HsmlabIo): Prom
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.usage
     const options = args.includes('--json') ? ({ json: true } as const) : {}
     if (error instanceof FolderNeeded) context.fail(error, options)
+    else if (error instanceof CommandRefused) context.fail(error.problem, options)
     // A system error that the command did not handle, such as an unreadable file.
     else if (isSystemError(error)) context.fail({ code: error.code, message: systemErrorMessage(error) }, options)
     else throw error

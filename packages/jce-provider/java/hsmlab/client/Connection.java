@@ -27,8 +27,8 @@ final class Connection {
   /** Long enough for a loaded HSM to generate a large RSA key. */
   private static final int ANSWER_SECONDS_MAX = 60;
 
-  /** The code of a frame that is no response: its body is the code of a call that an injected fault holds. */
-  private static final int HELD_NOTICE = 0;
+  /** The code of a frame that is no response: its body is the code of a call that an injected fault holds, or the id of a reset. */
+  private static final int NOTICE = 0;
 
   private final Map<Integer, CompletableFuture<Void>> timeouts = new ConcurrentHashMap<>();
   /** The message of CloudHSM's provider. */
@@ -45,6 +45,8 @@ final class Connection {
   private final ExecutorService writer = Executors.newSingleThreadExecutor(Connection::daemon);
   private volatile boolean broken;
   private volatile boolean hasLogin;
+  /** The id of the instance's latest reset, or 0 if there was none. hsmlab sends it before its first response. */
+  private volatile long resetId;
 
   Connection(Wire wire, Log log) throws IOException {
     this.wire = wire;
@@ -61,6 +63,11 @@ final class Connection {
 
   boolean isBroken() {
     return broken;
+  }
+
+  /** Whether the instance was reset after `earlier` was opened. Call it after the first response. */
+  boolean followsResetOf(Connection earlier) {
+    return resetId != 0 && resetId != earlier.resetId;
   }
 
   /** Sends a request and waits for the response, even if the thread is interrupted. */
@@ -146,7 +153,8 @@ final class Connection {
         int length = header.getInt();
         if (options != 0 || length < 0) throw new IOException("not an answer");
         byte[] body = read(length);
-        if (code == HELD_NOTICE && length == 4) cancelTimeout(ByteBuffer.wrap(body).getInt());
+        if (code == NOTICE && length == Integer.BYTES) cancelTimeout(ByteBuffer.wrap(body).getInt());
+        if (code == NOTICE && length == Long.BYTES) resetId = ByteBuffer.wrap(body).getLong();
         CompletableFuture<byte[]> answer = waiting.remove(code);
         if (answer != null) answer.complete(body);
       }

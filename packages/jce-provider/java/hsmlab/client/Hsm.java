@@ -9,8 +9,8 @@ import java.util.Deque;
 import java.util.function.Function;
 
 /**
- * The HSMs of a cluster, with this program's sessions and login. After a lost connection, the next call reconnects and logs in again. In
- * strict mode an explicit login is not repeated. Token keys keep their handles; session keys are lost.
+ * The HSMs of a cluster, with this program's sessions and login. After a lost connection, the next call reconnects and logs in again. An
+ * explicit login is not repeated in strict mode, or after a reset. Token keys keep their handles; session keys are lost.
  */
 public final class Hsm {
   private static final byte[] HANDSHAKE = "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1".getBytes(StandardCharsets.US_ASCII);
@@ -31,6 +31,8 @@ public final class Hsm {
   private byte[] pin;
   /** The program has passed that PIN to `login`. */
   private boolean isPinExplicit;
+  /** A reset of hsmlab has ended the explicit login, and the program has not logged in since. */
+  private boolean isLoginReset;
   /** The program holds handles from an earlier connection that the current connection has not seen yet. */
   private boolean hasOldHandles;
 
@@ -76,6 +78,10 @@ public final class Hsm {
     Connection next = new Connection(place.open(), log());
     try {
       greet(next);
+      if (isPinExplicit && connection != null && next.followsResetOf(connection)) {
+        pin = null;
+        isLoginReset = true;
+      }
       isStrict = saysStrict(next);
       long[] slots = next.exchange(new Request(Call.GET_SLOT_LIST).u8(1).u32(SLOTS_MAX)).list();
       if (slots.length == 0) throw new IOException(whyNoSlot(next));
@@ -190,9 +196,10 @@ public final class Hsm {
   /** Borrows a session for one operation. The caller must return it. */
   public synchronized Session take() {
     Session session = anySession();
-    if (!isStrict || !hasOldHandles) return session;
+    if (!isLoginReset && (!isStrict || !hasOldHandles)) return session;
     giveBack(session);
-    throw logged(new HsmException(Code.USER_NOT_LOGGED_IN, "With --strict, a login ends with the connection."));
+    String why = isLoginReset ? "A reset of hsmlab has ended the login." : "With --strict, a login ends with the connection.";
+    throw logged(new HsmException(Code.USER_NOT_LOGGED_IN, why));
   }
 
   private synchronized Session anySession() {
@@ -221,6 +228,13 @@ public final class Hsm {
 
   /** A login that is not repeated automatically may have ended on the server. */
   public synchronized boolean isLoggedIn() {
+    if (pin != null && isPinExplicit && !isConnected()) {
+      try {
+        connect();
+      } catch (IOException | HsmException failure) {
+        // Only a new connection tells whether a reset has ended the login. The next call reports why there is none.
+      }
+    }
     return pin != null || (isStrict && isConnected() && !hasOldHandles && call(Session::isLoggedIn));
   }
 
@@ -231,6 +245,17 @@ public final class Hsm {
 
   /** Logs in all sessions. `pin`: `user:password` in UTF-8. `isExplicit`: the program has called `login`. */
   public void login(byte[] pin, boolean isExplicit) {
+    Connection before = isConnected() ? connection : null;
+    try {
+      loginOnce(pin, isExplicit);
+    } catch (HsmException failure) {
+      // The reading thread may notice only now that a reset has closed the connection.
+      if (failure.code != Code.DEVICE_ERROR || before == null || !before.isBroken()) throw failure;
+      loginOnce(pin, isExplicit);
+    }
+  }
+
+  private void loginOnce(byte[] pin, boolean isExplicit) {
     synchronized (this) {
       if (!isConnected()) this.pin = null;
     }
@@ -241,6 +266,7 @@ public final class Hsm {
       synchronized (this) {
         this.pin = isRepeated ? pin.clone() : null;
         isPinExplicit = isExplicit;
+        isLoginReset = false;
       }
       renewHandles(session);
     } finally {

@@ -108,7 +108,11 @@ ptrdiff_t stream_receive(const stream_t *stream, void *bytes, size_t room) {
   return got > 0 ? got : got < 0 && would_block() ? 0 : -1;
 }
 
-bool stream_is_readable(const stream_t *stream) { return wait_for(stream->socket, TO_RECEIVE, 0); }
+bool stream_is_readable(const stream_t *stream) {
+  DWORD waiting = 0;
+  if (stream->pipe != NULL) return !PeekNamedPipe(stream->pipe, NULL, 0, NULL, &waiting, NULL) || waiting > 0;
+  return wait_for(stream->socket, TO_RECEIVE, 0);
+}
 
 void stream_break(const stream_t *stream) {
   if (stream->pipe != NULL) pipe_break(stream);

@@ -1,4 +1,4 @@
-import { readdir, rename } from 'node:fs/promises'
+import { mkdir, readdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { KMS } from '@aws-sdk/client-kms'
 import { S3 } from '@aws-sdk/client-s3'
@@ -22,7 +22,9 @@ test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoi
     users: (await instance.cloudhsmCli(ADMIN, 'user', 'list')).text,
     keys: (await kms.listKeys()).Keys,
     body: await (await s3.getObject(object)).Body?.transformToString(),
-    faults: (await instance.asked<{ faults: Array<{ text: string }> }>('status')).faults.map(({ text }) => text),
+    faults: (await instance.asked<{ faults: Array<{ id: string; text: string }> }>('status')).faults.map(
+      ({ id, text }) => `${id} ${text}`,
+    ),
     isAhead: (await instance.asked<{ aheadMillis: number }>('clock')).aheadMillis > 60_000,
     env: await instance.asked('env'),
   })
@@ -30,6 +32,7 @@ test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoi
   await makeKey(t, instance, 'kept')
   await s3.createBucket({ Bucket: 'kept' })
   await s3.putObject({ ...object, Body: 'before', ServerSideEncryption: 'aws:kms' })
+  await succeeds(t, instance, 'chaos', 'lose-login')
   await succeeds(t, instance, 'chaos', 'aws', 'kms:Sign', '--error', 'ThrottlingException')
   const before = await state()
   await succeeds(t, instance, 'checkpoint')
@@ -46,6 +49,7 @@ test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoi
     await succeeds(t, instance, 'reset', '--to-checkpoint')
     t.deepEqual(await state(), before)
   }
+  t.regex((await instance.hsmlab('chaos', 'slow-join')).text, /heal f3$/m)
   await succeeds(t, instance, 'audit', 'verify')
 
   // The folder as a kill in the middle of a reset leaves it.
@@ -54,9 +58,13 @@ test('a reset returns keys, users, KMS, S3, faults and the clock to the checkpoi
   const folder = join(instance.data, 'reset-checkpoint')
   await rename(join(folder, 'draft'), join(folder, 'clearing'))
   await rename(join(instance.data, 'keys'), join(folder, 'old', 'keys'))
+  // Any command completes the reset. A tool has created a folder of the state again meanwhile.
+  await mkdir(join(instance.data, 'keys', 'stray'), { recursive: true })
+  await succeeds(t, instance, 'save', instance.file('state.hsmlab'))
+  t.false((await readdir(instance.data)).includes('reset-checkpoint'))
+  t.regex((await instance.hsmlab('repair', '--yes')).text, /No log is damaged/)
   const restarted = { ...instance, ...(await up(t, instance)) }
   t.deepEqual(await labelsOf(restarted), before.labels)
-  t.false((await readdir(instance.data)).includes('reset-checkpoint'))
   t.regex((await instance.hsmlab('checkpoint')).text, /--allow-reset/)
 })
 
