@@ -8,7 +8,7 @@ export const root = dirname(dirname(fileURLToPath(import.meta.url)))
 
 const FOLDERS = ['packages', 'services', 'test', 'scripts']
 const SETTINGS = ['tsconfig.json', 'tsconfig.base.json', 'package-lock.json']
-const NOT_SOURCES = new Set(['node_modules', 'dist', '.turbo'])
+const NOT_SOURCES = new Set(['node_modules', 'dist', '.turbo', '__pycache__'])
 
 export const sourcesIn = (folder) =>
   readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {

@@ -1,8 +1,11 @@
+import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
+import { homedir } from 'node:os'
+import { join } from 'node:path'
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { twice } from '../operator-api/examples-setup.ts'
-import { bin } from '../support/instance.ts'
+import { type Arguments, bin } from '../support/instance.ts'
 import { killGroup, launch } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
@@ -11,12 +14,17 @@ import { makeProject, missingOutput } from './project.ts'
 
 const PAGE = 'docs/guides/junit.md'
 
-/** Maven downloads its plug-ins and JUnit, unless ~/.m2 has them. */
+/** Only the first run needs Maven Central, for the plug-ins and JUnit. */
+const mavenTest = (): Arguments => {
+  const isCached = existsSync(join(homedir(), '.m2/repository/org/apache/maven/surefire/surefire-junit-platform/3.2.5'))
+  return [...(isCached ? ['--offline'] : []), '--batch-mode', 'test']
+}
+
 test.serial('the suite of the manual runs in two forks of Maven, and a profile counts the calls of both', async (t) => {
   if (!hasTools(t, 'mvn', 'cloudhsm-jce.jar')) return
   const project = await makeProject(t)
   await project.writeFilesOf(PAGE)
-  const { text } = await project.run(toolOf(t, 'mvn'), '--batch-mode', 'test')
+  const { text } = await project.run(toolOf(t, 'mvn'), ...mavenTest())
   t.is(missingOutput(PAGE, 'mvn test', text), undefined, text)
   const report = await readFile(project.file('target/surefire-reports/TEST-RefusedTest.xml'), 'utf8')
   t.regex(report, /hsmlab refused 1 call/)
@@ -25,7 +33,7 @@ test.serial('the suite of the manual runs in two forks of Maven, and a profile c
   t.not(endpoints[0], endpoints[1])
   t.deepEqual(await project.instanceFolders(), [])
 
-  const profiled = await project.profile(toolOf(t, 'mvn'), '--batch-mode', 'test')
+  const profiled = await project.profile(toolOf(t, 'mvn'), ...mavenTest())
   t.is(profiled.countOf('C_GenerateKeyPair'), 2, profiled.text)
 })
 
@@ -36,9 +44,11 @@ test.serial('the suite of the manual runs in two forks of Gradle', async (t) => 
   // The test above has put JUnit into Maven's local repository.
   const build = await readFile(project.file('build.gradle'), 'utf8')
   await project.write('build.gradle', build.replace('mavenCentral', 'mavenLocal'))
-  const options = ['--offline', '--no-daemon', '--gradle-user-home', 'gradle-home', '--info']
+  const options = ['--offline', '--no-daemon', '--gradle-user-home', 'gradle-home']
   const { text } = await project.run(toolOf(t, 'gradle'), ...options, 'test')
-  t.regex(text, /Refusals: hsmlab refused 1 call:.*2 tests completed, 1 failed/s)
+  t.regex(text, /2 tests completed, 1 failed/)
+  const report = await readFile(project.file('build/test-results/test/TEST-RefusedTest.xml'), 'utf8')
+  t.regex(report, /Refusals: hsmlab refused 1 call:/)
   t.deepEqual(await project.instanceFolders(), [])
 })
 

@@ -71,6 +71,7 @@ test.serial('each test gets a fresh cluster with the shared keys, and a failure 
   t.deepEqual(failedIn(results), expected.toSorted(), text)
   t.regex(results['test_fails_with_pkcs11'] ?? '', /refused 1 call:.*C_Login: CKR_PIN_INCORRECT/s)
   t.regex(results['test_fails_in_a_fixture'] ?? '', /refused 1 call:.*Cause: [^\n]*alias\/of-a-fixture/s)
+  t.regex(results['test_fails_in_a_session_fixture'] ?? '', /refused 1 call:.*alias\/of-a-session-fixture/s)
   t.notRegex(results['test_fails_without_a_refusal'] ?? '', /- hsmlab -/)
   t.regex(results['test_fails_after_the_reset_of_a_module_fixture'] ?? '', /after these fixtures ran: of_module\./)
   t.regex(results['test_fails_without_an_instance'] ?? '', /hsmlab (has stopped with the exit code 1|does not answer)/)

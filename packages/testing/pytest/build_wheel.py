@@ -1,4 +1,4 @@
-"""The build backend (PEP 517) of the plug-in. Unlike setuptools, it needs no download and leaves no files in node_modules."""
+"""The build backend (PEP 517) of the plug-in. Unlike setuptools, it needs no download and leaves no build folder in node_modules."""
 
 import base64
 import hashlib

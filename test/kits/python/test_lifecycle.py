@@ -34,6 +34,12 @@ def late():
     create("late")
 
 
+@pytest.fixture(scope="session")
+def broken():
+    create("half-done")
+    kms.describe_key(KeyId="alias/of-a-session-fixture")
+
+
 @pytest.fixture(scope="module")
 def of_module():
     create("of-module")
@@ -54,6 +60,10 @@ def test_leaves_a_mess(hsmlab, of_module):
 
 def test_a_late_session_fixture_gets_a_fresh_cluster(late):
     assert aliases() == {"early", "late"}
+
+
+def test_fails_in_a_session_fixture(broken):
+    pass
 
 
 def test_session_keys_stay():

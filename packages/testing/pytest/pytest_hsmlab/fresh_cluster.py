@@ -14,7 +14,7 @@ def _attach(report, text):
     if hasattr(report.longrepr, "addsection"):
         report.longrepr.addsection("hsmlab", text)
     else:
-        report.longrepr = f"{report.longrepr}\n\nhsmlab: {text}"
+        report.longrepr = f"{report.longrepr}\n\n{text}"
 
 
 class FreshCluster:
@@ -26,7 +26,7 @@ class FreshCluster:
     def __init__(self, instance: Hsmlab):
         self.instance = instance
         self.needs_checkpoint = True
-        # Whether a test or a fixture of a narrower scope has run since the last reset.
+        # Whether the cluster may have changes that must not reach the next test.
         self.is_used = False
         # The class or module whose tests currently share the state.
         self.group = None
@@ -49,16 +49,19 @@ class FreshCluster:
             self.needs_checkpoint = False
         self.is_used = True
 
-    @pytest.hookimpl(tryfirst=True)
+    @pytest.hookimpl(hookwrapper=True)
     def pytest_fixture_setup(self, fixturedef):
-        if fixturedef.scope == "session" and not self.is_used:
-            self.needs_checkpoint = True
-            return
-        if fixturedef.scope != "function":
-            self.is_undone[fixturedef.argname] = False
+        is_shared = fixturedef.scope == "session" and not self.is_used
         # An exception in this hook would leave the fixture half set up. pytest_runtest_call tries again, and reports the failure.
         with contextlib.suppress(HsmlabError):
             self.begin_use()
+        if (yield).excinfo is not None:
+            return
+        if is_shared:
+            self.is_used = False
+            self.needs_checkpoint = True
+        elif fixturedef.scope != "function":
+            self.is_undone[fixturedef.argname] = False
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_call(self):

@@ -109,7 +109,7 @@ public final class HsmlabExtension implements BeforeAllCallback, BeforeEachCallb
     }
   }
 
-  /** A suppressed exception keeps the type and the message of the failure, and appears in the reports of all build tools. */
+  /** A suppressed exception keeps the type and the message of the failure, and appears in the reports of Maven and Gradle. */
   private void attachRefusals(Throwable failure) {
     String text;
     try {
