@@ -13,7 +13,7 @@ AES = [(p.CKA_CLASS, p.CKO_SECRET_KEY), (p.CKA_KEY_TYPE, p.CKK_AES)]
 LENGTH, VALUE = [(p.CKA_VALUE_LEN, 32)], [(p.CKA_VALUE, bytes(32))]
 
 library = p.PyKCS11Lib()
-library.load(os.environ["HSMLAB_PKCS11_MODULE"])
+library.load(os.environ.get("MODULE", os.environ["HSMLAB_PKCS11_MODULE"]))
 
 
 def hsmlab(*arguments):

@@ -43,6 +43,13 @@ test('a failed run ends with the refused calls of all instances and resets, and 
   t.notRegex(ran.text + json + page, /password1|secret plaintext/)
 })
 
+test("the profile omits the C_Initialize that hsmlab repeats for p11-kit's client after a reset", async (t) => {
+  if (!hasTools(t, ...TOOLS, 'p11-kit-client.so')) return
+  const home = await privateHome(t, { MODULE: toolOf(t, 'p11-kit-client.so') })
+  const ran = await home.hsmlab('run', '--json', '--profile', '--', 'sh', '-c', suite(t, 'resets'))
+  t.like(jsonOf(ran), { exitCode: 3, programs: [{ starts: 1, logins: 3 }] })
+})
+
 test('a run reports refused calls only if its command fails, and says when they are unknown', async (t) => {
   if (!hasTools(t, ...TOOLS)) return
   const home = await privateHome(t)

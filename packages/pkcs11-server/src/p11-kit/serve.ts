@@ -178,8 +178,10 @@ const serveClient = (
     state.isReplayed = false
     if (options > 0 && state.dialect.ofModule) takeOptions(code, source, from, to, options)
     // p11-kit's library sends options of its own. Only the C_Initialize that `serverSwitch` repeats has ours.
-    else if (options > 0 && !library.current().isInitialized())
+    else if (options > 0 && !library.current().isInitialized()) {
       state.isResumed = readFrameOptions(source.subarray(from - options, from)).isResumed === true
+      state.isReplayed = state.isResumed
+    }
     const request = decodeInSomeDialect(reader, source, from, to, generation ?? 0, state.dialect)
     const { decoded } = request
     state.dialect = request.dialect
