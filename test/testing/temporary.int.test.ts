@@ -112,10 +112,20 @@ test('the clusters of a suite have the state and the options of hsmlab run, and 
   t.deepEqual(await home.leftBehind(), [])
 })
 
-test('explore reaches the calls of a suite that starts its own cluster', async (t) => {
-  const home = await projectWith(t, 'await kms(await startCluster({ empty: true })).createKey({})')
+test('explore numbers the calls of a suite across its resets, and reaches the last one', async (t) => {
+  const home = await projectWith(
+    t,
+    `const cluster = await startCluster({ empty: true })
+    await cluster.checkpoint()
+    await kms(cluster).createKey({})
+    await cluster.reset()
+    await kms(cluster).createKey({})`,
+  )
   const search = ['--only', 'lost-answer', '--jobs', '1', '--timeout', '50s', '--', NODE, 'suite.mjs']
-  t.deepEqual(idsOf(await explored(home, '--empty', ...search)), ['leaves-more/kms-key'])
+  const found = await explored(home, '--empty', ...search)
+  t.deepEqual(idsOf(found), ['leaves-more/kms-key'])
+  t.regex(found.findings[0]?.sentence ?? '', /^When kms:CreateKey #2 takes effect/)
+  t.regex(JSON.stringify(found), /compares only the state after the last reset/)
   const refused = await home.hsmlab('chaos', 'explore', ...search)
   t.is(refused.status, 2)
   t.regex(refused.text, /give the same options to hsmlab chaos explore/)

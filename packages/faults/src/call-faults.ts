@@ -27,6 +27,9 @@ type Given = Readonly<{
   reads?: number
 }>
 
+/** How far a counting fault has come. */
+export type FaultCount = Readonly<Pick<Rule, 'passing' | 'strikesLeft'>>
+
 /** One fault and its counters. */
 type Rule = {
   readonly matches: (name: string) => boolean
@@ -105,12 +108,18 @@ export interface CallFaults {
   /** A fault that was also in the previous list keeps its counters. */
   readonly set: (state: FaultState) => void
   readonly isAny: () => boolean
+  /** Leaves the counts of the present faults to a successor. */
+  readonly leaveCounts: () => void
   /** Returns the faults that apply to a call. Calls that another service made are not counted. */
   readonly strikes: (name: string, isDirect: boolean, onHeld: OnHeld) => Effects
 }
 
-/** Decides which calls `hsmlab chaos call` and `hsmlab chaos aws` affect. */
-export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): CallFaults => {
+/** Decides which calls `hsmlab chaos call` and `hsmlab chaos aws` affect. `counts`: those that a predecessor has left. */
+export const callFaults = (
+  api: Api,
+  { clock, random }: HasClock & HasRandom,
+  counts = new Map<string, FaultCount>(),
+): CallFaults => {
   const rng = rngOf(random)
   let rules: ReadonlyMap<string, Rule> = new Map()
 
@@ -159,12 +168,16 @@ export const callFaults = (api: Api, { clock, random }: HasClock & HasRandom): C
       for (const fault of faults) {
         const text = faultArguments(fault)
         const rule = rules.get(text) ?? ruleIn(api, fault)
-        if (rule !== undefined) next.set(text, rule)
+        if (rule !== undefined) next.set(text, Object.assign(rule, counts.get(text)))
+        counts.delete(text)
       }
       for (const [text, rule] of rules) if (!next.has(text)) heal(rule)
       rules = next
     },
     isAny: () => rules.size > 0,
+    leaveCounts: () => {
+      for (const [text, { passing, strikesLeft }] of rules) counts.set(text, { passing, strikesLeft })
+    },
     strikes: (name, isDirect, onHeld) => {
       const due = [...rules.values()].filter((rule) => isDue(rule, name, isDirect))
       const striking = due.filter(affectsResponse)

@@ -2,7 +2,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { CallWatch, HasClock, HasRandom } from '@hsmlab/ports'
 import { type FaultState, type ProgramCallRecorder, recordingPage } from '@hsmlab/protocol/local'
 import { type Api, callFaults } from './call-faults.ts'
-import { type CallNote, callRecorder } from './call-recorder.ts'
+import { type CallMemory, callMemory } from './call-memory.ts'
+import type { CallNote } from './call-recorder.ts'
 import { faultDelays } from './fault-delays.ts'
 import { hiddenChanges } from './hidden-changes.ts'
 import type { CallProfiler } from './profile/call-profiler.ts'
@@ -20,10 +21,14 @@ export type WatchedCalls = Readonly<{
 const unrecorded = (): void => undefined
 
 /** The faults, the recording and the profile of the calls of one API. Give it a clock without faults. */
-export const watchCalls = (api: Api, env: HasClock & HasRandom, profiler?: CallProfiler): WatchedCalls => {
+export const watchCalls = (
+  api: Api,
+  env: HasClock & HasRandom,
+  profiler?: CallProfiler,
+  { recorder, counts, isStarting }: CallMemory = callMemory(api, env.clock),
+): WatchedCalls => {
   const delays = faultDelays(env.clock)
-  const faults = callFaults(api, { random: env.random, clock: delays })
-  const recorder = callRecorder(api, env.clock)
+  const faults = callFaults(api, { random: env.random, clock: delays }, counts)
   const staleAccess = hiddenChanges(env.clock)
   let isClosed = false
   return {
@@ -32,7 +37,7 @@ export const watchCalls = (api: Api, env: HasClock & HasRandom, profiler?: CallP
       begin: (name, details = {}) => {
         const { before, after, staleness } = faults.strikes(name, true, (isHeld) => note?.setHeld(isHeld))
         const isStruck = before !== undefined || after !== undefined || staleness !== undefined
-        const note: CallNote | undefined = recorder.isOn() ? recorder.note(name, isStruck) : undefined
+        const note: CallNote | undefined = recorder.isOn() && !isStarting() ? recorder.note(name, isStruck) : undefined
         const count = details.isReplayed === true ? undefined : profiler?.counter()?.begin(name, isStruck, details)
         return {
           before,
@@ -53,6 +58,7 @@ export const watchCalls = (api: Api, env: HasClock & HasRandom, profiler?: CallP
     close: () => {
       isClosed = true
       profiler?.counter()?.reset()
+      faults.leaveCounts()
       faults.set({ faults: [], hsms: [] })
       delays.release()
     },

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { removeInstanceFile, serveUnixSocket, writeInstanceFile } from '@hsmlab/adapter-node/local'
-import { callProfiler } from '@hsmlab/faults'
+import { callMemory, callProfiler } from '@hsmlab/faults'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from './closers.ts'
 import { type EmbeddedOptions, type EmbeddedServices, openEmbeddedServices } from './embedded-services.ts'
@@ -61,6 +61,10 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     resetId: () => resetId,
     servePrograms: options.allowReset === true ? programs.serve : serveUnixSocket,
     profilers: { pkcs11: profiler(), aws: profiler() },
+    callMemories: {
+      pkcs11: callMemory('pkcs11', systemClock, () => isStarting),
+      aws: callMemory('aws', systemClock, () => isStarting),
+    },
   }
   const opened = await openEmbeddedServices(options, lasting, ofServices)
   if (E.isLeft(opened)) return abandon(closers, opened.left)
@@ -110,10 +114,13 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     operator: operator.right,
     requestStop,
     memory,
-    closeServices: async () => {
+    closeServices: async (continued) => {
       isDiscarding = true
       await closeServices()
       isDiscarding = false
+      for (const { counts } of Object.values(lasting.callMemories)) {
+        for (const text of counts.keys()) if (!continued.includes(text)) counts.delete(text)
+      }
     },
     openServices: async () => {
       isStarting = true

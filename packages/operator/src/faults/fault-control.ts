@@ -30,9 +30,9 @@ export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies'>
     awsActions: () => Promise<ReadonlyArray<string>>
   }>
 
-/** The faults of users, each with the time that it had left, and the number of the last id. */
+/** Faults, each with the time that it had left, and the number of the last id. */
 export type SavedFaults = Readonly<{
-  faults: ReadonlyArray<Readonly<{ id: string; fault: Fault; forMillis: number | undefined }>>
+  faults: ReadonlyArray<Readonly<{ id: string; fault: Fault; forMillis: number | undefined; by: ActiveFault['by'] }>>
   lastId: number
 }>
 
@@ -55,8 +55,8 @@ export interface Chaos {
     which: Readonly<{ id?: string; what?: string }>,
   ) => CallResult<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }>>
   readonly killed: () => Killed
-  /** The faults of a scenario end with their scenario, so they are not saved. */
-  readonly save: () => SavedFaults
+  /** The active faults of the injector `by`, by default those of users, up to the id with the number `idMax`. */
+  readonly save: (by?: ActiveFault['by'], idMax?: number) => SavedFaults
   /** Starts saved faults again under their ids. Call it before any other fault is injected. */
   readonly restore: (saved: SavedFaults) => Promise<void>
   /** The faults that were last sent to the services. */
@@ -205,13 +205,16 @@ export const startChaos = ({
     // These faults stop or restart HSMs, which the delays of the others would hold up.
     const isEarly = ({ fault }: SavedFaults['faults'][number]): boolean =>
       !isBroadcast(fault) || fault.fault === 'self-test-failure'
-    for (const { id, fault, forMillis } of [
+    for (const { id, fault, forMillis, by } of [
       ...saved.faults.filter(isEarly),
       ...saved.faults.filter((each) => !isEarly(each)),
     ]) {
       // A fault whose HSM has been deleted is refused. It stays listed without an effect, as it was when it was saved.
       void (await begin(fault, id))
-      await activate({ id, fault, sinceMicros: clock.wallMicros(), text: faultArguments(fault) }, forMillis)
+      await activate(
+        { id, fault, sinceMicros: clock.wallMicros(), text: faultArguments(fault), ...(by && { by }) },
+        forMillis,
+      )
     }
     for (const { id } of saved.faults) {
       const tracked = active.get(id)
@@ -225,13 +228,14 @@ export const startChaos = ({
       isClosed = true
       for (const { cancel } of active.values()) cancel()
     },
-    save: () => ({
+    save: (by, idMax = lastId) => ({
       lastId,
       faults: [...active.values()]
-        .filter(({ by }) => by === undefined)
+        .filter((each) => each.by === by && Number(each.id.slice(1)) <= idMax)
         .map(({ id, fault, untilMicros }) => ({
           id,
           fault,
+          by,
           forMillis: untilMicros && Math.max(1, Math.round((untilMicros - clock.wallMicros()) / 1000)),
         })),
     }),

@@ -177,7 +177,7 @@ export const openOperatorServer = async (
   }
   return E.right({
     console: served?.url,
-    saveFaults: () => operator.chaos.save(),
+    saveFaults: (by, idMax) => operator.chaos.save(by, idMax),
     detach: () => {
       switched.detach()
       operator.close()

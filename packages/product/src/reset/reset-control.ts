@@ -4,7 +4,7 @@ import { systemClock } from '@hsmlab/adapter-node'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import type { CallResult, SavedFaults } from '@hsmlab/operator'
 import { inTime, type Logger } from '@hsmlab/ports'
-import type { ControlMethods, LocalHandlers } from '@hsmlab/protocol/local'
+import { type ControlMethods, faultArguments, type LocalHandlers } from '@hsmlab/protocol/local'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import type { Controlled, OperatorServer } from '../operator/open-operator-server.ts'
 import { flushRecords } from '../saved-state/flush-records.ts'
@@ -18,7 +18,8 @@ type Restartable = Readonly<{
   operator: OperatorServer
   /** Set if the instance keeps logs in memory. */
   memory: MemoryFolders | undefined
-  closeServices: () => Promise<void>
+  /** `continued`: the arguments of the faults that keep their counts. */
+  closeServices: (continued: ReadonlyArray<string>) => Promise<void>
   openServices: () => Promise<E.Either<StartFailure, Controlled>>
   /** Ends the restart. `wait` gets a promise that resolves when the databases are ready. */
   untilReady: (wait: (ready: Promise<unknown>) => Promise<boolean>) => Promise<boolean>
@@ -83,7 +84,7 @@ const unlessStopping = async (stopping: AbortSignal, millisMax: number, work: Pr
 /** An instance without services is useless, so a failure stops it. */
 const restart = async (
   instance: Restartable,
-  faults: SavedFaults,
+  ofCheckpoint: SavedFaults,
   restore: () => Promise<void>,
   stopping: AbortSignal,
 ): Done => {
@@ -94,12 +95,15 @@ const restart = async (
     instance.requestStop()
     return E.left({ code: 'ResetFailed', message })
   }
+  // A suite that resets before each test must not escape the faults that a search injected before the suite's checkpoint.
+  const ofSearch = operator.saveFaults('search', ofCheckpoint.lastId).faults
+  const faults = { ...ofCheckpoint, faults: [...ofSearch, ...ofCheckpoint.faults] }
   try {
     operator.detach()
     const closed = await inTime(
       systemClock,
       CLOSE_MILLIS_MAX,
-      instance.closeServices().then(() => true),
+      instance.closeServices(ofSearch.map(({ fault }) => faultArguments(fault))).then(() => true),
     )
     if (closed === undefined) return stop(`Its services did not close within ${CLOSE_MILLIS_MAX / 1000} seconds.`)
     await restore()

@@ -30,7 +30,12 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   })
   const faulty = faultyService('proxy', { ...env, bus: placed.bus })
   const profiler = host.profilers?.pkcs11 ?? callProfiler(env.clock)
-  const { watch, recorder, set: setCallFaults, close: releaseCalls } = watchCalls('pkcs11', env, profiler)
+  const {
+    watch,
+    recorder,
+    set: setCallFaults,
+    close: releaseCalls,
+  } = watchCalls('pkcs11', env, profiler, host.callMemories?.pkcs11)
   const starts = startFaults()
   const setPortFaults = (state: FaultState): void => {
     faulty.set(state)

@@ -7,7 +7,7 @@ import type { Iam, OwnKey } from '@hsmlab/aws-front'
 import type { ClusterClient } from '@hsmlab/client'
 import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab/controller'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
-import type { CallProfiler } from '@hsmlab/faults'
+import type { CallMemory, CallProfiler } from '@hsmlab/faults'
 import type { HsmEnv } from '@hsmlab/hsm-node'
 import type { AuditReader, ServiceApis } from '@hsmlab/operator'
 import type { MetricSource, Unsubscribe } from '@hsmlab/ports'
@@ -106,6 +106,8 @@ export type ServiceHost = Readonly<{
   servePrograms?: typeof serveUnixSocket
   /** Set if profiles must outlive the services, which a reset replaces. */
   profilers?: Profilers | undefined
+  /** The same for recordings, and for the counts of faults. */
+  callMemories?: Readonly<Record<keyof Profilers, CallMemory>> | undefined
 }>
 
 /** Serves one connection of another process. */

@@ -24,7 +24,7 @@ const FEED_RETENTION = { entriesMax: 1024, bytesMax: 2 * 1024 * 1024, lasting: f
 
 /** The dependencies that outlive the services, which a reset replaces. */
 export type Lasting = Required<
-  Pick<ServiceHost, 'logs' | 'isStarting' | 'isDiscarding' | 'resetId' | 'servePrograms' | 'profilers'>
+  Pick<ServiceHost, 'logs' | 'isStarting' | 'isDiscarding' | 'resetId' | 'servePrograms' | 'profilers' | 'callMemories'>
 >
 
 export type ServicesToOpen = Readonly<{

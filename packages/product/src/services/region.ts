@@ -57,7 +57,12 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const { logMacKey, rootKey, controllerSigningKey } = keys.right
   const faulty = faultyService('region', env)
   const profiler = host.profilers?.aws ?? callProfiler(env.clock)
-  const { watch, recorder, set: setCallFaults, close: releaseCalls } = watchCalls('aws', env, profiler)
+  const {
+    watch,
+    recorder,
+    set: setCallFaults,
+    close: releaseCalls,
+  } = watchCalls('aws', env, profiler, host.callMemories?.aws)
   const setFaults = (state: FaultState): void => {
     faulty.set(state)
     setCallFaults(state)

@@ -77,7 +77,7 @@ export const ClusterStatus = t.strict({
 export type ClusterStatus = t.TypeOf<typeof ClusterStatus>
 
 /** The component of hsmlab that injected a fault. */
-const Injector = t.union([t.literal('scenario'), t.literal('bench')])
+const Injector = t.union([t.literal('scenario'), t.literal('bench'), t.literal('search')])
 
 /** An active fault. `text` is its command. Times are wall-clock microseconds. Without `by` a user has injected it. */
 export const ActiveFault = t.intersection([

@@ -109,15 +109,26 @@ const readyOf = (
   return { port: Number(url.port) || (url.protocol === 'https:' ? 443 : 80) }
 }
 
+const WAS_RESET =
+  'The program resets hsmlab, as a test suite does. The search compares only the state after the last reset, so it does not see data that earlier tests lose.'
+
+/** The start of the services, in microseconds. A reset changes it. */
+const startOf = async (dataDirectory: string): Promise<number | undefined> => {
+  const status = await withControl(dataDirectory, ({ call }) => call('status', {}))
+  return E.isLeft(status) ? undefined : status.right.startedAtMicros
+}
+
 /** A failed profile is only a warning, so that it cannot change the result of the search. */
 const startProfile = async (dataDirectory: string): ReturnType<Lab['profile']> => {
   const started = await withControl(dataDirectory, ({ call }) => call('startProfile', {}))
+  const startBefore = await startOf(dataDirectory)
   return async () => {
     const ended = E.isLeft(started) ? started : await withControl(dataDirectory, ({ call }) => call('endProfile', {}))
     if (E.isLeft(ended)) return [`The clean run could not be profiled. ${ended.left.message}`]
-    return warningsOf(usageOf(ended.right.services)).map(
+    const warnings = warningsOf(usageOf(ended.right.services)).map(
       ({ rule, evidence, advice }) => `${plainLine(evidence)} ${advice} (${rule})`,
     )
+    return (await startOf(dataDirectory)) === startBefore ? warnings : [WAS_RESET, ...warnings]
   }
 }
 
@@ -152,7 +163,7 @@ export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, for
         for (const { members, ...duration } of faults) {
           const fault = readFault(members)
           if (E.isLeft(fault)) return E.left({ code: 'InvalidArgument', message: fault.left })
-          const injected = await client.call('chaosInject', { fault: fault.right, ...duration })
+          const injected = await client.call('chaosInject', { fault: fault.right, ...duration, by: 'search' })
           if (E.isLeft(injected)) return injected
         }
         const started = await client.call('startRecording', {})
