@@ -1,30 +1,35 @@
-import { delimiter, join } from 'node:path'
+import { rm } from 'node:fs/promises'
+import { delimiter } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { installInProject, pack } from '../install/installed.ts'
 import { bin } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
-import { makeProject, missingOutput } from './project.ts'
+import { makeProject, missingOutput, type Project } from './project.ts'
 
 const PAGE = 'docs/guides/pytest.md'
 const PIP = ['-m', 'pip', 'install', '--no-index', '--no-deps', '--target', 'site']
 
 const SOURCES = {
-  'the npm package': async (t: ExecutionContext) =>
-    join((await installInProject(t, (await pack(t)).path)).folder, 'node_modules/hsmlab'),
+  // The plug-in needs no build, so the scripts that compile hsmlab's libraries are left out.
+  'the npm package': async (t: ExecutionContext, project: Project) => {
+    const { stdout } = await project.run(toolOf(t, 'npm'), 'pack', '--silent', '--ignore-scripts', root)
+    await project.run(toolOf(t, 'tar'), '-xzf', stdout.toString().trim())
+    return './package'
+  },
   // pip takes the last commit.
   'the git URL': async () => `git+file://${root}`,
 }
 
 for (const [name, sourceFor] of Object.entries(SOURCES)) {
   test.serial(`pip installs the plug-in from ${name}, and the suite of the manual runs twice`, async (t) => {
-    if (!hasTools(t, 'pytest with xdist', 'boto3', 'git')) return
+    if (!hasTools(t, 'pytest with xdist', 'boto3', 'git', 'npm', 'tar')) return
     const python = toolOf(t, 'pytest with xdist')
     const project = await makeProject(t)
-    const installed = await project.run(python, ...PIP, await sourceFor(t))
+    const installed = await project.run(python, ...PIP, await sourceFor(t, project))
     t.is(installed.status, 0, installed.text)
+    await rm(project.file('package'), { recursive: true, force: true })
     await project.writeFilesOf(PAGE)
     const env = { ...project.env, PYTHONPATH: [project.file('site'), toolOf(t, 'boto3')].join(delimiter) }
     for (const round of ['first', 'second']) {

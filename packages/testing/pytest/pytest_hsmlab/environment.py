@@ -75,7 +75,9 @@ def botocore_redirected() -> Iterator[None]:
 
     original = Session.create_client
 
-    def create_client(self, service_name, region_name=None, api_version=None, use_ssl=True, verify=None, endpoint_url=None, *args, **kwargs):
+    def create_client(
+        self, service_name, region_name=None, api_version=None, use_ssl=True, verify=None, endpoint_url=None, *args, **kwargs
+    ):
         service = self.get_service_model(service_name, api_version).service_id.upper().replace(" ", "_")
         url = endpoint_url or os.environ.get(f"AWS_ENDPOINT_URL_{service}") or os.environ.get("AWS_ENDPOINT_URL")
         return original(self, service_name, region_name, api_version, use_ssl, verify, url, *args, **kwargs)

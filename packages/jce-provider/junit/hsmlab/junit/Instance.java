@@ -64,7 +64,9 @@ final class Instance {
     List<File> folders = new ArrayList<>();
     for (Path folder = here; folder != null; folder = folder.getParent()) folders.add(folder.resolve("node_modules/.bin").toFile());
     String path = System.getenv("PATH");
-    for (String folder : path == null ? new String[0] : path.split(File.pathSeparator)) if (!folder.isEmpty()) folders.add(new File(folder));
+    for (String folder : path == null ? new String[0] : path.split(File.pathSeparator)) {
+      if (!folder.isEmpty()) folders.add(new File(folder));
+    }
     for (File folder : folders) {
       File program = new File(folder, File.separatorChar == '\\' ? "hsmlab.cmd" : "hsmlab");
       if (program.isFile() && program.canExecute()) return program.getAbsolutePath();
