@@ -1,14 +1,16 @@
 import test, { type ExecutionContext } from 'ava'
 import { type Fault, faultArguments, faultNames } from '@hsmlab/protocol/local'
 import { succeeds } from '../support/cluster.ts'
-import { type Owner, startInstance, up } from '../support/instance.ts'
+import { ADMIN, type Owner, startInstance, up } from '../support/instance.ts'
+import { startOverNats } from '../support/nats.ts'
 import { ownAddress } from '../support/network.ts'
+import { run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 import { casesOf } from './fault-cases.ts'
 import { OPEN_WORK, type OpenWork, startingDatabase } from './open-work.ts'
 import { checkStop, leaveBehind, resetRounds } from './rounds.ts'
-import { openScene } from './scene.ts'
+import { must, openScene } from './scene.ts'
 
 const STOPS = ['down', 'SIGTERM', 'SIGINT'] as const
 /** A round that takes longer is logged. */
@@ -41,6 +43,46 @@ const startRounds = async (permanent: boolean) => {
 }
 let temporary: ReturnType<typeof startRounds> | undefined
 let permanent: ReturnType<typeof startRounds> | undefined
+
+test.serial('an instance stops after mTLS has cut off the key store of KMS', async (t) => {
+  const openssl = requireTool(t, 'openssl')
+  if (openssl === undefined) return
+  const { instance, scene } = await startPermanent(t)
+  const { file, folder, cloudhsmCli } = instance
+  for (const command of [
+    'req -x509 -newkey rsa:2048 -nodes -keyout ca.key -subj /CN=clients -out ca.crt',
+    'req -newkey rsa:2048 -nodes -keyout client.key -subj /CN=client -out client.csr',
+    'x509 -req -in client.csr -CA ca.crt -CAkey ca.key -out client.crt',
+  ]) {
+    t.like(await run(openssl, command.split(' '), { cwd: folder }), { status: 0 })
+  }
+  t.like(await cloudhsmCli(ADMIN, 'cluster', 'mtls', 'register-trust-anchor', '--path', file('ca.crt')), { status: 0 })
+  const certificate = [
+    '--client-cert-hsm-tls-file',
+    file('client.crt'),
+    '--client-key-hsm-tls-file',
+    file('client.key'),
+  ]
+  await instance.configure('configure-cli', ...certificate)
+  const enforced = await cloudhsmCli(ADMIN, 'cluster', 'mtls', 'set-enforcement', '--level', 'cluster')
+  t.is(enforced.status, 0, enforced.text)
+  await t.throwsAsync(scene.kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext: Buffer.from('cut off') }))
+  t.teardown(await leaveBehind(scene, [], [OPEN_WORK['AWS calls']]))
+  t.log(await checkStop(t, instance, 'down'))
+})
+
+test.serial('an instance over NATS stops while its services are paused and slow, with all open work', async (t) => {
+  const listen = ownAddress()
+  const instance = await startOverNats(t, '--listen', listen)
+  if (instance === undefined) return
+  const scene = await openScene(t, instance, listen)
+  const faults = (['disk-slow', 'aws', 'call'] as const).flatMap((name) => casesOf(name, scene.hsm))
+  t.teardown(await leaveBehind(scene, faults, Object.values(OPEN_WORK)))
+  for (const fault of [...casesOf('pause-az', scene.hsm), casesOf('pause-service', scene.hsm)[0]]) {
+    await must(scene.control.call('chaosInject', { fault }))
+  }
+  t.log(await checkStop(t, instance, 'SIGTERM'))
+})
 
 for (const name of faultNames) {
   test.serial(`a temporary instance is reset under ${name}, with each kind of open work`, async (t) => {

@@ -98,6 +98,6 @@ test.serial('a reset logs an interactive cloudhsm-cli out, and its next login su
   await reset(t, instance)
   t.regex(
     JSON.stringify(await prompt.run('key generate-symmetric aes --label new --key-length-bytes 32')),
-    /"error_code":1.*log/i,
+    /"error_code":1.*Only crypto users/,
   )
 })

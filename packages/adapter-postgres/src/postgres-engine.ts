@@ -37,7 +37,7 @@ export const postgresEngine = (env: PostgresEnv, root: string, secret: Uint8Arra
   const password = adminPassword(secret)
   const closing = new AbortController()
   const discarding = new AbortController()
-  setMaxListeners(0, discarding.signal)
+  setMaxListeners(0, closing.signal, discarding.signal)
   const folderOf = (id: string): string => join(root, id)
 
   /** Local installations take precedence. */
@@ -89,7 +89,8 @@ export const postgresEngine = (env: PostgresEnv, root: string, secret: Uint8Arra
       tried(async () => {
         const found = await program(files, version)
         if (E.isLeft(found)) return found
-        const made = await makeFiles(found.right, login, database)
+        // Unfinished files are created again at the next start, so no close waits for them.
+        const made = await makeFiles({ ...found.right, discarded: closing.signal }, login, database)
         return E.isLeft(made) ? made : E.right(found.right.installation.version)
       }),
     start: (files, server) =>

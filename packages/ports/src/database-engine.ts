@@ -66,7 +66,7 @@ export interface DatabaseEngine {
   readonly remove: (id: string) => Promise<void>
   /** Removes the files of all servers for which `isNamed` returns false, and returns the number of those servers. */
   readonly removeUnnamed: (isNamed: (id: string) => boolean) => Promise<number>
-  /** Cancels a running download. The caller stops the servers that it started. */
+  /** Cancels a running download and `make`. The caller stops the servers that it started. */
   readonly close: () => void
 }
 

@@ -65,7 +65,7 @@ const DATABASES_LATE = E.left({
 /** With `CLOSE_MILLIS_MAX`, these limits add up to the bound in docs/start/testing.md. */
 const SETTLE_MILLIS_MAX = 10_000
 const READY_MILLIS_MAX = 30_000
-/** A checkpoint that has waited for its turn still gets these passes, which suffice for an instance at rest. */
+/** A checkpoint that has waited for its turn, or that a reset waits for, gets only these passes, which suffice for an instance at rest. */
 const PASSES_MIN = 4
 
 /** Resolves to true if `work` ends in time, and before the instance begins to stop. */
@@ -126,6 +126,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
   const checkpoints = new Map<string | undefined, Checkpoint>()
   const stopping = new AbortController()
   let lastId = 0
+  let waitingResets = 0
   let last: Promise<unknown> = Promise.resolve()
   /** The id of the checkpoint whose files are copied for the next reset. */
   let prepared: Promise<number | undefined> = Promise.resolve(undefined)
@@ -144,7 +145,8 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
   const createCheckpoint: Work = async ({ root, operator, memory }, { name, arrivedAt }) => {
     // The time counts from the arrival, so that any number of queued checkpoints delays a reset no longer than one does.
     const millisLeft = (): number => arrivedAt + SETTLE_MILLIS_MAX - performance.now()
-    const goesOn = (passes: number): boolean => !stopping.signal.aborted && (passes < PASSES_MIN || millisLeft() > 0)
+    const goesOn = (passes: number): boolean =>
+      !stopping.signal.aborted && (passes < PASSES_MIN || (millisLeft() > 0 && waitingResets === 0))
     await unlessStopping(stopping.signal, millisLeft(), flushRecords(root))
     let logs: LogsSnapshot | undefined
     const copyLogs = (): boolean => memory === undefined || (logs = memory.snapshot()) !== undefined
@@ -197,7 +199,13 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
       return done
     }
   return {
-    handlers: { checkpoint: inTurn(createCheckpoint), reset: inTurn(reset) },
+    handlers: {
+      checkpoint: inTurn(createCheckpoint),
+      reset: (params) => {
+        waitingResets += 1
+        return inTurn(reset)(params).finally(() => (waitingResets -= 1))
+      },
+    },
     open: (instance) => void (running = instance),
     close: () => {
       running = undefined
