@@ -19,12 +19,14 @@ export const finishInterruptedReset = async (root: string): Promise<Problem | un
   while (isResetUnfinished(root)) {
     const held = await takePidFile(instancePaths(root).pid)
     if (E.isRight(held)) {
-      return dropCheckpoint(root)
-        .then(
-          () => undefined,
-          (cause: unknown) => unfinished(root, systemErrorMessage(cause)),
-        )
-        .finally(held.right.release)
+      try {
+        await dropCheckpoint(root)
+        return undefined
+      } catch (cause) {
+        return unfinished(root, systemErrorMessage(cause))
+      } finally {
+        await held.right.release()
+      }
     }
     if (held.left._tag === 'PidFileUnavailable') return unfinished(root, systemErrorMessage(held.left.cause))
     // A running instance completes its own reset.

@@ -30,11 +30,12 @@ const keyStoreClients = (
     } as const
     const client = connectCluster({ ...env, ...ports, bus: placed.bus, hold, isDiscarding }, settings)
     let closed: Promise<void> | undefined
-    const close = (): Promise<void> =>
-      (closed ??= client.close().then(() => {
-        placed.close()
-        closers.delete(close)
-      }))
+    const closeNow = async (): Promise<void> => {
+      await client.close()
+      placed.close()
+      closers.delete(close)
+    }
+    const close = (): Promise<void> => (closed ??= closeNow())
     closers.add(close)
     if (isClosed) void close()
     return { ...client, close }
