@@ -60,7 +60,8 @@ const sharedBackupPolicies = (controller: Controller, accountRegion: AccountRegi
   const { account } = accountRegion
   const { backupId, owner } = readBackupReference(id)
   if (owner === undefined || owner.account === account) return undefined
-  if (controller.backups(accountRegion, 'shared').some((backup) => backup.backupId === backupId)) return undefined
+  const shared = controller.backups(accountRegion, 'shared').find((backup) => backup.backupId === backupId)
+  if (shared !== undefined && shared.isPolicyPromoted !== true) return undefined
   const backup = findBackup(controller.state().plane, backupId)
   if (backup?.policy === undefined || backup.account !== owner.account) return undefined
   // An unreadable policy grants nothing.

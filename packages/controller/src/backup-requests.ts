@@ -11,6 +11,7 @@ import {
   findOwnBackup,
   findTagged,
   foreignBackups,
+  isSharedByPolicy,
   type ResourceId,
   type Tag,
   type AccountRegion,
@@ -69,6 +70,8 @@ export interface BackupRequests {
     accountRegion: AccountRegion,
     request: OfBackup & Readonly<{ policy: string }>,
   ) => Answer<void>
+  /** Lets the accounts that the policy names list the backup. */
+  readonly promoteResourcePolicy: (accountRegion: AccountRegion, request: OfBackup) => Answer<void>
   /** Returns the deleted policy. */
   readonly deleteResourcePolicy: (accountRegion: AccountRegion, request: OfBackup) => Answer<string | undefined>
 }
@@ -105,8 +108,10 @@ export const backupRequests = (
       if (which === 'own') {
         return backupsOf(plane, accountRegion).filter((backup) => backup.state !== 'DELETED' || backup.since >= since)
       }
-      return foreignBackups(plane, accountRegion).filter((backup) =>
-        sharedThroughRam(backupArn(backup), accountRegion.account),
+      return foreignBackups(plane, accountRegion).filter(
+        (backup) =>
+          sharedThroughRam(backupArn(backup), accountRegion.account) ||
+          (backup.isPolicyPromoted === true && isSharedByPolicy(backup, accountRegion.account)),
       )
     },
     deleteBackup: (accountRegion, { backupId }) =>
@@ -142,6 +147,8 @@ export const backupRequests = (
     },
     putResourcePolicy: (accountRegion, { backupId, policy }) =>
       submit(accountRegion, { type: 'PutResourcePolicy', backupId, policy }, nothing),
+    promoteResourcePolicy: (accountRegion, { backupId }) =>
+      submit(accountRegion, { type: 'PromoteResourcePolicy', backupId }, nothing),
     deleteResourcePolicy: (accountRegion, { backupId }) => {
       const policy = findBackup(log.speculative(), backupId)?.policy
       return submit(accountRegion, { type: 'DeleteResourcePolicy', backupId }, () => policy)

@@ -16,7 +16,9 @@ export const MODEL = JSON.parse(String.raw`{
     "DeleteResourceShare": {"method": "DELETE", "path": "/deleteresourceshare", "input": "DeleteResourceShareRequest", "output": "DeleteResourceShareResponse", "errors": ["OperationNotPermittedException", "IdempotentParameterMismatchException", "InvalidStateTransitionException", "UnknownResourceException", "MalformedArnException", "InvalidClientTokenException", "InvalidParameterException", "ServerInternalException", "ServiceUnavailableException", "ThrottlingException"]},
     "DisassociateResourceShare": {"method": "POST", "path": "/disassociateresourceshare", "input": "DisassociateResourceShareRequest", "output": "DisassociateResourceShareResponse", "errors": ["IdempotentParameterMismatchException", "ResourceShareLimitExceededException", "MalformedArnException", "InvalidStateTransitionException", "InvalidClientTokenException", "InvalidParameterException", "OperationNotPermittedException", "ServerInternalException", "ServiceUnavailableException", "UnknownResourceException", "ThrottlingException"]},
     "GetResourceShareAssociations": {"method": "POST", "path": "/getresourceshareassociations", "input": "GetResourceShareAssociationsRequest", "output": "GetResourceShareAssociationsResponse", "errors": ["UnknownResourceException", "MalformedArnException", "InvalidNextTokenException", "InvalidParameterException", "OperationNotPermittedException", "ServerInternalException", "ServiceUnavailableException"]},
-    "GetResourceShares": {"method": "POST", "path": "/getresourceshares", "input": "GetResourceSharesRequest", "output": "GetResourceSharesResponse", "errors": ["UnknownResourceException", "MalformedArnException", "InvalidNextTokenException", "InvalidParameterException", "ServerInternalException", "ServiceUnavailableException"]}
+    "GetResourceShares": {"method": "POST", "path": "/getresourceshares", "input": "GetResourceSharesRequest", "output": "GetResourceSharesResponse", "errors": ["UnknownResourceException", "MalformedArnException", "InvalidNextTokenException", "InvalidParameterException", "ServerInternalException", "ServiceUnavailableException"]},
+    "ListResources": {"method": "POST", "path": "/listresources", "input": "ListResourcesRequest", "output": "ListResourcesResponse", "errors": ["InvalidResourceTypeException", "UnknownResourceException", "MalformedArnException", "InvalidNextTokenException", "InvalidParameterException", "ServerInternalException", "ServiceUnavailableException"]},
+    "PromoteResourceShareCreatedFromPolicy": {"method": "POST", "path": "/promoteresourcesharecreatedfrompolicy", "input": "PromoteResourceShareCreatedFromPolicyRequest", "output": "PromoteResourceShareCreatedFromPolicyResponse", "errors": ["MalformedArnException", "ResourceShareLimitExceededException", "OperationNotPermittedException", "InvalidParameterException", "MissingRequiredParameterException", "ServerInternalException", "ServiceUnavailableException", "UnknownResourceException", "InvalidStateTransitionException", "UnmatchedPolicyPermissionException"]}
   },
   "shapes": {
     "AssociateResourceShareRequest": {"type": "structure", "required": ["resourceShareArn"], "members": {"resourceShareArn": {"shape": "String"}, "resourceArns": {"shape": "ResourceArnList"}, "principals": {"shape": "PrincipalArnOrIdList"}, "clientToken": {"shape": "String"}, "sources": {"shape": "SourceArnOrAccountList"}}},
@@ -38,9 +40,13 @@ export const MODEL = JSON.parse(String.raw`{
     "InvalidClientTokenException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
     "InvalidNextTokenException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
     "InvalidParameterException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
+    "InvalidResourceTypeException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
     "InvalidStateTransitionException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
+    "ListResourcesRequest": {"type": "structure", "required": ["resourceOwner"], "members": {"resourceOwner": {"shape": "ResourceOwner"}, "principal": {"shape": "String"}, "resourceType": {"shape": "String"}, "resourceArns": {"shape": "ResourceArnList"}, "resourceShareArns": {"shape": "ResourceShareArnList"}, "nextToken": {"shape": "String"}, "maxResults": {"shape": "MaxResults"}, "resourceRegionScope": {"shape": "ResourceRegionScopeFilter"}}},
+    "ListResourcesResponse": {"type": "structure", "members": {"resources": {"shape": "ResourceList"}, "nextToken": {"shape": "String"}}},
     "MalformedArnException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
     "MaxResults": {"type": "integer", "min": 1, "max": 500},
+    "MissingRequiredParameterException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
     "OperationNotPermittedException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
     "PermissionArnAndTemplateParameters": {"type": "structure", "members": {"permissionArn": {"shape": "String"}, "permissionTemplateParameters": {"shape": "PermissionTemplateParameterInputList"}}},
     "PermissionArnAndTemplateParametersList": {"type": "list", "member": {"shape": "PermissionArnAndTemplateParameters", "locationName": "item"}},
@@ -49,8 +55,14 @@ export const MODEL = JSON.parse(String.raw`{
     "PermissionTemplateParameterInputList": {"type": "list", "member": {"shape": "PermissionTemplateParameterInput", "locationName": "item"}},
     "PermissionTemplateParameterValueList": {"type": "list", "member": {"shape": "SdkString", "locationName": "item"}},
     "PrincipalArnOrIdList": {"type": "list", "member": {"shape": "String"}},
+    "PromoteResourceShareCreatedFromPolicyRequest": {"type": "structure", "required": ["resourceShareArn"], "members": {"resourceShareArn": {"shape": "String", "locationName": "resourceShareArn", "location": "querystring"}}},
+    "PromoteResourceShareCreatedFromPolicyResponse": {"type": "structure", "members": {"returnValue": {"shape": "Boolean"}}},
+    "Resource": {"type": "structure", "members": {"arn": {"shape": "String"}, "type": {"shape": "String"}, "resourceShareArn": {"shape": "String"}, "resourceGroupArn": {"shape": "String"}, "status": {"shape": "ResourceStatus"}, "statusMessage": {"shape": "String"}, "creationTime": {"shape": "DateTime"}, "lastUpdatedTime": {"shape": "DateTime"}, "resourceRegionScope": {"shape": "ResourceRegionScope"}}},
     "ResourceArnList": {"type": "list", "member": {"shape": "String"}},
+    "ResourceList": {"type": "list", "member": {"shape": "Resource"}},
     "ResourceOwner": {"type": "string", "enum": ["SELF", "OTHER-ACCOUNTS"]},
+    "ResourceRegionScope": {"type": "string", "enum": ["REGIONAL", "GLOBAL"]},
+    "ResourceRegionScopeFilter": {"type": "string", "enum": ["ALL", "REGIONAL", "GLOBAL"]},
     "ResourceShare": {"type": "structure", "members": {"resourceShareArn": {"shape": "String"}, "name": {"shape": "String"}, "owningAccountId": {"shape": "String"}, "allowExternalPrincipals": {"shape": "Boolean"}, "status": {"shape": "ResourceShareStatus"}, "statusMessage": {"shape": "String"}, "tags": {"shape": "TagList"}, "creationTime": {"shape": "DateTime"}, "lastUpdatedTime": {"shape": "DateTime"}, "featureSet": {"shape": "ResourceShareFeatureSet"}, "resourceShareConfiguration": {"shape": "ResourceShareConfiguration"}}},
     "ResourceShareArnList": {"type": "list", "member": {"shape": "String"}},
     "ResourceShareAssociation": {"type": "structure", "members": {"resourceShareArn": {"shape": "String"}, "resourceShareName": {"shape": "String"}, "associatedEntity": {"shape": "String"}, "associationType": {"shape": "ResourceShareAssociationType"}, "status": {"shape": "ResourceShareAssociationStatus"}, "statusMessage": {"shape": "String"}, "creationTime": {"shape": "DateTime"}, "lastUpdatedTime": {"shape": "DateTime"}, "external": {"shape": "Boolean"}}},
@@ -62,6 +74,7 @@ export const MODEL = JSON.parse(String.raw`{
     "ResourceShareLimitExceededException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
     "ResourceShareList": {"type": "list", "member": {"shape": "ResourceShare"}},
     "ResourceShareStatus": {"type": "string", "enum": ["PENDING", "ACTIVE", "FAILED", "DELETING", "DELETED"]},
+    "ResourceStatus": {"type": "string", "enum": ["AVAILABLE", "ZONAL_RESOURCE_INACCESSIBLE", "LIMIT_EXCEEDED", "UNAVAILABLE", "PENDING"]},
     "SdkString": {"type": "string"},
     "ServerInternalException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 500}},
     "ServiceUnavailableException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 503}},
@@ -77,7 +90,8 @@ export const MODEL = JSON.parse(String.raw`{
     "TagValue": {"type": "string"},
     "TagValueList": {"type": "list", "member": {"shape": "TagValue"}},
     "ThrottlingException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 429}},
-    "UnknownResourceException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}}
+    "UnknownResourceException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}},
+    "UnmatchedPolicyPermissionException": {"type": "structure", "required": ["message"], "exception": true, "members": {"message": {"shape": "String"}}, "error": {"httpStatusCode": 400}}
   }
 }`) as ServiceModel<keyof Operations>
 
@@ -88,6 +102,8 @@ export type Operations = {
   DisassociateResourceShare: { input: DisassociateResourceShareRequest; output: DisassociateResourceShareResponse }
   GetResourceShareAssociations: { input: GetResourceShareAssociationsRequest; output: GetResourceShareAssociationsResponse }
   GetResourceShares: { input: GetResourceSharesRequest; output: GetResourceSharesResponse }
+  ListResources: { input: ListResourcesRequest; output: ListResourcesResponse }
+  PromoteResourceShareCreatedFromPolicy: { input: PromoteResourceShareCreatedFromPolicyRequest; output: PromoteResourceShareCreatedFromPolicyResponse }
 }
 
 export type AssociateResourceShareRequest = Readonly<{ resourceShareArn: string; resourceArns?: ReadonlyArray<string> | undefined; principals?: ReadonlyArray<string> | undefined; clientToken?: string | undefined; sources?: ReadonlyArray<string> | undefined }>
@@ -102,8 +118,13 @@ export type GetResourceShareAssociationsRequest = Readonly<{ associationType: 'P
 export type GetResourceShareAssociationsResponse = Readonly<{ resourceShareAssociations?: ReadonlyArray<ResourceShareAssociation> | undefined; nextToken?: string | undefined }>
 export type GetResourceSharesRequest = Readonly<{ resourceShareArns?: ReadonlyArray<string> | undefined; resourceShareStatus?: 'PENDING' | 'ACTIVE' | 'FAILED' | 'DELETING' | 'DELETED' | undefined; resourceOwner: 'SELF' | 'OTHER-ACCOUNTS'; name?: string | undefined; tagFilters?: ReadonlyArray<TagFilter> | undefined; nextToken?: string | undefined; maxResults?: number | undefined; permissionArn?: string | undefined; permissionVersion?: number | undefined }>
 export type GetResourceSharesResponse = Readonly<{ resourceShares?: ReadonlyArray<ResourceShare> | undefined; nextToken?: string | undefined }>
+export type ListResourcesRequest = Readonly<{ resourceOwner: 'SELF' | 'OTHER-ACCOUNTS'; principal?: string | undefined; resourceType?: string | undefined; resourceArns?: ReadonlyArray<string> | undefined; resourceShareArns?: ReadonlyArray<string> | undefined; nextToken?: string | undefined; maxResults?: number | undefined; resourceRegionScope?: 'ALL' | 'REGIONAL' | 'GLOBAL' | undefined }>
+export type ListResourcesResponse = Readonly<{ resources?: ReadonlyArray<Resource> | undefined; nextToken?: string | undefined }>
 export type PermissionArnAndTemplateParameters = Readonly<{ permissionArn?: string | undefined; permissionTemplateParameters?: ReadonlyArray<PermissionTemplateParameterInput> | undefined }>
 export type PermissionTemplateParameterInput = Readonly<{ name?: string | undefined; values?: ReadonlyArray<string> | undefined }>
+export type PromoteResourceShareCreatedFromPolicyRequest = Readonly<{ resourceShareArn: string }>
+export type PromoteResourceShareCreatedFromPolicyResponse = Readonly<{ returnValue?: boolean | undefined }>
+export type Resource = Readonly<{ arn?: string | undefined; type?: string | undefined; resourceShareArn?: string | undefined; resourceGroupArn?: string | undefined; status?: 'AVAILABLE' | 'ZONAL_RESOURCE_INACCESSIBLE' | 'LIMIT_EXCEEDED' | 'UNAVAILABLE' | 'PENDING' | undefined; statusMessage?: string | undefined; creationTime?: Micros | undefined; lastUpdatedTime?: Micros | undefined; resourceRegionScope?: 'REGIONAL' | 'GLOBAL' | undefined }>
 export type ResourceShare = Readonly<{ resourceShareArn?: string | undefined; name?: string | undefined; owningAccountId?: string | undefined; allowExternalPrincipals?: boolean | undefined; status?: 'PENDING' | 'ACTIVE' | 'FAILED' | 'DELETING' | 'DELETED' | undefined; statusMessage?: string | undefined; tags?: ReadonlyArray<Tag> | undefined; creationTime?: Micros | undefined; lastUpdatedTime?: Micros | undefined; featureSet?: 'CREATED_FROM_POLICY' | 'PROMOTING_TO_STANDARD' | 'STANDARD' | undefined; resourceShareConfiguration?: ResourceShareConfiguration | undefined }>
 export type ResourceShareAssociation = Readonly<{ resourceShareArn?: string | undefined; resourceShareName?: string | undefined; associatedEntity?: string | undefined; associationType?: 'PRINCIPAL' | 'RESOURCE' | 'SOURCE' | undefined; status?: 'ASSOCIATING' | 'ASSOCIATED' | 'FAILED' | 'DISASSOCIATING' | 'DISASSOCIATED' | 'SUSPENDED' | 'SUSPENDING' | 'RESTORING' | undefined; statusMessage?: string | undefined; creationTime?: Micros | undefined; lastUpdatedTime?: Micros | undefined; external?: boolean | undefined }>
 export type ResourceShareConfiguration = Readonly<{ retainSharingOnAccountLeaveOrganization?: boolean | undefined }>

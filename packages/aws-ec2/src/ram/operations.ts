@@ -4,6 +4,7 @@ import type { Networks, NetworkRequest, ResourceShare, Tag, AccountRegion } from
 import { awsError, type Outcome } from '@hsmlab/aws-front'
 import { parseAccountArn } from '@hsmlab/policy'
 import type { Operations, ResourceShare as AwsShare, ResourceShareAssociation } from './model.ts'
+import { policyShares, type Share } from './policy-shares.ts'
 
 export type RamEnv = Readonly<{ controller: Controller; newShareArn: (accountRegion: AccountRegion) => string }>
 export type Run<Name extends keyof Operations> = (
@@ -14,7 +15,14 @@ export type Run<Name extends keyof Operations> = (
 
 const PRINCIPAL = /^(\d{12}|arn:aws[a-z-]*:(iam|organizations):.*)$/
 
-const shareView = (share: ResourceShare): AwsShare => ({
+const NOT_RECORDED = E.left(
+  awsError(
+    'ServerInternalException',
+    'The service could not record the request: its disk is full, or failed (see: hsmlab logs).',
+  ),
+)
+
+const shareView = (share: Share): AwsShare => ({
   resourceShareArn: share.shareArn,
   name: share.name,
   owningAccountId: share.account,
@@ -23,7 +31,7 @@ const shareView = (share: ResourceShare): AwsShare => ({
   tags: share.tags.map(({ key, value }) => ({ key, value })),
   creationTime: share.createdAt,
   lastUpdatedTime: share.changedAt,
-  featureSet: 'STANDARD',
+  featureSet: share.ofPolicy?.isPromoted === false ? 'CREATED_FROM_POLICY' : 'STANDARD',
 })
 
 type Association = Readonly<{ type: 'PRINCIPAL' | 'RESOURCE'; entity: string }>
@@ -86,12 +94,25 @@ const changed = async <Output>(
   }
   return left._tag === 'ResourceLimitExceeded'
     ? E.left(awsError('ResourceShareLimitExceededException', `The limit of ${left.limit} resource shares is reached.`))
-    : E.left(
-        awsError(
-          'ServerInternalException',
-          'The service could not record the request: its disk is full, or failed (see: hsmlab logs).',
-        ),
-      )
+    : NOT_RECORDED
+}
+
+const ownShare = (env: RamEnv, accountRegion: AccountRegion, shareArn: string): Share | undefined =>
+  visibleShares(env, accountRegion, { resourceShareArns: [shareArn] })[0]
+
+/** A share from a policy can only be removed as a whole, and only after its promotion. `isRemoval`: the request removes it. */
+const removePolicy = async <Output>(
+  { controller }: RamEnv,
+  accountRegion: AccountRegion,
+  { backupId, isPromoted }: NonNullable<Share['ofPolicy']>,
+  isRemoval: boolean,
+  output: Output,
+): Promise<Outcome<Output>> => {
+  if (!isPromoted || !isRemoval) {
+    const fix = `Change the policy of ${backupId} with PutResourcePolicy or DeleteResourcePolicy.`
+    return E.left(awsError('OperationNotPermittedException', `This resource share was created from a policy. ${fix}`))
+  }
+  return E.isLeft(await controller.deleteResourcePolicy(accountRegion, { backupId })()) ? NOT_RECORDED : E.right(output)
 }
 
 export const createResourceShare: Run<'CreateResourceShare'> = async (env, accountRegion, input) => {
@@ -115,21 +136,42 @@ const associate =
     const shared = sharedIn(input)
     if (E.isLeft(shared)) return shared
     const shareArn = input.resourceShareArn
-    return changed(env, accountRegion, { type, shareArn, ...shared.right }, ({ shares }) => {
-      const share = shares[shareArn]
-      const parts =
-        share === undefined
-          ? []
-          : associationsOf(shared.right).map((association) => associationView(share, association, status))
-      return { resourceShareAssociations: parts }
+    const output = (share: ResourceShare | undefined) => ({
+      resourceShareAssociations:
+        share === undefined ? [] : associationsOf(shared.right).map((each) => associationView(share, each, status)),
     })
+    const share = ownShare(env, accountRegion, shareArn)
+    if (share?.ofPolicy === undefined) {
+      return changed(env, accountRegion, { type, shareArn, ...shared.right }, ({ shares }) => output(shares[shareArn]))
+    }
+    const namesAll = (list: keyof Shared): boolean => share[list].every((each) => shared.right[list].includes(each))
+    const isRemoval = status === 'DISASSOCIATED' && (namesAll('resourceArns') || namesAll('principals'))
+    return removePolicy(env, accountRegion, share.ofPolicy, isRemoval, output(share))
   }
 
 export const associateResourceShare = associate('AssociateResourceShare', 'ASSOCIATED')
 export const disassociateResourceShare = associate('DisassociateResourceShare', 'DISASSOCIATED')
 
-export const deleteResourceShare: Run<'DeleteResourceShare'> = (env, accountRegion, { resourceShareArn: shareArn }) =>
-  changed(env, accountRegion, { type: 'DeleteResourceShare', shareArn }, () => ({ returnValue: true }))
+export const deleteResourceShare: Run<'DeleteResourceShare'> = (env, accountRegion, { resourceShareArn: shareArn }) => {
+  const ofPolicy = ownShare(env, accountRegion, shareArn)?.ofPolicy
+  return ofPolicy === undefined
+    ? changed(env, accountRegion, { type: 'DeleteResourceShare', shareArn }, () => ({ returnValue: true }))
+    : removePolicy(env, accountRegion, ofPolicy, true, { returnValue: true })
+}
+
+export const promoteShare: Run<'PromoteResourceShareCreatedFromPolicy'> = async (env, accountRegion, input) => {
+  const { resourceShareArn: shareArn } = input
+  const share = ownShare(env, accountRegion, shareArn)
+  if (share === undefined)
+    return E.left(awsError('UnknownResourceException', `ResourceShare ${shareArn} could not be found.`))
+  if (share.ofPolicy?.isPromoted !== false) {
+    return E.left(
+      awsError('InvalidStateTransitionException', `ResourceShare ${shareArn} is a standard resource share already.`),
+    )
+  }
+  const promoted = await env.controller.promoteResourcePolicy(accountRegion, share.ofPolicy)()
+  return E.isLeft(promoted) ? NOT_RECORDED : E.right({ returnValue: true })
+}
 
 type Wanted = Readonly<{
   resourceShareArns?: ReadonlyArray<string> | undefined
@@ -139,15 +181,16 @@ type Wanted = Readonly<{
 }>
 
 /** The account's own shares, or the shares that other accounts have shared with it. */
-const visibleShares = (
-  { controller }: RamEnv,
-  accountRegion: AccountRegion,
-  wanted: Wanted,
-): ReadonlyArray<ResourceShare> => {
+const visibleShares = ({ controller }: RamEnv, accountRegion: AccountRegion, wanted: Wanted): ReadonlyArray<Share> => {
   const { resourceShareArns, name, resourceOwner = 'SELF', resourceShareStatus } = wanted
-  return Object.values(controller.networks(accountRegion).shares).filter((share) => {
+  const all: ReadonlyArray<Share> = [
+    ...Object.values(controller.networks(accountRegion).shares),
+    ...policyShares(controller.state().plane),
+  ]
+  return all.filter((share) => {
     const isOwn = share.account === accountRegion.account
-    const isMeant = isOwn || (!share.isDeleted && share.principals.some((each) => each.includes(accountRegion.account)))
+    const isOffered = !share.isDeleted && share.ofPolicy?.isPromoted !== false
+    const isMeant = isOwn || (isOffered && share.principals.some((each) => each.includes(accountRegion.account)))
     return (
       share.region === accountRegion.region &&
       isMeant &&
@@ -171,4 +214,34 @@ export const getResourceShareAssociations: Run<'GetResourceShareAssociations'> =
       .map((association) => associationView(share, association, share.isDeleted ? 'DISASSOCIATED' : 'ASSOCIATED')),
   )
   return E.right({ resourceShareAssociations: associations })
+}
+
+const resourceTypeOf = (arn: string): string => (arn.includes(':backup/') ? 'cloudhsm:Backup' : 'ec2:Subnet')
+
+export const listResources: Run<'ListResources'> = async (env, accountRegion, input) => {
+  const { resourceOwner, resourceShareArns, resourceArns, resourceType, principal, resourceRegionScope } = input
+  const resources = visibleShares(env, accountRegion, {
+    resourceOwner,
+    resourceShareArns,
+    resourceShareStatus: 'ACTIVE',
+  })
+    .filter(
+      ({ principals }) =>
+        resourceRegionScope !== 'GLOBAL' && (principal === undefined || principals.includes(principal)),
+    )
+    .flatMap((share) =>
+      share.resourceArns.map((arn) => ({
+        arn,
+        type: resourceTypeOf(arn),
+        resourceShareArn: share.shareArn,
+        creationTime: share.createdAt,
+        lastUpdatedTime: share.changedAt,
+        resourceRegionScope: 'REGIONAL' as const,
+      })),
+    )
+    .filter(
+      ({ arn, type }) =>
+        (resourceArns?.includes(arn) ?? true) && (resourceType ?? type).toLowerCase() === type.toLowerCase(),
+    )
+  return E.right({ resources })
 }

@@ -15,7 +15,7 @@ const askOf = (operation: string, { resourceShareArn: resource = '*', tags }: Na
   return tags === undefined ? ask : { ...ask, requestTags: tags.map(({ key = '', value = '' }) => ({ key, value })) }
 }
 
-/** The part of AWS Resource Access Manager that shares subnets with other accounts. */
+/** The part of AWS Resource Access Manager that shares subnets and backups with other accounts. */
 export const ram = ({ controller, random }: HasRandom & Readonly<{ controller: Controller }>): Service => {
   const env: operations.RamEnv = {
     controller,
@@ -44,6 +44,8 @@ export const ram = ({ controller, random }: HasRandom & Readonly<{ controller: C
       DisassociateResourceShare: row('DisassociateResourceShare', operations.disassociateResourceShare),
       GetResourceShareAssociations: row('GetResourceShareAssociations', operations.getResourceShareAssociations),
       GetResourceShares: row('GetResourceShares', operations.getResourceShares),
+      ListResources: row('ListResources', operations.listResources),
+      PromoteResourceShareCreatedFromPolicy: row('PromoteResourceShareCreatedFromPolicy', operations.promoteShare),
     },
     { invalid: 'InvalidParameterException' },
   )

@@ -30,6 +30,8 @@ export type BackupRequest = Moment &
     | Message<'TagResource', { resourceId: ResourceId; tags: ReadonlyArray<Tag> }>
     | Message<'UntagResource', { resourceId: ResourceId; keys: ReadonlyArray<string> }>
     | Message<'PutResourcePolicy', { backupId: BackupId; policy: string }>
+    /** PromoteResourceShareCreatedFromPolicy of AWS RAM. */
+    | Message<'PromoteResourcePolicy', { backupId: BackupId }>
     | Message<'DeleteResourcePolicy', { backupId: BackupId }>
   )
 

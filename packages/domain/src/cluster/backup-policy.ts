@@ -50,3 +50,10 @@ export const isSharedByPolicy = (backup: ClusterBackup, account: string): boolea
     (principal) => decide({ resource }, { ...request, principal }) === 'allowed',
   )
 }
+
+/** The accounts, users and roles to which a backup's policy allows an action. */
+export const policyPrincipals = ({ policy = '' }: ClusterBackup): ReadonlyArray<string> => {
+  const read = readDocument(ResourcePolicyCodec, policy)
+  const allowing = E.isLeft(read) ? [] : read.right.filter(({ effect }) => effect === 'Allow')
+  return [...new Set(allowing.flatMap(({ principals }) => principals.names.map(({ id }) => id)))]
+}

@@ -62,6 +62,8 @@ export type ClusterBackup = M.Backup &
     tags: ReadonlyArray<M.Tag>
     /** The resource policy as its owner wrote it. */
     policy?: string | undefined
+    /** The policy has become a standard share of AWS RAM, so the accounts that it names can list the backup. */
+    isPolicyPromoted?: true | undefined
     /** Set only for a copy in another Region, which belongs to no cluster. */
     copy?: Readonly<{ copiedAt: number; sourceRegion: string; sourceBackup: BackupId }> | undefined
   }>

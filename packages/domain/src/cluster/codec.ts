@@ -92,6 +92,7 @@ export const BACKUP_EVENTS = {
   ResourceTagged: eventStruct({ ...OfCluster, tags: Tags }, OfTagged),
   ResourceUntagged: eventStruct({ ...OfCluster, keys: t.readonlyArray(t.string) }, OfTagged),
   ResourcePolicyPut: t.strict({ ...OfBackup, policy: t.string }),
+  ResourcePolicyPromoted: t.strict(OfBackup),
   ResourcePolicyDeleted: t.strict(OfBackup),
 }
 

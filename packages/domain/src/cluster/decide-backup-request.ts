@@ -1,7 +1,7 @@
 import type { BackupRequest } from './backup-messages.ts'
 import type { ControlPlane } from './cluster.ts'
 import { copyBackupToRegion, deleteBackup, modifyBackupAttributes, restoreBackup } from './decide-backups.ts'
-import { deleteResourcePolicy, putResourcePolicy } from './decide-policies.ts'
+import { deleteResourcePolicy, promoteResourcePolicy, putResourcePolicy } from './decide-policies.ts'
 import { modifyBackupRetention } from './decide-retention.ts'
 import { tagResource, untagResource } from './decide-tags.ts'
 import type { Decision } from './decision.ts'
@@ -24,6 +24,8 @@ export const decideBackupRequest = (command: BackupRequest, plane: ControlPlane)
       return untagResource(command, plane)
     case 'PutResourcePolicy':
       return putResourcePolicy(command, plane)
+    case 'PromoteResourcePolicy':
+      return promoteResourcePolicy(command, plane)
     case 'DeleteResourcePolicy':
       return deleteResourcePolicy(command, plane)
   }

@@ -5,6 +5,7 @@ import type { BackupReport, BackupRequest } from './backup-messages.ts'
 import { findBackup, newestBackup } from './backups.ts'
 import type { Cluster, ClusterBackup, ControlPlane } from './cluster.ts'
 import { type Decision, facts, forbids, nothingNew } from './decision.ts'
+import { HSM_TYPES } from './hsm-types.ts'
 import type * as M from './messages.ts'
 import { isNeededForChange } from './type-change.ts'
 
@@ -83,11 +84,15 @@ export const copyBackupToRegion = (command: RequestOf<'CopyBackupToRegion'>, pla
 
 /**
  * When a backup expires under its cluster's retention policy ("Configuring AWS CloudHSM backup retention policy"). Returns `undefined` for
- * the newest backup, a backup marked as never expiring, a copy, and a backup that a type change needs.
+ * the newest backup, a backup marked as never expiring, a copy, a backup that a type change needs, and the newest hsm1.medium
+ * backup of a migrated cluster.
  */
 export const expiryOf = (cluster: Cluster, backup: ClusterBackup, dayMicros: number): number | undefined => {
   const mayGo = backup.state === 'READY' && !backup.neverExpires && backup.copy === undefined
   if (!mayGo || newestBackup(cluster) === backup || isNeededForChange(cluster, backup.backupId)) return undefined
+  const ofItsType = cluster.backups.filter(({ hsmType }) => hsmType === backup.hsmType)
+  if (HSM_TYPES[backup.hsmType]?.successor === cluster.hsmType && newestBackup({ backups: ofItsType }) === backup)
+    return undefined
   return backup.takenAt + cluster.backupRetentionDays * dayMicros
 }
 

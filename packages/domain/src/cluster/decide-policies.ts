@@ -4,7 +4,7 @@ import { policyProblem } from './backup-policy.ts'
 import type { BackupRequest } from './backup-messages.ts'
 import type { ControlPlane } from './cluster.ts'
 import { findOwnBackup, findOwnBackupIn } from './decide-backups.ts'
-import { type Decision, facts } from './decision.ts'
+import { type Decision, facts, nothingNew } from './decision.ts'
 
 type RequestOf<Type extends BackupRequest['type']> = Extract<BackupRequest, { type: Type }>
 
@@ -15,6 +15,15 @@ export const putResourcePolicy = (command: RequestOf<'PutResourcePolicy'>, plane
   const why = policyProblem(policy, backupArn(found.right))
   if (why !== undefined) return E.left({ _tag: 'ResourcePolicyInvalid', why })
   return facts(at, { type: 'ResourcePolicyPut', clusterId: found.right.clusterId, backupId, policy })
+}
+
+export const promoteResourcePolicy = (command: RequestOf<'PromoteResourcePolicy'>, plane: ControlPlane): Decision => {
+  const { at, backupId } = command
+  const found = findOwnBackupIn(plane, command, 'READY')
+  if (E.isLeft(found)) return found
+  const { clusterId, policy, isPolicyPromoted } = found.right
+  if (policy === undefined) return E.left({ _tag: 'ResourcePolicyNotFound', backupId })
+  return isPolicyPromoted === true ? nothingNew : facts(at, { type: 'ResourcePolicyPromoted', clusterId, backupId })
 }
 
 /** Clusters that were created under the policy are not affected. */

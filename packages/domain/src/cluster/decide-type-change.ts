@@ -12,6 +12,8 @@ type TypeChangeReport = Extract<M.ClusterReport, { type: 'CompleteHsmTypeChange'
 /** The change needs room for one additional HSM ("Migrating from hsm1.medium to hsm2m.medium"). */
 const CHANGING_HSMS_MAX = 27
 const UNUSED_DAYS_MAX = 7
+/** A cluster that has been unused for this long needs no client (the same page). */
+const EXEMPT_AFTER_DAYS = 14
 
 /** A new version of the membership with the same members, because its limited-write flag has changed. */
 const membershipAgain = ({ clusterId, membership }: Cluster): M.ClusterEvent => ({
@@ -28,7 +30,8 @@ const preconditionMissing = (command: ChangeHsmType, cluster: Cluster): M.Cluste
   const count = hsmsOf(cluster).length
   if (count > CHANGING_HSMS_MAX) return { _tag: 'HsmCountForbids', clusterId, count, limit: CHANGING_HSMS_MAX }
   // Only a client can have activated the cluster.
-  const isUnused = !isInUse && at - cluster.since > UNUSED_DAYS_MAX * DAY_MICROS
+  const unusedDays = isInUse ? 0 : (at - cluster.since) / DAY_MICROS
+  const isUnused = unusedDays > UNUSED_DAYS_MAX && unusedDays < EXEMPT_AFTER_DAYS
   return isUnused ? { _tag: 'ClusterUnused', clusterId, days: UNUSED_DAYS_MAX } : undefined
 }
 

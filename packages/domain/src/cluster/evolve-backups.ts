@@ -30,6 +30,7 @@ const copyStarted = (cluster: Cluster, event: EventOf<'BackupCopyStarted'>, at: 
     neverExpires: false,
     tags,
     policy: undefined,
+    isPolicyPromoted: undefined,
     copy: { copiedAt: at, sourceRegion: source.region, sourceBackup },
   }
   return { ...cluster, backups: [...cluster.backups, copy] }
@@ -58,8 +59,10 @@ export const evolveBackup = (cluster: Cluster, event: BackupEvent, at: number): 
       return changeTags(cluster, event.backupId, (tags) => withoutTags(tags, event.keys))
     case 'ResourcePolicyPut':
       return changeBackup(cluster, event.backupId, { policy: event.policy })
+    case 'ResourcePolicyPromoted':
+      return changeBackup(cluster, event.backupId, { isPolicyPromoted: true })
     case 'ResourcePolicyDeleted':
-      return changeBackup(cluster, event.backupId, { policy: undefined })
+      return changeBackup(cluster, event.backupId, { policy: undefined, isPolicyPromoted: undefined })
   }
 }
 

@@ -1,4 +1,5 @@
 export { backupArn, readBackupReference } from './backup-arn.ts'
+export { isSharedByPolicy, policyPrincipals } from './backup-policy.ts'
 export type { BackupReport, BackupRequest, ResourceId } from './backup-messages.ts'
 export {
   allBackups,

@@ -9,7 +9,10 @@ import { canonicalControlPlane, clusterDecider } from '../../src/cluster/index.t
 const golden = (name: string) => readFileSync(new URL(`../../../test/cluster/golden/${name}`, import.meta.url), 'utf8')
 const lines = golden('v1.jsonl').trim().split('\n')
 /** The same log, continued with the events that give replacements their own addresses. */
-const allLines = [...lines, ...golden('replacement-v1.jsonl').trim().split('\n')]
+const allLines = [
+  ...lines,
+  ...['replacement-v1.jsonl', 'promotion-v1.jsonl'].flatMap((name) => golden(name).trim().split('\n')),
+]
 
 test('the golden log of version 1 folds to the recorded state', (t) => {
   const facts = lines.map((line) => decodeClusterFact(utf8Bytes(line)))

@@ -5,7 +5,7 @@ import { specify } from '@hsmlab/event-sourcing/spec'
 import { decodeClusterFact, encodeClusterFact } from '../../src/cluster/codec.ts'
 import type { ClusterFact } from '../../src/cluster/messages.ts'
 import type { BackupId, HsmId } from '../../src/index.ts'
-import { type ClusterCommand, clusterDecider, hsmsOf, stateOf, typeOfHsm } from '../../src/cluster/index.ts'
+import { type ClusterCommand, clusterDecider, expiryOf, hsmsOf, stateOf, typeOfHsm } from '../../src/cluster/index.ts'
 import {
   active,
   backup,
@@ -96,6 +96,9 @@ test(
     .when(changeHsmType('hsm2m.medium', 8 * DAY, false))
     .thenRejected({ _tag: 'ClusterUnused', clusterId, days: 7 }),
 )
+test('a cluster that has been unused for two weeks needs no client for a type change', (t) => {
+  t.is(stateOf(clusterAfter(after(old, changeHsmType('hsm2m.medium', 15 * DAY, false)))), 'MODIFY_IN_PROGRESS')
+})
 test(
   'a type change needs room for one more HSM in the cluster',
   given(
@@ -199,6 +202,16 @@ test(
     .when(changeHsmType('hsm1.medium', DAY + 1))
     .thenRejected({ _tag: 'HsmTypeRollbackExpired', clusterId, hsmType: 'hsm1.medium' }),
 )
+
+test('the newest hsm1.medium backup of a migrated cluster does not expire', (t) => {
+  const migrated = clusterAfter(changed)
+  const [newest = t.fail()] = migrated.backups.slice(-1)
+  const later = { ...newest, backupId: `backup-${'z'.repeat(11)}` as BackupId, hsmType: 'hsm2m.medium' }
+  const cluster = { ...migrated, backups: [...migrated.backups, later] }
+  const kept = cluster.backups.filter((each) => expiryOf(cluster, each, DAY) === undefined)
+  t.deepEqual(kept, [newest, later])
+  t.is(newest.hsmType, 'hsm1.medium')
+})
 
 test('the events of a type change survive encoding and decoding', (t) => {
   const log = after(changed, changeHsmType('hsm1.medium'), report('RecordHandOver', { hsmId: third }))

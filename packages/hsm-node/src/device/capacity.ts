@@ -14,6 +14,8 @@ export type Capacity = Readonly<{
   /** Per second. The cost of larger RSA keys and curves grows with the third power of their size. */
   rsa2048Sign: number
   p256Sign: number
+  /** The rate of ML-DSA-44, which stands for all parameter sets. */
+  mlDsaSign: number
   p256Verify: number
   rsa2048Verify: number
   /** AES, HMAC, random bytes. */
@@ -32,7 +34,7 @@ export type Capacity = Readonly<{
 }>
 
 /**
- * The capacity of each HSM type. AWS publishes `rsa2048Sign` and `p256Sign` for two and three HSMs ("AWS CloudHSM
+ * The capacity of each HSM type. AWS publishes `rsa2048Sign`, `p256Sign` and `mlDsaSign` for two HSMs ("AWS CloudHSM
  * performance information") and the rates of certificates ("Certificate storage with the PKCS #11 library"). The other
  * figures are estimates, from the proportions in software.
  */
@@ -40,6 +42,7 @@ export const CAPACITIES: Readonly<Record<string, Capacity>> = {
   'hsm2m.medium': {
     rsa2048Sign: 1000,
     p256Sign: 1500,
+    mlDsaSign: 40,
     p256Verify: 750,
     rsa2048Verify: 10_000,
     symmetric: 5000,
@@ -75,7 +78,7 @@ const keyRate = (cost: 'private-key' | 'public-key', { CKA_KEY_TYPE }: Sized): R
   const isPrivate = cost === 'private-key'
   if (CKA_KEY_TYPE === 'CKK_RSA') return isPrivate ? 'rsa2048Sign' : 'rsa2048Verify'
   if (CKA_KEY_TYPE === 'CKK_EC') return isPrivate ? 'p256Sign' : 'p256Verify'
-  return 'symmetric'
+  return CKA_KEY_TYPE === 'CKK_CLOUDHSM_ML_DSA' && isPrivate ? 'mlDsaSign' : 'symmetric'
 }
 
 const pairCost = (capacity: Capacity, body: Uint8Array): number => {
