@@ -20,8 +20,13 @@ export const CLOUDWATCH: CloudWatchDefinition = {
   facts: alarmFacts,
   empty: emptyState,
   evolve,
-  stateVersion: 1,
-  canonical: ({ alarms, changes }) => canonicalText({ alarms: alarms.valuesArray(), changes: changes.valuesArray() }),
+  stateVersion: 2,
+  // The details of a change only repeat an earlier state of its alarm.
+  canonical: ({ alarms, changes }) =>
+    canonicalText({
+      alarms: alarms.valuesArray(),
+      changes: changes.valuesArray().map(({ details: _, ...change }) => change),
+    }),
   summary: ({ alarms }) => ({
     alarms: alarms.valuesArray().map(({ arn, settings, state }) => ({ arn, name: settings.AlarmName, state })),
   }),

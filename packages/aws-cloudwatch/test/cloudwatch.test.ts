@@ -199,3 +199,32 @@ test('PutMetricAlarm rejects the alarms that AWS rejects', async (t) => {
     t.regex(error.message, why)
   }
 })
+
+test('the history of an alarm has the evaluated data points, and the old and new settings', async (t) => {
+  const world = await cloudWatchWorld()
+  const { call, forward } = world
+  const newest = async (HistoryItemType: 'StateUpdate' | 'ConfigurationUpdate'): Promise<unknown> =>
+    JSON.parse((await call('DescribeAlarmHistory', { HistoryItemType })).AlarmHistoryItems?.[0]?.HistoryData ?? '')
+  const alarm = { ...ALARM, ...ORDERS }
+  await call('PutMetricAlarm', alarm)
+  t.like(await newest('ConfigurationUpdate'), { type: 'Create', createdAlarm: { alarmName: 'lost', okactions: [] } })
+  await order(world, 7)
+  await order(world, 99)
+  await forward(60)
+  const stateReasonData = {
+    statistic: 'Maximum',
+    threshold: 1,
+    recentDatapoints: [99],
+    evaluatedDatapoints: [{ sampleCount: 2, value: 99 }],
+  }
+  t.like(await newest('StateUpdate'), { newState: { stateValue: 'ALARM', stateReasonData } })
+  const { MetricAlarms = [] } = await call('DescribeAlarms', {})
+  t.like(JSON.parse(MetricAlarms[0]?.StateReasonData ?? ''), stateReasonData)
+  await call('PutMetricAlarm', { ...alarm, Threshold: 250.5 })
+  t.like(await newest('ConfigurationUpdate'), {
+    updatedAlarm: { threshold: 250.5 },
+    originalUpdatedFields: { threshold: 1, period: undefined },
+  })
+  await call('DeleteAlarms', { AlarmNames: ['lost'] })
+  t.like(await newest('ConfigurationUpdate'), { deletedAlarm: { threshold: 250.5 } })
+})

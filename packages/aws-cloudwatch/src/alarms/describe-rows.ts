@@ -4,10 +4,11 @@ import { type Listing, numberKey, pageOf, smallListing } from '@hsmlab/aws-kit'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import { type CloudWatch, settled } from '../cloudwatch.ts'
 import { dimensionsKey } from '../metrics/metric.ts'
-import type { AlarmHistoryItem, DescribeAlarmsInput, MetricAlarm, Operations } from '../model.ts'
+import type { DescribeAlarmsInput, MetricAlarm, Operations } from '../model.ts'
 import { refuse, WRONG_TOKEN } from '../refusals.ts'
 import { onAlarm } from './alarm-rows.ts'
-import { type Alarm, alarmArn, type AlarmChange, alarmsIn } from './state.ts'
+import { historyItem } from './history-item.ts'
+import { type Alarm, alarmArn, alarmsIn } from './state.ts'
 
 const PAGE_SIZE = 50
 const HISTORY_MICROS = 30 * DAY_MICROS
@@ -23,26 +24,6 @@ const described = ({ arn, settings, putAt, state, reason, reasonData, stateAt }:
   StateUpdatedTimestamp: stateAt,
   StateTransitionedTimestamp: stateAt,
 })
-
-const historyItem = (change: AlarmChange, AlarmName: string): AlarmHistoryItem => {
-  const item = { AlarmName, AlarmType: 'MetricAlarm', Timestamp: change.at } as const
-  if (change.kind !== 'State') {
-    const HistorySummary = `Alarm "${AlarmName}" ${change.kind.toLowerCase()}d`
-    const HistoryData = JSON.stringify({ version: '1.0', type: change.kind })
-    return { ...item, HistoryItemType: 'ConfigurationUpdate', HistorySummary, HistoryData }
-  }
-  const { from, fromReason, to, reason } = change
-  return {
-    ...item,
-    HistoryItemType: 'StateUpdate',
-    HistorySummary: `Alarm updated from ${from} to ${to}`,
-    HistoryData: JSON.stringify({
-      version: '1.0',
-      oldState: { stateValue: from, stateReason: fromReason },
-      newState: { stateValue: to, stateReason: reason },
-    }),
-  }
-}
 
 /** hsmlab has no composite alarms, so no alarm has parents or children. */
 const hasMetricAlarms = ({ AlarmTypes = [], ChildrenOfAlarmName, ParentsOfAlarmName }: DescribeAlarmsInput): boolean =>

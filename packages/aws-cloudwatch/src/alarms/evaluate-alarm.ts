@@ -4,6 +4,7 @@ import { runQueries, samplesFor } from '../math/queries.ts'
 import type { History } from '../metrics/history.ts'
 import { percentileIn } from '../metrics/statistics.ts'
 import type { AlarmSettings, AlarmState } from './events.ts'
+import { reasonDataOf } from './reason-data.ts'
 import { COMPARISONS, periodOf, queriesOf, watchedOf } from './rule.ts'
 import type { Alarm } from './state.ts'
 
@@ -82,7 +83,9 @@ export const evaluateAlarm = (history: History, alarm: Alarm, current: AlarmStat
   const state = stateFor(settings, breaches)
   if (state === undefined || state === current || hasTooFewSamples(history, alarm, to)) return undefined
   const evaluated = [...points].slice(-EvaluationPeriods)
-  const recentDatapoints = evaluated.slice(-POINTS_NAMED_MAX).map(([, value]) => value)
-  const data = { version: '1.0', queryDate: isoTime(to * 1e6), period, recentDatapoints, threshold }
-  return { state, reason: reasonFor(settings, state, evaluated), reasonData: JSON.stringify(data) }
+  return {
+    state,
+    reason: reasonFor(settings, state, evaluated),
+    reasonData: reasonDataOf(history, alarm, evaluated, to),
+  }
 }

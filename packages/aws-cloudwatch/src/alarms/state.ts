@@ -20,8 +20,18 @@ export type Alarm = AccountRegion &
 /** An entry of the alarm history. `number` is a sequence number across all alarms. */
 export type AlarmChange = Readonly<{ number: number; arn: string; at: number }> &
   (
-    | Readonly<{ kind: 'Create' | 'Update' | 'Delete' }>
-    | Readonly<{ kind: 'State'; from: AlarmState; fromReason: string; to: AlarmState; reason: string }>
+    | Readonly<{
+        kind: 'Create' | 'Update' | 'Delete'
+        details: Readonly<{ alarm: Alarm; before?: Alarm | undefined }>
+      }>
+    | Readonly<{
+        kind: 'State'
+        from: AlarmState
+        fromReason: string
+        to: AlarmState
+        reason: string
+        details: Readonly<{ fromData?: string | undefined; toData?: string | undefined }>
+      }>
   )
 
 export type AlarmsState = {
@@ -55,6 +65,10 @@ export const evolve = (state: AlarmsState, { at, event }: Fact<AlarmEvent>): Ala
     changes.delete(change.number - CHANGES_MAX)
   }
   const before = alarms.get(arn)
+  const configure = (alarm: Alarm): void => {
+    alarms.set(arn, alarm)
+    note({ ...entry, kind: before === undefined ? 'Create' : 'Update', details: { alarm, before } })
+  }
   if (event.type === 'AlarmPut') {
     const { account, region, settings } = event
     const fresh = {
@@ -63,25 +77,24 @@ export const evolve = (state: AlarmsState, { at, event }: Fact<AlarmEvent>): Ala
       reason: 'Unchecked: Initial alarm creation',
       stateAt: at,
     } as const
-    alarms.set(arn, { ...(before ?? fresh), arn, account, region, settings, putAt: at })
-    note({ ...entry, kind: before === undefined ? 'Create' : 'Update' })
+    configure({ ...(before ?? fresh), arn, account, region, settings, putAt: at })
     return state
   }
   invariant(before !== undefined, 'an alarm is put before it changes')
   switch (event.type) {
     case 'AlarmDeleted':
       alarms.delete(arn)
-      note({ ...entry, kind: 'Delete' })
+      note({ ...entry, kind: 'Delete', details: { alarm: before } })
       break
     case 'AlarmStateChanged': {
       const { state: to, reason, reasonData } = event
       alarms.set(arn, { ...before, state: to, reason, reasonData, stateAt: at })
-      note({ ...entry, kind: 'State', from: before.state, fromReason: before.reason, to, reason })
+      const details = { fromData: before.reasonData, toData: reasonData }
+      note({ ...entry, kind: 'State', from: before.state, fromReason: before.reason, to, reason, details })
       break
     }
     case 'AlarmActionsSwitched':
-      alarms.set(arn, { ...before, settings: { ...before.settings, ActionsEnabled: event.isEnabled }, putAt: at })
-      note({ ...entry, kind: 'Update' })
+      configure({ ...before, settings: { ...before.settings, ActionsEnabled: event.isEnabled }, putAt: at })
       break
     case 'AlarmTagged':
       alarms.set(arn, { ...before, tags: withTags(before.tags, event.tags) })
