@@ -21,7 +21,7 @@ export const UNSUPPORTED: Unsupported<keyof Operations> = {
       'ServerSideEncryptionConfiguration.Rules.ApplyServerSideEncryptionByDefault.SSEAlgorithm=aws:backup':
         BACKUP_ENCRYPTION,
     },
-    PutObject: NEW_OBJECT,
+    PutObject: { ...NEW_OBJECT, WriteOffsetBytes: 'directory buckets, and only their objects can be appended to' },
     PutObjectLockConfiguration: { 'ObjectLockConfiguration.Rule.DefaultRetention.DefaultEventHold': EVENT_HOLDS },
     PutObjectRetention: { 'Retention.EventHold': EVENT_HOLDS, 'Retention.EventHoldDuration': EVENT_HOLDS },
   },

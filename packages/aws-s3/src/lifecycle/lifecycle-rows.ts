@@ -7,6 +7,7 @@ import { refuse, type Refused } from '../refusals.ts'
 import type { Output, Rows, S3 } from '../s3.ts'
 import { changes, reads, removes } from '../settings/setting-row.ts'
 import type { Bucket } from '../state/state.ts'
+import { transitionProblem } from './check-transitions.ts'
 
 const RULES_MAX = 1000
 const ID_LENGTH_MAX = 255
@@ -53,7 +54,7 @@ const problemOf = (rule: LifecycleRule): Refused | undefined => {
   if (!isPositive(noncurrent?.NoncurrentDays)) return notPositive('NoncurrentDays', 'NoncurrentVersionExpiration')
   if (!isPositive(abort?.DaysAfterInitiation))
     return notPositive('DaysAfterInitiation', 'AbortIncompleteMultipartUpload')
-  return Expiration && expirationProblem(Expiration)
+  return (Expiration && expirationProblem(Expiration)) ?? transitionProblem(rule)
 }
 
 const checked = (rules: ReadonlyArray<LifecycleRule>): Outcome<ReadonlyArray<LifecycleRule>> => {
