@@ -17,11 +17,22 @@ const FAMILIES: Readonly<Record<SpecFacts['kind'], string | undefined>> = {
 
 const CRYPTOGRAPHIC = /^(?:(?:En|De|ReEn)crypt|Sign|Verify(?:Mac)?|DeriveSharedSecret|Generate.+)$/
 
+/** The requests that a call on a multi-Region key counts as in the other Region. One CreateKey is a dry run ("Request quotas"). */
+const inOtherRegion = (name: string, input: Input, account: string): ReadonlyArray<RequestQuota> => {
+  const quota = (of: keyof typeof OPERATION_RATES, member: string): RequestQuota => ({
+    name: of,
+    perSecond: OPERATION_RATES[of],
+    scope: `${account} ${String(input[member])}`,
+  })
+  if (name === 'ReplicateKey') return [quota('CreateKey', 'ReplicaRegion'), quota('CreateKey', 'ReplicaRegion')]
+  return name === 'UpdatePrimaryRegion' ? [quota(name, 'PrimaryRegion')] : []
+}
+
 const quotasOf = ({ log }: Pick<Kms, 'log'>, name: string, input: Input, call: Call): ReadonlyArray<RequestQuota> => {
   const { account, region } = call.caller.accountRegion
   const scope = `${account} ${region}`
   const own = (OPERATION_RATES as Readonly<Partial<Record<string, number>>>)[name]
-  if (own !== undefined) return [{ name, perSecond: own, scope }]
+  if (own !== undefined) return [{ name, perSecond: own, scope }, ...inOtherRegion(name, input, account)]
   if (name.startsWith('GenerateDataKeyPair')) {
     const spec = String(input['KeyPairSpec'])
     return [{ name: `GenerateDataKeyPair (${spec})`, perSecond: dataKeyPairRate(spec), scope }]

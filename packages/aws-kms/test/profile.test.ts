@@ -66,3 +66,14 @@ test('a cryptographic call counts for the quota of its key type', async (t) => {
   ])
   await close()
 })
+
+test('a call on a multi-Region key also counts in the other Region', async (t) => {
+  const { ask, create, quotas, close } = await observedKms()
+  const KeyId = await create({ MultiRegion: true })
+  quotas()
+  await ask('ReplicateKey', { KeyId, ReplicaRegion: 'eu-west-1' })
+  t.deepEqual(quotas(), ['ReplicateKey 5', 'CreateKey 5', 'CreateKey 5'])
+  await ask('UpdatePrimaryRegion', { KeyId, PrimaryRegion: 'eu-west-1' })
+  t.deepEqual(quotas(), ['UpdatePrimaryRegion 5', 'UpdatePrimaryRegion 5'])
+  await close()
+})
