@@ -164,3 +164,11 @@ test('a stored policy that AWS would refuse stays in force, with a warning at st
   const { AccessKey } = await iam.call('CreateAccessKey', ALICE)
   t.is(await clientsFor({ accessKeyId: AccessKey.AccessKeyId }).iam.refusal('ListUsers', {}), 'accepted')
 })
+
+test('a list is authorized on the ARN of its path prefix', async (t) => {
+  const { alice } = await withAlice(t, { ...allow('iam:List*'), Resource: [arnOf('role/*'), arnOf('user/team/*')] })
+  t.is(await alice.refusal('ListRoles', {}), 'accepted')
+  t.is(await alice.refusal('ListUsers', { PathPrefix: '/team/' }), 'accepted')
+  t.regex(await alice.refusal('ListUsers', {}), /on resource: arn:aws:iam::\d+:user\/ /)
+  t.regex(await alice.refusal('ListGroups', {}), /on resource: arn:aws:iam::\d+:group\/ /)
+})

@@ -85,3 +85,9 @@ test('a stale attachment allows nothing, and ListAttachedRolePolicies omits it',
   const count = async () => (await iam.call('ListAttachedRolePolicies', APP)).AttachedPolicies?.length ?? 0
   t.deepEqual(await resultsOf(count), [1, 1, 2])
 })
+
+test('a trust policy cannot name a stale role', async (t) => {
+  const { iam } = await withStale(t, 'iam:CreateRole')
+  const create = () => iam.refusal('CreateRole', { RoleName: 'next', AssumeRolePolicyDocument: trust(SESSION.RoleArn) })
+  t.deepEqual(await resultsOf(create), ['MalformedPolicyDocument', 'MalformedPolicyDocument', 'accepted'])
+})

@@ -153,3 +153,10 @@ export const listed = <Output>(
     ({ name, account, kind }) => `${name} ${account} ${kind}`,
     show,
   )
+
+/** AWS authorizes a list of users, roles, groups or instance profiles on the ARN of its path prefix, such as `role/`. */
+export const pathTarget =
+  (kind: Kind) =>
+  ({ PathPrefix: path = '/' }: Listed, { partition, account }: CallContext): Omit<Ask, 'action'> => ({
+    resource: arnOfEntity(partition, { account, kind, path, name: '' }),
+  })

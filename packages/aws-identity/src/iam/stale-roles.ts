@@ -1,11 +1,33 @@
 import { type HiddenChange, readingView, type Service, type StaleChanges } from '@hsmlab/aws-front'
+import { parseJson } from '@hsmlab/event-sourcing'
 import { denied, notAuthorized } from '../sts/assume-role.ts'
+import { malformed } from './refusals.ts'
 import type { Iam } from './row.ts'
 import { type Entity, type IamState, scopeKeyOf } from './state/state.ts'
 
 type Row = Service['rows'][string]
 
 const READS = /^iam:(?:GetRole|GetRolePolicy|ListRoles|ListRolePolicies|ListAttachedRolePolicies)$/
+
+/** The request members with a policy whose principals must exist. */
+const POLICY_MEMBERS: Readonly<Record<string, string>> = {
+  'iam:CreateRole': 'AssumeRolePolicyDocument',
+  'iam:UpdateAssumeRolePolicy': 'PolicyDocument',
+  'kms:CreateKey': 'Policy',
+  'kms:PutKeyPolicy': 'Policy',
+  'kms:ReplicateKey': 'Policy',
+}
+
+type Statement = Readonly<{ Principal?: Readonly<{ AWS?: unknown }> }> | null | undefined
+
+/** The document has not been validated yet, so it may be any JSON. */
+const principalsIn = (document: unknown): ReadonlyArray<string> => {
+  const policy = parseJson(String(document)) as Readonly<{ Statement?: Statement | Statement[] }> | null | undefined
+  return [policy?.Statement]
+    .flat()
+    .flatMap((statement) => statement?.Principal?.AWS)
+    .filter((id) => typeof id === 'string')
+}
 
 export type StaleRoles = Readonly<{
   /** The state for reads and permission checks. Decisions get their state from the log, and never see an old one. */
@@ -55,6 +77,16 @@ export const staleRoles = (log: Iam['log']): StaleRoles => {
           if (READS.test(action)) {
             const reading: Row = { ...row, run: (...values) => showing(old, () => run(...values)) }
             return readingView(input, { row: reading, call }, current)
+          }
+          const { directory } = caller
+          const principal = principalsIn(input[POLICY_MEMBERS[action] ?? '']).find(isNamedBy)
+          // Principals are looked up only with an IAM file, and only in the caller's account.
+          if (member === undefined && principal !== undefined && directory && caller.identity.account === account) {
+            const invalid = () => malformed(`Invalid principal in policy: "AWS":"${principal}"`)
+            if (action.startsWith('iam:')) return { row: { ...row, run: invalid }, call, differs: () => true }
+            const personOf: typeof directory.personOf = (named) => showing(old, () => directory.personOf(named))
+            const unaware = { ...call.caller, directory: { ...directory, personOf } }
+            return { row, call: { ...call, caller: unaware }, differs: () => true }
           }
           const arn = String(input['RoleArn'])
           if (action !== 'sts:AssumeRole' || !isNamedBy(arn)) return { row: current.row, call }

@@ -14,6 +14,7 @@ import {
   isLinked,
   listed,
   on,
+  pathTarget,
   type Row,
   type Rows,
   type CallContext,
@@ -48,6 +49,7 @@ export const roleRows = (): Rows => ({
     answer({ Role: { ...wholeRole(role, callContext).Role, RoleLastUsed: {} } }),
   ),
   ListRoles: {
+    target: pathTarget('role'),
     decide: (input, callContext) =>
       listed(input, callContext.catalog.all(callContext.account, 'role'), (page) => ({
         Roles: page.map((role) => roleView(role, callContext)),
@@ -100,6 +102,7 @@ export const profileRows = (): Rows => ({
     answer({ InstanceProfile: { ...profileView(profile, callContext), Tags: toAwsTags(profile.tags) } }),
   ),
   ListInstanceProfiles: {
+    target: pathTarget('instance-profile'),
     decide: (input, callContext) =>
       listed(input, callContext.catalog.all(callContext.account, 'instance-profile'), (page) => ({
         InstanceProfiles: page.map((profile) => profileView(profile, callContext)),

@@ -14,6 +14,7 @@ import {
   listed,
   type Named,
   on,
+  pathTarget,
   refusalToChange,
   type Row,
   type Rows,
@@ -88,6 +89,7 @@ export const userRows = (): Rows => ({
   CreateUser: creating('user', ({ UserName }) => UserName, wholeUser),
   GetUser: getUser(),
   ListUsers: {
+    target: pathTarget('user'),
     decide: (input, callContext) =>
       listed(input, callContext.catalog.all(callContext.account, 'user'), (page) => ({
         Users: page.map((user) => userView(user, callContext)),
@@ -131,6 +133,7 @@ export const groupRows = (): Rows => ({
     })),
   ),
   ListGroups: {
+    target: pathTarget('group'),
     decide: (input, callContext) =>
       listed(input, callContext.catalog.all(callContext.account, 'group'), (page) => ({
         Groups: page.map((group) => groupView(group, callContext)),
