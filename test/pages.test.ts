@@ -141,6 +141,17 @@ test('the index of decisions links to every decision', (t) => {
   )
 })
 
+test('every row that claims the same behaviour as AWS names its source', (t) => {
+  const rows = FIDELITY.flatMap((page) => read(page).split('\n')).map((line) =>
+    line.split(/(?<!\\)\|/).map((cell) => cell.trim()),
+  )
+  const unsourced = rows.filter(([, , source = '', sign]) => sign === '=' && source.length < 2)
+  t.deepEqual(
+    unsourced.map(([, aws]) => aws),
+    [],
+  )
+})
+
 test('every difference from AWS states the effect of --strict, and cites a test if there is an effect', (t) => {
   const rows = FIDELITY.flatMap((page) => read(page).split('\n'))
     .map((line) => line.split(/(?<!\\)\|/).map((cell) => cell.trim()))

@@ -2,6 +2,7 @@ import { isIP } from 'node:net'
 import * as E from 'fp-ts/lib/Either.js'
 import type { AwsEndpoint } from '@hsmlab/adapter-node/aws'
 import { isOfThisMachine, withControl } from '@hsmlab/adapter-node/local'
+import { ipV6Of } from '@hsmlab/domain/cluster'
 import { readListenAddress } from '@hsmlab/product/facts'
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { hostOf, isSimulated } from '../simulated-address.ts'
@@ -109,6 +110,11 @@ export const reach = async (
     return named === undefined ? E.right({ change }) : byClusterId({ ...change, clusterId: named }, surroundings)
   if (change.isListener === true) return E.right({ change })
   const hsms = await knownHsms(surroundings)
+  // The clients know each HSM by its IPv4 address.
+  const ipV4 = addresses.map(
+    (given) => hsms.find(({ address }) => ipV6Of(address) === given.toLowerCase())?.address ?? given,
+  )
+  if (ipV4.some((address, i) => address !== addresses[i])) return reach({ ...change, addresses: ipV4 }, surroundings)
   // Clusters in different VPCs may have the same addresses.
   const ids = [...new Set(hsms.flatMap(({ address, clusterId }) => (addresses.includes(address) ? [clusterId] : [])))]
   const [found] = ids

@@ -21,6 +21,10 @@ final class Failures {
   /** Each message of the key availability check contains this text. */
   private static final String TOO_FEW_HSMS = "must be available on at least 2 HSMs";
 
+  /** "HSM throttling" gives this text for Java, and the code for PKCS#11. */
+  private static final String BUSY = "Unexpected error with the Provider: The HSM could not queue the request for processing.";
+  private static final String BUSY_CODE = "Internal error code: 0x000000BB";
+
   private Failures() {}
 
   private static ProviderException unauthenticated(String why) {
@@ -45,6 +49,7 @@ final class Failures {
     if (cause.code == Code.KEY_FUNCTION_NOT_PERMITTED) return new KeyUsageException(WRONG_USAGE + " " + message);
     if (cause.code == Code.FUNCTION_FAILED && message.contains(TOO_FEW_HSMS)) return new KeyUsageException(message);
     if (cause.code == Code.TEMPLATE_INCOMPLETE) return new AttributeException("Attributes being specified are incomplete: " + message);
+    if (message.contains(BUSY_CODE)) return new InternalException(BUSY);
     boolean isLost = cause.code == Code.DEVICE_ERROR || cause.code == Code.SESSION_HANDLE_INVALID;
     return isLost ? new ProviderException(message) : new InternalException(message);
   }
@@ -61,7 +66,7 @@ final class Failures {
    */
   static <T extends Exception> T checked(HsmException cause, String what, BiFunction<String, Throwable, T> make) {
     ProviderException failure = of(cause);
-    if (!(failure instanceof InternalException)) throw failure;
+    if (!(failure instanceof InternalException) || BUSY.equals(failure.getMessage())) throw failure;
     return make.apply(what + ": " + failure.getMessage(), failure);
   }
 
