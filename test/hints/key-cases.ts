@@ -138,6 +138,14 @@ export const KEY_CASES: ReadonlyArray<HintCase> = [
     call: 'p11 --sign -m ECDSA-SHA1 --id 01 -i in -o out',
   },
   {
+    title: 'ECDSA with SHA-1 in CloudHSM CLI',
+    command: 'configure-cli --enable-ecdsa-with-weak-hash-function',
+    source: 'client/src/socket/crypto-handlers.ts',
+    up: ['--strict'],
+    setup: 'ec sign=true',
+    call: 'cloudhsm-cli crypto sign ecdsa --key-filter attr.label=private --hash-function sha1 --data-path in',
+  },
+  {
     title: 'ECDH without a KDF',
     command: 'configure-pkcs11 --enable-ecdh-without-kdf',
     source: 'pkcs11-server/src/operations/mechanism-parameter.ts',

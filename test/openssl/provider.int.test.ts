@@ -11,7 +11,7 @@ import { certifySite, makeReference, type OpenSsl, opensslIn, useKeys } from './
 import { haproxySettings, nginxSettings, providerSettings } from './settings.ts'
 import { checkSignatures, shakeHands, startServer, VERSIONS, visit } from './web-server.ts'
 
-const instance = shareInstance(test, { args: ['--ml-dsa-in-fips'] })
+const instance = shareInstance(test)
 
 type Ready = Readonly<{ home: Instance; env: NodeJS.ProcessEnv }>
 let ready: Promise<Ready> | undefined

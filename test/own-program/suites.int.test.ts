@@ -83,7 +83,7 @@ test('calls that succeed only in hsmlab get a warning, in strict mode too', asyn
   const ran = await home.hsmlab('run', '--json', '--profile', ...options, '--', 'sh', '-c', script)
   t.deepEqual(
     [ran.status, warningsOf(ran).toSorted()],
-    [0, ['change-key', 'hsm-quota', 'hsm1-cluster', 'ml-dsa-in-fips'].map((name) => `not-on-aws ${name}`)],
+    [0, ['change-key', 'hsm-quota', 'hsm1-cluster'].map((name) => `not-on-aws ${name}`)],
     ran.text,
   )
   t.regex(ran.stderr, /--hsm-quota\. This happened once/)

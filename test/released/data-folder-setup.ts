@@ -1,4 +1,4 @@
-import { verify } from 'node:crypto'
+import { createHash, verify } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { CloudHSMV2Client, DescribeBackupsCommand } from '@aws-sdk/client-cloudhsm-v2'
@@ -88,6 +88,15 @@ const pairsSign = async (t: ExecutionContext, { file }: Home, programs: Programs
   }
 }
 
+/** The releases stored another check value. */
+const pairsShowCheckValue = async (t: ExecutionContext, instance: Instance): Promise<void> => {
+  const sha1 = createHash('sha1').update(Buffer.from(EC_PUBLIC_KEY, 'base64')).digest('hex')
+  const checkValue = `0x${sha1.slice(0, 6)}`
+  const listed = await instance.cloudhsmCli(USER1, 'key', 'list', '-v', '--filter', `attr.check-value=${checkValue}`)
+  const half = { attributes: { label: 'released-ec', 'check-value': checkValue } }
+  t.like(dataOf(listed), { total_key_count: 2, matched_keys: [half, half] })
+}
+
 const backupCount = async ({ ready }: Instance): Promise<number> => {
   const credentials = { accessKeyId: '000000000000', secretAccessKey: 'anything' }
   const client = new CloudHSMV2Client({ endpoint: ready.endpoint, region: 'us-east-1', credentials })
@@ -123,6 +132,7 @@ export const hasAllData = async (t: ExecutionContext, instance: Instance, releas
   const { users } = dataOf<Users>(await instance.cloudhsmCli(USER1, 'user', 'list'))
   t.deepEqual(users.map(({ username }) => username).toSorted(), USERS[release])
   t.deepEqual((await labelsOf(instance)).toSorted(), labelsIn(release))
+  await pairsShowCheckValue(t, instance)
   t.regex((await instance.hsmlab('replay', '--key', DELETED_KEY)).text, /generated +by user1[^]*deleted/)
   const programs = systemPrograms(t, instance, 'libhsmlab_pkcs11.so')
   if (programs !== undefined) await keysWork(t, instance, programs)

@@ -29,7 +29,7 @@ const admission =
 
 const servedCluster = async (needs: Needs, cluster: SelectedCluster): Promise<E.Either<string, ServedCluster>> => {
   const { client } = cluster
-  const { keyAvailabilityCheck } = cluster.library
+  const { keyAvailabilityCheck, ecdsaWithWeakHashFunction } = cluster.library
   let why = 'Its HSMs name no cluster.'
   // A client that is configured with addresses only must get the cluster id from an HSM.
   if (client.clusterId() === undefined) {
@@ -42,7 +42,13 @@ const servedCluster = async (needs: Needs, cluster: SelectedCluster): Promise<E.
   const clusterId = ClusterIdCodec.decode(client.clusterId())
   return E.isLeft(clusterId)
     ? E.left(notReached(undefined, why))
-    : E.right({ clusterId: clusterId.right, client, keyAvailabilityCheck, admit: admission(needs, cluster) })
+    : E.right({
+        clusterId: clusterId.right,
+        client,
+        keyAvailabilityCheck,
+        ecdsaWithWeakHashFunction,
+        admit: admission(needs, cluster),
+      })
 }
 
 /** Lists the clusters that one `cloudhsm-cli` can use. Fails with the first cluster's reason if none is usable. */

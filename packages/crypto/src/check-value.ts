@@ -2,6 +2,7 @@ import { ecb } from '@noble/ciphers/aes.js'
 import { sha1 } from '@noble/hashes/legacy.js'
 import { des3 } from './des/des3.ts'
 import type { KeyMaterial, PublicMaterial } from './engine.ts'
+import { publicForm } from './key-forms.ts'
 
 const CHECK_VALUE_BYTES = 3
 
@@ -18,23 +19,15 @@ const encryptedZeros = ({ keyType, value }: Extract<KeyMaterial, { _tag: 'secret
 
 /**
  * The three bytes of CKA_CHECK_VALUE (*Check value*, CloudHSM user guide). For an AES or 3DES key they come from the encryption of a zero
- * block. Both halves of a key pair use the SHA-1 of the public key, so pass the public half. We hash the uncompressed point, the modulus,
- * or the bytes of an Ed25519 or ML-DSA key. Returns `undefined` for generic secrets, for which CloudHSM documents no check value.
+ * block. Both halves of a key pair use the SHA-1 of the DER SubjectPublicKeyInfo, like the pairs that the guide prints, so pass the public
+ * half. Returns `undefined` for generic secrets, for which CloudHSM documents no check value.
  */
 export const checkValue = (
   material: Extract<KeyMaterial, { _tag: 'secret' }> | PublicMaterial,
 ): Uint8Array | undefined => {
-  switch (material._tag) {
-    case 'secret':
-      return encryptedZeros(material)?.subarray(0, CHECK_VALUE_BYTES)
-    case 'ec-public':
-      return sha1(material.point).subarray(0, CHECK_VALUE_BYTES)
-    case 'rsa-public':
-      return sha1(material.modulus).subarray(0, CHECK_VALUE_BYTES)
-    case 'ed25519-public':
-    case 'ml-dsa-public':
-      return sha1(material.publicKey).subarray(0, CHECK_VALUE_BYTES)
-  }
+  if (material._tag === 'secret') return encryptedZeros(material)?.subarray(0, CHECK_VALUE_BYTES)
+  const spki = publicForm(material)
+  return spki && sha1(spki).subarray(0, CHECK_VALUE_BYTES)
 }
 
 /** CKA_CHECK_VALUE of a certificate (PKCS#11 v2.40 §4.6.3, "Certificate storage attributes"). */

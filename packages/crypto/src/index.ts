@@ -37,7 +37,6 @@ export {
   allowed,
   allowsKeySize,
   type ClusterMode,
-  type RuleMode,
   mechanismInfo,
   type MechanismInfo,
   mechanismTypes,

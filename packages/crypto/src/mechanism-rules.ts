@@ -12,8 +12,6 @@ import {
 
 /** The mode of a cluster, as DescribeClusters spells it. */
 export type ClusterMode = 'FIPS' | 'NON_FIPS'
-/** The mode that decides which mechanisms are allowed. FIPS mode includes ML-DSA if the firmware supports it. */
-export type RuleMode = ClusterMode | 'FIPS_WITH_ML_DSA'
 
 /** CK_MECHANISM_INFO of PKCS#11 v3.1 §3.5. */
 export type MechanismInfo = Readonly<{ minKeySize: number; maxKeySize: number; flags: number }>
@@ -121,7 +119,7 @@ const notInFipsMode = (
  */
 export const allowed = (
   type: number,
-  mode: RuleMode,
+  mode: ClusterMode,
   keyType: KeyTypeName | undefined,
   wanted: MechanismFunction,
 ): Rejection | undefined => {
@@ -130,9 +128,7 @@ export const allowed = (
   if (!facts.functions.includes(wanted)) return lackingFunction(facts, wanted)
   const fits = keyType === undefined ? facts.keyTypes.length === 0 : facts.keyTypes.includes(keyType)
   if (!fits) return wrongKeyType(facts, keyType)
-  const isExempt =
-    mode === 'NON_FIPS' || (mode === 'FIPS_WITH_ML_DSA' && facts.keyTypes.includes('CKK_CLOUDHSM_ML_DSA'))
-  return !isExempt && keyType !== undefined && facts.refusedInFips.includes(wanted)
+  return mode === 'FIPS' && keyType !== undefined && facts.refusedInFips.includes(wanted)
     ? notInFipsMode(facts, keyType, wanted)
     : undefined
 }

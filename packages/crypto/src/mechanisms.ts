@@ -119,7 +119,7 @@ const REFUSED_WRAP = {
 /** *Deprecation notifications*: since 2024, clusters in FIPS mode decrypt with 3DES and do nothing else. */
 const des3 = { keyTypes: ['CKK_DES3'], sizes: DES3, functions: ENCRYPTING, refusedInFips: ['encrypt'] } as const
 /** In FIPS mode CloudHSM's pages contradict each other (known issues: no; release notes: from September 2026). */
-const mlDsa = { keyTypes: ['CKK_CLOUDHSM_ML_DSA'], sizes: ML_DSA, functions: SIGNING, refusedInFips: SIGNING } as const
+const mlDsa = { keyTypes: ['CKK_CLOUDHSM_ML_DSA'], sizes: ML_DSA, functions: SIGNING } as const
 const counterKdf = {
   algorithm: 'counter-kdf',
   keyTypes: ['CKK_GENERIC_SECRET', 'CKK_AES'],
@@ -206,7 +206,7 @@ export const MECHANISMS: ReadonlyArray<MechanismFacts> = [
   row('CKM_RSA_PKCS_KEY_PAIR_GEN', { ...rsa, ...pairGeneration }),
   row('CKM_RSA_X9_31_KEY_PAIR_GEN', { ...rsa, ...pairGeneration }),
   row('CKM_EC_KEY_PAIR_GEN', { ...ecdsa, ...pairGeneration, advertised: { sizes: { ...EC, min: 256 } } }),
-  row('CKM_CLOUDHSM_ML_DSA_KEY_PAIR_GEN', { ...mlDsa, ...pairGeneration, refusedInFips: ['generate-pair'] }),
+  row('CKM_CLOUDHSM_ML_DSA_KEY_PAIR_GEN', { ...mlDsa, ...pairGeneration }),
   row('CKM_AES_KEY_GEN', { ...aes, ...generation }),
   row('CKM_DES3_KEY_GEN', {
     ...des3,

@@ -63,13 +63,7 @@ test('FIPS mode refuses every function of some mechanisms', (t) => {
   )
   t.deepEqual(
     refused.map(({ name }) => name),
-    [
-      'CKM_CLOUDHSM_ML_DSA_KEY_PAIR_GEN',
-      'CKM_DES3_KEY_GEN',
-      'CKM_CLOUDHSM_EDDSA',
-      'CKM_CLOUDHSM_ML_DSA',
-      'CKM_CLOUDHSM_EXT_MU_ML_DSA',
-    ],
+    ['CKM_DES3_KEY_GEN', 'CKM_CLOUDHSM_EDDSA'],
   )
 })
 

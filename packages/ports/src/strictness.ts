@@ -12,6 +12,9 @@ export const LENIENCIES = [
   'non-private-key',
   'pkcs1-decryption',
   'token-attribute',
+  'weak-ecdsa-hash',
+  'bare-rsa-digest',
+  'replicate-changed-key',
   'user-downgrade',
   'kms-request-rate',
   'key-store-rate',
@@ -34,14 +37,7 @@ export const LENIENCIES = [
 export type Leniency = (typeof LENIENCIES)[number]
 
 /** Every case in which a call succeeds in hsmlab, even with `--strict`, although it fails on AWS. Most need an option. */
-export const EXTENSIONS = [
-  'copy-object',
-  'change-key',
-  'own-gcm-iv',
-  'ml-dsa-in-fips',
-  'hsm1-cluster',
-  'hsm-quota',
-] as const
+export const EXTENSIONS = ['copy-object', 'change-key', 'own-gcm-iv', 'hsm1-cluster', 'hsm-quota'] as const
 export type Extension = (typeof EXTENSIONS)[number]
 
 /** The only access of services to strict mode. Each decision names its leniency, so that a profile can report it. */

@@ -36,6 +36,7 @@ export type ClusterOptions = Readonly<{
   timeScale?: 'real'
   /** A duration, such as `2s`. */
   backupDay?: string
+  /** No effect: FIPS mode always allows ML-DSA keys. */
   mlDsaInFips?: boolean
   allowHsm1?: boolean
   hsmQuota?: number

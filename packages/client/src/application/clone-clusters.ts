@@ -44,19 +44,29 @@ const combineResults = (
   return E.left(rejection('CKR_FUNCTION_FAILED', failed))
 }
 
+/** "Client SDK 5 key replicate failures". HSMs synchronize their keys, so all of them have the other version. */
+const versionConflict = (hsmCount: number): Rejection =>
+  rejection(
+    'CKR_FUNCTION_FAILED',
+    `Key replicate failed on ${hsmCount} of ${hsmCount} connections`,
+    'The destination has a key with this reference and other attributes or users. Delete the unwanted version, and replicate the other one.',
+  )
+
 /** One HSM adopts the key and returns its record in this cluster. The other HSMs get that record. */
 export const adoptKey = async (application: ApplicationState, record: KeyRecord): ClientResult<void> => {
-  const { cluster } = application
+  const { cluster, strictness } = application
   const hsmSessions = await sessionsWhere(application, isReady)
   if (E.isLeft(hsmSessions)) return hsmSessions
   const [first, ...others] = hsmSessions.right
   if (first === undefined) return E.left(outcomeUnknownFailure(application.cluster, 'The key was not replicated'))
-  const request = { commandId: commandId(cluster), record }
+  const request = { commandId: commandId(cluster), record, keepsOutdated: strictness.enforces('replicate-changed-key') }
   const adopted = await persist(application, first, TIMEOUT, ({ link }, options) =>
     ask(cluster, link, 'adoptKey', request, options),
   )
   if (E.isLeft(adopted)) return combineResults('Key', application, [adopted])
-  const { record: here } = adopted.right
+  const { record: here, otherVersion } = adopted.right
+  if (otherVersion === 'kept') return E.left(versionConflict(application.hsmSessions.length))
+  if (otherVersion === 'replaced') strictness.refuses('replicate-changed-key')
   noteStampsOf(cluster, here)
   application.deletedKeys.delete(here.handle)
   const copies = await Promise.all(others.map((hsmSession) => insert(application, hsmSession, here)))

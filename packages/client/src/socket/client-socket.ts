@@ -11,6 +11,7 @@ export type ServedCluster = Readonly<{
   clusterId: ClusterId
   client: Pick<ClusterClient, 'openApplication'>
   keyAvailabilityCheck: boolean
+  ecdsaWithWeakHashFunction?: boolean
   /** Admits the tool as a new program. Resolves to a function that ends its connection. Default: every program is admitted. */
   admit?: (strictness: Strictness) => Promise<E.Either<LocalError, () => void>>
 }>
@@ -41,6 +42,8 @@ export type Applications = Readonly<{
   /** Turns strict mode off for applications that are opened later. */
   relax: () => void
   strictness: () => Strictness
+  /** Whether the application's settings have `--enable-ecdsa-with-weak-hash-function`. */
+  allowsWeakHash: (application: Application) => boolean
   clusters: () => ReturnType<ClientSocket['clusters']>
   of: (clusterId: ClusterId | undefined) => Promise<E.Either<LocalError, Application>>
   close: () => Promise<void>
@@ -67,6 +70,7 @@ const chosen = (
 export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: string) => void): Applications => {
   /** By the cluster's id, and under `undefined` if the tool named none. A running tool keeps the settings with which it started. */
   const opened = new Map<ClusterId | undefined, Application>()
+  const withWeakHash = new Set<Application>()
   const releases: Array<() => void> = []
   const inTurn = mutex()
   let isClosed = false
@@ -91,6 +95,7 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
       if (admitted !== undefined && E.isLeft(admitted)) return admitted
       if (admitted !== undefined) releases.push(admitted.right)
       application = client.openApplication(name, { keyAvailabilityCheck, strictness, warn })
+      if (cluster.right.ecdsaWithWeakHashFunction === true) withWeakHash.add(application)
     }
     opened.set(clusterId, application).set(wanted, application)
     return E.right(application)
@@ -98,6 +103,7 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
 
   return {
     strictness: () => strictness,
+    allowsWeakHash: (application) => withWeakHash.has(application),
     relax: () => {
       strictness = LENIENT
     },

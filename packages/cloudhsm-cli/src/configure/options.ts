@@ -80,13 +80,15 @@ const KEPT: ReadonlyArray<CliOption> = [
   ...onOff('validate-key-at-init', 'check keys when a program starts; kept in the file, no effect'),
 ]
 
+const WEAK_HASH: CliOption = {
+  name: 'enable-ecdsa-with-weak-hash-function',
+  value: '',
+  summary: 'Allow ECDSA with hash functions weaker than the curve',
+  flag: true,
+}
+
 const MECHANISMS: ReadonlyArray<CliOption> = [
-  {
-    name: 'enable-ecdsa-with-weak-hash-function',
-    value: '',
-    summary: 'Allow ECDSA with hash functions weaker than the curve',
-    flag: true,
-  },
+  WEAK_HASH,
   ...onOff('ecdh-without-kdf', 'derive keys by ECDH without a KDF (CKD_NULL) in FIPS mode too'),
 ]
 
@@ -119,6 +121,7 @@ const toolOptions = (tool: Tool): ReadonlyArray<CliOption> => [
   ...CHECKS,
   ...logging(tool),
   ...KEPT,
+  ...(tool === 'cli' ? [WEAK_HASH] : []),
   ...(tool === 'pkcs11' ? PKCS11_ONLY : tool === 'jce' ? JCE_ONLY : tool === 'ksp' ? KSP_ONLY : []),
 ]
 

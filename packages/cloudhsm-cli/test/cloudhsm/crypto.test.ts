@@ -10,6 +10,7 @@ import {
 } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import test from 'ava'
+import { STRICT } from '@hsmlab/ports'
 import { type Workbench, workbench } from '../support/workbench.ts'
 
 type Signed = Readonly<{ 'key-reference': string; signature: string }>
@@ -136,7 +137,11 @@ test('a digest of another length, a missing file and a hash of another family ar
   await bench.done(RSA)
   const sha256 = 'crypto sign rsa-pkcs --hash-function sha256 --key-filter attr.label=prv'
   for (const [line, message] of [
-    [`${sha256} --data AAAA --data-type digest`, 'A digest of sha256 has 32 bytes, not 3'],
+    [
+      `${sha256} --data AAAA --data-type digest`,
+      'The digest is not a DER DigestInfo of sha256 (RFC 8017, section 9.2)',
+    ],
+    [`${sha256.replace('rsa-pkcs', 'ecdsa')} --data AAAA --data-type digest`, 'A digest of sha256 has 32 bytes, not 3'],
     [
       `${sha256} --data-path ${bench.file('none')}`,
       `Cannot read ${bench.file('none')}: there is no such file or folder (ENOENT)`,
@@ -155,4 +160,33 @@ test('FIPS mode allows signing with SHA-1 but rejects Ed25519 key generation', a
   await bench.done(pair('ec --curve prime256v1'))
   await bench.done('crypto sign ecdsa --hash-function sha1 --key-filter attr.label=prv --data AAAA')
   t.is((await bench.cli(pair('ec --curve ed25519'))).code, 1)
+})
+
+test('strict mode refuses ECDSA with a hash that is weaker than the curve, but only in FIPS mode', async (t) => {
+  const line = 'crypto sign ecdsa --key-filter attr.label=prv --data AAAA --hash-function'
+  const [fips, other] = [await workbench(t, 'FIPS', STRICT), await workbench(t, 'NON_FIPS', STRICT)]
+  for (const { done } of [fips, other]) await done(pair('ec --curve secp384r1'))
+  const data = 'Digest security strength (128) is weaker than the key security strength (192)'
+  t.like(await fips.cli(line, 'sha256'), { code: 1, data })
+  await fips.done(line, 'sha384')
+  await other.done(line, 'sha256')
+})
+
+test('the digest for rsa-pkcs is a DigestInfo, and strict mode refuses a bare hash', async (t) => {
+  const bench = await workbench(t, 'FIPS', STRICT)
+  await bench.done(RSA)
+  const message = randomBytes(30)
+  const hash = createHash('sha256').update(message).digest()
+  const info = Buffer.concat([Buffer.from('3031300d060960864801650304020105000420', 'hex'), hash])
+  const how = (label: string, digest: Buffer) =>
+    `rsa-pkcs --hash-function sha256 --key-filter attr.label=${label} --data-type digest --data ${digest.toString('base64')}`
+  const { signature } = await bench.done<Signed>(`crypto sign ${how('prv', info)}`)
+  t.true(verify('sha256', message, await publicKeyOf(bench), Buffer.from(signature, 'base64')))
+  t.deepEqual(await bench.done(`crypto verify ${how('pub', info)} --signature ${signature}`), VERIFIED)
+  for (const line of [
+    `crypto sign ${how('prv', hash)}`,
+    `crypto verify ${how('pub', hash)} --signature ${signature}`,
+  ]) {
+    t.regex(String((await bench.cli(line)).data), /^The digest is a bare hash/)
+  }
 })

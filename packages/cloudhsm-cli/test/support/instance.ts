@@ -5,6 +5,7 @@ import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { listenOnUnixSocket, writeInstanceFile } from '@hsmlab/adapter-node/local'
 import { serveApplication } from '@hsmlab/client'
+import type { Strictness } from '@hsmlab/ports'
 import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
 import { type MemoryCluster, memoryCluster } from './memory-application.ts'
 
@@ -41,9 +42,11 @@ export const announce = (data: string): Promise<void> =>
 export const runningOn = async (
   t: ExecutionContext,
   clusters: ReadonlyArray<Pick<MemoryCluster, 'clusterId' | 'client'>>,
+  strictness?: Strictness,
 ): Promise<Readonly<{ data: string; stop: () => Promise<void> }>> => {
   const data = temporaryFolder(t)
   const proxy = {
+    strictness,
     clusters: async () =>
       E.right(clusters.map(({ clusterId, client }) => ({ clusterId, client, keyAvailabilityCheck: true }))),
   }

@@ -6,6 +6,7 @@ import { RSA_FIXTURES } from '@hsmlab/crypto/noble'
 import { quickEngine } from '@hsmlab/crypto/testing'
 import { softCluster } from '@hsmlab/pkcs11-server/soft-token'
 import type { ClusterId } from '@hsmlab/domain'
+import type { Strictness } from '@hsmlab/ports'
 import { runningOn } from './instance.ts'
 import { type Ended, runCli } from './run-cli.ts'
 
@@ -21,10 +22,14 @@ export type Workbench = Readonly<{
 }>
 
 /** `cloudhsm-cli` with a cluster that computes with noble. Tests check the results with OpenSSL. */
-export const workbench = async (t: ExecutionContext, mode: ClusterMode = 'NON_FIPS'): Promise<Workbench> => {
+export const workbench = async (
+  t: ExecutionContext,
+  mode: ClusterMode = 'NON_FIPS',
+  strictness?: Strictness,
+): Promise<Workbench> => {
   const clusterId = 'cluster-aaaaaaaaaaa' as ClusterId
   const client = softCluster({ engine, randomBytes: random.bytes, users: { user1: 'password1' }, mode, clusterId })
-  const { data } = await runningOn(t, [{ clusterId, client }])
+  const { data } = await runningOn(t, [{ clusterId, client }], strictness)
   const cli: Workbench['cli'] = (line, ...words) =>
     runCli(data, [...line.split(' '), ...words], { as: ['crypto-user', 'user1:password1'] })
   return {

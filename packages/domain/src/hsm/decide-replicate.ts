@@ -1,8 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { canonicalJson } from '@hsmlab/event-sourcing'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { CommandId, Username } from '../identifiers.ts'
 import type { KeyRecord } from '../key/key-record.ts'
 import { sharedWith } from '../sync/entry.ts'
+import { joinRecords } from '../sync/merge-record.ts'
 import type { Caller, HsmDecision, UserRecord } from './messages.ts'
 import { repetition } from './repetition.ts'
 import type { HsmState } from './state.ts'
@@ -20,6 +22,23 @@ export const adoptionRefusal = ({ users }: HsmState, { user }: Caller, record: K
   const missing = [record.owner, ...sharedWith(record)].find((name) => users.get(name)?.role !== 'crypto-user')
   if (missing === undefined) return undefined
   return rejection('CKR_FUNCTION_FAILED', `The crypto user ${missing} does not exist on the destination cluster.`)
+}
+
+const versionOf = (record: Omit<KeyRecord, 'mac'>): string =>
+  canonicalJson([record.mutable, [...sharedWith(record)].sort()])
+
+/**
+ * Compares the key under a handle with the key that arrives from a clone, once that has this cluster's generation. `outdated`: the two
+ * differ, and a merge gives the attributes and shares of the arriving key. `conflicting`: it is another key, or has changes that would
+ * survive the merge ("Client SDK 5 key replicate failures").
+ */
+export const compareReplicas = (standing: KeyRecord, arriving: KeyRecord): 'same' | 'outdated' | 'conflicting' => {
+  const isMerged = standing.generation === arriving.generation
+  const identityOf = ({ owner, fixed, sealed }: KeyRecord) => canonicalJson([owner, fixed, isMerged ? sealed : ''])
+  if (identityOf(standing) !== identityOf(arriving)) return 'conflicting'
+  if (versionOf(standing) === versionOf(arriving)) return 'same'
+  const merged = isMerged ? joinRecords(standing, arriving).record : arriving
+  return versionOf(merged) === versionOf(arriving) ? 'outdated' : 'conflicting'
 }
 
 /** The account that an admin replicates to a clone of this cluster ("Replicate a user with CloudHSM CLI"). */

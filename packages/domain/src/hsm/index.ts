@@ -133,7 +133,7 @@ export {
   USER_EXISTS,
   USER_UNKNOWN,
 } from './decide-users.ts'
-export { adoptionRefusal, decideReplicateUser, replicableUser } from './decide-replicate.ts'
+export { adoptionRefusal, compareReplicas, decideReplicateUser, replicableUser } from './decide-replicate.ts'
 export { entriesIn } from './entries-in.ts'
 export { HSM_RETURN } from './hsm-return.ts'
 export { inLimitedWrite } from './limited-write.ts'

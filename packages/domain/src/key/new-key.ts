@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { allowed, type RuleMode, type MechanismFunction, mechanismFacts } from '@hsmlab/crypto'
+import { allowed, type ClusterMode, type MechanismFunction, mechanismFacts } from '@hsmlab/crypto'
 import { invariant } from '@hsmlab/event-sourcing'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { KeyTemplate, KeyType } from './attributes.ts'
@@ -14,7 +14,7 @@ export type NewKeyPair = Readonly<{ public: NewKey; private: NewKey; parameters:
 /** The key type that a mechanism generates in a cluster of this mode, according to the mechanism table. */
 const madeBy = (
   mechanism: number,
-  mode: RuleMode,
+  mode: ClusterMode,
   wanted: Extract<MechanismFunction, 'generate' | 'generate-pair'>,
 ): E.Either<Rejection, KeyType> => {
   const [keyType] = mechanismFacts(mechanism)?.keyTypes ?? []
@@ -32,7 +32,7 @@ const madeBy = (
 export const newSecretKey = (
   template: KeyTemplate,
   mechanism: number,
-  mode: RuleMode,
+  mode: ClusterMode,
 ): E.Either<Rejection, NewSecretKey> => {
   const made = madeBy(mechanism, mode, 'generate')
   if (E.isLeft(made)) return made
@@ -58,7 +58,7 @@ export const newKeyPair = (
   publicTemplate: KeyTemplate,
   privateTemplate: KeyTemplate,
   mechanism: number,
-  mode: RuleMode,
+  mode: ClusterMode,
 ): E.Either<Rejection, NewKeyPair> => {
   const made = madeBy(mechanism, mode, 'generate-pair')
   if (E.isLeft(made)) return made

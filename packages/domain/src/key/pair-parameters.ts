@@ -9,7 +9,7 @@ import {
   ML_DSA_PARAMETER_SETS,
   type MlDsaParameterSet,
   NON_FIPS_HINT,
-  type RuleMode,
+  type ClusterMode,
 } from '@hsmlab/crypto'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
@@ -36,7 +36,7 @@ export const pairParameters = (
   keyType: KeyType,
   template: KeyTemplate,
   mechanism: number,
-  mode: RuleMode,
+  mode: ClusterMode,
 ): E.Either<Rejection, PairValue> => {
   if (keyType === 'CKK_EC') return ecParameters(template, mode)
   return keyType === 'CKK_CLOUDHSM_ML_DSA' ? mlDsaParameters(template) : rsaParameters(template, mechanism)
@@ -58,7 +58,7 @@ const mlDsaParameters = ({ CKA_CLOUDHSM_PARAMETER_SET }: KeyTemplate): E.Either<
   return E.right({ parameters: { _tag: 'ml-dsa', parameterSet }, value: { CKA_CLOUDHSM_PARAMETER_SET } })
 }
 
-const ecParameters = ({ CKA_EC_PARAMS }: KeyTemplate, mode: RuleMode): E.Either<Rejection, PairValue> => {
+const ecParameters = ({ CKA_EC_PARAMS }: KeyTemplate, mode: ClusterMode): E.Either<Rejection, PairValue> => {
   if (CKA_EC_PARAMS === undefined) return refuse('CKR_TEMPLATE_INCOMPLETE', 'CKA_EC_PARAMS is missing')
   const named = fromBase64(CKA_EC_PARAMS)
   if (isEd25519Params(named)) {

@@ -252,7 +252,7 @@ test('nested templates need a key that wraps or unwraps, and have a length limit
   t.is(refusalOf(rsa(rsa2048, { CKA_UNWRAP_TEMPLATE: inner })), 'made')
 })
 
-test('3DES, Ed25519 and ML-DSA keys need a non-FIPS cluster', (t) => {
+test('3DES and Ed25519 keys need a non-FIPS cluster, and ML-DSA keys do not', (t) => {
   const triple = (mode: ClusterMode) => refusalOf(newSecretKey({}, CKM.CKM_DES3_KEY_GEN, mode))
   const ed25519 = { CKA_EC_PARAMS: toBase64(ed25519Params()) }
   const edwards = (mode: ClusterMode) => refusalOf(newKeyPair(ed25519, {}, CKM.CKM_EC_KEY_PAIR_GEN, mode))
@@ -262,7 +262,7 @@ test('3DES, Ed25519 and ML-DSA keys need a non-FIPS cluster', (t) => {
   }
   t.deepEqual([triple('FIPS'), triple('NON_FIPS')], ['CKR_FUNCTION_FAILED', 'made'])
   t.deepEqual([edwards('FIPS'), edwards('NON_FIPS')], ['CKR_ATTRIBUTE_VALUE_INVALID', 'made'])
-  t.deepEqual([lattice('FIPS', 1), lattice('NON_FIPS', 1)], ['CKR_MECHANISM_INVALID', 'made'])
+  t.deepEqual([lattice('FIPS', 1), lattice('NON_FIPS', 1)], ['made', 'made'])
   t.is(lattice('NON_FIPS'), 'CKR_TEMPLATE_INCOMPLETE')
   t.is(lattice('NON_FIPS', 4), 'CKR_ATTRIBUTE_VALUE_INVALID')
 })

@@ -1,4 +1,4 @@
-import type { RuleMode } from '@hsmlab/crypto'
+import type { ClusterMode } from '@hsmlab/crypto'
 import type { mutex } from '@hsmlab/event-sourcing'
 import type { HandleAllocator } from '../keys/handle-allocator.ts'
 import type { HsmEnv } from './hsm-env.ts'
@@ -20,7 +20,7 @@ export type HsmCore = HsmEnv &
     openKeys: OpenKeys
     /** `undefined` until the HSM has content, and after zeroization. */
     maskingKey: () => MaskingKey | undefined
-    mode: () => RuleMode
+    mode: () => ClusterMode
     atWork: AtWork
     /** Lets logins finish in the order of their arrival. */
     inLoginOrder: ReturnType<typeof mutex>

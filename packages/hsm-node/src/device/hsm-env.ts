@@ -23,8 +23,6 @@ export type HsmSettings = Readonly<{
   snapshotAfterRecords?: number | undefined
   /** The speed limits of each HSM. Without them it is as fast as the machine. */
   capacity?: Capacity | undefined
-  /** Allows ML-DSA in clusters in FIPS mode. */
-  mlDsaInFips?: boolean | undefined
 }>
 
 export const DEFAULT_HSM_SETTINGS: HsmSettings = {

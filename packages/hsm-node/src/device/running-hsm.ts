@@ -167,7 +167,7 @@ class RunningHsm {
       handles: handleAllocator(log),
       openKeys: openKeys(log.state, env.engine, this.#masking.get),
       maskingKey: this.#masking.get,
-      mode: () => (identity.mode === 'FIPS' && env.settings.mlDsaInFips === true ? 'FIPS_WITH_ML_DSA' : identity.mode),
+      mode: () => identity.mode,
       atWork: { times: undefined },
       inLoginOrder: mutex(),
       certificateOf: (channelId) => this.#channels?.certificateOf(channelId),

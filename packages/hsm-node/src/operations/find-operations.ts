@@ -15,6 +15,7 @@ import { toBase64 } from '@hsmlab/event-sourcing'
 import type { KeyView, ReplyOf, RequestOf } from '@hsmlab/protocol'
 import { certificateView } from './certificate-view.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
+import { withCurrentCheckValue } from '../keys/current-check-value.ts'
 import type { Handler } from './handler.ts'
 import type { Session } from '../channel/session-table.ts'
 import { whenSettled } from './when-settled.ts'
@@ -61,7 +62,7 @@ export const findView = (core: HsmCore, session: Session, handle: KeyHandle): Ke
   if (certificate !== undefined) return certificateView(core, certificate)
   const record = core.log.state.keys.get(handle)
   if (record === undefined || mayUse(record, session.user, 'read') !== undefined) return undefined
-  return viewOf(session, record, record.generation)
+  return viewOf(session, withCurrentCheckValue(core, record), record.generation)
 }
 
 export const NO_KEY = E.left(NO_OBJECT)
@@ -86,13 +87,16 @@ const hasAll = (wanted: ObjectAttributes, { fixed, mutable }: Viewable): boolean
 const isFound = (
   core: HsmCore,
   session: Session,
-  { filter: { attributes: wanted = {} }, keysOnly = false }: Request,
+  { filter: { handle: reference, attributes: wanted = {} }, keysOnly = false }: Request,
   handle: KeyHandle,
 ): boolean => {
   const { keys, certificates } = core.log.state
   const key = session.keys.get(handle) ?? keys.get(handle)
   if (key !== undefined) {
-    return mayUse(key, session.user, 'read') === undefined && hasAll(wanted, key)
+    if (mayUse(key, session.user, 'read') !== undefined) return false
+    if (wanted.CKA_CHECK_VALUE === undefined) return hasAll(wanted, key)
+    // A key reference file has the handle and the check value of its time, which may be the stored one.
+    return hasAll(wanted, withCurrentCheckValue(core, key)) || (reference !== undefined && hasAll(wanted, key))
   }
   const certificate = certificates.get(handle)
   if (certificate === undefined || keysOnly) return false

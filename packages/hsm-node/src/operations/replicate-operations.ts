@@ -1,5 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { adoptionRefusal, decideReplicateUser, replicableUser, UserRecordCodec } from '@hsmlab/domain/hsm'
+import {
+  adoptionRefusal,
+  compareReplicas,
+  decideReplicateUser,
+  replicableUser,
+  UserRecordCodec,
+} from '@hsmlab/domain/hsm'
 import { canonicalJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import { refuse } from '@hsmlab/pkcs11'
 import { openedUser, resealedUser } from '../backup/content.ts'
@@ -11,18 +17,23 @@ import { callerOf } from '../channel/session-table.ts'
 const NO_CLONE = refuse('CKR_FUNCTION_FAILED', 'The source and destination clusters are not clones of each other.')
 
 /** Stores a key of a clone cluster and returns its record in this cluster. The client sends it to the other HSMs. */
-export const adoptKey: Handler<'adoptKey'> = async (core, session, { commandId, record }) => {
+export const adoptKey: Handler<'adoptKey'> = async (core, session, { commandId, record, keepsOutdated }) => {
   const masking = core.maskingKey()
   if (masking === undefined) return NO_MASKING_KEY
   const refused = adoptionRefusal(core.log.state, callerOf(session), record)
   if (refused !== undefined) return E.left(refused)
   const adopted = masking.adopted(record, entryAt(core.log.state, record.handle))
   if (adopted === undefined) return NO_CLONE
+  const before = core.log.state.keys.get(record.handle)
+  const comparison = before === undefined ? 'same' : compareReplicas(before, adopted)
+  if (before !== undefined && (comparison === 'conflicting' || (comparison === 'outdated' && keepsOutdated === true))) {
+    return core.log.commit({ events: [], reply: E.right({ record: before, otherVersion: 'kept' as const }) })
+  }
   const origin = { source: 'client', session: session.handle, commandId } as const
   const committed = await core.log.commit(insertRecord(core, adopted, origin))
   if (E.isLeft(committed)) return committed
   const standing = core.log.state.keys.get(record.handle) ?? adopted
-  return E.right({ record: standing })
+  return E.right({ record: standing, ...(comparison === 'outdated' && { otherVersion: 'replaced' as const }) })
 }
 
 const USER = 'user'

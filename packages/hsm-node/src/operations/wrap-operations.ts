@@ -7,6 +7,7 @@ import type { WrapKeyRequest } from '@hsmlab/protocol'
 import { KEY_UNUSABLE } from './crypto-refusal.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { keyApprovals, spendAll } from './key-approvals.ts'
+import { withCurrentCheckValue } from '../keys/current-check-value.ts'
 import { useRefusal, visibleKey } from '../keys/key-at-work.ts'
 import { materialOfKey, wipe } from '../keys/key-material.ts'
 import type { UsableKey } from '../keys/open-keys.ts'
@@ -27,7 +28,10 @@ const wrappingKey = (
   if (E.isLeft(wrapping)) return wrapping
   const payload = visibleKey(core, session, handle)
   if (E.isLeft(payload)) return payload
-  const denied = wrapRefusal(payload.right, wrapping.right, session.user)
+  // A stored CKA_WRAP_TEMPLATE may name either check value of the key.
+  const denied =
+    wrapRefusal(payload.right, wrapping.right, session.user) &&
+    wrapRefusal(withCurrentCheckValue(core, payload.right), wrapping.right, session.user)
   const refused = useRefusal(core, wrapping.right, mechanism, 'wrap', denied)
   return refused === undefined ? wrapping : E.left(refused)
 }

@@ -1,7 +1,8 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Username } from '@hsmlab/domain'
+import type { KeyHandle, Username } from '@hsmlab/domain'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import { STRICT } from '@hsmlab/ports'
 import { BLOCK, DATA_KEY, digests, ECB, makeAes, right } from './key-steps.ts'
 import { type RealCluster, realCluster } from '../real-cluster.ts'
 
@@ -50,6 +51,33 @@ test('a key that was deleted in the clone can be replicated again, as can later 
   t.like(key, { generation: 3, attributes: named('renamed').attributes })
   t.true(E.isRight(await destination.settled(there.encrypt(handle, ECB, BLOCK))))
   t.is(digests(destination), 1)
+  await source.close()
+  await destination.close()
+})
+
+test('a key is not replicated over a version that has changed in the clone, or over another key', async (t) => {
+  const [source, destination] = await clones()
+  const [here, there] = [await source.loggedIn(), await destination.loggedIn()]
+  const strictly = destination.client.openApplication('strict', { keyAvailabilityCheck: true, strictness: STRICT })
+  right(await destination.settled(strictly.login('crypto-user', 'user1', utf8Bytes('password1'))))
+  const replicated = async (handle: KeyHandle, by = there): Promise<string> => {
+    const answer = await destination.settled(by.adoptKey(right(await source.settled(here.maskedKey(handle)))))
+    return E.isLeft(answer) ? answer.left.message : 'done'
+  }
+  const failed = 'Key replicate failed on 3 of 3 connections'
+  const other = await makeAes(destination, there, { ...DATA_KEY, CKA_VALUE_LEN: 16 })
+  t.is((await makeAes(source, here, DATA_KEY)).handle, other.handle)
+  t.is(await replicated(other.handle), failed)
+
+  const { handle } = await makeAes(source, here, DATA_KEY)
+  t.deepEqual([await replicated(handle), await replicated(handle, strictly)], ['done', 'done'])
+  right(await source.settled(here.changeKey(handle, named('renamed'))))
+  t.deepEqual([await replicated(handle, strictly), await replicated(handle)], [failed, 'done'])
+  right(await destination.settled(there.changeKey(handle, { attributes: { CKA_DECRYPT: false } })))
+  t.is(await replicated(handle), failed)
+  t.like(right(await destination.settled(there.getKey(handle))), { attributes: { CKA_DECRYPT: false } })
+  right(await destination.settled(there.destroyKey(handle)))
+  t.is(await replicated(handle, strictly), 'done')
   await source.close()
   await destination.close()
 })

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { GenerateOptions } from '@hsmlab/client'
-import { allowed, type KeyTypeName, mechanismFacts, type RuleMode } from '@hsmlab/crypto'
+import { allowed, type KeyTypeName, mechanismFacts, type ClusterMode } from '@hsmlab/crypto'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { invariant } from '@hsmlab/event-sourcing'
 import { CKA, CKM, CKO, nameOf, refuse } from '@hsmlab/pkcs11'
@@ -12,10 +12,8 @@ import { ulongOf } from '../keys/attribute-values.ts'
 import { importedValue } from '../keys/imported-value.ts'
 import { type KeyKind, onCurve } from '../keys/object-kind.ts'
 import { certificateTemplate, keyTemplate, statedKind } from '../keys/templates.ts'
-import { noteMlDsa } from '../operations/begin.ts'
 import { NO_MECHANISM, NO_OBJECT, READ_ONLY_SESSION, takesNoParameter, withTemplateError } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
-import { beginContext } from './begin-context.ts'
 import { byCopySwitch, handleOf, newHandle, placeFor } from './new-objects.ts'
 import { type Connection, inSession } from './state.ts'
 
@@ -56,7 +54,7 @@ const bytesIn = (template: Template, type: number): Uint8Array | undefined => {
 /** Returns the kinds of keys that a mechanism generates. A pair's curve comes from the public key's template. */
 const kindsFor = (
   mechanism: CallMechanism | undefined,
-  mode: RuleMode,
+  mode: ClusterMode,
   wanted: Generation,
   [template = []]: ReadonlyArray<Template>,
 ): CallResult<ReadonlyArray<KeyKind>> => {
@@ -153,12 +151,14 @@ export const creationCalls = (connection: Connection): CreationCalls => {
     const prepared = prepare(session, mechanism, 'generate-pair', given)
     if (E.isLeft(prepared)) return prepared
     const { templates, options } = prepared.right
-    return session.token.application.generateKeyPair(templates[0] ?? {}, templates[1] ?? {}, options).then(
-      E.map(({ publicKey, privateKey }) => {
-        noteMlDsa(beginContext(connection, session), privateKey.attributes.CKA_KEY_TYPE)
-        return { publicKey: newHandle(session, publicKey), privateKey: newHandle(session, privateKey) }
-      }),
-    )
+    return session.token.application
+      .generateKeyPair(templates[0] ?? {}, templates[1] ?? {}, options)
+      .then(
+        E.map(({ publicKey, privateKey }) => ({
+          publicKey: newHandle(session, publicKey),
+          privateKey: newHandle(session, privateKey),
+        })),
+      )
   }
 
   return {

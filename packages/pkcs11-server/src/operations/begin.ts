@@ -5,7 +5,7 @@ import {
   mechanismFacts,
   type MechanismFacts,
   NON_FIPS_HINT,
-  type RuleMode,
+  type ClusterMode,
   unknownMechanism,
   weakHashUnderCurve,
 } from '@hsmlab/crypto'
@@ -62,7 +62,7 @@ export type BeginContext = Readonly<{
   engine: HashEngine
   logger: Logger
   settings: CryptokiSettings
-  mode: RuleMode
+  mode: ClusterMode
 }>
 
 /** The client of a FIPS cluster refuses weak digests, with this message ("Client SDK 5 release notes", 5.16). */
@@ -109,11 +109,6 @@ const failsInDecrypt = ({ settings, mode }: BeginContext, type: number, wanted: 
   type === CKM.CKM_RSA_PKCS &&
   mode !== 'NON_FIPS' &&
   settings.strictness.refuses('pkcs1-decryption')
-
-/** A FIPS cluster has ML-DSA keys only with `--ml-dsa-in-fips`. */
-export const noteMlDsa = ({ settings, mode }: BeginContext, keyType: string | undefined): void => {
-  if (keyType === 'CKK_CLOUDHSM_ML_DSA' && mode !== 'NON_FIPS') settings.strictness.noteExtension('ml-dsa-in-fips')
-}
 
 const NO_DECRYPTION: Pick<Application, 'decrypt'> = {
   decrypt: async () =>
@@ -199,7 +194,6 @@ export const beginKeyOperation = (
   if (weak !== undefined) return weak
   const checked = checkedMechanism({ mechanism, facts, shape, wanted, mode: context.mode, settings: context.settings })
   if (E.isLeft(checked)) return checked
-  noteMlDsa(context, shape.keyType)
   const usesOwnIv = type === CKM.CKM_AES_GCM && (wanted === 'encrypt' || wanted === 'wrap') && !checked.right.makesIv
   if (usesOwnIv) context.settings.strictness.noteExtension('own-gcm-iv')
   const application = failsLater ? { ...token.application, ...NO_DECRYPTION } : token.application

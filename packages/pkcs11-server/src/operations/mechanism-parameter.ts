@@ -7,7 +7,7 @@ import {
   hashOfMgf,
   type MechanismFacts,
   NON_FIPS_HINT,
-  type RuleMode,
+  type ClusterMode,
   takesParameter,
 } from '@hsmlab/crypto'
 import { CKD, CKG, CKM, CKZ, type Mechanism, type MechanismParameter, nameOf, NO_PARAMETER } from '@hsmlab/pkcs11'
@@ -104,7 +104,7 @@ type Given = Readonly<{
   facts: MechanismFacts
   shape: KeyShape
   wanted: KeyFunction
-  mode: RuleMode
+  mode: ClusterMode
   settings: Pick<CryptokiSettings, 'ecdhWithoutKdf'>
 }>
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application, ClusterClient } from '@hsmlab/client'
-import type { RuleMode } from '@hsmlab/crypto'
+import type { ClusterMode } from '@hsmlab/crypto'
 import type { HsmInfo } from '@hsmlab/protocol'
 
 /**
@@ -9,8 +9,7 @@ import type { HsmInfo } from '@hsmlab/protocol'
  */
 export interface ClusterFacts {
   readonly known: (client: ClusterClient) => HsmInfo | undefined
-  /** HSMs in FIPS mode refuse ML-DSA themselves if they do not support it. */
-  readonly mode: (client: ClusterClient) => Exclude<RuleMode, 'FIPS'>
+  readonly mode: (client: ClusterClient) => ClusterMode
   /** Queries an HSM unless the properties are cached. Resolves to `undefined` if no HSM responds; the next call tries again. */
   readonly learn: (client: ClusterClient, application: Application) => Promise<HsmInfo | undefined>
 }
@@ -30,7 +29,7 @@ export const createClusterFacts = (): ClusterFacts => {
     known,
     mode: (client) => {
       const info = known(client)
-      return info === undefined || isFips(info) ? 'FIPS_WITH_ML_DSA' : 'NON_FIPS'
+      return info === undefined || isFips(info) ? 'FIPS' : 'NON_FIPS'
     },
     learn: async (client, application) => {
       const before = known(client)

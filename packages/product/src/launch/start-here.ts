@@ -61,8 +61,6 @@ export type UpOptions = Readonly<{
   nats?: NatsOptions
   /** Limits each HSM to the rates that AWS publishes for this type. */
   capacity?: string | undefined
-  /** Allows ML-DSA keys in FIPS mode. */
-  mlDsaInFips?: boolean | undefined
   /** The maximum number of HSMs per account and Region. The default is CloudHSM's quota. */
   hsmQuota?: number | undefined
   /** Allows new clusters of type hsm1.medium. */
@@ -183,7 +181,6 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   const { dataDirectory, port, empty, realTime, environment } = options
   const {
     capacity,
-    mlDsaInFips,
     hsmQuota,
     allowHsm1,
     metricsPort,
@@ -248,7 +245,6 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     switches: options.switches,
     strict: options.strict ?? strict === 'true',
     capacity,
-    mlDsaInFips,
     clientPlace,
     fixtures: fixtures.right,
     version: packageVersion(),

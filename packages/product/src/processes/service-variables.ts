@@ -22,7 +22,6 @@ const commonVariables = (options: ProcessesOptions): Variables => ({
   HSMLAB_TIME_SCALE: options.timeScale,
   HSMLAB_STRICT: String(options.strict === true),
   HSMLAB_CAPACITY: options.capacity ?? '',
-  HSMLAB_ML_DSA_IN_FIPS: String(options.mlDsaInFips === true),
   HSMLAB_HSM_QUOTA: textOf(options.hsmQuota),
   HSMLAB_ALLOW_HSM1: String(options.allowHsm1 === true),
   HSMLAB_BACKUP_DAY: textOf(options.backupDay),

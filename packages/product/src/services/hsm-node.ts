@@ -36,7 +36,6 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     settings: {
       ...DEFAULT_HSM_SETTINGS,
       capacity: CAPACITIES[options.capacity ?? ''],
-      mlDsaInFips: options.mlDsaInFips,
     },
     backupAuthorities: { manufacturerKey: fromBase64(manufacturerKey), awsKey: fromBase64(awsKey) },
     passwordCache: (passwords ??= passwordCache(engine)),
@@ -116,10 +115,10 @@ export const hsmNode = (zone: AvailabilityZone): Service => {
       ],
       publishes: [subjects.log(ANY, ownHsm)],
     },
-    read: ({ HSMLAB_CAPACITY: capacity = '', HSMLAB_ML_DSA_IN_FIPS: mlDsaInFips }) =>
+    read: ({ HSMLAB_CAPACITY: capacity = '' }) =>
       capacity !== '' && CAPACITIES[capacity] === undefined
         ? E.left(`HSMLAB_CAPACITY: of ${capacity} no rates are known`)
-        : E.right({ capacity, mlDsaInFips: mlDsaInFips === 'true' }),
+        : E.right({ capacity }),
     open,
     remoteApis: ({ api, power }) => ({
       hsmNodes: [{ ...api(HSM_NODE_METHODS), availabilityZone: zone, ...(power && processPower(power)) }],

@@ -40,8 +40,6 @@ export type ServiceOptions = Readonly<{
   controllerSettings?: ControllerSettings | undefined
   /** The HSM type whose published rates limit each HSM. By default there is no limit. */
   capacity?: string | undefined
-  /** HSMs have ML-DSA in FIPS mode too. */
-  mlDsaInFips?: boolean | undefined
   /** Follows AWS's behaviour where hsmlab is more lenient by default. */
   strict?: boolean | undefined
   /** State changes take as long as on AWS. */

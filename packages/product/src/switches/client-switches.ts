@@ -33,7 +33,7 @@ const SWITCHES = {
   },
   ecdsaWithWeakHashFunction: {
     summary: 'allow ECDSA with hash functions weaker than the curve',
-    tools: ['pkcs11', 'jce'],
+    tools: ['pkcs11', 'jce', 'cli'],
     setting: 'enable_ecdsa_with_weak_hash_function',
   },
   aesKeyWrapMapping: {

@@ -55,6 +55,8 @@ const FactorChange = t.exact(
 
 /** One operation with one key. */
 const Operation = { handle: KeyHandleCodec, mechanism: MechanismCodec, message: Base64Codec }
+/** The user gave a hash instead of a DigestInfo, and the tool has added the prefix. Strict mode refuses that. */
+const WithBareDigest = t.exact(t.partial({ wasBareDigest: t.boolean }))
 
 const OneKey = t.strict({ key: LocalKey })
 
@@ -137,9 +139,12 @@ export const CLIENT_METHODS = {
     params: params({ username: UsernameCodec, role: Role, destinationClusterId: ClusterIdCodec }),
     result: Nothing,
   },
-  sign: { params: params(Operation), result: t.strict({ signature: Base64Codec }) },
+  sign: { params: t.intersection([params(Operation), WithBareDigest]), result: t.strict({ signature: Base64Codec }) },
   /** CKR_SIGNATURE_INVALID: the signature does not match. */
-  verify: { params: params({ ...Operation, signature: Base64Codec }), result: Nothing },
+  verify: {
+    params: t.intersection([params({ ...Operation, signature: Base64Codec }), WithBareDigest]),
+    result: Nothing,
+  },
   ...QUORUM_METHODS,
   ...MTLS_METHODS,
 } as const

@@ -123,10 +123,13 @@ export const STORE_CERTIFICATE = {
   reply: json(t.strict({ record: CertificateRecord, key: KeyView })),
 }
 
-/** Stores a key of a clone cluster. The client sends the returned record to the other HSMs by `insertKey`. */
+/**
+ * Stores a key of a clone cluster. The client sends the returned record to the other HSMs by `insertKey`. `otherVersion` says what happened
+ * to a different key under the same handle. Only an outdated version of the same key is replaced, and not with `keepsOutdated`.
+ */
 export const ADOPT_KEY = {
-  request: json(t.strict({ commandId: CommandIdCodec, record: KeyRecord })),
-  reply: json(t.strict({ record: KeyRecord })),
+  request: json(struct({ commandId: CommandIdCodec, record: KeyRecord }, { keepsOutdated: t.boolean })),
+  reply: json(struct({ record: KeyRecord }, { otherVersion: t.keyof({ kept: null, replaced: null }) })),
 }
 
 /** SHA-256 over the canonical token keys and tombstones, base64. `keys` counts token keys. */

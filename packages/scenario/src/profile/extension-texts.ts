@@ -14,10 +14,6 @@ export const EXTENSION_TEXTS: Readonly<Record<Extension, readonly [evidence: str
     "CKM_AES_GCM used the program's IV, because p11-kit's client library cannot return the HSM's IV.",
     "CloudHSM generates the IV, and takes none from a program. Load hsmlab's own module, pass 12 zero bytes, and read the IV from that buffer afterwards.",
   ],
-  'ml-dsa-in-fips': [
-    'An ML-DSA key was generated or used in a FIPS cluster because of the option --ml-dsa-in-fips.',
-    'AWS has only announced ML-DSA for FIPS mode. Use a cluster in the mode NON_FIPS.',
-  ],
   'hsm1-cluster': [
     'A cluster of type hsm1.medium was created because of the option --allow-hsm1.',
     'AWS no longer creates such clusters. Use hsm2m.medium.',

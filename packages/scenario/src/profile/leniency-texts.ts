@@ -50,6 +50,18 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'A cloudhsm-cli command set the attribute token.',
     'CloudHSM CLI refuses this attribute. Leave it out, and use --session for a session key.',
   ],
+  'weak-ecdsa-hash': [
+    'cloudhsm-cli signed with ECDSA and a hash that is weaker than the curve, in a FIPS cluster.',
+    'CloudHSM CLI refuses that. Use a hash that is at least as strong as the curve.',
+  ],
+  'bare-rsa-digest': [
+    'A cloudhsm-cli command for rsa-pkcs got a bare hash as its digest.',
+    'CloudHSM CLI needs a DER DigestInfo (RFC 8017, section 9.2). Put its prefix before the hash.',
+  ],
+  'replicate-changed-key': [
+    'A key was replicated over an outdated version of itself.',
+    'On AWS, the replication fails. Delete the key in the destination cluster first.',
+  ],
   'user-downgrade': [
     'A user was replicated from hsm2m.medium to hsm1.medium.',
     'CloudHSM refuses this direction. Create the user in the destination cluster.',

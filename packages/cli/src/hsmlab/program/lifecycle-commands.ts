@@ -44,7 +44,6 @@ export type Up = Common &
     timeScale?: 'real'
     capacity?: string
     strict?: true
-    mlDsaInFips?: true
     hsmQuota?: number
     allowHsm1?: true
     allowReset?: true
@@ -131,7 +130,6 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
     realTime: timeScale === 'real',
     capacity,
     strict: options.strict,
-    mlDsaInFips: options.mlDsaInFips,
     hsmQuota,
     allowHsm1,
     metricsPort,

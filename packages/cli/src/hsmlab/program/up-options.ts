@@ -84,7 +84,7 @@ const addBehaviourOptions = (up: Command): Command =>
       ]),
     )
     .option('--hsm-quota <N>', 'maximum number of HSMs per account and Region [6, as on AWS]', wholeNumber(1, 1000))
-    .option('--ml-dsa-in-fips', 'allow ML-DSA keys in FIPS mode, which AWS has announced')
+    .option('--ml-dsa-in-fips', 'no effect: FIPS mode always allows ML-DSA keys')
     .option('--allow-hsm1', 'allow new clusters of type hsm1.medium, as AWS did before April 2025')
     .option(
       '--backup-day <TIME>',

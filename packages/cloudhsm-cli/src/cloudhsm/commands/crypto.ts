@@ -24,11 +24,11 @@ const sign =
     if (E.isLeft(called)) return called
     const key = await selectKey(context, given, 'key-filter')
     if (E.isLeft(key)) return key
-    const { mechanism, message } = called.right
+    const { message, ...how } = called.right
     const { handle } = key.right.key
     const approved = await handInApproval(context, given)
     if (E.isLeft(approved)) return approved
-    const answer = await ask(context, 'sign', { handle, mechanism, message: toBase64(message) })
+    const answer = await ask(context, 'sign', { handle, ...how, message: toBase64(message) })
     if (E.isLeft(answer)) return answer
     return E.right({ 'key-reference': keyReference(handle), signature: answer.right.signature })
   }
@@ -45,10 +45,10 @@ const verify =
     if (E.isLeft(signature)) return signature
     const key = await selectKey(context, given, 'key-filter')
     if (E.isLeft(key)) return key
-    const { mechanism, message } = called.right
+    const { message, ...how } = called.right
     const answer = await askForCode(context, 'verify', {
       handle: key.right.key.handle,
-      mechanism,
+      ...how,
       message: toBase64(message),
       signature: toBase64(signature.right),
     })

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { digestInfo, HASHES } from '@hsmlab/crypto'
+import { digestInfo, equalBytes, HASHES } from '@hsmlab/crypto'
 import { CKM, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { countOf, textOf } from '../../syntax/given.ts'
@@ -8,7 +8,7 @@ import { HASH_FUNCTION, MGF } from '../options.ts'
 import { HASH_FUNCTIONS, type HashFunction, hashAndMgf, hashFunctionOf } from './hash-functions.ts'
 
 /** The message and mechanism for an HSM, to sign or verify. */
-export type SignatureCall = Readonly<{ mechanism: Mechanism; message: Uint8Array }>
+export type SignatureCall = Readonly<{ mechanism: Mechanism; message: Uint8Array; wasBareDigest?: true }>
 type Attempt<A> = Promise<E.Either<string, A>>
 
 /** A subcommand of `crypto sign` and `crypto verify`. */
@@ -36,10 +36,7 @@ const digestOf = async (given: CliArguments, hash: HashFunction): Attempt<Uint8A
 }
 
 const hashed =
-  (
-    mechanismOf: (given: CliArguments) => E.Either<string, Mechanism>,
-    toMessage = (_: HashFunction, digest: Uint8Array) => digest,
-  ) =>
+  (mechanismOf: (given: CliArguments) => E.Either<string, Mechanism>) =>
   async (given: CliArguments): Attempt<SignatureCall> => {
     const hash = hashFunctionOf(given)
     if (E.isLeft(hash)) return hash
@@ -47,10 +44,26 @@ const hashed =
     if (E.isLeft(mechanism)) return mechanism
     const digest = await digestOf(given, hash.right)
     if (E.isLeft(digest)) return digest
-    return E.right({ mechanism: mechanism.right, message: toMessage(hash.right, digest.right) })
+    return E.right({ mechanism: mechanism.right, message: digest.right })
   }
 
 const plain = (type: number) => () => E.right({ type, parameter: NO_PARAMETER })
+
+/** With `--data-type digest`, the data is a DER DigestInfo (RFC 8017 §9.2). A bare hash is accepted outside strict mode. */
+const rsaPkcs = async (given: CliArguments): Attempt<SignatureCall> => {
+  const hash = hashFunctionOf(given)
+  if (E.isLeft(hash)) return hash
+  const name = HASH_FUNCTIONS[hash.right]
+  const mechanism = { type: CKM.CKM_RSA_PKCS, parameter: NO_PARAMETER }
+  const isDigest = textOf(given, 'data-type') === 'digest'
+  const data = await (isDigest ? bytesGiven(given, 'data') : digestGiven(given, 'data', hash.right))
+  if (E.isLeft(data)) return data
+  const { bytes } = HASHES[name]
+  const message = digestInfo(name, data.right.subarray(-bytes))
+  if (data.right.length === bytes) return E.right({ mechanism, message, ...(isDigest && { wasBareDigest: true }) })
+  if (data.right.length > bytes && equalBytes(message, data.right)) return E.right({ mechanism, message })
+  return E.left(`The digest is not a DER DigestInfo of ${hash.right} (RFC 8017, section 9.2)`)
+}
 
 const pss = (given: CliArguments): E.Either<string, Mechanism> => {
   const hashes = hashAndMgf(given)
@@ -117,7 +130,7 @@ export const SIGNATURE_METHODS: ReadonlyArray<SignatureMethod> = [
   {
     name: 'rsa-pkcs',
     options: [HASH_FUNCTION, DATA_TYPE],
-    call: hashed(plain(CKM.CKM_RSA_PKCS), (hash, digest) => digestInfo(HASH_FUNCTIONS[hash], digest)),
+    call: rsaPkcs,
   },
   { name: 'rsa-pkcs-pss', options: [HASH_FUNCTION, MGF, SALT_LENGTH, DATA_TYPE], call: hashed(pss) },
 ]
