@@ -3,11 +3,12 @@ import { awsModels } from '@hsmlab/product'
 import { makeHome, up } from '../support/instance.ts'
 import { sendGenerated } from './generated/send-generated.ts'
 
-test('every request generated from the API models gets a response, and never an internal error', async (t) => {
+test('every request generated from the API models gets a complete response, and never an internal error', async (t) => {
   const home = await makeHome(t)
   const instance = await up(t, home)
-  const { failures, succeeded } = await sendGenerated(instance.ready.endpoint, 1, 8)
+  const { failures, missing, succeeded } = await sendGenerated(instance.ready.endpoint, 1, 8)
   t.deepEqual(failures, [])
+  t.deepEqual([...missing], [])
   t.deepEqual(
     (await awsModels()).filter(({ serviceId }) => ![...succeeded].some((call) => call.startsWith(serviceId))),
     [],

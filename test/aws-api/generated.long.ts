@@ -15,10 +15,10 @@ const DATABASES = {
   nodetype: ['ra3.large'],
 }
 
-test('many requests generated from a random seed, also for databases, get no internal error', async (t) => {
+test('many requests generated from a random seed, also for databases, get complete responses and no internal error', async (t) => {
   const instance = await startInstance(t, { permanent: true })
   const seed = Date.now()
-  const { failures } = await sendGenerated(instance.ready.endpoint, seed, 100, DATABASES)
-  t.deepEqual(failures, [], `seed ${seed}`)
+  const { failures, missing } = await sendGenerated(instance.ready.endpoint, seed, 100, DATABASES)
+  t.deepEqual([...failures, ...missing], [], `seed ${seed}`)
   await instance.stop()
 })

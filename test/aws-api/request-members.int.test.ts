@@ -6,7 +6,7 @@ import { sampleOf } from './generated/sample-of.ts'
 import { type Members, requestOf, type Value } from './generated/wire.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { startWithClients } from './with-clients.ts'
-import { IMPLEMENTED } from './models/implemented.ts'
+import { memberListsOf, type Names, namesIn } from './models/member-lists.ts'
 
 const instance = await startWithClients(sharedOwner(test))
 const models = await awsModels()
@@ -14,16 +14,29 @@ const modelOf = (id: string): ServiceModel => models.find(({ serviceId }) => ser
 
 type Gap = Readonly<{ path: ReadonlyArray<string>; value?: string }>
 
-/** The members and enum values in a shape, at any depth, that are not listed as implemented. */
-const gapsIn = (model: ServiceModel, name: string, path: ReadonlyArray<string> = []): ReadonlyArray<Gap> => {
+/** The implemented names, followed by the names whose contents do not matter. */
+const listsOf = (model: ServiceModel): ReadonlyArray<Names> => {
+  const { implemented, refusedByOperation = {}, noEffect = {} } = memberListsOf(model)
+  return [implemented, refusedByOperation, ...Object.values(noEffect)]
+}
+
+/** The members and enum values in a shape, at any depth, that are in no list. */
+const gapsIn = (
+  model: ServiceModel,
+  lists: ReadonlyArray<Names>,
+  name: string,
+  path: ReadonlyArray<string> = [],
+): ReadonlyArray<Gap> => {
   const shape = shapeOf(model, name)
-  const listed = IMPLEMENTED[model.serviceId]?.[name]?.split(/\s+/) ?? []
+  const [implemented, listed] = [namesIn(lists[0], name), lists.flatMap((names) => namesIn(names, name))]
+  const values = listed.includes('*') ? [] : (shape.enum ?? [])
   return [
-    ...(shape.enum ?? []).filter((value) => !listed.includes(value)).map((value) => ({ path, value })),
-    ...[shape.member, shape.key, shape.value].flatMap((part) => (part ? gapsIn(model, part.shape, path) : [])),
-    ...membersOf(shape).flatMap(([own, member]) =>
-      listed.includes(own) ? gapsIn(model, member.shape, [...path, own]) : [{ path: [...path, own] }],
-    ),
+    ...values.filter((value) => !listed.includes(value)).map((value) => ({ path, value })),
+    ...[shape.member, shape.key, shape.value].flatMap((part) => (part ? gapsIn(model, lists, part.shape, path) : [])),
+    ...membersOf(shape).flatMap(([own, member]) => {
+      if (implemented.includes(own)) return gapsIn(model, lists, member.shape, [...path, own])
+      return listed.includes(own) ? [] : [{ path: [...path, own] }]
+    }),
   ]
 }
 
@@ -33,30 +46,37 @@ const send = (model: ServiceModel, operation: string, input: Value) =>
 /** Sends a request for each gap, and returns those that were not refused by name. */
 const droppedBy = async (model: ServiceModel): Promise<ReadonlyArray<string>> => {
   const dropped: string[] = []
+  const lists = listsOf(model)
   for (const [operation, { input }] of Object.entries(model.operations)) {
     if (input === undefined) continue
-    for (const { path, value } of gapsIn(model, input)) {
+    for (const { path, value } of gapsIn(model, lists, input)) {
       const name = path.join('.') + (value === undefined ? '' : `=${value}`)
       const { status, body } = await send(model, operation, sampleOf(model, input, path, value))
-      const refusals = [`Call ${operation} without ${name}.`, `does not have the operation ${operation} `]
-      if (status !== 400 || !refusals.some((refusal) => body.includes(refusal))) dropped.push(`${operation} ${name}`)
+      const named = ['.', '=true.', '&gt;0.'].map((end) => `Call ${operation} without ${name}${end}`)
+      const refusals = [...named, `does not have the operation ${operation} `]
+      if (![400, 501].includes(status) || !refusals.some((refusal) => body.includes(refusal)))
+        dropped.push(`${operation} ${name}`)
     }
   }
   return dropped
 }
 
-for (const [id, shapes] of Object.entries(IMPLEMENTED)) {
-  test(`each request member and enum value of ${id} is implemented or refused by name`, async (t) => {
-    const hint = "Implement each and list it in models/implemented.ts, or add it to the service's UNSUPPORTED table."
-    t.deepEqual(await droppedBy(modelOf(id)), [], hint)
+for (const model of models) {
+  test(`each request member and enum value of ${model.serviceId} is listed or refused by name`, async (t) => {
+    const hint = "List each in the service's file in models/members, or add it to the service's UNSUPPORTED table."
+    t.deepEqual(await droppedBy(model), [], hint)
   })
 
-  test(`the list of implemented members of ${id} has only names of its model`, (t) => {
-    const unknown = Object.entries(shapes).flatMap(([name, listed]) => {
-      const { members = {}, enum: values = [] } = shapeOf(modelOf(id), name)
-      return listed.split(/\s+/).filter((each) => !(each in members) && !values.includes(each))
+  test(`the lists of ${model.serviceId} have only names of its model, and each name once`, (t) => {
+    const all = listsOf(model).flatMap((names) =>
+      Object.keys(names).flatMap((shape) => namesIn(names, shape).map((name) => ({ shape, name }))),
+    )
+    const unknown = all.filter(({ shape, name }) => {
+      const { members = {}, enum: values } = shapeOf(model, shape)
+      return values === undefined ? !(name in members) : name !== '*' && !values.includes(name)
     })
     t.deepEqual(unknown, [])
+    t.is(new Set(all.map(({ shape, name }) => `${shape} ${name}`)).size, all.length)
   })
 }
 
@@ -78,11 +98,7 @@ const REFUSED: ReadonlyArray<readonly [service: string, operation: string, path:
   ['CloudTrail', 'CreateTrail', 'RecursiveLogging', false],
   ['CloudTrail', 'UpdateTrail', 'IsOrganizationTrail', true],
   ['CloudWatch Logs', 'FilterLogEvents', 'startFromHead', false],
-  ['S3', 'PutObject', 'ServerSideEncryption', 'aws:backup'],
-  ['S3', 'PutObject', 'ObjectLockEventHold'],
-  ['S3', 'PutObjectRetention', 'Retention.EventHold'],
-  ['S3', 'PutObjectLockConfiguration', 'ObjectLockConfiguration.Rule.DefaultRetention.DefaultEventHold'],
-  ['CloudWatch', 'PutMetricAlarm', 'WarmUpConfiguration'],
+  ['EC2', 'RunInstances', 'NetworkInterfaces.PrivateIpAddresses.Primary', false],
 ]
 
 for (const [id, operation, path, value] of REFUSED) {
@@ -93,6 +109,16 @@ for (const [id, operation, path, value] of REFUSED) {
     t.regex((await send(model, operation, input)).body, new RegExp(`hsmlab does not have .* without ${name}\\.`))
   })
 }
+
+test('a count is refused only above zero, and an offset also at zero', async (t) => {
+  const run = async (DeviceIndex: number): Promise<string> =>
+    (await send(modelOf('EC2'), 'RunInstances', { MinCount: 1, MaxCount: 1, NetworkInterfaces: [{ DeviceIndex }] }))
+      .body
+  t.regex(await run(1), /without NetworkInterfaces\.DeviceIndex/)
+  t.regex(await run(0), /must contain the parameter ImageId/)
+  const append = { Bucket: 'one', Key: 'one', Body: 'one', WriteOffsetBytes: 0 }
+  t.regex((await send(modelOf('S3'), 'PutObject', append)).body, /without WriteOffsetBytes/)
+})
 
 test('CloudTrail refuses a topic and an organization trail with error codes of its own', async (t) => {
   const create = async (more: Members): Promise<string> =>

@@ -5,6 +5,8 @@ import type { Operations } from './model.ts'
 export const UNSUPPORTED: Unsupported<keyof Operations> = {
   code: 'InvalidParameterValue',
   members: {
+    DescribeAlarmHistory: { AlarmContributorId: 'alarms with contributors' },
+    ListMetrics: { OwningAccount: 'cross-account observability' },
     PutMetricAlarm: {
       EvaluationWindow: 'configurable evaluation windows',
       WarmUpConfiguration: 'warm-up periods of alarms',

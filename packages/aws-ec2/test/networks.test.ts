@@ -120,3 +120,16 @@ test('CreateResourceShare refuses a malformed ARN or principal', async (t) => {
   t.regex(await ram.refusal('CreateResourceShare', { name: 'a', resourceArns: ['x'] }), /^MalformedArnException/)
   t.regex(await ram.refusal('CreateResourceShare', { name: 'a', principals: ['x'] }), /^InvalidParameterException/)
 })
+
+test('resource shares are filtered by their tags and status', async (t) => {
+  const { ram } = await withVpc(t)
+  for (const value of ['blue', 'red']) {
+    await ram.call('CreateResourceShare', { name: value, tags: [{ key: 'team', value }], principals: ['444455556666'] })
+  }
+  const namesFor = async (filter: object) =>
+    (await ram.call('GetResourceShares', { resourceOwner: 'SELF', ...filter })).resourceShares?.map(({ name }) => name)
+  t.deepEqual(await namesFor({ tagFilters: [{ tagKey: 'team', tagValues: ['red'] }] }), ['red'])
+  t.deepEqual(await namesFor({ resourceShareStatus: 'PENDING' }), [])
+  const failed = { associationType: 'PRINCIPAL', associationStatus: 'FAILED' } as const
+  t.deepEqual((await ram.call('GetResourceShareAssociations', failed)).resourceShareAssociations, [])
+})

@@ -76,3 +76,35 @@ test('the default network ACL cannot be deleted', async (t) => {
   const NetworkAclId = NetworkAcls?.[0]?.NetworkAclId ?? ''
   t.regex(await ec2.refusal('DeleteNetworkAcl', { NetworkAclId }), /cannot delete default network ACL/)
 })
+
+test('a request that is repeated with its ClientToken creates one resource', async (t) => {
+  const { ec2, VpcId, SubnetId } = await withVpc(t)
+  const creations = [
+    async (ClientToken: string) =>
+      (await ec2.call('CreateRouteTable', { VpcId, ClientToken })).RouteTable?.RouteTableId,
+    async (ClientToken: string) =>
+      (await ec2.call('CreateNetworkAcl', { VpcId, ClientToken })).NetworkAcl?.NetworkAclId,
+    async (ClientToken: string) =>
+      (await ec2.call('CreateNatGateway', { SubnetId, ConnectivityType: 'private', ClientToken })).NatGateway
+        ?.NatGatewayId,
+    async (ClientToken: string) =>
+      (await ec2.call('CreateNetworkInterface', { SubnetId, ClientToken })).NetworkInterface?.NetworkInterfaceId,
+  ]
+  for (const create of creations) {
+    const first = await create('one')
+    t.is(await create('one'), first)
+    t.not(await create('two'), first)
+  }
+})
+
+test('a network interface gets the address in PrivateIpAddresses, and no second one', async (t) => {
+  const { ec2, SubnetId } = await withVpc(t)
+  const request = (...all: ReadonlyArray<string>) => ({
+    SubnetId,
+    PrivateIpAddresses: all.map((PrivateIpAddress) => ({ PrivateIpAddress })),
+  })
+  t.like(await ec2.call('CreateNetworkInterface', request('10.9.1.50')), {
+    NetworkInterface: { PrivateIpAddress: '10.9.1.50' },
+  })
+  t.regex(await ec2.refusal('CreateNetworkInterface', request('10.9.1.51', '10.9.1.52')), /secondary IP addresses/)
+})

@@ -6,8 +6,8 @@ import type { Input } from './protocols/protocol.ts'
 type Feature = string | Readonly<{ feature: string; code: string }>
 
 /**
- * The request members of a service that hsmlab refuses, by operation. A key is the path of a member (`Constraints.SourceArn`), or a
- * path with one value (`Origin=EXTERNAL_KEY_STORE`). A path passes through lists.
+ * The request members of a service that hsmlab refuses, by operation. A key is the path of a member (`Constraints.SourceArn`), a
+ * path with one value (`Origin=EXTERNAL_KEY_STORE`), or a count that must be zero (`Ipv6AddressCount>0`). A path passes through lists.
  */
 export type Unsupported<Operation extends string = string> = Readonly<{
   code: string
@@ -21,9 +21,10 @@ const valuesAt = (value: unknown, [name, ...rest]: ReadonlyArray<string>): Reado
 
 /** Empty strings and lists are treated as absent, because Terraform sends them for unset arguments. */
 const isGiven = (input: Input, key: string): boolean => {
-  const [path = '', refused] = key.split('=')
+  const [path = '', refused] = key.split(/[=>]/)
   return valuesAt(input, path.split('.')).some((value) => {
     if (refused === undefined) return value !== undefined && value !== ''
+    if (typeof value === 'number') return value > Number(refused)
     return (typeof value === 'string' || typeof value === 'boolean') && String(value) === refused
   })
 }

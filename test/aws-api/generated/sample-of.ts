@@ -34,6 +34,7 @@ export const sampleOf = (model: ServiceModel, name: string, path: ReadonlyArray<
   }
   if (leaf !== undefined) return leaf
   if (shape.type === 'string') return shape.enum?.[0] ?? TEXTS.find((text) => fits(shape, text)) ?? ''
+  if (shape.type === 'timestamp' && model.protocol === 'rest-xml') return 'Thu, 01 Jan 2026 00:00:00 GMT'
   if (shape.type === 'blob') return Buffer.alloc(shape.min ?? 1).toString('base64')
   return shape.type === 'boolean' ? true : (shape.min ?? 1)
 }

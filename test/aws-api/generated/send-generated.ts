@@ -1,11 +1,13 @@
-import type { ServiceModel } from '@hsmlab/aws-front'
+import { type ServiceModel, shapeOf } from '@hsmlab/aws-front'
 import { awsModels } from '@hsmlab/product'
 import { sendRaw } from '../../support/raw-aws.ts'
+import { memberListsOf, type Names, namesIn } from '../models/member-lists.ts'
+import { structuresOf } from './response-members.ts'
 import { VALID_CALLS } from './valid-calls.ts'
 import { inputs } from './values.ts'
 import { type Members, requestOf } from './wire.ts'
 
-type Operation = Readonly<{ model: ServiceModel; name: string }>
+type Operation = Readonly<{ model: ServiceModel; name: string; always: Names | undefined }>
 
 /** After this many rounds the valid calls create new resources, because random requests have deleted or disabled many. */
 const ROUNDS_A_STOCK = 4
@@ -15,6 +17,8 @@ export type Sent = Readonly<{
   failures: ReadonlyArray<string>
   /** Operations that have succeeded at least once: `KMS CreateKey`. */
   succeeded: ReadonlySet<string>
+  /** Response members that the model requires or that AWS always returns, but that were missing: `EC2 CreateVpc Vpc.OwnerId`. */
+  missing: ReadonlySet<string>
 }>
 
 /** Sends `rounds` requests for each operation of each service, generated from `seed`. `hints` adds valid values for members. */
@@ -25,21 +29,29 @@ export const sendGenerated = async (
   hints?: Parameters<typeof inputs>[1],
 ): Promise<Sent> => {
   const drawn = inputs(seed, hints)
-  const operations = (await awsModels()).flatMap((model) =>
-    Object.keys(model.operations).map((name) => ({ model, name })),
-  )
+  const operations = (await awsModels()).flatMap((model) => {
+    const always = memberListsOf(model).alwaysReturned
+    return Object.keys(model.operations).map((name) => ({ model, name, always }))
+  })
   const failures: string[] = []
+  const missing = new Set<string>()
   const valid = new Map<string, Members>()
 
   /** Returns whether the call succeeded. */
-  const send = async ({ model, name }: Operation, input: Members): Promise<boolean> => {
-    const { status, body } = await sendRaw(endpoint, requestOf(model, name, input)).catch((error: unknown) => ({
+  const send = async ({ model, name, always }: Operation, input: Members): Promise<boolean> => {
+    const answer = await sendRaw(endpoint, requestOf(model, name, input)).catch((error: unknown) => ({
       status: 500,
+      headers: {},
       body: String(error),
     }))
+    const { status, body } = answer
     const called = `${model.serviceId} ${name}`
     if (status === 500) failures.push(`${called} ${JSON.stringify(input).slice(0, 600)}: ${body.slice(0, 300)}`)
     if (status >= 300) return false
+    for (const { shape, members } of structuresOf(model, name, answer)) {
+      const expected = [...(shapeOf(model, shape).required ?? []), ...namesIn(always, shape)]
+      for (const member of expected) if (!members.includes(member)) missing.add(`${called} ${shape}.${member}`)
+    }
     valid.set(called, input)
     drawn.learn(body)
     return true
@@ -57,5 +69,7 @@ export const sendGenerated = async (
       await send(operation, drawn.next(model, name, valid.get(`${model.serviceId} ${name}`)))
     }
   }
-  return { failures, succeeded: new Set(valid.keys()) }
+  // AWS omits these required members for the root user too.
+  for (const member of ['Path', 'UserName']) missing.delete(`IAM GetUser User.${member}`)
+  return { failures, missing, succeeded: new Set(valid.keys()) }
 }

@@ -15,12 +15,20 @@ export type LogsEnv = Readonly<{
   madeGroups?: (() => GroupsState | undefined) | undefined
 }>
 
+const QUERY_RESULTS = { resourceIdentifier: 'query results of Logs Insights' }
+const SYSTEM_FIELDS = 'the system fields of centralized logs'
+
 export const LOGS_OPTIONS = {
   invalid: 'InvalidParameterException',
   offers: 'It has log groups, and only HSMs write to them: leave out streams, subscriptions and resource policies.',
   unsupported: {
     code: 'InvalidParameterException',
-    members: { FilterLogEvents: { 'startFromHead=false': 'searches that return the newest events first' } },
+    members: {
+      AssociateKmsKey: QUERY_RESULTS,
+      DisassociateKmsKey: QUERY_RESULTS,
+      FilterLogEvents: { 'startFromHead=false': 'searches that return the newest events first' },
+      PutMetricFilter: { fieldSelectionCriteria: SYSTEM_FIELDS, emitSystemFieldDimensions: SYSTEM_FIELDS },
+    },
   },
 }
 

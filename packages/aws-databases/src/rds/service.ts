@@ -12,6 +12,7 @@ import { restoreInstance } from './restore-rows.ts'
 import type { Rds } from './rows.ts'
 import { snapshotRows } from './snapshot-rows.ts'
 import { tagRows } from './tag-rows.ts'
+import { UNSUPPORTED } from './unsupported.ts'
 
 /** Amazon RDS, with one row for each supported operation. */
 export const rdsService = (rds: Rds): Service =>
@@ -33,6 +34,7 @@ export const rdsService = (rds: Rds): Service =>
     {
       invalid: 'InvalidParameterValue',
       denied: 'AccessDenied',
+      unsupported: UNSUPPORTED,
       roleMembers: ['MonitoringRoleArn', 'DomainIAMRoleName'],
       offers:
         'It has PostgreSQL instances with their snapshots and subnet groups: docs/guides/storage.md. Leave out parameter groups, option groups and replicas, and use an instance in place of an Aurora cluster.',

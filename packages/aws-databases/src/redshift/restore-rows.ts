@@ -40,6 +40,9 @@ export const restoreCluster = (redshift: Redshift): Row<typeof OPERATION> => ({
     const [snapshotName, second] = [SnapshotIdentifier, SnapshotArn].filter((given) => given !== undefined)
     if (snapshotName === undefined || second !== undefined)
       return invalidCombination('Give either SnapshotIdentifier or SnapshotArn.')
+    // Snapshots are not shared between accounts.
+    if ((input.OwnerAccount ?? place.account) !== place.account)
+      return redshift.rules.refusals.noSuchSnapshot(snapshotName)
     const found = findCompleteSnapshot(redshift, place, snapshotName)
     if (E.isLeft(found)) return found
     const snapshot = found.right

@@ -6,7 +6,6 @@ import {
   type AclEntry,
   aclIdOfSubnet,
   allAcls,
-  drawEc2Id,
   findAcl,
   isDefaultAcl,
   isOf,
@@ -21,6 +20,7 @@ import { networksOf, type Run, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import type * as aws from '../model.ts'
 import { tidyCidr } from './tidy-cidr.ts'
+import { idFor } from './token-id.ts'
 
 /** The last entry of every ACL denies all traffic that no other entry allows. */
 const LAST = 32_767
@@ -92,10 +92,15 @@ export const describeNetworkAcls: Run<'DescribeNetworkAcls'> = async (call, inpu
   return listed('NetworkAcls', described(input, all, kind, aclView(networks)))
 }
 
-export const createNetworkAcl: Run<'CreateNetworkAcl'> = (call, input) => {
-  const aclId = drawEc2Id(call.random, 'acl')
+export const createNetworkAcl: Run<'CreateNetworkAcl'> = async (call, input) => {
+  const aclId = idFor(call, 'acl', input.ClientToken)
   const request: NetworkRequest = { type: 'CreateNetworkAcl', aclId, vpcId: input.VpcId, tags: tagsIn(input) }
-  return changed(call, request, (networks) => ({ NetworkAcl: seen(findAcl(networks, aclId), aclView(networks)) }))
+  const view = (networks: Networks) => ({
+    ClientToken: input.ClientToken,
+    NetworkAcl: seen(findAcl(networks, aclId), aclView(networks)),
+  })
+  const before = view(networksOf(call))
+  return before.NetworkAcl === undefined ? changed(call, request, view) : E.right(before)
 }
 
 export const deleteNetworkAcl: Run<'DeleteNetworkAcl'> = (call, { NetworkAclId: aclId }) =>

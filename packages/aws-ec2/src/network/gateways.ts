@@ -6,6 +6,7 @@ import { changed, returnTrue, seen } from './changed.ts'
 import { described, type Kind, listed } from './described.ts'
 import { type Ec2Call, networksOf, type Run, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
+import { idFor } from './token-id.ts'
 import type * as aws from '../model.ts'
 
 export const gatewaysIn = (call: Ec2Call, prefix: string): ReadonlyArray<Gateway> =>
@@ -95,7 +96,12 @@ const lastAddresses = (cidr: string): string => {
 }
 
 export const createNatGateway: Run<'CreateNatGateway'> = async (call, input) => {
-  const gatewayId = drawEc2Id(call.random, 'nat')
+  const gatewayId = idFor(call, 'nat', input.ClientToken)
+  const view = (networks: Networks) => ({
+    ClientToken: input.ClientToken,
+    NatGateway: seen(networks.gateways?.[gatewayId], natView(networks)),
+  })
+  if (networksOf(call).gateways?.[gatewayId] !== undefined) return E.right(view(networksOf(call)))
   const { SubnetId: subnetId, AllocationId: allocationId, ConnectivityType: connectivityType = 'public' } = input
   if (subnetId === undefined) {
     return E.left(awsError('MissingParameter', 'The request must contain the parameter subnetId'))
@@ -112,9 +118,7 @@ export const createNatGateway: Run<'CreateNatGateway'> = async (call, input) => 
     facts: { connectivityType, privateIp: input.PrivateIpAddress ?? lastAddresses(cidr) },
     tags: tagsIn(input),
   }
-  return changed(call, request, (networks) => ({
-    NatGateway: seen(networks.gateways?.[gatewayId], natView(networks)),
-  }))
+  return changed(call, request, view)
 }
 
 export const describeNatGateways: Run<'DescribeNatGateways'> = async (call, input) => {

@@ -4,13 +4,13 @@ import { toAwsTags } from '@hsmlab/aws-kit'
 import {
   addressIn,
   type Cluster,
-  drawEc2Id,
   type Gateway,
   hostIn,
   type Hsm,
   hsmsOf,
   isOf,
   type NetworkRequest,
+  type Networks,
   nextHost,
   type OwnedSubnet,
   takenHosts,
@@ -19,6 +19,7 @@ import { changed, returnTrue, seen } from './changed.ts'
 import { described, listed } from './described.ts'
 import { type Ec2Call, networksOf, type Run, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
+import { idFor } from './token-id.ts'
 import type * as aws from '../model.ts'
 
 type InterfaceFields = Readonly<{
@@ -55,6 +56,7 @@ const viewOf = (call: Ec2Call, one: InterfaceFields): aws.NetworkInterface => {
     SourceDestCheck: true,
     Groups: groups.map((id) => ({ GroupId: id, GroupName: all[id]?.name ?? '' })),
     InterfaceType: 'interface',
+    Ipv6Addresses: [],
     PrivateIpAddresses: [{ PrivateIpAddress: address, PrivateDnsName: name, Primary: true }],
     TagSet: toAwsTags(tags),
   }
@@ -156,16 +158,32 @@ const addressFor = ({ controller }: Ec2Call, subnet: OwnedSubnet, asked: string 
     : E.right(addressIn(place, free))
 }
 
+export const addressAskedIn = (input: aws.CreateNetworkInterfaceRequest): string | undefined =>
+  input.PrivateIpAddress ?? input.PrivateIpAddresses?.[0]?.PrivateIpAddress
+
 const SERVICE_ROLE = 'AWSServiceRoleFor'
 
 export const createNetworkInterface: Run<'CreateNetworkInterface'> = async (call, input) => {
+  const eniId = idFor(call, 'eni', input.ClientToken)
+  const view = ({ gateways = {} }: Networks) => ({
+    ClientToken: input.ClientToken,
+    NetworkInterface: seen(gateways[eniId], (one) => {
+      const selected = made(call, one)
+      return selected === undefined ? {} : viewOf(call, selected)
+    }),
+  })
+  const before = view(networksOf(call))
+  if (before.NetworkInterface !== undefined) return E.right(before)
+  if ((input.PrivateIpAddresses ?? []).some(({ PrivateIpAddress }) => PrivateIpAddress !== addressAskedIn(input))) {
+    const message = 'hsmlab does not have secondary IP addresses. Give one address in PrivateIpAddresses.'
+    return E.left(awsError('InvalidParameterValue', message))
+  }
   const subnet = networksOf(call).subnets[input.SubnetId]
   if (subnet === undefined) {
     return E.left(awsError('InvalidSubnetID.NotFound', `The subnet ID '${input.SubnetId}' does not exist`))
   }
-  const address = addressFor(call, subnet, input.PrivateIpAddress)
+  const address = addressFor(call, subnet, addressAskedIn(input))
   if (E.isLeft(address)) return address
-  const eniId = drawEc2Id(call.random, 'eni')
   const { Groups: groups = [], Description: description = '' } = input
   const isManaged = call.identity.kind === 'role' && call.identity.name.startsWith(SERVICE_ROLE)
   const request: NetworkRequest = {
@@ -175,12 +193,7 @@ export const createNetworkInterface: Run<'CreateNetworkInterface'> = async (call
     facts: { privateIpAddress: address.right, description, isManaged: String(isManaged) },
     tags: tagsIn(input),
   }
-  return changed(call, request, ({ gateways = {} }) => ({
-    NetworkInterface: seen(gateways[eniId], (one) => {
-      const selected = made(call, one)
-      return selected === undefined ? {} : viewOf(call, selected)
-    }),
-  }))
+  return changed(call, request, view)
 }
 
 export const deleteNetworkInterface: Run<'DeleteNetworkInterface'> = (call, { NetworkInterfaceId: gatewayId }) =>

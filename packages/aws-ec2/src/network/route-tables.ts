@@ -16,6 +16,7 @@ import { networksOf, type Run, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import type * as aws from '../model.ts'
 import { tidyCidr } from './tidy-cidr.ts'
+import { idFor } from './token-id.ts'
 
 const LOCAL = 'local'
 const ASSOCIATED = { State: 'associated' } as const
@@ -112,12 +113,15 @@ export const describeRouteTables: Run<'DescribeRouteTables'> = async (call, inpu
   return listed('RouteTables', described(input, all, kind, routeTableView(networks)))
 }
 
-export const createRouteTable: Run<'CreateRouteTable'> = (call, input) => {
-  const routeTableId = drawEc2Id(call.random, 'rtb')
+export const createRouteTable: Run<'CreateRouteTable'> = async (call, input) => {
+  const routeTableId = idFor(call, 'rtb', input.ClientToken)
   const request = { type: 'CreateRouteTable', routeTableId, vpcId: input.VpcId, tags: tagsIn(input) } as const
-  return changed(call, request, (networks) => ({
+  const view = (networks: Networks) => ({
+    ClientToken: input.ClientToken,
     RouteTable: seen(networks.routeTables[routeTableId], routeTableView(networks)),
-  }))
+  })
+  const before = view(networksOf(call))
+  return before.RouteTable === undefined ? changed(call, request, view) : E.right(before)
 }
 
 export const deleteRouteTable: Run<'DeleteRouteTable'> = (call, { RouteTableId: routeTableId }) =>

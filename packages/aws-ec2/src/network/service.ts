@@ -12,6 +12,7 @@ import { type Run, tagsIn } from './ec2-call.ts'
 import * as gateways from './gateways.ts'
 import { groupIdOf } from './group-id.ts'
 import { MODEL, type Operations, type TagSpecification } from '../model.ts'
+import { UNSUPPORTED } from '../unsupported.ts'
 import { idFault } from './id-fault.ts'
 import * as interfaces from './network-interfaces.ts'
 import * as networks from './networks.ts'
@@ -238,6 +239,7 @@ export const ec2 = ({ controller, random }: Ec2Env): Service => {
     { ...MODEL, shapes: SHAPES },
     { ...networkRows, ...routeRows, ...accountRows, ...noneRows },
     {
+      unsupported: UNSUPPORTED,
       offers:
         'It has what the networks of CloudHSM clusters need: VPCs, subnets, security groups, peering, route tables, network ACLs, internet and NAT gateways, and addresses. A VPC has one IPv4 range: leave out IPv6, further ranges, flow logs and endpoints.',
     },

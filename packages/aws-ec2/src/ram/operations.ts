@@ -197,13 +197,18 @@ const visibleShares = ({ controller }: RamEnv, accountRegion: AccountRegion, wan
       isOwn === (resourceOwner === 'SELF') &&
       (resourceShareArns?.includes(share.shareArn) ?? true) &&
       (name === undefined || name === share.name) &&
-      (resourceShareStatus === undefined || (resourceShareStatus === 'DELETED') === share.isDeleted)
+      (resourceShareStatus === undefined || resourceShareStatus === shareView(share).status)
     )
   })
 }
 
-export const getResourceShares: Run<'GetResourceShares'> = async (env, accountRegion, input) =>
-  E.right({ resourceShares: visibleShares(env, accountRegion, input).map(shareView) })
+export const getResourceShares: Run<'GetResourceShares'> = async (env, accountRegion, input) => {
+  const hasTags = ({ tags }: Share): boolean =>
+    (input.tagFilters ?? []).every(({ tagKey, tagValues = [] }) =>
+      tags.some(({ key, value }) => key === tagKey && (tagValues.length === 0 || tagValues.includes(value))),
+    )
+  return E.right({ resourceShares: visibleShares(env, accountRegion, input).filter(hasTags).map(shareView) })
+}
 
 export const getResourceShareAssociations: Run<'GetResourceShareAssociations'> = async (env, accountRegion, input) => {
   const { associationType, resourceArn, principal, resourceShareArns } = input
@@ -213,7 +218,8 @@ export const getResourceShareAssociations: Run<'GetResourceShareAssociations'> =
       .filter(({ type, entity }) => type === associationType && (wanted === undefined || entity === wanted))
       .map((association) => associationView(share, association, share.isDeleted ? 'DISASSOCIATED' : 'ASSOCIATED')),
   )
-  return E.right({ resourceShareAssociations: associations })
+  const resourceShareAssociations = associations.filter(({ status }) => (input.associationStatus ?? status) === status)
+  return E.right({ resourceShareAssociations })
 }
 
 const resourceTypeOf = (arn: string): string => (arn.includes(':backup/') ? 'cloudhsm:Backup' : 'ec2:Subnet')

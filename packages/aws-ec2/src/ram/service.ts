@@ -1,5 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Ask, awsError, type Operation, requestId, type Service, service } from '@hsmlab/aws-front'
+import {
+  type Ask,
+  awsError,
+  type Operation,
+  requestId,
+  type Service,
+  service,
+  type Unsupported,
+} from '@hsmlab/aws-front'
 import type { Controller } from '@hsmlab/controller'
 import { arnOf } from '@hsmlab/policy'
 import type { HasRandom } from '@hsmlab/ports'
@@ -9,6 +17,13 @@ import * as operations from './operations.ts'
 type Named = Readonly<{ resourceShareArn?: string | undefined; tags?: ReadonlyArray<Tag> | undefined }>
 
 type Paged = Readonly<{ nextToken?: string | undefined }>
+
+const SOURCES = { sources: 'shares with service principals' }
+
+const UNSUPPORTED: Unsupported<keyof Operations> = {
+  code: 'InvalidParameterException',
+  members: { AssociateResourceShare: SOURCES, CreateResourceShare: SOURCES, DisassociateResourceShare: SOURCES },
+}
 
 const askOf = (operation: string, { resourceShareArn: resource = '*', tags }: Named): Ask => {
   const ask = { action: `ram:${operation}`, resource }
@@ -47,6 +62,6 @@ export const ram = ({ controller, random }: HasRandom & Readonly<{ controller: C
       ListResources: row('ListResources', operations.listResources),
       PromoteResourceShareCreatedFromPolicy: row('PromoteResourceShareCreatedFromPolicy', operations.promoteShare),
     },
-    { invalid: 'InvalidParameterException' },
+    { invalid: 'InvalidParameterException', unsupported: UNSUPPORTED },
   )
 }

@@ -40,6 +40,7 @@ const imageView = (image: Image): aws.Image => ({
   // The model has `Windows`, but EC2 returns the value in lower case.
   Platform: image.isWindows === true ? ('windows' as never) : undefined,
   PlatformDetails: platformOf(image),
+  UsageOperation: image.isWindows === true ? 'RunInstances:0002' : 'RunInstances',
   ImdsSupport: image.needsTokens === true ? 'v2.0' : undefined,
   RootDeviceName: image.rootDevice,
   RootDeviceType: 'ebs',

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import { groupOf, present } from '@hsmlab/aws-kit'
 import type * as aws from '../../model.ts'
-import { chooseInterfaces } from '../../network/network-interfaces.ts'
+import { addressAskedIn, chooseInterfaces } from '../../network/network-interfaces.ts'
 import { askAbout, withNetworkAsks } from '../asks.ts'
 import { decided, type Ebs, type In, type Network, type Rows, settled } from '../ebs.ts'
 import { invalid, refuse } from '../refusals.ts'
@@ -83,7 +83,10 @@ export const interfaceRows = (
       if (holder(input.SubnetId) === undefined) return ask('CreateNetworkInterface', input, call)
       const subnet = await subnetOf(network, { SubnetIds: [input.SubnetId] }, call)
       if (E.isLeft(subnet)) return subnet
-      const free = addressesIn(ebs.log.state(), subnet.right, 1, input.PrivateIpAddress)
+      // The controller checks a requested address against its own interfaces, after it has recognized a repeated request.
+      const asked = addressAskedIn(input)
+      const place = asked === undefined ? subnet.right : { ...subnet.right, taken: new Set<string>() }
+      const free = addressesIn(ebs.log.state(), place, 1, asked)
       return E.isLeft(free) ? free : ask('CreateNetworkInterface', { ...input, PrivateIpAddress: free.right[0] }, call)
     }),
     DeleteNetworkInterface: networkRow(

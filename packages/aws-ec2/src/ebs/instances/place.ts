@@ -108,8 +108,12 @@ export const placeOf = async (network: Network, input: In<'RunInstances'>, call:
   if (cards !== undefined && E.isLeft(cards)) return cards
   const card = cards?.right.NetworkInterfaces?.[0]
   const subnetId = card?.SubnetId ?? given(input.SubnetId) ?? given(asked?.SubnetId)
-  const zone = given(input.Placement?.AvailabilityZone)
-  const Filters = [filter('default-for-az', 'true'), ...(zone === undefined ? [] : [filter('availability-zone', zone)])]
+  const [zone, zoneId] = [given(input.Placement?.AvailabilityZone), given(input.Placement?.AvailabilityZoneId)]
+  const Filters = [
+    filter('default-for-az', 'true'),
+    ...(zone === undefined ? [] : [filter('availability-zone', zone)]),
+    ...(zoneId === undefined ? [] : [filter('availability-zone-id', zoneId)]),
+  ]
   const subnet = await subnetOf(network, subnetId === undefined ? { Filters } : { SubnetIds: [subnetId] }, call)
   if (E.isLeft(subnet)) return subnet
   const ids = card?.Groups?.map(({ GroupId = '' }) => GroupId) ?? [

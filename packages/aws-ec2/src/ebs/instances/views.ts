@@ -118,6 +118,7 @@ export const instanceView = (state: EbsState, instance: Instance): aws.Instance 
     },
     PrivateDnsName: isGone ? '' : hostOf(instance),
     PrivateIpAddress: isGone ? undefined : instance.address,
+    ProductCodes: [],
     PublicDnsName: association?.PublicDnsName ?? '',
     PublicIpAddress: association?.PublicIp,
     RootDeviceName: rootDeviceOf(instance),
