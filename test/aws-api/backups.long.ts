@@ -82,7 +82,7 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
     )
   }
   await addHsm()
-  t.deepEqual(await usernames(), ['admin', 'app_user', 'user1'])
+  t.deepEqual(await usernames(), ['admin', 'user1', 'app_user'])
 
   // After the last HSM is deleted, the next HSM is restored from the backup that the deletion triggered.
   const made = await cloudhsmCli(
@@ -102,7 +102,7 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
   const emptied = await untilCluster(aws, Cluster.ClusterId, (cluster) => cluster.Hsms.length === 0)
   t.is(emptied.State, 'ACTIVE')
   await addHsm()
-  t.deepEqual(await usernames(), ['admin', 'app_user', 'late', 'user1'])
+  t.deepEqual(await usernames(), ['admin', 'late', 'user1', 'app_user'])
 })
 
 test.serial('with --backup-day, backups are taken daily and deleted when their retention ends', async (t) => {

@@ -38,8 +38,8 @@ test.serial('an admin can create users, change their passwords and delete them; 
     [
       ['admin', 'admin', 'false', 'full'],
       ['alice', 'crypto-user', 'false', 'full'],
-      ['app_user', 'internal(APPLIANCE_USER)', 'false', 'full'],
       ['user1', 'crypto-user', 'false', 'full'],
+      ['app_user', 'internal(APPLIANCE_USER)', 'false', 'full'],
     ],
   )
 

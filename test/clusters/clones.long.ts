@@ -18,7 +18,10 @@ test.serial(
         return (await bench.cloudhsmCli(onBoth(ADMIN), ...line.split(' '))).text
       }
       t.regex(await replicate('alice', older, newer), /Successfully replicated user/)
-      t.regex(await replicate('bob', newer, older), /cannot be replicated from hsm2m.medium to hsm1.medium/)
+      t.regex(
+        await replicate('bob', newer, older),
+        /User replicate failed on (\d) of \1 connections[^]*from hsm2m.medium to hsm1.medium/,
+      )
     },
     '--allow-hsm1',
     '--strict',

@@ -180,7 +180,8 @@ export interface Application {
   ) => ClientResult<void>
   /** Extracts an account with its credentials, encrypted, for `adoptUser` on a clone of this cluster. */
   readonly maskedUser: (username: Username, role: Role) => ClientResult<Base64>
-  readonly adoptUser: (user: Base64) => ClientResult<void>
+  /** With `source`, strict mode refuses to replace an account whose lock, quorum or MFA status differs from it. */
+  readonly adoptUser: (user: Base64, source?: ClusterUser) => ClientResult<void>
   readonly quorum: Quorum
   readonly mtls: Mtls
 }

@@ -32,7 +32,7 @@ export { readFileIfAny, writeCertificate, writeSecretFile } from './secret-file.
 export { writeWholeFile } from './whole-file.ts'
 export { GIT_IGNORE, keepOutOfGit } from './git-ignore.ts'
 export { namedPath, readNamedBytes, readNamedFile, readNamedFileIfAny, withHome, writeNamedFile } from './named-file.ts'
-export { readPemFile } from './pem-file.ts'
+export { readCertificateFile, readPemFile } from './pem-file.ts'
 export { tryFile } from './try-file.ts'
 export { type PidFileHeld, type PidFileUnavailable, takePidFile } from './pid-file.ts'
 export { isRunning, runningChildrenOf, withDescendants } from '../system/running-process.ts'

@@ -64,6 +64,25 @@ const armourOf = (bytes: Uint8Array): string => {
   return text ?? Buffer.from(bytes).toString('latin1')
 }
 
+const pemOf = (
+  path: string,
+  bytes: Uint8Array,
+  content: PemContent,
+  instead?: PemContent,
+): E.Either<string, string> => {
+  const text = armourOf(bytes)
+  const held = contentOf(bytes, text, content) ?? (instead && contentOf(bytes, text, instead))
+  if (held !== undefined) return E.mapLeft((what: string) => `${path} holds ${what}`)(held)
+  const { name } = WANTED[content]
+  const found = pemKind(text)
+  if (found !== undefined) return E.left(`${path} holds no ${name} in PEM format: it is ${found}`)
+  const problem = readText(bytes)
+  const isDer = bytes[0] === DER_SEQUENCE
+  return E.left(
+    E.isLeft(problem) && !isDer ? problemText(path, [problem.left]) : `${path} holds no ${name} in PEM format`,
+  )
+}
+
 /**
  * Reads the certificates or the key from a user-supplied file and returns normalized PEM. Surrounding text, a byte order mark, any line
  * endings, UTF-16 and DER are accepted. If the file lacks that content, `instead` is tried. The error describes the file's content without
@@ -75,16 +94,15 @@ export const readPemFile = async (
   instead?: PemContent,
 ): Promise<E.Either<string, string>> => {
   const bytes = await readNamedBytes(path)
+  return E.isLeft(bytes) ? bytes : pemOf(path, bytes.right, content, instead)
+}
+
+/** Reads certificates like `readPemFile`, and also reports whether they were converted from DER. */
+export const readCertificateFile = async (
+  path: string,
+): Promise<E.Either<string, Readonly<{ certificate: string; isDer: boolean }>>> => {
+  const bytes = await readNamedBytes(path)
   if (E.isLeft(bytes)) return bytes
-  const text = armourOf(bytes.right)
-  const held = contentOf(bytes.right, text, content) ?? (instead && contentOf(bytes.right, text, instead))
-  if (held !== undefined) return E.mapLeft((what: string) => `${path} holds ${what}`)(held)
-  const { name } = WANTED[content]
-  const found = pemKind(text)
-  if (found !== undefined) return E.left(`${path} holds no ${name} in PEM format: it is ${found}`)
-  const problem = readText(bytes.right)
-  const isDer = bytes.right[0] === DER_SEQUENCE
-  return E.left(
-    E.isLeft(problem) && !isDer ? problemText(path, [problem.left]) : `${path} holds no ${name} in PEM format`,
-  )
+  const isDer = pemBlocks(armourOf(bytes.right)).length === 0
+  return E.map((certificate: string) => ({ certificate, isDer }))(pemOf(path, bytes.right, 'certificate'))
 }

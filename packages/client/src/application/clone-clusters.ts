@@ -1,14 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle, Username } from '@hsmlab/domain'
-import type { KeyRecord } from '@hsmlab/domain/hsm'
+import { type KeyRecord, USER_EXISTS } from '@hsmlab/domain/hsm'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { Role } from '@hsmlab/protocol'
 import { outcomeUnknownFailure } from '../failure.ts'
-import type { ClientResult } from '../api.ts'
+import type { ClientResult, ClusterUser } from '../api.ts'
 import { CALL_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
-import { type AskResult, ask } from '../link/ask.ts'
+import { type AskFailure, type AskResult, ask } from '../link/ask.ts'
 import type { ApplicationState, HsmSession } from '../state.ts'
+import { isRefusedWith } from './combine-results.ts'
 import { commandId } from './command-id.ts'
 import { askFirstHolder, findTokenKey } from './first-holder.ts'
 import { changeTime } from './latest-change.ts'
@@ -30,18 +31,24 @@ export const maskedKey = async (application: ApplicationState, handle: KeyHandle
   return E.isLeft(found) ? found : E.right(found.right.answer.record)
 }
 
-/** Combines the HSMs' results. A partial replication fails with CloudHSM's message ("Replicate a key with CloudHSM CLI"). */
-const combineResults = (
+const failedText = (
   what: 'Key' | 'User',
   { hsmSessions }: ApplicationState,
   answers: ReadonlyArray<AskResult<unknown>>,
+): string =>
+  `${what} replicate failed on ${hsmSessions.length - answers.filter(E.isRight).length} of ${hsmSessions.length} connections`
+
+/** Combines the HSMs' results. A partial replication fails with CloudHSM's message ("Replicate a key with CloudHSM CLI"). */
+const combineResults = (
+  what: 'Key' | 'User',
+  application: ApplicationState,
+  answers: ReadonlyArray<AskResult<unknown>>,
 ): E.Either<Rejection, void> => {
   const done = answers.filter(E.isRight).length
-  if (done === hsmSessions.length) return E.right(undefined)
+  if (done === application.hsmSessions.length) return E.right(undefined)
   const [first] = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left] : []))
   if (done === 0 && first?.fate === 'refused') return E.left(first.failure)
-  const failed = `${what} replicate failed on ${hsmSessions.length - done} of ${hsmSessions.length} connections`
-  return E.left(rejection('CKR_FUNCTION_FAILED', failed))
+  return E.left(rejection('CKR_FUNCTION_FAILED', failedText(what, application, answers)))
 }
 
 /** "Client SDK 5 key replicate failures". HSMs synchronize their keys, so all of them have the other version. */
@@ -91,16 +98,47 @@ export const maskedUser = async (
   return E.isLeft(answer) ? E.left(answer.left.failure) : E.right(answer.right.user)
 }
 
-export const adoptUser = async (application: ApplicationState, user: Base64): ClientResult<void> => {
+/** An HSM returns the same refusal if its user has another role. */
+const OTHER_USER = E.left<AskFailure>({ fate: 'refused', failure: rejection('CKR_FUNCTION_FAILED', USER_EXISTS) })
+const OTHER_USER_HINT =
+  'The destination has this user with another role, lock, quorum or MFA status. Delete the unwanted user, and replicate again.'
+
+/** Fails if the HSM has the user with other attributes ("AWS CloudHSM Client SDK 5 user replicate failures"). */
+const compareUser = async (
+  application: ApplicationState,
+  hsmSession: HsmSession,
+  source: ClusterUser,
+): Promise<AskResult<unknown>> => {
+  const listed = await persist(application, hsmSession, TIMEOUT, ({ link }, options) =>
+    ask(application.cluster, link, 'listUsers', {}, options),
+  )
+  if (E.isLeft(listed)) return listed
+  const here = listed.right.users.find(({ username }) => username === source.username)
+  const isDifferent =
+    here !== undefined &&
+    (String(here.locked) !== source.locked || here.mfa !== source.mfa || here.quorum !== source.quorum)
+  return isDifferent && application.strictness.refuses('user-attributes') ? OTHER_USER : listed
+}
+
+export const adoptUser = async (
+  application: ApplicationState,
+  user: Base64,
+  source?: ClusterUser,
+): ClientResult<void> => {
   const { cluster } = application
   const hsmSessions = await sessionsWhere(application, isReady)
   if (E.isLeft(hsmSessions)) return hsmSessions
   const changedAt = changeTime(cluster)
-  const answers = hsmSessions.right.map((hsmSession) => {
+  const answers = hsmSessions.right.map(async (hsmSession) => {
+    const compared = source && (await compareUser(application, hsmSession, source))
+    if (compared !== undefined && E.isLeft(compared)) return compared
     const request = { commandId: commandId(cluster), user, changedAt }
     return persist(application, hsmSession, TIMEOUT, ({ link }, options) =>
       ask(cluster, link, 'adoptUser', request, options),
     )
   })
-  return combineResults('User', application, await Promise.all(answers))
+  const results = await Promise.all(answers)
+  const hasOtherUser = results.some((result) => E.isLeft(result) && isRefusedWith(USER_EXISTS, result.left))
+  if (!hasOtherUser) return combineResults('User', application, results)
+  return E.left(rejection('CKR_FUNCTION_FAILED', failedText('User', application, results), OTHER_USER_HINT))
 }

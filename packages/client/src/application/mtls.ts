@@ -5,7 +5,7 @@ import type { ClusterAnchor, Mtls } from '../mtls-api.ts'
 import type { ApplicationState } from '../state.ts'
 import { askOnSession, changeAll, changeEach } from './change-all.ts'
 import { agreed } from './merge-users.ts'
-import { isReady } from './hsm-sessions.ts'
+import { isOpen } from './hsm-sessions.ts'
 import { combineResults } from './combine-results.ts'
 import { anyAnswers, askAll } from './users.ts'
 
@@ -21,7 +21,7 @@ const mergeAnchors = (policies: ReadonlyArray<MtlsPolicy>): ReadonlyArray<Cluste
 }
 
 const policies = async (application: ApplicationState): ClientResult<ReadonlyArray<MtlsPolicy>> => {
-  const answers = await askAll(application, isReady, (hsmSession, within) =>
+  const answers = await askAll(application, isOpen, (hsmSession, within) =>
     askOnSession(application, hsmSession, 'mtlsPolicy', {}, within),
   )
   return E.isLeft(answers) ? answers : anyAnswers(answers.right)

@@ -180,7 +180,7 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     createUser: (username, role, password) => createUser(application, username, role, password),
     deleteUser: (username, role) => deleteUser(application, username, role),
     maskedUser: (username, role) => maskedUser(application, username, role),
-    adoptUser: (user) => adoptUser(application, user),
+    adoptUser: (user, source) => adoptUser(application, user, source),
     changePassword: (username, role, password, change) => changePassword(application, username, role, password, change),
     quorum: quorumOf(application),
     mtls: mtlsOf(application),

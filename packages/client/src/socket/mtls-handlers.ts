@@ -1,14 +1,28 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { refuse } from '@hsmlab/pkcs11'
 import type { ClientMethods, LocalHandlers } from '@hsmlab/protocol/local'
 import { type Applications, asking, nothing } from './client-socket.ts'
 
 type MtlsMethod = 'mtls' | 'registerTrustAnchor' | 'deregisterTrustAnchor' | 'setMtlsLevel'
 
+/** A known issue of hsm2m.medium. AWS publishes no message for it. */
+const DER_REFUSED = E.left({
+  code: 'CKR_ARGUMENTS_BAD',
+  message: 'A trust anchor must be in PEM format, but the file is in DER format.',
+  cure: 'Convert the certificate to PEM format.',
+})
+
 export const mtlsHandlers = (applications: Applications): Pick<LocalHandlers<ClientMethods>, MtlsMethod> => {
   const ask = asking(applications)
   return {
-    mtls: ({ clusterId }) => ask(clusterId, ({ mtls }) => mtls.policy()),
-    registerTrustAnchor: async ({ clusterId, certificate }) => {
+    mtls: ({ clusterId, listsAnchors = false }) =>
+      ask(clusterId, async ({ mtls, loggedIn }) =>
+        listsAnchors || loggedIn() !== undefined
+          ? mtls.policy()
+          : refuse('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in.'),
+      ),
+    registerTrustAnchor: async ({ clusterId, certificate, isDer = false }) => {
+      if (isDer && applications.strictness().refuses('der-trust-anchor')) return DER_REFUSED
       const registered = await ask(clusterId, ({ mtls }) => mtls.register(certificate))
       return E.isLeft(registered) ? registered : E.right({ reference: registered.right })
     },

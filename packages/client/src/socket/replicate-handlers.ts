@@ -1,35 +1,54 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
+import type { HsmInfo } from '@hsmlab/protocol'
 import type { ClientMethods, LocalError, LocalHandlers } from '@hsmlab/protocol/local'
+import type { ClusterUser } from '../api.ts'
 import { type Applications, asking, nothing } from './client-socket.ts'
 
 type ReplicateMethod = 'replicateKey' | 'replicateUser'
 
 /** The model that `hsm-info` reports for an hsm2m.medium. */
 const HSM2M_MODEL = 'LS2'
-/**
- * Replication from hsm2m.medium back to hsm1.medium is refused ("Migrating from hsm1.medium to hsm2m.medium"). AWS publishes no message for
- * this.
- */
-const DOWNGRADE_REFUSED = E.left({
+
+/** The messages are those of "AWS CloudHSM Client SDK 5 user replicate failures". */
+const downgradeRefusal = (connections: number): LocalError => ({
   code: 'CKR_FUNCTION_FAILED',
-  message: 'Users cannot be replicated from hsm2m.medium to hsm1.medium. Create the user there.',
+  message: `User replicate failed on ${connections} of ${connections} connections`,
+  cure: 'Users cannot be replicated from hsm2m.medium to hsm1.medium. Create the user there.',
 })
+const INCONSISTENT = E.left({
+  code: 'CKR_FUNCTION_FAILED',
+  message: 'Specified user is inconsistent across the cluster',
+})
+
+const isHsm2m = (hsms: ReadonlyArray<HsmInfo>): boolean => hsms.every(({ model }) => model === HSM2M_MODEL)
 
 /** Replicates keys and users from one cluster to its clone. The connection has a login on both. */
 export const replicateHandlers = (applications: Applications): Pick<LocalHandlers<ClientMethods>, ReplicateMethod> => {
   const ask = asking(applications)
-  const isHsm2m = (clusterId: ClusterId | undefined) =>
-    ask(clusterId, async ({ hsmInfo }) => {
-      const hsms = await hsmInfo()
-      return E.isLeft(hsms) ? hsms : E.right(hsms.right.every(({ model }) => model === HSM2M_MODEL))
-    })
   /** Also fails if an HSM type cannot be read, so that the rule is never skipped. */
   const checkDirection = async (from: ClusterId | undefined, to: ClusterId): Promise<E.Either<LocalError, unknown>> => {
-    const source = await isHsm2m(from)
-    if (E.isLeft(source) || !source.right) return source
-    const destination = await isHsm2m(to)
-    return E.isLeft(destination) || destination.right ? destination : DOWNGRADE_REFUSED
+    const source = await ask(from, ({ hsmInfo }) => hsmInfo())
+    if (E.isLeft(source) || !isHsm2m(source.right)) return source
+    const destination = await ask(to, ({ hsmInfo }) => hsmInfo())
+    if (E.isLeft(destination) || isHsm2m(destination.right)) return destination
+    return E.left(downgradeRefusal(destination.right.length))
+  }
+  /** Applies the rules of strict mode to the source cluster. Returns the user, for the comparison with the destination. */
+  const checkSource = async (
+    from: ClusterId | undefined,
+    to: ClusterId,
+    username: string,
+  ): Promise<E.Either<LocalError, ClusterUser | undefined>> => {
+    const strictness = applications.strictness()
+    if (!strictness.isChecked()) return E.right(undefined)
+    const checked = await checkDirection(from, to)
+    if (E.isLeft(checked) && strictness.refuses('user-downgrade')) return checked
+    const users = await ask(from, ({ listUsers }) => listUsers())
+    if (E.isLeft(users)) return strictness.enforces('user-attributes') ? users : E.right(undefined)
+    const user = users.right.find((other) => other.username === username)
+    const isInconsistent = user?.mfa === 'inconsistent' || user?.quorum === 'inconsistent'
+    return isInconsistent && strictness.refuses('user-attributes') ? INCONSISTENT : E.right(user)
   }
   return {
     replicateKey: async ({ clusterId, destinationClusterId, handle }) => {
@@ -40,11 +59,9 @@ export const replicateHandlers = (applications: Applications): Pick<LocalHandler
     replicateUser: async ({ clusterId, destinationClusterId, username, role }) => {
       const user = await ask(clusterId, ({ maskedUser }) => maskedUser(username, role))
       if (E.isLeft(user)) return user
-      if (applications.strictness().isChecked()) {
-        const checked = await checkDirection(clusterId, destinationClusterId)
-        if (E.isLeft(checked) && applications.strictness().refuses('user-downgrade')) return checked
-      }
-      return nothing(await ask(destinationClusterId, ({ adoptUser }) => adoptUser(user.right)))
+      const source = await checkSource(clusterId, destinationClusterId, username)
+      if (E.isLeft(source)) return source
+      return nothing(await ask(destinationClusterId, ({ adoptUser }) => adoptUser(user.right, source.right)))
     },
   }
 }

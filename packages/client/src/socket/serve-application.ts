@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
-import { CKR, type CkrName, rejection } from '@hsmlab/pkcs11'
+import { CKR, type CkrName, refuse, rejection } from '@hsmlab/pkcs11'
+import type { Strictness } from '@hsmlab/ports'
 import {
   CLIENT_METHODS,
   type ClientMethods,
@@ -12,7 +13,7 @@ import {
 } from '@hsmlab/protocol/local'
 import type { CallTracker, CallWatchers } from '../calls/call-notes.ts'
 import { CLI_CALL } from '../calls/record-of.ts'
-import type { ClientResult } from '../api.ts'
+import type { Application, ClientResult } from '../api.ts'
 import { type Applications, applicationsOf, asking, type ClientSocket, nothing } from './client-socket.ts'
 import { cryptoHandlers } from './crypto-handlers.ts'
 import { keyHandlers } from './key-handlers.ts'
@@ -28,6 +29,26 @@ const withPassword = async <A>(password: Base64, use: (bytes: Uint8Array) => Cli
   } finally {
     bytes.fill(0)
   }
+}
+
+/** An admin cannot change the password of another user who is logged in ("Change a user's password with CloudHSM CLI"). */
+const checkLoggedOut = async (
+  application: Application,
+  strictness: Strictness,
+  username: string,
+): ClientResult<unknown> => {
+  const caller = application.loggedIn()
+  if (!strictness.isChecked() || caller?.role !== 'admin' || caller.username === username) return E.right(undefined)
+  const users = await application.listUsers()
+  if (E.isLeft(users)) return strictness.enforces('logged-in-password') ? users : E.right(undefined)
+  const isLoggedIn = users.right.some((user) => user.username === username && user.isLoggedIn === true)
+  return isLoggedIn && strictness.refuses('logged-in-password')
+    ? refuse(
+        'CKR_FUNCTION_FAILED',
+        'The password of a user who is logged in cannot be changed.',
+        "Stop the user's programs first.",
+      )
+    : users
 }
 
 const handlersOf = (applications: Applications): LocalHandlers<ClientMethods> => {
@@ -72,9 +93,11 @@ const handlersOf = (applications: Applications): LocalHandlers<ClientMethods> =>
       ),
     changePassword: async ({ clusterId, username, role, password, change }) =>
       nothing(
-        await ask(clusterId, ({ changePassword }) =>
-          withPassword(password, (bytes) => changePassword(username, role, bytes, change)),
-        ),
+        await ask(clusterId, async (application) => {
+          const checked = await checkLoggedOut(application, applications.strictness(), username)
+          if (E.isLeft(checked)) return checked
+          return withPassword(password, (bytes) => application.changePassword(username, role, bytes, change))
+        }),
       ),
     deleteUser: async ({ clusterId, username, role }) =>
       nothing(await ask(clusterId, (application) => application.deleteUser(username, role))),

@@ -140,3 +140,24 @@ test('each command opens its own application and closes it afterwards', async (t
   for (let turns = 0; cluster.open.size > 0 && turns < 1000; turns += 1) await new Promise(setImmediate)
   t.is(cluster.open.size, 0)
 })
+
+test('logout works as a single command', async (t) => {
+  const { data } = await runningOn(t, [readyMadeCluster()])
+  t.like(await runCli(data, ['logout'], { as: ['admin', 'admin:password1'] }), { code: 0, data: 'Logout successful' })
+})
+
+test('a registration token is generated without a login', async (t) => {
+  const { data } = await runningOn(t, [readyMadeCluster()])
+  const typed = `quorum token-sign generate --service registration --token '${data}/token'\n`
+  t.regex((await runCli(data, ['interactive'], { typed })).output, /"error_code": 0/)
+})
+
+test('user change-mfa needs either --token or --deregister', async (t) => {
+  const { code, errors } = await runCli('', 'user change-mfa token-sign --username a --role admin'.split(' '))
+  t.is(code, 2)
+  t.regex(errors, /were not provided:\n {2}<--token <TOKEN>\|--deregister>/)
+})
+
+test('the help of login lists its subcommand', async (t) => {
+  t.regex((await runCli('', ['help', 'login'])).output, /<ROLE> \[COMMAND\]\n\nCommands:\n {2}mfa-token-sign /)
+})

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import { rejection } from '@hsmlab/pkcs11'
 import type { CommandId } from '../identifiers.ts'
-import { type KeyQuorum, QUORUM_VALUE_MAX, type QuorumValues, type TokenTimeouts } from '../quorum/quorum-policy.ts'
+import { QUORUM_VALUE_MAX, type QuorumValues, type TokenTimeouts } from '../quorum/quorum-policy.ts'
 import { type AdminService, isKeyService, type QuorumService } from '../quorum/quorum-service.ts'
 import { done, refused } from './decision.ts'
 import { INVALID_VALUE } from './key-quorum.ts'
@@ -25,8 +25,8 @@ const valueClearance = (state: HsmState, caller: Caller, service: AdminService):
   return values.quorum < 2 && values[service] >= 2 ? E.left(APPROVAL_REQUIRED) : adminClearance(state, caller, 'quorum')
 }
 
-/** Once `quorum` has a value, no service may require more approvals than it. AWS's own example sets `user` before `quorum`. */
-const isInOrder = ({ user, quorum, cluster }: QuorumValues): boolean => quorum >= user && quorum >= cluster
+/** Once `quorum` has a value, `user` may not require more approvals than it. AWS's own example sets `user` before `quorum`. */
+const isInOrder = ({ user, quorum }: QuorumValues): boolean => quorum >= user
 
 export const decideSetQuorumValue = (
   state: HsmState,
@@ -92,24 +92,20 @@ export const decideRegisterQuorumKey = (
 /** The maximum number of tokens on an HSM ("Notes about quorum authentication for CloudHSM CLI"). */
 const QUORUM_TOKENS_MAX = 1024
 
-/** `key` is the key that the token is for. `held` has the HSM's token count, and the services for which the user already has a token. */
+/** `held` has the HSM's token count, and the services for which the user already has a token. */
 export type TokenWish = Readonly<{
   service: QuorumService
-  key: Readonly<{ quorum?: KeyQuorum | undefined }> | undefined
   held: Readonly<{ count: number; services: ReadonlyArray<QuorumService> }>
 }>
 
-const tokenRefusal = (state: HsmState, { user }: Caller, { service, key, held }: TokenWish) => {
+const tokenRefusal = (state: HsmState, { user }: Caller, { service, held }: TokenWish) => {
   if (held.count >= QUORUM_TOKENS_MAX) {
     return rejection('CKR_FUNCTION_FAILED', `The HSM holds at most ${QUORUM_TOKENS_MAX} quorum tokens.`)
   }
   if (isKeyService(service)) {
-    if (user?.role !== 'crypto-user') {
-      return rejection('CKR_USER_NOT_LOGGED_IN', 'Only a crypto user gets tokens for keys.')
-    }
-    return key?.quorum === undefined
-      ? rejection('CKR_FUNCTION_FAILED', 'The key has no quorum values: nobody needs to approve.')
-      : undefined
+    return user?.role === 'crypto-user'
+      ? undefined
+      : rejection('CKR_USER_NOT_LOGGED_IN', 'Only a crypto user gets tokens for keys.')
   }
   if (user?.role !== 'admin') return NO_ADMIN
   if (quorumPolicyOf(state).values[service] < 2) {

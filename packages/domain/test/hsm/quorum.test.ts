@@ -129,7 +129,7 @@ test('once the quorum service has a value, no other service may exceed it', (t) 
 })
 
 test('an admin gets one token for each service, and none for a service without quorum', (t) => {
-  const wish = { service: 'user', key: undefined, held: { count: 0, services: [] } } as const
+  const wish = { service: 'user', held: { count: 0, services: [] } } as const
   const state = active(...admins, valueSet('user', 2))
   t.regex(messageOf(decideIssueToken(active(), asAdmin, wish)), /nobody needs to approve/)
   t.regex(messageOf(decideIssueToken(state, as(alice), wish)), /Only an admin/)
@@ -138,6 +138,11 @@ test('an admin gets one token for each service, and none for a service without q
   t.regex(messageOf(decideIssueToken(state, asAdmin, second)), /has an active token/)
   const full = { ...wish, held: { count: 1024, services: [] } } as const
   t.regex(messageOf(decideIssueToken(state, asAdmin, full)), /at most 1024/)
+})
+
+test('the service cluster may need more approvals than the service quorum', (t) => {
+  const state = active(...admins, valueSet('quorum', 2))
+  t.is(messageOf(set(state, 'cluster', 3, approved(asAdmin, QUORUM))), 'done')
 })
 
 test('token timeouts are whole seconds, and omitted timeouts stay unchanged', (t) => {

@@ -24,6 +24,28 @@ test("approval records have the same layout as in AWS's example token file", (t)
   t.is(toBase64(sha256(published)), ADMIN_TOKEN.token)
 })
 
+/** The token for a key on two HSMs, as "Key management and usage with quorum authentication enabled" prints it. */
+const KEY_TOKEN = {
+  approvalData:
+    'AAIABQAAABkAAAAAAGgABi5CDa9x9VyyRIaFbkSrHgJjcnlwdG9fdXNlcgAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAABnPQBLAAAAAAAAAAAAAgAFAAAAGgAAAAAAaAAGQvd2qKY+GJj8gXo9lKuANGNyeXB0b191c2VyAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAGc9AEsAAAAAAAAAAA==' as Base64,
+  token: '5GlgoWOlQU4fw4QIlbxkPGZVOVoDugFGuSKE/k67ncM=' as Base64,
+}
+
+test("approval records for a key have the same layout as in AWS's example token file", (t) => {
+  const published = fromBase64(KEY_TOKEN.approvalData)
+  const fields = {
+    service: 'key-usage',
+    key: 0x68_0006,
+    requester: 'crypto_user' as Username,
+    epochSeconds: 0x673d004b,
+  } as const
+  const records = approvalRecords(published).map((record, i) =>
+    approvalRecord({ ...fields, serial: 0x19 + i, nonce: record.slice(16, 32) }),
+  )
+  t.deepEqual(Buffer.concat(records), Buffer.from(published))
+  t.is(toBase64(sha256(published)), KEY_TOKEN.token)
+})
+
 test('an approval record identifies its key', (t) => {
   const made = approvalRecord({
     service: 'key-usage',

@@ -63,7 +63,7 @@ export const admission = (
   return E.left(utf8Bytes(E.isLeft(identity) ? '' : JSON.stringify(ListenerIdentity.encode(identity.right))))
 }
 
-/** Requires a login ("cluster mtls list-trust-anchors", "get-enforcement"). */
+/** Needs no login ("List trust anchors with CloudHSM CLI"). */
 export const mtlsPolicy: Handler<'mtlsPolicy'> = (core) =>
   whenSettled(core, () => E.right(mtlsPolicyOf(core.log.state)))
 

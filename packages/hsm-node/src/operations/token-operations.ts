@@ -50,7 +50,7 @@ export const issueToken: Handler<'issueToken'> = async (core, session, wish) => 
   if (E.isLeft(guarded)) return guarded
   const held = heldTokens(core, session)
   const { service } = wish
-  const decision = decideIssueToken(core.log.state, callerOf(session), { service, key: guarded.right?.fixed, held })
+  const decision = decideIssueToken(core.log.state, callerOf(session), { service, held })
   const key = isKeyService(service) ? wish.key : 0
   const record = toBase64(
     approvalRecord({

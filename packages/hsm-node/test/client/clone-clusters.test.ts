@@ -142,3 +142,35 @@ test('replicating a user copies the current password to the clone each time', as
   await source.close()
   await destination.close()
 })
+
+test('a replication does not replace a user with another role, or in strict mode a locked user', async (t) => {
+  const [source, destination] = await clones()
+  const { settled, client, admin } = destination
+  const [alice, bob] = ['alice' as Username, 'bob' as Username]
+  const password = () => utf8Bytes('password2')
+  for (const name of [alice, bob]) right(await source.settled(source.admin.createUser(name, 'crypto-user', password())))
+  right(await settled(admin.createUser(alice, 'crypto-user', password())))
+  right(await settled(admin.createUser(bob, 'admin', password())))
+  const strict = client.openApplication('strict', { keyAvailabilityCheck: true, strictness: STRICT })
+  right(await settled(strict.login('admin', 'admin', utf8Bytes('password1'))))
+  const users = right(await source.settled(source.admin.listUsers()))
+  const replicate = async (application: typeof admin, name: Username): Promise<string> => {
+    const account = right(await source.settled(source.admin.maskedUser(name, 'crypto-user')))
+    const attributes = users.find(({ username }) => username === name)
+    const answer = await settled(application.adoptUser(account, attributes))
+    return E.isLeft(answer) ? answer.left.message : 'done'
+  }
+  const failed = 'User replicate failed on 3 of 3 connections'
+  t.is(await replicate(admin, bob), failed)
+  t.is(await replicate(strict, alice), 'done')
+
+  const guesser = client.openApplication('guesser', { keyAvailabilityCheck: true })
+  for (let guess = 0; guess < 6; guess += 1) {
+    t.true(E.isLeft(await settled(guesser.login('crypto-user', alice, utf8Bytes('a wrong one')))))
+  }
+  t.is(await replicate(strict, alice), failed)
+  t.like(await settled(guesser.login('crypto-user', alice, password())), { left: { _tag: 'CKR_PIN_LOCKED' } })
+  t.is(await replicate(admin, alice), 'done')
+  await source.close()
+  await destination.close()
+})

@@ -12,10 +12,15 @@ export const LocalAnchor = t.strict({
 /** The mTLS methods for `cloudhsm-cli`. */
 export const MTLS_METHODS = {
   mtls: {
-    params: Cluster,
+    /** Only the enforcement level needs a login, so `listsAnchors` works without one. */
+    params: t.intersection([Cluster, t.exact(t.partial({ listsAnchors: t.boolean }))]),
     result: t.strict({ level: t.union([MtlsLevel, inconsistent]), anchors: t.readonlyArray(LocalAnchor) }),
   },
-  registerTrustAnchor: { params: params({ certificate: t.string }), result: t.strict({ reference: t.number }) },
+  registerTrustAnchor: {
+    /** `isDer` is true if the tool has converted the certificate from DER. */
+    params: t.intersection([params({ certificate: t.string }), t.exact(t.partial({ isDer: t.boolean }))]),
+    result: t.strict({ reference: t.number }),
+  },
   deregisterTrustAnchor: { params: params({ reference: t.number }), result: Nothing },
   setMtlsLevel: { params: params({ level: MtlsLevel }), result: Nothing },
 } as const

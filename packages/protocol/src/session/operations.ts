@@ -95,7 +95,7 @@ export const OPERATIONS = {
   listTokens:            row(47, quorum.LIST_TOKENS,           'user',        'recomputed', 'none',        'open'),
   deleteTokens:          row(58, quorum.DELETE_TOKENS,         'user',        'remembered', 'none',        'open'),
 
-  mtlsPolicy:            row(59, mtls.MTLS_POLICY,             'user',        'recomputed', 'none',        'open'),
+  mtlsPolicy:            row(59, mtls.MTLS_POLICY,             'session',     'recomputed', 'none',        'open'),
   registerTrustAnchor:   row(60, mtls.REGISTER_TRUST_ANCHOR,   'admin',       'logged',     'management',  'open'),
   deregisterTrustAnchor: row(61, mtls.DEREGISTER_TRUST_ANCHOR, 'admin',       'logged',     'management',  'open'),
   setMtlsLevel:          row(62, mtls.SET_MTLS_LEVEL,          'admin',       'logged',     'management',  'open'),

@@ -66,6 +66,18 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'A user was replicated from hsm2m.medium to hsm1.medium.',
     'CloudHSM refuses this direction. Create the user in the destination cluster.',
   ],
+  'user-attributes': [
+    'A user was replicated although its lock, quorum or MFA status differed between HSMs of the two clusters.',
+    'CloudHSM refuses this. Repair the user in the source cluster, or delete the user in the destination cluster first.',
+  ],
+  'logged-in-password': [
+    'An admin changed the password of another user who was logged in.',
+    "CloudHSM refuses this. Stop the user's programs first, or let the user change the password.",
+  ],
+  'der-trust-anchor': [
+    'A certificate in DER format was registered as a trust anchor.',
+    'CloudHSM CLI accepts only PEM. Convert the certificate first.',
+  ],
   'kms-request-rate': [
     'A KMS call that manages keys, aliases, tags or grants exceeded its request quota.',
     'AWS returns ThrottlingException. Slow these calls down, and retry with backoff.',

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type * as t from 'io-ts'
-import { readPemFile } from '@hsmlab/adapter-node/local'
+import { readCertificateFile } from '@hsmlab/adapter-node/local'
 import { MtlsLevel } from '@hsmlab/domain/hsm'
 import type { LocalAnchor } from '@hsmlab/protocol/local'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
@@ -19,20 +19,20 @@ const anchorView = ({ reference, certificate, coverage }: t.TypeOf<typeof LocalA
 })
 
 const register = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const certificate = await readPemFile(textOf(given, 'path') ?? '', 'certificate')
+  const certificate = await readCertificateFile(textOf(given, 'path') ?? '')
   if (E.isLeft(certificate)) return certificate
   const approved = await handInApproval(context, given)
   if (E.isLeft(approved)) return approved
-  const registered = await ask(context, 'registerTrustAnchor', { certificate: certificate.right })
+  const registered = await ask(context, 'registerTrustAnchor', certificate.right)
   if (E.isLeft(registered)) return registered
-  const anchor = { ...registered.right, certificate: certificate.right, coverage: 'full' as const }
+  const anchor = { ...registered.right, certificate: certificate.right.certificate, coverage: 'full' as const }
   return E.right({ trust_anchor: anchorView(anchor) })
 }
 
 const deregister = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const reference = Number(/^0x[0-9a-fA-F]{1,4}$/.exec(textOf(given, 'certificate-reference') ?? '')?.[0])
-  if (Number.isNaN(reference))
-    return E.left('Invalid value for --certificate-reference: expected a listed reference, such as 0x01')
+  const reference = Number(/^(?:0x[0-9a-f]{1,16}|\d{1,16})$/i.exec(textOf(given, 'certificate-reference') ?? '')?.[0])
+  if (!Number.isSafeInteger(reference))
+    return E.left('Invalid value for --certificate-reference: expected a listed reference, such as 0x01 or 1')
   const approved = await handInApproval(context, given)
   if (E.isLeft(approved)) return approved
   const gone = await ask(context, 'deregisterTrustAnchor', { reference })
@@ -75,16 +75,16 @@ export const clusterMtlsCommands: ReadonlyArray<CliCommand> = [
     path: mtls('deregister-trust-anchor'),
     summary: 'Stop trusting the client certificates of a CA',
     needsLogin: true,
-    options: [CLUSTER_ID, required('certificate-reference', 'Its reference, as listed'), APPROVAL],
+    options: [CLUSTER_ID, required('certificate-reference', 'Its reference, hexadecimal or decimal'), APPROVAL],
     run: deregister,
   },
   {
     path: mtls('list-trust-anchors'),
     summary: 'List the CAs whose client certificates are trusted',
-    needsLogin: true,
+    needsLogin: false,
     options: [CLUSTER_ID],
     run: async (context) => {
-      const found = await ask(context, 'mtls', {})
+      const found = await ask(context, 'mtls', { listsAnchors: true })
       return E.isLeft(found) ? found : E.right({ trust_anchors: found.right.anchors.map(anchorView) })
     },
   },

@@ -34,15 +34,14 @@ const wrote = (path: string, written: E.Either<string, void>): CommandResult =>
   E.isLeft(written) ? written : E.right({ filepath: path, path })
 
 /** Writes random data for the user to sign. The signature will prove that the user has the private key. */
-const registrationToken = async ({ login }: CommandContext, path: string): Promise<CommandResult> => {
-  if (login() === undefined) return E.left('No user is logged in.')
+const registrationToken = async (path: string): Promise<CommandResult> => {
   const data = randomBytes(REGISTRATION_BYTES)
   return wrote(path, await writeUnsigned(path, [{ approval_data: toBase64(data), unsigned: sha256(data) }]))
 }
 
 const generate = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
   const path = textOf(given, 'token') ?? ''
-  if (textOf(given, 'service') === REGISTRATION) return registrationToken(context, path)
+  if (textOf(given, 'service') === REGISTRATION) return registrationToken(path)
   const wanted = decodedOf(given, 'service', QuorumService, 'one that is to be approved')
   if (E.isLeft(wanted)) return wanted
   const isForKey = isKeyService(wanted.right)

@@ -66,7 +66,7 @@ export const sessionCommands: ReadonlyArray<CliCommand> = [
   {
     path: ['logout'],
     summary: 'Log out from the HSMs of the cluster',
-    needsLogin: false,
+    needsLogin: true,
     options: [CLUSTER_ID],
     run: async (context) => {
       const answer = await ask(context, 'logout', {})

@@ -43,11 +43,10 @@ const changeMfa = async (context: CommandContext, given: CliArguments): Promise<
   const user = userArguments(given)
   if (E.isLeft(user)) return user
   const tokenPath = textOf(given, 'token')
-  const leaves = given['deregister'] === true
-  if ((tokenPath === undefined) !== leaves) return E.left('Give either --token or --deregister')
+  const leavesQuorum = given['change-quorum'] === true
   const password = await newPassword(context, { password: given['change-password'] })
   if (E.isLeft(password)) return password
-  const change = tokenPath === undefined ? E.right({ leavesQuorum: true }) : await enrolment(context, given, tokenPath)
+  const change = tokenPath === undefined ? E.right({ leavesQuorum }) : await enrolment(context, given, tokenPath)
   if (E.isLeft(change)) return change
   const approved = await handInApproval(context, given)
   if (E.isLeft(approved)) return approved
@@ -80,13 +79,13 @@ export const userSigningKeyCommands: ReadonlyArray<CliCommand> = [
       USERNAME,
       ROLE,
       CHANGE_PASSWORD,
-      TOKEN,
+      { ...TOKEN, group: 'mfa' },
       APPROVAL,
-      { name: 'deregister', value: '', summary: 'Switch MFA off', flag: true },
+      { name: 'deregister', value: '', summary: 'Switch MFA off', flag: true, group: 'mfa' },
       {
         name: 'change-quorum',
         value: '',
-        summary: "Also use this key for the user's quorum approvals",
+        summary: "Also replace or remove the user's key for quorum approvals",
         flag: true,
       },
     ],

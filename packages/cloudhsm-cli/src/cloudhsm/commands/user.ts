@@ -20,12 +20,14 @@ const setPassword =
     const approved = await handInApproval(context, given)
     if (E.isLeft(approved)) return approved
     const account = { ...user.right, password: toBase64(utf8Bytes(password.right)) }
-    const leavesQuorum = given['deregister-quorum'] === true || given['deregister-mfa'] === true
+    const leavesQuorum = given['deregister-quorum'] === true
     const answer = await (method === 'createUser'
       ? ask(context, method, account)
       : ask(context, method, { ...account, ...(leavesQuorum && { change: { leavesQuorum } }) }))
     return E.isLeft(answer) ? answer : E.right(user.right)
   }
+
+const isInternal = (role: string): boolean => role.startsWith('internal')
 
 const deregister = (name: string, summary: string): CliOption => ({ name, value: '', summary, flag: true })
 
@@ -73,7 +75,10 @@ export const userCommands: ReadonlyArray<CliCommand> = [
     options: [CLUSTER_ID],
     run: async (context) => {
       const answer = await ask(context, 'listUsers', {})
-      return E.isLeft(answer) ? answer : E.right({ users: answer.right.users.map(userView) })
+      if (E.isLeft(answer)) return answer
+      // The appliance user is the last one in all of AWS's samples.
+      const users = answer.right.users.toSorted((a, b) => Number(isInternal(a.role)) - Number(isInternal(b.role)))
+      return E.right({ users: users.map(userView) })
     },
   },
 ]

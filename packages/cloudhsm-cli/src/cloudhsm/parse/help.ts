@@ -11,6 +11,13 @@ export const childrenOf = (path: ReadonlyArray<string>): ReadonlyArray<HelpRow> 
     .map((entry): HelpRow => [entry.path.at(-1) ?? '', entry.summary])
     .sort(([a], [b]) => (a < b ? -1 : 1))
 
+/** Adds the subcommands of a command, if it has any, to its help. */
+export const withSubcommands = (help: string, path: ReadonlyArray<string>): string => {
+  const children = childrenOf(path)
+  if (children.length === 0) return help
+  return help.replace('\n\nOptions:', ` [COMMAND]\n\nCommands:\n${columns(children)}\n\nOptions:`)
+}
+
 const HELP_COMMAND: HelpRow = ['help', 'Print this message, or the help of a command']
 const AT_THE_PROMPT: ReadonlyArray<HelpRow> = [HELP_COMMAND, ['quit', 'End the session']]
 const OUTSIDE: ReadonlyArray<HelpRow> = [HELP_COMMAND, ['interactive', 'Read commands from a prompt']]

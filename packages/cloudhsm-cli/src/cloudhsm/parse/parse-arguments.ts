@@ -3,7 +3,7 @@ import { parseCommand, refused } from '../../syntax/parse-command.ts'
 import type { Parsed, Unparsed } from '../../syntax/syntax.ts'
 import type { CliCommand } from '../command.ts'
 import { CLI_COMMANDS, CLI_GROUPS } from '../table.ts'
-import { childrenOf, groupHelp, groupUsage } from './help.ts'
+import { childrenOf, groupHelp, groupUsage, withSubcommands } from './help.ts'
 
 const isHelp = (word: string | undefined): boolean => word === '-h' || word === '--help'
 
@@ -27,7 +27,10 @@ const parseVariant = (program: string, command: CliCommand, args: ReadonlyArray<
   const variant = CLI_COMMANDS.find(
     ({ path }) => samePath(path.slice(0, -1), command.path) && args.includes(path.at(-1) ?? ''),
   )
-  if (variant === undefined) return parseCommand(program, command, args)
+  if (variant === undefined) {
+    const parsed = parseCommand(program, command, args)
+    return parsed._tag === 'help' ? { ...parsed, text: withSubcommands(parsed.text, command.path) } : parsed
+  }
   return parseCommand(program, variant, args.toSpliced(args.lastIndexOf(variant.path.at(-1) ?? ''), 1))
 }
 
