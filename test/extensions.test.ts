@@ -71,6 +71,7 @@ const ROWS: Readonly<Record<string, Verdict>> = {
   'Lifecycle rules move': 'it changes only responses or stored data',
   'Storage quotas': 'no call shows whether AWS would refuse it',
   'Changes wait for': 'it changes only times and rates',
+  'With several clusters in': 'no call shows whether AWS would refuse it',
   'Passwords are derived': 'it changes only times and rates',
   'There is no C_CopyObject': ['copy-object'],
   'Certificate storage allows': 'it changes only times and rates',

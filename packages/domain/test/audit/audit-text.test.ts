@@ -77,3 +77,29 @@ test('a minimal event ends with its log type, a certificate command has its own 
   t.regex(text, /^Command Type\(hex\) : CN_CERT_AUTH_CMD \(0x9\)$/m)
   t.true(text.endsWith('Log type : MINIMAL_LOG_ENTRY (0)'))
 })
+
+test('a failed login has the text of the sample in "Interpreting AWS CloudHSM audit logs"', (t) => {
+  const record: AuditRecord = {
+    ...createUser,
+    sequence: 5,
+    timeMicros: 1516815865013218,
+    opcode: 'CN_LOGIN',
+    session: 0xc008002,
+    responseCode: 163,
+    responseText: 'RET_USER_LOGIN_FAILURE',
+    userName: 'testuser',
+  }
+  t.is(
+    auditText(record),
+    `Time: 01/24/18 17:44:25.013218, usecs:1516815865013218
+Sequence No : 0x5
+Reboot counter : 0x107
+Command Type(hex) : CN_MGMT_CMD (0x0)
+Opcode : CN_LOGIN (0xd)
+Session Handle : 0xc008002
+Response : 163:HSM Error: RET_USER_LOGIN_FAILURE
+Log type : MGMT_USER_DETAILS_LOG (2)
+User Name : testuser
+User Type : CN_CRYPTO_USER (1)`,
+  )
+})

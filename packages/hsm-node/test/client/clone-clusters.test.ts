@@ -143,7 +143,7 @@ test('replicating a user copies the current password to the clone each time', as
   await destination.close()
 })
 
-test('a replication does not replace a user with another role, or in strict mode a locked user', async (t) => {
+test('in strict mode, a replication does not unlock a user; it never changes the role of a user', async (t) => {
   const [source, destination] = await clones()
   const { settled, client, admin } = destination
   const [alice, bob] = ['alice' as Username, 'bob' as Username]
