@@ -90,7 +90,7 @@ test.serial('ssh-keygen -D exits 0 with a key missing', repeats, {
   program: 'ssh-keygen',
   tools: ['ssh-keygen', 'pkcs11-tool', 'libhsmlab_pkcs11.so'],
   parts: ['setup', 'check'],
-  options: ['--only', 'C_FindObjects,error'],
+  options: ['--no-strict', '--only', 'C_FindObjects,error'],
   finding: 'check-fails/after-success',
   byHand: `${failing('C_FindObjects', 2)}; $P job && echo "keys: $(wc -l <"$HSMLAB_DATA/listed")"`,
   prints: /^keys: 1$/m,

@@ -49,6 +49,27 @@ test('retrying the generation or destruction of a session key logs it only once'
   await cluster.close()
 })
 
+test('only the token key of a mixed pair outlives its session, and a retry returns the same pair', async (t) => {
+  const cluster = await realCluster()
+  const { settled } = cluster
+  const raw = await rawChannel(cluster, 0)
+  const [session, other] = [await raw.loggedIn(), await raw.loggedIn()]
+  for (const isPrivateKept of [true, false]) {
+    const request = {
+      ...raw.pairRequest(isPrivateKept),
+      publicTemplate: raw.pairRequest(!isPrivateKept).publicTemplate,
+    }
+    const made = await settled(raw.json('generateKeyPair', session, request))
+    t.deepEqual(await settled(raw.json('generateKeyPair', session, request)), made)
+    const { publicKey, privateKey } = made.reply!
+    t.deepEqual([publicKey.attributes.CKA_TOKEN, privateKey.attributes.CKA_TOKEN], [!isPrivateKept, isPrivateKept])
+    t.is((await settled(raw.sign(session, privateKey.handle))).ckr, 'CKR_OK')
+    t.is((await settled(raw.sign(other, privateKey.handle))).ckr, isPrivateKept ? 'CKR_OK' : 'CKR_KEY_HANDLE_INVALID')
+  }
+  t.is(cluster.hsms[0]?.describe().keys, 2)
+  await cluster.close()
+})
+
 test('a session key is invisible to other sessions, even those of the same user', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster
@@ -60,18 +81,6 @@ test('a session key is invisible to other sessions, even those of the same user'
   t.is((await settled(raw.sign(sameUser, handle))).ckr, 'CKR_KEY_HANDLE_INVALID')
   t.is((await settled(raw.json('getKey', sameUser, { handle }))).ckr, 'CKR_OBJECT_HANDLE_INVALID')
   t.is((await settled(other.sign(session, handle))).ckr, 'CKR_SESSION_HANDLE_INVALID')
-  await cluster.close()
-})
-
-test('a key pair cannot mix a token key and a session key', async (t) => {
-  const cluster = await realCluster()
-  const { settled } = cluster
-  const raw = await rawChannel(cluster, 0)
-  const session = await raw.loggedIn()
-  const request = raw.pairRequest()
-  const mixed = { ...request, publicTemplate: { ...request.publicTemplate, CKA_TOKEN: false } }
-  t.is((await settled(raw.json('generateKeyPair', session, mixed))).ckr, 'CKR_TEMPLATE_INCONSISTENT')
-  t.is(cluster.hsms[0]?.describe().keys, 0)
   await cluster.close()
 })
 

@@ -52,8 +52,13 @@ void begin(call_t *call, uint32_t number) {
   call->function = number;
 }
 
+/* Client SDK 5 numbers its first slot 0x2000000000000001. */
+#define SDK_5_SLOT_BASE ((uint64_t)1 << 61)
+
 /* With several clusters, slot N is the Nth cluster. The server of each connection numbers its own slots from 1. */
 CK_SLOT_ID begin_on_slot(call_t *call, uint32_t number, CK_SLOT_ID slot) {
+  uint64_t offset = (uint64_t)slot - SDK_5_SLOT_BASE;
+  if (offset >= 1 && offset <= CLUSTERS_MAX) slot = (CK_SLOT_ID)offset;
   size_t cluster = link_count() > 1 && slot >= 1 && slot <= link_count() ? slot - 1 : 0;
   start(call);
   call->function = number;

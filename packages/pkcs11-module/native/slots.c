@@ -107,7 +107,7 @@ CK_RV C_GetTokenInfo(CK_SLOT_ID slot, CK_TOKEN_INFO *info) {
   refuse_null(&call, info, "the CK_TOKEN_INFO");
   if (perform(&call)) {
     get_text(&call.answer, info->label, sizeof info->label);
-    if (call.link->cluster > 0) name_token(info->label, slot);
+    if (call.link->cluster > 0) name_token(info->label, (CK_SLOT_ID)call.link->cluster + 1);
     get_text(&call.answer, info->manufacturerID, sizeof info->manufacturerID);
     get_text(&call.answer, info->model, sizeof info->model);
     get_text(&call.answer, info->serialNumber, sizeof info->serialNumber);

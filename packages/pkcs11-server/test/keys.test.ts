@@ -230,6 +230,7 @@ test('sensitive and unsupported attributes are reported, and the other attribute
   t.deepEqual(lengths, [8, undefined, undefined, 1])
   const unsupported = await readAll(t, running, privateKey, ['CKA_MODULUS_BITS', 'CKA_EC_POINT', 'CKA_COPYABLE'])
   t.is(unsupported.result, 'CKR_ATTRIBUTE_TYPE_INVALID')
+  t.is((await readAll(t, running, privateKey, ['CKA_ALWAYS_SENSITIVE'])).result, 'CKR_OK')
   t.is((await readAll(t, running, privateKey, ['CKA_KEY_GEN_MECHANISM'])).result, 'CKR_ATTRIBUTE_TYPE_INVALID')
 })
 

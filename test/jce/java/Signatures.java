@@ -53,6 +53,8 @@ class Signatures extends Checks {
     same(encodedLength, pair.getPublic().getEncoded().length);
     compare("ML-DSA", pair, 100, Runtime.version().feature() >= 24 ? Signature.getInstance("ML-DSA", "SUN") : null);
     compare(algorithm.name().replace("MlDsa", "ML-DSA-"), pair, 100, null);
+    X509EncodedKeySpec exported = KeyFactory.getInstance("ML-DSA", HSM).getKeySpec(pair.getPublic(), X509EncodedKeySpec.class);
+    same(pair.getPublic().getEncoded(), exported.getEncoded());
     compare("ML-DSA-EXTERNAL-MU", pair, 64, null);
   }
 
@@ -95,6 +97,7 @@ class Signatures extends Checks {
       compare("SHA384withECDSA", pair("EC", with(EC_PARAMS, curve), with()), 100, inJava);
     }
     compare("Ed25519", edwards, 100, Signature.getInstance("Ed25519"));
+    compare("EdDSA", pair("EC", with(EC_PARAMS, new byte[] {6, 3, 0x2b, 0x65, 0x70}), with()), 100, Signature.getInstance("Ed25519"));
     Signature prehashed = Signature.getInstance("Ed25519", "SunEC");
     prehashed.setParameter(new EdDSAParameterSpec(true));
     compare("Ed25519ph", edwards, 100, prehashed);

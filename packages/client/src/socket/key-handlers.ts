@@ -47,7 +47,7 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
       ),
     generateKeyPair: ({ clusterId, publicTemplate, privateTemplate, mechanism, sharedWith, quorum }) =>
       ask(clusterId, async (application) => {
-        const options = { mechanism, tag: tagOf(privateTemplate), sharedWith, quorum }
+        const options = { mechanism, tag: tagOf(privateTemplate) || tagOf(publicTemplate), sharedWith, quorum }
         const made = await application.generateKeyPair(publicTemplate, privateTemplate, options)
         if (E.isLeft(made)) return made
         return E.right({

@@ -53,7 +53,8 @@ const endpointOf = (
 ): AwsEndpoint | undefined => {
   const url = textOf(given, 'endpoint') ?? environment['AWS_ENDPOINT_URL'] ?? instance?.endpoint
   if (url === undefined || !URL.canParse(url)) return undefined
-  const region = textOf(given, 'region') ?? environment['AWS_REGION'] ?? instance?.region ?? 'us-east-1'
+  const ofEnvironment = environment['AWS_REGION'] ?? environment['AWS_DEFAULT_REGION']
+  const region = textOf(given, 'region') ?? ofEnvironment ?? instance?.region ?? 'us-east-1'
   const sessionToken = environment['AWS_SESSION_TOKEN']
   const credentials = {
     accessKeyId: environment['AWS_ACCESS_KEY_ID'] ?? ANY_KEY,

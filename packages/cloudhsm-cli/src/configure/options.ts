@@ -121,7 +121,7 @@ const toolOptions = (tool: Tool): ReadonlyArray<CliOption> => [
   ...CHECKS,
   ...logging(tool),
   ...KEPT,
-  ...(tool === 'cli' ? [WEAK_HASH] : []),
+  ...(tool === 'pkcs11' || tool === 'jce' ? [] : [WEAK_HASH]),
   ...(tool === 'pkcs11' ? PKCS11_ONLY : tool === 'jce' ? JCE_ONLY : tool === 'ksp' ? KSP_ONLY : []),
 ]
 

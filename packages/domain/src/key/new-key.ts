@@ -51,7 +51,7 @@ const NO_USAGE: KeyTemplate = Object.fromEntries(USAGE_FLAGS.map((name) => [name
 
 /**
  * The attributes of a pair from C_GenerateKeyPair. The public key takes `CKA_PRIVATE` from its template (pkcs11-tool sends false, and
- * CloudHSM's default is true), but is always visible to everybody. Both keys must be token keys, or both session keys. Refusals:
+ * CloudHSM's default is true), but is always visible to everybody. Each key takes `CKA_TOKEN` from its own template. Refusals:
  * CKR_MECHANISM_INVALID, CKR_TEMPLATE_INCOMPLETE, CKR_ATTRIBUTE_VALUE_INVALID, CKR_ATTRIBUTE_READ_ONLY, CKR_TEMPLATE_INCONSISTENT.
  */
 export const newKeyPair = (
@@ -70,9 +70,6 @@ export const newKeyPair = (
   // ML-DSA keys and imported keys may be non-sensitive. Even then, the value of a private key is never revealed.
   if (keyType !== 'CKK_CLOUDHSM_ML_DSA' && privateTemplate.CKA_SENSITIVE === false) {
     return refuse('CKR_ATTRIBUTE_VALUE_INVALID', 'private keys of a new pair are sensitive: CKA_SENSITIVE must be true')
-  }
-  if ((publicTemplate.CKA_TOKEN ?? false) !== (privateTemplate.CKA_TOKEN ?? false)) {
-    return refuse('CKR_TEMPLATE_INCONSISTENT', 'both halves of a pair are token keys, or both are session keys')
   }
 
   const parameters = pairParameters(keyType, publicTemplate, mechanism, mode)

@@ -235,11 +235,11 @@ test('X9.31 generates RSA keys, and they record that mechanism', (t) => {
   t.is(pair.private.fixed.CKA_KEY_GEN_MECHANISM, CKM.CKM_RSA_X9_31_KEY_PAIR_GEN)
 })
 
-test('both keys of a pair are token keys, or both are session keys', (t) => {
+test('each key of a pair may be a token key or a session key', (t) => {
   t.is(refusalOf(ec({ ...p256, CKA_TOKEN: true }, { CKA_TOKEN: true })), 'made')
   t.is(refusalOf(ec(p256, {})), 'made')
-  t.is(refusalOf(ec({ ...p256, CKA_TOKEN: true }, {})), 'CKR_TEMPLATE_INCONSISTENT')
-  t.is(refusalOf(ec(p256, { CKA_TOKEN: true })), 'CKR_TEMPLATE_INCONSISTENT')
+  t.is(refusalOf(ec({ ...p256, CKA_TOKEN: true }, {})), 'made')
+  t.is(refusalOf(ec(p256, { CKA_TOKEN: true })), 'made')
 })
 
 test('nested templates need a key that wraps or unwraps, and have a length limit', (t) => {

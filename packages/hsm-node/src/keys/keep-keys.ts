@@ -48,39 +48,39 @@ export type CreationRequest = Readonly<{ commandId: CommandId; tag: number }>
 const NO_MASKING_KEY = E.left(rejection('CKR_DEVICE_ERROR', 'The HSM has no masking key.'))
 const UNUSABLE = E.left(rejection('CKR_FUNCTION_FAILED', KEY_UNUSABLE))
 
-/** Keeps session keys in the session's memory, after the log has recorded them. */
-const keepSessionKeys = (
+/**
+ * Seals the token keys, and keeps the session keys in the session's memory after the log has recorded them. A pair may have one key of each
+ * kind. `decide` checks the command again, because the state may have changed while the keys were made.
+ */
+const keepKeys = async (
   core: HsmCore,
   session: Session,
   { commandId, tag }: CreationRequest,
-  { keys: made, sessionEvent }: Made,
+  { keys: made, sessionEvent, decide }: Made,
   kept: (() => void) | undefined,
 ): Promise<Done> => {
-  const keys = made.flatMap(({ material, ...key }): ReadonlyArray<SessionKey> => {
+  const volatile = made.filter(({ fixed }) => !fixed.CKA_TOKEN)
+  let events: ReadonlyArray<HsmEvent> = []
+  if (volatile.length < made.length) {
+    const masking = core.maskingKey()
+    if (masking === undefined) return NO_MASKING_KEY
+    const command = { caller: callerOf(session), commandId, volatile: core.sessions.keyCount() }
+    const decision = decide(core.log.state, command, masking.mask)
+    if (volatile.length === 0) return core.log.commit(decision, kept)
+    if (E.isLeft(decision.reply)) return decision.reply
+    events = decision.events
+  }
+  const keys = volatile.flatMap(({ material, ...key }): ReadonlyArray<SessionKey> => {
     const open = core.engine.open(material)
     return E.isRight(open) ? [{ ...key, tag, open: open.right, value: encodeKeyMaterial(material) }] : []
   })
-  if (keys.length < made.length) return Promise.resolve(UNUSABLE)
-  const handles = keys.map(({ handle }) => handle)
-  return core.log.commit({ events: [sessionEvent(session.handle)], reply: E.right(handles) }, () => {
+  if (keys.length < volatile.length) return UNUSABLE
+  const handles = made.map(({ handle }) => handle)
+  return core.log.commit({ events: [...events, sessionEvent(session.handle)], reply: E.right(handles) }, () => {
     for (const key of keys) session.keys.set(key.handle, key)
     rememberCommand(session, commandId, { type: 'SessionKeyGenerated', handles })
     kept?.()
   })
-}
-
-/** Seals token keys. `decide` checks the command again, because the state may have changed while the keys were made. */
-const keepTokenKeys = async (
-  core: HsmCore,
-  session: Session,
-  { commandId }: CreationRequest,
-  { decide }: Made,
-  kept: (() => void) | undefined,
-): Promise<Done> => {
-  const masking = core.maskingKey()
-  if (masking === undefined) return NO_MASKING_KEY
-  const command = { caller: callerOf(session), commandId, volatile: core.sessions.keyCount() }
-  return core.log.commit(decide(core.log.state, command, masking.mask), kept)
 }
 
 const countOf = (keys: Made['keys']): KeyCount => ({
@@ -119,9 +119,7 @@ export const createKeys = async (
   const made = await creation.make()
   if (E.isLeft(made)) return made
   const { keys } = made.right
-  const isToken = keys.every(({ fixed }) => fixed.CKA_TOKEN)
-  const keepAll = isToken ? keepTokenKeys : keepSessionKeys
-  const keep = (): Promise<Done> => keepAll(core, session, request, made.right, creation.kept)
+  const keep = (): Promise<Done> => keepKeys(core, session, request, made.right, creation.kept)
   const gone = goneSince(core, session, user)
   const [unknown] = keys.flatMap(({ fixed }) => keyTypeRefusal(core.log.state, fixed.CKA_KEY_TYPE) ?? [])
   const refused = unknown === undefined ? gone : E.left(unknown)

@@ -13,7 +13,7 @@ const generated = (key: UnsealedKey): Made => ({
   decide: (state, command, mask) => decideGenerateKey(state, command, mask(key)),
 })
 
-const generatedPair = ([publicKey, privateKey]: readonly [UnsealedKey, UnsealedKey]): Made => ({
+const uniformPair = (publicKey: UnsealedKey, privateKey: UnsealedKey): Made => ({
   keys: [publicKey, privateKey],
   sessionEvent: (session) => ({
     type: 'SessionKeyPairGenerated',
@@ -23,6 +23,14 @@ const generatedPair = ([publicKey, privateKey]: readonly [UnsealedKey, UnsealedK
   }),
   decide: (state, command, mask) => decideGenerateKeyPair(state, command, mask(publicKey), mask(privateKey)),
 })
+
+/** A pair of a token key and a session key is recorded as two single keys, because each event for a pair has only one kind. */
+const generatedPair = (keys: readonly [UnsealedKey, UnsealedKey]): Made => {
+  const [publicKey, privateKey] = keys
+  if (publicKey.fixed.CKA_TOKEN === privateKey.fixed.CKA_TOKEN) return uniformPair(publicKey, privateKey)
+  const [tokenKey, sessionKey] = privateKey.fixed.CKA_TOKEN ? [privateKey, publicKey] : keys
+  return { keys, sessionEvent: generated(sessionKey).sessionEvent, decide: generated(tokenKey).decide }
+}
 
 export const generateKey: Handler<'generateKey'> = async (core, session, request) => {
   const done = await createKeys(core, session, request, {

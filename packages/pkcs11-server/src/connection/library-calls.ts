@@ -15,10 +15,14 @@ const MANUFACTURER = 'hsmlab'
 /** Observed with Client SDK 5.18, even when `cluster hsm-info` reports another vendor. */
 const TOKEN_MANUFACTURER = 'CloudHSM'
 const SEED_BYTES = 16
+const TOKEN_FLAGS = CKF.CKF_RNG | CKF.CKF_LOGIN_REQUIRED | CKF.CKF_TOKEN_INITIALIZED
 /** `<user>:<password>`: 1 to 31 and 8 to 32 characters. */
-const PIN_LENGTHS = { maxPinLength: 64, minPinLength: 10 }
-/** Client SDK 5.18 reports the limits of the password alone. A program that checks them refuses a longer PIN. */
-export const STRICT_PIN_LENGTHS = { maxPinLength: 32, minPinLength: 8 }
+const PIN_INFO = { maxPinLength: 64, minPinLength: 10, flags: TOKEN_FLAGS | CKF.CKF_USER_PIN_INITIALIZED }
+/**
+ * Client SDK 5.18 reports the limits of the password alone, and no CKF_USER_PIN_INITIALIZED. A program that checks the limits refuses a
+ * longer PIN.
+ */
+export const STRICT_PIN_INFO = { maxPinLength: 32, minPinLength: 8, flags: TOKEN_FLAGS }
 
 const LIBRARY_INFO: LibraryInfo = {
   cryptokiVersion: { major: 2, minor: 40 },
@@ -61,12 +65,11 @@ const tokenInfo = (connection: Connection, slotId: number, info: HsmInfo | undef
     manufacturerId: TOKEN_MANUFACTURER,
     model: info?.model ?? '',
     serialNumber: info?.serialNumber ?? '',
-    flags: CKF.CKF_RNG | CKF.CKF_LOGIN_REQUIRED | CKF.CKF_USER_PIN_INITIALIZED | CKF.CKF_TOKEN_INITIALIZED,
     maxSessionCount: SESSIONS_MAX,
     sessionCount: sessions.length,
     maxRwSessionCount: SESSIONS_MAX,
     rwSessionCount: sessions.filter(({ readWrite }) => readWrite).length,
-    ...(connection.settings.strictness.enforces('long-pin') ? STRICT_PIN_LENGTHS : PIN_LENGTHS),
+    ...(connection.settings.strictness.enforces('long-pin') ? STRICT_PIN_INFO : PIN_INFO),
     totalPublicMemory: UNAVAILABLE,
     freePublicMemory: UNAVAILABLE,
     totalPrivateMemory: UNAVAILABLE,

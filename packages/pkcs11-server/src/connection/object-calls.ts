@@ -50,6 +50,10 @@ const destroyObject = (session: Session, object: number): Reply<void> => {
   })
 }
 
+/** CloudHSM shows no key before the login, not even a public key. */
+const needsLogin = ({ application, settings }: Token, { shape }: KnownObject): boolean =>
+  shape !== undefined && application.loggedIn() === undefined && settings.strictness.refuses('public-key-without-login')
+
 /** Reads the plaintext value of a key, if its attributes allow that. Returns `undefined` if the user may not read it. */
 const clearValue = async (
   application: Application,
@@ -70,7 +74,7 @@ const getAttributeValue = async (
 ): Promise<CallResult<AttributeReadings>> => {
   const { application, objects } = session.token
   const known = objects.get(object)
-  if (known === undefined) return NO_OBJECT
+  if (known === undefined || needsLogin(session.token, known)) return NO_OBJECT
   const view = await application.getKey(known.handle)
   if (E.isLeft(view)) return objectRefusal(session, known, view.left)
   const seen = objects.remember(view.right, known.session)
@@ -93,7 +97,11 @@ const findObjectsInit = (session: Session, template: Template): Reply<void> => {
   return token.application.findKeysIn(search.filter, { checksAvailability }).then((answer) => {
     if (E.isLeft(answer)) return answer
     const { keys } = answer.right
-    operations.find = { keys, finds: (known) => isVisible(known) && search.finds(known), next: 0 }
+    operations.find = {
+      keys,
+      finds: (known) => isVisible(known) && search.finds(known) && !needsLogin(token, known),
+      next: 0,
+    }
     return DONE
   })
 }

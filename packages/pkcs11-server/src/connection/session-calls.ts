@@ -6,7 +6,7 @@ import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { NOT_INITIALIZED } from '../refusals.ts'
 import { noOperations, type Session, type Token } from '../session/session.ts'
 import { type CryptokiSettings, SESSIONS_MAX } from '../settings.ts'
-import { STRICT_PIN_LENGTHS } from './library-calls.ts'
+import { STRICT_PIN_INFO } from './library-calls.ts'
 import { type Connection, inSession, onSlot, openToken } from './state.ts'
 
 const COLON = 0x3a
@@ -176,7 +176,7 @@ export const sessionCalls = (connection: Connection): SessionCalls => {
       const copy = pin.slice()
       const isExplicit = userType === CKU_EXPLICIT_USER
       // Strict mode accepts such a PIN too, but a program that checks the token's limit would not have sent it.
-      if (connection.hasReadTokenInfo && pin.length > STRICT_PIN_LENGTHS.maxPinLength)
+      if (connection.hasReadTokenInfo && pin.length > STRICT_PIN_INFO.maxPinLength)
         settings.strictness.refuses('long-pin')
       const reply = inSession(connection, handle, ({ token }) =>
         userType === CKU.CKU_USER || isExplicit ? inTurn(token, () => login(token, copy, isExplicit)) : WRONG_USER_TYPE,

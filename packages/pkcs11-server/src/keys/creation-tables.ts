@@ -28,7 +28,7 @@ export const PAIRS = table(
     CKA_PRIVATE: 'D D D D D D D D',
     CKA_MODIFIABLE: 'Y Y Y Y Y Y Y Y',
     CKA_DESTROYABLE: 'Y Y Y Y Y Y Y Y',
-    CKA_ENCRYPT: 'Y - Y - - - - -',
+    CKA_ENCRYPT: 'Y - Y - Y - - -',
     CKA_DECRYPT: '- Y - Y - Y - -',
     CKA_DERIVE: 'Y Y Y Y Y Y - -',
     CKA_SIGN: '- Y - Y - Y - Y',

@@ -51,6 +51,7 @@ const TABLE = attributeTable<ObjectKind, Readability>(
     CKA_WRAP_WITH_TRUSTED: '- Y - Y - Y - Y Y Y Y -',
     CKA_SENSITIVE: '- Y - Y - Y - Y Y Y Y -',
     CKA_EXTRACTABLE: '- Y - Y - Y - Y Y Y Y -',
+    CKA_ALWAYS_SENSITIVE: 'Y Y Y Y Y Y Y Y Y Y Y -',
     CKA_NEVER_EXTRACTABLE: '- Y - Y - Y - Y Y Y Y -',
     CKA_MODULUS: 'Y Y - - - - - - - - - -',
     CKA_PUBLIC_EXPONENT: 'Y Y - - - - - - - - - -',

@@ -82,6 +82,22 @@ const weakHash = (
   return refuse('CKR_FUNCTION_FAILED', strengths, cure)
 }
 
+/**
+ * "Known issues for all HSM instances" limits the PKCS#11 library to HMAC keys of 64 bytes. Client SDK 5.18 reports that limit only for
+ * SHA-1, so the reported limit applies.
+ */
+const longHmacKey = (
+  { settings }: BeginContext,
+  { algorithm, name, advertised }: MechanismFacts,
+  { shape, attributes }: KeyObject,
+): CallResult<never> | undefined => {
+  const [bytes, max = Infinity] = [shape.bits / 8, advertised?.sizes?.max]
+  const isLong = algorithm === 'hmac' && bytes > max && settings.isJce !== true
+  return isLong && settings.strictness.refuses('long-hmac-key')
+    ? refuse('CKR_KEY_SIZE_RANGE', `The ${keyName(attributes)} has ${bytes} bytes, and ${name} takes at most ${max}.`)
+    : undefined
+}
+
 const wrongKind = (
   code: CkrName,
   { name }: MechanismFacts,
@@ -174,11 +190,13 @@ export const beginKeyOperation = (
   if (facts === undefined) return E.left(unknownMechanism(type))
   if (key === undefined) return unknownHandle(codeOf('CKR_KEY_HANDLE_INVALID'), 'key')
   const { shape } = key
-  const failsLater = failsInDecrypt(context, type, wanted)
-  const refusal = allowed(type, failsLater ? 'NON_FIPS' : context.mode, shape.keyType, wanted)
+  // The wrong half of a pair fails in every mode, so FIPS mode must not be given as the reason.
+  const isWrongKey = isWrongHalf(shape.kind)
+  const failsLater = !isWrongKey && failsInDecrypt(context, type, wanted)
+  const refusal = allowed(type, failsLater || isWrongKey ? 'NON_FIPS' : context.mode, shape.keyType, wanted)
   if (refusal !== undefined) return E.left({ ...refusal, _tag: codeOf(refusal._tag) })
-  if (isWrongHalf(shape.kind) || !suitsCurve(facts, shape)) {
-    const cure = isWrongHalf(shape.kind)
+  if (isWrongKey || !suitsCurve(facts, shape)) {
+    const cure = isWrongKey
       ? `Use the other half of the pair, the ${isPublic(shape.kind) ? 'private' : 'public'} key.`
       : 'Ed25519 keys, and only these, work with CKM_CLOUDHSM_EDDSA.'
     return wrongKind(codeOf('CKR_KEY_TYPE_INCONSISTENT'), facts, key, wanted, cure)
@@ -191,7 +209,8 @@ export const beginKeyOperation = (
     return refuse(codeOf('CKR_KEY_SIZE_RANGE'), message)
   }
   const weak = wanted === 'sign' ? weakHash(context, type, shape) : undefined
-  if (weak !== undefined) return weak
+  const unfit = weak ?? longHmacKey(context, facts, key)
+  if (unfit !== undefined) return unfit
   const checked = checkedMechanism({ mechanism, facts, shape, wanted, mode: context.mode, settings: context.settings })
   if (E.isLeft(checked)) return checked
   const usesOwnIv = type === CKM.CKM_AES_GCM && (wanted === 'encrypt' || wanted === 'wrap') && !checked.right.makesIv

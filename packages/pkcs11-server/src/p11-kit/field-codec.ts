@@ -28,6 +28,20 @@ export const ulong: FieldCodec<number> = {
   write: (writer, value) => writer.u64(value),
 }
 
+/** Client SDK 5 numbers its first slot 0x2000000000000001. */
+const SDK_5_SLOT_BASE = 0x2000_0000_0000_0000n
+const SLOTS_MAX = 64n
+
+/** A slot id, which must be the first argument of its call. SDK 5's number for a slot reads as the slot's own number. */
+export const slotId: FieldCodec<number> = {
+  ...ulong,
+  read: (reader) => {
+    const rounded = reader.u64()
+    const offset = (reader.wideNumbers()?.[0] ?? 0n) - SDK_5_SLOT_BASE
+    return offset >= 1n && offset <= SLOTS_MAX ? Number(offset) : rounded
+  },
+}
+
 export const version: FieldCodec<Version> = {
   text: 'v',
   read: (reader) => ({ major: reader.u8(), minor: reader.u8() }),

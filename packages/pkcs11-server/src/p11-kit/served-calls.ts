@@ -43,8 +43,8 @@ export type RefusedRequest = Readonly<{ name: string; refusal: Rejection }>
 export type DecodedRequest = Request | 'malformed' | RefusedRequest
 
 /**
- * Restores the 64-bit arguments that a message quotes, such as CloudHSM's slot 0x2000000000000001. Handlers get them rounded to 53 bits.
- * No valid argument is that large, so only refusals need the exact value.
+ * Restores the 64-bit arguments that a message quotes. Handlers get them rounded to 53 bits. No valid argument is that large once
+ * `slotId` has decoded it, so only refusals need the exact value.
  */
 const withExactNumbers = (refusal: Rejection, numbers: ReadonlyArray<bigint>): Rejection => ({
   ...refusal,

@@ -42,6 +42,26 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'A template had CKA_PRIVATE false.',
     'CloudHSM returns CKR_ATTRIBUTE_VALUE_INVALID. Leave the attribute out, or give pkcs11-tool the option --private.',
   ],
+  'public-key-without-login': [
+    'The program found or read a public key before it logged in.',
+    'CloudHSM shows no key before the login. Log in first, or read the public key from a file.',
+  ],
+  'long-hmac-key': [
+    'A PKCS#11 program used CKM_SHA_1_HMAC with a key of more than 64 bytes.',
+    'AWS lists 64 bytes as the limit of its PKCS#11 library. Use a shorter key, or SHA-256.',
+  ],
+  'long-gcm-message': [
+    'A Java program encrypted more than 16,000 bytes with AES-GCM.',
+    'AWS lists 16,000 bytes as the limit of its JCE provider. Encrypt the data in pieces, or with a data key.',
+  ],
+  'certificate-alias': [
+    'setCertificateEntry replaced a certificate in the CloudHSM key store.',
+    "AWS's key store throws KeyStoreException. Call deleteEntry first.",
+  ],
+  'zero-iv-unwrap': [
+    'A Java program unwrapped a key with AES/CBC/NoPadding and an IV of zeros.',
+    'hsm2m.medium refuses that IV. Wrap the key with a random IV, or use AESWrap/ECB/PKCS5Padding.',
+  ],
   'pkcs1-decryption': [
     'C_DecryptInit refused CKM_RSA_PKCS in a FIPS cluster.',
     'CloudHSM accepts that call and then fails C_Decrypt, so a fallback after C_DecryptInit does not run. Use CKM_RSA_PKCS_OAEP.',

@@ -97,7 +97,7 @@ final class Connection {
       if (request.call != Call.REPORT) log.error(refused.logLine);
       // hsmlab has lost the sessions or the login. The next call reconnects, as after any lost connection.
       if (refused.code == Code.SESSION_HANDLE_INVALID || (refused.code == Code.USER_NOT_LOGGED_IN && hasLogin)) close();
-      throw refused;
+      throw refused.isUnknownHandle() ? unknownKey(refused) : refused;
     } catch (CompletionException cause) {
       boolean isLate = cause.getCause() instanceof TimeoutException;
       String why = isLate ? "hsmlab gave no answer within " + ANSWER_SECONDS_MAX + " s" : "hsmlab has stopped, or cannot be reached";
@@ -106,6 +106,12 @@ final class Connection {
       waiting.remove(code);
       cancelTimeout(code);
     }
+  }
+
+  /** The server's hint names a PKCS#11 function, which a Java program cannot call. A logout ends all handles of private objects. */
+  private HsmException unknownKey(HsmException refused) {
+    if (!hasLogin) return new HsmException(Code.USER_NOT_LOGGED_IN, "The key cannot be used after a logout.");
+    return new HsmException(refused.code, "The HSMs no longer have this key. A session key ends with a logout or a lost connection.");
   }
 
   private void cancelTimeout(int code) {

@@ -35,6 +35,8 @@ public final class Hsm {
   private boolean isLoginReset;
   /** The program holds handles from an earlier connection that the current connection has not seen yet. */
   private boolean hasOldHandles;
+  /** A logout has ended the program's handles. The next login renews those of token keys. */
+  private boolean isLoggedOut;
 
   /** Does not connect until `connect` or the first call. */
   public Hsm(Place place) {
@@ -141,11 +143,12 @@ public final class Hsm {
     boolean wasReplaying = Connection.REPLAYING.get();
     Connection.REPLAYING.set(true);
     try {
-      if (hasOldHandles) session.find(new Template());
+      if (hasOldHandles || isLoggedOut) session.find(new Template());
     } finally {
       Connection.REPLAYING.set(wasReplaying);
     }
     hasOldHandles = false;
+    isLoggedOut = false;
   }
 
   /** A rejected password is not retried, because the HSMs lock users out. */
@@ -181,6 +184,13 @@ public final class Hsm {
   public void noteLeniency(String leniency) {
     Connection current = connection;
     if (current != null && !current.isBroken()) Reports.sendLeniency(current, leniency);
+  }
+
+  /** Call this when a request needs the leniency. True in strict mode. Otherwise a running profile counts the use. */
+  public boolean refuses(String leniency) {
+    if (isStrict()) return true;
+    noteLeniency(leniency);
+    return false;
   }
 
   /** Whether an option is enabled in the settings. */
@@ -283,6 +293,7 @@ public final class Hsm {
     synchronized (this) {
       if (pin != null) Arrays.fill(pin, (byte) 0);
       pin = null;
+      isLoggedOut = true;
     }
     call(
         session -> {

@@ -25,6 +25,11 @@ public final class HsmException extends RuntimeException {
     this(code, "", "", reason);
   }
 
+  /** Whether the server does not know the handle of a key. Each call has its own code for that. */
+  boolean isUnknownHandle() {
+    return reason.contains("C_FindObjects.");
+  }
+
   private static String messageOf(long code, String first, String reason) {
     if (first.isEmpty() && reason.isEmpty()) return "PKCS#11 return value 0x" + Long.toHexString(code);
     return reason.contains(first) ? reason : first.contains(reason) ? first : first + " " + reason;

@@ -22,6 +22,7 @@ public final class Algorithms {
 
   private static final long[] HMAC = {CKM_SHA_1_HMAC, CKM_SHA224_HMAC, CKM_SHA256_HMAC, CKM_SHA384_HMAC, CKM_SHA512_HMAC};
   private static final int CMAC_SIZE = 16;
+  private static final List<String> ED25519 = List.of("Ed25519", "EdDSA");
   /** In the order of `Hash`. */
   private static final long[] X963 = {CKD_SHA1_KDF, CKD_SHA224_KDF, CKD_SHA256_KDF, CKD_SHA384_KDF, CKD_SHA512_KDF};
 
@@ -59,9 +60,11 @@ public final class Algorithms {
     registry.add("SecretKeyFactory", "GenericSecret", hsm -> new SecretFactory(hsm, Kind.GENERIC_SECRET, "GenericSecret"));
     registry.add("KeyFactory", "RSA", hsm -> new PairKeyFactory(hsm, "RSA", Kind.RSA_PUBLIC, Kind.RSA_PRIVATE));
     registry.add("KeyFactory", "EC", hsm -> new PairKeyFactory(hsm, "EC", Kind.EC_PUBLIC, Kind.EC_PRIVATE));
-    Kind[] ed25519 = {Kind.ED25519_PUBLIC, Kind.ED25519_PRIVATE};
-    registry.add("KeyFactory", "Ed25519", hsm -> new PairKeyFactory(hsm, "Ed25519", ed25519[0], ed25519[1]));
-    registry.add("KeyPairGenerator", "Ed25519", hsm -> new PairGenerator(hsm, ed25519[0], ed25519[1]));
+    registry.add("KeyFactory", "ML-DSA", MldsaKeyFactory::new);
+    for (String name : ED25519) {
+      registry.add("KeyFactory", name, hsm -> new PairKeyFactory(hsm, "Ed25519", Kind.ED25519_PUBLIC, Kind.ED25519_PRIVATE));
+      registry.add("KeyPairGenerator", name, hsm -> new PairGenerator(hsm, Kind.ED25519_PUBLIC, Kind.ED25519_PRIVATE));
+    }
     registry.add("KeyPairGenerator", "RSA", hsm -> new PairGenerator(hsm, Kind.RSA_PUBLIC, Kind.RSA_PRIVATE));
     registry.add("KeyPairGenerator", "EC", hsm -> new PairGenerator(hsm, Kind.EC_PUBLIC, Kind.EC_PRIVATE));
     registry.add("KeyPairGenerator", "ML-DSA", hsm -> new PairGenerator(hsm, Kind.MLDSA_PUBLIC, Kind.MLDSA_PRIVATE));
@@ -76,7 +79,7 @@ public final class Algorithms {
     addSignature(registry, "NONEwithECDSA", Family.ECDSA, null);
     addSignature(registry, "RSASSA-PSS", Family.PSS, null);
     for (String name : List.of("ML-DSA", "ML-DSA-44", "ML-DSA-65", "ML-DSA-87")) addSignature(registry, name, Family.MLDSA, null);
-    addSignature(registry, "Ed25519", Family.ED25519, null);
+    for (String name : ED25519) addSignature(registry, name, Family.ED25519, null);
     addSignature(registry, "Ed25519ph", Family.ED25519_PH, null);
     addSignature(registry, "ML-DSA-EXTERNAL-MU", Family.MLDSA_EXTERNAL_MU, null);
     for (Hash hash : Hash.values()) {

@@ -2,6 +2,8 @@ package hsmlab.jce;
 
 import static hsmlab.client.Pkcs11.*;
 
+import com.amazonaws.cloudhsm.jce.provider.CloudHsmEdDSAPrivateKey;
+import com.amazonaws.cloudhsm.jce.provider.CloudHsmEdDSAPublicKey;
 import hsmlab.client.Hsm;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.interfaces.EdECPublicKey;
@@ -16,7 +18,7 @@ final class Ed25519Keys {
   private Ed25519Keys() {}
 
   /** The HSMs have the whole X.509 form in CKA_EC_POINT. */
-  static final class Public extends HsmKey implements EdECPublicKey {
+  static final class Public extends HsmKey implements CloudHsmEdDSAPublicKey {
     private static final long serialVersionUID = 1;
     private final byte[] encoded = attribute(CKA_EC_POINT);
     private final transient EdECPublicKey decoded = (EdECPublicKey) Software.publicKey("Ed25519", encoded);
@@ -46,14 +48,14 @@ final class Ed25519Keys {
     }
   }
 
-  static final class Private extends HsmKey implements EdECPrivateKey {
+  static final class Private extends HsmKey implements CloudHsmEdDSAPrivateKey {
     private static final long serialVersionUID = 1;
 
     Private(Hsm hsm, long handle) {
       super(hsm, handle, Kind.ED25519_PRIVATE, ALGORITHM);
     }
 
-    /** Always empty, because the key stays in the HSMs. */
+    /** Empty if the key cannot be extracted. */
     @Override
     public Optional<byte[]> getBytes() {
       return Optional.ofNullable(getEncoded()).flatMap(encoded -> ((EdECPrivateKey) Software.privateKey("Ed25519", encoded)).getBytes());

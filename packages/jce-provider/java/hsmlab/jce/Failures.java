@@ -20,6 +20,8 @@ final class Failures {
       "An attempt has been made to use a key for a cryptographic purpose that the key's attributes are not set to allow it to do.";
   /** Each message of the key availability check contains this text. */
   private static final String TOO_FEW_HSMS = "must be available on at least 2 HSMs";
+  /** The hint when a private key is to encrypt or wrap, or a public key to decrypt or unwrap. */
+  private static final String OTHER_HALF = "the other half of the pair";
 
   /** "HSM throttling" gives this text for Java, and the code for PKCS#11. */
   private static final String BUSY = "Unexpected error with the Provider: The HSM could not queue the request for processing.";
@@ -46,7 +48,8 @@ final class Failures {
     if (cause.code == Code.USER_NOT_LOGGED_IN) return unauthenticated(withReason(HOW_TO_LOG_IN, cause));
     if (cause.code == Code.PIN_INCORRECT) return unauthenticated(withReason("The user name or the password is wrong.", cause));
     if (cause.code == Code.PIN_LOCKED) return unauthenticated(withReason("The user is locked.", cause));
-    if (cause.code == Code.KEY_FUNCTION_NOT_PERMITTED) return new KeyUsageException(WRONG_USAGE + " " + message);
+    boolean isWrongHalf = message.contains(OTHER_HALF);
+    if (cause.code == Code.KEY_FUNCTION_NOT_PERMITTED || isWrongHalf) return new KeyUsageException(WRONG_USAGE + " " + message);
     if (cause.code == Code.FUNCTION_FAILED && message.contains(TOO_FEW_HSMS)) return new KeyUsageException(message);
     if (cause.code == Code.TEMPLATE_INCOMPLETE) return new AttributeException("Attributes being specified are incomplete: " + message);
     if (message.contains(BUSY_CODE)) return new InternalException(BUSY);

@@ -29,6 +29,8 @@ import javax.crypto.ShortBufferException;
 final class HsmCipher extends CipherSpi {
   /** AES key wrap adds half a block, plus at most half a block of padding. */
   private static final int WRAP_ROOM = 16;
+  /** From "Known issues for the JCE SDK". The HSMs take a little more. */
+  private static final int GCM_BYTES_MAX = 16_000;
 
   private final Hsm hsm;
   private final CipherScheme scheme;
@@ -150,6 +152,9 @@ final class HsmCipher extends CipherSpi {
     try {
       byte[] all = Arrays.copyOf(data.toByteArray(), data.size() + last.length);
       System.arraycopy(last, 0, all, data.size(), last.length);
+      if (scheme.mode() == CipherScheme.Mode.GCM && isSealing() && all.length > GCM_BYTES_MAX && hsm.refuses("long-gcm-message")) {
+        throw new IllegalBlockSizeException("CloudHSM's provider encrypts at most 16,000 bytes with AES-GCM. Encrypt the data in pieces.");
+      }
       byte[] result = blocks == null ? inHsm(parameters.iv(), all, false) : blocks.finish(last);
       isShort = result.length > room;
       return isShort ? null : result;
@@ -193,6 +198,9 @@ final class HsmCipher extends CipherSpi {
     if (!key.has(CKA_UNWRAP)) throw hsm.logged(new InvalidKeyException("The key may not unwrap. Make it with the attribute UNWRAP."));
     if (kind.objectClass != CKO_SECRET_KEY) {
       throw hsm.logged(new InvalidKeyException("This cipher unwraps secret keys only. Use AESWrap/ECB/PKCS5Padding."));
+    }
+    if (Arrays.equals(parameters.iv(), new byte[CipherScheme.AES_BLOCK]) && hsm.refuses("zero-iv-unwrap")) {
+      throw hsm.logged(new InvalidKeyException("hsm2m.medium does not unwrap with an IV of zeros. Wrap the key with a random IV."));
     }
     return Import.create(hsm, kind, template.set(CKA_VALUE, inHsm(parameters.iv(), wrapped, false)), algorithm);
   }

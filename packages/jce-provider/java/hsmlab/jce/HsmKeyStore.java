@@ -143,6 +143,9 @@ public final class HsmKeyStore extends KeyStoreSpi {
     if (engineIsKeyEntry(alias)) {
       throw hsm.logged(new KeyStoreException("The alias " + alias + " is that of a key. Give its chain to setKeyEntry."));
     }
+    if (file.trusted.containsKey(alias) && hsm.refuses("certificate-alias")) {
+      throw hsm.logged(new KeyStoreException("The alias " + alias + " is that of a certificate. Call deleteEntry first."));
+    }
     file.trusted.put(alias, certificate);
   }
 

@@ -2,12 +2,12 @@ package hsmlab.jce;
 
 import static hsmlab.client.Pkcs11.*;
 
+import com.amazonaws.cloudhsm.jce.provider.CloudHsmMldsaPrivateKey;
+import com.amazonaws.cloudhsm.jce.provider.CloudHsmMldsaPublicKey;
 import hsmlab.client.Hsm;
 import hsmlab.client.Template;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPrivateCrtKey;
@@ -74,7 +74,7 @@ final class Keys {
     }
   }
 
-  static final class MldsaPublic extends HsmKey implements PublicKey {
+  static final class MldsaPublic extends HsmKey implements CloudHsmMldsaPublicKey {
     private static final long serialVersionUID = 1;
     private final byte[] encoded = attribute(CKA_HSMLAB_PUBLIC_KEY_INFO);
 
@@ -93,7 +93,7 @@ final class Keys {
     }
   }
 
-  static final class MldsaPrivate extends HsmKey implements PrivateKey {
+  static final class MldsaPrivate extends HsmKey implements CloudHsmMldsaPrivateKey {
     private static final long serialVersionUID = 1;
 
     MldsaPrivate(Hsm hsm, long handle) {

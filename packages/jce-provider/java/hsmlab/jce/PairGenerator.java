@@ -21,6 +21,7 @@ import java.security.SecureRandom;
 import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
+import java.security.spec.NamedParameterSpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 
 /** KeyPairGenerator for RSA, EC, Ed25519 and ML-DSA. The HSMs generate the keys. */
@@ -89,9 +90,13 @@ final class PairGenerator extends KeyPairGeneratorSpi {
       setCurve(curve.getName());
     } else if (publicKind == Kind.EC_PUBLIC && given instanceof ECParameterSpec curve) {
       ofPublic.set(CKA_EC_PARAMS, Curves.encode(curve));
-    } else {
+    } else if (publicKind != Kind.ED25519_PUBLIC || !isEd25519(given)) {
       throw hsm.logged(new InvalidAlgorithmParameterException("The keys of the HSMs take a KeyPairAttributesMap"));
     }
+  }
+
+  private static boolean isEd25519(AlgorithmParameterSpec given) {
+    return given instanceof NamedParameterSpec named && named.getName().equalsIgnoreCase("Ed25519");
   }
 
   private void setAttributes(KeyAttributesMap publicKey, KeyAttributesMap privateKey) throws InvalidAlgorithmParameterException {
@@ -126,7 +131,9 @@ final class PairGenerator extends KeyPairGeneratorSpi {
       throw hsm.logged(new InvalidParameterException("Initialize the generator with a KeyPairAttributesMap that has MLDSA_ALGORITHM"));
     }
     long[] handles = Failures.guarded(hsm, session -> session.generateKeyPair(mechanism(), ofPublic, ofPrivate));
-    HsmKey publicKey = Keys.of(hsm, handles[0], publicKind, publicKind.type.name());
-    return new KeyPair((PublicKey) publicKey, (PrivateKey) Keys.of(hsm, handles[1], privateKind, publicKind.type.name()));
+    // The generator for EC also takes the curve Ed25519.
+    byte[] curve = publicKind == Kind.EC_PUBLIC ? ofPublic.get(CKA_EC_PARAMS) : null;
+    HsmKey publicKey = Keys.of(hsm, handles[0], publicKind.onCurve(curve), publicKind.type.name());
+    return new KeyPair((PublicKey) publicKey, (PrivateKey) Keys.of(hsm, handles[1], privateKind.onCurve(curve), publicKind.type.name()));
   }
 }
