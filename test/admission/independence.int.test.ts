@@ -46,7 +46,7 @@ const generateCases = (clusters: Clusters, listener: string, gone: string): Read
     const isStale = addresses !== undefined && !addresses.includes(address)
     if (isStale || (name === 'enforcing' && certificate !== 'valid')) return { settings, expected: [REFUSED] }
     const tokenKey = name === 'small' && !options.disable_key_availability_check ? 'CKR_FUNCTION_FAILED' : 'ok'
-    const relabel = options.enable_copy_object ? 'CKR_ACTION_PROHIBITED' : 'CKR_FUNCTION_NOT_SUPPORTED'
+    const relabel = options.enable_copy_object ? 'ok' : 'CKR_FUNCTION_NOT_SUPPORTED'
     return { settings, expected: [clusterId, tokenKey, 'ok', relabel] }
   })
 }

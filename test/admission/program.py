@@ -13,7 +13,7 @@ module.C_GetFunctionList(ctypes.byref(functions))
 # The list begins with its version, and then has C_Initialize.
 initialize = ctypes.CFUNCTYPE(ctypes.c_ulong, ctypes.c_void_p)(functions[1])
 library = p.PyKCS11Lib()
-NAMES = {**p.CKR, 0x1B: "CKR_ACTION_PROHIBITED"}
+NAMES = p.CKR
 session = key = None
 workers = []
 

@@ -139,10 +139,7 @@ export interface Application {
   /** Queries one HSM each time, without a cache, as C_GetAttributeValue does on CloudHSM. */
   readonly getKey: (handle: KeyHandle) => ClientResult<KeyView>
   readonly destroyKey: (handle: KeyHandle) => ClientResult<void>
-  /**
-   * Changes attributes or shares of a token key on all HSMs. A session key can only become a token key; other changes
-   * fail with CKR_ACTION_PROHIBITED.
-   */
+  /** Changes attributes or shares of a key on all HSMs that hold it. A session key can also become a token key. */
   readonly changeKey: (handle: KeyHandle, change: KeyChange) => ClientResult<void>
   /** Closes a PKCS#11 session and destroys its session keys. */
   readonly endTag: (tag: number) => Promise<void>

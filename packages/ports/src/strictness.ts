@@ -20,6 +20,7 @@ export const LENIENCIES = [
   'weak-ecdsa-hash',
   'bare-rsa-digest',
   'replicate-changed-key',
+  'share-limit',
   'user-downgrade',
   'user-attributes',
   'logged-in-password',

@@ -1,7 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyChange, KeyRecord } from '@hsmlab/domain/hsm'
 import type { KeyHandle } from '@hsmlab/domain'
-import { rejection } from '@hsmlab/pkcs11'
 import type { ReplyOf } from '@hsmlab/protocol'
 import { outcomeUnknownFailure, sessionKeyLostFailure } from '../failure.ts'
 import type { ClientResult } from '../api.ts'
@@ -15,9 +14,6 @@ import { addHolder } from './placements.ts'
 import { holdersNeeded, noteStampsOf, othersThan, replicate, spreadTo } from './replicate.ts'
 import { hasSession } from './hsm-sessions.ts'
 import { tooFewForKeys } from './withdraw-keys.ts'
-
-const SESSION_KEY = rejection('CKR_ACTION_PROHIBITED', 'Session keys cannot be changed.')
-const TOKEN: KeyChange = { token: true }
 
 /** Changes a key on one HSM. `record` is the key as another HSM has already changed it. */
 const changeOn = (
@@ -42,19 +38,24 @@ const changeOn = (
   )
 }
 
-/** Turns a session key into a token key on its HSM, and replicates it like a new key. */
-const keepKey = async (
+/** Changes a session key on its HSM. If it becomes a token key, it is replicated like a new key. */
+const changeSessionKey = async (
   application: ApplicationState,
   handle: KeyHandle,
+  change: KeyChange,
   { hsmSession, incarnation }: SessionKey,
 ): ClientResult<void> => {
   if (hsmSession.incarnation !== incarnation || !hasSession(hsmSession)) {
     application.sessionKeys.delete(handle)
     return E.left(sessionKeyLostFailure)
   }
+  if (!('token' in change)) {
+    const changed = await changeOn(application, hsmSession, handle, change, SESSION_KEY_TIMEOUT_MILLIS)
+    return E.isLeft(changed) ? E.left(changed.left.failure) : E.right(undefined)
+  }
   const tooFew = await tooFewForKeys(application, hsmSession)
   if (tooFew !== undefined) return E.left(tooFew)
-  const kept = await changeOn(application, hsmSession, handle, TOKEN, SESSION_KEY_TIMEOUT_MILLIS)
+  const kept = await changeOn(application, hsmSession, handle, change, SESSION_KEY_TIMEOUT_MILLIS)
   if (E.isLeft(kept)) {
     const { failure: why, fate } = kept.left
     return E.left(
@@ -82,12 +83,12 @@ export const changeKey = async (
 ): ClientResult<void> => {
   const { cluster } = application
   const deadline = cluster.now + CALL_MILLIS
-  const holders = await findTokenKey(application, handle, deadline)
+  // A look-up of a known session key would lose its tag.
+  const holders = application.sessionKeys.has(handle) ? E.right([]) : await findTokenKey(application, handle, deadline)
   const sessionKey = application.sessionKeys.get(handle)
-  const isToBeKept = 'token' in change
-  if (sessionKey !== undefined) return isToBeKept ? keepKey(application, handle, sessionKey) : E.left(SESSION_KEY)
+  if (sessionKey !== undefined) return changeSessionKey(application, handle, change, sessionKey)
   if (E.isLeft(holders)) return holders
-  if (isToBeKept) return E.right(undefined)
+  if ('token' in change) return E.right(undefined)
   const ask = (hsmSession: HsmSession) => changeOn(application, hsmSession, handle, change, OUTCOME_TIMEOUT_MILLIS)
   const first = await askFirstHolder(application, handle, holders.right, deadline, ask, 'The key may have been changed')
   if (E.isLeft(first)) return first

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { ClusterId } from '@hsmlab/domain'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { KeyView } from '@hsmlab/protocol'
@@ -20,6 +21,13 @@ type KeyMethod =
 /** The tag of all session keys of a connection. They are all created on one HSM, so one can wrap another. */
 const SESSION_TAG = 1
 
+/** "Share a key using CloudHSM CLI". The owner does not count. AWS publishes no message for this. */
+const SHARES_MAX = 7
+const TOO_MANY_SHARES = E.left({
+  code: 'CKR_FUNCTION_FAILED',
+  message: `A key can be shared with at most ${SHARES_MAX} crypto users.`,
+})
+
 const tagOf = ({ CKA_TOKEN }: KeyTemplate): number => (CKA_TOKEN === true ? 0 : SESSION_TAG)
 
 /** Adds the number of HSMs that have a new key. A token key counts as inconsistent if the HSMs cannot be queried. */
@@ -39,14 +47,23 @@ const oneKey =
 
 export const keyHandlers = (applications: Applications): Pick<LocalHandlers<ClientMethods>, KeyMethod> => {
   const ask = asking(applications)
+  const refusesShares = (users: ReadonlyArray<string>): boolean =>
+    new Set(users).size > SHARES_MAX && applications.strictness().refuses('share-limit')
+  /** Like `ask`, for a call that creates a key. */
+  const askSharing = async <A>(
+    clusterId: ClusterId | undefined,
+    sharedWith: ReadonlyArray<string>,
+    create: (application: Application) => ClientResult<A>,
+  ) => (refusesShares(sharedWith) ? TOO_MANY_SHARES : ask(clusterId, create))
   return {
     generateKey: ({ clusterId, template, mechanism, sharedWith, quorum }) =>
-      ask(
+      askSharing(
         clusterId,
+        sharedWith,
         oneKey(({ generateKey }) => generateKey(template, { mechanism, tag: tagOf(template), sharedWith, quorum })),
       ),
     generateKeyPair: ({ clusterId, publicTemplate, privateTemplate, mechanism, sharedWith, quorum }) =>
-      ask(clusterId, async (application) => {
+      askSharing(clusterId, sharedWith, async (application) => {
         const options = { mechanism, tag: tagOf(privateTemplate) || tagOf(publicTemplate), sharedWith, quorum }
         const made = await application.generateKeyPair(publicTemplate, privateTemplate, options)
         if (E.isLeft(made)) return made
@@ -68,15 +85,22 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
       return E.right({ total })
     },
     destroyKey: async ({ clusterId, handle }) => nothing(await ask(clusterId, ({ destroyKey }) => destroyKey(handle))),
-    changeKey: async ({ clusterId, handle, change }) =>
-      nothing(await ask(clusterId, ({ changeKey }) => changeKey(handle, change))),
+    changeKey: async ({ clusterId, handle, change }) => {
+      if ('share' in change && change.share.shared && applications.strictness().isChecked()) {
+        const key = await ask(clusterId, ({ getKey }) => getKey(handle))
+        if (E.isLeft(key)) return key
+        if (refusesShares([...key.right.sharedWith, change.share.username])) return TOO_MANY_SHARES
+      }
+      return nothing(await ask(clusterId, ({ changeKey }) => changeKey(handle, change)))
+    },
     wrapKey: async ({ clusterId, handle, wrappingHandle, mechanism }) => {
       const wrapped = await ask(clusterId, ({ wrapKey }) => wrapKey(wrappingHandle, mechanism, handle))
       return E.isLeft(wrapped) ? wrapped : E.right({ wrapped: toBase64(wrapped.right) })
     },
     unwrapKey: ({ clusterId, handle, mechanism, wrapped, template, sharedWith, quorum }) =>
-      ask(
+      askSharing(
         clusterId,
+        sharedWith,
         oneKey(({ unwrapKey }) =>
           unwrapKey(handle, mechanism, fromBase64(wrapped), template, { tag: tagOf(template), sharedWith, quorum }),
         ),

@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { createHash, type Hash } from 'node:crypto'
 import { pipeline } from 'node:stream/promises'
 import * as E from 'fp-ts/lib/Either.js'
@@ -16,6 +16,13 @@ const readBytes = (path: string): Attempt<Uint8Array> =>
 /** Writes a file that only its owner can read, because it contains a wrapped or public key. */
 export const writeBytes = (path: string, bytes: Uint8Array | string): Attempt<void> =>
   tryFile(`Cannot write ${path}`, () => writeFile(withHome(path), bytes, { mode: 0o600 }))
+
+/** False also for a path that cannot be read. Writing to that path then reports the cause. */
+export const isFolder = (path: string): Promise<boolean> =>
+  stat(withHome(path)).then(
+    (found) => found.isDirectory(),
+    () => false,
+  )
 
 /** Creates a folder for key files if it does not exist. */
 export const makeFolder = (path: string): Attempt<void> =>

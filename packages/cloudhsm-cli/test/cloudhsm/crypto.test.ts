@@ -162,7 +162,7 @@ test('FIPS mode allows signing with SHA-1 but rejects Ed25519 key generation', a
   t.is((await bench.cli(pair('ec --curve ed25519'))).code, 1)
 })
 
-test('strict mode refuses ECDSA with a hash that is weaker than the curve, but only in FIPS mode', async (t) => {
+test('in strict mode, only FIPS clusters refuse ECDSA with a hash that is weaker than the curve', async (t) => {
   const line = 'crypto sign ecdsa --key-filter attr.label=prv --data AAAA --hash-function'
   const [fips, other] = [await workbench(t, 'FIPS', STRICT), await workbench(t, 'NON_FIPS', STRICT)]
   for (const { done } of [fips, other]) await done(pair('ec --curve secp384r1'))

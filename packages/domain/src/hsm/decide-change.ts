@@ -5,6 +5,7 @@ import { mayTrust, mayUse, NO_OBJECT, TRUST_IS_FOR_ADMINS } from '../key/access.
 import type { MutableAttributes } from '../key/attributes.ts'
 import { changeRefusal } from '../key/change-rules.ts'
 import type { KeyRecord } from '../key/key-record.ts'
+import type { AttributedKey } from '../key/wrap-rules.ts'
 import { changeAttributes, changeShare } from '../sync/change.ts'
 import type { Hmac } from '../sync/entry.ts'
 import type { Lineage } from '../sync/lineage.ts'
@@ -21,7 +22,7 @@ type RecordChange =
   | Readonly<{ attributes: Partial<MutableAttributes> }>
   | Readonly<{ share: Readonly<{ username: Username; shared: boolean }> }>
 
-/** `token` converts a session key into a token key. Session keys allow no other change. */
+/** `token` converts a session key into a token key. */
 export type KeyChange = RecordChange | Readonly<{ token: true }>
 
 type Command<Change> = Readonly<{ caller: Caller; commandId: CommandId; handle: KeyHandle; change: Change }>
@@ -29,7 +30,7 @@ export type ChangeCommand = Command<RecordChange>
 
 const attributesRefusal = (
   state: HsmState,
-  record: KeyRecord,
+  record: AttributedKey,
   { user }: Caller,
   attributes: Partial<MutableAttributes>,
 ): Rejection | undefined => {
@@ -46,7 +47,7 @@ const attributesRefusal = (
   return changeRefusal(record, attributes)
 }
 
-const shareRefusal = (state: HsmState, record: KeyRecord, { user }: Caller, username: Username) => {
+const shareRefusal = (state: HsmState, record: AttributedKey, { user }: Caller, username: Username) => {
   const access = mayUse(record, user, 'modify')
   if (access !== undefined) return access
   const isCryptoUser = state.users.get(username)?.role === 'crypto-user'
@@ -54,6 +55,17 @@ const shareRefusal = (state: HsmState, record: KeyRecord, { user }: Caller, user
   const cause = isCryptoUser ? `${username} owns the key.` : `This HSM has no crypto user ${username}.`
   return rejection('CKR_ATTRIBUTE_VALUE_INVALID', cause, 'A key is shared with other crypto users.')
 }
+
+/** Why the caller may not make this change to a token key or session key, or `undefined` if it is allowed. */
+export const keyChangeRefusal = (
+  state: HsmState,
+  key: AttributedKey,
+  caller: Caller,
+  change: RecordChange,
+): Rejection | undefined =>
+  'attributes' in change
+    ? attributesRefusal(state, key, caller, change.attributes)
+    : shareRefusal(state, key, caller, change.share.username)
 
 /** The reply to a retried change, which is the current key. `undefined` if the command is not a retry. */
 const repeatedChange = (
@@ -78,10 +90,7 @@ export const decideChangeKey = (
   if (before !== undefined) return before
   const record = state.keys.get(handle)
   if (record === undefined) return { events: [], reply: E.left(NO_OBJECT) }
-  const refusal =
-    'attributes' in change
-      ? attributesRefusal(state, record, caller, change.attributes)
-      : shareRefusal(state, record, caller, change.share.username)
+  const refusal = keyChangeRefusal(state, record, caller, change)
   if (refusal !== undefined) return { events: [], reply: E.left(refusal) }
   const cleared = managementClearance(record, caller)
   if (E.isLeft(cleared)) return { events: [], reply: cleared }

@@ -55,7 +55,13 @@ export { withValue } from '../key/with-value.ts'
 export { type AttributedKey, revealRefusal, sensitiveRefusal, wrapRefusal } from '../key/wrap-rules.ts'
 export { keyName } from '../key/key-name.ts'
 export { LEAVE_OUT } from '../key/template-rules.ts'
-export { decideBroughtChange, decideChangeKey, decideKeepKey, type KeyChange } from './decide-change.ts'
+export {
+  decideBroughtChange,
+  decideChangeKey,
+  decideKeepKey,
+  keyChangeRefusal,
+  type KeyChange,
+} from './decide-change.ts'
 export { latestStamp, tombstoneOf } from '../sync/change.ts'
 export {
   type Bucket,

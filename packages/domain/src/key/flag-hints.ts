@@ -30,7 +30,7 @@ export const setAttributeCommand = (handle: number | undefined, name: string, va
 
 /** Why no command can change this key, or `undefined` if one can. */
 export const whyUnchangeable = ({ CKA_TOKEN, CKA_MODIFIABLE }: ObjectAttributes): string | undefined => {
-  if (CKA_TOKEN === false) return 'A session key cannot be changed.'
+  if (CKA_TOKEN === false) return 'A session key cannot be changed by other programs.'
   return CKA_MODIFIABLE === false ? 'A key with CKA_MODIFIABLE false cannot be changed.' : undefined
 }
 

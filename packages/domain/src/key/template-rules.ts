@@ -133,11 +133,9 @@ const weakening = (template: KeyTemplate, { keyClass }: KeyKind): Rejection | un
   if (template.CKA_TRUSTED === true) {
     return TRUST_IS_FOR_ADMINS
   }
-  if (keyClass !== 'CKO_PUBLIC_KEY') return undefined
-  const secrecy = (['CKA_SENSITIVE', 'CKA_WRAP_WITH_TRUSTED'] as const).find((name) => template[name] === true)
-  return secrecy === undefined
-    ? undefined
-    : rejection('CKR_TEMPLATE_INCONSISTENT', `${secrecy} does not fit a public key`, LEAVE_OUT)
+  return keyClass === 'CKO_PUBLIC_KEY' && template.CKA_SENSITIVE === true
+    ? rejection('CKR_TEMPLATE_INCONSISTENT', 'CKA_SENSITIVE does not fit a public key', LEAVE_OUT)
+    : undefined
 }
 
 const LENGTHS_MAX = [

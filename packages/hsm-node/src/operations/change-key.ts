@@ -5,21 +5,53 @@ import {
   decideChangeKey,
   decideKeepKey,
   type HsmDecision,
+  type KeyChange,
+  keyChangeRefusal,
   type KeyRecord,
 } from '@hsmlab/domain/hsm'
 import type { Stamp } from '@hsmlab/domain'
-import { refuse, type Rejection } from '@hsmlab/pkcs11'
+import { invariant } from '@hsmlab/event-sourcing'
+import type { Rejection } from '@hsmlab/pkcs11'
 import type { RequestOf } from '@hsmlab/protocol'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { wipe } from '../keys/key-material.ts'
 import type { MaskingKey } from '../keys/masking-key.ts'
 import { approvedCaller, commitApproved } from './quorum-tokens.ts'
 import type { Handler } from './handler.ts'
+import { keyApprovals, spendAll } from './key-approvals.ts'
 import { NO_MASKING_KEY, NOT_LOGGED_IN } from './reply.ts'
-import { removeKey, type Session } from '../channel/session-table.ts'
+import { callerOf, removeKey, type Session, type SessionKey } from '../channel/session-table.ts'
 import { stampNow } from '../keys/stamp-now.ts'
 
-const SESSION_KEY = refuse('CKR_ACTION_PROHIBITED', 'Session keys cannot be changed.')
+/** Changes a session key in memory. The reply has the key in masked form, like that for a token key, but no HSM accepts it. */
+const changeSessionKey = (
+  core: HsmCore,
+  session: Session,
+  masking: MaskingKey,
+  key: SessionKey,
+  change: Exclude<KeyChange, { token: true }>,
+): E.Either<Rejection, Readonly<{ record: KeyRecord }>> => {
+  const refusal = keyChangeRefusal(core.log.state, key, callerOf(session), change)
+  if (refusal !== undefined) return E.left(refusal)
+  const uses = keyApprovals(core, session, 'key-management', [key.handle])
+  if (E.isLeft(uses)) return uses
+  const stamp = stampNow(core)
+  if (E.isLeft(stamp)) return stamp
+  const changed =
+    'attributes' in change
+      ? { ...key, mutable: { ...key.mutable, ...change.attributes } }
+      : {
+          ...key,
+          shares: { ...key.shares, [change.share.username]: { shared: change.share.shared, stamp: stamp.right } },
+        }
+  const material = decodeKeyMaterial(key.value)
+  invariant(material !== undefined, 'a session key has a value')
+  const record = masking.mask({ ...changed, material })
+  wipe(material)
+  session.keys.set(key.handle, changed)
+  spendAll(session, uses.right)
+  return E.right({ record })
+}
 
 /** Turns a session key into a token key with the same handle. The key leaves the session when the log has the event. */
 const keepKey = (
@@ -39,7 +71,7 @@ const keepKey = (
   return commitApproved(core, session, decideKeepKey(core.log.state, command, record), () => removeKey(session, key))
 }
 
-/** Attributes and shares of a token key ("key set-attribute", "key share", CloudHSM CLI). */
+/** Attributes and shares of a key ("key set-attribute", "key share", CloudHSM CLI). */
 export const changeKey: Handler<'changeKey'> = async (core, session, request) => {
   if (session.user === undefined) return NOT_LOGGED_IN
   const { commandId, handle, change, record, seen } = request
@@ -49,7 +81,8 @@ export const changeKey: Handler<'changeKey'> = async (core, session, request) =>
     const kept = await keepKey(core, session, masking, request)
     return E.isLeft(kept) ? kept : E.right({ record: kept.right })
   }
-  if (session.keys.has(handle)) return SESSION_KEY
+  const sessionKey = session.keys.get(handle)
+  if (sessionKey !== undefined) return changeSessionKey(core, session, masking, sessionKey, change)
   const { state } = core.log
   const command = { caller: approvedCaller(core, session), commandId, handle, change }
   const decided = (): E.Either<Rejection, HsmDecision<KeyRecord>> => {

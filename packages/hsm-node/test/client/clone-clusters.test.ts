@@ -55,7 +55,7 @@ test('a key that was deleted in the clone can be replicated again, as can later 
   await destination.close()
 })
 
-test('a key is not replicated over a version that has changed in the clone, or over another key', async (t) => {
+test('in strict mode, every other version blocks a replication, and otherwise only a conflicting one', async (t) => {
   const [source, destination] = await clones()
   const [here, there] = [await source.loggedIn(), await destination.loggedIn()]
   const strictly = destination.client.openApplication('strict', { keyAvailabilityCheck: true, strictness: STRICT })

@@ -197,6 +197,20 @@ test('a session key that becomes a token key keeps its handle, and is on all HSM
   await cluster.close()
 })
 
+test('the attributes of a session key change by the rules for token keys', async (t) => {
+  const cluster = await realCluster()
+  const { settled } = cluster
+  const application = await cluster.loggedIn()
+  const { handle } = await makeAes(cluster, application, { CKA_ENCRYPT: false }, 3)
+  const set = (attributes: Readonly<Record<string, boolean>>) => settled(application.changeKey(handle, { attributes }))
+  right(await set({ CKA_ENCRYPT: true, CKA_EXTRACTABLE: false }))
+  t.true(E.isRight(await settled(application.encrypt(handle, ECB, BLOCK))))
+  t.like(await set({ CKA_EXTRACTABLE: true }), { left: { _tag: 'CKR_ATTRIBUTE_READ_ONLY' } })
+  await settled(application.endTag(3))
+  t.true(E.isLeft(await settled(application.getKey(handle))))
+  await cluster.close()
+})
+
 test('Ed25519, ML-DSA and 3DES keys are generated and work on all HSMs', async (t) => {
   const cluster = await realCluster()
   const { settled } = cluster

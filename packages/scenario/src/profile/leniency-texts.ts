@@ -78,6 +78,10 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'A cloudhsm-cli command for rsa-pkcs got a bare hash as its digest.',
     'CloudHSM CLI needs a DER DigestInfo (RFC 8017, section 9.2). Put its prefix before the hash.',
   ],
+  'share-limit': [
+    'A key was shared with more than seven crypto users.',
+    'CloudHSM allows seven beside the owner. Let several programs use the same crypto user.',
+  ],
   'replicate-changed-key': [
     'A key was replicated over an outdated version of itself.',
     'On AWS, the replication fails. Delete the key in the destination cluster first.',

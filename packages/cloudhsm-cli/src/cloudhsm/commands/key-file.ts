@@ -5,7 +5,7 @@ import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { textOf } from '../../syntax/given.ts'
-import { makeFolder, writeBytes } from '../files.ts'
+import { isFolder, makeFolder, writeBytes } from '../files.ts'
 import { templateOf } from '../key/new-key.ts'
 import { PUBLIC_KEY_KINDS, publicKeyOf } from '../key/public-key.ts'
 import { pemText } from '../key/pem-text.ts'
@@ -17,6 +17,8 @@ import { findKeys, selectKey } from './select-key.ts'
 
 /** The encoding for the Windows key storage provider. */
 const KSP = 'ksp-key-reference'
+
+const GENERATED = { message: 'Successfully generated key file' }
 
 const importPem = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
   const kind = textOf(given, 'key-type-class') === 'rsa-public' ? 'rsa-public' : 'ec-public'
@@ -79,7 +81,7 @@ const writeAllKeys = async (context: CommandContext, folder: string): Promise<Co
     const written = await writeKey(context, KSP, key, join(folder, keyReference(key.key.handle)))
     if (E.isLeft(written)) return written
   }
-  return E.right({ message: `Successfully generated ${keys.length} key files` })
+  return E.right(GENERATED)
 }
 
 const generateFile = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
@@ -89,8 +91,10 @@ const generateFile = async (context: CommandContext, given: CliArguments): Promi
   }
   const key = await selectKey(context, given)
   if (E.isLeft(key)) return key
-  const written = await writeKey(context, encoding, key.right, path)
-  return E.isLeft(written) ? written : E.right({ message: 'Successfully generated key file' })
+  const isInFolder = encoding === KSP && (await isFolder(path))
+  const file = isInFolder ? join(path, keyReference(key.right.key.handle)) : path
+  const written = await writeKey(context, encoding, key.right, file)
+  return E.isLeft(written) ? written : E.right(GENERATED)
 }
 
 export const keyFileCommands: ReadonlyArray<CliCommand> = [

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
-import { toBase64 } from '@hsmlab/event-sourcing'
 import { CKM } from '@hsmlab/pkcs11'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { countOf, textOf } from '../../syntax/given.ts'
+import { numberBytes } from '../key/hex.ts'
 import { CURVES, ML_DSA_ALGORITHMS } from '../key/names.ts'
 import { SECRET, SIGNING_SECRET, templateOf, usersOf } from '../key/new-key.ts'
 import { keyView } from '../key/view.ts'
@@ -49,11 +49,19 @@ const generatePair = async (
   if (E.isLeft(publicTemplate)) return publicTemplate
   const privateTemplate = templateOf(given, { label: 'private-label', attributes: 'private-attributes' }, SECRET)
   if (E.isLeft(privateTemplate)) return privateTemplate
+  // An attribute may repeat an option such as --curve. The HSM takes these values only from the public key's template.
+  const repeated = Object.keys(numbers) as ReadonlyArray<keyof KeyTemplate>
+  const templates = [publicTemplate.right, privateTemplate.right]
+  if (repeated.some((name) => templates.some((template) => (template[name] ?? numbers[name]) !== numbers[name]))) {
+    return E.left('A key attribute contradicts the option of the same name')
+  }
+  const privateOnly = { ...privateTemplate.right }
+  for (const name of repeated) delete privateOnly[name]
   const users = usersOf(given, 'private-key')
   if (E.isLeft(users)) return users
   const made = await ask(context, 'generateKeyPair', {
     publicTemplate: publicTemplate.right,
-    privateTemplate: privateTemplate.right,
+    privateTemplate: privateOnly,
     mechanism,
     ...users.right,
   })
@@ -75,20 +83,17 @@ const generateMlDsa = async (context: CommandContext, given: CliArguments): Prom
   return generatePair(context, given, CKM.CKM_CLOUDHSM_ML_DSA_KEY_PAIR_GEN, numbers)
 }
 
-/** Big-endian, without leading zeros. */
-const exponentBytes = (exponent: number): Uint8Array => {
-  const hex = exponent.toString(16)
-  return Buffer.from(hex.padStart(hex.length + (hex.length % 2), '0'), 'hex')
-}
-
 const generateRsa = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
   const bits = countOf(given, 'modulus-size-bits', 2048, 4096)
   if (E.isLeft(bits)) return bits
-  const exponent = countOf(given, 'public-exponent', 65_537, Number.MAX_SAFE_INTEGER)
-  if (E.isLeft(exponent)) return exponent
+  const exponent = textOf(given, 'public-exponent') ?? ''
+  const CKA_PUBLIC_EXPONENT = numberBytes(exponent)
+  if (CKA_PUBLIC_EXPONENT === undefined || BigInt(exponent) < 65_537n) {
+    return E.left('Invalid value for --public-exponent: an odd number, at least 65537')
+  }
   return generatePair(context, given, CKM.CKM_RSA_X9_31_KEY_PAIR_GEN, {
     ...(bits.right === undefined ? {} : { CKA_MODULUS_BITS: bits.right }),
-    CKA_PUBLIC_EXPONENT: toBase64(exponentBytes(exponent.right ?? 65_537)),
+    CKA_PUBLIC_EXPONENT,
   })
 }
 

@@ -61,9 +61,9 @@ export const keyWrapCommands: ReadonlyArray<CliCommand> = WRAP_METHODS.map((meth
     { ...filter('payload-filter', 'The key to wrap'), required: true },
     { ...filter('wrapping-filter', 'The key to wrap it with'), required: true },
     PATH,
-    ...method.options,
     WRAPPING_APPROVAL,
     PAYLOAD_APPROVAL,
+    ...method.options,
   ],
   run: wrap(method),
 }))

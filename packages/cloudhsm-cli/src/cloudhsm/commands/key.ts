@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyChange } from '@hsmlab/domain/hsm'
 import { KeyChangeCodec } from '@hsmlab/protocol'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
-import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
+import type { CliArguments } from '../../syntax/syntax.ts'
 import { countOf, textOf, textsOf } from '../../syntax/given.ts'
 import { attributeOf, SETTABLE_ATTRIBUTES } from '../key/attributes.ts'
 import { filterOf } from '../key/filter.ts'
@@ -70,20 +70,16 @@ const attributeChange = (given: CliArguments): E.Either<string, KeyChange> => {
 
 const shareChange = (given: CliArguments, shared: boolean): E.Either<string, KeyChange> => {
   const user = userArguments(given)
-  return E.isLeft(user) ? user : E.right({ share: { username: user.right.username, shared } })
-}
-
-const CRYPTO_USER: CliOption = {
-  ...ROLE,
-  choices: ['crypto-user'],
-  meanings: { 'crypto-user': 'Creates and uses keys' },
+  if (E.isLeft(user)) return user
+  if (user.right.role === 'admin') return E.left('Keys can be shared only with crypto users')
+  return E.right({ share: { username: user.right.username, shared } })
 }
 
 const shareCommand = (verb: 'share' | 'unshare'): CliCommand => ({
   path: ['key', verb],
   summary: verb === 'share' ? 'Share a key with another crypto user' : 'Stop sharing a key with a crypto user',
   needsLogin: true,
-  options: [CLUSTER_ID, FILTER, USERNAME, CRYPTO_USER, APPROVAL],
+  options: [CLUSTER_ID, FILTER, USERNAME, ROLE, APPROVAL],
   run: (context, given) => change(context, given, shareChange(given, verb === 'share'), `Key ${verb}d successfully`),
 })
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { hexBytes } from './hex.ts'
+import { hexBytes, numberBytes } from './hex.ts'
 import { CLASS_NAMES, CURVES, KEY_TYPE_NAMES, keyFor, ML_DSA_ALGORITHMS } from './names.ts'
 
 /** The boolean attributes by their names in CloudHSM CLI ("Key attributes for CloudHSM CLI"). */
@@ -47,6 +47,10 @@ export const CREATION_ATTRIBUTES: ReadonlyArray<string> = [
   'sensitive',
   'extractable',
   'wrap-with-trusted',
+  'curve',
+  'modulus-size-bits',
+  'public-exponent',
+  'mldsa-algorithm',
 ]
 
 /** The attributes that `key set-attribute` accepts on hsm2m.medium ("Key attributes for CloudHSM CLI"). */
@@ -90,7 +94,7 @@ const READERS: Readonly<Record<string, (text: string) => KeyTemplate | undefined
   'key-length-bytes': (text) => only('CKA_VALUE_LEN', whole(text)),
   'modulus-size-bits': (text) => only('CKA_MODULUS_BITS', whole(text)),
   modulus: (text) => only('CKA_MODULUS', hexBytes(text)),
-  'public-exponent': (text) => only('CKA_PUBLIC_EXPONENT', hexBytes(text)),
+  'public-exponent': (text) => only('CKA_PUBLIC_EXPONENT', hexBytes(text) ?? numberBytes(text)),
   'ec-point': (text) => only('CKA_EC_POINT', hexBytes(text)),
   curve: (text) => only('CKA_EC_PARAMS', valueIn(CURVES, text)),
   'mldsa-algorithm': (text) => only('CKA_CLOUDHSM_PARAMETER_SET', valueIn(ML_DSA_ALGORITHMS, text)),

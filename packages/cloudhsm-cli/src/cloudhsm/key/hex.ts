@@ -11,3 +11,10 @@ export const hexBytes = (text: string): Base64 | undefined =>
   /^0x(?:[0-9a-f]{2}(?:[: ]?[0-9a-f]{2})*)?$/i.test(text.trim())
     ? toBase64(Buffer.from(text.trim().slice(2).replaceAll(/[: ]/g, ''), 'hex'))
     : undefined
+
+/** Reads a decimal number of any size as big-endian bytes without leading zeros. `undefined`: the text is not a decimal number. */
+export const numberBytes = (text: string): Base64 | undefined => {
+  if (!/^\d+$/.test(text)) return undefined
+  const hex = BigInt(text).toString(16)
+  return hexBytes(`0x${hex.length % 2 === 0 ? '' : '0'}${hex}`)
+}
