@@ -120,7 +120,7 @@ export const OPEN_WORK = {
 } as const satisfies Readonly<Record<string, OpenWork>>
 
 /** Needs PostgreSQL. Its key is in the HSMs, so faults hold up its start. */
-export const createDatabase = async (scene: Scene, name: string): Promise<void> => {
+const createDatabase = async (scene: Scene, name: string): Promise<void> => {
   const [port] = await freePorts(1)
   const created = await callRds(scene, 'CreateDBInstance', {
     DBInstanceIdentifier: name,
