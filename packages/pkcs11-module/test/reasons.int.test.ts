@@ -70,7 +70,7 @@ test('calls that the module rejects are logged and reported to hsmlab, even befo
   t.is(await program.code('initialize'), 'CKR_CRYPTOKI_ALREADY_INITIALIZED')
   t.deepEqual(log.lines(), [
     'C_GetSlotList: CKR_CRYPTOKI_NOT_INITIALIZED: C_Initialize was not called, or has failed, or C_Finalize was called since',
-    'C_GenerateRandom: CKR_SESSION_HANDLE_INVALID: This process has no session 7: it was closed, or never opened. A child process opens its own sessions',
+    'C_GenerateRandom: CKR_SESSION_HANDLE_INVALID: This process has no session 7: it was closed, or never opened, or hsmlab was reset. A child process opens its own sessions',
   ])
   t.deepEqual(house.refusals, log.lines())
   await house.stop()

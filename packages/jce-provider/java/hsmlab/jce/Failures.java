@@ -23,9 +23,9 @@ final class Failures {
   /** The hint when a private key is to encrypt or wrap, or a public key to decrypt or unwrap. */
   private static final String OTHER_HALF = "the other half of the pair";
 
-  /** "HSM throttling" gives this text for Java, and the code for PKCS#11. */
+  /** "HSM throttling" gives one text for Java, and another for PKCS#11. */
   private static final String BUSY = "Unexpected error with the Provider: The HSM could not queue the request for processing.";
-  private static final String BUSY_CODE = "Internal error code: 0x000000BB";
+  private static final String BUSY_IN_PKCS11 = "This operation is already in progress.";
 
   private Failures() {}
 
@@ -52,7 +52,7 @@ final class Failures {
     if (cause.code == Code.KEY_FUNCTION_NOT_PERMITTED || isWrongHalf) return new KeyUsageException(WRONG_USAGE + " " + message);
     if (cause.code == Code.FUNCTION_FAILED && message.contains(TOO_FEW_HSMS)) return new KeyUsageException(message);
     if (cause.code == Code.TEMPLATE_INCOMPLETE) return new AttributeException("Attributes being specified are incomplete: " + message);
-    if (message.contains(BUSY_CODE)) return new InternalException(BUSY);
+    if (message.contains(BUSY_IN_PKCS11)) return new InternalException(BUSY);
     boolean isLost = cause.code == Code.DEVICE_ERROR || cause.code == Code.SESSION_HANDLE_INVALID;
     return isLost ? new ProviderException(message) : new InternalException(message);
   }
