@@ -3,10 +3,10 @@ import { awsModels } from '@hsmlab/product'
 import { makeHome, up } from '../support/instance.ts'
 import { sendGenerated } from './generated/send-generated.ts'
 
-test('every request generated from the API models gets a complete response, and never an internal error', async (t) => {
+test('valid calls get complete responses, and no request generated from the API models gets an internal error', async (t) => {
   const home = await makeHome(t)
   const instance = await up(t, home)
-  const { failures, missing, succeeded } = await sendGenerated(instance.ready.endpoint, 1, 8)
+  const { failures, missing, succeeded } = await sendGenerated(instance.ready.endpoint, 1, 8, 'first valid calls')
   t.deepEqual(failures, [])
   t.deepEqual([...missing], [])
   t.deepEqual(

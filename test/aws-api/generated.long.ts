@@ -18,7 +18,7 @@ const DATABASES = {
 test('many requests generated from a random seed, also for databases, get complete responses and no internal error', async (t) => {
   const instance = await startInstance(t, { permanent: true })
   const seed = Date.now()
-  const { failures, missing } = await sendGenerated(instance.ready.endpoint, seed, 100, DATABASES)
+  const { failures, missing } = await sendGenerated(instance.ready.endpoint, seed, 100, 'all', DATABASES)
   t.deepEqual([...failures, ...missing], [], `seed ${seed}`)
   await instance.stop()
 })

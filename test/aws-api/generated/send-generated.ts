@@ -21,11 +21,15 @@ export type Sent = Readonly<{
   missing: ReadonlySet<string>
 }>
 
-/** Sends `rounds` requests for each operation of each service, generated from `seed`. `hints` adds valid values for members. */
+/**
+ * Sends `rounds` requests for each operation of each service, generated from `seed`. `hints` adds valid values for members. `checked`: the
+ * responses whose members are checked. Only the first valid calls are the same in every run, because later requests use random ids.
+ */
 export const sendGenerated = async (
   endpoint: string,
   seed: number,
   rounds: number,
+  checked: 'all' | 'first valid calls',
   hints?: Parameters<typeof inputs>[1],
 ): Promise<Sent> => {
   const drawn = inputs(seed, hints)
@@ -36,6 +40,7 @@ export const sendGenerated = async (
   const failures: string[] = []
   const missing = new Set<string>()
   const valid = new Map<string, Members>()
+  let isChecking = true
 
   /** Returns whether the call succeeded. */
   const send = async ({ model, name, always }: Operation, input: Members): Promise<boolean> => {
@@ -48,7 +53,7 @@ export const sendGenerated = async (
     const called = `${model.serviceId} ${name}`
     if (status === 500) failures.push(`${called} ${JSON.stringify(input).slice(0, 600)}: ${body.slice(0, 300)}`)
     if (status >= 300) return false
-    for (const { shape, members } of structuresOf(model, name, answer)) {
+    for (const { shape, members } of isChecking ? structuresOf(model, name, answer) : []) {
       const expected = [...(shapeOf(model, shape).required ?? []), ...namesIn(always, shape)]
       for (const member of expected) if (!members.includes(member)) missing.add(`${called} ${shape}.${member}`)
     }
@@ -64,6 +69,7 @@ export const sendGenerated = async (
       // In later rounds, random requests may have created resources that conflict with the valid calls.
       if (!hasSucceeded && round === 0) failures.push(`the valid call ${service} ${name} was refused`)
     }
+    isChecking = checked === 'all'
     for (const operation of drawn.shuffled(operations)) {
       const { model, name } = operation
       await send(operation, drawn.next(model, name, valid.get(`${model.serviceId} ${name}`)))

@@ -39,6 +39,7 @@ noEffect:
     PutMetricFilterRequest: applyOnTransformedLogs
 alwaysReturned:
   GetLogEventsResponse: events nextForwardToken nextBackwardToken
-  LogGroup: logGroupName creationTime metricFilterCount arn storedBytes
+  # With logGroupNamePattern, a group has only these members.
+  LogGroup: logGroupName creationTime arn
   LogStream: logStreamName creationTime arn storedBytes
   OutputLogEvent: timestamp message ingestionTime
