@@ -25,7 +25,7 @@ export const CLOUDWATCH: CloudWatchDefinition = {
   canonical: ({ alarms, changes }) =>
     canonicalText({
       alarms: alarms.valuesArray(),
-      changes: changes.valuesArray().map(({ details: _, ...change }) => change),
+      changes: changes.valuesArray().map(({ details: _details, ...change }) => change),
     }),
   summary: ({ alarms }) => ({
     alarms: alarms.valuesArray().map(({ arn, settings, state }) => ({ arn, name: settings.AlarmName, state })),

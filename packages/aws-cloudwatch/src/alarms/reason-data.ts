@@ -1,3 +1,4 @@
+import { isoTime } from '@hsmlab/aws-front'
 import { samplesFor } from '../math/queries.ts'
 import type { History } from '../metrics/history.ts'
 import { periodOf, watchedOf } from './rule.ts'
@@ -7,7 +8,7 @@ import type { Alarm } from './state.ts'
 const POINTS_MAX = 30
 
 /** A time in the JSON documents of an alarm: `2026-01-17T17:02:00.000+0000`. */
-export const dateText = (micros: number): string => new Date(micros / 1000).toISOString().replace('Z', '+0000')
+export const dateText = (micros: number): string => isoTime(micros).replace('Z', '+0000')
 
 /**
  * The StateReasonData of an evaluation at `to`, in seconds. `points` are the evaluated periods and their values, oldest first. AWS lists

@@ -151,14 +151,12 @@ export const creationCalls = (connection: Connection): CreationCalls => {
     const prepared = prepare(session, mechanism, 'generate-pair', given)
     if (E.isLeft(prepared)) return prepared
     const { templates, options } = prepared.right
-    return session.token.application
-      .generateKeyPair(templates[0] ?? {}, templates[1] ?? {}, options)
-      .then(
-        E.map(({ publicKey, privateKey }) => ({
-          publicKey: newHandle(session, publicKey),
-          privateKey: newHandle(session, privateKey),
-        })),
-      )
+    return session.token.application.generateKeyPair(templates[0] ?? {}, templates[1] ?? {}, options).then(
+      E.map(({ publicKey, privateKey }) => ({
+        publicKey: newHandle(session, publicKey),
+        privateKey: newHandle(session, privateKey),
+      })),
+    )
   }
 
   return {

@@ -68,8 +68,15 @@ export const lendInParallel = ({ host, options, openHost, watch }: Run): Lend =>
     const loan = await startLoan(openHost(), furtherOptions(options, own, state.right))
     if (E.isLeft(loan)) return loan
     const collect = await watch(loan.right.dataDirectory)
-    if (E.isRight(collect)) return E.right({ ...loan.right, end: () => collect.right().finally(loan.right.end) })
-    await loan.right.end()
+    const end = async (): Promise<void> => {
+      try {
+        if (E.isRight(collect)) await collect.right()
+      } finally {
+        await loan.right.end()
+      }
+    }
+    if (E.isRight(collect)) return E.right({ ...loan.right, end })
+    await end()
     return collect
   }
 
