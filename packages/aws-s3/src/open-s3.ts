@@ -11,6 +11,7 @@ import { dataKeys } from './encryption/data-keys.ts'
 import { lifecycleTasks } from './lifecycle/lifecycle-work.ts'
 import { MODEL } from './model.ts'
 import { dropFailed } from './objects/failed-files.ts'
+import { readAsOwner } from './objects/read-as-owner.ts'
 import type { S3 } from './s3.ts'
 import { s3Service } from './service.ts'
 import { namedFiles } from './state/state.ts'
@@ -21,6 +22,8 @@ export type RunningS3 = RunningService &
   Readonly<{
     /** Creates a bucket from a fixtures file. */
     makeBucket: (bucket: GivenBucket) => Promise<Outcome<void>>
+    /** Reads an object for the operator. */
+    readObject: (bucket: string, key: string) => Promise<Outcome<AsyncIterable<Uint8Array>>>
   }>
 
 export const models: ReadonlyArray<ServiceModel> = [MODEL, CONTROL_MODEL]
@@ -41,6 +44,7 @@ export const open = async (env: S3Env, log: S3['log']): Opening<RunningS3> => {
     services: [s3Service(s3), controlService(s3)],
     due: lifecycleTasks(s3),
     makeBucket: (bucket) => makeGivenBucket(s3, bucket),
+    readObject: (bucket, key) => readAsOwner(s3, bucket, key),
     removeUnnamed: () => {
       const named = namedFiles(log.state())
       return removeUnfinished(env, 's3', (id) => named.has(id))

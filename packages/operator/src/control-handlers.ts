@@ -100,6 +100,9 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     writeLogs: deps.writeLogs ?? (async () => E.right({})),
     checkpoint: notEmbedded,
     reset: notEmbedded,
+    beginTest: async () => E.right({}),
+    followSuite: notEmbedded,
+    continueSuite: notEmbedded,
     chaosInject: async ({ fault, forMillis, whileConnected, by }, { onGone }) => {
       const injected = await chaos.inject(fault, forMillis, by)
       if (whileConnected === true && E.isRight(injected)) onGone(() => void chaos.heal({ id: injected.right.id }))

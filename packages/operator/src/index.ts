@@ -28,6 +28,7 @@ export type {
   CloudWatchReader,
   ControllerHandle,
   FileVerifier,
+  ObjectReader,
   FixtureMaker,
   HistoryReader,
   Hosts,

@@ -63,6 +63,7 @@ export type HsmSummary = ClusterSummary['hsms'][number]
 
 /** Subsets of the region's API, which are implemented separately. */
 export type FileVerifier = RegionHandle['verifyFiles']
+export type ObjectReader = RegionHandle['readObject']
 export type FixtureMaker = ServiceApi<FixtureMethods>
 export type CloudWatchReader = ServiceApi<AlarmMethods & ChartMethods & FigureMethods>
 export type AwsCallReader = ServiceApi<AwsCallMethods & LogStatusMethods>

@@ -25,6 +25,7 @@ import {
   type AwsCallReader,
   type CloudWatchReader,
   type FileVerifier,
+  type ObjectReader,
   type FixtureMaker,
   localStateLogs,
   type LogOwner,
@@ -57,6 +58,7 @@ import { kmsMetrics } from './metrics/kms-metrics.ts'
 import { regionServices, type Services, type StateLogFailed } from './open-services.ts'
 import { regionDueWork } from './region-time.ts'
 import type { AnyService, ListedService } from './services.ts'
+import { objectReader } from './object-reader.ts'
 import { withExtensions } from './with-extensions.ts'
 
 type Code = Awaited<ReturnType<ListedService['load']>>
@@ -102,6 +104,7 @@ export type Region = Readonly<{
   dueWork: DueWork
   logs: LogOwner
   verifyFiles: FileVerifier
+  readObject: ObjectReader
   fixtures: FixtureMaker
   awsCalls: AwsCallReader
   cloudwatch: CloudWatchReader
@@ -260,6 +263,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     dueWork: regionDueWork(now, kmsLog, services.all),
     logs: localStateLogs(logSources(services)),
     verifyFiles: fileVerifier(env, services),
+    readObject: objectReader((bucket, key) => withService(services, S3, (s3) => s3.readObject(bucket, key))),
     fixtures: {
       makeKmsKey: (key) => operatorResult(withService(services, KMS, (kms) => kms.makeKey(key))),
       makeBucket: (bucket) => operatorResult(withService(services, S3, (s3) => s3.makeBucket(bucket))),

@@ -135,6 +135,10 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   storedLog: notHere,
   logKey: notHere,
   verifyFiles: notHere,
+  readObject: notHere,
+  beginTest: notHere,
+  followSuite: notHere,
+  continueSuite: notHere,
   clientSettings: notHere,
   sign: notHere,
   audit: async ({ follow, hsmId, from = 0 }, { emit, onGone }) => {

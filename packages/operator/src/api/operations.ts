@@ -72,6 +72,10 @@ export const apiOperations = (
   },
   checkpoint: () => handlers.checkpoint({}, collecting()),
   reset: () => handlers.reset({}, collecting()),
+  beginTest: async (given) => {
+    const wrong = validationError(API_OPERATIONS.beginTest.body, { name: undefined, ...given })
+    return wrong === undefined ? handlers.beginTest({ name: String(given['name']) }, collecting()) : invalid(wrong)
+  },
   startRecording: () => handlers.startRecording({}, collecting()),
   stopRecording: () => handlers.stopRecording({}, collecting()),
   getKeyStory: async (given) => {

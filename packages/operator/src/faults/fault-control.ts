@@ -50,9 +50,9 @@ export interface Chaos {
   readonly active: () => ReadonlyArray<ActiveFault>
   /** The last faults that have ended, the newest last. */
   readonly ended: () => ReadonlyArray<EndedFault>
-  /** Heals the fault with this `id`, or all faults of a place or kind (`what`). Without either, heals all faults. */
+  /** Heals the fault with this `id`, or all faults of a place or kind (`what`). Without either, heals all faults. Only the search heals its own. */
   readonly heal: (
-    which: Readonly<{ id?: string; what?: string }>,
+    which: Readonly<{ id?: string; what?: string; by?: ActiveFault['by'] }>,
   ) => CallResult<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }>>
   readonly killed: () => Killed
   /** The active faults of the injector `by`, by default those of users, up to the id with the number `idMax`. */
@@ -259,10 +259,12 @@ export const startChaos = ({
       const replaced = await untilReplaced(clock, controller, fault.hsm, () => isClosed)
       return E.isLeft(replaced) ? replaced : E.right({ ...injected.right, ...replaced.right })
     },
-    heal: ({ id, what }) =>
+    heal: ({ id, what, by }) =>
       inTurn(async () => {
         const wanted = id ?? what
-        const chosen = [...active.values()].filter((each) => wanted === undefined || names(each, wanted))
+        const chosen = [...active.values()]
+          .filter((each) => each.by !== 'search' || by === 'search')
+          .filter((each) => wanted === undefined || names(each, wanted))
         if (wanted !== undefined && chosen.length === 0) {
           return refusal('NothingToHeal', `No fault affects ${wanted}. hsmlab chaos list shows all faults.`)
         }

@@ -4,12 +4,13 @@ import { systemClock } from '@hsmlab/adapter-node'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import type { CallResult, SavedFaults } from '@hsmlab/operator'
 import { inTime, type Logger } from '@hsmlab/ports'
-import { type ControlMethods, faultArguments, type LocalHandlers } from '@hsmlab/protocol/local'
+import { type ControlMethods, faultArguments, type LocalHandlers, type SuiteMethods } from '@hsmlab/protocol/local'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import type { Controlled, OperatorServer } from '../operator/open-operator-server.ts'
 import { flushRecords } from '../saved-state/flush-records.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { applyReset, hasCheckpointFiles, prepareReset, removeCheckpoint, writeCheckpoint } from './checkpoint-folder.ts'
+import { suiteFollower } from './suite-follower.ts'
 
 /** An instance whose services can be restarted at the same addresses. */
 type Restartable = Readonly<{
@@ -27,7 +28,7 @@ type Restartable = Readonly<{
 }>
 
 export interface ResetControl {
-  readonly handlers: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset'>
+  readonly handlers: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset' | keyof SuiteMethods>
   /** Call this when the instance is ready. */
   readonly open: (instance: Restartable) => void
   /** Cuts the call in progress short, waits for it, and refuses later ones. */
@@ -125,6 +126,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
   /** The user's checkpoint has the name `undefined`. */
   const checkpoints = new Map<string | undefined, Checkpoint>()
   const stopping = new AbortController()
+  const follower = suiteFollower()
   let lastId = 0
   let waitingResets = 0
   let last: Promise<unknown> = Promise.resolve()
@@ -164,6 +166,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     if (checkpoint === undefined) return NO_CHECKPOINT
     const [{ root, memory }, { id, faults, logs }] = [instance, checkpoint]
     if (copied !== id) await prepareReset(root, id)
+    await follower.announce({ type: 'before-reset' })
     let isCopyUnused = false
     const restore = async (): Promise<void> => {
       if (logs !== undefined) await memory?.restore(logs)
@@ -174,7 +177,9 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
       await removeCheckpoint(root, ofUser.id)
     }
     const done = await restart(instance, faults, restore, stopping.signal)
-    if (E.isRight(done)) prepareAhead(root, checkpoint, isCopyUnused ? id : undefined)
+    if (E.isLeft(done)) return done
+    await follower.announce({ type: 'after-reset' })
+    prepareAhead(root, checkpoint, isCopyUnused ? id : undefined)
     return done
   }
 
@@ -200,6 +205,11 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     }
   return {
     handlers: {
+      ...follower.handlers,
+      beginTest: async ({ name }) => {
+        await (last = last.then(() => follower.announce({ type: 'test', name })))
+        return E.right({})
+      },
       checkpoint: inTurn(createCheckpoint),
       reset: (params) => {
         waitingResets += 1
@@ -210,6 +220,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     close: () => {
       running = undefined
       stopping.abort()
+      follower.close()
       return last.then(() => prepared)
     },
   }

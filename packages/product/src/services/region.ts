@@ -45,6 +45,7 @@ const regionApi = (opened: Region, engine: ServiceHost['env']['engine']) => ({
   ...opened.cloudwatch,
   ...opened.fixtures,
   verifyFiles: opened.verifyFiles,
+  readObject: opened.readObject,
 })
 
 const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenService>> => {

@@ -16,6 +16,7 @@ import { HOST_METHODS, ServiceStatus } from './link-methods.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
 import { numberParam } from './fault-params.ts'
 import { PROFILE_METHODS } from './profile-methods.ts'
+import { SUITE_METHODS } from './suite-methods.ts'
 import { HOLD_METHODS, RECORDING_METHODS } from './recording-methods.ts'
 import { CallLoss, LogProblem, LogRepair } from './log-status.ts'
 import { REFUSAL_METHODS } from './refusals.ts'
@@ -235,6 +236,7 @@ export const CONTROL_METHODS = {
    * if that is newer.
    */
   reset: { params: optional({ name: t.string }), result: Nothing },
+  ...SUITE_METHODS,
 
   /**
    * Starts a fault for a time in milliseconds, or until it is healed. `hsmIds` are the affected HSMs. `whileConnected`:
@@ -259,10 +261,11 @@ export const CONTROL_METHODS = {
   /**
    * Ends a fault by its id, or all faults of `what` (a place or a kind of fault). Without either it ends all faults.
    * `hsmIds` are the HSMs that have power again. When the last fault ends, the call waits until the clients have reconnected. A call
-   * by `id` does not wait, so that a scenario keeps its schedule.
+   * by `id` does not wait, so that a scenario keeps its schedule. Only a call `by` the search ends the search's faults, so that a test
+   * suite cannot escape them.
    */
   chaosHeal: {
-    params: optional({ id: t.string, what: t.string }),
+    params: optional({ id: t.string, what: t.string, by: Injector }),
     result: t.strict({ healed: t.readonlyArray(ActiveFault), hsmIds: t.readonlyArray(HsmIdCodec) }),
   },
 

@@ -4,6 +4,7 @@ import { type FaultParams, numberParam } from './fault-params.ts'
 import { FAULT_MILLIS_MAX } from './faults.ts'
 import { FINDINGS_PARAMS, STORY_PARAMS } from './history-methods.ts'
 import { FROM_PARAM } from './recording-methods.ts'
+import { TEST_NAME_PARAM } from './suite-methods.ts'
 
 /** One operation of the operator's HTTP API. */
 export type ApiOperation = Readonly<{
@@ -81,6 +82,13 @@ export const API_OPERATIONS = {
     path: '/v1/reset',
     summary: 'Return to the checkpoint; open sessions end',
     result: CONTROL_METHODS.reset.result,
+  },
+  beginTest: {
+    method: 'POST',
+    path: '/v1/test',
+    summary: 'Tell a surrounding chaos explore that this test begins',
+    body: { name: TEST_NAME_PARAM },
+    result: CONTROL_METHODS.beginTest.result,
   },
   startRecording: {
     method: 'POST',

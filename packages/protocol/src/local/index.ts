@@ -193,3 +193,4 @@ export {
   type ServiceStatus,
 } from './link-methods.ts'
 export { type ChartMethods, type Figure, FIGURE_SECONDS, type FigureMethods } from './chart-methods.ts'
+export type { SuiteEvent, SuiteMethods } from './suite-methods.ts'

@@ -34,6 +34,12 @@ export const FILE_METHODS = {
     event: t.strict({ done: t.number, total: t.number, flaws: t.readonlyArray(FileDefect) }),
     result: t.strict({ files: t.number, unchecked: t.number }),
   },
+  /** Streams the content of an S3 object, whatever the policies say. Fails if its key is unusable, or is known only to a client. */
+  readObject: {
+    params: t.strict({ bucket: t.string, key: t.string }),
+    event: t.strict({ bytes: Base64Codec }),
+    result: t.strict({}),
+  },
 } as const
 
 const Tool = t.keyof({ pkcs11: null, cli: null, jce: null, dyn: null, 'openssl-provider': null, ksp: null })

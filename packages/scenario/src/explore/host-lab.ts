@@ -169,7 +169,7 @@ export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, for
         const started = await client.call('startRecording', {})
         return E.isLeft(started) ? started : E.right(undefined)
       }),
-    heal: async () => void (await control('heal its faults', (client) => client.call('chaosHeal', {}))),
+    heal: async () => void (await control('heal its faults', (client) => client.call('chaosHeal', { by: 'search' }))),
     recording: () =>
       control('read the recorded calls', (client) => wholeRecording((page) => client.call('recordedCalls', page))),
     profile: () => startProfile(host.dataDirectory),

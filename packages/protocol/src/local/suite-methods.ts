@@ -1,0 +1,36 @@
+import * as t from 'io-ts'
+import { textParam } from './fault-params.ts'
+
+const NAME_LENGTH_MAX = 500
+
+export const TEST_NAME_PARAM = textParam(
+  'NAME',
+  `the name of a test, in 1 to ${NAME_LENGTH_MAX} characters`,
+  (value): value is string => typeof value === 'string' && value !== '' && value.length <= NAME_LENGTH_MAX,
+)
+
+/** A moment at which a test suite begins something new. */
+export const SuiteEvent = t.union([
+  t.strict({ type: t.literal('test'), name: t.string }),
+  t.strict({ type: t.keyof({ 'before-reset': null, 'after-reset': null }) }),
+])
+export type SuiteEvent = t.TypeOf<typeof SuiteEvent>
+
+const Nothing = t.strict({})
+
+/** The methods by which `hsmlab chaos explore` follows a test suite. A reset discards the logs, so the search must read them first. */
+export const SUITE_METHODS = {
+  /** Tells the follower that a test begins. Without a follower it does nothing. */
+  beginTest: { params: t.strict({ name: TEST_NAME_PARAM.codec }), result: Nothing },
+  /**
+   * Streams the events until the connection closes. The first event, `following`, confirms the start. At each later one the suite waits
+   * for `continueSuite`, but no longer than 30 s. A new follower replaces the earlier one.
+   */
+  followSuite: {
+    params: Nothing,
+    event: t.union([t.strict({ type: t.literal('following') }), SuiteEvent]),
+    result: Nothing,
+  },
+  continueSuite: { params: Nothing, result: Nothing },
+} as const
+export type SuiteMethods = typeof SUITE_METHODS
