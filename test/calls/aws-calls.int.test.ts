@@ -150,6 +150,42 @@ test.serial("botocore gets and retries the manual's transient errors of every se
   }
 })
 
+test.serial("botocore's role sessions expire through a fault or a jump of the clock, and new ones work", async (t) => {
+  const python = requireTool(t, 'botocore')
+  if (python === undefined) return
+  const home = await instance()
+  const { only, record } = await operatorOf(t, home)
+  await only({ fault: 'aws', action: 'kms:ListKeys', lose: 'credentials', nth: 2 })
+  const calls = await record(async () => {
+    const { stdout, stderr } = await run(python, [join(root, 'test/calls/expiry.py'), home.ready.endpoint], {
+      env: home.env,
+    })
+    t.is(stderr, '')
+    t.deepEqual(stdout.toString().trim().split('\n'), [
+      'before the fault: OK',
+      'kms: 400 ExpiredTokenException: The security token included in the request is expired',
+      'sts: 403 ExpiredToken: The security token included in the request is expired',
+      's3: 400 ExpiredToken: The provided token has expired.',
+      'ec2: 400 RequestExpired: Request has expired.',
+      'after heal: ExpiredTokenException',
+      'access key: OK',
+      'new session: OK',
+      'after expire-credentials: ExpiredTokenException',
+      'after 50 minutes: OK',
+      'after 61 minutes: ExpiredTokenException',
+      'issued after the jump: OK, expires in 1 h',
+    ])
+  })
+  t.deepEqual(
+    calls.slice(0, 3).map(({ name, hasSession, struck }) => [name, hasSession, struck]),
+    [
+      ['sts:AssumeRole', undefined, undefined],
+      ['kms:ListKeys', true, undefined],
+      ['kms:ListKeys', true, true],
+    ],
+  )
+})
+
 test.serial('a stale change is hidden from the first call that depends on it', async (t) => {
   const home = await instance()
   const { only, record } = await operatorOf(t, home)

@@ -67,6 +67,7 @@ const faultCases = (hsm: HsmId): Cases => {
       { action: '*', hang: true },
       { action: '*', hang: true, after: true },
     ],
+    'expire-credentials': [{}],
     'aws-error': [{ action: '*', code: 'ThrottlingException' }],
     'feed-down': [{}],
     'lose-feed': [{}],

@@ -30,8 +30,9 @@ import { BODY_SIZE_MAX, receive, unpacked } from './receive.ts'
 import { requestId } from './request-id.ts'
 import type { Service } from './service.ts'
 import { reportRefusal } from './report-refusal.ts'
+import { type WatchEnv, watchRequest } from './watch-request.ts'
 
-export type FrontEnv = CallsEnv & HasRandom & MayTrace & Readonly<{ access: Access }>
+export type FrontEnv = CallsEnv & WatchEnv & HasRandom & MayTrace & Readonly<{ access: Access }>
 
 /** Longer names are truncated in messages. */
 const NAME_LENGTH_MAX = 64
@@ -85,7 +86,8 @@ const perform = async (
   if (row === undefined) return refused(notOffered(service, found.name))
   // SDKs generate a new ClientToken for each call of the program.
   const fingerprint = (): number => fingerprintOf({ ...known.input, ClientToken: '' })
-  if (env.watch?.isOn() === true) known.watched = env.watch.begin(actionOf(model, found.name), { fingerprint })
+  if (env.watch?.isOn() === true)
+    known.watched = await watchRequest(env.watch, env, actionOf(model, found.name), incoming, fingerprint)
 
   const streaming = streamingMember(model, found.name)
   const { isUnsigned = false, documentSizeMax } = model.operations[found.name] ?? {}

@@ -18,7 +18,7 @@ type Given = Readonly<{
   status?: number
   rate?: string
   latency?: string
-  lose?: ProgramLoss
+  lose?: ProgramLoss | 'credentials'
   nth?: number
   times?: number
   after?: boolean
@@ -36,7 +36,7 @@ type Rule = {
   readonly percent: number
   readonly latencyMillis: number
   readonly error: CallError | undefined
-  readonly loss: ProgramLoss | undefined
+  readonly loss: Given['lose']
   readonly isAfter: boolean
   readonly hangs: boolean
   readonly stale: Omit<Staleness, 'isHealed'> | undefined
@@ -157,7 +157,8 @@ export const callFaults = (
         }
       },
       hangs: delaying.some(({ hangs }) => hangs),
-      losses: due.flatMap(({ loss }) => loss ?? []),
+      losses: due.flatMap(({ loss }) => (loss === undefined || loss === 'credentials' ? [] : loss)),
+      expiresCredentials: due.some(({ loss }) => loss === 'credentials'),
       error: due[failing]?.error,
     }
   }

@@ -1,4 +1,4 @@
-import type { Clock, WatchedCall } from '@hsmlab/ports'
+import type { CallDetails, Clock, WatchedCall } from '@hsmlab/ports'
 import type { ProgramCall, Recording } from '@hsmlab/protocol/local'
 import type { Api } from './call-faults.ts'
 
@@ -20,7 +20,7 @@ export interface CallRecorder {
   readonly isOn: () => boolean
   readonly recording: () => Recording
   /** Records the start of a call. */
-  readonly note: (name: string, isStruck: boolean) => CallNote
+  readonly note: (name: string, isStruck: boolean, details: CallDetails) => CallNote
 }
 
 export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
@@ -36,12 +36,19 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
     },
     isOn: () => isOn,
     recording: () => ({ calls: open.calls, dropped: open.dropped }),
-    note: (name, isStruck) => {
+    note: (name, isStruck, { hasSession }) => {
       // A call that ends after the next start still belongs to this recording.
       const own = open
       const nth = (own.counts.get(name) ?? 0) + 1
       own.counts.set(name, nth)
-      let begun: ProgramCall = { api, name, nth, atMicros: clock.wallMicros(), ...(isStruck && { struck: true }) }
+      let begun: ProgramCall = {
+        api,
+        name,
+        nth,
+        atMicros: clock.wallMicros(),
+        ...(isStruck && { struck: true }),
+        ...(hasSession?.() === true && { hasSession: true }),
+      }
       let place = own.calls.length < RECORDED_MAX ? own.calls.push(begun) - 1 : undefined
       const setHeld = (isHeld: boolean): void => {
         if (own.calls.length < RECORDED_MAX + FAILED_MAX) place ??= own.calls.length

@@ -37,7 +37,8 @@ export const watchCalls = (
       begin: (name, details = {}) => {
         const { before, after, staleness } = faults.strikes(name, true, (isHeld) => note?.setHeld(isHeld))
         const isStruck = before !== undefined || after !== undefined || staleness !== undefined
-        const note: CallNote | undefined = recorder.isOn() && !isStarting() ? recorder.note(name, isStruck) : undefined
+        const note: CallNote | undefined =
+          recorder.isOn() && !isStarting() ? recorder.note(name, isStruck, details) : undefined
         const count = details.isReplayed === true ? undefined : profiler?.counter()?.begin(name, isStruck, details)
         return {
           before,

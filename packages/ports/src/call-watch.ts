@@ -10,6 +10,8 @@ export type Strike = Readonly<{
   /** `wait` lasts until the fault is healed. */
   hangs?: boolean
   losses: ReadonlyArray<ProgramLoss>
+  /** The loss of an AWS call: all role sessions expire. */
+  expiresCredentials?: boolean
   error: CallError | undefined
 }>
 
@@ -38,7 +40,7 @@ export interface CallingProcess {
   readonly takeUnusableKeys: () => Readonly<Record<string, number>>
 }
 
-/** What a profile needs to know about a call, besides its name. */
+/** What a profile or a recording needs to know about a call, besides its name. */
 export type CallDetails = Readonly<{
   process?: CallingProcess
   /** The call continues a message that the JCE provider sends as several complete operations. */
@@ -47,6 +49,8 @@ export type CallDetails = Readonly<{
   isReplayed?: boolean
   /** Calls with equal arguments have equal fingerprints. See `fingerprintOf`. */
   fingerprint?: () => number
+  /** Whether an AWS call is signed with the session of a role. */
+  hasSession?: () => boolean
 }>
 
 /** A request quota of AWS. `scope` is the account and Region, or the key store, that has the quota. */

@@ -102,6 +102,8 @@ export type Region = Readonly<{
   /** The users and roles that were created through the IAM API. */
   directory: Directory
   dueWork: DueWork
+  /** How far the Region's time is ahead of the machine's clock. */
+  aheadMicros: () => number
   logs: LogOwner
   verifyFiles: FileVerifier
   readObject: ObjectReader
@@ -181,7 +183,8 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   let audit: Serving['audit'] | undefined
   let ofFilters: ReturnType<typeof filterCounts> | undefined
   const trail = () => services.running(CLOUDTRAIL)
-  const now = (): number => clock.wallMicros() + (services.logOf(KMS)?.state().aheadMicros ?? 0)
+  const aheadMicros = (): number => services.logOf(KMS)?.state().aheadMicros ?? 0
+  const now = (): number => clock.wallMicros() + aheadMicros()
   const counter = awsCallMetrics()
   const ofKms = kmsMetrics(() => services.logOf(KMS)?.state(), now)
   const ofHsms = hsmGauges(clock, controller)
@@ -261,6 +264,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     },
     directory,
     dueWork: regionDueWork(now, kmsLog, services.all),
+    aheadMicros,
     logs: localStateLogs(logSources(services)),
     verifyFiles: fileVerifier(env, services),
     readObject: objectReader((bucket, key) => withService(services, S3, (s3) => s3.readObject(bucket, key))),
@@ -276,11 +280,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
       },
     },
     cloudwatch: {
-      ...chartReader(
-        services.running(CLOUDWATCH),
-        () => services.logOf(CLOUDWATCH)?.state(),
-        () => kmsLog.state().aheadMicros,
-      ),
+      ...chartReader(services.running(CLOUDWATCH), () => services.logOf(CLOUDWATCH)?.state(), aheadMicros),
       alarms: async () => {
         const log = services.logOf(CLOUDWATCH)
         if (log?.isDamaged() !== false)

@@ -8,7 +8,11 @@ export const INVALID_TOKEN = explained(
   'The access key is neither in the file of --iam nor an active key of a user, the session token does not belong to it, or the user or role of the session is deleted.',
   'Use a key of that file, or one of aws iam create-access-key for a user that is not in the file. Unset AWS_SESSION_TOKEN if the key has no token.',
 )
-const EXPIRED_TOKEN = awsError('ExpiredTokenException', 'The security token included in the request is expired')
+const EXPIRED_TOKEN = explained(
+  awsError('ExpiredTokenException', 'The security token included in the request is expired'),
+  'The session has reached its duration, which includes any time that the clock was moved forward, or a fault has expired it.',
+  'Get new credentials from STS.',
+)
 
 /** Decodes the session token of a request. The result is `undefined` if the request has no token from hsmlab. */
 export const openSession = (

@@ -59,6 +59,10 @@ export interface Sessions {
     sessionToken: string,
     accessKeyId: string,
   ) => E.Either<'foreign' | 'invalid' | 'expired', OpenedSession>
+  /** True for a token that this instance issued for a role, even if it has expired. */
+  readonly isOfRole: (sessionToken: string) => boolean
+  /** Expires the role sessions that were issued so far. Only this object remembers that. */
+  readonly expireRoles: () => void
   /** Encrypts the details of a denial, for DecodeAuthorizationMessage in this account. */
   readonly sealMessage: (account: string, text: string) => string
   /** Returns `undefined` if the message was altered, or is of another account or instance. */
@@ -69,7 +73,11 @@ export interface Sessions {
 
 export type SessionsEnv = HasClock &
   HasRandom &
-  Readonly<{ engine: Pick<CryptoEngine, 'aesGcm' | 'hkdfSha256' | 'hmacSha256'> }>
+  Readonly<{
+    engine: Pick<CryptoEngine, 'aesGcm' | 'hkdfSha256' | 'hmacSha256'>
+    /** How far the Region's time is ahead of `clock`. */
+    aheadMicros?: () => number
+  }>
 
 const IdentityCodec = t.intersection([
   t.strict({
@@ -97,8 +105,13 @@ const Sealed = t.intersection([
     sourceIdentity: t.string,
     hasMfa: t.boolean,
     mfaAtMicros: t.number,
+    /** The exact time of issue. No two sessions have the same. */
+    serial: t.number,
+    /** The offset of the Region's time at the time of issue. */
+    aheadMicros: t.number,
   }),
 ])
+type Sealed = t.TypeOf<typeof Sealed>
 
 /** Distinguishes hsmlab's tokens from AWS's. The length is a multiple of 3 bytes, so the Base64 prefix is constant too. */
 const MARK = utf8Bytes('hsmlab-session:')
@@ -111,10 +124,33 @@ const NOTHING = new Uint8Array(0)
 /**
  * Issues stateless temporary credentials. The session token contains the whole session, encrypted under a key of the instance, so the
  * credentials work after a restart.
+ *
+ * A session's expiration is a time on the machine's clock, because SDKs compare it with that clock to decide when to renew. Time that the
+ * Region skips after the issue counts against the session too.
  */
-export const openSessions = ({ clock, random, engine }: SessionsEnv, instanceKey: Uint8Array): Sessions => {
+export const openSessions = (env: SessionsEnv, instanceKey: Uint8Array): Sessions => {
+  const { clock, random, engine, aheadMicros = () => 0 } = env
   const key = engine.hkdfSha256(instanceKey, NOTHING, utf8Bytes('hsmlab session tokens 1'), 32)
   const aead = engine.aesGcm(key)
+  let lastSerial = 0
+  /** Role sessions with a lower serial have expired. */
+  let roleSerialMin = 0
+  const nextSerial = (): number => (lastSerial = Math.max(lastSerial + 1, clock.wallMicros()))
+
+  const unseal = (sessionToken: string): Sealed | undefined => {
+    const text = Base64Codec.decode(sessionToken)
+    if (E.isLeft(text)) return undefined
+    const bytes = fromBase64(text.right).subarray(MARK.length)
+    const content = aead.open(bytes.subarray(0, NONCE_BYTES), MARK, bytes.subarray(NONCE_BYTES))
+    const read = Sealed.decode(content === undefined ? undefined : parseJsonBytes(content))
+    return E.isLeft(read) ? undefined : read.right
+  }
+  const hasExpired = (session: Sealed): boolean => {
+    if (session.identity.kind === 'role' && (session.serial ?? 0) < roleSerialMin) return true
+    const skippedMicros = Math.max(0, aheadMicros() - (session.aheadMicros ?? Infinity))
+    return session.expiresAtMicros <= clock.wallMicros() + skippedMicros
+  }
+
   return {
     issue: (session, seconds, tokenSizeMin = 0) => {
       const accessKeyId = keyIdOf('ASIA', session.identity.account, numberOf(random.bytes(8)))
@@ -122,7 +158,8 @@ export const openSessions = ({ clock, random, engine }: SessionsEnv, instanceKey
       // AWS reports whole seconds.
       const issuedAtMicros = Math.floor(clock.wallMicros() / 1_000_000) * 1_000_000
       const expiresAtMicros = issuedAtMicros + seconds * 1_000_000
-      const content = canonicalJson({ ...session, accessKeyId, secretAccessKey, issuedAtMicros, expiresAtMicros })
+      const times = { issuedAtMicros, expiresAtMicros, serial: nextSerial(), aheadMicros: aheadMicros() }
+      const content = canonicalJson({ ...session, accessKeyId, secretAccessKey, ...times })
       const nonce = random.bytes(NONCE_BYTES)
       // Base64 has 4 characters for 3 bytes, and JSON may end with spaces.
       const padded = content.padEnd(Math.ceil((tokenSizeMin * 3) / 4) - MARK.length - NONCE_BYTES - TAG_BYTES)
@@ -132,13 +169,13 @@ export const openSessions = ({ clock, random, engine }: SessionsEnv, instanceKey
     },
     open: (sessionToken, accessKeyId) => {
       if (!sessionToken.startsWith(MARK_TEXT)) return E.left('foreign')
-      const text = Base64Codec.decode(sessionToken)
-      if (E.isLeft(text)) return E.left('invalid')
-      const bytes = fromBase64(text.right).subarray(MARK.length)
-      const content = aead.open(bytes.subarray(0, NONCE_BYTES), MARK, bytes.subarray(NONCE_BYTES))
-      const read = Sealed.decode(content === undefined ? undefined : parseJsonBytes(content))
-      if (E.isLeft(read) || read.right.accessKeyId !== accessKeyId) return E.left('invalid')
-      return read.right.expiresAtMicros <= clock.wallMicros() ? E.left('expired') : E.right(read.right)
+      const session = unseal(sessionToken)
+      if (session?.accessKeyId !== accessKeyId) return E.left('invalid')
+      return hasExpired(session) ? E.left('expired') : E.right(session)
+    },
+    isOfRole: (sessionToken) => sessionToken.startsWith(MARK_TEXT) && unseal(sessionToken)?.identity.kind === 'role',
+    expireRoles: () => {
+      roleSerialMin = nextSerial()
     },
     // The account is the associated data, so a message is never valid as a session token.
     sealMessage: (account, text) => {

@@ -26,6 +26,8 @@ const renamed = ({ code, message }: AwsError): readonly [code: string, message: 
     case 'UnrecognizedClientException':
     case 'InvalidSignatureException':
       return ['AuthFailure', CREDENTIALS]
+    case 'ExpiredTokenException':
+      return ['RequestExpired', 'Request has expired.']
     case 'AccessDeniedException':
       return ['UnauthorizedOperation', `${NOT_ALLOWED} ${message}`]
     case 'InternalFailure':

@@ -142,10 +142,10 @@ export const restJsonProtocol: Protocol = restProtocol({
 export const hostIdOf = (requestId: string): string => toBase64(utf8Bytes(`hsmlab ${requestId}`))
 
 /** Maps the error codes of AWS JSON to those of S3 ("Error responses", Amazon S3 API Reference). */
-const S3_CODES: Readonly<Record<string, readonly [code: string, status: number]>> = {
+const S3_CODES: Readonly<Record<string, readonly [code: string, status: number, message?: string]>> = {
   AccessDenied: ['AccessDenied', 403],
   AccessDeniedException: ['AccessDenied', 403],
-  ExpiredTokenException: ['ExpiredToken', 400],
+  ExpiredTokenException: ['ExpiredToken', 400, 'The provided token has expired.'],
   IncompleteSignatureException: ['AuthorizationHeaderMalformed', 400],
   InternalFailure: ['InternalError', 500],
   InvalidAction: ['NotImplemented', 501],
@@ -177,7 +177,7 @@ export const restXmlProtocol: Protocol = restProtocol({
     }
   },
   named: (error) => {
-    const [code, status] = S3_CODES[error.code] ?? []
-    return code === undefined ? error : { ...error, code, status }
+    const [code, status, message = error.message] = S3_CODES[error.code] ?? []
+    return code === undefined ? error : { ...error, code, status, message }
   },
 })

@@ -41,3 +41,30 @@ test('an access key id encodes its account as on AWS', (t) => {
   t.is(accountOfKeyId('123456789012'), '123456789012')
   t.is(accountOfKeyId('AKIA'), undefined)
 })
+
+test('expireRoles ends the role sessions that were issued before it, even in the same microsecond', (t) => {
+  const sessions = openSessions(env, key)
+  const user = sessions.issue({ identity: { ...identity, kind: 'user' } }, 900)
+  const earlier = sessions.issue({ identity }, 900)
+  sessions.expireRoles()
+  const issued = [user, earlier, sessions.issue({ identity }, 900)]
+  t.deepEqual(
+    issued.map(({ sessionToken, accessKeyId }) => E.isRight(sessions.open(sessionToken, accessKeyId))),
+    [true, false, true],
+  )
+  t.deepEqual(
+    issued.map(({ sessionToken }) => sessions.isOfRole(sessionToken)),
+    [false, true, true],
+  )
+})
+
+test('only the time that the Region skips after the issue counts against a session', (t) => {
+  let aheadMicros = 86_400_000_000
+  const sessions = openSessions({ ...env, aheadMicros: () => aheadMicros }, key)
+  const { sessionToken, accessKeyId, expiresAtMicros } = sessions.issue({ identity }, 900)
+  t.true(expiresAtMicros <= clock.wallMicros() + 900_000_000)
+  aheadMicros += 898_000_000
+  t.true(E.isRight(sessions.open(sessionToken, accessKeyId)))
+  aheadMicros += 2_000_000
+  t.deepEqual(sessions.open(sessionToken, accessKeyId), E.left('expired'))
+})

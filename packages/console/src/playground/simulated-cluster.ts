@@ -129,12 +129,20 @@ export const startSimulatedCluster = async ({
       calls: async () => E.right({ calls: calls() }),
     },
   ]
+  const region: RegionHandle = {
+    ...failingApi(REGION_METHODS, NO_SERVER_ERROR),
+    ...NO_LOGS,
+    ...refusalHandlers(latestRefusals(world.clock.wallMicros)),
+    logStatus: async () => E.right({ losses: [], repairs: [], problems: [] }),
+    charts: async (query) => readCharts(history, query),
+  }
   const chaos = startChaos({
     clock: world.clock,
     runMode: 'embedded',
     hsmNodes,
     controller,
     proxies,
+    region,
     services,
     awsActions: async () => [],
   })
@@ -156,13 +164,6 @@ export const startSimulatedCluster = async ({
     holdFigures(history, Math.floor(atMicros / 1e6), FIGURE_SECONDS, figures)
     return E.right({})
   })
-  const region: RegionHandle = {
-    ...failingApi(REGION_METHODS, NO_SERVER_ERROR),
-    ...NO_LOGS,
-    ...refusalHandlers(latestRefusals(world.clock.wallMicros)),
-    logStatus: async () => E.right({ losses: [], repairs: [], problems: [] }),
-    charts: async (query) => readCharts(history, query),
-  }
   const handlers = controlHandlers({
     facts: {
       version: '',

@@ -21,7 +21,7 @@ import { faultState, placesOf, refusal } from './places.ts'
 import { powerOf } from './power.ts'
 import { untilReplaced } from './until-replaced.ts'
 
-export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies'> &
+export type ChaosDeps = Pick<ServiceApis, 'hsmNodes' | 'controller' | 'proxies' | 'region'> &
   Readonly<{
     clock: Clock
     runMode: RunMode
@@ -80,6 +80,7 @@ export const startChaos = ({
   hsmNodes,
   controller,
   proxies,
+  region,
   services,
   awsActions,
 }: ChaosDeps): Chaos => {
@@ -89,7 +90,7 @@ export const startChaos = ({
     follow,
     undo,
     isBroadcast,
-  } = injection({ places, power: powerOf(places), controller, proxies, services, runMode })
+  } = injection({ places, power: powerOf(places), controller, proxies, region, services, runMode })
   const active = new Map<string, TrackedFault>()
   const ended: EndedFault[] = []
   let lastId = 0

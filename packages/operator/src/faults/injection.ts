@@ -4,7 +4,7 @@ import type { ProgramLoss } from '@hsmlab/ports'
 import { type Fault, type FaultName, faultArguments, isLasting, type RunMode } from '@hsmlab/protocol/local'
 import { callAny } from '../call-each.ts'
 import type { Harm } from '../local-hsm-node.ts'
-import type { CallResult, ControllerHandle, ProxyHandle, ServiceHandle } from '../services.ts'
+import type { CallResult, ControllerHandle, ProxyHandle, RegionHandle, ServiceHandle } from '../services.ts'
 import { type Places, refusal } from './places.ts'
 import type { Power } from './power.ts'
 import { describeReplacement } from './until-replaced.ts'
@@ -69,11 +69,20 @@ export type InjectionDeps = Readonly<{
   power: Power
   controller: Pick<ControllerHandle, 'loseFeed' | 'replaceHsm'>
   proxies: ReadonlyArray<Pick<ProxyHandle, 'lose'>>
+  region: Pick<RegionHandle, 'expireCredentials'>
   services: ReadonlyArray<ServiceHandle>
   runMode: RunMode
 }>
 
-export const injection = ({ places, power, controller, proxies, services, runMode }: InjectionDeps): Injection => {
+export const injection = ({
+  places,
+  power,
+  controller,
+  proxies,
+  region,
+  services,
+  runMode,
+}: InjectionDeps): Injection => {
   const withText = (text: (names: string) => string) => (hsmIds: ReadonlyArray<HsmId>) => ({
     hsmIds,
     text: text(named(hsmIds)),
@@ -125,6 +134,11 @@ export const injection = ({ places, power, controller, proxies, services, runMod
     const later = `No PKCS#11 program runs now. To fail a later call: hsmlab chaos call C_Sign --lose ${what} --nth 1`
     return E.right({ hsmIds: [], text: programs === 0 ? later : `${who} ${what}.` })
   }
+
+  const expireCredentials = async (): CallResult<Injected> =>
+    E.map(() => ({ hsmIds: [], text: 'All role sessions have expired. New sessions work.' }))(
+      await region.expireCredentials(),
+    )
 
   const harm = async (fault: Harm): CallResult<Injected> => {
     const hsmNode = await power.switchedOn(fault.hsm)
@@ -204,6 +218,8 @@ export const injection = ({ places, power, controller, proxies, services, runMod
           return lose('login')
         case 'lose-handles':
           return lose('handles')
+        case 'expire-credentials':
+          return expireCredentials()
       }
     },
     follow: async (fault) => {

@@ -70,7 +70,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   }
   setFaults(host.faults)
   const controller = neighbours.controllerSide()
-  const sessions = openSessions(env, fromBase64(logMacKey))
+  let aheadMicros = (): number => 0
+  const sessions = openSessions({ ...env, aheadMicros: () => aheadMicros() }, fromBase64(logMacKey))
   const checksums = checksumThread()
   const openingTls = openEndpointTls(host)
   const dataPoints = join(paths.regionLog('cloudwatch'), 'data-points')
@@ -110,6 +111,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     await checksums.close()
     return opened
   }
+  aheadMicros = opened.right.aheadMicros
 
   let server: HttpServer | undefined
   /** Serves the AWS API and `/metrics` on the configured port. */
@@ -133,12 +135,17 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   }
 
   const holdCall: RegionHandle['holdCall'] = async ({ hsmIds }) => E.right({ isHeld: hold.set(hsmIds) })
+  const expireCredentials: RegionHandle['expireCredentials'] = async () => {
+    sessions.expireRoles()
+    return E.right({})
+  }
   const api = {
     ...regionApi(opened.right, env.engine),
     ...refusalHandlers(opened.right.refusals, profiler.refusals),
     ...recorder,
     ...profiler.api,
     holdCall,
+    expireCredentials,
     endpointCa,
     logNames: REGION_LOGS,
   }

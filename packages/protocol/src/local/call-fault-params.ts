@@ -77,6 +77,15 @@ export const lossParam = {
   pattern: /^(?:sessions|login|handles)$/,
 } as const
 
+export const credentialsLossParam = {
+  ...textParam(
+    'WHAT',
+    'what the program loses: credentials, which expires all role sessions',
+    t.literal('credentials').is,
+  ),
+  pattern: /^credentials$/,
+} as const
+
 const COUNT_MAX = 1_000_000_000
 
 export const hangParam = flagParam('send no response until the fault is healed')

@@ -1,7 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { STALE_ACTIONS } from './aws-fault-facts.ts'
-import { callChoice, functionParam, hangParam, lossParam, returnValueParam, staleParams } from './call-fault-params.ts'
+import {
+  callChoice,
+  credentialsLossParam,
+  functionParam,
+  hangParam,
+  lossParam,
+  returnValueParam,
+  staleParams,
+} from './call-fault-params.ts'
 import {
   actionParam,
   deviceParam,
@@ -226,9 +234,11 @@ export const FAULTS = {
       ...callChoice,
       hang: hangParam,
       ...staleParams,
+      lose: credentialsLossParam,
     },
-    ['error', 'latency', 'hang', 'stale'],
+    ['error', 'latency', 'hang', 'stale', 'lose'],
   ),
+  'expire-credentials': atOnce(undefined, 'Expire the sessions of all IAM roles', {}, none),
   'aws-error': lasting(
     'action',
     'The older form of aws, for errors only',

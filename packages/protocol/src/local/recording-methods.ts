@@ -29,6 +29,8 @@ export const ProgramCall = struct(
     struck: t.boolean,
     /** True while the call waits in a `hang`. With `after`, the call has already taken effect. */
     held: t.boolean,
+    /** True for an AWS call that is signed with the session of a role. */
+    hasSession: t.boolean,
   },
 )
 export type ProgramCall = t.TypeOf<typeof ProgramCall>

@@ -228,5 +228,7 @@ export const REGION_METHODS = {
   ...PROFILE_METHODS,
   ...HOLD_METHODS,
   ...REFUSAL_METHODS,
+  /** Expires the role sessions that were issued so far. */
+  expireCredentials: { params: Nothing, result: Nothing },
 } as const
 export type RegionMethods = typeof REGION_METHODS

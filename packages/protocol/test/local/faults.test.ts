@@ -25,8 +25,8 @@ for (const [value, validationError] of [
   [{ fault: 'kill-az', zone: 'us-east-1a', now: 1 }, 'kill-az does not take now; it takes zone.'],
   [{ fault: 'feed-down', zone: 'us-east-1a' }, 'feed-down does not take zone; it takes nothing.'],
   [{ fault: 'loss', places: 'proxy', percent: 101 }, 'percent of loss must be a whole number from 1 to 100.'],
-  [{ fault: 'aws', action: 'kms:Decrypt', rate: '20%' }, 'aws needs error, latency, hang or stale.'],
-  [{ fault: 'aws', action: 'kms:Decrypt', hang: false }, 'aws needs error, latency, hang or stale.'],
+  [{ fault: 'aws', action: 'kms:Decrypt', rate: '20%' }, 'aws needs error, latency, hang, stale or lose.'],
+  [{ fault: 'aws', action: 'kms:Decrypt', hang: false }, 'aws needs error, latency, hang, stale or lose.'],
   [{ fault: 'aws', action: 'kms:CreateKey', hang: true, reads: 1 }, 'reads of aws needs stale.'],
   [
     { fault: 'aws', action: 'kms:Decrypt', latency: '200ms', rate: 0.2 },

@@ -16,7 +16,16 @@ import { addScenarioCommands } from './scenario-commands.ts'
 import { commandUnder, type Common, type Context, durationArgument } from './context.ts'
 
 const FAULT_GROUPS: CommandGroups<FaultName> = {
-  'Faults of single calls:': ['call', 'aws', 'mass-start', 'lose-sessions', 'lose-login', 'lose-handles', 'aws-error'],
+  'Faults of single calls:': [
+    'call',
+    'aws',
+    'mass-start',
+    'lose-sessions',
+    'lose-login',
+    'lose-handles',
+    'expire-credentials',
+    'aws-error',
+  ],
   'Faults of zones, HSMs and services:': [
     'kill-az',
     'pause-az',
