@@ -48,7 +48,6 @@ const ROWS: Readonly<Record<string, Verdict>> = {
   '`MinimumSessionTokenSize`': 'it changes only responses or stored data',
   'An MFA code': 'no call shows whether AWS would refuse it',
   'The OpenSSL Dynamic Engine': 'no call shows whether AWS would refuse it',
-  'In FIPS mode, the OpenSSL': 'no call shows whether AWS would refuse it',
   'The OpenSSL Provider': 'no call shows whether AWS would refuse it',
   'Request signatures': 'no call shows whether AWS would refuse it',
   'State transitions': 'it changes only times and rates',

@@ -133,9 +133,18 @@ export const KEY_CASES: ReadonlyArray<HintCase> = [
   {
     title: 'ECDSA with SHA-1',
     command: 'configure-pkcs11 --enable-ecdsa-with-weak-hash-function',
-    source: 'pkcs11-server/src/operations/begin.ts',
+    source: 'pkcs11-server/src/operations/weak-hash.ts',
     setup: 'ec sign=true',
     call: 'p11 --sign -m ECDSA-SHA1 --id 01 -i in -o out',
+  },
+  {
+    title: "ECDSA with SHA-1 in OpenSSL's engine",
+    command: 'configure-dyn --enable-ecdsa-with-weak-hash-function',
+    source: 'pkcs11-server/src/operations/weak-hash.ts',
+    up: ['--strict'],
+    tools: ['libcloudhsm_openssl_engine.so'],
+    setup: 'install_client; ec sign=true; key_file cloudhsm-cli key generate-file',
+    call: 'OPENSSL_ENGINES=$PWD/client/engines openssl dgst -engine cloudhsm -sha1 -sign hsm.key -out out in',
   },
   {
     title: 'ECDSA with SHA-1 in CloudHSM CLI',

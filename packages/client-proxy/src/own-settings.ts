@@ -116,7 +116,8 @@ export const ownClients = async (
       ...configured.cluster.options,
       ...(tool === 'jce' && { enable_copy_object: true }),
     })
-    clients.push({ settings, library: { ...library, isJce: tool === 'jce' }, addresses, tool, whyNoCertificate })
+    const kind = { isJce: tool === 'jce', isOpenSsl: tool === 'dyn' || tool === 'openssl-provider' }
+    clients.push({ settings, library: { ...library, ...kind }, addresses, tool, whyNoCertificate })
   }
   return E.right(clients)
 }

@@ -195,6 +195,8 @@ export type LibrarySettings = Readonly<{
   copyObject: boolean
   /** The client is the JCE provider, which copies and changes keys only where AWS's provider has its own means. */
   isJce?: boolean
+  /** The client is the OpenSSL engine or provider, which computes a digest itself and signs it with CKM_ECDSA. */
+  isOpenSsl?: boolean
   /** `--enable-ecdh-without-kdf`: allows the raw shared secret as a key (CKD_NULL), even in FIPS mode. */
   ecdhWithoutKdf: boolean
   /** `--aes-key-wrap-mapping`: the padding that CKM_AES_KEY_WRAP stands for. */

@@ -43,6 +43,8 @@ export {
   NON_FIPS_HINT,
   prehashed,
   unknownMechanism,
+  weakDigestUnderCurve,
+  type WeakHash,
   weakHashUnderCurve,
 } from './mechanism-rules.ts'
 export {

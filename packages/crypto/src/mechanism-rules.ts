@@ -1,7 +1,7 @@
 import { CKF, CKM, nameOf, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { CURVES } from './curves.ts'
 import type { CurveName } from './engine.ts'
-import { HASHES, type HashName } from './hashes.ts'
+import { HASH_NAMES, HASHES, type HashName } from './hashes.ts'
 import {
   type KeyTypeName,
   mechanismFacts,
@@ -139,20 +139,30 @@ export const allowsKeySize = (type: number, size: number): boolean => {
   return sizes !== undefined && size >= sizes.min && size <= sizes.max && (size - sizes.min) % sizes.step === 0
 }
 
+/** The security strengths in bits, for the client's error message. */
+export type WeakHash = Readonly<{ digestBits: number; keyBits: number }>
+
+const weakHashOf = (hash: HashName | undefined, curve: CurveName): WeakHash | undefined => {
+  if (hash === undefined) return undefined
+  const [digestBits, keyBits] = [HASHES[hash].strengthBits, CURVES[curve].strengthBits]
+  return digestBits < keyBits ? { digestBits, keyBits } : undefined
+}
+
 /**
  * On a FIPS cluster, Client SDK 5.16 and newer refuses ECDSA with a hash weaker than the curve (*Client SDK 5 release notes*). Returns the
  * strengths in bits for its error message, or `undefined` if the combination is allowed.
  */
-export const weakHashUnderCurve = (
-  type: number,
-  curve: CurveName,
-): Readonly<{ digestBits: number; keyBits: number }> | undefined => {
+export const weakHashUnderCurve = (type: number, curve: CurveName): WeakHash | undefined => {
   const facts = mechanismFacts(type)
-  if (facts?.algorithm !== 'ecdsa' || facts.hash === undefined) return undefined
-  const digestBits = HASHES[facts.hash].strengthBits
-  const keyBits = CURVES[curve].strengthBits
-  return digestBits < keyBits ? { digestBits, keyBits } : undefined
+  return facts?.algorithm === 'ecdsa' ? weakHashOf(facts.hash, curve) : undefined
 }
+
+/** The same rule for a digest that the client has computed. Its length identifies the hash function. */
+export const weakDigestUnderCurve = (digestBytes: number, curve: CurveName): WeakHash | undefined =>
+  weakHashOf(
+    HASH_NAMES.find((name) => HASHES[name].bytes === digestBytes),
+    curve,
+  )
 
 /**
  * Splits a hash-and-sign mechanism into the hash and the mechanism that signs the digest (for CKM_RSA_PKCS, the output of `digestInfo`). A

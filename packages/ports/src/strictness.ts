@@ -18,6 +18,7 @@ export const LENIENCIES = [
   'certificate-alias',
   'token-attribute',
   'weak-ecdsa-hash',
+  'engine-oaep',
   'bare-rsa-digest',
   'replicate-changed-key',
   'share-limit',

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { curveOfEcParams, CURVES, HASH_NAMES, HASHES } from '@hsmlab/crypto'
+import { curveOfEcParams, weakDigestUnderCurve } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { CKM, type Rejection, rejection } from '@hsmlab/pkcs11'
@@ -26,10 +26,9 @@ const weakHashRefusal = async (
   if (E.isLeft(key)) return key
   const { CKA_EC_PARAMS } = key.right.attributes
   const curve = CKA_EC_PARAMS && curveOfEcParams(fromBase64(CKA_EC_PARAMS))
-  const hash = HASH_NAMES.find((name) => HASHES[name].bytes === digest.length)
-  if (!curve || hash === undefined) return E.right(undefined)
-  const [digestBits, keyBits] = [HASHES[hash].strengthBits, CURVES[curve].strengthBits]
-  if (digestBits >= keyBits) return E.right(undefined)
+  const weak = curve && weakDigestUnderCurve(digest.length, curve)
+  if (!weak) return E.right(undefined)
+  const { digestBits, keyBits } = weak
   const hsms = await hsmInfo()
   if (E.isLeft(hsms)) return hsms
   if (hsms.right.every(({ fipsState }) => fipsState.startsWith('0'))) return E.right(undefined)

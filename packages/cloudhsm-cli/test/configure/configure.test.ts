@@ -182,6 +182,30 @@ const described = {
   ],
 }
 
+test('the Region comes from --region, AWS_REGION, AWS_DEFAULT_REGION or the default, in that order', async (t) => {
+  const { url, asked } = await endpoint(t, 200, described)
+  const both = { AWS_REGION: 'eu-west-2', AWS_DEFAULT_REGION: 'eu-west-3' }
+  for (const [option, environment, region] of [
+    ['--region eu-west-1', both, 'eu-west-1'],
+    ['', both, 'eu-west-2'],
+    ['', { AWS_DEFAULT_REGION: 'eu-west-3' }, 'eu-west-3'],
+    ['', {}, 'us-east-1'],
+  ] as const) {
+    const line = `--cluster-id cluster-aaaaaaaaaaa --endpoint ${url} ${option}`
+    t.is((await run(temporaryFolder(t), 'pkcs11', line, environment)).code, 0)
+    t.regex(String(asked.at(-1)?.headers['authorization']), new RegExp(`/${region}/cloudhsm/`))
+  }
+})
+
+test('every configure tool stores --enable-ecdsa-with-weak-hash-function', async (t) => {
+  const data = temporaryFolder(t)
+  for (const tool of ['cli', 'pkcs11', 'jce', 'dyn', 'openssl-provider', 'ksp'] as const) {
+    t.like(await run(data, tool, '--enable-ecdsa-with-weak-hash-function'), { code: 0 }, tool)
+    const options = { enable_ecdsa_with_weak_hash_function: true }
+    t.like(written(data, tool), { clusters: [{ cluster: { options } }] }, tool)
+  }
+})
+
 test('a cluster id is resolved by the AWS endpoint', async (t) => {
   const data = temporaryFolder(t)
   const { url, asked } = await endpoint(t, 200, described)

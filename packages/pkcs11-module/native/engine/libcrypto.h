@@ -17,9 +17,10 @@ typedef struct ec_group_st EC_GROUP;
 typedef struct ec_point_st EC_POINT;
 typedef struct ECDSA_SIG_st ECDSA_SIG;
 typedef struct bignum_st BIGNUM;
+typedef struct evp_md_st EVP_MD;
 typedef struct { unsigned long error; const char *string; } ERR_STRING_DATA;
 
-enum { RSA_PKCS1_PADDING = 1, RSA_NO_PADDING = 3, ERR_LIB_USER = 128 };
+enum { RSA_PKCS1_PADDING = 1, RSA_NO_PADDING = 3, RSA_PKCS1_OAEP_PADDING = 4, ERR_LIB_USER = 128 };
 
 typedef int rsa_work_t(int length, const unsigned char *input, unsigned char *output, RSA *rsa, int padding);
 typedef int ecdsa_sign_t(int type, const unsigned char *digest, int length, unsigned char *signature, unsigned *signature_length,
@@ -50,6 +51,13 @@ typedef int ecdh_t(unsigned char **secret, size_t *length, const EC_POINT *peer,
   F(int, RSA_size, (const RSA *))                                                                    \
   F(void, RSA_get0_key, (const RSA *, const BIGNUM **n, const BIGNUM **e, const BIGNUM **d))         \
   F(int, RSA_padding_check_PKCS1_type_2, (unsigned char *, int, const unsigned char *, int, int))    \
+  F(rsa_work_t *, RSA_meth_get_pub_enc, (const RSA_METHOD *))                                        \
+  F(int, RSA_meth_set_pub_enc, (RSA_METHOD *, rsa_work_t *))                                         \
+  F(int, RSA_padding_check_PKCS1_OAEP_mgf1, (unsigned char *, int, const unsigned char *, int, int,  \
+                                             const unsigned char *label, int, const EVP_MD *, const EVP_MD *mask)) \
+  F(const EVP_MD *, EVP_get_digestbyname, (const char *))                                            \
+  F(int, ERR_set_mark, (void))                                                                       \
+  F(int, ERR_pop_to_mark, (void))                                                                    \
   F(const EC_KEY_METHOD *, EC_KEY_OpenSSL, (void))                                                   \
   F(EC_KEY_METHOD *, EC_KEY_METHOD_new, (const EC_KEY_METHOD *))                                     \
   F(void, EC_KEY_METHOD_free, (EC_KEY_METHOD *))                                                     \

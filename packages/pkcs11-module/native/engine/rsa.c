@@ -3,11 +3,10 @@
 
 #include "failure.h"
 #include "methods.h"
+#include "oaep.h"
 
 #define CKM_RSA_PKCS 0x1UL
 #define CKM_RSA_X_509 0x3UL
-
-enum { MODULUS_MAX = 2048 };
 
 static RSA_METHOD *method;
 
@@ -35,6 +34,15 @@ static int sign(int length, const unsigned char *input, unsigned char *output, R
   return written == 0 ? -1 : (int)written;
 }
 
+/* Encryption needs only the public numbers, so OpenSSL computes it. */
+static int encrypt_block(int length, const unsigned char *input, unsigned char *output, RSA *rsa, int padding) {
+  reference_t key;
+  bool uses_oaep = is_in_hsm(rsa, &key) &&
+                   (padding == RSA_PKCS1_OAEP_PADDING || (padding == RSA_NO_PADDING && has_oaep_padding(input, length)));
+  if (uses_oaep && refuses_oaep("C_Encrypt")) return -1;
+  return libcrypto.RSA_meth_get_pub_enc(libcrypto.RSA_PKCS1_OpenSSL())(length, input, output, rsa, padding);
+}
+
 /* HSMs in FIPS mode do not remove PKCS#1 v1.5 padding, so they decrypt the raw block. */
 static int decrypt(int length, const unsigned char *input, unsigned char *output, RSA *rsa, int padding) {
   reference_t key;
@@ -59,8 +67,9 @@ static int decrypt(int length, const unsigned char *input, unsigned char *output
     return -1;
   }
   int result = (int)size;
-  if (padding == RSA_NO_PADDING) memcpy(output, block, size);
-  else result = libcrypto.RSA_padding_check_PKCS1_type_2(output, (int)size, block, (int)size, (int)size);
+  if (padding != RSA_NO_PADDING) result = libcrypto.RSA_padding_check_PKCS1_type_2(output, result, block, result, result);
+  else if (has_oaep_padding(block, result) && refuses_oaep("C_Decrypt")) result = -1;
+  else memcpy(output, block, size);
   explicit_bzero(block, sizeof block);
   return result;
 }
@@ -70,6 +79,7 @@ const RSA_METHOD *rsa_method(void) {
   if (method == NULL) return NULL;
   libcrypto.RSA_meth_set1_name(method, "CloudHSM RSA");
   libcrypto.RSA_meth_set_priv_enc(method, sign);
+  libcrypto.RSA_meth_set_pub_enc(method, encrypt_block);
   libcrypto.RSA_meth_set_priv_dec(method, decrypt);
   libcrypto.RSA_meth_set_keygen(method, rsa_generate);
   return method;

@@ -80,6 +80,15 @@ static bool open_locked(CK_SESSION_HANDLE *session, char problem[PROBLEM_ROOM]) 
   return false;
 }
 
+bool login_connect(void) {
+  char problem[PROBLEM_ROOM];
+  watch_forks();
+  mutex_lock(&lock);
+  bool connected = is_open || open_library(problem);
+  mutex_unlock(&lock);
+  return connected;
+}
+
 bool login_open(CK_SESSION_HANDLE *session, char problem[PROBLEM_ROOM]) {
   mutex_lock(&lock);
   bool opened = open_locked(session, problem);

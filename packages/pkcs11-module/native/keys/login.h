@@ -4,6 +4,9 @@
 
 #include "hsm.h"
 
+/* Initializes the library without a login. Returns false if no cluster can be reached. */
+bool login_connect(void);
+
 /* Opens a session, and logs in if it is the first. On failure, returns false with the reason in `problem`. */
 bool login_open(CK_SESSION_HANDLE *session, char problem[PROBLEM_ROOM]);
 

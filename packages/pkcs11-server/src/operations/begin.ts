@@ -7,7 +7,6 @@ import {
   NON_FIPS_HINT,
   type ClusterMode,
   unknownMechanism,
-  weakHashUnderCurve,
 } from '@hsmlab/crypto'
 import { keyName, type KeyTemplate, NO_CRYPTO_USER, usageRefusal } from '@hsmlab/domain/hsm'
 import type { Logger } from '@hsmlab/ports'
@@ -22,6 +21,7 @@ import type { Session } from '../session/session.ts'
 import type { CryptokiSettings, HashEngine } from '../settings.ts'
 import { checkedMechanism } from './mechanism-parameter.ts'
 import type { KeyOperation } from './sign.ts'
+import { weakHash, withDigestCheck } from './weak-hash.ts'
 
 type Codes = Readonly<Partial<Record<CkrName, CkrName>>>
 
@@ -64,23 +64,6 @@ export type BeginContext = Readonly<{
   settings: CryptokiSettings
   mode: ClusterMode
 }>
-
-/** The client of a FIPS cluster refuses weak digests, with this message ("Client SDK 5 release notes", 5.16). */
-const weakHash = (
-  { logger, settings, mode }: BeginContext,
-  type: number,
-  { curve }: KeyShape,
-): CallResult<never> | undefined => {
-  if (mode === 'NON_FIPS' || settings.ecdsaWithWeakHashFunction || curve === undefined) return undefined
-  const weak = weakHashUnderCurve(type, curve)
-  if (weak === undefined) return undefined
-  const { digestBits, keyBits } = weak
-  const strengths = `Digest security strength (${digestBits}) is weaker than the key security strength (${keyBits})`
-  logger.log('error', strengths)
-  const cure =
-    'FIPS mode forbids that. Use a longer hash, or run: configure-pkcs11 --enable-ecdsa-with-weak-hash-function. Then restart the program. configure-jce has the same option.'
-  return refuse('CKR_FUNCTION_FAILED', strengths, cure)
-}
 
 /**
  * "Known issues for all HSM instances" limits the PKCS#11 library to HMAC keys of 64 bytes. Client SDK 5.18 reports that limit only for
@@ -215,6 +198,8 @@ export const beginKeyOperation = (
   if (E.isLeft(checked)) return checked
   const usesOwnIv = type === CKM.CKM_AES_GCM && (wanted === 'encrypt' || wanted === 'wrap') && !checked.right.makesIv
   if (usesOwnIv) context.settings.strictness.noteExtension('own-gcm-iv')
-  const application = failsLater ? { ...token.application, ...NO_DECRYPTION } : token.application
+  const application = failsLater
+    ? { ...token.application, ...NO_DECRYPTION }
+    : withDigestCheck(context, type, shape, token.application)
   return E.right({ application, engine: context.engine, key, facts, ...checked.right })
 }

@@ -9,7 +9,7 @@ import type { WireReader } from './wire-reader.ts'
 /** The call number with which our module or the JCE provider reports a call that it refused locally. */
 export const REPORT = 2_000
 
-/** A report with this name is no refusal. Its reason names a leniency that the JCE provider has granted. */
+/** A report with this name is no refusal. Its reason names a leniency that the JCE provider or the OpenSSL engine has granted. */
 export const LENIENCY_REPORT = 'Leniency'
 
 const REASON_BYTES_MAX = 1_024

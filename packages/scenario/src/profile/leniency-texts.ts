@@ -71,8 +71,12 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'CloudHSM CLI refuses this attribute. Leave it out, and use --session for a session key.',
   ],
   'weak-ecdsa-hash': [
-    'cloudhsm-cli signed with ECDSA and a hash that is weaker than the curve, in a FIPS cluster.',
-    'CloudHSM CLI refuses that. Use a hash that is at least as strong as the curve.',
+    'cloudhsm-cli or OpenSSL signed with ECDSA and a hash that is weaker than the curve, in a FIPS cluster.',
+    "AWS's clients refuse that. Use a hash that is at least as strong as the curve, and TLS 1.2 or newer.",
+  ],
+  'engine-oaep': [
+    'The OpenSSL engine encrypted or decrypted with RSA-OAEP and a key of the HSMs.',
+    "AWS's engine fails with a division by zero. Use the PKCS#11 library or the JCE provider.",
   ],
   'bare-rsa-digest': [
     'A cloudhsm-cli command for rsa-pkcs got a bare hash as its digest.',

@@ -1,0 +1,45 @@
+#define _DEFAULT_SOURCE
+#include "oaep.h"
+
+#include <string.h>
+
+#include "../keys/login.h"
+#include "../link.h"
+#include "failure.h"
+#include "libcrypto.h"
+
+static const char *const DIGESTS[] = { "SHA1", "SHA256", "SHA384", "SHA512", "SHA224" };
+enum { DIGEST_COUNT = sizeof DIGESTS / sizeof *DIGESTS };
+
+bool has_oaep_padding(const unsigned char *block, int length) {
+  unsigned char message[MODULUS_MAX];
+  bool found = false;
+  if (length <= 0 || length > MODULUS_MAX || block[0] != 0) return false;
+  libcrypto.ERR_set_mark();
+  for (int i = 0; i < DIGEST_COUNT * DIGEST_COUNT && !found; i++) {
+    const EVP_MD *digest = libcrypto.EVP_get_digestbyname(DIGESTS[i / DIGEST_COUNT]);
+    const EVP_MD *mask = libcrypto.EVP_get_digestbyname(DIGESTS[i % DIGEST_COUNT]);
+    found = libcrypto.RSA_padding_check_PKCS1_OAEP_mgf1(message, length, block, length, length, NULL, 0, digest, mask) >= 0;
+  }
+  libcrypto.ERR_pop_to_mark();
+  explicit_bzero(message, sizeof message);
+  return found;
+}
+
+/* In strict mode, the library's description ends with that word. Otherwise a running profile counts the use. */
+static bool refuses(const char *leniency) {
+  static const char MARK[] = "strict";
+  CK_INFO info;
+  if (!login_connect() || C_GetInfo(&info) != CKR_OK) return false;
+  if (memcmp(info.libraryDescription + sizeof info.libraryDescription - strlen(MARK), MARK, strlen(MARK)) == 0) return true;
+  link_report("Leniency", refusal(CKR_MECHANISM_INVALID, "%s", leniency), leniency);
+  return false;
+}
+
+bool refuses_oaep(const char *function) {
+  if (!refuses("engine-oaep")) return false;
+  reported(function, refusal(CKR_MECHANISM_INVALID, "div by zero: AWS's engine fails on RSA-OAEP with a key of the HSMs, and "
+                                                    "--strict follows it. Use the PKCS#11 library or the JCE provider"));
+  fail(NOT_SUPPORTED, last_reason());
+  return true;
+}
