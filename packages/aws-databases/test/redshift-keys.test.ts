@@ -79,6 +79,21 @@ test('a rotation replaces the keys of a cluster and its snapshots, and all of th
   await again.close()
 })
 
+test('a snapshot is listed and restored only if OwnerAccount names its account', async (t) => {
+  const { ask, state, snapshot, close } = await withCluster()
+  await snapshot('first')
+  const [own, other] = [{ OwnerAccount: (await state()).snapshots[0]?.account ?? '' }, { OwnerAccount: '999999999999' }]
+  const manual = { SnapshotType: 'manual' }
+  t.like(await ask('DescribeClusterSnapshots', { ...manual, ...own }), {
+    Snapshots: [{ SnapshotIdentifier: 'first', ...own }],
+  })
+  t.notRegex(JSON.stringify(await ask('DescribeClusterSnapshots', { ...manual, ...other })), /first|NotFound|Invalid/)
+  const restore = { ClusterIdentifier: 'back', SnapshotIdentifier: 'first' }
+  t.is(await ask('RestoreFromClusterSnapshot', { ...restore, ...other }), 'ClusterSnapshotNotFound')
+  t.like(await ask('RestoreFromClusterSnapshot', { ...restore, ...own }), { Cluster: { ClusterIdentifier: 'back' } })
+  await close()
+})
+
 test("a cluster's key can be changed, removed and added again, while its snapshots keep their keys", async (t) => {
   const { ask, until, snapshot, files, kms, close } = await withCluster()
   await snapshot('old')

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { ecParams } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
+import { CKM, CKP, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { virtualClock } from '@hsmlab/ports/memory'
 import type { Application } from '@hsmlab/client'
 import { CAPACITIES, processor } from '../src/device/capacity.ts'
@@ -75,6 +75,26 @@ test('three HSMs sign three times as fast as one, and queue excess requests', as
   t.deepEqual(failures, [])
   t.true(millis >= 950 && millis <= 1100, `60 signatures in ${millis} ms`)
   t.false(wasThrottled(cluster))
+  await cluster.close()
+})
+
+test('an HSM computes 40 ML-DSA signatures a second', async (t) => {
+  const cluster = await realCluster(1, undefined, { capacity: CAPACITY })
+  const application = await cluster.loggedIn()
+  // A session key exists on only one HSM, which therefore computes all signatures.
+  const pair = await cluster.settled(
+    application.generateKeyPair(
+      { CKA_CLOUDHSM_PARAMETER_SET: CKP.CKP_CLOUDHSM_ML_DSA_44 },
+      { CKA_SIGN: true },
+      { mechanism: CKM.CKM_CLOUDHSM_ML_DSA_KEY_PAIR_GEN, tag: 0 },
+    ),
+  )
+  if (E.isLeft(pair)) return t.fail(pair.left.message)
+  const mechanism = { type: CKM.CKM_CLOUDHSM_ML_DSA, parameter: NO_PARAMETER }
+  const sign = async () =>
+    t.true(E.isRight(await application.sign(pair.right.privateKey.handle, mechanism, new Uint8Array(32))))
+  const { millis } = await cluster.soon(Promise.all([sign(), sign(), sign(), sign()]))
+  t.true(millis >= 100 && millis < 125, `4 signatures in ${millis} ms`)
   await cluster.close()
 })
 
