@@ -57,7 +57,8 @@ test.serial(
       },
       message: 'Successfully replicated user',
     })
-    await cli(onBoth(ADMIN), hers)
+    const asAdmin = await cli<Readonly<{ key: Readonly<{ attributes: unknown }> }>>(onBoth(ADMIN), hers)
+    t.deepEqual(asAdmin.key.attributes, { label: 'hers' }, 'an admin sees only the label')
     t.like(await cli(ALICE, `key list --filter attr.label=hers ${there}`), { total_key_count: 1 })
 
     // In interactive mode, the user logs in to both clusters.

@@ -79,7 +79,7 @@ export {
   type RequestOf,
 } from './session/operations.ts'
 export { ApprovalSignature, SecondFactor, TokenView } from './session/quorum-bodies.ts'
-export { HsmInfo, KeyView, Role, UserRole, UserView, userView } from './session/views.ts'
+export { areHsm2m, HsmInfo, KeyView, Role, UserRole, UserView, userView } from './session/views.ts'
 export { type HsmPlace, subjects } from './subjects.ts'
 export {
   BACKUP_CHUNK_SIZE_MAX,

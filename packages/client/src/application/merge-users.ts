@@ -8,9 +8,15 @@ export const agreed = <A>(values: ReadonlyArray<A>): Agreed<A> => {
 
 const lockedText = ({ locked }: UserView): 'true' | 'false' => (locked ? 'true' : 'false')
 
-const isSameChange = (views: ReadonlyArray<UserView>, awaySince: number): boolean => {
+/**
+ * True if the times of the last change show that an HSM has missed it. A different role or MFA status is reported in its own member, with
+ * full coverage ("AWS CloudHSM Client SDK 5 user or policy contains inconsistent values").
+ */
+const hasMissedChange = (views: ReadonlyArray<UserView>, awaySince: number): boolean => {
   const times = views.map(({ changedAt = 0 }) => changedAt)
-  return times.every((time) => time === times[0] && time < awaySince)
+  if (times.some((time) => time >= awaySince)) return true
+  const hasSameStatus = views.every(({ role, mfa }) => role === views[0]?.role && mfa === views[0].mfa)
+  return hasSameStatus && agreed(times) === 'inconsistent'
 }
 
 /**
@@ -33,7 +39,7 @@ export const mergeUsers = (
     locked: agreed(views.map(lockedText)),
     mfa: agreed(views.map(({ mfa }) => mfa)),
     quorum: agreed(views.map(({ quorum }) => quorum)),
-    coverage: views.length === lists.length && isSameChange(views, awaySince) ? 'full' : 'inconsistent',
+    coverage: views.length === lists.length && !hasMissedChange(views, awaySince) ? 'full' : 'inconsistent',
     ...(views.some(({ isLoggedIn }) => isLoggedIn === true) && { isLoggedIn: true }),
   }))
 }

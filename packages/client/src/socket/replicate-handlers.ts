@@ -1,14 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
-import type { HsmInfo } from '@hsmlab/protocol'
+import { areHsm2m } from '@hsmlab/protocol'
 import type { ClientMethods, LocalError, LocalHandlers } from '@hsmlab/protocol/local'
 import type { ClusterUser } from '../api.ts'
 import { type Applications, asking, nothing } from './client-socket.ts'
 
 type ReplicateMethod = 'replicateKey' | 'replicateUser'
-
-/** The model that `hsm-info` reports for an hsm2m.medium. */
-const HSM2M_MODEL = 'LS2'
 
 /** The messages are those of "AWS CloudHSM Client SDK 5 user replicate failures". */
 const downgradeRefusal = (connections: number): LocalError => ({
@@ -21,17 +18,15 @@ const INCONSISTENT = E.left({
   message: 'Specified user is inconsistent across the cluster',
 })
 
-const isHsm2m = (hsms: ReadonlyArray<HsmInfo>): boolean => hsms.every(({ model }) => model === HSM2M_MODEL)
-
 /** Replicates keys and users from one cluster to its clone. The connection has a login on both. */
 export const replicateHandlers = (applications: Applications): Pick<LocalHandlers<ClientMethods>, ReplicateMethod> => {
   const ask = asking(applications)
   /** Also fails if an HSM type cannot be read, so that the rule is never skipped. */
   const checkDirection = async (from: ClusterId | undefined, to: ClusterId): Promise<E.Either<LocalError, unknown>> => {
     const source = await ask(from, ({ hsmInfo }) => hsmInfo())
-    if (E.isLeft(source) || !isHsm2m(source.right)) return source
+    if (E.isLeft(source) || !areHsm2m(source.right)) return source
     const destination = await ask(to, ({ hsmInfo }) => hsmInfo())
-    if (E.isLeft(destination) || isHsm2m(destination.right)) return destination
+    if (E.isLeft(destination) || areHsm2m(destination.right)) return destination
     return E.left(downgradeRefusal(destination.right.length))
   }
   /** Applies the rules of strict mode to the source cluster. Returns the user, for the comparison with the destination. */

@@ -40,7 +40,9 @@ const attributesRefusal = (
   const access = isTrust ? mayTrust(record, user) : mayUse(record, user, 'modify')
   if (access !== undefined) return access
   if (!isTrust && attributes.CKA_TRUSTED !== undefined) return TRUST_IS_FOR_ADMINS
-  const settled = typeRules(state).settled.find((name) => attributes[name] !== undefined)
+  const rules = typeRules(state)
+  const forKeyType = record.fixed.CKA_KEY_TYPE === 'CKK_RSA' ? rules.settledForRsa : []
+  const settled = [...rules.settled, ...forKeyType].find((name) => attributes[name] !== undefined)
   if (settled !== undefined) {
     return rejection('CKR_ATTRIBUTE_READ_ONLY', `${settled} cannot be changed on an HSM of this type.`, NEWER_TYPE)
   }

@@ -14,6 +14,8 @@ export type TypeRules = Readonly<{
   unknownKeyTypes: ReadonlyArray<KeyType>
   /** Attributes that cannot be changed after the key is created. */
   settled: ReadonlyArray<MutableAttributeName>
+  /** Further attributes that cannot be changed on RSA keys. */
+  settledForRsa: ReadonlyArray<MutableAttributeName>
 }>
 
 /** "AWS CloudHSM quotas", "AWS CloudHSM cluster modes", "Supported attributes for CloudHSM CLI". */
@@ -25,7 +27,8 @@ export const TYPE_RULES = {
     storesCertificates: false,
     hasMtls: false,
     unknownKeyTypes: ['CKK_CLOUDHSM_ML_DSA'],
-    settled: ['CKA_ID', 'CKA_DERIVE', 'CKA_EXTRACTABLE'],
+    settled: ['CKA_ID', 'CKA_EXTRACTABLE'],
+    settledForRsa: ['CKA_DERIVE'],
   },
   'hsm2m.medium': {
     keysMax: 16_666,
@@ -35,6 +38,7 @@ export const TYPE_RULES = {
     hasMtls: true,
     unknownKeyTypes: [],
     settled: [],
+    settledForRsa: [],
   },
 } as const satisfies Readonly<Record<string, TypeRules>>
 

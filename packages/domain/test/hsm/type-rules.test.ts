@@ -60,7 +60,7 @@ test('an hsm1.medium is limited to 250 users', (t) => {
   t.deepEqual(added, ['CKR_FUNCTION_FAILED', 'accepted'])
 })
 
-for (const attributes of [{ CKA_ID: text('id') }, { CKA_DERIVE: true }, { CKA_EXTRACTABLE: false }] as const) {
+for (const attributes of [{ CKA_ID: text('id') }, { CKA_EXTRACTABLE: false }] as const) {
   const [name = ''] = Object.keys(attributes)
   test(`${name} cannot be changed on an hsm1.medium`, (t) => {
     const change: { attributes: Partial<MutableAttributes> } = { attributes }
@@ -71,6 +71,20 @@ for (const attributes of [{ CKA_ID: text('id') }, { CKA_DERIVE: true }, { CKA_EX
     t.deepEqual(changed, ['CKR_ATTRIBUTE_READ_ONLY', 'accepted'])
   })
 }
+
+test('CKA_DERIVE can be changed on an hsm1.medium, except for RSA keys', (t) => {
+  const aes = record(9, alice)
+  const rsa = record(9, alice, { fixed: { ...aes.fixed, CKA_CLASS: 'CKO_PRIVATE_KEY', CKA_KEY_TYPE: 'CKK_RSA' } })
+  const change = { attributes: { CKA_DERIVE: true } }
+  const request = { caller: as(alice), commandId: command('c'), handle: 9 as KeyHandle, change }
+  const changed = [aes, rsa].map((key) =>
+    TYPES.map((type) => refusalOf(decideChangeKey(hsmOf(type, generated(key)), request, stampAt(9), hmac))),
+  )
+  t.deepEqual(changed, [
+    ['accepted', 'accepted'],
+    ['CKR_ATTRIBUTE_READ_ONLY', 'accepted'],
+  ])
+})
 
 test('an hsm1.medium stores no certificates', (t) => {
   const stored = TYPES.map((type) => {

@@ -79,3 +79,8 @@ export const HsmInfo = t.strict({
   fipsState: t.string,
 })
 export type HsmInfo = t.TypeOf<typeof HsmInfo>
+
+/** The model that an hsm2m.medium reports. */
+const HSM2M_MODEL = 'LS2'
+
+export const areHsm2m = (hsms: ReadonlyArray<HsmInfo>): boolean => hsms.every(({ model }) => model === HSM2M_MODEL)

@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type * as t from 'io-ts'
 import { AdminService, isKeyService, QuorumService } from '@hsmlab/domain/hsm'
 import { type Base64, fromBase64, type Json, toBase64 } from '@hsmlab/event-sourcing'
+import { areHsm2m } from '@hsmlab/protocol'
 import type { LocalToken } from '@hsmlab/protocol/local'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { countOf, decodedOf, textOf } from '../../syntax/given.ts'
@@ -73,6 +74,16 @@ const tokenView = (token: t.TypeOf<typeof LocalToken>) =>
         'token-timeout-seconds': token.seconds,
         'cluster-coverage': token.coverage,
       }
+
+/** Only hsm2m.medium has the service `cluster` ("Show quorum values using CloudHSM CLI"). */
+const listValues = async (context: CommandContext): Promise<CommandResult> => {
+  const values = await ask(context, 'quorumValues', {})
+  if (E.isLeft(values)) return values
+  const info = await ask(context, 'hsmInfo', {})
+  if (E.isLeft(info)) return info
+  const { user, quorum } = values.right
+  return areHsm2m(info.right.hsms) ? values : E.right({ user, quorum })
+}
 
 const setValue = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
   const wanted = decodedOf(given, 'service', AdminService, ADMIN_SERVICES.join(', '))
@@ -151,7 +162,7 @@ export const quorumCommands: ReadonlyArray<CliCommand> = [
     summary: 'Show how many approvals an operation needs',
     needsLogin: false,
     options: [CLUSTER_ID],
-    run: (context) => ask(context, 'quorumValues', {}),
+    run: listValues,
   },
   {
     path: tokenSign('set-quorum-value'),

@@ -3,7 +3,7 @@ import { type ClusterId, ClusterIdCodec } from '@hsmlab/domain'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { decodedOf } from '../../syntax/given.ts'
-import { keyView } from '../key/view.ts'
+import { keySummary, keyView } from '../key/view.ts'
 import { FILTER, ROLE, USERNAME } from '../options.ts'
 import { ask } from './ask.ts'
 import { findKeys, selectKey } from './select-key.ts'
@@ -52,7 +52,9 @@ const replicateKey = async (context: CommandContext, given: CliArguments): Promi
   const found = await findKeys(there, { handle }, 0, 1)
   if (E.isLeft(found)) return found
   const [key = selected.right] = found.right.keys
-  return E.right({ key: keyView(key), message: 'Successfully replicated key' })
+  // An admin cannot read the attributes of a secret or private key.
+  const view = key.key.attributes.CKA_CLASS === undefined ? keySummary : keyView
+  return E.right({ key: view(key), message: 'Successfully replicated key' })
 }
 
 const replicateUser = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
@@ -65,7 +67,7 @@ const replicateUser = async (context: CommandContext, given: CliArguments): Prom
   const known = await ask(source, 'listUsers', {})
   if (E.isLeft(known)) return known
   const here = known.right.users.find((other) => other.username === username)
-  if (here !== undefined && [here.role, here.locked, here.coverage].includes('inconsistent')) {
+  if (here !== undefined && [here.role, here.locked, here.mfa, here.coverage].includes('inconsistent')) {
     return E.left('Specified user is inconsistent across the cluster')
   }
   const done = await ask(source, 'replicateUser', { username, role, destinationClusterId })

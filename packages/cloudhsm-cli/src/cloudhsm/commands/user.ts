@@ -77,7 +77,9 @@ export const userCommands: ReadonlyArray<CliCommand> = [
       const answer = await ask(context, 'listUsers', {})
       if (E.isLeft(answer)) return answer
       // The appliance user is the last one in all of AWS's samples.
-      const users = answer.right.users.toSorted((a, b) => Number(isInternal(a.role)) - Number(isInternal(b.role)))
+      const users = answer.right.users.toSorted(
+        (a, b) => Number(isInternal(a.role)) - Number(isInternal(b.role)) || (a.username < b.username ? -1 : 1),
+      )
       return E.right({ users: users.map(userView) })
     },
   },
