@@ -1,9 +1,9 @@
-import { lacksPauses, RETRY_ATTEMPTS_MAX, type RetryAttempt, type RetrySeries } from '@hsmlab/protocol/local'
+import { isRetryStorm, type RetryAttempt, type RetrySeries } from '@hsmlab/protocol/local'
 
 /** Beyond this number, the series whose last failure is oldest ends. */
 const SERIES_MAX = 1_000
-/** A series is evaluated when it ends, and whenever it holds this many attempts. It then forgets the earlier half. */
-const ATTEMPTS_KEPT_MAX = 200
+/** A series is evaluated when it ends, by this many of its first attempts. */
+const ATTEMPTS_KEPT_MAX = 1_000
 
 /** A failed call. `callers` is how many threads may have made such calls at the start of the series. */
 export type Failure = Required<RetryAttempt> &
@@ -12,9 +12,9 @@ export type Failure = Required<RetryAttempt> &
 type Series = {
   readonly first: Failure
   readonly callers: number
-  kept: RetryAttempt[]
+  readonly kept: RetryAttempt[]
   count: number
-  isStorm: boolean
+  endMicros: number
 }
 
 /** Finds calls that fail again and again without a pause. Calls with the same `key` are attempts of the same request. */
@@ -31,13 +31,13 @@ export const retryTracker = (): RetryTracker => {
   const open = new Map<string, Series>()
   const longest = new Map<string, RetrySeries>()
 
-  const evaluate = (series: Series): void => {
-    const { first, callers, kept, count } = series
-    series.isStorm ||= count > RETRY_ATTEMPTS_MAX * callers && lacksPauses(kept)
+  const evaluate = ({ first, callers, kept, count, endMicros }: Series): void => {
     const { name, code, program, atMicros } = first
-    if (!series.isStorm || count <= (longest.get(name)?.attempts ?? 0)) return
-    const { atMicros: lastAt = atMicros, micros = 0 } = kept.at(-1) ?? {}
-    const facts = { name, code, attempts: count, atMicros, micros: lastAt + micros - atMicros }
+    if (count <= (longest.get(name)?.attempts ?? 0)) return
+    const attempts = kept.toSorted((one, other) => one.atMicros - other.atMicros)
+    // The callers share the attempts that were not kept too.
+    if (!isRetryStorm(attempts, Math.max(1, (callers * kept.length) / count))) return
+    const facts = { name, code, attempts: count, atMicros, micros: endMicros - atMicros }
     longest.set(name, program === undefined ? facts : { ...facts, program })
   }
   const end = (key: string): void => {
@@ -51,15 +51,13 @@ export const retryTracker = (): RetryTracker => {
   return {
     isAny: () => open.size > 0,
     failed: (key, failure) => {
-      const series = open.get(key) ?? { first: failure, callers: failure.callers(), kept: [], count: 0, isStorm: false }
+      const series = open.get(key) ?? { first: failure, callers: failure.callers(), kept: [], count: 0, endMicros: 0 }
       open.delete(key)
       open.set(key, series)
       series.count += 1
-      series.kept.push({ atMicros: failure.atMicros, micros: failure.micros })
-      if (series.kept.length === ATTEMPTS_KEPT_MAX) {
-        evaluate(series)
-        series.kept = series.kept.slice(ATTEMPTS_KEPT_MAX / 2)
-      }
+      series.endMicros = failure.atMicros + failure.micros
+      if (series.kept.length < ATTEMPTS_KEPT_MAX)
+        series.kept.push({ atMicros: failure.atMicros, micros: failure.micros })
       const [oldest = ''] = open.keys()
       if (open.size > SERIES_MAX) end(oldest)
     },

@@ -75,7 +75,7 @@ export {
 export { addedCounts, mostHeld } from './profile-methods.ts'
 export type { CallCounts, Held, Interval, ProfileApi, ProgramUsage, QuotaPeak, RetrySeries } from './profile-methods.ts'
 export { emptyInterval, widerIntervals } from './intervals.ts'
-export { lacksPauses, RETRY_ATTEMPTS_MAX, type RetryAttempt } from './retry-storm.ts'
+export { fitsWorkers, isRetryStorm, type RetryAttempt } from './retry-storm.ts'
 export { API_OPERATIONS, type ApiOperation, type ApiOperations, FOR_MILLIS_PARAM, OPENAPI_PATH } from './http-api.ts'
 export { paramSchema } from './json-schema.ts'
 export { openApiDescription } from './openapi.ts'

@@ -5,6 +5,8 @@ import { type RetryStorm, retryStormIn } from './retry-storm.ts'
 
 /** A persistent fault is healed after this time if the program still retries. boto3's five attempts take at most 15 s. */
 const PERSISTENT_MILLIS = 20_000
+/** A retry storm is healed after this time. The first attempts of many workers look like one, until their backoff shows. */
+const STORM_MILLIS = 2000
 /** A call that follows a stalled one within this time may come from another thread. */
 const CONCURRENT_MILLIS = 500
 /** A program that backs off may pause this many times longer than it has so far. */
@@ -63,14 +65,14 @@ class Watch {
     if (calls.some(({ held }) => held === true)) this.heldAt ??= now
     if (!callFaultsOf(plan).some(({ mode }) => isPersistent(mode))) return
     if (calls.some(({ struck }) => struck === true)) this.struckAt ??= now
-    this.storm ??= retryStormIn(calls, clean)
+    this.storm = retryStormIn(calls, clean)
   }
 
   /** A program may retry for as long as a fault lasts. Healing the fault shows whether it then finishes its work. */
   needsHealing(now: number): boolean {
     if (this.struckAt === undefined || this.healedAt !== undefined || this.supervision.timeout === Infinity)
       return false
-    return this.storm !== undefined || now > this.struckAt + PERSISTENT_MILLIS
+    return now > this.struckAt + (this.storm === undefined ? PERSISTENT_MILLIS : STORM_MILLIS)
   }
 
   cutoff(now: number): Cutoff | undefined {

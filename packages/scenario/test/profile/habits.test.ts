@@ -96,6 +96,20 @@ const CAREFUL: Readonly<Record<string, Model>> = {
     times(between(3, 10), (round) => [times(threads, () => own.sign('CKR_DEVICE_ERROR')), world.sleep(2 ** round)])
     own.sign()
   },
+  'threads that share a few sessions or one AWS request, and back off with jitter': (world, name, between) => {
+    const [own, input, threads] = [ready(world, name, between(1, 4)), between(1, 1e9), between(16, 64)]
+    const starts = Array.from({ length: threads }, () => {
+      let millis = 0
+      return [0, 50, 100, 200, 400].map((pause) => (millis += between(pause, 2 * pause)))
+    })
+    let now = 0
+    for (const start of starts.flat().toSorted((a, b) => a - b)) {
+      world.sleep(start - now)
+      now = start
+      own.sign('CKR_DEVICE_ERROR')
+      world.aws('kms:GenerateDataKey', input, 'ThrottlingException')
+    }
+  },
   'patient retries': (world, name, between) => {
     const [own, input] = [ready(world, name), between(1, 1e9)]
     times(between(20, 600), (round) => [
