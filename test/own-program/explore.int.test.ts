@@ -24,7 +24,7 @@ test('explore finds that an SDK retry creates a second KMS key, and its scenario
   const narrowed = ['--only', 'error,lost-answer,persistent', '--junit', 'junit.xml']
   const found = await explored(home, ...setup, ...narrowed, '--', NODE, 'make-key.cjs', '<b>password1')
   t.like(found, { status: 1, notTried: 0 })
-  t.deepEqual(idsOf(found), ['leaves-more/kms-key'])
+  t.deepEqual(idsOf(found), ['leaves-more/kms-key/kms:CreateKey#1'])
   const [{ sentence, scenario, repeats } = t.fail()] = found.findings
   t.is(
     sentence,
@@ -32,7 +32,7 @@ test('explore finds that an SDK retry creates a second KMS key, and its scenario
   )
   t.true(repeats)
   t.regex(await readFile(home.file(found.page), 'utf8'), /&lt;b&gt;\*\*\*\*/)
-  t.regex(await readFile(home.file('junit.xml'), 'utf8'), /name="leaves-more\/kms-key"><failure /)
+  t.regex(await readFile(home.file('junit.xml'), 'utf8'), /name="leaves-more\/kms-key\/kms:CreateKey#1"><failure /)
   t.deepEqual(await home.leftBehind(), [])
 
   const repeated = await home.hsmlab('chaos', 'run', scenario)

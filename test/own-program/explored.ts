@@ -1,6 +1,15 @@
 import type { PrivateHome } from './private-home.ts'
 
-export type Finding = Readonly<{ id: string; rank: number; sentence: string; scenario: string; repeats: boolean }>
+export type Finding = Readonly<{
+  id: string
+  prefix: string
+  test?: string
+  cure: string
+  rank: number
+  sentence: string
+  scenario: string
+  repeats: boolean
+}>
 
 /** The fields of `hsmlab chaos explore --json` that tests read. */
 export type Explored = Readonly<{
@@ -17,3 +26,8 @@ export const explored = async (home: PrivateHome, ...args: ReadonlyArray<string>
 }
 
 export const idsOf = ({ findings }: Explored): ReadonlyArray<string> => findings.map(({ id }) => id)
+
+/** The different prefixes of the findings' ids. */
+export const prefixesOf = ({ findings }: Explored): ReadonlyArray<string> => [
+  ...new Set(findings.map(({ prefix }) => prefix)),
+]

@@ -112,7 +112,7 @@ test('the clusters of a suite have the state and the options of hsmlab run, and 
   t.deepEqual(await home.leftBehind(), [])
 })
 
-test('explore numbers the calls of a suite across its resets, and reaches the last one', async (t) => {
+test('explore numbers the calls of a suite across its resets, and sees what it leaves before each', async (t) => {
   const home = await projectWith(
     t,
     `const cluster = await startCluster({ empty: true })
@@ -123,9 +123,7 @@ test('explore numbers the calls of a suite across its resets, and reaches the la
   )
   const search = ['--only', 'lost-answer', '--jobs', '1', '--timeout', '50s', '--', NODE, 'suite.mjs']
   const found = await explored(home, '--empty', ...search)
-  t.deepEqual(idsOf(found), ['leaves-more/kms-key'])
-  t.regex(found.findings[0]?.sentence ?? '', /^When kms:CreateKey #2 takes effect/)
-  t.regex(JSON.stringify(found), /compares only the state after the last reset/)
+  t.deepEqual(idsOf(found), ['leaves-more/kms-key/kms:CreateKey#1', 'leaves-more/kms-key/kms:CreateKey#2'])
   const refused = await home.hsmlab('chaos', 'explore', ...search)
   t.is(refused.status, 2)
   t.regex(refused.text, /give the same options to hsmlab chaos explore/)

@@ -1,4 +1,11 @@
-export { clearDataFolder, isDataFolder, isOfContainers, PID_FILE, startCommand } from './instance/data-contents.ts'
+export {
+  clearDataFolder,
+  isDataFolder,
+  isOfContainers,
+  PID_FILE,
+  startCommand,
+  userFilesIn,
+} from './instance/data-contents.ts'
 export { dataFolderProblem } from './instance/data-folder-problem.ts'
 export { logPath } from './instance/log-path.ts'
 export { prepareSharedFolder } from './launch/shared-folder.ts'

@@ -36,7 +36,7 @@ const userItems = (within: string, hsms: ReadonlyArray<HsmState>): ReadonlyArray
 /** `CKA_WRAP_WITH_TRUSTED` is `wrap-with-trusted` in CloudHSM CLI, and `CKO_SECRET_KEY` is `secret-key`. */
 const cliName = (constant: string): string => constant.slice('CKA_'.length).toLowerCase().replaceAll('_', '-')
 
-const keyItem = (within: string, record: KeyRecord): Item => {
+export const keyItem = (within: string, record: KeyRecord): Item => {
   const { handle, owner, fixed, shares } = record
   const { CKA_LABEL, CKA_ID, ...attributes } = record.mutable
   const label = labelText(CKA_LABEL)

@@ -59,5 +59,7 @@ export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): AsyncResul
   )
 
 /** Like `withAllLogs`, but without the logs of AWS calls and key uses, which produce no state. */
-export const withLogs = <A>(product: ProductAddress, use: (logs: Logs) => AsyncResult<A>): AsyncResult<A> =>
-  withAllLogs(product, (logs) => use({ ...logs, sources: logs.sources.filter(({ log }) => foldsToState(log)) }))
+export const withLogs = <A>(product: ProductAddress, use: Use<A>): AsyncResult<A> =>
+  withAllLogs(product, (logs, control) =>
+    use({ ...logs, sources: logs.sources.filter(({ log }) => foldsToState(log)) }, control),
+  )

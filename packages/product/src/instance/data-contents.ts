@@ -57,6 +57,12 @@ const NOT_STATE: ReadonlySet<string> = new Set([
 export const isState = (name: string): boolean =>
   (FOLDERS.has(name) && !NOT_STATE.has(name)) || /^(etc|customerCA\.(crt|key)|ready-made)$/.test(name)
 
+/** The names in a data folder that hsmlab did not create. */
+export const userFilesIn = async (dataDirectory: string): Promise<ReadonlyArray<string>> =>
+  (await readdir(dataDirectory)).filter(
+    (name) => !FOLDERS.has(name) && !SHARED_FOLDERS.has(name) && !FILES.test(name) && name !== PID_FILE,
+  )
+
 /** Whether `scripts/make-nats-credentials` prepared the folder for containers. */
 export const isOfContainers = (dataDirectory: string): boolean => existsSync(join(dataDirectory, 'nats', 'ca'))
 

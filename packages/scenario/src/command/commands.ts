@@ -33,6 +33,8 @@ export type CommandsOptions = Readonly<{
   variables: NodeJS.ProcessEnv
   secrets: () => ReadonlyArray<string>
   now: () => number
+  /** Changes each line of output. A line that becomes empty is dropped. */
+  edit?: (line: string) => string
   /** Stops the commands that `run` has started. */
   signal: AbortSignal
 }>
@@ -49,7 +51,7 @@ const resultOf = (ended: Ended, why: string | undefined): Result => {
   return { code, ...(why !== undefined && { why }) }
 }
 
-export const commands = ({ variables, secrets, now, signal }: CommandsOptions): Commands => {
+export const commands = ({ variables, secrets, now, signal, edit = (line) => line }: CommandsOptions): Commands => {
   const added: Record<string, string> = {}
   const output = ends<OutputLine>(LINES_OF_RUN)
   const seen = new Set<string>()
@@ -66,7 +68,8 @@ export const commands = ({ variables, secrets, now, signal }: CommandsOptions): 
     let mostRelevant: Readonly<{ rank: number; text: string }> | undefined
     for (const stream of [stdout, stderr]) {
       eachLine(stream, (line) => {
-        const text = plainLine(masked(line))
+        const text = edit(plainLine(masked(line)))
+        if (text === '') return
         const rank = OF_HSMLAB.test(text) ? 0 : (NAMES_ERROR.test(text) ? 3 : 1) + (stream === stderr ? 1 : 0)
         if (rank >= (mostRelevant?.rank ?? 0)) mostRelevant = { rank, text }
         keep({ at: now(), of, text })

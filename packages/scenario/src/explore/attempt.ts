@@ -1,15 +1,20 @@
 import type { Resource } from '@hsmlab/inspect'
 import type { Phase } from '../file/explore-step.ts'
 import { NO_ANSWER, OK, type Result } from '../load/samples.ts'
+import { type Changes, changesOf } from './changes.ts'
 import type { RecordedCall } from './failure-modes.ts'
-import { INTERRUPTION, type Lab, LabFailure, type Running } from './lab.ts'
-import { injectionOf, phaseOf } from './plan.ts'
+import { type Checked, INTERRUPTION, type Lab, LabFailure, type Running } from './lab.ts'
+import type { Held } from './leaks.ts'
+import { hasRace, injectionOf, phaseOf } from './plan.ts'
+import { raceWith, type SecondCopy, type Waiting } from './race.ts'
 import type { RetryStorm } from './retry-storm.ts'
 import { type Cutoff, supervise, type Supervised, type Supervision } from './supervise.ts'
+import { hasCrashed } from './symptom.ts'
 
 /** How the program ended. For a server, `succeeded` means that it serves after the faults were healed. */
 export type Ending =
-  | Readonly<{ _tag: 'succeeded' }>
+  /** `hasOneFailed`: in a race, only one of the two copies succeeded. */
+  | Readonly<{ _tag: 'succeeded'; hasOneFailed?: boolean }>
   | Readonly<{ _tag: Cutoff }>
   /** A command failed, or a server exited before it was ready. */
   | Readonly<{ _tag: 'failed'; result: Result }>
@@ -26,19 +31,22 @@ export type Attempt = Readonly<{
   millis: number
   storm: RetryStorm | undefined
   waited: number | undefined
-  /** The resources after the program and before the check. */
-  resources: ReadonlyArray<Resource>
-  check: Result | undefined
-  /** The warnings of the profile, if the attempt had one. */
-  warnings?: ReadonlyArray<string> | undefined
+  /** The changes since the reset, before the check. */
+  changes: Changes
+  /** In a race: what the second copy created while the first was held. */
+  ofCopy: ReadonlyArray<Resource> | undefined
+  check: Checked | undefined
+  /** The results of the profile, which does not include the check. */
+  warnings: ReadonlyArray<string>
+  held: Held | undefined
 }>
 
 export type AttemptOptions = Supervision &
   Readonly<{
     /** For a server: the milliseconds that it gets to recover, and how many requests in a row must then succeed. */
     server: Readonly<{ recovery: number; successes: number }> | undefined
-    /** Profiles the calls of the program, without those of the check. */
-    isProfiled?: true
+    isTest: boolean
+    waiting: Waiting
   }>
 
 /** The time limit for the setup, the check, and the program in a clean run. */
@@ -61,6 +69,8 @@ class Phases {
     waited: undefined,
   }
 
+  copy: SecondCopy | undefined
+
   constructor(lab: Lab, options: AttemptOptions) {
     this.lab = lab
     this.options = options
@@ -77,9 +87,16 @@ class Phases {
     const clean = options.clean.filter((call) => call.phase === phase)
     await lab.inject(plan.map((fault) => injectionOf(fault, clean)))
     const [begin, over] = [lab.now(), new AbortController()]
-    const { outcome, storm, waited } = await supervise(lab, work(over.signal), { ...options, plan, clean }).finally(
-      () => over.abort(),
-    )
+    const own = work(over.signal)
+    const race = hasRace(plan) ? raceWith(lab, own, options.waiting, over.signal) : undefined
+    const all = Promise.all([own, race]).then(([value]) => value)
+    // The copies of a race take turns.
+    const timeout = race === undefined ? options.timeout : 2 * options.timeout + options.waiting.quiet
+    const { outcome, storm, waited } = await supervise(lab, all, { ...options, plan, clean, timeout }).finally(() => {
+      over.abort()
+      return race?.catch(() => undefined)
+    })
+    this.copy ??= await race
     facts.millis = Math.max(facts.millis, lab.now() - begin)
     if (typeof outcome === 'string') await cutOff(outcome)
     const { calls, dropped } = await lab.recording()
@@ -178,7 +195,10 @@ const runCommand = async (phases: Phases, start: () => Promise<Running>): Promis
   const work = async (): Promise<Result> => (program = await start()).ended
   const outcome = await phases.run(undefined, work, async () => program?.kill())
   if (typeof outcome === 'string') return { _tag: outcome }
-  return outcome.value.code === OK ? { _tag: 'succeeded' } : { _tag: 'failed', result: outcome.value }
+  const results = [outcome.value, phases.copy?.result ?? []].flat()
+  const failures = results.filter(({ code }) => code !== OK).map((result) => ({ _tag: 'failed', result }) as const)
+  const failure = failures.find(hasCrashed) ?? (failures.length === results.length ? failures[0] : undefined)
+  return failure ?? { _tag: 'succeeded', hasOneFailed: failures.length > 0 }
 }
 
 /** Starts the program once under the faults of a plan, heals them, reads the resources, and runs the check. Rejects with `LabFailure`. */
@@ -187,17 +207,17 @@ export const attempt = async (lab: Lab, options: AttemptOptions): Promise<Attemp
   let started: Promise<Running> | undefined
   const start = (): Promise<Running> => (started = lab.startProgram())
   try {
-    const endProfile = options.isProfiled && (await lab.profile())
+    const endProfile = await lab.profile()
     const ending = await (options.server === undefined
       ? runCommand(phases, start)
       : runServer(lab, phases, start, options))
-    const warnings = await endProfile?.()
-    const resources = await lab.resources()
+    const profile = await endProfile()
+    const changes = changesOf(await lab.stretches())
     // A killed program is evaluated after its second run. The check of a server may need that server.
     const isChecked = options.server === undefined ? ending._tag !== 'killed' : ending._tag === 'succeeded'
     const check = isChecked ? await lab.check(DEFAULT_TIMEOUT_MILLIS) : undefined
     if (options.signal.aborted) throw new LabFailure(INTERRUPTION)
-    return { ...phases.facts, ending, resources, check, warnings }
+    return { ...phases.facts, ...profile, ending, changes, ofCopy: phases.copy?.created, check }
   } finally {
     await (await started)?.stop()
   }

@@ -1,4 +1,3 @@
-import type { Resource } from '@hsmlab/inspect'
 import { READY_MILLIS } from '../command/readiness.ts'
 import type { Subject } from '../file/explore-step.ts'
 import { OK } from '../load/samples.ts'
@@ -6,15 +5,22 @@ import { type Attempt, attempt, type AttemptOptions, DEFAULT_TIMEOUT_MILLIS } fr
 import { type Changes, changesOf } from './changes.ts'
 import { hasEffect, type RecordedCall } from './failure-modes.ts'
 import { type Lab, LabFailure } from './lab.ts'
-import { endingText, reasonOf } from './symptom.ts'
+import type { Held } from './leaks.ts'
+import { strandedDifference, strandedIn } from './losses.ts'
+import { type ResourceId, resourceIds } from './resource-ids.ts'
+import { endingText, listing, reasonOf } from './symptom.ts'
 
 /** What the program does without faults. Runs with faults are compared with it. */
 export type Baseline = Readonly<{
-  start: ReadonlyArray<Resource>
   /** The changes of independent runs from the starting state. */
   once: ReadonlyArray<Changes>
-  /** The changes after two runs in a row, and whether the second run and its check succeeded. */
-  twice: Readonly<{ changes: Changes; succeeds: boolean; passesCheck: boolean }>
+  /**
+   * The changes after two runs in a row, those of the second alone (`rerun`), and whether it and its check succeeded. A suite expects a fresh
+   * state, so it never runs twice.
+   */
+  twice: Readonly<{ changes: Changes; rerun: Changes; succeeds: boolean; passesCheck: boolean }> | undefined
+  idOf: ResourceId
+  held: Held | undefined
   checkPassesAtStart: boolean
   /** False for a server whose requests change resources, because the number of requests differs between runs. */
   hasFixedWork: boolean
@@ -33,22 +39,34 @@ const START_CHECK_MILLIS = 60_000
 /** The number of requests in a row that show a server's recovery. A command takes longer than a URL. */
 const SUCCESSES = { url: 10, command: 3 }
 
+/** How long a second copy may make no call before it counts as waiting for the first. It allows for a busy machine. */
+const QUIET = { millis: 1000, factor: 3 }
+
 /** The default timeout. It allows for the backoff and timeouts of a program that retries, and for a busy machine. */
 const timeoutAfter = (cleanMillis: number): number => Math.min(3600, Math.ceil(10 + cleanMillis / 200)) * 1000
 
-const limitsOf = ({ request, stall = STALL_MILLIS }: Subject, timeout: number): Baseline['limits'] => ({
+const limitsOf = (
+  { request, test, stall = STALL_MILLIS }: Subject,
+  timeout: number,
+  cleanMillis = 0,
+): Baseline['limits'] => ({
   timeout,
   stall,
+  isTest: test !== undefined,
+  waiting: { quiet: QUIET.millis + QUIET.factor * cleanMillis, calls: [] },
   server: request && { recovery: timeout, successes: SUCCESSES[request.url === undefined ? 'command' : 'url'] },
 })
 
-const hintOf = ({ ending }: Attempt, { command, request, input }: Subject): string => {
+const hintOf = ({ ending }: Attempt, { command, request, input, test }: Subject): string => {
+  if (test !== undefined) return 'The search runs it without the other tests.'
   const [program = '', ...args] = typeof command === 'string' ? [] : command
   if (ending._tag === 'failed' && ending.result.code === 'not started') {
     return args.length === 0 && program.includes(' ')
       ? 'Write the program and its arguments without quotes around them, or use: sh -c "…"'
       : 'Check its name and the PATH.'
   }
+  if (ending._tag === 'succeeded')
+    return 'The check runs after the program, and must exit with 0 if the result is correct.'
   if (request !== undefined)
     return 'A server must stay in the foreground. It gets a free port in PORT, and $PORT stands for that port in a URL.'
   const forInput = input === undefined ? ' --input gives it a standard input.' : ''
@@ -73,9 +91,44 @@ export const cleanRun = async (
 
 export const FLAKY_HINT = 'An earlier run succeeded, so the program is flaky, or a file from that run is in its way.'
 
+const noCalls = ({ test }: Subject, isSuite: boolean): LabFailure => {
+  const where = isSuite ? ' Calls that a suite makes outside its tests do not count.' : ''
+  const message =
+    test === undefined
+      ? `The program made no PKCS#11 call and no AWS call. It must load the module in HSMLAB_PKCS11_MODULE, or call the endpoint in AWS_ENDPOINT_URL.${where}`
+      : `The suite did not run the test ${test}, or that test made no call.`
+  return new LabFailure({ code: 'NoCalls', message })
+}
+
+/** A program that was given its session cannot renew it, so that session is not made to expire. */
+const withOwnSessions = (calls: ReadonlyArray<RecordedCall>): ReadonlyArray<RecordedCall> =>
+  calls.some(({ name }) => name.startsWith('sts:AssumeRole'))
+    ? calls
+    : calls.map(({ hasSession: _given, ...call }) => call)
+
+const warningsOf = ({ warnings, changes }: Attempt): ReadonlyArray<string> => {
+  const stranded = strandedIn(changes).map(strandedDifference)
+  return stranded.length === 0 ? warnings : [`${listing('Without any fault, ', stranded).text}.`, ...warnings]
+}
+
+const mostHeld = (runs: ReadonlyArray<Attempt>): Held | undefined => {
+  const all = runs.flatMap(({ held }) => held ?? [])
+  const most = (name: keyof Held): number => Math.max(...all.map((held) => held[name]))
+  return all.length < runs.length ? undefined : { sessions: most('sessions'), sessionKeys: most('sessionKeys') }
+}
+
+const twiceOf = (first: Attempt, { changes, ending, check }: Attempt): Baseline['twice'] => ({
+  changes,
+  rerun: changesOf(
+    changes.stretches.flatMap(({ end }) => first.changes.stretches.map(({ end: start }) => ({ start, end }))),
+  ),
+  succeeds: ending._tag === 'succeeded',
+  passesCheck: (check?.code ?? OK) === OK,
+})
+
 /**
- * Runs the program three times without faults: twice from the starting state, and once more after that. `aroundSecond` wraps the second
- * run. Rejects with `LabFailure` if one of the first two runs fails, or makes no call.
+ * Runs the program without faults: twice from the starting state, and once more after that. `aroundSecond` wraps the second run.
+ * Rejects with `LabFailure` if one of the first two runs fails, or makes no call.
  */
 export const measureBaseline = async (
   lab: Lab,
@@ -85,37 +138,33 @@ export const measureBaseline = async (
 ): Promise<Baseline> => {
   const isServer = subject.request !== undefined
   await lab.reset()
-  const start = await lab.resources()
   const startCheck = isServer ? undefined : await lab.check(START_CHECK_MILLIS)
   if (startCheck !== undefined) await lab.reset()
 
   const firstLimit = isServer ? (subject.ready?.within ?? subject.timeout ?? READY_MILLIS) : subject.timeout
   const options = { plan: [], clean: [], signal, ...limitsOf(subject, firstLimit ?? DEFAULT_TIMEOUT_MILLIS) }
-  const first = await cleanRun(lab, subject, { ...options, isProfiled: true })
-  if (first.calls.length === 0) {
-    const hint = 'It must load the module in HSMLAB_PKCS11_MODULE, or call the endpoint in AWS_ENDPOINT_URL.'
-    throw new LabFailure({ code: 'NoCalls', message: `The program made no PKCS#11 call and no AWS call. ${hint}` })
-  }
+  const first = await cleanRun(lab, subject, options)
+  const isSuite = lab.isSuite()
+  if (first.calls.length === 0) throw noCalls(subject, isSuite)
   await lab.reset()
   const second = await aroundSecond(() => cleanRun(lab, subject, options, FLAKY_HINT))
   const millis = Math.max(first.millis, second.millis)
-  const limits = limitsOf(subject, subject.timeout ?? timeoutAfter(millis))
-  const again = await attempt(lab, { ...options, ...limits })
+  const limits = limitsOf(subject, subject.timeout ?? timeoutAfter(millis), millis)
+  const again = isSuite ? undefined : await attempt(lab, { ...options, ...limits })
+  const once = [first.changes, second.changes]
+  // Later runs resemble the second one, which may use files that the first one has cached.
+  const calls = withOwnSessions(second.calls.length > 0 ? second.calls : first.calls)
   return {
-    start,
-    once: [first, second].map(({ resources }) => changesOf(start, resources)),
-    twice: {
-      changes: changesOf(start, again.resources),
-      succeeds: again.ending._tag === 'succeeded',
-      passesCheck: (again.check?.code ?? OK) === OK,
-    },
+    once,
+    twice: again && twiceOf(second, again),
+    idOf: resourceIds(once),
+    held: mostHeld([first, second]),
     checkPassesAtStart: startCheck?.code === OK,
     hasFixedWork: !second.calls.some((call) => call.phase === 'serving' && hasEffect(call)),
-    // Later runs resemble the second one, which may use files that the first one has cached.
-    calls: second.calls.length > 0 ? second.calls : first.calls,
+    calls,
     unrecorded: second.unrecorded,
-    warnings: first.warnings ?? [],
+    warnings: warningsOf(first),
     millis,
-    limits,
+    limits: { ...limits, waiting: { ...limits.waiting, calls: [...calls, ...(again?.calls ?? [])] } },
   }
 }

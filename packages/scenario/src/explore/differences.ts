@@ -1,4 +1,4 @@
-import type { Resource } from '@hsmlab/inspect'
+import type { Encrypted, Resource } from '@hsmlab/inspect'
 import { type Changes, groupedBy, identityKey, nameKey } from './changes.ts'
 
 /**
@@ -8,23 +8,30 @@ import { type Changes, groupedBy, identityKey, nameKey } from './changes.ts'
 
 /** `kept`: the clean run removes the resource. `text`: for example `secret key "master" is gone`. */
 export type Difference = Readonly<{
-  change: 'lost' | 'replaced' | 'changed' | 'missing' | 'kept' | 'extra'
-  kind: Resource['kind']
+  change: 'lost' | 'replaced' | 'changed' | 'unreadable' | 'missing' | 'kept' | 'extra'
+  kind: Encrypted['kind']
+  /** The name of the resource. It is empty if there is none. */
+  name: string
   text: string
   /** For a loss: the clean run does not touch the resource. */
   isKeptByCleanRun?: true
 }>
 
-type Clean = ReadonlyArray<Changes>
+export type Clean = ReadonlyArray<Changes>
 
 /** DER signatures vary by a few bytes, so two clean runs may agree on a size by chance. */
 const SIZE_TOLERANCE = 8
 /** These fields are compared, but their values would only confuse a message. */
 const OPAQUE_FIELDS = ['content', 'policy']
 
-const difference = (change: Difference['change'], { kind, title }: Resource, text: string): Difference => ({
+export const difference = (
+  change: Difference['change'],
+  { kind, name, title }: Pick<Encrypted, 'kind' | 'name' | 'title'>,
+  text: string,
+): Difference => ({
   change,
   kind,
+  name,
   text: `${title} ${text}`,
 })
 
@@ -32,42 +39,13 @@ const ofKind = (resources: ReadonlyArray<Resource>, kind: Resource['kind']): Rea
   resources.filter((each) => each.kind === kind)
 
 /** By how many resources of each kind a run grew the state. */
-const growthOf = ({ created, removed }: Changes): ((kind: Resource['kind']) => number) => {
+export const growthOf = ({ created, removed }: Changes): ((kind: Resource['kind']) => number) => {
   const [more, fewer] = [groupedBy(created, ({ kind }) => kind), groupedBy(removed, ({ kind }) => kind)]
   return (kind) => (more.get(kind)?.length ?? 0) - (fewer.get(kind)?.length ?? 0)
 }
 
-const createdByName = ({ created }: Changes): ReadonlyMap<string, ReadonlyArray<Resource>> =>
+export const createdByName = ({ created }: Changes): ReadonlyMap<string, ReadonlyArray<Resource>> =>
   groupedBy(created, nameKey)
-
-/** Resources of the starting state that the run destroyed without reason, or before their successor existed. */
-export const lossesOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
-  const removedInClean = new Set(clean.flatMap(({ removed }) => removed.map(identityKey)))
-  const [successors, cleanSuccessors] = [createdByName(run), clean.map(createdByName)]
-  const moved = new Set(run.created.map(({ kind, identity }) => `${kind} ${identity}`))
-  const [growth, cleanGrowths] = [growthOf(run), clean.map(growthOf)]
-  return run.removed.flatMap((resource) => {
-    const { kind, identity } = resource
-    const [successor] = successors.get(nameKey(resource)) ?? []
-    // A renamed resource still has its data.
-    if (moved.has(`${kind} ${identity}`) && resource.fields['size'] !== 0) return []
-    if (!removedInClean.has(identityKey(resource))) {
-      const loss =
-        successor === undefined
-          ? difference('lost', resource, 'is gone')
-          : difference('replaced', resource, 'is replaced')
-      return { ...loss, isKeptByCleanRun: true as const }
-    }
-    const expected = cleanSuccessors.map((byName) => byName.get(nameKey(resource))?.[0])
-    if (successor !== undefined) {
-      const isEmptied = successor.fields['size'] === 0 && expected.every((each) => Number(each?.fields['size']) > 0)
-      return isEmptied ? difference('lost', resource, 'is overwritten with an empty one') : []
-    }
-    const isReplaced = expected.every((each) => each !== undefined) && resource.name !== ''
-    const isTooEarly = growth(kind) < Math.min(0, ...cleanGrowths.map((cleanGrowth) => cleanGrowth(kind)))
-    return isReplaced || isTooEarly ? difference('lost', resource, 'is gone, and has no successor') : []
-  })
-}
 
 const fieldDifferences = (actual: Resource, expected: ReadonlyArray<Resource>): ReadonlyArray<Difference> => {
   const [{ fields } = actual] = expected
@@ -81,6 +59,21 @@ const fieldDifferences = (actual: Resource, expected: ReadonlyArray<Resource>): 
   return texts.length === 0 ? [] : [difference('changed', actual, `has ${texts.join(' and ')}`)]
 }
 
+/** The fields that every clean run changes, and that the run leaves as they were. */
+const unchangedFields = (
+  before: Resource,
+  actual: Resource,
+  expected: ReadonlyArray<Resource>,
+): ReadonlyArray<Difference> => {
+  const valueOf = ({ fields }: Resource, name: string): string | undefined => JSON.stringify(fields[name])
+  const names = Object.keys(before.fields).filter(
+    (name) =>
+      valueOf(actual, name) === valueOf(before, name) &&
+      expected.every((each) => valueOf(each, name) !== valueOf(before, name)),
+  )
+  return names.length === 0 ? [] : [difference('changed', actual, `keeps its old ${names.join(' and ')}`)]
+}
+
 const changedOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
   const all = [run, ...clean]
   const removed = new Set(all.flatMap((changes) => changes.removed.map(identityKey)))
@@ -88,7 +81,9 @@ const changedOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
   const befores = new Map(all.flatMap(({ modified }) => modified.map(({ before }) => [identityKey(before), before])))
   const kept = [...befores].flatMap(([key, before]) => {
     const [actual = before, ...expected] = afters.map((byIdentity) => byIdentity.get(key) ?? before)
-    return removed.has(key) ? [] : fieldDifferences(actual, expected)
+    if (removed.has(key)) return []
+    const unchanged = unchangedFields(before, actual, expected)
+    return unchanged.length > 0 ? unchanged : fieldDifferences(actual, expected)
   })
   const cleanCreated = clean.map(createdByName)
   const created = [...createdByName(run)].flatMap(([key, [actual, second]]) => {
@@ -110,7 +105,14 @@ const missingOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
     const wanted = Math.min(...clean.map((changes) => ofKind(changes.created, kind).length))
     const found = ofKind(run.created, kind).length
     if (found >= wanted || ofKind(named, kind).length > 0) return []
-    return [{ change: 'missing', kind, text: `the number of new ${kind} resources is ${found} instead of ${wanted}` }]
+    return [
+      {
+        change: 'missing',
+        kind,
+        name: '',
+        text: `the number of new ${kind} resources is ${found} instead of ${wanted}`,
+      },
+    ]
   })
   const replaced = new Set(clean[0]?.removed.map(nameKey))
   const textOf = (resource: Resource): string => (replaced.has(nameKey(resource)) ? 'is not replaced' : 'is missing')
@@ -149,6 +151,6 @@ export const extrasOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> 
   return [...new Set(surplus.map(({ kind }) => kind))].flatMap((kind) => {
     const count = growth(kind) - Math.max(...cleanGrowths.map((cleanGrowth) => cleanGrowth(kind)))
     const extras = count > 0 ? ofKind(surplus, kind).slice(0, count) : []
-    return extras.map(({ title }): Difference => ({ change: 'extra', kind, text: `an extra ${title}` }))
+    return extras.map(({ name, title }): Difference => ({ change: 'extra', kind, name, text: `an extra ${title}` }))
   })
 }

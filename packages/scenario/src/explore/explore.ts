@@ -14,13 +14,14 @@ import { type Baseline, measureBaseline } from './baseline.ts'
 import { commandsOn, hostLab } from './host-lab.ts'
 import { catchLabFailure, INTERRUPTION, type Lab } from './lab.ts'
 import { reportPage } from './page.ts'
+import { keyOf, type Outage } from './plan.ts'
+import { planRunner } from './plan-runner.ts'
 import { prepare, type StartingState } from './prepare.ts'
-import { type Recipe, scenarioName, scenarioOf } from './recipe.ts'
+import { type Recipe, scenarioOf } from './recipe.ts'
 import { type Report, reportOf, sentenceOf } from './report.ts'
 import { type Finding, search, type SearchOptions, type SearchResult, singleFaults } from './search.ts'
 import type { Selection } from './selection.ts'
 import { watchingFolder } from './shared-files.ts'
-import { trialRunner } from './trial.ts'
 
 export type ExploreOptions = Readonly<{
   recipe: Recipe
@@ -53,21 +54,50 @@ const defaultJobs = (): number => Math.min(JOBS_DEFAULT_MAX, 2 * availableParall
 const hasFixedPort = ({ ready, request }: Subject): boolean =>
   ready?.port !== undefined || [ready?.url, request?.url].some((url) => url?.includes(PORT) === false)
 
-const nothingSelected = ({ calls }: Baseline): Problem => {
-  const names = [...new Set(calls.map(({ name }) => name))].join(', ')
-  return { code: 'NoFaults', message: `There is no fault to try. Check --only and --skip. The program calls: ${names}` }
+/** A suite expects a fresh state, so it cannot run again after a crash, or beside a copy. Nor can a server that has a fixed port. */
+const unsuitableFaults = (subject: Subject, { twice }: Baseline): ReadonlyArray<string> => {
+  if (twice === undefined) return ['crash', 'race']
+  return hasFixedPort(subject) ? ['race'] : []
 }
 
-type Searched = Readonly<{ result: SearchResult; runs: number; millis: number }>
+/** In a suite that names its tests, the first test that uses the HSMs gets the outages. */
+const outagesFor = ({ calls }: Baseline, outages: ReadonlyArray<Outage>): ReadonlyArray<Outage> => {
+  const { test } = calls.find(({ api }) => api === 'pkcs11') ?? calls[0] ?? {}
+  return test === undefined ? outages : outages.map((outage) => ({ ...outage, test }))
+}
+
+/** Names the scenarios after the prefixes of the ids. Findings of one run share a scenario. */
+const scenarioNames = (findings: ReadonlyArray<Finding>): ((finding: Finding) => string) => {
+  const keyFor = ({ prefix, example }: Finding): string => `${prefix} ${keyOf(example.plan)}`
+  const [names, counts] = [new Map<string, string>(), new Map<string, number>()]
+  for (const finding of findings) {
+    if (names.has(keyFor(finding))) continue
+    const count = (counts.get(finding.prefix) ?? 0) + 1
+    counts.set(finding.prefix, count)
+    names.set(keyFor(finding), `explore-${finding.prefix.replace('/', '-')}${count === 1 ? '' : `-${count}`}`)
+  }
+  return (finding) => names.get(keyFor(finding)) ?? ''
+}
+
+const nothingSelected = ({ calls }: Baseline, unsuitable: ReadonlyArray<string>): Problem => {
+  const impossible = unsuitable.length === 0 ? '' : ` Not possible for this program: ${unsuitable.join(', ')}.`
+  const names = [...new Set(calls.map(({ name }) => name))].join(', ')
+  return {
+    code: 'NoFaults',
+    message: `There is no fault to try. Check --only and --skip.${impossible} The program calls: ${names}`,
+  }
+}
+
+type Searched = Readonly<{ result: SearchResult; runs: number; millis: number; leftOut: ReadonlyMap<string, string> }>
 
 const searchOn = async (
-  labOf: (job: number) => Lab,
-  { subject, outages }: StartingState,
+  labOf: (job: number, subject: Subject) => Lab,
+  { subject, outages }: Pick<StartingState, 'subject' | 'outages'>,
   baseline: Baseline,
   options: ExploreOptions & Readonly<{ jobs: number }>,
 ): AsyncResult<Searched> => {
   const { seconds, signal } = options
-  const runTrial = trialRunner(subject, baseline)
+  const { run, leftOut } = planRunner(subject, baseline, signal)
   const begin = performance.now()
   let runs = 0
   let problem: Problem | undefined
@@ -82,48 +112,52 @@ const searchOn = async (
     run: async (plan, job, cancel) => {
       if (isStopped()) return undefined
       const stop = cancel === undefined ? signal : AbortSignal.any([signal, cancel])
-      const trial = await catchLabFailure(() => runTrial(labOf(job), plan, stop))
+      const trial = await catchLabFailure(() => run((own) => labOf(job, own), plan, stop))
       if (E.isLeft(trial) && !stop.aborted) problem ??= trial.left
       if (E.isLeft(trial)) return undefined
-      runs += 1
+      if (trial.right !== undefined) runs += 1
       return trial.right
     },
   })
   return problem === undefined
-    ? E.right({ result, runs, millis: Math.round(performance.now() - begin) })
+    ? E.right({ result, runs, leftOut, millis: Math.round(performance.now() - begin) })
     : E.left(problem)
 }
 
 const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions): AsyncResult<Report> => {
-  const { recipe, instance, selection, seconds, reportFolder, signal, log } = options
+  const { recipe, instance, seconds, reportFolder, signal, log } = options
   const state = await prepare(hostOf(0), instance, recipe, signal)
   if (E.isLeft(state)) return state
-  const labOf = (job: number): Lab => hostLab(hostOf(job), state.right, signal)
+  const labOf = (job: number, subject: Subject): Lab => hostLab(hostOf(job), { ...state.right, subject }, signal)
   const warnings: string[] = []
   const onWrite = (path: string): void =>
     void warnings.push(
       `The file ${path} changed during a run, and is not reset between runs. Keep a run's files in $HSMLAB_DATA.`,
     )
   const measured = await catchLabFailure(() =>
-    measureBaseline(labOf(0), recipe.subject, signal, (run) => watchingFolder(run, onWrite)),
+    measureBaseline(labOf(0, recipe.subject), recipe.subject, signal, (run) => watchingFolder(run, onWrite)),
   )
   if (E.isLeft(measured)) return measured
   const baseline = measured.right
   const { calls, millis, limits } = baseline
-  if (singleFaults({ calls, outages: state.right.outages, selection }).length === 0)
-    return E.left(nothingSelected(baseline))
+  const unsuitable = unsuitableFaults(recipe.subject, baseline)
+  const selection = { ...options.selection, skip: [...options.selection.skip, ...unsuitable] }
+  const outages = outagesFor(baseline, state.right.outages)
+  if (singleFaults({ calls, outages, selection }).length === 0) return E.left(nothingSelected(baseline, unsuitable))
 
   const jobs = options.jobs ?? (warnings.length > 0 || hasFixedPort(recipe.subject) ? 1 : defaultJobs())
   const budget = seconds === undefined ? `${DEFAULT_SECONDS} s, or until the first round is complete` : `${seconds} s`
+  const tests = new Set(calls.flatMap(({ test }) => test ?? [])).size
   log(
-    `The clean run made ${many(calls.length, 'call')} in ${(millis / 1000).toFixed(1)} s. Trying faults in ${many(jobs, 'job')} for up to ${budget}.`,
+    `The clean run made ${many(calls.length, 'call')}${tests === 0 ? '' : ` in ${many(tests, 'test')},`} in ${(millis / 1000).toFixed(1)} s. Trying faults in ${many(jobs, 'job')} for up to ${budget}.`,
   )
-  const searched = await searchOn(labOf, state.right, baseline, { ...options, jobs })
+  const searched = await searchOn(labOf, { ...state.right, outages }, baseline, { ...options, selection, jobs })
   if (E.isLeft(searched)) return searched
 
   const { result, ...facts } = searched.right
   const { masked } = commandsOn(instance.environment, signal)
-  const scenarioPath = ({ id }: Finding): string => join(reportFolder, `${scenarioName(id)}.yaml`)
+  const nameOf = scenarioNames(result.findings)
+  const scenarioPath = (finding: Finding): string => join(reportFolder, `${nameOf(finding)}.yaml`)
   const report = reportOf(
     {
       ...facts,
@@ -142,9 +176,9 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
   )
   const setup = { ...recipe.setup, ...(instance.empty && { product: 'empty' as const }) }
   const limited = { ...recipe, setup, subject: { ...recipe.subject, timeout: limits.timeout } }
-  for (const finding of result.findings) {
-    const { id, example } = finding
-    await writeFile(scenarioPath(finding), scenarioOf(id, sentenceOf(example), example.plan, limited))
+  for (const finding of result.findings.toReversed()) {
+    const { example } = finding
+    await writeFile(scenarioPath(finding), scenarioOf(nameOf(finding), sentenceOf(example), example.plan, limited))
   }
   await writeFile(report.page, reportPage(report))
   return E.right(report)

@@ -1,10 +1,23 @@
 import { type ProgramCall, STALE_ACTIONS, transientErrorsOf } from '@hsmlab/protocol/local'
 import { FAILURE_MODES, type FailureMode, type Phase } from '../file/explore-step.ts'
 
-/** Identifies the target of a fault: the `nth` call with this name. Only the calls of a server have a `phase`. */
-export type Call = Pick<ProgramCall, 'api' | 'name' | 'nth'> & Readonly<{ phase?: Phase }>
+/** Identifies the target of a fault: the `nth` call with this name. Only the calls of a server have a `phase`, and only those of a suite a `test`. */
+export type Call = Pick<ProgramCall, 'api' | 'name' | 'nth' | 'hasSession'> & Readonly<{ phase?: Phase; test?: string }>
 
 export type RecordedCall = ProgramCall & Call
+
+/** Drops the members that describe one occurrence of a call. */
+export const callOf = ({ api, name, nth, phase, test, hasSession }: Call): Call => ({
+  api,
+  name,
+  nth,
+  ...(phase !== undefined && { phase }),
+  ...(test !== undefined && { test }),
+  ...(hasSession === true && { hasSession }),
+})
+
+/** Equal for the calls that are numbered together. */
+export const seriesOf = ({ test, phase, name }: Call): string => `${test} ${phase} ${name}`
 
 /** The parameters of a fault as a scenario step writes them, without the target call. */
 type FaultParams = Readonly<{ error?: string; [name: string]: unknown }>
@@ -24,6 +37,16 @@ const errorModes = (error: FaultParams): ByMode => {
 
 /** The response is held until the program has been killed. */
 const CRASH = { after: true, hang: true }
+
+/** A race holds the call before its effect. The copies of a server race only while they start. */
+const changeModes = (call: Call, error: FaultParams): ByMode =>
+  hasEffect(call)
+    ? {
+        'lost-answer': { ...error, after: true },
+        crash: CRASH,
+        ...(call.phase !== 'serving' && { race: { hang: true } }),
+      }
+    : {}
 
 /** The client library handles these calls without an HSM, so they get no faults. */
 const LOCAL = /^C_(?:Finalize|Get(?:Info|Slot|Token|Mechanism|Session)|Digest|FindObjectsFinal)/
@@ -51,8 +74,8 @@ const pkcs11Faults = (call: Call): ByMode => {
     ...errorModes(error),
     throttled: { error: 'CKR_FUNCTION_FAILED' },
     sessions: { lose: 'sessions' },
-    ...((hasEffect(call) || /^C_Log(?:in|out)$/.test(name)) && { 'lost-answer': { ...error, after: true } }),
-    ...(hasEffect(call) && { crash: CRASH }),
+    ...changeModes(call, error),
+    ...(/^C_Log(?:in|out)$/.test(name) && { 'lost-answer': { ...error, after: true } }),
     ...(!WITHOUT_LOGIN.test(name) && { login: { lose: 'login' } }),
     ...(WITH_HANDLE.test(name) && { handles: { lose: 'handles' } }),
   }
@@ -65,7 +88,8 @@ const awsFaults = (call: Call): ByMode => {
     throttled,
     // The stalled request also fails. Otherwise it would take effect after the program's retry.
     stall: { ...error, hang: true },
-    ...(hasEffect(call) && { 'lost-answer': { ...error, after: true }, crash: CRASH }),
+    ...changeModes(call, error),
+    ...(call.hasSession === true && { expiry: { lose: 'credentials' } }),
     // One read is stale, so that the result does not depend on the program's speed.
     ...(STALE_ACTIONS.includes(call.name) && { stale: { stale: '30s', reads: 1 } }),
   }

@@ -1,4 +1,6 @@
-import { groupedBy } from './changes.ts'
+import { countsBy, groupedBy } from './changes.ts'
+import { type Call, seriesOf } from './failure-modes.ts'
+import { identify } from './ids.ts'
 import { isImportant } from './plans.ts'
 import { keyOf, phaseOf, type PlannedFault } from './plan.ts'
 import { type Symptom, SYMPTOM_KINDS } from './symptom.ts'
@@ -15,6 +17,8 @@ const CAUSES = [
   'stale',
   'persistent',
   'crash',
+  'race',
+  'expiry',
   'outage',
   'second-fault',
 ] as const
@@ -36,6 +40,8 @@ export const causeOfFault = (fault: PlannedFault): Cause => {
       return 'persistent'
     case 'persistent':
     case 'crash':
+    case 'race':
+    case 'expiry':
     case 'stale':
     case 'lost-answer':
     case 'handles':
@@ -47,8 +53,8 @@ export type Failed = Trial & Readonly<{ symptom: Symptom }>
 
 export const hasFailed = (trial: Trial): trial is Failed => trial.symptom !== undefined
 
-/** Failed runs that have the same fix. `id` is `KIND/SUBJECT`, and is the same in every search. The most informative run comes first. */
-export type Group = Readonly<{ id: string; cause: Cause; trials: readonly [Failed, ...Failed[]] }>
+/** Failed runs with the same id. The most informative run comes first. */
+export type Group = Readonly<{ id: string; prefix: string; cause: Cause; trials: readonly [Failed, ...Failed[]] }>
 
 /**
  * A program sees a lost response, a timeout or an outage as an error. If it also fails on plain errors, the cause is the missing retry,
@@ -72,18 +78,6 @@ const causeOf = (
   return isError ? causeOfFault(error) : own
 }
 
-/** Damage is grouped by the kind of resource, and the other symptoms by the kind of fault. */
-const subjectOf = ({ plan, symptom }: Failed, cause: Cause): string => {
-  const { kind, rank, differences = [], isOfSecondRun = false } = symptom
-  if (kind === 'check-fails') return rank === 1 ? 'after-failure' : 'after-success'
-  if (differences[0] !== undefined) return differences[0].kind.toLowerCase().replace(' ', '-')
-  if (kind === 'fails') return plan.some((fault) => phaseOf(fault) === 'start-up') ? 'start-up' : cause
-  if (isOfSecondRun) return 'second-run'
-  const last = plan.findLast(({ _tag }) => _tag === 'call')
-  const trigger = last === undefined ? cause : causeOfFault(last)
-  return ['login', 'handles', 'time-out', 'stale'].includes(trigger) ? trigger : 'error'
-}
-
 /** Lower is more informative. Outages come last, because they hit a different call in each run. */
 const orderOf = ({ plan, symptom, isReached }: Failed): number => {
   const costs = plan.map((fault): number => {
@@ -95,26 +89,37 @@ const orderOf = ({ plan, symptom, isReached }: Failed): number => {
   return costs.reduce((sum, cost) => sum + cost, (isReached ? 0 : 100) + (symptom.isOfSecondRun === true ? 1 : 0))
 }
 
-/** Groups failed runs, with the most harmful group first. Their plans must already be shrunk. `trials`: all runs, by `keyOf`. */
-export const groupsOf = (failed: ReadonlyArray<Failed>, trials: ReadonlyMap<string, Trial>): ReadonlyArray<Group> => {
+/**
+ * Groups failed runs, with the most harmful group first, and groups with the same prefix together. Their plans must already be shrunk.
+ * `trials`: all runs, by `keyOf`. `clean`: the calls of the clean run.
+ */
+export const groupsOf = (
+  failed: ReadonlyArray<Failed>,
+  trials: ReadonlyMap<string, Trial>,
+  clean: ReadonlyArray<Call>,
+): ReadonlyArray<Group> => {
   const unretried = failed.flatMap(({ plan: [fault, more], symptom }) =>
     symptom.kind === 'fails' && more === undefined && fault?._tag === 'call' && fault.mode === 'error'
       ? causeOfFault(fault)
       : [],
   )
   const distinct = [...new Map(failed.map((trial) => [keyOf(trial.plan), trial])).values()]
+  const counts = countsBy(clean, seriesOf)
   const labelled = distinct
     .toSorted((a, b) => orderOf(a) - orderOf(b))
-    .map((trial) => {
+    .flatMap((trial) => {
       const cause = causeOf(trial, trials, unretried)
-      return { trial, cause, id: `${trial.symptom.kind}/${subjectOf(trial, cause)}` }
+      const last = trial.plan.findLast(({ _tag }) => _tag === 'call')
+      const trigger = last === undefined ? cause : causeOfFault(last)
+      return identify(trial, cause, trigger, (call) => counts(seriesOf(call))).map((each) => ({ ...each, cause }))
     })
-  const groups = [...groupedBy(labelled, ({ id }) => id).values()].flatMap(([first, ...rest]): ReadonlyArray<Group> =>
-    first === undefined
-      ? []
-      : [{ id: first.id, cause: first.cause, trials: [first.trial, ...rest.map(({ trial }) => trial)] }],
-  )
+  const groups = [...groupedBy(labelled, ({ id }) => id).values()].flatMap(([first, ...rest]): ReadonlyArray<Group> => {
+    if (first === undefined) return []
+    const { trial, ...names } = first
+    return [{ ...names, trials: [trial, ...rest.map((each) => each.trial)] }]
+  })
   const placeOf = ({ cause, trials: [{ symptom }] }: Group): number =>
     (symptom.rank * SYMPTOM_KINDS.length + SYMPTOM_KINDS.indexOf(symptom.kind)) * CAUSES.length + CAUSES.indexOf(cause)
-  return groups.toSorted((a, b) => placeOf(a) - placeOf(b))
+  const related = [...groupedBy(groups, ({ prefix }) => prefix).values()]
+  return related.toSorted(([a], [b]) => (a && b ? placeOf(a) - placeOf(b) : 0)).flat()
 }

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, type Environment, withControl } from '@hsmlab/adapter-node/local'
-import { type Resource, resourcesOf } from '@hsmlab/inspect'
+import { type Environment, tryFile } from '@hsmlab/adapter-node/local'
+import { invariant } from '@hsmlab/event-sourcing'
+import type { ContentCache, ResourceState } from '@hsmlab/inspect'
 import { type Host, lendInTurn, type PrivateOptions } from '@hsmlab/product'
 import { READY_MADE } from '@hsmlab/product/facts'
-import { type Problem, readFault, wholeRecording } from '@hsmlab/protocol/local'
 import { commands, type Commands } from '../command/commands.ts'
 import { plainLine } from '../command/output.ts'
 import { freePort, whyNotReady } from '../command/readiness.ts'
@@ -11,12 +11,12 @@ import type { Subject } from '../file/explore-step.ts'
 import { type Command, type Ready, withPort } from '../file/own-programs.ts'
 import { request } from '../load/request.ts'
 import { NO_ANSWER, OK, type Result } from '../load/samples.ts'
-import { usageOf } from '../profile/usage.ts'
-import { warningsOf } from '../profile/warnings.ts'
-import { pause, poll } from '../run/clock.ts'
-import type { AsyncResult } from '../run/product.ts'
+import { pause } from '../run/clock.ts'
 import { secretsIn } from '../run/run-scenario.ts'
-import { type Lab, LabFailure, type Running } from './lab.ts'
+import { instanceAccess, required } from './instance-access.ts'
+import type { Lab, Running } from './lab.ts'
+import { restoreSetupFiles, type SetupFiles } from './setup-files.ts'
+import { type FollowedRun, followRun } from './suite.ts'
 
 /** What all runs of a search start from. */
 export type Prepared = Readonly<{
@@ -27,6 +27,9 @@ export type Prepared = Readonly<{
   variables: Readonly<Record<string, string>>
   /** The content of `subject.input`. */
   input: Uint8Array | undefined
+  files: SetupFiles
+  /** What the runs have read so far. `start`: the resources of the saved state. */
+  cache: { readonly contents: ContentCache; start?: ResourceState }
 }>
 
 /** Runs the program with the terminal attached. `around` wraps each start, for example to print the process id. */
@@ -37,40 +40,29 @@ export type Foreground = Readonly<{
   around: (running: Running, pid: number | undefined) => Running
 }>
 
-/** An HSM that was killed needs a moment to start again before its log can be read. */
-const RESTART_MILLIS_MAX = 10_000
 /** The search stops a request itself, so this limit only keeps the timer in range. */
 const REQUEST_MILLIS_MAX = 86_400_000
 const PROBE_MILLIS = 10_000
 const OUTPUT_LINES_MAX = 60
+const CHECK_LINES_MAX = 10
+/** The variable that tells a test kit to run only one test. */
+const TEST_VARIABLE = 'HSMLAB_TEST'
+
+/** An injected error tells its reader how to heal it. That text is not the program's, and does not apply to a search. */
+const INJECTED = /(?:^libhsmlab.*|[\s:-]*)hsmlab chaos \w+ asked for this error\.?(?: End it with: hsmlab chaos heal)?/g
+const withoutInjected = (line: string): string => line.replaceAll(INJECTED, '')
 
 /** Creates the same command runner that scenarios use, with secrets masked in the output. */
 export const commandsOn = (variables: Environment, signal: AbortSignal): Commands => {
   const secrets = [READY_MADE.admin.password, READY_MADE.cryptoUser.password, ...secretsIn(variables)]
-  return commands({ variables, signal, now: () => performance.now(), secrets: () => secrets })
-}
-
-/** Words the error so that it cannot be mistaken for a finding about the user's program. */
-const required = async <A>(step: string, result: AsyncResult<A>): Promise<A> => {
-  const settled = await result
-  if (E.isRight(settled)) return settled.right
-  const { code, message } = settled.left
-  throw new LabFailure({ code, message: `hsmlab could not ${step}. This is not a failure of your program. ${message}` })
-}
-
-const readResources = async (dataDirectory: string, signal: AbortSignal): AsyncResult<ReadonlyArray<Resource>> => {
-  const read = await poll(RESTART_MILLIS_MAX, signal, async () => {
-    const resources = await resourcesOf(dataDirectory)
-    return E.isRight(resources) ? resources : undefined
-  })
-  return read ?? resourcesOf(dataDirectory)
+  return commands({ variables, signal, now: () => performance.now(), secrets: () => secrets, edit: withoutInjected })
 }
 
 const startUrlRequest = (asked: Parameters<typeof request>[0], masked: Commands['masked']): Running => {
   const cancel = new AbortController()
   const ended = request(asked, cancel.signal).then(({ code, why }): Result => ({
     code,
-    ...(why !== undefined && { why: plainLine(masked(why)) }),
+    ...(why !== undefined && { why: withoutInjected(plainLine(masked(why))) }),
   }))
   const stop = async (): Promise<void> => {
     cancel.abort()
@@ -109,94 +101,122 @@ const readyOf = (
   return { port: Number(url.port) || (url.protocol === 'https:' ? 443 : 80) }
 }
 
-const WAS_RESET =
-  'The program resets hsmlab, as a test suite does. The search compares only the state after the last reset, so it does not see data that earlier tests lose.'
-
-/** The start of the services, in microseconds. A reset changes it. */
-const startOf = async (dataDirectory: string): Promise<number | undefined> => {
-  const status = await withControl(dataDirectory, ({ call }) => call('status', {}))
-  return E.isLeft(status) ? undefined : status.right.startedAtMicros
-}
-
-/** A failed profile is only a warning, so that it cannot change the result of the search. */
-const startProfile = async (dataDirectory: string): ReturnType<Lab['profile']> => {
-  const started = await withControl(dataDirectory, ({ call }) => call('startProfile', {}))
-  const startBefore = await startOf(dataDirectory)
-  return async () => {
-    const ended = E.isLeft(started) ? started : await withControl(dataDirectory, ({ call }) => call('endProfile', {}))
-    if (E.isLeft(ended)) return [`The clean run could not be profiled. ${ended.left.message}`]
-    const warnings = warningsOf(usageOf(ended.right.services)).map(
-      ({ rule, evidence, advice }) => `${plainLine(evidence)} ${advice} (${rule})`,
-    )
-    return (await startOf(dataDirectory)) === startBefore ? warnings : [WAS_RESET, ...warnings]
-  }
-}
+/** One copy of a server. */
+type Server = { readonly port: number; hasPrinted: boolean }
 
 /** Implements `Lab` with a host of private instances and real processes. */
 export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, foreground?: Foreground): Lab => {
-  const { subject } = prepared
-  const { input } = foreground ?? prepared
-  let runner = commandsOn({}, signal)
+  const { subject, cache } = prepared
+  const instance = instanceAccess(host.dataDirectory, cache.contents, signal)
   const lender = lendInTurn(host, prepared.instance)
-  let [port, hasPrinted] = [0, false]
-  const control = <A>(step: string, use: (client: ControlClient) => Promise<E.Either<Problem, A>>): Promise<A> =>
-    required(step, withControl(host.dataDirectory, use))
+  let runner = commandsOn({}, signal)
+  let followed: FollowedRun | undefined
+  let server: Server = { port: 0, hasPrinted: false }
+  let [isRunning, endFollowing] = [false, async (): Promise<void> => undefined]
+  const run = (): FollowedRun => {
+    invariant(followed !== undefined, 'a run begins with a reset')
+    return followed
+  }
 
-  const startRequest = (millis = subject.request?.timeout): Running => {
+  /** Commands get the variables as they are at their start. */
+  const onPort = <A>({ port }: Server, start: () => A): A => {
+    if (subject.request === undefined) return start()
+    runner.set('PORT', String(port))
+    const started = start()
+    runner.set('PORT', String(server.port))
+    return started
+  }
+  const newServer = async (): Promise<Server> => ({
+    port: subject.request === undefined ? 0 : await freePort(),
+    hasPrinted: false,
+  })
+  const startCommand = (
+    own: Server,
+    name: string,
+    { command, input }: Omit<Foreground, 'around'>,
+    isForeground = false,
+  ) => {
+    const see = (line: string): void => void (own.hasPrinted ||= line.includes(subject.ready?.output ?? ''))
+    return onPort(own, () => runner.start(name, command, see, { input, isForeground }))
+  }
+  const startRequest = (own: Server, millis = subject.request?.timeout): Running => {
     const { command, url = '', ...rest } = subject.request ?? {}
     if (command !== undefined)
       return limited(
-        runner.start('request', command, () => undefined),
+        onPort(own, () => runner.start('request', command, () => undefined)),
         millis,
       )
-    return startUrlRequest({ ...rest, url: withPort(url, port), timeout: millis ?? REQUEST_MILLIS_MAX }, runner.masked)
+    return startUrlRequest(
+      { ...rest, url: withPort(url, own.port), timeout: millis ?? REQUEST_MILLIS_MAX },
+      runner.masked,
+    )
   }
+  const whyNot = async (own: Server, isForeground: boolean, cancelled: AbortSignal): Promise<string | undefined> => {
+    const ready = readyOf(subject, own.port, isForeground)
+    if (ready !== undefined) return whyNotReady(ready, own, cancelled)
+    const probe = startRequest(own, PROBE_MILLIS)
+    const kill = (): void => void probe.kill()
+    cancelled.addEventListener('abort', kill)
+    const { code, why } = await probe.ended
+    cancelled.removeEventListener('abort', kill)
+    return code === OK ? undefined : `the request fails (${code})${why === undefined ? '' : `: ${why}`}`
+  }
+  const plain = { command: subject.command, input: prepared.input }
 
   return {
+    heal: instance.heal,
+    profile: instance.profile,
+    resources: instance.resources,
+    forwardClock: instance.forwardClock,
     reset: async () => {
       const variables = await required('start an instance', host.startOver(prepared.instance))
-      const lending = await required('lend its instance', host.lend(lender.lend))
-      runner = commandsOn({ ...variables, ...lending, ...prepared.variables }, signal)
+      const restored = tryFile('A file cannot be copied', () => restoreSetupFiles(prepared.files, host.dataDirectory))
+      await required(
+        'restore the files of the setup',
+        restored.then(E.mapLeft((message) => ({ code: 'SetupFilesFailed', message }))),
+      )
+      const lend: typeof lender.lend = async (...asked) => {
+        if (isRunning) await run().see({ type: 'loan' })
+        return lender.lend(...asked)
+      }
+      const lending = await required('lend its instance', host.lend(lend))
+      const ofTest = subject.test === undefined ? {} : { [TEST_VARIABLE]: subject.test }
+      runner = commandsOn({ ...variables, ...lending, ...prepared.variables, ...ofTest }, signal)
+      followed = followRun(instance, (cache.start ??= await instance.resources()), subject.test)
     },
-    inject: (faults) =>
-      control('inject a fault', async (client): AsyncResult<undefined> => {
-        for (const { members, ...duration } of faults) {
-          const fault = readFault(members)
-          if (E.isLeft(fault)) return E.left({ code: 'InvalidArgument', message: fault.left })
-          const injected = await client.call('chaosInject', { fault: fault.right, ...duration, by: 'search' })
-          if (E.isLeft(injected)) return injected
-        }
-        const started = await client.call('startRecording', {})
-        return E.isLeft(started) ? started : E.right(undefined)
-      }),
-    heal: async () => void (await control('heal its faults', (client) => client.call('chaosHeal', { by: 'search' }))),
-    recording: () =>
-      control('read the recorded calls', (client) => wholeRecording((page) => client.call('recordedCalls', page))),
-    profile: () => startProfile(host.dataDirectory),
-    resources: () => required('read its event logs', readResources(host.dataDirectory, signal)),
+    inject: (faults) => run().inject(faults),
+    recording: () => run().recording(),
+    isSuite: () => run().isSuite(),
+    stretches: async () => {
+      isRunning = false
+      await endFollowing()
+      return run().stretches()
+    },
     startProgram: async () => {
-      if (subject.request !== undefined) runner.set('PORT', String((port = await freePort())))
-      hasPrinted = false
+      server = await newServer()
       lender.keepState()
-      const see = (line: string): void => void (hasPrinted ||= line.includes(subject.ready?.output ?? ''))
-      const options = { input, isForeground: foreground !== undefined }
-      const started = runner.start('program', foreground?.command ?? subject.command, see, options)
-      return foreground?.around(started, started.pid) ?? started
+      endFollowing = await instance.follow(run().see)
+      isRunning = true
+      const started = startCommand(server, 'program', foreground ?? plain, foreground !== undefined)
+      const running = foreground?.around(started, started.pid) ?? started
+      // An abandoned run must not follow the next one.
+      return { ...running, stop: () => running.stop().then(() => endFollowing().catch(() => undefined)) }
     },
-    whyNotReady: async (cancelled) => {
-      const ready = readyOf(subject, port, foreground !== undefined)
-      if (ready !== undefined) return whyNotReady(ready, { port, hasPrinted }, cancelled)
-      const probe = startRequest(PROBE_MILLIS)
-      const kill = (): void => void probe.kill()
-      cancelled.addEventListener('abort', kill)
-      const { code, why } = await probe.ended
-      cancelled.removeEventListener('abort', kill)
-      return code === OK ? undefined : `the request fails (${code})${why === undefined ? '' : `: ${why}`}`
+    startCopy: async () => {
+      const own = await newServer()
+      const isReady = async (cancelled: AbortSignal): Promise<boolean> =>
+        (await whyNot(own, false, cancelled)) === undefined
+      return { ...startCommand(own, 'second copy', plain), ...(subject.request !== undefined && { isReady }) }
     },
-    startRequest: () => startRequest(),
+    whyNotReady: (cancelled) => whyNot(server, foreground !== undefined, cancelled),
+    startRequest: () => startRequest(server),
     check: async (millis) => {
+      if (subject.check === undefined) return undefined
       lender.keepState()
-      return subject.check === undefined ? undefined : runner.run('check', subject.check, millis)
+      const begin = performance.now()
+      const result = await runner.run('check', subject.check, millis)
+      const lines = runner.output().lines.filter(({ of, at }) => of === 'check' && at >= begin)
+      return { ...result, output: lines.slice(-CHECK_LINES_MAX).map(({ text }) => text) }
     },
     output: () => {
       const lines = runner.output().lines.map(({ text }) => text)

@@ -1,11 +1,20 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Resource } from '@hsmlab/inspect'
-import type { Problem, Recording } from '@hsmlab/protocol/local'
+import type { ResourceState } from '@hsmlab/inspect'
+import type { Problem } from '@hsmlab/protocol/local'
 import type { Result } from '../load/samples.ts'
+import type { Stretch } from './changes.ts'
+import type { RecordedCall } from './failure-modes.ts'
+import type { Held } from './leaks.ts'
 import type { Injection } from './plan.ts'
 
 /** A running command or request. `stop` and `kill` resolve when it has ended, and may be called again. */
 export type Running = Readonly<{ ended: Promise<Result>; stop: () => Promise<void>; kill: () => Promise<void> }>
+
+/** A second copy of the program. Only a server has `isReady`. */
+export type Copy = Running & Readonly<{ isReady?: (signal: AbortSignal) => Promise<boolean> }>
+
+/** The result of the user's check, with its last lines. */
+export type Checked = Result & Readonly<{ output?: ReadonlyArray<string> }>
 
 /** hsmlab failed, or the search was interrupted. Neither says anything about the user's program, so the run is abandoned. */
 export class LabFailure extends Error {
@@ -30,21 +39,27 @@ export const catchLabFailure = async <A>(work: () => Promise<A>): Promise<E.Eith
 
 /** A private instance and the user's commands, for one run at a time. The methods reject with `LabFailure`. */
 export interface Lab {
-  /** Starts a new instance in the saved state, and discards the output. */
+  /** Starts a new instance in the saved state, with the files of the setup, and discards the output. */
   readonly reset: () => Promise<void>
   /** Injects faults, and starts a new recording of calls. */
   readonly inject: (faults: ReadonlyArray<Injection>) => Promise<void>
   readonly heal: () => Promise<void>
-  readonly recording: () => Promise<Recording>
-  /** Starts a profile. The returned function ends it, and resolves to its warnings, or to the reason why it failed. */
-  readonly profile: () => Promise<() => Promise<ReadonlyArray<string>>>
-  readonly resources: () => Promise<ReadonlyArray<Resource>>
+  readonly recording: () => Promise<Readonly<{ calls: ReadonlyArray<RecordedCall>; dropped: number }>>
+  /** Starts a profile. The returned function ends it, and resolves to its results. A failure is one of the warnings. */
+  readonly profile: () => Promise<() => Promise<Readonly<{ warnings: ReadonlyArray<string>; held: Held | undefined }>>>
+  readonly resources: () => Promise<ResourceState>
+  /** The stretches since `reset`. The last one ends now. */
+  readonly stretches: () => Promise<ReadonlyArray<Stretch>>
+  /** Whether the program has borrowed the instance, reset it, or named a test. */
+  readonly isSuite: () => boolean
+  readonly forwardClock: (millis: number) => Promise<void>
   readonly startProgram: () => Promise<Running>
+  readonly startCopy: () => Promise<Copy>
   /** For a server: the condition that it does not meet yet. */
   readonly whyNotReady: (signal: AbortSignal) => Promise<string | undefined>
   readonly startRequest: () => Running
   /** `undefined`: the user gave no check. */
-  readonly check: (timeoutMillis: number) => Promise<Result | undefined>
+  readonly check: (timeoutMillis: number) => Promise<Checked | undefined>
   /** The first and the last lines that the commands printed since the reset. */
   readonly output: () => ReadonlyArray<string>
   /** Milliseconds of a monotonic clock. */

@@ -3,7 +3,16 @@ import { many } from '../evaluate/format.ts'
 import type { FailureMode } from '../file/explore-step.ts'
 import { callText } from './plan.ts'
 import type { Report, ReportedFinding, Result } from './report.ts'
-import { coverageText, debugCommand, NOT_REPEATED, rankText, repeatCommand, verdictText } from './text.ts'
+import {
+  ALLOWED_TITLE,
+  allowedLines,
+  coverageText,
+  debugCommand,
+  NOT_REPEATED,
+  rankText,
+  repeatCommand,
+  verdictText,
+} from './text.ts'
 
 const COLUMNS: ReadonlyArray<readonly [FailureMode, string]> = [
   ['error', 'Error'],
@@ -17,6 +26,8 @@ const COLUMNS: ReadonlyArray<readonly [FailureMode, string]> = [
   ['persistent', 'Persistent'],
   ['unavailable', 'Unavailable'],
   ['crash', 'Crash'],
+  ['race', 'Second copy'],
+  ['expiry', 'Session expires'],
 ]
 
 /** The first 100 calls always get a row. Later calls get a row only if a fault was tried on them. */
@@ -33,7 +44,7 @@ const resultMarkup = (result: Result | undefined): Markup => {
 }
 
 const findingCard = (finding: ReportedFinding, index: number): Markup => {
-  const { id, sentence, cure, said, differences, repeats, output, calls } = finding
+  const { id, sentence, cure, said, checkOutput, differences, repeats, output, calls } = finding
   const rows = calls.map(
     ({ name, nth, result = 'no answer', struck }) =>
       html`<tr class="${struck === true ? 'fault' : ''}">
@@ -51,8 +62,14 @@ const findingCard = (finding: ReportedFinding, index: number): Markup => {
               ${differences.map(({ text }) => html`<li>${text}</li>`)}
             </ul>`
       }
-      ${said === undefined ? NOTHING : html`<p><b>Output.</b> <code>${said}</code></p>`}
-      <p><b>Fix.</b> ${cure}</p>
+      ${
+        checkOutput === undefined
+          ? NOTHING
+          : html`<p><b>Check.</b></p>
+              <pre>${checkOutput.join('\n') || 'It printed nothing.'}</pre>`
+      }
+      ${said === undefined || checkOutput !== undefined ? NOTHING : html`<p><b>Output.</b> <code>${said}</code></p>`}
+      ${cure === '' ? NOTHING : html`<p><b>Fix.</b> ${cure}</p>`}
       <p><b>Repeat.</b> <code>${repeatCommand(finding)}</code> ${repeats ? '' : NOT_REPEATED}</p>
       <p><b>Debug.</b> <code>${debugCommand(finding)}</code></p>
       <details>
@@ -72,12 +89,19 @@ const callTable = ({ calls }: Report): Markup => {
       index < ROWS_ALWAYS ||
       Object.values(ways).some(({ outcome }) => outcome !== 'not-tried' && outcome !== 'skipped'),
   )
+  const heading = ({ test }: (typeof calls)[number], index: number): Markup =>
+    test === undefined || test === listed[index - 1]?.test
+      ? NOTHING
+      : html`<tr>
+          <th colspan="${columns.length + 1}">${test}</th>
+        </tr>`
   const rows = listed.map(
-    (call) =>
-      html`<tr>
-        <td><code>${callText(call)}</code></td>
-        ${columns.map(([mode]) => html`<td class="cell">${resultMarkup(call.ways[mode])}</td>`)}
-      </tr>`,
+    (call, index) =>
+      html`${heading(call, index)}
+        <tr>
+          <td><code>${callText(call)}</code></td>
+          ${columns.map(([mode]) => html`<td class="cell">${resultMarkup(call.ways[mode])}</td>`)}
+        </tr>`,
   )
   const hidden = calls.length - listed.length
   return html`<table>
@@ -107,13 +131,14 @@ const otherTable = ({ others }: Report): Markup =>
 /** Renders a self-contained HTML page with the findings and a table of calls and faults. */
 export const reportPage = (report: Report): string => {
   const { verdict, command, findings, accepted, warnings, others, seed } = report
+  const allowed = allowedLines(report)
   return html`<!doctype html>
     <html lang="en">
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width,initial-scale=1" />
         <title>hsmlab chaos explore: ${verdictText(report)}</title>
-        ${{ markup: `<style>${STYLE}td.cell{white-space:nowrap}.card{overflow-x:auto}</style>` }}
+        ${{ markup: `<style>${STYLE}td.cell{white-space:nowrap}.card{overflow-x:auto}.lines{white-space:pre-wrap}</style>` }}
       </head>
       <body>
         <main>
@@ -122,7 +147,16 @@ export const reportPage = (report: Report): string => {
             <span class="badge ${verdict === 'passed' ? 'passed' : 'failed'}">${verdictText(report)}</span>
           </h1>
           <p class="lead"><code>${command}</code><br />${coverageText(report)}</p>
-          ${findings.map(findingCard)} ${warnings.map((warning) => html`<p><b>Warning.</b> ${warning}</p>`)}
+          ${findings.map(findingCard)}
+          ${warnings.map((warning) => html`<p><b>Warning.</b> <span class="lines">${warning}</span></p>`)}
+          ${
+            allowed.length === 0
+              ? NOTHING
+              : html`<p>${ALLOWED_TITLE}</p>
+                  <ul>
+                    ${allowed.map((line) => html`<li>${line}</li>`)}
+                  </ul>`
+          }
           ${accepted.map(({ id, sentence }) => html`<p class="faint">Accepted: <code>${id}</code> ${sentence}</p>`)}
           <h2>Calls by faults</h2>
           <section class="card">${callTable(report)}</section>

@@ -1,11 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { plainLine } from '../command/output.ts'
 import type { ExploreStep, FailureMode, Phase } from '../file/explore-step.ts'
-import { type Call, COUNT_MAX, failureModesOf, faultsByMode, serviceOf } from './failure-modes.ts'
+import { type Call, COUNT_MAX, failureModesOf, faultsByMode, seriesOf, serviceOf } from './failure-modes.ts'
 
 export type CallFault = Readonly<{ _tag: 'call'; call: Call; mode: FailureMode }>
 
 /** The loss of a zone, or of its first HSM, when the program starts. `place`: the name that scenarios use, such as `zone-1`. */
-export type Outage = Readonly<{ _tag: 'outage'; place: string; zone: string; hsmId?: string }>
+export type Outage = Readonly<{ _tag: 'outage'; place: string; zone: string; hsmId?: string; test?: string }>
 
 export type PlannedFault = CallFault | Outage
 
@@ -20,13 +21,20 @@ const OUTAGE_MILLIS = 3000
 export const callText = ({ name, nth, phase }: Call): string =>
   `${name} #${nth}${phase === 'start-up' ? ' of the start-up' : ''}`
 
-export const isSameCall = (a: Call, b: Call): boolean => a.name === b.name && a.nth === b.nth && a.phase === b.phase
+export const isSameCall = (a: Call, b: Call): boolean => a.nth === b.nth && seriesOf(a) === seriesOf(b)
+
+/** The test of a suite in which the faults are injected. */
+export const testOf = ([first]: Plan): string | undefined => (first?._tag === 'call' ? first.call.test : first?.test)
 
 /** A map key that is equal for plans with the same faults. */
-export const keyOf = (plan: Plan): string =>
-  plan.map((fault) => (fault._tag === 'call' ? `${callText(fault.call)} ${fault.mode}` : fault.place)).join(', ')
+export const keyOf = (plan: Plan): string => {
+  const faults = plan.map((fault) => (fault._tag === 'call' ? `${callText(fault.call)} ${fault.mode}` : fault.place))
+  return [...faults, ...[testOf(plan) ?? []].flat()].join(', ')
+}
 
 export const callFaultsOf = (plan: Plan): ReadonlyArray<CallFault> => plan.filter((fault) => fault._tag === 'call')
+
+export const hasRace = (plan: Plan): boolean => callFaultsOf(plan).some(({ mode }) => mode === 'race')
 
 /** The phase of a server in which a fault is injected. */
 export const phaseOf = (fault: PlannedFault): Phase => (fault._tag === 'call' && fault.call.phase) || 'serving'
@@ -64,15 +72,27 @@ export const stepFaultsOf = (plan: Plan): ReadonlyArray<StepFault> =>
   })
 
 /** The inverse of `stepFaultsOf`. `outages`: those that the cluster tolerates. Left: why a fault is not possible. */
-export const planOfStep = ({ faults, request }: ExploreStep, outages: ReadonlyArray<Outage>): E.Either<string, Plan> =>
+export const planOfStep = (
+  { faults, request, test }: ExploreStep,
+  outages: ReadonlyArray<Outage>,
+): E.Either<string, Plan> =>
   E.traverseArray(
     ({ outage, call: name, nth = 1, mode, phase = 'serving' }: StepFault): E.Either<string, PlannedFault> => {
       if (outage !== undefined) {
         const found = outages.find(({ place }) => place === outage)
-        return found === undefined ? E.left(`The cluster cannot lose ${outage}.`) : E.right(found)
+        return found === undefined
+          ? E.left(`The cluster cannot lose ${outage}.`)
+          : E.right({ ...found, ...(test !== undefined && { test }) })
       }
       if (name === undefined || mode === undefined) return E.left('A fault needs call and mode, or outage.')
-      const call: Call = { api: name.includes(':') ? 'aws' : 'pkcs11', name, nth, ...(request && { phase }) }
+      const call: Call = {
+        api: name.includes(':') ? 'aws' : 'pkcs11',
+        name,
+        nth,
+        ...(request && { phase }),
+        ...(test !== undefined && { test }),
+        ...(mode === 'expiry' && { hasSession: true }),
+      }
       const modes = failureModesOf(call)
       return modes.includes(mode)
         ? E.right({ _tag: 'call', call, mode })
@@ -97,6 +117,10 @@ const faultText = (fault: PlannedFault): string => {
       return `${call} takes effect but answers ${code}`
     case 'crash':
       return `the program is killed after ${call}`
+    case 'race':
+      return `a second copy runs just before ${call}`
+    case 'expiry':
+      return `the role's session expires before ${call}`
     case 'stale':
       return `the change of ${call} is not visible at once`
     case 'stall':
@@ -111,3 +135,9 @@ const faultText = (fault: PlannedFault): string => {
 
 /** Describes a plan, for example `C_Sign #1 fails with CKR_DEVICE_ERROR and zone us-east-1a is lost`. */
 export const planText = (plan: Plan): string => plan.map(faultText).join(' and ')
+
+/** The beginning of a sentence about a run, for example `When C_Sign #1 fails with CKR_DEVICE_ERROR in test_signs`. */
+export const conditionText = (plan: Plan): string => {
+  const test = testOf(plan)
+  return `When ${planText(plan)}${test === undefined ? '' : ` in ${plainLine(test)}`}`
+}

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { ProductStatus } from '@hsmlab/protocol/local'
 import { FAILURE_MODES, type FailureMode } from '../file/explore-step.ts'
-import { type Call, failureModesOf, hasEffect, isPersistent } from './failure-modes.ts'
+import { type Call, callOf, failureModesOf, hasEffect, isPersistent, seriesOf } from './failure-modes.ts'
 import type { CallFault, Outage, Plan } from './plan.ts'
 import type { Trial } from './trial.ts'
 
@@ -12,13 +12,17 @@ const MIX_EVERY = 4
 /** A second fault hits one of this many calls after the first. */
 const FOLLOWERS_MAX = 200
 
+/** In the later tests of a suite, these faults come early, and the others start in a late round. */
+const REVEALING_MODES: ReadonlyArray<FailureMode> = ['error', 'persistent', 'lost-answer']
+const LATE_ROUND = 3
+
 /** Calls that change or use keys and data are the most likely to reveal a harmful bug. */
 export const isImportant = (call: Call): boolean =>
   hasEffect(call) || /^C_(?:Sign|Verify|Encrypt|Decrypt|Wrap|FindObjectsInit)|:/.test(call.name)
 
 /** Every failure mode of a call. */
-export const faultsOf = ({ api, name, nth, phase }: Call): ReadonlyArray<CallFault> => {
-  const call = { api, name, nth, ...(phase !== undefined && { phase }) }
+export const faultsOf = (recorded: Call): ReadonlyArray<CallFault> => {
+  const call = callOf(recorded)
   return failureModesOf(call).map((mode) => ({ _tag: 'call', call, mode }))
 }
 
@@ -27,22 +31,28 @@ const orderOf = ({ call, mode }: CallFault): number =>
 
 /**
  * Sorts faults into rounds: the first call of each name, then the last, then the second, and so on. A small budget therefore covers every
- * kind of call, even if the program signs a thousand times. `faults` are in the order of their calls.
+ * kind of call, even if the program signs a thousand times. `faults` are in the order of their calls. In a suite, only the first
+ * test with a call starts in the first round, so that the size of that round does not grow with the number of tests.
  */
 export const roundsOf = (faults: ReadonlyArray<CallFault>): ReadonlyArray<ReadonlyArray<CallFault>> => {
   const series = new Map<string, CallFault[]>()
   for (const fault of faults) {
-    const key = `${fault.call.phase} ${fault.call.name} ${fault.mode}`
+    const key = `${seriesOf(fault.call)} ${fault.mode}`
     const alike = series.get(key) ?? []
     alike.push(fault)
     series.set(key, alike)
   }
   const rounds: CallFault[][] = []
+  const firstTests = new Map(faults.toReversed().map(({ call }) => [call.name, call.test]))
+  const delayOf = ({ call, mode }: CallFault): number => {
+    if (firstTests.get(call.name) === call.test) return 0
+    return isImportant(call) && REVEALING_MODES.includes(mode) ? 1 : LATE_ROUND
+  }
   for (const alike of series.values()) {
     if (alike.length > 2) alike.splice(1, 0, ...alike.splice(-1))
-    for (const [round, fault] of alike.entries()) (rounds[round] ??= []).push(fault)
+    for (const [round, fault] of alike.entries()) (rounds[round + delayOf(fault)] ??= []).push(fault)
   }
-  return rounds.map((round) => round.toSorted((a, b) => orderOf(a) - orderOf(b)))
+  return Array.from(rounds, (round: CallFault[] | undefined = []) => round.toSorted((a, b) => orderOf(a) - orderOf(b)))
 }
 
 /** The outages that the first cluster tolerates: each zone, and one HSM. Scenarios number zones and HSMs in zone order. */
@@ -58,7 +68,8 @@ export const outagesOf = ({ clusters: [cluster] }: ProductStatus): ReadonlyArray
 }
 
 /** Whether a fault is over after one call, so that a second fault can hit the program's recovery. */
-export const isMomentary = (mode: FailureMode): boolean => !isPersistent(mode) && mode !== 'stall' && mode !== 'crash'
+export const isMomentary = (mode: FailureMode): boolean =>
+  !isPersistent(mode) && !['stall', 'crash', 'race'].includes(mode)
 
 /** Candidates for a second fault: the faults on the calls that followed the trial's first fault, in the same phase. */
 const followers = ({ calls }: Trial): ReadonlyArray<CallFault> => {

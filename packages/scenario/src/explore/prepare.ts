@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { readNamedBytes, withControl } from '@hsmlab/adapter-node/local'
+import { readNamedBytes, tryFile, withControl } from '@hsmlab/adapter-node/local'
 import { type Host, type PrivateOptions, saveState } from '@hsmlab/product'
 import { READY_MADE } from '@hsmlab/product/facts'
 import type { Subject } from '../file/explore-step.ts'
@@ -16,13 +16,14 @@ import { commandsOn, type Prepared } from './host-lab.ts'
 import type { Outage } from './plan.ts'
 import { outagesOf } from './plans.ts'
 import type { Recipe } from './recipe.ts'
+import { saveSetupFiles } from './setup-files.ts'
 
 /** `outages`: those that the cluster tolerates. */
 export type StartingState = Prepared & Readonly<{ outages: ReadonlyArray<Outage> }>
 
 const INPUT_BYTES_MAX = 64 * 1024 * 1024
 
-/** Saves the state of a running instance to `file`, so that every run can start from it. `instance`: that instance's options. */
+/** Saves the state of a running instance to `file`, and the user's files beside it, so that every run can start from it. `instance`: that instance's options. */
 export const saveStartingState = async (
   { dataDirectory, file }: Readonly<{ dataDirectory: string; file: string }>,
   instance: PrivateOptions,
@@ -35,7 +36,13 @@ export const saveStartingState = async (
   if (E.isLeft(status)) return status
   const saved = await saveState({ dataDirectory, file })
   if (E.isLeft(saved)) return saved
+  const files = await tryFile('The files that the setup wrote to $HSMLAB_DATA cannot be copied', () =>
+    saveSetupFiles(dataDirectory, `${file}-files`),
+  )
+  if (E.isLeft(files)) return E.left({ code: 'SetupFilesFailed', message: files.left })
   return E.right({
+    files: files.right,
+    cache: { contents: new Map() },
     subject,
     variables,
     input: input.right,

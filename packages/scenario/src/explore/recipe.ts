@@ -6,7 +6,7 @@ import type { Scenario } from '../file/scenario.ts'
 import type { Action } from '../file/steps.ts'
 import { actionsOf, isOwnClient } from '../file/uses.ts'
 import { DEFAULT_TIMEOUT_MILLIS } from './attempt.ts'
-import { type Plan, stepFaultsOf } from './plan.ts'
+import { type Plan, stepFaultsOf, testOf } from './plan.ts'
 
 /** Everything that a run needs besides its faults: the instance, the steps that create the starting state, and the program. */
 export type Recipe = Readonly<{
@@ -61,22 +61,23 @@ export const recipeOf = (scenario: Scenario, command?: Command): E.Either<string
   return E.right({ setup, strict, steps: actions.slice(0, actions.indexOf(step)), subject })
 }
 
-const DURATIONS = ['timeout', 'stall', 'within']
-
-/** The name of the scenario for the finding with this id. */
-export const scenarioName = (id: string): string => `explore-${id.replace('/', '-')}`
+const DURATIONS = ['timeout', 'stall', 'lease', 'within']
 
 /** Generates a scenario that repeats one run of the search. It fails until the program is fixed. */
-export const scenarioOf = (id: string, description: string, plan: Plan, recipe: Recipe): string => {
+export const scenarioOf = (name: string, description: string, plan: Plan, recipe: Recipe): string => {
   const { setup, strict, steps, subject } = recipe
+  const test = testOf(plan)
   const document = new Document(
     {
-      name: scenarioName(id),
+      name,
       description,
       strict,
       ...(Object.keys(setup).length > 0 && { setup }),
       duration: '100ms',
-      timeline: [...steps, { do: 'explore', ...subject, faults: stepFaultsOf(plan) }].map((step) => ({
+      timeline: [
+        ...steps,
+        { do: 'explore', ...subject, ...(test !== undefined && { test }), faults: stepFaultsOf(plan) },
+      ].map((step) => ({
         at: '0s',
         ...step,
       })),

@@ -18,15 +18,25 @@ import { sentenceOf } from './report.ts'
 import { rankText } from './text.ts'
 import { type Trial, trialRunner } from './trial.ts'
 
-/** The result of one repeated run. `text` describes the finding, or says that there is none. */
+/** The result of one repeated run. `isReached` is false if the run allows no verdict. `text` describes the finding, or says that there is none. */
 export type Repeated = Readonly<{ isFinding: boolean; isReached: boolean; text: string }>
 
 const OUTPUT_LINES_MAX = 10
 const EXIT_CODE_NOTE =
   "The result takes your command's exit code for the program's. gdb passes it on only with -return-child-result."
 
-const repeatedOf = (trial: Trial): Repeated => {
-  const { plan, isReached, output } = trial
+/** The exit code of `gdb -return-child-result` when its program did not exit by itself. */
+const DEBUGGER_ENDED = 'exit 255'
+const NO_VERDICT = {
+  isFinding: false,
+  isReached: false,
+  text: 'There is no verdict. Your command exited with 255, as gdb does when the program has crashed or was ended in the debugger.',
+}
+
+/** `isReplaced`: another command, such as a debugger, ran in place of the program. */
+const repeatedOf = (trial: Trial, isReplaced: boolean): Repeated => {
+  const { plan, isReached, output, failure, symptom } = trial
+  if (isReplaced && failure === DEBUGGER_ENDED && symptom?.rank !== 1) return NO_VERDICT
   if (!hasFailed(trial)) {
     const text = isReached
       ? `No finding when ${planText(plan)}.`
@@ -35,10 +45,11 @@ const repeatedOf = (trial: Trial): Repeated => {
   }
   const [fault, second] = plan
   const cause = fault === undefined || second !== undefined ? 'second-fault' : causeOfFault(fault)
+  const advice = adviceFor(trial, cause)
   const lines = [
     sentenceOf(trial),
     `Harm: ${rankText({ rank: trial.symptom.rank, symptom: trial.symptom.kind })}`,
-    `Fix:  ${adviceFor(trial, cause)}`,
+    ...(advice === '' ? [] : [`Fix:  ${advice}`]),
     ...output.slice(-OUTPUT_LINES_MAX).map((line) => `| ${line}`),
   ]
   return { isFinding: true, isReached, text: lines.join('\n    ') }
@@ -63,7 +74,10 @@ const repeatOn = async (
   return catchLabFailure(async () => {
     const baseline = await measureBaseline(lab, state.subject, signal)
     const run = trialRunner(state.subject, foreground === undefined ? baseline : unlimited(baseline), lab)
-    return repeatedOf(await run(hostLab(host, state, signal, foreground), plan.right, signal))
+    return repeatedOf(
+      await run(hostLab(host, state, signal, foreground), plan.right, signal),
+      foreground !== undefined && foreground.command !== step.command,
+    )
   })
 }
 

@@ -1,15 +1,18 @@
 import { type Acceptance, withAccepted } from '@hsmlab/inspect'
 import type { ProgramCall } from '@hsmlab/protocol/local'
+import { plainLine } from '../command/output.ts'
 import type { FailureMode } from '../file/explore-step.ts'
 import { adviceFor } from './advice.ts'
 import type { Baseline } from './baseline.ts'
 import type { Difference } from './differences.ts'
-import type { Call } from './failure-modes.ts'
+import { groupedBy } from './changes.ts'
+import { type Call, callOf } from './failure-modes.ts'
 import type { Cause, Failed } from './findings.ts'
-import { callFaultsOf, callText, keyOf, type Plan, planText } from './plan.ts'
+import { conditionText, keyOf, type Plan, planText, testOf } from './plan.ts'
 import { faultsOf } from './plans.ts'
-import { type Finding, LONG_WAIT_MILLIS, type SearchResult } from './search.ts'
+import type { Finding, SearchResult } from './search.ts'
 import type { Rank, Symptom } from './symptom.ts'
+import { hiddenWarnings, leakWarnings, waitWarnings } from './warnings.ts'
 
 /**
  * `not-reached`: the program did not make the call in that run. `skipped`: an option or an earlier long wait excluded the fault.
@@ -23,11 +26,18 @@ export type Result = Readonly<{
 export type ReportedFinding = Readonly<{
   /** The name in a file of accepted findings. */
   id: string
+  /** The first two parts of the id. Findings with the same prefix often have the same fix. */
+  prefix: string
+  /** The test of a suite in which the finding appears. */
+  test?: string
   rank: Rank
   cause: Cause
   symptom: Symptom['kind']
   sentence: string
+  /** Empty if only the user's check has failed. */
   cure: string
+  /** The last lines of a check that failed. */
+  checkOutput?: ReadonlyArray<string>
   /** The most relevant line that the program or the check printed. */
   said?: string
   /** How the resources differ from those of the clean run. */
@@ -46,7 +56,7 @@ export type ReportedFinding = Readonly<{
 /** The output of `hsmlab chaos explore --json`. */
 export type Report = Readonly<{
   version: 1
-  /** `failed`: a finding reaches `failOn`. `inconclusive`: none does, but the first round is incomplete or no fault hit a call. */
+  /** `failed`: a finding reaches `failOn`. `inconclusive`: none does, but the first round is incomplete, a test was left out, or no fault hit a call. */
   verdict: 'passed' | 'failed' | 'inconclusive'
   /** The least harmful rank that fails the search. 0: none does. */
   failOn: Rank | 0
@@ -63,6 +73,10 @@ export type Report = Readonly<{
   findings: ReadonlyArray<ReportedFinding>
   accepted: ReadonlyArray<ReportedFinding & Readonly<{ acceptedBy: Acceptance }>>
   warnings: ReadonlyArray<string>
+  /** The runs that failed without damage under a fault that allows this, for each test of a suite, or for the whole program. */
+  allowedFailures: ReadonlyArray<Readonly<{ test?: string; faults: ReadonlyArray<string> }>>
+  /** The tests of a suite that were not searched, because they fail or make no call when they run alone. */
+  testsLeftOut: ReadonlyArray<string>
   /** The calls of the clean run, with the result of each failure mode. */
   calls: ReadonlyArray<Call & Readonly<{ ways: Partial<Record<FailureMode, Result>> }>>
   /** The results of outages, and of plans with several faults. */
@@ -77,20 +91,24 @@ const DIFFERENCES_MAX = 100
 
 export const sentenceOf = ({ plan, symptom, isReached }: Failed): string =>
   isReached
-    ? `When ${planText(plan)}, ${symptom.text}.`
+    ? `${conditionText(plan)}, ${symptom.text}.`
     : `In a run that did not reach its faults, ${symptom.text}. The program may be flaky.`
 
 const reported = (finding: Finding, scenario: string): ReportedFinding => {
-  const { id, cause, repeats, trials, example } = finding
-  const { kind, rank, reason, differences = [] } = example.symptom
+  const { id, prefix, cause, repeats, trials, example } = finding
+  const { kind, rank, reason, checkOutput, differences = [] } = example.symptom
+  const test = testOf(example.plan)
   const from = Math.max(0, example.calls.findIndex(({ struck }) => struck === true) - CALLS_BEFORE)
   return {
     id,
+    prefix,
+    ...(test !== undefined && { test }),
     rank,
     cause,
     symptom: kind,
     sentence: sentenceOf(example),
     cure: adviceFor(example, cause),
+    ...(checkOutput !== undefined && { checkOutput }),
     ...(reason !== undefined && { said: reason }),
     differences: differences
       .slice(0, DIFFERENCES_MAX)
@@ -105,15 +123,6 @@ const reported = (finding: Finding, scenario: string): ReportedFinding => {
   }
 }
 
-const waitWarnings = ({ trials }: SearchResult): ReadonlyArray<string> =>
-  [...trials.values()]
-    .flatMap(({ plan, waited = 0, symptom }) => {
-      const stalled = callFaultsOf(plan).find(({ mode }) => mode === 'stall')
-      if (stalled === undefined || waited < LONG_WAIT_MILLIS || symptom?.kind === 'hangs') return []
-      return `The program waits ${Math.round(waited / 1000)} s before it gives up on ${callText(stalled.call)}. Further calls were not stalled, because each would take as long.`
-    })
-    .slice(0, 1)
-
 export type ReportOptions = Pick<
   Report,
   'command' | 'seed' | 'isInterrupted' | 'runs' | 'millis' | 'page' | 'failOn' | 'warnings'
@@ -123,18 +132,25 @@ export type ReportOptions = Pick<
     /** Whether runs overlapped. A failure that does not repeat alone is then blamed on that, and is only a warning. */
     isParallel: boolean
     scenarioPath: (finding: Finding) => string
+    /** Why a test was not searched, by its name. */
+    leftOut: ReadonlyMap<string, string>
   }>
 
 export const reportOf = (options: ReportOptions, baseline: Baseline, searched: SearchResult): Report => {
-  const { acceptances, isParallel, scenarioPath, ...facts } = options
+  const { acceptances, isParallel, scenarioPath, leftOut, ...facts } = options
   const { trials, untried, isFirstRoundComplete } = searched
   const isDisturbed = ({ repeats }: Finding): boolean => isParallel && !repeats && !facts.isInterrupted
   const named = searched.findings
     .filter((finding) => !isDisturbed(finding))
-    .map((finding) => ({ finding, id: finding.id, rule: finding.example.symptom.kind, subject: { name: '' } }))
+    .map((finding) => {
+      const [rule = '', name = ''] = finding.prefix.split('/')
+      return { finding, id: finding.id, rule, subject: { name } }
+    })
   const { findings: open, accepted, stale } = withAccepted(named, acceptances)
   const numberOf = new Map(
-    open.flatMap(({ finding }, index) => finding.trials.map(({ plan }) => [keyOf(plan), index + 1] as const)),
+    open
+      .flatMap(({ finding }, index) => finding.trials.map(({ plan }) => [keyOf(plan), index + 1] as const))
+      .toReversed(),
   )
   const untriedKeys = new Set(untried.map(keyOf))
   const resultOf = (plan: Plan): Result => {
@@ -145,7 +161,16 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
     return { outcome: trial.hasFailedCleanly ? 'failed-cleanly' : 'survived' }
   }
   const findings = open.map(({ finding }) => reported(finding, scenarioPath(finding)))
-  const isConclusive = isFirstRoundComplete && [...trials.values()].some(({ isReached }) => isReached)
+  const hidden = accepted.map(({ finding, acceptedBy }) => ({
+    ...reported(finding, scenarioPath(finding)),
+    acceptedBy,
+  }))
+  const all = [...trials].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })).map(([, trial]) => trial)
+  const allowed = groupedBy(
+    all.filter(({ hasFailedCleanly }) => hasFailedCleanly),
+    ({ plan }) => testOf(plan) ?? '',
+  )
+  const isConclusive = isFirstRoundComplete && leftOut.size === 0 && all.some(({ isReached }) => isReached)
   const withoutFailure = isConclusive ? 'passed' : 'inconclusive'
   return {
     version: 1,
@@ -154,11 +179,19 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
     notTried: untried.length,
     unrecorded: baseline.unrecorded,
     findings,
-    accepted: accepted.map(({ finding, acceptedBy }) => ({ ...reported(finding, scenarioPath(finding)), acceptedBy })),
+    accepted: hidden,
+    allowedFailures: [...allowed].map(([test, runs]) => ({
+      ...(test !== '' && { test }),
+      faults: runs.map(({ plan }) => planText(plan)),
+    })),
+    testsLeftOut: [...leftOut.keys()],
     warnings: [
       ...facts.warnings,
       ...baseline.warnings,
-      ...waitWarnings(searched),
+      ...[...leftOut].map(([test, reason]) => `The test ${plainLine(test)} was not searched. ${reason}`),
+      ...waitWarnings(all),
+      ...leakWarnings(all),
+      ...hiddenWarnings(hidden),
       ...searched.findings
         .filter(isDisturbed)
         .map(
@@ -169,8 +202,7 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
         ({ line }) => `Line ${line} of the accepted file matches no finding of the faults that were tried.`,
       ),
     ],
-    calls: baseline.calls.map(({ api, name, nth, phase }) => {
-      const call = { api, name, nth, ...(phase !== undefined && { phase }) }
+    calls: baseline.calls.map(callOf).map((call) => {
       return { ...call, ways: Object.fromEntries(faultsOf(call).map((fault) => [fault.mode, resultOf([fault])])) }
     }),
     others: [...[...trials.values()].map(({ plan }) => plan), ...untried]

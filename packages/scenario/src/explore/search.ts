@@ -83,6 +83,9 @@ class Search {
   private readonly known = new Set<Cause>()
   private readonly cancelStalls = new AbortController()
   private hasWaitedLong = false
+  /** The runs that were repeated to confirm a finding, by `keyOf`. */
+  private readonly repeated = new Map<string, Trial | undefined>()
+  private findings = 0
   private done = 0
   private planned = 0
 
@@ -116,9 +119,9 @@ class Search {
       const [fault, more] = smallest.plan
       if (fault !== undefined && more === undefined) this.known.add(causeOfFault(fault))
       this.failed.push(smallest)
+      this.findings = groupsOf(this.failed, this.trials, this.options.calls).length
     }
-    const findings = groupsOf(this.failed, this.trials).length
-    this.options.onProgress({ done: (this.done += 1), planned: this.planned, findings })
+    this.options.onProgress({ done: (this.done += 1), planned: this.planned, findings: this.findings })
   }
 
   /** Within a round, a fault whose cause is already known waits for the other kinds of fault. */
@@ -164,12 +167,17 @@ class Search {
   }
 
   /** Repeats runs of a group one at a time, so that runs which share a file or a port cannot disturb each other. */
-  private async confirmed(group: Group): Promise<Finding> {
+  private async confirmed(group: Group, earlier: ReadonlyArray<Finding>): Promise<Finding> {
     const [first] = group.trials
+    // The same symptom at another call needs no second proof, unless a resource or the check is its evidence.
+    const isOfCall = first.symptom.rank > 2 && first.symptom.lead === undefined
+    if (isOfCall && earlier.some(({ prefix, repeats }) => prefix === group.prefix && repeats))
+      return { ...group, example: first, repeats: true }
     // A long wait for a stalled call is its own evidence, and would take as long again.
     if ((first.waited ?? 0) >= LONG_WAIT_MILLIS) return { ...group, example: first, repeats: true }
     for (const example of group.trials.slice(0, CONFIRMATIONS_MAX)) {
-      const again = await this.options.run(example.plan, 0)
+      const again = this.repeated.get(keyOf(example.plan)) ?? (await this.options.run(example.plan, 0))
+      this.repeated.set(keyOf(example.plan), again)
       if (again === undefined) break
       if (again.symptom?.kind === example.symptom.kind && again.isReached) return { ...group, example, repeats: true }
     }
@@ -205,7 +213,8 @@ class Search {
       await Promise.all([runStalls(), runOthers()])
     }
     const findings: Finding[] = []
-    for (const group of groupsOf(inOrder(this.failed), this.trials)) findings.push(await this.confirmed(group))
+    for (const group of groupsOf(inOrder(this.failed), this.trials, this.options.calls))
+      findings.push(await this.confirmed(group, findings))
     return {
       trials: this.trials,
       findings,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 
 const ENTRIES_MAX = 2000
-const IGNORED = new Set(['.git', '.hsmlab', '__pycache__', 'node_modules'])
+const IGNORED = new Set(['.git', '.hsmlab', '.pytest_cache', '__pycache__', 'node_modules'])
 
 /** The modification times of the files nearest to the current folder. This is only a hint, so unreadable entries are skipped. */
 const modificationTimes = async (): Promise<ReadonlyMap<string, number>> => {

@@ -1,5 +1,7 @@
 import { many } from '../evaluate/format.ts'
+import { plainLine } from '../command/output.ts'
 import { commandText } from '../file/own-programs.ts'
+import { groupedBy } from './changes.ts'
 import type { Report, ReportedFinding } from './report.ts'
 import { RANKS } from './symptom.ts'
 
@@ -21,7 +23,9 @@ export const debugCommand = ({ scenario }: ReportedFinding): string =>
 
 export const NOT_REPEATED = 'It did not fail in the same way when it was run again, so its scenario may pass.'
 
-const untriedText = ({ verdict, calls, notTried, isInterrupted }: Report): string => {
+const untriedText = ({ verdict, calls, notTried, isInterrupted, testsLeftOut }: Report): string => {
+  if (testsLeftOut.length > 0)
+    return `Not tried: ${many(notTried, 'plan')} of faults, including all for ${many(testsLeftOut.length, 'test')} that cannot run alone.`
   const outcomes = calls.flatMap(({ ways }) => Object.values(ways).map(({ outcome }) => outcome))
   const skipped = outcomes.filter((outcome) => outcome === 'skipped').length
   if (notTried === 0 && verdict === 'inconclusive')
@@ -45,22 +49,62 @@ export const coverageText = (report: Report): string => {
   ].join(' ')
 }
 
+const LABEL_WIDTH = 9
+const labelled = (label: string, lines: ReadonlyArray<string>): ReadonlyArray<string> =>
+  lines.map((line, index) => (index === 0 ? label : '').padEnd(LABEL_WIDTH) + line)
+
 /** The details of a finding, below its sentence. */
 export const findingLines = (finding: ReportedFinding): ReadonlyArray<string> => [
   `Harm:    ${rankText(finding)} (${finding.id})`,
-  ...(finding.said === undefined ? [] : [`Output:  ${finding.said}`]),
-  `Fix:     ${finding.cure}`,
+  ...labelled('Check:', finding.checkOutput ?? []),
+  ...labelled('Output:', finding.checkOutput === undefined ? [finding.said ?? []].flat() : []),
+  ...labelled('Fix:', finding.cure === '' ? [] : [finding.cure]),
   `Repeat:  ${repeatCommand(finding)}`,
   `Debug:   ${debugCommand(finding)}`,
   ...(finding.plans > 1 ? [`This finding also appears in ${many(finding.plans - 1, 'other run')}.`] : []),
   ...(finding.repeats ? [] : [NOT_REPEATED]),
 ]
 
-export const reportText = (report: Report): string =>
-  [
-    ...report.findings.map((finding, index) =>
-      [`${index + 1}. ${finding.sentence}`, ...findingLines(finding)].join('\n   '),
-    ),
+/** The first finding of a prefix has all details. Later ones with the same fix are short, and those without harm are only listed. */
+const relatedText = (
+  related: ReadonlyArray<Readonly<{ finding: ReportedFinding; number: number }>>,
+): ReadonlyArray<string> => {
+  const [first, ...others] = related
+  if (first === undefined) return []
+  const whole = ({ finding, number }: typeof first): string =>
+    [`${number}. ${finding.sentence}`, ...findingLines(finding)].join('\n   ')
+  if (first.finding.rank === 5 && others.length > 1) {
+    const title = `${first.number + 1} to ${first.number + others.length}. The same happens at other calls:`
+    return [whole(first), [title, ...others.map(({ finding }) => finding.id)].join('\n   ')]
+  }
+  const short = ({ finding, number }: typeof first): string =>
+    whole({
+      number,
+      finding: {
+        ...finding,
+        cure:
+          finding.cure !== '' && finding.cure === first.finding.cure ? `See finding ${first.number}.` : finding.cure,
+      },
+    })
+  return [whole(first), ...others.map(short)]
+}
+
+/** Lists the failures that are no findings. */
+export const allowedLines = ({ allowedFailures }: Report): ReadonlyArray<string> =>
+  allowedFailures.map(({ test, faults: [first, ...more] }) => {
+    const others = more.length === 0 ? '' : `, and under ${many(more.length, 'other fault')}`
+    return `${test === undefined ? 'The program' : plainLine(test)} fails without damage when ${first}${others}.`
+  })
+
+export const ALLOWED_TITLE = 'These failures are no findings, because the faults allow them:'
+
+export const reportText = (report: Report): string => {
+  const numbered = report.findings.map((finding, index) => ({ finding, number: index + 1 }))
+  const allowed = allowedLines(report)
+  return [
+    ...[...groupedBy(numbered, ({ finding }) => finding.prefix).values()].flatMap(relatedText),
+    ...(allowed.length === 0 ? [] : [[ALLOWED_TITLE, ...allowed].join('\n   ')]),
     ...report.warnings.map((warning) => `Warning: ${warning}`),
     `${verdictText(report)}. ${coverageText(report)}\nPage: ${report.page}`,
   ].join('\n\n')
+}

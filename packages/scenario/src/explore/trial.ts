@@ -1,10 +1,12 @@
 import type { Subject } from '../file/explore-step.ts'
-import { type Attempt, attempt } from './attempt.ts'
+import { attempt } from './attempt.ts'
 import { type Baseline, cleanRun, FLAKY_HINT } from './baseline.ts'
-import { changesOf } from './changes.ts'
+import { identityKey } from './changes.ts'
 import { allowsFailure, evaluate, type Observed, type Outcome } from './evaluate.ts'
 import type { RecordedCall } from './failure-modes.ts'
 import type { Lab } from './lab.ts'
+import { type Leak, leakOf } from './leaks.ts'
+import { leaseWaiter, type OutlastLease } from './lease.ts'
 import { callFaultsOf, isSameCall, type Plan } from './plan.ts'
 import type { Symptom } from './symptom.ts'
 
@@ -17,8 +19,11 @@ export type Trial = Readonly<{
   isReached: boolean
   /** The program failed without damage, under a fault that allows this. */
   hasFailedCleanly: boolean
+  /** The exit code or signal with which the first run failed. */
+  failure?: string | undefined
   /** How many milliseconds the program waited for a stalled call. */
   waited: number | undefined
+  leak?: Leak | undefined
   calls: ReadonlyArray<RecordedCall>
   output: ReadonlyArray<string>
 }>
@@ -28,27 +33,45 @@ export type RunTrial = (lab: Lab, plan: Plan, signal: AbortSignal) => Promise<Tr
 
 /** Limits the clean runs that are added to the baseline. */
 const RECHECKS_MAX = 5
+/** Longer than the leases of 15 s and 30 s that are common in leader election. */
+const LEASE_MILLIS = 35_000
 
-/** Runs the program under a plan. It runs a second time after a crash, and after a clean failure under a persistent fault. */
+/** Whether a run has removed something that it found. A run that is locked out may write a log, but it removes nothing. */
+const hasRemoved = (before: Outcome, after: Outcome): boolean => {
+  const kept = new Set(after.changes.created.map(identityKey))
+  return (
+    after.changes.removed.length > before.changes.removed.length ||
+    before.changes.created.some((each) => !kept.has(identityKey(each)))
+  )
+}
+
+/** Runs the program under a plan. Unless it is a suite, it runs a second time after a crash, and after a clean failure that is allowed. */
 const observe = async (
   lab: Lab,
   baseline: Baseline,
   plan: Plan,
+  outlastLease: OutlastLease,
   signal: AbortSignal,
-): Promise<Observed & Pick<Attempt, 'calls' | 'waited'>> => {
+): Promise<Observed> => {
   const options = { ...baseline.limits, clean: baseline.calls, signal }
-  const outcomeOf = ({ ending, check, storm, resources }: Attempt): Outcome => ({
-    ending,
-    check,
-    storm,
-    changes: changesOf(baseline.start, resources),
-  })
   await lab.reset()
-  const run = await attempt(lab, { ...options, plan })
-  const observed = { plan, first: outcomeOf(run), second: undefined, calls: run.calls, waited: run.waited }
-  const { _tag } = run.ending
-  const isRunAgain = _tag === 'killed' || (_tag === 'failed' && allowsFailure(plan) && !evaluate(observed, baseline))
-  return isRunAgain ? { ...observed, second: outcomeOf(await attempt(lab, { ...options, plan: [] })) } : observed
+  const first = await attempt(lab, { ...options, plan })
+  const alone = { plan, first, second: undefined }
+  const { _tag } = first.ending
+  const isRunAgain = _tag === 'killed' || (_tag === 'failed' && allowsFailure(plan) && !evaluate(alone, baseline))
+  if (!isRunAgain || baseline.twice === undefined) return alone
+
+  let latest: Observed = alone
+  const runAgain = async (): Promise<string | undefined> => {
+    const second = await attempt(lab, { ...options, plan: [] })
+    latest = { plan, first, second }
+    const symptom = evaluate(latest, baseline)
+    const mayBeLockedOut = symptom !== undefined && [2, 3].includes(symptom.rank) && symptom.kind !== 'crashes'
+    return mayBeLockedOut && !hasRemoved(first, second) ? symptom.text : undefined
+  }
+  const refusal = await runAgain()
+  const atOnce = latest
+  return refusal !== undefined && (await outlastLease(lab, refusal, runAgain, signal)) ? latest : atOnce
 }
 
 /**
@@ -58,9 +81,10 @@ const observe = async (
 export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab): RunTrial => {
   let baseline = measured
   const confirmed = new Set<string>()
+  const outlastLease = leaseWaiter(subject.lease ?? LEASE_MILLIS)
   return async (lab, plan, signal) => {
-    const observed = await observe(lab, baseline, plan, signal)
-    const { calls, waited, first } = observed
+    const observed = await observe(lab, baseline, plan, outlastLease, signal)
+    const { calls, waited, ending } = observed.first
     const output = lab.output()
     const suspected = evaluate(observed, baseline)
     const difference = suspected?.kind === 'work-missing' ? suspected.differences?.[0] : undefined
@@ -68,13 +92,15 @@ export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab
     if (difference !== undefined && !confirmed.has(key) && baseline.once.length < measured.once.length + RECHECKS_MAX) {
       await (cleanLab ?? lab).reset()
       const options = { ...baseline.limits, plan: [], clean: [], signal }
-      const { resources } = await cleanRun(cleanLab ?? lab, subject, options, FLAKY_HINT)
-      baseline = { ...baseline, once: [...baseline.once, changesOf(baseline.start, resources)] }
+      const { changes } = await cleanRun(cleanLab ?? lab, subject, options, FLAKY_HINT)
+      baseline = { ...baseline, once: [...baseline.once, changes] }
       if (evaluate(observed, baseline) !== undefined) confirmed.add(key)
     }
     const symptom = evaluate(observed, baseline)
     const isReached = callFaultsOf(plan).every((fault) => calls.some((call) => isSameCall(call, fault.call)))
-    const hasFailedCleanly = symptom === undefined && first.ending._tag === 'failed'
-    return { plan, symptom, isReached, hasFailedCleanly, waited, calls, output }
+    const failure = ending._tag === 'failed' ? ending.result.code : undefined
+    const hasFailedCleanly = symptom === undefined && failure !== undefined
+    const leak = leakOf(plan, observed.first, baseline)
+    return { plan, symptom, isReached, hasFailedCleanly, failure, waited, leak, calls, output }
   }
 }

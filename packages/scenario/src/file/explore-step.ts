@@ -8,6 +8,8 @@ export const FAILURE_MODES = [
   'persistent',
   'lost-answer',
   'crash',
+  'race',
+  'expiry',
   'sessions',
   'stale',
   'stall',
@@ -53,6 +55,10 @@ export const exploreStep = object(
     timeout: duration,
     /** How long a stalled call gets no response. */
     stall: duration,
+    /** How long a second run may be locked out by a lease of the first. */
+    lease: duration,
+    /** The test of a suite that gets the faults. */
+    test: text,
   },
 )
 export type ExploreStep = t.TypeOf<typeof exploreStep>

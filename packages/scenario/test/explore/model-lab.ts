@@ -1,27 +1,35 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { Resource } from '@hsmlab/inspect'
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import { measureBaseline } from '../../src/explore/baseline.ts'
 import type { Lab, Running } from '../../src/explore/lab.ts'
+import { planRunner } from '../../src/explore/plan-runner.ts'
 import { type Report, reportOf, type ReportOptions } from '../../src/explore/report.ts'
 import { search, type SearchOptions } from '../../src/explore/search.ts'
-import { trialRunner } from '../../src/explore/trial.ts'
+import { type FollowedRun, followRun } from '../../src/explore/suite.ts'
+import type { Subject } from '../../src/file/explore-step.ts'
 import { OK, type Result } from '../../src/load/samples.ts'
+import { ModelStore } from './model-store.ts'
 
-/** A store with objects and keys, its faults, and virtual time. It shares no code with hsmlab's services. */
-export type World = Readonly<{
-  objects: Map<string, string>
-  keys: Array<Readonly<{ name: string; id: number }>>
-  /** Rejects with an injected error, or with `Timeout` after `timeout` milliseconds. */
-  call: <A>(name: string, effect: () => A, timeout?: number) => Promise<A>
-  sleep: (millis: number) => Promise<void>
-  /** Differs at each call. */
-  fresh: () => number
-}>
+/** A store, its faults, and virtual time. */
+export type World = Pick<ModelStore, 'objects' | 'keys'> &
+  Readonly<{
+    /** Rejects with an injected error, also after `timeout` milliseconds. `role`: the value of `fresh` when the role was assumed. */
+    call: <A>(name: string, effect: () => A, timeout?: number, role?: number) => Promise<A>
+    now: () => number
+    /** Returns the function that closes the session. */
+    openSession: () => () => void
+    reset: () => Promise<void>
+    beginTest: (name: string) => Promise<void>
+    selectedTest: string | undefined
+    sleep: (millis: number) => Promise<void>
+    /** Differs at each call. */
+    fresh: () => number
+  }>
 
 /** A command resolves to its result code. A server resolves to the handler of its requests. A rejection is exit code 1. */
 export type Model = Readonly<{
   objects: Readonly<Record<string, string>>
+  keys?: ModelStore['keys']
   command?: (world: World) => Promise<string | void>
   server?: (world: World) => Promise<() => Promise<unknown>>
   check?: (world: World) => boolean
@@ -37,6 +45,7 @@ type Rule = {
   after?: true
   hang?: true
   stale?: string
+  lose?: string
   seen: number
 }
 
@@ -47,8 +56,11 @@ class ModelLab implements Lab {
   private readonly timers: Array<{ at: number; fire: () => void }> = []
   private time = 0
   private counter = 0
-  private objects = new Map<string, string>()
-  private keys: World['keys'] = []
+  private store = new ModelStore({})
+  private followed!: FollowedRun
+  private sessions = 0
+  private expiredUpTo = 0
+  selectedTest: string | undefined
   private rules: Rule[] = []
   private calls: ProgramCall[] = []
   private isStale = false
@@ -71,7 +83,13 @@ class ModelLab implements Lab {
     return done
   }
 
-  private async call<A>(name: string, effect: () => A, isAlive: () => boolean, timeout?: number): Promise<A> {
+  private async call<A>(
+    name: string,
+    effect: () => A,
+    isAlive: () => boolean,
+    timeout?: number,
+    role?: number,
+  ): Promise<A> {
     if (!isAlive()) return NEVER
     const [calls, nth] = [this.calls, this.calls.filter((call) => call.name === name).length + 1]
     const [rule] = this.rules.filter((each) => {
@@ -79,17 +97,31 @@ class ModelLab implements Lab {
       each.seen += 1
       return each.seen >= each.nth && each.seen < each.nth + (each.times ?? 1)
     })
-    const call = { api: 'aws', name, nth, atMicros: 1000 * this.time, ...(rule && { struck: true }) } as const
+    const call = {
+      api: 'aws',
+      name,
+      nth,
+      atMicros: 1000 * this.time,
+      ...(rule && { struck: true }),
+      ...(role !== undefined && { hasSession: true }),
+    } as const
     const index = calls.push(call) - 1
-    const value = rule?.error === undefined || rule.after ? effect() : undefined
+    if (rule?.lose !== undefined) this.expiredUpTo = this.counter
+    let value = rule?.after ? effect() : undefined
     if (rule?.hang) {
       calls[index] = { ...call, held: true }
       const expired = timeout === undefined ? NEVER : this.pause(timeout)
       await Promise.race([this.healed.promise, expired])
     }
+    if (rule?.error === undefined && rule?.after === undefined && isAlive()) value = effect()
     await this.pause(1)
     if (!isAlive()) return NEVER
-    const error = this.isStale && name === 'kms:DescribeKey' ? 'NotFound' : rule?.error
+    const error =
+      this.isStale && name === 'kms:DescribeKey'
+        ? 'NotFound'
+        : (role ?? Infinity) <= this.expiredUpTo
+          ? 'ExpiredToken'
+          : rule?.error
     this.isStale = rule?.stale !== undefined || (this.isStale && error !== 'NotFound')
     calls[index] = { ...call, ...(rule?.hang && { held: true }), result: error ?? 'OK', micros: 1000 }
     if (error !== undefined) throw new Error(error)
@@ -98,9 +130,26 @@ class ModelLab implements Lab {
 
   private world(isAlive: () => boolean): World {
     return {
-      objects: this.objects,
-      keys: this.keys,
-      call: (name, effect, timeout) => this.call(name, effect, isAlive, timeout),
+      objects: {
+        has: (name) => this.store.objects.has(name),
+        get: (name) => this.store.objects.get(name),
+        set: (name, content) => this.store.objects.set(name, content),
+        delete: (name) => this.store.objects.delete(name),
+      },
+      keys: this.store.keys,
+      call: (name, effect, timeout, role) => this.call(name, effect, isAlive, timeout, role),
+      now: this.now,
+      openSession: () => {
+        this.sessions += 1
+        return () => void (this.sessions -= 1)
+      },
+      reset: async () => {
+        await this.followed.see({ type: 'before-reset' })
+        this.store = new ModelStore(this.model.objects, this.model.keys)
+        await this.followed.see({ type: 'after-reset' })
+      },
+      beginTest: (name) => this.followed.see({ type: 'test', name }),
+      selectedTest: this.selectedTest,
       sleep: (millis) => this.pause(millis),
       fresh: () => (this.counter += 1),
     }
@@ -121,10 +170,14 @@ class ModelLab implements Lab {
   }
 
   reset = async () => {
-    this.objects = new Map(Object.entries(this.model.objects))
-    this.keys = []
+    this.store = new ModelStore(this.model.objects, this.model.keys)
+    const { setFaults: inject, heal, resources } = this
+    const recording = async () => ({ calls: [...this.calls], dropped: 0 })
+    const instance = { inject, heal, resources, recording, healOthers: async () => undefined }
+    this.followed = followRun(instance, this.store.state(), this.selectedTest)
   }
-  inject: Lab['inject'] = async (faults) => {
+  inject: Lab['inject'] = (faults) => this.followed.inject(faults)
+  private readonly setFaults: Lab['inject'] = async (faults) => {
     this.rules = faults.map(({ members }) => ({ ...members, seen: 0 }) as Rule)
     this.calls = []
     let resolve = (): void => undefined
@@ -135,20 +188,16 @@ class ModelLab implements Lab {
     this.isStale = false
     this.healed.resolve()
   }
-  profile = async () => async () => this.model.warnings ?? []
-  recording = async () => ({ calls: [...this.calls], dropped: 0 })
-  resources = async (): Promise<ReadonlyArray<Resource>> => [
-    ...[...this.objects].map(([name, content]): Resource => {
-      return { kind: 'S3 object', name, identity: content, title: name, fields: { content, size: content.length } }
-    }),
-    ...this.keys.map(({ name, id }): Resource => ({
-      kind: 'KMS key',
-      name,
-      identity: `${id}`,
-      title: name,
-      fields: {},
-    })),
-  ]
+  profile = async () => {
+    this.sessions = 0
+    return async () => ({ warnings: this.model.warnings ?? [], held: { sessions: this.sessions, sessionKeys: 0 } })
+  }
+  recording = () => this.followed.recording()
+  stretches = () => this.followed.stretches()
+  isSuite = () => this.followed.isSuite()
+  resources = async () => this.store.state()
+  forwardClock = async () => undefined
+  startCopy = async () => this.start(async (isAlive) => this.model.command?.(this.world(isAlive)))
   startProgram = async () =>
     this.start(async (isAlive) => {
       const { command, server } = this.model
@@ -175,16 +224,25 @@ export const exploreModel = (model: Model, options: Options = {}): Promise<Repor
   const { selection = { only: [], skip: [] }, hasTime = () => true, failOn = 5, acceptances = [] } = options
   const run = async () => {
     const baseline = await measureBaseline(lab, subject, signal)
-    const runTrial = trialRunner(subject, baseline)
-    const settings = { calls: baseline.calls, outages: [], selection, seed: 1, jobs: 1, hasTime }
+    const runner = planRunner(subject, baseline, signal)
+    const labOf = ({ test }: Subject) => Object.assign(lab, { selectedTest: test })
+    const skip = [...selection.skip, ...(baseline.twice === undefined ? ['crash', 'race'] : [])]
+    const settings = {
+      calls: baseline.calls,
+      outages: [],
+      selection: { ...selection, skip },
+      seed: 1,
+      jobs: 1,
+      hasTime,
+    }
     const result = await search({
       ...settings,
-      run: (plan) => runTrial(lab, plan, signal),
+      run: (plan) => runner.run(labOf, plan, signal),
       onProgress: () => undefined,
     })
     const facts = { command: '', seed: 1, isInterrupted: false, runs: 0, millis: 0, page: '', warnings: [] }
     const report = reportOf(
-      { ...facts, failOn, acceptances, isParallel: false, scenarioPath: ({ id }) => id },
+      { ...facts, failOn, acceptances, isParallel: false, leftOut: runner.leftOut, scenarioPath: ({ id }) => id },
       baseline,
       result,
     )

@@ -1,27 +1,34 @@
 import type { Model, World } from './model-lab.ts'
 
-/** The bugs that can be planted into the job, with the rank and the id of the finding that each must cause. */
+/** The bugs that can be planted into the job, with the rank and the beginning of the id of the finding that each must cause. */
 export const JOB_BUGS = {
-  'deletes the record before it stores the new one': [1, 'loses-data/s3-object'],
-  'takes a failed lookup for a missing master key': [1, 'loses-data/s3-object'],
-  'uploads the empty output of a failed encryption': [1, 'loses-data/s3-object'],
-  'stores plain text when encryption fails': [2, 'work-missing/s3-object'],
-  'ignores a failed upload': [2, 'work-missing/s3-object'],
+  'deletes the record before it stores the new one': [1, 'loses-data/s3-object/record'],
+  'takes a failed lookup for a missing master key': [1, 'loses-data/s3-object/master'],
+  'uploads the empty output of a failed encryption': [1, 'loses-data/s3-object/record'],
+  'stores plain text when encryption fails': [2, 'work-missing/s3-object/record:changed'],
+  'ignores a failed upload': [2, 'work-missing/s3-object/record'],
   'has no timeout': [3, 'hangs/time-out'],
   'keeps a lock after an error': [3, 'hangs/error'],
   'crashes after an error': [3, 'crashes/error'],
   'retries without a pause': [3, 'retry-storm/error'],
   'cannot resume unfinished work': [3, 'no-recovery/second-run'],
-  'repeats CreateKey without a lookup': [4, 'leaves-more/kms-key'],
+  'repeats CreateKey without a lookup': [4, 'leaves-more/kms-key/orders'],
   'leaves a temporary object with a random name': [4, 'leaves-more/s3-object'],
   'does not retry': [5, 'fails/aws-retry'],
   'uses a new key at once': [5, 'fails/stale'],
 } as const
 
 /** Choices that do not make a program right or wrong. */
-export type Style = Readonly<{ attempts: number; backoff: number; timeout: number; hasLog: boolean; keyFirst: boolean }>
+export type Style = Readonly<{
+  attempts: number
+  backoff: number
+  timeout: number
+  hasLog: boolean
+  keyFirst: boolean
+  variant: number
+}>
 
-const retrying =
+export const retrying =
   ({ sleep }: World, { attempts, backoff }: Style, bug?: keyof typeof JOB_BUGS) =>
   async <A>(work: () => Promise<A>): Promise<A> => {
     for (let attempt = 1; ; attempt += 1) {

@@ -38,22 +38,27 @@ const searched = (
   return search({ ...defaults, calls, run, hasTime: () => true, onProgress: () => undefined, ...more })
 }
 
-const causesOf = ({ findings }: SearchResult) => findings.map(({ cause, example }) => [cause, keyOf(example.plan)])
+const idsOf = ({ findings }: SearchResult) => findings.map(({ id, example }) => [id, keyOf(example.plan)])
 
-test('errors, lost responses and outages give one finding for a program without retries', async (t) => {
+test('errors, lost responses and outages have one cause for a program without retries', async (t) => {
   const found = await searched((plan) => /error|throttled|lost-answer|zone/.test(keyOf(plan)) && 'fails')
-  t.deepEqual(causesOf(found), [['pkcs11-retry', 'C_GenerateKey #1 error']])
+  t.deepEqual(idsOf(found), [
+    ['fails/pkcs11-retry/C_GenerateKey', 'C_GenerateKey #1 error'],
+    ['fails/pkcs11-retry/C_Sign', 'C_Sign #1 error'],
+    ['fails/pkcs11-retry/C_Login', 'C_Login #1 error'],
+    ['fails/pkcs11-retry/outage', 'zone-2'],
+  ])
 })
 
 test('a lost response is a separate cause for a program that retries', async (t) => {
   const found = await searched((plan) => keyOf(plan).includes('C_GenerateKey #1 lost-answer') && 'fails')
-  t.deepEqual(causesOf(found), [['lost-answer', 'C_GenerateKey #1 lost-answer']])
+  t.deepEqual(idsOf(found), [['fails/lost-answer/C_GenerateKey', 'C_GenerateKey #1 lost-answer']])
 })
 
 test('a plan with three faults is shrunk to the pair that fails', async (t) => {
   const found = await searched((plan) => plan.filter(({ _tag }) => _tag === 'call').length === 2 && 'fails')
   t.true([...found.trials.values()].some(({ plan }) => plan.length === 3))
-  t.like(found.findings, [{ cause: 'second-fault', repeats: true }])
+  t.like(found.findings[0], { cause: 'second-fault', repeats: true })
   t.true(found.findings.flatMap(({ trials }) => trials).every(({ plan }) => plan.length === 2))
 })
 
@@ -100,7 +105,7 @@ test('an exit by signal counts as a crash, also when a shell reports it', (t) =>
 
 test('every planned fault is valid input for the operator', (t) => {
   const calls = [...PKCS11_FUNCTIONS, ...STALE_ACTIONS, 's3:PutObject', 'ec2:CreateVolume'].flatMap((name) =>
-    callsOf(name),
+    callsOf(name).map((call) => ({ ...call, hasSession: true })),
   )
   const faults = calls.flatMap(faultsOf).map((fault) => readFault(injectionOf(fault, calls).members))
   t.deepEqual(faults.filter(E.isLeft), [])
@@ -120,7 +125,7 @@ test('the scenario of a finding is read back as the same recipe and plan', (t) =
     },
   }
   const plan: Plan = [...faultsOf({ api: 'pkcs11', name: 'C_Sign', nth: 2, phase: 'start-up' }).slice(0, 1), OUTAGE]
-  const read = readScenario(scenarioOf('hangs/error', 'It fails: always.', plan, recipe))
+  const read = readScenario(scenarioOf('explore-hangs-error', 'It fails: always.', plan, recipe))
   if (E.isLeft(read)) return t.fail(JSON.stringify(read.left))
   t.deepEqual(recipeOf(read.right), E.right(recipe))
   t.deepEqual(planOfStep(exploreStepOf(read.right) ?? t.fail(), [OUTAGE]), E.right(plan))

@@ -12,6 +12,7 @@ export type ProgramFlags = Readonly<{
   ready?: string
   timeout?: number
   stall?: number
+  lease?: number
   strict?: boolean
 }>
 
@@ -52,9 +53,9 @@ const withOptions = (
   subject: Recipe['subject'],
   { flags, upArguments }: TypedProgram,
 ): Recipe => {
-  const { setup, check, input, request, ready, timeout, stall } = flags
+  const { setup, check, input, request, ready, timeout, stall, lease } = flags
   const options = [...(base.setup.options ?? []), ...upArguments]
-  const given = Object.entries({ check, input, timeout, stall }).filter(([, value]) => value !== undefined)
+  const given = Object.entries({ check, input, timeout, stall, lease }).filter(([, value]) => value !== undefined)
   return {
     setup: { ...base.setup, ...(options.length > 0 && { options }) },
     strict: base.strict && flags.strict !== false,

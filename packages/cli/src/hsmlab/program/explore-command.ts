@@ -17,14 +17,14 @@ with the clean runs. Findings are ranked by harm:
   1  data loss
   2  silent failure
   3  no recovery, hang, crash or retry storm
-  4  leftover keys or objects
+  4  leftover keys or objects, or leaked sessions
   5  clean failure
 
 --only and --skip accept these names:
   calls   such as C_Sign, 'kms:*', or 'kms:Encrypt#2' for the second such call
   phases  start-up and serving, for a server
   faults  error, throttled, lost-answer, stall, sessions, login, handles, stale,
-          persistent, unavailable, crash, outage and pair
+          persistent, unavailable, crash, race, expiry, outage and pair
 
 Exit codes:
   0    no finding reaches the rank of --fail-on
@@ -35,6 +35,7 @@ Exit codes:
 
 Examples:
   hsmlab chaos explore -- ./your-app
+  hsmlab chaos explore -- pytest
   hsmlab chaos explore --setup ./make-keys.sh --check ./verify.sh -- java -jar signer.jar
   hsmlab chaos explore --request 'http://127.0.0.1:$PORT/sign' -- node server.js
   hsmlab chaos explore --foreground hsmlab-reports/explore-hangs-error.yaml -- gdb -return-child-result --args ./signer`
@@ -68,6 +69,7 @@ const addProgramOptions = (command: Command): Command =>
       time,
     )
     .option('--stall <TIME>', 'report a missing timeout if the program waits this long for one response [65s]', time)
+    .option('--lease <TIME>', 'after a crash, wait this long for a lease of the killed run to expire [35s]', time)
 
 const addSearchOptions = (command: Command): Command =>
   command

@@ -1,21 +1,6 @@
-import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
-import { foldOf } from '@hsmlab/aws-kit'
-import { KMS } from '@hsmlab/aws-kms'
-import { type CurrentObject, currentObjects, S3 } from '@hsmlab/aws-s3'
-import { controllerFold } from '@hsmlab/controller'
-import type { HsmState } from '@hsmlab/domain/hsm'
-import type { StateFold } from '@hsmlab/event-store'
-import { isOfHsms } from '../logs/log-names.ts'
-import type { Logs } from '../logs/log-source.ts'
-import { withLogs } from '../logs/with-logs.ts'
-import type { AsyncResult } from '../problem.ts'
-import { type BrokenLog, isCurrent, withDepartures } from '../replay/departures.ts'
-import { foldLog, hsmFold } from '../replay/fold.ts'
-import { type History, historyIn } from '../replay/history.ts'
-import { clusterItems } from './cluster-items.ts'
-import { type Item, tagFields } from './item.ts'
-import { bucketItems, kmsItems } from './region-items.ts'
+import type { CurrentObject } from '@hsmlab/aws-s3'
+import { type Item, tagFields } from '../diff/item.ts'
+import type { History } from '../replay/history.ts'
 
 type ResourceKind =
   | 'HSM key'
@@ -46,6 +31,8 @@ export type Resource = Readonly<{
   /** For messages, such as `secret key "master"`. */
   title: string
   fields: Item['fields']
+  /** For objects and HSM keys: when it was created, in microseconds. Only resources of one kind and instance can be compared. */
+  createdAt?: number
 }>
 
 const resource = (kind: ResourceKind, name: string, identity: string, fields: Item['fields'] = {}): Resource => ({
@@ -60,9 +47,10 @@ const resource = (kind: ResourceKind, name: string, identity: string, fields: It
 const afterAccount = (arn: string): string => arn.split(':').slice(5).join(':')
 
 /** Resources in these states are about to disappear, and cannot be used. */
-const LEAVING = /^(?:delet|Pending(?:Replica)?Deletion)/i
+export const LEAVING = /^(?:delet|Pending(?:Replica)?Deletion)/i
 
-const ofItem = (item: Item): Resource | undefined => {
+/** `undefined`: a session key, or a resource that is being deleted. */
+export const ofItem = (item: Item): Resource | undefined => {
   const { kind, id, name = '', material, policy } = item
   const fields: Item['fields'] = { ...item.fields, policy }
   if (LEAVING.test(String(fields['state']))) return undefined
@@ -96,19 +84,25 @@ const ofItem = (item: Item): Resource | undefined => {
   }
 }
 
-const ofObject = ({ bucket, key, etag, size, seal, metadata = {}, tags = [] }: CurrentObject): Resource =>
-  resource('S3 object', `${bucket}/${key}`, etag, {
+/** The KMS key of an object's server-side encryption. */
+const sealKeyOf = ({ seal }: CurrentObject): string | undefined =>
+  seal === undefined || seal.type === 'customer' ? undefined : seal.keyArn
+
+/** `content` is equal for objects with the same bytes. */
+export const ofObject = (object: CurrentObject, content: string): Resource => {
+  const { bucket, key, size, at, seal, metadata = {}, tags = [] } = object
+  const fields = {
     size,
-    content: etag,
+    content,
     encryption: seal?.type ?? 'AES256',
+    key: sealKeyOf(object),
     ...Object.fromEntries(Object.entries(metadata).map(([name, value]) => [`metadata ${name}`, value])),
     ...tagFields(tags),
-  })
+  }
+  return { ...resource('S3 object', `${bucket}/${key}`, content, fields), createdAt: at }
+}
 
-/** CloudTrail delivers its files on its own schedule, whatever a program does. */
-const isOfCloudTrail = ({ key }: CurrentObject): boolean => /(?:^|\/)AWSLogs\//.test(key)
-
-const ofOtherServices = ({ ebs, databases, iam, cloudtrail, cloudwatch }: History): ReadonlyArray<Resource> => [
+export const ofOtherServices = ({ ebs, databases, iam, cloudtrail, cloudwatch }: History): ReadonlyArray<Resource> => [
   ...(ebs?.volumes ?? []).map(({ volumeId, size, keyArn }) => resource('volume', '', volumeId, { size, key: keyArn })),
   ...(ebs?.snapshots ?? []).map(({ snapshotId, keyArn }) => resource('snapshot', '', snapshotId, { key: keyArn })),
   ...[
@@ -129,42 +123,3 @@ const ofOtherServices = ({ ebs, databases, iam, cloudtrail, cloudwatch }: Histor
   ),
   ...(cloudwatch?.alarms ?? []).map(({ arn, name }) => resource('alarm', name, arn)),
 ]
-
-const resourcesIn = async (logs: Logs): AsyncResult<ReadonlyArray<Resource>> => {
-  const broken: BrokenLog[] = []
-  const stateOf = async <State, Event>(name: string, fold: StateFold<State, Event>): Promise<State | undefined> => {
-    const source = logs.sources.find(({ log }) => log === name)
-    if (source === undefined) return undefined
-    const folded = await foldLog(fold, source)
-    if (E.isRight(folded)) return folded.right.state
-    broken.push({ log: name, ...folded.left })
-    return undefined
-  }
-  const hsms = new Map<string, HsmState>()
-  for (const { log } of logs.sources.filter((source) => isOfHsms(source.log))) {
-    const state = await stateOf(log, hsmFold)
-    if (state !== undefined) hsms.set(log, state)
-  }
-  const plane = await stateOf('controller', controllerFold)
-  const kms = await stateOf(KMS.name, foldOf(KMS))
-  const s3 = await stateOf(S3.name, foldOf(S3))
-  const isRead = (log: string): boolean => isOfHsms(log) || ['controller', KMS.name, S3.name].includes(log)
-  const others = await historyIn({ ...logs, sources: logs.sources.filter(({ log }) => !isRead(log)) })
-  if (E.isLeft(others)) return others
-  const unread = [...(await withDepartures(logs, broken)), ...others.right.broken].find(isCurrent)
-  if (unread !== undefined) return E.left({ code: unread.code, message: `${unread.log}: ${unread.message}` })
-  const items = [
-    ...(plane === undefined ? [] : clusterItems(plane, hsms)),
-    ...(kms === undefined ? [] : kmsItems(kms)),
-    ...(s3 === undefined ? [] : bucketItems(s3)),
-  ]
-  return E.right([
-    ...items.flatMap((item) => ofItem(item) ?? []),
-    ...(s3 === undefined ? [] : currentObjects(s3)).filter((object) => !isOfCloudTrail(object)).map(ofObject),
-    ...ofOtherServices(others.right),
-  ])
-}
-
-/** Lists the resources of an instance by replaying its logs. Fails if a log that is still in use cannot be read. */
-export const resourcesOf = (instance: ProductAddress): AsyncResult<ReadonlyArray<Resource>> =>
-  withLogs(instance, resourcesIn)

@@ -1,0 +1,160 @@
+import type { Model, World } from './model-lab.ts'
+import { retrying, type Style } from './model-programs.ts'
+import { under } from './model-store.ts'
+
+/** Retried calls with a timeout. */
+const clientOf = (world: World, style: Style) => {
+  const retry = retrying(world, style)
+  const call = <A>(name: string, effect: () => A) => retry(() => world.call(name, effect, style.timeout))
+  const { objects } = world
+  return {
+    call,
+    get: (name: string) => call('s3:GetObject', () => objects.get(name)),
+    put: (name: string, content: string) => call('s3:PutObject', () => objects.set(name, content)),
+    remove: (name: string) => call('s3:DeleteObject', () => objects.delete(name)),
+    /** Stores the content if the object is still `expected`, and resolves to what is stored. */
+    putIf: (name: string, expected: string | undefined, content: string) =>
+      call('s3:PutObject', () => {
+        if (objects.get(name) === expected) objects.set(name, content)
+        return objects.get(name)
+      }),
+  }
+}
+
+export const START_BUGS = {
+  'overwrites the key of another copy': [1, 'loses-data/s3-object/key:race'],
+  'never lets its lock expire': [3, 'no-recovery/second-run/'],
+} as const
+
+const LEASE_MILLIS = 12_000
+
+/** A program that creates its key at the first start. Correct ones write conditionally, or take a lease and then wait or give up. */
+export const firstStart = (style: Style, bug?: keyof typeof START_BUGS): Model => ({
+  objects: {},
+  command: async (world) => {
+    const { get, put, putIf } = clientOf(world, style)
+    const key = `secret ${world.fresh()}`
+    if ((await get('key')) !== undefined) return undefined
+    if (bug === 'overwrites the key of another copy') return put('key', key)
+    if (bug === undefined && style.variant === 0) return void (await putIf('key', undefined, key))
+    const own = `${world.now()} ${world.fresh()}`
+    for (let polls = 0; ; polls += 1) {
+      const lease = await get('lease')
+      const isFree = lease === undefined || (bug === undefined && world.now() > Number.parseFloat(lease) + LEASE_MILLIS)
+      if (isFree && (await putIf('lease', lease, own)) === own) break
+      if (style.variant !== 1 || polls === 5) return 'exit 1'
+      await world.sleep(100)
+      if ((await get('key')) !== undefined) return undefined
+    }
+    if ((await get('key')) === undefined) await put('key', key)
+    return undefined
+  },
+})
+
+export const ROTATION_BUGS = {
+  'skips a record and deletes the old key': [1, 'loses-data/s3-object/alice:unreadable'],
+  'deletes the old key first': [1, 'loses-data/s3-object/alice:unreadable'],
+} as const
+
+/** Moves records to a new key with several threads, and writes a report with a random name. Variant 2 destroys the records instead. */
+export const rotation = (style: Style, bug?: keyof typeof ROTATION_BUGS): Model => {
+  const [old, next] = [
+    { name: 'old', id: -1 },
+    { name: 'new', id: -2 },
+  ]
+  const names = ['alice', 'bob']
+  return {
+    keys: [old, next],
+    objects: Object.fromEntries(names.map((name) => [name, under(old, name)])),
+    command: async (world) => {
+      const { call, put, remove } = clientOf(world, style)
+      const retire = () =>
+        call('kms:ScheduleKeyDeletion', () => Object.assign(world.keys[0] ?? {}, { isDeleted: true }))
+      const isShredding = bug === undefined && style.variant === 2
+      if (bug === 'deletes the old key first' || isShredding) await retire()
+      const moves = names.map(async (name) => (isShredding ? remove(name) : put(name, under(next, name))))
+      await (bug === 'skips a record and deletes the old key' ? Promise.allSettled(moves) : Promise.all(moves))
+      await retire()
+      const report = `report-${world.fresh()}`
+      if (style.hasLog) await call('s3:CopyObject', () => world.objects.set(report, 'done'))
+    },
+  }
+}
+
+export const WORKER_BUGS = {
+  'does not renew its credentials': [5, 'fails/expiry/kms:Sign'],
+  'does not close a session after an error': [4, 'leaks/sessions/kms:Sign'],
+} as const
+
+/** Assumes a role, and signs in a session. */
+export const worker = (style: Style, bug?: keyof typeof WORKER_BUGS): Model => ({
+  objects: {},
+  command: async (world) => {
+    const retry = retrying(world, style)
+    let role: number | undefined
+    await retry(async () => {
+      role ??= await world.call('sts:AssumeRole', world.fresh, style.timeout)
+      const close = world.openSession()
+      try {
+        await world.call('kms:Sign', () => true, style.timeout, role)
+      } catch (error) {
+        if (bug !== 'does not close a session after an error') close()
+        if (bug !== 'does not renew its credentials' && (error as Error).message === 'ExpiredToken') role = undefined
+        throw error
+      }
+      close()
+    })
+  },
+})
+
+export const SUITE_BUGS = {
+  'takes a failed read for a missing key': [1, 'loses-data/s3-object/key@keeps%20its%20key'],
+  'removes the old key before it stores the new one': [1, 'loses-data/s3-object/key@rotates'],
+  'ignores a failed upload': [2, 'work-missing/s3-object/record@saves'],
+} as const
+
+/** A suite whose tests create their own data. `hasNames`: it tells the search their names, and runs only the selected one. */
+export const suite = (style: Style, bug?: keyof typeof SUITE_BUGS, hasNames = true): Model => ({
+  objects: {},
+  command: async (world) => {
+    const { get, put, remove } = clientOf(world, style)
+    const loadKey = async () => {
+      const stored = await (bug === 'takes a failed read for a missing key'
+        ? get('key').catch(() => undefined)
+        : get('key'))
+      const key = stored ?? `secret ${world.fresh()}`
+      if (stored === undefined) await put('key', key)
+      return key
+    }
+    const tests: Record<string, () => Promise<unknown>> = {
+      saves: async () => {
+        // Each attempt stores another ciphertext.
+        const save = async () => {
+          await world.call(
+            's3:PutObject',
+            () => world.objects.set('record', `ciphertext ${world.fresh()}`),
+            style.timeout,
+          )
+          await world.call('s3:HeadObject', () => true, style.timeout)
+        }
+        await (bug === 'ignores a failed upload' ? save().catch(() => undefined) : retrying(world, style)(save))
+      },
+      'keeps its key': async () => {
+        if ((await loadKey()) !== (await loadKey())) throw new Error('AssertionError')
+      },
+      rotates: async () => {
+        await put('key', `secret ${world.fresh()}`)
+        if (bug === 'removes the old key before it stores the new one') await remove('key')
+        await put('key', `secret ${world.fresh()}`)
+      },
+    }
+    let hasFailed = false
+    for (const [name, run] of Object.entries(tests)) {
+      if (hasNames && (world.selectedTest ?? name) !== name) continue
+      await world.reset()
+      if (hasNames) await world.beginTest(name)
+      await run().catch(() => (hasFailed = true))
+    }
+    return hasFailed ? 'exit 1' : undefined
+  },
+})

@@ -1,0 +1,64 @@
+import type { Resource, ResourceState } from '@hsmlab/inspect'
+
+type Key = { readonly name: string; readonly id: number; isDeleted?: boolean }
+
+/** An object whose content begins like this needs that key. */
+export const under = ({ id }: Pick<Key, 'id'>, text: string): string => `key ${id}: ${text}`
+
+const objectOf = (name: string, content: string, createdAt: number): Resource => ({
+  kind: 'S3 object',
+  name,
+  identity: content,
+  title: name,
+  fields: { content, size: content.length },
+  createdAt,
+})
+
+/** Objects and keys, with every version that an object has had. It shares no code with hsmlab's services. */
+export class ModelStore {
+  readonly keys: Key[] = []
+  private readonly current = new Map<string, Resource>()
+  private readonly versions: Resource[] = []
+
+  constructor(objects: Readonly<Record<string, string>>, keys: ReadonlyArray<Key> = []) {
+    for (const [name, content] of Object.entries(objects)) this.objects.set(name, content)
+    this.keys.push(...keys.map((key) => ({ ...key })))
+  }
+
+  readonly objects = {
+    has: (name: string) => this.current.has(name),
+    get: (name: string) => this.current.get(name)?.identity,
+    delete: (name: string) => this.current.delete(name),
+    set: (name: string, content: string) => {
+      const version = objectOf(name, content, this.versions.length + 1)
+      this.versions.push(version)
+      this.current.set(name, version)
+    },
+  }
+
+  state(): ResourceState {
+    const objects = [...this.current.values()]
+    const keys = this.keys.filter(({ isDeleted }) => isDeleted !== true)
+    return {
+      present: [
+        ...objects,
+        ...keys.map(({ name, id }): Resource => ({
+          kind: 'KMS key',
+          name,
+          identity: `${id}`,
+          title: name,
+          fields: {},
+        })),
+      ],
+      destroyed: this.versions.filter(({ name, identity }) => this.objects.get(name) !== identity),
+      encrypted: objects.flatMap(({ kind, name, title, identity }) => {
+        const key = this.keys.find((each) => identity.startsWith(under(each, '')))
+        const isLost = key?.isDeleted === true
+        return key === undefined
+          ? []
+          : { kind, name, title, lostKeys: isLost ? [key.name] : [], usable: isLost ? 0 : 1 }
+      }),
+      lostKmsKeys: this.keys.length - keys.length,
+    }
+  }
+}
