@@ -79,10 +79,8 @@ test('a derivation reports errors in its template, key and parameter', async (t)
   const good = ecdh(CKD.CKD_SHA256_KDF, point)
   const without = (name: CkaName) => AES.filter(({ type }) => type !== CKA[name])
   t.is(await derive(good, privateKey, without('CKA_VALUE_LEN')), 'CKR_TEMPLATE_INCOMPLETE')
-  for (const name of ['CKA_SENSITIVE', 'CKA_EXTRACTABLE'] as const) {
-    t.is(await derive(good, privateKey, [...AES, attribute(name, true)]), 'CKR_OK')
-    t.is(await derive(good, privateKey, [...AES, attribute(name, false)]), 'CKR_ATTRIBUTE_VALUE_INVALID')
-  }
+  t.is(await derive(good, privateKey, [...AES, attribute('CKA_SENSITIVE', true)]), 'CKR_OK')
+  t.is(await derive(good, privateKey, [...AES, attribute('CKA_SENSITIVE', false)]), 'CKR_ATTRIBUTE_VALUE_INVALID')
   t.is(await derive(good, publicKey), 'CKR_KEY_TYPE_INCONSISTENT')
   t.is(await derive(good, useless.privateKey), 'CKR_KEY_FUNCTION_NOT_PERMITTED')
   t.is(await derive(good, 1), 'CKR_KEY_HANDLE_INVALID')
@@ -108,4 +106,16 @@ test('a read-only session cannot derive keys', async (t) => {
   const reading = await done(t, running.p11.C_OpenSession(SLOT, READ_ONLY))
   const mechanism = ecdh(CKD.CKD_SHA256_KDF, point)
   t.is(await code(running.p11.C_DeriveKey(reading, mechanism, privateKey, AES)), 'CKR_SESSION_READ_ONLY')
+})
+
+test('a derived key can be non-extractable, unless it is the raw secret of ECDH', async (t) => {
+  const running = await program(t, { ecdhWithoutKdf: true })
+  const { p11, session } = running
+  const { privateKey, point } = await partner(t, running)
+  const derive = (kdf: number, isExtractable: boolean) =>
+    p11.C_DeriveKey(session, ecdh(kdf, point), privateKey, [...AES, attribute('CKA_EXTRACTABLE', isExtractable)])
+  const key = await done(t, derive(CKD.CKD_SHA256_KDF, false))
+  t.deepEqual(await valuesOf(t, running, key, ['CKA_EXTRACTABLE']), [false])
+  t.is(await code(derive(CKD.CKD_NULL, true)), 'CKR_OK')
+  t.is(await code(derive(CKD.CKD_NULL, false)), 'CKR_ATTRIBUTE_VALUE_INVALID')
 })

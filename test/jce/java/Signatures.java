@@ -98,6 +98,9 @@ class Signatures extends Checks {
     }
     compare("Ed25519", edwards, 100, Signature.getInstance("Ed25519"));
     compare("EdDSA", pair("EC", with(EC_PARAMS, new byte[] {6, 3, 0x2b, 0x65, 0x70}), with()), 100, Signature.getInstance("Ed25519"));
+    KeyPairGenerator byCurveName = KeyPairGenerator.getInstance("EC", HSM);
+    byCurveName.initialize(new ECGenParameterSpec("ed25519"));
+    compare("Ed25519", byCurveName.generateKeyPair(), 100, Signature.getInstance("Ed25519"));
     Signature prehashed = Signature.getInstance("Ed25519", "SunEC");
     prehashed.setParameter(new EdDSAParameterSpec(true));
     compare("Ed25519ph", edwards, 100, prehashed);

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClientResult, KeyFunction } from '@hsmlab/client'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
-import { refuse } from '@hsmlab/pkcs11'
+import { CKD, refuse } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { type CallResult, type Reply, whenDone } from '../call-result.ts'
 import type { Attribute } from '../attribute.ts'
@@ -21,6 +21,15 @@ import { type Connection, inSession } from './state.ts'
 
 type Template = ReadonlyArray<Attribute>
 type WrapCalls = Pick<CryptokiConnection, 'C_WrapKey' | 'C_UnwrapKey' | 'C_DeriveKey'>
+
+const isRawEcdh = ({ parameter }: CallMechanism): boolean => parameter._tag === 'ecdh' && parameter.kdf === CKD.CKD_NULL
+
+/** Measured on hsm2m.medium with Client SDK 5.18. Other derivations follow AWS's table, which allows both values. */
+const RAW_SECRET_IS_EXTRACTABLE = refuse(
+  'CKR_ATTRIBUTE_VALUE_INVALID',
+  'CloudHSM takes no CKA_EXTRACTABLE false for a key from ECDH with CKD_NULL.',
+  'Leave the attribute out, or use a KDF.',
+)
 
 /** C_WrapKey, C_UnwrapKey and C_DeriveKey. Each is one HSM operation. */
 export const wrapCalls = (connection: Connection): WrapCalls => {
@@ -76,6 +85,8 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     const prepared = prepare(session, use, given)
     if (E.isLeft(begun)) return withTemplateError(begun.left, prepared)
     if (E.isLeft(prepared)) return prepared
+    const isLocked = prepared.right.template.CKA_EXTRACTABLE === false
+    if (isLocked && mechanism !== undefined && isRawEcdh(mechanism)) return RAW_SECRET_IS_EXTRACTABLE
     return handleOf(session, ask(begun.right, prepared.right.template, prepared.right.options))
   }
 

@@ -160,7 +160,7 @@ export const UNWRAPPED = table(['rsa-private', 'ec-private', 'ml-dsa-private', '
   CKA_CHECK_VALUE: 'R R R R R R',
 })
 
-/** CKA_SENSITIVE and CKA_EXTRACTABLE as measured on hsm2m.medium with Client SDK 5.18; AWS's table has R and Y. */
+/** CKA_SENSITIVE as measured on hsm2m.medium with Client SDK 5.18; AWS's table has R. */
 export const DERIVED = table(['aes', 'des3', 'generic'], {
   CKA_CLASS: 'M M M',
   CKA_KEY_TYPE: 'M M M',
@@ -179,7 +179,7 @@ export const DERIVED = table(['aes', 'des3', 'generic'], {
   CKA_WRAP: 'Y Y -',
   CKA_UNWRAP: 'Y Y -',
   CKA_SENSITIVE: 'D D D',
-  CKA_EXTRACTABLE: 'D D D',
+  CKA_EXTRACTABLE: 'Y Y Y',
   CKA_ALWAYS_SENSITIVE: 'R R R',
   CKA_NEVER_EXTRACTABLE: 'R R R',
   CKA_VALUE_LEN: 'M - M',

@@ -9,7 +9,7 @@ import hsmlab.client.Template;
 final class Derivation {
   private Derivation() {}
 
-  /** Keys that the HSMs derive are always extractable. If the template forbids this, the key is replaced with a non-extractable copy. */
+  /** A key from ECDH without a KDF must be extractable. So if a template forbids that, the key is replaced with a non-extractable copy. */
   static Keys.Secret derive(HsmKey base, Mechanism mechanism, Kind kind, Template template, String algorithm) {
     boolean isExtractable = template.remove(CKA_EXTRACTABLE)[0] != 0;
     if (kind == Kind.DESEDE) template.remove(CKA_VALUE_LEN);

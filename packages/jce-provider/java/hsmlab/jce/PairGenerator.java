@@ -66,8 +66,9 @@ final class PairGenerator extends KeyPairGeneratorSpi {
   }
 
   private void setCurve(String name) {
-    if (name.equalsIgnoreCase("secp256k1")) {
-      ofPublic.set(CKA_EC_PARAMS, EcParams.EC_CURVE_SECP256);
+    boolean isEdwards = name.equalsIgnoreCase("ed25519");
+    if (isEdwards || name.equalsIgnoreCase("secp256k1")) {
+      ofPublic.set(CKA_EC_PARAMS, isEdwards ? Kind.ED25519 : EcParams.EC_CURVE_SECP256);
       return;
     }
     try {
