@@ -59,6 +59,8 @@ test.serial(
     await asUser('--slot', '2', '--keypairgen', '--key-type', 'EC:prime256v1', ...KEY, '--label', 'second')
     t.regex((await asUser('--slot', '2', '--list-objects')).text, /second/)
     t.notRegex((await asUser('--slot', '1', '--list-objects')).text, /second/)
+    t.regex((await asUser('--slot', '0x2000000000000002', '--list-objects')).text, /second/)
+    t.notRegex((await asUser('--slot', '0x2000000000000001', '--list-objects')).text, /second/)
     t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(other))), { total_key_count: 2 })
     t.like(dataOf(await home.cloudhsmCli(USER1, 'key', 'list', '--cluster-id', idOf(instance))), { total_key_count: 0 })
     const unsaid = dataOf<string>(await home.cloudhsmCli(USER1, 'key', 'list'))
