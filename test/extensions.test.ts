@@ -65,6 +65,7 @@ const ROWS: Readonly<Record<string, Verdict>> = {
   'Basic and advanced event': 'no call shows whether AWS would refuse it',
   'C_OpenSession needs': 'AWS has it too',
   'The AES-GCM IV': ['own-gcm-iv'],
+  'The first slot has': 'no call shows whether AWS would refuse it',
   'Numbers of CKK_': 'no call shows whether AWS would refuse it',
   'Members of successful': 'it changes only responses or stored data',
   'SSE-KMS and SSE-C': 'no call shows whether AWS would refuse it',
