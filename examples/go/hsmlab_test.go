@@ -84,9 +84,16 @@ func freshCluster(t *testing.T) func(method, path, body string) map[string]any {
 		}
 		return result
 	}
+	// hsmlab chaos explore names the test in each finding, and sets HSMLAB_TEST to run only that test again.
+	if selected := os.Getenv("HSMLAB_TEST"); selected != "" && selected != t.Name() {
+		t.Skip("HSMLAB_TEST names another test")
+	}
 	turn.Lock()
 	t.Cleanup(turn.Unlock)
 	call("POST", "reset", "")
+	if os.Getenv("HSMLAB_RUN") != "" {
+		call("POST", "test", fmt.Sprintf(`{"name": %q}`, t.Name()))
+	}
 	t.Cleanup(func() {
 		if !t.Failed() {
 			return

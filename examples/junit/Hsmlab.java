@@ -1,3 +1,5 @@
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -53,6 +55,13 @@ final class Hsmlab implements BeforeAllCallback, BeforeEachCallback, AfterEachCa
   @Override
   public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
     if (!reset()) call("POST", "checkpoint", "");
+    // hsmlab chaos explore names the test in each finding, and sets HSMLAB_TEST to run only that test again.
+    String repetition = context.getUniqueId().replaceFirst(".*:#(\\d+)]$", "[$1]");
+    String name = context.getRequiredTestClass().getName() + "#" + context.getRequiredTestMethod().getName();
+    if (repetition.matches("\\[\\d+]")) name += repetition;
+    String selected = System.getenv().getOrDefault("HSMLAB_TEST", "");
+    assumeTrue(selected.isEmpty() || selected.equals(name), "HSMLAB_TEST names another test");
+    if (System.getenv("HSMLAB_RUN") != null) call("POST", "test", "{\"name\": \"" + name + "\"}");
   }
 
   /** The checkpoint is lost when the instance stops, so the last test must not leave its keys. */

@@ -17,3 +17,11 @@ export const startFromCheckpoint = () =>
     if (error.code !== 'NoCheckpoint') throw error
     return hsmlab('POST', 'checkpoint')
   })
+
+/** `hsmlab chaos explore` names the test in each finding. Resolves to false if the search wants only another test. */
+export const beginTest = async (name) => {
+  const { HSMLAB_RUN, HSMLAB_TEST } = process.env
+  if (HSMLAB_TEST && HSMLAB_TEST !== name) return false
+  if (HSMLAB_RUN) await hsmlab('POST', 'test', { name })
+  return true
+}

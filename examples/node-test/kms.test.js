@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict'
-import { afterEach, test } from 'node:test'
+import { afterEach, test as nodeTest } from 'node:test'
 import { CreateKeyCommand, GenerateRandomCommand, KMSClient, ListKeysCommand } from '@aws-sdk/client-kms'
-import { hsmlab, startFromCheckpoint } from './hsmlab.js'
+import { beginTest, hsmlab, startFromCheckpoint } from './hsmlab.js'
 
 const kms = new KMSClient({ endpoint: process.env.AWS_ENDPOINT_URL })
 
 await startFromCheckpoint()
 afterEach(() => hsmlab('POST', 'reset'))
+
+// A hook of node:test cannot keep a test from running, so a wrapper skips it.
+const test = (name, run) => nodeTest(name, async (t) => ((await beginTest(name)) ? run(t) : t.skip()))
 
 const keys = async () => (await kms.send(new ListKeysCommand())).Keys.length
 const before = await keys()

@@ -38,7 +38,13 @@ def checkpoint():
 
 
 @pytest.fixture(autouse=True)
-def hsmlab(checkpoint):
+def hsmlab(checkpoint, request):
     """The API client. Every test starts from the checkpoint, and leaves nothing behind."""
+    # hsmlab chaos explore names the test in each finding, and sets HSMLAB_TEST to run only that test again.
+    name = request.node.nodeid[:500]
+    if os.environ.get("HSMLAB_TEST", "") not in ("", name):
+        pytest.skip("HSMLAB_TEST names another test")
+    if os.environ.get("HSMLAB_RUN"):
+        call("POST", "test", {"name": name})
     yield call
     call("POST", "reset")

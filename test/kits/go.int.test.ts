@@ -2,6 +2,7 @@ import { delimiter, dirname, join } from 'node:path'
 import test from 'ava'
 import { filesUnder, read, root } from '../support/repository.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
+import { followedRun } from './followed-run.ts'
 import { makeProject } from './project.ts'
 
 const REFUSED = `package orders
@@ -29,6 +30,10 @@ test('the recipe for Go runs under a profile, logs the refusals of a failed test
   t.is(countOf('kms:Encrypt'), 3)
   t.deepEqual([project.strayRequests(), await project.instanceFolders()], [0, []])
   t.is((await project.run(toolOf(t, 'env'), 'gofmt', '-l', '.')).text, '')
+
+  const HSMLAB_TEST = 'TestAThrottledCallCanBeRepeated'
+  const selected = await (await followedRun(t, project))({ HSMLAB_TEST }, go, 'test')
+  t.deepEqual([selected.status, selected.steps], [0, [`begin ${HSMLAB_TEST}`]], selected.text)
 
   const [, shown = 'no code'] = /^```go\n(.*?)^```/ms.exec(read('docs/guides/go.md')) ?? []
   t.true(read('examples/go/kms_test.go').includes(shown), 'the manual shows a test of the example')

@@ -6,9 +6,10 @@ import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { twice } from '../operator-api/examples-setup.ts'
 import { type Arguments, bin } from '../support/instance.ts'
-import { killGroup, launch } from '../support/run.ts'
+import { killGroup, launch, run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
+import { followedRun } from './followed-run.ts'
 import { compile, launcher } from './junit-setup.ts'
 import { makeProject, missingOutput } from './project.ts'
 
@@ -35,6 +36,14 @@ test.serial('the suite of the manual runs in two forks of Maven, and a profile c
 
   const profiled = await project.profile(toolOf(t, 'mvn'), ...mavenTest())
   t.is(profiled.countOf('C_GenerateKeyPair'), 2, profiled.text)
+
+  const HSMLAB_TEST = 'ZoneTest#keysAreGeneratedWhileAZoneIsDown'
+  const selected = await run(toolOf(t, 'mvn'), mavenTest(), {
+    cwd: project.folder,
+    env: { ...project.env, HSMLAB_TEST },
+  })
+  t.is(selected.status, 0, selected.text)
+  t.regex(selected.text, /Tests run: 2, Failures: 0, Errors: 0, Skipped: 1/)
 })
 
 test.serial('the suite of the manual runs in two forks of Gradle', async (t) => {
@@ -107,5 +116,33 @@ test.serial('the tests of the released JUnit example pass twice with the current
   await compile(t, project, 'Hsmlab.java', 'SigningTest.java')
   for (const text of await twice(t, { cwd: project.folder }, toolOf(t, 'java'), ...launcher('SigningTest'))) {
     t.regex(text, / 4 tests successful/)
+  }
+  const suite = await followedRun(t, project)
+  const junit = (HSMLAB_TEST: string) => suite({ HSMLAB_TEST }, toolOf(t, 'java'), ...launcher('SigningTest'))
+  const { steps } = await junit('')
+  t.is(new Set(steps).size, 4)
+  const step = steps.find((each) => each.endsWith('[2]')) ?? ''
+  const one = await junit(step.slice('begin '.length))
+  t.deepEqual([one.status, one.steps], [0, [step]], one.text)
+})
+
+test.serial('a run is told of each test before its @BeforeEach, and HSMLAB_TEST selects one', async (t) => {
+  if (!hasTools(t, 'junit5', 'cloudhsm-jce.jar')) return
+  const project = await makeProject(t)
+  await project.copy('test/kits/java/NamesTest.java')
+  await compile(t, project, 'NamesTest.java')
+  const suite = await followedRun(t, project)
+  const junit = (HSMLAB_TEST: string) => suite({ HSMLAB_TEST }, toolOf(t, 'java'), ...launcher('NamesTest'))
+  const begun = (name: string, ...steps: ReadonlyArray<string>) => [`begin NamesTest${name}`, 'before each', ...steps]
+  const shared = ['shared keys', 'before all']
+  const [factory, second] = [begun('#factory', 'one', 'two'), begun('#parameterized[2]', 'length 2')]
+  const nested = begun('$Inner#repeated[1]')
+
+  const all = await junit('')
+  const others = [...begun('#factoryFails'), ...begun('#parameterized[1]', 'length 1')]
+  t.deepEqual(all.steps, [...shared, ...factory, ...others, ...second, ...nested], all.text)
+  for (const steps of [factory, second, nested]) {
+    const one = await junit(steps[0]?.slice('begin '.length) ?? '')
+    t.deepEqual([one.status, one.steps], [0, [...shared, ...steps]], one.text)
   }
 })

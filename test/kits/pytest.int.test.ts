@@ -9,6 +9,7 @@ import { killGroup, launch, run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
+import { followedRun } from './followed-run.ts'
 import { failedIn, makeProject, missingOutput, resultsOf } from './project.ts'
 
 const PAGE = 'docs/guides/pytest.md'
@@ -76,6 +77,41 @@ test.serial('each test gets a fresh cluster with the shared keys, and a failure 
   t.regex(results['test_fails_after_the_reset_of_a_module_fixture'] ?? '', /after these fixtures ran: of_module\./)
   t.regex(results['test_fails_without_an_instance'] ?? '', /hsmlab (has stopped with the exit code 1|does not answer)/)
   t.deepEqual([project.strayRequests(), await project.instanceFolders()], [0, []])
+})
+
+test.serial(
+  'a run is told of each test or shared group before its own fixtures, and HSMLAB_TEST selects one',
+  async (t) => {
+    const project = await pytestProject(t)
+    if (project === undefined) return
+    await project.copy('test/kits/python/test_units.py')
+    const suite = await followedRun(t, project)
+    const pytest = (variables: NodeJS.ProcessEnv, ...args: Arguments) =>
+      suite(variables, project.python, ...PYTEST, '--hsmlab', ...args)
+    const sized = (size: number) => [`begin test_units.py::test_sizes[${size}]`, 'test fixture', `size ${size}`]
+    const wide = ['session fixture', 'module fixture']
+    const shared = ['begin test_units.py::TestShared', 'class fixture', 'first', 'second']
+
+    // As in a search, the suite must do without xdist's workers.
+    const all = await pytest({ HSMLAB_RUN_IN_TURN: 'true' }, '-n2')
+    t.deepEqual(all.steps.slice(0, -1), [...wide, ...sized(1), ...sized(2), ...shared], all.text)
+    t.regex(all.steps.at(-1) ?? '', /^begin test_units\.py::test_fails_with_a_long_name\[x+\.{3}[\da-f]{16}$/)
+    const group = await pytest({ HSMLAB_TEST: 'test_units.py::TestShared' })
+    t.deepEqual([group.status, group.steps], [0, shared], group.text)
+    const one = await pytest({ HSMLAB_TEST: 'test_units.py::test_sizes[2]' }, '-n1')
+    t.deepEqual([one.status, one.steps], [0, [...wide, ...sized(2)]], one.text)
+    t.regex(one.text, /= 1 passed/)
+  },
+)
+
+test.serial('the conftest.py of the example runs and names only the test of HSMLAB_TEST', async (t) => {
+  const project = await pytestProject(t)
+  if (project === undefined) return
+  await project.copy('examples/pytest/conftest.py')
+  await project.write('test_two.py', 'def test_fails(): assert False\ndef test_passes(): pass\n')
+  const suite = await followedRun(t, project)
+  const ran = await suite({ HSMLAB_TEST: 'test_two.py::test_passes' }, project.python, ...PYTEST)
+  t.deepEqual([ran.status, ran.steps], [0, ['begin test_two.py::test_passes']], ran.text)
 })
 
 test.serial('no instance starts for --collect-only, or for a project without --hsmlab', async (t) => {

@@ -40,13 +40,13 @@ for (const [name, sourceFor] of Object.entries(SOURCES)) {
   })
 }
 
-test.serial('explore reaches the calls of a suite that uses the plug-in', async (t) => {
+test.serial('explore reaches the calls of a suite that uses the plug-in and xdist', async (t) => {
   if (!hasTools(t, 'pytest with xdist', 'boto3')) return
   const python = toolOf(t, 'pytest with xdist')
   const project = await makeProject(t, { PYTHONPATH: ['site', toolOf(t, 'boto3')].join(delimiter) })
   await project.run(python, ...PIP, root)
   await project.write('test_key.py', 'import boto3\ndef test_key(): boto3.client("kms").create_key()\n')
   const search = ['chaos', 'explore', '--json', '--only', 'lost-answer', '--jobs', '1', '--timeout', '50s']
-  const { text } = await project.run(NODE, bin('hsmlab'), ...search, '--', python, '-m', 'pytest', '--hsmlab')
+  const { text } = await project.run(NODE, bin('hsmlab'), ...search, '--', python, '-m', 'pytest', '--hsmlab', '-n2')
   t.regex(text, /"leaves-more\/kms-key"/)
 })

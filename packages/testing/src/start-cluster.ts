@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { Socket } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
@@ -14,6 +15,14 @@ const TIMEOUT_MILLIS = 60_000
 const PASSWORD = 'password1'
 const ADMIN = { username: 'admin', password: PASSWORD } as const
 const CRYPTO_USER = { username: 'user1', password: PASSWORD } as const
+
+const TEST_NAME_LENGTH_MAX = 500
+
+/** A long name is cut between two characters, and ends with its hash. */
+const shortened = (name: string): string =>
+  name.length <= TEST_NAME_LENGTH_MAX
+    ? name
+    : `${name.slice(0, 400).replace(/\p{Surrogate}$/u, '')}...${createHash('sha256').update(name).digest('hex').slice(0, 16)}`
 
 type ClusterHost = HostProcess<ClusterOptions, ClusterFacts>
 
@@ -95,6 +104,12 @@ export const startCluster = async ({
     },
     checkpoint: async () => void (await operator('checkpoint', {})),
     reset: async () => void (await operator('reset', {})),
+    beginTest: async (given) => {
+      const name = shortened(given)
+      if ((process.env['HSMLAB_TEST'] || name) !== name) return false
+      if (process.env['HSMLAB_RUN']) await operator('beginTest', { name })
+      return true
+    },
     status: () => operator<ProductStatus>('status', {}),
     stop: () => host.close(),
   }

@@ -44,6 +44,11 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables'> {
   readonly checkpoint: () => Promise<void>
   /** Returns to the checkpoint, at the same addresses. Sessions end, so call `login` again. Rejects with `HsmError` without a checkpoint. */
   readonly reset: () => Promise<void>
+  /**
+   * Tells a surrounding `hsmlab chaos explore` that a test begins. Call it after `reset`, with a name that is unique and the same in every
+   * run. Resolves to false if the search wants only another test: skip this one then.
+   */
+  readonly beginTest: (name: string) => Promise<boolean>
   readonly status: () => Promise<ProductStatus>
   /** Stops the cluster, and removes its folder. */
   readonly stop: () => Promise<void>

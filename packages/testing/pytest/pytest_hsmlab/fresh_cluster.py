@@ -1,12 +1,12 @@
 """Resets the cluster between tests, and attaches the refused calls of a test to its failure."""
 
 import contextlib
+import os
 
 import pytest
 
 from .instance import Hsmlab, HsmlabError
-
-SHARED = "hsmlab_shared"
+from .units import SHARED, name_of, unit_of
 
 
 def _attach(report, text):
@@ -21,6 +21,7 @@ class FreshCluster:
     """
     pytest sets up the fixtures of a test from the widest scope to the narrowest. The reset comes before all of them, and the checkpoint
     after those of the session. The keys of a session fixture therefore stay, even if a late test is the first to request it.
+    A search is told of a unit before the unit's own fixtures, so that its calls are the same whether it runs alone or with the others.
     """
 
     def __init__(self, instance: Hsmlab):
@@ -30,17 +31,23 @@ class FreshCluster:
         self.is_used = False
         # The class or module whose tests currently share the state.
         self.group = None
+        self.is_in_run = bool(os.environ.get("HSMLAB_RUN"))
+        # The current unit, until the surrounding run has been told of it.
+        self.unannounced = None
         # Fixtures that outlive a test, but whose effects are not in the checkpoint. True if a reset has followed.
         self.is_undone = {}
 
     def pytest_runtest_setup(self, item):
         __tracebackhide__ = True
-        group = next((node for node, _ in item.iter_markers_with_node(SHARED)), None)
-        if self.is_used and (group is None or group is not self.group):
+        unit = unit_of(item)
+        if unit is self.group:
+            return
+        if self.is_used:
             self.instance("POST", "reset")
             self.is_used = False
             self.is_undone = dict.fromkeys(self.is_undone, True)
-        self.group = group
+        self.group = None if unit is item else unit
+        self.unannounced = unit if self.is_in_run else None
 
     def begin_use(self):
         __tracebackhide__ = True
@@ -49,12 +56,20 @@ class FreshCluster:
             self.needs_checkpoint = False
         self.is_used = True
 
+    def announce(self):
+        __tracebackhide__ = True
+        if self.unannounced is not None:
+            self.instance("POST", "test", {"name": name_of(self.unannounced)})
+            self.unannounced = None
+
     @pytest.hookimpl(hookwrapper=True)
-    def pytest_fixture_setup(self, fixturedef):
+    def pytest_fixture_setup(self, fixturedef, request):
         is_shared = fixturedef.scope == "session" and not self.is_used
         # An exception in this hook would leave the fixture half set up. pytest_runtest_call tries again, and reports the failure.
         with contextlib.suppress(HsmlabError):
             self.begin_use()
+            if self.unannounced in request.node.listchain():
+                self.announce()
         if (yield).excinfo is not None:
             return
         if is_shared:
@@ -67,6 +82,7 @@ class FreshCluster:
     def pytest_runtest_call(self):
         __tracebackhide__ = True
         self.begin_use()
+        self.announce()
 
     def reasons(self, item):
         try:

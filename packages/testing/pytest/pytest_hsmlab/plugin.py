@@ -7,8 +7,9 @@ import sys
 import pytest
 
 from . import environment
-from .fresh_cluster import SHARED, FreshCluster
+from .fresh_cluster import FreshCluster
 from .instance import Hsmlab, HsmlabError, find_command
+from .units import SHARED, name_of, unit_of
 
 INSTANCE = pytest.StashKey[Hsmlab]()
 START_FAILURE = pytest.StashKey[str]()
@@ -28,6 +29,11 @@ def pytest_addoption(parser):
 
 def _only_lists(options):
     return any(getattr(options, name, None) for name in LISTINGS)
+
+
+def _has_one_instance():
+    """A search lends its instance to one process at a time. xdist would wait for ever for its second worker."""
+    return bool(os.environ.get("HSMLAB_RUN") and os.environ.get("HSMLAB_RUN_IN_TURN"))
 
 
 def _command(config):
@@ -62,7 +68,7 @@ def _prepare(config, options):
     cleanup = config.stash[CLEANUP] = contextlib.ExitStack()
     config.add_cleanup(cleanup.close)
     cleanup.enter_context(environment.botocore_redirected())
-    has_workers = getattr(options, "numprocesses", None) or getattr(options, "tx", None)
+    has_workers = (getattr(options, "numprocesses", None) or getattr(options, "tx", None)) and not _has_one_instance()
     if _only_lists(options) or (has_workers and "PYTEST_XDIST_WORKER" not in os.environ):
         cleanup.enter_context(environment.placeholders())
     else:
@@ -77,6 +83,8 @@ def pytest_load_initial_conftests(early_config):
 
 def pytest_configure(config):
     config.addinivalue_line("markers", f"{SHARED}: hsmlab does not reset the cluster between the tests of this class or module")
+    if config.option.hsmlab and _has_one_instance() and hasattr(config.option, "numprocesses"):
+        config.option.numprocesses, config.option.tx, config.option.dist = 0, [], "no"
     # A conftest.py may load the plug-in, or set the option.
     if config.option.hsmlab and CLEANUP not in config.stash:
         _prepare(config, config.option)
@@ -95,6 +103,16 @@ def pytest_sessionstart(session):
 def pytest_make_collect_report(collector):
     failure = collector.config.stash.get(START_FAILURE, None)
     return None if failure is None else pytest.CollectReport(collector.nodeid, "failed", failure, [])
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config, items):
+    """A search sets HSMLAB_TEST to run one unit again."""
+    selected = os.environ.get("HSMLAB_TEST")
+    if not (config.option.hsmlab and selected):
+        return
+    config.hook.pytest_deselected(items=[item for item in items if name_of(unit_of(item)) != selected])
+    items[:] = [item for item in items if name_of(unit_of(item)) == selected]
 
 
 @pytest.hookimpl(tryfirst=True)

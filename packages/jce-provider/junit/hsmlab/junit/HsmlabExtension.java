@@ -14,7 +14,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
@@ -26,7 +28,8 @@ import org.junit.jupiter.api.function.Executable;
  *
  * <pre>{@code @RegisterExtension static final HsmlabExtension HSMLAB = new HsmlabExtension();}</pre>
  */
-public final class HsmlabExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, InvocationInterceptor {
+public final class HsmlabExtension
+    implements ExecutionCondition, BeforeAllCallback, BeforeEachCallback, AfterEachCallback, InvocationInterceptor {
   /** The cluster is at its checkpoint whenever this lock is free. */
   private static final ReentrantLock TURN = new ReentrantLock(true);
 
@@ -148,6 +151,15 @@ public final class HsmlabExtension implements BeforeAllCallback, BeforeEachCallb
     }
   }
 
+  /** `hsmlab chaos explore` sets HSMLAB_TEST to run one test again. */
+  @Override
+  public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+    String selected = System.getenv().getOrDefault("HSMLAB_TEST", "");
+    return selected.isEmpty() || TestNames.contains(TestNames.of(context.getUniqueId()), selected)
+        ? ConditionEvaluationResult.enabled("HSMLAB_TEST names no other test")
+        : ConditionEvaluationResult.disabled("HSMLAB_TEST names another test");
+  }
+
   @Override
   public void beforeAll(ExtensionContext context) throws Exception {
     if (createSharedKeys == null) return;
@@ -173,6 +185,9 @@ public final class HsmlabExtension implements BeforeAllCallback, BeforeEachCallb
   public void beforeEach(ExtensionContext context) {
     TURN.lock();
     if (createSharedKeys != null) throw new IllegalStateException("An HsmlabExtension that creates shared keys must be in a static field.");
+    if (TURN.getHoldCount() == 1 && !System.getenv().getOrDefault("HSMLAB_RUN", "").isEmpty()) {
+      call("POST", "test", Json.write(Map.of("name", TestNames.of(context.getUniqueId()))));
+    }
   }
 
   @Override

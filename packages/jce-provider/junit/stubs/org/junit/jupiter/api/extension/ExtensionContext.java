@@ -2,4 +2,6 @@ package org.junit.jupiter.api.extension;
 
 public interface ExtensionContext {
   java.util.Optional<Throwable> getExecutionException();
+
+  String getUniqueId();
 }
