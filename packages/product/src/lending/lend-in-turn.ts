@@ -7,6 +7,8 @@ import { loanOf } from './start-loan.ts'
 
 export interface TurnLender {
   readonly lend: Lend
+  /** They tell the test kits that borrowers take turns. A runner whose workers wait for each other must then use only one. */
+  readonly variables: Readonly<Record<string, string>>
   /** Makes the present state the one that later borrowers get. */
   readonly keepState: () => void
 }
@@ -33,25 +35,28 @@ export const lendInTurn = (host: Host, options: PrivateOptions): TurnLender => {
   const suites = new Set<number>()
   let lastReturned: Promise<void> = Promise.resolve()
   let hasCheckpoint = false
-  const lend: Lend = async ({ options: own, suite }, onWait) => {
-    if (Object.keys(differences(own, { ...options, ...options.stateOrigin })).length > 0) return OTHER_OPTIONS
-    if (suites.has(suite)) return SECOND_INSTANCE
-    if (suites.size > 0) onWait()
-    suites.add(suite)
-    const turn = lastReturned
-    let passOn = (): void => undefined
-    lastReturned = new Promise((resolve) => (passOn = resolve))
-    const end = async (): Promise<void> => {
-      suites.delete(suite)
-      passOn()
-    }
-    await turn
-    const method = hasCheckpoint ? 'reset' : 'checkpoint'
-    const fresh = await withControl(host.dataDirectory, ({ call }) => call(method, CHECKPOINT))
-    hasCheckpoint ||= E.isRight(fresh)
-    const loan = E.isLeft(fresh) ? fresh : loanOf(host, end)
-    if (E.isLeft(loan)) await end()
-    return loan
+  return {
+    variables: { HSMLAB_RUN_IN_TURN: 'true' },
+    keepState: () => void (hasCheckpoint = false),
+    lend: async ({ options: own, suite }, onWait) => {
+      if (Object.keys(differences(own, { ...options, ...options.stateOrigin })).length > 0) return OTHER_OPTIONS
+      if (suites.has(suite)) return SECOND_INSTANCE
+      if (suites.size > 0) onWait()
+      suites.add(suite)
+      const turn = lastReturned
+      let passOn = (): void => undefined
+      lastReturned = new Promise((resolve) => (passOn = resolve))
+      const end = async (): Promise<void> => {
+        suites.delete(suite)
+        passOn()
+      }
+      await turn
+      const method = hasCheckpoint ? 'reset' : 'checkpoint'
+      const fresh = await withControl(host.dataDirectory, ({ call }) => call(method, CHECKPOINT))
+      hasCheckpoint ||= E.isRight(fresh)
+      const loan = E.isLeft(fresh) ? fresh : loanOf(host, end)
+      if (E.isLeft(loan)) await end()
+      return loan
+    },
   }
-  return { keepState: () => void (hasCheckpoint = false), lend: Object.assign(lend, { isInTurn: true }) }
 }

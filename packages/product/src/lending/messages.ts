@@ -6,9 +6,6 @@ import type { OwnOptions } from './own-options.ts'
 /** The variable that names the socket of the surrounding `hsmlab run` or `hsmlab chaos explore`. */
 export const RUN_VARIABLE = 'HSMLAB_RUN'
 
-/** This variable is set if borrowers take turns. A runner whose workers wait for each other must then use only one. */
-export const IN_TURN_VARIABLE = 'HSMLAB_RUN_IN_TURN'
-
 /** The first message on a connection. `suite`: the id of the test process. The loan ends when the connection closes. */
 export type BorrowRequest = Readonly<{ type: 'borrow'; options: OwnOptions; suite: number }>
 

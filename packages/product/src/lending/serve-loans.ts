@@ -4,14 +4,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { listenForValues, system, systemErrorMessage, type ValueConnection } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Loan } from './borrow.ts'
-import { type BorrowRequest, IN_TURN_VARIABLE, RUN_VARIABLE, type ToBorrower, type ToLender } from './messages.ts'
+import { type BorrowRequest, RUN_VARIABLE, type ToBorrower, type ToLender } from './messages.ts'
 
 /** Provides an instance for a request. `onWait` is called if the request has to wait for another loan. */
-export interface Lend {
-  (request: BorrowRequest, onWait: () => void): Promise<E.Either<Problem, Loan>>
-  /** True if there is only one loan at a time. */
-  readonly isInTurn?: boolean
-}
+export type Lend = (request: BorrowRequest, onWait: () => void) => Promise<E.Either<Problem, Loan>>
 
 export interface LoanServer {
   /** With these variables, test kits borrow their instances from this server. */
@@ -62,7 +58,7 @@ export const serveLoans = async (folder: string, lend: Lend): Promise<E.Either<P
     return E.left({ code: 'SocketFailed', message: `The socket ${path} cannot be created: ${why}` })
   }
   return E.right({
-    variables: { [RUN_VARIABLE]: path, ...(lend.isInTurn === true && { [IN_TURN_VARIABLE]: 'true' }) },
+    variables: { [RUN_VARIABLE]: path },
     close: async () => {
       await listening.right.close()
       await Promise.all(serving)

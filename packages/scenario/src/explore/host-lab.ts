@@ -181,7 +181,7 @@ export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, for
       }
       const lending = await required('lend its instance', host.lend(lend))
       const ofTest = subject.test === undefined ? {} : { [TEST_VARIABLE]: subject.test }
-      runner = commandsOn({ ...variables, ...lending, ...prepared.variables, ...ofTest }, signal)
+      runner = commandsOn({ ...variables, ...lending, ...lender.variables, ...prepared.variables, ...ofTest }, signal)
       followed = followRun(instance, (cache.start ??= await instance.resources()), subject.test)
     },
     inject: (faults) => run().inject(faults),
