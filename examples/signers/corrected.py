@@ -1,13 +1,13 @@
 """Each attempt starts over: it opens a session, logs in, and searches for the key before generating it."""
 
-from cryptoki import find_key, log_in, make_key, open_session, sign
+from cryptoki import ensure_key, log_in, open_session, sign
 from retry import retry
 
 
 def sign_order():
     session = open_session()
     log_in(session)
-    key = find_key(session, b"orders") or make_key(session, b"orders")
+    key = ensure_key(session, b"orders")
     return sign(session, key, b"order 1")
 
 

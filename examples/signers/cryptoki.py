@@ -2,6 +2,9 @@
 
 import ctypes as c
 import os
+import sqlite3
+import tempfile
+from contextlib import closing
 
 ULONG = c.c_ulong
 CODES = {
@@ -75,6 +78,17 @@ def make_key(session, label, token=True):
     mechanism = c.byref(Triple(CKM_EC_KEY_PAIR_GEN, None, 0))
     call("C_GenerateKeyPair", session, mechanism, *templates, c.byref(public), c.byref(private))
     return private
+
+
+def ensure_key(session, label):
+    """Finds the key, or generates it. PKCS#11 allows two keys with one label, so copies that start together need a lock."""
+    if key := find_key(session, label):
+        return key
+    # SQLite locks a file on every system. Copies on several machines need a lock that they share.
+    path = os.path.join(os.environ.get("HSMLAB_DATA") or tempfile.gettempdir(), "signers.lock")
+    with closing(sqlite3.connect(path, timeout=60)) as lock:
+        lock.execute("BEGIN EXCLUSIVE")
+        return find_key(session, label) or make_key(session, label)
 
 
 def sign(session, key, message):

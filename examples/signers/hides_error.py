@@ -1,13 +1,13 @@
 """Bug: when the retries run out, it prints an empty signature and exits with 0."""
 
-from cryptoki import Pkcs11Error, find_key, log_in, make_key, open_session, sign
+from cryptoki import Pkcs11Error, ensure_key, log_in, open_session, sign
 from retry import retry
 
 
 def sign_order():
     session = open_session()
     log_in(session)
-    key = find_key(session, b"orders") or make_key(session, b"orders")
+    key = ensure_key(session, b"orders")
     return sign(session, key, b"order 1")
 
 

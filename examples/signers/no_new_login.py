@@ -1,12 +1,12 @@
 """Bug: it logs in only once. After a lost session or login every further attempt fails."""
 
-from cryptoki import find_key, log_in, make_key, open_session, sign
+from cryptoki import ensure_key, log_in, open_session, sign
 from retry import retry
 
 
 def sign_order():
     session = open_session()
-    key = find_key(session, b"orders") or make_key(session, b"orders")
+    key = ensure_key(session, b"orders")
     return sign(session, key, b"order 1")
 
 

@@ -1,13 +1,13 @@
 import os
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from cryptoki import Pkcs11Error, find_key, log_in, make_key, open_session
+from cryptoki import Pkcs11Error, ensure_key, log_in, open_session
 
 
 def connect():
     session = open_session()
     log_in(session)
-    return session, find_key(session, b"orders") or make_key(session, b"orders")
+    return session, ensure_key(session, b"orders")
 
 
 def serve(sign_order):

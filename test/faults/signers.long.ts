@@ -14,24 +14,25 @@ const argumentsFor = (name: string): ReadonlyArray<string> => {
   return [...setup, ...request, '--', 'python3', example(name)]
 }
 
-/** The rank and the id of each signer's worst finding, which is the bug that its own comment describes. */
+/** The rank and the prefix of the id of each signer's worst finding, which is the bug that its own comment describes. */
 const SIGNERS = {
   'replaces_key.py': [1, 'loses-data/hsm-key'],
   'hides_error.py': [2, 'work-missing/hsm-key'],
   'server_no_reconnect.py': [3, 'no-recovery/login'],
   'kms-no-limit.mjs': [3, 'hangs/time-out'],
   'key_twice.py': [4, 'leaves-more/hsm-key'],
+  'two_copies.py': [4, 'leaves-more/hsm-key'],
   'no_retry.py': [5, 'fails/pkcs11-retry'],
   'no_new_login.py': [5, 'fails/login'],
 } as const
 
-for (const [name, [rank, id]] of Object.entries(SIGNERS)) {
+for (const [name, [rank, prefix]] of Object.entries(SIGNERS)) {
   test.serial(`explore finds the bug of ${name} with rank ${rank}, and its scenario reproduces it`, async (t) => {
     if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
     const home = await privateHome(t)
     const found = await explored(home, ...argumentsFor(name))
     t.like(found, { status: 1 })
-    t.like(found.findings[0], { rank, id, repeats: true })
+    t.like(found.findings[0], { rank, prefix, repeats: true })
     const repeated = await home.hsmlab('chaos', 'run', found.findings[0]?.scenario ?? '')
     t.is(repeated.status, 1)
     t.regex(repeated.text, new RegExp(`Harm: rank ${rank}`))

@@ -1,0 +1,2 @@
+kms: [{ alias: alias/old }, { alias: alias/new }]
+buckets: [vault]

@@ -1,0 +1,96 @@
+// Small programs for the search, each correct or with one bug. The argument names the one to run.
+import { randomUUID } from 'node:crypto'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { KMS } from '@aws-sdk/client-kms'
+import { S3 } from '@aws-sdk/client-s3'
+
+const LEASE_MILLIS = 6000
+const NAMES = ['alice', 'bob']
+
+if (!process.env.AWS_ENDPOINT_URL) throw new Error('AWS_ENDPOINT_URL is not set')
+const [s3, kms] = [new S3(), new KMS()]
+const file = join(process.env.HSMLAB_DATA, 'secret.json')
+
+const unless = (name, fallback) => (error) => (error.name === name ? fallback : Promise.reject(error))
+const read = async (Key) => {
+  const { Body, ETag } = await s3.getObject({ Bucket: 'vault', Key })
+  return { text: await Body.transformToString(), ETag }
+}
+const get = async (name) => (await read(name).catch(unless('NoSuchKey')))?.text
+/** Resolves to false if a condition does not hold. */
+const put = (Key, Body, conditions) =>
+  s3.putObject({ Bucket: 'vault', Key, Body, ...conditions }).then(() => true, unless('PreconditionFailed', false))
+
+const sealed = ({ CiphertextBlob }) => JSON.stringify({ secret: Buffer.from(CiphertextBlob).toString('base64') })
+const blobOf = (text) => ({ CiphertextBlob: Buffer.from(JSON.parse(text).secret, 'base64') })
+const newDataKey = async () =>
+  sealed(await kms.generateDataKeyWithoutPlaintext({ KeyId: 'alias/old', KeySpec: 'AES_256' }))
+
+const moved = async (text) => sealed(await kms.reEncrypt({ ...blobOf(text), DestinationKeyId: 'alias/new' }))
+const move = async (name) => put(name, await moved(await get(name)))
+const retireOldKey = async () => {
+  const { KeyMetadata } = await kms.describeKey({ KeyId: 'alias/old' })
+  await kms.scheduleKeyDeletion({ KeyId: KeyMetadata.KeyId }).catch(unless('KMSInvalidStateException'))
+}
+
+/** The lease is measured with the program's own clock. */
+const takeLease = async () => {
+  const own = JSON.stringify({ until: Date.now() + LEASE_MILLIS, owner: randomUUID() })
+  if (await put('lease', own, { IfNoneMatch: '*' })) return true
+  const { text, ETag } = await read('lease')
+  return text === own || (JSON.parse(text).until < Date.now() && put('lease', own, { IfMatch: ETag }))
+}
+
+const randomAsWorker = async () => {
+  const { STS } = await import('@aws-sdk/client-sts')
+  const role = { RoleArn: 'arn:aws:iam::000000000000:role/worker', RoleSessionName: 'job' }
+  const { AccessKeyId, SecretAccessKey, SessionToken } = (await new STS().assumeRole(role)).Credentials
+  const credentials = { accessKeyId: AccessKeyId, secretAccessKey: SecretAccessKey, sessionToken: SessionToken }
+  await new KMS({ credentials }).generateRandom({ NumberOfBytes: 8 })
+}
+
+const JOBS = {
+  'first-start-racing': async () => (await get('key')) ?? put('key', await newDataKey()),
+  'first-start-conditional': async () => {
+    if ((await get('key')) === undefined) await put('key', await newDataKey(), { IfNoneMatch: '*' })
+    await kms.decrypt(blobOf(await get('key')))
+  },
+  'first-start-with-lease': async () => {
+    if ((await get('key')) !== undefined) return
+    if (!(await takeLease())) throw new Error('another run has the lease')
+    await put('key', await newDataKey(), { IfNoneMatch: '*' })
+  },
+  'store-secrets': async () => {
+    for (const name of NAMES) await put(name, await newDataKey())
+  },
+  rotate: async () => {
+    await Promise.all(NAMES.map(move))
+    await retireOldKey()
+    await put(`reports/${randomUUID()}`, 'rotated')
+  },
+  'rotate-ignoring-errors': async () => {
+    await Promise.allSettled(NAMES.map(move))
+    await retireOldKey()
+  },
+  'store-file': async () => writeFileSync(file, await newDataKey()),
+  'rotate-file-ignoring-errors': async () => {
+    await moved(readFileSync(file, 'utf8')).then((text) => writeFileSync(file, text), console.error)
+    await retireOldKey()
+  },
+  'create-role': async () => {
+    const { IAM } = await import('@aws-sdk/client-iam')
+    const Statement = [{ Effect: 'Allow', Principal: { AWS: '*' }, Action: 'sts:AssumeRole' }]
+    await new IAM().createRole({
+      RoleName: 'worker',
+      AssumeRolePolicyDocument: JSON.stringify({ Version: '2012-10-17', Statement }),
+    })
+  },
+  'random-once': randomAsWorker,
+  'random-renewing': () =>
+    randomAsWorker().catch((error) =>
+      error.name === 'ExpiredTokenException' ? randomAsWorker() : Promise.reject(error),
+    ),
+}
+
+await JOBS[process.argv[2]]()
