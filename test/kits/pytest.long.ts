@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { delimiter } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
@@ -40,13 +41,62 @@ for (const [name, sourceFor] of Object.entries(SOURCES)) {
   })
 }
 
-test.serial('explore reaches the calls of a suite that uses the plug-in and xdist', async (t) => {
-  if (!hasTools(t, 'pytest with xdist', 'boto3')) return
-  const python = toolOf(t, 'pytest with xdist')
-  const project = await makeProject(t, { PYTHONPATH: ['site', toolOf(t, 'boto3')].join(delimiter) })
-  await project.run(python, ...PIP, root)
-  await project.write('test_key.py', 'import boto3\ndef test_key(): boto3.client("kms").create_key()\n')
-  const search = ['chaos', 'explore', '--json', '--only', 'lost-answer', '--jobs', '1', '--timeout', '50s']
-  const { text } = await project.run(NODE, bin('hsmlab'), ...search, '--', python, '-m', 'pytest', '--hsmlab', '-n2')
-  t.regex(text, /"leaves-more\/kms-key"/)
-})
+const SUITE = `import os, boto3, pytest
+from botocore.config import Config
+
+@pytest.fixture
+def s3():
+    client = boto3.client("s3", config=Config(retries={"mode": "standard", "total_max_attempts": 2}))
+    client.create_bucket(Bucket="vault")
+    return client
+
+def load_key(s3):
+    try:
+        return s3.get_object(Bucket="vault", Key="key")["Body"].read()
+    except Exception:
+        key = os.urandom(16)
+        s3.put_object(Bucket="vault", Key="key", Body=key)
+        return key
+
+def test_upload(s3):
+    open("ran", "a").write("upload\\n")
+    s3.put_object(Bucket="vault", Key="note", Body=b"text")
+    assert s3.get_object(Bucket="vault", Key="note")["Body"].read() == b"text"
+
+def test_key_is_kept(s3):
+    assert load_key(s3) == load_key(s3)
+`
+
+test.serial(
+  'explore names the test that loses a key, reruns only that test, and lists a test that merely fails',
+  async (t) => {
+    if (!hasTools(t, 'pytest with xdist', 'boto3')) return
+    const python = toolOf(t, 'pytest with xdist')
+    const project = await makeProject(t, { PYTHONPATH: ['site', toolOf(t, 'boto3')].join(delimiter) })
+    await project.run(python, ...PIP, root)
+    await project.write('test_key.py', SUITE)
+    const hsmlab = (...args: string[]) => project.run(NODE, bin('hsmlab'), 'chaos', ...args)
+    const { text } = await hsmlab(
+      'explore',
+      '--only',
+      's3:GetObject,persistent',
+      '--',
+      python,
+      '-m',
+      'pytest',
+      '--hsmlab',
+      '-n',
+      '2',
+    )
+    t.regex(
+      text,
+      /^1\. When s3:GetObject #2 .* in test_key\.py::test_key_is_kept, the test fails \(exit 1\), and S3 object vault\/key is created and then replaced\./m,
+    )
+    t.regex(text, /no findings, because.*\n {3}test_key\.py::test_upload fails without damage when s3:GetObject #1/)
+    t.regex(text, /^1 finding\./m)
+    await rm(project.file('ran'))
+    const repeated = await hsmlab('run', 'hsmlab-reports/explore-loses-data-s3-object.yaml')
+    t.regex(repeated.text, /is created and then replaced/)
+    t.false(existsSync(project.file('ran')))
+  },
+)

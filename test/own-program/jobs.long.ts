@@ -13,7 +13,7 @@ type Search = Readonly<{ job: string; setup?: string; only: string }>
 
 const searched = async (t: ExecutionContext, { job, setup, only }: Search) => {
   const program = inJobs('jobs.mjs')
-  const home = await privateHome(t)
+  const home = await privateHome(t, { AWS_CONFIG_FILE: inJobs('aws-config') })
   const before = setup === undefined ? [] : ['--setup', `'${NODE}' '${program}' ${setup}`]
   const options = ['--fixtures', inJobs('fixtures.yaml'), ...before, '--only', only, '--jobs', '2', '--seconds', '900']
   return { home, ...(await explored(home, ...options, '--', NODE, program, job)) }
@@ -42,7 +42,6 @@ const BUGS: ReadonlyArray<Search & Readonly<{ id: string; sentence: RegExp }>> =
   },
   {
     job: 'random-once',
-    setup: 'create-role',
     only: 'expiry',
     id: 'fails/expiry/kms:GenerateRandom',
     sentence: /session expires/,
@@ -65,7 +64,7 @@ const CORRECT: ReadonlyArray<Search> = [
   { job: 'first-start-conditional', only: 'race,crash,persistent,lost-answer' },
   { job: 'first-start-with-lease', only: 'race,crash,persistent,lost-answer' },
   { job: 'rotate', setup: 'store-secrets', only: 'race,crash,persistent,lost-answer' },
-  { job: 'random-renewing', setup: 'create-role', only: 'expiry,error' },
+  { job: 'random-renewing', only: 'expiry,error' },
 ]
 
 for (const search of CORRECT) {

@@ -42,13 +42,8 @@ const takeLease = async () => {
   return text === own || (JSON.parse(text).until < Date.now() && put('lease', own, { IfMatch: ETag }))
 }
 
-const randomAsWorker = async () => {
-  const { STS } = await import('@aws-sdk/client-sts')
-  const role = { RoleArn: 'arn:aws:iam::000000000000:role/worker', RoleSessionName: 'job' }
-  const { AccessKeyId, SecretAccessKey, SessionToken } = (await new STS().assumeRole(role)).Credentials
-  const credentials = { accessKeyId: AccessKeyId, secretAccessKey: SecretAccessKey, sessionToken: SessionToken }
-  await new KMS({ credentials }).generateRandom({ NumberOfBytes: 8 })
-}
+/** The SDK assumes the role of the profile, and does so again after an expiry error. */
+const workerClient = () => new KMS({ profile: 'worker' })
 
 const JOBS = {
   'first-start-racing': async () => (await get('key')) ?? put('key', await newDataKey()),
@@ -78,19 +73,11 @@ const JOBS = {
     await moved(readFileSync(file, 'utf8')).then((text) => writeFileSync(file, text), console.error)
     await retireOldKey()
   },
-  'create-role': async () => {
-    const { IAM } = await import('@aws-sdk/client-iam')
-    const Statement = [{ Effect: 'Allow', Principal: { AWS: '*' }, Action: 'sts:AssumeRole' }]
-    await new IAM().createRole({
-      RoleName: 'worker',
-      AssumeRolePolicyDocument: JSON.stringify({ Version: '2012-10-17', Statement }),
-    })
+  'random-renewing': () => workerClient().generateRandom({ NumberOfBytes: 8 }),
+  'random-once': async () => {
+    const credentials = { ...(await workerClient().config.credentials()), expiration: undefined }
+    await new KMS({ credentials }).generateRandom({ NumberOfBytes: 8 })
   },
-  'random-once': randomAsWorker,
-  'random-renewing': () =>
-    randomAsWorker().catch((error) =>
-      error.name === 'ExpiredTokenException' ? randomAsWorker() : Promise.reject(error),
-    ),
 }
 
 await JOBS[process.argv[2]]()

@@ -12,7 +12,7 @@ import { endingText, hasCrashed, listing, reasonOf, type Symptom } from './sympt
 /** What one start of the program did. */
 export type Outcome = Pick<Attempt, 'ending' | 'check' | 'storm' | 'changes' | 'calls' | 'held' | 'waited' | 'ofCopy'>
 
-/** `second`: the run without faults that follows a crash, or a clean failure that the fault allows. */
+/** `second`: the run without faults that follows a crash, or a clean failure. */
 export type Observed = Readonly<{ plan: Plan; first: Outcome; second: Outcome | undefined }>
 
 const failsCheck = ({ check }: Outcome): boolean => check !== undefined && check.code !== OK
@@ -106,7 +106,10 @@ const noRecovery: Detector = ({ ending, storm }, _expected, { limits }) => {
 
 const leftovers: Detector = ({ ending, changes }, expected, baseline) => {
   if (ending._tag !== 'succeeded' || expected.mayLeaveMore || !baseline.hasFixedWork) return undefined
-  const differences = withIds(extrasOf(changes, expected.clean), baseline)
+  // Two copies at once may both upload what a later run would have found. Under a random name, that harms nobody.
+  const isDuplicate = ({ kind, id }: ReturnType<typeof withIds>[number]): boolean =>
+    hasRace(expected.plan) && kind === 'S3 object' && id === undefined
+  const differences = withIds(extrasOf(changes, expected.clean), baseline).filter((each) => !isDuplicate(each))
   return differences.length === 0
     ? undefined
     : { kind: 'leaves-more', rank: 4, ...listing('the run leaves ', differences) }
@@ -165,5 +168,6 @@ export const evaluate = ({ plan, first, second }: Observed, baseline: Baseline):
   const hasLost = callFaultsOf(plan).some(({ mode }) => ['sessions', 'login', 'handles'].includes(mode))
   if (symptom?.kind === 'hangs' && first.ending._tag === 'not-ready' && hasLost)
     return { ...symptom, kind: 'no-recovery' }
-  return symptom ?? (second && ofSecondRun(second, baseline))
+  // A second run follows only a harmless first one.
+  return (second && ofSecondRun(second, baseline)) ?? symptom
 }

@@ -63,7 +63,13 @@ const follow =
         // A connection serves one call at a time, so the answer needs its own.
         handling = see(event)
           .catch((error: unknown) => failures.push(error))
-          .then(() => withControl(dataDirectory, (other) => other.call('continueSuite', {})))
+          .then(() =>
+            required(
+              'let the suite continue',
+              withControl(dataDirectory, (other) => other.call('continueSuite', {})),
+            ),
+          )
+          .catch((error: unknown) => failures.push(error))
       })
       // An error is no failure of the search: an instance that cannot be reset has nothing to follow.
       return Promise.race([
@@ -71,7 +77,8 @@ const follow =
         streamed.then((result) => (E.isLeft(result) ? E.right(undefined) : E.left(FOLLOWING_ENDED))),
       ])
     })
-    await Promise.race([begun, ended])
+    // A failure is reported at the end.
+    void (await Promise.race([begun, ended]))
     return async () => {
       await handling
       stop()

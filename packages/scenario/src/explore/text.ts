@@ -56,7 +56,7 @@ const labelled = (label: string, lines: ReadonlyArray<string>): ReadonlyArray<st
 /** The details of a finding, below its sentence. */
 export const findingLines = (finding: ReportedFinding): ReadonlyArray<string> => [
   `Harm:    ${rankText(finding)} (${finding.id})`,
-  ...labelled('Check:', finding.checkOutput ?? []),
+  ...labelled('Check:', finding.checkOutput?.length === 0 ? ['It printed nothing.'] : (finding.checkOutput ?? [])),
   ...labelled('Output:', finding.checkOutput === undefined ? [finding.said ?? []].flat() : []),
   ...labelled('Fix:', finding.cure === '' ? [] : [finding.cure]),
   `Repeat:  ${repeatCommand(finding)}`,

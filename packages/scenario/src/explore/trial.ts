@@ -45,7 +45,7 @@ const hasRemoved = (before: Outcome, after: Outcome): boolean => {
   )
 }
 
-/** Runs the program under a plan. Unless it is a suite, it runs a second time after a crash, and after a clean failure that is allowed. */
+/** Runs the program under a plan. Unless it is a suite, it runs a second time after a crash, and after a clean failure that may have left something behind. */
 const observe = async (
   lab: Lab,
   baseline: Baseline,
@@ -57,8 +57,10 @@ const observe = async (
   await lab.reset()
   const first = await attempt(lab, { ...options, plan })
   const alone = { plan, first, second: undefined }
-  const { _tag } = first.ending
-  const isRunAgain = _tag === 'killed' || (_tag === 'failed' && allowsFailure(plan) && !evaluate(alone, baseline))
+  const { ending, changes } = first
+  const hasChanged = changes.created.length + changes.removed.length + changes.modified.length > 0
+  const isHarmless = ending._tag === 'failed' && (evaluate(alone, baseline)?.rank ?? 5) === 5
+  const isRunAgain = ending._tag === 'killed' || (isHarmless && (allowsFailure(plan) || hasChanged))
   if (!isRunAgain || baseline.twice === undefined) return alone
 
   let latest: Observed = alone

@@ -189,6 +189,16 @@ test('numbered objects that one bug loses are one finding', async (t) => {
   )
 })
 
+test('a lock that stays after a lost response is worse than a clean failure', async (t) => {
+  const command: Parameters<typeof exploreModel>[0]['command'] = async ({ call, objects }) => {
+    if (objects.has('lock')) return 'exit 1'
+    await call('s3:PutObject', () => objects.set('lock', 'held'))
+    return void (await call('s3:DeleteObject', () => objects.delete('lock')))
+  }
+  const { findings } = await exploreModel({ objects: {}, command }, only('s3:PutObject', 'lost-answer'))
+  t.like(findings, [{ rank: 3, id: 'no-recovery/second-run/s3:PutObject' }])
+})
+
 test('the search waits for a lease that never expires only once for each symptom', async (t) => {
   const { findings, virtualMillis } = await exploreModel(firstStart(STYLE, 'never lets its lock expire'), only('crash'))
   t.regex(findings[0]?.cure ?? '', /raise --lease/)
