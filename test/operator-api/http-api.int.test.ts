@@ -110,6 +110,7 @@ test.serial('the description is valid OpenAPI, and every operation conforms to i
   t.like(await call('listFindings'), { omitted: { findings: 0 } })
   await call('checkpoint')
   await call('reset')
+  await call('beginTest', { name: 'test_orders.py::test_signs' })
   t.deepEqual([...called].toSorted(), Object.keys(API_OPERATIONS).toSorted())
 })
 
