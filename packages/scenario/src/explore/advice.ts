@@ -17,7 +17,8 @@ const HANDLING: Readonly<Record<Cause, string>> = {
   persistent: 'Discard the state of a failed attempt, so that the next one starts over.',
   crash: 'Let the next run recognize unfinished work, and complete or undo it.',
   race: 'Let a copy that loses the race wait for the other, or give up. If copies never run at once, pass --skip race.',
-  expiry: 'After ExpiredToken or ExpiredTokenException, assume the role again, and repeat the call.',
+  expiry:
+    'After an expiry error, assume the role again, and repeat the call. If your SDK renews the session in time, you can pass --skip expiry.',
   outage: 'Retry calls that fail when an HSM is lost: the next attempt goes to another HSM.',
   'second-fault': 'Recovery can fail too. Put it inside the retry loop, and allow several attempts.',
 }
