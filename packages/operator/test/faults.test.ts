@@ -88,3 +88,11 @@ test('healing succeeds after a limited wait if a client cannot reconnect', async
   await clock.advance(RECONNECT_MILLIS_MAX * 2)
   t.like(results, [{ right: { hsmIds: [HSM_B] } }])
 })
+
+test('only the search heals the faults that it has injected', async (t) => {
+  const { chaos } = memoryOperator()
+  await chaos.inject({ fault: 'kill-hsm', hsm: HSM_B }, undefined, 'search')
+  t.like(await chaos.heal({}), { right: { healed: [] } })
+  t.is(chaos.active().length, 1)
+  t.like(await chaos.heal({ by: 'search' }), { right: { hsmIds: [HSM_B] } })
+})

@@ -19,9 +19,10 @@ const read = async (Key) => {
 }
 const get = async (name) => (await read(name).catch(unless('NoSuchKey')))?.text
 /** Resolves to false if a condition does not hold. */
-const put = (Key, Body, conditions) =>
-  s3.putObject({ Bucket: 'vault', Key, Body, ...conditions }).then(() => true, unless('PreconditionFailed', false))
+const put = (Key, Body, more) =>
+  s3.putObject({ Bucket: 'vault', Key, Body, ...more }).then(() => true, unless('PreconditionFailed', false))
 
+const encryptedUnder = (SSEKMSKeyId) => ({ ServerSideEncryption: 'aws:kms', SSEKMSKeyId })
 const sealed = ({ CiphertextBlob }) => JSON.stringify({ secret: Buffer.from(CiphertextBlob).toString('base64') })
 const blobOf = (text) => ({ CiphertextBlob: Buffer.from(JSON.parse(text).secret, 'base64') })
 const newDataKey = async () =>
@@ -66,6 +67,18 @@ const JOBS = {
   },
   'rotate-ignoring-errors': async () => {
     await Promise.allSettled(NAMES.map(move))
+    await retireOldKey()
+  },
+  'store-record': async () => {
+    writeFileSync(file, 'a record')
+    await put('record', 'a record', encryptedUnder('alias/old'))
+    await put('release', 'always the same', { ...encryptedUnder('alias/new'), ChecksumAlgorithm: 'SHA256' })
+  },
+  'move-record': async () => {
+    const upload = () => put('release', 'always the same', encryptedUnder('alias/new'))
+    await s3.headObject({ Bucket: 'vault', Key: 'release' }).catch(upload)
+    const copy = { Bucket: 'vault', Key: 'record', CopySource: 'vault/record', ...encryptedUnder('alias/new') }
+    if (readFileSync(file, 'utf8') === 'a record') await s3.copyObject(copy).catch(console.error)
     await retireOldKey()
   },
   'store-file': async () => writeFileSync(file, await newDataKey()),

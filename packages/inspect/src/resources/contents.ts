@@ -12,12 +12,17 @@ const ENCODED_LENGTH_MIN = 112
 /** A ciphertext begins with its version, the type of its key id, and the first byte of the account, which is always 0. */
 const BEGINNINGS = [Buffer.of(1, 0, 0), Buffer.of(1, 1, 0)]
 
+const [SEALED_AT, NONCE_BYTES] = [56, 12]
+
+/** Binary formats are full of small numbers that look like the beginning, but a nonce has hardly any zeros. */
+const isRandom = (nonce: Buffer): boolean =>
+  nonce.reduce((zeros, byte) => zeros + Number(byte === 0), 0) < NONCE_BYTES / 2
+
 const rawKeyIds = (bytes: Buffer): ReadonlyArray<string> =>
   BEGINNINGS.flatMap((beginning) => {
     const found: string[] = []
     for (let at = bytes.indexOf(beginning); at >= 0; at = bytes.indexOf(beginning, at + 1)) {
-      // Binary formats are full of small numbers, but the id of a key does not begin with many zeros.
-      if (at + 12 > bytes.length || bytes.readUInt32BE(at + 8) === 0) continue
+      if (!isRandom(bytes.subarray(at + SEALED_AT, at + SEALED_AT + NONCE_BYTES))) continue
       const keyId = readCiphertext(bytes.subarray(at))?.head.keyId
       if (keyId !== undefined) found.push(keyId)
     }

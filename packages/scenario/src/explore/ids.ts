@@ -51,8 +51,14 @@ export const identify = (
     return { id: `${prefix}/${detail}${suffix}`, prefix, trial: own }
   }
   if (lead === undefined) return [identified(trial, ofCall)]
-  const detailOf = ({ id = ofCall, change }: (typeof differences)[number]): string =>
+  const ownDetailOf = ({ id = ofCall, change }: (typeof differences)[number]): string =>
     NAMED_CHANGES.includes(change) ? `${id}:${change}` : id
+  const details = new Set(differences.map(ownDetailOf))
+  // A key pair that is harmed as a whole is one finding.
+  const detailOf: typeof ownDetailOf = (difference) => {
+    const ofPair = ownDetailOf(difference).replace(/^public:/, 'private:')
+    return details.has(ofPair) ? ofPair : ownDetailOf(difference)
+  }
   return [...groupedBy(differences, (each) => `${each.kind} ${detailOf(each)}`).values()].flatMap((own) =>
     own
       .slice(0, 1)
