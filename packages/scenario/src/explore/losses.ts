@@ -94,10 +94,12 @@ export const racedOf = (
 ): ReadonlyArray<Difference> => {
   const [kept, successors] = [new Set(run.created.map(identityKey)), createdByName(run)]
   const usual = new Set(clean.flatMap(({ created }) => created.map(nameKey)))
-  const [isRewritten, removedKinds] = [isRewrittenBy(rerun), new Set(rerun.removed.map(({ kind }) => kind))]
+  // A lock comes and goes, and another thread of the first copy may have created a temporary resource meanwhile.
+  const passing = [...rerun.removed, ...clean.flatMap(({ temporary }) => temporary)]
+  const [names, kinds] = [new Set(passing.map(nameKey)), new Set(passing.map(({ kind }) => kind))]
   return ofCopy
     .filter((each) => !kept.has(identityKey(each)))
-    .filter((each) => (usual.has(nameKey(each)) ? !isRewritten(each) : !removedKinds.has(each.kind)))
+    .filter((each) => (usual.has(nameKey(each)) ? !names.has(nameKey(each)) : !kinds.has(each.kind)))
     .map((each) =>
       successors.has(nameKey(each))
         ? difference('replaced', each, 'of the second copy is replaced')

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import type { Resource } from '@hsmlab/inspect'
 import { OK, type Result } from '../load/samples.ts'
 import { changesOf, countsBy } from './changes.ts'
@@ -59,8 +60,7 @@ export const raceWith = async (
   }
   const start = await lab.resources()
   const copy = await lab.startCopy()
-  const kill = (): void => void copy.kill()
-  over.addEventListener('abort', kill)
+  const aborted = (over.aborted ? Promise.resolve() : once(over, 'abort')).then(copy.kill)
   try {
     const isDone = await untilDone(
       lab,
@@ -71,14 +71,14 @@ export const raceWith = async (
     if (over.aborted) return undefined
     const created = isDone ? changesOf([{ start, end: await lab.resources() }]).created : []
     await lab.heal()
-    await first
+    // A first copy that hangs is killed only after the race has ended.
+    await Promise.race([first, aborted])
     if (copy.isReady === undefined) return { result: await copy.ended, created }
     // A standby server never becomes ready, and may poll for ever.
     const end = lab.now() + waiting.quiet
     if (!isDone) await untilDone(lab, copy, () => lab.now() > end, over)
     return { result: undefined, created }
   } finally {
-    over.removeEventListener('abort', kill)
     await copy.stop()
   }
 }

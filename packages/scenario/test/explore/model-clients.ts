@@ -23,6 +23,7 @@ const clientOf = (world: World, style: Style) => {
 
 export const START_BUGS = {
   'overwrites the key of another copy': [1, 'loses-data/s3-object/key:race'],
+  'waits for ever after it has lost the race': [3, 'hangs/race/s3:PutObject'],
   'never lets its lock expire': [3, 'no-recovery/second-run/'],
 } as const
 
@@ -36,6 +37,8 @@ export const firstStart = (style: Style, bug?: keyof typeof START_BUGS): Model =
     const key = `secret ${world.fresh()}`
     if ((await get('key')) !== undefined) return undefined
     if (bug === 'overwrites the key of another copy') return put('key', key)
+    if (bug === 'waits for ever after it has lost the race')
+      return (await putIf('key', undefined, key)) === key ? undefined : new Promise(() => undefined)
     if (bug === undefined && style.variant === 0) return void (await putIf('key', undefined, key))
     const own = `${world.now()} ${world.fresh()}`
     for (let polls = 0; ; polls += 1) {
