@@ -55,6 +55,7 @@ const ROWS: Readonly<Record<string, Verdict>> = {
   'The backup for a new HSM': 'it changes only times and rates',
   'On hsm2m.medium, operations': 'no call shows whether AWS would refuse it',
   'Each HSM computes': 'it changes only times and rates',
+  'A client needs the issuing': 'no call shows whether AWS would refuse it',
   'Signing, encrypting': 'it changes only responses or stored data',
   'Delivery takes': 'it changes only times and rates',
   'Keys are rotated': 'it changes only times and rates',
