@@ -1,13 +1,13 @@
 import { delimiter, join } from 'node:path'
 import test from 'ava'
-import { explored, idsOf } from '../own-program/explored.ts'
+import { explored, idsOf, prefixesOf } from '../own-program/explored.ts'
 import { privateHome } from '../own-program/private-home.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { root } from '../support/repository.ts'
 import { APPLICATIONS, findTool, hasTools, type ToolName } from '../support/tools.ts'
 
 /**
- * Repeats the bugs that docs/start/explore.md lists. The search must find each, and the same fault must show it without the search. The searches
+ * Repeats the bugs that docs/reference/real-bugs.md lists. The search must find each, and the same fault must show it without the search. The searches
  * are narrowed to save time. The folder `searched` has the commands of each program.
  */
 
@@ -18,6 +18,7 @@ type Bug = Readonly<{
   /** The functions of the script that the search uses, besides `job`. */
   parts: ReadonlyArray<'setup' | 'check' | 'request'>
   options: ReadonlyArray<string>
+  /** The prefix of the finding's id. */
   finding: string
   /** Shell lines that show the bug without the search. `$P` runs the script. */
   byHand: string
@@ -37,7 +38,7 @@ const repeats = test.macro(async (t, { program, tools, parts, options, finding, 
   const script = join(root, `test/applications/searched/${program}.sh`)
   const functions = parts.flatMap((part) => [`--${part}`, `sh '${script}' ${part}`])
   const found = await explored(home, ...functions, ...options, '--', 'sh', script, 'job')
-  t.true(idsOf(found).includes(finding), idsOf(found).join())
+  t.true(prefixesOf(found).includes(finding), idsOf(found).join())
   const setup = parts.includes('setup') ? '$P setup' : ':'
   const lines = `export PORT=${(await freePorts(1))[0]}; P='sh ${script}'; ${setup}; ${byHand}`
   const strict = options.includes('--no-strict') ? [] : ['--strict']
@@ -65,13 +66,17 @@ test.serial('libp11 crashes when it cannot read an attribute of an RSA key', rep
   prints: /^exit 139$/m,
 })
 
+const AFTER_LOST_SESSIONS = {
+  byHand: `$P job & until $P request; do kill -0 $! || exit; sleep 0.2; done 2>/dev/null
+    hsmlab chaos lose-sessions; for each in 1 2 3 4 5; do sleep 1; $P request || failed=$failed$each; done; echo "failed $failed"; kill $!; wait`,
+  prints: /^failed 12345$/m,
+} as const
+
 const NGINX = {
   parts: ['setup', 'request'],
   options: ['--only', 'serving,C_Sign*,sessions'],
   finding: 'no-recovery/login',
-  byHand: `$P job & until $P request; do kill -0 $! || exit; sleep 0.2; done 2>/dev/null
-    hsmlab chaos lose-sessions; for each in 1 2 3 4 5; do sleep 1; $P request || failed=$failed$each; done; echo "failed $failed"; kill $!; wait`,
-  prints: /^failed 12345$/m,
+  ...AFTER_LOST_SESSIONS,
 } as const
 
 test.serial('nginx with libp11 does not recover from lost sessions', repeats, {
@@ -102,19 +107,24 @@ test.serial('p11tool --delete exits 0 and leaves a key', repeats, {
   parts: ['setup'],
   options: ['--only', 'C_DestroyObject,error'],
   finding: 'work-missing/hsm-key',
-  byHand: `${failing('C_DestroyObject', 2)}; $P job && pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" --login --pin user1:password1 -O --type privkey`,
-  prints: /^Private Key Object.*\n +label: +one$/m,
+  byHand: `${failing('C_DestroyObject', 2)}; $P job && $P objects --type privkey`,
+  prints: /^1 objects deleted$[^]*^Private Key Object.*\n +label: +one$/m,
 })
 
-test.serial('keytool -importcert loses the entry of a key when the new certificate cannot be stored', repeats, {
-  program: 'keytool',
-  tools: ['keytool', 'jar', 'openssl', 'libhsmlab_pkcs11.so'],
-  parts: ['setup', 'check'],
-  options: ['--no-strict', '--only', 'C_CreateObject#1,error'],
-  finding: 'check-fails/after-failure',
-  byHand: `$P check && ${failing('C_CreateObject', 1)} && ! $P job && ! $P job && ! $P check && echo 'entry lost'`,
-  prints: /^entry lost$/m,
-})
+test.serial(
+  'keytool -importcert loses the entry of a key when the certificate cannot be stored, and the key survives',
+  repeats,
+  {
+    program: 'keytool',
+    tools: ['keytool', 'jar', 'jarsigner', 'openssl', 'pkcs11-tool', 'libhsmlab_pkcs11.so'],
+    parts: ['setup', 'check'],
+    options: ['--no-strict', '--only', 'C_CreateObject#1,error'],
+    finding: 'check-fails/after-failure',
+    byHand: `$P check && ${failing('C_CreateObject', 1)} && ! $P job && ! $P job && ! $P check && echo 'entry lost'
+    $P repair && $P check && $P job && $P sign && echo 'repaired'`,
+    prints: /^entry lost$[^]*^repaired$/m,
+  },
+)
 
 test.serial('cosign leaves an extra KMS key when the response of CreateKey is lost', repeats, {
   program: 'cosign',
@@ -124,6 +134,16 @@ test.serial('cosign leaves an extra KMS key when the response of CreateKey is lo
   finding: 'leaves-more/kms-key',
   byHand: `hsmlab chaos aws kms:CreateKey --error KMSInternalException --after --nth 1; $P job && $P aws kms list-keys --query 'length(Keys)'`,
   prints: /^2$/m,
+})
+
+test.serial('cosign fails when its new alias is not visible at once', repeats, {
+  program: 'cosign',
+  tools: ['cosign'],
+  parts: [],
+  options: ['--only', 'kms:CreateAlias,stale'],
+  finding: 'fails/stale',
+  byHand: `hsmlab chaos aws kms:CreateAlias --stale 60s --reads 1; $P job 2>&1 || $P job 2>&1`,
+  prints: /NotFoundException: Alias[^]*Public key written/,
 })
 
 test.serial('Vault is left initialized without a root token when KMS fails during its initialization', repeats, {
@@ -136,4 +156,88 @@ test.serial('Vault is left initialized without a root token when KMS fails durin
     hsmlab chaos aws kms:Encrypt --error KMSInternalException --nth 2 --times 100; $P request
     hsmlab chaos heal; $P request || echo 'no token'; kill $!; wait`,
   prints: /already initialized[^]*no token|no token[^]*already initialized/,
+})
+
+const OPENDNSSEC = ['ods-hsmutil', 'pkcs11-tool', 'libhsmlab_pkcs11.so'] as const
+
+test.serial('ods-hsmutil list exits 0 and lists no key when its search fails', repeats, {
+  program: 'ods-hsmutil-list',
+  tools: OPENDNSSEC,
+  parts: ['setup', 'check'],
+  options: ['--only', 'C_FindObjectsInit#1,error'],
+  finding: 'check-fails/after-success',
+  byHand: `${failing('C_FindObjectsInit', 1)}; $P job && cat "$HSMLAB_DATA/listed"`,
+  prints: /^0 keys found/m,
+})
+
+test.serial('ods-hsmutil crashes when C_OpenSession fails', repeats, {
+  program: 'ods-hsmutil-list',
+  tools: OPENDNSSEC,
+  parts: ['setup'],
+  options: ['--only', 'C_OpenSession#3,error'],
+  finding: 'crashes/error',
+  byHand: `${failing('C_OpenSession', 3)}; $P job; echo "exit $?"`,
+  prints: /^exit 139$/m,
+})
+
+test.serial('ods-hsmutil purge exits 0 and leaves a public key', repeats, {
+  program: 'ods-hsmutil-purge',
+  tools: OPENDNSSEC,
+  parts: ['setup'],
+  options: ['--only', 'C_FindObjectsInit#2,error'],
+  finding: 'work-missing/hsm-key',
+  byHand: `${failing('C_FindObjectsInit', 2)}; $P job && $P objects`,
+  prints: /^Public Key Object/m,
+})
+
+test.serial('ssh-agent does not recover from lost sessions', repeats, {
+  program: 'ssh-agent',
+  tools: ['ssh-agent', 'ssh-keygen', 'pkcs11-tool', 'libhsmlab_pkcs11.so'],
+  parts: ['setup', 'request'],
+  options: ['--ready', 'SSH_AUTH_SOCK', '--only', 'serving,C_Sign#1,sessions'],
+  finding: 'no-recovery/login',
+  ...AFTER_LOST_SESSIONS,
+})
+
+test.serial('certutil -F crashes when it cannot delete a key', repeats, {
+  program: 'certutil',
+  tools: ['certutil', 'pkcs11-tool', 'libhsmlab_pkcs11.so'],
+  parts: ['setup'],
+  options: ['--no-strict', '--only', 'C_DestroyObject#1,error'],
+  finding: 'crashes/error',
+  byHand: `${failing('C_DestroyObject', 1)}; $P job; echo "exit $?"`,
+  prints: /^exit 139$/m,
+})
+
+test.serial('p11-kit list-objects exits 0 and lists nothing when its search fails', repeats, {
+  program: 'p11-kit',
+  tools: ['trixie', 'pkcs11-tool', 'libhsmlab_pkcs11.so'],
+  parts: ['setup', 'check'],
+  options: ['--only', 'C_FindObjects#1,error'],
+  finding: 'check-fails/after-success',
+  byHand: `$P job && $P check && ${failing('C_FindObjects', 1)} && $P job && echo "lines: $(wc -l <"$HSMLAB_DATA/listed")"`,
+  prints: /^lines: 0$/m,
+})
+
+test.serial('restic loses a backup when two copies initialize the repository at once', repeats, {
+  program: 'restic',
+  tools: ['restic', 'aws'],
+  parts: ['setup', 'check'],
+  options: ['--only', 's3:PutObject#1,race'],
+  finding: 'loses-data/s3-object',
+  // The copy that writes first is held until the other has stored its snapshot.
+  byHand: `hsmlab chaos aws s3:PutObject --hang --nth 1; $P job & $P job &
+    for each in $(seq 60); do $P has_snapshot && break; sleep 1; done; hsmlab chaos heal; wait; $P check 2>&1 || echo 'check failed'`,
+  prints: /ciphertext verification failed[^]*^check failed$/m,
+})
+
+test.serial('OpenTofu leaves its state locked when the response to its lock is lost', repeats, {
+  program: 'opentofu',
+  tools: ['tofu', 'aws'],
+  parts: ['setup'],
+  options: ['--only', 's3:PutObject#1,lost-answer', '--lease', '1s'],
+  finding: 'no-recovery/second-run',
+  byHand: `hsmlab chaos aws s3:PutObject --error InternalError --after --nth 1; $P job; hsmlab chaos heal
+    $P job 2>&1 | grep -q 'Error acquiring the state lock' && echo 'still locked'`,
+  prints: /^still locked$/m,
 })

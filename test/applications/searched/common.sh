@@ -1,5 +1,5 @@
 # Each file in this folder holds the commands of one program: `sh FILE setup`, `job`, `request` and `check`.
-# The setup writes into the current folder. Every run writes into $HSMLAB_DATA, which is cleaned before the next.
+# Every run writes into $HSMLAB_DATA, which the search restores to its state after the setup.
 set -eu
 : "${AWS_ENDPOINT_URL:?}"
 M=$HSMLAB_PKCS11_MODULE
@@ -9,6 +9,8 @@ export PIN=user1:password1 PKCS11_MODULE_PATH="$M" AWS_EC2_METADATA_DISABLED=tru
 new_key() { # label, id, type
   pkcs11-tool --module "$M" --login --pin $PIN --keypairgen --key-type "${3:-EC:prime256v1}" --label "$1" --id "$2" --private
 }
+
+objects() { pkcs11-tool --module "$M" --login --pin $PIN --list-objects "$@"; }
 
 certify() { # label, then options of openssl req
   label=$1 && shift

@@ -1,0 +1,5 @@
+. "$(dirname "$0")/opendnssec.sh"
+
+job() { exec $HSMUTIL -f purge hsm; }
+
+"$@"
