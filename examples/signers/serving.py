@@ -1,13 +1,17 @@
 import os
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from cryptoki import Pkcs11Error, ensure_key, log_in, open_session
+from cryptoki import Pkcs11Error, ensure_key, log_in, module, open_session
 
 
 def connect():
     session = open_session()
-    log_in(session)
-    return session, ensure_key(session, b"orders")
+    try:
+        log_in(session)
+        return session, ensure_key(session, b"orders")
+    except Pkcs11Error:
+        module.C_CloseSession(session)
+        raise
 
 
 def serve(sign_order):

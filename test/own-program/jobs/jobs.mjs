@@ -12,7 +12,10 @@ if (!process.env.AWS_ENDPOINT_URL) throw new Error('AWS_ENDPOINT_URL is not set'
 const [s3, kms] = [new S3(), new KMS()]
 const file = join(process.env.HSMLAB_DATA, 'secret.json')
 
-const unless = (name, fallback) => (error) => (error.name === name ? fallback : Promise.reject(error))
+const unless = (name, fallback) => (error) => {
+  if (error.name !== name) throw error
+  return fallback
+}
 const read = async (Key) => {
   const { Body, ETag } = await s3.getObject({ Bucket: 'vault', Key })
   return { text: await Body.transformToString(), ETag }

@@ -39,8 +39,8 @@ export type CommandsOptions = Readonly<{
   signal: AbortSignal
 }>
 
-/** The last matching line is reported as the reason for a failure. Indented stack frames do not match. */
-const NAMES_ERROR = /^(?!\s).*(?:error|exception|fail|CKR_)/i
+/** The last matching line is reported as the reason for a failure. Indented stack frames and pytest's summary do not match. */
+const NAMES_ERROR = /^(?!\s|===).*(?:error|exception|fail|CKR_)/i
 /** hsmlab's own clients log the injected fault. That line does not explain the program's failure, so any other line is preferred. */
 const OF_HSMLAB = /^(?:libhsmlab|hsmlab chaos )/
 

@@ -92,10 +92,9 @@ class Phases {
     const all = Promise.all([own, race]).then(([value]) => value)
     // The copies of a race take turns.
     const timeout = race === undefined ? options.timeout : 2 * options.timeout + options.waiting.quiet
-    const { outcome, storm, waited } = await supervise(lab, all, { ...options, plan, clean, timeout }).finally(() => {
-      over.abort()
-      return race?.catch(() => undefined)
-    })
+    const { outcome, storm, waited } = await supervise(lab, all, { ...options, plan, clean, timeout }).finally(() =>
+      over.abort(),
+    )
     this.copy ??= await race
     facts.millis = Math.max(facts.millis, lab.now() - begin)
     if (typeof outcome === 'string') await cutOff(outcome)

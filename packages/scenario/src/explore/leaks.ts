@@ -41,7 +41,7 @@ export const leakOf = (plan: Plan, { held, calls, ending }: Outcome, baseline: B
     return {
       what: name === 'sessions' ? name : 'session-keys',
       text: `${many(excess, name === 'sessions' ? 'open session' : 'session key')} more than a clean run`,
-      isCertain: isCertain && ending._tag === 'succeeded',
+      isCertain: isCertain && ending._tag === 'succeeded' && plan.length === 1,
     }
   })
   return leaks.find(({ isCertain }) => isCertain) ?? leaks[0]

@@ -141,7 +141,7 @@ test('a name that depends on the time is not reported as missing', async (t) => 
 test('a test that fails under a persistent fault is listed, and a test that needs another makes the search inconclusive', async (t) => {
   const report = await exploreModel(suite(STYLE), only('persistent'))
   t.like(report, { verdict: 'passed', findings: [] })
-  t.deepEqual(report.allowedFailures.map(({ test: name }) => name).sort(), ['keeps its key', 'rotates', 'saves'])
+  t.deepEqual(report.allowedFailures.map(({ test: name = '' }) => name).sort(), ['keeps its key', 'rotates', 'saves'])
   const { command } = suite(STYLE)
   const dependent: typeof command = async (world) => (world.selectedTest === 'rotates' ? 'exit 1' : command?.(world))
   t.like(await exploreModel({ objects: {}, command: dependent }, only('error')), {
