@@ -45,6 +45,8 @@ test('the key pairs in the User Guide have the check values that it prints', (t)
   for (const [printed, point] of Object.entries(PRINTED_P224)) {
     t.is(bytesToHex(checkValue({ _tag: 'ec-public', curve: 'secp224r1', point: hexToBytes(point) })!), printed)
   }
+  const publicKey = hexToBytes('c31f8a3695f571dda1658bc98e0591ab088c1a657b3199dd50c3956046ebbe75')
+  t.is(bytesToHex(checkValue({ _tag: 'ed25519-public', publicKey })!), '4cb1b1')
   const publicExponent = Uint8Array.of(1, 0, 1)
   for (const [printed, modulus] of Object.entries(PRINTED_RSA)) {
     t.is(bytesToHex(checkValue({ _tag: 'rsa-public', modulus: hexToBytes(modulus), publicExponent })!), printed)

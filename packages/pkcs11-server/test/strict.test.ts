@@ -1,7 +1,19 @@
 import test from 'ava'
-import { CKA, CKF, CKM } from '@hsmlab/pkcs11'
+import { CKA, CKC, CKF, CKM, CKO } from '@hsmlab/pkcs11'
 import { LENIENT, STRICT } from '@hsmlab/ports'
-import { code, done, generateEc, generateRsa, generateSecret, plain, program, ROOM, SLOT } from './support/program.ts'
+import {
+  attribute,
+  code,
+  done,
+  generateEc,
+  generateRsa,
+  generateSecret,
+  plain,
+  program,
+  ROOM,
+  SLOT,
+  text,
+} from './support/program.ts'
 
 test('in strict mode, and only then, the token lacks CKF_USER_PIN_INITIALIZED', async (t) => {
   const measured = CKF.CKF_RNG | CKF.CKF_LOGIN_REQUIRED | CKF.CKF_TOKEN_INITIALIZED
@@ -48,5 +60,20 @@ test('the wrong half of a pair is refused for its class, not for FIPS mode, also
     })
     t.is(await code(p11.C_DecryptInit(session, pkcs1, publicKey)), 'CKR_KEY_TYPE_INCONSISTENT')
     t.is(await code(p11.C_WrapKey(session, pkcs1, privateKey, privateKey, ROOM)), 'CKR_WRAPPING_KEY_TYPE_INCONSISTENT')
+  }
+})
+
+test('a certificate with CKA_PRIVATE true is refused only in strict mode', async (t) => {
+  const template = [
+    attribute('CKA_CLASS', CKO.CKO_CERTIFICATE),
+    attribute('CKA_CERTIFICATE_TYPE', CKC.CKC_X_509),
+    attribute('CKA_SUBJECT', text('subject')),
+    attribute('CKA_VALUE', text('a certificate')),
+    attribute('CKA_PRIVATE', true),
+  ]
+  for (const strictness of [STRICT, LENIENT]) {
+    const { p11, session } = await program(t, { strictness, certificateStorage: true, acceptNotPrivate: true })
+    const created = await code(p11.C_CreateObject(session, template))
+    t.is(created, strictness === STRICT ? 'CKR_ATTRIBUTE_VALUE_INVALID' : 'CKR_OK')
   }
 })
