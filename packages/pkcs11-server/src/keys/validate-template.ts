@@ -86,8 +86,9 @@ const validateAttribute = (
   const meant = toKeyValue(name, value)
   if (meant === undefined) return E.left(invalidValue(name))
   if (rule === 'default only' && meant !== constants[name]) {
-    if (name === 'CKA_PRIVATE')
-      return settings.acceptNotPrivate && !settings.strictness.refuses('non-private-key') ? IGNORED : NOT_PRIVATE
+    if (name === 'CKA_PRIVATE' && settings.acceptNotPrivate && !settings.strictness.refuses('non-private-key'))
+      return IGNORED
+    if (name === 'CKA_PRIVATE' && meant === false) return NOT_PRIVATE
     if (name === 'CKA_TRUSTED') return E.left({ ...TRUST_IS_FOR_ADMINS, _tag: 'CKR_ATTRIBUTE_VALUE_INVALID' })
     return onlyValue('CKR_ATTRIBUTE_VALUE_INVALID', name, constants[name], context)
   }

@@ -39,8 +39,8 @@ export const LENIENCY_TEXTS: Readonly<Record<Leniency, readonly [evidence: strin
     'CloudHSM reports a maximum of 32 bytes, so a program that checks this limit refuses the PIN. Run with --strict to test that, or shorten the PIN.',
   ],
   'non-private-key': [
-    'A template had CKA_PRIVATE false.',
-    'CloudHSM returns CKR_ATTRIBUTE_VALUE_INVALID. Leave the attribute out, or give pkcs11-tool the option --private.',
+    'A template had CKA_PRIVATE false for a key, or true for a certificate.',
+    'CloudHSM returns CKR_ATTRIBUTE_VALUE_INVALID. Leave the attribute out, or, for a key, give pkcs11-tool the option --private.',
   ],
   'public-key-without-login': [
     'The program found or read a public key before it logged in.',
