@@ -29,8 +29,10 @@ const TOO_EARLY =
   'Create and verify the new resource first, and remove the old one last. Retries only make this loss rarer.'
 const STRANDED =
   'Delete a key only after everything under it has been encrypted again, and stop at the first error. To find such data, disable the key for a while first.'
-const RACED =
-  'Another copy can act between a check and a change. Make the change conditional (If-None-Match in S3, CreateAlias in KMS) or take a lock, and let the loser use what the winner created. If copies never run at once, pass --skip race.'
+const raced = (remedy: string): string =>
+  `Another copy can act between a check and a change. ${remedy}, and let the loser use what the winner created. If copies never run at once, pass --skip race.`
+const RACED_IN_HSM = raced('PKCS#11 has no conditional calls, so take a lock that all copies share')
+const RACED = raced('Make the change conditional (If-None-Match in S3, CreateAlias in KMS) or take a lock')
 const SILENT =
   'The program reports success although its work failed. Pass the error on, and do not fall back to a weaker result. Retries only make this rarer.'
 const STALE_READ =
@@ -50,7 +52,7 @@ const RECONNECT = 'After a failed call, discard the session or connection, and i
 export const adviceFor = ({ symptom }: Failed, cause: Cause): string => {
   const { kind, leaked, differences: [difference] = [], isOfSecondRun = false } = symptom
   if (kind === 'check-fails' && difference === undefined) return ''
-  if (cause === 'race' && difference !== undefined) return RACED
+  if (cause === 'race' && difference !== undefined) return difference.kind === 'HSM key' ? RACED_IN_HSM : RACED
   switch (kind) {
     case 'loses-data':
       if (difference?.change === 'unreadable') return STRANDED

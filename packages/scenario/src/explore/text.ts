@@ -25,7 +25,7 @@ export const NOT_REPEATED = 'It did not fail in the same way when it was run aga
 
 const untriedText = ({ verdict, calls, notTried, isInterrupted, testsLeftOut }: Report): string => {
   if (testsLeftOut.length > 0)
-    return `Not tried: ${many(notTried, 'plan')} of faults, including all for ${many(testsLeftOut.length, 'test')} that cannot run alone.`
+    return `Not tried: ${many(notTried, 'further run')}, including all for ${many(testsLeftOut.length, 'test')} that cannot run alone.`
   const outcomes = calls.flatMap(({ ways }) => Object.values(ways).map(({ outcome }) => outcome))
   const skipped = outcomes.filter((outcome) => outcome === 'skipped').length
   if (notTried === 0 && verdict === 'inconclusive')
@@ -36,7 +36,7 @@ const untriedText = ({ verdict, calls, notTried, isInterrupted, testsLeftOut }: 
       : `Every selected fault was tried. Skipped: ${many(skipped, 'fault')}.`
   const hint =
     verdict === 'inconclusive' ? 'Omit --seconds, so that the first round completes.' : 'Raise --seconds to try them.'
-  return `Not tried: ${many(notTried, 'plan')} of faults. ${isInterrupted ? 'The search was interrupted.' : hint}`
+  return `Not tried: ${many(notTried, 'further run')}. ${isInterrupted ? 'The search was interrupted.' : hint}`
 }
 
 /** Summarizes how many plans were tried and how many were left out. */
