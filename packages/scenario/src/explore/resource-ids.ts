@@ -8,7 +8,7 @@ const SERIES_MIN = 4
 export const escaped = (text: string): string =>
   text
     .normalize()
-    .replaceAll(/[^\p{L}\p{M}\p{N}_./:+=[\]()-]/gu, (character) =>
+    .replaceAll(/[^\p{L}\p{M}\p{N}_./:#+=[\]()-]/gu, (character) =>
       Buffer.from(character).toString('hex').toUpperCase().replaceAll(/../g, '%$&'),
     )
 

@@ -22,7 +22,7 @@ export const leakWarnings = (trials: ReadonlyArray<Trial>): ReadonlyArray<string
     .flatMap(({ plan, leak }) =>
       leak === undefined
         ? []
-        : `${conditionText(plan)}, the program holds ${leak.text} at its end. Unless a pool keeps them, they leak.`,
+        : `${conditionText(plan)}, the program holds ${leak.text} at its end. That is a leak, unless a pool explains it.`,
     )
 
 /** A line that is not an id also accepts findings that appear later, so the user must see what it covers now. */

@@ -169,7 +169,7 @@ test('an accepted id hides no other finding, and a prefix lists what it hides', 
       failOn: 4,
       acceptances: [{ line: 1, pattern, reason: '' }],
     })
-  const id = 'work-missing/s3-object/daily%20stats%20%231%2A'
+  const id = 'work-missing/s3-object/daily%20stats%20#1%2A'
   t.like(await accepting(names.slice(0, 1), id), { verdict: 'passed', warnings: [] })
   t.like(await accepting(names, id), { verdict: 'failed', findings: [{ id: 'work-missing/s3-object/wrapped-key' }] })
   const { verdict, warnings } = await accepting(names, 'work-missing/s3-object')
