@@ -7,13 +7,13 @@ type Members = Readonly<Record<string, unknown>>
 /** A structure in a response: the name of its shape, and the members that it has. */
 export type Structure = Readonly<{ shape: string; members: ReadonlyArray<string> }>
 
-/** S3 repeats a control character of a key or marker as a reference, which XML 1.0 does not allow. */
-const CONTROL_CHARACTER = /&#x1?[\da-f];/gi
+/** S3 repeats any character of a key or marker as a reference, also those that XML 1.0 does not allow. The values do not matter here. */
+const REFERENCE = /&#x?[\da-f]+;/gi
 
 const documentOf = (model: ServiceModel, shape: Shape, body: string): Members => {
   if (body === '') return {}
   if (model.protocol.endsWith('json')) return JSON.parse(body) as Members
-  const read = readXml({ model, refusesUnknown: false }, shape, Buffer.from(body.replaceAll(CONTROL_CHARACTER, '')))
+  const read = readXml({ model, refusesUnknown: false }, shape, Buffer.from(body.replaceAll(REFERENCE, '?')))
   if (E.isLeft(read)) throw new Error(`${read.left} ${body}`)
   return read.right as Members
 }
