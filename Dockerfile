@@ -1,4 +1,4 @@
-# hsmlab as an image: docs/start/testing.md uses it, docs/guides/ci.md in CI, and docker-compose.yml runs each service of it.
+# hsmlab as an image: docs/guides/container.md uses it, docs/guides/ci.md in CI, and docker-compose.yml runs each service of it.
 #
 #   docker build -t hsmlab .
 #   docker run -p 4580:4580 hsmlab

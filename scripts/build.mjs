@@ -116,6 +116,6 @@ if (existsSync(COMPILER)) {
   process.exitCode = 1
 }
 if (isFromGit && !bundling.isFresh && !process.exitCode) {
-  say('built. If npm warns about install scripts, see "Warnings of npm" in docs/start/install.md')
+  say('built. If npm warns about install scripts, see "Warnings of npm" in docs/reference/installation.md')
 }
 if (process.argv.includes('--start') && !process.exitCode) say('starting')

@@ -30,7 +30,8 @@ test('installing from git shows progress on the terminal, and the manual explain
   t.regex(screen, /hsmlab: compiling libhsmlab_pkcs11\.so/)
   // Ignores the registry's deprecation warnings.
   const topics = [...screen.matchAll(/npm warn (?!deprecated)(\S+)/g)].map(([, topic = '']) => topic)
-  for (const topic of new Set(topics)) t.true(read('docs/start/install.md').includes(`npm warn ${topic}`), screen)
+  for (const topic of new Set(topics))
+    t.true(read('docs/reference/installation.md').includes(`npm warn ${topic}`), screen)
   finding(t, `from git: ${/added \d+ packages in \w+/.exec(screen)?.[0]}`)
 
   const hsmlab = ownProgram(join(cwd, 'node_modules/.bin/hsmlab'))

@@ -70,14 +70,15 @@ test.serial("a project imports and requires 'hsmlab/testing', with its types", a
   t.regex(await readFile(join(folder, 'suite.cjs'), 'utf8'), /require\("hsmlab\/testing"\)/)
 })
 
-test.serial('every example of docs/start/testing.md compiles as strict TypeScript', async (t) => {
+test.serial('every example of hsmlab/testing in the manual compiles as strict TypeScript', async (t) => {
   const vitest = requireTool(t, 'vitest')
   if (vitest === undefined) return
   const { folder, done } = await installInProject(t, '--ignore-scripts', tarball.path, '@types/node@20.19.43')
   await symlink(join(root, 'node_modules/ava'), join(folder, 'node_modules/ava'))
   for (const name of ['vitest', '@jest']) await symlink(join(vitest, '../..', name), join(folder, 'node_modules', name))
   const names: string[] = []
-  for (const [, code = ''] of read('docs/start/testing.md').matchAll(/^```[jt]s\n(.*?)^```/gms)) {
+  const pages = read('docs/start/testing.md') + read('docs/reference/hsmlab-testing.md')
+  for (const [, code = ''] of pages.matchAll(/^```[jt]s\n(.*?)^```/gms)) {
     const name = `example-${names.length}.${code.includes('require(') ? 'cts' : 'mts'}`
     // The result of `require` has no type in TypeScript.
     await writeFile(join(folder, name), code.replaceAll(/^const (\{.*\}) = require\((.*)\)$/gm, 'import $1 from $2'))

@@ -2,5 +2,8 @@
 export const SEARCH = 'Find a bug that loses a key'
 export const ZONE_AND_AUDIT = ['Lose a zone', 'See who used a key']
 
+/** test/own-program/incidents.int.test.ts compares this section's table with a run. */
+export const INCIDENTS = "Rehearse AWS's incidents"
+
 /** HSM ids with their record numbers, times and durations. */
 export const VARYING = /hsm-[a-z2-7]{11}(\/\d+ \+\d+)?|\d{4}-\d\d-\d\d \d\d:\d\d:\d\d|[\d.]+ s\b/g

@@ -5,7 +5,7 @@ import { systemPrograms } from '../support/pkcs11.ts'
 import { startInstance } from '../support/instance.ts'
 import { read } from '../support/repository.ts'
 import { findTool } from '../support/tools.ts'
-import { SEARCH, VARYING, ZONE_AND_AUDIT } from './readme-sections.ts'
+import { INCIDENTS, SEARCH, VARYING, ZONE_AND_AUDIT } from './readme-sections.ts'
 
 test.serial('the commands of docs/guides/clusters.md create a cluster that generates keys', async (t) => {
   const instance = await startInstance(t, { args: ['--empty'] })
@@ -26,7 +26,7 @@ test('every section of the README that has commands is run by a test', (t) => {
   const [, ...sections] = read('README.md').split('\n## ')
   t.deepEqual(
     sections.filter((section) => section.includes('```')).map((section) => section.split('\n')[0]),
-    [SEARCH, ...ZONE_AND_AUDIT],
+    [SEARCH, INCIDENTS, ...ZONE_AND_AUDIT],
   )
 })
 

@@ -29,7 +29,8 @@ test.serial('a careless server fails each incident that reaches it, and a carefu
   t.deepEqual(careless.outcomes, all('failed'), careless.text)
   t.deepEqual(careful.outcomes, all('survived'), careful.text)
   t.deepEqual([careless.status, careful.status], [1, 0])
-  t.true(read('docs/guides/incidents.md').includes(careless.table), careless.table)
+  for (const page of ['README.md', 'docs/guides/incidents.md'])
+    t.true(read(page).includes(careless.table), careless.table)
 
   t.regex(careless.junit, /<testsuite name="incidents" tests="10" failures="9" errors="0" skipped="1"/)
   t.regex(careless.page, /The deployment has 2 HSMs, and a client that is configured once/)

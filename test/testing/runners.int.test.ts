@@ -7,11 +7,12 @@ import { read, root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool, type ToolName } from '../support/tools.ts'
 
-/** The example in docs/start/testing.md that has this file name. */
+const PAGES = ['docs/start/testing.md', 'docs/reference/hsmlab-testing.md']
+
+/** The example in the manual that has this file name. */
 const exampleOf = (name: string): string => {
-  const [, example] =
-    new RegExp(`^\`\`\`js\\n// ${name}\\n(.*?)^\`\`\``, 'ms').exec(read('docs/start/testing.md')) ?? []
-  if (example === undefined) throw new Error(`docs/start/testing.md has no ${name}`)
+  const [, example] = new RegExp(`^\`\`\`js\\n// ${name}\\n(.*?)^\`\`\``, 'ms').exec(PAGES.map(read).join('')) ?? []
+  if (example === undefined) throw new Error(`The manual has no ${name}`)
   return example
 }
 

@@ -115,7 +115,7 @@ static bool settle(char path[PATH_ROOM], const char *file) {
   return find_real_path(folder, real) ? join(path, real, name) : copy_path(path, file);
 }
 
-/* docs/start/client.md gives the lookup order. A file named by CLOUDHSM_CONFIG_FILENAME is chosen even if it does not exist. */
+/* docs/reference/client.md gives the lookup order. A file named by CLOUDHSM_CONFIG_FILENAME is chosen even if it does not exist. */
 static bool find_settings(char path[PATH_ROOM]) {
   char other[PATH_ROOM], in_data[PATH_ROOM];
   const char *named = path_in("CLOUDHSM_CONFIG_FILENAME", other);

@@ -10,8 +10,8 @@
 size_t count_clusters(void);
 
 /*
- * Connects `wire` to the local instance's socket or pipe, or to the servers of `cluster` in the settings. docs/start/client.md gives the lookup
- * order.
+ * Connects `wire` to the local instance's socket or pipe, or to the servers of `cluster` in the settings.
+ * docs/reference/client.md gives the lookup order.
  */
 bool connect_to_product(size_t cluster, wire_t *wire);
 

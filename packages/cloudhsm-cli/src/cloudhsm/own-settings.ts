@@ -51,7 +51,7 @@ const settingsPath = (environment: Environment): string | undefined => {
   return inData !== undefined && isDataNamed(environment) && isUnconfigured(installed, home.folder) ? inData : installed
 }
 
-/** Finds the settings file in the lookup order that all clients use (docs/start/client.md). */
+/** Finds the settings file in the lookup order that all clients use (docs/reference/client.md). */
 export const findSettings = (environment: Environment): SettingsFile | undefined => {
   const path = settingsPath(environment)
   if (path === undefined) return undefined

@@ -63,7 +63,7 @@ const DATABASES_LATE = E.left({
   message: 'hsmlab was reset, but its databases do not accept connections yet. For the cause, see: hsmlab logs',
 })
 
-/** With `CLOSE_MILLIS_MAX`, these limits add up to the bound in docs/start/testing.md. */
+/** With `CLOSE_MILLIS_MAX`, these limits add up to the bound in docs/reference/test-instances.md. */
 const SETTLE_MILLIS_MAX = 10_000
 const READY_MILLIS_MAX = 30_000
 /** A checkpoint that has waited for its turn, or that a reset waits for, gets only these passes, which suffice for an instance at rest. */

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** Finds the settings and the hsmlab instance in the lookup order that all clients use (docs/start/client.md). */
+/** Finds the settings and the hsmlab instance in the lookup order that all clients use (docs/reference/client.md). */
 public final class Places {
   private static final String NAME = "cloudhsm-jce.cfg";
   private static final String SETTINGS = "etc/" + NAME;
