@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
 /**
- * Runs the measurements of `hsmlab bench` for this checkout and for another built checkout, side by side. See docs/reference/benchmarks.md.
+ * Runs the measurements of `hsmlab bench` for this checkout and for another built checkout, side by side. See packages/bench/README.md.
  *
  * Usage: node scripts/compare-bench.mjs [--products N] OTHER_CHECKOUT [PART ...]
  */

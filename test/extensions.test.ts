@@ -95,13 +95,13 @@ test('every difference from AWS that remains in strict mode has a verdict', (t) 
   t.deepEqual(rows.map((row) => starts.find((start) => row.startsWith(`| ${start}`)) ?? row).sort(), starts.sort())
 })
 
-test('every extension has a source, is reported somewhere, and is in the guide', (t) => {
+test('every extension has a source, is reported somewhere, and is in the manual', (t) => {
   const verdicts = [CLIENT_OPTIONS, BEHAVIOUR_OPTIONS, ROWS].flatMap((table) => Object.values<Verdict>(table))
   const names = verdicts.flatMap((verdict) => (typeof verdict === 'string' ? [] : verdict))
   t.deepEqual([...new Set(names)].sort(), EXTENSIONS.toSorted())
   const sources = ['pkcs11-server', 'region'].flatMap((name) => filesUnder(`packages/${name}/src`)).map(read)
   for (const name of EXTENSIONS) {
     const report = new RegExp(`(?:noteExtension\\(|byCopySwitch\\(session, )'${name}'`)
-    t.true(sources.some((text) => report.test(text)) && read('docs/guides/profile.md').includes(`\`${name}\``), name)
+    t.true(sources.some((text) => report.test(text)) && read('docs/reference/profile.md').includes(`\`${name}\``), name)
   }
 })

@@ -101,7 +101,7 @@ test('every test that a page names exists', (t) => {
     )
   const missing = [
     ...FIDELITY,
-    'docs/guides/faults.md',
+    'docs/internals/fault-tests.md',
     'docs/internals/reliability.md',
     'docs/internals/vectors.md',
   ].flatMap((page) =>

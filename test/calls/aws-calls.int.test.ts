@@ -140,7 +140,7 @@ test.serial("botocore gets and retries the manual's transient errors of every se
   const { stdout, stderr } = await run(python, [join(root, 'test/calls/retries.py'), home.ready.endpoint, ...calls])
   t.is(stderr, '')
   const seen = JSON.parse(stdout.toString()) as Readonly<Record<string, unknown>>
-  const page = read('docs/guides/call-faults.md').replaceAll(/ +/g, ' ')
+  const page = read('docs/reference/call-faults.md').replaceAll(/ +/g, ' ')
   for (const { serviceId, action } of services) {
     const { internal, throttled } = transientErrorsOf(action)
     const [failed, slowed] = [internal, throttled].map(({ error, status }) => `${error}, ${status}`)

@@ -28,7 +28,7 @@ import {
   refused,
 } from './folder-hosts.ts'
 
-/** The rows of the table "When a host is lost" in docs/guides/distributed.md. */
+/** The rows of the table of lost hosts in docs/reference/hosts.md. */
 
 const cloudHsmOn = async (t: ExecutionContext, host: Home): Promise<CloudHSMV2Client> => {
   const client = new CloudHSMV2Client(await awsOn(host))

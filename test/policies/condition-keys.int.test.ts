@@ -81,7 +81,7 @@ test('every supported condition key in the table is covered by a probe', (t) => 
 })
 
 test('the manual lists the condition keys of the table', (t) => {
-  const page = readFileSync(join(root, 'docs/guides/iam.md'), 'utf8')
+  const page = readFileSync(join(root, 'docs/reference/iam.md'), 'utf8')
   const listedUnder = (heading: string): ReadonlyArray<string> => {
     const section = page.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`)) ?? ''
     const rows = section.split('\n').filter((line) => line.startsWith('|'))

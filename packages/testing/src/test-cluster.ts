@@ -8,7 +8,7 @@ export type StartOptions = ClusterOptions &
     patience?: number
   }>
 
-/** A fault with its values, as listed in docs/guides/faults.md. */
+/** A fault with its values, as listed in docs/reference/faults.md. */
 export type FaultRequest = Readonly<{ fault: FaultName; [value: string]: unknown }>
 
 export type ChaosResult = ResultOf<ControlMethods['chaosInject']>
