@@ -32,6 +32,7 @@ export const SLOW_PACKAGE_TESTS = [
   'packages/aws-s3/test/odd-names.property.test.ts',
   'packages/bench/test/load.int.test.ts',
   'packages/cli/test/hsmlab/detach.int.test.ts',
+  'packages/cli/test/hsmlab/odd-characters.int.test.ts',
   'packages/cli/test/hsmlab/reset.int.test.ts',
   'packages/cli/test/hsmlab/simulate.test.ts',
   'packages/cli/test/hsmlab/whole.int.test.ts',

@@ -1,4 +1,4 @@
-import { cp, writeFile } from 'node:fs/promises'
+import { cp, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
@@ -11,6 +11,7 @@ import { ADMIN, type As, type Home, type Instance, startInstance, USER1 } from '
 import { root } from '../support/repository.ts'
 import { hasTools } from '../support/tools.ts'
 import { openPage, shareBrowser } from './browser.ts'
+import { checkReport } from './report-checks.ts'
 
 /** Takes the pictures of the manual into dist/pictures. `npm run docs:pictures` runs this file, and copies them to docs/pictures. */
 
@@ -93,6 +94,7 @@ test.serial('the report of a search shows the fault that destroys a key', async 
   const search = ['chaos', 'explore', '--skip', 'outage,pair', '--seconds', '400']
   const ran = await home.hsmlab(...search, '--setup', 'python3 corrected.py', '--', 'python3', 'replaces_key.py')
   t.is(ran.status, 1, ran.text)
+  await checkReport(t, browser, home.file('hsmlab-reports/explore.html'))
   const page = await openReport(browser, home.file('hsmlab-reports/explore.html'), /^Outages/, 1240)
   t.regex(await page.locator('.card').first().innerText(), /data loss/i)
   await takePicture(t, page, home, 'explore.png')
@@ -105,9 +107,25 @@ test.serial('a profile warns of a program that searches for its key before each 
   await cp(join(root, 'test/own-program/habits.py'), home.file('sign.py'))
   const ran = await home.hsmlab('run', '--profile', '--', 'python3', 'sign.py', 'search')
   t.is(ran.status, 0, ran.text)
+  await checkReport(t, browser, home.file('hsmlab-reports/profile.html'))
   const page = await openReport(browser, home.file('hsmlab-reports/profile.html'), /^Calls, with/)
   t.regex(await page.locator('main').innerText(), /repeated-search/)
   await takePicture(t, page, home, 'profile.png')
+})
+
+test.serial("a scenario's report can be read on a phone, and shows a fault in the console's colour", async (t) => {
+  const browser = await browserFor(t)
+  if (browser === undefined || !hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
+  const home = await homeWithSigners(t)
+  await home.hsmlab('chaos', 'run', 'az-outage', '--', 'python3', 'no_retry.py')
+  const file = home.file('hsmlab-reports/az-outage.html')
+  await checkReport(t, browser, file)
+  const { page } = await openPage(browser, pathToFileURL(file).href)
+  const colour = await page.evaluate(
+    "getComputedStyle(document.querySelector('rect.fault')).getPropertyValue('--fault')",
+  )
+  const style = await readFile(join(root, 'packages/console/src/main.css'), 'utf8')
+  t.is(colour, /--purpose: (#\w+)/.exec(style)?.[1])
 })
 
 test.serial("a key's page and the audit report show who shared and used a key", async (t) => {

@@ -8,9 +8,11 @@ import { follow, followFaults } from './live.ts'
 import { measureRates } from './rates.ts'
 import { followAddress } from './route.ts'
 import { Page } from './views/page.tsx'
+import { escapeRenderedText } from './visible-text.ts'
 
 /** Renders the console for the cluster behind `call`. `notice` appears above all views. */
 export const startPage = (call: Call, ask: Ask, notice?: ComponentChildren): void => {
+  escapeRenderedText()
   followAddress()
   followFaults(call)
   followHistory(ask)

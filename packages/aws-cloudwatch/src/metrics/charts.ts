@@ -7,7 +7,7 @@ import { samplesOf, statisticNamed, STATISTICS_TEXT } from './statistics.ts'
 
 type Figure = Readonly<{ name: string; line: string; values: ReadonlyArray<readonly [number, number]> }>
 type Asked = Readonly<{
-  queries: ReadonlyArray<Readonly<{ name: string; statistic: string }>>
+  queries: ReadonlyArray<Readonly<{ name: string; statistic: string; lines?: ReadonlyArray<string> }>>
   spans: ReadonlyArray<Readonly<{ from: number; periods: number }>>
   periodSeconds: number
 }>
@@ -57,7 +57,7 @@ export const readCharts = (
       })
       return { name: series.id.dimensions[0]?.Value ?? '', values }
     })
-    const seen = all.filter((line) => highestOf(line) > -Infinity)
+    const seen = all.filter((line) => highestOf(line) > -Infinity && query.lines?.includes(line.name) !== false)
     const highest = new Set(seen.toSorted((a, b) => highestOf(b) - highestOf(a)).slice(0, LINES_MAX))
     results.push({ lines: seen.filter((line) => highest.has(line)), omitted: seen.length - highest.size })
   }

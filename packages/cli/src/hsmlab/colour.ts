@@ -8,8 +8,16 @@ export type Colour = Readonly<{
   strong: (text: string) => string
 }>
 
+/** Stands for `ESC [` until the text is written. It is random, so that a label cannot imitate hsmlab's own terminal codes. */
+const INTRODUCER = `<code${Math.random().toString(36).slice(2)}>`
+
+/** A terminal code that `writeText` lets through. `code` is the part after `ESC [`. */
+export const ownCode = (code: string): string => INTRODUCER + code
+
+export const withRealCodes = (text: string): string => text.replaceAll(INTRODUCER, '\u001b[')
+
 const plain = (text: string): string => text
-const marked = (code: number) => (text: string) => `\u001b[${code}m${text}\u001b[0m`
+const marked = (code: number) => (text: string) => `${ownCode(`${code}m`)}${text}${ownCode('0m')}`
 
 const PLAIN: Colour = { good: plain, bad: plain, faint: plain, strong: plain }
 const ANSI: Colour = { good: marked(32), bad: marked(31), faint: marked(2), strong: marked(1) }

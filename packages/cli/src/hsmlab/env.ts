@@ -5,7 +5,7 @@ import { type Environment, isRemote, type ProductAddress, systemReason, withCont
 import { type Variable, variablesForOtherHosts, variablesOf, type Warn } from '@hsmlab/product'
 import type { Problem } from '@hsmlab/protocol/local'
 import { type EnvFormat, envText } from './env-format.ts'
-import { type Outcome, commandResult } from './outcome.ts'
+import { type Outcome, exactResult } from './outcome.ts'
 import { onlyServices } from './service-endpoints.ts'
 import { trustVariables } from './trust-env.ts'
 
@@ -13,12 +13,12 @@ type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
 
 /** The CA certificate of a remote instance is stored in the user's cache folder. */
 const trustOf = async (product: ProductAddress, environment: Environment, isForAll: boolean): Variables => {
-  const commandResult = await withControl(product, ({ call }) => call('endpointCa', {}))
-  if (E.isLeft(commandResult)) return commandResult
+  const exactResult = await withControl(product, ({ call }) => call('endpointCa', {}))
+  if (E.isLeft(exactResult)) return exactResult
   const cache = environment['XDG_CACHE_HOME'] || join(homedir(), '.cache')
   const folder = join(isRemote(product) ? join(cache, 'hsmlab') : product, 'endpoint-ca')
   try {
-    return E.right(await trustVariables({ ca: commandResult.right.certificate, folder, environment, isForAll }))
+    return E.right(await trustVariables({ ca: exactResult.right.certificate, folder, environment, isForAll }))
   } catch (cause) {
     return E.left({
       code: 'CaNotWritten',
@@ -67,7 +67,5 @@ export const env = async (
     warn('A path has letters outside ASCII. cmd reads them right only after: chcp 65001')
   }
   const json = Object.fromEntries(variables.map(({ name, value }) => [name, value]))
-  return E.right(
-    commandResult(json, format === 'json' ? JSON.stringify(json, undefined, 2) : envText(variables, format)),
-  )
+  return E.right(exactResult(json, format === 'json' ? JSON.stringify(json, undefined, 2) : envText(variables, format)))
 }

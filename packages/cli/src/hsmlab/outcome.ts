@@ -19,8 +19,8 @@ export const EXIT = {
 /** One of `EXIT`, or the exit code of a command that hsmlab ran. */
 export type ExitCode = number
 
-/** The result of a command, as JSON and as text. */
-export type CommandResult = Readonly<{ json: unknown; text: string; exit?: ExitCode }>
+/** The result of a command, as JSON and as text. `isExact`: a program reads the text, so nothing in it is escaped. */
+export type CommandResult = Readonly<{ json: unknown; text: string; exit?: ExitCode; isExact?: true }>
 
 export type Outcome = Either<Problem, CommandResult>
 
@@ -29,6 +29,9 @@ export const commandResult = (json: unknown, text: string, exit: ExitCode = EXIT
   text,
   exit,
 })
+
+/** For a text in the format of another program, such as a shell. */
+export const exactResult = (json: unknown, text: string): CommandResult => ({ json, text, isExact: true })
 
 /** For large results: builds only the format that is printed. */
 export const lazyResult = (json: () => unknown, text: () => string, exit: ExitCode): CommandResult => ({

@@ -1,4 +1,5 @@
 import { SingleBar } from 'cli-progress'
+import { visible } from '@hsmlab/user-files'
 import type { HsmlabIo } from './program/context.ts'
 
 export type ProgressBar = Readonly<{ show: (done: number, total: number, text?: string) => void; stop: () => void }>
@@ -14,10 +15,10 @@ export const progressBar = (stream: HsmlabIo['errors'], title: string): Progress
   let isStarted = false
   return {
     show: (done, total, text = '') => {
-      if (!isStarted) bar.start(total, done, { text })
+      if (!isStarted) bar.start(total, done, { text: visible(text) })
       isStarted = true
       bar.setTotal(total)
-      bar.update(done, { text })
+      bar.update(done, { text: visible(text) })
     },
     stop: () => bar.stop(),
   }

@@ -6,7 +6,7 @@ import { isControllerStopped, lossTexts } from '@hsmlab/inspect'
 import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, type Problem, ProductStatus } from '@hsmlab/protocol/local'
 import type { Watching } from './calls/calls.ts'
 import { activeFaultsText } from './chaos/faults.ts'
-import type { Colour } from './colour.ts'
+import { type Colour, ownCode } from './colour.ts'
 import { type MovedClock, type StatusOnClock, statusOnClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
 import { textTable } from './table.ts'
@@ -149,7 +149,7 @@ export const status = (product: ProductAddress, colour: Colour): Promise<Outcome
 
 /** The status changes with every call, and reading the clock means reading the controller's log. */
 const CLOCK_MILLIS = 1000
-const CLEAR_SCREEN = '\u001b[H\u001b[2J'
+const CLEAR_SCREEN = ownCode('H') + ownCode('2J')
 
 /** Implements `hsmlab status --watch`: prints the status at each change, until Ctrl-C or until the instance stops. */
 export const watchStatus = (

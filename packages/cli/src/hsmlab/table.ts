@@ -1,17 +1,16 @@
 import stringWidth from 'fast-string-width'
+import { visible } from '@hsmlab/user-files'
+import { withRealCodes } from './colour.ts'
 
 const COLUMN_GAP = '  '
 
-/** Escapes control characters, so that a label cannot move the cursor or end a line. */
-export const printable = (text: string): string =>
-  text.replaceAll(/\p{Cc}/gu, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`)
-
-/** Formats rows in aligned columns. Colour codes do not count towards the width. */
+/** Formats rows in aligned columns, with control characters escaped. Colour codes do not count towards the width. */
 export const textTable = (rows: ReadonlyArray<ReadonlyArray<string>>, indent = ''): string => {
   const columns: number[] = []
   const measured = rows.map((row) =>
-    row.map((text, column) => {
-      const width = stringWidth(text)
+    row.map((cell, column) => {
+      const text = visible(cell)
+      const width = stringWidth(withRealCodes(text))
       columns[column] = Math.max(columns[column] ?? 0, width)
       return { text, width }
     }),

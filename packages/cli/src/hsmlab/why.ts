@@ -3,6 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
 import { timeText } from '@hsmlab/inspect'
 import { isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
+import { visible } from '@hsmlab/user-files'
 import type { Colour } from './colour.ts'
 import { clockFollower, movedClock, onClock } from './moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
@@ -15,18 +16,13 @@ const probesText = (probes: ReadonlyArray<Refusal>): string => {
   return `Not shown: probes that are usually harmless (${[...calls].join(', ')}). To see them: hsmlab why --all`
 }
 
-/** Removes control characters, because causes can quote input from callers. */
-const printable = (text: string): string => text.replace(/\p{Cc}/gu, ' ')
-
 const refusalText = (refusal: Refusal, { bad, faint, strong }: Colour): string => {
   const { atMicros, client, call, code, count, caller, resource, cause, cure } = refusal
   const about = count === 1 ? client : `${client}, ${count} times`
   const rows = Object.entries({ Caller: caller, About: resource, Cause: cause, Cure: cure })
   return [
-    `${timeText(atMicros)}  ${strong(printable(call))}  ${bad(printable(code))}  ${faint(`(${about})`)}`,
-    ...rows.flatMap(([name, text]) =>
-      text === undefined ? [] : `  ${faint(`${name}:`.padEnd(7))} ${printable(text)}`,
-    ),
+    `${timeText(atMicros)}  ${strong(visible(call))}  ${bad(visible(code))}  ${faint(`(${about})`)}`,
+    ...rows.flatMap(([name, text]) => (text === undefined ? [] : `  ${faint(`${name}:`.padEnd(7))} ${visible(text)}`)),
   ].join('\n')
 }
 

@@ -26,7 +26,7 @@ test('calls prints each step with its time, and escapes control characters in na
   shown.calls = [REFUSED]
   const { code, output } = await hsmlab(data, 'calls')
   t.is(code, 0)
-  t.regex(output, /^C_Sign {2}.* 200\.0 µs {2}refused: CKR_KEY_FUNCTION_NOT_PERMITTED {2}by eve\\x1b\[2J$/m)
+  t.regex(output, /^C_Sign {2}.* 200\.0 µs {2}refused: CKR_KEY_FUNCTION_NOT_PERMITTED {2}by eve\\u\{1b\}\[2J$/m)
   t.regex(output, /^ {2}HSM {11}150\.0 {10}█+ {2}Refuses it: CKR_KEY_FUNCTION_NOT_PERMITTED$/m)
   t.deepEqual((await hsmlab(data, 'calls --json')).json, { calls: [REFUSED] })
 })

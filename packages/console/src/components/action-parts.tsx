@@ -14,7 +14,7 @@ export const ACTION_KINDS = [
 ] as const
 
 /** `3× sign`, or `refused: login`. */
-export const whatText = ({ kind, count, what }: Action): string =>
+export const whatText = ({ kind, count, what }: Pick<Action, 'kind' | 'count' | 'what'>): string =>
   `${kind === 'refusal' ? 'refused: ' : ''}${count > 1 ? `${count.toLocaleString('en')}× ` : ''}${what}`
 
 /** How long a count of uses lasted. Empty for a single action. */

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import UPlot from 'uplot'
 import { clock, date } from '../time-text.ts'
+import { timeTicks } from '../time-ticks.ts'
 
 export type Line = Readonly<{ name: string; values: ReadonlyArray<number | null> }>
 /** A time range, or a point in time if `to` is missing. `colour` is a CSS variable. */
@@ -49,7 +50,9 @@ const drawMarks = (plot: UPlot, { marks, threshold }: Drawn): void => {
   ctx.restore()
 }
 
-const labelMicros = ({ toRegionTime }: Drawn, at: number): number => toRegionTime?.(at * 1e6) ?? at * 1e6
+/** Rounded to milliseconds, because a tick that is a rounding error early would get the label of the minute before. */
+const labelMicros = ({ toRegionTime }: Drawn, at: number): number =>
+  Math.round((toRegionTime?.(at * 1e6) ?? at * 1e6) / 1000) * 1000
 
 const optionsOf = (
   drawn: () => Drawn,
@@ -76,6 +79,7 @@ const optionsOf = (
         ...axis,
         size: 24,
         space: 75,
+        splits: (_plot, _axis, from, to, step) => [...timeTicks(from, to, step, drawn().toRegionTime ?? Number)],
         values: (_plot, all, _axis, _space, step) => all.map((at) => timeText(at, step)),
       },
       { ...axis, size: 60, space: 28, values: (_plot, all) => all.map((value) => figureText(value) + drawn().unit) },

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { ALL_SESSION_KEYS, type AllActions, type NamedAction } from '@hsmlab/inspect/replay'
+import { ALL_SESSION_KEYS, type AllActions, countOf, isOfKind, type NamedAction } from '@hsmlab/inspect/replay'
 import type { LocalError } from '@hsmlab/protocol/local'
 import { auditReport } from '../commands.ts'
 import { ACTION_KINDS, durationText, Losses, Proofs, whatText } from '../components/action-parts.tsx'
@@ -109,9 +109,8 @@ export const AuditActions = ({
     actionsUntil(call, ask, toMicros, until),
   )
   const all = (answer?.list.lines ?? []).map(rowOf).filter(isInSelectedCluster).reverse()
-  const logins = all.filter(({ kind }) => kind === 'login').length
+  const logins = countOf(all, 'login')
   const rows = showsLogins.value ? all : all.filter(({ kind }) => kind !== 'login')
-  const isOf = (row: Row, kind: string): boolean => kind === 'all' || row.kind === kind
   return (
     <>
       <Head title="Audit" command={auditReport(toMicros)}>
@@ -143,8 +142,8 @@ export const AuditActions = ({
         ]}
         hint="Person, action or key"
         label="Actions"
-        kinds={ACTION_KINDS.map((kind) => ({ ...kind, count: rows.filter((row) => isOf(row, kind.value)).length }))}
-        isOf={isOf}
+        kinds={ACTION_KINDS.map((kind) => ({ ...kind, count: countOf(rows, kind.value) }))}
+        isOf={isOfKind}
         cells={(row, choose) => <Cells row={row} choose={choose} />}
         pane={(row) => <Pane row={row} />}
       />

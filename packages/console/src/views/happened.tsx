@@ -1,15 +1,16 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
 import { FAULTS } from '@hsmlab/protocol/local'
+import { clockJumps } from '../clock-jumps.ts'
 import { EVENTS_MAX, lastEvents } from '../history/events.ts'
 import { labelOf } from '../history/key-labels.ts'
 import { faults } from '../live.ts'
 import { hrefOf } from '../route.ts'
-import { span } from '../time-text.ts'
+import { date, dateAndClock, span } from '../time-text.ts'
 import { moment } from '../time.ts'
 import { type Mark, markOf, nameOf, reference, sentence } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
-import { regionClock } from '../region-time.ts'
+import { atRegionTime, regionClock, viewedRegionMicros } from '../region-time.ts'
 import { fromHistory, timeMoves } from '../history/past.ts'
 
 type Line = Readonly<{ atMicros: number; text: string; mark: Mark; handle?: number }>
@@ -22,9 +23,9 @@ const lines = computed<ReadonlyArray<Line>>(() => {
       ? []
       : [{ atMicros: endedMicros, text: `healed: ${text}`, mark: 'healed' } as const]),
   ])
-  const jumps = timeMoves.value.map(({ atMicros, aheadMicros }, i, all): Line => ({
-    atMicros: atMicros - aheadMicros,
-    text: `Clock moved forward by ${span(aheadMicros - (all[i - 1]?.aheadMicros ?? 0))}`,
+  const jumps = clockJumps(timeMoves.value).map(({ atMicros, byMicros, toMicros }): Line => ({
+    atMicros,
+    text: `Clock moved forward by ${span(byMicros)}, to ${dateAndClock(toMicros)}`,
     mark: 'other',
   }))
   return [
@@ -40,6 +41,14 @@ const lines = computed<ReadonlyArray<Line>>(() => {
     .slice(0, EVENTS_MAX)
 })
 
+const viewedDate = computed(() => date(viewedRegionMicros.value))
+
+/** An event of another day also shows its month and day. */
+const timeText = (machineMicros: number): string => {
+  const day = date(atRegionTime(machineMicros))
+  return `${day === viewedDate.value ? '' : `${day.slice(5)} `}${regionClock(machineMicros)}`
+}
+
 /** The last events before the selected time. Each event links to its time and its key. */
 export const Happened = (): JSX.Element => (
   <section>
@@ -51,7 +60,7 @@ export const Happened = (): JSX.Element => (
       {lines.value.map(({ atMicros, text, mark, handle }) => (
         <li key={`${atMicros} ${text}`}>
           <button type="button" onClick={() => (moment.value = atMicros + 1)}>
-            <small class="f m">{regionClock(atMicros)}</small>
+            <small class="f m">{timeText(atMicros)}</small>
             <i class={`mark ${mark}`} />
             <span>{text}</span>
           </button>

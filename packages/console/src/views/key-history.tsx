@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
-import { type KeyHistory, type Action, type ActionTotal, personText } from '@hsmlab/inspect/replay'
+import { type KeyHistory, type Action, type ActionTotal, countOf, isOfKind, personText } from '@hsmlab/inspect/replay'
 import { Choice } from '../components/choice.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { counted } from '../texts.ts'
@@ -85,7 +85,7 @@ export const Uses = ({
         {totals.map((total, i) => (
           <tr key={i}>
             <td>{`${total.count.toLocaleString('en')}×`}</td>
-            <Deed {...total} />
+            <Deed {...total} what={whatText({ ...total, count: 1 })} />
             {isInSeveral(keys) && <td class="m">{total.clusterId}</td>}
             <td class="m f">{knownTime(total.firstMicros, total.isMinute)}</td>
             <td class="m">{knownTime(total.lastMicros, total.isMinute)}</td>
@@ -100,9 +100,7 @@ export const Uses = ({
 export const Lines = ({ history: { lines, keys }, omitted }: Props): JSX.Element => {
   const kind = useSignal<(typeof ACTION_KINDS)[number]['value']>('all')
   const chosen = useSignal(-1)
-  const ofKind = (wanted: string): ReadonlyArray<Action> =>
-    lines.filter((line) => wanted === 'all' || line.kind === wanted)
-  const shown = ofKind(kind.value)
+  const shown = lines.filter((line) => isOfKind(line, kind.value))
   const hasHalves = new Set(keys.flatMap((key) => (key.kind === 'hsm' ? key.name : []))).size > 1
   const heads = ['Time', 'Who', 'What', 'Proof']
   const placeOf = ({ key, clusterId = '' }: Action): string =>
@@ -112,7 +110,7 @@ export const Lines = ({ history: { lines, keys }, omitted }: Props): JSX.Element
       <div class="row wraps">
         <h2>History</h2>
         <Choice
-          options={ACTION_KINDS.map((option) => ({ ...option, count: ofKind(option.value).length }))}
+          options={ACTION_KINDS.map((option) => ({ ...option, count: countOf(lines, option.value) }))}
           chosen={kind.value}
           choose={(to) => {
             kind.value = to

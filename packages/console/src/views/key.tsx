@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import type { KeyHistory } from '@hsmlab/inspect/replay'
+import { countOf, type KeyHistory } from '@hsmlab/inspect/replay'
 import type { HistoryMethods, LocalError, ParamsOf, ResultOf } from '@hsmlab/protocol/local'
 import { auditKey } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
@@ -42,7 +42,7 @@ const titleOf = ({ keys: [key] }: KeyHistory): string | undefined =>
 
 const summaryOf = ({ story: { keys, lines, dependants }, omitted }: HistoryResult): string => {
   const isDeleted = keys.every(({ deletedAtMicros }) => deletedAtMicros !== undefined)
-  const counts = `${counted(lines.length + omitted.lines, 'action')}, ${counted(dependants.length + omitted.dependants, 'dependant')}.`
+  const counts = `${counted(countOf(lines, 'all') + omitted.lines, 'action')}, ${counted(dependants.length + omitted.dependants, 'dependant')}.`
   return `${isDeleted ? 'This key is deleted. ' : ''}${counts}${isLive.value ? '' : ' Attributes and dependants are those of now.'}`
 }
 

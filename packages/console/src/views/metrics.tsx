@@ -3,6 +3,7 @@ import type { JSX } from 'preact'
 import type { ChartMethods, ResultOf, AlarmView } from '@hsmlab/protocol/local'
 import { periodsBetween } from '../chart-periods.ts'
 import { METRICS } from '../commands.ts'
+import { clusterOfHsm } from '../history/past.ts'
 import { holders } from '../holding-hsms.ts'
 import { faults } from '../live.ts'
 import type { Call } from '../operator/http-calls.ts'
@@ -10,6 +11,7 @@ import { Chart, type Line, type Mark } from '../components/chart.tsx'
 import { Choice } from '../components/choice.tsx'
 import { Head } from '../components/head.tsx'
 import { atMachineTime, atRegionTime } from '../region-time.ts'
+import { selectedCluster } from '../selected-cluster.ts'
 import { range, showSpan, spanMicros } from '../time-range.ts'
 import { span } from '../time-text.ts'
 import { moment, now, viewedMicros } from '../time.ts'
@@ -35,6 +37,8 @@ const CHARTS: ReadonlyArray<ChartSpec> = [
   rate('awsCalls', 'AWS calls'),
   rate('awsErrors', 'Refused AWS calls'),
 ]
+/** These charts have a line for each HSM. The others are sums over all clusters. */
+const OF_HSMS: ReadonlySet<string> = new Set(['load', 'unhealthy', 'sessions', 'failed', 'keys', 'lag'])
 const QUERIES = CHARTS.flatMap(({ name, statistics }) => statistics.map((statistic) => ({ name, statistic })))
 
 const SPANS = [
@@ -51,6 +55,11 @@ type Results = ResultOf<ChartMethods['charts']>['results']
 const withZone = (name: string): string => {
   const zone = holders.value.find(({ hsmId }) => hsmId === name)?.availabilityZone
   return zone === undefined ? name : `${zone} ${name}`
+}
+
+const queriesFor = (clusterId: string | undefined) => {
+  const lines = [...clusterOfHsm.value].flatMap(([hsmId, cluster]) => (cluster === clusterId ? hsmId : []))
+  return QUERIES.map((query) => (clusterId !== undefined && OF_HSMS.has(query.name) ? { ...query, lines } : query))
 }
 
 const linesOf = ({ name, statistics }: ChartSpec, results: Results): ReadonlyArray<Line> => {
@@ -86,11 +95,12 @@ const pick = (at: number): void => {
 /** The instance's stored metrics for the range of the time bar. */
 export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
   const { from, to } = range.value
+  const clusterId = selectedCluster.value
   const { times, ...periods } = periodsBetween(from, to, atRegionTime)
   const { answer, problem } = useAnswer(
-    String(spanMicros.value),
+    `${spanMicros.value} ${clusterId}`,
     async (until) => {
-      const result = await call('charts', { queries: QUERIES, ...periods }, undefined, until)
+      const result = await call('charts', { queries: queriesFor(clusterId), ...periods }, undefined, until)
       return E.isLeft(result) ? result : E.right({ times, periodSeconds: periods.periodSeconds, ...result.right })
     },
     `${times[0]} ${Math.floor(now.value / Math.max(LOOK_MICROS, periods.periodSeconds * 1e5))}`,
@@ -124,7 +134,10 @@ export const Metrics = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             const omitted = answer.results[QUERIES.findIndex(({ name }) => name === chart.name)]?.omitted ?? 0
             return (
               <section key={chart.name} class="card chart" aria-label={chart.title}>
-                <h2>{chart.title}</h2>
+                <h2>
+                  {chart.title}{' '}
+                  {clusterId !== undefined && !OF_HSMS.has(chart.name) && <small class="f">all clusters</small>}
+                </h2>
                 {lines.length === 0 ? (
                   <p class="f">None in this time.</p>
                 ) : (

@@ -101,7 +101,7 @@ const Topic = ({
                 <small class="f">{`${span(duration * 1000)}${isFresh === true ? ', on a cluster of its own' : ''}`}</small>
               )}
               <br />
-              <small class="f">{description}</small>
+              <small class="f lines">{description}</small>
             </div>
             <button
               type="button"

@@ -8,6 +8,7 @@ import { clusterIds, hasSeveralClusters, selectedCluster } from '../selected-clu
 /** The views that the cluster selector limits. */
 const OF_CLUSTERS: ReadonlySet<View> = new Set([
   'region',
+  'metrics',
   'keys',
   'users',
   'backups',

@@ -66,7 +66,7 @@ const oneAdmin = (cluster: ClusterFacts): ReadonlyArray<Finding> => {
 const withoutMfa = (cluster: ClusterFacts, username: string): ReadonlyArray<Finding> => {
   const hsm = cluster.hsms.find(({ users }) => users.get(username)?.role === 'admin' && !users.get(username)?.hasMfa)
   if (hsm === undefined) return []
-  const text = `Switch MFA on. The command asks for ${username}.token, signed with an RSA key of 2048 bits that ${username} keeps outside the HSMs, and for its public key.`
+  const text = `Switch MFA on. That needs ${username}.token, signed with an RSA key of 2048 bits that ${username} keeps outside the HSMs, and its public key.`
   const line = `user change-mfa token-sign --username ${username} --role admin --token ${username}.token --change-password ${NEW_PASSWORD}`
   return [
     finding('admin-without-mfa', userSubject(cluster, username), {

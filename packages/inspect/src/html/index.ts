@@ -1,2 +1,2 @@
-export { escaped, html, type Markup, NOTHING } from './markup.ts'
-export { STYLE } from './style.ts'
+export { escaped, html, type Markup, multiline, NOTHING } from './markup.ts'
+export { htmlPage } from './page.ts'

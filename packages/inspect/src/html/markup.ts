@@ -1,3 +1,5 @@
+import { visible } from '@hsmlab/user-files'
+
 /** HTML or SVG that is already escaped. All other text is escaped when it is inserted. */
 export type Markup = Readonly<{ markup: string }>
 type Part = Markup | ReadonlyArray<Markup> | string | number
@@ -10,7 +12,9 @@ const ESCAPES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 }
 
-export const escaped = (text: string): string => text.replaceAll(/[&<>"']/g, (letter) => ESCAPES[letter] ?? letter)
+/** Escapes HTML's special characters, and makes control and direction characters visible. */
+export const escaped = (text: string): string =>
+  visible(text).replaceAll(/[&<>"']/g, (letter) => ESCAPES[letter] ?? letter)
 
 const isMarkup = (part: Part): part is Markup => typeof part === 'object' && 'markup' in part
 
@@ -24,5 +28,8 @@ const rendered = (part: Part): string => {
 export const html = (strings: TemplateStringsArray, ...parts: ReadonlyArray<Part>): Markup => ({
   markup: strings.map((text, i) => (i === 0 ? text : rendered(parts[i - 1] ?? '') + text)).join(''),
 })
+
+/** Text whose line feeds are kept, for `pre`. */
+export const multiline = (text: string): Markup => ({ markup: text.split(/\r?\n/).map(escaped).join('\n') })
 
 export const NOTHING: Markup = { markup: '' }

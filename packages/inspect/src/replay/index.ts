@@ -23,4 +23,5 @@ export { type Action, type ActionTotal, ALL_SESSION_KEYS, byTime } from '../acti
 export type { AllActions } from '../actions/all-actions.ts'
 export { hsmActivityIn, type NamedAction, namedAction } from '../actions/hsm-activity.ts'
 export { personText } from '../actions/person.ts'
+export { countOf, isOfKind } from '../report/counts.ts'
 export { clockNotes } from '../report/format.ts'

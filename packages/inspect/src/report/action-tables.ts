@@ -2,6 +2,7 @@ import { type Action, type ActionTotal, type Coverage, referencesOf } from '../a
 import { personText } from '../actions/person.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Span } from '../replay/when.ts'
+import { isOfKind } from './counts.ts'
 import { clockNotes, knownTimeText, timeText } from './format.ts'
 
 /** Actions as tables of text, for the terminal and for the report. */
@@ -103,7 +104,7 @@ export const totalTable = <A extends Subject>(
     totals.filter((total) => total.kind === kind),
   )
 
-export const isChange = ({ kind }: Pick<Action, 'kind'>): boolean => kind === 'change' || kind === 'export'
+export const isChange = (action: Pick<Action, 'kind'>): boolean => isOfKind(action, 'change')
 
 /** The column of the cluster, if the actions took place in several. */
 export const clusterColumns = (actions: ReadonlyArray<Subject>): ReadonlyArray<Column<Subject>> => {

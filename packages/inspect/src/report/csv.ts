@@ -1,4 +1,4 @@
-import { visible } from './format.ts'
+import { visible } from '@hsmlab/user-files'
 
 /** Spreadsheets treat a cell that starts with one of these characters as a formula (OWASP, "CSV Injection"). */
 const BEGINS_FORMULA = /^\s*[=+\-@＝＋－＠]/u

@@ -7,14 +7,17 @@ import { html, type Markup, NOTHING } from '../html/markup.ts'
 import { describedKeys } from '../key-history/described.ts'
 import type { KeyHistory } from '../key-history/history.ts'
 import { actionTable, clusterColumns, isChange, totalTable, type View } from './action-tables.ts'
+import { countOf } from './counts.ts'
 import { knownTimeText } from './format.ts'
 import { isGone, keySummary, whatOf } from './key-history-tables.ts'
-import { htmlTable, notes, person } from './markup.ts'
+import { htmlTable, notes, person, unbroken } from './markup.ts'
 import { userView } from './user-view.ts'
 
 /** The limits keep the page usable in a browser. The CSV file has every action. */
 const ROWS_MAX = 1000
 const DETAILS_MAX = 100
+/** A longer name, such as that of a role's session, gets a line of its own. */
+const NAME_COLUMN_MAX = 36
 
 type Row = Readonly<{
   name: string
@@ -24,12 +27,13 @@ type Row = Readonly<{
   view: View<Omit<NamedAction, 'atMicros'>>
 }>
 
-/** The number of actions of one kind. A count of uses stands for several. */
-export const countOf = (actions: ReadonlyArray<Action>, kind: 'change' | 'use' | 'refusal'): number =>
-  actions.reduce(
-    (sum, action) => sum + ((kind === 'change' ? isChange(action) : action.kind === kind) ? action.count : 0),
-    0,
-  )
+const nameCells = (name: string, kind: string): Markup => {
+  const kindMarkup = html`<span class="faint">${unbroken(kind)}</span>`
+  if (name.length <= NAME_COLUMN_MAX) return html`<div><b>${person(name)}</b> ${kindMarkup}</div>`
+  const parts = name.split(/(?<=\/)/).map((part) => html`<span class="unbroken">${person(part)}</span>`)
+  return html`<div class="wide"><b>${parts}</b></div>
+    <div>${kindMarkup}</div>`
+}
 
 const foldedRow = ({ name, kind, facts, actions, view: own }: Row): Markup => {
   const [view, totals] = [{ ...own, allReferences: true }, totalsOf(actions)]
@@ -50,18 +54,23 @@ const foldedRow = ({ name, kind, facts, actions, view: own }: Row): Markup => {
   const lastText = last === undefined ? '-' : knownTimeText(last.lastMicros ?? last.atMicros, last.isMinute)
   return html`<details>
     <summary>
-      <b>${person(name)}</b><span>${person(kind)}</span>${counts}<span><i>last </i>${lastText}</span>
+      ${nameCells(name, kind)}${counts}<span><i>last </i>${lastText}</span>
     </summary>
     <div class="inside">${notes(facts)}${tables.map((table) => htmlTable(table, true, DETAILS_MAX))}</div>
   </details>`
 }
 
-const foldedRows = (heads: readonly [string, string], rows: ReadonlyArray<() => Row>, empty: string): Markup => {
+const foldedRows = (title: string, rows: ReadonlyArray<() => Row>, empty: string): Markup => {
   if (rows.length === 0) return html`<section class="card"><p class="faint">${empty}</p></section>`
   const left = rows.length - ROWS_MAX
-  const head = [...heads, 'Changes', 'Uses', 'Refusals', 'Last action'].map((text) => html`<span>${text}</span>`)
+  const head = ['Changes', 'Uses', 'Refusals', 'Last action'].map((text) => html`<span>${text}</span>`)
   return html`<section class="card rows">
-    <div class="head">${head}</div>
+    <header>
+      <div class="head">
+        <div>${title}</div>
+        ${head}
+      </div>
+    </header>
     ${rows.slice(0, ROWS_MAX).map((row) => foldedRow(row()))}
     ${left > 0 ? html`<p class="faint">${left} more rows are left out here. The CSV file has all their actions.</p>` : NOTHING}
   </section>`
@@ -99,7 +108,10 @@ export const keyRows = (activity: Activity): Readonly<{ count: number; markup: M
     const view = { empty: '', what: whatOf(keys), columns: clusterColumns(actions) }
     return { name: whole?.name ?? id, kind: kindText(keys), facts, actions, view }
   })
-  return { count: rows.length, markup: foldedRows(['Key', 'Kind, now'], rows, 'No record of this period names a key.') }
+  return {
+    count: rows.length,
+    markup: foldedRows('Key, and its kind now', rows, 'No record of this period names a key.'),
+  }
 }
 
 const personKind = ({ index }: Activity, by: string, actions: ReadonlyArray<Action>): string => {
@@ -123,5 +135,5 @@ export const personRows = (activity: Activity): Readonly<{ count: number; markup
     view: userView(actions, ''),
   }))
   const count = groups.filter(([by]) => by !== '').length
-  return { count, markup: foldedRows(['Who', 'Kind'], rows, 'No record of this period names a person.') }
+  return { count, markup: foldedRows('Who', rows, 'No record of this period names a person.') }
 }

@@ -1,7 +1,7 @@
 import { html } from '../html/markup.ts'
 import type { KeyHistory } from '../key-history/history.ts'
 import { actionTable, isChange, periodText, totalTable } from './action-tables.ts'
-import { timeText, visible } from './format.ts'
+import { timeText } from './format.ts'
 import { dependantTable, keySummary, keyView, notesOf } from './key-history-tables.ts'
 import { notes, pageOf, person, htmlTable } from './markup.ts'
 
@@ -15,8 +15,8 @@ export const keyPage = (history: KeyHistory, name: string, csvName: string): str
   const body = html`<h1>The history of the key ${person(name)}</h1>
     <p class="lead">
       ${periodText(history)}. Created at ${timeText(madeAt)}. Every record is in
-      <a href="${encodeURIComponent(csvName)}">${csvName}</a>. <code>hsmlab audit prove REFERENCE</code> proves one, and
-      <code>hsmlab audit key NAME --bundle FILE</code> all of them.
+      <a href="${encodeURIComponent(csvName)}">${csvName}</a>. The operator can prove one with
+      <code>hsmlab audit prove REFERENCE</code>, and all of them with <code>hsmlab audit key NAME --bundle FILE</code>.
     </p>
     <section class="card">${keys}${notes(notesOf(history))}</section>
     ${[
@@ -25,5 +25,5 @@ export const keyPage = (history: KeyHistory, name: string, csvName: string): str
       totalTable('refusal', history.totals, view),
       dependantTable(history, history.dependants),
     ].map((table) => htmlTable(table))}`
-  return pageOf(`The history of the key ${visible(name)}`, body)
+  return pageOf(`The history of the key ${name}`, body)
 }

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import type { AuditPeriod } from '../audit/period.ts'
 import { auditReportText } from '../audit/verify-text.ts'
-import { html, type Markup, NOTHING } from '../html/markup.ts'
+import { html, type Markup, multiline, NOTHING } from '../html/markup.ts'
 import type { Checkpointed } from '../provable/signer.ts'
 import { lackTexts } from './action-tables.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
@@ -26,7 +26,7 @@ export const logsVerdict = (period: AuditPeriod): Markup => {
   return html`<section class="card verdict">
     <p class="broken">The logs are NOT INTACT, or could not all be checked. This report may lack actions.</p>
     ${notes([...lackTexts(activity), ...unsigned])}
-    <pre>${auditReportText(verified)}</pre>
+    <pre>${multiline(auditReportText(verified))}</pre>
   </section>`
 }
 
@@ -36,9 +36,11 @@ const logRow = ({ records }: AuditPeriod, { name: hsmId, findings, published }: 
   const state = findings.length === 0 ? 'complete and unaltered' : 'NOT INTACT'
   return html`<tr>
     <td class="short">${hsmId}</td>
-    <td>${own.length === 0 ? 'none' : `${own.length}: ${own[0]} to ${own.at(-1)}`}</td>
+    <td data-label="Records">${own.length === 0 ? 'none' : `${own.length}: ${own[0]} to ${own.at(-1)}`}</td>
     <td class="${findings.length === 0 ? 'held' : 'broken'}">${state}${gaps}</td>
-    <td>${E.isRight(published) ? `${published.right.records} records` : published.left.message}</td>
+    <td data-label="Checkpoint">
+      ${E.isRight(published) ? `${published.right.records} records` : published.left.message}
+    </td>
   </tr>`
 }
 
@@ -51,7 +53,7 @@ export const logsTable = (period: AuditPeriod): Markup =>
 
 const checkpointOf = ({ published: checkpoint }: Checkpointed): Markup =>
   E.isRight(checkpoint)
-    ? html`<pre>${checkpoint.right.checkpoint}</pre>
+    ? html`<pre>${multiline(checkpoint.right.checkpoint)}</pre>
         <p>Its key: <code>${checkpoint.right.key}</code></p>`
     : NOTHING
 
@@ -68,7 +70,7 @@ export const howToCheck = ({ logs, folder }: AuditPeriod): Markup =>
       </p>
       ${logs.map(checkpointOf)}
       <p>With Python 3 and OpenSSL 3, this script checks the folder of one HSM against its key:</p>
-      <pre id="check">${CHECK_SCRIPT}</pre>
+      <pre id="check">${multiline(CHECK_SCRIPT)}</pre>
       <p>With hsmlab: <code>hsmlab audit check ${join(folder, '…')} --key KEY</code></p>
     </section>
   </details>`

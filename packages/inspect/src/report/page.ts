@@ -2,8 +2,9 @@ import type { AuditPeriod } from '../audit/period.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { countedText, timeNotes } from './action-tables.ts'
 import { activityChart } from './activity-chart.ts'
-import { findingsSection } from './findings-section.ts'
-import { countOf, keyRows, personRows } from './folded-rows.ts'
+import { countOf } from './counts.ts'
+import { findingDetails, findingsSection } from './findings-section.ts'
+import { keyRows, personRows } from './folded-rows.ts'
 import { timeText } from './format.ts'
 import { howToCheck, logsTable, logsVerdict } from './logs-section.ts'
 import { pageOf } from './markup.ts'
@@ -19,7 +20,7 @@ const link = (name: string): Markup => html`<a href="${encodeURIComponent(name)}
 const TOGGLE =
   "const all = [...document.querySelectorAll('details:not(td *)')], open = all.some((each) => !each.open); for (const each of all) each.open = open"
 
-/** The report on all keys and people. Its first page is the summary. */
+/** The report on all keys and people. It begins with a summary. */
 export const auditPage = (period: AuditPeriod, csv: CsvNames): string => {
   const { activity, fromMicros, toMicros, madeAtMicros } = period
   const { actions } = activity
@@ -39,19 +40,24 @@ export const auditPage = (period: AuditPeriod, csv: CsvNames): string => {
     <h2>Activity</h2>
     ${activityChart(actions, fromMicros, toMicros)}
     <p class="faint">${countedText(activity)}</p>
-    <h2 class="next-page">Keys</h2>
+    <h2>Keys</h2>
     <p class="controls">
       <button type="button" onclick="${TOGGLE}">Expand or fold all</button>
       <span class="faint">The page is printed as you see it.</span>
     </p>
     ${keys.markup}
     <h2>People</h2>
-    ${people.markup}
-    <h2>Evidence</h2>
-    <p>
-      ${link(csv.actions)} has every action, ${link(csv.records)} every record of the HSMs, and ${link(csv.uses)} the
-      uses of keys and the calls to KMS. <code>hsmlab audit prove REFERENCE</code> proves a record.
-    </p>
-    ${logsTable(period)} ${howToCheck(period)}`
+    ${people.markup} ${findingDetails(period)}
+    <section class="evidence">
+      <h2>Evidence</h2>
+      <p>
+        ${link(csv.actions)} has every action, ${link(csv.records)} every record of the HSMs, and ${link(csv.uses)} the
+        uses of keys and the calls to KMS. On request, the operator can prove any record by its reference (<code
+          >hsmlab audit prove</code
+        >).
+      </p>
+      ${logsTable(period)}
+    </section>
+    ${howToCheck(period)}`
   return pageOf(`Audit report, ${from} to ${to}`, body)
 }

@@ -16,10 +16,18 @@ const Values = t.readonlyArray(t.union([t.number, t.null]))
 
 /** Timestamps are whole seconds since 1970 on the Region's clock. */
 export const CHART_METHODS = {
-  /** The stored series over the periods of all `spans`, in order. `omitted` counts the series left out for their lower values. */
+  /**
+   * The stored series over the periods of all `spans`, in order. A query's `lines` limits it to the series with these names. `omitted`
+   * counts the series left out for their lower values.
+   */
   charts: {
     params: t.strict({
-      queries: t.readonlyArray(t.strict({ name: t.string, statistic: t.string })),
+      queries: t.readonlyArray(
+        t.intersection([
+          t.strict({ name: t.string, statistic: t.string }),
+          t.exact(t.partial({ lines: t.readonlyArray(t.string) })),
+        ]),
+      ),
       spans: t.readonlyArray(t.strict({ from: t.Integer, periods: t.Integer })),
       periodSeconds: t.Integer,
     }),

@@ -1,5 +1,6 @@
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
+import { visible } from '@hsmlab/user-files'
 
 /** The refused calls with one cause. The texts are those of the first call. */
 const RefusalCause = struct(
@@ -121,9 +122,6 @@ export const earlierRefusals = (startMicros: number): EarlierRefusals => {
 const callsText = (count: number): string => (count === 1 ? '1 call' : `${count} calls`)
 const countOf = (causes: ReadonlyArray<RefusalCause>): number => causes.reduce((sum, { count }) => sum + count, 0)
 
-/** Replaces control characters, because causes can quote input from callers. */
-const printable = (text: string): string => text.replace(/\p{Cc}/gu, ' ')
-
 /** The first line of a cause. */
 export const causeTitle = ({ calls, code, count }: RefusalCause): string =>
   `${calls.join(', ')}: ${code} (${callsText(count)})`
@@ -159,8 +157,8 @@ export const refusalSummary = (list: RefusalCauses): string => {
   const causes = withoutProbes(list)
   const entries = causes.slice(0, PRINTED_MAX).map((each, index) => {
     const rows = causeRows(each).map(([label, text]) => `   ${`${label}:`.padEnd(6)} ${text}`)
-    return [`${index + 1}. ${causeTitle(each)}`, ...rows].map(printable).join('\n')
+    return [`${index + 1}. ${causeTitle(each)}`, ...rows].map(visible).join('\n')
   })
   const heading = causes.length === 0 ? [] : [`hsmlab refused ${callsText(countOf(causes) + list.omitted)}:`]
-  return [...heading, ...entries, ...causeGaps(list, PRINTED_MAX).map(printable)].join('\n\n')
+  return [...heading, ...entries, ...causeGaps(list, PRINTED_MAX).map(visible)].join('\n\n')
 }

@@ -1,4 +1,4 @@
-import { html, type Markup, NOTHING, STYLE } from '@hsmlab/inspect/html'
+import { html, htmlPage, type Markup, multiline, NOTHING } from '@hsmlab/inspect/html'
 import { many } from '../evaluate/format.ts'
 import type { FailureMode } from '../file/explore-step.ts'
 import { callText } from './plan.ts'
@@ -66,7 +66,7 @@ const findingCard = (finding: ReportedFinding, index: number): Markup => {
         checkOutput === undefined
           ? NOTHING
           : html`<p><b>Check.</b></p>
-              <pre>${checkOutput.join('\n') || 'It printed nothing.'}</pre>`
+              <pre>${multiline(checkOutput.join('\n') || 'It printed nothing.')}</pre>`
       }
       ${said === undefined || checkOutput !== undefined ? NOTHING : html`<p><b>Output.</b> <code>${said}</code></p>`}
       ${cure === '' ? NOTHING : html`<p><b>Fix.</b> ${cure}</p>`}
@@ -77,7 +77,7 @@ const findingCard = (finding: ReportedFinding, index: number): Markup => {
         <table>
           ${rows}
         </table>
-        <pre>${output.join('\n')}</pre>
+        <pre>${multiline(output.join('\n'))}</pre>
       </details>
     </section>`
 }
@@ -99,8 +99,8 @@ const callTable = ({ calls }: Report): Markup => {
     (call, index) =>
       html`${heading(call, index)}
         <tr>
-          <td><code>${callText(call)}</code></td>
-          ${columns.map(([mode]) => html`<td class="cell">${resultMarkup(call.ways[mode])}</td>`)}
+          <td class="lead-cell"><code>${callText(call)}</code></td>
+          ${columns.map(([mode, title]) => html`<td class="cell" data-label="${title}">${resultMarkup(call.ways[mode])}</td>`)}
         </tr>`,
   )
   const hidden = calls.length - listed.length
@@ -112,7 +112,7 @@ const callTable = ({ calls }: Report): Markup => {
       ${rows}
     </table>
     <p class="faint">
-      An empty cell: the call cannot fail in that way.
+      Where there is no result, the call cannot fail in that way.
       ${hidden === 0 ? '' : `No fault was tried on ${many(hidden, 'further call')}.`}
     </p>`
 }
@@ -132,37 +132,25 @@ const otherTable = ({ others }: Report): Markup =>
 export const reportPage = (report: Report): string => {
   const { verdict, command, findings, accepted, warnings, others, seed } = report
   const allowed = allowedLines(report)
-  return html`<!doctype html>
-    <html lang="en">
-      <head>
-        <meta charset="utf-8" />
-        <meta name="viewport" content="width=device-width,initial-scale=1" />
-        <title>hsmlab chaos explore: ${verdictText(report)}</title>
-        ${{ markup: `<style>${STYLE}td.cell{white-space:nowrap}.card{overflow-x:auto}.lines{white-space:pre-wrap}</style>` }}
-      </head>
-      <body>
-        <main>
-          <h1>
-            Faults of your program
-            <span class="badge ${verdict === 'passed' ? 'passed' : 'failed'}">${verdictText(report)}</span>
-          </h1>
-          <p class="lead"><code>${command}</code><br />${coverageText(report)}</p>
-          ${findings.map(findingCard)}
-          ${warnings.map((warning) => html`<p><b>Warning.</b> <span class="lines">${warning}</span></p>`)}
-          ${
-            allowed.length === 0
-              ? NOTHING
-              : html`<p>${ALLOWED_TITLE}</p>
-                  <ul>
-                    ${allowed.map((line) => html`<li>${line}</li>`)}
-                  </ul>`
-          }
-          ${accepted.map(({ id, sentence }) => html`<p class="faint">Accepted: <code>${id}</code> ${sentence}</p>`)}
-          <h2>Calls by faults</h2>
-          <section class="card">${callTable(report)}</section>
-          <h2>Outages, pairs and mixes <span class="faint">seed ${seed}</span></h2>
-          <section class="card">${others.length === 0 ? 'None.' : otherTable(report)}</section>
-        </main>
-      </body>
-    </html>`.markup
+  const body = html`<h1>
+      Faults of your program
+      <span class="badge ${verdict === 'passed' ? 'passed' : 'failed'}">${verdictText(report)}</span>
+    </h1>
+    <p class="lead"><code>${command}</code><br />${coverageText(report)}</p>
+    ${findings.map(findingCard)}
+    ${warnings.map((warning) => html`<p><b>Warning.</b> <span class="lines">${multiline(warning)}</span></p>`)}
+    ${
+      allowed.length === 0
+        ? NOTHING
+        : html`<p>${ALLOWED_TITLE}</p>
+            <ul>
+              ${allowed.map((line) => html`<li>${line}</li>`)}
+            </ul>`
+    }
+    ${accepted.map(({ id, sentence }) => html`<p class="faint">Accepted: <code>${id}</code> ${sentence}</p>`)}
+    <h2>Calls by faults</h2>
+    <section class="card">${callTable(report)}</section>
+    <h2>Outages, pairs and mixes <span class="faint">seed ${seed}</span></h2>
+    <section class="card">${others.length === 0 ? 'None.' : otherTable(report)}</section>`
+  return htmlPage(`hsmlab chaos explore: ${verdictText(report)}`, body, '.lines{white-space:pre-wrap}')
 }

@@ -1,3 +1,4 @@
+import { visible } from '@hsmlab/user-files'
 import { many } from '../evaluate/format.ts'
 import { plainLine } from '../command/output.ts'
 import { commandText } from '../file/own-programs.ts'
@@ -72,7 +73,7 @@ const relatedText = (
   const [first, ...others] = related
   if (first === undefined) return []
   const whole = ({ finding, number }: typeof first): string =>
-    [`${number}. ${finding.sentence}`, ...findingLines(finding)].join('\n   ')
+    [`${number}. ${finding.sentence}`, ...findingLines(finding)].map(visible).join('\n   ')
   if (first.finding.rank === 5 && others.length > 1) {
     const title = `${first.number + 1} to ${first.number + others.length}. The same happens at other calls:`
     return [whole(first), [title, ...others.map(({ finding }) => finding.id)].join('\n   ')]
@@ -103,7 +104,7 @@ export const reportText = (report: Report): string => {
   const allowed = allowedLines(report)
   return [
     ...[...groupedBy(numbered, ({ finding }) => finding.prefix).values()].flatMap(relatedText),
-    ...(allowed.length === 0 ? [] : [[ALLOWED_TITLE, ...allowed].join('\n   ')]),
+    ...(allowed.length === 0 ? [] : [[ALLOWED_TITLE, ...allowed].map(visible).join('\n   ')]),
     ...report.warnings.map((warning) => `Warning: ${warning}`),
     `${verdictText(report)}. ${coverageText(report)}\nPage: ${report.page}`,
   ].join('\n\n')

@@ -1,18 +1,18 @@
-import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
+import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/inspect/html'
 import type { IncidentOutcome } from '../evaluate/incident.ts'
-import { reportSections, wholePage } from '../report/page.ts'
+import { reportSections } from '../report/page.ts'
 import { countsText, detailLines, type IncidentRow, type IncidentTable, shortFix, TABLE_HEAD } from './table.ts'
 
 const STYLE_OF: Readonly<Record<IncidentOutcome, string>> = {
   survived: 'held',
   failed: 'broken',
   'not hit': 'unchecked',
-  'not run': 'fault',
+  'not run': 'warned',
 }
 
 const tableRow = (row: IncidentRow): Markup =>
   html`<tr>
-    <td><a href="#${row.name}">${row.title}</a></td>
+    <td class="lead-cell"><a href="#${row.name}">${row.title}</a></td>
     <td class="${STYLE_OF[row.outcome]} result">${row.outcome}</td>
     <td>${shortFix(row)}</td>
   </tr>`
@@ -36,10 +36,10 @@ const section = (row: IncidentRow): Markup => {
 
 /** The table of incidents and the report of each run, as one HTML page that loads no other files. */
 export const incidentsPage = (table: IncidentTable): string =>
-  wholePage(
+  htmlPage(
     `hsmlab: ${countsText(table)}`,
     html`<header>
-        <h1>hsmlab: CloudHSM incidents</h1>
+        <h1>CloudHSM incidents</h1>
         <p class="lead reason"><code>${table.command}</code><br />${table.deployment} ${countsText(table)}</p>
       </header>
       <section class="card">

@@ -1,4 +1,4 @@
-import { html, type Markup, NOTHING, STYLE } from '@hsmlab/inspect/html'
+import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/inspect/html'
 import { many } from '../evaluate/format.ts'
 import type { Measured, Profile } from './profile.ts'
 import { refusalCards } from './refusal-cards.ts'
@@ -6,9 +6,8 @@ import { profileTables, summaryLines, type Table } from './text.ts'
 import { timelineCharts } from './timeline.ts'
 import type { Warning } from './warnings.ts'
 
-/** On a narrow screen, charts and tables scroll inside their cards. */
-const OWN_STYLE = `svg{min-width:720px}th,td{white-space:nowrap}:is(th,td)+:is(th,td){text-align:right;padding-left:14px}
-.lead,h3,.warning{overflow-wrap:anywhere}.card>p{margin-block:4px}@media (max-width:600px){.legend{margin-left:0}}`
+const OWN_STYLE = `td{overflow-wrap:anywhere}:is(th,td)+:is(th,td){white-space:nowrap;text-align:right;padding-left:14px}
+.lead,h3,.warning{overflow-wrap:anywhere}.card>p{margin-block:4px}`
 
 const badgeOf = (profile: Profile): Markup => {
   if (profile.verdict === 'not-recorded') return html`<span class="badge">Not recorded</span>`
@@ -40,7 +39,7 @@ const tableCard = ({ title, rows: [heads = [], ...rows] }: Table): Markup =>
         ${rows.map(
           (row) =>
             html`<tr>
-              ${row.map((cell) => html`<td>${cell}</td>`)}
+              ${row.map((cell, i) => (i === 0 ? html`<td class="lead-cell">${cell}</td>` : html`<td data-label="${heads[i] ?? ''}">${cell}</td>`))}
             </tr>`,
         )}
       </table>
@@ -58,19 +57,10 @@ const sections = (profile: Profile & Measured): Markup =>
 
 /** Renders a self-contained HTML page with the warnings, a timeline and the tables. */
 export const profilePage = (profile: Profile): string =>
-  html`<!doctype html>
-    <html lang="en">
-      <head>
-        <meta charset="utf-8" />
-        <meta name="viewport" content="width=device-width,initial-scale=1" />
-        <title>hsmlab profile of ${profile.command}</title>
-        ${{ markup: `<style>${STYLE}${OWN_STYLE}</style>` }}
-      </head>
-      <body>
-        <main>
-          <h1>Profile of your program ${badgeOf(profile)}</h1>
-          <p class="lead"><code>${profile.command}</code>${summaryLines(profile).map((text) => html`<br />${text}`)}</p>
-          ${profile.verdict === 'not-recorded' ? refusalCards(profile.refusals) : sections(profile)}
-        </main>
-      </body>
-    </html>`.markup
+  htmlPage(
+    `hsmlab profile of ${profile.command}`,
+    html`<h1>Profile of your program ${badgeOf(profile)}</h1>
+      <p class="lead"><code>${profile.command}</code>${summaryLines(profile).map((text) => html`<br />${text}`)}</p>
+      ${profile.verdict === 'not-recorded' ? refusalCards(profile.refusals) : sections(profile)}`,
+    OWN_STYLE,
+  )

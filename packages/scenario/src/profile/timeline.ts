@@ -30,7 +30,7 @@ export const timelineCharts = ({ atMicros, micros, timeline, warnings }: Profile
   const faults = warnings.flatMap(({ atMicros: time, evidence }) =>
     time === undefined ? [] : [{ text: evidence, from: at(time), to: at(time + intervalMicros) }],
   )
-  const frame: Frame = { toMillis: micros / 1000, faults }
+  const frame: Frame = { toMillis: micros / 1000, faults, areWarnings: true }
   const present = (series: Series): Series => series.filter(([member]) => intervals.some((each) => each[member] > 0))
   const [kinds, held] = [present(KINDS), present(HELD)]
   const legendOf = (series: Series): Markup => legend(series.map(([, style, title]) => [style, title]))

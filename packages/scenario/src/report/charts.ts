@@ -11,6 +11,10 @@ const COLOURS = 8
 /** The CSS class for the colour of the n-th series. */
 const colour = (n: number): string => `c${n % COLOURS}`
 
+/** Red comes first, and green, which means success, is left out. */
+const ERROR_COLOURS = [3, 1, 5, 6, 0, 7]
+const errorColour = (n: number): string => colour(ERROR_COLOURS[n % ERROR_COLOURS.length] ?? 0)
+
 /** The time axis, from the start of the load to the last event. */
 export const frameOf = ({ loadMillis, events, hsms, faults }: Report): Frame => ({
   toMillis: Math.max(loadMillis, ...events.map(({ at }) => at), ...hsms.map(({ series }) => series.at(-1)?.at ?? 0)),
@@ -23,7 +27,8 @@ export const faultChart = ({ faults }: Report, frame: Frame): Markup =>
     frame,
     faults.map(({ text, from, to = frame.toMillis }, i) => ({
       name: `fault ${i + 1}`,
-      bars: [{ from, to, style: 'middling', title: `${text}, ${seconds(from)} to ${seconds(to)}`, text }],
+      caption: `${text}, ${seconds(from)} to ${seconds(to)}`,
+      bars: [{ from, to, style: 'fault', title: text }],
     })),
   )
 
@@ -39,7 +44,7 @@ export const alarmChart = ({ events }: Report, frame: Frame): Markup => {
         ? [{ from, to, style: 'bad', title: `${text} in ALARM, ${seconds(from)} to ${seconds(to)}` }]
         : []
     })
-    return { name: `alarm ${i + 1}`, bars: bars.map((bar, n) => (n === 0 ? { ...bar, text } : bar)) }
+    return { name: `alarm ${i + 1}`, caption: text, bars }
   })
   const explained = html`<p class="legend">
     A bar is a time in ALARM. The axis has real time, without the jumps of the Region's time.
@@ -139,11 +144,11 @@ export const errorChart = ({ clients, bucketMillis }: Report, frame: Frame): Mar
     at: i * bucketMillis,
     parts: codes.map((code, n) => {
       const value = clients.reduce((sum, { series }) => sum + (series[i]?.errors[code] ?? 0), 0)
-      return { style: colour(n + 2), value, title: `${value} ${code}` }
+      return { style: errorColour(n), value, title: `${value} ${code}` }
     }),
   }))
   const max = Math.max(1, ...buckets.map(({ parts }) => parts.reduce((sum, { value }) => sum + value, 0)))
   const scale = linear(max, CALLS_HEIGHT, (value) => String(Math.round(value)))
-  const names = codes.map((code, n) => [colour(n + 2), code] as const)
+  const names = codes.map((code, n) => [errorColour(n), code] as const)
   return html`${legend(names)}${chart('Failed calls by return code', frame, CALLS_HEIGHT, scale, stacks(frame, scale, bucketMillis, buckets))}`
 }

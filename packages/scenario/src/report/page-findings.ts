@@ -1,11 +1,11 @@
-import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
+import { html, type Markup, multiline, NOTHING } from '@hsmlab/inspect/html'
 import { many, seconds } from '../evaluate/format.ts'
 import type { Report } from './report.ts'
 import { type HistoryEntry, historyOf } from './history.ts'
 import { recordingFailureLines, whenText } from './text.ts'
 
 const outputBlock = (output: ReadonlyArray<string> = []): Markup =>
-  output.length === 0 ? NOTHING : html`<pre>${output.join('\n')}</pre>`
+  output.length === 0 ? NOTHING : html`<pre>${multiline(output.join('\n'))}</pre>`
 
 /** The assertions, steps and promises that failed the run. */
 export const brokenTable = ({ assertions, events, promises }: Report): Markup => {
@@ -43,8 +43,8 @@ export const failureTable = ({ failures }: Report): Markup =>
       const caused = cause === undefined ? NOTHING : html`${cause}<br />`
       return html`<tr>
         <td>${of}</td>
-        <td>${count}</td>
-        <td>${code}</td>
+        <td data-label="Calls">${count}</td>
+        <td class="result" data-label="Result">${code}</td>
         <td class="reason">
           ${printed}${caused}<span class="faint">${whenText(failure)}</span>${outputBlock(failure.output)}
         </td>
@@ -90,7 +90,7 @@ export const callTable = ({ calls: { byName, unrecorded } }: Report): Markup =>
         const failed = Object.entries(errors).map(([code, count]) => `${count} ${code}`)
         return html`<tr>
           <td>${name}</td>
-          <td>${calls}</td>
+          <td data-label="Made">${calls}</td>
           <td class="broken">${failed.join(', ')}</td>
         </tr>`
       })}

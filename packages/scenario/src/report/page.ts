@@ -1,4 +1,4 @@
-import { html, type Markup, NOTHING, STYLE } from '@hsmlab/inspect/html'
+import { html, htmlPage, type Markup, multiline, NOTHING } from '@hsmlab/inspect/html'
 import { many, missedText, percent, seconds } from '../evaluate/format.ts'
 import {
   alarmChart,
@@ -82,7 +82,7 @@ const assertionTable = ({ assertions: rows }: Report): Markup => {
         html`<tr>
           <td class="${holds ? 'held' : 'broken'}">${holds ? 'holds' : 'broken'}</td>
           <td>${text}</td>
-          <td>${found}</td>
+          <td class="reason">${found}</td>
         </tr>`,
     )}
   </table>`
@@ -102,18 +102,20 @@ const promiseTable = ({ promises }: Report): Markup =>
           <td>${id}</td>
           <td class="${verdict === 'not checked' ? 'unchecked' : verdict}">${verdict}</td>
           <td>${text}</td>
-          <td>${found}</td>
+          <td class="reason">${found}</td>
         </tr>`,
     )}
   </table>`
 
 const matrixRow = (one: Placement, hsmIds: ReadonlyArray<string>): Markup =>
   html`<tr>
-    <td>${one.name}</td>
+    <td class="lead-cell">${one.name}</td>
     <td><code>${one.reference ?? ''}</code></td>
-    <td>${one.acknowledged}</td>
+    <td data-label="Expected">${one.acknowledged}</td>
     ${hsmIds.map((hsmId) =>
-      one.on.includes(hsmId) ? html`<td class="cell yes">●</td>` : html`<td class="cell no">○</td>`,
+      one.on.includes(hsmId)
+        ? html`<td class="cell yes" data-label="${hsmId}">●</td>`
+        : html`<td class="cell no" data-label="${hsmId}">○</td>`,
     )}
   </tr>`
 
@@ -196,23 +198,9 @@ export const reportSections = (whole: Report): Markup => {
   ${report.promises.length === 0 ? NOTHING : folded('Promises of hsmlab', promiseTable(report))}
   ${folded('Keys on each HSM', matrix('key', report.keys, report))}
   ${folded('Users on each HSM', matrix('user', report.users, report))}
-  ${folded('Environment', environmentTable(report))} ${folded('Scenario', html`<pre>${scenario.source}</pre>`)}`
+  ${folded('Environment', environmentTable(report))}
+  ${folded('Scenario', html`<pre>${multiline(scenario.source)}</pre>`)}`
 }
-
-/** An HTML page that loads no other files. */
-export const wholePage = (title: string, body: Markup): string => `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${html`${title}`.markup}</title>
-<style>${STYLE}</style>
-</head>
-<body><main>
-${body.markup}
-</main></body>
-</html>
-`
 
 export const reportPage = (report: Report): string => {
   const { scenario, verdict, warning, incident } = report
@@ -224,5 +212,5 @@ export const reportPage = (report: Report): string => {
       ${fixLines(incident).map((line) => html`<p class="lead">${line}</p>`)}
     </header>
     ${reportSections(report)}`
-  return wholePage(`${scenario.name}: ${verdictText(report)}`, body)
+  return htmlPage(`hsmlab: ${scenario.name}: ${verdictText(report)}`, body)
 }

@@ -2,18 +2,20 @@ import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
 import { seconds } from '../evaluate/format.ts'
 import type { FaultSpan } from '../run/events.ts'
 
-/** The time axis that all charts of a page share. */
-export type Frame = Readonly<{ toMillis: number; faults: ReadonlyArray<Pick<FaultSpan, 'text' | 'from' | 'to'>> }>
+/** The time axis that all charts of a page share. `areWarnings`: the shaded periods are no faults. */
+export type Frame = Readonly<{
+  toMillis: number
+  faults: ReadonlyArray<Pick<FaultSpan, 'text' | 'from' | 'to'>>
+  areWarnings?: true
+}>
 
-const WIDTH = 960
-const LEFT = 78
-const RIGHT = 20
+/** Heights are pixels. Horizontal positions are percentages, so that a chart fits any screen and its text keeps its size. */
 const TOP = 10
 const BOTTOM = 22
 const TICKS = 8
 
 const x = ({ toMillis }: Frame, at: number): number =>
-  LEFT + (Math.min(Math.max(at, 0), toMillis) / Math.max(1, toMillis)) * (WIDTH - LEFT - RIGHT)
+  (100 * Math.min(Math.max(at, 0), toMillis)) / Math.max(1, toMillis)
 
 const STEPS = [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600]
 
@@ -23,22 +25,29 @@ const timeTicks = ({ toMillis }: Frame): ReadonlyArray<number> => {
   return Array.from({ length: Math.floor(toMillis / 1000 / step) + 1 }, (_, i) => Math.round(i * step * 100) / 100)
 }
 
-const timeAxis = (frame: Frame, bottom: number): ReadonlyArray<Markup> =>
-  timeTicks(frame).map(
-    (tick) =>
-      html`<line
-          class="grid"
-          x1="${x(frame, tick * 1000)}"
-          x2="${x(frame, tick * 1000)}"
-          y1="${TOP}"
-          y2="${bottom}"
-        /><text class="tick" x="${x(frame, tick * 1000)}" y="${bottom + 15}" text-anchor="middle">${tick} s</text>`,
-  )
+const timeGrid = (frame: Frame, top: number, bottom: number): ReadonlyArray<Markup> =>
+  timeTicks(frame)
+    .map((tick) => x(frame, tick * 1000))
+    .map((at) => html`<line class="grid" x1="${at}%" x2="${at}%" y1="${top}" y2="${bottom}" />`)
+
+/** A narrow screen hides the minor labels. */
+const timeLabels = (frame: Frame, top: number): ReadonlyArray<Markup> =>
+  timeTicks(frame).map((tick, i, all) => {
+    const style = all.length > TICKS / 2 + 1 && i % 2 === 1 ? 'tick minor' : 'tick'
+    return html`<text class="${style}" x="${x(frame, tick * 1000)}%" y="${top + 15}" text-anchor="middle"
+      >${tick} s</text
+    >`
+  })
 
 const shade = (frame: Frame, bottom: number): ReadonlyArray<Markup> =>
   frame.faults.map(({ text, from, to = frame.toMillis }) => {
-    const width = Math.max(2, x(frame, to) - x(frame, from))
-    return html`<rect class="shade" x="${x(frame, from)}" y="${TOP}" width="${width}" height="${bottom - TOP}"
+    const width = Math.max(0.3, x(frame, to) - x(frame, from))
+    return html`<rect
+      class="shade ${frame.areWarnings === true ? 'warning' : ''}"
+      x="${x(frame, from)}%"
+      y="${TOP}"
+      width="${width}%"
+      height="${bottom - TOP}"
       ><title>${text}</title></rect
     >`
   })
@@ -56,7 +65,7 @@ const nice = (value: number): number => {
 
 /** From 0 to a round number above `max`. The labels are whole numbers. */
 export const linear = (max: number, height: number, text: (value: number) => string): Scale => {
-  const top = nice(Math.max(max, 1e-9))
+  const top = nice(Math.max(max, 1))
   const y = (value: number): number => TOP + (1 - value / top) * (height - TOP - BOTTOM)
   const values = Number.isInteger(top / 2) ? [0, top / 2, top] : [0, top]
   return { y, ticks: values.map((value) => ({ at: y(value), text: text(value) })) }
@@ -75,9 +84,9 @@ export const logarithmic = (min: number, max: number, height: number, text: (val
 const valueAxis = ({ ticks }: Scale): ReadonlyArray<Markup> =>
   ticks.map(
     ({ at, text }) =>
-      html`<line class="grid" x1="${LEFT}" x2="${WIDTH - RIGHT}" y1="${at}" y2="${at}" /><text
+      html`<line class="grid" x1="0" x2="100%" y1="${at}" y2="${at}" /><text
           class="tick"
-          x="${LEFT - 6}"
+          x="-6"
           y="${at + 4}"
           text-anchor="end"
           >${text}</text
@@ -93,9 +102,11 @@ export const chart = (
   content: ReadonlyArray<Markup>,
 ): Markup => {
   const bottom = height - BOTTOM
-  return html`<svg viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${label}">
-    ${shade(frame, bottom)}${timeAxis(frame, bottom)}${scale === undefined ? NOTHING : valueAxis(scale)}${content}
-  </svg>`
+  return html`<div class="plot">
+    <svg height="${height}" role="img" aria-label="${label}">
+      ${shade(frame, bottom)}${timeGrid(frame, TOP, bottom)}${timeLabels(frame, bottom)}${scale === undefined ? NOTHING : valueAxis(scale)}${content}
+    </svg>
+  </div>`
 }
 
 export const legend = (entries: ReadonlyArray<readonly [style: string, text: string]>): Markup =>
@@ -112,11 +123,13 @@ export const line = (frame: Frame, { y }: Scale, name: string, style: string, po
       return ''
     }
     // An isolated point is drawn as a dot.
-    const step = `${isOpen ? 'L' : 'M'}${x(frame, at).toFixed(1)} ${y(value).toFixed(1)}${isOpen ? '' : 'h.1'}`
+    const step = `${isOpen ? 'L' : 'M'}${x(frame, at).toFixed(2)} ${y(value).toFixed(1)}${isOpen ? '' : 'h.01'}`
     isOpen = true
     return step
   })
-  return html`<path class="line ${style}" d="${steps.join('')}"><title>${name}</title></path>`
+  return html`<svg viewBox="0 0 100 100" height="100" preserveAspectRatio="none">
+    <path class="line ${style}" d="${steps.join('')}"><title>${name}</title></path>
+  </svg>`
 }
 
 /** Draws stacked bars, with one stack for each time bucket. */
@@ -130,13 +143,13 @@ export const stacks = (
 ): ReadonlyArray<Markup> =>
   buckets.flatMap(({ at, parts }) => {
     let below = 0
-    const width = Math.max(0.6, x(frame, at + bucketMillis) - x(frame, at) - 0.4)
+    const width = Math.max(0.2, 0.94 * (x(frame, at + bucketMillis) - x(frame, at)))
     return parts.flatMap(({ style, value, title }) => {
       if (value === 0) return []
       const [from, to] = [y(below), y(below + value)]
       below += value
       return [
-        html`<rect class="${style}" x="${x(frame, at)}" y="${to}" width="${width}" height="${from - to}"
+        html`<rect class="${style}" x="${x(frame, at)}%" y="${to}" width="${width}%" height="${from - to}"
           ><title>${title} at ${seconds(at)}</title></rect
         >`,
       ]
@@ -145,41 +158,30 @@ export const stacks = (
 
 const ROW = 20
 
-/** Draws one row for each item, with a bar for each of its periods. */
-export const rows = (
-  label: string,
-  frame: Frame,
-  all: ReadonlyArray<
-    Readonly<{
-      name: string
-      bars: ReadonlyArray<Readonly<{ from: number; to: number; style: string; title: string; text?: string }>>
-    }>
-  >,
-): Markup => {
-  const height = TOP + all.length * ROW + BOTTOM
-  const content = all.flatMap(({ name, bars }, row) => [
-    html`<text class="tick" x="${LEFT - 6}" y="${TOP + row * ROW + 14}" text-anchor="end">${name}</text>`,
-    ...bars.map(({ from, to, style, title, text = '' }) => {
-      const [left, right] = [x(frame, from), x(frame, to)]
-      const isNarrow = right - left < text.length * 7
-      // The label is placed beside the bars of its row if there is room.
-      const end = x(frame, bars.at(-1)?.to ?? to)
-      const isFarRight = end > WIDTH * 0.6 && left - text.length * 7 > LEFT
-      const place =
-        isNarrow && !isFarRight ? (end + text.length * 7 < WIDTH ? end : right) + 4 : isNarrow ? left - 4 : left + 4
-      const anchor = isNarrow && isFarRight ? 'end' : 'start'
-      return html`<rect
-          class="${style}"
-          x="${left}"
-          y="${TOP + row * ROW + 3}"
-          width="${Math.max(3, right - left)}"
-          height="${ROW - 6}"
-          rx="3"
-          ><title>${title}</title></rect
-        ><text class="${isNarrow ? 'tick' : 'onbar'}" x="${place}" y="${TOP + row * ROW + 14}" text-anchor="${anchor}"
-          >${text}</text
-        >`
-    }),
-  ])
-  return chart(label, { ...frame, faults: [] }, height, undefined, content)
+type Row = Readonly<{
+  name: string
+  /** A text above the row, which can wrap. */
+  caption?: string
+  bars: ReadonlyArray<Readonly<{ from: number; to: number; style: string; title: string }>>
+}>
+
+const row = (frame: Frame, { name, caption, bars }: Row): Markup => {
+  const rects = bars.map(({ from, to, style, title }) => {
+    const width = Math.max(0.5, x(frame, to) - x(frame, from))
+    return html`<rect class="${style}" x="${x(frame, from)}%" y="3" width="${width}%" height="${ROW - 6}" rx="3"
+      ><title>${title}</title></rect
+    >`
+  })
+  return html`${caption === undefined ? NOTHING : html`<p>${caption}</p>`}
+    <svg height="${ROW}" role="img" aria-label="${name}">
+      ${timeGrid(frame, 0, ROW)}
+      <text class="tick" x="-6" y="14" text-anchor="end">${name}</text>
+      ${rects}
+    </svg>`
 }
+
+/** Draws one row for each item, with a bar for each of its periods. */
+export const rows = (label: string, frame: Frame, all: ReadonlyArray<Row>): Markup =>
+  html`<div class="plot" role="group" aria-label="${label}">
+    ${all.map((each) => row(frame, each))}<svg height="${BOTTOM}" aria-hidden="true">${timeLabels(frame, 0)}</svg>
+  </div>`

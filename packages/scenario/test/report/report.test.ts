@@ -71,7 +71,7 @@ test('a page shows the verdict, the calls, each promise and the placement of eac
   ]) {
     t.true(page.includes(text), text)
   }
-  t.regex(page, /<td>bob<\/td>[^]*?class="cell yes">●<[^]*?class="cell no">○</)
+  t.regex(page, />bob<\/td>[^]*?class="cell yes"[^>]*>●<[^]*?class="cell no"[^>]*>○</)
 })
 
 test('a page can be rendered for a run without clients, keys or HSMs', (t) => {

@@ -3,17 +3,17 @@ import {
   clockNotes,
   countText,
   type Evidence,
-  explanationOf,
   type Finding,
   type FindingGroup,
   findingGroups,
   type FindingsReport,
+  groupTexts,
   listText,
   secondText,
   SEVERITIES,
   subjectNamer,
-  visible,
 } from '@hsmlab/inspect'
+import { visible } from '@hsmlab/user-files'
 import type { Colour } from '../colour.ts'
 import { textTable } from '../table.ts'
 
@@ -23,7 +23,7 @@ const evidenceText = ({ text, atMicros, reference }: Evidence): string =>
   [atMicros === undefined ? [] : secondText(atMicros), reference ?? [], text].flat().join('  ')
 
 const headed = (heading: string, lines: ReadonlyArray<string>): ReadonlyArray<string> =>
-  lines.map((line, index) => `${(index === 0 ? heading : '').padEnd(10)}${line}`)
+  lines.filter((line) => line !== '').map((line, index) => `${(index === 0 ? heading : '').padEnd(10)}${line}`)
 
 const indented = (indent: string, lines: ReadonlyArray<string>): ReadonlyArray<string> =>
   lines.filter((line) => line !== '').map((line) => indent + visible(line))
@@ -35,40 +35,30 @@ const overviewRow = (group: FindingGroup, nameOf: NameOf, colour: Colour): Reado
   severityText(group[0], colour),
   group[0].rule,
   String(group.length),
-  visible(listText(group.map(nameOf))),
+  listText(group.map(nameOf)),
 ]
-
-const sentencesOf = ({ message }: Finding): ReadonlyArray<string> => message.split(/(?<=\.) /)
 
 /** Prints the text that all findings of a group share once, and then the rest of each finding. */
 const groupText = (group: FindingGroup, nameOf: NameOf, colour: Colour): string => {
   const [first] = group
-  const isShared = (has: (each: Finding) => boolean): boolean => group.length > 1 && group.every(has)
-  const explanation = explanationOf(first.rule)
-  const shared = sentencesOf(first).filter((sentence) => isShared((each) => sentencesOf(each).includes(sentence)))
-  const isSameWho = isShared(({ who }) => who === first.who)
-  const isSameFix = isShared(({ mend }) => mend.text === first.mend.text)
+  const { shared, ownOf } = groupTexts(group)
   const findingLines = (each: Finding): ReadonlyArray<string> => {
-    const { id, who, evidence, mend } = each
-    const own = explanation === undefined ? sentencesOf(each).filter((sentence) => !shared.includes(sentence)) : []
+    const { id, evidence, mend } = each
+    const own = ownOf(each)
     return [
       `  ${colour.strong(visible(nameOf(each)))}  ${colour.faint(visible(id))}`,
       ...indented('    ', [
-        own.join(' '),
-        ...headed('Who', isSameWho ? [] : [who]),
+        own.message,
+        ...headed('Who', [own.who]),
         ...headed('Evidence', evidence.map(evidenceText)),
-        ...headed('Fix', isSameFix ? [] : [mend.text]),
+        ...headed('Fix', [own.fix]),
         ...headed('Run', [...mend.commands, ...(mend.typed ?? []).map((line) => `aws-cloudhsm > ${line}`)]),
       ]),
     ]
   }
   return [
     `${severityText(first, colour)}  ${first.rule}: ${first.title}`,
-    ...indented('  ', [
-      explanation ?? shared.join(' '),
-      ...headed('Who', isSameWho ? [first.who] : []),
-      ...headed('Fix', isSameFix ? [first.mend.text] : []),
-    ]),
+    ...indented('  ', [shared.message, ...headed('Who', [shared.who]), ...headed('Fix', [shared.fix])]),
     ...group.flatMap(findingLines),
   ].join('\n')
 }

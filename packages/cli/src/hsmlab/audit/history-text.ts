@@ -18,8 +18,8 @@ import {
   type UserHistory,
   userView,
   type View,
-  visible,
 } from '@hsmlab/inspect'
+import { visible } from '@hsmlab/user-files'
 import { textTable } from '../table.ts'
 
 /** The maximum number of rows in a table, unless `--all` is given. */
@@ -27,7 +27,7 @@ const ROWS_MAX = 40
 
 const tableText = ({ title, empty = 'nothing', columns, rows }: Table, leftOut = 0, which = ''): string => {
   if (rows.length === 0) return `${title}: ${empty}`
-  const table = textTable([columns.map((column) => column.toUpperCase()), ...rows.map((row) => row.map(visible))], '  ')
+  const table = textTable([columns.map((column) => column.toUpperCase()), ...rows], '  ')
   return `${title}\n${table}${leftOut > 0 ? `\n  and ${leftOut} more${which}: add --all` : ''}`
 }
 

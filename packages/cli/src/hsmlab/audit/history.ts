@@ -18,6 +18,7 @@ import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { whileReading } from './reading.ts'
 import { historyJson, inChunks, keyHistoryText, userHistoryText } from './history-text.ts'
+import { terminalText, writeText } from '../write-text.ts'
 
 export type HistoryOptions = Period & Readonly<{ all?: true; csv?: true; json?: true }>
 
@@ -36,11 +37,13 @@ const printed = async (
     if (options.json === true) return historyJson(history)
     if (options.csv === true) return actionsCsv(history.lines, 'keys' in history ? history.dependants : [])
     const isWhole = options.all === true
-    return [`${'keys' in history ? keyHistoryText(history, isWhole) : userHistoryText(history, isWhole)}\n`]
+    return [
+      terminalText(`${'keys' in history ? keyHistoryText(history, isWhole) : userHistoryText(history, isWhole)}\n`),
+    ]
   }
   for (const chunk of inChunks(textsOf())) if (!output.write(chunk)) await once(output, 'drain')
   if (options.csv === true)
-    for (const note of [...clockNotes(history), ...lackTexts(history)]) errors.write(`${note}\n`)
+    for (const note of [...clockNotes(history), ...lackTexts(history)]) writeText(errors, `${note}\n`)
   return E.right(exitOfHistory(history))
 }
 

@@ -11,8 +11,8 @@ import {
   type InventoryKey,
   isCurrent,
   secondText,
-  visible,
 } from '@hsmlab/inspect'
+import { visible } from '@hsmlab/user-files'
 import { movedClock } from '../moved-clock.ts'
 import { EXIT, type Outcome, lazyResult } from '../outcome.ts'
 import type { Context } from '../program/context.ts'

@@ -14,8 +14,8 @@ import {
   type Proof,
   proveGrowth,
   proveRecord,
-  visible,
 } from '@hsmlab/inspect'
+import { visible } from '@hsmlab/user-files'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { keyHistoryText } from './history-text.ts'
 

@@ -54,7 +54,7 @@ const keyReport = async (
   ])
   if (E.isLeft(written)) return written
   const records = history.lines.length
-  const refusals = history.lines.filter(({ kind }) => kind === 'refusal').length
+  const refusals = countOf(history.lines, 'refusal')
   const text = [
     `Wrote ${page} and ${csv}: ${records} records, ${refusals} refusals`,
     ...clockNotes(history),
@@ -90,7 +90,7 @@ export const auditReport = async (
   const broken = logs.filter(({ findings }) => findings.length > 0).map(({ name }) => name)
   const text = [
     `Wrote ${page}: ${counts.join(', ')}`,
-    `Wrote ${allCsv}: ${countText(actions.length, 'action')}`,
+    `Wrote ${allCsv}: ${countText(actions.length, 'line')}`,
     `Wrote ${csv}: ${countText(records.length, 'record')} of the HSMs`,
     `Wrote ${usesCsv}: ${countText(uses.length, 'record')} of KMS and PKCS#11`,
     ...clockNotes(activity),

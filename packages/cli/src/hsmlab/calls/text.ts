@@ -1,7 +1,8 @@
 import { timeText } from '@hsmlab/inspect'
 import type { CallStep, RecordedCall } from '@hsmlab/protocol/local'
+import { visible } from '@hsmlab/user-files'
 import type { Colour } from '../colour.ts'
-import { printable, textTable } from '../table.ts'
+import { textTable } from '../table.ts'
 
 const BAR = 30
 const PLACES = { program: 'program', proxy: 'client proxy', link: 'link', hsm: 'HSM' } as const
@@ -22,7 +23,7 @@ const keyText = (handle: number): string => `key 0x${handle.toString(16).padStar
 /** Formats one call, with a line for each step. */
 export const callText = (call: RecordedCall, colour: Colour): string => {
   const { kind, name, atMicros, micros, summary, steps, program, username, mechanism, keyHandle, code } = call
-  const by = username === undefined ? undefined : `by ${printable(username)}`
+  const by = username === undefined ? undefined : `by ${visible(username)}`
   const about = [mechanism, keyHandle === undefined ? undefined : keyText(keyHandle), by, program]
   const shownKind = kind === 'refused' ? colour.bad(`${KINDS[kind]}: ${code ?? ''}`) : KINDS[kind]
   const title = [colour.strong(name), timeText(atMicros), `${microsText(micros)} µs`, shownKind, ...about]
@@ -35,5 +36,5 @@ export const callText = (call: RecordedCall, colour: Colour): string => {
     step.failure === undefined ? step.text : colour.bad(`${step.text}: ${step.failure}`),
   ])
   const heads = ['WHERE', 'µs'.padStart(width), '', 'WHAT HAPPENS'].map(colour.faint)
-  return `${title.flatMap((part) => part ?? []).join('  ')}\n${printable(summary)}\n${textTable([heads, ...rows], '  ')}\n`
+  return `${title.flatMap((part) => part ?? []).join('  ')}\n${visible(summary)}\n${textTable([heads, ...rows], '  ')}\n`
 }

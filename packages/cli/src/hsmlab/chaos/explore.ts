@@ -23,6 +23,7 @@ import { parseUpArguments } from '../program/parse-up-arguments.ts'
 import { progressBar } from '../progress-bar.ts'
 import { watchStopSignals } from '../stop-signals.ts'
 import { commandOf, invalid, type ProgramFlags, readRecipe } from './read-recipe.ts'
+import { writeText } from '../write-text.ts'
 
 export type ExploreFlags = ProgramFlags &
   Readonly<{
@@ -97,7 +98,7 @@ const inForeground = async (
     step,
     instance,
     command: commandOf(args),
-    log: (text) => void io.errors.write(`hsmlab: ${text}\n`),
+    log: (text) => writeText(io.errors, `hsmlab: ${text}\n`),
     onTerminal: (value) => void (hasTerminal = value),
     signal: stop.signal,
   })
@@ -129,7 +130,7 @@ const search = async ({ recipe, instance }: Opened, { flags }: Typed, io: Hsmlab
     acceptances: acceptances.right,
     reportFolder: flags.report,
     signal: stop.signal,
-    log: (text) => void io.errors.write(`${text}\n`),
+    log: (text) => writeText(io.errors, `${text}\n`),
     onProgress: ({ done, planned, findings }) =>
       bar.show(done, planned, `${done}/${planned} plans, findings: ${findings}`),
   }).finally(bar.stop)

@@ -1,6 +1,8 @@
 import { MultiBar } from 'cli-progress'
 import type { Progress, RunEvent, Scenario } from '@hsmlab/scenario'
+import { visible } from '@hsmlab/user-files'
 import type { HsmlabIo } from '../program/context.ts'
+import { terminalText, writeText } from '../write-text.ts'
 
 const TICK_MILLIS = 250
 const FORMAT = '{name} {bar} {value}/{total} s'
@@ -11,14 +13,14 @@ const lineOf = (name: string, { at, kind, text, isUnexpected }: RunEvent): strin
 /** Prints a line for each event, and on a terminal also a progress bar. */
 export const progressOn = (stream: HsmlabIo['errors'], { name, duration }: Scenario): Progress => {
   if (stream.isTTY !== true) {
-    return { onEvent: (event) => void stream.write(lineOf(name, event)), stop: () => undefined }
+    return { onEvent: (event) => writeText(stream, lineOf(name, event)), stop: () => undefined }
   }
   const bars = new MultiBar({ stream, format: FORMAT, hideCursor: true, clearOnComplete: true })
-  const bar = bars.create(Math.round(duration / 1000), 0, { name })
+  const bar = bars.create(Math.round(duration / 1000), 0, { name: visible(name) })
   let loading: NodeJS.Timeout | undefined
   return {
     onEvent: (event) => {
-      bars.log(lineOf(name, event))
+      bars.log(terminalText(lineOf(name, event)))
       if (event.kind !== 'phase') return
       clearInterval(loading)
       if (event.text !== 'load') return

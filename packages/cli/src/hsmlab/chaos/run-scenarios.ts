@@ -9,6 +9,7 @@ import { parseUpArguments } from '../program/parse-up-arguments.ts'
 import { incidentsResult } from './incidents.ts'
 import { progressOn } from './progress.ts'
 import { readRecipe, type TypedProgram } from './read-recipe.ts'
+import { writeText } from '../write-text.ts'
 
 const textOf = ({ file, html, report, problem }: Ran): string =>
   report === undefined
@@ -96,7 +97,7 @@ export const runScenarios = async (
   })
   const runIo: RunIo = {
     environment: io.environment,
-    log: (text) => void io.errors.write(`${text}\n`),
+    log: (text) => writeText(io.errors, `${text}\n`),
     progressOf: (scenario) => progressOn(io.errors, scenario),
     parseUpArguments: (args, hasCopies) => parseUpArguments(args, io.environment, hasCopies),
   }

@@ -9,8 +9,9 @@ import {
   SERVICES,
 } from '@hsmlab/learn'
 import type { ProductStatus } from '@hsmlab/protocol/local'
+import { visible } from '@hsmlab/user-files'
 import type { Colour } from '../colour.ts'
-import { printable, textTable } from '../table.ts'
+import { textTable } from '../table.ts'
 
 const indented = (text: string, indent: string): string => text.replaceAll(/^/gm, indent)
 
@@ -38,7 +39,7 @@ export const doneText = ({ exercise, done }: Progress, before: number, colour: C
     .slice(before)
     .map(({ atMicros, note }, i) => {
       const title = exercise.steps[before + i]?.title ?? ''
-      return `${colour.good('✓')} ${timeText(atMicros)}  ${title}  ${colour.faint(printable(note))}\n`
+      return `${colour.good('✓')} ${timeText(atMicros)}  ${title}  ${colour.faint(visible(note))}\n`
     })
     .join('')
 
@@ -75,6 +76,6 @@ export const responsibilitiesText = (rows: ReadonlyArray<Responsibility>, colour
     ...rows.map(({ title, figure, cloudHsm, keyStore, kms }) => [
       title,
       ...[cloudHsm, keyStore, kms].map((cell) => cellText(cell, colour)),
-      colour.faint(printable(figure)),
+      colour.faint(figure),
     ]),
   ])

@@ -1,6 +1,6 @@
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
+import { visible } from '@hsmlab/user-files'
 import type { Colour } from '../colour.ts'
-import { printable } from '../table.ts'
 
 /** Parses a JSON log line. `undefined`: the line is plain text, such as crash output. */
 const membersOf = (line: string): Readonly<Record<string, unknown>> | undefined => {
@@ -16,13 +16,13 @@ export const timeOf = (line: string): string => {
 
 const valueText = (value: unknown): string => {
   const text = typeof value === 'string' ? value : JSON.stringify(value)
-  return printable(/^[^\s"=]+$/.test(text) ? text : JSON.stringify(text))
+  return visible(/^[^\s"=]+$/.test(text) ? text : JSON.stringify(text))
 }
 
 const LEVEL_WIDTH = 5
 
 const levelText = (level: unknown, colour: Colour): string => {
-  const text = printable(typeof level === 'string' ? level : '').padEnd(LEVEL_WIDTH)
+  const text = visible(typeof level === 'string' ? level : '').padEnd(LEVEL_WIDTH)
   if (level === 'error') return colour.bad(text)
   return level === 'warn' ? colour.strong(text) : colour.faint(text)
 }
@@ -33,14 +33,14 @@ const levelText = (level: unknown, colour: Colour): string => {
  */
 export const readableLine = (line: string, colour: Colour): string => {
   const members = membersOf(line)
-  if (members === undefined) return printable(line)
+  if (members === undefined) return visible(line)
   const { time, level, message, service, ...fields } = members
-  const named = Object.entries(fields).map(([name, value]) => `${printable(name)}=${valueText(value)}`)
+  const named = Object.entries(fields).map(([name, value]) => `${visible(name)}=${valueText(value)}`)
   const parts = [
     colour.faint(valueText(time ?? '-')),
     levelText(level, colour),
-    ...(typeof service === 'string' ? [`${printable(service)}:`] : []),
-    printable(typeof message === 'string' ? message : ''),
+    ...(typeof service === 'string' ? [`${visible(service)}:`] : []),
+    visible(typeof message === 'string' ? message : ''),
   ]
   return `${parts.join(' ')}${named.length === 0 ? '' : `  ${colour.faint(named.join(' '))}`}`
 }

@@ -11,6 +11,7 @@ import type { Context } from '../program/context.ts'
 import { type Observer, RUN_EXIT, type RunEnd } from '../run-command.ts'
 import { refusalsText, runRefusals } from './run-refusals.ts'
 import { profileText } from './text.ts'
+import { writeText } from '../write-text.ts'
 
 export type ProfileOptions = Readonly<{ command: string; limits: ReadonlyArray<Limit>; folder: string; json: boolean }>
 
@@ -106,8 +107,8 @@ export const profileRun = async (
       const failure = await writeFiles(folder, profile)
       if (failure !== undefined) warn(failure.message)
       const page = failure === undefined ? `\nPage: ${join(folder, FILES.page)}` : ''
-      io.errors.write(`\n${json ? JSON.stringify(profile) : profileText(profile) + page}\n`)
-      if (!json && exitCode !== 0) io.errors.write(refusalsText(refusals))
+      writeText(io.errors, `\n${json ? JSON.stringify(profile) : profileText(profile) + page}\n`)
+      if (!json && exitCode !== 0) writeText(io.errors, refusalsText(refusals))
       return exitOf(profile, failure === undefined)
     },
   })

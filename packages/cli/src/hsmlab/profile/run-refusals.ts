@@ -3,6 +3,7 @@ import { NOT_RUNNING, withControl } from '@hsmlab/adapter-node/local'
 import { mergedCauses, probesLines, type RefusalCauses, refusalSummary } from '@hsmlab/protocol/local'
 import type { Context } from '../program/context.ts'
 import type { Observer } from '../run-command.ts'
+import { writeText } from '../write-text.ts'
 
 /** The operator waits 2 s for each service. This limit applies if the instance itself is suspended. */
 const ANSWER_MILLIS_MAX = 10_000
@@ -73,7 +74,7 @@ export const refusalObserver = (json: boolean, { io }: Pick<Context, 'io'>): Obs
     end: async (exit) => {
       const refusals = collected()
       const text = exit === 0 ? '' : refusalsText(refusals)
-      if (text !== '') io.errors.write(json ? `\n${JSON.stringify({ refusals })}\n` : text)
+      if (text !== '') writeText(io.errors, json ? `\n${JSON.stringify({ refusals })}\n` : text)
       return exit
     },
   }

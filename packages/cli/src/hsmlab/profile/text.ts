@@ -1,21 +1,22 @@
 import { type Profile, profileTables, summaryLines } from '@hsmlab/scenario/profile'
-import { printable, textTable } from '../table.ts'
+import { visible } from '@hsmlab/user-files'
+import { textTable } from '../table.ts'
 
 /** The page and the JSON have all rows. */
 const ROWS_MAX = 20
 
 const tableText = ({ title, rows: [heads = [], ...rows] }: ReturnType<typeof profileTables>[number]): string => {
-  const shown = [heads.map((head) => head.toUpperCase()), ...rows.slice(0, ROWS_MAX).map((row) => row.map(printable))]
+  const shown = [heads.map((head) => head.toUpperCase()), ...rows.slice(0, ROWS_MAX)]
   const more = rows.length > ROWS_MAX ? [`  The page has ${rows.length - ROWS_MAX} more.`] : []
   return [title, textTable(shown, '  '), ...more].join('\n')
 }
 
 /** Formats a profile for the terminal. The verdict comes last. */
 export const profileText = (profile: Profile): string => {
-  const summary = summaryLines(profile).map(printable).join('\n')
+  const summary = summaryLines(profile).map(visible).join('\n')
   if (profile.verdict === 'not-recorded') return summary
   const warnings = profile.warnings.map(
-    ({ rule, evidence, advice }, index) => `${index + 1}. ${rule}: ${printable(evidence)}\n   ${advice}`,
+    ({ rule, evidence, advice }, index) => `${index + 1}. ${rule}: ${visible(evidence)}\n   ${advice}`,
   )
   return [...profileTables(profile).map(tableText), ...warnings, summary].join('\n\n')
 }

@@ -6,6 +6,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { commandResult } from '../outcome.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
 import { natsOptions, natsArguments } from './nats-options.ts'
+import { writeText } from '../write-text.ts'
 
 type Bench = Common &
   NatsOptions &
@@ -48,7 +49,7 @@ export const addBenchCommand = (program: Command, { printOutcome, print, data, d
     ])
     const { quick = false, running = false, docker = false } = options
     const { seconds = quick ? SECONDS_QUICK : SECONDS_DEFAULT } = options
-    const log = (text: string): void => void io.errors.write(text)
+    const log = (text: string): void => writeText(io.errors, text)
     const show = <A extends object>(figures: E.Either<Problem, A>, text: (figures: A) => string): void =>
       printOutcome(E.isLeft(figures) ? figures : E.right(commandResult(figures.right, text(figures.right))), options)
     if (docker) {

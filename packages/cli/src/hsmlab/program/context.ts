@@ -8,11 +8,12 @@ import type { When } from '@hsmlab/inspect'
 import { type PrivateHostProcess, remoteProductOf } from '@hsmlab/product'
 import { CLUSTER_MODES, MODE_EXPECTED, readMode } from '@hsmlab/product/facts'
 import type { Problem } from '@hsmlab/protocol/local'
-import { readDuration } from '@hsmlab/user-files'
+import { readDuration, visible } from '@hsmlab/user-files'
 import { type Colour, colourFor } from '../colour.ts'
 import { EXIT, type ExitCode, type Outcome } from '../outcome.ts'
 import { FolderNeeded } from '../product-address.ts'
 import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
+import { writeText } from '../write-text.ts'
 
 export type HsmlabIo = Readonly<{
   environment: Environment
@@ -53,15 +54,21 @@ export interface Context {
   readonly exit: () => ExitCode
 }
 
+/** `writeText` keeps line feeds, so those in a quoted argument are escaped here. */
+export const withVisibleArguments = (message: string, args: ReadonlyArray<string>): string =>
+  args
+    .filter((each) => each.trim().includes('\n'))
+    .reduce((text, each) => text.split(each).join(visible(each)), message)
+
 /** `settled`: the environment, extended with the data folder from the settings file. */
 export const contextOf = (io: HsmlabIo, settled = io.environment, args: ReadonlyArray<string> = []): Context => {
   const { environment, output, errors } = io
   let exit: ExitCode = EXIT.done
-  const print = (text: string): void => void output.write(text)
+  const print = (text: string): void => writeText(output, text)
   const fail = ({ code, message }: Problem, { json }: Common): void => {
     exit = code === NOT_RUNNING ? EXIT.notRunning : EXIT.failed
     if (json === true) print(`${JSON.stringify({ error: { code, message } })}\n`)
-    else errors.write(`hsmlab: ${message}\n`)
+    else writeText(errors, `hsmlab: ${withVisibleArguments(message, args)}\n`)
   }
   const dataHere = ({ data }: Common): string => dataDirectory(data, settled)
   const product = (options: Common): ProductAddress =>
@@ -72,7 +79,7 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
     colour: colourFor(output.isTTY === true, environment),
     print,
     fail,
-    warn: (text) => void errors.write(`hsmlab: ${text}\n`),
+    warn: (text) => writeText(errors, `hsmlab: ${text}\n`),
     product,
     dataHere,
     data: (options) => {
@@ -83,7 +90,10 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
     printOutcome: (outcome, options) => {
       if (E.isLeft(outcome)) return fail(outcome.left, options)
       exit = outcome.right.exit ?? EXIT.done
-      print(`${options.json === true ? JSON.stringify(outcome.right.json, undefined, 2) : outcome.right.text}\n`)
+      if (outcome.right.isExact === true && options.json !== true) return void output.write(`${outcome.right.text}\n`)
+      print(
+        `${options.json === true ? JSON.stringify(outcome.right.json, undefined, 2) : withVisibleArguments(outcome.right.text, args)}\n`,
+      )
     },
     end: (ended, options) => {
       if (E.isLeft(ended)) fail(ended.left, options)

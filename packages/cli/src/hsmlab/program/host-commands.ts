@@ -9,6 +9,7 @@ import { addressArgument, commandUnder, type Common, type Context, durationArgum
 import { natsCredentialOptions } from './nats-options.ts'
 import { switchesOf, switchOptions } from './switch-options.ts'
 import { listenAddressArgument } from './up-options.ts'
+import { writeText } from '../write-text.ts'
 
 type Join = Common &
   ClientSwitches &
@@ -51,7 +52,7 @@ const joinHere = async (context: Context, token: string | undefined, options: Jo
     import('../run-until-stopped.ts'),
   ])
   const { environment, errors } = context.io
-  const log = (text: string): void => void errors.write(text)
+  const log = (text: string): void => writeText(errors, text)
   const dataDirectory = context.dataHere(options)
   const own = { ...options, switches: switchesOf(options) }
   const started = await startJoinedHere({ ...own, dataDirectory, token, environment, log })
@@ -100,7 +101,7 @@ export const addHostCommands = (program: Command, context: Context): void => {
     .option('--for <TIME>', 'how long the token is valid [1h]', durationArgument(24 * HOUR_MILLIS))
     .addHelpText('after', INVITE_HELP)
     .action(async (service: string, options: Common & Readonly<{ for?: number }>) => {
-      const log = (text: string): void => void (options.json === true || context.io.errors.write(text))
+      const log = (text: string): void => (options.json === true ? undefined : writeText(context.io.errors, text))
       context.printOutcome(await invite(context.product(options), service, options.for ?? HOUR_MILLIS, log), options)
     })
   addJoinCommand(program, context)

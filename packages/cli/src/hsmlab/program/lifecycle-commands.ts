@@ -23,6 +23,7 @@ import { natsOptionsIn } from './nats-options.ts'
 import { switchesOf } from './switch-options.ts'
 import { addUpCommand } from './up-options.ts'
 import { type Settled, withSettings } from './with-settings.ts'
+import { writeText } from '../write-text.ts'
 
 const ASSUMED_SYNCED =
   '\nNot proven: that NATS syncs every write. If it does not, a power cut can lose audit records that only NATS had.\n'
@@ -160,7 +161,7 @@ const upHere = async (context: Context, options: Up, settled: Settled): Promise<
   if (!signals.isStopping()) announce(context, started, options, settled)
   // The start was reported as failed, so the instance must not keep running.
   if (E.isLeft(started)) return embedded.right.stop()
-  const ended = await runUntilStopped(embedded.right, signals, (text) => void errors.write(text))
+  const ended = await runUntilStopped(embedded.right, signals, (text) => writeText(errors, text))
   context.end(E.right(ended), options)
 }
 

@@ -11,7 +11,7 @@ import { addChaosCommands } from './chaos-commands.ts'
 import { addClientCommands } from './client-commands.ts'
 import { addClockCommands } from './clock-commands.ts'
 import { addCompletionCommand } from './completion-command.ts'
-import { type Common, type Context, contextOf, type HsmlabIo } from './context.ts'
+import { type Common, type Context, contextOf, type HsmlabIo, withVisibleArguments } from './context.ts'
 import { addDataCommands } from './data-commands.ts'
 import { type CommandGroups, groupCommands, HELP_LAYOUT } from './help.ts'
 import { addHistoryCommands } from './history-commands.ts'
@@ -25,6 +25,7 @@ import { addTemporaryCommand } from './temporary-command.ts'
 import { addVolumeCommands } from './volume-commands.ts'
 import { addWhyCommand } from './why-command.ts'
 import { withDataOfSettings } from './with-settings.ts'
+import { writeText } from '../write-text.ts'
 
 const GROUPS: CommandGroups = {
   'Start and stop:': ['up', 'open', 'env', 'status', 'down'],
@@ -82,7 +83,10 @@ export const programOf = (context: Context): Command => {
     .helpOption('-h, --help', 'show this help')
     .configureHelp(HELP_LAYOUT)
     .exitOverride()
-    .configureOutput({ writeOut: print, writeErr: (text) => void io.errors.write(text) })
+    .configureOutput({
+      writeOut: print,
+      writeErr: (text) => writeText(io.errors, withVisibleArguments(text, context.args)),
+    })
     .showHelpAfterError('(add --help for more)')
     .addHelpText('after', HELP)
     .hook('preAction', (_program, command) => expandPathOptions(command))

@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
+import { writeText } from '../write-text.ts'
 
 const NOTE = `
 The list has the refused calls of PKCS#11, Java and OpenSSL programs, of
@@ -20,7 +21,7 @@ export const addWhyCommand = (program: Command, { printOutcome, end, product, pr
       const foldsProbes = options.all !== true && options.json !== true
       const asked = { product: product(options), last: options.last, foldsProbes, colour }
       if (options.follow !== true) return printOutcome(await showRefusals(asked), options)
-      const warn = (text: string): void => void io.errors.write(`${text}\n`)
+      const warn = (text: string): void => writeText(io.errors, `${text}\n`)
       end(await followRefusals(asked, { json: options.json === true, print, warn, onStop: io.onStopSignal }), options)
     })
 }

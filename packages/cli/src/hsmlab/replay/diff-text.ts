@@ -6,7 +6,7 @@ import {
   isoTimeText,
   type StatementChange,
 } from '@hsmlab/inspect'
-import { printable } from '../table.ts'
+import { visible } from '@hsmlab/user-files'
 
 const SIGNS: Readonly<Record<Change['change'], string>> = { added: '+', removed: '-', changed: '~' }
 
@@ -75,7 +75,7 @@ export const diffText = ({ fromMicros, toMicros, changes, broken }: Diff): strin
   const nothing = broken.length === 0 ? 'Nothing is different.' : 'Nothing is different in the logs that can be read.'
   return [
     `From ${fromMicros === 0 ? 'the beginning' : isoTimeText(fromMicros)} to ${isoTimeText(toMicros)}`,
-    ...lines.map(printable),
+    ...lines.map(visible),
     '',
     changes.length === 0 ? nothing : `${counts.join(', ')}.`,
     ...broken.map(brokenText),

@@ -1,6 +1,6 @@
 import { CLASS_NAMES, KEY_TYPE_NAMES, keyReference } from '@hsmlab/cloudhsm-cli'
 import { brokenText, type History, type Replayed, type ReplayedCluster, type ReplayedHsm } from '@hsmlab/inspect'
-import { printable, textTable } from '../table.ts'
+import { textTable } from '../table.ts'
 
 /** `replay --json`: keys, types and classes are named as in CloudHSM CLI. */
 export const historyJson = ({ clusters, hsms, broken, ...services }: History) => ({
@@ -33,7 +33,7 @@ const hsmText = ({ hsmId, records, phase, availabilityZone, users, keys, deleted
     keyReference(handle),
     KEY_TYPE_NAMES[keyType],
     CLASS_NAMES[keyClass],
-    printable(label),
+    label,
     `owner ${owner}`,
   ])
   const deleted = deletedKeys === 0 ? [] : [`  deleted keys: ${deletedKeys}`]
@@ -56,14 +56,9 @@ const kmsText = ({ records, keys, keyStores }: Replayed<'kms'>): string => {
     spec,
     origin,
     aliases.join(' '),
-    printable(description),
+    description,
   ])
-  const storeRows = keyStores.map(({ storeId, name, clusterId, connection }) => [
-    storeId,
-    connection,
-    clusterId,
-    printable(name),
-  ])
+  const storeRows = keyStores.map(({ storeId, name, clusterId, connection }) => [storeId, connection, clusterId, name])
   return [`kms  ${records} records`, textTable(keyRows, '  '), textTable(storeRows, '  ')]
     .filter((section) => section !== '')
     .join('\n')

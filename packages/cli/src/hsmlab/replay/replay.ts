@@ -17,7 +17,7 @@ import {
 import type { Problem } from '@hsmlab/protocol/local'
 import { movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult } from '../outcome.ts'
-import { printable, textTable } from '../table.ts'
+import { textTable } from '../table.ts'
 import type { Edge } from '../typed-time.ts'
 import { diffText } from './diff-text.ts'
 import { historyJson, historyText } from './history-text.ts'
@@ -68,12 +68,7 @@ const showKmsKey = async (product: ProductAddress, name: string): Promise<Outcom
   if (E.isLeft(found)) return found
   const { arn, steps } = found.right
   if (arn === undefined) return showNamed(product, name, `KMS never had a key ${name}.`)
-  const rows = steps.map(({ atMicros, reference, what, detail }) => [
-    isoTimeText(atMicros),
-    reference,
-    what,
-    printable(detail),
-  ])
+  const rows = steps.map(({ atMicros, reference, what, detail }) => [isoTimeText(atMicros), reference, what, detail])
   return E.right(commandResult({ arn, life: steps }, [arn, textTable(rows, '  ')].join('\n'), EXIT.done))
 }
 
