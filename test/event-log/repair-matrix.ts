@@ -33,7 +33,12 @@ const cli = async (t: ExecutionContext, home: Home, line: string) => {
 }
 
 /** Lists and changes something in every service. Rejects if a call fails. */
-const useEveryService = async (t: ExecutionContext, home: Home, running: Running, name: string): Promise<void> => {
+export const useEveryService = async (
+  t: ExecutionContext,
+  home: Home,
+  running: Running,
+  name: string,
+): Promise<void> => {
   const { kms, s3, ec2, iam, redshift, cloudtrail } = clientsAt(running)
   const json = async (service: string, target: string, input: object): Promise<void> => {
     const type = `application/x-amz-json-1.${service === 'monitoring' ? 0 : 1}`
@@ -126,7 +131,7 @@ const saveSnapshots = async ({ data }: Home): Promise<ReadonlyArray<string>> => 
 type Loss = Readonly<{ lost: number; dropped: number; isUnknown: boolean }>
 
 /** The loss of a log according to `status`. */
-const reportedLoss = (status: ProductStatus, log: string): Loss => {
+export const reportedLoss = (status: ProductStatus, log: string): Loss => {
   const { logRepairs = [], callsLost = [], auditRepairs = [], logProblems = [] } = status
   const automatic = (lost: number, text: string) => ({ lost, dropped: 0, isUnknown: text.includes('loss is unknown') })
   const losses = [

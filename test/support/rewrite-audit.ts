@@ -50,6 +50,7 @@ export const rewriteAudit = async (
   )
   right(await store.close()())
   await rm(join(data, 'audit'), { recursive: true })
+  await rm(join(data, 'heads', 'audit'), { force: true })
 
   const isOfHsm = ({ type, data: { hsmId: whose } }: Stored): boolean => type === 'LogTaken' && whose === hsmId
   const changed = change(events.filter(isOfHsm).flatMap((event) => event.data.audit ?? []))

@@ -20,7 +20,7 @@ const repair = (location: string): Promise<void> =>
 const PARTS = ['log', 'head']
 const NEW = 'new'
 const READY = 'ready-'
-const DAMAGED = 'damaged-'
+export const DAMAGED = 'damaged-'
 
 /**
  * Replaces the log in `directory`. The new log is built in `new`, and renaming that folder to `ready-TIME` commits the replacement. The

@@ -5,6 +5,7 @@ import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { DeviceStorage, DiskReplacement, DiskSpace, StoreFailure } from '@hsmlab/ports'
 import { diskSpace } from './disk-space.ts'
 import { storeFailure } from './failure.ts'
+import { withHeadCopy } from './head-copy.ts'
 import { hasLogFiles } from './image-files.ts'
 import type { LogStorage } from './level-log-storage.ts'
 import { levelReplacement } from './level-replacement.ts'
@@ -144,10 +145,13 @@ export const memoryFolders = ({ markerPath, bytesMax = MEMORY_LOG_BYTES_MAX }: M
     }
   }
 
+  const isOnDisk = (directory: string): boolean =>
+    logIn(directory).image() === undefined && !logIn(directory).isMoving()
+
   return {
-    storageIn,
+    storageIn: (directory) => withHeadCopy(storageIn(directory), directory, () => isOnDisk(directory)),
     devicesIn,
-    isOnDisk: (directory) => logIn(directory).image() === undefined && !logIn(directory).isMoving(),
+    isOnDisk,
     harm: async (directory, harm) => {
       const moved = await logIn(directory).moveToDisk()
       return E.isLeft(moved) ? moved : levelFolders.harm(directory, harm)

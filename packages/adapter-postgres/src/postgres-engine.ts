@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events'
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { discardUnnamed, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { DatabaseEngine, DatabaseFiles, HasLogger } from '@hsmlab/ports'
 import { adminPassword } from './admin.ts'
@@ -108,7 +108,7 @@ export const postgresEngine = (env: PostgresEnv, root: string, secret: Uint8Arra
     remove: (id) => rm(folderOf(id), { recursive: true, force: true }),
     removeUnnamed: async (isNamed) => {
       const unnamed = (await readdir(root).catch(() => [])).filter((id) => !isNamed(id))
-      for (const id of unnamed) await rm(folderOf(id), { recursive: true, force: true })
+      await discardUnnamed(root, unnamed)
       return unnamed.length
     },
     close: () => {

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
-import { allClusters, type Cluster, clustersOf, hasContent, neededBackups } from '@hsmlab/domain/cluster'
+import type { BackupId } from '@hsmlab/domain'
+import { allBackups, allClusters, type Cluster, clustersOf, hasContent, neededBackups } from '@hsmlab/domain/cluster'
 import { logProblem } from '@hsmlab/event-store'
 import { subject } from '@hsmlab/ports'
 import { ClusterMemberships, subjects } from '@hsmlab/protocol'
@@ -175,7 +176,10 @@ export const openController =
     const log = await openControllerLog(env, identity)()
     if (E.isLeft(log)) return log
     const { plane } = log.right.durable()
-    const vault = await openVault(env.vault, env.engine, neededBackups(plane), readyBackups(plane))()
+    const [needed, known] = [neededBackups(plane), new Set(allBackups(plane).map(({ backupId }) => backupId))]
+    // An unknown backup is kept, because the log may be an older copy.
+    const kept = { has: (backupId: BackupId) => needed.has(backupId) || !known.has(backupId) }
+    const vault = await openVault(env.vault, env.engine, kept, readyBackups(plane))()
     if (E.isRight(vault)) return E.right(runController(env, identity, log.right, vault.right))
     await log.right.close()
     return E.left({ _tag: 'VaultUnavailable', cause: vault.left })

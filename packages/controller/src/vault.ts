@@ -56,20 +56,20 @@ const removePieces = async (
 }
 
 /**
- * Opens the vault, and removes all backups but the `needed` ones: the controller may have died while it stored or deleted
+ * Opens the vault, and removes all backups but the `kept` ones: the controller may have died while it stored or deleted
  * a backup. It verifies the `ready` ones.
  */
 export const openVault =
   (
     disk: Disk,
     primitives: Pick<Primitives, 'sha256'>,
-    needed: ReadonlySet<BackupId>,
+    kept: Pick<ReadonlySet<BackupId>, 'has'>,
     ready: ReadonlyArray<Pick<Backup, 'backupId' | 'size' | 'digest'>> = [],
   ): TaskEither<StoreFailure, Vault> =>
   async () => {
     const opened = await disk.open(true)()
     if (E.isLeft(opened)) return opened
-    const swept = await removePieces(opened.right, EVERYTHING, (backupId) => !needed.has(backupId))
+    const swept = await removePieces(opened.right, EVERYTHING, (backupId) => !kept.has(backupId))
     if (E.isLeft(swept)) {
       // The caller gets the first failure, even if closing fails too.
       void (await opened.right.close()())

@@ -183,7 +183,7 @@ test('deleting the last HSM waits while it is unresponsive, because no other HSM
   await lab.close()
 })
 
-test('pieces of a backup that is not on the log are removed', async (t) => {
+test('a backup that is not on the log is kept, because the log may be an older copy', async (t) => {
   const lab = await virtualLab()
   await lab.close()
   const store = right(await lab.vault.open(false)())
@@ -193,7 +193,7 @@ test('pieces of a backup that is not on the log are removed', async (t) => {
   await lab.open()
   await lab.close()
   const again = right(await lab.vault.open(false)())
-  t.is(right(await again.get(key)()), undefined)
+  t.deepEqual([...(right(await again.get(key)()) ?? [])], [1])
   right(await again.close()())
 })
 

@@ -14,8 +14,11 @@ export type LogDefect = 'gap' | 'chain' | 'mac' | 'malformed' | 'head' | 'fork'
 /** `position` is the first record that cannot be trusted, counted from 0. */
 export type LogDamaged = Tagged<'LogDamaged', { position: number; what: LogDefect }>
 
-/** The log ends before records that were acknowledged: an older copy, or a lost tail. Revisions count records. */
-export type LogRolledBack = Tagged<'LogRolledBack', { remembered: number; found: number }>
+/**
+ * The log lacks records that were acknowledged: an older copy, or a lost tail. Revisions count records. `isOlderCopy`: the head file is
+ * just as old. `found` may then exceed `remembered`, if the histories have diverged.
+ */
+export type LogRolledBack = Tagged<'LogRolledBack', { remembered: number; found: number; isOlderCopy?: true }>
 
 /** The head file records a log of `remembered` records, but the log does not exist. */
 export type LogMissing = Tagged<'LogMissing', { remembered: number }>
@@ -95,6 +98,11 @@ const describeHeadFile = (what: HeadFileDamaged['what']): string => {
 
 const records = (count: number): string => (count === 1 ? '1 record' : `${count} records`)
 
+const describeOlderCopy = ({ remembered, found }: LogRolledBack): string =>
+  found < remembered
+    ? `it has ${found} of ${records(remembered)}`
+    : 'it has another history than the last log that ran here'
+
 /** The system's error code, such as EPERM. The message is not used, because it could quote the written data. */
 const codeOf = (cause: unknown): string =>
   cause instanceof Error && 'code' in cause && typeof cause.code === 'string' ? ` (${cause.code})` : ''
@@ -117,6 +125,7 @@ export const describeOpenFailure = (failure: OpenFailure | RecordUnreadable, ide
     case 'LogDamaged':
       return `The log of ${identity} is damaged: ${describeDefect(failure.what, failure.position)}.`
     case 'LogRolledBack':
+      if (failure.isOlderCopy === true) return `The log of ${identity} is an older copy: ${describeOlderCopy(failure)}.`
       return `The log of ${identity} went back in time: it holds ${records(failure.found)} where ${records(failure.remembered)} had been acknowledged. An older copy, or a lost tail.`
     case 'LogMissing':
       return `The log of ${identity} is gone: its head file remembers ${records(failure.remembered)}.`

@@ -51,6 +51,6 @@ export const openMark = (seal: Seal, domain: MarkDomain, sealed: Uint8Array): Ma
 export const claimedIdentity = (sealed: Uint8Array): string | undefined =>
   utf8Text(sealed.subarray(HASH_BYTES + IDENTITY_AT))
 
-/** The end of the log that a mark names. Its seal is not checked. */
-export const claimedHead = (sealed: Uint8Array): Head | undefined =>
+/** The content of a mark. Its seal is not checked. */
+export const claimedHead = (sealed: Uint8Array): Mark | undefined =>
   sealed.length < HASH_BYTES + IDENTITY_AT ? undefined : decodeMark(sealed.subarray(HASH_BYTES))

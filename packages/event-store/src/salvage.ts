@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { DiskReplacement, StoreFailure } from '@hsmlab/ports'
 import { mayPass } from './failure.ts'
 import { type Remains, remainsFinder, type RemainsFinder } from './find-remains.ts'
+import { readHeadCopy } from './head-copy.ts'
 import { HEAD_KEY, positionOfKey, recordsFrom } from './layout.ts'
 import type { Mark } from './mark.ts'
 import { type LogOwner, contextOf } from './open-event-store.ts'
@@ -88,7 +89,9 @@ export const salvageLog = async (env: SalvageEnv, owner: LogOwner): Promise<E.Ei
   const cell = E.getOrElseW(() => undefined)(await readCell(context))
   const found = finder.found()
   const { head } = found
-  let length = Math.max(cell?.revision ?? 0, head?.revision ?? 0)
+  // The copy may be behind, so it cannot stand in for a lost head file.
+  const copy = cell && readHeadCopy(context)
+  let length = Math.max(cell?.revision ?? 0, head?.revision ?? 0, copy?.revision ?? 0)
   for (const position of found.records.keys()) length = Math.max(length, position + 1)
   const records = chainOf(
     env,
@@ -96,13 +99,16 @@ export const salvageLog = async (env: SalvageEnv, owner: LogOwner): Promise<E.Ei
     length,
     [cell, head].find((mark) => mark?.revision === length),
   )
+  const atCopy = copy && records[copy.revision - 1]
+  const hasDiverged =
+    copy !== undefined && atCopy?.sound === true && !sameBytes(hashRecord(env, atCopy.record), copy.hash)
   // The cell is written after each batch, so it is at most one batch behind the head.
   const isCellCurrent = cell !== undefined && cell.revision >= (head?.previousRevision ?? 0)
   return E.right({
     records,
     snapshots: found.snapshots.toSorted((a, b) => b.revision - a.revision),
     lost: records.filter(({ sound }) => !sound).length,
-    isLossUnknown: !isCellCurrent || !remains.right.isCellNewest,
+    isLossUnknown: !isCellCurrent || !remains.right.isCellNewest || hasDiverged,
     bootCounter: Math.max(cell?.bootCounter ?? 0, head?.bootCounter ?? 0),
   })
 }

@@ -101,12 +101,13 @@ export const logProblem = (
   why = describeOpenFailure(cause, log),
 ): Readonly<{ log: string; kind: LogTrouble['kind'] | 'disk-full'; message: string }> => {
   switch (kind) {
-    case 'damaged':
-      return {
-        log,
-        kind,
-        message: `${title} is stopped. ${why} To keep the intact records: hsmlab repair ${log} --stop`,
-      }
+    case 'damaged': {
+      const isOlderCopy = cause._tag === 'LogRolledBack' && cause.isOlderCopy === true
+      const purpose = isOlderCopy
+        ? 'Stop hsmlab and put the current folder back, or accept the loss'
+        : 'To keep the intact records'
+      return { log, kind, message: `${title} is stopped. ${why} ${purpose}: hsmlab repair ${log} --stop` }
+    }
     case 'history-damaged':
       return { log, kind, message: `${title} runs, but its history is not whole. ${why} See: hsmlab repair --help` }
     case 'not-writable':

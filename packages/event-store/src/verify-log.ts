@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { KeyValueStore, StoreFailure } from '@hsmlab/ports'
 import type { Replay, VisitRecord } from './event-store.ts'
 import type { HeadFileDamaged, LogDamaged, LogForeign, LogRolledBack, OpenFailure } from './failure.ts'
+import { compareWithHeadCopy } from './head-copy.ts'
 import { HEAD_KEY, recordKey, recordsFrom } from './layout.ts'
 import { claimedIdentity, type Mark, openMark, sealMark } from './mark.ts'
 import type { LogContext } from './log-context.ts'
@@ -122,7 +123,7 @@ type IntactLog = Readonly<{
   strays: Survey['strays']
 }>
 
-/** Runs all checks of opening a log: on the store's content, and against the head file. */
+/** Runs all checks of opening a log: on the store's content, and against the head file and its copy. */
 export const verifyLog = async (
   context: LogContext,
   store: KeyValueStore,
@@ -143,6 +144,8 @@ export const verifyLog = async (
   const known = await headAt(context, store, remembered.right.revision)
   if (E.isLeft(known)) return known
   if (!sameBytes(known.right.hash, remembered.right.hash)) return damaged(Math.max(0, known.right.revision - 1), 'fork')
+  const current = create ? E.right(undefined) : await compareWithHeadCopy(context, store, head.right)
+  if (E.isLeft(current)) return current
   const { revision, hash } = head.right
   const { bootCounter } = remembered.right
   return E.right({ head: { revision, hash }, bootCounter, snapshots: snapshots.map((s) => s.revision), strays })

@@ -34,7 +34,7 @@ const hindered =
 
 export const faultyNvram = (nvram: Nvram, fault: () => DiskFault, clock: Clock): Nvram => {
   const writing = hindered(fault, clock)
-  return { read: nvram.read, write: (cell) => writing(nvram.write(cell)) }
+  return { ...nvram, write: (cell) => writing(nvram.write(cell)) }
 }
 
 /** A disk whose writes may fail or be slow. A failed write changes nothing. */

@@ -38,6 +38,8 @@ export interface Nvram {
   readonly read: () => TaskEither<StoreFailure, Uint8Array | undefined>
   /** Replaces the cell atomically, and resolves when it is on disk. */
   readonly write: (cell: Uint8Array) => TaskEither<StoreFailure, void>
+  /** A recently written cell from a second place, which is not replaced together with the store. Any byte may be wrong. */
+  readonly readCopy?: () => Uint8Array | undefined
 }
 
 /** The storage of one log: a store and its NVRAM cell. */

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ByteFiles, GrowingFile, StoreFailure } from '@hsmlab/ports'
 import { system } from '../system/index.ts'
+import { discardUnnamed } from './unnamed-files.ts'
 
 /** The number of files that are created in advance as a batch, so that one sync of the folder covers all of them. */
 const SPARE_FILES = 16
@@ -122,17 +123,16 @@ export const nodeByteFiles = (directory: string): ByteFiles => {
     },
     removeUnnamed: (isNamed) =>
       attempt(async () => {
-        let removed = 0
+        const unnamed: string[] = []
         await mkdir(root, { recursive: true, mode: 0o700 })
         for (const first of await readdir(root)) {
           for (const rest of await readdir(join(root, first))) {
             const id = `${first}${rest}`
-            if (!ID.test(id) || isNamed(id)) continue
-            await rm(pathOf(id), { force: true })
-            removed += 1
+            if (ID.test(id) && !isNamed(id)) unnamed.push(join(first, rest))
           }
         }
-        return removed
+        await discardUnnamed(root, unnamed)
+        return unnamed.length
       }),
     close: async () => {
       isClosed = true

@@ -45,3 +45,4 @@ export { MEMORY_ENVIRONMENT, SERVICE_MEMORY_ENVIRONMENT } from './memory-environ
 export { readHostLosses } from './host-losses.ts'
 export { lostLogsProblem } from './lost-logs.ts'
 export { isOfThisMachine } from './own-address.ts'
+export { discardUnnamed, keepUnnamed } from '../files/unnamed-files.ts'

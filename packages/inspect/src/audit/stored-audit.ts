@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
-import { levelLogStorage } from '@hsmlab/adapter-leveldb'
+import { headCopyPath, levelFolders } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { decodeAuditSinkEvent, findAuditDamage } from '@hsmlab/audit-sink'
 import type { HsmId } from '@hsmlab/domain'
@@ -49,7 +49,7 @@ export const storedAudit = async (dataDirectory: string): AsyncResult<KeptAudit>
   if ((await servicesElsewhere(dataDirectory)).includes('audit-sink')) {
     return E.left(keptElsewhere('audit-sink', 'the audit log'))
   }
-  if (!existsSync(paths.audit)) {
+  if (!existsSync(paths.audit) && !existsSync(headCopyPath(paths.audit))) {
     return problem('NoHistory', `There is no history in ${dataDirectory}. Start hsmlab with: hsmlab up`)
   }
   const keys = await readServiceKeys(paths.auditSinkKeys, AuditSinkKeys)
@@ -60,7 +60,7 @@ export const storedAudit = async (dataDirectory: string): AsyncResult<KeptAudit>
   const forked: HsmId[] = []
   const repairs: AuditRepair[] = []
   let unreadable: number | undefined
-  const log = { ...levelLogStorage(paths.audit), ...HASHES }
+  const log = { ...levelFolders.storageIn(paths.audit), ...HASHES }
   const owner = { macKey: fromBase64(keys.right.logMacKey), identity: AUDIT_LOG_IDENTITY }
   const inspected = await inspectLog(log, {
     ...owner,

@@ -19,11 +19,12 @@ import type { RegionClock } from '../replay/when.ts'
 
 /**
  * The result for a log of the region. `damage`: the damage that was found. `unread`: why it cannot be read at the moment. `losses`:
- * what it lost before it was repaired.
+ * what it lost before it was repaired. `needsRepair`: the log cannot be read to its end.
  */
 export type LogVerdict = Readonly<{
   records: number
   damage?: string
+  needsRepair?: true
   unread?: string
   losses?: ReadonlyArray<CallLoss>
 }>
@@ -37,7 +38,7 @@ export type RegionVerdicts = Readonly<
 >
 
 const failed = (records: number, problem: Problem): LogVerdict =>
-  isDamage(problem) ? { records, damage: problem.message } : { records, unread: problem.message }
+  isDamage(problem) ? { records, damage: problem.message, needsRepair: true } : { records, unread: problem.message }
 
 const verifyLog = async ({ read }: LogSource, see?: (payload: Uint8Array) => void): Promise<LogVerdict> => {
   let records = 0

@@ -29,6 +29,8 @@ const logText = (
   return unread === undefined ? `${log}  ${records} records: ${state}` : `${log}  NOT CHECKED: ${unread}`
 }
 
+const REPAIR_HINT = 'Stop hsmlab and restore the current files, or keep the intact records with: hsmlab repair --stop'
+
 /** The `--json` output lists all defects. */
 const DEFECTS_LISTED_MAX = 100
 
@@ -78,6 +80,7 @@ export const auditReportText = (report: AuditReport): string => {
   return [
     ...found,
     ...logs,
+    ...(Object.values(verdicts).some(({ needsRepair }) => needsRepair) ? [REPAIR_HINT] : []),
     ...files,
     ...unreached.map(({ log, message }) => `${log}  NOT CHECKED: ${message}`),
     ...readFromFolder.map(readFromFolderText),

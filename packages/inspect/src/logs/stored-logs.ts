@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { levelDisk, levelStorage } from '@hsmlab/adapter-leveldb'
+import { headCopyPath, levelFolders, levelStorage } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { HsmIdCodec } from '@hsmlab/domain'
@@ -82,7 +82,7 @@ export const logsInFolder = async (
 ): Promise<ReadonlyMap<string, ReadonlyArray<LogSource>>> => {
   const paths = instancePaths(dataDirectory)
   const source = (log: LogName, folder: string): LogSource =>
-    storedLog(env, log, levelDisk(folder), () => serviceMacKey(dataDirectory, log))
+    storedLog(env, log, levelFolders.storageIn(folder).disk, () => serviceMacKey(dataDirectory, log))
   // Data folders of earlier versions lack some logs. A log that was created but is now missing counts as unreadable.
   const made = [...(await logsMade(dataDirectory, 'region')), ...(await logsMade(dataDirectory, 'client-proxy'))]
   const ofRegion = REGION_LOGS.filter((log) => made.includes(log) || existsSync(paths.regionLog(log)))
@@ -102,7 +102,8 @@ export const logsInFolder = async (
 /** Reads the logs of a stopped instance from disk, without modifying them. */
 export const storedLogs = async (dataDirectory: string, env: HasSha256): AsyncResult<Logs> => {
   const elsewhere = await servicesElsewhere(dataDirectory)
-  if (!existsSync(instancePaths(dataDirectory).controller) && !elsewhere.includes('controller')) {
+  const { controller } = instancePaths(dataDirectory)
+  if (!existsSync(controller) && !existsSync(headCopyPath(controller)) && !elsewhere.includes('controller')) {
     return E.left({
       code: 'NoHistory',
       message: `There is no history in ${dataDirectory}. Start hsmlab with: hsmlab up`,

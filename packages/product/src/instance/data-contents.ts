@@ -18,6 +18,7 @@ const FOLDERS: ReadonlySet<string> = new Set([
   'controller',
   'endpoint-ca',
   'hardware',
+  'heads',
   'hsm',
   'jetstream',
   'key-uses',

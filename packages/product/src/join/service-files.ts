@@ -2,6 +2,7 @@ import { createReadStream, existsSync } from 'node:fs'
 import { appendFile, chmod, mkdir, readdir, rm, stat } from 'node:fs/promises'
 import { dirname, join, resolve, sep } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
+import { headCopyPath } from '@hsmlab/adapter-leveldb'
 import { isSystemError, system, systemReason } from '@hsmlab/adapter-node/local'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import {
@@ -55,8 +56,14 @@ export const sendFiles = async (
   }
 }
 
+/** A service that returns to this host starts new head copies. */
+const removeHeadCopy = (folder: string): Promise<void> => rm(headCopyPath(folder), { force: true })
+
 export const removeFiles = async (root: string, { logFolders = [] }: Service): Promise<void> => {
-  for (const folder of logFolders) await rm(join(root, folder), { recursive: true, force: true })
+  for (const folder of logFolders) {
+    await rm(join(root, folder), { recursive: true, force: true })
+    await removeHeadCopy(join(root, folder))
+  }
 }
 
 /** Moves the logs of a stopped service into a new folder, and resolves with its path. Rejects with the system's error. */
@@ -65,6 +72,7 @@ export const setFilesAside = async (root: string, service: Service): Promise<str
   for (const folder of service.logFolders ?? []) {
     await mkdir(dirname(join(aside, folder)), { recursive: true, mode: 0o700 })
     if (existsSync(join(root, folder))) await system.files.rename(join(root, folder), join(aside, folder))
+    await removeHeadCopy(join(root, folder))
   }
   return aside
 }

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { newestDamagedFolder, repairLevel } from '@hsmlab/adapter-leveldb'
+import { headCopyPath, newestDamagedFolder, repairLevel } from '@hsmlab/adapter-leveldb'
 import { opensslEngine, systemClock } from '@hsmlab/adapter-node'
 import { lostLogsProblem } from '@hsmlab/adapter-node/local'
 import {
@@ -193,7 +193,9 @@ export const repairLogs = async (options: RepairOptions): Answer<Repaired> => {
     await engine.close()
     // Containers run as the owner of the data folder.
     const owner = await stat(dataDirectory)
-    if (process.getuid?.() === 0 && owner.uid !== 0)
-      for (const { folder } of logs) if (existsSync(folder)) await giveTo(folder, owner)
+    if (process.getuid?.() === 0 && owner.uid !== 0) {
+      const folders = new Set(logs.flatMap(({ folder }) => [folder, dirname(headCopyPath(folder))]))
+      for (const folder of folders) if (existsSync(folder)) await giveTo(folder, owner)
+    }
   }
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
-import { levelLogStorage } from '@hsmlab/adapter-leveldb'
+import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readFileIfAny, readServiceKeys } from '@hsmlab/adapter-node/local'
 import { foldOf, logMacKey } from '@hsmlab/aws-kit'
 import { KEY_USES_LOG, usesMacKey } from '@hsmlab/client-proxy/key-uses'
@@ -22,7 +22,7 @@ import { servicePaths } from '../link/credentials.ts'
 
 /** A log in the folder of a stopped instance. */
 export type StoredLog = LogOwner &
-  ReturnType<typeof levelLogStorage> &
+  ReturnType<typeof levelFolders.storageIn> &
   Readonly<{
     folder: string
     /** `undefined`: the log has no derived state, and its service repairs it. */
@@ -54,7 +54,14 @@ const usesLogs = async (
   if (!ClientProxyKeys.is(keys) || !isMade) return []
   const macKey = usesMacKey(primitives, keys)
   return [
-    { ...levelLogStorage(folder), identity: KEY_USES_LOG, macKey, folder, fold: undefined, filesFolder: undefined },
+    {
+      ...levelFolders.storageIn(folder),
+      identity: KEY_USES_LOG,
+      macKey,
+      folder,
+      fold: undefined,
+      filesFolder: undefined,
+    },
   ]
 }
 
@@ -63,7 +70,7 @@ const controllerLogs = async (root: string): Promise<ReadonlyArray<StoredLog>> =
   if (!ControllerKeys.is(keys)) return []
   return [
     {
-      ...levelLogStorage(paths.controller),
+      ...levelFolders.storageIn(paths.controller),
       identity: CONTROLLER_LOG.name,
       macKey: fromBase64(keys.logMacKey),
       folder: paths.controller,
@@ -127,7 +134,7 @@ export const storedLogs = async (
     const [service, folder] = [serviceNamed(identity), paths.regionLog(identity)]
     const macKey = logMacKey(primitives, rootKey, identity)
     return {
-      ...levelLogStorage(folder),
+      ...levelFolders.storageIn(folder),
       identity,
       macKey,
       folder,

@@ -20,6 +20,7 @@ import { subjects } from '@hsmlab/protocol'
 import { type FaultState, REGION_METHODS, RegionKeys } from '@hsmlab/protocol/local'
 import { openRegion, type Region } from '@hsmlab/region'
 import { REGION_LOGS } from '@hsmlab/region/services'
+import { protectUnnamedFiles } from '../checkpoints/protect-unnamed-files.ts'
 import { openIam } from '../instance/open-iam.ts'
 import type { StartFailure } from '../start-failure.ts'
 import type { Service } from './service.ts'
@@ -55,6 +56,12 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   if (E.isLeft(reached)) return reached
   const neighbours = reached.right
   const { env, options, paths, logs, isStarting, isDiscarding, isLogToMake } = host
+  // The logs of a temporary instance have no head copies, and its data is thrown away.
+  const guarded = logs.isOnDisk(paths.regionLog('s3'))
+    ? await protectUnnamedFiles(paths).then(E.right, E.left)
+    : undefined
+  if (guarded !== undefined && E.isLeft(guarded))
+    return E.left({ _tag: 'FolderUnavailable', path: paths.root, cause: guarded.left })
   const { logMacKey, rootKey, controllerSigningKey } = keys.right
   const faulty = faultyService('region', env)
   const profiler = host.profilers?.aws ?? callProfiler(env.clock)
