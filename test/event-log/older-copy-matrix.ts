@@ -105,6 +105,8 @@ const hsmsRecover = async (t: ExecutionContext, copies: Copies, each: Case): Pro
   const status = await until(home.status, hasEqualHsms)
   t.is(status.clusters[0]?.hsms[0]?.keys, 2 * MOMENTS.length)
   t.deepEqual(reportedLogs(status), [])
+  // A missing HSM is replaced, and the audit log has all its records.
+  if (each.from === 'nowhere') return
   await until(
     () => home.hsmlab('audit', 'verify'),
     (verified) => verified.status === DIFFERS,
@@ -140,7 +142,9 @@ const isNoticed = async (t: ExecutionContext, copies: Copies, logs: ReadonlyArra
   const repaired = await home.hsmlab('repair', '--yes')
   t.is(repaired.status, 0, repaired.text)
   const second = await up(t, home)
-  const status = await until(home.status, hasEqualHsms)
+  // Without the controller's log there is no cluster.
+  const hasCluster = each.from !== 'nowhere' || !logs.includes('controller')
+  const status = await until(home.status, (now) => !hasCluster || hasEqualHsms(now))
   t.deepEqual(reportedLogs(status), logs.toSorted())
   t.deepEqual(status.logProblems?.filter(({ kind }) => kind === 'damaged') ?? [], [])
   for (const log of each.from === 'nowhere' ? [] : logs) {
@@ -153,8 +157,7 @@ const isNoticed = async (t: ExecutionContext, copies: Copies, logs: ReadonlyArra
     if (AUTOMATIC.includes(log)) t.true(reported > 0 && reported <= lost, `${log}: ${reported} of ${lost}`)
     else t.is(reported, lost, log)
   }
-  // Without the controller's log there is no cluster.
-  if (each.from !== 'nowhere' || !logs.includes('controller')) await useEveryService(t, home, second, 'afterwards')
+  if (hasCluster) await useEveryService(t, home, second, 'afterwards')
   const filesAfter = await objectFiles(home.data)
   if (logs.includes('s3'))
     t.deepEqual(

@@ -5,6 +5,7 @@ import type { ClusterClient } from '@hsmlab/client'
 import { faultHandlers, type HsmNodeHandle } from '@hsmlab/operator'
 import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
 import type { InstanceFile } from '@hsmlab/protocol/local'
+import { reportMissingHsms } from './checkpoints/report-missing-hsms.ts'
 import type { Closers } from './closers.ts'
 import { instanceFileOf } from './instance/instance-file.ts'
 import { clearUnfinished, keepInstance, openInstance } from './instance/instance-folder.ts'
@@ -119,6 +120,8 @@ export const openEmbeddedServices = async (
   const file = instanceFileOf(socket, endpoint, options.listen)
 
   const apis = { ...allApis(all.map((service) => service.apis)), hsmNodes }
+  const reported = await reportMissingHsms(instance.paths, apis).then(E.right, E.left)
+  if (E.isLeft(reported)) return E.left({ _tag: 'FolderUnavailable', path: root, cause: reported.left })
   const services = [...open.right].flatMap(([{ place }, { setFaults }]) =>
     place === undefined ? [] : [{ name: place, ...faultHandlers(setFaults) }],
   )

@@ -66,6 +66,7 @@ export const auditReportText = (report: AuditReport): string => {
     hsms,
     repairs,
     auditLost,
+    auditDamage,
     objects,
     blocks,
     logRepairs = [],
@@ -74,7 +75,9 @@ export const auditReportText = (report: AuditReport): string => {
     readFromFolder = [],
     ...verdicts
   } = report
-  const found = hsms.length === 0 ? ['There are no audit records yet.'] : hsms.map(verdictText)
+  const withoutHsms =
+    auditDamage === undefined ? 'There are no audit records yet.' : `audit  NOT INTACT\n  ${auditDamage}`
+  const found = hsms.length === 0 ? [withoutHsms] : hsms.map(verdictText)
   const logs = Object.entries(verdicts).map(([log, verdict]) => logText(log, verdict, logRepairs))
   const files = [...filesText('s3/objects', objects), ...filesText('ebs/blocks', blocks)]
   return [

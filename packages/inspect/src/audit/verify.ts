@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
 import type { AuditGap, AuditRepair, HostLoss, LogRepair } from '@hsmlab/protocol/local'
 import { withAllLogs } from '../logs/with-logs.ts'
-import type { AsyncResult } from '../problem.ts'
+import { type AsyncResult, isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { timeMovesIn } from '../replay/moment.ts'
 import { regionClock } from '../replay/when.ts'
@@ -11,6 +11,7 @@ import { type AuditVerdict, isIntact, auditVerdicts } from './verdicts.ts'
 import { keptAudit } from './kept-audit.ts'
 import { lossesInRegion } from './loss-text.ts'
 import { lostOfDeparted } from './lost-of-departed.ts'
+import type { KeptAudit } from './stored-audit.ts'
 import { type FilesVerdict, type OnFilesProgress, verifyServedFiles, verifyStoredFiles } from './verify-files.ts'
 import { type RegionVerdicts, verifyRegion } from './verify-region.ts'
 
@@ -32,9 +33,13 @@ export type AuditReport = RegionVerdicts &
     unreached?: ReadonlyArray<BrokenLog>
     /** Unreachable services whose logs were checked in the data folder instead. */
     readFromFolder?: ReadonlyArray<string>
+    /** Why the audit log of a stopped instance cannot be read. `hsms` is then empty. */
+    auditDamage?: string
     objects?: FilesVerdict | undefined
     blocks?: FilesVerdict | undefined
   }>
+
+const NO_AUDIT: KeptAudit = { records: [], heads: [], forked: [], repairs: [] }
 
 /**
  * Checks the audit records of a data folder against their hash chain and against the heads that the HSMs signed, the logs of the
@@ -44,7 +49,9 @@ export const verifyAudit = async (
   product: ProductAddress,
   onProgress: OnFilesProgress | 'logs only' = () => undefined,
 ): AsyncResult<AuditReport> => {
-  const kept = await keptAudit(product)
+  const read = await keptAudit(product)
+  const auditDamage = E.isLeft(read) && isDamage(read.left) ? read.left.message : undefined
+  const kept = auditDamage === undefined ? read : E.right(NO_AUDIT)
   if (E.isLeft(kept)) return kept
   const hsms = auditVerdicts(kept.right)
   return withAllLogs(product, async (logs, control) => {
@@ -68,6 +75,7 @@ export const verifyAudit = async (
     const losses = lossesInRegion({ auditRepairs: kept.right.repairs, hostLosses: hostLosses.right }, clock)
     const sound =
       (await areRecovered(logs, hostLosses.right)) &&
+      auditDamage === undefined &&
       unreached.length === 0 &&
       hsms.every(isIntact) &&
       auditLost.length === 0 &&
@@ -82,6 +90,7 @@ export const verifyAudit = async (
       blocks,
       repairs: losses.auditRepairs,
       auditLost,
+      ...(auditDamage !== undefined && { auditDamage }),
       ...(unreached.length > 0 && { unreached }),
       ...(logs.readFromFolder !== undefined && { readFromFolder: logs.readFromFolder }),
       ...(hostLosses.right.length > 0 && { hostLosses: losses.hostLosses }),
