@@ -197,7 +197,7 @@ export const olderCopyMatrix = (test: TestFn, cases: ReadonlyArray<Case>): void 
       await rm(join(home.data, 'heads'), { recursive: true })
       const before = await objectFiles(home.data)
       for (let start = 0; start < 2; start++) await (await up(t, home)).stop()
-      t.deepEqual(await objectFiles(home.data), before)
+      t.deepEqual([...(await objectFiles(home.data))].toSorted(), [...before].toSorted())
 
       const unknown = join(home.data, 's3', 'objects.unknown')
       await cp(unknown, join(home.data, 's3', 'objects'), { recursive: true })
