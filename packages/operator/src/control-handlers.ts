@@ -37,6 +37,8 @@ export type OperatorDeps = StatusDeps &
     stop: (() => void) | string
     /** Returns when the hold has ended. Missing if the services are not child processes of the operator. */
     holdWrites?: ((pid: number) => void) | undefined
+    /** Missing if there is no data folder. */
+    resetRecord?: LocalHandlers<ControlMethods>['resetRecord']
     /** Missing if the logs are always on the disk. */
     writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   }>
@@ -100,6 +102,8 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     writeLogs: deps.writeLogs ?? (async () => E.right({})),
     checkpoint: notEmbedded,
     reset: notEmbedded,
+    resetRecord: deps.resetRecord ?? (async () => E.right({})),
+    recordInstance: notEmbedded,
     beginTest: async () => E.right({}),
     followSuite: notEmbedded,
     continueSuite: notEmbedded,

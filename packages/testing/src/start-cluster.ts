@@ -107,7 +107,7 @@ export const startCluster = async ({
     beginTest: async (given) => {
       const name = shortened(given)
       if ((process.env['HSMLAB_TEST'] || name) !== name) return false
-      if (process.env['HSMLAB_RUN']) await operator('beginTest', { name })
+      await operator('beginTest', { name })
       return true
     },
     status: () => operator<ProductStatus>('status', {}),

@@ -20,8 +20,9 @@ export const readHash = (text: string): Uint8Array | undefined => {
   return bytes?.length === HASH_SIZE ? bytes : undefined
 }
 
-/** The text of the note that the log signs. */
-export const checkpointText = ({ origin, size, root }: Checkpoint): string => `${origin}\n${size}\n${toBase64(root)}\n`
+/** The text of the note that the log signs. An extension is one line, and not an empty one. */
+export const checkpointText = ({ origin, size, root }: Checkpoint, extensions: ReadonlyArray<string> = []): string =>
+  `${[origin, size, toBase64(root), ...extensions].join('\n')}\n`
 
 /** A checkpoint, and the signed note that contains it. */
 export type NotedCheckpoint = Readonly<{ checkpoint: Checkpoint; note: SignedNote }>

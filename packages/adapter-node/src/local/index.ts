@@ -43,6 +43,7 @@ export { isSystemError, systemErrorMessage, systemReason } from './system-reason
 export { usableFolder } from './usable-folder.ts'
 export { MEMORY_ENVIRONMENT, SERVICE_MEMORY_ENVIRONMENT } from './memory-environment.ts'
 export { readHostLosses } from './host-losses.ts'
+export { readResetRecord } from './reset-record.ts'
 export { lostLogsProblem } from './lost-logs.ts'
 export { isOfThisMachine } from './own-address.ts'
 export { discardUnnamed, keepUnnamed } from '../files/unnamed-files.ts'

@@ -23,6 +23,9 @@ export const instancePaths = (dataDirectory: string) => {
     /** The key file of one service. */
     keyFile: (name: string) => join(root, 'keys', `${name}.json`),
     hostLosses: join(root, 'keys', 'host-losses.json'),
+    resetRecord: join(root, 'resets.json'),
+    provableLogs: join(root, 'audit-log'),
+    signingKey: join(root, 'keys', 'audit-log.pem'),
     controllerKeys: join(root, 'keys', 'controller.json'),
     auditSinkKeys: join(root, 'keys', 'audit-sink.json'),
   } as const

@@ -74,6 +74,8 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   invite: notHere,
   forget: notHere,
   hostLosses: async () => E.right({ losses: [] }),
+  resetRecord: async () => E.right({}),
+  recordInstance: notHere,
   customerCa: notHere,
   endpointCa: notHere,
   startRecording: notHere,

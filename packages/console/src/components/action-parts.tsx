@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { Action, AllActions } from '@hsmlab/inspect/replay'
+import { type Action, type AllActions, resetNotes } from '@hsmlab/inspect/replay'
 import { prove } from '../commands.ts'
 import { counted } from '../texts.ts'
 import { dateAndClock, knownTime } from '../time-text.ts'
@@ -38,9 +38,14 @@ export const Proofs = ({ action: { reference, moreReferences = [] } }: Readonly<
   </div>
 )
 
-/** Notices of unreadable logs and of periods with lost records. */
-export const Losses = ({ broken, gaps }: Pick<AllActions, 'broken' | 'gaps'>): JSX.Element => (
+/** Notices of resets, of unreadable logs and of periods with lost records. */
+export const Losses = ({ broken, gaps, resets }: Pick<AllActions, 'broken' | 'gaps' | 'resets'>): JSX.Element => (
   <>
+    {resetNotes({ resets }).map((note) => (
+      <p key={note} class="notice">
+        {note}
+      </p>
+    ))}
     {broken.map(({ log, message }) => (
       <p key={log} class="notice">{`The history may lack records. ${message}`}</p>
     ))}

@@ -3,13 +3,15 @@ import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
 import { auditActionText, auditText, HSM_RETURN } from '@hsmlab/domain/hsm'
+import { resetsOf } from '@hsmlab/inspect/replay'
 import { SHOW_AUDIT, VERIFY_AUDIT } from '../commands.ts'
 import { keepPolling } from '../keep-polling.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { type Ask, workerProblem } from '../history/ask.ts'
 import type { AuditKind, AuditPage, AuditRow } from '../history/audit-log.ts'
-import { news } from '../history/past.ts'
+import { news, timeMoves } from '../history/past.ts'
 import { holdersIn } from '../holding-hsms.ts'
+import { Losses } from '../components/action-parts.tsx'
 import { Command } from '../components/command.tsx'
 import { Head } from '../components/head.tsx'
 import { Holders } from '../components/holders.tsx'
@@ -151,6 +153,11 @@ const Completeness = (): JSX.Element => (
   </section>
 )
 
+const ResetNotice = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
+  const { answer } = useAnswer('resets', () => call('resetRecord', {}))
+  return <Losses broken={[]} gaps={[]} {...resetsOf({ resetRecord: answer?.record }, timeMoves.value)} />
+}
+
 /** The audit log: operations on users and keys, refusals, and whether the log is complete. */
 export const AuditRecords = ({
   call,
@@ -167,6 +174,7 @@ export const AuditRecords = ({
           `${counted(unread.value, 'older record')} come when you scroll to them or search.`}
       </Head>
       <div class="bar">{choice}</div>
+      <ResetNotice call={call} />
       <PageList
         state={loadable(page.value, workerProblem.value ?? readProblem.value)}
         name="the audit records"

@@ -22,8 +22,8 @@ const rowOf = (finding: Finding): Finding & Found => {
   return { ...finding, text: [id, title, severity, subject.name, subject.clusterId, who].join(' ').toLowerCase() }
 }
 
-const About = ({ subject: { key, name } }: Pick<Finding, 'subject'>): JSX.Element =>
-  key === undefined ? <>{name}</> : <KeyLink name={key}>{name}</KeyLink>
+const About = ({ subject: { key, name }, discarded }: Pick<Finding, 'subject' | 'discarded'>): JSX.Element =>
+  key === undefined ? <>{discarded ? `${name} (before a reset)` : name}</> : <KeyLink name={key}>{name}</KeyLink>
 
 const FixPane = ({ mend: fix }: Readonly<{ mend: Remediation }>): JSX.Element => {
   const command = fixCommand(fix)
@@ -46,11 +46,11 @@ const FixPane = ({ mend: fix }: Readonly<{ mend: Remediation }>): JSX.Element =>
   )
 }
 
-const Pane = ({ title, subject, message, who, evidence, mend: fix }: Finding): JSX.Element => (
+const Pane = ({ title, subject, message, who, evidence, mend: fix, discarded }: Finding): JSX.Element => (
   <>
     <section class="card pane" aria-label="Finding">
       <h2>
-        {title}: <About subject={subject} />
+        {title}: <About subject={subject} discarded={discarded} />
       </h2>
       <ClusterLine clusterId={subject.clusterId} />
       <p>

@@ -65,14 +65,16 @@ const countedText = (sinceMicros: number | null): string =>
 type Props = Readonly<{ history: KeyHistory; omitted: number }>
 
 export const Uses = ({
-  history: { keys, totals, usesCountedSinceMicros, broken, gaps },
+  history: { keys, totals, usesCountedSinceMicros, broken, gaps, resets },
   omitted,
 }: Props): JSX.Element => (
   <section>
     <h2>Who used it, and who was refused</h2>
     <p class="f">
       {totals.length === 0 &&
-        (usesCountedSinceMicros === null || broken.length + gaps.length > 0 ? 'No use is on record. ' : 'Nobody. ')}
+        (usesCountedSinceMicros === null || resets !== undefined || broken.length + gaps.length > 0
+          ? 'No use is on record. '
+          : 'Nobody. ')}
       {countedText(usesCountedSinceMicros)}
       {totals.some(({ isMinute }) => isMinute) && ' Times without seconds are known only to the minute.'}
       {omitted > 0 && ` The command has ${counted(omitted, 'more row')}.`}

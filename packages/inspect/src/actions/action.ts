@@ -1,3 +1,4 @@
+import type { Resets } from '@hsmlab/protocol/local'
 import type { Reference } from '../keys/reference.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
@@ -46,6 +47,8 @@ export type Coverage = Readonly<{
   broken: ReadonlyArray<BrokenLog>
   /** How far `hsmlab clock forward` has moved the Region's clock. Missing if it was never moved. */
   aheadMicros?: number
+  /** The history that resets have discarded. Missing if there was no reset. */
+  resets?: Resets | undefined
 }>
 
 /** The `key` of the uses of all session keys, which are counted together. */

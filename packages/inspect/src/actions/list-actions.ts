@@ -4,6 +4,7 @@ import type { KeyIndex } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { clockOf } from '../replay/moment.ts'
 import { isWithin, type Span } from '../replay/when.ts'
+import { resetsOf } from '../resets/resets.ts'
 import { type Action, byTime, type Coverage } from './action.ts'
 import { awsActions } from './aws-actions.ts'
 import { countedActions } from './counted-actions.ts'
@@ -55,5 +56,6 @@ export const listActions = async (logs: Logs, index: KeyIndex, selection: Select
       .filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1)),
     broken: [...index.broken, ...losses.flatMap(({ broken }) => broken)],
     ...clockOf(index.moves),
+    ...resetsOf(logs, index.moves),
   }
 }

@@ -7,6 +7,7 @@ import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
 import type { AsyncResult } from '../problem.ts'
 import type { Period, Span } from '../replay/when.ts'
+import { withResetNote } from '../resets/resets.ts'
 import type { ActionTotal, Coverage } from './action.ts'
 import { activityIn } from './activity.ts'
 import { type KeyNames, type NamedAction, namedAction } from './hsm-activity.ts'
@@ -50,7 +51,7 @@ export const userHistoryIn = async (logs: Logs, name: string, period: Period): A
   const { actions, span, namesOf, index: _index, keys: _keys, ...coverage } = found.right
   const everybody = [...matches.keys()].filter((by) => by !== '')
   const users = everybody.filter((by) => matches.get(by) === true).sort()
-  if (users.length === 0) return E.left(unknownUser(name, everybody, coverage))
+  if (users.length === 0) return E.left(withResetNote(unknownUser(name, everybody, coverage), coverage))
   const lines = actions.map((action) => namedAction({ namesOf }, action))
   return E.right({ users, ...span, totals: totalsOf(lines), ...coverage, lines })
 }

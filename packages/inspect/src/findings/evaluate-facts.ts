@@ -1,3 +1,5 @@
+import type { DiscardedFinding } from '@hsmlab/protocol/local'
+import { findingsOfDiscarded } from '../resets/discarded-findings.ts'
 import { withAccepted } from './accepted.ts'
 import { alarmFindings } from './alarm-findings.ts'
 import { clusterFindings, waivedCheckFinding } from './cluster-findings.ts'
@@ -13,6 +15,10 @@ export type EvaluationOptions = Readonly<{
   keyManagers?: ReadonlyArray<string> | undefined
   accepted?: ReadonlyArray<Acceptance> | undefined
   waivedChecks?: ReadonlyArray<WaivedCheck> | undefined
+  /** The findings that held before resets. */
+  discarded?: ReadonlyArray<DiscardedFinding> | undefined
+  /** Set if resets have discarded unknown uses of keys. No key is then reported as unused. */
+  lacksUses?: boolean
 }>
 
 const rankOf = ({ severity, rule }: Finding): number =>
@@ -46,18 +52,20 @@ const managerNotes = ({ clusters }: Facts): ReadonlyArray<string> => {
 /** Applies all rules. It reads nothing but its arguments. */
 export const evaluateFacts = (
   facts: Facts,
-  { keyManagers = [], accepted = [], waivedChecks = [] }: EvaluationOptions = {},
+  { keyManagers = [], accepted = [], waivedChecks = [], discarded = [], lacksUses = false }: EvaluationOptions = {},
 ): FindingsReport => {
-  const all = [
+  const current = [
     ...facts.clusters.flatMap((cluster) => [...hsmKeyFindings({ cluster, keyManagers }), ...clusterFindings(cluster)]),
     ...kmsFindings(facts),
     ...facts.alarms.flatMap(({ alarm, defects }) => alarmFindings(alarm, defects)),
     ...waivedChecks.map(waivedCheckFinding),
-  ].sort((a, b) => rankOf(a) - rankOf(b))
+  ].filter(({ rule }) => !lacksUses || rule !== 'unused-key')
+  const all = [...current, ...findingsOfDiscarded(discarded, current)].sort((a, b) => rankOf(a) - rankOf(b))
   return {
     atMicros: facts.atMicros,
     ...(facts.aheadMicros !== undefined && { aheadMicros: facts.aheadMicros }),
     usesCountedSinceMicros: facts.usesCountedSinceMicros,
+    ...(facts.resets && { resets: facts.resets }),
     ...withAccepted(all, accepted),
     notes: [...usesNotes(facts), ...(keyManagers.length === 0 ? managerNotes(facts) : [])],
     broken: facts.broken,

@@ -9,6 +9,8 @@ import type { AsyncResult } from '../problem.ts'
 import { foldLog } from '../replay/fold.ts'
 import { clockOf, type Moment, momentAtMachineTime } from '../replay/moment.ts'
 import { momentOf, type Place } from '../replay/place.ts'
+import { withDiscardedUses } from '../resets/discarded-uses.ts'
+import { resetsOf } from '../resets/resets.ts'
 import type { ClusterFacts, Facts } from './facts.ts'
 import { hsmKeyFactsIn, hsmUsesIn } from './hsm-key-facts.ts'
 import { hsmUsers } from './hsm-users.ts'
@@ -84,9 +86,10 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
       applications: uses.applications.get(clusterId) ?? new Map(),
     }
   }
-  return E.right({
+  const facts = {
     atMicros: end?.regionMicros ?? momentAtMachineTime(index.moves, cutMicros).regionMicros,
     ...clockOf(index.moves),
+    ...resetsOf(logs, index.moves),
     usesCountedSinceMicros: uses.countedSinceMicros,
     clusters: active.map(clusterFacts),
     kmsKeys: kms.kmsKeys,
@@ -94,5 +97,6 @@ export const factsIn = async (source: Logs, { at, progress }: FactsOptions = {})
     stores: kms.stores,
     alarms: cloudwatch.alarms,
     broken: [...index.broken, ...uses.broken, ...kms.broken, ...cloudwatch.broken],
-  })
+  }
+  return E.right(withDiscardedUses(facts, logs.resetRecord, end?.regionMicros))
 }

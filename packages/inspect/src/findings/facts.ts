@@ -4,6 +4,7 @@ import type { KmsKey, KeyState, KeyStore } from '@hsmlab/aws-kms'
 import type { FixedAttributes, KeyOrigin, MutableAttributes, QuorumPolicy, Shares } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
 import type { ClientTool } from '@hsmlab/ports'
+import type { Resets } from '@hsmlab/protocol/local'
 import type { BrokenLog } from '../replay/departures.ts'
 
 /** A record of a log, and who caused it. `atMicros`: microseconds since 1970, in the Region's time. */
@@ -115,6 +116,7 @@ export type WaivedCheck = Readonly<{ tool: ClientTool; file: string; clusterId: 
 export type Facts = Readonly<{
   atMicros: number
   aheadMicros?: number
+  resets?: Resets | undefined
   usesCountedSinceMicros: number | undefined
   clusters: ReadonlyArray<ClusterFacts>
   kmsKeys: ReadonlyArray<KmsKeyFacts>

@@ -1,3 +1,4 @@
+import type { Resets } from '@hsmlab/protocol/local'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type RuleName, RULES, type Severity } from './rules.ts'
 
@@ -42,6 +43,8 @@ export type Finding = Readonly<{
   who: string
   evidence: ReadonlyArray<Evidence>
   mend: Remediation
+  /** Set if the finding is from history that a reset discarded. `tests` are the first few tests after which it held. */
+  discarded?: Readonly<{ tests: ReadonlyArray<string> }> | undefined
 }>
 
 /** A line of the file of accepted findings. The first `line` is 1. */
@@ -55,6 +58,10 @@ export type FindingsReport = Readonly<{
   aheadMicros?: number
   /** Missing if PKCS#11 uses had not been counted up to that moment. */
   usesCountedSinceMicros?: number | undefined
+  /** The history that resets have discarded. Missing if there was no reset. */
+  resets?: Resets | undefined
+  /** Set if `findings` should cover discarded history that could not be evaluated. */
+  isIncomplete?: true
   /** The findings that are not accepted, most severe first. */
   findings: ReadonlyArray<Finding>
   accepted: ReadonlyArray<Finding & Readonly<{ acceptedBy: Acceptance }>>

@@ -4,19 +4,28 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { closest } from '@hsmlab/event-sourcing'
-import type { ClientSettings, Problem } from '@hsmlab/protocol/local'
+import type { ClientSettings, Problem, ResetRecord } from '@hsmlab/protocol/local'
 import { type Inventory, inventoryOf } from '../inventory/inventory.ts'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
 import type { AsyncResult } from '../problem.ts'
+import { lacksUses } from '../resets/discarded-uses.ts'
+import { resetNotes } from '../resets/resets.ts'
 import { clientSettingsIn } from './client-settings.ts'
 import type { Facts } from './facts.ts'
 import { factsIn, type FactsOptions } from './facts-in.ts'
 import type { Finding, FindingsReport } from './finding.ts'
 import { evaluateFacts, type EvaluationOptions } from './evaluate-facts.ts'
+import { countText } from './texts.ts'
 
-export type FindingsOptions = FactsOptions & Pick<EvaluationOptions, 'keyManagers' | 'accepted'>
+/** `isCurrentOnly` leaves out the findings from history that resets have discarded. So does `at`. */
+export type FindingsOptions = FactsOptions &
+  Pick<EvaluationOptions, 'keyManagers' | 'accepted'> &
+  Readonly<{ isCurrentOnly?: boolean | undefined }>
+
+/** A report, and its input. */
+export type Evaluation = Readonly<{ report: FindingsReport; facts: Facts; record: ResetRecord | undefined }>
 
 /** The settings of all client proxies. `isWhole` is false if a proxy is unreachable. */
 const settingsOf = async (
@@ -49,15 +58,46 @@ const unknownManager = ({ clusters }: Facts, keyManagers: ReadonlyArray<string>)
   return { code: 'UserUnknown', message: `The key manager ${unknown} is no crypto user of any cluster. ${cure}` }
 }
 
-const findingsAtCut = (product: ProductAddress, options: FindingsOptions): AsyncResult<FindingsReport> =>
+/** Applies the rules, adds the findings from before resets, and says how far they cover the discarded history. */
+const evaluationOf = (
+  facts: Facts,
+  record: ResetRecord | undefined,
+  options: FindingsOptions & EvaluationOptions,
+): Evaluation => {
+  const isCovered = options.at === undefined && options.isCurrentOnly !== true
+  const report = evaluateFacts(facts, {
+    ...options,
+    discarded: isCovered ? record?.findings : [],
+    lacksUses: lacksUses(record),
+  })
+  if (record === undefined) return { report, facts, record }
+  const unevaluated = isCovered ? record.resets.unevaluated : undefined
+  const notes = [
+    ...resetNotes(facts),
+    isCovered
+      ? 'The findings include those that held just before a reset. To leave them out: --current'
+      : 'The findings from discarded history are left out.',
+    ...(isCovered && options.keyManagers?.length ? ['Discarded history was evaluated without --key-manager.'] : []),
+    ...(unevaluated === undefined
+      ? []
+      : [
+          `INCOMPLETE: The findings of ${countText(unevaluated.count, 'discarded period')} are not all known. ${unevaluated.why}`,
+        ]),
+    ...(lacksUses(record) ? ['No key is reported as unused, because not all discarded uses are known.'] : []),
+    ...report.notes,
+  ]
+  return { report: { ...report, notes, ...(unevaluated && { isIncomplete: true }) }, facts, record }
+}
+
+const evaluateAtCut = (product: ProductAddress, options: FindingsOptions): AsyncResult<Evaluation> =>
   withAllLogs(product, async (logs, control) => {
     const facts = await factsIn(logs, options)
     if (E.isLeft(facts)) return facts
     if (options.at !== undefined) {
-      const report = evaluateFacts(facts.right, options)
+      const { report, ...input } = evaluationOf(facts.right, logs.resetRecord, options)
       const note = "The key availability check is not evaluated: the clients' settings have no history."
       const stale = report.stale.filter(({ pattern }) => !pattern.startsWith('availability-check-off'))
-      return E.right({ ...report, stale, notes: [...report.notes, note] })
+      return E.right({ ...input, report: { ...report, stale, notes: [...report.notes, note] } })
     }
     const unknown = unknownManager(facts.right, options.keyManagers ?? [])
     if (unknown !== undefined) return E.left(unknown)
@@ -65,10 +105,18 @@ const findingsAtCut = (product: ProductAddress, options: FindingsOptions): Async
     if (E.isLeft(settings)) return settings
     const { proxies, isWhole } = settings.right
     const unread = [...proxies.flatMap((each) => each.unread), ...(isWhole ? [] : ['a client proxy is out of reach.'])]
-    const report = evaluateFacts(facts.right, { ...options, waivedChecks: proxies.flatMap(({ waived }) => waived) })
+    const waivedChecks = proxies.flatMap(({ waived }) => waived)
+    const { report, ...input } = evaluationOf(facts.right, logs.resetRecord, { ...options, waivedChecks })
     const notes = unread.map((why) => `A client's settings are not evaluated: ${why}`)
-    return E.right({ ...report, notes: [...report.notes, ...notes] })
+    return E.right({ ...input, report: { ...report, notes: [...report.notes, ...notes] } })
   })
+
+const findingsAtCut = async (product: ProductAddress, options: FindingsOptions): AsyncResult<FindingsReport> =>
+  E.map(({ report }: Evaluation) => report)(await evaluateAtCut(product, options))
+
+/** The findings of the present logs, for the record of resets. Unlike `findings`, it never waits for a command in progress. */
+export const evaluateNow = (product: ProductAddress): AsyncResult<Evaluation> =>
+  evaluateAtCut(product, { isCurrentOnly: true })
 
 /** A user management command reaches the HSMs one after the other. Within this time it reaches all HSMs that respond. */
 const USER_COMMAND_MILLIS = 2000

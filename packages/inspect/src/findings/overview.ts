@@ -47,9 +47,11 @@ export const groupTexts = (
   }
 }
 
-/** Names a subject by its label, and adds its cluster if the report has several. */
+/** Names a subject by its label, and adds its cluster if the report has several. A finding from before a reset is marked. */
 export const subjectNamer = ({ findings, accepted }: FindingsReport): ((finding: Finding) => string) => {
   const clusters = new Set([...findings, ...accepted].flatMap(({ subject }) => subject.clusterId ?? []))
-  return ({ subject: { kind, name, clusterId } }) =>
-    clusters.size < 2 || kind === 'cluster' || clusterId === undefined ? name : `${name} in ${clusterId}`
+  return ({ subject: { kind, name, clusterId }, discarded }) => {
+    const place = clusters.size < 2 || kind === 'cluster' || clusterId === undefined ? '' : ` in ${clusterId}`
+    return `${name}${place}${discarded === undefined ? '' : ' (before a reset)'}`
+  }
 }

@@ -75,7 +75,12 @@ export const findingsSarif = (report: FindingsReport, { version, uri }: SarifOpt
       },
     ],
     partialFingerprints: { primaryLocationLineHash: fingerprintOf(each) },
-    properties: { id: each.id, references: each.evidence.flatMap(({ reference }) => reference ?? []), mend: each.mend },
+    properties: {
+      id: each.id,
+      references: each.evidence.flatMap(({ reference }) => reference ?? []),
+      mend: each.mend,
+      ...(each.discarded && { discarded: each.discarded }),
+    },
   })
   const toolExecutionNotifications = [
     ...broken.map(({ log, message }) => ({ level: 'error', message: messageOf(`${log}: ${message}`) })),
@@ -87,7 +92,9 @@ export const findingsSarif = (report: FindingsReport, { version, uri }: SarifOpt
     runs: [
       {
         tool: { driver: { name: 'hsmlab', semanticVersion: version, rules } },
-        invocations: [{ executionSuccessful: broken.length === 0, toolExecutionNotifications }],
+        invocations: [
+          { executionSuccessful: broken.length === 0 && report.isIncomplete !== true, toolExecutionNotifications },
+        ],
         results: findings.map(resultOf),
       },
     ],

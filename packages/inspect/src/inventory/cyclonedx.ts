@@ -2,6 +2,7 @@ import { secondText } from '../findings/texts.ts'
 import { clockNotes } from '../report/format.ts'
 import type { Algorithm } from './algorithms.ts'
 import type { Inventory, InventoryKey } from './inventory.ts'
+import { resetNotes } from '../resets/resets.ts'
 
 /** RSA and EC keys can serve several primitives, and all keys of an algorithm share one algorithm entry. */
 const PRIMITIVES: Readonly<Record<Algorithm['family'], string>> = {
@@ -81,10 +82,14 @@ const keyComponent = (key: InventoryKey) => ({
 
 /** The inventory as a CycloneDX 1.6 bill of materials. It contains no key material. `uuid` identifies the document. */
 export const inventoryCycloneDx = (
-  { atMicros, aheadMicros, keys, broken }: Inventory,
+  { atMicros, aheadMicros, resets, keys, broken }: Inventory,
   { version, uuid }: Readonly<{ version: string; uuid: string }>,
 ): object => {
   const algorithms = [...new Map(keys.map(({ algorithm }) => [algorithm.name, algorithm])).values()]
+  const properties = [
+    ...clockNotes({ aheadMicros }).map((value) => ({ name: 'hsmlab:clock', value })),
+    ...resetNotes({ resets }).map((value) => ({ name: 'hsmlab:resets', value })),
+  ]
   return {
     $schema: 'http://cyclonedx.org/schema/bom-1.6.schema.json',
     bomFormat: 'CycloneDX',
@@ -94,9 +99,7 @@ export const inventoryCycloneDx = (
     metadata: {
       timestamp: secondText(atMicros),
       tools: { components: [{ type: 'application', name: 'hsmlab', version }] },
-      ...(aheadMicros !== undefined && {
-        properties: clockNotes({ aheadMicros }).map((value) => ({ name: 'hsmlab:clock', value })),
-      }),
+      ...(properties.length > 0 && { properties }),
     },
     components: [...algorithms.map(algorithmComponent), ...keys.map(keyComponent)],
     dependencies: [

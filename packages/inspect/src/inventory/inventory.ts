@@ -41,6 +41,7 @@ export type Inventory = Readonly<{
   usesCountedSinceMicros?: number | undefined
   /** How far `hsmlab clock forward` has moved the Region's clock. */
   aheadMicros?: number | undefined
+  resets?: Facts['resets']
   keys: ReadonlyArray<InventoryKey>
   broken: ReadonlyArray<BrokenLog>
 }>
@@ -104,7 +105,14 @@ const ofKms = (facts: KmsKeyFacts): Listed => {
 }
 
 /** All token keys of the clusters and all KMS keys, each group in order of creation. */
-export const inventoryOf = ({ atMicros, usesCountedSinceMicros, clusters, kmsKeys, broken }: Facts): Inventory => {
+export const inventoryOf = ({
+  atMicros,
+  usesCountedSinceMicros,
+  clusters,
+  kmsKeys,
+  broken,
+  resets,
+}: Facts): Inventory => {
   const held = clusters.flatMap((cluster) =>
     [...cluster.keys.values()]
       .filter(({ isDeleted, kmsArn }) => !isDeleted && kmsArn === undefined)
@@ -115,5 +123,5 @@ export const inventoryOf = ({ atMicros, usesCountedSinceMicros, clusters, kmsKey
     ...key,
     ageDays: Math.max(0, Math.floor((atMicros - key.createdAtMicros) / DAY_MICROS)),
   }))
-  return { atMicros, usesCountedSinceMicros, keys, broken }
+  return { atMicros, usesCountedSinceMicros, ...(resets && { resets }), keys, broken }
 }

@@ -11,6 +11,7 @@ import { type Progress, withProgress } from '../logs/progress.ts'
 import { withAllLogs } from '../logs/with-logs.ts'
 import type { AsyncResult } from '../problem.ts'
 import { type Period, spanOf } from '../replay/when.ts'
+import { resetsOf, withResetNote } from '../resets/resets.ts'
 import { buildKeyHistory } from './build-key-history.ts'
 import type { KeyHistory } from './history.ts'
 
@@ -30,7 +31,7 @@ export const keyHistoryIn = async (logs: Logs, name: string, period: Period): As
   const span = spanOf(period, index.moves)
   if (E.isLeft(span)) return span
   const asked = await askedKey(logs, index, name)
-  if (E.isLeft(asked)) return asked
+  if (E.isLeft(asked)) return E.left(withResetNote(asked.left, resetsOf(logs, index.moves)))
   const { askedDependant, ...key } = asked.right
   const list = await listActions(logs, index, { span: span.right, ofHsms: hsmKeyActions(index, key.hsm), key })
   const arn = key.kms?.key.arn

@@ -1,4 +1,4 @@
-import type { LogName, Problem } from '@hsmlab/protocol/local'
+import type { LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
 import type { AsyncResult } from '../problem.ts'
 
 /** Receives the payload of each record in order. Return false to stop reading. */
@@ -27,4 +27,6 @@ export type Logs = Readonly<{
   isRunning: boolean
   sources: ReadonlyArray<LogSource>
   readFromFolder?: ReadonlyArray<string>
+  /** Missing if no reset has discarded history. */
+  resetRecord?: ResetRecord | undefined
 }>

@@ -1,8 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { type ControlClient, isRemote, type ProductAddress, readResetRecord } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import { type AsyncResult, isAway } from '../problem.ts'
+import { askResetRecord } from '../resets/product-resets.ts'
 import { foldsToState } from './folds-to-state.ts'
 import { serviceOf } from './log-names.ts'
 import type { Logs } from './log-source.ts'
@@ -40,7 +41,9 @@ const useRunning = async <A>(product: ProductAddress, control: ControlClient, us
   const logs = await runningLogs({ call }, HASHES)
   if (E.isLeft(logs)) return logs
   const all = isRemote(product) ? logs.right : await completedFrom(product, logs.right)
-  const used = await use(all, { ...control, call })
+  const record = await askResetRecord({ call })
+  if (E.isLeft(record)) return record
+  const used = await use({ ...all, resetRecord: record.right }, { ...control, call })
   return lost === undefined ? used : E.left(lost)
 }
 
@@ -54,7 +57,9 @@ export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): AsyncResul
     (control) => useRunning(product, control, use),
     async (dataDirectory) => {
       const stored = await storedLogs(dataDirectory, HASHES)
-      return E.isLeft(stored) ? stored : use(stored.right)
+      if (E.isLeft(stored)) return stored
+      const record = await readResetRecord(dataDirectory)
+      return E.isLeft(record) ? record : use({ ...stored.right, resetRecord: record.right })
     },
   )
 

@@ -1,4 +1,5 @@
 import * as t from 'io-ts'
+import { Resets } from '@hsmlab/protocol/local'
 import { byTime } from '../actions/action.ts'
 import type { KeyHistory } from '../key-history/history.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
@@ -40,7 +41,7 @@ const Printable = t.intersection([
     gaps: listOf({ ...texts('log', 'why'), fromMicros: Time, toMicros: Time }),
     broken: listOf(texts('log', 'message')),
   }),
-  t.partial({ fromMicros: Time, toMicros: Time, aheadMicros: Time }),
+  t.partial({ fromMicros: Time, toMicros: Time, aheadMicros: Time, resets: Resets }),
 ])
 
 const isCount = ({ reference }: Readonly<{ reference: string }>): boolean => isUsesLog(reference.split('/')[0] ?? '')

@@ -14,6 +14,7 @@ import {
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
 import type { Checked } from './checked.ts'
+import { afterResets } from './reset-line.ts'
 
 const { sha256 } = HASHES.primitives
 const BUNDLE_ENTRIES = 256
@@ -54,5 +55,5 @@ export const checkFolder = async (
     if (E.isLeft(content)) return fail(content.left)
     if (!content.right.equals(file.content)) return fail(`has a damaged file: ${file.path}`)
   }
-  return { path, sound: true, message: `holds all ${size} records that ${origin} has signed` }
+  return afterResets({ path, sound: true, message: `holds all ${size} records that ${origin} has signed` }, head.right)
 }

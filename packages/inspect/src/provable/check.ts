@@ -24,6 +24,7 @@ import { checkFolder } from './check-folder.ts'
 import type { Checked } from './checked.ts'
 import { verifyEd25519 } from './log-key.ts'
 import { BUNDLE_BYTES_MAX, checkBundle, isBundle } from './history-bundle.ts'
+import { afterResets, resetsBefore } from './reset-line.ts'
 import { type TrustedKeys, trustedKeys } from './trusted-keys.ts'
 
 const { sha256 } = HASHES.primitives
@@ -74,6 +75,9 @@ const unsigned = ({ keys }: TrustedKeys, { checkpoint: { origin }, note }: Noted
 
 const isSameHead = (a: Checkpoint, b: Checkpoint): boolean => a.size === b.size && toBase64(a.root) === toBase64(b.root)
 
+const headsOf = (heads: ReadonlyArray<NotedCheckpoint>, origin: string, size: number): ReadonlyArray<NotedCheckpoint> =>
+  heads.filter(({ checkpoint }) => checkpoint.origin === origin && checkpoint.size === size)
+
 const checkInclusion = (path: string, proof: Extract<ParsedProof, { kind: 'inclusion' }>): Checked => {
   const { index, hashes, extra, head } = proof
   if (extra === undefined) return { path, sound: false, message: 'has no record with it' }
@@ -94,25 +98,38 @@ const checkInclusion = (path: string, proof: Extract<ParsedProof, { kind: 'inclu
 /** `heads`: signed checkpoints that were given with the proof. */
 const checkGrowth = (
   path: string,
-  { older, hashes, head: { checkpoint } }: Extract<ParsedProof, { kind: 'consistency' }>,
-  heads: ReadonlyArray<Checkpoint>,
+  { older, hashes, head }: Extract<ParsedProof, { kind: 'consistency' }>,
+  heads: ReadonlyArray<NotedCheckpoint>,
 ): Checked => {
+  const { checkpoint } = head
   const { origin, size } = checkpoint
-  const before = heads.find((each) => each.origin === origin && each.size === older)
-  if (before === undefined) {
+  const before = headsOf(heads, origin, older)
+  if (before.length === 0) {
     const message = `needs the older checkpoint: name the file with that of ${older} records of ${origin}, too`
     return { path, sound: false, message }
   }
-  const sound = isConsistent(sha256, before, checkpoint, hashes)
-  const proven = `proves that ${origin} has only grown, from ${older} records to ${size}`
-  return {
-    path,
-    sound,
-    message: sound ? proven : `does not prove that ${origin} has only grown since ${older} records`,
+  if (before.some((each) => isConsistent(sha256, each.checkpoint, checkpoint, hashes))) {
+    return { path, sound: true, message: `proves that ${origin} has only grown, from ${older} records to ${size}` }
   }
+  const isReset = before.every((each) => resetsBefore(each) !== resetsBefore(head))
+  const why = isReset ? ': a reset lies between the two checkpoints' : ''
+  return { path, sound: false, message: `does not prove that ${origin} has only grown since ${older} records${why}` }
 }
 
-const check = async (read: Read, keys: TrustedKeys, heads: ReadonlyArray<Checkpoint>): Promise<Checked> => {
+/** Two checkpoints of one size may differ only if a reset lies between them. */
+const checkHead = (path: string, head: NotedCheckpoint, heads: ReadonlyArray<NotedCheckpoint>): Checked => {
+  const { origin, size } = head.checkpoint
+  const twins = headsOf(heads, origin, size).filter(({ checkpoint }) => !isSameHead(checkpoint, head.checkpoint))
+  if (twins.some((twin) => resetsBefore(twin) === resetsBefore(head))) {
+    const message = `contradicts another checkpoint of ${size} records: the log was signed twice`
+    return { path, sound: false, message }
+  }
+  const differs =
+    twins.length === 0 ? '' : '. Another checkpoint of that size has other records: a reset lies between them'
+  return { path, sound: true, message: `is signed by ${origin}: ${size} records${differs}` }
+}
+
+const check = async (read: Read, keys: TrustedKeys, heads: ReadonlyArray<NotedCheckpoint>): Promise<Checked> => {
   const { path } = read
   if (read.kind === 'unreadable') return { path, sound: false, message: read.why }
   if (read.kind === 'story')
@@ -121,16 +138,9 @@ const check = async (read: Read, keys: TrustedKeys, heads: ReadonlyArray<Checkpo
   const head = read.kind === 'proof' ? read.proof.head : read.head
   const why = unsigned(keys, head)
   if (why !== undefined) return { path, sound: false, message: why }
-  if (read.kind === 'proof') {
-    return read.proof.kind === 'inclusion' ? checkInclusion(path, read.proof) : checkGrowth(path, read.proof, heads)
-  }
-  const { checkpoint } = head
-  const twin = heads.find(({ origin, size }) => origin === checkpoint.origin && size === checkpoint.size)
-  if (twin !== undefined && !isSameHead(twin, checkpoint)) {
-    const message = `contradicts another checkpoint of ${checkpoint.size} records: the log was signed twice`
-    return { path, sound: false, message }
-  }
-  return { path, sound: true, message: `is signed by ${checkpoint.origin}: ${checkpoint.size} records` }
+  if (read.kind === 'checkpoint') return afterResets(checkHead(path, head, heads), head)
+  const { proof } = read
+  return afterResets(proof.kind === 'inclusion' ? checkInclusion(path, proof) : checkGrowth(path, proof, heads), head)
 }
 
 /** Checks checkpoints, proofs, key histories and log folders offline. `key` is a log's key or a file of keys. */
@@ -141,7 +151,7 @@ export const checkProofs = async (paths: ReadonlyArray<string>, key: string | un
   const keys = needKeys ? await trustedKeys(key, paths) : E.right<Problem, TrustedKeys>({ keys: new Map() })
   if (E.isLeft(keys)) return keys
   const heads = read.flatMap((one) =>
-    one.kind === 'checkpoint' && unsigned(keys.right, one.head) === undefined ? [one.head.checkpoint] : [],
+    one.kind === 'checkpoint' && unsigned(keys.right, one.head) === undefined ? [one.head] : [],
   )
   const checked: Checked[] = []
   for (const one of read) checked.push(await check(one, keys.right, heads))

@@ -8,6 +8,8 @@ export type Checked = Readonly<{
   sound: boolean
   /** Completes a sentence whose subject is the path. */
   message: string
+  /** The number of resets before the checkpoint was signed. Missing if there was none. */
+  resets?: number
   /** The proven record, for a proof from an HSM's log. */
   record?: AuditRecord
   /** The proven entry, for a proof from any other log. */

@@ -1,6 +1,5 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto'
 import { link, readFile, rm } from 'node:fs/promises'
-import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, readFileIfAny, tryFile, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { Sign, VerifyEd25519 } from '@hsmlab/transparency-log'
@@ -39,8 +38,7 @@ const makeKey = async (path: string): Promise<void> => {
 
 /** Reads the key (PKCS#8 in PEM), and generates it on first use. */
 export const logKey = async (dataDirectory: string): AsyncResult<LogKey> => {
-  const { keys } = instancePaths(dataDirectory)
-  const path = join(keys, 'audit-log.pem')
+  const path = instancePaths(dataDirectory).signingKey
   const unusable = (message: string) => ({ code: 'LogKeyUnusable', message })
   const text = await tryFile(`Cannot read or make ${path}, which signs the checkpoints of the audit log`, async () => {
     const present = await readFileIfAny(path)

@@ -1,13 +1,24 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { readNamedFile } from '@hsmlab/adapter-node/local'
+import { readNamedFile, readResetRecord } from '@hsmlab/adapter-node/local'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { toBase64 } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
-import { type Checkpoint, consistencyProofText, inclusionProofText, parseCheckpoint } from '@hsmlab/transparency-log'
+import {
+  type Checkpoint,
+  consistencyProofText,
+  inclusionProofText,
+  isSignedBy,
+  type NotedCheckpoint,
+  parseCheckpoint,
+} from '@hsmlab/transparency-log'
+import { countText } from '../findings/texts.ts'
+import { HASHES } from '../hashes.ts'
 import { type Reference, type ReferencedRecord, referenceTo } from '../keys/reference.ts'
 import type { Progress } from '../logs/progress.ts'
 import type { AsyncResult } from '../problem.ts'
+import { logKey, verifyEd25519 } from './log-key.ts'
 import { logOfOrigin, type PublishedLog } from './publish.ts'
+import { resetsBefore } from './reset-line.ts'
 import { type Signed, signLogs } from './sign-logs.ts'
 
 /** A proof in its file format. `records` is the size of its checkpoint. `hsmId` is set for an HSM's log. */
@@ -60,7 +71,7 @@ export const proveRecordIn = async (
   return E.isLeft(signed) ? signed : inclusion(signed.right, record)
 }
 
-type GivenCheckpoint = Readonly<{ path: string; text: string; checkpoint: Checkpoint }>
+type GivenCheckpoint = NotedCheckpoint & CheckpointFile
 
 /** A file that the user has named, and its text. */
 export type CheckpointFile = Readonly<{ path: string; text: string }>
@@ -68,7 +79,7 @@ export type CheckpointFile = Readonly<{ path: string; text: string }>
 const checkpointIn = ({ path, text }: CheckpointFile): E.Either<Problem, GivenCheckpoint> => {
   const parsed = parseCheckpoint(text)
   if (E.isLeft(parsed)) return problem('CheckpointUnreadable', `${path} is no checkpoint: ${parsed.left}`)
-  return E.right({ path, text, checkpoint: parsed.right.checkpoint })
+  return E.right({ path, text, ...parsed.right })
 }
 
 /** Fails if the file is not a checkpoint, so that no other file is ever sent to an operator. */
@@ -82,6 +93,20 @@ export const readCheckpointFile = async (path: string): AsyncResult<CheckpointFi
 /** Whether the log had this head. */
 const had = ({ records, tree }: PublishedLog, { size, root }: Checkpoint): boolean =>
   size <= records && toBase64(tree.rootAt(size)) === toBase64(root)
+
+/** Why the log lacks the records of this checkpoint, if hsmlab has signed it in a period that a reset has discarded. */
+const discardOf = async (dataDirectory: string, name: string, given: GivenCheckpoint): Promise<Problem | undefined> => {
+  const [record, key] = [await readResetRecord(dataDirectory), await logKey(dataDirectory)]
+  if (E.isLeft(record) || E.isLeft(key) || record.right === undefined) return undefined
+  const { origin, size } = given.checkpoint
+  const later = record.right.resets.count - resetsBefore(given)
+  const isOurs = isSignedBy(HASHES.primitives.sha256, verifyEd25519, given.note, { ...key.right, name: origin })
+  if (later <= 0 || size < (record.right.signedSizes[name] ?? Infinity) || !isOurs) return undefined
+  return {
+    code: 'LogReset',
+    message: `A reset has discarded records of ${name} that the checkpoint ${given.path} covers (${countText(later, 'reset')} since it was signed). Sign a new one with: hsmlab audit checkpoint`,
+  }
+}
 
 /** Proves that a log has only grown from the checkpoint in one file to that in another, or to the newest. */
 export const proveGrowthIn = async (
@@ -99,15 +124,21 @@ export const proveGrowthIn = async (
   }
   const signed = await signLogs(dataDirectory, { only: new Map([[name, new Set()]]) })
   const published = E.isLeft(signed) ? signed : logIn(signed.right, name)
-  if (E.isLeft(published)) return published
+  if (E.isLeft(published)) {
+    // A reset also discards the HSMs that a test has created.
+    const discard = published.left.code === 'NoRecords' ? await discardOf(dataDirectory, name, older.right) : undefined
+    return E.left(discard ?? published.left)
+  }
   const log = published.right
   const newer = last && checkpointIn(last)
   if (newer !== undefined && E.isLeft(newer)) return newer
   const later = newer?.right
-  if (later !== undefined && (later.checkpoint.origin !== origin || later.checkpoint.size < size)) {
-    return problem('CheckpointForeign', `${until} is not a later checkpoint of the log of ${since}`)
-  }
+  const notLater = problem('CheckpointForeign', `${until} is not a later checkpoint of the log of ${since}`)
+  if (later !== undefined && later.checkpoint.origin !== origin) return notLater
   const foreign = [older.right, ...(later === undefined ? [] : [later])].find(({ checkpoint }) => !had(log, checkpoint))
+  const discard = foreign && (await discardOf(dataDirectory, name, foreign))
+  if (discard !== undefined) return E.left(discard)
+  if (later !== undefined && later.checkpoint.size < size) return notLater
   if (foreign !== undefined) {
     const message = `The log of ${name} does not continue the checkpoint ${foreign.path}: its records were changed.`
     return problem('LogChanged', message)

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { mkdir, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { instancePaths, readFileIfAny, tryFile, writeWholeFile } from '@hsmlab/adapter-node/local'
+import { instancePaths, readFileIfAny, readResetRecord, tryFile, writeWholeFile } from '@hsmlab/adapter-node/local'
 import { HsmIdCodec } from '@hsmlab/domain'
 import type { AuditFinding } from '@hsmlab/domain/hsm'
 import { toBase64 } from '@hsmlab/event-sourcing'
@@ -26,6 +26,7 @@ import { isProvableLog } from '../keys/reference.ts'
 import type { AsyncResult } from '../problem.ts'
 import { type LogKey, verifyEd25519 } from './log-key.ts'
 import type { ProvableLog } from './provable-logs.ts'
+import { resetLines, resetsBefore } from './reset-line.ts'
 
 const { sha256 } = HASHES.primitives
 
@@ -54,7 +55,7 @@ export const logOfOrigin = (origin: string): string | undefined => {
 }
 
 /** The folder that holds the provable logs of a data folder. */
-export const provableFolder = (dataDirectory: string): string => join(instancePaths(dataDirectory).root, 'audit-log')
+export const provableFolder = (dataDirectory: string): string => instancePaths(dataDirectory).provableLogs
 
 const FILE_MODE = 0o644
 
@@ -68,12 +69,13 @@ const writeTile = (folder: string, { path, content }: LogFile): void => {
 }
 
 /** The number of records in an earlier checkpoint, or 0 if there is none. Fails if a new checkpoint would contradict it. */
-const sizeOf = (text: string | undefined, tree: MerkleTree, key: NoteKey): E.Either<string, number> => {
+const sizeOf = (text: string | undefined, tree: MerkleTree, key: NoteKey, resets: number): E.Either<string, number> => {
   if (text === undefined) return E.right(0)
   const last = parseCheckpoint(text)
   if (E.isLeft(last)) return E.left(`its last checkpoint is damaged: ${last.left}`)
   const { checkpoint, note } = last.right
   if (!isSignedBy(sha256, verifyEd25519, note, key)) return E.left('its last checkpoint has another signature')
+  if (resetsBefore(last.right) > resets) return E.left('its last checkpoint follows a reset that resets.json lacks')
   if (checkpoint.size > tree.size) {
     return E.left(`it has ${tree.size} intact records, and its last checkpoint has ${checkpoint.size}`)
   }
@@ -133,9 +135,17 @@ const writeTiles = async (folder: string, log: ProvableLog, tree: MerkleTree, be
   for (const tile of hashTilesSince(tree, before)) writeTile(folder, tile)
 }
 
+/** The number of resets of a data folder. */
+export const resetCount = async (dataDirectory: string): AsyncResult<number> => {
+  const record = await readResetRecord(dataDirectory)
+  return E.isLeft(record) ? record : E.right(record.right?.resets.count ?? 0)
+}
+
 /** `wanted`: the entries to keep. `exportsAll`: writes the entries of any log as tiles; otherwise only those of an HSM. */
 export type PublishOptions = Readonly<{
   checkpoints: EarlierCheckpoints
+  /** The number of resets before `checkpoints` and the logs were read. */
+  resets: number
   wanted?: ReadonlySet<number> | undefined
   exportsAll?: boolean
 }>
@@ -145,7 +155,7 @@ export const publish = async (
   dataDirectory: string,
   { sign, publicKey }: LogKey,
   log: ProvableLog,
-  { checkpoints, wanted, exportsAll = false }: PublishOptions,
+  { checkpoints, resets, wanted, exportsAll = false }: PublishOptions,
 ): AsyncResult<PublishedLog> => {
   const { name, findings } = log
   const folder = join(provableFolder(dataDirectory), name)
@@ -161,13 +171,17 @@ export const publish = async (
     if (wanted?.has(index) === true) entries.set(index, Uint8Array.from(entry))
   })
   if (E.isLeft(read)) return read
-  const before = E.chain(() => sizeOf(exported, tree, key))(sizeOf(signed, tree, key))
+  const resetsNow = await resetCount(dataDirectory)
+  if (E.isLeft(resetsNow)) return resetsNow
+  if (resetsNow.right !== resets)
+    return E.left(unwritten(`hsmlab was reset while ${name} was read. Repeat the command.`))
+  const before = E.chain(() => sizeOf(exported, tree, key, resets))(sizeOf(signed, tree, key, resets))
   if (E.isLeft(before)) {
     const cure = `If a repair has changed the log, keep ${folder} as evidence, and move it away to sign anew.`
     return E.left({ code: 'CheckpointRefused', message: `No checkpoint for ${name}: ${before.left}. ${cure}` })
   }
 
-  const text = checkpointText({ origin: key.name, size: tree.size, root: tree.rootAt(tree.size) })
+  const text = checkpointText({ origin: key.name, size: tree.size, root: tree.rootAt(tree.size) }, resetLines(resets))
   const checkpoint = noteText(signNote(sha256, text, key, sign))
   const written = await tryFile(unwritable(folder), async () => {
     await mkdir(folder, { recursive: true })

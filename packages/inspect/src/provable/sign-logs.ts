@@ -8,7 +8,14 @@ import { withAllLogs } from '../logs/with-logs.ts'
 import type { AsyncResult } from '../problem.ts'
 import { logKey } from './log-key.ts'
 import { hsmLogs, otherLogs, type ProvableLog } from './provable-logs.ts'
-import { earlierCheckpoints, type EarlierCheckpoints, publish, type PublishedLog, publishKeys } from './publish.ts'
+import {
+  earlierCheckpoints,
+  publish,
+  type PublishedLog,
+  publishKeys,
+  type PublishOptions,
+  resetCount,
+} from './publish.ts'
 
 /** The new checkpoint of a log, or why there is none. */
 export type Signed = Pick<ProvableLog, 'name' | 'findings'> & Readonly<{ published: E.Either<Problem, PublishedLog> }>
@@ -24,7 +31,7 @@ export type SignOptions = Readonly<{
 const signEach = async (
   dataDirectory: string,
   logs: ReadonlyArray<ProvableLog>,
-  checkpoints: EarlierCheckpoints,
+  earlier: Pick<PublishOptions, 'checkpoints' | 'resets'>,
   { only, exportsAll = false }: SignOptions,
 ): AsyncResult<ReadonlyArray<Signed>> => {
   const key = await logKey(dataDirectory)
@@ -35,7 +42,7 @@ const signEach = async (
     signed.push({
       name,
       findings,
-      published: await publish(dataDirectory, key.right, log, { checkpoints, wanted: only?.get(name), exportsAll }),
+      published: await publish(dataDirectory, key.right, log, { ...earlier, wanted: only?.get(name), exportsAll }),
     })
   }
   const written = await publishKeys(dataDirectory, key.right, [...logs.map(({ name }) => name), ...OTHER_PROVABLE_LOGS])
@@ -47,14 +54,17 @@ export const signLogs = async (
   dataDirectory: string,
   options: SignOptions = {},
 ): AsyncResult<ReadonlyArray<Signed>> => {
-  const earlier = await earlierCheckpoints(dataDirectory)
-  if (E.isLeft(earlier)) return earlier
+  const resets = await resetCount(dataDirectory)
+  if (E.isLeft(resets)) return resets
+  const checkpoints = await earlierCheckpoints(dataDirectory)
+  if (E.isLeft(checkpoints)) return checkpoints
+  const earlier = { checkpoints: checkpoints.right, resets: resets.right }
   const names = options.only && [...options.only.keys()]
   const kept = (names?.some(HsmIdCodec.is) ?? true) ? await keptAudit(dataDirectory) : undefined
   if (kept !== undefined && E.isLeft(kept)) return kept
   const ofHsms = kept === undefined ? [] : hsmLogs(kept.right)
-  if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, earlier.right, options)
+  if (names?.every(HsmIdCodec.is) === true) return signEach(dataDirectory, ofHsms, earlier, options)
   return withAllLogs(dataDirectory, (logs) =>
-    signEach(dataDirectory, [...ofHsms, ...otherLogs(withProgress(logs, options.progress))], earlier.right, options),
+    signEach(dataDirectory, [...ofHsms, ...otherLogs(withProgress(logs, options.progress))], earlier, options),
   )
 }

@@ -26,7 +26,7 @@ export type Checkpointed = Omit<Signed, 'published'> & Readonly<{ published: E.E
 export type Checkpoints = Readonly<{ folder: string; logs: ReadonlyArray<Checkpointed> }>
 
 /** A signed key history, with its gaps and unreadable logs. */
-export type BundledHistory = HistoryBundle & Pick<KeyHistory, 'usesCountedSinceMicros' | 'gaps' | 'broken'>
+export type BundledHistory = HistoryBundle & Pick<KeyHistory, 'usesCountedSinceMicros' | 'gaps' | 'broken' | 'resets'>
 
 const File = t.strict({ path: t.string, text: t.string })
 
@@ -65,9 +65,9 @@ const bundleIn = async (
 ): AsyncResult<BundledHistory> => {
   const history = await keyHistory(dataDirectory, name, period, progress)
   if (E.isLeft(history)) return history
-  const { usesCountedSinceMicros, gaps, broken } = history.right
+  const { usesCountedSinceMicros, gaps, broken, resets } = history.right
   const bundle = await bundleHistory(dataDirectory, history.right, progress)
-  return E.isLeft(bundle) ? bundle : E.right({ ...bundle.right, usesCountedSinceMicros, gaps, broken })
+  return E.isLeft(bundle) ? bundle : E.right({ ...bundle.right, usesCountedSinceMicros, gaps, broken, resets })
 }
 
 const signIn = (

@@ -25,3 +25,4 @@ export { hsmActivityIn, type NamedAction, namedAction } from '../actions/hsm-act
 export { personText } from '../actions/person.ts'
 export { countOf, isOfKind } from '../report/counts.ts'
 export { clockNotes } from '../report/format.ts'
+export { resetNotes, resetsOf } from '../resets/resets.ts'

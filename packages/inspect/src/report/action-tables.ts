@@ -2,6 +2,7 @@ import { type Action, type ActionTotal, type Coverage, referencesOf } from '../a
 import { personText } from '../actions/person.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Span } from '../replay/when.ts'
+import { resetNotes } from '../resets/resets.ts'
 import { isOfKind } from './counts.ts'
 import { clockNotes, knownTimeText, timeText } from './format.ts'
 
@@ -130,9 +131,10 @@ export const lackTexts = ({ gaps, broken }: Pick<Coverage, 'gaps' | 'broken'>): 
   ...broken.map(({ message }) => `INCOMPLETE: ${message}`),
 ]
 
-/** Notes on the clock, and on times that are known only by their minute. */
+/** Notes on the clock, on resets, and on times that are known only by their minute. */
 export const timeNotes = (coverage: Coverage, actions: ReadonlyArray<Action>): ReadonlyArray<string> => [
   ...clockNotes(coverage),
+  ...resetNotes(coverage),
   ...(actions.some(({ isMinute }) => isMinute)
     ? ['A time without seconds is a whole minute: release 0.3.0 counted uses by the minute.']
     : []),
@@ -140,4 +142,6 @@ export const timeNotes = (coverage: Coverage, actions: ReadonlyArray<Action>): R
 
 /** If records are missing, an empty table does not mean that nothing happened. */
 export const emptyText = (coverage: Coverage, isUncounted: boolean): string =>
-  isUncounted || lackTexts(coverage).length > 0 ? 'nothing in the records that there are' : 'nothing'
+  isUncounted || coverage.resets !== undefined || lackTexts(coverage).length > 0
+    ? 'nothing in the records that there are'
+    : 'nothing'

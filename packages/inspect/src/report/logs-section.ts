@@ -18,9 +18,10 @@ const areIntact = ({ logs, activity, verified }: AuditPeriod): boolean =>
 /** Whether the logs are intact, in one sentence, and then the details if they are not. */
 export const logsVerdict = (period: AuditPeriod): Markup => {
   const { logs, activity, verified } = period
+  const lack = activity.resets === undefined ? 'No record' : 'Apart from the history that resets discarded, no record'
   if (areIntact(period))
     return html`<section class="card verdict">
-      <p class="held">The logs are intact. No record is missing or altered.</p>
+      <p class="held">The logs are intact. ${lack} is missing or altered.</p>
     </section>`
   const unsigned = logs.flatMap(({ published }) => (E.isLeft(published) ? `NOT SIGNED: ${published.left.message}` : []))
   return html`<section class="card verdict">

@@ -41,7 +41,7 @@ export const PID_FILE = 'pid'
 
 /** The files that hsmlab creates in a data folder, including their temporary versions. */
 const FILES =
-  /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|\.gitignore|instance\.json|logs-in-memory|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
+  /^(customerCA\.(crt|key)|consoleCA\.crt|ready-made|resets\.json|\.gitignore|instance\.json|logs-in-memory|cloudhsm-cli\.history|hsmlab\.log(\.\d)?|up(-\d+)?\.(err|json)|pid\..+|hold-\d+|[a-z0-9-]+\.sock)(\.[0-9a-f]{12})?$/
 
 /** Folders that an instance can start without. NATS's feeds are rebuilt from the logs. */
 const NOT_STATE: ReadonlySet<string> = new Set([
@@ -56,7 +56,10 @@ const NOT_STATE: ReadonlySet<string> = new Set([
 
 /** Whether this name in a data folder belongs to a saved state. */
 export const isState = (name: string): boolean =>
-  (FOLDERS.has(name) && !NOT_STATE.has(name)) || /^(etc|customerCA\.(crt|key)|ready-made)$/.test(name)
+  (FOLDERS.has(name) && !NOT_STATE.has(name)) || /^(etc|customerCA\.(crt|key)|ready-made|resets\.json)$/.test(name)
+
+/** Whether a reset replaces this name. The record of resets outlasts them. */
+export const isResetState = (name: string): boolean => isState(name) && name !== 'resets.json'
 
 /** The names in a data folder that hsmlab did not create. */
 export const userFilesIn = async (dataDirectory: string): Promise<ReadonlyArray<string>> =>

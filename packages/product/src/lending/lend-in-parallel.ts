@@ -65,12 +65,18 @@ export const lendInParallel = ({ host, options, openHost, watch }: Run): Lend =>
   const lendFurtherInstance = async (own: OwnOptions): Promise<Lent> => {
     const state = hasOwnState(own) ? E.right(undefined) : await inTurn(savedState)
     if (E.isLeft(state)) return state
+    const sinceMicros = Date.now() * 1000
     const loan = await startLoan(openHost(), furtherOptions(options, own, state.right))
     if (E.isLeft(loan)) return loan
     const collect = await watch(loan.right.dataDirectory)
     const end = async (): Promise<void> => {
       try {
         if (E.isRight(collect)) await collect.right()
+        const { dataDirectory } = loan.right
+        // If the run's instance has stopped, nobody can ask it for findings.
+        void (await withControl(host.dataDirectory, ({ call }) =>
+          call('recordInstance', { dataDirectory, sinceMicros }),
+        ))
       } finally {
         await loan.right.end()
       }

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
-import { listenOnUnixSocket, readHostLosses } from '@hsmlab/adapter-node/local'
+import { listenOnUnixSocket, readHostLosses, readResetRecord } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
 import { serviceMacKey } from '@hsmlab/inspect'
 import {
@@ -65,7 +65,7 @@ export type OperatorServerOptions = Readonly<{
   /** Begins to stop the instance. If this process cannot do that, this is a message that explains how to stop it. */
   stop: (() => void) | string
   /** Set if all services are in this process. */
-  resetHandlers?: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset' | keyof SuiteMethods>
+  resetHandlers?: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset' | 'recordInstance' | keyof SuiteMethods>
   /** Set if the instance keeps logs in memory. */
   writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   /** Receives the fault controller before the first request is served. */
@@ -121,6 +121,10 @@ const openOperator = async (
     hostLosses: async () => {
       const read = await readHostLosses(options.root)
       return E.isLeft(read) ? read : E.right({ losses: read.right })
+    },
+    resetRecord: async () => {
+      const read = await readResetRecord(options.root)
+      return E.isLeft(read) ? read : E.right(read.right === undefined ? {} : { record: read.right })
     },
     readyMadeLogins: READY_MADE_LOGINS,
     stop: options.stop,

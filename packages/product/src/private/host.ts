@@ -7,6 +7,7 @@ import type { LentInstance } from '../lending/messages.ts'
 import { type Lend, type LoanServer, serveLoans } from '../lending/serve-loans.ts'
 import type { UpOptions } from '../launch/start-here.ts'
 import { stopInstance } from '../launch/stop-instance.ts'
+import { START_CHECKPOINT } from '../reset/start-checkpoint.ts'
 import type { Variable } from '../variables/remote-variables.ts'
 import { variablesOf } from '../variables/variables.ts'
 import { dataIn, removeTree } from './folder.ts'
@@ -93,7 +94,7 @@ export const openHost = (
 
   // Services on NATS have no checkpoints. A new instance takes the place of a reset that is refused.
   const succeeds = async (method: 'checkpoint' | 'reset'): Promise<boolean> =>
-    E.isRight(await withControl(dataDirectory, ({ call }) => call(method, { name: 'start' })))
+    E.isRight(await withControl(dataDirectory, ({ call }) => call(method, { name: START_CHECKPOINT })))
   const startOver: Host['start'] = async (options) => {
     await endLoans()
     if (checkpoint?.options === options) {

@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { system } from '@hsmlab/adapter-node/local'
-import { CHECKPOINT_FOLDER, isState } from '../instance/data-contents.ts'
+import { instancePaths, system, writeWholeFile } from '@hsmlab/adapter-node/local'
+import type { ResetRecord } from '@hsmlab/protocol/local'
+import { CHECKPOINT_FOLDER, isResetState } from '../instance/data-contents.ts'
 import { mirrorOf, passesWhile } from '../saved-state/mirror.ts'
 import { hasSameFiles } from './same-files.ts'
+import { addSignedSizes, keepSigningKey } from './signed-checkpoints.ts'
 
 /**
  * The files of a checkpoint. `saved-N` is the state of checkpoint number N. A reset copies it to `draft`, renames that to `clearing` while it moves
@@ -12,7 +14,7 @@ import { hasSameFiles } from './same-files.ts'
  * All functions reject with the system's error.
  */
 
-type Stage = `saved-${number}` | 'draft' | 'clearing' | 'filling' | 'old'
+type Stage = `saved-${number}` | 'draft' | 'clearing' | 'filling' | 'old' | 'record'
 
 const pathOf = (root: string, stage: Stage): string => join(root, CHECKPOINT_FOLDER, stage)
 
@@ -26,7 +28,7 @@ const emptied = async (folder: string): Promise<string> => {
 
 /** A tool such as `configure-cli` may have created an entry again after a reset was interrupted. It is replaced. */
 const moveState = async (from: string, to: string): Promise<void> => {
-  const names = (await readdir(from)).filter(isState)
+  const names = (await readdir(from)).filter(isResetState)
   const move = async (name: string): Promise<void> => {
     if (existsSync(join(to, name))) await remove(join(to, name))
     await system.files.rename(join(from, name), join(to, name))
@@ -45,7 +47,7 @@ export const writeCheckpoint = async (
   goesOn: (passes: number) => boolean,
 ): Promise<boolean> => {
   const draft = await emptied(pathOf(root, 'draft'))
-  const mirror = mirrorOf(root, draft, isState)
+  const mirror = mirrorOf(root, draft, isResetState)
   const pass = async (): Promise<boolean> => (await mirror.pass()) && copyRest()
   try {
     if (!(await passesWhile({ pass }, goesOn))) return false
@@ -62,11 +64,29 @@ export const removeCheckpoint = (root: string, id: number): Promise<void> => rem
 export const prepareReset = async (root: string, id: number): Promise<void> => {
   const [draft] = await Promise.all([emptied(pathOf(root, 'draft')), emptied(pathOf(root, 'old'))])
   try {
-    await mirrorOf(pathOf(root, `saved-${id}`), draft, isState).pass()
+    await mirrorOf(pathOf(root, `saved-${id}`), draft, isResetState).pass()
   } catch (cause) {
     await remove(draft)
     throw cause
   }
+}
+
+/** Writes the record of resets as it will be after the reset to checkpoint `id`. Like `prepareReset`, it changes no state. */
+export const prepareRecord = async (root: string, id: number, record: ResetRecord): Promise<void> => {
+  const saved = pathOf(root, `saved-${id}`)
+  keepSigningKey(root, [saved, pathOf(root, 'draft')])
+  const signedSizes = addSignedSizes(record.signedSizes, root, saved)
+  await writeWholeFile(pathOf(root, 'record'), JSON.stringify({ ...record, signedSizes }), 0o600)
+}
+
+/** Call this after the services have stopped and before their history is replaced, so that no reset goes unrecorded. */
+export const applyRecord = (root: string): Promise<void> =>
+  system.files.rename(pathOf(root, 'record'), instancePaths(root).resetRecord)
+
+/** Replaces the record of resets, or removes it. */
+export const writeRecord = (root: string, record: ResetRecord | undefined): Promise<void> => {
+  const path = instancePaths(root).resetRecord
+  return record === undefined ? rm(path, { force: true }) : writeWholeFile(path, JSON.stringify(record), 0o600)
 }
 
 const finishReset = async (root: string): Promise<void> => {
@@ -92,7 +112,7 @@ export const isResetUnfinished = (root: string): boolean =>
 
 /** While the logs are in memory, most tests change no file. */
 export const hasCheckpointFiles = (root: string, id: number): boolean =>
-  hasSameFiles(root, pathOf(root, `saved-${id}`), isState)
+  hasSameFiles(root, pathOf(root, `saved-${id}`), isResetState)
 
 /** Removes the checkpoints of a stopped instance, after finishing an interrupted reset. */
 export const dropCheckpoint = async (root: string): Promise<void> => {

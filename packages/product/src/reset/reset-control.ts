@@ -1,15 +1,32 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { LogsSnapshot, MemoryFolders } from '@hsmlab/adapter-leveldb'
 import { systemClock } from '@hsmlab/adapter-node'
-import { systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { readResetRecord, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import type { CallResult, SavedFaults } from '@hsmlab/operator'
 import { inTime, type Logger } from '@hsmlab/ports'
-import { type ControlMethods, faultArguments, type LocalHandlers, type SuiteMethods } from '@hsmlab/protocol/local'
+import {
+  type ControlMethods,
+  faultArguments,
+  type LocalHandlers,
+  type ResetRecord,
+  type SuiteMethods,
+} from '@hsmlab/protocol/local'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
 import type { Controlled, OperatorServer } from '../operator/open-operator-server.ts'
 import { flushRecords } from '../saved-state/flush-records.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
-import { applyReset, hasCheckpointFiles, prepareReset, removeCheckpoint, writeCheckpoint } from './checkpoint-folder.ts'
+import {
+  applyRecord,
+  applyReset,
+  hasCheckpointFiles,
+  prepareRecord,
+  prepareReset,
+  removeCheckpoint,
+  writeCheckpoint,
+  writeRecord,
+} from './checkpoint-folder.ts'
+import { nextRecord } from './next-record.ts'
+import { START_CHECKPOINT } from './start-checkpoint.ts'
 import { suiteFollower } from './suite-follower.ts'
 
 /** An instance whose services can be restarted at the same addresses. */
@@ -28,15 +45,21 @@ type Restartable = Readonly<{
 }>
 
 export interface ResetControl {
-  readonly handlers: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset' | keyof SuiteMethods>
+  readonly handlers: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset' | 'recordInstance' | keyof SuiteMethods>
   /** Call this when the instance is ready. */
   readonly open: (instance: Restartable) => void
   /** Cuts the call in progress short, waits for it, and refuses later ones. */
   readonly close: () => Promise<unknown>
 }
 
-/** The part of a checkpoint that is not in files. A newer checkpoint has a greater `id`. */
-type Checkpoint = Readonly<{ id: number; faults: SavedFaults; logs: LogsSnapshot | undefined }>
+/** The part of a checkpoint that is not in files. A newer checkpoint has a greater `id`. Only `START_CHECKPOINT` has a `record`. */
+type Checkpoint = Readonly<{
+  id: number
+  atMicros: number
+  faults: SavedFaults
+  logs: LogsSnapshot | undefined
+  record: ResetRecord | undefined
+}>
 type Done = CallResult<object>
 /** `copied`: the id of the checkpoint whose files are already copied for a reset. `arrivedAt`: the monotonic time of the call. */
 type Turn = Readonly<{ name: string | undefined; copied: number | undefined; arrivedAt: number }>
@@ -63,7 +86,7 @@ const DATABASES_LATE = E.left({
   message: 'hsmlab was reset, but its databases do not accept connections yet. For the cause, see: hsmlab logs',
 })
 
-/** With `CLOSE_MILLIS_MAX`, these limits add up to the bound in docs/reference/test-instances.md. */
+/** With `CLOSE_MILLIS_MAX` and the limit of `nextRecord`, these limits add up to the bound in docs/reference/test-instances.md. */
 const SETTLE_MILLIS_MAX = 10_000
 const READY_MILLIS_MAX = 30_000
 /** A checkpoint that has waited for its turn, or that a reset waits for, gets only these passes, which suffice for an instance at rest. */
@@ -129,6 +152,8 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
   const follower = suiteFollower()
   let lastId = 0
   let waitingResets = 0
+  /** The first and the last test that began since the last reset. */
+  let tests: ReadonlyArray<string> = []
   let last: Promise<unknown> = Promise.resolve()
   /** The id of the checkpoint whose files are copied for the next reset. */
   let prepared: Promise<number | undefined> = Promise.resolve(undefined)
@@ -152,9 +177,18 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     await unlessStopping(stopping.signal, millisLeft(), flushRecords(root))
     let logs: LogsSnapshot | undefined
     const copyLogs = (): boolean => memory === undefined || (logs = memory.snapshot()) !== undefined
+    const record = name === START_CHECKPOINT ? await readResetRecord(root) : E.right(undefined)
+    if (E.isLeft(record)) return record
     const id = (lastId += 1)
     if (!(await writeCheckpoint(root, id, copyLogs, goesOn))) return stopping.signal.aborted ? NOT_READY : STILL_WRITING
-    const [earlier, created] = [checkpoints.get(name), { id, faults: operator.saveFaults(), logs }]
+    const earlier = checkpoints.get(name)
+    const created = {
+      id,
+      atMicros: systemClock.wallMicros(),
+      faults: operator.saveFaults(),
+      logs,
+      record: record.right,
+    }
     checkpoints.set(name, created)
     if (earlier !== undefined) await removeCheckpoint(root, earlier.id)
     prepareAhead(root, created)
@@ -167,8 +201,16 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     const [{ root, memory }, { id, faults, logs }] = [instance, checkpoint]
     if (copied !== id) await prepareReset(root, id)
     await follower.announce({ type: 'before-reset' })
+    if (name !== START_CHECKPOINT) {
+      const test = tests.length === 0 ? undefined : tests.join(' … ')
+      const record = await nextRecord(root, { fromMicros: checkpoint.atMicros, test, isSearch: follower.isFollowed() })
+      if (E.isLeft(record)) return record
+      await prepareRecord(root, id, record.right)
+    }
+    tests = []
     let isCopyUnused = false
     const restore = async (): Promise<void> => {
+      await (name === START_CHECKPOINT ? writeRecord(root, checkpoint.record) : applyRecord(root))
       if (logs !== undefined) await memory?.restore(logs)
       isCopyUnused = memory !== undefined && hasCheckpointFiles(root, id)
       if (!isCopyUnused) await applyReset(root)
@@ -207,8 +249,21 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     handlers: {
       ...follower.handlers,
       beginTest: async ({ name }) => {
-        await (last = last.then(() => follower.announce({ type: 'test', name })))
+        await (last = last.then(() => {
+          tests = [...new Set([tests[0] ?? name, name])]
+          return follower.announce({ type: 'test', name })
+        }))
         return E.right({})
+      },
+      recordInstance: ({ dataDirectory, sinceMicros }) => {
+        const done = last.then(async (): Done => {
+          if (running === undefined) return NOT_READY
+          const { root } = running
+          const record = await nextRecord(root, { fromMicros: sinceMicros, other: dataDirectory })
+          return E.isLeft(record) ? record : writeRecord(root, record.right).then(() => E.right({}))
+        })
+        last = done.catch(() => undefined)
+        return done
       },
       checkpoint: inTurn(createCheckpoint),
       reset: (params) => {

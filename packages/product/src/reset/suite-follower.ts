@@ -11,6 +11,7 @@ export interface SuiteFollower {
   readonly handlers: Omit<LocalHandlers<SuiteMethods>, 'beginTest'>
   /** Sends an event to the follower, if there is one, and waits until it lets the suite continue. The calls must not overlap. */
   readonly announce: (event: SuiteEvent) => Promise<void>
+  readonly isFollowed: () => boolean
   /** Releases the follower and the suite. */
   readonly close: () => void
 }
@@ -27,6 +28,7 @@ export const suiteFollower = (): SuiteFollower => {
   }
   return {
     close,
+    isFollowed: () => follower !== undefined,
     announce: async (event) => {
       if (follower === undefined) return
       const continued = new Promise<true>((resolve) => (proceed = () => resolve(true)))

@@ -16,6 +16,7 @@ import { HOST_METHODS, ServiceStatus } from './link-methods.ts'
 import { METRIC_METHODS } from './metric-methods.ts'
 import { numberParam } from './fault-params.ts'
 import { PROFILE_METHODS } from './profile-methods.ts'
+import { RESET_RECORD_METHODS } from './reset-record.ts'
 import { SUITE_METHODS } from './suite-methods.ts'
 import { HOLD_METHODS, RECORDING_METHODS } from './recording-methods.ts'
 import { CallLoss, LogProblem, LogRepair } from './log-status.ts'
@@ -236,6 +237,7 @@ export const CONTROL_METHODS = {
    * if that is newer.
    */
   reset: { params: optional({ name: t.string }), result: Nothing },
+  ...RESET_RECORD_METHODS,
   ...SUITE_METHODS,
 
   /**

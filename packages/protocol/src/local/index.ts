@@ -193,4 +193,5 @@ export {
   type ServiceStatus,
 } from './link-methods.ts'
 export { type ChartMethods, type Figure, FIGURE_SECONDS, type FigureMethods } from './chart-methods.ts'
+export { type DiscardedFinding, ResetRecord, Resets } from './reset-record.ts'
 export type { SuiteEvent, SuiteMethods } from './suite-methods.ts'

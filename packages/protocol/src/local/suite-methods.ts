@@ -20,7 +20,7 @@ const Nothing = t.strict({})
 
 /** The methods by which `hsmlab chaos explore` follows a test suite. A reset discards the logs, so the search must read them first. */
 export const SUITE_METHODS = {
-  /** Tells the follower that a test begins. Without a follower it does nothing. */
+  /** Names the test that begins, for the follower and for the findings that the next reset records. */
   beginTest: { params: t.strict({ name: TEST_NAME_PARAM.codec }), result: Nothing },
   /**
    * Streams the events until the connection closes. The first event, `following`, confirms the start. At each later one the suite waits

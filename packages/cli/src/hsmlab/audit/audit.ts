@@ -14,6 +14,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
+import { warnOfResets, withResets } from '../with-resets.ts'
 import { auditPrinter } from './print.ts'
 
 export type AuditOutput = Readonly<{ print: (text: string) => void; warn: (text: string) => void; json: boolean }>
@@ -40,6 +41,7 @@ export const auditShow = async (
   if (E.isLeft(records)) return records
   records.right.forEach(auditPrinter(print, json, selection.hsmId !== undefined))
   await warnOfClock(product, warn)
+  await warnOfResets(product, warn)
   return E.right(EXIT.done)
 }
 
@@ -53,6 +55,7 @@ export const auditTail = async (
   onInterrupt: (run: () => void) => void,
 ): Ended => {
   await warnOfClock(product, warn)
+  await warnOfResets(product, warn)
   const see = auditPrinter(print, json, selection.hsmId !== undefined)
   const followed = await followAudit(product, selection, { newest, period, see, onFollowing: onInterrupt })
   return E.isLeft(followed) ? followed : E.right(EXIT.done)
@@ -69,7 +72,8 @@ export const auditVerify = async (product: ProductAddress, errors: HsmlabIo['err
   if (E.isLeft(report)) return report
   const { repairs, auditLost, ...verdicts } = report.right
   const json = { ...verdicts, ...(repairs.length > 0 && { repairs }), ...(auditLost.length > 0 && { auditLost }) }
-  const outcome = E.right(commandResult(json, auditReportText(report.right), verdicts.sound ? EXIT.done : EXIT.differs))
+  const exit = verdicts.sound ? EXIT.done : EXIT.differs
+  const outcome = await withResets(product, E.right(commandResult(json, auditReportText(report.right), exit)))
   // Only losses and repairs have times.
   return verdicts.sound && repairs.length === 0 && verdicts.hostLosses === undefined
     ? outcome

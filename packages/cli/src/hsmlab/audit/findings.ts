@@ -14,6 +14,7 @@ import { type DocumentFlag, withDocument } from './with-document.ts'
 export type FindingsFlags = Readonly<{
   at?: string
   accepted?: string
+  current?: true
   keyManager?: ReadonlyArray<string>
   failOn: Severity | 'never'
   sarif?: DocumentFlag
@@ -28,8 +29,11 @@ const uriOf = (file: string): string => {
     : steps.map(encodeURIComponent).join('/')
 }
 
-const exitOf = ({ findings: open, broken }: FindingsReport, failOn: FindingsFlags['failOn']): ExitCode => {
-  if (broken.some(isCurrent)) return EXIT.failed
+const exitOf = (
+  { findings: open, broken, isIncomplete }: FindingsReport,
+  failOn: FindingsFlags['failOn'],
+): ExitCode => {
+  if (broken.some(isCurrent) || isIncomplete === true) return EXIT.failed
   const failing = failOn === 'never' ? [] : SEVERITIES.slice(0, SEVERITIES.indexOf(failOn) + 1)
   return open.some(({ severity }) => failing.includes(severity)) ? EXIT.differs : EXIT.done
 }
@@ -51,7 +55,12 @@ export const auditFindings = async (
   ) {
     return E.left({ code: 'InvalidArgument', message: '--sarif would overwrite the accepted file. Name another file.' })
   }
-  const options = { at: at.right, accepted: accepted.right, keyManagers: flags.keyManager }
+  const options = {
+    at: at.right,
+    accepted: accepted.right,
+    keyManagers: flags.keyManager,
+    isCurrentOnly: flags.current,
+  }
   const found = await whileReading(io.errors, (progress) => findings(product, { ...options, progress }))
   if (E.isLeft(found)) return found
   const report = found.right

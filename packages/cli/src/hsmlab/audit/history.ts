@@ -10,6 +10,7 @@ import {
   type KeyHistory,
   lackTexts,
   type Period,
+  resetNotes,
   userHistory,
   type UserHistory,
 } from '@hsmlab/inspect'
@@ -43,7 +44,7 @@ const printed = async (
   }
   for (const chunk of inChunks(textsOf())) if (!output.write(chunk)) await once(output, 'drain')
   if (options.csv === true)
-    for (const note of [...clockNotes(history), ...lackTexts(history)]) writeText(errors, `${note}\n`)
+    for (const note of [...clockNotes(history), ...resetNotes(history), ...lackTexts(history)]) writeText(errors, `${note}\n`)
   return E.right(exitOfHistory(history))
 }
 
@@ -75,15 +76,18 @@ export const auditKeyBundle = (
   whileReading(errors, async (progress) => {
     const bundle = await bundleKeyHistory(product, name, period, progress)
     if (E.isLeft(bundle)) return bundle
-    const { text, key, proofs, unproved } = bundle.right
+    const { text, key, proofs, unproved, resets } = bundle.right
     const written = await writeNamedFile(file, text)
     if (E.isLeft(written)) return E.left({ code: 'BundleUnwritten', message: written.left })
     const lines = [
       `Wrote ${file}: the history, with proofs of ${proofs} records.`,
       `Whoever checks it needs this key from you, by another way than the file:\n  hsmlab audit check FILE --key ${key}`,
+      ...resetNotes(bundle.right),
       ...lackTexts(bundle.right),
       ...unproved.map((why) => `NOT PROVED: ${why}`),
     ]
     const exit = unproved.length > 0 ? EXIT.differs : exitOfHistory(bundle.right)
-    return E.right(commandResult({ bundle: file, key, proofs, unproved }, lines.join('\n'), exit))
+    return E.right(
+      commandResult({ bundle: file, key, proofs, unproved, ...(resets && { resets }) }, lines.join('\n'), exit),
+    )
   })

@@ -10,6 +10,7 @@ import {
   inventoryCycloneDx,
   type InventoryKey,
   isCurrent,
+  resetNotes,
   secondText,
 } from '@hsmlab/inspect'
 import { visible } from '@hsmlab/user-files'
@@ -37,13 +38,14 @@ const rowOf = ({ name, type, algorithm, ageDays, owner, lastUse, hasAllUses, id,
   state === 'Enabled' ? id : `${id} (${state})`,
 ]
 
-const inventoryText = ({ keys, broken, usesCountedSinceMicros: since, aheadMicros }: Inventory): string => {
+const inventoryText = ({ keys, broken, usesCountedSinceMicros: since, aheadMicros, resets }: Inventory): string => {
   const vulnerable = keys.filter(({ algorithm }) => algorithm.isQuantumVulnerable).length
   const counted = since === undefined ? 'were not counted in this history' : `are counted since ${secondText(since)}`
   return [
     ...(keys.length === 0 ? [] : [textTable([COLUMNS, ...keys.map(rowOf)]), '']),
     ...broken.map(brokenText),
     ...clockNotes({ aheadMicros }),
+    ...resetNotes({ resets }),
     ...(keys.some(({ hasAllUses }) => !hasAllUses) ? [`Uses by PKCS#11 ${counted}.`] : []),
     keys.length === 0 ? 'No keys.' : `${countText(keys.length, 'key')}. A quantum computer would break ${vulnerable}.`,
   ].join('\n')

@@ -17,6 +17,7 @@ import {
 } from '@hsmlab/inspect'
 import { visible } from '@hsmlab/user-files'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
+import { withResets } from '../with-resets.ts'
 import { keyHistoryText } from './history-text.ts'
 
 /** Shortens a path for display, relative to the current folder. */
@@ -75,7 +76,7 @@ export const auditCheckpoint = async (
   ].join('\n')
   const isValid = unsigned.length === 0 && ofHsms.right.every(({ findings }) => findings.length === 0)
   const json = { logs: ofHsms.right.map(logJson), otherLogs: otherLogs.map(logJson), unsigned, keys }
-  return E.right(commandResult(json, text, isValid ? EXIT.done : EXIT.differs))
+  return withResets(product, E.right(commandResult(json, text, isValid ? EXIT.done : EXIT.differs)))
 }
 
 export type ProveOptions = Readonly<{
@@ -115,7 +116,7 @@ export const auditProve = async (
   progress?: Progress,
 ): Promise<Outcome> => {
   const proof = await asked(product, options, progress)
-  return E.map((found: Proof) => commandResult(found, found.proof.trimEnd()))(proof)
+  return E.isLeft(proof) ? withResets(product, proof) : E.right(commandResult(proof.right, proof.right.proof.trimEnd()))
 }
 
 const checkedText = ({ path, sound, message, record, entry, ownKey, history }: Checked, isWhole: boolean): string =>

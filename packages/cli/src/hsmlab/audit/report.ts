@@ -17,6 +17,7 @@ import {
   lackTexts,
   type Period,
   type Progress,
+  resetNotes,
   timeText,
 } from '@hsmlab/inspect'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
@@ -58,10 +59,13 @@ const keyReport = async (
   const text = [
     `Wrote ${page} and ${csv}: ${records} records, ${refusals} refusals`,
     ...clockNotes(history),
+    ...resetNotes(history),
     ...lackTexts(history),
   ].join('\n')
   const exit = exitOfHistory(history)
-  return E.right(commandResult({ page, csv, records, refusals, sound: exit === EXIT.done }, text, exit))
+  return E.right(
+    commandResult({ page, csv, records, refusals, sound: exit === EXIT.done, resets: history.resets }, text, exit),
+  )
 }
 
 /** Implements `hsmlab audit report`: writes an HTML page, and CSV files in the same folder. */
@@ -94,6 +98,7 @@ export const auditReport = async (
     `Wrote ${csv}: ${countText(records.length, 'record')} of the HSMs`,
     `Wrote ${usesCsv}: ${countText(uses.length, 'record')} of KMS and PKCS#11`,
     ...clockNotes(activity),
+    ...resetNotes(activity),
     ...broken.map((hsmId) => `NOT INTACT: ${hsmId}. See: hsmlab audit verify`),
     ...(broken.length === 0 && !verified.sound
       ? ['NOT INTACT, or not all checked: the logs. See: hsmlab audit verify']
@@ -111,6 +116,7 @@ export const auditReport = async (
     uses: uses.length,
     actions: actions.length,
     sound: exit === EXIT.done,
+    resets: activity.resets,
   }
   return E.right(commandResult(json, text, exit))
 }

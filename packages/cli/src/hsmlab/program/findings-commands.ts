@@ -20,7 +20,7 @@ and may end with a comment:
 
 Exit codes:
   0  no finding reaches the severity of --fail-on
-  1  a log or file cannot be read
+  1  a log or file cannot be read, or discarded history was not evaluated
   4  a finding reaches that severity`
 
 /** `audit findings` and `audit inventory`. */
@@ -28,6 +28,7 @@ export const addFindingsCommands = (audit: Command, context: Context): void => {
   const { printOutcome, product } = context
   commandUnder(audit, 'findings', 'Find unsafe keys, users and clusters, and show how to fix them')
     .option('--at <PLACE>', AT)
+    .option('--current', 'leave out the findings from history that resets have discarded')
     .option('--accepted <FILE>', 'file with accepted findings, one per line')
     .option(
       '--key-manager <USER>',

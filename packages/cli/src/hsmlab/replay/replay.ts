@@ -19,6 +19,7 @@ import { movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult } from '../outcome.ts'
 import { textTable } from '../table.ts'
 import type { Edge } from '../typed-time.ts'
+import { withResets } from '../with-resets.ts'
 import { diffText } from './diff-text.ts'
 import { historyJson, historyText } from './history-text.ts'
 import { handleOf } from './key-handle.ts'
@@ -118,7 +119,7 @@ const showPast = async (product: ProductAddress, { at, key, diff }: ReplayOption
  * with the live state.
  */
 export const replay = async (product: ProductAddress, options: ReplayOptions): Promise<Outcome> => {
-  if (options.verify === true) return showVerified(product)
-  const outcome = await showPast(product, options)
+  if (options.verify === true) return withResets(product, await showVerified(product))
+  const outcome = await withResets(product, await showPast(product, options))
   return E.isLeft(outcome) ? outcome : withClockNote(outcome, await movedClock(product))
 }
