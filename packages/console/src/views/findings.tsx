@@ -120,7 +120,7 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             Read again
           </button>
         }
-        cells={({ severity, title, subject }, choose) => (
+        cells={({ severity, title, subject, discarded }, choose) => (
           <>
             <td>
               <span class={`dot ${TONES[severity]}`}>{severity}</span>
@@ -133,7 +133,7 @@ export const Findings = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
               {subject.kind !== 'cluster' && <NarrowCluster clusterId={subject.clusterId} />}
             </td>
             <td class="opt answer cut">
-              <About subject={subject} />
+              <About subject={subject} discarded={discarded} />
             </td>
             <ClusterCell clusterId={subject.clusterId} />
           </>
