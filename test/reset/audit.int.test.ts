@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { KMS } from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
-import { withControl } from '@hsmlab/adapter-node/local'
+import { connectControl, withControl } from '@hsmlab/adapter-node/local'
 import type { FindingsReport, HasResets } from '@hsmlab/inspect'
 import { NODE } from '@hsmlab/ports/programs'
 import { elsewhere, variablesFor } from '../operator-api/remote-setup.ts'
@@ -119,14 +119,14 @@ test('the findings after a suite cover all its tests, and no key that a test use
   t.is(await status('--accepted', file('accepted')), 0)
 
   // A search reads the logs itself, so its resets evaluate nothing.
-  await must(
-    withControl(data, async ({ call }) => {
-      await new Promise<void>((resolve) => {
-        void call('followSuite', {}, ({ type }) => (type === 'following' ? resolve() : void call('continueSuite', {})))
-      })
-      return call('reset', {})
-    }),
-  )
+  const follower = await must(connectControl(data))
+  t.teardown(follower.close)
+  await new Promise<void>((resolve) => {
+    void follower.call('followSuite', {}, ({ type }) =>
+      type === 'following' ? resolve() : void withControl(data, ({ call }) => call('continueSuite', {})),
+    )
+  })
+  await reset(t, instance)
   const incomplete = await hsmlab('audit', 'findings', '--fail-on', 'never')
   t.is(incomplete.status, 1)
   t.regex(incomplete.text, /INCOMPLETE: The findings of 1 discarded period are not all known/)
@@ -135,7 +135,7 @@ test('the findings after a suite cover all its tests, and no key that a test use
 
 test('the findings under hsmlab run cover the instances that it has lent', async (t) => {
   const { folder } = await makeHome(t)
-  const suite = fileURLToPath(new URL('two-workers.js', import.meta.url))
+  const suite = fileURLToPath(new URL('two-workers-child.js', import.meta.url))
   const { stdout, text, status } = await run(NODE, [bin('hsmlab'), 'run', '--', NODE, suite], { cwd: folder })
   t.is(status, 0, text)
   const { findings, resets, isIncomplete } = JSON.parse(stdout.toString()) as FindingsReport

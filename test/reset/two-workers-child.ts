@@ -1,4 +1,4 @@
-import { startCluster } from 'hsmlab/testing'
+import { startCluster } from '@hsmlab/testing'
 import { NODE } from '@hsmlab/ports/programs'
 import { bin } from '../support/instance.ts'
 import { run } from '../support/run.ts'
