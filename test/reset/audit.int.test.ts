@@ -105,7 +105,7 @@ test('the findings after a suite cover all its tests, and no key that a test use
       ['extractable-key', 'other', ['loses a zone']],
     ],
   )
-  t.false(discarded.some(({ mend, evidence }) => mend.commands.length > 0 || evidence.some((each) => each.reference)))
+  t.notRegex(JSON.stringify(discarded), /"reference"|"commands":\["/)
   const unused = findings.filter(({ rule }) => rule === 'unused-key').map(({ subject }) => subject.name)
   t.deepEqual([unused.includes(used), unused.includes(idle)], [false, true])
 
@@ -136,7 +136,11 @@ test('the findings after a suite cover all its tests, and no key that a test use
 test('the findings under hsmlab run cover the instances that it has lent', async (t) => {
   const { folder } = await makeHome(t)
   const suite = fileURLToPath(new URL('two-workers-child.js', import.meta.url))
-  const { stdout, text, status } = await run(NODE, [bin('hsmlab'), 'run', '--', NODE, suite], { cwd: folder })
+  const { stdout, text, status } = await run(
+    NODE,
+    [bin('hsmlab'), 'run', '--', NODE, suite, bin('hsmlab'), bin('cloudhsm-cli')],
+    { cwd: folder },
+  )
   t.is(status, 0, text)
   const { findings, resets, isIncomplete } = JSON.parse(stdout.toString()) as FindingsReport
   t.deepEqual(
