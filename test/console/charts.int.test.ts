@@ -1,3 +1,4 @@
+import { CloudHSMV2 } from '@aws-sdk/client-cloudhsm-v2'
 import { CloudWatch } from '@aws-sdk/client-cloudwatch'
 import test from 'ava'
 import type { ChartMethods, ResultOf } from '@hsmlab/protocol/local'
@@ -8,7 +9,7 @@ import { barriers, isTooWide, openPage, openView, shareBrowser } from './browser
 const browserFor = shareBrowser(test)
 
 test.serial(
-  'a lost zone appears in the charts, also after a reload, and a misconfigured alarm shows a hint',
+  'a lost zone appears in the charts, also after a reload and only for its cluster, and a misconfigured alarm shows a hint',
   async (t) => {
     const browser = await browserFor(t)
     if (browser === undefined) return
@@ -54,6 +55,16 @@ test.serial(
     await enlarge.and(page.locator(':focus')).waitFor()
     await page.setViewportSize({ width: 390, height: 844 })
     t.false(await isTooWide(page))
+
+    const cloudhsm = new CloudHSMV2({ endpoint: instance.ready.endpoint, region: 'us-east-1', credentials })
+    const [first] = (await cloudhsm.describeClusters({})).Clusters ?? []
+    const SubnetIds = Object.values(first?.SubnetMapping ?? {})
+    const { Cluster: second } = await cloudhsm.createCluster({ HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds })
+    const selector = page.getByRole('combobox', { name: 'Cluster' })
+    await selector.selectOption(second?.ClusterId ?? '')
+    await page.getByRole('region', { name: 'Client sessions' }).getByText('None in this time.').waitFor()
+    await selector.selectOption(first?.ClusterId ?? '')
+    await linesOf('Client sessions').first().waitFor()
     t.deepEqual(errors, [])
   },
 )

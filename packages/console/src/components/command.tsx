@@ -16,7 +16,7 @@ const copy = async (text: string): Promise<void> => {
 export const Command = ({ text }: Readonly<{ text: CommandView }>): JSX.Element => (
   <div class="cli">
     <code>{text}</code>
-    <button type="button" onClick={() => void copy(text)} aria-label={`Copy ${text}`}>
+    <button type="button" onClick={() => void copy(text)} aria-label={`Copy ${text.replaceAll('\n', ' ')}`}>
       {copied.value === text ? 'Copied' : 'Copy'}
     </button>
   </div>
