@@ -1,3 +1,5 @@
 export { IAM, type IamDefinition } from './iam/definition.ts'
 export { MODEL as STS_MODEL } from './sts/model.ts'
 export { sts } from './sts/service.ts'
+export type { Operations as IamOperations } from './iam/model.ts'
+export type { Operations as StsOperations } from './sts/model.ts'

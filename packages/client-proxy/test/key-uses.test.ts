@@ -10,6 +10,7 @@ import type { UseEvent } from '../src/key-uses/events.ts'
 import { type Count, type KeyUses, openKeyUses, useFacts } from '../src/key-uses/index.ts'
 import { DUE_MILLIS, OPEN_COUNTS_MAX, REASON_LENGTH_MAX, REASONS_MAX } from '../src/key-uses/open-counts.ts'
 import { MISSES_PER_USER_MAX } from '../src/key-uses/open-misses.ts'
+import { REFUSALS_PER_USER_MAX } from '../src/key-uses/open-requests.ts'
 
 const primitives = {
   sha256: (bytes: Uint8Array) => new Uint8Array(createHash('sha256').update(bytes).digest()),
@@ -73,7 +74,7 @@ test('uses are counted by key, user, program and operation, and are on the disk 
   first?.('verify', 7, undefined)
   first?.('sign', 8, undefined)
   await clock.advance(DUE_MILLIS - 1)
-  t.deepEqual(await eventsOf(uses), [{ type: 'CountingBegan', beyondAws: true }])
+  t.deepEqual(await eventsOf(uses), [{ type: 'RecordingBegan' }])
   await clock.advance(1)
   t.deepEqual(
     (await countsOf(uses)).map(({ user, operation, handle, count }) => `${user} ${operation} ${handle} ${count}`),
@@ -244,7 +245,7 @@ test('after damage, every intact count keeps its number and no number is reused'
   await uses.flush()
   t.deepEqual(
     (await eventsOf(uses)).map((event) => (event.type === 'KeyUsed' ? event.handle : event.type)),
-    ['CountingBegan', 1, 'RecordLost', 3, 'RecordLost', 'UsesLost', 6],
+    ['CountingBegan', 1, 'RecordLost', 3, 'RecordLost', 'UsesLost', 'RecordingBegan', 6],
   )
   await uses.close()
   t.regex((await open()).problems()[0]?.message ?? '', /\(3 records lost\)\.\n.*\n.*kept in \/kept/)
@@ -253,4 +254,34 @@ test('after damage, every intact count keeps its number and no number is reused'
 test('a deleted log is recreated, and reports that its references have changed', async (t) => {
   const uses = await machine().open()
   t.regex(uses.problems()[0]?.message ?? '', /references from key-uses\/0 on name other records now/)
+})
+
+test("a flood of refusals adds few records, is counted whole, and hides neither a success nor another user's refusal", async (t) => {
+  const uses = await machine().open(true)
+  const denied = rejection('CKR_ACTION_PROHIBITED', 'Only the owner can delete a key.')
+  for (let handle = 1; handle <= 10_000; handle += 1)
+    uses.counter.record({ ...WHO, program: `p${handle}` }, { operation: 'delete', handle }, denied)
+  uses.counter.record(WHO, { operation: 'read in the clear', handle: 7 }, undefined)
+  uses.counter.record({ ...WHO, user: 'bob' }, { operation: 'delete', handle: 7 }, denied)
+  await uses.flush()
+  const requests = (await eventsOf(uses)).flatMap((event) => (event.type === 'RequestMade' ? [event] : []))
+  t.like(requests.slice(REFUSALS_PER_USER_MAX), [
+    { operation: 'delete', isExcess: true, handle: undefined, count: 10_000 - REFUSALS_PER_USER_MAX },
+    { operation: 'read in the clear', handle: 7, refusal: undefined, count: 1 },
+    { user: 'bob', handle: 7, refusal: { code: 'CKR_ACTION_PROHIBITED' } },
+  ])
+  t.is(requests.length, REFUSALS_PER_USER_MAX + 3)
+})
+
+test('a log that does not say since when it has requests gets that record once', async (t) => {
+  const { open, removeRecords } = machine()
+  const first = await open(true)
+  first.counter.of(WHO)('sign', 7, undefined)
+  await first.close()
+  await removeRecords(0)
+  await (await open()).close()
+  t.deepEqual(
+    (await eventsOf(await open())).map(({ type }) => type),
+    ['CountingBegan', 'KeyUsed', 'UsesLost', 'RecordingBegan'],
+  )
 })

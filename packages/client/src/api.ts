@@ -25,7 +25,7 @@ import type {
 } from '@hsmlab/protocol'
 import type { Mtls } from './mtls-api.ts'
 import type { FactorChange, Quorum, SignedChallenge } from './quorum-api.ts'
-import type { CountMiss, EndUse, KeyFunction } from './use-counter.ts'
+import type { AuditedRequest, CountMiss, EndUse, KeyFunction } from './use-counter.ts'
 
 export type ClientResult<A> = Promise<Either<Rejection, A>>
 
@@ -104,8 +104,16 @@ export interface Application {
     privateTemplate: KeyTemplate,
     options: GenerateOptions,
   ) => ClientResult<Readonly<{ publicKey: KeyView; privateKey: KeyView }>>
-  /** The wrapped key: the value of a secret key, or the PKCS#8 of a private key, encrypted under the wrapping key. */
-  readonly wrapKey: (wrappingKey: KeyHandle, mechanism: Mechanism, key: KeyHandle) => ClientResult<Uint8Array>
+  /**
+   * The wrapped key: the value of a secret key, or the PKCS#8 of a private key, encrypted under the wrapping key. If it has more than `room`
+   * bytes, nothing is exported, and the result is as many zeros.
+   */
+  readonly wrapKey: (
+    wrappingKey: KeyHandle,
+    mechanism: Mechanism,
+    key: KeyHandle,
+    room?: number,
+  ) => ClientResult<Uint8Array>
   /** `template` must have CKA_CLASS and CKA_KEY_TYPE. Every error in `wrapped` gives the same failure. */
   readonly unwrapKey: (
     unwrappingKey: KeyHandle,
@@ -162,6 +170,8 @@ export interface Application {
   readonly beginUse: (operation: KeyFunction, handle: number) => EndUse
   /** Counts an attempt with a handle that the caller could not resolve. Failed searches and `getKey` calls are counted without it. */
   readonly countMiss: CountMiss
+  /** Begins a change or a disclosure, for the audit. Its result is recorded when the returned function is called. */
+  readonly beginRequest: (request: AuditedRequest) => EndUse
 
   /** Changes the default password on the only HSM of an INITIALIZED cluster. The cluster becomes ACTIVE. */
   readonly activate: (password: Uint8Array) => ClientResult<void>
@@ -262,8 +272,10 @@ export type ApplicationSettings = Readonly<{
   warn?: (text: string) => void
   /** The program name under which key uses are counted. Default: the application's name. */
   program?: string | undefined
-  /** Set this if one use may take several calls or none. The caller then counts with `beginUse`. By default each call is one use. */
+  /** Set this if one use may take several calls or none. The caller then calls `beginUse` and `beginRequest`. */
   countsItself?: boolean
+  /** hsmlab makes these calls by itself, as for fixtures. The audit attributes them to nobody. */
+  isOwn?: boolean
 }>
 
 /**

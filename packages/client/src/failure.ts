@@ -78,15 +78,24 @@ export const connectionLostFailure = rejection(
   'Communication with the device was lost during the execution of the function.',
   `The HSM was lost during the call. Repeat the call. ${SEE_STATUS}`,
 )
+const OUTCOME_UNKNOWN = 'the outcome is unknown; it may still take effect.'
 /** `cause` explains why the reply is missing. A lost connection keeps its error code. */
 export const outcomeUnknownFailure = (cluster: Cluster | undefined, what: string, cause?: Rejection): Rejection => {
-  const message = `${what}: the outcome is unknown; it may still take effect.`
+  const message = `${what}: ${OUTCOME_UNKNOWN}`
   const failure =
     cause === connectionLostFailure
       ? rejection(cause._tag, `${cause.message} ${message}`)
       : rejection('CKR_FUNCTION_FAILED', message, `Look whether it did before you repeat it. ${SEE_STATUS}`)
   return cluster === undefined ? failure : withFullDisks(cluster, failure)
 }
+
+const NOT_ASKED: ReadonlySet<CkrName> = new Set(['CKR_DEVICE_ERROR', 'CKR_HOST_MEMORY', 'CKR_SESSION_CLOSED'])
+/** The messages of a change that took effect on some HSMs. */
+const PARTIAL = / on \d+ of \d+ HSMs only|failed on (\d+) of (?!\1 )/
+
+/** True if a change was denied. False if the HSMs were unreachable or busy, or if the change may have taken effect. */
+export const isRefusal = ({ _tag, hsmReturn, message }: Rejection): boolean =>
+  !NOT_ASKED.has(_tag) && hsmReturn !== THROTTLED && !message.includes(OUTCOME_UNKNOWN) && !PARTIAL.test(message)
 
 /** The line that AWS's client library logs, word for word ("Understanding AWS CloudHSM key synchronization"). */
 export const availabilityMessage = (handle: number): string =>

@@ -45,5 +45,6 @@ export {
   type KeyUser,
   SESSION_KEYS,
   type UseCounter,
+  type AuditedRequest,
 } from './use-counter.ts'
-export { connectionLostFailure } from './failure.ts'
+export { connectionLostFailure, isRefusal } from './failure.ts'

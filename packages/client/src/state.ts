@@ -196,6 +196,8 @@ export type Identity = Readonly<{
 export type ApplicationState = {
   readonly cluster: Cluster
   readonly name: string
+  /** See `ApplicationSettings.isOwn`. */
+  readonly isOwn: boolean
   readonly keyAvailabilityCheck: boolean
   /** In strict mode, no request is sent again after its connection was lost. */
   readonly strictness: Strictness

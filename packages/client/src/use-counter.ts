@@ -1,5 +1,5 @@
 import type { Rejection } from '@hsmlab/pkcs11'
-import type { KeyFilter } from '@hsmlab/protocol'
+import type { AuditedOperation, KeyFilter } from '@hsmlab/protocol'
 
 /** The operations that count as a use of a key. An HMAC counts as a signature. */
 export type KeyFunction = 'sign' | 'verify' | 'encrypt' | 'decrypt' | 'wrap' | 'unwrap' | 'derive'
@@ -19,8 +19,18 @@ export type EndUse = (refusal?: Rejection) => void
 /** Counts an attempt that found no key: a search, or an operation with an unknown handle. */
 export type CountMiss = (operation: KeyFunction | 'find', filter: KeyFilter) => void
 
+/** A change or a disclosure. `handle` is the key that it concerns. `subject` adds to the operation, as `with eve` does to `share`. */
+export type AuditedRequest = Readonly<{
+  operation: AuditedOperation
+  handle?: number
+  wrappingHandle?: number
+  subject?: string
+}>
+
 /** Counts key uses. CloudHSM has no such counter. */
 export interface UseCounter {
   readonly of: (user: KeyUser) => CountUse
   readonly missesOf: (user: KeyUser) => CountMiss
+  /** Records a request that the HSMs' audit logs lack: a refused one, or one for which CloudHSM has no audit record. */
+  readonly record: (user: KeyUser, request: AuditedRequest, refusal: Rejection | undefined) => void
 }

@@ -15,6 +15,12 @@ export {
   type LoggedInRole,
   type PasswordRequest,
 } from './session/binary-operations.ts'
+export {
+  type AuditClass,
+  AUDITED_OPERATIONS,
+  type AuditedOperation,
+  HSM_REQUEST_CLASSES,
+} from './session/audit-classes.ts'
 export { byteReader, byteWriter } from './session/bytes.ts'
 export {
   bodyReason,

@@ -34,7 +34,7 @@ const makeUser = async (
   password: string,
 ): Promise<Outcome<void>> => {
   const client = openClient({ clusterId, trustAnchor }, [])
-  const application = client.openApplication('AWS KMS set-up', { keyAvailabilityCheck: false })
+  const application = client.openApplication('AWS KMS set-up', { keyAvailabilityCheck: false, isOwn: true })
   try {
     const entered = await application.login('admin', admin.username, utf8Bytes(admin.password))
     if (E.isLeft(entered)) {

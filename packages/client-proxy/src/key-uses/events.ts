@@ -1,7 +1,7 @@
 import * as t from 'io-ts'
 import { type EventOf, oneOf, struct, type TableFacts, tableFacts } from '@hsmlab/event-sourcing'
 
-/** The log in which the client proxy counts the uses of keys. CloudHSM has no such log. */
+/** The log in which the client proxy counts the uses of keys, their disclosures, and refused changes. CloudHSM has no such log. */
 export const KEY_USES_LOG = 'key-uses'
 
 const OPERATIONS = ['sign', 'verify', 'encrypt', 'decrypt', 'wrap', 'unwrap', 'derive'] as const
@@ -45,6 +45,31 @@ const Miss = struct(
  */
 export type Miss = Readonly<t.TypeOf<typeof Miss>>
 
+const RequestCount = struct(
+  {
+    firstMicros: t.number,
+    lastMicros: t.number,
+    clusterId: t.string,
+    user: t.string,
+    program: t.string,
+    operation: t.string,
+    count: t.number,
+  },
+  {
+    handle: t.number,
+    wrappingHandle: t.number,
+    subject: t.string,
+    refusal: t.strict({ code: t.string, reason: t.string }),
+    isExcess: t.literal(true),
+  },
+)
+
+/**
+ * How often a program made a request that the HSMs' audit logs lack. `operation` is an `AuditedOperation`. A count with `isExcess` stands for
+ * refusals beyond the limit of one user, whose keys, programs and reasons were not kept.
+ */
+export type RequestCount = Readonly<t.TypeOf<typeof RequestCount>>
+
 const Loss = t.strict({
   why: t.string,
   records: t.number,
@@ -60,17 +85,21 @@ const Loss = t.strict({
 export type Loss = Readonly<t.TypeOf<typeof Loss>>
 
 const EVENTS = {
-  /** Appears only as the first record. */
+  /** The first record of a log that began without requests. */
   CountingBegan: t.strict({ beyondAws: t.literal(true) }),
   KeyUsed: Count,
   /** Replaces a damaged record, so that later records keep their numbers. */
   RecordLost: t.strict({}),
   UsesLost: Loss,
   KeyNotFound: Miss,
+  /** Uses and requests are recorded from here on. It is the first record, unless that is `CountingBegan`. */
+  RecordingBegan: t.strict({}),
+  RequestMade: RequestCount,
 }
 
 export type UseEvent = EventOf<typeof EVENTS>
 
 export const useFacts: TableFacts<UseEvent> = tableFacts('a record of key uses', EVENTS)
 
+export const RECORDING_BEGAN: UseEvent = { type: 'RecordingBegan' }
 export const COUNTING_BEGAN: UseEvent = { type: 'CountingBegan', beyondAws: true }

@@ -9,7 +9,7 @@ import {
   type RecordUnreadable,
 } from '@hsmlab/event-store'
 import type { LogProblem } from '@hsmlab/protocol/local'
-import { COUNTING_BEGAN, KEY_USES_LOG, type UseEvent } from './events.ts'
+import { KEY_USES_LOG, RECORDING_BEGAN, type UseEvent } from './events.ts'
 import { usesLossText } from './loss-text.ts'
 import { type Dropped, openCounts } from './open-counts.ts'
 import { openUseLog, type UseLog, type UseLogEnv } from './open-use-log.ts'
@@ -67,11 +67,12 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
 
   const writeAll = async (log: UseLog): Promise<boolean> => {
     if (unconfirmed !== undefined && !(await write(log, unconfirmed))) return false
-    const isNew = log.store.durableHead().revision === 0
-    if (isNew && !(await write(log, { from: 0, events: [COUNTING_BEGAN], at: startedAt }))) return false
+    const beginning = { from: log.store.durableHead().revision, events: [RECORDING_BEGAN], at: startedAt }
+    if (!log.state().hasBegun && !(await write(log, beginning))) return false
     const taken = counts.take()
     const events = taken.counts.map((count): UseEvent => ({ type: 'KeyUsed', ...count }))
     for (const miss of taken.misses) events.push({ type: 'KeyNotFound', ...miss })
+    for (const request of taken.requests) events.push({ type: 'RequestMade', ...request })
     if (taken.dropped !== undefined) events.push(lossOf(taken.dropped, clock.wallMicros()))
     return events.length === 0 || write(log, { from: log.store.durableHead().revision, events })
   }
@@ -110,7 +111,7 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
     problems: () => {
       const now = trouble()
       // If the log is not open, its losses are unknown, and `now` reports why.
-      const losses = E.isRight(opened) ? opened.right.state() : []
+      const losses = E.isRight(opened) ? opened.right.state().losses : []
       return [
         ...(now === undefined ? [] : [troubleProblem(now)]),
         ...losses.map((loss): LogProblem => ({
@@ -126,7 +127,8 @@ export const openKeyUses = async (env: UseLogEnv, macKey: Uint8Array): Promise<K
         isClosed = true
         await attempt()
         cancelRetry?.()
-        const lost = counts.take().counts.length + (unconfirmed?.events.length ?? 0)
+        const left = counts.take()
+        const lost = left.counts.length + left.requests.length + (unconfirmed?.events.length ?? 0)
         if (lost > 0) logger.log('error', 'uses of keys could not be written before the stop', { counts: lost })
         if (E.isRight(opened)) await opened.right.close()
       }),

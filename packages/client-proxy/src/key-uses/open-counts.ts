@@ -1,8 +1,9 @@
 import type { CountUse, KeyFunction, KeyUser, UseCounter } from '@hsmlab/client'
 import { reasonOf, type Rejection } from '@hsmlab/pkcs11'
 import type { Clock } from '@hsmlab/ports'
-import type { Count, Miss } from './events.ts'
+import type { Count, Miss, RequestCount } from './events.ts'
 import { openMisses } from './open-misses.ts'
+import { openRequests } from './open-requests.ts'
 
 type OpenCount = { -readonly [Name in keyof Count]: Count[Name] }
 
@@ -15,6 +16,7 @@ export interface OpenCounts extends UseCounter {
   readonly take: () => Readonly<{
     counts: ReadonlyArray<Count>
     misses: ReadonlyArray<Miss>
+    requests: ReadonlyArray<RequestCount>
     dropped: Dropped | undefined
   }>
 }
@@ -92,9 +94,17 @@ export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
   }
 
   const misses = openMisses(clock, () => void (period ??= beginPeriod()))
+  const requests = openRequests(clock, OPEN_COUNTS_MAX)
+  const drop = ({ minuteMicros }: Period): void => {
+    dropped = { uses: (dropped?.uses ?? 0) + 1, fromMicros: dropped?.fromMicros ?? minuteMicros }
+  }
 
   return {
     missesOf: misses.of,
+    record: (who, request, refusal) => {
+      period ??= beginPeriod()
+      if (!requests.add(who, request, refusal && { code: refusal._tag, reason: shortReason(refusal) })) drop(period)
+    },
     of: (who) => {
       /** The counts of successful uses in `recentPeriod`. */
       const recent = new Map<number, OpenCount>()
@@ -109,17 +119,14 @@ export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
           count = countFor(period.minuteMicros, who, operation, handle, refusal)
           if (count !== undefined && refusal === undefined) recent.set(slot, count)
         }
-        if (count === undefined) {
-          dropped = { uses: (dropped?.uses ?? 0) + 1, fromMicros: dropped?.fromMicros ?? period.minuteMicros }
-          return
-        }
+        if (count === undefined) return drop(period)
         count.count += 1
         count.lastMicros = clock.wallMicros()
         count.firstMicros ??= count.lastMicros
       }
     },
     take: () => {
-      const taken = { counts: [...open.values()].flat(), misses: misses.take(), dropped }
+      const taken = { counts: [...open.values()].flat(), misses: misses.take(), requests: requests.take(), dropped }
       period?.cancel()
       open.clear()
       ;[period, dropped, size] = [undefined, undefined, 0]

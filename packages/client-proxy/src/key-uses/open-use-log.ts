@@ -17,20 +17,23 @@ import { salvageUses } from './salvage-uses.ts'
 /** A loss, with the time of its detection. */
 export type NoticedLoss = Loss & Readonly<{ atMicros: number }>
 
-/** The in-memory state consists only of the losses. */
-export type UseLog = StateLog<ReadonlyArray<NoticedLoss>, UseEvent>
+/** `hasBegun`: the log has the event `RecordingBegan`. */
+type UseLogState = Readonly<{ losses: ReadonlyArray<NoticedLoss>; hasBegun: boolean }>
+
+export type UseLog = StateLog<UseLogState, UseEvent>
 
 export type UseLogEnv = HasSha256 & HasClock & HasLogger & LogStorage
 
-const useFold: StateFold<ReadonlyArray<NoticedLoss>, UseEvent> = {
-  empty: () => [],
-  evolve: (losses, { at, event }) => {
-    if (event.type !== 'UsesLost') return losses
+const useFold: StateFold<UseLogState, UseEvent> = {
+  empty: () => ({ losses: [], hasBegun: false }),
+  evolve: (state, { at, event }) => {
+    if (event.type === 'RecordingBegan') return { ...state, hasBegun: true }
+    if (event.type !== 'UsesLost') return state
     const { type: _, ...loss } = event
-    return [...losses, { ...loss, atMicros: at }]
+    return { ...state, losses: [...state.losses, { ...loss, atMicros: at }] }
   },
   facts: useFacts,
-  snapshots: { version: 1, stringify: JSON.stringify, revive: (json) => json as ReadonlyArray<NoticedLoss> },
+  snapshots: { version: 2, stringify: JSON.stringify, revive: (json) => json as UseLogState },
 }
 
 /**

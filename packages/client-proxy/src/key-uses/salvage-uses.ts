@@ -13,7 +13,7 @@ import {
   writeLog,
 } from '@hsmlab/event-store'
 import type { DiskReplacement, HasClock } from '@hsmlab/ports'
-import { COUNTING_BEGAN, type UseEvent, useFacts } from './events.ts'
+import { COUNTING_BEGAN, RECORDING_BEGAN, type UseEvent, useFacts } from './events.ts'
 
 type Env = SalvageEnv & HasClock & Readonly<{ replacement: DiskReplacement }>
 
@@ -25,7 +25,7 @@ const factOf = (record: Salvaged | undefined): Fact<UseEvent> | undefined => {
 
 /** Returns a lower bound for the time of the uses in all later records. */
 const beginningOf = (fact: Fact<UseEvent> | undefined): number => {
-  if (fact?.event.type === 'KeyNotFound') return fact.event.firstMicros
+  if (fact?.event.type === 'KeyNotFound' || fact?.event.type === 'RequestMade') return fact.event.firstMicros
   return fact?.event.type === 'KeyUsed' ? fact.event.minuteMicros : (fact?.at ?? 0)
 }
 
@@ -51,7 +51,7 @@ export const salvageUses = async (
     if (record.sound) return record.payload
     return record.position === 0 ? began : useFacts.encode({ at: 0, event: { type: 'RecordLost' } })
   })
-  if (payloads.length === 0) payloads.push(began)
+  if (payloads.length === 0) payloads.push(useFacts.encode({ at: now, event: RECORDING_BEGAN }))
 
   const why = describeOpenFailure(damage, owner.identity)
   const reused = `Earlier references from ${owner.identity}/${payloads.length - 1} on name other records now.`

@@ -55,7 +55,7 @@ export const countingMisses = (application: Application): Application => ({
   },
 })
 
-/** Wraps the application so that every call with a key counts as one use. */
+/** Wraps the application so that every call with a key counts as one use. `recordingRequests` counts wraps. */
 export const countingCalls = (application: Application): Application => {
   const counted =
     <Handle extends number, Rest extends ReadonlyArray<unknown>, A>(
@@ -74,7 +74,6 @@ export const countingCalls = (application: Application): Application => {
     verify: counted('verify', application.verify),
     encrypt: counted('encrypt', application.encrypt),
     decrypt: counted('decrypt', application.decrypt),
-    wrapKey: counted('wrap', application.wrapKey),
     unwrapKey: counted('unwrap', application.unwrapKey),
     deriveKey: counted('derive', application.deriveKey),
   }

@@ -50,14 +50,14 @@ export const closeSession = async ({ cluster }: ApplicationState, hsmSession: Hs
 }
 
 const openNow = async (application: ApplicationState, hsmSession: HsmSession): Promise<boolean> => {
-  const { cluster, name } = application
+  const { cluster, name, isOwn } = application
   const { link } = hsmSession
   const { generation } = link
   const answer = await ask(
     cluster,
     link,
     'openSession',
-    { application: name },
+    { application: name, ...(isOwn && { isOwn }) },
     { session: 0, silenceTimeout: ABSENT_MILLIS },
   )
   if (E.isLeft(answer) || answer.right.session === 0 || generation !== link.generation) {

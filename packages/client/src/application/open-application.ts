@@ -30,6 +30,7 @@ import { restoreSession } from './present-password.ts'
 import { closeSession, createHsmSession } from './hsm-sessions.ts'
 import { mtlsOf } from './mtls.ts'
 import { quorumOf } from './quorum.ts'
+import { recordingRequests, requestBeginner } from './record-requests.ts'
 import { endTag } from './session-keys.ts'
 import { isSilent, awaitTasks } from './await-tasks.ts'
 import { changeCertificate, createCertificate } from './store-certificate.ts'
@@ -96,12 +97,14 @@ const newApplication = (
   name: string,
   {
     keyAvailabilityCheck,
+    isOwn = false,
     strictness = LENIENT,
     warn = (text) => cluster.env.logger.log('warn', text),
   }: ApplicationSettings,
 ): ApplicationState => ({
   cluster,
   name,
+  isOwn,
   keyAvailabilityCheck,
   strictness,
   failsOver: !strictness.enforces('failover') && cluster.settings.retryMode !== 'off',
@@ -143,7 +146,7 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     generateKey: (template, options) => generateKey(application, template, options),
     generateKeyPair: (publicTemplate, privateTemplate, options) =>
       generateKeyPair(application, publicTemplate, privateTemplate, options),
-    wrapKey: (wrappingKey, mechanism, key) => wrapKey(application, wrappingKey, mechanism, key),
+    wrapKey: (wrappingKey, mechanism, key, room) => wrapKey(application, wrappingKey, mechanism, key, room),
     unwrapKey: (handle, mechanism, value, template, options) =>
       createKey(application, { by: 'unwrap', handle, mechanism, value }, template, options),
     deriveKey: (handle, mechanism, template, options) =>
@@ -173,6 +176,7 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     random: (count) => random(application, count),
     beginUse: useBeginner(application, settings.program ?? name),
     countMiss: missCounter(application, settings.program ?? name),
+    beginRequest: requestBeginner(application, settings.program ?? name),
 
     activate: (password) => activate(application, password),
     hsmInfo: () => hsmInfo(application),
@@ -185,6 +189,6 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     quorum: quorumOf(application),
     mtls: mtlsOf(application),
   }
-  if (cluster.env.uses === undefined) return opened
-  return countingMisses(settings.countsItself === true ? opened : countingCalls(opened))
+  if (cluster.env.uses === undefined || application.isOwn) return opened
+  return countingMisses(settings.countsItself === true ? opened : recordingRequests(countingCalls(opened)))
 }

@@ -22,10 +22,11 @@ export const wrapKey = async (
   wrappingHandle: KeyHandle,
   mechanism: Mechanism,
   handle: KeyHandle,
+  room: number | undefined,
 ): ClientResult<Uint8Array> => {
   const { cluster } = application
   const deadline = cluster.now + CALL_MILLIS
-  const request = { handle, wrappingHandle, mechanism }
+  const request = { handle, wrappingHandle, mechanism, room }
   const tried: Link[] = []
   let last = unreachableFailure(application.cluster)
   while (cluster.now < deadline) {

@@ -39,7 +39,7 @@ const refusal = (code: string, message: string): E.Either<LocalError, never> => 
 export type Applications = Readonly<{
   /** Sets the text of the tool's settings file. It applies to clusters that are opened later. */
   configure: (own: string) => void
-  /** Turns strict mode off for applications that are opened later. */
+  /** Marks the applications that are opened later as hsmlab's own. Strict mode does not apply to them. */
   relax: () => void
   strictness: () => Strictness
   /** Whether the application's settings have `--enable-ecdsa-with-weak-hash-function`. */
@@ -74,6 +74,7 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
   const releases: Array<() => void> = []
   const inTurn = mutex()
   let isClosed = false
+  let isOwn = false
   const noted = new Set<string>()
   let own: string | undefined
   let { strictness = LENIENT } = socket
@@ -94,7 +95,7 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
       const admitted = await admit?.(strictness)
       if (admitted !== undefined && E.isLeft(admitted)) return admitted
       if (admitted !== undefined) releases.push(admitted.right)
-      application = client.openApplication(name, { keyAvailabilityCheck, strictness, warn })
+      application = client.openApplication(name, { keyAvailabilityCheck, strictness, warn, isOwn })
       if (cluster.right.ecdsaWithWeakHashFunction === true) withWeakHash.add(application)
     }
     opened.set(clusterId, application).set(wanted, application)
@@ -106,6 +107,7 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
     allowsWeakHash: (application) => withWeakHash.has(application),
     relax: () => {
       strictness = LENIENT
+      isOwn = true
     },
     configure: (text) => {
       own = text

@@ -2,9 +2,12 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId } from '@hsmlab/domain'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { rejection } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
 import { type ClientMethods, KEYS_PER_EVENT_MAX, type LocalHandlers } from '@hsmlab/protocol/local'
 import type { Application, ClientResult, ClusterKey } from '../api.ts'
+import { keyChangeRequest } from '../application/record-requests.ts'
+import type { AuditedRequest } from '../use-counter.ts'
 import { type Applications, asking, nothing } from './client-socket.ts'
 
 type KeyMethod =
@@ -23,10 +26,14 @@ const SESSION_TAG = 1
 
 /** "Share a key using CloudHSM CLI". The owner does not count. AWS publishes no message for this. */
 const SHARES_MAX = 7
-const TOO_MANY_SHARES = E.left({
-  code: 'CKR_FUNCTION_FAILED',
-  message: `A key can be shared with at most ${SHARES_MAX} crypto users.`,
-})
+const TOO_MANY_SHARES = rejection('CKR_FUNCTION_FAILED', `A key can be shared with at most ${SHARES_MAX} crypto users.`)
+
+const refuseShares =
+  (request: AuditedRequest) =>
+  async ({ beginRequest }: Application): ClientResult<never> => {
+    beginRequest(request)(TOO_MANY_SHARES)
+    return E.left(TOO_MANY_SHARES)
+  }
 
 const tagOf = ({ CKA_TOKEN }: KeyTemplate): number => (CKA_TOKEN === true ? 0 : SESSION_TAG)
 
@@ -54,7 +61,7 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
     clusterId: ClusterId | undefined,
     sharedWith: ReadonlyArray<string>,
     create: (application: Application) => ClientResult<A>,
-  ) => (refusesShares(sharedWith) ? TOO_MANY_SHARES : ask(clusterId, create))
+  ) => ask(clusterId, refusesShares(sharedWith) ? refuseShares({ operation: 'generate a key' }) : create)
   return {
     generateKey: ({ clusterId, template, mechanism, sharedWith, quorum }) =>
       askSharing(
@@ -89,7 +96,8 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
       if ('share' in change && change.share.shared && applications.strictness().isChecked()) {
         const key = await ask(clusterId, ({ getKey }) => getKey(handle))
         if (E.isLeft(key)) return key
-        if (refusesShares([...key.right.sharedWith, change.share.username])) return TOO_MANY_SHARES
+        if (refusesShares([...key.right.sharedWith, change.share.username]))
+          return ask(clusterId, refuseShares(keyChangeRequest(handle, change)))
       }
       return nothing(await ask(clusterId, ({ changeKey }) => changeKey(handle, change)))
     },

@@ -95,8 +95,10 @@ const handlersOf = (applications: Applications): LocalHandlers<ClientMethods> =>
       nothing(
         await ask(clusterId, async (application) => {
           const checked = await checkLoggedOut(application, applications.strictness(), username)
-          if (E.isLeft(checked)) return checked
-          return withPassword(password, (bytes) => application.changePassword(username, role, bytes, change))
+          if (E.isRight(checked))
+            return withPassword(password, (bytes) => application.changePassword(username, role, bytes, change))
+          application.beginRequest({ operation: 'change a password', subject: `of ${username}` })(checked.left)
+          return checked
         }),
       ),
     deleteUser: async ({ clusterId, username, role }) =>

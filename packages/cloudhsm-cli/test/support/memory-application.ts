@@ -174,6 +174,7 @@ export const memoryCluster = (clusterId: string, accounts: ReadonlyArray<Omit<Ac
       },
       beginUse: () => () => undefined,
       checkKey: async () => E.right(undefined),
+      beginRequest: () => () => undefined,
       countMiss: () => undefined,
       endTag: async () => undefined,
       sign: notOffered,

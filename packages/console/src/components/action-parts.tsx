@@ -38,8 +38,8 @@ export const Proofs = ({ action: { reference, moreReferences = [] } }: Readonly<
   </div>
 )
 
-/** Notices of resets, of unreadable logs and of periods with lost records. */
-export const Losses = ({ broken, gaps, resets }: Pick<AllActions, 'broken' | 'gaps' | 'resets'>): JSX.Element => (
+/** Notices of resets, of unreadable logs, of periods with lost records, and of what no log records. */
+export const Losses = ({ broken, gaps, resets, blindSpots = [] }: Pick<AllActions, 'broken' | 'gaps' | 'resets' | 'blindSpots'>): JSX.Element => (
   <>
     {resetNotes({ resets }).map((note) => (
       <p key={note} class="notice">
@@ -54,5 +54,6 @@ export const Losses = ({ broken, gaps, resets }: Pick<AllActions, 'broken' | 'ga
         {`${log} has lost records ${fromMicros === 0 ? 'before' : `from ${dateAndClock(fromMicros)} to`} ${dateAndClock(toMicros)}. ${why}`}
       </p>
     ))}
+    {blindSpots.length > 0 && <p class="f">{blindSpots.join(' ')}</p>}
   </>
 )

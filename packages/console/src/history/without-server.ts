@@ -27,7 +27,7 @@ export const keyHistoryOf = async (call: Call, name: string, period: Period): Pr
 export const allActionsOf = async (call: Call, period: Period): Promise<Answers['allActions']> => {
   const activity = await hsmActivityIn(await logsOf(call))
   const lines = activity.actions
-    .filter(isIn(period))
+    .filter((action) => !action.isSecondLine && isIn(period)(action))
     .sort(byTime)
     .map((action) => namedAction(activity, action))
   return { lines, usesCountedSinceMicros: null, gaps: [], broken: activity.index.broken }

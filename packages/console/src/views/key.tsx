@@ -64,9 +64,9 @@ const microsIn = (text: string): number | undefined => {
 }
 
 /** Notes on gaps in the history, and on other keys with the same name. */
-const Remarks = ({ story: { broken, gaps, resets, namesakes }, omitted }: HistoryResult): JSX.Element => (
+const Remarks = ({ story: { namesakes, ...coverage }, omitted }: HistoryResult): JSX.Element => (
   <>
-    <Losses broken={broken} gaps={gaps} resets={resets} />
+    <Losses {...coverage} />
     {omitted.keys + omitted.grants > 0 && (
       <p class="notice">{`The command has ${counted(omitted.keys, 'more key')} and ${counted(omitted.grants, 'more grant')}.`}</p>
     )}

@@ -78,6 +78,7 @@ const entriesOf = ({ event }: HsmFact): ReadonlyArray<Entry> => {
     case 'HsmZeroized':
       return [{ opcode: 'CN_ZEROIZE' }]
     case 'ChannelOpened':
+    case 'OwnChannelOpened':
       return [{ opcode: 'CN_ENCRYPT_SESSION_V2', session: event.session }]
     case 'LoginSucceeded':
       return [{ opcode: 'CN_LOGIN', session: event.session, user: event }]

@@ -91,6 +91,8 @@ export const HSM_EVENTS = {
   BackupRestoreFinished: t.strict({ backupId: t.string }),
   HsmZeroized: t.strict({}),
   ChannelOpened: t.strict(Session),
+  /** A session in which hsmlab acts by itself, as for fixtures. The audit record is that of any other session. */
+  OwnChannelOpened: t.strict(Session),
   LoginSucceeded: t.strict(Person),
   LoginRefused: t.strict({ ...Session, username: t.string, role: HsmRoleCodec, hsmReturn: t.number }),
   LoggedOut: t.strict(Person),

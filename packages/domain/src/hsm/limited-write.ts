@@ -41,6 +41,7 @@ const isHeldBack = (event: HsmEvent): boolean => {
     case 'MtlsPolicyRestored':
     case 'HsmZeroized':
     case 'ChannelOpened':
+    case 'OwnChannelOpened':
     case 'LoginSucceeded':
     case 'LoginRefused':
     case 'LoggedOut':

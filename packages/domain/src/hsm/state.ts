@@ -150,6 +150,7 @@ const countFailure = (state: HsmState, username: string, hsmReturn: number): voi
 const FOR_AUDIT = {
   BackupTaken: true,
   ChannelOpened: true,
+  OwnChannelOpened: true,
   LoggedOut: true,
   ApplicationFinalized: true,
   SessionKeyGenerated: true,

@@ -25,11 +25,12 @@ import { CLOSED, goneSince, stillOpen } from './still-there.ts'
 import { whenSettled } from './when-settled.ts'
 
 /** A new session of a client application; the audit log shows it as an end-to-end encrypted session. */
-export const openSession: Handler<'openSession'> = async (core, channel) => {
+export const openSession: Handler<'openSession'> = async (core, channel, { isOwn }) => {
   const session = core.sessions.open(channel)
   if (session === undefined) return refuse('CKR_SESSION_COUNT', 'The HSM has no session left.')
   const reply = E.right({ session: session.handle })
-  const committed = await core.log.commit({ events: [{ type: 'ChannelOpened', session: session.handle }], reply })
+  const type = isOwn ? 'OwnChannelOpened' : 'ChannelOpened'
+  const committed = await core.log.commit({ events: [{ type, session: session.handle }], reply })
   if (E.isLeft(committed)) core.sessions.remove(session)
   return committed
 }

@@ -45,7 +45,7 @@ const payloadOf = (core: HsmCore, session: Session, handle: KeyHandle): Uint8Arr
   return payload
 }
 
-/** Wraps one key under another. The log has the event before the wrapped key leaves the HSM. */
+/** Wraps one key under another. The log has the event before the wrapped key leaves the HSM. A length query leaves no event. */
 export const wrapKey: Handler<'wrapKey'> = async (core, session, request) => {
   const { user } = session
   const wrapping = wrappingKey(core, session, request)
@@ -64,6 +64,7 @@ export const wrapKey: Handler<'wrapKey'> = async (core, session, request) => {
   if (E.isLeft(still)) return still
   const uses = keyApprovals(core, session, 'key-management', [handle, through])
   if (E.isLeft(uses)) return uses
+  if (wrapped.right.length > (request.room ?? Infinity)) return E.right(new Uint8Array(wrapped.right.length))
   const aesWrap = still.right.fixed.CKA_KEY_TYPE === 'CKK_AES'
   const event = { type: 'KeyWrapped', session: session.handle, handle, through, aesWrap } as const
   return core.log.commit({ events: [event], reply: wrapped }, () => spendAll(session, uses.right))

@@ -12,7 +12,7 @@ export type Action = Readonly<{
   reference: Reference
   /** The records of the other HSMs, and those of the replication of a new key. */
   moreReferences?: ReadonlyArray<Reference>
-  /** An `export` exports this key, its public key, or another key wrapped under it. A `read` returns only metadata. */
+  /** An `export` discloses this key, wrapped or in the clear, or its public key, or another key wrapped under it. A `read` returns only metadata. */
   kind: 'change' | 'export' | 'use' | 'refusal' | 'read' | 'login'
   /** The handle of an HSM key, `session keys`, or the ARN of a KMS key. Empty if the action concerns no key. */
   key: string
@@ -20,14 +20,18 @@ export type Action = Readonly<{
   clusterId?: string
   /** An HSM user or the ARN of a caller. Empty for automatic actions. */
   by: string
+  /** For an automatic action: the HSM user or the principal whose credentials hsmlab used. */
+  credentials?: string
   /** An HSM, a program, or an AWS service. For a call that a service made to KMS for the caller, it is that service. */
   through: string
   what: string
   /** The AWS operation, if `what` describes its effect instead. */
   operation?: string
   detail: string
-  /** Greater than 1 only for uses by programs. */
+  /** Greater than 1 only for the records of the log of key uses. */
   count: number
+  /** An action on two keys has a line in the history of each. Lists of all actions leave out the line with this mark. */
+  isSecondLine?: true
 }>
 
 /** The total of a group of identical actions. `reference` points to the last record of the group. */
@@ -41,6 +45,8 @@ export type LogGap = Readonly<{ log: string; why: string; fromMicros: number; to
 export type Coverage = Readonly<{
   /** The time since which uses by programs are recorded. `null` if this data folder does not record them. */
   usesCountedSinceMicros: number | null
+  /** A sentence for each kind of action that no log may have recorded. */
+  blindSpots?: ReadonlyArray<string>
   /** Periods for which a repaired log has lost records. */
   gaps: ReadonlyArray<LogGap>
   /** Logs that could not be read completely. The actions in their unread records are missing. */

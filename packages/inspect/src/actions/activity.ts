@@ -2,11 +2,14 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Logs } from '../logs/log-source.ts'
 import type { AsyncResult } from '../problem.ts'
 import { type Period, type Span, spanOf } from '../replay/when.ts'
+import type { Action } from './action.ts'
 import { type HsmActivity, hsmActivityIn } from './hsm-activity.ts'
 import { type ActionList, listActions, type Selection } from './list-actions.ts'
 
-/** The actions of all people on all keys in a period. */
-export type Activity = ActionList & Omit<HsmActivity, 'actions'> & Readonly<{ span: Span }>
+/** The actions of all people on all keys in a period. `secondLines` are not among `actions`, and complete the history of each key. */
+export type Activity = ActionList &
+  Omit<HsmActivity, 'actions'> &
+  Readonly<{ span: Span; secondLines: ReadonlyArray<Action> }>
 
 /** Lists the actions that `isWanted` selects. Fails if the period is empty. */
 export const activityIn = async (
@@ -18,5 +21,9 @@ export const activityIn = async (
   const span = spanOf(period, keys.index.moves)
   if (E.isLeft(span)) return span
   const list = await listActions(logs, keys.index, { span: span.right, ofHsms, isWanted })
-  return E.right({ ...keys, ...list, span: span.right })
+  const [actions, secondLines] = [
+    list.actions.filter((each) => !each.isSecondLine),
+    list.actions.filter((each) => each.isSecondLine),
+  ]
+  return E.right({ ...keys, ...list, actions, secondLines, span: span.right })
 }

@@ -15,6 +15,6 @@ export const allActions = (product: ProductAddress, period: Period): AsyncResult
   withAllLogs(product, async (logs) => {
     const found = await activityIn(logs, period, ({ kind }) => kind !== 'read')
     if (E.isLeft(found)) return found
-    const { actions, namesOf, span: _span, index: _index, keys: _keys, ...coverage } = found.right
+    const { actions, namesOf, span: _span, secondLines: _lines, index: _index, keys: _keys, ...coverage } = found.right
     return E.right({ ...coverage, lines: actions.map((action) => namedAction({ namesOf }, action)) })
   })

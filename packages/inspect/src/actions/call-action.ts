@@ -1,9 +1,22 @@
-import type { TrailRecord } from '@hsmlab/aws-cloudtrail'
+import { operationLoggedAs, type TrailRecord } from '@hsmlab/aws-cloudtrail'
 import { partitionOf } from '@hsmlab/policy'
+import type { AuditClass } from '@hsmlab/protocol'
+import { OWN_USER_AGENT } from '@hsmlab/protocol/local'
+import { auditClassOf } from '@hsmlab/region/audit-classes'
 import type { TrailEventAt } from '../keys/scan-trail.ts'
 import type { Action } from './action.ts'
 
-const USE = /^(Decapsulate|Decrypt|DeriveSharedSecret|Encapsulate|Encrypt|Generate|ReEncrypt|Sign|Verify)/
+const KINDS: Readonly<Record<AuditClass, Action['kind']>> = {
+  change: 'change',
+  use: 'use',
+  disclosure: 'export',
+  login: 'login',
+  none: 'read',
+}
+/** The error with which a dry run reports that the call would have succeeded. */
+const DRY_RUN = /^(?:Client\.)?DryRunOperation/
+
+const OWN_CALLS = /^(?:CreateCluster|CreateHsm|InitializeCluster|DescribeClusters)$/
 
 const textIn = (members: TrailRecord['userIdentity'] | null, name: string): string | undefined => {
   const value = members?.[name]
@@ -16,11 +29,21 @@ export const callerOf = ({ userIdentity }: Pick<TrailRecord, 'userIdentity'>): P
   return { by: arn ?? service ?? '', through: service === undefined || service === 'AWS Internal' ? 'KMS' : service }
 }
 
-const kindOf = ({ errorCode, eventName, readOnly }: TrailRecord): Action['kind'] => {
-  if (errorCode !== undefined) return 'refusal'
-  if (eventName === 'GetPublicKey') return 'export'
-  if (USE.test(eventName)) return 'use'
-  return readOnly ? 'read' : 'change'
+/** The kind of the call, if it succeeds. */
+const kindOf = ({ eventSource, eventName, readOnly, errorCode = '' }: TrailRecord): Action['kind'] => {
+  if (DRY_RUN.test(errorCode)) return 'read'
+  const service = eventSource.slice(0, eventSource.indexOf('.'))
+  const auditClass = auditClassOf(service, eventName) ?? auditClassOf(service, operationLoggedAs(eventName) ?? '')
+  return KINDS[auditClass ?? (readOnly ? 'none' : 'change')]
+}
+
+const hasFailed = ({ errorCode }: TrailRecord): boolean => errorCode !== undefined && !DRY_RUN.test(errorCode)
+
+/** hsmlab creates the ready-made cluster by itself. Any client can send its user agent, so that counts only for these calls. */
+const actorOf = (record: TrailRecord): Pick<Action, 'by' | 'credentials'> => {
+  const { by } = callerOf(record)
+  const isOwn = record.userAgent === OWN_USER_AGENT && record.eventSource === 'cloudhsm.amazonaws.com'
+  return isOwn && OWN_CALLS.test(record.eventName) ? { by: '', credentials: by } : { by }
 }
 
 /** The ARNs of the keys that a KMS call refers to. A deleted key appears only in the request parameters. */
@@ -52,11 +75,11 @@ const resourceText = ({ resources = [], requestParameters }: TrailRecord): strin
 
 /** A call that concerns no KMS key. Tools probe for missing settings, so a failed read is a refusal only if it was denied. */
 const otherCall = ({ record, reference, atMicros }: TrailEventAt): Action => {
-  const { eventName: what, eventSource: through, errorCode, readOnly } = record
-  const isRefused = errorCode !== undefined && (!readOnly || DENIED.test(errorCode))
-  const kind = isRefused ? 'refusal' : readOnly ? 'read' : 'change'
+  const { eventName: what, eventSource: through, errorCode = '' } = record
+  const intended = kindOf(record)
+  const kind = hasFailed(record) && (intended !== 'read' || DENIED.test(errorCode)) ? 'refusal' : intended
   const detail = [errorText(record), resourceText(record)].filter((part) => part !== '').join(' ')
-  return { atMicros, reference, kind, key: '', by: callerOf(record).by, through, what, detail, count: 1 }
+  return { atMicros, reference, kind, key: '', ...actorOf(record), through, what, detail, count: 1 }
 }
 
 /** The actions of an AWS call: one for each KMS key that it refers to, or else one without a key. */
@@ -65,6 +88,10 @@ export const callActions = (event: TrailEventAt): ReadonlyArray<Action> => {
   const arns = keyArnsOf(record)
   if (arns.length === 0) return [otherCall(event)]
   const { by, through } = callerOf(record)
-  const [kind, what, detail] = [kindOf(record), record.eventName, errorText(record)]
+  const [kind, what, detail] = [
+    hasFailed(record) ? ('refusal' as const) : kindOf(record),
+    record.eventName,
+    errorText(record),
+  ]
   return arns.map((key) => ({ atMicros, reference, kind, key, by, through, what, detail, count: 1 }))
 }

@@ -5,12 +5,14 @@ import { referenceTo } from '../keys/reference.ts'
 import { type KeyUse, readAllUses, type VisitUse } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'
-import { type Action, ALL_SESSION_KEYS, type Coverage } from './action.ts'
+import { type Action, ALL_SESSION_KEYS, type Coverage, type LogGap } from './action.ts'
+import { requestsBlindSpot } from './blind-spots.ts'
 import { missedActions } from './missed-actions.ts'
+import { EXCESS_TEXT, requestActions } from './request-actions.ts'
 
 const MINUTE_MICROS = 60_000_000
 
-/** Visits the uses and the refused uses that the client proxies counted. */
+/** Visits what the client proxies recorded: uses, reads in the clear, refusals, and changes for which CloudHSM has no audit record. */
 export const countedActions = async (
   logs: Logs,
   keyIndex: KeyIndex,
@@ -46,12 +48,27 @@ export const countedActions = async (
     })
   }
   const refusalsOf = missedActions(keyIndex)
-  const { countedSinceMicros, losses, broken } = await readAllUses(logs, visitUse, (miss, index, _entry, log) => {
-    for (const action of refusalsOf(miss, referenceTo(log, index))) visit(action)
+  const floods: LogGap[] = []
+  const { countedSinceMicros, requestsSinceMicros, losses, broken } = await readAllUses(logs, visitUse, {
+    miss: (miss, index, _entry, log) => {
+      for (const action of refusalsOf(miss, referenceTo(log, index))) visit(action)
+    },
+    request: (request, index, _entry, log) => {
+      for (const action of requestActions(keyIndex, request, referenceTo(log, index))) visit(action)
+      if (!request.isExcess) return
+      const last = floods.at(-1)
+      const continues = last?.log === log && request.firstMicros - last.toMicros < MINUTE_MICROS
+      const { fromMicros = request.firstMicros, toMicros = 0 } = (continues ? floods.pop() : undefined) ?? {}
+      floods.push({ log, why: EXCESS_TEXT, fromMicros, toMicros: Math.max(toMicros, request.lastMicros) })
+    },
   })
+  const hasAllRequests = requestsSinceMicros !== undefined && requestsSinceMicros === countedSinceMicros
+  const since = (machineMicros: number | undefined): number | null =>
+    machineMicros === undefined ? null : inRegion(machineMicros)
   return {
-    usesCountedSinceMicros: countedSinceMicros === undefined ? null : inRegion(countedSinceMicros),
-    gaps: losses.map(({ log, why, fromMicros, toMicros }) => ({
+    usesCountedSinceMicros: since(countedSinceMicros),
+    blindSpots: hasAllRequests || broken.length > 0 ? [] : [requestsBlindSpot(since(requestsSinceMicros))],
+    gaps: [...losses, ...floods].map(({ log, why, fromMicros, toMicros }) => ({
       log,
       why,
       fromMicros: inRegion(fromMicros),

@@ -16,7 +16,7 @@ export type NamedAction = Action & Readonly<{ keyNames?: KeyNames }>
 export type HsmActivity = Readonly<{
   index: KeyIndex
   keys: ReadonlyArray<WholeKey & KeyNames>
-  /** Not sorted. */
+  /** Not sorted, and with second lines. */
   actions: ReadonlyArray<Action>
   /** `undefined` if the action concerns no key. All session keys have the same names. */
   namesOf: (action: Pick<Action, 'key' | 'clusterId'>) => KeyNames | undefined
@@ -34,10 +34,6 @@ const namesOfKey = (whole: WholeKey): KeyNames => {
   return key?.record === undefined ? SESSION_KEY_NAMES : { id, name: labelOf(key) || handleText(key.handle) }
 }
 
-/** A wrap and a copy concern two keys, and the history of each has a line. A list of all actions needs only one. */
-const isSecondLine = ({ what, detail }: Action): boolean =>
-  what === 'wrapped another key' || (what === 'copied' && detail.startsWith('to '))
-
 /** Reads the logs of the HSMs and of KMS. This also runs in a browser. */
 export const hsmActivityIn = async (logs: Logs): Promise<HsmActivity> => {
   const users = hsmUserActions()
@@ -48,7 +44,7 @@ export const hsmActivityIn = async (logs: Logs): Promise<HsmActivity> => {
     if (kms !== undefined) names.set(` ${kms.key.arn}`, { id, name })
     for (const { clusterId, handle } of hsm) names.set(`${clusterId} ${handleText(handle)}`, { id, name })
   }
-  const onKeys = keys.flatMap(({ hsm }) => hsmKeyActions(index, hsm)).filter((action) => !isSecondLine(action))
+  const onKeys = keys.flatMap(({ hsm }) => hsmKeyActions(index, hsm))
   return {
     index,
     keys,

@@ -15,7 +15,7 @@ import type { Reference } from '../keys/reference.ts'
 import { joinedAcrossHsms, type Recorded } from './across-hsms.ts'
 import type { Action } from './action.ts'
 
-type Description = Pick<Action, 'what' | 'detail'> & Partial<Pick<Action, 'kind'>>
+type Description = Pick<Action, 'what' | 'detail'> & Partial<Pick<Action, 'kind' | 'isSecondLine'>>
 
 const MADE = {
   generate: 'generated',
@@ -68,9 +68,9 @@ const describe = (event: HsmKeyEvent, other: (handle: number) => string): Descri
     case 'Wrapped':
       return { kind: 'export', what: 'exported', detail: `wrapped under ${other(event.under)}` }
     case 'WrappedOther':
-      return { kind: 'export', what: 'wrapped another key', detail: other(event.handle) }
+      return { kind: 'export', what: 'wrapped another key', detail: other(event.handle), isSecondLine: true }
     case 'Copied':
-      return { what: 'copied', detail: `to ${other(event.handle)}` }
+      return { what: 'copied', detail: `to ${other(event.handle)}`, isSecondLine: true }
     case 'Deleted':
       return { what: 'deleted', detail: '' }
     case 'Zeroized':
@@ -93,7 +93,7 @@ const actionsOn = (index: KeyIndex, { clusterId, handle, steps }: HsmKey): Reado
   let ownCopies: Reference[] = []
   let isPresent = false
   for (const step of steps) {
-    const { atMicros, reference, hsmId: through, by = '', event } = step
+    const { atMicros, reference, hsmId: through, by = '', credentials, event } = step
     if (isPresent && (event._tag === 'Replicated' || event._tag === 'Restored')) {
       ownCopies.push(reference)
       continue
@@ -109,6 +109,7 @@ const actionsOn = (index: KeyIndex, { clusterId, handle, steps }: HsmKey): Reado
       key,
       clusterId,
       by,
+      ...(credentials !== undefined && { credentials }),
       through,
       ...description,
       count: 1,

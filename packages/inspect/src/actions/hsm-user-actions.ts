@@ -58,15 +58,29 @@ export const hsmUserActions = (): HsmUserActions => {
   const clusters = new Map<string, string>()
   const records: Recorded[] = []
   return {
-    watch: (hsmId, { event }, { atMicros, reference, by: loggedIn = '' }) => {
+    watch: (hsmId, { event }, { atMicros, reference, by: loggedIn = '', credentials: own }) => {
       if (event.type === 'HsmProvisioned') clusters.set(hsmId, event.clusterId)
       const description = describe(event)
       if (description === undefined || reference === undefined) return
-      const { kind = 'change', by = loggedIn, what, detail } = description
+      const { kind = 'change', by: named, what, detail } = description
+      const by = own === undefined ? (named ?? loggedIn) : ''
+      const credentials = own === undefined ? '' : (named ?? own)
       const clusterId = clusters.get(hsmId) ?? ''
       records.push({
-        action: { atMicros, reference, kind, key: '', clusterId, by, through: hsmId, what, detail, count: 1 },
-        identity: JSON.stringify([clusterId, by, what, detail]),
+        action: {
+          atMicros,
+          reference,
+          kind,
+          key: '',
+          clusterId,
+          by,
+          ...(credentials !== '' && { credentials }),
+          through: hsmId,
+          what,
+          detail,
+          count: 1,
+        },
+        identity: JSON.stringify([clusterId, by, credentials, what, detail]),
         isStamped: false,
       })
     },

@@ -7,6 +7,7 @@ import { isWithin, type Span } from '../replay/when.ts'
 import { resetsOf } from '../resets/resets.ts'
 import { type Action, byTime, type Coverage } from './action.ts'
 import { awsActions } from './aws-actions.ts'
+import { OBJECT_CALLS } from './blind-spots.ts'
 import { countedActions } from './counted-actions.ts'
 import { isInSpan } from './in-span.ts'
 
@@ -51,6 +52,10 @@ export const listActions = async (logs: Logs, index: KeyIndex, selection: Select
   return {
     actions: actions.sort(byTime),
     usesCountedSinceMicros: counted.usesCountedSinceMicros,
+    blindSpots: [
+      ...((key?.hsm.length === 0 ? undefined : counted.blindSpots) ?? []),
+      ...(key === undefined || key.kms !== undefined ? [OBJECT_CALLS] : []),
+    ],
     gaps: losses
       .flatMap(({ gaps }) => gaps)
       .filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1)),

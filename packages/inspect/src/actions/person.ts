@@ -15,3 +15,6 @@ export const namesOfPerson = (by: string): ReadonlyArray<string> => {
   const ofRole = role === undefined ? [] : [role, `role/${role}`, `arn:${partition}:iam::${account}:role/${role}`]
   return [by, personText(by), resource, account, ...path.slice(-1), ...ofRole]
 }
+
+/** Other names are those of AWS principals and services. */
+export const isHsmUser = (by: string): boolean => /^\w+$/.test(by)

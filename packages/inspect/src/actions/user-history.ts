@@ -10,8 +10,9 @@ import type { Period, Span } from '../replay/when.ts'
 import { withResetNote } from '../resets/resets.ts'
 import type { ActionTotal, Coverage } from './action.ts'
 import { activityIn } from './activity.ts'
+import { OBJECT_CALLS } from './blind-spots.ts'
 import { type KeyNames, type NamedAction, namedAction } from './hsm-activity.ts'
-import { namesOfPerson, personText } from './person.ts'
+import { isHsmUser, namesOfPerson, personText } from './person.ts'
 import { totalsOf } from './totals.ts'
 
 /** What one person did. */
@@ -42,18 +43,29 @@ const unknownUser = (name: string, everybody: ReadonlyArray<string>, { broken }:
 export const userHistoryIn = async (logs: Logs, name: string, period: Period): AsyncResult<UserHistory> => {
   const wanted = name.trim().toLowerCase()
   const matches = new Map<string, boolean>([['', false]])
-  const found = await activityIn(logs, period, ({ by }) => {
-    const isMatch = matches.get(by) ?? namesOfPerson(by).some((each) => each.toLowerCase() === wanted)
-    matches.set(by, isMatch)
-    return isMatch
+  const isMatch = (by: string): boolean => {
+    if (!matches.has(by))
+      matches.set(
+        by,
+        namesOfPerson(by).some((each) => each.toLowerCase() === wanted),
+      )
+    return matches.get(by) === true
+  }
+  const found = await activityIn(logs, period, ({ by, credentials }) => {
+    // A person whose credentials only hsmlab has used is known, and has done nothing.
+    if (credentials !== undefined) isMatch(credentials)
+    return isMatch(by)
   })
   if (E.isLeft(found)) return found
-  const { actions, span, namesOf, index: _index, keys: _keys, ...coverage } = found.right
+  const { actions, span, namesOf, secondLines: _lines, index: _index, keys: _keys, ...coverage } = found.right
   const everybody = [...matches.keys()].filter((by) => by !== '')
   const users = everybody.filter((by) => matches.get(by) === true).sort()
   if (users.length === 0) return E.left(withResetNote(unknownUser(name, everybody, coverage), coverage))
+  const blindSpots = (coverage.blindSpots ?? []).filter((text) =>
+    users.some((by) => isHsmUser(by) !== (text === OBJECT_CALLS)),
+  )
   const lines = actions.map((action) => namedAction({ namesOf }, action))
-  return E.right({ users, ...span, totals: totalsOf(lines), ...coverage, lines })
+  return E.right({ users, ...span, totals: totalsOf(lines), ...coverage, blindSpots, lines })
 }
 
 /**

@@ -54,7 +54,7 @@ const verifyLog = async ({ read }: LogSource, see?: (payload: Uint8Array) => voi
 const verifyUses = async (source: LogSource, { fromMachine }: RegionClock): Promise<LogVerdict> => {
   let records = 0
   const count = (): void => void (records += 1)
-  const read = await readUsesOf(source, count, count)
+  const read = await readUsesOf(source, count, { miss: count, request: count })
   if (E.isLeft(read)) return failed(records, read.left)
   const losses = read.right.losses.map(({ atMicros, fromMicros, toMicros, ...loss }) => ({
     ...loss,

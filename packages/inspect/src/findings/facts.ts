@@ -25,8 +25,8 @@ export type HsmKeyFacts = Readonly<{
   origin?: KeyOrigin['by'] | undefined
   /** The attributes that it had on any HSM, oldest first. */
   versions: ReadonlyArray<RecordRef & Readonly<{ mutable: MutableAttributes }>>
-  /** Every export of the key from the HSMs. `under` is the handle of the wrapping key. */
-  exports: ReadonlyArray<RecordRef & Readonly<{ under: number }>>
+  /** Every export of the key from the HSMs. `under` is the handle of the wrapping key, and is missing for a read in the clear. */
+  exports: ReadonlyArray<RecordRef & Readonly<{ under?: number }>>
   /** The last time that this key unwrapped a key unsafely: as an extractable key, or as a session key that was then exported again. */
   unsafeUnwrap?: RecordRef | undefined
   otherHalf?: number | undefined

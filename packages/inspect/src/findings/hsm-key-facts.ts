@@ -1,12 +1,14 @@
+import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
 import { type HsmKey, type HsmKeyStep, labelOf } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { referenceTo } from '../keys/reference.ts'
-import { readAllUses } from '../keys/uses.ts'
+import { readAllUses, type VisitUse } from '../keys/uses.ts'
 import type { Logs } from '../logs/log-source.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { type Moment, momentAtMachineTime } from '../replay/moment.ts'
 import type { ClusterFacts, HsmKeyFacts, RecordRef, UseRef } from './facts.ts'
-import { isExposed } from './key-exposure.ts'
+import { EVIDENCE_MAX } from './finding.ts'
+import { isExposed, isReadable } from './key-exposure.ts'
 
 /** The tool for managing keys. Every other program counts as an application. */
 const MANAGEMENT_TOOL = 'cloudhsm-cli'
@@ -16,6 +18,10 @@ export type HsmUses = Readonly<{
   countedSinceMicros: number | undefined
   /** All uses after this moment are on record. */
   wholeSinceMicros: number
+  /** All reads in the clear after this moment are on record. */
+  readsSinceMicros: number
+  /** The first reads in the clear of each key, by key identity. */
+  reads: ReadonlyMap<string, ReadonlyArray<RecordRef>>
   /** The last use of each key, by key identity. Copies in other clusters have the same identity. */
   last: ReadonlyMap<string, UseRef>
   applications: ReadonlyMap<string, ClusterFacts['applications']>
@@ -44,6 +50,20 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
   }
   const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
   const endMicros = end?.machineMicros ?? Infinity
+  const reads = new Map<string, ReadonlyArray<RecordRef>>()
+  const request: VisitUse<RequestCount> = (
+    { clusterId, handle = 0, operation, refusal, ...read },
+    number,
+    _entry,
+    log,
+  ) => {
+    const isRead =
+      operation === 'read in the clear' && refusal === undefined && !read.isExcess && read.firstMicros <= endMicros
+    const key = isRead ? index.hsmKey(clusterId, handle) : undefined
+    if (key === undefined) return
+    const ref = { atMicros: inRegion(read.firstMicros), reference: referenceTo(log, number), by: read.user }
+    reads.set(key.identity, [...(reads.get(key.identity) ?? []), ref].slice(0, EVIDENCE_MAX))
+  }
   auditedUses(index, note)
   const read = await readAllUses(
     logs,
@@ -76,6 +96,7 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
         (applications.get(clusterId) ?? new Map<string, never>()).set(user, { ...ref, program }),
       )
     },
+    { request },
   )
   const { countedSinceMicros: since = Infinity, losses, broken } = read
   const isCounted = Number.isFinite(since) && since <= endMicros
@@ -83,6 +104,8 @@ export const hsmUsesIn = async (logs: Logs, index: KeyIndex, end: Moment | undef
   return {
     countedSinceMicros: isCounted ? inRegion(since) : undefined,
     wholeSinceMicros: isCounted ? inRegion(Math.max(since, ...gaps)) : Infinity,
+    readsSinceMicros: inRegion(read.requestsSinceMicros ?? Infinity),
+    reads,
     last,
     applications,
     broken,
@@ -142,6 +165,8 @@ export const hsmKeyFactsIn = (
         ? [{ ...recordRefOf(step), mutable: step.event.record.mutable }]
         : [],
     )
+    const mayHaveUnrecordedReads =
+      made.atMicros < uses.readsSinceMicros && versions.some(({ mutable }) => isReadable(record, mutable))
     const how = key.made?.event.how
     return {
       handle,
@@ -155,12 +180,15 @@ export const hsmKeyFactsIn = (
       made,
       origin: how === 'generate' ? undefined : how,
       versions: versions.length > 0 ? versions : [{ ...made, mutable: record.mutable }],
-      exports: life.flatMap((step) =>
-        step.event._tag === 'Wrapped' ? [{ ...recordRefOf(step), under: step.event.under }] : [],
-      ),
+      exports: [
+        ...(uses.reads.get(identity) ?? []),
+        ...life.flatMap((step) =>
+          step.event._tag === 'Wrapped' ? [{ ...recordRefOf(step), under: step.event.under }] : [],
+        ),
+      ],
       unsafeUnwrap: unwraps.get(identity),
       lastUse: uses.last.get(identity),
-      hasAllUses: key.made !== undefined && made.atMicros >= uses.wholeSinceMicros,
+      hasAllUses: key.made !== undefined && made.atMicros >= uses.wholeSinceMicros && !mayHaveUnrecordedReads,
       kmsArn: index.kmsKeyOf(key)?.deletedAtMicros === undefined ? index.kmsKeyOf(key)?.key.arn : undefined,
     }
   }

@@ -1,6 +1,6 @@
 import { sharedWith, wrapRefusal } from '@hsmlab/domain/hsm'
 import { handleText } from '../keys/hsm-key.ts'
-import type { ClusterFacts, HsmKeyFacts } from './facts.ts'
+import type { ClusterFacts, HsmKeyFacts, RecordRef } from './facts.ts'
 import { EVIDENCE_MAX, type Finding, finding } from './finding.ts'
 import {
   filterOf,
@@ -68,7 +68,7 @@ const onceExtractable = (cluster: ClusterFacts, key: HsmKeyFacts): ReadonlyArray
   if (since < 0 && !wasExposedUnseen(key)) return []
   const closed = since < 0 ? undefined : key.versions[since + 1]
   const wasReadable = key.versions.some(({ mutable }) => isReadable(key, mutable))
-  const trace = wasReadable ? 'Reading its value left no audit record' : 'No log has a wrap of it under an unsafe key'
+  const trace = wasReadable ? 'No read of its value is on record' : 'No log has a wrap of it under an unsafe key'
   return [
     finding('once-extractable-key', hsmKeySubject(cluster, key), {
       ...(!wasReadable && { severity: 'low' }),
@@ -83,7 +83,19 @@ const onceExtractable = (cluster: ClusterFacts, key: HsmKeyFacts): ReadonlyArray
   ]
 }
 
-const exported = (cluster: ClusterFacts, key: HsmKeyFacts, unsafe: HsmKeyFacts['exports']): Finding => {
+const readInTheClear = (cluster: ClusterFacts, key: HsmKeyFacts, reads: HsmKeyFacts['exports']): Finding =>
+  finding('exported-key', hsmKeySubject(cluster, key), {
+    message: `The value of the key ${hsmKeyName(key)} was read in the clear.`,
+    who: `${listText([...new Set(reads.map(({ by }) => by ?? key.owner))])}, and whoever has a copy of the value`,
+    evidence: reads.map((read) => evidenceOf(read, 'read in the clear')),
+    mend: newKeyFix('Its value is known outside the HSMs.'),
+  })
+
+const exported = (
+  cluster: ClusterFacts,
+  key: HsmKeyFacts,
+  unsafe: ReadonlyArray<RecordRef & Readonly<{ under: number }>>,
+): Finding => {
   const nameOf = (handle: number): string => {
     const under = cluster.keys.get(handle)
     return under === undefined ? `the session key ${handleText(handle)}` : hsmKeyName(under)
@@ -190,7 +202,10 @@ export const hsmKeyFindings = (context: RuleContext): ReadonlyArray<Finding> => 
     return path === undefined ? [] : [throughTrusted(cluster, key, path)]
   }
   const past = (key: HsmKeyFacts): ReadonlyArray<Finding> => {
-    const unsafe = key.exports.filter(
+    const reads = key.exports.filter(({ under }) => under === undefined)
+    if (reads.length > 0) return [readInTheClear(cluster, key, reads)]
+    const wraps = key.exports.flatMap(({ under, ...ref }) => (under === undefined ? [] : [{ ...ref, under }]))
+    const unsafe = wraps.filter(
       ({ under, atMicros }) => !safe.has(under) || atMicros < (cluster.keys.get(under)?.unsafeUnwrap?.atMicros ?? 0),
     )
     if (unsafe.length > 0) return [exported(cluster, key, unsafe)]

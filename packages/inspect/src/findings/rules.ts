@@ -39,7 +39,11 @@ export const RULES = {
     title: 'A key can be extracted through an unsafe trusted key',
     source: TRUSTED_KEYS,
   },
-  'exported-key': { severity: 'high', title: 'A key has left the HSMs under an unsafe key', source: published(1) },
+  'exported-key': {
+    severity: 'high',
+    title: 'A key has left the HSMs in the clear or under an unsafe key',
+    source: published(1),
+  },
   'once-extractable-key': { severity: 'medium', title: 'A key was extractable earlier', source: published(1) },
   'trusted-key-of-application': {
     severity: 'high',

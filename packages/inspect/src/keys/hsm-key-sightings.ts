@@ -18,11 +18,12 @@ export type Sighting = Readonly<{
   isDeleted?: true
 }>
 
-/** `by` is the user who was logged in on the session. */
+/** `by` is the user who was logged in on the session. If hsmlab acted by itself, `credentials` has that name instead, or is empty. */
 export type Sightings = Readonly<{
   sightings: ReadonlyArray<Sighting>
   reference: Reference | undefined
   by: string | undefined
+  credentials: string | undefined
 }>
 
 /** Processes the facts of one HSM from the start of its log. */
@@ -117,6 +118,7 @@ const sightingsOf = (event: HsmEvent, held: Held, backupId: string): ReadonlyArr
 export const hsmFollower = (hsmId: string): HsmFollower => {
   const held = new Map<number, KeyRecord>()
   const users = new Map<number, string>()
+  const ownSessions = new Set<number>()
   let cursor = firstAuditCursor
   let clusterId = ''
   /** A restore has one audit record for all its keys. */
@@ -129,7 +131,9 @@ export const hsmFollower = (hsmId: string): HsmFollower => {
     // An AES wrapping has a second record, which names the wrapping key.
     const record = audited.records.find(({ opcode }) => opcode !== 'CN_NIST_AES_WRAP')
     const own = record === undefined ? undefined : referenceTo(hsmId, record.sequence)
-    const by = 'session' in event ? users.get(event.session) : undefined
+    const user = 'session' in event ? users.get(event.session) : undefined
+    const isOwn = 'session' in event && event.type !== 'ChannelOpened' && ownSessions.has(event.session)
+    const [by, credentials] = isOwn ? [undefined, user ?? ''] : [user, undefined]
     const sightings = sightingsOf(event, held, restore.backupId)
     for (const each of sightings) {
       if (each.record !== undefined) held.set(each.handle, each.record)
@@ -137,12 +141,14 @@ export const hsmFollower = (hsmId: string): HsmFollower => {
     }
     if (event.type === 'HsmProvisioned') clusterId = event.clusterId
     else if (event.type === 'BackupRestoreStarted') restore = { backupId: event.backupId, reference: own }
+    else if (event.type === 'OwnChannelOpened') ownSessions.add(event.session)
+    else if (event.type === 'ChannelOpened') ownSessions.delete(event.session)
     else if (event.type === 'LoginSucceeded') users.set(event.session, event.username)
     else if (event.type === 'LoggedOut' || event.type === 'ApplicationFinalized') users.delete(event.session)
     else if (event.type === 'HsmBooted') users.clear()
     else if (event.type === 'HsmZeroized') held.clear()
     const isRestored = event.type === 'KeyInserted' && event.source === 'backup'
-    return { sightings, by, reference: isRestored ? restore.reference : own }
+    return { sightings, by, credentials, reference: isRestored ? restore.reference : own }
   }
 
   return { follow, clusterId: () => clusterId, held: () => held.keys() }

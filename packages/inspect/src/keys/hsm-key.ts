@@ -32,12 +32,13 @@ export type HsmKeyEvent =
   | Tagged<'Deleted'>
   | Tagged<'Zeroized'>
 
-/** `atMicros` is in the Region's time. `by` is the logged-in user. `reference` points to the HSM's audit record. */
+/** `atMicros` is in the Region's time. `by` is the logged-in user, or `credentials` if hsmlab acted by itself. `reference` points to the HSM's audit record. */
 export type HsmKeyStep<Event = HsmKeyEvent> = Readonly<{
   atMicros: number
   hsmId: string
   reference: Reference
   by: string | undefined
+  credentials?: string | undefined
   event: Event
 }>
 

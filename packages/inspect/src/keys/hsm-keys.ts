@@ -75,7 +75,12 @@ export type HsmKeys = Readonly<{
 export type WatchHsms = (
   hsmId: string,
   fact: HsmFact,
-  ref: Readonly<{ atMicros: number; reference: string | undefined; by: string | undefined }>,
+  ref: Readonly<{
+    atMicros: number
+    reference: string | undefined
+    by: string | undefined
+    credentials?: string | undefined
+  }>,
 ) => void
 
 /** Every key that any HSM has held, up to `end`. A damaged log is read up to the damage and listed in `broken`. */
@@ -104,16 +109,17 @@ export const hsmKeysIn = async (
       const fact = decodeHsmFact(payload)
       if (E.isLeft(fact)) unreadable = position
       if (E.isLeft(fact) || fact.right.at > (end?.machineMicros ?? Infinity)) return false
-      const { sightings, reference, by } = hsm.follow(fact.right)
+      const { sightings, reference, by, credentials } = hsm.follow(fact.right)
       const { at, event: happened } = fact.right
-      watch?.(hsmId, fact.right, { atMicros: momentAtMachineTime(moves, at).regionMicros, reference, by })
+      watch?.(hsmId, fact.right, { atMicros: momentAtMachineTime(moves, at).regionMicros, reference, by, credentials })
       const generation = happened.type === 'KeyDeleted' ? happened.tombstone.generation : 0
       for (const sighting of sightings) {
         const key = keyAt(hsm.clusterId(), sighting.handle)
         const atMicros = momentAtMachineTime(moves, at).regionMicros
         note(key, sighting, atMicros, generation)
         const { event } = sighting
-        if (event !== undefined && reference !== undefined) key.steps.push({ atMicros, hsmId, reference, by, event })
+        if (event !== undefined && reference !== undefined)
+          key.steps.push({ atMicros, hsmId, reference, by, ...(credentials !== undefined && { credentials }), event })
       }
       return true
     })

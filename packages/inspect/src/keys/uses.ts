@@ -1,6 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Count, KEY_USES_LOG, type Miss, type NoticedLoss, useFacts } from '@hsmlab/client-proxy/key-uses'
-import { canonicalJson, utf8Bytes } from '@hsmlab/event-sourcing'
+import {
+  type Count,
+  KEY_USES_LOG,
+  type Miss,
+  type NoticedLoss,
+  type RequestCount,
+  useFacts,
+} from '@hsmlab/client-proxy/key-uses'
+import { canonicalJson, type Json, utf8Bytes } from '@hsmlab/event-sourcing'
 import { describeOpenFailure } from '@hsmlab/event-store'
 import type { LogName, Problem } from '@hsmlab/protocol/local'
 import { isUsesLog } from '../logs/log-identity.ts'
@@ -19,11 +26,25 @@ export type KeyUse = Omit<Count, 'operation'> & Readonly<{ operation: Count['ope
 /** A loss of counts. `usesLossText` formats it. */
 export type UseLoss = NoticedLoss & Readonly<{ log: LogName }>
 
-/** `countedSinceMicros`: by the machine's clock; `undefined`: the data folder has no log of uses. */
-export type UsesRead = Readonly<{ countedSinceMicros: number | undefined; losses: ReadonlyArray<UseLoss> }>
+/**
+ * The times since which uses and requests are recorded, on the machine's clock. A time is `undefined` if the data folder has no such
+ * records.
+ */
+export type UsesRead = Readonly<{
+  countedSinceMicros: number | undefined
+  requestsSinceMicros: number | undefined
+  losses: ReadonlyArray<UseLoss>
+}>
 
-/** `index` counts uses and misses together from 0, in each `log`. `entry` gives the canonical JSON of `use`. */
+/** `index` counts all kinds of records together from 0, in each `log`. `entry` gives the canonical JSON of `use`. */
 export type VisitUse<Use = KeyUse> = (use: Use, index: number, entry: () => Uint8Array, log: LogName) => void
+
+/** The visitors of the records that are not counts of uses. `marker` receives the start of the recording of requests in an older log. */
+export type OtherVisitors = Readonly<{
+  miss?: VisitUse<Miss>
+  request?: VisitUse<RequestCount>
+  marker?: VisitUse<object>
+}>
 
 const LOST: KeyUse = { minuteMicros: 0, clusterId: '', handle: 0, user: '', program: '', operation: 'lost', count: 0 }
 
@@ -31,14 +52,15 @@ const LOST: KeyUse = { minuteMicros: 0, clusterId: '', handle: 0, user: '', prog
 export const readUsesOf = async (
   source: LogSource,
   visit: VisitUse,
-  visitMiss?: VisitUse<Miss>,
+  others: OtherVisitors = {},
 ): AsyncResult<UsesRead> => {
   const { log } = source
   let countedSinceMicros: number | undefined
+  let requestsSinceMicros: number | undefined
   const losses: UseLoss[] = []
   let unreadable: Problem | undefined
-  const pass = (use: KeyUse, position: number): void =>
-    visit(use, position - 1, () => utf8Bytes(canonicalJson(use)), log)
+  const pass = <Use extends Json>(to: VisitUse<Use> | undefined, use: Use, position: number): void =>
+    to?.(use, position - 1, () => utf8Bytes(canonicalJson(use)), log)
 
   const read = await source.read(undefined, (position, payload) => {
     const fact = useFacts.decode(payload)
@@ -49,13 +71,20 @@ export const readUsesOf = async (
     }
     const { at, event } = fact.right
     if (event.type === 'CountingBegan') countedSinceMicros = at
-    else if (event.type === 'KeyUsed') {
+    else if (event.type === 'RecordingBegan') {
+      countedSinceMicros ??= at
+      requestsSinceMicros ??= at
+      if (position > 0) pass(others.marker, { requestsSinceMicros: at }, position)
+    } else if (event.type === 'RequestMade') {
+      const { type: _, ...request } = event
+      pass(others.request, request, position)
+    } else if (event.type === 'KeyUsed') {
       const { type: _, ...use } = event
-      pass(use, position)
+      pass(visit, use, position)
     } else if (event.type === 'KeyNotFound') {
       const { type: _, ...miss } = event
-      visitMiss?.(miss, position - 1, () => utf8Bytes(canonicalJson(miss)), log)
-    } else pass(LOST, position)
+      pass(others.miss, miss, position)
+    } else pass(visit, LOST, position)
     if (event.type === 'UsesLost') {
       const { type: _, ...loss } = event
       losses.push({ ...loss, atMicros: at, log })
@@ -69,7 +98,7 @@ export const readUsesOf = async (
       ? E.left({ code, message: `${message} To keep the intact records${where}: hsmlab repair ${KEY_USES_LOG} --stop` })
       : read
   }
-  return unreadable === undefined ? E.right({ countedSinceMicros, losses }) : E.left(unreadable)
+  return unreadable === undefined ? E.right({ countedSinceMicros, requestsSinceMicros, losses }) : E.left(unreadable)
 }
 
 /**
@@ -79,18 +108,25 @@ export const readUsesOf = async (
 export const readAllUses = async (
   { sources }: Logs,
   visit: VisitUse,
-  visitMiss?: VisitUse<Miss>,
+  others?: OtherVisitors,
 ): Promise<UsesRead & Readonly<{ broken: ReadonlyArray<BrokenLog> }>> => {
   const reads: UsesRead[] = []
   const broken: BrokenLog[] = []
   for (const source of sources.filter(({ log }) => isUsesLog(log))) {
-    const read = await readUsesOf(source, visit, visitMiss)
+    const read = await readUsesOf(source, visit, others)
     if (E.isRight(read)) reads.push(read.right)
     else broken.push({ log: source.log, ...read.left })
   }
-  const begun = reads.flatMap(({ countedSinceMicros }) => countedSinceMicros ?? [])
-  const countedSinceMicros = begun.length === 0 || broken.length > 0 ? undefined : Math.min(...begun)
-  return { countedSinceMicros, losses: reads.flatMap(({ losses }) => losses), broken }
+  const since = (name: 'countedSinceMicros' | 'requestsSinceMicros'): number | undefined => {
+    const begun = reads.flatMap((read) => read[name] ?? [])
+    return begun.length === 0 || broken.length > 0 ? undefined : Math.min(...begun)
+  }
+  return {
+    countedSinceMicros: since('countedSinceMicros'),
+    requestsSinceMicros: since('requestsSinceMicros'),
+    losses: reads.flatMap(({ losses }) => losses),
+    broken,
+  }
 }
 
 /** Like `readAllUses`, but fails if any log is unreadable. */

@@ -41,7 +41,7 @@ const Printable = t.intersection([
     gaps: listOf({ ...texts('log', 'why'), fromMicros: Time, toMicros: Time }),
     broken: listOf(texts('log', 'message')),
   }),
-  t.partial({ fromMicros: Time, toMicros: Time, aheadMicros: Time, resets: Resets }),
+  t.partial({ fromMicros: Time, toMicros: Time, aheadMicros: Time, resets: Resets, blindSpots: Texts }),
 ])
 
 const isCount = ({ reference }: Readonly<{ reference: string }>): boolean => isUsesLog(reference.split('/')[0] ?? '')

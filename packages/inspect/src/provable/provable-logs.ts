@@ -76,7 +76,7 @@ const otherLog = (logs: Logs, source: LogSource): ReadonlyArray<ProvableLog> => 
   if (isUsesLog(source.log)) {
     return named(source.log, (visit) => {
       const pass: VisitUse<unknown> = (_record, index, entry) => visit(entry(), index)
-      return readUsesOf(source, pass, pass)
+      return readUsesOf(source, pass, { miss: pass, request: pass, marker: pass })
     })
   }
   switch (source.log) {

@@ -131,10 +131,11 @@ export const lackTexts = ({ gaps, broken }: Pick<Coverage, 'gaps' | 'broken'>): 
   ...broken.map(({ message }) => `INCOMPLETE: ${message}`),
 ]
 
-/** Notes on the clock, on resets, and on times that are known only by their minute. */
+/** Notes on the clock, on resets, on what no log records, and on times that are known only by their minute. */
 export const timeNotes = (coverage: Coverage, actions: ReadonlyArray<Action>): ReadonlyArray<string> => [
   ...clockNotes(coverage),
   ...resetNotes(coverage),
+  ...(coverage.blindSpots ?? []),
   ...(actions.some(({ isMinute }) => isMinute)
     ? ['A time without seconds is a whole minute: release 0.3.0 counted uses by the minute.']
     : []),

@@ -1,4 +1,4 @@
-import { type Action, ALL_SESSION_KEYS } from '../actions/action.ts'
+import { type Action, ALL_SESSION_KEYS, byTime } from '../actions/action.ts'
 import type { Activity } from '../actions/activity.ts'
 import { type NamedAction, namedAction } from '../actions/hsm-activity.ts'
 import { personText } from '../actions/person.ts'
@@ -78,10 +78,11 @@ const foldedRows = (title: string, rows: ReadonlyArray<() => Row>, empty: string
 
 const groupedBy = (
   activity: Activity,
+  actions: ReadonlyArray<Action>,
   nameOf: (action: NamedAction) => string | undefined,
 ): ReadonlyMap<string, ReadonlyArray<NamedAction>> => {
   const groups = new Map<string, NamedAction[]>()
-  for (const action of activity.actions.map((each) => namedAction(activity, each))) {
+  for (const action of actions.map((each) => namedAction(activity, each))) {
     const name = nameOf(action)
     if (name !== undefined && groups.get(name)?.push(action) === undefined) groups.set(name, [action])
   }
@@ -101,7 +102,9 @@ const kindText = (keys: KeyHistory['keys']): string => {
 /** One row for each key with an action in the period, in the order of their first actions. */
 export const keyRows = (activity: Activity): Readonly<{ count: number; markup: Markup }> => {
   const wholes = new Map(activity.keys.map((key) => [key.id, key]))
-  const rows = [...groupedBy(activity, ({ keyNames }) => keyNames?.id)].map(([id, actions]) => (): Row => {
+  const rows = [
+    ...groupedBy(activity, [...activity.actions, ...activity.secondLines].sort(byTime), ({ keyNames }) => keyNames?.id),
+  ].map(([id, actions]) => (): Row => {
     const whole = id === ALL_SESSION_KEYS ? undefined : wholes.get(id)
     const keys = whole === undefined ? [] : describedKeys(activity.index, whole)
     const facts = keys.map((key) => keySummary(key).join(': '))
@@ -124,7 +127,7 @@ const personKind = ({ index }: Activity, by: string, actions: ReadonlyArray<Acti
 
 /** One row for each HSM user and AWS principal with an action in the period. */
 export const personRows = (activity: Activity): Readonly<{ count: number; markup: Markup }> => {
-  const groups = [...groupedBy(activity, ({ by }) => by)].sort(
+  const groups = [...groupedBy(activity, activity.actions, ({ by }) => by)].sort(
     ([a], [b]) => Number(a === '') - Number(b === '') || a.localeCompare(b, 'en'),
   )
   const rows = groups.map(([by, actions]) => (): Row => ({

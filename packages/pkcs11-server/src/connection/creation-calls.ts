@@ -14,6 +14,7 @@ import { type KeyKind, onCurve } from '../keys/object-kind.ts'
 import { certificateTemplate, keyTemplate, statedKind } from '../keys/templates.ts'
 import { NO_MECHANISM, NO_OBJECT, READ_ONLY_SESSION, takesNoParameter, withTemplateError } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
+import { audited, requestOn } from './audited-call.ts'
 import { byCopySwitch, handleOf, newHandle, placeFor } from './new-objects.ts'
 import { type Connection, inSession } from './state.ts'
 
@@ -45,6 +46,9 @@ const NO_COPIES = refuse(
   'CloudHSM does not have C_CopyObject.',
   'hsmlab has it after: configure-pkcs11 --enable-copy-object. Then restart the program.',
 )
+
+const hasClass = (template: Template, objectClass: number): boolean =>
+  template.some(({ type, value }) => type === CKA.CKA_CLASS && ulongOf(value) === objectClass)
 
 const bytesIn = (template: Template, type: number): Uint8Array | undefined => {
   const value = template.find((attribute) => attribute.type === type)?.value
@@ -83,8 +87,6 @@ export const creationCalls = (connection: Connection): CreationCalls => {
   }
 
   const createObject = (session: Session, given: Template): Reply<number> => {
-    if (given.some(({ type, value }) => type === CKA.CKA_CLASS && ulongOf(value) === CKO.CKO_DATA))
-      return NO_DATA_OBJECTS
     const kind = statedKind(given)
     if (E.isLeft(kind)) return kind
     if (kind.right === 'certificate') return createCertificate(session, given)
@@ -160,14 +162,25 @@ export const creationCalls = (connection: Connection): CreationCalls => {
   }
 
   return {
-    C_CreateObject: (handle, template) => inSession(connection, handle, (session) => createObject(session, template)),
+    C_CreateObject: (handle, template) =>
+      inSession(connection, handle, (session) => {
+        const operation = hasClass(template, CKO.CKO_CERTIFICATE) ? 'store a certificate' : 'import a key'
+        const create = (): Reply<number> => createObject(session, template)
+        return hasClass(template, CKO.CKO_DATA) ? NO_DATA_OBJECTS : audited(session, { operation }, create)
+      }),
     C_CopyObject: (handle, object, template) =>
-      inSession(connection, handle, (session) => copyObject(session, object, template)),
+      inSession(connection, handle, (session) =>
+        audited(session, requestOn(session, object, 'copy'), () => copyObject(session, object, template)),
+      ),
     C_GenerateKey: (handle, mechanism, template) =>
-      inSession(connection, handle, (session) => generateKey(session, mechanism, template)),
+      inSession(connection, handle, (session) =>
+        audited(session, { operation: 'generate a key' }, () => generateKey(session, mechanism, template)),
+      ),
     C_GenerateKeyPair: (handle, mechanism, publicTemplate, privateTemplate) =>
       inSession(connection, handle, (session) =>
-        generateKeyPair(session, mechanism, [publicTemplate, privateTemplate]),
+        audited(session, { operation: 'generate a key pair' }, () =>
+          generateKeyPair(session, mechanism, [publicTemplate, privateTemplate]),
+        ),
       ),
   }
 }

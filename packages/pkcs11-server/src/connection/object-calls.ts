@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Application, AVAILABILITY_HOLDERS, type ClusterKey } from '@hsmlab/client'
 import { setAttributeCommand, whyUnchangeable } from '@hsmlab/domain/hsm'
-import { CKA_HSMLAB_AVAILABLE, type CkrName, refuse, type Rejection } from '@hsmlab/pkcs11'
+import { CKA, CKA_HSMLAB_AVAILABLE, type CkrName, nameOf, refuse, type Rejection } from '@hsmlab/pkcs11'
 import { type CallResult, DONE, type Reply } from '../call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from '../attribute.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
@@ -11,6 +11,7 @@ import { certificateChanges, keyChanges } from '../keys/templates.ts'
 import { NO_OBJECT, NO_OPERATION, OPERATION_ACTIVE, READ_ONLY_SESSION } from '../refusals.ts'
 import type { KnownObject } from '../session/object-table.ts'
 import type { Session, Token } from '../session/session.ts'
+import { audited, requestOn } from './audited-call.ts'
 import { byCopySwitch } from './new-objects.ts'
 import { type Connection, inSession } from './state.ts'
 
@@ -74,13 +75,19 @@ const getAttributeValue = async (
 ): Promise<CallResult<AttributeReadings>> => {
   const { application, objects } = session.token
   const known = objects.get(object)
+  const unknown = known === undefined ? objects.handleOf(object) : undefined
+  if (unknown !== undefined) application.countMiss('find', { handle: unknown })
   if (known === undefined || needsLogin(session.token, known)) return NO_OBJECT
   const view = await application.getKey(known.handle)
   if (E.isLeft(view)) return objectRefusal(session, known, view.left)
   const seen = objects.remember(view.right, known.session)
-  if (!asksForClearValue(seen, rooms)) return E.right(readAttributes(seen, rooms, undefined))
-  const value = await clearValue(application, seen)
-  return E.isLeft(value) ? value : E.right(readAttributes(seen, rooms, value.right))
+  const end = application.beginRequest({ operation: 'read in the clear', handle: known.handle })
+  const value = asksForClearValue(seen, rooms) ? await clearValue(application, seen) : E.right(undefined)
+  if (E.isLeft(value)) return value
+  const readings = readAttributes(seen, rooms, value.right)
+  if (value.right !== undefined && seen.attributes.CKA_CLASS !== 'CKO_PUBLIC_KEY') end()
+  else if (readings.code === 'CKR_ATTRIBUTE_SENSITIVE') end(readings.refusal)
+  return E.right(readings)
 }
 
 const findObjectsInit = (session: Session, template: Template): Reply<void> => {
@@ -162,11 +169,20 @@ type ObjectCalls = Pick<
 >
 
 export const objectCalls = (connection: Connection): ObjectCalls => ({
-  C_DestroyObject: (handle, object) => inSession(connection, handle, (session) => destroyObject(session, object)),
+  C_DestroyObject: (handle, object) =>
+    inSession(connection, handle, (session) =>
+      audited(session, requestOn(session, object, 'delete', 'delete a certificate'), () =>
+        destroyObject(session, object),
+      ),
+    ),
   C_GetAttributeValue: (handle, object, rooms) =>
     inSession(connection, handle, (session) => getAttributeValue(session, object, rooms)),
   C_SetAttributeValue: (handle, object, template) =>
-    inSession(connection, handle, (session) => setAttributeValue(session, object, template)),
+    inSession(connection, handle, (session) => {
+      const subject = template.map(({ type }) => nameOf(CKA, type)).join(', ')
+      const request = { ...requestOn(session, object, 'change', 'change a certificate'), subject }
+      return audited(session, request, () => setAttributeValue(session, object, template))
+    }),
   C_FindObjectsInit: (handle, template) =>
     inSession(connection, handle, (session) => findObjectsInit(session, template)),
   C_FindObjects: (handle, countMax) => inSession(connection, handle, (session) => findObjects(session, countMax)),

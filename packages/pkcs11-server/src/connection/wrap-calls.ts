@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ClientResult, KeyFunction } from '@hsmlab/client'
+import { type ClientResult, type EndUse, isRefusal, type KeyFunction } from '@hsmlab/client'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { CKD, refuse } from '@hsmlab/pkcs11'
 import type { KeyView } from '@hsmlab/protocol'
@@ -9,11 +9,12 @@ import type { CallMechanism } from '../call-mechanism.ts'
 import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { keyTemplate, statedKind } from '../keys/templates.ts'
 import { beginKeyOperation, withCheckedKey } from '../operations/begin.ts'
-import { splitNewIv, underNewIv } from '../operations/new-iv.ts'
+import { roomWithIv, splitNewIv, underNewIv } from '../operations/new-iv.ts'
 import type { KeyOperation } from '../operations/sign.ts'
 import { fit, type Room, type Sealed } from '../output.ts'
 import { NO_MECHANISM, READ_ONLY_SESSION, unknownHandle, withTemplateError } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
+import { hsmHandleOf } from './audited-call.ts'
 import { beginContext } from './begin-context.ts'
 import { beginUse } from './key-use.ts'
 import { handleOf, placeFor } from './new-objects.ts'
@@ -30,6 +31,14 @@ const RAW_SECRET_IS_EXTRACTABLE = refuse(
   'CloudHSM takes no CKA_EXTRACTABLE false for a key from ECDH with CKD_NULL.',
   'Leave the attribute out, or use a KDF.',
 )
+
+/** Returns `undefined` if `payload` cannot be a key. An unknown wrapping key is counted as a miss, and not here. */
+const beginExport = (session: Session, wrappingKey: number, payload: number): EndUse | undefined => {
+  const { application, objects } = session.token
+  const [handle, wrapping] = [hsmHandleOf(session, payload), objects.key(wrappingKey)]
+  if (handle === undefined) return undefined
+  return application.beginRequest({ operation: 'export', handle, ...(wrapping && { wrappingHandle: wrapping.handle }) })
+}
 
 /** C_WrapKey, C_UnwrapKey and C_DeriveKey. Each is one HSM operation. */
 export const wrapCalls = (connection: Connection): WrapCalls => {
@@ -57,7 +66,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     const { application, key, makesIv } = begun.right
     const under = makesIv ? underNewIv(begun.right.mechanism) : begun.right.mechanism
     return application
-      .wrapKey(key.handle, under, payload.handle)
+      .wrapKey(key.handle, under, payload.handle, makesIv ? roomWithIv(room ?? 0) : (room ?? 0))
       .then(E.map((wrapped): Sealed => (makesIv ? splitNewIv(wrapped, room) : fit(wrapped, room))))
   }
 
@@ -90,25 +99,28 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     return handleOf(session, ask(begun.right, prepared.right.template, prepared.right.options))
   }
 
-  /** Runs a call and counts it as one use of `key`. */
+  /** Runs a call and counts it as one use of `key`. A refusal to export the key `payload` is recorded for both keys instead. */
   const using = <A>(
     handle: number,
     operation: KeyFunction,
     key: number,
     run: (session: Session) => Reply<A>,
+    payload?: number,
   ): Reply<A> =>
     inSession(connection, handle, (session) => {
       const use = beginUse(session, operation, key)
+      const refuseExport = payload === undefined ? undefined : beginExport(session, key, payload)
       const reply = withCheckedKey(session, operation, key, () => run(session))
       return whenDone(reply, (answer) => {
-        use(answer)
+        if (refuseExport !== undefined && E.isLeft(answer) && isRefusal(answer.left)) refuseExport(answer.left)
+        else use(answer)
         return answer
       })
     })
 
   return {
     C_WrapKey: (handle, mechanism, wrappingKey, key, room) =>
-      using(handle, 'wrap', wrappingKey, (session) => wrap(session, mechanism, wrappingKey, key, room)),
+      using(handle, 'wrap', wrappingKey, (session) => wrap(session, mechanism, wrappingKey, key, room), key),
     C_UnwrapKey: (handle, mechanism, unwrappingKey, wrapped, given) =>
       using(handle, 'unwrap', unwrappingKey, (session) =>
         make(session, 'unwrap', mechanism, unwrappingKey, given, ({ application, key, ...begun }, template, options) =>

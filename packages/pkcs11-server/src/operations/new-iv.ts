@@ -12,6 +12,9 @@ export const underNewIv = ({ type, parameter }: Mechanism): Mechanism =>
     ? { type: CKM.CKM_CLOUDHSM_AES_GCM, parameter: { ...parameter, iv: EMPTY } }
     : { type, parameter }
 
+/** The room for the HSM's result, which has the IV before the ciphertext. */
+export const roomWithIv = (room: number): number => room + IV_BYTES
+
 /** Returns the IV and the ciphertext, or only the ciphertext's length if it does not fit into the caller's buffer. */
 export const splitNewIv = (sealed: Uint8Array, room: Room): Sealed => {
   const length: Output = sealed.length - IV_BYTES

@@ -175,6 +175,7 @@ export const openSoftApplication = ({ state, users, hsmInfo }: SoftToken): Appli
         return E.right(undefined)
       })
     },
+    beginRequest: () => () => undefined,
     countMiss: (operation) => count(`${operation} missed`),
     beginUse: (operation) => (refusal) => count(`${operation} ${refusal?._tag ?? 'used'}`),
     endTag: async (tag) => {

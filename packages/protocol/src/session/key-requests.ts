@@ -50,12 +50,21 @@ export const decodeCreateKeyRequest = (body: Uint8Array): CreateKeyRequest | und
   return { ...wish.right, handle, mechanism: { type, parameter }, value }
 }
 
-/** The request of `wrapKey`: wraps the key `handle` under the key `wrappingHandle`. */
-export type WrapKeyRequest = Readonly<{ handle: number; wrappingHandle: number; mechanism: Mechanism }>
+/**
+ * The request of `wrapKey`: wraps the key `handle` under the key `wrappingHandle`. If the result has more than `room` bytes, nothing is
+ * exported, and the reply is as many zeros. This answers PKCS#11's query for the length.
+ */
+export type WrapKeyRequest = Readonly<{
+  handle: number
+  wrappingHandle: number
+  mechanism: Mechanism
+  room?: number | undefined
+}>
 
-export const encodeWrapKeyRequest = ({ handle, wrappingHandle, mechanism }: WrapKeyRequest): Uint8Array => {
+export const encodeWrapKeyRequest = ({ handle, wrappingHandle, mechanism, room }: WrapKeyRequest): Uint8Array => {
   const writer = byteWriter().u64(handle).u64(wrappingHandle).u32(mechanism.type)
   writeParameter(writer, mechanism.parameter)
+  if (room !== undefined) writer.u32(Math.min(room, 0xff_ff_ff_ff))
   return writer.finish()
 }
 
@@ -65,8 +74,9 @@ export const decodeWrapKeyRequest = (body: Uint8Array): WrapKeyRequest | undefin
   const wrappingHandle = reader.u64()
   const type = reader.u32()
   const parameter = readParameter(reader)
+  const room = reader.remaining() === 0 ? {} : { room: reader.u32() }
   if (parameter === undefined || !reader.finished()) return undefined
-  return { handle, wrappingHandle, mechanism: { type, parameter } }
+  return { handle, wrappingHandle, mechanism: { type, parameter }, ...room }
 }
 
 /** The request of `revealKey`: the handle. The reply is the key's value. */

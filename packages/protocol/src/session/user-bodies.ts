@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
 import { CommandIdCodec, UsernameCodec } from '@hsmlab/domain'
-import { Base64Codec } from '@hsmlab/event-sourcing'
+import { Base64Codec, struct } from '@hsmlab/event-sourcing'
 import {
   decodeLoginReply,
   decodePasswordRequest,
@@ -21,9 +21,9 @@ export const NEW_PASSWORD: Bodies<PasswordRequest, unknown> = { request: PASSWOR
 /** `closeSession` and `logout`. */
 export const END = { request: EMPTY_REQUEST, reply: EMPTY_REPLY }
 
-/** Opens a session without a login. The audit log identifies the session by the handle in the reply. */
+/** Opens a session without a login. The audit log identifies the session by the handle in the reply. `isOwn`: hsmlab acts by itself. */
 export const OPEN_SESSION = {
-  request: json(t.strict({ application: t.string })),
+  request: json(struct({ application: t.string }, { isOwn: t.literal(true) })),
   reply: json(t.strict({ session: t.number })),
 }
 /** Destroys the session keys that were created with `tag`. */

@@ -6,6 +6,7 @@ import {
   dependantTable,
   emptyText,
   isChange,
+  isHsmUser,
   type KeyHistory,
   keySummary,
   keyView,
@@ -72,7 +73,6 @@ export const keyHistoryText = (history: KeyHistory, isWhole: boolean): string =>
 /** Formats a person's history like that of a key. */
 export const userHistoryText = (history: UserHistory, isWhole: boolean): string => {
   const { users, lines, usesCountedSinceMicros } = history
-  const isHsmUser = (by: string): boolean => /^\w+$/.test(by)
   const inHsms = users.some(isHsmUser)
   const notes = [...timeNotes(history, lines), ...(inHsms ? [countedText(history)] : []), ...lackTexts(history)]
   return joined([

@@ -1,0 +1,130 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { KeyChange } from '@hsmlab/domain/hsm'
+import { AUDITED_OPERATIONS } from '@hsmlab/protocol'
+import type { Application, ClientResult } from '../api.ts'
+import { isRefusal } from '../failure.ts'
+import type { ApplicationState } from '../state.ts'
+import type { AuditedRequest } from '../use-counter.ts'
+
+/** Implements `Application.beginRequest`. The user is recorded at the start, because a logout may happen before the response. */
+export const requestBeginner =
+  (application: ApplicationState, program: string): Application['beginRequest'] =>
+  (request) => {
+    const { cluster, identity } = application
+    const who = { clusterId: cluster.clusterId ?? '', user: identity?.username ?? '', program }
+    return (failure) => {
+      const isRecorded =
+        failure === undefined ? AUDITED_OPERATIONS.get(request.operation)?.success !== undefined : isRefusal(failure)
+      if (isRecorded) cluster.env.uses?.record(who, request, failure)
+    }
+  }
+
+/** The request for a change of a key. */
+export const keyChangeRequest = (handle: number, change: KeyChange): AuditedRequest => {
+  if ('share' in change) {
+    const { shared, username } = change.share
+    return shared
+      ? { operation: 'share', handle, subject: `with ${username}` }
+      : { operation: 'unshare', handle, subject: `from ${username}` }
+  }
+  return {
+    operation: 'change',
+    handle,
+    subject: 'token' in change ? 'CKA_TOKEN' : Object.keys(change.attributes).join(', '),
+  }
+}
+
+/** Wraps the application so that its refused changes, and the successes that no HSM's audit log has, are recorded. */
+export const recordingRequests = (application: Application): Application => {
+  const { quorum, mtls } = application
+  const recorded =
+    <Args extends ReadonlyArray<unknown>, A>(
+      run: (...args: Args) => ClientResult<A>,
+      requestOf: AuditedRequest['operation'] | ((...args: Args) => AuditedRequest),
+    ) =>
+    async (...args: Args): ClientResult<A> => {
+      const end = application.beginRequest(
+        typeof requestOf === 'string' ? { operation: requestOf } : requestOf(...args),
+      )
+      const answer = await run(...args)
+      end(E.isLeft(answer) ? answer.left : undefined)
+      return answer
+    }
+  const onKey =
+    (operation: AuditedRequest['operation']) =>
+    (handle: number, ..._: ReadonlyArray<unknown>): AuditedRequest => ({ operation, handle })
+  const onUser =
+    (operation: AuditedRequest['operation']) =>
+    (username: string, role: string, ..._: ReadonlyArray<unknown>): AuditedRequest => ({
+      operation,
+      subject: `${username}, ${role}`,
+    })
+
+  const revealKey: Application['revealKey'] = async (handle) => {
+    const end = application.beginRequest({ operation: 'read in the clear', handle })
+    const value = await application.revealKey(handle)
+    const view = E.isRight(value) ? await application.getKey(handle) : value
+    const isPublic = E.isRight(view) && view.right.attributes.CKA_CLASS === 'CKO_PUBLIC_KEY'
+    if (!isPublic) end(E.isLeft(value) ? value.left : undefined)
+    return value
+  }
+
+  const wrapKey: Application['wrapKey'] = async (wrappingHandle, mechanism, handle, room) => {
+    const endUse = application.beginUse('wrap', wrappingHandle)
+    const end = application.beginRequest({ operation: 'export', handle, wrappingHandle })
+    const wrapped = await application.wrapKey(wrappingHandle, mechanism, handle, room)
+    if (E.isRight(wrapped)) endUse()
+    else (isRefusal(wrapped.left) ? end : endUse)(wrapped.left)
+    return wrapped
+  }
+
+  return {
+    ...application,
+    generateKey: recorded(application.generateKey, 'generate a key'),
+    generateKeyPair: recorded(application.generateKeyPair, 'generate a key pair'),
+    createKey: recorded(application.createKey, 'import a key'),
+    copyKey: recorded(application.copyKey, onKey('copy')),
+    wrapKey,
+    revealKey,
+    destroyKey: recorded(application.destroyKey, onKey('delete')),
+    changeKey: recorded(application.changeKey, keyChangeRequest),
+    maskedKey: recorded(application.maskedKey, onKey('replicate')),
+    adoptKey: recorded(application.adoptKey, ({ handle }) => ({ operation: 'replicate', handle })),
+    createCertificate: recorded(application.createCertificate, 'store a certificate'),
+    changeCertificate: recorded(application.changeCertificate, 'change a certificate'),
+    activate: recorded(application.activate, 'activate the cluster'),
+    createUser: recorded(application.createUser, onUser('create a user')),
+    deleteUser: recorded(application.deleteUser, onUser('delete a user')),
+    changePassword: recorded(application.changePassword, (username, ..._) => ({
+      operation: 'change a password',
+      subject: `of ${username}`,
+    })),
+    maskedUser: recorded(application.maskedUser, onUser('replicate a user')),
+    adoptUser: recorded(application.adoptUser, 'replicate a user'),
+    quorum: {
+      ...quorum,
+      setValue: recorded(quorum.setValue, (service, value) => ({
+        operation: 'set a quorum value',
+        subject: `${value} for ${service}`,
+      })),
+      setTimeouts: recorded(quorum.setTimeouts, 'set the token timeouts'),
+      issue: recorded(quorum.issue, (service, key) => ({
+        operation: 'request a quorum token',
+        subject: `for ${service}`,
+        ...(key !== 0 && { handle: key }),
+      })),
+      approve: recorded(quorum.approve, 'present quorum approvals'),
+      deleteTokens: recorded(quorum.deleteTokens, 'delete quorum tokens'),
+      register: recorded(quorum.register, 'register a quorum key'),
+    },
+    mtls: {
+      ...mtls,
+      register: recorded(mtls.register, 'register a trust anchor'),
+      deregister: recorded(mtls.deregister, (reference) => ({
+        operation: 'deregister a trust anchor',
+        subject: `reference ${reference}`,
+      })),
+      setLevel: recorded(mtls.setLevel, (level) => ({ operation: 'set the mTLS enforcement', subject: `to ${level}` })),
+    },
+  }
+}
