@@ -4,9 +4,10 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
 import type { AllActions, FindingsReport, UserHistory } from '@hsmlab/inspect'
+import { NODE } from '@hsmlab/ports/programs'
 import { approversIn } from '../support/approvers.ts'
 import { historyOf } from '../support/audit/key-history.ts'
-import { ADMIN, type As, type Instance } from '../support/instance.ts'
+import { ADMIN, type As, bin, type Instance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
@@ -24,11 +25,19 @@ const linesOf = async ({ data }: Instance): Promise<AllActions['lines']> => {
 }
 
 const cli = async (instance: Instance, user: string, call: string) => {
-  const args = call.replaceAll('CLUSTER', instance.ready.clusters[0]?.clusterId ?? '').split(' ')
+  const args = call.split(' ')
   return instance.cloudhsmCli(
-    { ...as(user), there: as(user) },
+    as(user),
     ...args.map((each) => (/\.(token|crt|pem|pub)$/.test(each) ? instance.file(each) : each)),
   )
+}
+
+/** One login must serve as source and destination, which needs the interactive mode. */
+const replicate = async (instance: Instance, user: string, call: string): Promise<string> => {
+  const login = `login --username ${user} --role ${as(user).role} --password password1`
+  const input = `${login}\n${call.replaceAll('CLUSTER', instance.ready.clusters[0]?.clusterId ?? '')}\n`
+  const { text } = await run(NODE, [bin('cloudhsm-cli'), 'interactive'], { env: instance.env, input })
+  return text.includes('Successfully replicated') ? 'done' : 'refused'
 }
 
 const prepare = async (t: ExecutionContext, instance: Instance, user: string, call: string): Promise<void> => {
@@ -112,7 +121,8 @@ test.serial('every request of cloudhsm-cli gives the lines of its class, and no 
   await check(t, 'cli', async (_, cases) => {
     const results: string[] = []
     for (const [user, call] of cases) {
-      results.push((await cli(instance, user, call)).status === 0 ? 'done' : 'refused')
+      if (call.includes('CLUSTER')) results.push(await replicate(instance, user, call))
+      else results.push((await cli(instance, user, call)).status === 0 ? 'done' : 'refused')
     }
     return results
   })
@@ -126,7 +136,7 @@ test.serial('every request through PKCS#11 gives the lines of its class, and no 
   await check(t, 'pkcs11', withDriver(python, [join(root, 'test/audit/requests.py')]))
 
   const { findings } = await instance.asked<FindingsReport>('audit', 'findings')
-  const ofOpen = findings.filter(({ message }) => message.includes('"open"'))
+  const ofOpen = findings.filter(({ message }) => / key open /.test(message))
   t.deepEqual(
     ofOpen.map(({ rule }) => rule),
     ['readable-key', 'exported-key'],
