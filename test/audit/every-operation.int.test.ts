@@ -13,7 +13,8 @@ const shared = shareInstance(test, { args: ['--empty'] })
 
 const KINDS = { change: 'change', use: 'use', disclosure: 'export', login: 'login', none: 'read' }
 /** Calls on objects, blocks and metrics, which only a trail records. */
-const DATA_EVENT = /^monitoring:(?:GetMetric|ListMetrics|PutMetricData)|^ebs:(?!Start|Complete)|^s3:(?:\w*Object(?!LockConfiguration)|\w*Multipart|\w*Part|HeadBucket)/
+const DATA_EVENT =
+  /^monitoring:(?:GetMetric|ListMetrics|PutMetricData)|^ebs:(?!Start|Complete)|^s3:(?:\w*Object(?!LockConfiguration)|\w*Multipart|\w*Part|HeadBucket)/
 
 /** `sampleOf` has no values for these members of a path. */
 const IN_PATHS: Members = { ResourceArn: 'arn:aws:s3:::one', SnapshotId: 'snap-0123456789abcdef0' }
@@ -30,7 +31,9 @@ test.serial('every AWS operation is one line, of its class or as a refusal', asy
       t.not(auditClass, undefined, name)
       if (auditClass === undefined || isUnsigned === true) continue
       const sample = input === undefined ? {} : (sampleOf(model, input) as Members)
-      const members = Object.fromEntries(Object.entries(sample).map(([member, value]) => [member, value || (IN_PATHS[member] ?? value)]))
+      const members = Object.fromEntries(
+        Object.entries(sample).map(([member, value]) => [member, value || (IN_PATHS[member] ?? value)]),
+      )
       const { status, body } = await sendRaw(endpoint, requestOf(model, operation, members))
       if (DATA_EVENT.test(name) || body.includes('hsmlab does not have the operation')) continue
       // A failed read is of no interest, unless it was denied or concerns a KMS key.
@@ -44,8 +47,13 @@ test.serial('every AWS operation is one line, of its class or as a refusal', asy
   }
   const { lines, blindSpots } = await historyOf('root')
   // A service that calls KMS or EC2 for the caller adds a line of its own.
-  const direct = lines.filter(({ key, through, what }) => (key === '' || through === 'KMS') && what !== 'DescribeSubnets')
-  t.deepEqual(direct.map(({ what, operation = what, kind }) => `${operation} ${kind}`), expected.filter((line) => !line.startsWith('DescribeSubnets ')))
+  const direct = lines.filter(
+    ({ key, through, what }) => (key === '' || through === 'KMS') && what !== 'DescribeSubnets',
+  )
+  t.deepEqual(
+    direct.map(({ what, operation = what, kind }) => `${operation} ${kind}`),
+    expected.filter((line) => !line.startsWith('DescribeSubnets ')),
+  )
   t.regex(blindSpots?.join() ?? '', /S3 objects.* only while a trail/)
 })
 

@@ -27,7 +27,7 @@ const linesOf = async ({ data }: Instance): Promise<AllActions['lines']> => {
 const cli = async (instance: Instance, user: string, call: string) => {
   const args = call.split(' ')
   return instance.cloudhsmCli(
-    as(user),
+    user === '' ? undefined : as(user),
     ...args.map((each) => (/\.(token|crt|pem|pub)$/.test(each) ? instance.file(each) : each)),
   )
 }
@@ -68,7 +68,8 @@ const check = async (
 }
 
 const withDriver =
-  (program: Parameters<typeof run>[0], args: ReadonlyArray<string>) => async (instance: Instance, cases: ReadonlyArray<RequestCase>) => {
+  (program: Parameters<typeof run>[0], args: ReadonlyArray<string>) =>
+  async (instance: Instance, cases: ReadonlyArray<RequestCase>) => {
     const env = { ...instance.env, CERTIFICATE: instance.file('ca.crt') }
     const { status, text } = await run(program, [...args, ...cases.flatMap(([user, call]) => [user, call])], { env })
     if (status !== 0) throw new Error(text)

@@ -150,8 +150,8 @@ test.serial(
       'exported-key/of-bob',
       'exported-key/of-carol',
       'exported-key/plain',
+      'exported-key/readable',
       'exported-key/signer',
-      'once-extractable-key/readable',
     ])
     const exported = findingNamed(after, 'exported-key/plain')
     t.like(exported.mend, { needsNewKey: true, commands: [] })

@@ -6,6 +6,7 @@ import { alterRecord } from '../event-log/damage-oracle.ts'
 import type { KeyUse } from '@hsmlab/inspect'
 import { CKM, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { startCluster } from '@hsmlab/testing'
+import { historyOf } from '../support/audit/key-history.ts'
 import { makeKey } from '../support/make-key.ts'
 import { ownAddress, remotePrograms } from '../support/network.ts'
 import { files, systemPrograms } from '../support/pkcs11.ts'
@@ -115,10 +116,14 @@ test.serial('wraps by cloudhsm-cli are counted for the wrapping key, and uses by
     t.teardown(() => kms.destroy())
     await kms.encrypt({ KeyId: 'alias/hsmlab', Plaintext: Buffer.from('in the key store') })
   })
-  t.deepEqual(sumsOf(uses), {
-    'user1 cloudhsm-cli wrap CKR_KEY_FUNCTION_NOT_PERMITTED': 1,
-    'user1 cloudhsm-cli wrap': 1,
-  })
+  t.deepEqual(sumsOf(uses), { 'user1 cloudhsm-cli wrap': 1 })
+  t.like(
+    (await historyOf(instance, 'wrapper')).totals.map(({ kind, what, detail }) => [kind, what, detail.split(':')[0]]),
+    [
+      ['refusal', 'wrap', 'CKR_KEY_FUNCTION_NOT_PERMITTED'],
+      ['use', 'wrap', ''],
+    ],
+  )
   t.deepEqual(new Set(uses.map(({ handle }) => handle)), new Set([Number(reference)]))
 })
 

@@ -157,7 +157,7 @@ export const REQUEST_CASES: Readonly<Record<OfInterest, Cases>> = {
     cli: [
       ['admin', `user change-password ${user('carol')} --password password2`, 'change changed a password'],
       ['bob', 'user change-password --username admin --role admin --password password2', 'refusal change a password'],
-      ['admin', 'cluster activate --password password2', 'refusal activate the cluster'],
+      ['', 'cluster activate --password password2', 'refusal activate the cluster'],
     ],
   },
   extractUser: { cli: [['bob', `user replicate ${user('carol')} ${CLONE}`, 'refusal replicate a user']] },
@@ -184,9 +184,7 @@ export const REQUEST_CASES: Readonly<Record<OfInterest, Cases>> = {
     ],
   },
   issueToken: {
-    cli: [
-      ['bob', `${QUORUM} generate --service user --token none.token`, 'refusal request a quorum token'],
-    ],
+    cli: [['bob', `${QUORUM} generate --service user --token none.token`, 'refusal request a quorum token']],
   },
   approveToken: {
     cli: [['bob', `user delete ${user('user1')} --approval user.token`, 'refusal present quorum approvals']],
