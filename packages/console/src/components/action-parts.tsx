@@ -39,7 +39,12 @@ export const Proofs = ({ action: { reference, moreReferences = [] } }: Readonly<
 )
 
 /** Notices of resets, of unreadable logs, of periods with lost records, and of what no log records. */
-export const Losses = ({ broken, gaps, resets, blindSpots = [] }: Pick<AllActions, 'broken' | 'gaps' | 'resets' | 'blindSpots'>): JSX.Element => (
+export const Losses = ({
+  broken,
+  gaps,
+  resets,
+  blindSpots = [],
+}: Pick<AllActions, 'broken' | 'gaps' | 'resets' | 'blindSpots'>): JSX.Element => (
   <>
     {resetNotes({ resets }).map((note) => (
       <p key={note} class="notice">

@@ -44,7 +44,12 @@ const printed = async (
   }
   for (const chunk of inChunks(textsOf())) if (!output.write(chunk)) await once(output, 'drain')
   if (options.csv === true)
-    for (const note of [...clockNotes(history), ...resetNotes(history), ...(history.blindSpots ?? []), ...lackTexts(history)])
+    for (const note of [
+      ...clockNotes(history),
+      ...resetNotes(history),
+      ...(history.blindSpots ?? []),
+      ...lackTexts(history),
+    ])
       writeText(errors, `${note}\n`)
   return E.right(exitOfHistory(history))
 }
