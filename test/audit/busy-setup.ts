@@ -1,5 +1,5 @@
 import type { ExecutionContext } from 'ava'
-import type { KeyHistory } from '@hsmlab/inspect'
+import type { KeyHistory } from '@hsmlab/audit'
 import type { WriteLoad } from '../support/audit/write-load.ts'
 import type { Instance, Arguments } from '../support/instance.ts'
 import { hasTools } from '../support/tools.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { awsModels } from '@hsmlab/product'
+import { awsModels } from '@hsmlab/instance'
 import { makeHome, up } from '../support/instance.ts'
 import { sendGenerated } from './generated/send-generated.ts'
 

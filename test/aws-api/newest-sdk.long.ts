@@ -1,5 +1,5 @@
 import test from 'ava'
-import { awsModels } from '@hsmlab/product'
+import { awsModels } from '@hsmlab/instance'
 import { differencesFrom, newProtocolsIn, readSdk } from './models/sdk-differences.ts'
 
 test('the API models have every operation, member and protocol of the newest AWS SDK for JavaScript', async (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { membersOf, type ServiceModel, shapeOf } from '@hsmlab/aws-front'
-import { awsModels } from '@hsmlab/product'
+import { awsModels } from '@hsmlab/instance'
 import { sendRaw } from '../support/raw-aws.ts'
 import { sampleOf } from './generated/sample-of.ts'
 import { type Members, requestOf, type Value } from './generated/wire.ts'

@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import test from 'ava'
 import { type ServiceModel, shapeOf } from '@hsmlab/aws-front'
-import { awsModels } from '@hsmlab/product'
+import { awsModels } from '@hsmlab/instance'
 import { root } from '../support/repository.ts'
 import { differencesFrom, newProtocolsIn, readSdk, type SdkModel } from './models/sdk-differences.ts'
 

@@ -7,7 +7,7 @@ import { CreateKeyCommand, GenerateRandomCommand, KMS, KMSClient, ListKeysComman
 import { CreateBucketCommand, GetObjectCommand, PutObjectCommand, S3, S3Client } from '@aws-sdk/client-s3'
 import test from 'ava'
 import { actionsIn } from '@hsmlab/aws-front'
-import { awsModels } from '@hsmlab/product'
+import { awsModels } from '@hsmlab/instance'
 import { transientErrorsOf } from '@hsmlab/protocol/local'
 import { startOverNats } from '../support/nats.ts'
 import { systemPrograms } from '../support/pkcs11.ts'

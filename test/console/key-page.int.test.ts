@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { Page } from 'playwright-core'
-import type { FindingsReport, KeyHistory } from '@hsmlab/inspect'
+import type { FindingsReport, KeyHistory } from '@hsmlab/audit'
 import { callJson } from '../cloudtrail/calls.ts'
 import { bucketWith, s3At } from '../s3/sdk.ts'
 import { makeKey } from '../support/make-key.ts'

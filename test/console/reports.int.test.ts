@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url'
 import test from 'ava'
-import type { FindingsReport } from '@hsmlab/inspect'
+import type { FindingsReport } from '@hsmlab/audit'
 import { callJson } from '../cloudtrail/calls.ts'
 import { type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { sharedOwner } from '../support/shared-instance.ts'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type { Page } from 'playwright-core'
-import type { History, KeyHistory } from '@hsmlab/inspect'
+import type { History, KeyHistory } from '@hsmlab/audit'
 import { callJson } from '../cloudtrail/calls.ts'
 import { makeKey } from '../support/make-key.ts'
 import { type Instance, startInstance } from '../support/instance.ts'

@@ -1,7 +1,7 @@
 import { cp, readdir, rm } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import type { ExecutionContext, TestFn } from 'ava'
-import { servicesIn } from '@hsmlab/product'
+import { servicesIn } from '@hsmlab/instance'
 import type { ProductStatus } from '@hsmlab/protocol/local'
 import { type Home, makeHome, up } from '../support/instance.ts'
 import { until } from '../support/until.ts'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { connect, type NatsConnection, nkeyAuthenticator } from 'nats'
 import { type NatsServer, startNatsServer } from '@hsmlab/adapter-nats/testing'
-import { prepareVolumes } from '@hsmlab/product/compose'
+import { prepareVolumes } from '@hsmlab/instance/compose'
 import { requireTool } from '../support/tools.ts'
 
 /** A busy machine needs seconds for a TLS handshake. */

@@ -1,7 +1,7 @@
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test from 'ava'
-import type { AuditReport, FindingsReport, KeyHistory, ReplayReport } from '@hsmlab/inspect'
+import type { AuditReport, FindingsReport, KeyHistory, ReplayReport } from '@hsmlab/audit'
 import { makeKey } from '../support/make-key.ts'
 import { startOverNats } from '../support/nats.ts'
 import { wiredHosts } from '../support/own-network.ts'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { membersOf, type ServiceModel, shapeOf } from '@hsmlab/aws-front'
 import { ACCOUNT, allow, deny, PARTNER, policy, roleArn, to } from '@hsmlab/aws-front/testing'
-import { awsModels } from '@hsmlab/product'
+import { awsModels } from '@hsmlab/instance'
 import { sampleOf } from '../aws-api/generated/sample-of.ts'
 import { type Members, unsigned } from '../aws-api/generated/wire.ts'
 import { sharedOwner } from '../support/shared-instance.ts'

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { readArguments } from '@hsmlab/cli/from-code'
-import { type Host, openHost } from '@hsmlab/product'
+import { type Host, openHost } from '@hsmlab/instance'
 import { pool } from './pool.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
-import { READY_MADE } from '@hsmlab/product/facts'
+import { READY_MADE } from '@hsmlab/instance/facts'
 import { postSigned } from '@hsmlab/adapter-node/aws'
 import type { LargeCluster } from './figures.ts'
 import { got } from './heal.ts'

@@ -1,5 +1,5 @@
 import { endOnBrokenPipe, openTerminal } from '@hsmlab/adapter-node/local'
-import { launchPrivateHost } from '@hsmlab/product'
+import { launchPrivateHost } from '@hsmlab/instance'
 
 const ask = async (question: string): Promise<string | undefined> => {
   const terminal = openTerminal({ input: process.stdin, output: process.stderr })

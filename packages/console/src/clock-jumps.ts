@@ -1,4 +1,4 @@
-import type { TimeMove } from '@hsmlab/inspect/replay'
+import type { TimeMove } from '@hsmlab/audit/replay'
 
 /** `hsmlab clock forward` moves the clock in steps, and does the work that is due between them. The log has only the steps. */
 const SAME_COMMAND_MICROS = 5_000_000

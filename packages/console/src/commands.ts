@@ -1,4 +1,4 @@
-import type { Remediation } from '@hsmlab/inspect/replay'
+import type { Remediation } from '@hsmlab/audit/replay'
 import { AS_ADMIN, AWS, createCluster, enterProduct, type Exercise, preparation, type Step } from '@hsmlab/learn'
 import { type Fault, FAULTS, faultArguments, type KeyTask, keyTaskArguments } from '@hsmlab/protocol/local'
 import { shellWord } from '@hsmlab/user-files'

@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals'
-import { momentAtMachineTime, momentAtRegionTime } from '@hsmlab/inspect/replay'
+import { momentAtMachineTime, momentAtRegionTime } from '@hsmlab/audit/replay'
 import { replayAt, type CommandView } from './commands.ts'
 import { timeMoves } from './history/past.ts'
 import { clock, dateAndClock } from './time-text.ts'

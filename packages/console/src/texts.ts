@@ -1,4 +1,4 @@
-import type { What } from '@hsmlab/inspect/replay'
+import type { What } from '@hsmlab/audit/replay'
 
 /** The handle of a key as the command line writes it: `0x0000611d82000005`. */
 export const reference = (handle: number): string => `0x${handle.toString(16).padStart(16, '0')}`

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { momentAtMachineTime, type TimeMove } from '@hsmlab/inspect/replay'
+import { momentAtMachineTime, type TimeMove } from '@hsmlab/audit/replay'
 import { clockJumps } from '../src/clock-jumps.ts'
 import { timeTicks } from '../src/time-ticks.ts'
 

@@ -6,7 +6,7 @@ import {
   momentAtRegionTime,
   type TimeMove,
   timeMovesIn,
-} from '@hsmlab/inspect/replay'
+} from '@hsmlab/audit/replay'
 import { type Action, actionsIn } from './action.ts'
 import { refusalReader } from './refusals.ts'
 import { signatureReader } from './signatures.ts'

@@ -1,5 +1,5 @@
 import type { ProductStatus } from '@hsmlab/protocol/local'
-import type { History } from '@hsmlab/inspect/replay'
+import type { History } from '@hsmlab/audit/replay'
 
 /** A piece of text in a cell. `by` is set if the text names a responsibility of the customer or of AWS. */
 export type Part = Readonly<{ text: string; by?: 'you' | 'aws' }>

@@ -12,7 +12,7 @@ import {
   startHere,
   surroundingRun,
   type UpOptions,
-} from '@hsmlab/product'
+} from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
 import { serveCalls } from './serve-calls.ts'

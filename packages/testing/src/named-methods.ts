@@ -1,7 +1,7 @@
 import { createPublicKey, type KeyObject } from 'node:crypto'
 import { curveOfEcParams, CURVES, ecdsaSignatureOf, ecdsaSigValue, ecPointOf, ecSpki, rsaSpki } from '@hsmlab/crypto'
 import { type Base64, fromBase64, invariant, toBase64 } from '@hsmlab/event-sourcing'
-import { keyTypes, templateOfType } from '@hsmlab/product'
+import { keyTypes, templateOfType } from '@hsmlab/instance'
 import type { KeyView } from '@hsmlab/protocol'
 import {
   type EncryptionAlgorithm,

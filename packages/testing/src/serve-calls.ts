@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { connectControl, type ControlClient } from '@hsmlab/adapter-node/local'
-import type { Call, CallResult } from '@hsmlab/product'
+import type { Call, CallResult } from '@hsmlab/instance'
 import type { CONTROL_METHODS, LocalError, WorkDone } from '@hsmlab/protocol/local'
 
 type Serve = (call: Call) => Promise<CallResult>

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { required, type RunningService } from '@hsmlab/adapter-node/service'
-import { describeStartFailure } from '@hsmlab/product'
-import { serveHealth, startComposeOperator } from '@hsmlab/product/compose'
-import { MODE_EXPECTED, readMode } from '@hsmlab/product/facts'
+import { describeStartFailure } from '@hsmlab/instance'
+import { serveHealth, startComposeOperator } from '@hsmlab/instance/compose'
+import { MODE_EXPECTED, readMode } from '@hsmlab/instance/facts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 

@@ -1,5 +1,5 @@
 import { type ServiceModel, shapeOf } from '@hsmlab/aws-front'
-import { awsModels } from '@hsmlab/product'
+import { awsModels } from '@hsmlab/instance'
 import { sendRaw } from '../../support/raw-aws.ts'
 import { memberListsOf, type Names, namesIn } from '../models/member-lists.ts'
 import { structuresOf } from './response-members.ts'

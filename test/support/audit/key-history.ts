@@ -1,4 +1,4 @@
-import type { KeyHistory } from '@hsmlab/inspect'
+import type { KeyHistory } from '@hsmlab/audit'
 import type { Home, Arguments } from '../instance.ts'
 
 /** `hsmlab audit key NAME --json`. */

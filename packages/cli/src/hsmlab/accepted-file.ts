@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedBytes } from '@hsmlab/adapter-node/local'
-import { type Acceptance, readAccepted } from '@hsmlab/inspect'
+import { type Acceptance, readAccepted } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { problemText } from '@hsmlab/user-files'
 

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, withStandInFolder } from '@hsmlab/adapter-node/local'
 import { benchRunning } from '@hsmlab/bench'
-import { isOfContainers } from '@hsmlab/product'
-import { READY_MADE } from '@hsmlab/product/facts'
+import { isOfContainers } from '@hsmlab/instance'
+import { READY_MADE } from '@hsmlab/instance/facts'
 import { meantComposition, operatorOf } from '@hsmlab/scenario'
 
 type Options = Readonly<{ data: string; isDataNamed: boolean; quick: boolean; environment: Environment }>

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
-import { spanText } from '@hsmlab/inspect'
+import { spanText } from '@hsmlab/audit'
 import type { RegionTime, WorkDone } from '@hsmlab/protocol/local'
 import { EXIT, type Outcome, commandResult } from './outcome.ts'
 

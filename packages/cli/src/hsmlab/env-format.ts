@@ -1,4 +1,4 @@
-import type { Variable } from '@hsmlab/product'
+import type { Variable } from '@hsmlab/instance'
 import { shellWord } from '@hsmlab/user-files'
 
 const shell = ({ name, value }: Variable): string => `export ${name}=${shellWord(value)}`

@@ -1,6 +1,6 @@
 import { isatty } from 'node:tty'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Loan, OF_ANOTHER_INSTANCE } from '@hsmlab/product'
+import { type Loan, OF_ANOTHER_INSTANCE } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode } from './outcome.ts'
 import type { Context } from './program/context.ts'

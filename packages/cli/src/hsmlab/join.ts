@@ -7,9 +7,9 @@ import {
   type NatsCredentialOptions,
   prepareSharedFolder,
   readNatsCredentials,
-} from '@hsmlab/product'
-import { readListenAddress } from '@hsmlab/product/facts'
-import { type Joined, type JoinOptions, startJoined } from '@hsmlab/product/join'
+} from '@hsmlab/instance'
+import { readListenAddress } from '@hsmlab/instance/facts'
+import { type Joined, type JoinOptions, startJoined } from '@hsmlab/instance/join'
 import type { Problem } from '@hsmlab/protocol/local'
 
 type Asked = Pick<JoinOptions, 'dataDirectory' | 'token' | 'switches' | 'host' | 'port' | 'metricsPort' | 'restore'> &

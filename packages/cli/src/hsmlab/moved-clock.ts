@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ProductAddress } from '@hsmlab/adapter-node/local'
-import { clockNotes, lossesInRegion, lossTexts, productClock } from '@hsmlab/inspect'
+import { clockNotes, lossesInRegion, lossTexts, productClock } from '@hsmlab/audit'
 import type { ProductStatus } from '@hsmlab/protocol/local'
 import { EXIT, lazyResult, type Outcome } from './outcome.ts'
 

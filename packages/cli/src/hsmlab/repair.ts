@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { repairLossText } from '@hsmlab/inspect'
-import { type Repaired, repairLogs, type RepairReport, startCommand } from '@hsmlab/product'
+import { repairLossText } from '@hsmlab/audit'
+import { type Repaired, repairLogs, type RepairReport, startCommand } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 

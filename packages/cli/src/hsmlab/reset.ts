@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { GIT_IGNORE, keepOutOfGit, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { clearDataFolder, isOfContainers } from '@hsmlab/product'
+import { clearDataFolder, isOfContainers } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 

@@ -9,7 +9,7 @@ import {
   type PrivateHostProcess,
   type PrivateOptions,
   type Warn,
-} from '@hsmlab/product'
+} from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { onlyServices } from './service-endpoints.ts'
 

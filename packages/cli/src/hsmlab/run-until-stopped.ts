@@ -1,4 +1,4 @@
-import type { Embedded } from '@hsmlab/product'
+import type { Embedded } from '@hsmlab/instance'
 import { EXIT, type ExitCode } from './outcome.ts'
 import type { StopSignals } from './stop-signals.ts'
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type SaveOptions, saveState } from '@hsmlab/product'
+import { type SaveOptions, saveState } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 
 /** Implements `hsmlab save`. */

@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option } from 'commander'
 import type { Environment } from '@hsmlab/adapter-node/local'
-import type { Variable, Warn } from '@hsmlab/product'
+import type { Variable, Warn } from '@hsmlab/instance'
 
 const GLOBAL = 'AWS_ENDPOINT_URL'
 

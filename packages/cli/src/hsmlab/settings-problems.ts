@@ -1,4 +1,4 @@
-import { clientSettingsIn } from '@hsmlab/inspect'
+import { clientSettingsIn } from '@hsmlab/audit'
 
 /** Finds errors in the client settings of a data folder. */
 export const settingsProblems = async (dataDirectory: string): Promise<ReadonlyArray<string>> =>

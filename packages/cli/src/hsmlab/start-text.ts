@@ -1,5 +1,5 @@
 import { type Environment, type ProductAddress, system } from '@hsmlab/adapter-node/local'
-import { isControllerStopped, lossTexts } from '@hsmlab/inspect'
+import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { ClusterLogins, ClusterStatus, InstanceFile, ProductStatus } from '@hsmlab/protocol/local'
 import { loginRows } from './start/logins.ts'

@@ -4,7 +4,7 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { delimiter, dirname, join } from 'node:path'
 import { rootCertificates } from 'node:tls'
 import type { Environment } from '@hsmlab/adapter-node/local'
-import type { Variable } from '@hsmlab/product'
+import type { Variable } from '@hsmlab/instance'
 
 /** The system CA bundles of Debian, Red Hat and Alpine. Windows has no such file, so Node's built-in CAs are used there. */
 const SYSTEM_BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt', '/etc/ssl/cert.pem']

@@ -1,5 +1,5 @@
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
-import type { RegionClock, When } from '@hsmlab/inspect'
+import type { RegionClock, When } from '@hsmlab/audit'
 import { readDuration } from '@hsmlab/user-files'
 
 export const TIME_EXPECTED =

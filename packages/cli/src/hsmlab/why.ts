@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
-import { timeText } from '@hsmlab/inspect'
+import { timeText } from '@hsmlab/audit'
 import { isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import type { Colour } from './colour.ts'

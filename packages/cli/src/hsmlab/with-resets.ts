@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ProductAddress } from '@hsmlab/adapter-node/local'
-import { productResets, resetNotes, withResetNote } from '@hsmlab/inspect'
+import { productResets, resetNotes, withResetNote } from '@hsmlab/audit'
 import { EXIT, lazyResult, type Outcome } from './outcome.ts'
 
 /** These errors may be about something that a reset has discarded. */

@@ -1,7 +1,7 @@
 import { parseEnv } from 'node:util'
 import test from 'ava'
 import { SH, spawnSync } from '@hsmlab/ports/programs'
-import type { Variable } from '@hsmlab/product'
+import type { Variable } from '@hsmlab/instance'
 import { type EnvFormat, envText } from '../../src/hsmlab/env-format.ts'
 
 const VARIABLES: ReadonlyArray<Variable> = [

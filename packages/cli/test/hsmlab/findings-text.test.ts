@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { Finding, FindingsReport } from '@hsmlab/inspect'
+import type { Finding, FindingsReport } from '@hsmlab/audit'
 import { findingsText } from '../../src/hsmlab/audit/findings-text.ts'
 import { colourFor } from '../../src/hsmlab/colour.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { auditText, type AuditRecord } from '@hsmlab/domain/hsm'
-import { isoTimeText, type RegionClock, regionClock, secondText, timeText } from '@hsmlab/inspect'
+import { isoTimeText, type RegionClock, regionClock, secondText, timeText } from '@hsmlab/audit'
 import { seededRandom } from '@hsmlab/ports/memory'
 import { placeOf } from '../../src/hsmlab/replay/place.ts'
 import { type Edge, typedTime } from '../../src/hsmlab/typed-time.ts'

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { runCli, temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
-import { startHere } from '@hsmlab/product'
+import { startHere } from '@hsmlab/instance'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 type KeyPair = Readonly<{ private_key: Readonly<Record<'key-reference', string>> }>

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { type Action, type AllActions, resetNotes } from '@hsmlab/inspect/replay'
+import { type Action, type AllActions, resetNotes } from '@hsmlab/audit/replay'
 import { prove } from '../commands.ts'
 import { counted } from '../texts.ts'
 import { dateAndClock, knownTime } from '../time-text.ts'

@@ -1,6 +1,6 @@
 import type { HsmId } from '@hsmlab/domain'
 import type { AuditRecord, ChainedAuditRecord } from '@hsmlab/domain/hsm'
-import { verifyAuditBatch } from '@hsmlab/inspect/replay'
+import { verifyAuditBatch } from '@hsmlab/audit/replay'
 import type { SignedAuditHead } from '@hsmlab/protocol/local'
 
 /** The fields that the list shows, stored by column. A record takes about 30 bytes, because there may be a million. */

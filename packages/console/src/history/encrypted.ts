@@ -1,4 +1,4 @@
-import { dependantsOf, kmsKeysIn, type Logs, momentAtMachineTime } from '@hsmlab/inspect/replay'
+import { dependantsOf, kmsKeysIn, type Logs, momentAtMachineTime } from '@hsmlab/audit/replay'
 
 /** `objects` is the number of a bucket's object versions and uploads under the key. `isDefault`: it is the bucket's default key. */
 export type Encrypted = Readonly<{ kind: string; name: string; objects: number; isDefault: boolean }>

@@ -1,5 +1,5 @@
 import { effect, signal } from '@preact/signals'
-import type { LineEvent } from '@hsmlab/inspect/replay'
+import type { LineEvent } from '@hsmlab/audit/replay'
 import { inTurns } from '../in-turns.ts'
 import { range } from '../time-range.ts'
 import { moment } from '../time.ts'

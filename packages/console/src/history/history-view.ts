@@ -1,4 +1,4 @@
-import type { KeptMoment } from '@hsmlab/inspect/replay'
+import type { KeptMoment } from '@hsmlab/audit/replay'
 import { type ClusterView, clusterViews } from './user-views.ts'
 
 /** An HSM at a moment, with the number of its log records, keys and users. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact } from '@hsmlab/domain/cluster'
-import type { Logs } from '@hsmlab/inspect/replay'
+import type { Logs } from '@hsmlab/audit/replay'
 
 /** The cluster of each HSM that ever existed, by HSM id. */
 export const hsmClustersIn = async ({ sources }: Logs): Promise<ReadonlyMap<string, string>> => {

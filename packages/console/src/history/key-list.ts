@@ -1,6 +1,6 @@
 import type { HsmFact, KeyRecord } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
-import { hsmAlgorithm, type KeptMoment } from '@hsmlab/inspect/replay'
+import { hsmAlgorithm, type KeptMoment } from '@hsmlab/audit/replay'
 import { CLASSES } from '../key-classes.ts'
 import { reference } from '../texts.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'

@@ -1,4 +1,4 @@
-import { eventsUpTo, type LineEvent } from '@hsmlab/inspect/replay'
+import { eventsUpTo, type LineEvent } from '@hsmlab/audit/replay'
 import { type Mark, markOf } from '../texts.ts'
 
 /** The positions of each kind of marker on the bar, from 0 to 1. */

@@ -1,5 +1,5 @@
 import { computed, effect, signal } from '@preact/signals'
-import type { TimeMove } from '@hsmlab/inspect/replay'
+import type { TimeMove } from '@hsmlab/audit/replay'
 import { inTurns } from '../in-turns.ts'
 import { connection, status } from '../live.ts'
 import { type Loadable, loadable } from '../loadable.ts'

@@ -1,5 +1,5 @@
 import type { Action, Figures, responsibilities } from '@hsmlab/learn'
-import type { AllActions, AsyncResult, KeyStep, KeyHistory, LineEvent, TimeMove } from '@hsmlab/inspect/replay'
+import type { AllActions, AsyncResult, KeyStep, KeyHistory, LineEvent, TimeMove } from '@hsmlab/audit/replay'
 import type { HistoryMethods, ParamsOf } from '@hsmlab/protocol/local'
 import type { AuditPage, AuditQuery, AuditReading } from './audit-log.ts'
 import type { Encrypted } from './encrypted.ts'

@@ -1,6 +1,6 @@
 import { agreed, type ClusterUser, mergeUsers } from '@hsmlab/client/merge'
 import { type AdminService, quorumPolicyOf, type TokenTimeouts } from '@hsmlab/domain/hsm'
-import type { KeptMoment } from '@hsmlab/inspect/replay'
+import type { KeptMoment } from '@hsmlab/audit/replay'
 import { userView } from '@hsmlab/protocol'
 
 type HsmAt = KeptMoment['hsms'][number]

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { byTime, hsmActivityIn, hsmKeyHistoryIn, keptLogs, type Logs, namedAction } from '@hsmlab/inspect/replay'
+import { byTime, hsmActivityIn, hsmKeyHistoryIn, keptLogs, type Logs, namedAction } from '@hsmlab/audit/replay'
 import type { Call } from '../operator/http-calls.ts'
 import type { Answers } from './questions.ts'
 

@@ -2,7 +2,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { actionReader, responsibilities } from '@hsmlab/learn'
-import { eventsUpTo, keptHistory, type LineEvent, type Logs, replayedHsm, timeMovesIn } from '@hsmlab/inspect/replay'
+import { eventsUpTo, keptHistory, type LineEvent, type Logs, replayedHsm, timeMovesIn } from '@hsmlab/audit/replay'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { type Call, httpCalls } from '../operator/http-calls.ts'
 import { portCalls } from '../playground/port-calls.ts'

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { ALL_SESSION_KEYS, type AllActions, countOf, isOfKind, type NamedAction } from '@hsmlab/inspect/replay'
+import { ALL_SESSION_KEYS, type AllActions, countOf, isOfKind, type NamedAction } from '@hsmlab/audit/replay'
 import type { LocalError } from '@hsmlab/protocol/local'
 import { auditReport } from '../commands.ts'
 import { ACTION_KINDS, durationText, Losses, Proofs, whatText } from '../components/action-parts.tsx'

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { Finding, FindingsReport, Remediation } from '@hsmlab/inspect/replay'
+import type { Finding, FindingsReport, Remediation } from '@hsmlab/audit/replay'
 import { listFindings, fixCommand, prove } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Command } from '../components/command.tsx'

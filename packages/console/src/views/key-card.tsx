@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import type { KeyHistory, HistoryHsmKey, HistoryKmsKey } from '@hsmlab/inspect/replay'
+import type { KeyHistory, HistoryHsmKey, HistoryKmsKey } from '@hsmlab/audit/replay'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { Why } from '../components/why.tsx'
 import { counted } from '../texts.ts'

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
-import { type KeyHistory, type Action, type ActionTotal, countOf, isOfKind, personText } from '@hsmlab/inspect/replay'
+import { type KeyHistory, type Action, type ActionTotal, countOf, isOfKind, personText } from '@hsmlab/audit/replay'
 import { Choice } from '../components/choice.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { counted } from '../texts.ts'

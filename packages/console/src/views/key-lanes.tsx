@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { JSX } from 'preact'
-import type { KeyEvent, KeyStep } from '@hsmlab/inspect/replay'
+import type { KeyEvent, KeyStep } from '@hsmlab/audit/replay'
 import type { Ask } from '../history/ask.ts'
 import { clusterOfHsm, news } from '../history/past.ts'
 import { holdersIn } from '../holding-hsms.ts'

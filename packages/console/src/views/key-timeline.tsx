@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { Action } from '@hsmlab/inspect/replay'
+import type { Action } from '@hsmlab/audit/replay'
 import { whatText } from '../components/action-parts.tsx'
 import { atMachineTime } from '../region-time.ts'
 import { personName } from '../texts.ts'

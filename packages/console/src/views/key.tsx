@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { countOf, type KeyHistory } from '@hsmlab/inspect/replay'
+import { countOf, type KeyHistory } from '@hsmlab/audit/replay'
 import type { HistoryMethods, LocalError, ParamsOf, ResultOf } from '@hsmlab/protocol/local'
 import { auditKey } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { clockNotes } from '@hsmlab/inspect/replay'
+import { clockNotes } from '@hsmlab/audit/replay'
 import { timeMoves } from '../history/past.ts'
 import { status } from '../live.ts'
 import { clusterInRoute, type View, view } from '../route.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { LineEvent } from '@hsmlab/inspect/replay'
+import type { LineEvent } from '@hsmlab/audit/replay'
 import { marksBetween } from '../../src/history/marks.ts'
 
 const refused = (atMicros: number): LineEvent => ({

@@ -354,7 +354,7 @@ export const CONTROL_METHODS = {
   clientSettings: { params: Nothing, result: t.strict({ proxies: t.readonlyArray(ClientSettings), silent: t.number }) },
   /**
    * Signs checkpoints, proofs or a key history with the key in the operator's folder, which also stores the signed data. The events are the
-   * chunks of one JSON text. `@hsmlab/inspect` defines the request and the response.
+   * chunks of one JSON text. `@hsmlab/audit` defines the request and the response.
    */
   sign: { params: t.strict({ question: t.UnknownRecord }), event: t.strict({ text: t.string }), result: Nothing },
   ...STORED_LOG_METHODS,

@@ -1,4 +1,4 @@
-import type { Resource } from '@hsmlab/inspect'
+import type { Resource } from '@hsmlab/audit'
 import type { Phase } from '../file/explore-step.ts'
 import { NO_ANSWER, OK, type Result } from '../load/samples.ts'
 import { type Changes, changesOf } from './changes.ts'

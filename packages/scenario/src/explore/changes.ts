@@ -1,4 +1,4 @@
-import type { Resource, ResourceState } from '@hsmlab/inspect'
+import type { Resource, ResourceState } from '@hsmlab/audit'
 
 /** The time between two resets of a run. A run without resets is one stretch. */
 export type Stretch = Readonly<{ start: ResourceState; end: ResourceState }>

@@ -1,4 +1,4 @@
-import type { Encrypted, Resource } from '@hsmlab/inspect'
+import type { Encrypted, Resource } from '@hsmlab/audit'
 import { type Changes, groupedBy, identityKey, nameKey } from './changes.ts'
 
 /**

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
-import { type ContentCache, resourcesOf, type ResourceState } from '@hsmlab/inspect'
+import { type ContentCache, resourcesOf, type ResourceState } from '@hsmlab/audit'
 import { type Problem, readFault, type SuiteEvent, wholeRecording } from '@hsmlab/protocol/local'
 import { plainLine } from '../command/output.ts'
 import { usageOf } from '../profile/usage.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ResourceState } from '@hsmlab/inspect'
+import type { ResourceState } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Result } from '../load/samples.ts'
 import type { Stretch } from './changes.ts'

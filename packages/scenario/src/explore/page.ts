@@ -1,4 +1,4 @@
-import { html, htmlPage, type Markup, multiline, NOTHING } from '@hsmlab/inspect/html'
+import { html, htmlPage, type Markup, multiline, NOTHING } from '@hsmlab/audit/html'
 import { many } from '../evaluate/format.ts'
 import type { FailureMode } from '../file/explore-step.ts'
 import { callText } from './plan.ts'

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import type { Resource } from '@hsmlab/inspect'
+import type { Resource } from '@hsmlab/audit'
 import { OK, type Result } from '../load/samples.ts'
 import { changesOf, countsBy } from './changes.ts'
 import type { Call } from './failure-modes.ts'

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { isatty } from 'node:tty'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Host, openHost, type PrivateOptions } from '@hsmlab/product'
+import { type Host, openHost, type PrivateOptions } from '@hsmlab/instance'
 import { isAtTerminal } from '../command/group.ts'
 import type { ExploreStep } from '../file/explore-step.ts'
 import { type Command, commandText } from '../file/own-programs.ts'

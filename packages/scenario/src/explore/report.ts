@@ -1,4 +1,4 @@
-import { type Acceptance, withAccepted } from '@hsmlab/inspect'
+import { type Acceptance, withAccepted } from '@hsmlab/audit'
 import type { ProgramCall } from '@hsmlab/protocol/local'
 import { plainLine } from '../command/output.ts'
 import type { FailureMode } from '../file/explore-step.ts'

@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer'
 import { cp, lstat, mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { CONTENT_BYTES_MAX } from '@hsmlab/inspect'
-import { userFilesIn } from '@hsmlab/product'
+import { CONTENT_BYTES_MAX } from '@hsmlab/audit'
+import { userFilesIn } from '@hsmlab/instance'
 
 /** The copies of the files that the setup wrote to `$HSMLAB_DATA`. `origin`: that folder. `withPath`: the text files that name it. */
 export type SetupFiles = Readonly<{ folder: string; origin: string; withPath: ReadonlyArray<string> }>

@@ -1,5 +1,5 @@
 import { mutex } from '@hsmlab/event-sourcing'
-import type { ResourceState } from '@hsmlab/inspect'
+import type { ResourceState } from '@hsmlab/audit'
 import type { Recording, SuiteEvent } from '@hsmlab/protocol/local'
 import type { Stretch } from './changes.ts'
 import type { Lab } from './lab.ts'

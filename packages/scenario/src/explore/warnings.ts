@@ -1,4 +1,4 @@
-import type { Acceptance } from '@hsmlab/inspect'
+import type { Acceptance } from '@hsmlab/audit'
 import { many } from '../evaluate/format.ts'
 import { groupedBy } from './changes.ts'
 import { callFaultsOf, callText, conditionText } from './plan.ts'

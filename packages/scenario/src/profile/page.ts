@@ -1,4 +1,4 @@
-import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/inspect/html'
+import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/audit/html'
 import { many } from '../evaluate/format.ts'
 import type { Measured, Profile } from './profile.ts'
 import { refusalCards } from './refusal-cards.ts'

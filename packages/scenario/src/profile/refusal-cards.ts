@@ -1,4 +1,4 @@
-import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
+import { html, type Markup, NOTHING } from '@hsmlab/audit/html'
 import { causeGaps, causeRows, causeTitle, probesLines, type RefusalCauses } from '@hsmlab/protocol/local'
 
 /** The page's section on refused calls. It is absent if nothing was refused and every service answered. */

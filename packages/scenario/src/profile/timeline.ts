@@ -1,4 +1,4 @@
-import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
+import { html, type Markup, NOTHING } from '@hsmlab/audit/html'
 import type { Interval } from '@hsmlab/protocol/local'
 import { seconds } from '../evaluate/format.ts'
 import { chart, type Frame, legend, line, linear, stacks } from '../report/plot.ts'

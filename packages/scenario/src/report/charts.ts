@@ -1,4 +1,4 @@
-import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
+import { html, type Markup, NOTHING } from '@hsmlab/audit/html'
 import { seconds } from '../evaluate/format.ts'
 import { chart, type Frame, legend, line, linear, logarithmic, rows, stacks } from './plot.ts'
 import type { ClientReport, HsmReport, Report } from './report.ts'

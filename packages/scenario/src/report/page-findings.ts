@@ -1,4 +1,4 @@
-import { html, type Markup, multiline, NOTHING } from '@hsmlab/inspect/html'
+import { html, type Markup, multiline, NOTHING } from '@hsmlab/audit/html'
 import { many, seconds } from '../evaluate/format.ts'
 import type { Report } from './report.ts'
 import { type HistoryEntry, historyOf } from './history.ts'

@@ -1,4 +1,4 @@
-import { html, htmlPage, type Markup, multiline, NOTHING } from '@hsmlab/inspect/html'
+import { html, htmlPage, type Markup, multiline, NOTHING } from '@hsmlab/audit/html'
 import { many, missedText, percent, seconds } from '../evaluate/format.ts'
 import {
   alarmChart,

@@ -1,4 +1,4 @@
-import { html, type Markup, NOTHING } from '@hsmlab/inspect/html'
+import { html, type Markup, NOTHING } from '@hsmlab/audit/html'
 import { seconds } from '../evaluate/format.ts'
 import type { FaultSpan } from '../run/events.ts'
 

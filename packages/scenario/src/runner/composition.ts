@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, packageVersion, type RemoteInstance } from '@hsmlab/adapter-node/local'
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
-import { isOfContainers, remoteProductOf } from '@hsmlab/product'
+import { isOfContainers, remoteProductOf } from '@hsmlab/instance'
 import { type Composition, findComposition } from '../docker/composition.ts'
 import { byDocker } from '../docker/containers.ts'
 import { dockerClient } from '../docker/docker.ts'

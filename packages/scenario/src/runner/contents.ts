@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
 import { keyReference } from '@hsmlab/cloudhsm-cli'
-import { historyAt, type ReplayedHsm } from '@hsmlab/inspect'
+import { historyAt, type ReplayedHsm } from '@hsmlab/audit'
 import type { AsyncResult, HsmContent } from '../run/product.ts'
 
 const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMember: boolean): HsmContent => ({

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
 import { DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
-import { openHost, type PrivateOptions } from '@hsmlab/product'
+import { openHost, type PrivateOptions } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { exploreStepOf } from '../explore/recipe.ts'
 import { exploreStepOn } from '../explore/repeat.ts'

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ProductAddress } from '@hsmlab/adapter-node/local'
-import { historyAt } from '@hsmlab/inspect'
+import { historyAt } from '@hsmlab/audit'
 import type { Inventory } from '../file/resources.ts'
 import type { AsyncResult } from '../run/product.ts'
 

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { findNatsServer, type NatsServer, startNatsCluster } from '@hsmlab/adapter-nats/testing'
-import { DEFAULT_ZONES } from '@hsmlab/product'
+import { DEFAULT_ZONES } from '@hsmlab/instance'
 import { type Fault, faultArguments, type Problem } from '@hsmlab/protocol/local'
 import type { AsyncResult, Product } from '../run/product.ts'
 

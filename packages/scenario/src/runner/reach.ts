@@ -9,8 +9,8 @@ import {
   withStandInFolder,
 } from '@hsmlab/adapter-node/local'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
-import { resolvesAccounts, s3ControlUrl, variablesOf } from '@hsmlab/product'
-import { READY_MADE } from '@hsmlab/product/facts'
+import { resolvesAccounts, s3ControlUrl, variablesOf } from '@hsmlab/instance'
+import { READY_MADE } from '@hsmlab/instance/facts'
 import type { AsyncResult } from '../run/product.ts'
 
 /** A connection from this host to a running instance. */

@@ -1,7 +1,7 @@
 import { cpus, release, type } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, packageVersion, type ProductAddress } from '@hsmlab/adapter-node/local'
-import { READY_MADE } from '@hsmlab/product/facts'
+import { READY_MADE } from '@hsmlab/instance/facts'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Recipe } from '../explore/recipe.ts'
 import { assertsAlarms } from '../file/alarms.ts'

@@ -1,6 +1,6 @@
 import { canStart } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
-import { awsModels } from '@hsmlab/product'
+import { awsModels } from '@hsmlab/instance'
 import type { Surroundings } from '../file/warnings.ts'
 
 /** Errors that no model lists: the "Common Errors" of AWS's API references, and those of S3 and EC2 that SDKs retry. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { openHost } from '@hsmlab/product'
+import { openHost } from '@hsmlab/instance'
 import { prepare } from '../explore/prepare.ts'
 import type { AsyncResult } from '../run/product.ts'
 import type { RunIo, ScenarioOptions } from './run-opened.ts'

@@ -1,4 +1,4 @@
-import type { Resource, ResourceState } from '@hsmlab/inspect'
+import type { Resource, ResourceState } from '@hsmlab/audit'
 
 type Key = { readonly name: string; readonly id: number; isDeleted?: boolean }
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { escaped, html } from '@hsmlab/inspect/html'
+import { escaped, html } from '@hsmlab/audit/html'
 import type { Evidence } from '../../src/evaluate/evidence.ts'
 import { junitXml } from '../../src/report/junit.ts'
 import { bucketMillisFor, bucketsOf, makeReport } from '../../src/report/make-report.ts'

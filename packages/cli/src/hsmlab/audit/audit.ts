@@ -9,7 +9,7 @@ import {
   type Period,
   spanText,
   verifyAudit,
-} from '@hsmlab/inspect'
+} from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'

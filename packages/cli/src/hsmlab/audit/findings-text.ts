@@ -12,7 +12,7 @@ import {
   secondText,
   SEVERITIES,
   subjectNamer,
-} from '@hsmlab/inspect'
+} from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
 import type { Colour } from '../colour.ts'
 import { textTable } from '../table.ts'

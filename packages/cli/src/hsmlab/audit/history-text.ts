@@ -19,7 +19,7 @@ import {
   type UserHistory,
   userView,
   type View,
-} from '@hsmlab/inspect'
+} from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
 import { textTable } from '../table.ts'
 

@@ -13,7 +13,7 @@ import {
   resetNotes,
   userHistory,
   type UserHistory,
-} from '@hsmlab/inspect'
+} from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'

@@ -12,7 +12,7 @@ import {
   isCurrent,
   resetNotes,
   secondText,
-} from '@hsmlab/inspect'
+} from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
 import { movedClock } from '../moved-clock.ts'
 import { EXIT, type Outcome, lazyResult } from '../outcome.ts'

@@ -14,7 +14,7 @@ import {
   type Proof,
   proveGrowth,
   proveRecord,
-} from '@hsmlab/inspect'
+} from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { withResets } from '../with-resets.ts'

@@ -1,5 +1,5 @@
 import { SingleBar } from 'cli-progress'
-import type { Progress } from '@hsmlab/inspect'
+import type { Progress } from '@hsmlab/audit'
 import type { HsmlabIo } from '../program/context.ts'
 
 const QUIET_MILLIS = 1000

@@ -19,7 +19,7 @@ import {
   type Progress,
   resetNotes,
   timeText,
-} from '@hsmlab/inspect'
+} from '@hsmlab/audit'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { exitOfHistory } from './history.ts'
 import { inChunks } from './history-text.ts'

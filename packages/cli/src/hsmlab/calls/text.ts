@@ -1,4 +1,4 @@
-import { timeText } from '@hsmlab/inspect'
+import { timeText } from '@hsmlab/audit'
 import type { CallStep, RecordedCall } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import type { Colour } from '../colour.ts'

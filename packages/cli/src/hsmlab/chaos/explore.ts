@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, tryFile } from '@hsmlab/adapter-node/local'
-import type { PrivateOptions } from '@hsmlab/product'
+import type { PrivateOptions } from '@hsmlab/instance'
 import { type AsyncResult, openScenario } from '@hsmlab/scenario'
 import {
   explore,

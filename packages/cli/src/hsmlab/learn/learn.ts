@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
-import { HASHES } from '@hsmlab/inspect'
-import { historyIn, keptLogs } from '@hsmlab/inspect/replay'
+import { HASHES } from '@hsmlab/audit'
+import { historyIn, keptLogs } from '@hsmlab/audit/replay'
 import {
   type Action,
   actionReader,

@@ -1,4 +1,4 @@
-import { timeText } from '@hsmlab/inspect'
+import { timeText } from '@hsmlab/audit'
 import {
   type Cell,
   type Exercise,

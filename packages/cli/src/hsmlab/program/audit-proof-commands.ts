@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander'
 import type { HsmId } from '@hsmlab/domain'
-import type { Progress } from '@hsmlab/inspect'
+import type { Progress } from '@hsmlab/audit'
 import type { HistoryOptions } from '../audit/history.ts'
 import type { ProveOptions } from '../audit/prove.ts'
 import type { ReportOptions } from '../audit/report.ts'

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { needsLinux } from '@hsmlab/adapter-node/local'
-import { hideLogins, type NatsOptions } from '@hsmlab/product'
+import { hideLogins, type NatsOptions } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { commandResult } from '../outcome.ts'
 import { commandUnder, type Common, type Context, wholeNumber } from './context.ts'
@@ -45,7 +45,7 @@ export const addBenchCommand = (program: Command, { printOutcome, print, data, d
     const [{ bench, benchDistributed, benchRunning }, texts, { readNatsAccess }] = await Promise.all([
       import('@hsmlab/bench'),
       import('../bench-text.ts'),
-      import('@hsmlab/product/nats-access'),
+      import('@hsmlab/instance/nats-access'),
     ])
     const { quick = false, running = false, docker = false } = options
     const { seconds = quick ? SECONDS_QUICK : SECONDS_DEFAULT } = options

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander'
 import type { HsmId } from '@hsmlab/domain'
-import type { Period, When } from '@hsmlab/inspect'
+import type { Period, When } from '@hsmlab/audit'
 import type { ReplayOptions } from '../replay/replay.ts'
 import { addAuditProofCommands } from './audit-proof-commands.ts'
 import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'

@@ -3,8 +3,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, isRemote } from '@hsmlab/adapter-node/local'
 import { type ClientPlace, CLUSTER_GROUP, type ClusterMode } from '@hsmlab/domain/cluster'
 import type { LogLevel } from '@hsmlab/ports'
-import { hideLogins, type NatsOptions, type UpOptions } from '@hsmlab/product'
-import { type ClientSwitches, readAddress } from '@hsmlab/product/facts'
+import { hideLogins, type NatsOptions, type UpOptions } from '@hsmlab/instance'
+import { type ClientSwitches, readAddress } from '@hsmlab/instance/facts'
 import type { Problem } from '@hsmlab/protocol/local'
 import { startDetached } from '../detach.ts'
 import { down } from '../down.ts'
@@ -152,7 +152,7 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
 const upHere = async (context: Context, options: Up, settled: Settled): Promise<void> => {
   const signals = watchStopSignals(context.io.onStopSignal)
   // Imported lazily, because loading all services takes longer than most other commands take to run.
-  const { startHere } = await import('@hsmlab/product/start')
+  const { startHere } = await import('@hsmlab/instance/start')
   const dataDirectory = context.dataHere(options)
   const { environment, errors } = context.io
   const embedded = await startHere({ ...upOptionsOf(options, environment), dataDirectory })

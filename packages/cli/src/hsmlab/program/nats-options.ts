@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from 'commander'
-import { ADDRESS_EXPECTED, addressesIn, type NatsOptions, type Scheme, splitAddress } from '@hsmlab/product'
+import { ADDRESS_EXPECTED, addressesIn, type NatsOptions, type Scheme, splitAddress } from '@hsmlab/instance'
 
 /**
  * Options for TLS and credentials. They have the names of the `nats` tool's options, prefixed with `--nats-`. No option takes a secret

@@ -1,7 +1,7 @@
 import { Command, CommanderError } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Environment } from '@hsmlab/adapter-node/local'
-import type { PrivateOptions } from '@hsmlab/product'
+import type { PrivateOptions } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { expandPathOptions } from '../path-options.ts'
 import { type Up, upOptionsOf } from './lifecycle-commands.ts'

@@ -1,6 +1,6 @@
 import { Command, CommanderError } from 'commander'
 import { isSystemError, packageVersion, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { finishInterruptedReset } from '@hsmlab/product'
+import { finishInterruptedReset } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'

@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Loan, openHost, startLoan, surroundingRun } from '@hsmlab/product'
+import { type Loan, openHost, startLoan, surroundingRun } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import { holdInstance } from '../hold-instance.ts'
 import { RUN_EXIT } from '../run-command.ts'

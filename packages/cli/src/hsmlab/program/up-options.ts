@@ -8,7 +8,7 @@ import {
   readListenAddress,
   readOrigin,
   READY_MADE,
-} from '@hsmlab/product/facts'
+} from '@hsmlab/instance/facts'
 import {
   addressArgument,
   commandUnder,

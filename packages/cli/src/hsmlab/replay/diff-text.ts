@@ -5,7 +5,7 @@ import {
   type FieldChange,
   isoTimeText,
   type StatementChange,
-} from '@hsmlab/inspect'
+} from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
 
 const SIGNS: Readonly<Record<Change['change'], string>> = { added: '+', removed: '-', changed: '~' }

@@ -1,5 +1,5 @@
 import { CLASS_NAMES, KEY_TYPE_NAMES, keyReference } from '@hsmlab/cloudhsm-cli'
-import { brokenText, type History, type Replayed, type ReplayedCluster, type ReplayedHsm } from '@hsmlab/inspect'
+import { brokenText, type History, type Replayed, type ReplayedCluster, type ReplayedHsm } from '@hsmlab/audit'
 import { textTable } from '../table.ts'
 
 /** `replay --json`: keys, types and classes are named as in CloudHSM CLI. */

@@ -1,7 +1,7 @@
 import { keyReference } from '@hsmlab/cloudhsm-cli'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { KeyOrigin } from '@hsmlab/domain/hsm'
-import { brokenText, isoTimeText, type KeyChangeMade, type KeyEvent, type KeyLife } from '@hsmlab/inspect'
+import { brokenText, isoTimeText, type KeyChangeMade, type KeyEvent, type KeyLife } from '@hsmlab/audit'
 import { textTable } from '../table.ts'
 
 const CREATED: Readonly<Record<KeyOrigin['by'], string>> = {

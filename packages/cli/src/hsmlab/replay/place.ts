@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec } from '@hsmlab/domain'
-import type { Place } from '@hsmlab/inspect'
+import type { Place } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'

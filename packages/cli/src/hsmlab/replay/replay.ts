@@ -13,7 +13,7 @@ import {
   replayDiff,
   replayReportText,
   verifyReplay,
-} from '@hsmlab/inspect'
+} from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { movedClock, withClockNote } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult, lazyResult } from '../outcome.ts'

@@ -1,4 +1,4 @@
-import { READY_MADE } from '@hsmlab/product/facts'
+import { READY_MADE } from '@hsmlab/instance/facts'
 import type { ClusterStatus, LoginState } from '@hsmlab/protocol/local'
 import type { Started } from '../start-text.ts'
 

@@ -1,4 +1,4 @@
-import { READY_MADE } from '@hsmlab/product/facts'
+import { READY_MADE } from '@hsmlab/instance/facts'
 import type { ClusterStatus } from '@hsmlab/protocol/local'
 import { ownShell } from '../own-shell.ts'
 import type { Started } from '../start-text.ts'

@@ -1,2 +1,2 @@
 /** A separate module, so that an instance loads the rules of `hsmlab audit findings` only for its first reset. */
-export { addInstance, addPeriod, evaluateNow } from '@hsmlab/inspect'
+export { addInstance, addPeriod, evaluateNow } from '@hsmlab/audit'

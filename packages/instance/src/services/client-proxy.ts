@@ -5,7 +5,7 @@ import { KEY_USES_LOG, openKeyUses, usesMacKey } from '@hsmlab/client-proxy/key-
 import type { ClientPlace } from '@hsmlab/domain/cluster'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { callProfiler, faultyService, gatedBytes, gatedLines, startFaults, watchCalls } from '@hsmlab/faults'
-import { clientSettingsIn } from '@hsmlab/inspect'
+import { clientSettingsIn } from '@hsmlab/audit'
 import { logHandlers, type ProxyHandle, proxyMetrics, refusalHandlers } from '@hsmlab/operator'
 import type { ByteServer } from '@hsmlab/ports'
 import { ClientProxyKeys, type FaultState, keySyncDelayOf, PROXY_METHODS } from '@hsmlab/protocol/local'

@@ -1,7 +1,7 @@
 import { constants, setPriority } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { allActions, answerSigning, findings, keyHistory } from '@hsmlab/inspect'
+import { allActions, answerSigning, findings, keyHistory } from '@hsmlab/audit'
 import { HISTORY_METHODS, type Problem } from '@hsmlab/protocol/local'
 import { boundedActions, boundedFindings, boundedHistory } from './bounded.ts'
 import type { HistoryCrash, HistoryRequest } from './messages.ts'

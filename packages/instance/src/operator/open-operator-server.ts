@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { listenOnUnixSocket, readHostLosses, readResetRecord } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
-import { serviceMacKey } from '@hsmlab/inspect'
+import { serviceMacKey } from '@hsmlab/audit'
 import {
   type Chaos,
   clusterLogins,

@@ -1,4 +1,4 @@
-import type { AllActions, FindingsReport, KeyHistory, Action } from '@hsmlab/inspect'
+import type { AllActions, FindingsReport, KeyHistory, Action } from '@hsmlab/audit'
 import type { HistoryMethods, ResultOf } from '@hsmlab/protocol/local'
 
 /** The maximum length of one list. A key history has at most five lists, and must fit into one line of the control socket. */

@@ -8,7 +8,7 @@ import { CONTROLLER_LOG, controllerFold } from '@hsmlab/controller'
 import type { Primitives } from '@hsmlab/crypto'
 import { fromBase64, parseJson } from '@hsmlab/event-sourcing'
 import type { LogOwner, StateFold } from '@hsmlab/event-store'
-import { servicesElsewhere } from '@hsmlab/inspect'
+import { servicesElsewhere } from '@hsmlab/audit'
 import {
   ClientProxyKeys,
   ControllerKeys,

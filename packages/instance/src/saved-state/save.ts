@@ -17,7 +17,7 @@ import {
   systemReason,
   withControl,
 } from '@hsmlab/adapter-node/local'
-import { servicesElsewhere } from '@hsmlab/inspect'
+import { servicesElsewhere } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { isState } from '../instance/data-contents.ts'
 import { flushRecords } from './flush-records.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { KeyHistory, Action } from '@hsmlab/inspect'
+import type { KeyHistory, Action } from '@hsmlab/audit'
 import { boundedHistory } from '../src/history/bounded.ts'
 
 const line = (atMicros: number, kind: Action['kind'], detail = ''): Action => ({
