@@ -8,7 +8,7 @@ import { filesUnder, read } from './support/repository.ts'
 const PASSING_ON = /^packages\/(?:cli|product|operator|protocol|scenario|simulation|testing|console)\//
 /** The code that uses the mode as a flag, with the leniencies that it reports. */
 const WITH_FLAG: Readonly<Record<string, string>> = {
-  'packages/faults/src/profile/call-profiler.ts': 'countDifference',
+  'packages/profile/src/counting/call-profiler.ts': 'countDifference',
   'packages/client/src/socket/serve-application.ts': "refuses('token-attribute')",
   'packages/cloudhsm-cli/src/cloudhsm/session.ts': 'setsToken: true',
   'packages/jce-provider/java/hsmlab/client/Hsm.java': '"explicit-login"',

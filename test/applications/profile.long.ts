@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import type { Profile } from '@hsmlab/scenario/profile'
+import type { Profile } from '@hsmlab/profile'
 import { privateHome } from '../own-program/private-home.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { root } from '../support/repository.ts'

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import test from 'ava'
-import type { Profile } from '@hsmlab/scenario/profile'
+import type { Profile } from '@hsmlab/profile'
 import { privateHome } from '../own-program/private-home.ts'
 import { registerProvider } from '../support/java-security.ts'
 import { ownAddress } from '../support/network.ts'

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import test from 'ava'
-import type { Profile } from '@hsmlab/scenario/profile'
+import type { Profile } from '@hsmlab/profile'
 import { PIN } from '../support/instance.ts'
 import { hasTools } from '../support/tools.ts'
 import { HABITS, HABITS_VARIABLES } from './habits.ts'

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import type { Profile } from '@hsmlab/scenario/profile'
+import type { Profile } from '@hsmlab/profile'
 import { root } from '../support/repository.ts'
 import type { Ran } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'

@@ -1,8 +1,4 @@
-import type { Either } from 'fp-ts/lib/Either.js'
 import type { Problem } from '@hsmlab/protocol/local'
-
-/** A result, or the reason why the history cannot be read. A problem's `code` is for programs, and its `message` for people. */
-export type AsyncResult<A> = Promise<Either<Problem, A>>
 
 /** Whether a log is unreadable because it is damaged. Other problems, such as a full disk or a starting service, may be temporary. */
 export const isDamage = ({ code }: Problem): boolean =>

@@ -1,6 +1,5 @@
 export { type FaultyHsmNode, faultyHsmNode, type FaultyService, faultyService } from './faulty-service.ts'
 export { gatedBytes, gatedHttp, gatedLines } from './gated-servers.ts'
-export { type CallProfiler, callProfiler } from './profile/call-profiler.ts'
 export { type CallMemory, callMemory } from './call-memory.ts'
 export { watchCalls } from './watch-calls.ts'
 export { startFaults } from './start-faults.ts'

@@ -1,12 +1,19 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { CallWatch, HasClock, HasRandom } from '@hsmlab/ports'
+import type { CallDetails, CallingProcess, CallWatch, HasClock, HasRandom, WatchedCall } from '@hsmlab/ports'
 import { type FaultState, type ProgramCallRecorder, recordingPage } from '@hsmlab/protocol/local'
 import { type Api, callFaults } from './call-faults.ts'
 import { type CallMemory, callMemory } from './call-memory.ts'
 import type { CallNote } from './call-recorder.ts'
 import { faultDelays } from './fault-delays.ts'
 import { hiddenChanges } from './hidden-changes.ts'
-import type { CallProfiler } from './profile/call-profiler.ts'
+
+/** What the watch tells the profile of `@hsmlab/profile`. */
+interface CallCounter {
+  /** Returns the function that ends the call. */
+  readonly begin: (name: string, isStruck: boolean, details: CallDetails) => WatchedCall['end']
+  readonly disconnected: (process: CallingProcess) => void
+  readonly reset: () => void
+}
 
 export type WatchedCalls = Readonly<{
   /** The hook for the service that receives the calls. */
@@ -24,7 +31,7 @@ const unrecorded = (): void => undefined
 export const watchCalls = (
   api: Api,
   env: HasClock & HasRandom,
-  profiler?: CallProfiler,
+  profiler?: Readonly<{ counter: () => CallCounter | undefined }>,
   { recorder, counts, isStarting }: CallMemory = callMemory(api, env.clock),
 ): WatchedCalls => {
   const delays = faultDelays(env.clock)

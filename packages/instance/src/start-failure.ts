@@ -1,20 +1,34 @@
+import type { HttpUnavailable, RootsUnavailable } from '@hsmlab/adapter-node'
+import {
+  type ListenFailure,
+  type PidFileHeld,
+  type PidFileUnavailable,
+  type ServiceKeysFailure,
+  systemReason,
+} from '@hsmlab/adapter-node/local'
 import { type AuditSinkOpenFailure, describeAuditSinkFailure } from '@hsmlab/audit-sink'
 import type { ControllerOpenFailure } from '@hsmlab/controller'
-import { describeOpenFailure } from '@hsmlab/event-store'
-import type { HttpUnavailable, RootsUnavailable } from '@hsmlab/adapter-node'
-import { type ListenFailure, type PidFileHeld, type PidFileUnavailable, systemReason } from '@hsmlab/adapter-node/local'
 import type { Tagged } from '@hsmlab/event-sourcing'
+import { describeOpenFailure } from '@hsmlab/event-store'
 import type { StateLogFailed } from '@hsmlab/region'
 import type { FixturesFailed } from './fixtures/make-fixtures.ts'
-import type { InstanceFailure } from './instance/instance-folder.ts'
 import type { OtherMode, ReadyMadeFailure } from './ready-made/make-ready-made.ts'
 import type { SwitchesFailed } from './switches/write-switches.ts'
+
+/** Why a data folder cannot be opened. */
+export type FolderFailure =
+  /** The folder has HSMs, but the keys that authenticate the services are missing or unreadable. */
+  | ServiceKeysFailure
+  | RootsUnavailable
+  | Tagged<'FolderUnavailable', { path: string; cause: unknown }>
+  /** The folder has the data of services, but not the keys of an instance. */
+  | Tagged<'FolderOfService', { path: string }>
 
 /** Why the instance did not start. */
 export type StartFailure =
   | PidFileHeld
   | PidFileUnavailable
-  | InstanceFailure
+  | FolderFailure
   /** The folder belongs to a temporary instance that was killed. */
   | Tagged<'LogsLost', { message: string }>
   | RootsUnavailable

@@ -9,11 +9,11 @@ import { levelDisk } from '@hsmlab/adapter-leveldb'
 import { instancePaths, readHostLosses } from '@hsmlab/adapter-node/local'
 import { openEventStore } from '@hsmlab/event-store'
 import { memoryLogger } from '@hsmlab/ports/memory'
-import { findGap, RUNS_MAX } from '../src/checkpoints/find-gap.ts'
-import { beginRun, readFolderReport } from '../src/checkpoints/folder-checkpoints.ts'
-import { type Ledger, openLedger } from '../src/checkpoints/ledger.ts'
 import { auditSink } from '../src/services/audit-sink.ts'
 import { controller } from '../src/services/controller.ts'
+import { findGap, RUNS_MAX } from '../src/watermarks/find-gap.ts'
+import { beginRun, readFolderReport } from '../src/watermarks/folder-checkpoints.ts'
+import { type Ledger, openLedger } from '../src/watermarks/ledger.ts'
 
 const SERVICE = { title: 'controller', address: '192.0.2.2' }
 const primitives = { sha256: (bytes: Uint8Array) => createHash('sha256').update(bytes).digest() }

@@ -5,9 +5,9 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemRandom, listenerPublicKey } from '@hsmlab/adapter-node'
 import type { AvailabilityZone } from '@hsmlab/domain'
+import { type Instance, keepInstance, lendKeys, openInstance } from '../src/data-folder/instance-folder.ts'
 import { servicesIn } from '../src/services/index.ts'
 import { titleOf } from '../src/services/service.ts'
-import { type Instance, keepInstance, lendKeys, openInstance } from '../src/instance/instance-folder.ts'
 
 const ZONES = ['us-east-1a', 'us-east-1b'].map((zone) => zone as AvailabilityZone)
 

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import test from 'ava'
-import { differences, furtherOptions, hasOwnState } from '../src/lending/own-options.ts'
+import { differences, furtherOptions, hasOwnState } from '../src/private/own-options.ts'
 
 const RUN = { port: 4590, empty: false, realTime: false, environment: {} }
 

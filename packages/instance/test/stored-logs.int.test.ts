@@ -6,7 +6,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
 import { instancePaths } from '@hsmlab/adapter-node/local'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import { keepInstance, openInstance } from '../src/instance/instance-folder.ts'
+import { keepInstance, openInstance } from '../src/data-folder/instance-folder.ts'
 import { storedLogs } from '../src/repair/stored-logs.ts'
 
 /** A data folder with valid keys, and the log folders of the controller and the client proxy. */

@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AuditSink } from '@hsmlab/audit-sink'
-import type { AuditHandle, AuditReader } from './services.ts'
+import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import type { AuditReader } from '@hsmlab/protocol/local'
+import type { AuditHandle } from './services.ts'
 
 /** The maximum number of audit records per event, so that an event fits into one line of the socket protocol. */
 const EVENT_RECORDS_MAX = 500

@@ -1,6 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AuditReaderMethods, LocalClient } from '@hsmlab/protocol/local'
-import type { AuditReader } from './services.ts'
+import type { AuditReader, AuditReaderMethods, LocalClient } from '@hsmlab/protocol/local'
 
 /** Reads the audit log of a sink in another process. */
 export const remoteAuditReader = ({ call }: Pick<LocalClient<AuditReaderMethods>, 'call'>): AuditReader => ({

@@ -22,7 +22,6 @@ export { readStore } from './read-store.ts'
 export { refusalHandlers } from './refusals.ts'
 export type {
   AuditHandle,
-  AuditReader,
   AwsCallReader,
   CallResult,
   CloudWatchReader,

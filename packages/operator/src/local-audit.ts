@@ -1,9 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AuditSink } from '@hsmlab/audit-sink'
+import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { describeReadFailure } from '@hsmlab/event-store'
-import type { AuditRange } from '@hsmlab/protocol/local'
-import type { AuditReader } from './services.ts'
+import type { AuditRange, AuditReader } from '@hsmlab/protocol/local'
 
 type ReadableSink = Pick<AuditSink, 'flush' | 'read' | 'streams'>
 

@@ -1,11 +1,8 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone } from '@hsmlab/domain'
-import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type {
   AlarmMethods,
   AuditMethods,
-  AuditRange,
-  AuditStream,
   AwsCallMethods,
   ChartMethods,
   ClusterSummary,
@@ -82,15 +79,6 @@ export interface LogOwner {
   /** Reads records `from` (inclusive) to `to` (exclusive). Returns the length of the log. */
   readonly readLog: (log: LogName, from: number, to: number, visit: VisitLog) => CallResult<number>
   readonly liveState: (log: LogName) => CallResult<LiveState>
-}
-
-/** Reads the audit log, for CloudWatch Logs in the region. */
-export interface AuditReader {
-  readonly read: (
-    range: AuditRange,
-    visit: (records: ReadonlyArray<ChainedAuditRecord>) => Promise<boolean>,
-  ) => CallResult<void>
-  readonly streams: () => CallResult<ReadonlyArray<AuditStream>>
 }
 
 /** Kills, pauses and starts the process of a service. */

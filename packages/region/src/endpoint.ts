@@ -10,7 +10,7 @@ import {
   signedServiceIds,
 } from '@hsmlab/aws-front'
 import { sts } from '@hsmlab/aws-identity'
-import { type AuditReader, metricsRoute } from '@hsmlab/operator'
+import { metricsRoute } from '@hsmlab/operator'
 import {
   type HasClock,
   type HasLogger,
@@ -22,6 +22,7 @@ import {
   type MayTrace,
   type MetricSource,
 } from '@hsmlab/ports'
+import type { AuditReader } from '@hsmlab/protocol/local'
 import { clusterGroups } from './cluster-groups.ts'
 import type { ControllerSide } from './controller-side.ts'
 import { derived } from './derived.ts'

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AuditReader } from '@hsmlab/operator'
+import type { ClusterId, HsmId } from '@hsmlab/domain'
 import {
   type AuditRecord,
   auditText,
@@ -7,7 +7,7 @@ import {
   chainAuditRecord,
   emptyAuditHead,
 } from '@hsmlab/domain/hsm'
-import type { ClusterId, HsmId } from '@hsmlab/domain'
+import type { AuditReader } from '@hsmlab/protocol/local'
 
 type ScriptedRecord = Pick<AuditRecord, 'opcode'> & Partial<AuditRecord> & Readonly<{ timeMicros: number }>
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { auditSink } from '@hsmlab/instance/services/audit-sink'
-import { startService } from '@hsmlab/instance/services/start-service'
+import { startService } from '@hsmlab/instance/start-service'
 
 test('the service reports a missing data folder and does not start', async (t) => {
   t.deepEqual(await startService(auditSink, {}), E.left('HSMLAB_DATA is not set'))

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
-import type { AsyncResult } from '../problem.ts'
 import { type Period, type Span, spanOf } from '../replay/when.ts'
 import type { Action } from './action.ts'
 import { type HsmActivity, hsmActivityIn } from './hsm-activity.ts'

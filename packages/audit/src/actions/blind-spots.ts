@@ -1,4 +1,4 @@
-import { timeText } from '../report/format.ts'
+import { timeText } from '../format.ts'
 
 /** CloudTrail calls these data events, and records none by default. */
 export const OBJECT_CALLS =

@@ -8,7 +8,7 @@ import {
   quorumPolicyOf,
   type UserRecord,
 } from '@hsmlab/domain/hsm'
-import { hsmAlgorithm } from '../inventory/algorithms.ts'
+import { hsmAlgorithm } from '../keys/algorithms.ts'
 import { handleText, hexOf, labelText } from '../keys/hsm-key.ts'
 import { type FieldValue, type Item, tagFields } from './item.ts'
 

@@ -1,7 +1,8 @@
+import { countText } from '../format.ts'
 import type { ClusterFacts, HsmFacts, UserFacts, WaivedCheck } from './facts.ts'
 import { type Evidence, type Finding, finding, type Remediation, type Subject } from './finding.ts'
 import { anyAdmin, approvedFix, awsCommand, cloudhsmFix, type Login, loginOf, NEW_PASSWORD } from './fixes.ts'
-import { countText, evidenceOf, listText } from './texts.ts'
+import { evidenceOf, listText } from './texts.ts'
 
 const clusterSubject = ({ clusterId }: ClusterFacts): Subject => ({
   kind: 'cluster',

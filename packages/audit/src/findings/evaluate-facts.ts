@@ -1,14 +1,15 @@
 import type { DiscardedFinding } from '@hsmlab/protocol/local'
-import { findingsOfDiscarded } from '../resets/discarded-findings.ts'
+import { countText } from '../format.ts'
 import { withAccepted } from './accepted.ts'
 import { alarmFindings } from './alarm-findings.ts'
 import { clusterFindings, waivedCheckFinding } from './cluster-findings.ts'
+import { findingsOfDiscarded } from './discarded-findings.ts'
 import type { Facts, WaivedCheck } from './facts.ts'
 import type { Acceptance, Finding, FindingsReport } from './finding.ts'
 import { hsmKeyFindings, seemsUnused } from './hsm-key-findings.ts'
 import { kmsFindings } from './kms-findings.ts'
 import { RULE_NAMES, SEVERITIES } from './rules.ts'
-import { countText, listText, secondText } from './texts.ts'
+import { listText, secondText } from './texts.ts'
 
 export type EvaluationOptions = Readonly<{
   /** The crypto users that may own trusted keys. By default, these are all users under which no application has used a key. */

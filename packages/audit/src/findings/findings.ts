@@ -4,20 +4,18 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { closest } from '@hsmlab/event-sourcing'
-import type { ClientSettings, Problem, ResetRecord } from '@hsmlab/protocol/local'
-import { type Inventory, inventoryOf } from '../inventory/inventory.ts'
+import type { AsyncResult, ClientSettings, Problem, ResetRecord } from '@hsmlab/protocol/local'
+import { countText } from '../format.ts'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
-import { withAllLogs } from '../logs/with-logs.ts'
-import type { AsyncResult } from '../problem.ts'
-import { lacksUses } from '../resets/discarded-uses.ts'
-import { resetNotes } from '../resets/resets.ts'
+import { resetNotes } from '../open/resets.ts'
+import { withAllLogs } from '../open/with-logs.ts'
 import { clientSettingsIn } from './client-settings.ts'
-import type { Facts } from './facts.ts'
-import { factsIn, type FactsOptions } from './facts-in.ts'
-import type { Finding, FindingsReport } from './finding.ts'
+import { lacksUses } from './discarded-uses.ts'
 import { evaluateFacts, type EvaluationOptions } from './evaluate-facts.ts'
-import { countText } from './texts.ts'
+import { factsIn, type FactsOptions } from './facts-in.ts'
+import type { Facts } from './facts.ts'
+import type { Finding, FindingsReport } from './finding.ts'
 
 /** `isCurrentOnly` leaves out the findings from history that resets have discarded. So does `at`. */
 export type FindingsOptions = FactsOptions &
@@ -142,7 +140,3 @@ export const findings = async (product: ProductAddress, options: FindingsOptions
     !doubtful.includes(each) || second.right.findings.some(({ evidence }) => isDeepStrictEqual(evidence, each.evidence))
   return E.right({ ...first.right, findings: first.right.findings.filter(isConfirmed) })
 }
-
-/** Lists all keys of a data folder, now or `at` a point in its history. Fails like `factsIn`. */
-export const inventory = async (product: ProductAddress, options: FactsOptions = {}): AsyncResult<Inventory> =>
-  E.map(inventoryOf)(await withAllLogs(product, (logs) => factsIn(logs, options)))

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { clockNotes } from '../report/format.ts'
+import { clockNotes } from '../format.ts'
 import type { Finding, FindingsReport } from './finding.ts'
 import { RULE_NAMES, RULES, type Severity } from './rules.ts'
 

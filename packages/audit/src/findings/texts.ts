@@ -11,8 +11,6 @@ export const listText = (names: ReadonlyArray<string>): string => {
   return listed.length < 2 ? listed.join('') : `${listed.slice(0, -1).join(', ')} and ${listed.at(-1)}`
 }
 
-export const countText = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
-
 /** UTC, to the second. */
 export const secondText = (atMicros: number): string =>
   `${new Date(Math.floor(atMicros / 1000)).toISOString().slice(0, 19)}Z`

@@ -1,8 +1,8 @@
 import { secondText } from '../findings/texts.ts'
-import { clockNotes } from '../report/format.ts'
-import type { Algorithm } from './algorithms.ts'
+import { clockNotes } from '../format.ts'
+import type { Algorithm } from '../keys/algorithms.ts'
+import { resetNotes } from '../open/resets.ts'
 import type { Inventory, InventoryKey } from './inventory.ts'
-import { resetNotes } from '../resets/resets.ts'
 
 /** RSA and EC keys can serve several primitives, and all keys of an algorithm share one algorithm entry. */
 const PRIMITIVES: Readonly<Record<Algorithm['family'], string>> = {

@@ -2,9 +2,9 @@ import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { ClusterFacts, Facts, HsmKeyFacts, KmsKeyFacts, UseRef } from '../findings/facts.ts'
 import { originText } from '../findings/key-exposure.ts'
 import { hsmKeyName, kmsKeyName } from '../findings/texts.ts'
+import { type Algorithm, hsmAlgorithm, kmsAlgorithm } from '../keys/algorithms.ts'
 import { handleText } from '../keys/hsm-key.ts'
 import type { BrokenLog } from '../replay/departures.ts'
-import { type Algorithm, hsmAlgorithm, kmsAlgorithm } from './algorithms.ts'
 
 /** Times are microseconds since 1970, in the Region's time. */
 export type InventoryKey = Readonly<{

@@ -9,11 +9,11 @@ import {
 } from '@hsmlab/client-proxy/key-uses'
 import { canonicalJson, type Json, utf8Bytes } from '@hsmlab/event-sourcing'
 import { describeOpenFailure } from '@hsmlab/event-store'
-import type { LogName, Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, LogName, Problem } from '@hsmlab/protocol/local'
 import { isUsesLog } from '../logs/log-identity.ts'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import { type AsyncResult, isDamage } from '../problem.ts'
+import { isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
 /**

@@ -1,5 +1,4 @@
-import type { LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
-import type { AsyncResult } from '../problem.ts'
+import type { AsyncResult, LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
 
 /** Receives the payload of each record in order. Return false to stop reading. */
 export type VisitPayload = (position: number, payload: Uint8Array) => boolean

@@ -7,7 +7,7 @@ import {
   NOT_RUNNING,
   type ProductAddress,
 } from '@hsmlab/adapter-node/local'
-import type { AsyncResult } from '../problem.ts'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 
 /** Calls `running` if the instance is running. Calls `stopped` only for a data folder whose instance is stopped. */
 export const withProduct = async <A>(

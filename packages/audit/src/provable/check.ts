@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
 import { AuditRecord } from '@hsmlab/domain/hsm'
 import { type Json, parseJsonBytes, toBase64 } from '@hsmlab/event-sourcing'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import {
   type Checkpoint,
   isConsistent,
@@ -19,11 +19,10 @@ import {
   parseProof,
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
-import type { AsyncResult } from '../problem.ts'
 import { checkFolder } from './check-folder.ts'
 import type { Checked } from './checked.ts'
-import { verifyEd25519 } from './log-key.ts'
 import { BUNDLE_BYTES_MAX, checkBundle, isBundle } from './history-bundle.ts'
+import { verifyEd25519 } from './log-key.ts'
 import { afterResets, resetsBefore } from './reset-line.ts'
 import { type TrustedKeys, trustedKeys } from './trusted-keys.ts'
 

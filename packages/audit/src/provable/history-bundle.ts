@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { canonicalJson, type Json, parseJson, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import {
   isIncluded,
   isSignedBy,
@@ -14,10 +15,9 @@ import {
   verifierKey,
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
+import type { KeyHistory } from '../key-history/history.ts'
 import { parseReference, type Reference } from '../keys/reference.ts'
 import type { Progress } from '../logs/progress.ts'
-import type { AsyncResult } from '../problem.ts'
-import type { KeyHistory } from '../key-history/history.ts'
 import { bundledHistory } from './bundled-history.ts'
 import type { Checked } from './checked.ts'
 import { logKey, verifyEd25519 } from './log-key.ts'

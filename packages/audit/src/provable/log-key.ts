@@ -2,8 +2,8 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, sign, verify } 
 import { link, readFile, rm } from 'node:fs/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, readFileIfAny, tryFile, writeSecretFile } from '@hsmlab/adapter-node/local'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Sign, VerifyEd25519 } from '@hsmlab/transparency-log'
-import type { AsyncResult } from '../problem.ts'
 
 /** The Ed25519 key of a data folder. It signs the checkpoints of all logs, and key histories. */
 export type LogKey = Readonly<{ publicKey: Uint8Array; sign: Sign }>

@@ -5,15 +5,15 @@ import type { AuditFinding, ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { canonicalJson, type Json, utf8Bytes, utf8Text } from '@hsmlab/event-sourcing'
 import { ENTRY_SIZE_MAX } from '@hsmlab/transparency-log'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { auditVerdicts } from '../audit/verdicts.ts'
-import type { KeptAudit } from '../audit/stored-audit.ts'
+import { auditVerdicts } from '../records/verdicts.ts'
+import type { KeptAudit } from '../records/stored-audit.ts'
 import { HASHES } from '../hashes.ts'
 import { callOf } from '../keys/kms-keys.ts'
 import { trailLines } from '../keys/scan-trail.ts'
 import { readUsesOf, type VisitUse } from '../keys/uses.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import type { AsyncResult } from '../problem.ts'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 
 /** The records that can be proved, as the entries of a transparency log: the reference `NAME/N` is entry N. */
 export type ProvableLog = Readonly<{

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile, readResetRecord } from '@hsmlab/adapter-node/local'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import {
   type Checkpoint,
   consistencyProofText,
@@ -11,11 +11,10 @@ import {
   type NotedCheckpoint,
   parseCheckpoint,
 } from '@hsmlab/transparency-log'
-import { countText } from '../findings/texts.ts'
+import { countText } from '../format.ts'
 import { HASHES } from '../hashes.ts'
 import { type Reference, type ReferencedRecord, referenceTo } from '../keys/reference.ts'
 import type { Progress } from '../logs/progress.ts'
-import type { AsyncResult } from '../problem.ts'
 import { logKey, verifyEd25519 } from './log-key.ts'
 import { logOfOrigin, type PublishedLog } from './publish.ts'
 import { resetsBefore } from './reset-line.ts'

@@ -6,7 +6,7 @@ import { instancePaths, readFileIfAny, readResetRecord, tryFile, writeWholeFile 
 import { HsmIdCodec } from '@hsmlab/domain'
 import type { AuditFinding } from '@hsmlab/domain/hsm'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import {
   checkpointText,
   entryBundler,
@@ -23,7 +23,6 @@ import {
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
 import { isProvableLog } from '../keys/reference.ts'
-import type { AsyncResult } from '../problem.ts'
 import { type LogKey, verifyEd25519 } from './log-key.ts'
 import type { ProvableLog } from './provable-logs.ts'
 import { resetLines, resetsBefore } from './reset-line.ts'

@@ -2,10 +2,9 @@ import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile } from '@hsmlab/adapter-node/local'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { type NoteKey, readVerifierKey } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
-import type { AsyncResult } from '../problem.ts'
 
 const { sha256 } = HASHES.primitives
 

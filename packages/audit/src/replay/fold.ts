@@ -11,10 +11,9 @@ import {
   type HsmState,
 } from '@hsmlab/domain/hsm'
 import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
-import type { Problem } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
-import type { AsyncResult } from '../problem.ts'
 
 export const hsmFold: StateFold<HsmState, HsmEvent> = {
   empty: blankHsm,

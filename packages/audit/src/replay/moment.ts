@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact } from '@hsmlab/domain/cluster'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
-import type { AsyncResult } from '../problem.ts'
 
 /**
  * One moment on both clocks, in microseconds since 1970. The controller's records use the Region's time, which `hsmlab clock forward`

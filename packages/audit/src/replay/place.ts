@@ -1,11 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { LogName } from '@hsmlab/protocol/local'
+import type { AsyncResult, LogName } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import type { AsyncResult } from '../problem.ts'
-import { kindOf } from './fold.ts'
-import { unreadableRecord } from './fold.ts'
+import { kindOf, unreadableRecord } from './fold.ts'
 import { type Moment, momentAtMachineTime, momentAtRegionTime, timeMovesIn } from './moment.ts'
 import { microsOf, type When } from './when.ts'
 

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import { runningControllerLog } from '../logs/read-running-log.ts'
 import { withProduct } from '../logs/with-product.ts'
-import type { AsyncResult } from '../problem.ts'
 import { clockOf, readTimeMoves, type TimeMove } from './moment.ts'
 import { type RegionClock, regionClock } from './when.ts'
 

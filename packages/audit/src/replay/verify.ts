@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Logs, LogSource } from '../logs/log-source.ts'
-import { type AsyncResult, hasStopped } from '../problem.ts'
+import { hasStopped } from '../problem.ts'
 import { type BrokenLog, isCurrent, withDepartures } from './departures.ts'
 import { foldLog, kindOf } from './fold.ts'
 

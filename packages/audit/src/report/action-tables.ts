@@ -1,10 +1,10 @@
 import { type Action, type ActionTotal, type Coverage, referencesOf } from '../actions/action.ts'
 import { personText } from '../actions/person.ts'
+import { clockNotes, knownTimeText, timeText } from '../format.ts'
 import { isUsesLog } from '../logs/log-identity.ts'
+import { resetNotes } from '../open/resets.ts'
 import type { Span } from '../replay/when.ts'
-import { resetNotes } from '../resets/resets.ts'
 import { isOfKind } from './counts.ts'
-import { clockNotes, knownTimeText, timeText } from './format.ts'
 
 /** Actions as tables of text, for the terminal and for the report. */
 

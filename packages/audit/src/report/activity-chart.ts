@@ -1,7 +1,7 @@
+import { html, type Markup } from '@hsmlab/html-report'
 import type { Action } from '../actions/action.ts'
-import { html, type Markup } from '../html/markup.ts'
+import { spanText, timeText } from '../format.ts'
 import { isChange } from './action-tables.ts'
-import { spanText, timeText } from './format.ts'
 
 const BARS_MAX = 60
 const HEIGHT = 100

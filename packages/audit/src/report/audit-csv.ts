@@ -1,10 +1,10 @@
 import { auditActionText } from '@hsmlab/domain/hsm'
 import { type Action, referencesOf } from '../actions/action.ts'
-import type { AuditPeriod } from '../audit/period.ts'
+import { keyText } from '../format.ts'
 import { labelOf } from '../keys/hsm-key.ts'
 import { referenceTo } from '../keys/reference.ts'
 import { csvHead, csvLine, csvTime } from './csv.ts'
-import { keyText } from './format.ts'
+import type { AuditPeriod } from './period.ts'
 
 const COLUMNS = [
   'time (UTC)',

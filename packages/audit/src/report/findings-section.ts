@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AuditPeriod } from '../audit/period.ts'
+import { html, type Markup, NOTHING } from '@hsmlab/html-report'
 import type { Evidence, Finding } from '../findings/finding.ts'
 import { type FindingGroup, findingGroups, groupTexts, subjectNamer } from '../findings/overview.ts'
 import { SEVERITIES } from '../findings/rules.ts'
-import { html, type Markup, NOTHING } from '../html/markup.ts'
-import { timeText } from './format.ts'
+import { timeText } from '../format.ts'
 import { notes, person, table, unbroken } from './markup.ts'
+import type { AuditPeriod } from './period.ts'
 
 /** The summary names the subjects of a rule only if they are this few. The details name all. */
 const NAMES_MAX = 4

@@ -1,8 +1,8 @@
 import type { Action } from '../actions/action.ts'
+import { timeText } from '../format.ts'
 import type { KeyHistory, HistoryDependant, HistoryHsmKey, HistoryKmsKey } from '../key-history/history.ts'
 import { settingFailureOf } from '../keys/settings.ts'
 import { clusterColumns, countedText, emptyText, lackTexts, type Table, timeNotes, type View } from './action-tables.ts'
-import { timeText } from './format.ts'
 
 /** The parts of a key history as text, for the terminal and for the report. */
 

@@ -1,7 +1,7 @@
-import { html } from '../html/markup.ts'
+import { html } from '@hsmlab/html-report'
+import { timeText } from '../format.ts'
 import type { KeyHistory } from '../key-history/history.ts'
 import { actionTable, isChange, periodText, totalTable } from './action-tables.ts'
-import { timeText } from './format.ts'
 import { dependantTable, keySummary, keyView, notesOf } from './key-history-tables.ts'
 import { notes, pageOf, person, htmlTable } from './markup.ts'
 

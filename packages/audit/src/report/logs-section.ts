@@ -1,13 +1,13 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
-import type { AuditPeriod } from '../audit/period.ts'
-import { auditReportText } from '../audit/verify-text.ts'
-import { html, type Markup, multiline, NOTHING } from '../html/markup.ts'
+import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
 import type { Checkpointed } from '../provable/signer.ts'
+import { auditReportText } from '../records/verify-text.ts'
 import { lackTexts } from './action-tables.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
 import { notes, table } from './markup.ts'
+import type { AuditPeriod } from './period.ts'
 
 /** Whether no log lacks a record or has an altered one, as far as every check can tell. */
 const areIntact = ({ logs, activity, verified }: AuditPeriod): boolean =>

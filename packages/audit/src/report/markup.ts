@@ -1,5 +1,4 @@
-import { html, type Markup, NOTHING } from '../html/markup.ts'
-import { htmlPage } from '../html/page.ts'
+import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/html-report'
 import type { Table } from './action-tables.ts'
 
 /** More rows slow down browsers and printers. The CSV file has every record. */

@@ -1,13 +1,13 @@
-import type { AuditPeriod } from '../audit/period.ts'
-import { html, type Markup } from '../html/markup.ts'
+import { html, type Markup } from '@hsmlab/html-report'
+import { timeText } from '../format.ts'
 import { countedText, timeNotes } from './action-tables.ts'
 import { activityChart } from './activity-chart.ts'
 import { countOf } from './counts.ts'
 import { findingDetails, findingsSection } from './findings-section.ts'
 import { keyRows, personRows } from './folded-rows.ts'
-import { timeText } from './format.ts'
 import { howToCheck, logsTable, logsVerdict } from './logs-section.ts'
 import { pageOf } from './markup.ts'
+import type { AuditPeriod } from './period.ts'
 
 /** The names of the CSV files beside the page. */
 export type CsvNames = Readonly<Record<'actions' | 'records' | 'uses', string>>

@@ -1,9 +1,9 @@
 import test from 'ava'
 import type { DiscardedFinding } from '@hsmlab/protocol/local'
 import { withAccepted } from '../../src/findings/accepted.ts'
+import { discardedFinding, findingsOfDiscarded, mergeDiscarded } from '../../src/findings/discarded-findings.ts'
 import { type Finding, finding } from '../../src/findings/finding.ts'
 import type { RuleName } from '../../src/findings/rules.ts'
-import { discardedFinding, findingsOfDiscarded, mergeDiscarded } from '../../src/resets/discarded-findings.ts'
 
 const about = (name: string, id = name, rule: RuleName = 'extractable-key'): Finding =>
   finding(rule, { kind: 'hsm-key', id, name }, { message: '', who: '', evidence: [], mend: { text: '', commands: [] } })

@@ -2,7 +2,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { plainRecord } from '@hsmlab/domain/arbitrary'
 import type { HsmEvent } from '@hsmlab/domain/hsm'
-import { keyLifeIn } from '../../src/replay/key-life.ts'
+import { keyLifeIn } from '../../src/key-life/key-life.ts'
 import { FIRST, generated, handleIn, hsmLog, inserted, logs, provisioned, SECOND } from '../support/memory-logs.ts'
 
 const key = handleIn(7, 1)

@@ -1,8 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AuditReader } from '@hsmlab/operator'
-import type { HsmId } from '@hsmlab/domain'
-import type { AuditStream } from '@hsmlab/protocol/local'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
+import type { HsmId } from '@hsmlab/domain'
+import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
 import { type LogEvent, logEventOf, PAGE_BYTES_MAX, sizeOf } from './log-event.ts'
 
 export type Outcome<A> = Promise<E.Either<AwsError, A>>

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Operation, type Service, service } from '@hsmlab/aws-front'
-import type { AuditReader } from '@hsmlab/operator'
+import type { AuditReader } from '@hsmlab/protocol/local'
 import { asksAboutGroups } from './asks.ts'
 import { type ClusterGroups, ownGroups } from './log-group.ts'
 import { MODEL, type Operations } from './model.ts'

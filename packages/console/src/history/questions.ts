@@ -1,10 +1,10 @@
+import type { AllActions, KeyHistory, KeyStep, LineEvent, TimeMove } from '@hsmlab/audit/replay'
 import type { Action, Figures, responsibilities } from '@hsmlab/learn'
-import type { AllActions, AsyncResult, KeyStep, KeyHistory, LineEvent, TimeMove } from '@hsmlab/audit/replay'
-import type { HistoryMethods, ParamsOf } from '@hsmlab/protocol/local'
+import type { AsyncResult, HistoryMethods, ParamsOf } from '@hsmlab/protocol/local'
 import type { AuditPage, AuditQuery, AuditReading } from './audit-log.ts'
 import type { Encrypted } from './encrypted.ts'
-import type { KeyPage, KeyQuery } from './key-list.ts'
 import type { HistoryView } from './history-view.ts'
+import type { KeyPage, KeyQuery } from './key-list.ts'
 import type { Marks } from './marks.ts'
 
 /** A time in microseconds of Unix time. The default is now. */

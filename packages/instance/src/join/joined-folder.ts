@@ -5,10 +5,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { LocalError } from '@hsmlab/protocol/local'
+import { serviceTitled } from '../hosts/members.ts'
+import { refuse } from '../hosts/refusals.ts'
+import { removeFiles } from '../hosts/service-files.ts'
 import type { Service } from '../services/service.ts'
-import { serviceTitled } from './members.ts'
-import { refuse } from './refusals.ts'
-import { removeFiles } from './service-files.ts'
 
 /**
  * `services/joined.json`: the service that this data folder is for, and the hash of the secret of its token. Until the operator

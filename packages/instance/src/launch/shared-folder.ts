@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { namedPath, system, systemReason } from '@hsmlab/adapter-node/local'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
 import type { Problem } from '@hsmlab/protocol/local'
-import { SHARED_MODULE } from '../instance/instance-variables.ts'
+import { SHARED_MODULE } from '../data-folder/instance-variables.ts'
 
 /**
  * Copies the PKCS#11 module into the folder for other users and containers, and resolves to the folder's full path. A

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
 import type { Host, PrivateOptions } from '../private/host.ts'
-import { differences } from './own-options.ts'
-import type { Lend } from './serve-loans.ts'
+import { differences } from '../private/own-options.ts'
+import type { Lend } from '../private/serve-loans.ts'
 import { loanOf } from './start-loan.ts'
 
 export interface TurnLender {

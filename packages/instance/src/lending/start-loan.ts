@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Problem } from '@hsmlab/protocol/local'
+import type { Loan } from '../private/borrow.ts'
 import type { Host, PrivateOptions } from '../private/host.ts'
 import { INSTANCE_ENDED } from '../private/pending-calls.ts'
-import type { Loan } from './borrow.ts'
 
 /** Lends the instance that runs in `host`. `end` is called when the borrower returns it. */
 export const loanOf = (host: Host, end: Loan['end']): E.Either<Problem, Loan> => {

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readServiceKeys, systemReason, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { ServiceCredentials } from '@hsmlab/protocol/local'
-import type { Instance } from '../instance/instance-folder.ts'
+import type { Instance } from '../data-folder/instance-folder.ts'
 import { type Service, titleOf } from '../services/service.ts'
 
 /** The paths of a service's files in its data folder `root`, other than its logs. */

@@ -10,7 +10,7 @@ import {
   type OperatorAddress,
   serveLocal,
 } from '@hsmlab/protocol/local'
-import { addressText } from './address.ts'
+import { addressText } from '../addresses/join-address.ts'
 
 /** The names of the streams on a link. Streams to a service's sockets use the socket's file name. */
 export const STREAMS = { greeting: 'greeting', methods: 'methods' } as const

@@ -12,8 +12,8 @@ import {
   LocalError,
   type LocalHandlers,
 } from '@hsmlab/protocol/local'
+import { bundledProgram } from '../bundled-program.ts'
 import type { HistoryCrash, HistoryRequest } from '../history/messages.ts'
-import { bundledProgram } from '../launch/bundled-program.ts'
 
 /** Requests run one at a time, because each may take a processor and several hundred megabytes. */
 const WAITING_MAX = 16

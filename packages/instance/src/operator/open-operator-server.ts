@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { listenOnUnixSocket, readHostLosses, readResetRecord } from '@hsmlab/adapter-node/local'
-import { actionsIn } from '@hsmlab/aws-front'
 import { serviceMacKey } from '@hsmlab/audit'
+import { actionsIn } from '@hsmlab/aws-front'
 import {
   type Chaos,
   clusterLogins,
@@ -24,13 +24,13 @@ import {
   type RunMode,
 } from '@hsmlab/protocol/local'
 import { awsModels } from '@hsmlab/region'
-import { instanceVariables } from '../instance/instance-variables.ts'
+import { instanceVariables } from '../data-folder/instance-variables.ts'
 import { READY_MADE_LOGINS } from '../ready-made/facts.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { handlerSwitch } from './handler-switch.ts'
 import { historyReader } from './history-reader.ts'
-import { keyTaskRunner } from './key-task-runner.ts'
 import { holdWrites } from './hold-writes.ts'
+import { keyTaskRunner } from './key-task-runner.ts'
 import { scenarioRunner } from './scenario-runner.ts'
 import { type ConsolePort, serveConsole, type ServedConsole } from './serve-console.ts'
 import { tunnelTargets } from './tunnel-targets.ts'

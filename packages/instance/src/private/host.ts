@@ -3,8 +3,6 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, withControl } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { LentInstance } from '../lending/messages.ts'
-import { type Lend, type LoanServer, serveLoans } from '../lending/serve-loans.ts'
 import type { UpOptions } from '../launch/start-here.ts'
 import { stopInstance } from '../launch/stop-instance.ts'
 import { START_CHECKPOINT } from '../reset/start-checkpoint.ts'
@@ -13,6 +11,8 @@ import { variablesOf } from '../variables/variables.ts'
 import { dataIn, removeTree } from './folder.ts'
 import type { HostProcess } from './launch-host.ts'
 import { launchPrivateHost } from './launch-private-host.ts'
+import type { LentInstance } from './loan-messages.ts'
+import { type Lend, type LoanServer, serveLoans } from './serve-loans.ts'
 
 /** The options of a private instance. */
 export type PrivateOptions = Omit<UpOptions, 'dataDirectory'> &
@@ -100,7 +100,7 @@ export const openHost = (
     if (checkpoint?.options === options) {
       const { names, environment } = checkpoint
       // Imported lazily, because it loads the definitions of all services, and `hsmlab run` does not need them.
-      const { isState } = await import('../instance/data-contents.ts')
+      const { isState } = await import('../data-folder/data-contents.ts')
       // Programs keep their own files in the data folder, and a reset replaces only hsmlab's state.
       const added = (await readdir(dataDirectory)).filter((name) => !isState(name) && !names.includes(name))
       for (const name of added) await removeTree(join(dataDirectory, name))

@@ -1,5 +1,5 @@
 import type { Environment } from '@hsmlab/adapter-node/local'
-import { bundledProgram } from '../launch/bundled-program.ts'
+import { bundledProgram } from '../bundled-program.ts'
 import type { PrivateOptions } from './host.ts'
 import { type HostProcess, launchHost } from './launch-host.ts'
 

@@ -5,7 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { instancePaths, isSystemError, system, systemReason, takePidFile } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
-import { isState, PID_FILE, RESTORE_DRAFT } from '../instance/data-contents.ts'
+import { isState, PID_FILE, RESTORE_DRAFT } from '../data-folder/data-contents.ts'
 import { describeStartFailure } from '../start-failure.ts'
 import { unpack } from './unpack.ts'
 

@@ -19,7 +19,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import { servicesElsewhere } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
-import { isState } from '../instance/data-contents.ts'
+import { isState } from '../data-folder/data-contents.ts'
 import { flushRecords } from './flush-records.ts'
 import { FORMAT, type Manifest, MANIFEST_NAME } from './manifest.ts'
 import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'

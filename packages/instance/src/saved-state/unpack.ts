@@ -7,7 +7,7 @@ import { ReadEntry } from 'tar/read-entry'
 import { UnpackSync } from 'tar/unpack'
 import { isSystemError, readFileIfAny, systemReason } from '@hsmlab/adapter-node/local'
 import { parseJson } from '@hsmlab/event-sourcing'
-import { isState } from '../instance/data-contents.ts'
+import { isState } from '../data-folder/data-contents.ts'
 import { FORMAT, Manifest, MANIFEST_NAME } from './manifest.ts'
 
 const FOREIGN = 'it is not a file of hsmlab save'

@@ -17,12 +17,10 @@ import { type ControllerHandle, localController, stoppedController } from '@hsml
 import { subjects } from '@hsmlab/protocol'
 import { AWS_METHODS, CONTROLLER_METHODS, ControllerKeys } from '@hsmlab/protocol/local'
 import { type ControllerSide, controllerSide, controllerSideHandlers, stoppedControllerSide } from '@hsmlab/region'
-import { keepRecordCopy } from '../repair/keep-record-copy.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { ANY } from './any-subject.ts'
+import { keepRecordCopy } from './keep-record-copy.ts'
 import { rawPair } from './keys.ts'
-import { answeringRegion } from './service-calls.ts'
-import type { Service } from './service.ts'
 import {
   operatorServer,
   serverOf,
@@ -31,6 +29,8 @@ import {
   readOwnKeys,
   type OpenService,
 } from './open-service.ts'
+import { answeringRegion } from './service-calls.ts'
+import type { Service } from './service.ts'
 
 /** While the controller is paused, its calls wait. */
 const gatedSide = (gate: FaultyService['gate'], side: ControllerSide): ControllerSide => {

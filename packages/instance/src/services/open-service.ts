@@ -7,11 +7,13 @@ import type { Iam, OwnKey } from '@hsmlab/aws-front'
 import type { ClusterClient } from '@hsmlab/client'
 import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab/controller'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
-import type { CallMemory, CallProfiler } from '@hsmlab/faults'
+import type { CallMemory } from '@hsmlab/faults'
 import type { HsmEnv } from '@hsmlab/hsm-node'
-import type { AuditReader, ServiceApis } from '@hsmlab/operator'
+import type { ServiceApis } from '@hsmlab/operator'
 import type { MetricSource, Unsubscribe } from '@hsmlab/ports'
+import type { CallProfiler } from '@hsmlab/profile'
 import {
+  type AuditReader,
   COMMON_METHODS,
   type CommonMethods,
   type FaultState,
@@ -22,8 +24,8 @@ import {
   serveLocal,
 } from '@hsmlab/protocol/local'
 import type { ControllerSide } from '@hsmlab/region'
+import type { ListenAddress } from '../addresses/listen-address.ts'
 import type { StartFailure } from '../start-failure.ts'
-import type { ListenAddress } from './listen-address.ts'
 
 /** The user's start options. Each service reads the options that apply to it. */
 export type ServiceOptions = Readonly<{

@@ -72,8 +72,17 @@ export {
   recordingPage,
   wholeRecording,
 } from './recording-methods.ts'
-export { addedCounts, mostHeld } from './profile-methods.ts'
-export type { CallCounts, Held, Interval, ProfileApi, ProgramUsage, QuotaPeak, RetrySeries } from './profile-methods.ts'
+export {
+  addedCounts,
+  type CallCounts,
+  type Held,
+  type Interval,
+  mostHeld,
+  type ProfileApi,
+  type ProgramUsage,
+  type QuotaPeak,
+  type RetrySeries,
+} from './profile-methods.ts'
 export { emptyInterval, widerIntervals } from './intervals.ts'
 export { fitsWorkers, isRetryStorm, type RetryAttempt } from './retry-storm.ts'
 export { API_OPERATIONS, type ApiOperation, type ApiOperations, FOR_MILLIS_PARAM, OPENAPI_PATH } from './http-api.ts'
@@ -86,7 +95,7 @@ export { CallKind, CallPlace, CallStep, RecordedCall } from './call-methods.ts'
 export { type LocalClient, localClient } from './local-client.ts'
 export { failingApi, pickApi, remoteApi, type ServiceApi } from './service-api.ts'
 export { serveLocal } from './local-server.ts'
-export { LOCAL_ERROR, LocalError, type Problem } from './messages.ts'
+export { type AsyncResult, LOCAL_ERROR, LocalError, type Problem } from './messages.ts'
 export { mergedMetrics } from './merged-metrics.ts'
 export { METRICS_CONTENT_TYPE, metricsText } from './metrics-text.ts'
 export { Metric } from './metric-methods.ts'
@@ -195,3 +204,4 @@ export {
 export { type ChartMethods, type Figure, FIGURE_SECONDS, type FigureMethods } from './chart-methods.ts'
 export { type DiscardedFinding, ResetRecord, Resets } from './reset-record.ts'
 export type { SuiteEvent, SuiteMethods } from './suite-methods.ts'
+export type { AuditReader } from './audit-reader.ts'

@@ -1,3 +1,4 @@
+import type { Either } from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 
@@ -17,6 +18,9 @@ export type LocalError = t.TypeOf<typeof LocalError>
 
 /** Why a command failed: a stable code for programs, and a message for people. */
 export type Problem = Readonly<{ code: string; message: string }>
+
+/** A result, or the reason why there is none. */
+export type AsyncResult<A> = Promise<Either<Problem, A>>
 
 /**
  * Each reply is an event, a result or an error. A request gets any number of events, then a result or an error. A reply with id 0 belongs

@@ -1,6 +1,6 @@
 import { setTimeout as after } from 'node:timers/promises'
+import { seconds } from '@hsmlab/html-report'
 import { type Command, commandText } from '../file/own-programs.ts'
-import { seconds } from '../evaluate/format.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
 import { type Ended, type Group, type GroupOptions, startInGroup } from './group.ts'
 import { eachLine, ends, type Output, type OutputLine, plainLine } from './output.ts'

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { seconds } from '@hsmlab/html-report'
 import { type Command, PORT } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
-import { seconds } from '../evaluate/format.ts'
 import { INTERRUPTED, OK, type Result } from '../load/samples.ts'
-import { poll } from '../run/clock.ts'
-import type { Containers } from '../run/product.ts'
+import { poll } from '../ports/clock.ts'
+import type { Containers } from '../ports/instance.ts'
 import type { Commands } from './commands.ts'
 import { freePort, READY_MILLIS, whyNotReady } from './readiness.ts'
 

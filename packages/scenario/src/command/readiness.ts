@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { type Ready, withPort } from '../file/own-programs.ts'
-import { request } from '../load/request.ts'
 import { OK } from '../load/samples.ts'
+import { request } from './request.ts'
 
 /** The default of `ready.within`. */
 export const READY_MILLIS = 30_000

@@ -1,6 +1,6 @@
 import { realpathSync } from 'node:fs'
 import { sep } from 'node:path'
-import type { AsyncResult } from '../run/product.ts'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import { byDocker, type Container, containersWith, labelled } from './containers.ts'
 import { type Docker, DockerFailure } from './docker.ts'
 

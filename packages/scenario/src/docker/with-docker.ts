@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult, Product, ProgramContainer, Verified } from '../run/product.ts'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { Product, ProgramContainer, Verified } from '../ports/instance.ts'
 import type { Composition } from './composition.ts'
 import { byDocker, containersWith, inspect } from './containers.ts'
 import type { DockerFaults } from './docker-faults.ts'

@@ -1,10 +1,11 @@
 import { closest } from '@hsmlab/event-sourcing'
+import { many } from '@hsmlab/html-report'
 import type { AlarmView } from '@hsmlab/protocol/local'
 import { causeOf, healingStepOf, type Fires, firesOf, type Quiet } from '../file/alarms.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { Step } from '../file/steps.ts'
 import type { AssertionResult } from './assertions.ts'
-import { many, minutes } from './format.ts'
+import { minutes } from './format.ts'
 
 /** The alarm data that a run collected. Times are in microseconds of the Region's clock. */
 export type AlarmFacts = Readonly<{

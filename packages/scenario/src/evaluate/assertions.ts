@@ -1,10 +1,11 @@
+import { many, seconds } from '@hsmlab/html-report'
 import type { Assertion, ParamsOf } from '../file/assertions.ts'
 import { type Inventory, RESOURCE_KINDS, RESOURCES } from '../file/resources.ts'
 import type { Sample } from '../load/samples.ts'
 import { evaluateFires, evaluateQuiet } from './alarms.ts'
 import type { Evidence } from './evidence.ts'
+import { exactPercent, missedText, percent } from './format.ts'
 import { errorCounts, inWindow, latencies, longestPause, missedIn, successRate, type Window } from './statistics.ts'
-import { exactPercent, many, missedText, percent, seconds } from './format.ts'
 
 /** The description of an assertion, whether it holds, and the measured value. */
 export type AssertionResult = Readonly<{ text: string; holds: boolean; found: string }>

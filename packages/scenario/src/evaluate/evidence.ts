@@ -4,9 +4,8 @@ import type { Inventory } from '../file/resources.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { LedgerFacts } from '../load/ledger.ts'
 import type { Missed, Sample } from '../load/samples.ts'
-import type { InjectedFault, RunEvent } from '../run/events.ts'
-import type { HsmContent, Verified } from '../run/product.ts'
-import type { Observation } from '../run/watch.ts'
+import type { InjectedFault, Observation, RunEvent } from '../ports/events.ts'
+import type { HsmContent, Verified } from '../ports/instance.ts'
 import type { AlarmFacts } from './alarms.ts'
 
 /** A PKCS#11 or AWS call that hsmlab recorded. */

@@ -1,10 +1,6 @@
 import type { SeenCall } from './evidence.ts'
 import type { MissedCounts } from './statistics.ts'
 
-/** A duration as text: `12 ms`, `1.50 s`. */
-export const seconds = (millis: number): string =>
-  millis < 1000 ? `${Math.round(millis)} ms` : `${(millis / 1000).toFixed(2)} s`
-
 /** Formats a duration of the Region's clock, rounded to seconds: `40 s`, `2 min`, `2 min 30 s`. */
 export const minutes = (millis: number): string => {
   const all = Math.round(millis / 1000)
@@ -25,9 +21,6 @@ export const percent = (share: number): string => {
 export const missedText = ({ whileFailing, behind }: MissedCounts): string =>
   (whileFailing === 0 ? '' : `; ${whileFailing} fell due during a failure, were never made and count as failed`) +
   (behind === 0 ? '' : `; ${behind} more were due and never made, because calls were too slow for the rate`)
-
-/** Formats a count with its noun: `3 keys`, `1 key`. */
-export const many = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`
 
 /** The first sentence of a text, on one line. */
 export const firstSentence = (text: string): string => text.split(/(?<=\.)\s/)[0]?.replaceAll(/\s+/g, ' ') ?? ''

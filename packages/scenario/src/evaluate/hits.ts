@@ -1,7 +1,7 @@
+import { many } from '@hsmlab/html-report'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
 import type { Evidence, SeenCall } from './evidence.ts'
-import { many } from './format.ts'
 
 /** How many calls of the user's program the faults have hit. Without any, a passed run says nothing about its error handling. */
 export type Hits = Readonly<{ calls: number; text: string }>

@@ -1,8 +1,9 @@
+import { many } from '@hsmlab/html-report'
 import type { FixPlace } from '../file/incident.ts'
 import { OK, reportedAt } from '../load/samples.ts'
-import type { RunEvent } from '../run/events.ts'
+import type { RunEvent } from '../ports/events.ts'
 import type { Evidence } from './evidence.ts'
-import { callText, INJECTED, many } from './format.ts'
+import { callText, INJECTED } from './format.ts'
 import { harmedCalls, type Hits, SLACK_MILLIS } from './hits.ts'
 import type { PromiseResult } from './promises.ts'
 

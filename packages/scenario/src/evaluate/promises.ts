@@ -1,10 +1,10 @@
+import { many, seconds } from '@hsmlab/html-report'
 import type { Fault, FaultName } from '@hsmlab/protocol/local'
 import { AGREEMENT_MILLIS_MAX } from '../file/scenario.ts'
 import { isOwnClient } from '../file/uses.ts'
-import { TOKEN_KEY_KINDS } from '../load/work.ts'
 import { NO_ANSWER, OK } from '../load/samples.ts'
+import { TOKEN_KEY_KINDS } from '../load/work.ts'
 import type { Evidence } from './evidence.ts'
-import { many, seconds } from './format.ts'
 
 /** A promise of hsmlab, and whether this run kept it. */
 export type PromiseResult = Readonly<{

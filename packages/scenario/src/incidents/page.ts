@@ -1,4 +1,4 @@
-import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/audit/html'
+import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/html-report'
 import type { IncidentOutcome } from '../evaluate/incident.ts'
 import { reportSections } from '../report/page.ts'
 import { countsText, detailLines, type IncidentRow, type IncidentTable, shortFix, TABLE_HEAD } from './table.ts'

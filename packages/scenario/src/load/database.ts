@@ -1,7 +1,8 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { Client } from 'pg'
-import type { AsyncResult, Product } from '../run/product.ts'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { Product } from '../ports/instance.ts'
 import { NO_ANSWER, NO_CONNECTION, OK } from './samples.ts'
 import type { Work } from './work.ts'
 

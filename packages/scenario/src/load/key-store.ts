@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Product } from '../run/product.ts'
+import type { Product } from '../ports/instance.ts'
 import { NO_ANSWER, OK, WRONG_RESULT } from './samples.ts'
 
 /** The HSM user that KMS logs in as. */

@@ -1,5 +1,5 @@
 import type { LoadClient } from '../file/scenario.ts'
-import { pause } from '../run/clock.ts'
+import { pause } from '../ports/clock.ts'
 import type { LoadGate } from './gate.ts'
 import { INTERRUPTED, OK, type Recorder, type Result } from './samples.ts'
 

@@ -1,6 +1,17 @@
-import { html, type Markup, NOTHING } from '@hsmlab/audit/html'
-import { seconds } from '../evaluate/format.ts'
-import { chart, type Frame, legend, line, linear, logarithmic, rows, stacks } from './plot.ts'
+import {
+  chart,
+  type Frame,
+  html,
+  legend,
+  line,
+  linear,
+  logarithmic,
+  type Markup,
+  NOTHING,
+  rows,
+  seconds,
+  stacks,
+} from '@hsmlab/html-report'
 import type { ClientReport, HsmReport, Report } from './report.ts'
 
 const CALLS_HEIGHT = 130

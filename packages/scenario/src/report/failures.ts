@@ -1,8 +1,8 @@
-import { isOwnClient } from '../file/uses.ts'
 import type { Evidence, SeenCall } from '../evaluate/evidence.ts'
 import { callText, INJECTED } from '../evaluate/format.ts'
+import { isOwnClient } from '../file/uses.ts'
 import { OK, reportedAt, type Sample } from '../load/samples.ts'
-import type { RunEvent } from '../run/events.ts'
+import type { RunEvent } from '../ports/events.ts'
 import { isFailure } from './program-calls.ts'
 import type { Failure, Report } from './report.ts'
 

@@ -1,6 +1,6 @@
 import { binMillis, type HsmTraffic } from '@hsmlab/protocol/local'
 import type { Latencies } from '../evaluate/statistics.ts'
-import type { Observation } from '../run/watch.ts'
+import type { Observation } from '../ports/events.ts'
 import type { Bucket } from './report.ts'
 
 const NONE: HsmTraffic = { failed: 0, latencies: [] }

@@ -1,4 +1,4 @@
-import { type Markup, NOTHING, html as xml } from '@hsmlab/audit/html'
+import { type Markup, NOTHING, html as xml } from '@hsmlab/html-report'
 import type { Report } from './report.ts'
 import { aboutSubject, failureLines, historyLines, quoted } from './text.ts'
 

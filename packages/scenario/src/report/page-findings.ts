@@ -1,7 +1,6 @@
-import { html, type Markup, multiline, NOTHING } from '@hsmlab/audit/html'
-import { many, seconds } from '../evaluate/format.ts'
-import type { Report } from './report.ts'
+import { html, many, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
 import { type HistoryEntry, historyOf } from './history.ts'
+import type { Report } from './report.ts'
 import { recordingFailureLines, whenText } from './text.ts'
 
 const outputBlock = (output: ReadonlyArray<string> = []): Markup =>

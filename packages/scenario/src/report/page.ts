@@ -1,5 +1,5 @@
-import { html, htmlPage, type Markup, multiline, NOTHING } from '@hsmlab/audit/html'
-import { many, missedText, percent, seconds } from '../evaluate/format.ts'
+import { type Frame, html, htmlPage, many, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
+import { missedText, percent } from '../evaluate/format.ts'
 import {
   alarmChart,
   callsChart,
@@ -11,7 +11,6 @@ import {
   stateChart,
 } from './charts.ts'
 import { brokenTable, callTable, failureTable, historyTable } from './page-findings.ts'
-import type { Frame } from './plot.ts'
 import type { ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
 import { aboutSubject, fixLines, succeeded, verdictText } from './text.ts'
 

@@ -5,7 +5,7 @@ import type { Hits } from '../evaluate/hits.ts'
 import type { IncidentResult } from '../evaluate/incident.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'
 import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
-import type { FaultSpan, RunEvent } from '../run/events.ts'
+import type { FaultSpan, RunEvent } from '../ports/events.ts'
 
 /** `interrupted`: the run was stopped early. */
 export type Verdict = 'passed' | 'failed' | 'interrupted'

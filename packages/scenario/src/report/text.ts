@@ -1,6 +1,7 @@
-import { many, missedText, percent, seconds } from '../evaluate/format.ts'
-import type { ClientReport, Failure, Report } from './report.ts'
+import { many, seconds } from '@hsmlab/html-report'
+import { missedText, percent } from '../evaluate/format.ts'
 import { historyOf } from './history.ts'
+import type { ClientReport, Failure, Report } from './report.ts'
 
 /** The success rate from 0 to 1. Calls that were due during a failure and never sent count as failed. */
 export const succeeded = (clients: ReadonlyArray<ClientReport>): number => {

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ProductStatus } from '@hsmlab/protocol/local'
-import { poll } from './clock.ts'
-import type { Product } from './product.ts'
+import { poll } from '../ports/clock.ts'
+import type { Product } from '../ports/instance.ts'
 
 /** Whether all HSMs of the first cluster are ACTIVE and hold the same keys and tombstones. */
 export const isAgreed = ({ clusters }: ProductStatus): boolean => {

@@ -1,13 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { AlarmView } from '@hsmlab/protocol/local'
+import { type AlarmFacts, alarmsNamed, NO_ALARM_FACTS, undecidedUntil } from '../evaluate/alarms.ts'
+import { minutes } from '../evaluate/format.ts'
 import { assertsAlarms, firesOf, isWatched, quietOf } from '../file/alarms.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { Step } from '../file/steps.ts'
-import { type AlarmFacts, alarmsNamed, NO_ALARM_FACTS, undecidedUntil } from '../evaluate/alarms.ts'
-import { minutes } from '../evaluate/format.ts'
-import type { RunEvent } from './events.ts'
-import type { Product } from './product.ts'
+import type { RunEvent } from '../ports/events.ts'
+import type { Product } from '../ports/instance.ts'
 import { settle } from './settle.ts'
 
 /**

@@ -1,12 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Commands } from '../command/commands.ts'
 import type { Subject } from '../file/explore-step.ts'
 import { commandText } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
+import type { Product } from '../ports/instance.ts'
 import { isFailure } from '../report/program-calls.ts'
 import { notRun } from './prepare.ts'
-import type { AsyncResult, Product } from './product.ts'
 
 /** The load repeats the command, so a command that works only once must be detected before any fault begins. */
 const RUNS = ['first run without faults', 'second run without faults'] as const

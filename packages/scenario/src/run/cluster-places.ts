@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import { Fault, type ProductStatus } from '@hsmlab/protocol/local'
+import { type AsyncResult, Fault, type ProductStatus } from '@hsmlab/protocol/local'
 import { placesIn, replacePlaces, symbolicPlace, type SymbolicPlace } from '../file/places.ts'
-import type { AsyncResult, Product } from './product.ts'
+import type { Product } from '../ports/instance.ts'
 
 type SymbolicFault = Readonly<Record<string, unknown>>
 

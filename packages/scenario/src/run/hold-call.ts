@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Fault, placesNamedBy } from '@hsmlab/protocol/local'
-import { poll } from './clock.ts'
-import type { Product } from './product.ts'
+import { poll } from '../ports/clock.ts'
+import type { Product } from '../ports/instance.ts'
 
 /** A fault waits for a call as long as two runs of the program take, within these limits. */
 const WAIT_MILLIS_MIN = 1000

@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Problem, ProductStatus } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem, ProductStatus } from '@hsmlab/protocol/local'
 import type { Scenario } from '../file/scenario.ts'
 import { needsFresh, wantsStrict } from '../file/uses.ts'
 import { OK } from '../load/samples.ts'
+import { poll } from '../ports/clock.ts'
+import type { Product } from '../ports/instance.ts'
 import type { Actions } from './actions.ts'
-import { poll } from './clock.ts'
-import type { AsyncResult, Product } from './product.ts'
 
 export const STEADY_MILLIS_MAX = 30_000
 

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Product } from './product.ts'
+import type { Product } from '../ports/instance.ts'
 
 const ANSWER_MILLIS_MAX = 60_000
 const VERSION = '2014-10-31'

@@ -1,28 +1,29 @@
 import { randomBytes } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Problem, Recording } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
+import { secretsIn } from '../command/output.ts'
+import type { Evidence } from '../evaluate/evidence.ts'
 import type { Subject } from '../file/explore-step.ts'
 import { AGREEMENT_MILLIS_MAX, type Scenario } from '../file/scenario.ts'
 import { isAboutProgram, isOwnClient } from '../file/uses.ts'
-import type { Evidence } from '../evaluate/evidence.ts'
 import { database } from '../load/database.ts'
 import { keyStore } from '../load/key-store.ts'
 import { ledger } from '../load/ledger.ts'
 import { recorder } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
+import { poll, runClock } from '../ports/clock.ts'
+import type { RunEvent } from '../ports/events.ts'
+import type { Product, Verified } from '../ports/instance.ts'
 import { makeReport } from '../report/make-report.ts'
 import type { Report } from '../report/report.ts'
 import { actions } from './actions.ts'
 import { untilAgreed } from './agreement.ts'
 import { alarmWatch } from './alarm-watch.ts'
-import { poll, runClock } from './clock.ts'
 import { clusterPlaces } from './cluster-places.ts'
-import type { RunEvent } from './events.ts'
 import { holdCall } from './hold-call.ts'
 import { makeKeysAndUsers, notRun, prepareProduct, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
-import type { AsyncResult, Product, Verified } from './product.ts'
 import { type Configure, type Load, runConfigure, startLoad } from './start-load.ts'
 import { timeline } from './timeline.ts'
 import { watch } from './watch.ts'
@@ -48,15 +49,6 @@ export type RunOptions = Readonly<{
 
 /** The audit sink collects records twice per second. */
 const AUDIT_MILLIS_MAX = 10_000
-
-/** Shorter values are not masked, because they would match ordinary text. An example is the ready-made secret key `hsmlab`. */
-const SECRET_LENGTH_MIN = 8
-
-/** The values of variables that are named like a secret. */
-export const secretsIn = (variables: NodeJS.ProcessEnv): ReadonlyArray<string> =>
-  Object.entries(variables).flatMap(([name, value = '']) =>
-    /(?:^|_)(?:PIN|PASSWORD|SECRET|TOKEN)(?:_|$)/.test(name) && value.length >= SECRET_LENGTH_MIN ? [value] : [],
-  )
 
 /** Converts the times of a recording to milliseconds since `beganMillis`. */
 const recordedCalls = (

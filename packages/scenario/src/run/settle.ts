@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ProductStatus } from '@hsmlab/protocol/local'
 import { SETTLE_MILLIS } from '../file/alarms.ts'
+import { poll } from '../ports/clock.ts'
+import type { Product } from '../ports/instance.ts'
 import { isAgreed } from './agreement.ts'
-import { poll } from './clock.ts'
-import type { Product } from './product.ts'
 
 /** Longer than the interval at which the controller polls the HSMs. */
 const CALM_MILLIS = 1500

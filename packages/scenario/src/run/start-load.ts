@@ -1,5 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Commands } from '../command/commands.ts'
+import { ownCall, ownClient } from '../command/own-client.ts'
 import { type RunningProgram, startProgram } from '../command/program.ts'
 import type { Subject } from '../file/explore-step.ts'
 import { type Command, TIMEOUT_MILLIS } from '../file/own-programs.ts'
@@ -7,14 +9,13 @@ import type { Scenario } from '../file/scenario.ts'
 import type { LoadStep } from '../file/steps.ts'
 import { isOwnClient, usesPort } from '../file/uses.ts'
 import { type LoadGate, loadGate } from '../load/gate.ts'
-import { ownCall, ownClient } from '../load/own-client.ts'
 import type { Paced } from '../load/pace.ts'
 import { runningClient } from '../load/run-client.ts'
 import { OK, type Result } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
+import type { Product } from '../ports/instance.ts'
 import { cleanRuns } from './clean-runs.ts'
 import { notRun } from './prepare.ts'
-import type { AsyncResult, Product } from './product.ts'
 
 /** The command with which the user's deployment configures its client. `isRepeated`: it runs again before each start. */
 export type Configure = Readonly<{ command: Command; isRepeated: boolean }>

@@ -4,13 +4,13 @@ import { commandText } from '../file/own-programs.ts'
 import type { Action, Expected, Step } from '../file/steps.ts'
 import { startsCommand } from '../file/uses.ts'
 import { INTERRUPTED, OK } from '../load/samples.ts'
+import { pause } from '../ports/clock.ts'
+import type { InjectedFault, RunEvent } from '../ports/events.ts'
+import type { Product } from '../ports/instance.ts'
 import type { Actions } from './actions.ts'
 import type { AlarmWatch } from './alarm-watch.ts'
-import { pause } from './clock.ts'
 import type { ClusterPlaces } from './cluster-places.ts'
-import type { InjectedFault, RunEvent } from './events.ts'
 import type { HoldCall } from './hold-call.ts'
-import type { Product } from './product.ts'
 
 export type Timeline = Readonly<{
   /**

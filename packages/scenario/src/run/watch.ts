@@ -1,29 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { HsmStatus, HsmTraffic, ProductStatus } from '@hsmlab/protocol/local'
-import { pause } from './clock.ts'
-import type { RunEvent } from './events.ts'
-import type { Product } from './product.ts'
+import type { HsmStatus, ProductStatus } from '@hsmlab/protocol/local'
+import { pause } from '../ports/clock.ts'
+import type { Observation, RunEvent } from '../ports/events.ts'
+import type { Product } from '../ports/instance.ts'
 
 const POLL_MILLIS = 200
-
-/**
- * The state of all HSMs at one moment. `served`: the client requests that an HSM answered since its start. `traffic`:
- * the requests that the client proxy sent to it.
- */
-export type Observation = Readonly<{
-  at: number
-  pid: number
-  hsms: ReadonlyArray<
-    Readonly<{
-      hsmId: string
-      availabilityZone: string
-      state: string
-      answers: boolean
-      served: number | undefined
-      traffic?: HsmTraffic | undefined
-    }>
-  >
-}>
 
 const observationOf = (at: number, { pid, clusters }: ProductStatus): Observation => ({
   at,

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { escaped, html } from '@hsmlab/audit/html'
+import { escaped } from '@hsmlab/html-report'
 import type { Evidence } from '../../src/evaluate/evidence.ts'
 import { junitXml } from '../../src/report/junit.ts'
 import { bucketMillisFor, bucketsOf, makeReport } from '../../src/report/make-report.ts'
@@ -135,10 +135,6 @@ test('every call is counted in exactly one time bucket', (t) => {
     buckets.reduce((sum, bucket) => sum + bucket.calls, 0),
     100,
   )
-})
-
-test('the html template escapes interpolated values unless they are markup', (t) => {
-  t.is(html`<b>${'<&>"'}${html`<i>${1.234}</i>`}</b>`.markup, '<b>&lt;&amp;&gt;&quot;<i>1.23</i></b>')
 })
 
 test('the request rate of a restarted HSM is never negative', (t) => {

@@ -2,7 +2,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Step } from '../../src/file/steps.ts'
-import { runClock } from '../../src/run/clock.ts'
+import { runClock } from '../../src/ports/clock.ts'
 import { timeline, type TimelineDeps } from '../../src/run/timeline.ts'
 
 const SLOW_MILLIS = 500

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Product } from '../../src/run/product.ts'
+import type { Product } from '../../src/ports/instance.ts'
 import { changes, watch } from '../../src/run/watch.ts'
 import { HSMS, observation } from '../support/evidence.ts'
 

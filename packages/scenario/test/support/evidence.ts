@@ -1,11 +1,10 @@
 import { type Fault, faultArguments } from '@hsmlab/protocol/local'
-import type { Scenario } from '../../src/file/scenario.ts'
 import { NO_ALARM_FACTS } from '../../src/evaluate/alarms.ts'
 import type { Evidence } from '../../src/evaluate/evidence.ts'
+import type { Scenario } from '../../src/file/scenario.ts'
 import type { Sample } from '../../src/load/samples.ts'
-import type { InjectedFault } from '../../src/run/events.ts'
-import type { HsmContent } from '../../src/run/product.ts'
-import type { Observation } from '../../src/run/watch.ts'
+import type { InjectedFault, Observation } from '../../src/ports/events.ts'
+import type { HsmContent } from '../../src/ports/instance.ts'
 
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c'] as const
 export const HSMS = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'] as const

@@ -1,10 +1,7 @@
 import { join, relative } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { addressText, isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
-import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
-import { auditText, describeAuditFinding } from '@hsmlab/domain/hsm'
 import {
-  type AsyncResult,
   type Checked,
   type CheckpointedLog,
   checkpointLogs,
@@ -15,6 +12,9 @@ import {
   proveGrowth,
   proveRecord,
 } from '@hsmlab/audit'
+import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
+import { auditText, describeAuditFinding } from '@hsmlab/domain/hsm'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { withResets } from '../with-resets.ts'

@@ -2,7 +2,6 @@ import { basename } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ProductAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
 import {
-  type AsyncResult,
   actionsCsv,
   auditCsv,
   auditPage,
@@ -10,19 +9,20 @@ import {
   clockNotes,
   countOf,
   countText,
-  namedAction,
-  usesAmong,
-  keyPage,
   keyHistory,
+  keyPage,
   lackTexts,
+  namedAction,
   type Period,
   type Progress,
   resetNotes,
   timeText,
+  usesAmong,
 } from '@hsmlab/audit'
+import type { AsyncResult } from '@hsmlab/protocol/local'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
-import { exitOfHistory } from './history.ts'
 import { inChunks } from './history-text.ts'
+import { exitOfHistory } from './history.ts'
 
 export type ReportOptions = Period & Readonly<{ out?: string; key?: string }>
 

@@ -3,27 +3,26 @@ import { dirname } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, tryFile } from '@hsmlab/adapter-node/local'
 import type { PrivateOptions } from '@hsmlab/instance'
-import { type AsyncResult, openScenario } from '@hsmlab/scenario'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import { exploreStepOf, openScenario, type Recipe } from '@hsmlab/scenario'
 import {
   explore,
   exploreJunit,
-  exploreStepOf,
   isSelector,
-  type Recipe,
   repeatInForeground,
   type Report,
   reportText,
   SELECTOR_NAMES,
   SYMPTOM_KINDS,
-} from '@hsmlab/scenario/explore'
+} from '@hsmlab/explore'
 import { acceptedIn } from '../accepted-file.ts'
 import { commandResult, EXIT, type ExitCode, type Outcome } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
 import { progressBar } from '../progress-bar.ts'
 import { watchStopSignals } from '../stop-signals.ts'
-import { commandOf, invalid, type ProgramFlags, readRecipe } from './read-recipe.ts'
 import { writeText } from '../write-text.ts'
+import { commandOf, invalid, type ProgramFlags, readRecipe } from './read-recipe.ts'
 
 export type ExploreFlags = ProgramFlags &
   Readonly<{

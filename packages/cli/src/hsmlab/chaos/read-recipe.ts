@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Problem } from '@hsmlab/protocol/local'
-import { type AsyncResult, type Command, openScenario } from '@hsmlab/scenario'
-import { EMPTY_RECIPE, type Recipe, recipeOf, setupStep } from '@hsmlab/scenario/explore'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import { type Command, openScenario, type Recipe } from '@hsmlab/scenario'
+import { EMPTY_RECIPE, recipeOf, setupStep } from '@hsmlab/explore'
 
 /** The options that describe the user's program, for `chaos explore` and `chaos run`. Times are in milliseconds. */
 export type ProgramFlags = Readonly<{

@@ -2,6 +2,7 @@ import { statSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, system } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
+import { exploreStepOn, prepare } from '@hsmlab/explore'
 import { type Ran, reportText, type RunIo, runScenarioFiles, type ScenarioOptions } from '@hsmlab/scenario'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
@@ -97,6 +98,7 @@ export const runScenarios = async (
   })
   const runIo: RunIo = {
     environment: io.environment,
+    search: { exploreStepOn, prepare },
     log: (text) => writeText(io.errors, `${text}\n`),
     progressOf: (scenario) => progressOn(io.errors, scenario),
     parseUpArguments: (args, hasCopies) => parseUpArguments(args, io.environment, hasCopies),

@@ -1,4 +1,4 @@
-import type { Limit } from '@hsmlab/scenario/profile'
+import type { Limit } from '@hsmlab/profile'
 
 export const LIMIT_EXPECTED = 'A name and a number, such as warnings=0 or searches-per-operation=0.1.'
 

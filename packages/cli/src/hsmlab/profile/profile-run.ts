@@ -5,9 +5,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { NOT_RUNNING, systemReason, withControl } from '@hsmlab/adapter-node/local'
 import type { CallCounts, Problem } from '@hsmlab/protocol/local'
-import { type Limit, limitProblem, type Profile, profileOf, profilePage } from '@hsmlab/scenario/profile'
+import { type Limit, limitProblem, type Profile, profileOf, profilePage } from '@hsmlab/profile'
 import { EXIT } from '../outcome.ts'
 import type { Context } from '../program/context.ts'
+import { awsActions } from './aws-actions.ts'
 import { type Observer, RUN_EXIT, type RunEnd } from '../run-command.ts'
 import { refusalsText, runRefusals } from './run-refusals.ts'
 import { profileText } from './text.ts'
@@ -69,7 +70,7 @@ export const profileRun = async (
   { command, limits, folder, json }: ProfileOptions,
   { io, warn }: Pick<Context, 'io' | 'warn'>,
 ): Promise<E.Either<RunEnd, Observer>> => {
-  const message = await limitProblem(limits)
+  const message = await limitProblem(limits, awsActions)
   if (message !== undefined) return E.left({ exit: EXIT.usage, problem: { code: 'InvalidArgument', message } })
   const problem = await clearFiles(folder)
   if (problem !== undefined) return E.left({ exit: RUN_EXIT.notStarted, problem })

@@ -1,4 +1,4 @@
-import { type Profile, profileTables, summaryLines } from '@hsmlab/scenario/profile'
+import { type Profile, profileTables, summaryLines } from '@hsmlab/profile'
 import { visible } from '@hsmlab/user-files'
 import { textTable } from '../table.ts'
 

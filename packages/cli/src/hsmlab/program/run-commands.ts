@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Limit } from '@hsmlab/scenario/profile'
+import type { Limit } from '@hsmlab/profile'
 import { LIMIT_EXPECTED, readLimit } from '../profile/limit-argument.ts'
 import { refusalObserver } from '../profile/run-refusals.ts'
 import { RUN_EXIT, runCommand, type RunEnd } from '../run-command.ts'

@@ -4,7 +4,7 @@ import type { Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, readNamedFile } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { Limit } from '@hsmlab/scenario/profile'
+import type { Limit } from '@hsmlab/profile'
 
 /** Whether HSMLAB_DATA sets the data folder. All tools read that variable. */
 const namesData = ({ HSMLAB_DATA: named = '' }: Environment): boolean => named !== ''
@@ -61,8 +61,9 @@ export const limitsOfSettings = async (command: Command): Promise<E.Either<Probl
   const read = readLimits(file, text.right)
   if (E.isLeft(read)) return E.left({ code: 'SettingsMalformed', message: read.left })
   for (const { limit, origin } of read.right) {
-    const { limitProblem } = await import('@hsmlab/scenario/profile')
-    const message = await limitProblem([limit], origin)
+    const { limitProblem } = await import('@hsmlab/profile')
+    const { awsActions } = await import('../profile/aws-actions.ts')
+    const message = await limitProblem([limit], awsActions, origin)
     if (message !== undefined) return E.left({ code: 'SettingsMalformed', message })
   }
   return E.right(read.right.map(({ limit }) => limit))

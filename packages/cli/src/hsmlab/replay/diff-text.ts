@@ -1,11 +1,4 @@
-import {
-  brokenText,
-  type Change,
-  type Diff,
-  type FieldChange,
-  isoTimeText,
-  type StatementChange,
-} from '@hsmlab/audit'
+import { brokenText, type Change, type Diff, type FieldChange, isoTimeText, type StatementChange } from '@hsmlab/audit'
 import { visible } from '@hsmlab/user-files'
 
 const SIGNS: Readonly<Record<Change['change'], string>> = { added: '+', removed: '-', changed: '~' }

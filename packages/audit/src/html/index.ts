@@ -1,2 +1,0 @@
-export { escaped, html, type Markup, multiline, NOTHING } from './markup.ts'
-export { htmlPage } from './page.ts'

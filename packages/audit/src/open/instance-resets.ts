@@ -1,0 +1,28 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { type ControlClient, type ProductAddress, readResetRecord } from '@hsmlab/adapter-node/local'
+import { type AsyncResult, LOCAL_ERROR, type ResetRecord } from '@hsmlab/protocol/local'
+import { withProduct } from '../logs/with-product.ts'
+import { productClock } from '../replay/product-clock.ts'
+import type { HasResets } from './resets.ts'
+
+/** An instance of an earlier release has no such method, and keeps no record. */
+export const askResetRecord = async ({ call }: Pick<ControlClient, 'call'>): AsyncResult<ResetRecord | undefined> => {
+  const answer = await call('resetRecord', {})
+  if (E.isRight(answer)) return E.right(answer.right.record)
+  return answer.left.code === LOCAL_ERROR.unknownMethod ? E.right(undefined) : answer
+}
+
+/** The resets of a running or stopped instance, for the views that do not read all logs. */
+export const productResets = async (product: ProductAddress): AsyncResult<HasResets> => {
+  const record = await withProduct(product, askResetRecord, readResetRecord)
+  if (E.isLeft(record)) return record
+  if (record.right === undefined) return E.right({})
+  const { resets } = record.right
+  const clock = await productClock(product)
+  // The views have their own notice of an unreadable clock.
+  if (E.isLeft(clock)) return E.right({ resets })
+  const { fromMachine } = clock.right
+  return E.right({
+    resets: { ...resets, fromMicros: fromMachine(resets.fromMicros), toMicros: fromMachine(resets.toMicros) },
+  })
+}

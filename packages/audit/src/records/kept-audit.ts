@@ -1,0 +1,44 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
+import type { HsmId } from '@hsmlab/domain'
+import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import { serviceAway } from '../logs/out-of-reach.ts'
+import { withProduct } from '../logs/with-product.ts'
+import { isAway } from '../problem.ts'
+import { type KeptAudit, storedAudit } from './stored-audit.ts'
+
+/** Selects the records of one HSM or of all, from a sequence number on. */
+export type AuditSelection = Readonly<{ hsmId?: HsmId; from?: number }>
+
+/** If the operator itself responds, the unreachable service must be the audit sink. */
+export const namingSink = async <A>(control: ControlClient, answer: E.Either<Problem, A>): AsyncResult<A> =>
+  E.isLeft(answer) && isAway(answer.left) && E.isRight(await control.call('env', {}))
+    ? E.left(serviceAway('audit-sink', 'the audit log'))
+    : answer
+
+/** Fetches the current records from the running instance. The records of each HSM are in log order. */
+export const collectAudit = async (
+  control: ControlClient,
+  selection: AuditSelection,
+): AsyncResult<ReadonlyArray<ChainedAuditRecord>> => {
+  const records: ChainedAuditRecord[] = []
+  const answer = await control.call('audit', { ...selection, follow: false }, (event) => records.push(...event.records))
+  return E.isLeft(answer) ? answer : E.right(records)
+}
+
+/** The heads are read first: the log only grows, so the records that are read afterwards reach every head. */
+const runningAudit = async (control: ControlClient): AsyncResult<KeptAudit> => {
+  const signed = await control.call('auditHeads', { fresh: true })
+  if (E.isLeft(signed)) return signed
+  const records = await collectAudit(control, {})
+  if (E.isLeft(records)) return records
+  const repairs = await control.call('auditRepairs', {})
+  if (E.isLeft(repairs)) return repairs
+  const { heads, forked = [] } = signed.right
+  return E.right({ records: records.right, heads, forked, repairs: repairs.right.repairs })
+}
+
+/** Reads the whole audit log from the running instance, or from disk if the instance is stopped. */
+export const keptAudit = (product: ProductAddress): AsyncResult<KeptAudit> =>
+  withProduct(product, async (control) => namingSink(control, await runningAudit(control)), storedAudit)

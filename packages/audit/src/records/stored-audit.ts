@@ -1,0 +1,92 @@
+import { existsSync } from 'node:fs'
+import * as E from 'fp-ts/lib/Either.js'
+import { headCopyPath, levelFolders } from '@hsmlab/adapter-leveldb'
+import { instancePaths, readServiceKeys } from '@hsmlab/adapter-node/local'
+import { decodeAuditSinkEvent, findAuditDamage } from '@hsmlab/audit-sink'
+import type { HsmId } from '@hsmlab/domain'
+import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
+import { fromBase64 } from '@hsmlab/event-sourcing'
+import { describeOpenFailure, inspectLog, mayPass, payloadOf } from '@hsmlab/event-store'
+import {
+  type AsyncResult,
+  auditDamageText,
+  type AuditRepair,
+  AuditSinkKeys,
+  type Problem,
+  type SignedAuditHead,
+} from '@hsmlab/protocol/local'
+import { HASHES } from '../hashes.ts'
+import { keptElsewhere, servicesElsewhere } from '../logs/out-of-reach.ts'
+
+/** The audit records of all HSMs in the order in which they arrived, the heads that HSMs signed, and past repairs. */
+export type KeptAudit = Readonly<{
+  records: ReadonlyArray<ChainedAuditRecord>
+  heads: ReadonlyArray<SignedAuditHead>
+  /** HSMs whose log does not continue the history that they signed before. */
+  forked: ReadonlyArray<HsmId>
+  repairs: ReadonlyArray<AuditRepair>
+}>
+
+const AUDIT_LOG_IDENTITY = 'audit-sink'
+const HINT = 'Start hsmlab with: hsmlab up. It keeps the intact records, and gets the others from the HSMs again.'
+
+const problem = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
+
+/** Adds the records that follow a gap, unless the audit log has since received a longer section of the HSM's log. */
+const withKept = (
+  records: ReadonlyArray<ChainedAuditRecord>,
+  kept: ReadonlyArray<ChainedAuditRecord>,
+): ReadonlyArray<ChainedAuditRecord> => {
+  const next = new Map<HsmId, number>()
+  for (const { record } of records) next.set(record.hsmId, record.sequence + 1)
+  const behindGaps = kept.filter(({ record }) => record.sequence >= (next.get(record.hsmId) ?? 0))
+  return [...records, ...behindGaps.sort((a, b) => a.record.sequence - b.record.sequence)]
+}
+
+/** Reads the audit log of a data folder from disk, without modifying it. */
+export const storedAudit = async (dataDirectory: string): AsyncResult<KeptAudit> => {
+  const paths = instancePaths(dataDirectory)
+  if ((await servicesElsewhere(dataDirectory)).includes('audit-sink')) {
+    return E.left(keptElsewhere('audit-sink', 'the audit log'))
+  }
+  if (!existsSync(paths.audit) && !existsSync(headCopyPath(paths.audit))) {
+    return problem('NoHistory', `There is no history in ${dataDirectory}. Start hsmlab with: hsmlab up`)
+  }
+  const keys = await readServiceKeys(paths.auditSinkKeys, AuditSinkKeys)
+  if (E.isLeft(keys)) return problem('MacKeyMissing', 'The MAC key of the audit log cannot be read.')
+  const records: ChainedAuditRecord[] = []
+  const kept: ChainedAuditRecord[] = []
+  const heads: SignedAuditHead[] = []
+  const forked: HsmId[] = []
+  const repairs: AuditRepair[] = []
+  let unreadable: number | undefined
+  const log = { ...levelFolders.storageIn(paths.audit), ...HASHES }
+  const owner = { macKey: fromBase64(keys.right.logMacKey), identity: AUDIT_LOG_IDENTITY }
+  const inspected = await inspectLog(log, {
+    ...owner,
+    replay: {
+      fromSnapshot: () => false,
+      record: (position, record) => {
+        const event = decodeAuditSinkEvent(payloadOf(record))
+        if (E.isLeft(event)) unreadable ??= position
+        else if (event.right.type === 'LogTaken') records.push(...event.right.audit)
+        else if (event.right.type === 'AuditHeadSigned') heads.push(event.right)
+        else if (event.right.type === 'RecordsKept') kept.push(...event.right.audit)
+        else if (event.right.type === 'LogForked') forked.push(event.right.hsmId)
+        else if (event.right.type === 'LogRepaired') repairs.push(event.right)
+      },
+    },
+  })()
+  if (E.isLeft(inspected)) {
+    const what = describeOpenFailure(inspected.left, AUDIT_LOG_IDENTITY)
+    if (mayPass(inspected.left)) return problem(inspected.left._tag, what)
+    const damage = await findAuditDamage(log, owner)
+    const stood = damage === undefined ? '' : ` Damaged: ${auditDamageText(damage)}.`
+    return problem(inspected.left._tag, `${what}${stood} ${HINT}`)
+  }
+  if (unreadable === undefined) return E.right({ records: withKept(records, kept), heads, forked, repairs })
+  return problem(
+    'FactUnreadable',
+    `Record ${unreadable} of the audit log cannot be read. A newer version of hsmlab may have written it.`,
+  )
+}

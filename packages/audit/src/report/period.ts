@@ -1,0 +1,77 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import { type Activity, activityIn } from '../actions/activity.ts'
+import type { FindingsReport } from '../findings/finding.ts'
+import { findings } from '../findings/findings.ts'
+import { type Progress, withProgress } from '../logs/progress.ts'
+import { withAllLogs } from '../open/with-logs.ts'
+import { type Checkpoints, checkpointLogs } from '../provable/signer.ts'
+import { type AttributedRecord, attributedRecords } from '../records/attributed-records.ts'
+import { keptAudit } from '../records/kept-audit.ts'
+import { type AuditReport, verifyAudit } from '../records/verify.ts'
+import { momentAtMachineTime } from '../replay/moment.ts'
+import { isWithin, type Period, regionNow } from '../replay/when.ts'
+
+/** The content of an audit report. Times are microseconds since 1970, on the Region's clock. */
+export type AuditPeriod = Checkpoints &
+  Readonly<{
+    fromMicros: number
+    /** Exclusive. */
+    toMicros: number
+    madeAtMicros: number
+    activity: Activity
+    /** The audit records of the HSMs. */
+    records: ReadonlyArray<AttributedRecord & Readonly<{ atMicros: number }>>
+    /** The result of `hsmlab audit verify` for the whole logs. */
+    verified: AuditReport
+    /** The findings at the end of the period, or why they could not be evaluated. */
+    findings: E.Either<Problem, FindingsReport>
+  }>
+
+/** Reads a period, by default from the first record until now. Also signs a checkpoint of each HSM's log. */
+export const auditPeriod = async (
+  product: ProductAddress,
+  period: Period,
+  progress?: Progress,
+): AsyncResult<AuditPeriod> => {
+  const cutMicros = Date.now() * 1000
+  const kept = await keptAudit(product)
+  if (E.isLeft(kept)) return kept
+  const read = await withAllLogs(product, (logs) =>
+    activityIn(withProgress(logs, progress), period, ({ kind }) => kind !== 'read'),
+  )
+  if (E.isLeft(read)) return read
+  const activity = read.right
+  const { span, actions, index } = activity
+  const { records: chained, heads } = kept.right
+  const hsmIds = new Set([...chained.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
+  const signed = await checkpointLogs(product, [...hsmIds])
+  if (E.isLeft(signed)) return signed
+  const verified = await verifyAudit(product, 'logs only')
+  if (E.isLeft(verified)) return verified
+  const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
+  const records = attributedRecords(chained)
+    .map((each) => ({ ...each, atMicros: inRegion(each.record.timeMicros) }))
+    .filter(({ atMicros }) => isWithin(span, atMicros))
+  // Records that were written while the logs were read are not in the report, so its period must not include them.
+  const lastMicros = actions.reduce(
+    (end, { atMicros, isMinute, lastMicros = atMicros }) => Math.max(end, isMinute ? atMicros : lastMicros),
+    records.at(-1)?.atMicros ?? 0,
+  )
+  const { toMicros = Math.max(inRegion(cutMicros), lastMicros + 1) } = span
+  const { fromMicros = Math.min(records[0]?.atMicros ?? toMicros, actions[0]?.atMicros ?? toMicros) } = span
+  const isPast = (span.toMicros ?? Infinity) < regionNow(index.moves)
+  const found = await findings(product, { progress, ...(isPast && { at: { _tag: 'time', atMicros: toMicros - 1 } }) })
+  const madeAtMicros = regionNow(index.moves)
+  return E.right({
+    fromMicros,
+    toMicros,
+    madeAtMicros,
+    activity,
+    records,
+    findings: found,
+    verified: verified.right,
+    ...signed.right,
+  })
+}

@@ -1,0 +1,196 @@
+import { setMaxListeners } from 'node:events'
+import { writeFile } from 'node:fs/promises'
+import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import type { Acceptance } from '@hsmlab/audit'
+import { many } from '@hsmlab/html-report'
+import { type Host, openHost, type PrivateOptions } from '@hsmlab/instance'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { Recipe } from '@hsmlab/scenario'
+import { commandsOn, commandText, PORT, type Subject } from '@hsmlab/scenario/engine'
+import { hostLab } from './host/host-lab.ts'
+import { prepare, type StartingState } from './host/prepare.ts'
+import { watchingFolder } from './host/shared-files.ts'
+import { keyOf, type Outage } from './plan/plan.ts'
+import type { Selection } from './plan/selection.ts'
+import { reportPage } from './report/page.ts'
+import { type Report, reportOf, sentenceOf } from './report/report.ts'
+import { scenarioOf } from './search/recipe.ts'
+import { type Finding, search, type SearchOptions, type SearchResult, singleFaults } from './search/search.ts'
+import { type Baseline, measureBaseline } from './trial/baseline.ts'
+import { catchLabFailure, INTERRUPTION, type Lab } from './trial/lab.ts'
+import { planRunner } from './trial/plan-runner.ts'
+
+export type ExploreOptions = Readonly<{
+  recipe: Recipe
+  /** The options of the instance, which `recipe.setup.options` has as arguments. */
+  instance: PrivateOptions
+  selection: Selection
+  /** The time budget for trying faults. `undefined`: the first round completes, and later rounds have a default budget. */
+  seconds: number | undefined
+  /** `undefined`: by the number of cores, or 1 if runs would share a file or a port. */
+  jobs: number | undefined
+  seed: number
+  failOn: Report['failOn']
+  acceptances: ReadonlyArray<Acceptance>
+  /** The folder must exist. */
+  reportFolder: string
+  /** Stops the search. The findings so far are still reported. */
+  signal: AbortSignal
+  /** Receives a progress message for each phase. */
+  log: (text: string) => void
+  onProgress: SearchOptions['onProgress']
+}>
+
+const DEFAULT_SECONDS = 120
+/** Limits memory use, because each job runs its own instance. */
+const JOBS_DEFAULT_MAX = 8
+
+/** Runs spend much of their time in backoff, so there are two jobs for each core. */
+const defaultJobs = (): number => Math.min(JOBS_DEFAULT_MAX, 2 * availableParallelism())
+
+const hasFixedPort = ({ ready, request }: Subject): boolean =>
+  ready?.port !== undefined || [ready?.url, request?.url].some((url) => url?.includes(PORT) === false)
+
+/** A suite expects a fresh state, so it cannot run again after a crash, or beside a copy. Nor can a server that has a fixed port. */
+const unsuitableFaults = (subject: Subject, { twice }: Baseline): ReadonlyArray<string> => {
+  if (twice === undefined) return ['crash', 'race']
+  return hasFixedPort(subject) ? ['race'] : []
+}
+
+/** In a suite that names its tests, the first test that uses the HSMs gets the outages. */
+const outagesFor = ({ calls }: Baseline, outages: ReadonlyArray<Outage>): ReadonlyArray<Outage> => {
+  const { test } = calls.find(({ api }) => api === 'pkcs11') ?? calls[0] ?? {}
+  return test === undefined ? outages : outages.map((outage) => ({ ...outage, test }))
+}
+
+/** Names the scenarios after the prefixes of the ids. Findings of one run share a scenario. */
+const scenarioNames = (findings: ReadonlyArray<Finding>): ((finding: Finding) => string) => {
+  const keyFor = ({ prefix, example }: Finding): string => `${prefix} ${keyOf(example.plan)}`
+  const [names, counts] = [new Map<string, string>(), new Map<string, number>()]
+  for (const finding of findings) {
+    if (names.has(keyFor(finding))) continue
+    const count = (counts.get(finding.prefix) ?? 0) + 1
+    counts.set(finding.prefix, count)
+    names.set(keyFor(finding), `explore-${finding.prefix.replace('/', '-')}${count === 1 ? '' : `-${count}`}`)
+  }
+  return (finding) => names.get(keyFor(finding)) ?? ''
+}
+
+const nothingSelected = ({ calls }: Baseline, unsuitable: ReadonlyArray<string>): Problem => {
+  const impossible = unsuitable.length === 0 ? '' : ` Not possible for this program: ${unsuitable.join(', ')}.`
+  const names = [...new Set(calls.map(({ name }) => name))].join(', ')
+  return {
+    code: 'NoFaults',
+    message: `There is no fault to try. Check --only and --skip.${impossible} The program calls: ${names}`,
+  }
+}
+
+type Searched = Readonly<{ result: SearchResult; runs: number; millis: number; leftOut: ReadonlyMap<string, string> }>
+
+const searchOn = async (
+  labOf: (job: number, subject: Subject) => Lab,
+  { subject, outages }: Pick<StartingState, 'subject' | 'outages'>,
+  baseline: Baseline,
+  options: ExploreOptions & Readonly<{ jobs: number }>,
+): AsyncResult<Searched> => {
+  const { seconds, signal } = options
+  const { run, leftOut } = planRunner(subject, baseline, signal)
+  const begin = performance.now()
+  let runs = 0
+  let problem: Problem | undefined
+  const isStopped = (): boolean => signal.aborted || problem !== undefined
+  const result = await search({
+    ...options,
+    calls: baseline.calls,
+    outages,
+    hasTime: (isFirstRound) =>
+      !isStopped() &&
+      ((isFirstRound && seconds === undefined) || performance.now() - begin < (seconds ?? DEFAULT_SECONDS) * 1000),
+    run: async (plan, job, cancel) => {
+      if (isStopped()) return undefined
+      const stop = cancel === undefined ? signal : AbortSignal.any([signal, cancel])
+      const trial = await catchLabFailure(() => run((own) => labOf(job, own), plan, stop))
+      if (E.isLeft(trial) && !stop.aborted) problem ??= trial.left
+      if (E.isLeft(trial)) return undefined
+      if (trial.right !== undefined) runs += 1
+      return trial.right
+    },
+  })
+  return problem === undefined
+    ? E.right({ result, runs, leftOut, millis: Math.round(performance.now() - begin) })
+    : E.left(problem)
+}
+
+const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions): AsyncResult<Report> => {
+  const { recipe, instance, seconds, reportFolder, signal, log } = options
+  const state = await prepare(hostOf(0), instance, recipe, signal)
+  if (E.isLeft(state)) return state
+  const labOf = (job: number, subject: Subject): Lab => hostLab(hostOf(job), { ...state.right, subject }, signal)
+  const warnings: string[] = []
+  const onWrite = (path: string): void =>
+    void warnings.push(
+      `The file ${path} changed during a run, and is not reset between runs. Keep a run's files in $HSMLAB_DATA.`,
+    )
+  const measured = await catchLabFailure(() =>
+    measureBaseline(labOf(0, recipe.subject), recipe.subject, signal, (run) => watchingFolder(run, onWrite)),
+  )
+  if (E.isLeft(measured)) return measured
+  const baseline = measured.right
+  const { calls, millis, limits } = baseline
+  const unsuitable = unsuitableFaults(recipe.subject, baseline)
+  const selection = { ...options.selection, skip: [...options.selection.skip, ...unsuitable] }
+  const outages = outagesFor(baseline, state.right.outages)
+  if (singleFaults({ calls, outages, selection }).length === 0) return E.left(nothingSelected(baseline, unsuitable))
+
+  const jobs = options.jobs ?? (warnings.length > 0 || hasFixedPort(recipe.subject) ? 1 : defaultJobs())
+  const budget = seconds === undefined ? `${DEFAULT_SECONDS} s, or until the first round is complete` : `${seconds} s`
+  const tests = new Set(calls.flatMap(({ test }) => test ?? [])).size
+  log(
+    `The clean run made ${many(calls.length, 'call')}${tests === 0 ? '' : ` in ${many(tests, 'test')},`} in ${(millis / 1000).toFixed(1)} s. Trying faults in ${many(jobs, 'job')} for up to ${budget}.`,
+  )
+  const searched = await searchOn(labOf, { ...state.right, outages }, baseline, { ...options, selection, jobs })
+  if (E.isLeft(searched)) return searched
+
+  const { result, ...facts } = searched.right
+  const { masked } = commandsOn(instance.environment, signal)
+  const nameOf = scenarioNames(result.findings)
+  const scenarioPath = (finding: Finding): string => join(reportFolder, `${nameOf(finding)}.yaml`)
+  const report = reportOf(
+    {
+      ...facts,
+      command: masked(commandText(recipe.subject.command)),
+      seed: options.seed,
+      failOn: options.failOn,
+      isInterrupted: signal.aborted,
+      page: join(reportFolder, 'explore.html'),
+      warnings,
+      acceptances: options.acceptances,
+      isParallel: jobs > 1,
+      scenarioPath,
+    },
+    baseline,
+    result,
+  )
+  const setup = { ...recipe.setup, ...(instance.empty && { product: 'empty' as const }) }
+  const limited = { ...recipe, setup, subject: { ...recipe.subject, timeout: limits.timeout } }
+  for (const finding of result.findings.toReversed()) {
+    const { example } = finding
+    await writeFile(scenarioPath(finding), scenarioOf(nameOf(finding), sentenceOf(example), example.plan, limited))
+  }
+  await writeFile(report.page, reportPage(report))
+  return E.right(report)
+}
+
+/** `hsmlab chaos explore`: finds the faults that a program does not survive. Left: why the search could not run. */
+export const explore = async (options: ExploreOptions): AsyncResult<Report> => {
+  setMaxListeners(0, options.signal)
+  const hosts: Host[] = []
+  try {
+    const found = await exploreOn((job) => (hosts[job] ??= openHost()), options)
+    return E.isLeft(found) && options.signal.aborted ? E.left(INTERRUPTION) : found
+  } finally {
+    await Promise.all(Object.values(hosts).map((host) => host.close()))
+  }
+}

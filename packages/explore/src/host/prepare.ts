@@ -1,0 +1,107 @@
+import { join } from 'node:path'
+import * as E from 'fp-ts/lib/Either.js'
+import { readNamedBytes, tryFile, withControl } from '@hsmlab/adapter-node/local'
+import { type Host, type PrivateOptions, saveState } from '@hsmlab/instance'
+import { READY_MADE } from '@hsmlab/instance/facts'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { Recipe } from '@hsmlab/scenario'
+import {
+  actions,
+  clusterPlaces,
+  commandsOn,
+  loadTarget,
+  makeKeysAndUsers,
+  OK,
+  prepareProduct,
+  runningProduct,
+  type Subject,
+  withReached,
+} from '@hsmlab/scenario/engine'
+import type { Outage } from '../plan/plan.ts'
+import { outagesOf } from '../search/plans.ts'
+import type { Prepared } from './host-lab.ts'
+import { saveSetupFiles } from './setup-files.ts'
+
+/** `outages`: those that the cluster tolerates. */
+export type StartingState = Prepared & Readonly<{ outages: ReadonlyArray<Outage> }>
+
+const INPUT_BYTES_MAX = 64 * 1024 * 1024
+
+/** Saves the state of a running instance to `file`, and the user's files beside it, so that every run can start from it. `instance`: that instance's options. */
+export const saveStartingState = async (
+  { dataDirectory, file }: Readonly<{ dataDirectory: string; file: string }>,
+  instance: PrivateOptions,
+  subject: Subject,
+  variables: Prepared['variables'],
+): AsyncResult<StartingState> => {
+  const input = subject.input === undefined ? E.right(undefined) : await readNamedBytes(subject.input, INPUT_BYTES_MAX)
+  if (E.isLeft(input)) return E.left({ code: 'InputUnreadable', message: input.left })
+  const status = await withControl(dataDirectory, (control) => control.call('status', {}))
+  if (E.isLeft(status)) return status
+  const saved = await saveState({ dataDirectory, file })
+  if (E.isLeft(saved)) return saved
+  const files = await tryFile('The files that the setup wrote to $HSMLAB_DATA cannot be copied', () =>
+    saveSetupFiles(dataDirectory, `${file}-files`),
+  )
+  if (E.isLeft(files)) return E.left({ code: 'SetupFilesFailed', message: files.left })
+  return E.right({
+    files: files.right,
+    cache: { contents: new Map() },
+    subject,
+    variables,
+    input: input.right,
+    instance: {
+      ...instance,
+      stateFile: file,
+      fixturesFile: undefined,
+      stateOrigin: instance.stateOrigin ?? { stateFile: instance.stateFile, fixturesFile: instance.fixturesFile },
+    },
+    outages: outagesOf(status.right),
+  })
+}
+
+/** Starts an instance, runs the setup and the steps of a recipe on it, and saves its state. */
+export const prepare = async (
+  host: Host,
+  options: PrivateOptions,
+  recipe: Recipe,
+  signal: AbortSignal,
+): AsyncResult<StartingState> => {
+  const instance = { ...options, strict: recipe.strict, empty: options.empty || recipe.setup.product === 'empty' }
+  const environment = await host.start(instance)
+  if (E.isLeft(environment)) return environment
+  const commands = commandsOn(environment.right, signal)
+  const done = await withReached(host.dataDirectory, async (reached): AsyncResult<unknown> => {
+    const running = await runningProduct(reached)
+    if (E.isLeft(running)) return running
+    const [product, scenario] = [running.right, { name: 'explore', duration: 0, setup: recipe.setup }]
+    const configured = await prepareProduct(scenario, product, true)
+    if (E.isLeft(configured)) return configured
+    const status = await product.status()
+    if (E.isLeft(status)) return status
+    for (const { clusterId } of status.right.clusters.slice(0, 1)) commands.set('HSMLAB_CLUSTER_ID', clusterId)
+    const { admin, cryptoUser } = READY_MADE
+    const target = loadTarget(product, { pin: `${cryptoUser.username}:${cryptoUser.password}`, admin }, [], signal)
+    const labelOf = (key: string): string => `explore-${key}`
+    const places = clusterPlaces(product, 1, labelOf)
+    places.number(status.right)
+    const actor = actions({ product, places, target, commands, labelOf, signal })
+    try {
+      const made = await makeKeysAndUsers(scenario, actor)
+      for (const step of E.isLeft(made) ? [] : recipe.steps) {
+        const code = await actor.run(step)
+        if (code === OK) continue
+        const what =
+          step.do === 'run' ? `command of --setup failed (${code.split(':')[0]})` : `step ${step.do} failed: ${code}`
+        const output = commands.output().lines.map(({ text }) => text)
+        return E.left({ code: 'SetupFailed', message: [`The ${what}.`, ...output].join('\n  ') })
+      }
+      return made
+    } finally {
+      actor.close()
+    }
+  })
+  if (E.isLeft(done)) return done
+  const place = { dataDirectory: host.dataDirectory, file: join(host.folder, 'state') }
+  return saveStartingState(place, instance, recipe.subject, commands.added())
+}

@@ -1,0 +1,78 @@
+import type { ResourceState } from '@hsmlab/audit'
+import { mutex } from '@hsmlab/event-sourcing'
+import type { Recording, SuiteEvent } from '@hsmlab/protocol/local'
+import type { Stretch } from '../compare/changes.ts'
+import type { Injection } from '../plan/plan.ts'
+import type { Lab } from '../trial/lab.ts'
+
+/**
+ * Follows a run that may be a test suite. A reset discards the logs, so the state is read before and after each one, while the suite
+ * waits. If the suite names its tests, the calls are numbered within each test. If one test is selected, the faults last from its
+ * beginning to its end, and nothing else of the run is looked at.
+ */
+
+/** The instance on which the run takes place. The methods reject with `LabFailure`. */
+export type SuiteInstance = Pick<Lab, 'inject' | 'heal' | 'resources'> &
+  Readonly<{
+    recording: () => Promise<Recording>
+    /** Heals the faults that the suite itself has injected, which can make the logs unreadable. */
+    healOthers: () => Promise<void>
+  }>
+
+export type FollowedRun = Pick<Lab, 'inject' | 'recording' | 'stretches' | 'isSuite'> &
+  Readonly<{ see: (event: SuiteEvent | Readonly<{ type: 'loan' }>) => Promise<void> }>
+
+/** `start` is missing if the stretch is not looked at. */
+type Open = Readonly<{ test?: string; start?: ResourceState }>
+
+const NO_CALLS = { calls: [], dropped: 0 }
+
+export const followRun = (instance: SuiteInstance, start: ResourceState, selected: string | undefined): FollowedRun => {
+  const inTurn = mutex()
+  const closed: Stretch[] = []
+  let open: Open = selected === undefined ? { start } : {}
+  let pending: ReadonlyArray<Injection> | undefined
+  let earlier: Awaited<ReturnType<Lab['recording']>> = NO_CALLS
+  let [isSuite, hasTests] = [false, selected !== undefined]
+
+  const recording: Lab['recording'] = async () => {
+    const { test } = open
+    if (test === undefined) return hasTests ? earlier : instance.recording()
+    const { calls, dropped } = await instance.recording()
+    return {
+      calls: [...earlier.calls, ...calls.map((call) => ({ ...call, test }))],
+      dropped: earlier.dropped + dropped,
+    }
+  }
+  const current = async (): Promise<ReadonlyArray<Stretch>> =>
+    open.start === undefined ? [] : [{ start: open.start, end: await instance.resources() }]
+  const close = async (isReset: boolean): Promise<void> => {
+    if (open.test !== undefined) earlier = await recording()
+    if (open.test !== undefined && selected !== undefined) await instance.heal()
+    else if (open.start !== undefined && isReset) await instance.healOthers()
+    closed.push(...(await current()))
+    open = {}
+  }
+  const beginTest = async (test: string): Promise<void> => {
+    await close(false)
+    hasTests = true
+    if (selected !== undefined && (test !== selected || pending === undefined)) return
+    open = selected === undefined ? { test } : { test, start: await instance.resources() }
+    await instance.inject(pending ?? [])
+    pending = undefined
+  }
+
+  return {
+    see: (event) =>
+      inTurn(async () => {
+        isSuite = true
+        if (event.type === 'test') await beginTest(event.name)
+        else if (event.type === 'before-reset') await close(true)
+        else if (event.type === 'after-reset' && !hasTests) open = { start: await instance.resources() }
+      }),
+    inject: async (faults) => (selected === undefined ? instance.inject(faults) : void (pending = faults)),
+    recording: () => inTurn(recording),
+    stretches: () => inTurn(async () => [...closed, ...(await current())]),
+    isSuite: () => isSuite,
+  }
+}

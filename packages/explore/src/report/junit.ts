@@ -1,0 +1,32 @@
+import * as E from 'fp-ts/lib/Either.js'
+import type { Problem } from '@hsmlab/protocol/local'
+import { type JunitCase, junitDocument } from '@hsmlab/scenario/engine'
+import type { Report, ReportedFinding } from './report.ts'
+import { coverageText, findingLines, reportText } from './text.ts'
+
+const NAME = 'chaos explore'
+const COMPLETES = 'the search reaches a verdict'
+
+const caseOf = (finding: ReportedFinding, outcome: 'failure' | 'skipped', prefix = ''): JunitCase => ({
+  name: finding.id,
+  outcome,
+  message: prefix + finding.sentence,
+  details: [...findingLines(finding), ...finding.output].join('\n'),
+})
+
+/** A test for each finding, and one for the search. Findings that are accepted or below `--fail-on` are skipped tests. */
+export const exploreJunit = (found: E.Either<Problem, Report>): string => {
+  if (E.isLeft(found)) {
+    const cases = [{ name: COMPLETES, outcome: 'error', message: found.left.message } as const]
+    return junitDocument([{ name: NAME, cases, millis: 0, output: '' }])
+  }
+  const { verdict, findings, accepted, failOn, millis } = found.right
+  const cases: ReadonlyArray<JunitCase> = [
+    { name: COMPLETES, message: coverageText(found.right), ...(verdict === 'inconclusive' && { outcome: 'error' }) },
+    ...findings.map((each) =>
+      each.rank <= failOn ? caseOf(each, 'failure') : caseOf(each, 'skipped', 'Below --fail-on. '),
+    ),
+    ...accepted.map((each) => caseOf(each, 'skipped', 'Accepted. ')),
+  ]
+  return junitDocument([{ name: NAME, cases, millis, output: reportText(found.right) }])
+}

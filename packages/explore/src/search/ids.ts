@@ -1,0 +1,67 @@
+import { groupedBy } from '../compare/changes.ts'
+import { escaped } from '../compare/resource-ids.ts'
+import type { Call } from '../plan/failure-modes.ts'
+import { callFaultsOf, hasRace, phaseOf, testOf } from '../plan/plan.ts'
+import { listing } from '../trial/symptom.ts'
+import type { Cause, Failed } from './findings.ts'
+
+/**
+ * The id of a finding is `SYMPTOM/SUBJECT/DETAIL`, and is the same in every search. The first two parts are its prefix. The detail is the
+ * damaged resource, or else the call that was hit. An accepted id must hide nothing else, so a run that damages two resources belongs to
+ * two findings.
+ */
+
+/** `trial` has only the differences of this id. */
+export type Identified = Readonly<{ id: string; prefix: string; trial: Failed }>
+
+/** A program that makes a call more often makes it in a loop, so the number does not identify a place in its code. */
+const NUMBERED_CALLS_MAX = 3
+const NAMED_CAUSES: ReadonlyArray<Cause> = ['login', 'handles', 'time-out', 'stale', 'race', 'expiry']
+/** These changes get their own ids, because they are a different harm to the same resource. */
+const NAMED_CHANGES = ['unreadable', 'changed', 'kept']
+
+/** `trigger`: the cause that the last fault has by itself. */
+const subjectOf = ({ plan, symptom }: Failed, cause: Cause, trigger: Cause): string => {
+  const { kind, rank, differences: [difference] = [], leaked, isOfSecondRun = false } = symptom
+  if (kind === 'check-fails') return rank === 1 ? 'after-failure' : 'after-success'
+  if (difference !== undefined) return difference.kind.toLowerCase().replace(' ', '-')
+  if (leaked !== undefined) return leaked
+  if (kind === 'fails') return plan.some((fault) => phaseOf(fault) === 'start-up') ? 'start-up' : cause
+  if (isOfSecondRun) return 'second-run'
+  return NAMED_CAUSES.includes(trigger) ? trigger : 'error'
+}
+
+/** `countOf`: how often the clean run makes a call. */
+export const identify = (
+  trial: Failed,
+  cause: Cause,
+  trigger: Cause,
+  countOf: (call: Call) => number,
+): ReadonlyArray<Identified> => {
+  const { plan, symptom } = trial
+  const { kind, rank, lead, differences = [] } = symptom
+  const { call } = callFaultsOf(plan).at(-1) ?? {}
+  const isNumbered = call !== undefined && (rank <= 2 || lead !== undefined) && countOf(call) <= NUMBERED_CALLS_MAX
+  const ofCall = call === undefined ? 'outage' : `${call.name}${isNumbered ? `#${call.nth}` : ''}`
+  // A missing retry makes every test fail that has the call.
+  const test = kind === 'fails' ? undefined : testOf(plan)
+  const suffix = `${hasRace(plan) && (rank <= 2 || lead !== undefined) ? ':race' : ''}${test === undefined ? '' : `@${escaped(test)}`}`
+  const identified = (own: Failed, detail: string): Identified => {
+    const prefix = `${kind}/${subjectOf(own, cause, trigger)}`
+    return { id: `${prefix}/${detail}${suffix}`, prefix, trial: own }
+  }
+  if (lead === undefined) return [identified(trial, ofCall)]
+  const ownDetailOf = ({ id = ofCall, change }: (typeof differences)[number]): string =>
+    NAMED_CHANGES.includes(change) ? `${id}:${change}` : id
+  const details = new Set(differences.map(ownDetailOf))
+  // A key pair that is harmed as a whole is one finding.
+  const detailOf: typeof ownDetailOf = (difference) => {
+    const ofPair = ownDetailOf(difference).replace(/^public:/, 'private:')
+    return details.has(ofPair) ? ofPair : ownDetailOf(difference)
+  }
+  return [...groupedBy(differences, (each) => `${each.kind} ${detailOf(each)}`).values()].flatMap((own) =>
+    own
+      .slice(0, 1)
+      .map((first) => identified({ ...trial, symptom: { ...symptom, ...listing(lead, own) } }, detailOf(first))),
+  )
+}

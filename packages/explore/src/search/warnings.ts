@@ -1,0 +1,39 @@
+import type { Acceptance } from '@hsmlab/audit'
+import { many } from '@hsmlab/html-report'
+import { groupedBy } from '../compare/changes.ts'
+import { callFaultsOf, callText, conditionText } from '../plan/plan.ts'
+import type { Trial } from '../trial/trial.ts'
+import { LONG_WAIT_MILLIS } from './search.ts'
+
+export const waitWarnings = (trials: ReadonlyArray<Trial>): ReadonlyArray<string> =>
+  trials
+    .flatMap(({ plan, waited = 0, symptom }) => {
+      const stalled = callFaultsOf(plan).find(({ mode }) => mode === 'stall')
+      if (stalled === undefined || waited < LONG_WAIT_MILLIS || symptom?.kind === 'hangs') return []
+      return `The program waits ${Math.round(waited / 1000)} s before it gives up on ${callText(stalled.call)}. Further calls were not stalled, because each would take as long.`
+    })
+    .slice(0, 1)
+
+/** One warning for sessions and one for session keys, unless a finding reports the leak. */
+export const leakWarnings = (trials: ReadonlyArray<Trial>): ReadonlyArray<string> =>
+  [...groupedBy(trials, ({ leak }) => leak?.what ?? '').values()]
+    .filter((alike) => alike.every(({ symptom }) => symptom?.kind !== 'leaks'))
+    .flatMap((alike) => alike.slice(0, 1))
+    .flatMap(({ plan, leak }) =>
+      leak === undefined
+        ? []
+        : `${conditionText(plan)}, the program holds ${leak.text} at its end. That is a leak, unless a pool explains it.`,
+    )
+
+/** A line that is not an id also accepts findings that appear later, so the user must see what it covers now. */
+export const hiddenWarnings = (
+  accepted: ReadonlyArray<Readonly<{ id: string; sentence: string; acceptedBy: Acceptance }>>,
+): ReadonlyArray<string> => {
+  const hidden = accepted.filter(({ id, acceptedBy }) => acceptedBy.pattern !== id)
+  return [...groupedBy(hidden, ({ acceptedBy }) => String(acceptedBy.line))].map(([line, findings]) =>
+    [
+      `Line ${line} of the accepted file hides ${many(findings.length, 'finding')}, and would hide new ones too. To accept no others, replace it with:`,
+      ...findings.map(({ id, sentence }) => `  ${id} # ${sentence}`),
+    ].join('\n'),
+  )
+}

@@ -1,0 +1,168 @@
+import { OK, READY_MILLIS, type Subject } from '@hsmlab/scenario/engine'
+import { type Changes, changesOf } from '../compare/changes.ts'
+import { strandedDifference, strandedIn } from '../compare/losses.ts'
+import { type ResourceId, resourceIds } from '../compare/resource-ids.ts'
+import { hasEffect, type RecordedCall } from '../plan/failure-modes.ts'
+import { type Attempt, attempt, type AttemptOptions, DEFAULT_TIMEOUT_MILLIS } from './attempt.ts'
+import { type Lab, LabFailure } from './lab.ts'
+import type { Held } from './leaks.ts'
+import { endingText, listing, reasonOf } from './symptom.ts'
+
+/** What the program does without faults. Runs with faults are compared with it. */
+export type Baseline = Readonly<{
+  /** The changes of independent runs from the starting state. */
+  once: ReadonlyArray<Changes>
+  /**
+   * The changes after two runs in a row, those of the second alone (`rerun`), and whether it and its check succeeded. A suite expects a fresh
+   * state, so it never runs twice.
+   */
+  twice: Readonly<{ changes: Changes; rerun: Changes; succeeds: boolean; passesCheck: boolean }> | undefined
+  idOf: ResourceId
+  held: Held | undefined
+  checkPassesAtStart: boolean
+  /** False for a server whose requests change resources, because the number of requests differs between runs. */
+  hasFixedWork: boolean
+  calls: ReadonlyArray<RecordedCall>
+  unrecorded: number
+  /** The warnings that `hsmlab run --profile` has for a clean run. */
+  warnings: ReadonlyArray<string>
+  millis: number
+  limits: Omit<AttemptOptions, 'plan' | 'clean' | 'signal'>
+}>
+
+/** Longer than 60 s, the default read timeout of boto3 and the AWS CLI. */
+const STALL_MILLIS = 65_000
+/** A check may wait for a result that does not exist yet in the starting state. */
+const START_CHECK_MILLIS = 60_000
+/** The number of requests in a row that show a server's recovery. A command takes longer than a URL. */
+const SUCCESSES = { url: 10, command: 3 }
+
+/** How long a second copy may make no call before it counts as waiting for the first. It allows for a busy machine. */
+const QUIET = { millis: 1000, factor: 3 }
+
+/** The default timeout. It allows for the backoff and timeouts of a program that retries, and for a busy machine. */
+const timeoutAfter = (cleanMillis: number): number => Math.min(3600, Math.ceil(10 + cleanMillis / 200)) * 1000
+
+const limitsOf = (
+  { request, test, stall = STALL_MILLIS }: Subject,
+  timeout: number,
+  cleanMillis = 0,
+): Baseline['limits'] => ({
+  timeout,
+  stall,
+  isTest: test !== undefined,
+  waiting: { quiet: QUIET.millis + QUIET.factor * cleanMillis, calls: [] },
+  server: request && { recovery: timeout, successes: SUCCESSES[request.url === undefined ? 'command' : 'url'] },
+})
+
+const hintOf = ({ ending }: Attempt, { command, request, input, test }: Subject): string => {
+  if (test !== undefined) return 'The search runs it without the other tests.'
+  const [program = '', ...args] = typeof command === 'string' ? [] : command
+  if (ending._tag === 'failed' && ending.result.code === 'not started') {
+    return args.length === 0 && program.includes(' ')
+      ? 'Write the program and its arguments without quotes around them, or use: sh -c "…"'
+      : 'Check its name and the PATH.'
+  }
+  if (ending._tag === 'succeeded')
+    return 'The check runs after the program, and must exit with 0 if the result is correct.'
+  if (request !== undefined)
+    return 'A server must stay in the foreground. It gets a free port in PORT, and $PORT stands for that port in a URL.'
+  const forInput = input === undefined ? ' --input gives it a standard input.' : ''
+  return `Make it pass under "hsmlab run --strict" first, or add --no-strict. --setup can create the keys that it needs.${forInput}`
+}
+
+/** Runs the program without faults, from the starting state. `hint` replaces the usual advice. Rejects with `LabFailure` if it fails. */
+export const cleanRun = async (
+  lab: Lab,
+  subject: Subject,
+  options: AttemptOptions,
+  hint?: string,
+): Promise<Attempt> => {
+  const run = await attempt(lab, options)
+  const { ending, check = { code: OK } } = run
+  if (ending._tag === 'succeeded' && check.code === OK) return run
+  const text = ending._tag === 'succeeded' ? `the check fails (${check.code})` : endingText(ending, options)
+  const output = lab.output().length > 0 ? lab.output() : [reasonOf(ending) ?? check.why ?? []].flat()
+  const message = [`Without any fault ${text}. ${hint ?? hintOf(run, subject)}`, ...output].join('\n  ')
+  throw new LabFailure({ code: 'CleanRunFailed', message })
+}
+
+export const FLAKY_HINT = 'An earlier run succeeded, so the program is flaky, or a file from that run is in its way.'
+
+const noCalls = ({ test }: Subject, isSuite: boolean): LabFailure => {
+  const where = isSuite ? ' Calls that a suite makes outside its tests do not count.' : ''
+  const message =
+    test === undefined
+      ? `The program made no PKCS#11 call and no AWS call. It must load the module in HSMLAB_PKCS11_MODULE, or call the endpoint in AWS_ENDPOINT_URL.${where}`
+      : `The suite did not run the test ${test}, or that test made no call.`
+  return new LabFailure({ code: 'NoCalls', message })
+}
+
+/** A program that was given its session cannot renew it, so that session is not made to expire. */
+const withOwnSessions = (calls: ReadonlyArray<RecordedCall>): ReadonlyArray<RecordedCall> =>
+  calls.some(({ name }) => name.startsWith('sts:AssumeRole'))
+    ? calls
+    : calls.map(({ hasSession: _given, ...call }) => call)
+
+const warningsOf = ({ warnings, changes }: Attempt): ReadonlyArray<string> => {
+  const stranded = strandedIn(changes).map(strandedDifference)
+  return stranded.length === 0 ? warnings : [`${listing('Without any fault, ', stranded).text}.`, ...warnings]
+}
+
+const mostHeld = (runs: ReadonlyArray<Attempt>): Held | undefined => {
+  const all = runs.flatMap(({ held }) => held ?? [])
+  const most = (name: keyof Held): number => Math.max(...all.map((held) => held[name]))
+  return all.length < runs.length ? undefined : { sessions: most('sessions'), sessionKeys: most('sessionKeys') }
+}
+
+const twiceOf = (first: Attempt, { changes, ending, check }: Attempt): Baseline['twice'] => ({
+  changes,
+  rerun: changesOf(
+    changes.stretches.flatMap(({ end }) => first.changes.stretches.map(({ end: start }) => ({ start, end }))),
+  ),
+  succeeds: ending._tag === 'succeeded',
+  passesCheck: (check?.code ?? OK) === OK,
+})
+
+/**
+ * Runs the program without faults: twice from the starting state, and once more after that. `aroundSecond` wraps the second run.
+ * Rejects with `LabFailure` if one of the first two runs fails, or makes no call.
+ */
+export const measureBaseline = async (
+  lab: Lab,
+  subject: Subject,
+  signal: AbortSignal,
+  aroundSecond = (run: () => Promise<Attempt>): Promise<Attempt> => run(),
+): Promise<Baseline> => {
+  const isServer = subject.request !== undefined
+  await lab.reset()
+  const startCheck = isServer ? undefined : await lab.check(START_CHECK_MILLIS)
+  if (startCheck !== undefined) await lab.reset()
+
+  const firstLimit = isServer ? (subject.ready?.within ?? subject.timeout ?? READY_MILLIS) : subject.timeout
+  const options = { plan: [], clean: [], signal, ...limitsOf(subject, firstLimit ?? DEFAULT_TIMEOUT_MILLIS) }
+  const first = await cleanRun(lab, subject, options)
+  const isSuite = lab.isSuite()
+  if (first.calls.length === 0) throw noCalls(subject, isSuite)
+  await lab.reset()
+  const second = await aroundSecond(() => cleanRun(lab, subject, options, FLAKY_HINT))
+  const millis = Math.max(first.millis, second.millis)
+  const limits = limitsOf(subject, subject.timeout ?? timeoutAfter(millis), millis)
+  const again = isSuite ? undefined : await attempt(lab, { ...options, ...limits })
+  const once = [first.changes, second.changes]
+  // Later runs resemble the second one, which may use files that the first one has cached.
+  const calls = withOwnSessions(second.calls.length > 0 ? second.calls : first.calls)
+  return {
+    once,
+    twice: again && twiceOf(second, again),
+    idOf: resourceIds(once),
+    held: mostHeld([first, second]),
+    checkPassesAtStart: startCheck?.code === OK,
+    hasFixedWork: !second.calls.some((call) => call.phase === 'serving' && hasEffect(call)),
+    calls,
+    unrecorded: second.unrecorded,
+    warnings: warningsOf(first),
+    millis,
+    limits: { ...limits, waiting: { ...limits.waiting, calls: [...calls, ...(again?.calls ?? [])] } },
+  }
+}

@@ -1,0 +1,97 @@
+import { OK } from '@hsmlab/scenario/engine'
+import type { Difference } from '../compare/differences.ts'
+import type { Ending } from './attempt.ts'
+import type { Baseline } from './baseline.ts'
+import type { Leak } from './leaks.ts'
+
+/** The kinds of symptom, which are also the rules of a file of accepted findings. */
+export const SYMPTOM_KINDS = [
+  'loses-data',
+  'check-fails',
+  'work-missing',
+  'no-recovery',
+  'hangs',
+  'crashes',
+  'retry-storm',
+  'leaves-more',
+  'leaks',
+  'fails',
+] as const
+
+/** The names of the ranks. Rank 1 is the most harmful. */
+export const RANKS = {
+  1: 'data loss',
+  2: 'silent failure',
+  3: 'no recovery',
+  4: 'leftovers',
+  5: 'clean failure',
+} as const
+export type Rank = keyof typeof RANKS
+
+/** The most harmful thing that went wrong in a run. */
+export type Symptom = Readonly<{
+  kind: (typeof SYMPTOM_KINDS)[number]
+  rank: Rank
+  /** For example `the program fails (exit 1)`. */
+  text: string
+  /** The most relevant line that the program, the request or the check printed. */
+  reason?: string | undefined
+  /** `id`: the name of the resource in the id of a finding. */
+  differences?: ReadonlyArray<Difference & Readonly<{ id?: string | undefined }>>
+  /** The beginning of `text`, if the rest lists the differences. */
+  lead?: string
+  /** The last lines of a check that failed. */
+  checkOutput?: ReadonlyArray<string>
+  leaked?: Leak['what']
+  /** The symptom appeared when the program was run again, without faults. */
+  isOfSecondRun?: boolean
+}>
+
+const NAMED_MAX = 3
+
+/** The members of a symptom whose text ends with a list of differences. */
+export const listing = (
+  lead: string,
+  differences: NonNullable<Symptom['differences']>,
+): Required<Pick<Symptom, 'text' | 'lead' | 'differences'>> => {
+  const more = differences.length - NAMED_MAX
+  const texts = differences.slice(0, NAMED_MAX).map(({ text }) => text)
+  return { text: lead + texts.join(' and ') + (more > 0 ? ` (and ${more} more)` : ''), lead, differences }
+}
+
+/** A shell reports a crash of its command as 128 + the signal: SIGILL, SIGABRT, SIGBUS, SIGFPE or SIGSEGV. */
+const CRASH = /^(?:SIG\w+|exit 13[24569])$/
+
+export const hasCrashed = (ending: Ending): boolean => 'result' in ending && CRASH.test(ending.result.code)
+
+/** The line that best explains a failure. The log of hsmlab's own library is not the program's output. */
+export const reasonOf = (ending: Ending): string | undefined =>
+  'result' in ending && ending.result.why?.startsWith('libhsmlab') !== true ? ending.result.why : undefined
+
+/** Describes how the program ended, for example `the program fails (exit 1)`. */
+export const endingText = (ending: Ending, { timeout, stall, server, isTest }: Baseline['limits']): string => {
+  const command = isTest ? 'the test' : 'the program'
+  const who = server === undefined ? command : 'the server'
+  const code = 'result' in ending ? ending.result.code.replace(OK, 'exit 0') : ''
+  switch (ending._tag) {
+    case 'succeeded':
+      if (server !== undefined) return 'the server serves again'
+      if (ending.hasOneFailed === true) return 'only one copy exits 0'
+      return isTest ? 'the test passes' : 'the program exits 0'
+    case 'killed':
+      return `${who} is killed`
+    case 'failed':
+      if (hasCrashed(ending)) return `${who} crashes (${code})`
+      return server === undefined ? `${who} fails (${code})` : `the server exits before it is ready (${code})`
+    case 'exited':
+      return `the server ${hasCrashed(ending) ? 'crashes' : 'exits'} (${code})`
+    case 'hung':
+      return `${who} does not end within ${timeout / 1000} s`
+    case 'no-timeout':
+      return `${who} still waits for that answer after ${stall / 1000} s`
+    case 'not-ready':
+      return `the server does not become ready: ${ending.why}`
+    case 'not-serving':
+      return `the server does not serve reliably within ${(server?.recovery ?? 0) / 1000} s after the fault (${code})`
+  }
+}

@@ -1,0 +1,142 @@
+import test from 'ava'
+import * as E from 'fp-ts/lib/Either.js'
+import { PKCS11_FUNCTIONS, readFault, STALE_ACTIONS } from '@hsmlab/protocol/local'
+import { exploreStepOf, readScenario } from '@hsmlab/scenario'
+import type { Call } from '../src/plan/failure-modes.ts'
+import { injectionOf, keyOf, type Outage, type Plan, planOfStep } from '../src/plan/plan.ts'
+import { faultsOf } from '../src/search/plans.ts'
+import { recipeOf, scenarioOf, setupStep } from '../src/search/recipe.ts'
+import { search, type SearchOptions, type SearchResult } from '../src/search/search.ts'
+import { hasCrashed, type Symptom } from '../src/trial/symptom.ts'
+import { exploreModel } from './model-lab.ts'
+
+const callsOf = (name: string, count = 1): ReadonlyArray<Call> =>
+  Array.from({ length: count }, (_, index) => ({ api: name.includes(':') ? 'aws' : 'pkcs11', name, nth: index + 1 }))
+
+const CALLS = [...callsOf('C_Login'), ...callsOf('C_GenerateKey'), ...callsOf('C_Sign', 3)]
+const OUTAGE: Outage = { _tag: 'outage', place: 'zone-2', zone: 'us-east-1b' }
+
+/** Runs a search against a fake program. `behave` returns the program's symptom for each plan. */
+const searched = (
+  behave: (plan: Plan) => Symptom['kind'] | false,
+  more: Partial<SearchOptions> = {},
+): Promise<SearchResult> => {
+  const { calls = CALLS } = more
+  const run: SearchOptions['run'] = async (plan) => {
+    const kind = behave(plan)
+    const isStruck = ({ name, nth }: Call): boolean => keyOf(plan).includes(`${name} #${nth} `)
+    return {
+      plan,
+      symptom: kind === false ? undefined : { kind, rank: kind === 'fails' ? 5 : 3, text: kind },
+      isReached: true,
+      hasFailedCleanly: false,
+      waited: undefined,
+      calls: calls.map((call) => ({ ...call, atMicros: 0, struck: isStruck(call) })),
+      output: [],
+    }
+  }
+  const defaults = { outages: [OUTAGE], selection: { only: [], skip: [] }, seed: 1, jobs: 2 }
+  return search({ ...defaults, calls, run, hasTime: () => true, onProgress: () => undefined, ...more })
+}
+
+const idsOf = ({ findings }: SearchResult) => findings.map(({ id, example }) => [id, keyOf(example.plan)])
+
+test('errors, lost responses and outages have one cause for a program without retries', async (t) => {
+  const found = await searched((plan) => /error|throttled|lost-answer|zone/.test(keyOf(plan)) && 'fails')
+  t.deepEqual(idsOf(found), [
+    ['fails/pkcs11-retry/C_GenerateKey', 'C_GenerateKey #1 error'],
+    ['fails/pkcs11-retry/C_Sign', 'C_Sign #1 error'],
+    ['fails/pkcs11-retry/C_Login', 'C_Login #1 error'],
+    ['fails/pkcs11-retry/outage', 'zone-2'],
+  ])
+})
+
+test('a lost response is a separate cause for a program that retries', async (t) => {
+  const found = await searched((plan) => keyOf(plan).includes('C_GenerateKey #1 lost-answer') && 'fails')
+  t.deepEqual(idsOf(found), [['fails/lost-answer/C_GenerateKey', 'C_GenerateKey #1 lost-answer']])
+})
+
+test('a plan with three faults is shrunk to the pair that fails', async (t) => {
+  const found = await searched((plan) => plan.filter(({ _tag }) => _tag === 'call').length === 2 && 'fails')
+  t.true([...found.trials.values()].some(({ plan }) => plan.length === 3))
+  t.like(found.findings[0], { cause: 'second-fault', repeats: true })
+  t.true(found.findings.flatMap(({ trials }) => trials).every(({ plan }) => plan.length === 2))
+})
+
+test('the pairs depend on the seed and not on the number of jobs', async (t) => {
+  const plansOf = async (seed: number, jobs: number) =>
+    [...(await searched(() => false, { seed, jobs })).trials.keys()].sort()
+  t.deepEqual(await plansOf(1, 1), await plansOf(1, 5))
+  t.notDeepEqual(await plansOf(1, 1), await plansOf(2, 1))
+})
+
+test('a small budget covers each kind of call, and the other plans are reported as not tried', async (t) => {
+  let left = 2
+  const calls = [...callsOf('C_Sign', 1000), ...callsOf('kms:Decrypt')]
+  const { trials, untried, isFirstRoundComplete } = await searched(() => false, {
+    calls,
+    jobs: 1,
+    hasTime: () => (left -= 1) >= 0,
+  })
+  t.deepEqual([...trials.keys()], ['C_Sign #1 error', 'kms:Decrypt #1 error'])
+  t.true(untried.length > calls.flatMap(faultsOf).length - 2)
+  t.false(isFirstRoundComplete)
+})
+
+test('other kinds of fault come first once a cause is known', async (t) => {
+  const { trials } = await searched((plan) => keyOf(plan).endsWith('error') && 'fails', { jobs: 1 })
+  t.deepEqual([...trials.keys()].slice(0, 2), ['C_GenerateKey #1 error', 'C_GenerateKey #1 persistent'])
+})
+
+test('--only combines calls with faults, and --skip removes from them', async (t) => {
+  const selection = { only: ['C_Sign', 'C_Log*', 'error'], skip: ['C_Sign#2'] }
+  const { trials } = await searched(() => false, { selection })
+  t.deepEqual([...trials.keys()].sort(), ['C_Login #1 error', 'C_Sign #1 error', 'C_Sign #3 error'])
+})
+
+test('a failure that cannot be reproduced is flagged', async (t) => {
+  let runs = 0
+  t.like((await searched(() => (runs += 1) === 1 && 'fails')).findings, [{ repeats: false }])
+})
+
+test('an exit by signal counts as a crash, also when a shell reports it', (t) => {
+  const crashes = ['exit 1', 'SIGSEGV', 'exit 139'].map((code) => hasCrashed({ _tag: 'failed', result: { code } }))
+  t.deepEqual(crashes, [false, true, true])
+})
+
+test('every planned fault is valid input for the operator', (t) => {
+  const calls = [...PKCS11_FUNCTIONS, ...STALE_ACTIONS, 's3:PutObject', 'ec2:CreateVolume'].flatMap((name) =>
+    callsOf(name).map((call) => ({ ...call, hasSession: true })),
+  )
+  const faults = calls.flatMap(faultsOf).map((fault) => readFault(injectionOf(fault, calls).members))
+  t.deepEqual(faults.filter(E.isLeft), [])
+})
+
+test('the scenario of a finding is read back as the same recipe and plan', (t) => {
+  const recipe = {
+    setup: { options: ['--from=my state'] },
+    strict: false,
+    steps: [setupStep('./keys.sh')],
+    subject: {
+      command: ['sh', '-c', 'echo "a: b", {c} # d\nexit 1', '007', 'true'] as const,
+      check: 'a | b',
+      timeout: 1500,
+      request: { url: 'http://127.0.0.1:$PORT/', headers: { timeout: '5' } },
+      ready: { port: 8443, within: 2000 },
+    },
+  }
+  const plan: Plan = [...faultsOf({ api: 'pkcs11', name: 'C_Sign', nth: 2, phase: 'start-up' }).slice(0, 1), OUTAGE]
+  const read = readScenario(scenarioOf('explore-hangs-error', 'It fails: always.', plan, recipe))
+  if (E.isLeft(read)) return t.fail(JSON.stringify(read.left))
+  t.deepEqual(recipeOf(read.right), E.right(recipe))
+  t.deepEqual(planOfStep(exploreStepOf(read.right) ?? t.fail(), [OUTAGE]), E.right(plan))
+})
+
+test('the search shows the warnings of the profile, and passes', async (t) => {
+  const command: Parameters<typeof exploreModel>[0]['command'] = (world) => world.call('kms:Sign', () => undefined)
+  const report = await exploreModel(
+    { objects: {}, command, warnings: ['A habit.'] },
+    { failOn: 4, selection: { only: ['error'], skip: [] } },
+  )
+  t.like(report, { verdict: 'passed', warnings: ['A habit.'] })
+})

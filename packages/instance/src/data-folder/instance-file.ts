@@ -1,0 +1,19 @@
+import type { InstanceFile } from '@hsmlab/protocol/local'
+import { type ListenAddress, listenAddressText } from '../addresses/listen-address.ts'
+import { READY_MADE } from '../ready-made/facts.ts'
+
+/** The addresses at which programs reach the instance in this process. */
+export const instanceFileOf = (
+  socket: (name: string) => string,
+  endpoint: string,
+  listen: ListenAddress | undefined,
+): InstanceFile => ({
+  version: 1,
+  pid: process.pid,
+  controlSocket: socket('control.sock'),
+  clientSocket: socket('client.sock'),
+  pkcs11Socket: socket('pkcs11.sock'),
+  endpoint,
+  region: READY_MADE.region,
+  ...(listen === undefined ? {} : { network: listenAddressText(listen) }),
+})

@@ -1,0 +1,72 @@
+import { resolve } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { readMode } from '../ready-made/facts.ts'
+import type { PrivateOptions } from './host.ts'
+
+/** The options that a test suite has chosen itself. All others are those of the run. */
+export type OwnOptions = Partial<PrivateOptions>
+
+const PATHS: ReadonlySet<string> = new Set(['fixturesFile', 'iamFile', 'stateFile', 'sharedFolder', 'keptFolder'])
+
+/** Two instances cannot share these options. */
+const UNSHARED = {
+  port: 0,
+  console: 0,
+  listen: undefined,
+  sharedFolder: undefined,
+  metricsPort: undefined,
+  joinAt: undefined,
+  nats: { nats: [], natsMonitor: [] },
+} as const satisfies OwnOptions
+
+const isSet = ([, value]: readonly [string, unknown]): boolean => value !== undefined
+
+const changed = <A extends object>(wanted: A, base: A): Partial<A> => {
+  const absolute = ([name, value]: readonly [string, unknown]): [string, unknown] => [
+    name,
+    PATHS.has(name) && typeof value === 'string' ? resolve(value) : value,
+  ]
+  const known = new Map(Object.entries(base).map(absolute))
+  const entries = Object.entries(wanted).filter(isSet).map(absolute)
+  return Object.fromEntries(entries.filter(([name, value]) => !isDeepStrictEqual(value, known.get(name)))) as Partial<A>
+}
+
+/**
+ * The options of `wanted` that differ from `base`, with absolute paths. `HSMLAB_STRICT` and `HSMLAB_MODE` count as options if the two
+ * environments differ in them. Without a difference, the result is empty.
+ */
+export const differences = (wanted: OwnOptions, base: OwnOptions): OwnOptions => {
+  const { environment = {}, switches: wantedSwitches = {}, ...others } = wanted
+  const { HSMLAB_STRICT: strict, HSMLAB_MODE: mode } = changed(environment, base.environment ?? {})
+  const switches = changed(wantedSwitches, base.switches ?? {})
+  const effective = {
+    ...base,
+    strict: base.strict ?? (base.environment && base.environment['HSMLAB_STRICT'] === 'true'),
+    mode:
+      base.mode ?? (base.environment && readMode(base.environment['HSMLAB_MODE'] || (base.stateFile ? '' : 'FIPS'))),
+  }
+  const chosen = {
+    ...others,
+    strict: others.strict ?? (strict ? strict === 'true' : undefined),
+    mode: others.mode ?? (mode ? readMode(mode) : undefined),
+  }
+  return { ...changed<OwnOptions>(chosen, effective), ...(Object.keys(switches).length > 0 && { switches }) }
+}
+
+/** Whether the options describe a starting state of their own, so that the state of the run does not apply. */
+export const hasOwnState = ({ empty, mode, stateFile, fixturesFile, keptFolder }: OwnOptions): boolean =>
+  (empty ?? mode ?? stateFile ?? fixturesFile ?? keptFolder) !== undefined
+
+/** The options of a further instance of a run. `stateFile`: the saved state of the run's instance. */
+export const furtherOptions = (
+  run: PrivateOptions,
+  own: OwnOptions,
+  stateFile: string | undefined,
+): PrivateOptions => ({
+  ...run,
+  ...UNSHARED,
+  stateFile,
+  fixturesFile: undefined,
+  ...own,
+  switches: { ...run.switches, ...own.switches },
+})

@@ -1,0 +1,133 @@
+import * as E from 'fp-ts/lib/Either.js'
+import {
+  nodeCertificateVerifier,
+  type OpensslEngine,
+  processMetrics,
+  systemClock,
+  systemRandom,
+  turnWhenStuck,
+} from '@hsmlab/adapter-node'
+import type { AvailabilityZone } from '@hsmlab/domain'
+import { fromBase64, invariant } from '@hsmlab/event-sourcing'
+import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
+import { memoryBus } from '@hsmlab/ports/memory'
+import { type FaultState, HsmNodeKeys } from '@hsmlab/protocol/local'
+import type { Closers } from '../closers.ts'
+import { type Instance, openInstance } from '../data-folder/instance-folder.ts'
+import { type ServiceHost, type ServiceOptions, type OpenService, readOwnKeys } from '../services/open-service.ts'
+import type { Service } from '../services/service.ts'
+import { describeStartFailure, type StartFailure } from '../start-failure.ts'
+import { closableClock } from './closable-clock.ts'
+
+/** A small feed is enough: its consumers are in this process, and fetch missed records from the HSMs. */
+const FEED_RETENTION = { entriesMax: 1024, bytesMax: 2 * 1024 * 1024, lasting: false } as const
+
+/** The dependencies that outlive the services, which a reset replaces. */
+export type Lasting = Required<
+  Pick<ServiceHost, 'logs' | 'isStarting' | 'isDiscarding' | 'resetId' | 'servePrograms' | 'profilers' | 'callMemories'>
+>
+
+export type ServicesToOpen = Readonly<{
+  instance: Instance
+  options: ServiceOptions
+  engine: OpensslEngine
+  logger: Logger
+  tracer: Tracer | undefined
+  faults: FaultState
+  /** Path of a socket by the name that it has in the data folder. */
+  socket: (name: string) => string
+  lasting: Lasting
+  /** Called for each service that opens later: the HSM node of a zone that gets its first HSM. */
+  onAdded: (service: OpenService) => void
+}>
+
+/** The services that run in this process. */
+export type OpenServices = ReadonlyMap<Service, OpenService>
+
+/** Groups the services by name, so that the HSM nodes form one group. */
+const byService = (services: ReadonlyArray<Service>): ReadonlyArray<ReadonlyArray<Service>> =>
+  [...new Set(services.map(({ name }) => name))].map((name) => services.filter((service) => service.name === name))
+
+/** Opens all services of an instance in this process, in list order. They communicate over an in-memory bus. */
+export const openServices = async (
+  { instance, options, engine, logger, tracer, faults, socket, lasting, onAdded }: ServicesToOpen,
+  closers: Closers,
+): Promise<E.Either<StartFailure, OpenServices>> => {
+  const { paths, logsToMake } = instance
+  const { clock, close: closeClock } = closableClock(systemClock)
+  const starting = new Set<Promise<unknown>>()
+  // An HSM node that is still starting adds its closer meanwhile.
+  closers.push(
+    async () => closeClock(),
+    () => Promise.allSettled(starting),
+  )
+  const bus = memoryBus({ clock, turn: turnWhenStuck(), feedRetention: FEED_RETENTION })
+  const open = new Map<Service, OpenService>()
+  const sources: MetricSource[] = [processMetrics()]
+  const provided = <Name extends 'auditReader' | 'controllerSide'>(name: Name): NonNullable<OpenService[Name]> => {
+    const found = [...open.values()].find((service) => service[name] !== undefined)?.[name]
+    invariant(found !== undefined, 'a service is opened before its callers')
+    return found
+  }
+  const common = {
+    env: { bus, clock, random: systemRandom, logger, tracer, engine, certificates: nodeCertificateVerifier },
+    paths,
+    options,
+    faults,
+    loseFeed: async () => bus.loseFeed(),
+    hardware: instance.roots,
+    neighbours: { audit: () => provided('auditReader'), controllerSide: () => provided('controllerSide') },
+    metrics: () => sources,
+    ...lasting,
+  }
+  const hostOf = (service: Service, { keys }: Instance = instance): ServiceHost => ({
+    ...common,
+    startHsmNode: (zone) => {
+      const started = startHsmNode(zone)
+      starting.add(started)
+      return started
+    },
+    keys: { path: paths.keyFile(service.keyFile), content: keys.get(service) },
+    isLogToMake: (folder) => logsToMake.some((log) => log.folder === folder),
+    socketAt: (variable) => socket(service.sockets?.[variable] ?? ''),
+  })
+
+  const keep = (service: Service, running: OpenService): void => {
+    open.set(service, running)
+    sources.push(running.metrics)
+    closers.push(running.close)
+  }
+
+  /** The zone's keys are written first, so that every later start has its HSM node. */
+  const startHsmNode = async (zone: AvailabilityZone): Promise<E.Either<string, Uint8Array>> => {
+    const failed = (failure: StartFailure) => E.left(describeStartFailure(failure, paths.root))
+    const grown = await openInstance(paths.root, engine, systemRandom, [zone])
+    if (E.isLeft(grown)) return failed(grown.left)
+    const service = grown.right.services.find((each) => each.zone === zone)
+    invariant(service !== undefined, 'an instance has the zones that it is opened with')
+    const host = hostOf(service, grown.right)
+    const keys = readOwnKeys(host, HsmNodeKeys)
+    if (E.isLeft(keys)) return failed(keys.left)
+    const running = await service.open(host)
+    if (E.isLeft(running)) return failed(running.left)
+    keep(service, running.right)
+    onAdded(running.right)
+    return E.right(fromBase64(keys.right.channelKey.publicKey))
+  }
+
+  for (const services of byService(instance.services)) {
+    const opened = await Promise.all(
+      services.map(async (service) => [service, await service.open(hostOf(service))] as const),
+    )
+    let failure: E.Either<StartFailure, never> | undefined
+    for (const [service, result] of opened) {
+      if (E.isLeft(result)) {
+        failure ??= result
+        continue
+      }
+      keep(service, result.right)
+    }
+    if (failure !== undefined) return failure
+  }
+  return E.right(open)
+}

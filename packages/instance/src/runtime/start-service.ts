@@ -1,0 +1,210 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { levelFolders } from '@hsmlab/adapter-leveldb'
+import { describeStartFailure as describeBusFailure, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
+import { nodeCertificateVerifier, opensslEngine, processMetrics, systemClock, systemRandom } from '@hsmlab/adapter-node'
+import { servingLines, toSocket } from '@hsmlab/adapter-node/link'
+import { instancePaths } from '@hsmlab/adapter-node/local'
+import {
+  initialFaults,
+  openServiceLog,
+  readServiceSettings,
+  required,
+  type RunningService,
+  serveMetrics,
+} from '@hsmlab/adapter-node/service'
+import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
+import { faultHandlers, healthHandlers, metricsRoute } from '@hsmlab/operator'
+import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
+import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
+import { abandon, closeAll, type Closers } from '../closers.ts'
+import { readCredentials, servicePaths } from '../link/credentials.ts'
+import { type Greeting, STREAMS } from '../link/greet-operator.ts'
+import { keepLinked } from '../link/keep-linked.ts'
+import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
+import { storeRefusal } from '../link/refusal.ts'
+import type { ServiceHost } from '../services/open-service.ts'
+import { busNameOf, type Service } from '../services/service.ts'
+import { describeStartFailure } from '../start-failure.ts'
+import { reportCheckpoints } from '../watermarks/report-checkpoints.ts'
+import { boundUrl } from './endpoint-address.ts'
+import { serveHealth } from './health-sockets.ts'
+
+type Environment = Readonly<Record<string, string | undefined>>
+
+/** A service that neither consumes nor publishes logs needs no JetStream. `zones`: the zone of each server, in order. */
+export const openBus = (
+  service: Service,
+  nats: NatsAccess,
+  zones: ReadonlyArray<string>,
+  logger: Logger,
+): ReturnType<ReturnType<typeof natsBus>> => {
+  const { publishes = [], follows = false, manages = false } = service.rights
+  const options = { ...nats, name: busNameOf(service), logger, feed: publishes.length > 0 || follows || manages }
+  return service.isZoned === true ? zonedNatsBus({ ...options, zones })() : natsBus(options)()
+}
+
+/** Failures that a slow NATS server can cause. */
+const MAY_PASS: ReadonlySet<string> = new Set([
+  'NatsUnreachable',
+  'JetStreamUnproven',
+  'FeedNotMade',
+  'NatsClusterIncomplete',
+])
+const RETRY_MILLIS = 1000
+
+/** Docker calls a container unhealthy when it exits, and that fails `docker compose up`. So a container waits for NATS instead. */
+const untilBusOpens = async (open: () => ReturnType<typeof openBus>, logger: Logger): ReturnType<typeof openBus> => {
+  for (;;) {
+    const opened = await open()
+    if (E.isRight(opened) || !MAY_PASS.has(opened.left._tag)) return opened
+    logger.log('warn', 'waiting for NATS', { error: describeBusFailure(opened.left) })
+    await sleep(systemClock, RETRY_MILLIS)
+  }
+}
+
+/** Reads the paths of a service's sockets from their variables. */
+const readSockets = (service: Service, environment: Environment): E.Either<string, ReadonlyMap<string, string>> => {
+  const sockets = new Map<string, string>()
+  for (const variable of Object.keys(service.sockets ?? {})) {
+    const socket = required(environment, variable)
+    if (E.isLeft(socket)) return E.left(`${variable} is not set`)
+    sockets.set(variable, socket.right)
+  }
+  return E.right(sockets)
+}
+
+/** A zonal service starts for the zone in `HSMLAB_ZONE`. */
+const serviceFor = (
+  service: Service | ((zone: AvailabilityZone) => Service),
+  environment: Environment,
+): E.Either<string, Service> => {
+  if (typeof service !== 'function') return E.right(service)
+  const zone = required(environment, 'HSMLAB_ZONE')
+  if (E.isLeft(zone)) return E.left(`${zone.left.name} is not set`)
+  return AvailabilityZoneCodec.is(zone.right)
+    ? E.right(service(zone.right))
+    : E.left(`HSMLAB_ZONE: ${zone.right} is no Availability Zone, such as us-east-1a`)
+}
+
+const runService = async (
+  service: Service,
+  root: string,
+  credentials: ServiceCredentials,
+  environment: Environment,
+): Promise<E.Either<string, RunningService>> => {
+  const settings = readServiceSettings(environment)
+  const sockets = readSockets(service, environment)
+  if (E.isLeft(sockets)) return sockets
+  const options = (await service.read?.(environment)) ?? E.right({})
+  if (E.isLeft(options)) return options
+  const logsToMake = await readLogsToMake(root, service)
+
+  const closers: Closers = []
+  const fields = service.zone === undefined ? {} : { zone: service.zone }
+  const { logger, tracer } = await openServiceLog(settings, environment, service.name, fields)
+  closers.push(async () => tracer?.close())
+  const engine = opensslEngine()
+  closers.push(engine.close)
+  const open = (): ReturnType<typeof openBus> => openBus(service, credentials.nats, settings.zones, logger)
+  const connected = await (environment['HSMLAB_HEALTH_SOCKET'] ? untilBusOpens(open, logger) : open())
+  if (E.isLeft(connected)) return abandon(closers, describeBusFailure(connected.left))
+  const bus = connected.right
+  closers.push(bus.close)
+  // Only the credentials of a joined service have a digest.
+  const announced = credentials.digest === undefined ? undefined : await reportCheckpoints(root, service, credentials)
+  if (announced !== undefined && E.isLeft(announced)) return abandon(closers, announced.left)
+  const reporting = announced?.right
+  if (reporting !== undefined) closers.push(reporting.close)
+
+  const socketAt = (variable: string): string => sockets.right.get(variable) ?? ''
+  const sources: MetricSource[] = [processMetrics()]
+  const host: ServiceHost = {
+    env: {
+      bus,
+      clock: systemClock,
+      random: systemRandom,
+      logger,
+      tracer,
+      engine,
+      certificates: nodeCertificateVerifier,
+    },
+    paths: instancePaths(root),
+    logs: levelFolders,
+    keys: { path: servicePaths(root, service).credentials, content: credentials.keys },
+    hardware: credentials.hardware,
+    isLogToMake: (folder) => logsToMake.includes(folder),
+    options: { host: settings.host, ...options.right },
+    faults: initialFaults(environment),
+    socketAt,
+    loseFeed: bus.loseFeed,
+    metrics: () => sources,
+  }
+  const opened = await service.open(host)
+  if (E.isLeft(opened)) return abandon(closers, describeStartFailure(opened.left, root))
+  const running = opened.right
+  closers.push(running.close)
+  sources.push(running.metrics)
+  if (logsToMake.length > 0) await writeLogsToMake(root, service, [])
+
+  const served = await running.serve?.()
+  if (served !== undefined && E.isLeft(served)) return abandon(closers, describeStartFailure(served.left, root))
+  if (served !== undefined) closers.push(served.right.close)
+  if (service.hasMetricsAtEndpoint !== true) {
+    const metrics = await serveMetrics(settings, metricsRoute(sources), logger)
+    if (E.isLeft(metrics)) return abandon(closers, metrics.left)
+    closers.push(metrics.right.close)
+  }
+  const stopAnswering = running.answerRegion?.()
+  closers.push(async () => stopAnswering?.())
+  await running.clients?.()
+  const health = await serveHealth(environment, bus.isConnected)
+  if (E.isLeft(health)) return abandon(closers, health.left)
+  closers.push(health.right.close)
+
+  const { title, secret, operator, digest } = credentials
+  const endpoint = served?.right.endpoint
+  const hello = {
+    purpose: 'serve',
+    title,
+    secret,
+    ...(digest && { digest }),
+    ...(endpoint && { endpoint: boundUrl(endpoint, settings.host) }),
+  } as const
+  const common = { ...healthHandlers(bus.isConnected, running.metrics), ...faultHandlers(running.setFaults) }
+  const servers = {
+    [STREAMS.methods]: servingLines(running.forOperator(common)),
+    ...Object.fromEntries(
+      Object.entries(service.sockets ?? {}).map(([name, file]) => [file, toSocket(socketAt(name))]),
+    ),
+  }
+  const greeting = (): Greeting =>
+    reporting === undefined
+      ? { operator, hello, servers }
+      : {
+          operator,
+          hello: { ...hello, folder: reporting.report() },
+          servers,
+          takes: { checkpoint: reporting.checkpoint },
+        }
+  const linked = await keepLinked(greeting, logger)
+  closers.push(linked.close, async () => running.release())
+  const refused = linked.refused.then(async (refusal) => {
+    if (reporting !== undefined) await storeRefusal(root, refusal)
+    return refusal.message
+  })
+  return E.right({ endpoint, refused, stop: () => closeAll(closers) })
+}
+
+/** Starts one service over NATS, with the credentials in its own data folder. Left: a one-sentence error message. */
+export const startService = async (
+  named: Service | ((zone: AvailabilityZone) => Service),
+  environment: Environment,
+): Promise<E.Either<string, RunningService>> => {
+  const root = required(environment, 'HSMLAB_DATA')
+  if (E.isLeft(root)) return E.left(`${root.left.name} is not set`)
+  const service = serviceFor(named, environment)
+  if (E.isLeft(service)) return service
+  const credentials = await readCredentials(root.right, service.right)
+  if (E.isLeft(credentials)) return credentials
+  return runService(service.right, root.right, credentials.right, { ...environment, ...credentials.right.variables })
+}

@@ -1,0 +1,155 @@
+import { randomUUID } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import * as E from 'fp-ts/lib/Either.js'
+import * as t from 'io-ts'
+import { systemClock } from '@hsmlab/adapter-node'
+import {
+  readHostLosses,
+  readServiceKeys,
+  type ServiceKeysFailure,
+  systemReason,
+  writeSecretFile,
+} from '@hsmlab/adapter-node/local'
+import { mutex } from '@hsmlab/event-sourcing'
+import type { Logger } from '@hsmlab/ports'
+import { Checkpoint, type FolderReport, type HostLoss, missingRecordsText } from '@hsmlab/protocol/local'
+import type { Instance } from '../data-folder/instance-folder.ts'
+import { type Refusal, refusal } from '../link/refusal.ts'
+import type { StartFailure } from '../start-failure.ts'
+import { findGap, type Gap } from './find-gap.ts'
+import { beginRun } from './folder-checkpoints.ts'
+
+/** The last checkpoint of a joined service, and the address from which it came. */
+const Entry = t.strict({ checkpoint: Checkpoint, isStopped: t.boolean, address: t.string })
+type Entry = t.TypeOf<typeof Entry>
+
+/** `keys/checkpoints.json`, by title. */
+const Entries = t.record(t.string, Entry)
+
+/** `check`: before a start. `restore`: the same, but an older copy is accepted. `run`: the folder is in use. */
+export type FolderUse = 'check' | 'restore' | 'run'
+
+export type ReportingService = Readonly<{ title: string; address: string }>
+
+/** The operator's records of the folders of joined services. Functions reject with the system's error if a loss cannot be stored. */
+export interface Ledger {
+  /** Refuses a folder that lacks changes which the service has reported. */
+  readonly admit: (service: ReportingService, report: FolderReport, use: FolderUse) => Promise<E.Either<Refusal, void>>
+  /** Stores a later checkpoint of the admitted run. False: another run was admitted since. */
+  readonly advance: (title: string, checkpoint: Checkpoint) => Promise<boolean>
+  readonly lastSeen: (title: string) => Checkpoint | undefined
+  readonly remove: (title: string) => Promise<void>
+  readonly recordLoss: (loss: Omit<HostLoss, 'id' | 'atMicros'>) => Promise<void>
+  /** The records of which each joined service keeps a copy. */
+  readonly copies: () => Promise<Readonly<{ operator: Checkpoint; losses: ReadonlyArray<HostLoss> }>>
+}
+
+/** How long the checkpoint of the operator's own logs is cached for all links. */
+const OWN_CHECKPOINT_MILLIS = 200
+
+const staleText = (title: string, { checkpoint, address }: Entry, { missing }: Gap): string => {
+  const time = new Date(Math.floor(checkpoint.atMicros / 1000)).toISOString()
+  const cause =
+    missing.length === 0
+      ? `may lack changes: ${title} has run without this copy on ${address} at ${time}`
+      : `lacks at least ${missingRecordsText(missing)}, which ${title} had on ${address} at ${time}`
+  return `This data folder is an outdated copy, and ${cause}. Start the current folder instead. If that is lost, accept the loss with: hsmlab join --restore`
+}
+
+const readEntries = async (path: string): Promise<E.Either<ServiceKeysFailure, t.TypeOf<typeof Entries>>> => {
+  const read = await readServiceKeys(path, Entries)
+  return E.isLeft(read) && read.left._tag === 'InstanceKeysMissing' ? E.right({}) : read
+}
+
+/** Opens the records before any service on the operator's host starts. Rejects with the system's error. */
+export const openLedger = async (
+  { paths, services }: Pick<Instance, 'paths' | 'services'>,
+  logger: Logger,
+): Promise<E.Either<StartFailure, Ledger>> => {
+  const path = paths.keyFile('checkpoints')
+  const [read, readLosses] = [await readEntries(path), await readHostLosses(paths.root)]
+  if (E.isLeft(read)) return E.left({ _tag: 'CheckpointsDamaged', path })
+  if (E.isLeft(readLosses)) return E.left({ _tag: 'ServiceFailed', message: readLosses.left.message })
+  const entries = new Map(Object.entries(read.right))
+  let losses = readLosses.right
+  const own = await beginRun(paths.root, services)
+  let ownCheckpoint: Readonly<{ atMillis: number; value: Promise<Checkpoint> }> | undefined
+  let isUnsaved = false
+  const inTurn = mutex()
+
+  /** A full disk must not block admission: the entries in memory still apply. */
+  const setEntry = async (title: string, entry: Entry | undefined): Promise<void> => {
+    const hadFailed = isUnsaved
+    if (!hadFailed && isDeepStrictEqual(entries.get(title), entry)) return
+    if (entry === undefined) entries.delete(title)
+    else entries.set(title, entry)
+    try {
+      await writeSecretFile(path, `${JSON.stringify(Object.fromEntries(entries))}\n`)
+      isUnsaved = false
+    } catch (cause) {
+      if (!hadFailed) logger.log('error', `${path} cannot be written: ${systemReason(cause)}`)
+      isUnsaved = true
+    }
+  }
+
+  const addLosses = async (more: ReadonlyArray<HostLoss>): Promise<void> => {
+    const added = more.filter(({ id }) => !losses.some((known) => known.id === id))
+    if (added.length === 0) return
+    const all = [...losses, ...added].sort((one, other) => one.atMicros - other.atMicros)
+    await writeSecretFile(paths.hostLosses, `${JSON.stringify({ losses: all }, undefined, 2)}\n`)
+    losses = all
+    for (const { service, kind } of added) logger.log('warn', 'data was lost with a host', { service, kind })
+  }
+
+  const restored = (id: string, service: string, seen: Checkpoint, { missing }: Gap): HostLoss => ({
+    id,
+    atMicros: systemClock.wallMicros(),
+    service,
+    kind: 'restored',
+    missing,
+    lastSeenMicros: seen.atMicros,
+  })
+
+  /** Several joined services may reveal the same restore. The first run after the restore is the id of the loss. */
+  const ownLoss = (seen: Checkpoint | undefined): ReadonlyArray<HostLoss> => {
+    const { runs } = own.report()
+    const gap = seen && findGap(runs, { ...seen, isStopped: true })
+    if (seen === undefined || gap === undefined) return []
+    const next = runs[runs.findIndex((each) => each === gap.base) + 1] ?? gap.base
+    return [restored(`operator/${next?.run ?? ''}`, 'operator', seen, gap)]
+  }
+
+  const admit: Ledger['admit'] = async ({ title, address }, report, use) => {
+    await addLosses(report.losses)
+    await addLosses(ownLoss(report.operator))
+    const [entry, checkpoint] = [entries.get(title), report.runs.at(-1)]
+    const gap = entry && findGap(report.runs, { ...entry.checkpoint, isStopped: entry.isStopped })
+    if (entry !== undefined && gap !== undefined) {
+      if (use !== 'restore') return refusal('StaleFolder', staleText(title, entry, gap))
+      await addLosses([restored(randomUUID(), title, entry.checkpoint, gap)])
+    } else if (use !== 'run') return E.right(undefined)
+    const isStopped = use === 'restore' || report.isStopped === true
+    return E.right(await setEntry(title, checkpoint && { checkpoint, isStopped, address }))
+  }
+
+  return E.right({
+    admit: (...asked) => inTurn(() => admit(...asked)),
+    advance: (title, checkpoint) =>
+      inTurn(async () => {
+        const entry = entries.get(title)
+        if (entry?.checkpoint.run !== checkpoint.run) return false
+        if (checkpoint.step >= entry.checkpoint.step) await setEntry(title, { ...entry, checkpoint })
+        return true
+      }),
+    lastSeen: (title) => entries.get(title)?.checkpoint,
+    remove: (title) => inTurn(() => setEntry(title, undefined)),
+    recordLoss: (loss) => inTurn(() => addLosses([{ ...loss, id: randomUUID(), atMicros: systemClock.wallMicros() }])),
+    copies: async () => {
+      const atMillis = performance.now()
+      if (ownCheckpoint === undefined || atMillis - ownCheckpoint.atMillis > OWN_CHECKPOINT_MILLIS) {
+        ownCheckpoint = { atMillis, value: own.checkpoint() }
+      }
+      return { operator: await ownCheckpoint.value, losses }
+    },
+  })
+}

@@ -1,0 +1,7 @@
+export { type CallProfiler, callProfiler } from './counting/call-profiler.ts'
+export { profilePage } from './report/page.ts'
+export { profileTables, summaryLines } from './report/text.ts'
+export { type Limit, limitProblem } from './rules/limits.ts'
+export { type Profile, profileOf } from './rules/profile.ts'
+export { usageOf } from './rules/usage.ts'
+export { warningsOf } from './rules/warnings.ts'

@@ -1,0 +1,120 @@
+import { many, seconds } from '@hsmlab/html-report'
+import { EXTENSIONS, type Leniency } from '@hsmlab/ports'
+import type { Held, ProgramUsage, QuotaPeak, RetrySeries } from '@hsmlab/protocol/local'
+import { EXTENSION_TEXTS } from './extension-texts.ts'
+import { LENIENCY_TEXTS } from './leniency-texts.ts'
+import type { Usage } from './usage.ts'
+
+export const RULES = [
+  'repeated-search',
+  'repeated-login',
+  'session-leak',
+  'session-key-leak',
+  'retry-storm',
+  'kms-quota',
+  'not-strict',
+  'not-on-aws',
+  'unusable-key',
+] as const
+type Rule = (typeof RULES)[number]
+
+/** `subject` is the program, call, quota, leniency or extension. `atMicros` is the Unix time of the evidence, if it has one. */
+export type Warning = Readonly<{ rule: Rule; subject: string; evidence: string; advice: string; atMicros?: number }>
+
+/** Fewer repetitions are no habit. The share allows for several operations in one request of a server. */
+const REPEATED = { count: 10, share: 0.25 }
+/** A leak has grown this often between other work, or has reached a size that no pool or cache needs. */
+const LEAK = { grown: 20, sessions: 256, sessionKeys: 1000 }
+/** One call is never throttled, even if the quota is one call a second. */
+const NEAR_QUOTA = { share: 0.8, count: 2 }
+
+/** From "AWS CloudHSM application integration best practices", "AWS CloudHSM quotas", and "Request quotas" of AWS KMS. */
+const ADVICE: Readonly<Record<Exclude<Rule, 'not-strict' | 'not-on-aws'>, string>> = {
+  'repeated-search':
+    'On AWS, each search queries every HSM of the cluster. AWS recommends finding a key once at start-up, and caching its handle or key object.',
+  'repeated-login':
+    'On AWS, each login goes to every HSM of the cluster. AWS recommends initializing the library once. One C_Login then holds for all sessions, until the last one is closed.',
+  'session-leak':
+    'CloudHSM allows 1,024 sessions in a process. AWS recommends one session for each thread. Reuse sessions, or close them with C_CloseSession.',
+  'session-key-leak':
+    "Session keys count towards the HSM's limit of keys, which is 16,666 on hsm2m.medium. Destroy each key after its use, with C_DestroyObject or Key.destroy(), or close its session.",
+  'retry-storm':
+    'Immediate retries add load to a service that already fails or throttles. AWS recommends exponential backoff. Also limit the number of attempts.',
+  'kms-quota':
+    'KMS throttles calls beyond the quota, which all programs of an account share in a Region. AWS recommends retries with backoff, and caching data keys. You can request a higher quota, except for a key store.',
+  'unusable-key':
+    'In CloudHSM, usage attributes are false by default, except CKA_SIGN and CKA_VERIFY of a generated secret key. In SoftHSM, most are true. Set CKA_SIGN, CKA_VERIFY, CKA_ENCRYPT, CKA_DECRYPT, CKA_WRAP, CKA_UNWRAP or CKA_DERIVE in the template.',
+}
+
+const warning = (rule: keyof typeof ADVICE, subject: string, evidence: string): Warning => ({
+  rule,
+  subject,
+  evidence,
+  advice: ADVICE[rule],
+})
+
+const isHabit = (repeated: number, operations: number): boolean =>
+  repeated >= REPEATED.count && repeated >= operations * REPEATED.share
+
+const leakText = ({ left, atReset, grown }: Held, what: string, leftMax: number): string | undefined => {
+  const count = Math.max(left, atReset)
+  const text = `${many(count, what)} in one process${atReset > left ? ' before a reset' : ''}.`
+  if (grown >= LEAK.grown) return `${text} Their number kept growing while the process worked.`
+  return count >= leftMax ? text : undefined
+}
+
+const ofProgram = (usage: ProgramUsage): ReadonlyArray<Warning> => {
+  const { program, starts, operations, afterRepeatedSearch, afterRepeatedLogin } = usage
+  const ofAll = `of its ${many(operations, 'operation')}.${starts > 1 ? ` It initialized the library ${starts} times.` : ''}`
+  const sessions = leakText(usage.heldSessions, 'session', LEAK.sessions)
+  const keys = leakText(usage.heldSessionKeys, 'session key', LEAK.sessionKeys)
+  const unusable = Object.entries(usage.unusableKeys).map(([call, count]) => `${many(count, 'key')} with ${call}`)
+  return [
+    unusable.length > 0 &&
+      warning('unusable-key', program, `${program} created keys without a usage attribute: ${unusable.join(', ')}.`),
+    isHabit(afterRepeatedSearch, operations) &&
+      warning(
+        'repeated-search',
+        program,
+        `${program} repeated an earlier search before ${afterRepeatedSearch} ${ofAll}`,
+      ),
+    isHabit(afterRepeatedLogin, operations) &&
+      warning('repeated-login', program, `${program} logged in again before ${afterRepeatedLogin} ${ofAll}`),
+    sessions !== undefined && warning('session-leak', program, `${program} did not close ${sessions}`),
+    keys !== undefined && warning('session-key-leak', program, `${program} did not destroy ${keys}`),
+  ].filter((each) => each !== false)
+}
+
+/** A habit in one instance gets a warning even if a careful program of the same name dilutes it in the sums. */
+const ofPrograms = ({ programs, programsOfServices }: Usage): ReadonlyArray<Warning> => {
+  const all = [...programs, ...programsOfServices].flatMap(ofProgram)
+  const first = new Map(all.toReversed().map((each) => [`${each.rule} ${each.subject}`, each]))
+  return all.filter((each) => first.get(`${each.rule} ${each.subject}`) === each)
+}
+
+const ofRetries = ({ name, code, attempts, atMicros, micros, program }: RetrySeries): Warning => {
+  const call = program === undefined ? `${name} with the same input` : `${name} of ${program}`
+  const evidence = `${call} failed ${attempts} times in a row within ${seconds(micros / 1000)}, mostly without a pause. The first error was ${code}.`
+  return { ...warning('retry-storm', name, evidence), atMicros }
+}
+
+const ofQuota = ({ name, peak, perSecond, atMicros }: QuotaPeak): ReadonlyArray<Warning> => {
+  if (peak < Math.max(NEAR_QUOTA.count, perSecond * NEAR_QUOTA.share)) return []
+  const evidence = `KMS got ${peak} requests in one second for the quota "${name}", which allows ${perSecond} by default.`
+  return [{ ...warning('kms-quota', name, evidence), atMicros }]
+}
+
+const ofDifference = ({ name, count, atMicros }: Usage['leniencies'][number]): Warning => {
+  const extension = EXTENSIONS.find((each) => each === name)
+  const [what, advice] = extension === undefined ? LENIENCY_TEXTS[name as Leniency] : EXTENSION_TEXTS[extension]
+  const evidence = `${what} This happened ${count === 1 ? 'once' : `${count} times`}.`
+  return { rule: extension === undefined ? 'not-strict' : 'not-on-aws', subject: name, evidence, advice, atMicros }
+}
+
+/** The warnings about a program's calls. Those that would break it on AWS come first. */
+export const warningsOf = (usage: Usage): ReadonlyArray<Warning> => [
+  ...usage.leniencies.map(ofDifference),
+  ...ofPrograms(usage),
+  ...usage.retries.map(ofRetries),
+  ...usage.quotas.flatMap(ofQuota),
+]

@@ -1,8 +1,0 @@
-export { explore } from './explore.ts'
-export { exploreJunit } from './junit.ts'
-export { EMPTY_RECIPE, exploreStepOf, type Recipe, recipeOf, setupStep } from './recipe.ts'
-export { repeatInForeground } from './repeat.ts'
-export type { Report } from './report.ts'
-export { isSelector, SELECTOR_NAMES } from './selection.ts'
-export { SYMPTOM_KINDS } from './symptom.ts'
-export { reportText } from './text.ts'

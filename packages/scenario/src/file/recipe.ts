@@ -1,0 +1,16 @@
+import type { ExploreStep, Subject } from './explore-step.ts'
+import type { Scenario } from './scenario.ts'
+import type { Action } from './steps.ts'
+import { actionsOf } from './uses.ts'
+
+/** Everything that a run needs besides its faults: the instance, the steps that create the starting state, and the program. */
+export type Recipe = Readonly<{
+  setup: NonNullable<Scenario['setup']>
+  strict: boolean
+  steps: ReadonlyArray<Action>
+  subject: Subject
+}>
+
+/** The first step `do: explore`, which the scenario of a finding has. */
+export const exploreStepOf = (scenario: Scenario): ExploreStep | undefined =>
+  actionsOf(scenario).find((action) => action.do === 'explore')

@@ -1,0 +1,90 @@
+import type { AsyncResult, Fault, ProductStatus, Recording, AlarmView } from '@hsmlab/protocol/local'
+import type { ExploreStep } from '../file/explore-step.ts'
+import type { Inventory } from '../file/resources.ts'
+
+/** The keys and users of one HSM. They are read from its log, so the HSM does not have to be running. */
+export type HsmContent = Readonly<{
+  hsmId: string
+  availabilityZone: string
+  /** Whether the HSM still belongs to its cluster. */
+  isMember: boolean
+  keys: ReadonlyArray<Readonly<{ reference: string; label: string }>>
+  users: ReadonlyArray<string>
+  /** Labels of the keys that this HSM created. */
+  made: ReadonlySet<string>
+}>
+
+/** The result of a check, with its reason. */
+export type Verified = Readonly<{ holds: boolean; found: string }>
+
+/** The user's container that serves as the program of a run. */
+export type ProgramContainer = Readonly<{
+  /** A shell line that prints the container's output, and exits with the container's status. */
+  follow: string
+  /** The container's published port on the host. */
+  port: number | undefined
+  /** Stops the container, unless it was already running before the run. */
+  leave: () => Promise<void>
+}>
+
+/** The containers of an instance whose faults docker injects. */
+export interface Containers {
+  readonly untilHealthy: () => AsyncResult<void>
+  /** Starts the container of a compose service if it is not running. `wantsPast`: `follow` also prints earlier output. */
+  readonly program: (service: string, wantsPast: boolean) => AsyncResult<ProgramContainer>
+}
+
+/** A running hsmlab instance. Scenarios use the same sockets and AWS API as users do. */
+export interface Product {
+  readonly pkcs11Socket: string
+  readonly clientSocket: string
+  readonly status: () => AsyncResult<ProductStatus>
+  readonly inject: (fault: Fault) => AsyncResult<Readonly<{ id: string | undefined; text: string }>>
+  /** Heals the fault with this id. */
+  readonly heal: (id: string) => AsyncResult<unknown>
+  /** The alarms of CloudWatch, and the Region's time. */
+  readonly alarms: () => AsyncResult<Readonly<{ nowMicros: number; alarms: ReadonlyArray<AlarmView> }>>
+  /** Advances the Region's clock. This cannot be undone. */
+  readonly forward: (millis: number) => AsyncResult<unknown>
+  /** Starts to record the calls of programs. Resolves to the function that stops the recording and returns it. */
+  readonly record: () => Promise<() => AsyncResult<Recording>>
+  /** Starts or renews the hold of one call to these HSMs. An empty list ends it. */
+  readonly holdCall: (hsmIds: ReadonlyArray<string>) => AsyncResult<Readonly<{ isHeld: boolean }>>
+  /** Calls an operation of the AWS endpoint. Left: the error as AWS names it. */
+  readonly aws: (
+    service: 'cloudhsm' | 'kms',
+    operation: string,
+    input: object,
+  ) => AsyncResult<Readonly<Record<string, unknown>>>
+  /** Calls an RDS operation, and returns the XML response. Left: the error with its AWS name. */
+  readonly rds: (operation: string, input: Readonly<Record<string, string>>) => AsyncResult<string>
+  /** The first cluster, and the CA certificate that a key store needs. */
+  readonly cluster: () => AsyncResult<Readonly<{ clusterId: string; trustAnchor: string }>>
+  /** The following methods call the AWS API. */
+  readonly createCluster: () => AsyncResult<unknown>
+  readonly createHsm: (zone: string) => AsyncResult<unknown>
+  readonly deleteHsm: (hsmId: string) => AsyncResult<unknown>
+  /** Deletes the cluster and all its HSMs. */
+  readonly deleteCluster: () => AsyncResult<unknown>
+  /** Restores a cluster from the newest backup before this time, with an HSM in each zone. */
+  readonly restoreCluster: (before: Date) => AsyncResult<unknown>
+  /** Initializes and activates the cluster, and creates its users and one HSM in each zone. */
+  readonly finishCluster: () => AsyncResult<unknown>
+  readonly setKeyAvailabilityCheck: (on: boolean) => AsyncResult<unknown>
+  readonly contents: () => AsyncResult<ReadonlyArray<HsmContent>>
+  readonly inventory: () => AsyncResult<Inventory>
+  readonly verifyReplay: () => Promise<Verified>
+  readonly verifyAudit: () => Promise<Verified>
+  /** Checks that no file of the instance contains any of the texts. `undefined`: the files are not accessible. */
+  readonly searchFiles: (texts: ReadonlyArray<string>) => Promise<Verified | undefined>
+  readonly containers?: Containers
+  /**
+   * Repeats one run of the search on copies of this instance. `variables` are added to the program's environment. Right: the finding, if
+   * there is one. Only an instance that was started for the scenario has this method.
+   */
+  readonly explore?: (
+    step: ExploreStep,
+    variables: Readonly<Record<string, string>>,
+    signal: AbortSignal,
+  ) => AsyncResult<string | undefined>
+}

@@ -1,0 +1,113 @@
+import { setTimeout as after } from 'node:timers/promises'
+import * as E from 'fp-ts/lib/Either.js'
+import { withControl } from '@hsmlab/adapter-node/local'
+import type { AvailabilityZone } from '@hsmlab/domain'
+import { defaultVpc } from '@hsmlab/domain/cluster'
+import type { AwsApiClient, DescribedCluster } from '@hsmlab/instance'
+import { READY_MADE } from '@hsmlab/instance/facts'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { Product } from '../ports/instance.ts'
+
+type Clusters = Pick<
+  Product,
+  'cluster' | 'createCluster' | 'createHsm' | 'deleteHsm' | 'deleteCluster' | 'restoreCluster'
+>
+
+type Backup = Readonly<{ BackupId: string; CreateTimestamp: number; Mode: string }>
+
+const TIMEOUT_MILLIS = 60_000
+const POLL_MILLIS = 100
+
+const refused = (message: string): E.Either<Problem, never> => E.left({ code: 'AwsRefused', message })
+
+const byAws = async <A>(answer: Promise<E.Either<string, A>>): AsyncResult<A> => {
+  const answered = await answer
+  return E.isLeft(answered) ? refused(answered.left) : answered
+}
+
+/** The scenario actions on clusters, implemented with the AWS API. */
+export const awsClusters = (
+  api: AwsApiClient,
+  dataDirectory: string,
+  zones: ReadonlyArray<AvailabilityZone>,
+): Clusters => {
+  const { subnets } = defaultVpc({ account: READY_MADE.account, region: READY_MADE.region }, zones)
+  const subnetIds = subnets.map(({ subnetId }) => subnetId)
+
+  const first = async (): AsyncResult<DescribedCluster> => {
+    const clusters = await byAws(api.describeClusters())
+    if (E.isLeft(clusters)) return clusters
+    const [cluster] = clusters.right.filter(({ State }) => !State.startsWith('DELETE'))
+    return cluster === undefined ? refused('There is no cluster') : E.right(cluster)
+  }
+
+  /** Resolves when the first cluster satisfies `wanted`. */
+  const until = async (what: string, wanted: (cluster: DescribedCluster) => boolean): AsyncResult<DescribedCluster> => {
+    const end = performance.now() + TIMEOUT_MILLIS
+    while (performance.now() < end) {
+      const cluster = await first()
+      if (E.isRight(cluster) && wanted(cluster.right)) return cluster
+      await after(POLL_MILLIS)
+    }
+    return refused(`${what} took too long`)
+  }
+
+  const onFirst = async <A>(use: (clusterId: string) => Promise<E.Either<string, A>>): AsyncResult<A> => {
+    const cluster = await first()
+    return E.isLeft(cluster) ? cluster : byAws(use(cluster.right.ClusterId))
+  }
+
+  const newestBackup = async (before: Date): AsyncResult<Backup> => {
+    const listed = await api.ask('cloudhsm', 'DescribeBackups', { Filters: { states: ['READY'] } })
+    if (E.isLeft(listed)) return listed
+    const backups = listed.right['Backups'] as ReadonlyArray<Backup>
+    const backup = backups.find(({ CreateTimestamp }) => CreateTimestamp * 1000 < before.getTime())
+    return backup === undefined ? refused(`There is no backup from before ${before.toISOString()}`) : E.right(backup)
+  }
+
+  return {
+    cluster: async () => {
+      const cluster = await first()
+      if (E.isLeft(cluster)) return cluster
+      const { ClusterId: clusterId } = cluster.right
+      const ca = await withControl(dataDirectory, ({ call }) => call('customerCa', { clusterId }))
+      if (E.isLeft(ca)) return ca
+      const trustAnchor = ca.right.certificate
+      return trustAnchor === undefined
+        ? refused(`The CA certificate of ${clusterId} is not there yet`)
+        : E.right({ clusterId, trustAnchor })
+    },
+    createCluster: () => byAws(api.createCluster(subnetIds)),
+    createHsm: (zone) => onFirst((clusterId) => api.createHsm(clusterId, zone)),
+    deleteHsm: (hsmId) => onFirst((clusterId) => api.deleteHsm(clusterId, hsmId)),
+    deleteCluster: async () => {
+      const cluster = await first()
+      if (E.isLeft(cluster)) return cluster
+      const { ClusterId, Hsms } = cluster.right
+      for (const { HsmId = '' } of Hsms) {
+        const deleted = await byAws(api.deleteHsm(ClusterId, HsmId))
+        if (E.isLeft(deleted)) return deleted
+      }
+      const emptied = await until('the deletion of the HSMs', (now) => now.Hsms.length === 0)
+      return E.isLeft(emptied) ? emptied : api.ask('cloudhsm', 'DeleteCluster', { ClusterId })
+    },
+    restoreCluster: async (before) => {
+      const backup = await newestBackup(before)
+      if (E.isLeft(backup)) return backup
+      const { BackupId: SourceBackupId, Mode } = backup.right
+      const input = { HsmType: READY_MADE.hsmType, Mode, SubnetIds: subnetIds, SourceBackupId }
+      const created = await api.ask('cloudhsm', 'CreateCluster', input)
+      if (E.isLeft(created)) return created
+      const active = await until('the new cluster', ({ State }) => State === 'ACTIVE')
+      if (E.isLeft(active)) return active
+      for (const zone of zones) {
+        const made = await byAws(api.createHsm(active.right.ClusterId, zone))
+        if (E.isLeft(made)) return made
+      }
+      return until(
+        'the new HSMs',
+        ({ Hsms }) => Hsms.length === zones.length && Hsms.every(({ State }) => State === 'ACTIVE'),
+      )
+    },
+  }
+}

@@ -1,0 +1,66 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
+import { DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
+import { openHost, type PrivateOptions } from '@hsmlab/instance'
+import type { Problem } from '@hsmlab/protocol/local'
+import { exploreStepOf } from '../file/recipe.ts'
+import type { Scenario } from '../file/scenario.ts'
+import { wantsStrict } from '../file/uses.ts'
+import type { Product } from '../ports/instance.ts'
+import { type NatsServers, startNatsServers } from './nats-servers.ts'
+import type { SearchPort } from './search-port.ts'
+
+/** Parses arguments of `hsmlab up`. `hasCopies`: ports and folders of the settings file are ignored. Left: they are invalid. */
+export type ParseUpArguments = (
+  args: ReadonlyArray<string>,
+  hasCopies: boolean,
+) => Promise<E.Either<Problem, PrivateOptions>>
+
+type Use<A> = (dataDirectory: string, around: (product: Product) => Product) => Promise<E.Either<Problem, A>>
+
+/** AWS raises its quota of HSMs on request. The scenario's own options come later, and can override this. */
+const quotaArguments = ({ setup: { hsms = 0 } = {} }: Scenario): ReadonlyArray<string> =>
+  hsms > DEFAULT_LIMITS.hsmsPerRegion ? [`--hsm-quota=${hsms}`] : []
+
+const upArguments = (scenario: Scenario, nats: NatsServers | undefined): ReadonlyArray<string> => [
+  ...quotaArguments(scenario),
+  ...(scenario.setup?.options ?? []),
+  ...(scenario.setup?.product === 'empty' ? ['--empty'] : []),
+  ...(wantsStrict(scenario) ? ['--strict'] : []),
+  ...(nats?.args ?? []),
+  '--port=0',
+]
+
+/**
+ * Starts the instance that a scenario needs, with NATS servers if it requires them.
+ * Calls `use`, and then removes everything. `stateFile` replaces the fixtures and the saved state of the options.
+ */
+export const withFreshInstance = async <A>(
+  scenario: Scenario,
+  stateFile: string | undefined,
+  {
+    parseUpArguments,
+    log,
+    search,
+  }: Readonly<{ search: SearchPort; parseUpArguments: ParseUpArguments; log: (text: string) => void }>,
+  use: Use<A>,
+): Promise<E.Either<Problem, A>> => {
+  const servers = scenario.requires === 'nats' ? await startNatsServers() : E.right(undefined)
+  if (E.isLeft(servers)) return servers
+  const nats = servers.right
+  const host = openHost(nats && withoutNatsCredentials())
+  try {
+    const options = await parseUpArguments(upArguments(scenario, nats), exploreStepOf(scenario) !== undefined)
+    if (E.isLeft(options)) return options
+    const started = await host.start({
+      ...options.right,
+      ...(stateFile !== undefined && { stateFile, fixturesFile: undefined }),
+    })
+    if (E.isLeft(started)) return started
+    const explore = search.exploreStepOn(host.dataDirectory, options.right, (text) => log(`warning: ${text}`))
+    return await use(host.dataDirectory, nats?.around ?? ((product) => ({ ...product, explore })))
+  } finally {
+    await host.close()
+    await nats?.stop()
+  }
+}

@@ -1,0 +1,76 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { findNatsServer, type NatsServer, startNatsCluster } from '@hsmlab/adapter-nats/testing'
+import { DEFAULT_ZONES } from '@hsmlab/instance'
+import { type AsyncResult, type Fault, faultArguments, type Problem } from '@hsmlab/protocol/local'
+import type { Product } from '../ports/instance.ts'
+
+/**
+ * The NATS servers of a run, one for each zone. The run injects their faults, because the instance does not control
+ * them.
+ */
+export type NatsServers = Readonly<{
+  /** Options of `hsmlab up`. */
+  args: ReadonlyArray<string>
+  /** Adds the faults of NATS servers to an instance. */
+  around: (product: Product) => Product
+  stop: () => Promise<void>
+}>
+
+type Service = Extract<Fault, Readonly<{ service: unknown }>>
+
+const isNatsFault = (fault: Fault): fault is Service => 'service' in fault && fault.service.startsWith('nats')
+
+const named = (servers: ReadonlyArray<NatsServer>, service: string): ReadonlyArray<NatsServer> =>
+  service === 'nats' ? servers : servers.filter((_, i) => `nats-${DEFAULT_ZONES[i]}` === service)
+
+const strike = async (fault: Service['fault'], all: ReadonlyArray<NatsServer>): Promise<void> => {
+  if (fault === 'pause-service') return all.forEach((server) => server.freeze())
+  await Promise.all(all.map((server) => (fault === 'kill-service' ? server.kill() : server.restart())))
+}
+
+const giveBack = async (fault: Service['fault'], all: ReadonlyArray<NatsServer>): Promise<void> => {
+  if (fault === 'pause-service') all.forEach((server) => server.thaw())
+  else await Promise.all(all.map((server) => server.restart()))
+}
+
+const around =
+  (servers: ReadonlyArray<NatsServer>) =>
+  (product: Product): Product => {
+    const active = new Map<string, () => Promise<void>>()
+    const healOwn = async (id: string): Promise<void> => {
+      const back = active.get(id)
+      active.delete(id)
+      await back?.()
+    }
+    return {
+      ...product,
+      inject: async (fault): AsyncResult<Readonly<{ id: string | undefined; text: string }>> => {
+        if (!isNatsFault(fault)) return product.inject(fault)
+        const reached = named(servers, fault.service)
+        const text = faultArguments(fault)
+        if (reached.length === 0) return E.left({ code: 'ServiceUnknown', message: `There is no ${fault.service}` })
+        await strike(fault.fault, reached)
+        if (fault.fault === 'restart-service') return E.right({ id: undefined, text })
+        const id = `nats ${active.size + 1} ${text}`
+        active.set(id, () => giveBack(fault.fault, reached))
+        return E.right({ id, text })
+      },
+      heal: async (id) => (active.has(id) ? E.right(await healOwn(id)) : product.heal(id)),
+    }
+  }
+
+/** Starts three servers that share one JetStream. */
+export const startNatsServers = async (): Promise<E.Either<Problem, NatsServers>> => {
+  const binary = findNatsServer()
+  if (binary === undefined) {
+    return E.left({ code: 'NoNatsServer', message: 'Install nats-server 2.10.23 or newer: the scenario needs it' })
+  }
+  const servers = await startNatsCluster(binary)
+  return E.right({
+    args: servers.flatMap(({ url, monitor }) => ['--nats', url, '--nats-monitor', monitor]),
+    around: around(servers),
+    stop: async () => {
+      await Promise.all(servers.map((server) => server.stop()))
+    },
+  })
+}

@@ -1,0 +1,174 @@
+import { cpus, release, type } from 'node:os'
+import * as E from 'fp-ts/lib/Either.js'
+import { type Environment, packageVersion, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { READY_MADE } from '@hsmlab/instance/facts'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import { assertsAlarms } from '../file/alarms.ts'
+import { commandText } from '../file/own-programs.ts'
+import type { Recipe } from '../file/recipe.ts'
+import type { Scenario } from '../file/scenario.ts'
+import { needsFresh, runsCommands, testsOwnProgram } from '../file/uses.ts'
+import { withCommand } from '../file/with-command.ts'
+import type { RunEvent } from '../ports/events.ts'
+import type { Product } from '../ports/instance.ts'
+import type { Report } from '../report/report.ts'
+import { type ParseUpArguments, withFreshInstance } from './fresh-instance.ts'
+import type { ScenarioFile } from './open-scenario.ts'
+import { notRun } from './prepare.ts'
+import { type Reached, withReached } from './reach.ts'
+import { runScenario } from './run-scenario.ts'
+import { runningProduct } from './running-instance.ts'
+import type { SearchPort } from './search-port.ts'
+import type { Configure } from './start-load.ts'
+import { type MeantFolder, withComposition } from './with-composition.ts'
+
+export type ScenarioOptions = Readonly<{
+  /** Unused with `fresh` and `docker`. */
+  product: ProductAddress
+  /** Given: the instance is a composition, and docker does the faults that it can do. */
+  docker?: MeantFolder | undefined
+  /** `undefined`: only for a scenario that starts commands. */
+  fresh: boolean | undefined
+  /** A scenario that asserts alarms may move the time of an instance that it has not started. */
+  moveTime?: boolean | undefined
+  /** A run whose faults hit no call of the user's program is an error. */
+  requireHit?: boolean | undefined
+  /** `undefined`: as the scenario says. */
+  strict: boolean | undefined
+  /** The user's program, which takes the place of the scenarios' clients, and its setup. */
+  recipe?: Recipe | undefined
+  /** The result of that setup: a saved state, and variables for the user's commands. */
+  startingState?: Readonly<{ stateFile: string | undefined; variables: Readonly<Record<string, string>> }>
+  /** The user's deployment: the number of HSMs, and how it configures the client. */
+  hsms?: number | undefined
+  configure?: Configure | undefined
+  /** Further arguments of `up` for a new instance. */
+  upArguments: ReadonlyArray<string>
+  /** Whoever reaches the console must not be able to start commands or ask URLs with it. */
+  isFromConsole: boolean
+  seed: number
+  /** Folder for the reports. Each is named after its scenario. */
+  reportFolder: string
+  /** Paths for the reports of a single scenario, instead of `reportFolder`. */
+  html?: string | undefined
+  jsonReport?: string | undefined
+  /** One file for all scenarios. */
+  junit?: string | undefined
+}>
+
+/** Receives the events of one scenario while it runs. */
+export type Progress = Readonly<{ onEvent: (event: RunEvent) => void; stop: () => void }>
+
+/** What a run needs from its caller. */
+export type RunIo = Readonly<{
+  environment: Environment
+  /** Prints a line of progress or a warning. */
+  log: (text: string) => void
+  progressOf: (scenario: Scenario) => Progress
+  parseUpArguments: ParseUpArguments
+  search: SearchPort
+}>
+
+const productText = ({ fresh, docker }: ScenarioOptions): string => {
+  if (docker !== undefined) return 'in docker compose, with faults by docker'
+  return fresh === true ? 'started for this run' : 'already running'
+}
+
+const environmentOf = (options: ScenarioOptions): Readonly<Record<string, string>> => ({
+  hsmlab: packageVersion(),
+  node: process.versions.node,
+  system: `${type()} ${release()}`,
+  machine: `${cpus().length} × ${cpus()[0]?.model ?? 'unknown'}`,
+  product: productText(options),
+  ...(options.recipe !== undefined && { command: commandText(options.recipe.subject.command) }),
+})
+
+const onProduct = async (
+  { file, source, scenario }: ScenarioFile,
+  options: ScenarioOptions,
+  reached: Reached,
+  around: (product: Product) => Product,
+  io: RunIo,
+  signal: AbortSignal,
+): Promise<E.Either<Problem, Report>> => {
+  const product = await runningProduct(reached)
+  if (E.isLeft(product)) return product
+  const progress = io.progressOf(scenario)
+  const { admin, cryptoUser } = READY_MADE
+  try {
+    return await runScenario(scenario, around(product.right), {
+      file,
+      source,
+      seed: options.seed,
+      subject: options.recipe?.subject,
+      configure: options.configure,
+      isFresh: options.fresh === true,
+      environment: environmentOf(options),
+      variables: { ...reached.variables, ...options.startingState?.variables },
+      pin: `${cryptoUser.username}:${cryptoUser.password}`,
+      admin,
+      emit: progress.onEvent,
+      signal,
+    })
+  } finally {
+    progress.stop()
+  }
+}
+
+/** The scenario as the command line changes it. */
+const asAsked = (opened: Scenario, { recipe, hsms, strict, upArguments }: ScenarioOptions): Scenario => {
+  const scenario = recipe === undefined ? opened : withCommand(opened, recipe.subject)
+  const setup = {
+    ...scenario.setup,
+    ...(upArguments.length > 0 && { options: [...(scenario.setup?.options ?? []), ...upArguments] }),
+    ...(hsms !== undefined && { hsms }),
+  }
+  return { ...scenario, setup, ...(strict !== undefined && { strict }) }
+}
+
+/** The code of the problem that an incident needs a server, and has got a command. */
+export const NEEDS_SERVER = 'NeedsServer'
+
+/** Explains why these options cannot run a scenario. `own` is the scenario as its file has it. */
+const whyNotRun = (own: ScenarioFile, scenario: Scenario, options: ScenarioOptions): string | undefined => {
+  const { isFromConsole, docker, fresh, moveTime, startingState, hsms } = options
+  const { service } = scenario.program ?? {}
+  const { product, options: upArguments } = own.scenario.setup ?? {}
+  const run = `hsmlab chaos run ${own.word}`
+  if (isFromConsole && testsOwnProgram(scenario))
+    return `A scenario that runs commands or asks URLs does not start from the console. Use: ${run}`
+  if (service !== undefined && docker === undefined)
+    return `Its program is the container of the service ${service}. Run it in the folder of the compose project, with --docker`
+  if (assertsAlarms(scenario) && moveTime !== true && fresh !== true)
+    return `It asserts alarms, so it moves the Region's time forward, and that cannot be undone. Allow it with: ${run} --move-time. Or use --fresh, and make the alarms in a step`
+  if (hsms !== undefined && product === 'empty') return 'It starts without a cluster, so remove --hsms'
+  if (startingState === undefined) return undefined
+  if (fresh !== true) return 'The setup of your program needs an instance of its own. Add --fresh'
+  return product === 'empty' || upArguments !== undefined
+    ? 'It chooses the options of its instance, so it cannot start from the setup of your program. Remove --setup and --scenario'
+    : undefined
+}
+
+/** Runs one scenario as the command line asks, on a new instance or on a running one. Left: why it could not run. */
+export const runOpened = async (
+  opened: ScenarioFile,
+  asked: ScenarioOptions,
+  io: RunIo,
+  signal: AbortSignal,
+): AsyncResult<Report> => {
+  const scenario = asAsked(opened.scenario, asked)
+  // The console has no way to add --fresh.
+  const isApart = asked.isFromConsole && needsFresh(scenario) !== undefined
+  const options = { ...asked, fresh: isApart || (asked.fresh ?? runsCommands(scenario)) }
+  const why = whyNotRun(opened, scenario, options)
+  if (why !== undefined) return notRun(why)
+  if (scenario.incident?.needs === 'server' && asked.recipe !== undefined && scenario.program === undefined) {
+    const message = 'This incident affects only a program that keeps running. If yours is a server, add its --request.'
+    return E.left({ code: NEEDS_SERVER, message })
+  }
+  const { docker, product, startingState } = asked
+  const use = (address: ProductAddress, around: (product: Product) => Product = (same) => same) =>
+    withReached(address, (reached) => onProduct({ ...opened, scenario }, options, reached, around, io, signal))
+  if (options.fresh) return withFreshInstance(scenario, startingState?.stateFile, io, use)
+  return docker === undefined ? use(product) : withComposition(docker, io, use)
+}

@@ -1,0 +1,79 @@
+import { Writable } from 'node:stream'
+import * as E from 'fp-ts/lib/Either.js'
+import { systemClock } from '@hsmlab/adapter-node'
+import { isRemote, NOT_RUNNING, type ProductAddress, readInstanceFile } from '@hsmlab/adapter-node/local'
+import { auditReportText, replayReportText, replaySummary, verifyAudit, verifyReplay } from '@hsmlab/audit'
+import { runConfigure } from '@hsmlab/cloudhsm-cli'
+import type { AvailabilityZone } from '@hsmlab/domain'
+import { awsApiClient, DEFAULT_ZONES, finishCluster } from '@hsmlab/instance'
+import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
+import type { Product, Verified } from '../ports/instance.ts'
+import { awsClusters } from './clusters.ts'
+import { contents } from './contents.ts'
+import { faultCalls } from './inject.ts'
+import { inventoryOf } from './inventory.ts'
+import { rdsClient } from './rds-client.ts'
+import type { Reached } from './reach.ts'
+import { recordCalls } from './record-calls.ts'
+import { searchFiles } from './search-files.ts'
+
+const refused =
+  (code: string) =>
+  (message: string): Problem => ({ code, message })
+
+const auditOf = async (address: ProductAddress): Promise<Verified> => {
+  const report = await verifyAudit(address)
+  if (E.isLeft(report)) return { holds: false, found: report.left.message }
+  const { sound: isIntact, hsms } = report.right
+  const complete = `the logs of ${hsms.length} HSMs are complete and unaltered`
+  return { holds: isIntact, found: isIntact ? complete : auditReportText(report.right) }
+}
+
+const replayOf = async (address: ProductAddress): Promise<Verified> => {
+  const report = await verifyReplay(address)
+  if (E.isLeft(report)) return { holds: false, found: report.left.message }
+  const { same } = report.right
+  return { holds: same, found: (same ? replaySummary : replayReportText)(report.right) }
+}
+
+const silent = (): Writable => new Writable({ write: (_chunk, _encoding, done) => done() })
+
+/** Implements `Product` for a running instance. */
+export const runningProduct = async ({ address, control, folder: dataDirectory }: Reached): AsyncResult<Product> => {
+  const instance = await readInstanceFile(dataDirectory)
+  if (instance === undefined)
+    return E.left({ code: NOT_RUNNING, message: `hsmlab is not running on ${dataDirectory}.` })
+  const { pkcs11Socket, clientSocket, endpoint } = instance
+  const api = awsApiClient(endpoint)
+  const zones: ReadonlyArray<AvailabilityZone> = DEFAULT_ZONES
+  return E.right({
+    pkcs11Socket,
+    clientSocket,
+    status: () => control.call('status', {}),
+    ...faultCalls(control),
+    alarms: () => control.call('alarms', {}),
+    forward: (millis) => control.call('clockForward', { millis }, () => undefined),
+    record: () => recordCalls(control),
+    holdCall: (hsmIds) => control.call('holdCall', { hsmIds }),
+    aws: api.ask,
+    rds: rdsClient(endpoint),
+    ...awsClusters(api, dataDirectory, zones),
+    finishCluster: async () => {
+      const finished = await finishCluster({ clock: systemClock, dataDirectory, endpoint, clientSocket, zones })
+      return E.mapLeft(({ step, why }: Readonly<{ step: string; why: string }>) =>
+        refused('NotFinished')(`${step}: ${why}`),
+      )(finished)
+    },
+    setKeyAvailabilityCheck: async (on) => {
+      const flag = on ? '--enable-key-availability-check' : '--disable-key-availability-check'
+      const io = { environment: { HSMLAB_DATA: dataDirectory }, output: silent(), errors: silent() }
+      const code = await runConfigure('pkcs11', [flag], io)
+      return code === 0 ? E.right(undefined) : E.left(refused('NotConfigured')('The availability check cannot be set'))
+    },
+    contents: () => contents(address, control),
+    inventory: () => inventoryOf(address),
+    verifyReplay: () => replayOf(address),
+    verifyAudit: () => auditOf(address),
+    searchFiles: async (texts) => (isRemote(address) ? undefined : searchFiles(address, texts)),
+  })
+}

@@ -1,0 +1,28 @@
+import * as E from 'fp-ts/lib/Either.js'
+import { openHost } from '@hsmlab/instance'
+import type { AsyncResult } from '@hsmlab/protocol/local'
+import type { RunIo, ScenarioOptions } from './run-opened.ts'
+
+/** Runs the setup of the user's program once, and calls `use` with options that start every instance from the resulting state. */
+export const withSetup = async <A>(
+  options: ScenarioOptions,
+  io: RunIo,
+  signal: AbortSignal,
+  use: (options: ScenarioOptions) => AsyncResult<A>,
+): AsyncResult<A> => {
+  const { recipe } = options
+  const { options: upArguments = [], ...state } = recipe?.setup ?? {}
+  if (recipe === undefined || recipe.steps.length + Object.keys(state).length === 0) return use(options)
+  const instance = await io.parseUpArguments(upArguments, true)
+  if (E.isLeft(instance)) return instance
+  const host = openHost()
+  try {
+    const prepared = await io.search.prepare(host, instance.right, recipe, signal)
+    if (E.isLeft(prepared)) return prepared
+    await host.stop()
+    const { variables, instance: saved } = prepared.right
+    return await use({ ...options, startingState: { stateFile: saved.stateFile, variables } })
+  } finally {
+    await host.close()
+  }
+}
