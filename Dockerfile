@@ -23,7 +23,7 @@ RUN if [ ! -d node_modules ]; then \
 RUN mkdir -p /app/bin /app/packages/cli/dist \
     && cp -R package.json chaos node_modules /app/ \
     && cp -R README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE NOTICE docs examples /app/ \
-    && cp scripts/healthcheck.mjs scripts/docker-entrypoint.sh scripts/share-client.mjs scripts/relay-ports.mjs /app/ \
+    && cp scripts/container/healthcheck.mjs scripts/container/docker-entrypoint.sh scripts/container/share-client.mjs scripts/container/relay-ports.mjs /app/ \
     && rm -rf /app/node_modules/@hsmlab /app/node_modules/.bin \
     && for service in services/*; do mkdir -p "/app/$service/dist" && cp -R "$service/dist/bundle" "/app/$service/dist/"; done \
     && cp -R packages/cli/package.json packages/cli/bin /app/packages/cli/ \

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 
-/** In an installed package, compiles the C libraries that are not prebuilt. A checkout has build.mjs instead, which npm runs next. */
+/** In an installed package, compiles the C libraries that are not prebuilt. A checkout has build/build.mjs instead, which npm runs next. */
 
-if (!existsSync(new URL('build.mjs', import.meta.url))) {
+if (!existsSync(new URL('build/build.mjs', import.meta.url))) {
   await import('../packages/pkcs11-module/build.mjs')
   await import('../packages/adapter-postgres/build.mjs')
 }

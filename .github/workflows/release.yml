@@ -74,7 +74,7 @@ jobs:
       - run: ${{ matrix.tools }}
       - if: runner.os == 'Windows'
         run: printf '%s\n' 'C:\Program Files\OpenSC Project\OpenSC\tools' >> "$GITHUB_PATH"
-      - run: node scripts/tour.mjs hsmlab-*.tgz --shell ${{ matrix.shell }}
+      - run: node scripts/release/tour.mjs hsmlab-*.tgz --shell ${{ matrix.shell }}
 
   # Registers the key storage provider with real Windows, and signs a file with certreq and SignTool.
   key-storage-provider:

@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-model s3` from the service models of botocore 1.43.11 (see NOTICE). */
+/** Made by `scripts/aws/make-aws-model s3` from the service models of botocore 1.43.11 (see NOTICE). */
 import type { Micros, ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{

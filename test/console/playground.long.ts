@@ -27,7 +27,7 @@ const owner = sharedOwner(test)
 let address = ''
 
 test.before(async () => {
-  await execute(NODE, [join(root, 'scripts/build-playground.mjs')])
+  await execute(NODE, [join(root, 'scripts/build/build-playground.mjs')])
   const server = createServer(({ url = '' }, response) => {
     const name = new URL(url, 'http://localhost').pathname.slice(FOLDER.length) || 'index.html'
     const isThere = existsSync(join(FILES, name))

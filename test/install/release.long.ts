@@ -17,7 +17,7 @@ import { installGlobally, installInProject, makeFolder } from './installed.ts'
 
 /** Includes 0.9 MB for the pictures of the manual. */
 const BYTES_MAX = 5_600_000
-const TOUR = join(root, 'scripts/tour.mjs')
+const TOUR = join(root, 'scripts/release/tour.mjs')
 const PASSED = /^tour: all steps have passed$/m
 
 type Release = Readonly<{ tarball: string; checksumFile: string; bytes: number }>
@@ -154,7 +154,7 @@ test("building a release fails with the compiler's name if a compiler is missing
   for (const path of ['scripts', 'packages/pkcs11-module', 'packages/jce-provider']) await take(path)
   await mkdir(join(copy, 'node_modules/typescript'), { recursive: true })
   const env = { PATH: await pathWith(t) }
-  const release = (): Promise<Ran> => run(NODE, ['scripts/release.mjs'], { cwd: copy, env })
+  const release = (): Promise<Ran> => run(NODE, ['scripts/release/release.mjs'], { cwd: copy, env })
 
   const withoutJdk = await release()
   t.regex(withoutJdk.stderr, /there is no release, because javac is missing/)

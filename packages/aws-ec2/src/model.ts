@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-model ec2` from @aws-sdk/client-ec2 3.1184.0 and botocore 1.43.107 (see NOTICE). */
+/** Made by `scripts/aws/make-aws-model ec2` from @aws-sdk/client-ec2 3.1184.0 and botocore 1.43.107 (see NOTICE). */
 import type { Micros, ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{

@@ -5,7 +5,7 @@ import type { LoadGenerator } from './load.ts'
 import { runTool } from './run-tool.ts'
 import { HSMLAB, readyMadePin } from './targets.ts'
 
-/** Times the commands that test suites use. `hsmlab` may be the program of another checkout, for scripts/compare-bench.mjs. */
+/** Times the commands that test suites use. */
 
 export const EXPLORE_JOBS = 2
 const RESETS = 9

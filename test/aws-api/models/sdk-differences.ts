@@ -3,7 +3,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import { read, root } from '../../support/repository.ts'
 import { run } from '../../support/run.ts'
 
-/** A model of the AWS SDK for JavaScript, as `scripts/read-aws-sdk.mjs` prints it. */
+/** A model of the AWS SDK for JavaScript, as `scripts/aws/read-aws-sdk.mjs` prints it. */
 export type SdkModel = Readonly<{
   source: string
   /** The shape id of the protocol that the SDK uses by default. */
@@ -37,7 +37,7 @@ export const readSdk = async (
   serviceIds: ReadonlyArray<string>,
   { folder, env = process.env }: Readonly<{ folder?: string; env?: NodeJS.ProcessEnv }> = {},
 ): Promise<Sdk> => {
-  const args = ['scripts/read-aws-sdk.mjs', ...(folder === undefined ? [] : ['--from', folder]), ...serviceIds]
+  const args = ['scripts/aws/read-aws-sdk.mjs', ...(folder === undefined ? [] : ['--from', folder]), ...serviceIds]
   const { status, stdout, stderr } = await run(NODE, args, { cwd: root, env, millisMax: READ_MILLIS_MAX })
   if (status !== 0) throw new Error(`The models were NOT compared with the AWS SDK. ${stderr}`)
   return JSON.parse(stdout.toString()) as Sdk

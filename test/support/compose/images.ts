@@ -86,7 +86,7 @@ type Lock = Readonly<{
   packages: Readonly<Record<string, Readonly<{ dependencies?: Readonly<Record<string, string>> }>>>
 }>
 
-/** The packages that the bundles load at run time (scripts/bundle.mjs), and their dependencies. */
+/** The packages that the bundles load at run time (scripts/build/bundle.mjs), and their dependencies. */
 const runtimePackages = (): ReadonlySet<string> => {
   const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as Lock
   const found = new Set<string>()

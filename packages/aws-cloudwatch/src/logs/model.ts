@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-model logs` from @aws-sdk/client-cloudwatch-logs 3.1184.0 and botocore 1.43.107 (see NOTICE). */
+/** Made by `scripts/aws/make-aws-model logs` from @aws-sdk/client-cloudwatch-logs 3.1184.0 and botocore 1.43.107 (see NOTICE). */
 import type { ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{

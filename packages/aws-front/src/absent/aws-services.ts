@@ -1,5 +1,5 @@
 /**
- * Made by `scripts/make-aws-service-table` from the service models of botocore 1.43.11 (see NOTICE). A line is
+ * Made by `scripts/aws/make-aws-service-table` from the service models of botocore 1.43.11 (see NOTICE). A line is
  * a service: signing name, service id, title, protocol, version of the API, prefix of its host, prefix of `X-Amz-Target`,
  * and its host where that is not `<prefix>.<Region>.amazonaws.com`.
  */

@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-policies` from the AWS managed policies in moto 5.2.1 (see NOTICE). */
+/** Made by `scripts/aws/make-aws-policies` from the AWS managed policies in moto 5.2.1 (see NOTICE). */
 
 type AwsPolicy = Readonly<{ name: string; path: string; version: string; created: string; updated: string; document: object }>
 

@@ -1,4 +1,4 @@
-/** Made by `scripts/make-aws-model s3control` from @aws-sdk/client-s3-control 3.1112.0 and botocore 1.43.107 (see NOTICE). */
+/** Made by `scripts/aws/make-aws-model s3control` from @aws-sdk/client-s3-control 3.1112.0 and botocore 1.43.107 (see NOTICE). */
 import type { ServiceModel } from '@hsmlab/aws-front'
 
 export const MODEL = JSON.parse(String.raw`{

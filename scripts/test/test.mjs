@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util'
 import { longParts } from './long-parts.mjs'
 import { ownSeconds, processorTimes } from './processor-time.mjs'
 import { AVA, readAvaOutput, reasonLines, testEnvironment } from './run-ava.mjs'
-import { root } from './sources.mjs'
+import { root } from '../build/sources.mjs'
 import { affectedPackages, isQuick, needsPrograms, ownerOf, processesFor, shardOf, TEST_FILES } from './test-files.mjs'
 import { BUDGET_PROCESSOR_SECONDS } from './test-tiers.mjs'
 
@@ -80,7 +80,7 @@ const processesOf = (candidates, { tier, shard = '1/1' }) => {
 const build = (files) => {
   const projects = new Set(files.map((source) => `${ownerOf(source)}/test`))
   const args = files.some(needsPrograms)
-    ? ['scripts/build.mjs']
+    ? ['scripts/build/build.mjs']
     : ['node_modules/typescript/bin/tsc', '-b', ...projects]
   const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
   if (status !== 0) process.exit(status ?? 1)

@@ -106,7 +106,8 @@ const buildLibraries = async () => {
 }
 
 const buildTypeScript = async () => {
-  if ((await compiling.update()) && (await bundling.update()) && isPreparing) await run('scripts/bundle-types.mjs')
+  if ((await compiling.update()) && (await bundling.update()) && isPreparing)
+    await run('scripts/build/bundle-types.mjs')
 }
 
 if (existsSync(COMPILER)) {

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { AVA } from './run-ava.mjs'
-import { compiledOf, root, sources } from './sources.mjs'
+import { compiledOf, root, sources } from '../build/sources.mjs'
 
 /**
  * The parts that `npm run test:long` can run. A part has an `id` (`subject/name`) and the `args` of a Node process. `findings` extracts the

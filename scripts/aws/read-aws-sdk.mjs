@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 
-const USAGE = `Usage: node scripts/read-aws-sdk.mjs [--from FOLDER] SERVICE-ID...
+const USAGE = `Usage: node scripts/aws/read-aws-sdk.mjs [--from FOLDER] SERVICE-ID...
 
 Prints the API models of the AWS SDK for JavaScript as JSON, in the format of botocore's service models.
 A service id is the SDK's name of a service, such as KMS or "CloudHSM V2".

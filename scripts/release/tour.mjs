@@ -5,7 +5,7 @@ import { delimiter, join, resolve } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 
-const HELP = `Usage: node scripts/tour.mjs TARBALL [--shell sh|cmd|powershell|pwsh] [--signer pkcs11-tool|keytool]
+const HELP = `Usage: node scripts/release/tour.mjs TARBALL [--shell sh|cmd|powershell|pwsh] [--signer pkcs11-tool|keytool]
 
 Installs a release of hsmlab in an empty folder, and types the README's tour there: it signs, loses a zone, and runs a program
 through an outage. It needs Node and npm, and nothing else of the checkout.
@@ -75,7 +75,7 @@ const SIGNERS = {
 }
 
 const refuse = (why) => {
-  console.error(`tour: ${why}. See: node scripts/tour.mjs --help`)
+  console.error(`tour: ${why}. See: node scripts/release/tour.mjs --help`)
   process.exit(2)
 }
 

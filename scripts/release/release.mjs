@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { root } from './sources.mjs'
+import { root } from '../build/sources.mjs'
 
 /** docs/decisions/0033-a-release-runs-no-script.md explains why a release differs from the output of `npm pack`. */
 
@@ -87,7 +87,7 @@ const build = () => {
   for (const name of ['pkcs11-module', 'adapter-postgres']) {
     run(process.execPath, [`packages/${name}/build.mjs`, '--ready-made', 'all'])
   }
-  run(process.execPath, ['scripts/build.mjs', '--prepare'])
+  run(process.execPath, ['scripts/build/build.mjs', '--prepare'])
 }
 
 const pack = (folder, ...words) =>
@@ -165,7 +165,7 @@ if (help) {
     // npm runs its scripts in the root, whichever folder it was started in.
     const made = release(out === undefined ? join(root, 'dist/release') : resolve(process.env.INIT_CWD ?? '', out))
     const text = `Made ${made.tarball} (${(made.bytes / 1e6).toFixed(1)} MB) and ${made.checksumFile}
-Try it with: node scripts/tour.mjs ${made.tarball}`
+Try it with: node scripts/release/tour.mjs ${made.tarball}`
     console.log(json ? JSON.stringify(made, undefined, 2) : text)
   } catch (error) {
     if (error.syscall === undefined) throw error

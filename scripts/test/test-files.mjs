@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
-import { root, sources } from './sources.mjs'
+import { root, sources } from '../build/sources.mjs'
 import { MAIN_END_TO_END, SLOW_PACKAGE_TESTS } from './test-tiers.mjs'
 
 /** Selects test files, and groups them into processes. A file is named by the path of its source, relative to the root. */

@@ -48,7 +48,7 @@ const nextChange = () =>
 
 for (;;) {
   const changed = nextChange()
-  const isBuilt = await run(process.execPath, 'scripts/build.mjs')
+  const isBuilt = await run(process.execPath, 'scripts/build/build.mjs')
   if (isBuilt && command.length > 0) await run(...command)
   say(`${isBuilt ? 'built' : 'the build failed'}; waiting for changes`)
   await changed

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { root } from './sources.mjs'
+import { root } from '../build/sources.mjs'
 
 /**
  * `npm run check`, after the build. It stops at the first step that fails. The commands of one step run side by side.
@@ -9,7 +9,7 @@ import { root } from './sources.mjs'
 
 const STEPS = [
   ['turbo boundaries --no-update-notifier'],
-  ['node scripts/check-words.mjs', 'node scripts/check-results.mjs'],
+  ['node scripts/check/check-words.mjs', 'node scripts/check/check-results.mjs'],
   ['npm run check:native'],
   ['npm run unused'],
   ['npm run format:check', 'npm run lint'],

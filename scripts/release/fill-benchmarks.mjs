@@ -2,12 +2,12 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { format, resolveConfig } from 'prettier'
 
 /**
- * `node scripts/fill-benchmarks.mjs FILE`: puts one run into docs/reference/benchmarks.md. FILE is the standard output of `hsmlab bench`.
+ * `node scripts/release/fill-benchmarks.mjs FILE`: puts one run into docs/reference/benchmarks.md. FILE is the standard output of `hsmlab bench`.
  * Its tables replace the rows of the page's tables, in order. Its last paragraph, the machine, replaces the quotations. The output
  * of `hsmlab bench --distributed` has one table, and replaces only the section "Over NATS".
  */
 
-const PAGE = new URL('../docs/reference/benchmarks.md', import.meta.url).pathname
+const PAGE = new URL('../../docs/reference/benchmarks.md', import.meta.url).pathname
 const TABLE = /^(\|.*\n\|.*\n)(?:\|.*\n)*/gm
 
 const fail = (why) => {

@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isNamed, longParts, OUTPUT } from './long-parts.mjs'
 import { readAvaOutput, reasonLines, testEnvironment } from './run-ava.mjs'
-import { root } from './sources.mjs'
+import { root } from '../build/sources.mjs'
 
 const HELP = `Usage: npm run test:long -- [NAME ...] [--except NAME] [--jobs N]
 

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
  * This takes about ten seconds, so it is skipped if the types are unchanged.
  */
 
-const root = dirname(dirname(fileURLToPath(import.meta.url)))
+const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 const TYPES = join(root, 'packages/testing/dist/types')
 /** One file for `import` and one for `require`. The compiler distinguishes them by their extension. */
 const FILES = ['index.d.ts', 'index.d.cts'].map((name) => join(TYPES, name))

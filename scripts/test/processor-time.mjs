@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { root } from './sources.mjs'
+import { root } from '../build/sources.mjs'
 
 /** Measures the processor time of test files, with that of the processes which they start. Test processes append to one record file. */
 

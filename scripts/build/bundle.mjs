@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import * as native from 'node:path'
 import { dirname, join, relative } from 'node:path/posix'
 import { build } from 'esbuild'
-import { bundleOf } from '../packages/cli/bin/start.mjs'
+import { bundleOf } from '../../packages/cli/bin/start.mjs'
 import { directImports } from './direct-imports.mjs'
 import { root } from './sources.mjs'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { root, sources, sourcesIn } from './sources.mjs'
+import { root, sources, sourcesIn } from '../build/sources.mjs'
 
 /** Fails if a file name, an identifier or a text has a word that is bold in the vocabulary table of CONTRIBUTING.md. */
 
@@ -41,7 +41,7 @@ const findingsIn = (path) => {
 }
 
 const findings = [...sources(), ...['docs', 'examples', 'chaos'].flatMap(sourcesIn), 'README.md', 'CHANGELOG.md']
-  .filter((path) => TEXT_FILE.test(path) && path !== 'scripts/check-words.mjs')
+  .filter((path) => TEXT_FILE.test(path) && path !== 'scripts/check/check-words.mjs')
   .flatMap(findingsIn)
 if (findings.length > 0) {
   console.error(`${findings.join('\n')}\nUse the field's term. CONTRIBUTING.md lists it under "Vocabulary".`)

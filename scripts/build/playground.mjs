@@ -2,13 +2,13 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
-import { buildCluster, drive, newWorld, writeImage } from '../packages/simulation/dist/src/cluster/index.js'
-import { ground } from '../packages/simulation/dist/src/ground.js'
+import { buildCluster, drive, newWorld, writeImage } from '../../packages/simulation/dist/src/cluster/index.js'
+import { ground } from '../../packages/simulation/dist/src/ground.js'
 import { forBrowsers } from './bundle.mjs'
 
 /** Packs the playground of the console: static files for any web server. */
 
-const root = dirname(dirname(fileURLToPath(import.meta.url)))
+const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 const SOURCE = 'packages/console/src'
 export const PLAYGROUND = join(root, 'packages/console/dist/playground')
 

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 
 /** What the build reads. Paths are relative to `root`, and have `/` on all systems. */
 
-export const root = dirname(dirname(fileURLToPath(import.meta.url)))
+export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 
 const FOLDERS = ['packages', 'services', 'test', 'scripts']
 const SETTINGS = ['tsconfig.json', 'tsconfig.base.json', 'package-lock.json']

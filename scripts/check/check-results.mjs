@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { SyntaxKind } from 'typescript/unstable/ast'
 import { API } from 'typescript/unstable/sync'
-import { root } from './sources.mjs'
+import { root } from '../build/sources.mjs'
 
 /**
  * Fails if a statement in `src` discards an `Either`, and with it a possible failure. Write `void (await call())` with a comment
