@@ -3,7 +3,7 @@ import * as kms from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
-import type { Action, AllActions, Checked, UserHistory } from '@hsmlab/audit'
+import type { Action, AllActions, CheckResult, UserHistory } from '@hsmlab/audit'
 import { seededRandom } from '@hsmlab/ports/memory'
 import { checkedClient } from '../kms/clients.ts'
 import { historyOf } from '../support/audit/key-history.ts'
@@ -209,7 +209,7 @@ test('every audit view agrees with what was done: who, what, order and time', as
   const { key: name = '' } = done.find(({ what }) => what === 'unshared') ?? {}
   const ofKey = done.filter(({ key }) => key === name)
   await instance.hsmlab('audit', 'key', name, '--bundle', 'bundle.json')
-  const { checked } = await instance.asked<{ checked: ReadonlyArray<Checked> }>('audit', 'check', 'bundle.json')
+  const { checked } = await instance.asked<{ checked: ReadonlyArray<CheckResult> }>('audit', 'check', 'bundle.json')
   agrees(t, 'a bundle', checked[0]?.history?.lines.map((line) => ({ ...line, name })) ?? [], ofKey)
 
   t.regex(

@@ -2,7 +2,7 @@ import { cp, readdir, rm } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import type { ExecutionContext, TestFn } from 'ava'
 import { servicesIn } from '@hsmlab/instance'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { type Home, makeHome, up } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 import { valuesOf } from './damage-oracle.ts'
@@ -73,7 +73,7 @@ const objectFiles = async (data: string): Promise<ReadonlySet<string>> => {
   return new Set(entries.flatMap(({ name }) => (/^[\da-f]{18}$/.test(name) ? [name] : [])))
 }
 
-const reportedLogs = (status: ProductStatus): ReadonlyArray<string> => {
+const reportedLogs = (status: InstanceStatus): ReadonlyArray<string> => {
   const { logProblems = [], logRepairs = [], callsLost = [], auditRepairs = [] } = status
   const logs = [
     ...[...logProblems, ...logRepairs].map(({ log }) => log),
@@ -83,7 +83,7 @@ const reportedLogs = (status: ProductStatus): ReadonlyArray<string> => {
   return [...new Set(logs)].toSorted()
 }
 
-const hasEqualHsms = ({ clusters }: ProductStatus): boolean => {
+const hasEqualHsms = ({ clusters }: InstanceStatus): boolean => {
   const hsms = clusters[0]?.hsms ?? []
   return hsms.length === 3 && hsms.every(({ state, keys }) => state === 'ACTIVE' && keys === hsms[0]?.keys)
 }

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import type { ExecutionContext, TestFn } from 'ava'
 import { opensslEngine } from '@hsmlab/adapter-node'
 import { folding, openEventStore } from '@hsmlab/event-store'
-import { type Repaired, type RepairReport, storedLogs } from '@hsmlab/instance'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import { type RepairSummary, type RepairReport, storedLogs } from '@hsmlab/instance'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { policy } from '@hsmlab/aws-front/testing'
 import { dataOf, type Home, makeHome, type Running, up, USER1 } from '../support/instance.ts'
@@ -131,7 +131,7 @@ const saveSnapshots = async ({ data }: Home): Promise<ReadonlyArray<string>> => 
 type Loss = Readonly<{ lost: number; dropped: number; isUnknown: boolean }>
 
 /** The loss of a log according to `status`. */
-export const reportedLoss = (status: ProductStatus, log: string): Loss => {
+export const reportedLoss = (status: InstanceStatus, log: string): Loss => {
   const { logRepairs = [], callsLost = [], auditRepairs = [], logProblems = [] } = status
   const automatic = (lost: number, text: string) => ({ lost, dropped: 0, isUnknown: text.includes('loss is unknown') })
   const losses = [
@@ -167,7 +167,7 @@ const startAndRepair = async (t: ExecutionContext, home: Home): Promise<Readonly
   const repair = async () => {
     const ran = await inTime(t, 'repair', home.hsmlab('repair', '--yes', '--json'))
     t.is(ran.status, 0, ran.text)
-    return JSON.parse(ran.stdout.toString()) as Repaired
+    return JSON.parse(ran.stdout.toString()) as RepairSummary
   }
   const { repaired, left } = await repair()
   return [...repaired.filter(({ isStateKept }) => isStateKept), ...left]

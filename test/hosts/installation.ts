@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import { createCa, issueServerCertificate } from '@hsmlab/adapter-node'
 import { NODE } from '@hsmlab/ports/programs'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { type Host, ownHosts } from '../support/own-hosts.ts'
 import { bin, exportsOf, type Arguments } from '../support/instance.ts'
 import type { Ran } from '../support/run.ts'
@@ -21,7 +21,7 @@ export type Installation = Readonly<Record<(typeof MOVED)[number] | 'operator', 
     /** Has no data folder: only the variables of `hsmlab env --remote`. */
     auditor: Host
     hsmlab: (...args: Arguments) => Promise<Ran>
-    status: () => Promise<ProductStatus>
+    status: () => Promise<InstanceStatus>
   }>
 
 const PASSWORD = 'of-the-nats-user'
@@ -98,6 +98,6 @@ export const install = async (t: ExecutionContext): Promise<Installation> => {
     proxies: [await joined('proxy'), await joined('proxy')],
     auditor,
     hsmlab,
-    status: async () => JSON.parse((await hsmlab('status', '--json')).stdout.toString()) as ProductStatus,
+    status: async () => JSON.parse((await hsmlab('status', '--json')).stdout.toString()) as InstanceStatus,
   }
 }

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import { NODE } from '@hsmlab/ports/programs'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { canRunInProcess, type CommandRunner, commandRunners, type OwnProgram } from './command-runner.ts'
 import { root } from './repository.ts'
 import type { Enter } from './own-network.ts'
@@ -59,7 +59,7 @@ export type Home = Readonly<{
   hsmlab: Tool
   /** Runs `hsmlab … --json`, and parses the output. */
   asked: <A>(...args: Arguments) => Promise<A>
-  status: () => Promise<ProductStatus>
+  status: () => Promise<InstanceStatus>
   cloudhsmCli: (as: As | undefined, ...args: Arguments) => Promise<Ran>
   configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...args: Arguments) => Promise<Ran>
 }>
@@ -128,7 +128,7 @@ const homeIn = (t: Owner, folder: string): Home => {
     file: (name) => join(folder, name),
     hsmlab: (...args) => node('hsmlab', args),
     asked,
-    status: () => asked<ProductStatus>('status'),
+    status: () => asked<InstanceStatus>('status'),
     cloudhsmCli: (as, ...args) => node('cloudhsm-cli', args, credentials(as)),
     configure: (tool, ...args) => node(tool, args),
   }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { WineRan } from '@hsmlab/ports/wine'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import type { Home, Ready, Arguments } from '../support/instance.ts'
 import type { Ran } from '../support/run.ts'
 import { ANY_PORTS, type OnWindows, onWindows } from '../support/windows.ts'
@@ -33,7 +33,7 @@ export const homeOnWindows = async (t: ExecutionContext): Promise<WindowsHome | 
     asked,
     file: (name) => join(folder, name),
     hsmlab: (...args) => windows.hsmlab(args).then(asRan),
-    status: () => asked<ProductStatus>('status'),
+    status: () => asked<InstanceStatus>('status'),
     cloudhsmCli: (as, ...args) =>
       windows.cloudhsmCli(args, { env: { CLOUDHSM_ROLE: as?.role, CLOUDHSM_PIN: as?.pin } }).then(asRan),
     configure: (tool, ...args) => node([script(tool), ...args]).then(asRan),

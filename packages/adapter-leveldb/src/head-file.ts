@@ -50,7 +50,7 @@ const isUntouched = (page: Buffer): boolean => page.every((byte) => byte === 0)
 /** `hold` keeps the file open between writes, until `release`. */
 export type HeadFile = Nvram & Readonly<{ hold: () => void; release: () => Promise<void> }>
 
-type Opened = { readonly handle: FileHandle; counter: bigint }
+type HeadHandle = { readonly handle: FileHandle; counter: bigint }
 
 const readFile = async (handle: FileHandle): Promise<Buffer> => {
   const file = Buffer.alloc(2 * SLOT_BYTES)
@@ -73,7 +73,7 @@ const headFailure = (error: unknown): StoreFailure =>
   error instanceof BothSlotsDamaged ? { _tag: 'StoreDamaged', cause: error } : storeFailure(error)
 
 /** Creates a missing file at full size, with its folder if needed, and syncs the directory entry before the file is used. */
-const openForWriting = async (path: string): Promise<Opened> => {
+const openForWriting = async (path: string): Promise<HeadHandle> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const synced = needsSync() ? (system.files.syncedWrites ?? 0) : 0
   const handle = await open(path, constants.O_RDWR | constants.O_CREAT | synced, 0o600)
@@ -88,7 +88,7 @@ const openForWriting = async (path: string): Promise<Opened> => {
 
 /** The HSM's NVRAM: one small file, written in place. Each write is synced before it returns. */
 export const headFile = (path: string): HeadFile => {
-  let opened: Opened | undefined
+  let opened: HeadHandle | undefined
   let held = false
 
   const read = async (): Promise<Uint8Array | undefined> => {

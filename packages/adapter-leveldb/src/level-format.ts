@@ -74,7 +74,7 @@ export const cursorAt = (bytes: Buffer, start = 0): Cursor => {
  * `records` holds the records before the first damage. `torn`: the file ends in an incomplete record, as after a crash. `damaged`: there is
  * valid data after the damage.
  */
-export type Framed = Readonly<{ records: ReadonlyArray<Buffer>; condition: 'intact' | 'torn' | 'damaged' }>
+export type FrameScan = Readonly<{ records: ReadonlyArray<Buffer>; condition: 'intact' | 'torn' | 'damaged' }>
 
 const [FULL, LAST] = [1, 4]
 
@@ -88,7 +88,7 @@ const fragmentAt = (file: Buffer, at: number): Buffer | undefined => {
 }
 
 /** Reads a write-ahead log or a MANIFEST. */
-export const readFramed = (file: Buffer): Framed => {
+export const readFramed = (file: Buffer): FrameScan => {
   const records: Buffer[] = []
   let fragments: Buffer[] = []
   for (let at = 0; at < file.length;) {

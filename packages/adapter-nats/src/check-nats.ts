@@ -8,8 +8,8 @@ import { CONNECT_WITHIN_MILLIS, inboxOf } from './options.ts'
 import { type BusRights, natsPermissions } from './permissions.ts'
 import type { NatsStartFailure } from './start-failure.ts'
 
-type Checked = E.Either<NatsStartFailure, void>
-type Denied = Readonly<{ publish: ReadonlyArray<string>; subscribe: ReadonlyArray<string> }>
+type CheckResult = E.Either<NatsStartFailure, void>
+type DeniedSubjects = Readonly<{ publish: ReadonlyArray<string>; subscribe: ReadonlyArray<string> }>
 
 /** Replaces the wildcards in a subject. No HSM, proxy or consumer has this name. */
 const PROBE = 'permission-probe'
@@ -23,7 +23,7 @@ const probesOf = (subjects: ReadonlyArray<string>): ReadonlySet<string> =>
  * A server reveals a user's permissions only by refusing, so each subject is tried once. The messages are empty and name a nonexistent
  * stream, so nothing is stored or changed. Deleting the feed is not tried.
  */
-const deniedSubjects = async (nats: NatsConnection, rights: ReadonlyArray<BusRights>): Promise<Denied> => {
+const deniedSubjects = async (nats: NatsConnection, rights: ReadonlyArray<BusRights>): Promise<DeniedSubjects> => {
   const needed = rights.map((each) => natsPermissions(each))
   const denied = { publish: new Set<string>(), subscribe: new Set<string>() }
   const inbox = `${inboxOf(rights[0]?.name ?? '')}.${PROBE}`
@@ -55,7 +55,7 @@ const deniedSubjects = async (nats: NatsConnection, rights: ReadonlyArray<BusRig
   return { publish: [...denied.publish], subscribe: [...denied.subscribe] }
 }
 
-const checkOne = async (access: NatsAccess, server: string, rights: ReadonlyArray<BusRights>): Promise<Checked> => {
+const checkOne = async (access: NatsAccess, server: string, rights: ReadonlyArray<BusRights>): Promise<CheckResult> => {
   const opened = await openConnection({
     ...access,
     servers: [server],
@@ -83,7 +83,7 @@ const RETRY_MILLIS = 250
  * Checks TLS, credentials and the permissions for `rights` at each server, before services start. Fails with the first refusal, or if no
  * server has responded within ten seconds. A server may be down as long as another server responds.
  */
-export const checkNats = async (access: NatsAccess, rights: ReadonlyArray<BusRights>): Promise<Checked> => {
+export const checkNats = async (access: NatsAccess, rights: ReadonlyArray<BusRights>): Promise<CheckResult> => {
   const { servers } = access
   const deadline = performance.now() + CONNECT_WITHIN_MILLIS
   for (;;) {

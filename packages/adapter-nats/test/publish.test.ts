@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { type JetStreamClient, type JetStreamManager, NatsError } from 'nats'
-import { type Publishing, runPublisher } from '../src/feed/publish.ts'
+import { type PublisherContext, runPublisher } from '../src/feed/publish.ts'
 
 const refusal = (code: number, errorCode: number, description: string): NatsError => {
   const error = new NatsError(description, String(code))
@@ -28,7 +28,7 @@ const publishTo = async (...refusals: ReadonlyArray<NatsError>) => {
     stream: 'feed',
     ready: async () => E.right(undefined),
     invalidate: () => undefined,
-  } as unknown as Publishing
+  } as unknown as PublisherContext
   const kept = await runPublisher(publishing, 'feed.log')({ from: 1, to: 1, message: Uint8Array.of(1) })
   return { kept: E.isRight(kept), ids }
 }

@@ -25,14 +25,14 @@ export type Program = Readonly<{
   discarded?: AbortSignal | undefined
 }>
 
-export type Ended = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>
+export type ExitStatus = Readonly<{ code: number | null; signal: NodeJS.Signals | null }>
 
-export type Running = Readonly<{
+export type RunningProgram = Readonly<{
   process: ChildProcess
   /** The program's most recent output lines. */
   lines: () => ReadonlyArray<string>
   onLine: (listener: (line: string) => void) => void
-  ended: Promise<Ended>
+  ended: Promise<ExitStatus>
 }>
 
 /**
@@ -44,7 +44,7 @@ export const runProgram = (
   name: 'initdb' | 'postgres',
   args: ReadonlyArray<string>,
   input = '',
-): Running => {
+): RunningProgram => {
   const descriptors = [openSync(folder, 'r'), openSync(library, 'r')]
   const child = spawn(join(installation.folder, name), args, {
     ...postgresAccount(),
@@ -105,7 +105,7 @@ export const runProgram = (
 }
 
 /** The program's last error line without the postgres prefix, for use in a message. */
-export const errorLineOf = ({ lines }: Pick<Running, 'lines'>): string => {
+export const errorLineOf = ({ lines }: Pick<RunningProgram, 'lines'>): string => {
   const errors = lines().filter((line) => /FATAL|PANIC|ERROR|error:|hsmlab:|ENOENT|EACCES/.test(line))
   return (errors.at(-1) ?? lines().at(-1) ?? 'no output').replace(/^.*?(FATAL|PANIC|ERROR): +/, '')
 }

@@ -39,7 +39,7 @@ type Listener = (records: ReadonlyArray<ChainedAuditRecord>) => void
 const RETRY_MILLIS = 1000
 const RETRY_MILLIS_MAX = 30_000
 
-type Started = Promise<E.Either<AuditSinkOpenFailure, AuditSink>>
+type StartResult = Promise<E.Either<AuditSinkOpenFailure, AuditSink>>
 
 const startOn = async (
   env: Env,
@@ -47,7 +47,7 @@ const startOn = async (
   create: boolean,
   wasRepaired: boolean,
   onStopped: () => void,
-): Started => {
+): StartResult => {
   const { logMacKey: macKey, controllerKey, periodMillis } = options
   const log = { disk: env.disk, primitives: env.engine }
   const fold = auditSinkFold()
@@ -84,7 +84,7 @@ const repair = async (env: Env, options: AuditSinkOptions, replacement: DiskRepl
 }
 
 /** Starts the sink on its log. A damaged log is repaired first. */
-const start = async (env: Env, options: AuditSinkOptions, create: boolean, onStopped: () => void): Started => {
+const start = async (env: Env, options: AuditSinkOptions, create: boolean, onStopped: () => void): StartResult => {
   const { replacement } = options
   if (replacement === undefined) return startOn(env, options, create, false, onStopped)
   const recovered = await replacement.recover()()

@@ -9,7 +9,7 @@ import {
   type LogOwner,
   LOSS_UNKNOWN,
   type HasDisk,
-  type Salvaged,
+  type SalvagedRecord,
   type SalvageEnv,
   salvageLog,
   writeLog,
@@ -84,7 +84,7 @@ const sorting = () => {
           (sequence < stream.records || kept.some(({ from, to }) => sequence >= from && sequence < to)),
       )
 
-  const sort = (salvaged: Salvaged): ReadonlyArray<AuditSinkEvent> => {
+  const sort = (salvaged: SalvagedRecord): ReadonlyArray<AuditSinkEvent> => {
     const event = salvaged.sound ? decodeAuditSinkEvent(salvaged.payload) : undefined
     if (event === undefined || E.isLeft(event)) {
       unreadable += 1

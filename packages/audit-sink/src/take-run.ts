@@ -90,7 +90,7 @@ const leadsToHead = (env: HasSha256, { from, records, head }: LogRun): boolean =
   return E.isRight(led) && sameBytes(led.right.hash, head.hash)
 }
 
-type Taking = { from: number; to: number; cursor: AuditCursor; head: AuditHead; audit: ChainedAuditRecord[] }
+type RunProgress = { from: number; to: number; cursor: AuditCursor; head: AuditHead; audit: ChainedAuditRecord[] }
 
 const auditEvents = (
   engine: CryptoEngine,
@@ -100,7 +100,7 @@ const auditEvents = (
 ): E.Either<RunRefusal, ReadonlyArray<AuditSinkEvent>> => {
   const { hsmId } = log
   const events: AuditSinkEvent[] = []
-  let taking: Taking = { from: log.length, to: log.length, cursor: log.cursor, head: log.head, audit: [] }
+  let taking: RunProgress = { from: log.length, to: log.length, cursor: log.cursor, head: log.head, audit: [] }
   const close = (last: LogRecord): void => {
     const { from, to, cursor, audit } = taking
     const hash = toBase64(hashRecord({ primitives: engine }, last))

@@ -15,7 +15,7 @@ export type { Change, FieldChange } from './diff/changes.ts'
 export { type Diff, replayDiff } from './diff/diff.ts'
 export type { StatementChange } from './diff/policy-diff.ts'
 export { CONTENT_BYTES_MAX, type ContentCache } from './resources/contents.ts'
-export type { Encrypted } from './resources/encrypted.ts'
+export type { EncryptedResource } from './resources/encrypted.ts'
 export type { Resource } from './resources/resource.ts'
 export { resourcesOf, type ResourceState } from './resources/resources.ts'
 export { HASHES } from './hashes.ts'
@@ -23,11 +23,11 @@ export { type KeyUse, readUses, type UseLoss, type UsesRead } from './keys/uses.
 export type { LogSource, Logs } from './logs/log-source.ts'
 export { withAllLogs, withLogs } from './open/with-logs.ts'
 export { checkProofs } from './provable/check.ts'
-export type { Checked } from './provable/checked.ts'
+export type { CheckResult } from './provable/check-result.ts'
 export {
   answerSigning,
   bundleKeyHistory,
-  type Checkpointed,
+  type CheckpointResult,
   type CheckpointedLog,
   checkpointLogs,
   proveGrowth,
@@ -37,15 +37,15 @@ export { parseReference } from './keys/reference.ts'
 export type { Proof } from './provable/prove.ts'
 export { brokenText, isoTimeText } from './replay/broken-text.ts'
 export { type BrokenLog, type Departure, isCurrent } from './replay/departures.ts'
-export type { History, Replayed, ReplayedCluster, ReplayedHsm } from './replay/history.ts'
+export type { History, ReplayedService, ReplayedCluster, ReplayedHsm } from './replay/history.ts'
 export type { KeyChangeMade, KeyEvent } from './key-life/key-event.ts'
 export type { KeyLife, KeyStep } from './key-life/key-life.ts'
-export type { Place } from './replay/place.ts'
+export type { HistoryPoint } from './replay/history-point.ts'
 export { historyAt, keyLife, keyNamed, kmsKeyLife, verifyReplay } from './replay.ts'
 export { replayReportText, replaySummary } from './replay/verify-text.ts'
 export type { ReplayedState, ReplayReport, ReplayVerdict } from './replay/verify.ts'
-export { productClock } from './replay/product-clock.ts'
-export { type Period, type RegionClock, regionClock, type When } from './replay/when.ts'
+export { instanceClock } from './replay/instance-clock.ts'
+export { type Period, type RegionClock, regionClock, type TimeExpression } from './replay/when.ts'
 export { auditCsv } from './report/audit-csv.ts'
 export { actionsCsv, usesAmong } from './report/actions-csv.ts'
 export {
@@ -83,6 +83,6 @@ export { clientSettingsIn } from './findings/client-settings.ts'
 export { serviceMacKey } from './logs/service-mac-key.ts'
 export { servicesElsewhere } from './logs/out-of-reach.ts'
 export { addInstance, addPeriod } from './findings/add-period.ts'
-export { productResets } from './open/instance-resets.ts'
+export { instanceResets } from './open/instance-resets.ts'
 export { type HasResets, resetNotes, withResetNote } from './open/resets.ts'
 export { isHsmUser } from './actions/person.ts'

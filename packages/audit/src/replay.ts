@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { type KeyLife, keyLifeIn } from './key-life/key-life.ts'
@@ -7,27 +7,27 @@ import { type KmsKeyLife, kmsKeyLifeIn } from './key-life/kms-key-life.ts'
 import { findKey } from './keys/find-key.ts'
 import { keyIndexIn } from './keys/key-index.ts'
 import { withLogs } from './open/with-logs.ts'
+import type { HistoryPoint } from './replay/history-point.ts'
 import { type History, historyIn } from './replay/history.ts'
-import type { Place } from './replay/place.ts'
 import { type ReplayReport, verifyLogs } from './replay/verify.ts'
 
 /**
  * The clusters, HSMs, users and keys of a data folder at `place`, by default now. All logs are replayed from their first record. The
  * instance may be running or stopped.
  */
-export const historyAt = (product: ProductAddress, place?: Place): AsyncResult<History> =>
-  withLogs(product, (logs) => historyIn(logs, place))
+export const historyAt = (instance: InstanceAddress, place?: HistoryPoint): AsyncResult<History> =>
+  withLogs(instance, (logs) => historyIn(logs, place))
 
 /** The events of one key on all HSMs of a data folder. The instance may be running or stopped. */
-export const keyLife = (product: ProductAddress, handle: KeyHandle): AsyncResult<KeyLife> =>
-  withLogs(product, (logs) => keyLifeIn(logs, handle))
+export const keyLife = (instance: InstanceAddress, handle: KeyHandle): AsyncResult<KeyLife> =>
+  withLogs(instance, (logs) => keyLifeIn(logs, handle))
 
 /** Finds the key that has or had a name (see `findKey`). For a pair, returns the private key. `arn` is set for a KMS key. */
 export const keyNamed = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   name: string,
 ): AsyncResult<Readonly<{ arn: string } | { handle: KeyHandle }>> =>
-  withLogs(product, async (logs) => {
+  withLogs(instance, async (logs) => {
     const found = findKey(await keyIndexIn(logs), name)
     if (E.isLeft(found)) return found
     const { kms, hsm } = found.right
@@ -35,8 +35,8 @@ export const keyNamed = (
   })
 
 /** The events of one KMS key, by its ARN, its id or an alias. */
-export const kmsKeyLife = (product: ProductAddress, name: string): AsyncResult<KmsKeyLife> =>
-  withLogs(product, (logs) => kmsKeyLifeIn(logs, name))
+export const kmsKeyLife = (instance: InstanceAddress, name: string): AsyncResult<KmsKeyLife> =>
+  withLogs(instance, (logs) => kmsKeyLifeIn(logs, name))
 
 /** Replays all logs of a data folder. If the instance is running, each state is compared with the live state, byte for byte. */
-export const verifyReplay = (product: ProductAddress): AsyncResult<ReplayReport> => withLogs(product, verifyLogs)
+export const verifyReplay = (instance: InstanceAddress): AsyncResult<ReplayReport> => withLogs(instance, verifyLogs)

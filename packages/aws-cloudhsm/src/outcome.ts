@@ -5,10 +5,10 @@ import type { AccountRegion } from '@hsmlab/domain/cluster'
 import type { Operations } from './model.ts'
 import { describeRefusal } from './refusal.ts'
 
-type Named = keyof Operations
+type OperationName = keyof Operations
 
 /** An operation's handler. Its input was already validated against the model. */
-export type Run<Name extends Named> = (
+export type Run<Name extends OperationName> = (
   controller: Controller,
   accountRegion: AccountRegion,
   input: Operations[Name]['input'],

@@ -16,7 +16,7 @@ import { EVENTS_LOG } from './definition.ts'
 import { deliveries, FAST, REAL } from './delivery/deliveries.ts'
 import type { HasCompression } from './events/compression.ts'
 import { eventReader } from './events/event-reader.ts'
-import { type Dropped, eventWriter } from './events/event-writer.ts'
+import { type DroppedCalls, eventWriter } from './events/event-writer.ts'
 import { newestCalls } from './events/newest-calls.ts'
 import { noteLoss, openEvents } from './events/open-events.ts'
 import { type AskCauses, recovery } from './events/recover-calls.ts'
@@ -57,7 +57,7 @@ export const open = async (env: CloudTrailEnv, log: CloudTrail['log']): Opening<
   const opened = await openEvents(env, env.storageOf(EVENTS_LOG), { trails: log, lengthKnown })
   if (E.isLeft(opened)) return opened
   const events = opened.right
-  const noteDropped = ({ calls, since }: Dropped): Promise<boolean> => {
+  const noteDropped = ({ calls, since }: DroppedCalls): Promise<boolean> => {
     const why = `The log could not be written, and ${calls} calls were dropped for want of memory.`
     return noteLoss(log, {
       why,

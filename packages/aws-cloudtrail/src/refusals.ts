@@ -1,13 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
 
-export type Refused = E.Either<AwsError, never>
-export const refuse = (code: string, message: string): Refused => E.left(awsError(code, message))
+export type Refusal = E.Either<AwsError, never>
+export const refuse = (code: string, message: string): Refusal => E.left(awsError(code, message))
 /** For AWS's messages that do not explain the cause. `hsmlab why` shows it. */
-export const refuseBecause = (code: string, message: string, cause: string, cure?: string): Refused =>
+export const refuseBecause = (code: string, message: string, cause: string, cure?: string): Refusal =>
   E.left(explained(awsError(code, message), cause, cure))
 
 /** SDKs retry after this error. */
-export const logUnavailable: Refused = E.left(
+export const logUnavailable: Refusal = E.left(
   awsError('InternalFailure', "CloudTrail cannot use its log: see hsmlab's log. The change may have happened.", 500),
 )

@@ -1,4 +1,4 @@
-import type { Unsupported } from '@hsmlab/aws-front'
+import type { UnsupportedMembers } from '@hsmlab/aws-front'
 import type { Operations } from './model.ts'
 
 const TRAIL_SETTINGS = {
@@ -10,7 +10,7 @@ const TRAIL_SETTINGS = {
 const ONE_PAGE = { NextToken: 'a second page of this list, because the first one is always complete' }
 
 /** The request members of CloudTrail that hsmlab refuses by name. */
-export const UNSUPPORTED: Unsupported<keyof Operations> = {
+export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'UnsupportedOperationException',
   members: {
     CreateTrail: TRAIL_SETTINGS,

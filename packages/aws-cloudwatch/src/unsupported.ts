@@ -1,8 +1,8 @@
-import type { Unsupported } from '@hsmlab/aws-front'
+import type { UnsupportedMembers } from '@hsmlab/aws-front'
 import type { Operations } from './model.ts'
 
 /** Request members of CloudWatch that hsmlab refuses by name. */
-export const UNSUPPORTED: Unsupported<keyof Operations> = {
+export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'InvalidParameterValue',
   members: {
     DescribeAlarmHistory: { AlarmContributorId: 'alarms with contributors' },

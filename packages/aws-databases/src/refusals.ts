@@ -3,13 +3,13 @@ import { type AwsError, awsError, type Outcome } from '@hsmlab/aws-front'
 
 /** Errors that RDS and Redshift have in common ("Common Errors" of both API references). */
 
-export type Refused = E.Either<AwsError, never>
-export const refuse = (code: string, message: string, status = 400): Refused => E.left(awsError(code, message, status))
+export type Refusal = E.Either<AwsError, never>
+export const refuse = (code: string, message: string, status = 400): Refusal => E.left(awsError(code, message, status))
 
-export const invalidValue = (message: string): Refused => refuse('InvalidParameterValue', message)
-export const invalidCombination = (message: string): Refused => refuse('InvalidParameterCombination', message)
+export const invalidValue = (message: string): Refusal => refuse('InvalidParameterValue', message)
+export const invalidCombination = (message: string): Refusal => refuse('InvalidParameterCombination', message)
 /** SDKs retry this error. */
-export const internalFailure = (message: string): Refused => refuse('InternalFailure', message, 500)
+export const internalFailure = (message: string): Refusal => refuse('InternalFailure', message, 500)
 
 export const VALID: Outcome<void> = E.right(undefined)
 

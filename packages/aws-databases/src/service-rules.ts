@@ -1,4 +1,4 @@
-import type { Refused } from './refusals.ts'
+import type { Refusal } from './refusals.ts'
 import type { ServiceName } from './state/events.ts'
 import type { Instance, Status } from './state/state.ts'
 
@@ -40,24 +40,24 @@ export type ServiceRules = Readonly<{
     end: 'deleting' | 'key-lost'
   }>
   refusals: Readonly<{
-    noSuchInstance: (name: string) => Refused
-    instanceExists: Refused
-    tooManyInstances: (most: number) => Refused
+    noSuchInstance: (name: string) => Refusal
+    instanceExists: Refusal
+    tooManyInstances: (most: number) => Refusal
     /** The current and the required condition are given as AWS's status names. */
-    wrongState: (name: string, current: string, wanted: string) => Refused
-    noSuchSnapshot: (name: string) => Refused
-    snapshotExists: (name: string) => Refused
-    tooManySnapshots: (most: number) => Refused
-    wrongSnapshotState: (name: string, status: string) => Refused
-    noSuchGroup: (name: string) => Refused
-    groupExists: (name: string) => Refused
-    tooManyGroups: (most: number) => Refused
-    groupInUse: (name: string) => Refused
+    wrongState: (name: string, current: string, wanted: string) => Refusal
+    noSuchSnapshot: (name: string) => Refusal
+    snapshotExists: (name: string) => Refusal
+    tooManySnapshots: (most: number) => Refusal
+    wrongSnapshotState: (name: string, status: string) => Refusal
+    noSuchGroup: (name: string) => Refusal
+    groupExists: (name: string) => Refusal
+    tooManyGroups: (most: number) => Refusal
+    groupInUse: (name: string) => Refusal
     /** The error for an unknown ARN in a tagging request. */
-    noSuchResource: (arn: string) => Refused
-    invalidTag: (message: string) => Refused
-    tooManyTags: (message: string) => Refused
+    noSuchResource: (arn: string) => Refusal
+    invalidTag: (message: string) => Refusal
+    tooManyTags: (message: string) => Refusal
     /** The error for a key that KMS refused. `code` is the KMS error code. */
-    unusableKey: (message: string, code: string) => Refused
+    unusableKey: (message: string, code: string) => Refusal
   }>
 }>

@@ -3,18 +3,24 @@ import { REDSHIFT_RULES } from './redshift/rules.ts'
 import type { ServiceName } from './state/events.ts'
 import type { DatabasesState, Instance, Snapshot } from './state/state.ts'
 
-type Named = Readonly<{ service: ServiceName; identifier: string; region: string; status: string; keyArn?: string }>
+type DatabaseSummary = Readonly<{
+  service: ServiceName
+  identifier: string
+  region: string
+  status: string
+  keyArn?: string
+}>
 
 /** Instances and snapshots, with the status names of their services. Without `keyArn` the files are not encrypted. */
 export type DatabasesSummary = Readonly<{
   /** `version` is the PostgreSQL version. */
-  instances: ReadonlyArray<Named & Readonly<{ version: string }>>
-  snapshots: ReadonlyArray<Named & Readonly<{ instance: string }>>
+  instances: ReadonlyArray<DatabaseSummary & Readonly<{ version: string }>>
+  snapshots: ReadonlyArray<DatabaseSummary & Readonly<{ instance: string }>>
 }>
 
 const RULES = { rds: RDS_RULES, redshift: REDSHIFT_RULES }
 
-const named = ({ service, identifier, region, seal }: Instance | Snapshot, status: string): Named => ({
+const named = ({ service, identifier, region, seal }: Instance | Snapshot, status: string): DatabaseSummary => ({
   service,
   identifier,
   region,

@@ -1,4 +1,4 @@
-import type { Unsupported } from '@hsmlab/aws-front'
+import type { UnsupportedMembers } from '@hsmlab/aws-front'
 import type { Operations } from './model.ts'
 
 const ADDRESS_POOLS = 'pools of IP addresses'
@@ -28,7 +28,7 @@ const moreAddresses = (path: string): Readonly<Record<string, string>> => ({
 })
 
 /** The request members of EC2 that hsmlab refuses by name. */
-export const UNSUPPORTED: Unsupported<keyof Operations> = {
+export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'InvalidParameterValue',
   members: {
     AllocateAddress: { Address: ADDRESS_POOLS, CustomerOwnedIpv4Pool: OUTPOSTS, IpamPoolId: ADDRESS_POOLS },

@@ -31,14 +31,14 @@ const dryRunOf = ({ model }: Service): AwsError => {
 }
 
 /** The outcome of a call, and the permissions that it needed. See `TrailRules` for `noted`. */
-export type Ran = Readonly<{
+export type CallResult = Readonly<{
   outcome: Outcome<Input>
   asks: ReadonlyArray<Ask>
   noted?: unknown
   eventId?: string | undefined
 }>
 
-const refused = (error: AwsError, asks: ReadonlyArray<Ask> = []): Ran => ({ outcome: E.left(error), asks })
+const refused = (error: AwsError, asks: ReadonlyArray<Ask> = []): CallResult => ({ outcome: E.left(error), asks })
 
 /** Authorizes a call and runs its operation, unless an injected fault fails it first. Never rejects. */
 export const runCall = async (
@@ -49,7 +49,7 @@ export const runCall = async (
   given: Call,
   watched: WatchedCall | undefined,
   request?: HttpHead,
-): Promise<Ran> => {
+): Promise<CallResult> => {
   const { model, rows, denied = 'AccessDeniedException', runsDry = false, trail } = service
   const { before: strike, stale } = watched ?? {}
   const current = rows[operation]
@@ -59,7 +59,7 @@ export const runCall = async (
   const unsupported = refuseUnsupported(service.unsupported, operation, input)
   if (unsupported !== undefined) return refused(unsupported)
   const usual: ReadonlyArray<Ask> = [{ action: actionOf(model, operation), resource: '*' }]
-  let known: Omit<Ran, 'outcome'> = { asks: [] }
+  let known: Omit<CallResult, 'outcome'> = { asks: [] }
   try {
     const view = { row: current, call: given }
     const { row, call } = stale === undefined ? view : await viewOfCall(stale, service, operation, input, view)

@@ -2,13 +2,13 @@ import type * as E from 'fp-ts/lib/Either.js'
 import type { HttpHead, HttpIncoming, HttpRequest, HttpResponse } from '@hsmlab/ports'
 import type { Access, Caller } from './access/access.ts'
 import type { AwsError } from './aws-error.ts'
-import type { Found } from './protocols/protocol.ts'
+import type { OperationMatch } from './protocols/protocol.ts'
 
 /** Fields that follow a body, in lower case: `x-amz-checksum-crc32`. */
 export type Trailers = Readonly<Record<string, string>>
 
 /** An authenticated request. */
-export type Received = Readonly<{
+export type AuthenticatedRequest = Readonly<{
   caller: Caller
   /** Includes the whole body, unless the operation streams it. */
   request: HttpRequest
@@ -32,13 +32,13 @@ export interface Edge {
   /** Rewrites the request's path to the form in the service's model. */
   readonly locate: <Head extends HttpHead>(head: Head) => Head
   /** Authenticates the request, and decodes its body. */
-  readonly receive: (arrival: Arrival) => Promise<E.Either<AwsError, Received>>
+  readonly receive: (arrival: Arrival) => Promise<E.Either<AwsError, AuthenticatedRequest>>
   /** Responds to a request that is not an operation, such as a CORS preflight request. */
   readonly answer: (located: HttpHead) => E.Either<AwsError, HttpResponse> | undefined
   /** Whether the service's own rules let a web page of `origin` make this request. */
   readonly allowsPage: (located: HttpHead, origin: string) => boolean
   /** Adds service-specific members to an error. */
-  readonly explain: (error: AwsError, found: Found | undefined, located: HttpHead) => AwsError
+  readonly explain: (error: AwsError, found: OperationMatch | undefined, located: HttpHead) => AwsError
   /** Adds the headers that all responses of the service have. */
   readonly finish: (response: HttpResponse, requestId: string, located: HttpHead) => HttpResponse
 }

@@ -17,7 +17,7 @@ import { absenceOf, refuseAbsent } from './absent/absent-service.ts'
 import { findService, isForBucket } from './absent/find-service.ts'
 import type { Access, Caller } from './access/access.ts'
 import { type AwsError, awsError } from './aws-error.ts'
-import { type CallsEnv, type Ran, runCall, suffer } from './call-service.ts'
+import { type CallsEnv, type CallResult, runCall, suffer } from './call-service.ts'
 import { isForm } from './codec/form.ts'
 import { streamingMember } from './codec/streaming.ts'
 import { errorOfException } from './last-catch.ts'
@@ -25,7 +25,7 @@ import { finishCall } from './record.ts'
 import { actionOf, type ProtocolName } from './service-model.ts'
 import { isHeaderValue } from './protocols/http-binding.ts'
 import { protocolOf } from './protocols/protocols.ts'
-import type { Found, Input } from './protocols/protocol.ts'
+import type { OperationMatch, Input } from './protocols/protocol.ts'
 import { BODY_SIZE_MAX, receive, unpacked } from './receive.ts'
 import { requestId } from './request-id.ts'
 import type { Service } from './service.ts'
@@ -49,9 +49,9 @@ const noSuchPage = ({ method }: HttpRequest): HttpResponse =>
   method === 'GET' || method === 'HEAD' ? plain(404, 'There is nothing here. See /\n') : plain(405, `Use ${METHODS}.\n`)
 
 /** Details of a call, filled in step by step, so that the call can be recorded whichever step fails. */
-type Known = { found?: Found; caller?: Caller; input?: Input; watched?: WatchedCall; errorCode?: string }
+type CallContext = { found?: OperationMatch; caller?: Caller; input?: Input; watched?: WatchedCall; errorCode?: string }
 
-const refused = (error: AwsError): Ran => ({ asks: [], outcome: E.left(error) })
+const refused = (error: AwsError): CallResult => ({ asks: [], outcome: E.left(error) })
 
 const NOT_OFFERED: Readonly<Partial<Record<ProtocolName, string>>> = {
   json: 'UnknownOperationException',
@@ -72,8 +72,8 @@ const perform = async (
   incoming: HttpIncoming,
   form: HttpRequest,
   id: string,
-  known: Known,
-): Promise<Ran> => {
+  known: CallContext,
+): Promise<CallResult> => {
   const { model, rows, invalid = 'ValidationException' } = service
   const protocol = protocolOf(model, form)
   const named = await unpacked(service, form)
@@ -118,8 +118,8 @@ const responseTo = (
   { model, edge }: Service,
   id: string,
   form: HttpRequest,
-  known: Known,
-  outcome: Ran['outcome'],
+  known: CallContext,
+  outcome: CallResult['outcome'],
 ): HttpResponse => {
   const { found } = known
   if (E.isLeft(outcome)) known.errorCode = outcome.left.code
@@ -134,7 +134,7 @@ const responseTo = (
 }
 
 /** The error name for the trace of a failed call. CBOR errors have no header with their code. */
-const failureOf = ({ status, headers }: HttpResponse, { errorCode }: Known): string | undefined => {
+const failureOf = ({ status, headers }: HttpResponse, { errorCode }: CallContext): string | undefined => {
   if (status < 400) return undefined
   return (headers['smithy-protocol'] === undefined ? headers['x-amzn-errortype'] : errorCode) ?? String(status)
 }
@@ -161,7 +161,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     service: Service,
     incoming: HttpIncoming,
     sent: HttpRequest,
-    known: Known,
+    known: CallContext,
   ): Promise<HttpResponse> => {
     const form = service.edge?.locate(sent) ?? sent
     const trace = tracer?.current()
@@ -172,7 +172,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       reportRefusal(env, { service }, answer.left)
       return responseTo(service, id, form, {}, answer)
     }
-    let ran: Ran | undefined
+    let ran: CallResult | undefined
     let response: HttpResponse
     try {
       ran = await perform(env, service, incoming, form, id, known)
@@ -218,7 +218,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       env.refused?.({ client: 'AWS', call: known.serviceId, code: 'no such service', cause: absenceOf(known, form) })
       return refuseAbsent(form, known, id)
     }
-    const call: Known = {}
+    const call: CallContext = {}
     if (tracer === undefined) return serve(service, incoming, form, call)
     return tracer.run(
       { name: `AWS API ${known.serviceId}` },

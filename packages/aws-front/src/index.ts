@@ -1,5 +1,12 @@
 export { signedServiceIds } from './absent/find-service.ts'
-export { type Access, type Ask, type Caller, type Denied, ownValuesOf, type Signing } from './access/access.ts'
+export {
+  type Access,
+  type Ask,
+  type Caller,
+  type AccessDenial,
+  ownValuesOf,
+  type SignatureFacts,
+} from './access/access.ts'
 export { accountOfKeyId, base32, keyIdOf, numberOf } from './access/access-key-id.ts'
 export { type Identity, identityArn } from './access/identity.ts'
 export { serviceCaller } from './access/service-caller.ts'
@@ -10,12 +17,12 @@ export { userIdOf } from './access/user-id.ts'
 export { type AwsError, awsError, explained } from './aws-error.ts'
 export { guardBrowsers } from './browsers/guard-browsers.ts'
 export { type CallService, serviceCalls } from './call-service.ts'
-export { type Arrival, type Edge, type Received, RefusedBody, type Trailers } from './edge.ts'
+export { type Arrival, type Edge, type AuthenticatedRequest, RefusedBody, type Trailers } from './edge.ts'
 export { awsFront, type FrontEnv } from './front.ts'
 export { iamAccess } from './iam/iam-access.ts'
 export { type Directory, identityOf, roleArnOf } from './iam/directory.ts'
 export { type Iam, type Principal, readIamFile } from './iam/iam-file.ts'
-export { type OwnKey, withOwnKey } from './iam/own-key.ts'
+export { type InternalAccessKey, withOwnKey } from './iam/own-key.ts'
 export { warnOfKeys } from './iam/warn-of-keys.ts'
 export { type RateLimit, strictRateLimit, withRates } from './rate-limit.ts'
 export { errorOfException } from './last-catch.ts'
@@ -29,8 +36,8 @@ export {
   type Shape,
   shapeOf,
 } from './service-model.ts'
-export type { Found, Input } from './protocols/protocol.ts'
-export type { Begun, BegunCall, CallRecord } from './record.ts'
+export type { OperationMatch, Input } from './protocols/protocol.ts'
+export type { CallStart, BegunCall, CallRecord } from './record.ts'
 export { BODY_SIZE_MAX, UNSIGNED_PAYLOAD } from './receive.ts'
 export { requestId } from './request-id.ts'
 export { readXml } from './codec/read-xml.ts'
@@ -39,7 +46,7 @@ export { longDate } from './codec/long-date.ts'
 export { isoTime, readTimestamp, writeTimestamp } from './codec/timestamps.ts'
 export type { EndedCall, ServiceEvent, TrailObject, TrailResource, TrailRules, TrailView } from './trail-rules.ts'
 export { type Call, isRefusal, type Operation, type Outcome, type Service, service, type Table } from './service.ts'
-export type { Unsupported } from './unsupported.ts'
+export type { UnsupportedMembers } from './unsupported.ts'
 export { type HiddenChange, readingView, type StaleChanges } from './stale.ts'
 export { withCauses } from './with-causes.ts'
 export { fitsPattern } from './browsers/origin-pattern.ts'

@@ -3,7 +3,7 @@ import { type HttpRequest, readWhole } from '@hsmlab/ports'
 import { ANONYMOUS } from './access/access.ts'
 import { type AwsError, awsError } from './aws-error.ts'
 import { isForm } from './codec/form.ts'
-import type { Arrival, Received } from './edge.ts'
+import type { Arrival, AuthenticatedRequest } from './edge.ts'
 import type { Service } from './service.ts'
 
 /** Two certificates of 20,000 characters fit several times over. Streaming members have no limit here. */
@@ -20,7 +20,7 @@ const NOTHING = new Uint8Array(0)
 export const receive = async (
   { access, incoming, isStreaming }: Arrival,
   { form, signingName, isUnsigned, bodySizeMax: own }: Rules,
-): Promise<E.Either<AwsError, Received>> => {
+): Promise<E.Either<AwsError, AuthenticatedRequest>> => {
   const sizeMax = own ?? BODY_SIZE_MAX
   const request = isForm(incoming) || isStreaming ? form : await readWhole(incoming, sizeMax)
   if (request.body.length > sizeMax) {
@@ -31,7 +31,7 @@ export const receive = async (
   const isBare = own !== undefined && request.headers['x-amz-content-sha256'] === UNSIGNED_PAYLOAD
   const signed = isBare ? { ...request, body: NOTHING } : request
   const authenticated = isUnsigned ? E.right(ANONYMOUS) : await access.authenticate(signed, signingName)
-  return E.map((caller: Received['caller']) => ({ caller, request, stream: incoming.body }))(authenticated)
+  return E.map((caller: AuthenticatedRequest['caller']) => ({ caller, request, stream: incoming.body }))(authenticated)
 }
 
 /** Decompresses the body of a request, if the service accepts gzip. */

@@ -31,13 +31,13 @@ export type CallRecord = Readonly<{
 export type BegunCall = Omit<CallRecord, 'outcome'> & Readonly<{ operation: string }>
 
 /** The id of the call's future CloudTrail record, and the cause to attach to its changes. */
-export type Begun = Readonly<{ eventId: string; cause: CauseOf }>
+export type CallStart = Readonly<{ eventId: string; cause: CauseOf }>
 
 export type RecordEnv = HasLogger &
   MayReportRefusals &
   Readonly<{
     /** Called before an operation runs, and followed by `record`. Returns `undefined` if the call's changes need no cause. */
-    begin?: ((call: BegunCall) => Begun | undefined) | undefined
+    begin?: ((call: BegunCall) => CallStart | undefined) | undefined
     /** Stores a record of each call. The response is sent after this resolves. */
     record?: ((record: CallRecord) => Promise<void> | void) | undefined
   }>

@@ -16,11 +16,11 @@ const WANTED = /^(?:DryRunOperation|NotModified)/
 const callerOf = ({ identity, accountRegion }: Caller, via: string | undefined): string =>
   `${identity === ANONYMOUS.identity ? 'anonymous' : identityArn(identity, partitionOf(accountRegion.region))}${via === undefined ? '' : ` through ${via}`}`
 
-type Refused = Pick<CallRecord, 'service'> &
+type RefusedCall = Pick<CallRecord, 'service'> &
   Partial<Pick<CallRecord, 'operation' | 'caller' | 'asks' | 'via' | 'input'>>
 
 /** The resource of the permission check. If the call failed earlier, the resource in its log line, such as `bucket orders`. */
-const resourceOf = ({ service, operation = '', asks = [], input }: Refused): string => {
+const resourceOf = ({ service, operation = '', asks = [], input }: RefusedCall): string => {
   const { resource = '*' } = asks[0] ?? {}
   if (resource !== '*') return resource
   const about = input && service.rows[operation]?.about?.(input, undefined)
@@ -30,7 +30,7 @@ const resourceOf = ({ service, operation = '', asks = [], input }: Refused): str
 }
 
 /** Reports a refused call, with the error code that its caller receives. */
-export const reportRefusal = ({ refused }: MayReportRefusals, call: Refused, error: AwsError): void => {
+export const reportRefusal = ({ refused }: MayReportRefusals, call: RefusedCall, error: AwsError): void => {
   if (refused === undefined || WANTED.test(error.code)) return
   const { service, operation = 'a request', caller, via } = call
   const { cause = error.message, cure } = error.reason ?? {}

@@ -7,7 +7,7 @@ import type { Edge, Trailers } from './edge.ts'
 import type { OperationModel, ServiceModel } from './service-model.ts'
 import type { StaleChanges } from './stale.ts'
 import type { TrailRules } from './trail-rules.ts'
-import type { Unsupported } from './unsupported.ts'
+import type { UnsupportedMembers } from './unsupported.ts'
 
 /** One call of one operation. */
 export type Call = Readonly<{
@@ -24,7 +24,7 @@ export type Call = Readonly<{
 }>
 
 export type Outcome<Output> = E.Either<AwsError, Output>
-type Now<A> = A | Promise<A>
+type MaybePromise<A> = A | Promise<A>
 
 type Asks = ReadonlyArray<Ask> | AwsError
 export const isRefusal = (asks: Asks): asks is AwsError => 'code' in asks
@@ -32,12 +32,12 @@ export const isRefusal = (asks: Asks): asks is AwsError => 'code' in asks
 /** The implementation of an operation: one row of a service's table. */
 export type Operation<Input, Output> = Readonly<{
   /** The permissions that the call needs. Default: `service:Operation` on `*`. An empty list allows everybody. An error fails the call. */
-  asks?: (input: Input, call: Call) => Now<Asks>
+  asks?: (input: Input, call: Call) => MaybePromise<Asks>
   /** Secret members, which must not appear in logs, traces or messages. */
   hides?: ReadonlyArray<(keyof Input | keyof Output) & string>
   /** Extra fields for the call's log line, such as its resource. */
   about?: (input: Input, output: Output | undefined) => LogFields
-  run: (input: Input, call: Call) => Now<Outcome<Output>>
+  run: (input: Input, call: Call) => MaybePromise<Outcome<Output>>
 }>
 
 type Shapes = Readonly<Record<string, Readonly<{ input: unknown; output: unknown }>>>
@@ -55,7 +55,7 @@ export type ServiceOptions = Readonly<{
   /** Appended to the error message for an AWS operation that the table lacks. */
   offers?: string
   /** Request members and values that are refused by name before the operation runs. */
-  unsupported?: Unsupported
+  unsupported?: UnsupportedMembers
   /** The request members that hand a role to the service, in any operation. They need iam:PassRole. */
   roleMembers?: ReadonlyArray<string>
   /** Raises the size limit of request bodies, which are not streamed. The service then also accepts UNSIGNED-PAYLOAD. */

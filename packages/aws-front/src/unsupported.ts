@@ -9,7 +9,7 @@ type Feature = string | Readonly<{ feature: string; code: string }>
  * The request members of a service that hsmlab refuses, by operation. A key is the path of a member (`Constraints.SourceArn`), a
  * path with one value (`Origin=EXTERNAL_KEY_STORE`), or a count that must be zero (`Ipv6AddressCount>0`). A path passes through lists.
  */
-export type Unsupported<Operation extends string = string> = Readonly<{
+export type UnsupportedMembers<Operation extends string = string> = Readonly<{
   code: string
   members: Readonly<Partial<Record<Operation, Readonly<Record<string, Feature>>>>>
 }>
@@ -31,7 +31,7 @@ const isGiven = (input: Input, key: string): boolean => {
 
 /** The error that names the first unsupported member of a request, if there is one. */
 export const refuseUnsupported = (
-  unsupported: Unsupported | undefined,
+  unsupported: UnsupportedMembers | undefined,
   operation: string,
   input: Input,
 ): AwsError | undefined => {

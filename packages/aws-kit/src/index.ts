@@ -1,6 +1,6 @@
 export { canonicalText, sortedEntries } from './canonical.ts'
 export { type Client, type KmsClient, kmsClient, present, typedClient } from './client.ts'
-export { type Decided, decisions, type ServiceLog, serviceOn } from './frame/decisions.ts'
+export { type DecisionResult, decisions, type ServiceLog, serviceOn } from './frame/decisions.ts'
 export {
   type Dependant,
   derivedKey,

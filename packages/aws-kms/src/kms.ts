@@ -1,5 +1,5 @@
 import type { Outcome, ServiceEvent } from '@hsmlab/aws-front'
-import { type Decided as DecidedOn, decisions, type ServiceLog } from '@hsmlab/aws-kit'
+import { type DecisionResult as DecidedOn, decisions, type ServiceLog } from '@hsmlab/aws-kit'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import type { CauseOf } from '@hsmlab/event-sourcing'
 import type { HasClock, HasCryptoEngine, HasLogger, HasRandom, Strictness } from '@hsmlab/ports'
@@ -31,6 +31,6 @@ export type Kms = Readonly<{
   makeAtFirstUse: (accountRegion: AccountRegion, aliasName: string) => Promise<Outcome<void>>
 }>
 
-export type Decided<Reply> = DecidedOn<KmsEvent, Reply>
+export type KmsDecision<Reply> = DecidedOn<KmsEvent, Reply>
 
 export const { change, decided, settled } = decisions<KmsState, KmsEvent>()

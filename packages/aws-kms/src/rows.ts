@@ -14,7 +14,7 @@ export type Name = keyof Operations
 export type Input<Of extends Name> = Operations[Of]['input']
 export type Output<Of extends Name> = Operations[Of]['output']
 export type Row<Of extends Name> = Operation<Input<Of>, Output<Of>>
-type Now<A> = A | Promise<A>
+type MaybePromise<A> = A | Promise<A>
 
 /** An operation on one key. */
 type KeyRow<Of extends Name> = Readonly<{
@@ -28,7 +28,7 @@ type KeyRow<Of extends Name> = Readonly<{
   /** Permissions that the call needs in addition to the permission on the key. */
   alsoAsks?: (input: Input<Of>, key: KmsKey, call: Call) => ReadonlyArray<Ask>
   hides?: Row<Of>['hides']
-  run: (found: FoundKey, input: Input<Of>, call: Call) => Now<Outcome<Output<Of>>>
+  run: (found: FoundKey, input: Input<Of>, call: Call) => MaybePromise<Outcome<Output<Of>>>
 }>
 
 /** Like cryptographic operations, these are refused while a new replica is `Creating` ("Key states of AWS KMS keys"). */
@@ -113,7 +113,7 @@ export const onKey = <Of extends Name>(kms: Kms, operation: Of, row: KeyRow<Of>)
 type UseRow<Of extends Name> = Omit<KeyRow<Of>, 'run' | 'takesAlias' | 'isShared'> &
   Readonly<{
     usage: KeyUsage
-    run: (key: KmsKey, input: Input<Of>, call: Call) => Now<Outcome<Output<Of>>>
+    run: (key: KmsKey, input: Input<Of>, call: Call) => MaybePromise<Outcome<Output<Of>>>
   }>
 
 type MayRunDry = Readonly<{ DryRun?: boolean | undefined }>

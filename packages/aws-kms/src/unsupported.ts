@@ -1,4 +1,4 @@
-import type { Unsupported } from '@hsmlab/aws-front'
+import type { UnsupportedMembers } from '@hsmlab/aws-front'
 import type { Operations } from '@hsmlab/aws-kit/kms-model'
 
 const EXTERNAL_STORES = 'external key stores'
@@ -25,7 +25,7 @@ const KEY_PAIR_SPECS = {
 }
 
 /** The request members of KMS that hsmlab refuses by name. Every operation can return ValidationException. */
-export const UNSUPPORTED: Unsupported<keyof Operations> = {
+export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'ValidationException',
   members: {
     CreateCustomKeyStore: { 'CustomKeyStoreType=EXTERNAL_KEY_STORE': EXTERNAL_STORES, ...XKS_PROXY },

@@ -18,7 +18,7 @@ const ABOUT_OBJECTS = [
 const [BUCKET, OBJECT] = ['AWS::S3::Bucket', 'AWS::S3::Object']
 
 type Rule = (view: TrailView, call: EndedCall) => TrailView
-type Place = Readonly<{ Bucket?: string; Key?: string; Prefix?: string; CopySource?: string }>
+type ObjectMembers = Readonly<{ Bucket?: string; Key?: string; Prefix?: string; CopySource?: string }>
 
 /** AWS's records call the bucket `bucketName`. */
 const withBucketName = (view: TrailView): TrailView => {
@@ -34,7 +34,7 @@ const withObjects =
   ({ log }: Pick<S3, 'log'>): Rule =>
   (view, { input }) => {
     const { buckets } = log.state()
-    const resourcesOf = ({ Bucket = '', Key, Prefix = '' }: Place): ReadonlyArray<TrailResource> => {
+    const resourcesOf = ({ Bucket = '', Key, Prefix = '' }: ObjectMembers): ReadonlyArray<TrailResource> => {
       const [ARN, accountId] = [bucketArn(Bucket), buckets.get(Bucket)?.owner]
       if (accountId === undefined) return []
       const object = Key === undefined ? { ARNPrefix: `${ARN}/${Prefix}` } : { ARN: `${ARN}/${Key}` }
@@ -43,7 +43,7 @@ const withObjects =
         { accountId, type: BUCKET, ARN },
       ]
     }
-    const place: Place = input
+    const place: ObjectMembers = input
     const source = place.CopySource === undefined ? undefined : placeOf(place.CopySource)
     const resources = [place, ...(source !== undefined && E.isRight(source) ? [source.right] : [])].flatMap(resourcesOf)
     const region = buckets.get(place.Bucket ?? '')?.region

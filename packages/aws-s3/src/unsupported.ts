@@ -1,4 +1,4 @@
-import type { Unsupported } from '@hsmlab/aws-front'
+import type { UnsupportedMembers } from '@hsmlab/aws-front'
 import type { Operations } from './model.ts'
 
 const EVENT_HOLDS = 'event holds of Object Lock'
@@ -16,7 +16,7 @@ const NEW_OBJECT = {
 }
 
 /** Request members of S3 that hsmlab refuses by name. */
-export const UNSUPPORTED: Unsupported<keyof Operations> = {
+export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'NotImplemented',
   members: {
     AbortMultipartUpload: { IfMatchInitiatedTime: DIRECTORY_BUCKETS },

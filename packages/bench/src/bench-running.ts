@@ -10,7 +10,7 @@ import { byDocker } from './containers.ts'
 import type { RunningFigures } from './figures.ts'
 import { loadGenerator } from './load.ts'
 import { watchMachine } from './machine.ts'
-import { byChaos, type Loss, measureZoneLoss } from './measure-product.ts'
+import { byChaos, type Loss, measureZoneLoss } from './measure-instance.ts'
 import { BenchFailure } from './run-tool.ts'
 
 export type BenchRunningOptions = Readonly<{
@@ -35,12 +35,12 @@ const measure = async (
   const machine = watchMachine()
   const data = await realpath(dataDirectory)
   const { username, password } = READY_MADE.cryptoUser
-  const product = { socket: pkcs11Socket, pin: `${username}:${password}`, data }
+  const target = { socket: pkcs11Socket, pin: `${username}:${password}`, data }
   const load = await loadGenerator(folder)
-  await load.makeKeys(product)
+  await load.makeKeys(target)
   const lost = (loss: Loss) => {
     const breaker = composition === undefined ? byChaos(loss) : byDocker(loss, composition)
-    return measureZoneLoss(load, product, breaker, quick ? LOSSES_QUICK : LOSSES, LOOP_MILLIS)
+    return measureZoneLoss(load, target, breaker, quick ? LOSSES_QUICK : LOSSES, LOOP_MILLIS)
   }
   say('zones die …\n')
   const zoneLoss = await lost('kill-az')

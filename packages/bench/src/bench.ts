@@ -8,27 +8,27 @@ import { type BenchNats, startBenchNats } from './bench-nats.ts'
 import type { DistributedFigures, Figures, HandshakeRate } from './figures.ts'
 import { keyInFile, keyOfEngine, keyOfProvider } from './key-places.ts'
 import { loadGenerator } from './load.ts'
-import { fullLoad, measureHalfLoad } from './measure-half-load.ts'
+import { watchMachine } from './machine.ts'
 import { measureCounting } from './measure-counting.ts'
 import { measureDatabases } from './measure-databases.ts'
 import { measureDistributed } from './measure-distributed.ts'
+import { fullLoad, measureHalfLoad } from './measure-half-load.ts'
 import { type HandshakeRounds, measureHandshakes } from './measure-handshakes.ts'
 import { measureIdle } from './measure-idle.ts'
+import { byChaos, measureStarts, measureZoneLoss } from './measure-instance.ts'
+import { measureKeyHistory } from './measure-key-history.ts'
 import { measureKms } from './measure-kms.ts'
 import { measureLargeCluster } from './measure-large.ts'
 import { type ClusterSize, measureManyKeys, memoryPerThousandKeys } from './measure-many-keys.ts'
-import { byChaos, measureStarts, measureZoneLoss } from './measure-product.ts'
 import { measureNetwork } from './measure-network.ts'
 import { measureOwnProgram } from './measure-own-program.ts'
 import { measurePublish } from './measure-publish.ts'
-import { watchMachine } from './machine.ts'
 import { ALL_ROWS, measureRates, QUICK_ROWS } from './measure-rates.ts'
 import { measureS3 } from './measure-s3.ts'
 import { type KeyHolder, keysInModule, missingForTls } from './nginx.ts'
-import { measureKeyHistory } from './measure-key-history.ts'
 import { replaySpeed } from './replay-speed.ts'
 import { BenchFailure } from './run-tool.ts'
-import { type Product, startProduct, startSoftHsm, startTemporary } from './targets.ts'
+import { type BenchInstance, startInstance, startSoftHsm, startTemporary } from './targets.ts'
 
 export type BenchOptions = Readonly<{
   /** Duration of each measurement. */
@@ -70,8 +70,8 @@ const stopper =
     return target
   }
 
-const overNats = (folder: string, { args, variables }: BenchNats): Promise<Product> =>
-  startProduct(join(folder, 'nats'), args, variables)
+const overNats = (folder: string, { args, variables }: BenchNats): Promise<BenchInstance> =>
+  startInstance(join(folder, 'nats'), args, variables)
 
 const distributedRounds = ({ seconds, quick }: BenchOptions) => ({
   rounds: quick ? 1 : DISTRIBUTED_ROUNDS,
@@ -80,7 +80,7 @@ const distributedRounds = ({ seconds, quick }: BenchOptions) => ({
 
 const handshakesOf = async (
   folder: string,
-  product: Product,
+  instance: BenchInstance,
   ownModule: KeyHolder | undefined,
   softHsm: KeyHolder | undefined,
   rounds: HandshakeRounds,
@@ -95,8 +95,8 @@ const handshakesOf = async (
   const places = {
     own: keysInModule(ownModule),
     softHsm: softHsm && keysInModule(softHsm),
-    engine: await keyOfEngine(join(folder, 'engines'), product),
-    provider: await keyOfProvider(join(folder, 'modules'), product),
+    engine: await keyOfEngine(join(folder, 'engines'), instance),
+    provider: await keyOfProvider(join(folder, 'modules'), instance),
     file: keyInFile,
   }
   return measureHandshakes(folder, places, rounds)
@@ -110,8 +110,8 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   const load = await loadGenerator(folder)
 
   say('start to ready …\n')
-  const { product, readyMillis } = await measureStarts(folder, times(STARTS))
-  const embedded = stopAtEnd(product)
+  const { instance, readyMillis } = await measureStarts(folder, times(STARTS))
+  const embedded = stopAtEnd(instance)
   const withoutKeys = { keys: 0, residentBytes: await embedded.residentBytes() }
   say('an idle instance …\n')
   const idle = await measureIdle(embedded, quick ? IDLE_SECONDS.quick : IDLE_SECONDS.full)
@@ -228,9 +228,9 @@ export const benchDistributed = (options: BenchOptions, say: Say): Promise<E.Eit
     const servers = options.nats ?? stopAtEnd(await startBenchNats())
     if (servers === undefined) throw new BenchFailure(`${NO_NATS}.`)
     const load = await loadGenerator(folder)
-    const embedded = stopAtEnd(await startProduct(join(folder, 'embedded')))
+    const embedded = stopAtEnd(await startInstance(join(folder, 'embedded')))
     const nats = stopAtEnd(await overNats(folder, servers))
-    for (const product of [embedded, nats]) await load.makeKeys(product)
+    for (const instance of [embedded, nats]) await load.makeKeys(instance)
     say('signatures over NATS …\n')
     const rounds = distributedRounds(options)
     const distributed = await measureDistributed(load, { embedded, overNats: nats }, servers, rounds)

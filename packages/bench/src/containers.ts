@@ -1,6 +1,6 @@
 import { type Composition, dockerFaults } from '@hsmlab/scenario'
 import { got } from './heal.ts'
-import { faultOf, type Loss, type ZoneBreaker } from './measure-product.ts'
+import { faultOf, type Loss, type ZoneBreaker } from './measure-instance.ts'
 
 /** Kills zones of a containerized instance, or disconnects them from the network between zones. */
 export const byDocker = (loss: Loss, composition: Composition) => (): ZoneBreaker => {

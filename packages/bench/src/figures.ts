@@ -129,7 +129,7 @@ export type ProcessorTimes = Readonly<{ embedded: number; proxy: number; server:
 export type Upkeep = Readonly<{ framesPerSecond: number; processorMicrosPerSecond: ProcessorTimes }>
 
 /** P-256 signatures over NATS, after a warm-up. Ratios are medians of each round's ratio. `processorMicros` is per signature. */
-export type Distributed = Readonly<{
+export type NatsFigures = Readonly<{
   /**
    * Median latencies. `bareMicros` is a plain NATS request to another process. `ratio` divides the latency over NATS by the sum of the
    * other two.
@@ -204,7 +204,7 @@ export type DistributedFigures = Readonly<{
   machine: Machine
   rounds: number
   secondsEach: number
-  distributed: Distributed
+  distributed: NatsFigures
 }>
 
 export type Figures = Readonly<{
@@ -212,7 +212,7 @@ export type Figures = Readonly<{
   rounds: number
   secondsEach: number
   rates: ReadonlyArray<Rate>
-  distributed?: Distributed
+  distributed?: NatsFigures
   halfLoad?: HalfLoad
   network?: NetworkCost
   /** Empty when nginx or OpenSSL's engine for PKCS#11 is not installed. */

@@ -7,7 +7,7 @@ import { installedPostgres } from '@hsmlab/adapter-postgres'
 import { rdsClient, textIn } from '@hsmlab/scenario'
 import { type DatabaseRate, median } from './figures.ts'
 import { BenchFailure, runTool } from './run-tool.ts'
-import type { Product } from './targets.ts'
+import type { BenchInstance } from './targets.ts'
 
 /** pgbench's scale factor. It gives 150 MB of rows, which are repeatedly read from and written to disk. */
 const SCALE = 10
@@ -52,7 +52,7 @@ const MODES = { write: [], read: ['--select-only'] } as const
 
 /** Runs pgbench alternately on an encrypted and an unencrypted database. The result is empty if pgbench is not installed. */
 export const measureDatabases = async (
-  { endpoint }: Pick<Product, 'endpoint'>,
+  { endpoint }: Pick<BenchInstance, 'endpoint'>,
   { rounds, seconds }: Readonly<{ rounds: number; seconds: number }>,
 ): Promise<ReadonlyArray<DatabaseRate>> => {
   const pgbench = await findPgbench()

@@ -2,18 +2,18 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as after } from 'node:timers/promises'
 import { type BareClient, bareClient } from '@hsmlab/adapter-nats/testing'
 import { pkcs11Module } from '@hsmlab/pkcs11-module'
-import { type Distributed, median, type ProcessorTimes, type Upkeep } from './figures.ts'
+import { type NatsFigures, median, type ProcessorTimes, type Upkeep } from './figures.ts'
 import type { Load, LoadGenerator, Target } from './load.ts'
 import type { BenchNats } from './bench-nats.ts'
 import { processorMicros, servicePids } from './processor-time.ts'
 import { startServer, stopServer } from './run-tool.ts'
-import { HSMLAB, type Product } from './targets.ts'
+import { HSMLAB, type BenchInstance } from './targets.ts'
 
 /** Both instances hold the load generator's keys. */
-export type Products = Readonly<{ embedded: Product; overNats: Product }>
+export type InstancePair = Readonly<{ embedded: BenchInstance; overNats: BenchInstance }>
 type Rounds = Readonly<{ rounds: number; millis: number }>
-type Timed<A> = Readonly<{ result: A; micros: ProcessorTimes }>
-type Round = Readonly<{ bareMicros: number; embedded: Timed<Load>; overNats: Timed<Load> }>
+type TimedResult<A> = Readonly<{ result: A; micros: ProcessorTimes }>
+type Round = Readonly<{ bareMicros: number; embedded: TimedResult<Load>; overNats: TimedResult<Load> }>
 
 /** About the size of a frame with one signature. */
 const MESSAGE = new Uint8Array(112)
@@ -48,14 +48,14 @@ const eachOf = (figure: (name: keyof ProcessorTimes) => number): ProcessorTimes 
   hsmNodes: figure('hsmNodes'),
 })
 
-const timerOf = ({ embedded, overNats }: Products, { serverPid }: BenchNats) => {
+const timerOf = ({ embedded, overNats }: InstancePair, { serverPid }: BenchNats) => {
   const pids = {
     embedded: [embedded.pid],
     proxy: servicePids(overNats.pid, 'client-proxy'),
     server: serverPid === undefined ? [] : [serverPid],
     hsmNodes: servicePids(overNats.pid, 'hsm-node'),
   }
-  return async <A>(work: () => Promise<A>): Promise<Timed<A>> => {
+  return async <A>(work: () => Promise<A>): Promise<TimedResult<A>> => {
     const before = eachOf((name) => processorMicros(pids[name]))
     const result = await work()
     return { result, micros: eachOf((name) => processorMicros(pids[name]) - before[name]) }
@@ -74,7 +74,7 @@ const perSignature = (rounds: ReadonlyArray<Round>): ProcessorTimes =>
 const figuresOf = (
   one: ReadonlyArray<Round>,
   many: ReadonlyArray<Round>,
-): Pick<Distributed, 'oneThread' | 'eightThreads' | 'failed'> => ({
+): Pick<NatsFigures, 'oneThread' | 'eightThreads' | 'failed'> => ({
   oneThread: {
     bareMicros: median(one.map(({ bareMicros }) => bareMicros)),
     embeddedMicros: median(one.map(({ embedded }) => embedded.result.p50Micros)),
@@ -101,13 +101,20 @@ const figuresOf = (
 /** Compares signatures over NATS with embedded ones and with a bare request to another process, and measures the upkeep of a proxy. */
 export const measureDistributed = async (
   load: LoadGenerator,
-  products: Products,
+  instances: InstancePair,
   nats: BenchNats,
   { rounds, millis }: Rounds,
-): Promise<Distributed> => {
+): Promise<NatsFigures> => {
   const module = pkcs11Module()
-  const sign = (product: Target, threads: number, duration: number, perSecond?: number): Promise<Load> =>
-    load.run(module === undefined ? product : { ...product, module }, 'ecdsa', 'threads', threads, duration, perSecond)
+  const sign = (instance: Target, threads: number, duration: number, perSecond?: number): Promise<Load> =>
+    load.run(
+      module === undefined ? instance : { ...instance, module },
+      'ecdsa',
+      'threads',
+      threads,
+      duration,
+      perSecond,
+    )
   const subject = `hsmlab.bench.${randomUUID()}`
   const args = [HSMLAB, 'bench', '--echo', subject, ...nats.args]
   const { child } = await startServer(process.execPath, args, nats.variables, (output) => output !== '')
@@ -115,17 +122,17 @@ export const measureDistributed = async (
     await stopServer(child)
     throw error
   })
-  const timed = timerOf(products, nats)
+  const timed = timerOf(instances, nats)
 
   const measure = async (threads: number): Promise<ReadonlyArray<Round>> => {
-    for (const product of [products.embedded, products.overNats]) {
-      await warmUp(async () => (await sign(product, threads, STEP_MILLIS)).done)
+    for (const instance of [instances.embedded, instances.overNats]) {
+      await warmUp(async () => (await sign(instance, threads, STEP_MILLIS)).done)
     }
     const done: Round[] = []
     while (done.length < rounds) {
       const bareMicros = threads === 1 ? median(await roundTrips(client, subject, millis)) : Number.NaN
-      const embedded = await timed(() => sign(products.embedded, threads, millis))
-      done.push({ bareMicros, embedded, overNats: await timed(() => sign(products.overNats, threads, millis)) })
+      const embedded = await timed(() => sign(instances.embedded, threads, millis))
+      done.push({ bareMicros, embedded, overNats: await timed(() => sign(instances.overNats, threads, millis)) })
     }
     return done
   }
@@ -144,7 +151,7 @@ export const measureDistributed = async (
     const one = await measure(1)
     const [withProgram] = await Promise.all([
       after(STEP_MILLIS).then(upkeep),
-      sign(products.overNats, 1, 2 * (UPKEEP_MILLIS + STEP_MILLIS), 1),
+      sign(instances.overNats, 1, 2 * (UPKEEP_MILLIS + STEP_MILLIS), 1),
     ])
     await after(UNTIL_IDLE_MILLIS)
     return { ...figuresOf(one, many), withProgram, idle: await upkeep() }

@@ -2,7 +2,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import { FIGURE_SECONDS } from '@hsmlab/protocol/local'
 import type { IdleCost } from './figures.ts'
 import { processorMicros } from './processor-time.ts'
-import type { Product } from './targets.ts'
+import type { BenchInstance } from './targets.ts'
 
 const PERIOD_MILLIS = FIGURE_SECONDS * 1000
 /** Metrics are collected within this window, which opens shortly before each multiple of the period. */
@@ -14,7 +14,7 @@ const EARLY_MILLIS = 100
  * their share is the extra cost of those windows over the time between them. They write once a minute, which a run of fewer `seconds` may
  * miss.
  */
-export const measureIdle = async ({ pid }: Pick<Product, 'pid'>, seconds: number): Promise<IdleCost> => {
+export const measureIdle = async ({ pid }: Pick<BenchInstance, 'pid'>, seconds: number): Promise<IdleCost> => {
   const microsAt = async (millis: number): Promise<number> => {
     await after(Math.max(0, millis - Date.now()))
     return processorMicros([pid])

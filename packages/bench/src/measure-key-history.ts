@@ -10,7 +10,7 @@ import type { KeyHistorySpeed } from './figures.ts'
 import { askKms } from './kms-load.ts'
 import { got } from './replay-speed.ts'
 import { BenchFailure, runTool } from './run-tool.ts'
-import { HSMLAB, type Product, startProduct } from './targets.ts'
+import { HSMLAB, type BenchInstance, startInstance } from './targets.ts'
 
 /** The typical size of a CloudTrail batch under load. */
 const BATCH_EVENTS = 200
@@ -20,7 +20,7 @@ const KEY = 'alias/hsmlab'
 const PRINT_PEAK_MEMORY = `data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))`
 
 /** Encrypts with a key, and returns the resulting CloudTrail event. */
-const eventOfUse = async ({ endpoint, data }: Product, KeyId: string): Promise<string> => {
+const eventOfUse = async ({ endpoint, data }: BenchInstance, KeyId: string): Promise<string> => {
   const port = Number(new URL(endpoint).port)
   await askKms(port, { operation: 'Encrypt', input: { KeyId, Plaintext: 'AA==' } })
   // A change is acknowledged only after all earlier events are written.
@@ -51,14 +51,14 @@ const appendEvents = async (data: string, events: number, own: string, other: st
 
 /** Times `hsmlab audit key` on a running instance whose CloudTrail has `events` copies of two real events. */
 export const measureKeyHistory = async (folder: string, events: number): Promise<KeyHistorySpeed> => {
-  let product = await startProduct(folder)
+  let instance = await startInstance(folder)
   try {
-    const { KeyMetadata } = await askKms(Number(new URL(product.endpoint).port), { operation: 'CreateKey', input: {} })
-    const other = await eventOfUse(product, (KeyMetadata as Readonly<{ KeyId: string }>).KeyId)
-    const own = await eventOfUse(product, KEY)
-    await product.stop()
+    const { KeyMetadata } = await askKms(Number(new URL(instance.endpoint).port), { operation: 'CreateKey', input: {} })
+    const other = await eventOfUse(instance, (KeyMetadata as Readonly<{ KeyId: string }>).KeyId)
+    const own = await eventOfUse(instance, KEY)
+    await instance.stop()
     await appendEvents(folder, events, own, other)
-    product = await startProduct(folder)
+    instance = await startInstance(folder)
     const begun = performance.now()
     const output = await runTool(process.execPath, [
       '--import',
@@ -75,6 +75,6 @@ export const measureKeyHistory = async (folder: string, events: number): Promise
     if (uses !== events / OWN_SHARE + 1) throw new BenchFailure(`hsmlab audit key found ${uses} uses`)
     return { events, uses, millis, peakBytes: Number(output.trimEnd().split('\n').at(-1)) * 1024 }
   } finally {
-    await product.stop()
+    await instance.stop()
   }
 }

@@ -1,7 +1,7 @@
 import { type KmsRate, median } from './figures.ts'
 import { askKms, type KmsCall, kmsRate } from './kms-load.ts'
 import { startServer, stopServer } from './run-tool.ts'
-import type { Product } from './targets.ts'
+import type { BenchInstance } from './targets.ts'
 
 const CALLERS = [1, 8]
 /** Long enough for Node to JIT-compile both servers. */
@@ -51,7 +51,7 @@ const callsOf = async (port: number): Promise<ReadonlyArray<Row>> => {
 
 /** Measures KMS over HTTP and the baseline server alternately. */
 export const measureKms = async (
-  { endpoint }: Product,
+  { endpoint }: BenchInstance,
   { rounds, millis }: Readonly<{ rounds: number; millis: number }>,
 ): Promise<ReadonlyArray<KmsRate>> => {
   const port = Number(new URL(endpoint).port)

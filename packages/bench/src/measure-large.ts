@@ -7,7 +7,7 @@ import type { LargeCluster } from './figures.ts'
 import { got } from './heal.ts'
 import type { LoadGenerator } from './load.ts'
 import { BenchFailure } from './run-tool.ts'
-import { type Product, startProduct } from './targets.ts'
+import { type BenchInstance, startInstance } from './targets.ts'
 
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 /** The maximum number of HSMs in a cluster ("AWS CloudHSM quotas"). */
@@ -23,12 +23,12 @@ const stateOfAll = async (control: ControlClient) => {
 }
 
 /** Creates one more HSM, and waits until it is ACTIVE. */
-const addHsm = async (product: Product, control: ControlClient, index: number): Promise<number> => {
+const addHsm = async (instance: BenchInstance, control: ControlClient, index: number): Promise<number> => {
   const { clusterId } = await stateOfAll(control)
   const begun = performance.now()
   const asked = await postSigned(
     {
-      url: product.endpoint,
+      url: instance.endpoint,
       region: READY_MADE.region,
       credentials: { accessKeyId: READY_MADE.account, secretAccessKey: 'anything' },
     },
@@ -51,18 +51,18 @@ export const measureLargeCluster = async (
   millis: number,
   hsms = HSMS,
 ): Promise<LargeCluster> => {
-  const product = await startProduct(folder, ['--hsm-quota', QUOTA])
+  const instance = await startInstance(folder, ['--hsm-quota', QUOTA])
   try {
-    const grown = await withControl(product.data, async (control) => {
+    const grown = await withControl(instance.data, async (control) => {
       let lastMillis = Number.NaN
-      for (let count = ZONES.length; count < hsms; count += 1) lastMillis = await addHsm(product, control, count)
+      for (let count = ZONES.length; count < hsms; count += 1) lastMillis = await addHsm(instance, control, count)
       return E.right(lastMillis)
     })
     const addMillis = got('HSMs', grown)
-    await load.makeKeys(product)
-    const { perSecond, failed } = await load.run(product, 'ecdsa', 'threads', 8, millis)
-    return { hsms, addMillis, signaturesPerSecond: perSecond, failed, residentBytes: await product.residentBytes() }
+    await load.makeKeys(instance)
+    const { perSecond, failed } = await load.run(instance, 'ecdsa', 'threads', 8, millis)
+    return { hsms, addMillis, signaturesPerSecond: perSecond, failed, residentBytes: await instance.residentBytes() }
   } finally {
-    await product.stop()
+    await instance.stop()
   }
 }

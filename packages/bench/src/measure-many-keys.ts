@@ -5,7 +5,7 @@ import type { ManyKeys } from './figures.ts'
 import { got, untilHealed } from './heal.ts'
 import type { LoadGenerator } from './load.ts'
 import { BenchFailure, runTool } from './run-tool.ts'
-import { type Product, startProduct } from './targets.ts'
+import { type BenchInstance, startInstance } from './targets.ts'
 
 const BIN = findAbove(import.meta.url, 'packages/cli/bin/hsmlab.mjs')
 const ZONE = 'us-east-1c' as AvailabilityZone
@@ -19,8 +19,8 @@ const LIST_MILLIS = 5000
 /** The number of keys in a cluster, and the minimum total of records in its HSM logs. */
 export type ClusterSize = Readonly<{ keys: number; records: number }>
 
-const sizeOf = (product: Product): Promise<ClusterSize> =>
-  withControl(product.data, async (control) => {
+const sizeOf = (instance: BenchInstance): Promise<ClusterSize> =>
+  withControl(instance.data, async (control) => {
     const hsms = got('status', await control.call('status', {})).clusters.flatMap((cluster) => cluster.hsms)
     const keys = Math.max(...hsms.map((hsm) => hsm.keys ?? 0))
     return E.right({ keys, records: hsms.reduce((sum, { position = 0 }) => sum + position, 0) })
@@ -33,21 +33,21 @@ const byMakers = async (count: number, make: (share: number) => Promise<void>): 
 }
 
 /** Creates keys while a zone is down, and measures how long its HSM takes to replicate them after the zone returns. */
-const healed = (load: LoadGenerator, product: Product, more: number): Promise<number> =>
-  withControl(product.data, async (control) => {
+const healed = (load: LoadGenerator, instance: BenchInstance, more: number): Promise<number> =>
+  withControl(instance.data, async (control) => {
     got('chaos', await control.call('chaosInject', { fault: { fault: 'kill-az', zone: ZONE } }))
-    await byMakers(more, (share) => load.fill(product, share))
+    await byMakers(more, (share) => load.fill(instance, share))
     const begun = performance.now()
     got('chaos', await control.call('chaosHeal', {}))
     await untilHealed(control)
     return E.right(performance.now() - begun)
   }).then((measured) => got('keys that a zone has missed', measured))
 
-const searches = async (load: LoadGenerator, product: Product) => {
-  const find = await load.run(product, 'find', 'threads', 1, FIND_MILLIS)
+const searches = async (load: LoadGenerator, instance: BenchInstance) => {
+  const find = await load.run(instance, 'find', 'threads', 1, FIND_MILLIS)
   const [list, beside] = await Promise.all([
-    load.run(product, 'list', 'threads', 1, LIST_MILLIS),
-    load.run(product, 'ecdsa', 'threads', 1, LIST_MILLIS),
+    load.run(instance, 'list', 'threads', 1, LIST_MILLIS),
+    load.run(instance, 'ecdsa', 'threads', 1, LIST_MILLIS),
   ])
   return { findMicros: find.p50Micros, listMillis: list.p50Micros / 1000, signMillis: beside.longestMicros / 1000 }
 }
@@ -64,34 +64,34 @@ export const measureManyKeys = async (
   folder: string,
   sizes: ReadonlyArray<ClusterSize>,
 ): Promise<ReadonlyArray<ManyKeys>> => {
-  let product = await startProduct(folder)
+  let instance = await startInstance(folder)
   try {
-    await load.makeKeys(product)
+    await load.makeKeys(instance)
     const rows: ManyKeys[] = []
     for (const wanted of sizes) {
-      const before = await sizeOf(product)
+      const before = await sizeOf(instance)
       // Session keys also count towards the quota, so they are created before the last token keys.
       const churned = Math.ceil((wanted.records - before.records) / RECORDS_PER_SESSION_KEY)
-      await byMakers(churned, (share) => load.churn(product, share))
-      const healMillis = await healed(load, product, wanted.keys - before.keys)
-      const size = await sizeOf(product)
-      const figures = await searches(load, product)
-      await product.stop()
+      await byMakers(churned, (share) => load.churn(instance, share))
+      const healMillis = await healed(load, instance, wanted.keys - before.keys)
+      const size = await sizeOf(instance)
+      const figures = await searches(load, instance)
+      await instance.stop()
       const replayMillis = await replayed(folder)
-      product = await startProduct(folder)
-      const { readyMillis: startMillis } = product
+      instance = await startInstance(folder)
+      const { readyMillis: startMillis } = instance
       rows.push({
         ...size,
         healMillis,
         ...figures,
         replayMillis,
         startMillis,
-        residentBytes: await product.residentBytes(),
+        residentBytes: await instance.residentBytes(),
       })
     }
     return rows
   } finally {
-    await product.stop()
+    await instance.stop()
   }
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import { median, type NetworkCost } from './figures.ts'
 import type { LoadGenerator, Target } from './load.ts'
-import { startProduct } from './targets.ts'
+import { startInstance } from './targets.ts'
 
 const HOST = '127.0.0.1'
 /** The instance is new, so none of its code has been optimized yet. */
@@ -49,15 +49,15 @@ export const measureNetwork = async (
   rounds: Readonly<{ rounds: number; millis: number }>,
 ): Promise<NetworkCost> => {
   const port = await freePort()
-  const product = await startProduct(join(folder, 'data'), ['--listen', `${HOST}:${port}`])
+  const instance = await startInstance(join(folder, 'data'), ['--listen', `${HOST}:${port}`])
   try {
-    const env = { HSMLAB_DATA: await remoteFolder(join(folder, 'client'), product.data, port) }
-    const socket = { module, pin: product.pin, socket: product.socket }
-    const network = { module, pin: product.pin, env }
+    const env = { HSMLAB_DATA: await remoteFolder(join(folder, 'client'), instance.data, port) }
+    const socket = { module, pin: instance.pin, socket: instance.socket }
+    const network = { module, pin: instance.pin, env }
     await load.makeKeys(socket)
     for (const target of [socket, network]) await load.run(target, 'ecdsa', 'threads', 1, WARM_UP_MILLIS)
     return await compareWays(load, { socket, network }, rounds)
   } finally {
-    await product.stop()
+    await instance.stop()
   }
 }

@@ -5,7 +5,7 @@ import type { OwnProgram } from './figures.ts'
 import { got } from './heal.ts'
 import type { LoadGenerator } from './load.ts'
 import { runTool } from './run-tool.ts'
-import { HSMLAB, type Product, startProduct, startTemporary } from './targets.ts'
+import { HSMLAB, type BenchInstance, startInstance, startTemporary } from './targets.ts'
 import { EXPLORE_JOBS, measureExplore, nodeMillis, timeResets, timeRun } from './time-commands.ts'
 
 const measureRuns = async (runs: number): Promise<Pick<OwnProgram, 'runMillis' | 'emptyNodeMillis'>> => {
@@ -21,7 +21,7 @@ const measureRuns = async (runs: number): Promise<Pick<OwnProgram, 'runMillis' |
 
 const measureStarts = async (folder: string, starts: number): Promise<ReadonlyArray<number>> => {
   const file = join(folder, 'state')
-  const first = await startProduct(join(folder, 'first'))
+  const first = await startInstance(join(folder, 'first'))
   try {
     await runTool(process.execPath, [HSMLAB, 'save', file, '--data', first.data])
   } finally {
@@ -29,15 +29,15 @@ const measureStarts = async (folder: string, starts: number): Promise<ReadonlyAr
   }
   const millis: number[] = []
   for (let start = 0; start < starts; start += 1) {
-    const product = await startProduct(join(folder, `from-${start}`), ['--from', file])
-    millis.push(product.readyMillis)
-    await product.stop()
+    const instance = await startInstance(join(folder, `from-${start}`), ['--from', file])
+    millis.push(instance.readyMillis)
+    await instance.stop()
   }
   return millis
 }
 
 /** Times the resets of an instance, and stops it. */
-const measureResets = async ({ data, stop }: Pick<Product, 'data' | 'stop'>): Promise<ReadonlyArray<number>> => {
+const measureResets = async ({ data, stop }: Pick<BenchInstance, 'data' | 'stop'>): Promise<ReadonlyArray<number>> => {
   try {
     return got('connect', await withControl(data, async (control) => E.right(await timeResets(control))))
   } finally {
@@ -53,7 +53,7 @@ export const measureOwnProgram = async (
 ): Promise<OwnProgram> => ({
   ...(await measureRuns(starts)),
   fromStateMillis: await measureStarts(folder, starts),
-  resetMillis: await measureResets(await startProduct(join(folder, 'reset'), ['--allow-reset'])),
+  resetMillis: await measureResets(await startInstance(join(folder, 'reset'), ['--allow-reset'])),
   temporaryResetMillis: await measureResets(await startTemporary()),
   exploreJobs: EXPLORE_JOBS,
   exploreRunsPerMinute: await measureExplore(load, folder, exploreSeconds),

@@ -5,7 +5,7 @@ import { median, type S3Rate } from './figures.ts'
 import { askKms } from './kms-load.ts'
 import { startServer, stopServer } from './run-tool.ts'
 import { askS3, type S3Call, s3Rate } from './s3-load.ts'
-import type { Product } from './targets.ts'
+import type { BenchInstance } from './targets.ts'
 
 const SIZES = [1024, 64 * 1024 ** 2]
 /** Long enough for Node to JIT-compile both servers. */
@@ -46,7 +46,7 @@ const rowsOf = (keyId: string): ReadonlyArray<Row> => {
 
 /** Measures object writes and reads on S3 and on the baseline server alternately. */
 export const measureS3 = async (
-  { endpoint }: Pick<Product, 'endpoint'>,
+  { endpoint }: Pick<BenchInstance, 'endpoint'>,
   folder: string,
   { rounds, millis }: Readonly<{ rounds: number; millis: number }>,
 ): Promise<ReadonlyArray<S3Rate>> => {

@@ -21,7 +21,7 @@ const HOLD_INSTANCE = 'printf "%s\\n" "$HSMLAB_DATA" "${P11_KIT_SERVER_ADDRESS#u
 export const readyMadePin = (): string => `${READY_MADE.cryptoUser.username}:${READY_MADE.cryptoUser.password}`
 
 /** The instance under test, in its own process. */
-export type Product = Target &
+export type BenchInstance = Target &
   Readonly<{
     pid: number
     socket: string
@@ -35,11 +35,11 @@ export type Product = Target &
   }>
 
 /** Starts an instance on `data`. `readyMillis` counts from the start of its process. */
-export const startProduct = async (
+export const startInstance = async (
   data: string,
   more: ReadonlyArray<string> = [],
   variables: Readonly<Record<string, string>> = {},
-): Promise<Product> => {
+): Promise<BenchInstance> => {
   const begun = performance.now()
   const args = [HSMLAB, 'up', '--json', '--data', data, '--port', '0', ...more]
   const { child, output } = await startServer(process.execPath, args, { ...MEMORY_ENVIRONMENT, ...variables }, (text) =>
@@ -63,7 +63,7 @@ export const startProduct = async (
 }
 
 /** The instance of `hsmlab run`, whose data does not outlive it. */
-export type TemporaryInstance = Pick<Product, 'socket' | 'pin' | 'data' | 'stop'>
+export type TemporaryInstance = Pick<BenchInstance, 'socket' | 'pin' | 'data' | 'stop'>
 
 /** Starts a temporary instance with the program `hsmlab`. */
 export const startTemporary = async (hsmlab = HSMLAB): Promise<TemporaryInstance> => {

@@ -30,17 +30,17 @@ import type { AuditedRequest, CountMiss, EndUse, KeyFunction } from './use-count
 export type ClientResult<A> = Promise<Either<Rejection, A>>
 
 /** The value if all reachable HSMs agree on it, otherwise `inconsistent`. */
-export type Agreed<A> = A | 'inconsistent'
+export type Consensus<A> = A | 'inconsistent'
 
 /** A user on all HSMs ("user list", CloudHSM CLI). HSMs do not synchronise users, so they may differ. */
 export type ClusterUser = Readonly<{
   username: string
-  role: Agreed<UserRole>
-  locked: Agreed<'true' | 'false'>
+  role: Consensus<UserRole>
+  locked: Consensus<'true' | 'false'>
   /** Each login needs a signature too. */
-  mfa: Agreed<boolean>
+  mfa: Consensus<boolean>
   /** The user has registered a key to approve other users' requests. */
-  quorum: Agreed<boolean>
+  quorum: Consensus<boolean>
   coverage: 'full' | 'inconsistent'
   /** Set if any program is logged in as this user. */
   isLoggedIn?: true

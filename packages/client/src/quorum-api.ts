@@ -3,7 +3,7 @@ import type { KeyHandle } from '@hsmlab/domain'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { ApprovalSignature } from '@hsmlab/protocol'
 import type { LocalToken } from '@hsmlab/protocol/local'
-import type { Agreed, ClientResult } from './api.ts'
+import type { Consensus, ClientResult } from './api.ts'
 
 /** An HSM's challenge and the user's signature over it. */
 export type SignedChallenge = Readonly<{ unsigned: Base64; signed: Base64 }>
@@ -21,9 +21,9 @@ export type ClusterToken = Readonly<LocalToken>
 
 /** Quorum approval (M of N) and its signing keys, which MFA uses too. HSMs do not synchronise these settings. */
 export interface Quorum {
-  readonly values: () => ClientResult<Readonly<Record<AdminService, Agreed<number>>>>
+  readonly values: () => ClientResult<Readonly<Record<AdminService, Consensus<number>>>>
   readonly setValue: (service: AdminService, value: number) => ClientResult<void>
-  readonly timeouts: () => ClientResult<Readonly<Record<keyof TokenTimeouts, Agreed<number>>>>
+  readonly timeouts: () => ClientResult<Readonly<Record<keyof TokenTimeouts, Consensus<number>>>>
   readonly setTimeouts: (timeouts: Partial<TokenTimeouts>) => ClientResult<void>
   /** Returns the `approval_data` of a new token, with a record of each HSM. `key` is 0 for the services of admins. */
   readonly issue: (service: QuorumService, key: KeyHandle | 0) => ClientResult<Base64>

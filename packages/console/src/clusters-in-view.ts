@@ -37,14 +37,14 @@ const conditionOf = (
   return { condition: state, tone: state === 'ACTIVE' ? '' : 'mid', isAnswering }
 }
 
-type Replayed = HistoryView['clusters'][number]
+type ReplayedCluster = HistoryView['clusters'][number]
 
 const hsmNow = (hsm: HsmStatus): DrawnHsm => ({
   ...hsm,
   ...conditionOf(hsm.state, hsm.chaos, hsm.digest !== undefined),
 })
 
-const hsmThen = (hsm: Replayed['hsms'][number]): DrawnHsm => {
+const drawnHsmOfReplay = (hsm: ReplayedCluster['hsms'][number]): DrawnHsm => {
   const folded = historyView.value?.hsms.find(({ hsmId }) => hsmId === hsm.hsmId)
   const names = faultsOf(hsm).map(({ fault }) => fault.fault)
   const chaos = names.includes('kill-az') ? 'az-killed' : names.includes('kill-hsm') ? 'killed' : 'none'
@@ -85,7 +85,7 @@ export const clustersInView = computed<ReadonlyArray<DrawnCluster> | undefined>(
       drawn(
         cluster,
         cluster.subnets.map(({ availabilityZone }) => availabilityZone),
-        cluster.hsms.map(hsmThen),
+        cluster.hsms.map(drawnHsmOfReplay),
       ),
     )
 })

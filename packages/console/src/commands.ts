@@ -1,5 +1,5 @@
 import type { Remediation } from '@hsmlab/audit/replay'
-import { AS_ADMIN, AWS, createCluster, enterProduct, type Exercise, preparation, type Step } from '@hsmlab/learn'
+import { AS_ADMIN, AWS, createCluster, enterInstance, type Exercise, preparation, type Step } from '@hsmlab/learn'
 import { type Fault, FAULTS, faultArguments, type KeyTask, keyTaskArguments } from '@hsmlab/protocol/local'
 import { shellWord } from '@hsmlab/user-files'
 import { exactly } from './time-text.ts'
@@ -53,7 +53,7 @@ export const restoreBackup = ({
   )
 
 export const makeCluster = (dataDirectory: string): CommandView =>
-  commandView(`${enterProduct(dataDirectory)}\n${createCluster('hsm2m.medium --mode FIPS')}`)
+  commandView(`${enterInstance(dataDirectory)}\n${createCluster('hsm2m.medium --mode FIPS')}`)
 
 /** With `seconds` 0, the fault lasts until it is healed. */
 export const injectFault = (fault: Fault, seconds: number): CommandView =>

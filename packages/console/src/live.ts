@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { batch, computed, effect, signal } from '@preact/signals'
-import type { ActiveFault, EndedFault, HsmStatus, LocalError, ProductStatus } from '@hsmlab/protocol/local'
+import type { ActiveFault, EndedFault, HsmStatus, LocalError, InstanceStatus } from '@hsmlab/protocol/local'
 import { type Call, TOKEN_REFUSED } from './operator/http-calls.ts'
 import { inTurns } from './in-turns.ts'
 import { afterFailure, type Loadable, loadable, LOADING, valueOf } from './loadable.ts'
 
 /** The latest status of the instance. */
-export const status = signal<ProductStatus | undefined>(undefined)
+export const status = signal<InstanceStatus | undefined>(undefined)
 export const connection = signal<'connecting' | 'live' | 'lost' | 'refused'>('connecting')
 
 export type SomeFault = ActiveFault & Partial<EndedFault>
@@ -18,7 +18,7 @@ export const faults = computed(() => valueOf(faultList.value) ?? [])
 
 const AGAIN_MILLIS = 1000
 
-const see = (seen: ProductStatus): void => {
+const see = (seen: InstanceStatus): void => {
   const before = status.peek()
   // A new start in the same process is a reset to a checkpoint, which discards records that this page has cached.
   if (before?.pid === seen.pid && before.startedAtMicros !== seen.startedAtMicros) location.reload()

@@ -31,11 +31,11 @@ const medianOf = (before: HsmTraffic | undefined, after: HsmTraffic | undefined)
 }
 
 /** Counters of an HSM or of programs. */
-type Counted = Readonly<{ done: number; failed: number; traffic?: HsmTraffic | undefined }>
+type CallTotals = Readonly<{ done: number; failed: number; traffic?: HsmTraffic | undefined }>
 
-const counters = (): ReadonlyMap<string, Counted> => {
+const counters = (): ReadonlyMap<string, CallTotals> => {
   const { clusters = [], programs = [] } = status.value ?? {}
-  return new Map<string, Counted>([
+  return new Map<string, CallTotals>([
     ...clusters.flatMap(({ hsms }) =>
       hsms.map((hsm) => [hsm.hsmId, { ...callsOf(hsm), traffic: hsm.traffic }] as const),
     ),
@@ -48,7 +48,7 @@ const perSecond = (count: number, seconds: number): number =>
   count <= 0 ? 0 : Math.max(1, Math.round(count / seconds))
 
 /** `seconds` is the cluster time between the two samples. */
-const secondOf = (was: Counted, is: Counted, atMicros: number, seconds: number): Second => {
+const secondOf = (was: CallTotals, is: CallTotals, atMicros: number, seconds: number): Second => {
   const median = medianOf(was.traffic, is.traffic)
   return {
     atMicros,
@@ -59,11 +59,11 @@ const secondOf = (was: Counted, is: Counted, atMicros: number, seconds: number):
 }
 
 /** The initial counters for a new HSM or program. */
-const NOTHING: Counted = { done: 0, failed: 0 }
+const NOTHING: CallTotals = { done: 0, failed: 0 }
 
 /** Compares the counters once a second. */
 export const measureRates = (): void => {
-  let before: ReadonlyMap<string, Counted> = new Map()
+  let before: ReadonlyMap<string, CallTotals> = new Map()
   let beforeMicros = readClock()
   setInterval(() => {
     const atMicros = readClock()

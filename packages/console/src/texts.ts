@@ -1,4 +1,4 @@
-import type { What } from '@hsmlab/audit/replay'
+import type { NotableChange } from '@hsmlab/audit/replay'
 
 /** The handle of a key as the command line writes it: `0x0000611d82000005`. */
 export const reference = (handle: number): string => `0x${handle.toString(16).padStart(16, '0')}`
@@ -14,7 +14,7 @@ const shortName = (label: string, handle: number): string => {
 }
 
 /** A short description of an event. */
-export const sentence = (what: What, labelOf: (handle: number) => string = () => ''): string => {
+export const sentence = (what: NotableChange, labelOf: (handle: number) => string = () => ''): string => {
   switch (what._tag) {
     case 'KeyMade':
       return `Key ${shortName(what.label, what.handle)} created`
@@ -52,7 +52,7 @@ export const sentence = (what: What, labelOf: (handle: number) => string = () =>
 export type Mark = 'key' | 'refused' | 'fault' | 'healed' | 'other'
 
 /** The marker for an event in the list and on the time bar. */
-export const markOf = (what: What): Mark => {
+export const markOf = (what: NotableChange): Mark => {
   if (what._tag === 'KeyMade' || what._tag === 'KeyDeleted') return 'key'
   return what._tag === 'LoginRefused' ? 'refused' : 'other'
 }

@@ -6,7 +6,7 @@ import { connection } from './live.ts'
 import { type Loadable, loadable } from './loadable.ts'
 
 /** `answer` and `problem` always belong to the current request. Both are `undefined` until it completes. */
-export type Answered<A> = Readonly<{
+export type AnswerState<A> = Readonly<{
   answer: A | undefined
   problem: string | undefined
   state: Loadable<A>
@@ -27,7 +27,7 @@ export const useAnswer = <A>(
   question: string,
   ask: (until: AbortSignal) => Promise<E.Either<LocalError, A>>,
   version: number | string = 0,
-): Answered<A> => {
+): AnswerState<A> => {
   const [round, setRound] = useState(0)
   const [last, setLast] = useState<Last<A> | undefined>(undefined)
   const newest = useRef(ask)

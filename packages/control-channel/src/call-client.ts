@@ -51,7 +51,7 @@ const FRESH_MILLIS = 200
 /** A frame that belongs to no call. The service only acknowledges it. */
 const PROBE: CallFrame = { call: 0, settled: 0, part: 1, bytes: NOTHING }
 
-type Open = { readonly id: Uint8Array; readonly cipher: Channel; readonly epoch: string; answeredAt: number }
+type OpenChannel = { readonly id: Uint8Array; readonly cipher: Channel; readonly epoch: string; answeredAt: number }
 
 /** `absent`: the message was not delivered. `lost`: the service may have received it. */
 type Miss = 'absent' | 'lost'
@@ -68,7 +68,7 @@ export const callClient = <Methods extends LocalMethods>(
   /** The numbers of the running calls, in ascending order. */
   const running = new Set<number>()
   let lastCall = 0
-  let opening: Promise<Open | Miss> | undefined
+  let opening: Promise<OpenChannel | Miss> | undefined
   let absentSince: number | undefined
   let isClosed = false
 
@@ -80,7 +80,7 @@ export const callClient = <Methods extends LocalMethods>(
     return E.isLeft(reply) ? 'absent' : reply.right
   }
 
-  const connect = async (): Promise<Open | Miss> => {
+  const connect = async (): Promise<OpenChannel | Miss> => {
     const keys = { staticKey: ownKey, remoteStatic: serviceKey }
     const shake = handshake(engine, { pattern: 'KK', role: 'initiator', prologue: callPrologue(service), ...keys })
     const reply = await ask(HANDSHAKE, shake.write(callerId) ?? NOTHING)
@@ -97,7 +97,7 @@ export const callClient = <Methods extends LocalMethods>(
   }
 
   /** Calls share one channel. `forget` makes the next attempt open a new one. */
-  const current = async (): Promise<Readonly<{ open: Open | Miss; forget: () => void }>> => {
+  const current = async (): Promise<Readonly<{ open: OpenChannel | Miss; forget: () => void }>> => {
     const mine = (opening ??= connect())
     const forget = (): void => {
       if (opening === mine) opening = undefined
@@ -107,7 +107,7 @@ export const callClient = <Methods extends LocalMethods>(
     return { open, forget }
   }
 
-  const exchange = async (open: Open, forget: () => void, asked: CallFrame): Promise<Uint8Array | Miss> => {
+  const exchange = async (open: OpenChannel, forget: () => void, asked: CallFrame): Promise<Uint8Array | Miss> => {
     const { id, cipher } = open
     const reply = await ask(CALL, id, cipher.seal(encodeCallFrame(asked)))
     // The next process of the service will not know this channel.

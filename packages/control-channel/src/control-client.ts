@@ -47,13 +47,13 @@ export interface ControlClient {
   readonly close: () => void
 }
 
-type Waiting = (reply: SessionReply | undefined) => void
+type ReplyCallback = (reply: SessionReply | undefined) => void
 
 /** A channel and its pending requests. `retired`: it has been replaced, and closes when no request is pending. */
-type Open = {
+type OpenChannel = {
   readonly header: Uint8Array
   readonly cipher: Channel
-  readonly waiting: Map<number, Waiting>
+  readonly waiting: Map<number, ReplyCallback>
   retired: boolean
   unsubscribe: () => void
 }
@@ -65,13 +65,13 @@ export const controlClient = (
 ): ControlClient => {
   const { availabilityZone } = options
   let nextRequestId = 1
-  let opening: Promise<Open | undefined> | undefined
+  let opening: Promise<OpenChannel | undefined> | undefined
   /** The channel that `opening` resolved to. */
-  let live: Open | undefined
-  const channels = new Set<Open>()
+  let live: OpenChannel | undefined
+  const channels = new Set<OpenChannel>()
   let closed = false
 
-  const receive = ({ cipher, header, waiting }: Open, frame: Uint8Array): void => {
+  const receive = ({ cipher, header, waiting }: OpenChannel, frame: Uint8Array): void => {
     const plaintext = cipher.open(frame.subarray(CHANNEL_ID_SIZE), header)
     for (const reply of (plaintext === undefined ? undefined : decodeReplies(plaintext)) ?? []) {
       if (reply.requestId === 0) {
@@ -82,7 +82,7 @@ export const controlClient = (
     }
   }
 
-  const connect = async (timeoutMillis: number): Promise<Open | undefined> => {
+  const connect = async (timeoutMillis: number): Promise<OpenChannel | undefined> => {
     const shake = handshake(engine, {
       pattern: 'KK',
       role: 'initiator',
@@ -99,7 +99,7 @@ export const controlClient = (
     if (E.isLeft(reply) || shake.read(reply.right.subarray(CHANNEL_ID_SIZE)) === undefined) return undefined
     const keys = shake.result()
     if (keys === undefined) return undefined
-    const open: Open = {
+    const open: OpenChannel = {
       header: reply.right.slice(0, CHANNEL_ID_SIZE),
       cipher: channel(engine, keys),
       waiting: new Map(),
@@ -113,7 +113,7 @@ export const controlClient = (
     return open
   }
 
-  const current = async (timeoutMillis: number): Promise<Open | undefined> => {
+  const current = async (timeoutMillis: number): Promise<OpenChannel | undefined> => {
     const mine = (opening ??= connect(timeoutMillis))
     const open = await mine
     if (opening === mine) live = open
@@ -121,12 +121,12 @@ export const controlClient = (
     return open
   }
 
-  const leave = (open: Open): void => {
+  const leave = (open: OpenChannel): void => {
     if (channels.delete(open)) open.unsubscribe()
   }
 
   /** The next request opens a new channel. Pending requests on this channel may still get a response. */
-  const retire = (open: Open): void => {
+  const retire = (open: OpenChannel): void => {
     open.retired = true
     if (open.waiting.size === 0) leave(open)
     if (live !== open) return
@@ -134,10 +134,10 @@ export const controlClient = (
     opening = undefined
   }
 
-  const exchange = (open: Open, operation: number, body: Uint8Array, timeoutMillis: number) =>
+  const exchange = (open: OpenChannel, operation: number, body: Uint8Array, timeoutMillis: number) =>
     new Promise<SessionReply | undefined>((resolve) => {
       const requestId = nextRequestId++
-      const finish: Waiting = (reply) => {
+      const finish: ReplyCallback = (reply) => {
         cancel()
         open.waiting.delete(requestId)
         if (open.retired && open.waiting.size === 0) leave(open)

@@ -31,7 +31,7 @@ export interface Sightings {
   readonly hinder: (hsmId: HsmId, why: string | undefined) => void
 }
 
-type Kept = {
+type HsmObservation = {
   description: HsmDescription | undefined
   membershipVersion: number | undefined
   activatedMicros?: number | undefined
@@ -50,12 +50,12 @@ export const sightings = (clock: Clock, pollMillis: number, nowMicros = clock.wa
   let hsmNodeHeardAt = startedAt
   /** The start of the current period of uninterrupted replies from hsm-nodes. */
   let hearingSince = startedAt
-  const kept = new Map<HsmId, Kept>()
-  const keptOf = (hsmId: HsmId): Kept => {
+  const kept = new Map<HsmId, HsmObservation>()
+  const keptOf = (hsmId: HsmId): HsmObservation => {
     const known = kept.get(hsmId)
     if (known !== undefined) return known
     const heardAt = clock.monotonicMillis()
-    const fresh: Kept = { description: undefined, membershipVersion: undefined, heardAt, troubles: 0 }
+    const fresh: HsmObservation = { description: undefined, membershipVersion: undefined, heardAt, troubles: 0 }
     kept.set(hsmId, fresh)
     return fresh
   }

@@ -72,7 +72,7 @@ export const rsaSizeFault = (modulus: Uint8Array): string | undefined => {
     : `The RSA key has a modulus of ${bits} bits; an HSM takes 2048 to 4096 bits, in steps of 256.`
 }
 
-const rsaFault = (parts: Readonly<{ modulus: Uint8Array; publicExponent: Uint8Array }> | undefined): string => {
+const rsaProblemText = (parts: Readonly<{ modulus: Uint8Array; publicExponent: Uint8Array }> | undefined): string => {
   if (parts === undefined) return 'The RSA key is damaged, or made of more than two primes.'
   const exponent = bytesToNumber(parts.publicExponent)
   if (exponent < 3n || exponent % 2n === 0n) return 'The public exponent of an RSA key must be odd, and at least 3.'
@@ -111,7 +111,7 @@ export const keyFault = ({ keyClass, keyType }: KeyForm, bytes: Uint8Array): str
   }
   const [type, name] = ALGORITHMS.get(bytesToHex(algorithm.content)) ?? [undefined, dotted(algorithm.content)]
   if (type !== keyType) return `The key is of type ${name}, and ${TYPE_NAMES[keyType] ?? 'another one'} is wanted.`
-  if (keyType === 'CKK_RSA') return rsaFault(isPrivate ? rsaParts(bytes) : rsaPublicParts(bytes))
+  if (keyType === 'CKK_RSA') return rsaProblemText(isPrivate ? rsaParts(bytes) : rsaPublicParts(bytes))
   if (name !== 'elliptic curve') return `The ${name} key is damaged.`
   const curve = curveOfEcParams(algorithm.rest)
   if (curve === undefined) return curveFault(algorithm.rest)

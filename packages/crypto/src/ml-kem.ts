@@ -9,14 +9,18 @@ export const ML_KEM_SEED_BYTES = 64
 export const ML_KEM_MESSAGE_BYTES = 32
 
 export type { MlKemParameterSet }
-export type Encapsulated = Readonly<{ sharedSecret: Uint8Array; ciphertext: Uint8Array }>
+export type EncapsulationResult = Readonly<{ sharedSecret: Uint8Array; ciphertext: Uint8Array }>
 
 /** The SubjectPublicKeyInfo of the key pair generated from `seed`. */
 export const mlKemPublicKey = (parameterSet: MlKemParameterSet, seed: Uint8Array): Uint8Array =>
   mlKemSpki(parameterSet, ML_KEM[parameterSet].keygen(seed.slice()).publicKey)
 
 /** FIPS 203 §7.2. `message`: 32 random bytes. */
-export const encapsulate = (parameterSet: MlKemParameterSet, seed: Uint8Array, message: Uint8Array): Encapsulated => {
+export const encapsulate = (
+  parameterSet: MlKemParameterSet,
+  seed: Uint8Array,
+  message: Uint8Array,
+): EncapsulationResult => {
   const { publicKey } = ML_KEM[parameterSet].keygen(seed.slice())
   const { sharedSecret, cipherText } = ML_KEM[parameterSet].encapsulate(publicKey, message)
   return { sharedSecret, ciphertext: cipherText }

@@ -7,7 +7,7 @@ import type { Head, LogRecord } from './record.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** Accepted records. `head` is speculative until `durable` resolves. */
-export type Appended = Readonly<{
+export type AppendReceipt = Readonly<{
   /** The position of the first record. */
   from: number
   head: Head
@@ -51,7 +51,7 @@ export interface EventStore {
    * Appends all of `payloads` atomically after the revision `expected`. Appends that arrive while a batch is being written share the next
    * synced batch (group commit).
    */
-  readonly append: (expected: number, payloads: ReadonlyArray<Uint8Array>) => Either<AppendRefusal, Appended>
+  readonly append: (expected: number, payloads: ReadonlyArray<Uint8Array>) => Either<AppendRefusal, AppendReceipt>
   /** Resolves when the first `revision` records are on disk. They must already have been appended. */
   readonly whenDurable: (revision: number) => TaskEither<StoreStopped, void>
   /** Durable records `from` (inclusive) to `to` (exclusive), each verified before `visit` sees it. */

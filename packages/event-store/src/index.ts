@@ -33,7 +33,7 @@ export {
 export { removeUnfinished } from './remove-unfinished.ts'
 export { restoreLog } from './restore-log.ts'
 export { rollBackStore } from './roll-back.ts'
-export { LOSS_UNKNOWN, type Salvaged, type SalvageEnv, salvageLog } from './salvage.ts'
+export { LOSS_UNKNOWN, type SalvagedRecord, type SalvageEnv, salvageLog } from './salvage.ts'
 export { salvageState } from './salvage-state.ts'
 export { type SealedSecrets, sealedSecrets } from './sealed-secrets.ts'
 export { type HasSha256, macUnder, sameBytes } from './seal.ts'

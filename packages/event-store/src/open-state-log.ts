@@ -7,7 +7,7 @@ import { listenersOf } from './listeners.ts'
 import { type LogOwner, openEventStore } from './open-event-store.ts'
 import type { HasDisk } from './log-context.ts'
 import type { HasSha256 } from './seal.ts'
-import { type Folded, foldFact, folding, type StateFold } from './state-fold.ts'
+import { type FoldState, foldFact, folding, type StateFold } from './state-fold.ts'
 import { type Decision, type LogTrouble, type LogUnavailable, type StateLog, UNAVAILABLE } from './state-log.ts'
 import { startUpkeep, type Upkeep } from './upkeep.ts'
 
@@ -38,13 +38,13 @@ export type StateLogOptions<State, Event> = LogOwner &
 const RETRY_MILLIS = { first: 20, most: 5000 }
 const DISK_LOW: E.Either<LogUnavailable, never> = E.left({ _tag: 'LogUnavailable', isDiskLow: true })
 
-type Opened<State> = Readonly<{ store: EventStore; folded: Folded<State> }>
+type OpenLog<State> = Readonly<{ store: EventStore; folded: FoldState<State> }>
 
 const openFolded = async <State, Event>(
   env: StateLogEnv,
   { fold, identity, macKey }: StateLogOptions<State, Event>,
   create: boolean,
-): Promise<E.Either<OpenFailure | RecordUnreadable, Opened<State>>> => {
+): Promise<E.Either<OpenFailure | RecordUnreadable, OpenLog<State>>> => {
   const { replay, result } = folding(fold)
   const store = await openEventStore(env, { identity, macKey, create, replay })()
   if (E.isLeft(store)) return store
@@ -112,7 +112,7 @@ export const openStateLog = async <State, Event>(
     if (cause._tag === 'StoreFull') space?.releaseReserve()
     await reopen(0)
   }
-  const adopt = (opened: Opened<State>): void => {
+  const adopt = (opened: OpenLog<State>): void => {
     ;({ store, folded } = opened)
     upkeep = startUpkeep(env, store, fold.snapshots, folded, stopped !== undefined)
     stopped = undefined

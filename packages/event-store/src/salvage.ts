@@ -13,7 +13,7 @@ import type { Snapshot } from './snapshot.ts'
 import { readCell } from './verify-log.ts'
 
 /** One record of a damaged log: its payload if it is intact, or else any remaining bytes. */
-export type Salvaged = Readonly<{ position: number }> &
+export type SalvagedRecord = Readonly<{ position: number }> &
   (
     | Readonly<{ sound: true; record: LogRecord; payload: Uint8Array }>
     | Readonly<{ sound: false; left: Uint8Array | undefined }>
@@ -21,7 +21,7 @@ export type Salvaged = Readonly<{ position: number }> &
 
 export type SalvagedLog = Readonly<{
   /** One for each position that the log is known to have had. */
-  records: ReadonlyArray<Salvaged>
+  records: ReadonlyArray<SalvagedRecord>
   /** The intact snapshots, newest first. */
   snapshots: ReadonlyArray<Snapshot>
   /** The number of records that are missing or altered. */
@@ -56,7 +56,7 @@ const readStore = async ({ disk }: HasDisk, finder: RemainsFinder): Promise<E.Ei
 
 /** Follows the chain backwards, so that a record from a torn write is not mistaken for the record that replaced it. */
 const chainOf = (env: HasSha256, { records, altered }: Remains, length: number, end: Mark | undefined) => {
-  const chain: Salvaged[] = []
+  const chain: SalvagedRecord[] = []
   let next: LogRecord | undefined
   for (let position = length - 1; position >= 0; position--) {
     const candidates = records.get(position) ?? []

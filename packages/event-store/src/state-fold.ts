@@ -33,7 +33,7 @@ export type StateFold<State, Event> = Readonly<{
 }>
 
 /** The in-memory representation of a log. */
-export type Folded<State> = {
+export type FoldState<State> = {
   state: State
   /** The time of the newest record, in microseconds. */
   at: number
@@ -42,7 +42,7 @@ export type Folded<State> = {
   snapshot: Readonly<{ revision: number; bytes: number }>
 }
 
-const nothingFolded = <State, Event>({ empty }: StateFold<State, Event>): Folded<State> => ({
+const nothingFolded = <State, Event>({ empty }: StateFold<State, Event>): FoldState<State> => ({
   state: empty(),
   at: 0,
   causes: openCauses(),
@@ -51,7 +51,7 @@ const nothingFolded = <State, Event>({ empty }: StateFold<State, Event>): Folded
 
 export const foldFact = <State, Event>(
   { evolve }: StateFold<State, Event>,
-  folded: Folded<State>,
+  folded: FoldState<State>,
   fact: Fact<Event>,
 ): void => {
   folded.state = evolve(folded.state, fact)
@@ -60,24 +60,24 @@ export const foldFact = <State, Event>(
 }
 
 /** A snapshot is authenticated by the log's key, so its content needs no validation. */
-type Stored = Readonly<{ version: number; at: number; causes: ReadonlyArray<Cause>; state: unknown }>
+type StoredSnapshot = Readonly<{ version: number; at: number; causes: ReadonlyArray<Cause>; state: unknown }>
 
 export const snapshotOf = <State>(
   { version, stringify }: SnapshotCodec<State>,
-  { state, at, causes }: Folded<State>,
+  { state, at, causes }: FoldState<State>,
 ): Uint8Array =>
   utf8Bytes(`{"version":${version},"at":${at},"causes":${JSON.stringify(causes.all())},"state":${stringify(state)}}`)
 
 /** Folds the snapshot and the records that a store hands to `replay`. */
 export const folding = <State, Event>(
   fold: StateFold<State, Event>,
-): Readonly<{ replay: Replay; result: () => E.Either<RecordUnreadable, Folded<State>> }> => {
+): Readonly<{ replay: Replay; result: () => E.Either<RecordUnreadable, FoldState<State>> }> => {
   const folded = nothingFolded(fold)
   let unreadable: RecordUnreadable | undefined
   const replay: Replay = {
     fromSnapshot: (revision, bytes) => {
       if (fold.snapshots === undefined) return false
-      const stored = parseJsonBytes(bytes) as Stored | undefined
+      const stored = parseJsonBytes(bytes) as StoredSnapshot | undefined
       if (stored?.version !== fold.snapshots.version) return false
       folded.state = fold.snapshots.revive(stored.state)
       folded.at = stored.at

@@ -3,7 +3,7 @@ import type { DiskSpace, HasClock, HasLogger } from '@hsmlab/ports'
 import type { EventStore } from './event-store.ts'
 import { mayPass } from './failure.ts'
 import { keepSnapshots } from './keep-snapshots.ts'
-import { type Folded, type SnapshotCodec, snapshotOf } from './state-fold.ts'
+import { type FoldState, type SnapshotCodec, snapshotOf } from './state-fold.ts'
 import type { LogTrouble } from './state-log.ts'
 
 /** The background work on an open log. */
@@ -26,7 +26,7 @@ export const startUpkeep = <State>(
   { clock, logger, space }: HasClock & HasLogger & Readonly<{ space?: DiskSpace | undefined }>,
   store: EventStore,
   codec: SnapshotCodec<State> | undefined,
-  folded: Folded<State>,
+  folded: FoldState<State>,
   hasFailed: boolean,
 ): Upkeep => {
   const log = store.identity

@@ -12,7 +12,7 @@ import { damaged, headAt, walk } from './walk.ts'
 import { startWriter, type Writer } from './writer.ts'
 
 /** The result of verifying a log when it is opened. */
-export type Verified = Readonly<{
+export type VerificationResult = Readonly<{
   head: Head
   bootCounter: number
   /** The revisions of the intact snapshots. */
@@ -61,7 +61,7 @@ const scrub = async (
 }
 
 /** Implements `EventStore` on a log that has just been verified. */
-export const verifiedStore = (context: LogContext, store: KeyValueStore, verified: Verified): EventStore => {
+export const verifiedStore = (context: LogContext, store: KeyValueStore, verified: VerificationResult): EventStore => {
   const { disk, seal, genesis, identity } = context
   const { bootCounter, snapshotsDropped } = verified
   const writer = startWriter({ ...context, ...verified, store, nvram: disk.nvram })

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { invariant, type Tagged } from '@hsmlab/event-sourcing'
 import type { KeyValueStore, Nvram, StoreFailure, StoreOperation, Unsubscribe } from '@hsmlab/ports'
-import type { Appended, CommittedRun } from './event-store.ts'
+import type { AppendReceipt, CommittedRun } from './event-store.ts'
 import type { AppendRefusal, StoreStopped } from './failure.ts'
 import { HEAD_KEY, recordKey } from './layout.ts'
 import { listenersOf } from './listeners.ts'
@@ -39,7 +39,7 @@ export type WriterOptions = HasSha256 &
 export interface Writer {
   readonly speculativeHead: () => Head
   readonly durableHead: () => Head
-  readonly append: (expected: number, payloads: ReadonlyArray<Uint8Array>) => E.Either<AppendRefusal, Appended>
+  readonly append: (expected: number, payloads: ReadonlyArray<Uint8Array>) => E.Either<AppendRefusal, AppendReceipt>
   readonly whenDurable: (revision: number) => TaskEither<StoreStopped, void>
   readonly write: (operations: ReadonlyArray<StoreOperation>) => TaskEither<StoreStopped, void>
   /** The failure for appends that were not written, once the writer has stopped. */
@@ -180,7 +180,7 @@ export const startWriter = (context: WriterOptions): Writer => {
     pendingBytes += bytes
     if (records.length > 0) enqueue({ _tag: 'command', records, head, bytes })
     const settled = whenDurable(head.revision)
-    const durably: Appended['durable'] = async () => {
+    const durably: AppendReceipt['durable'] = async () => {
       const result = await settled()
       return E.isLeft(result) ? result : E.right(head)
     }

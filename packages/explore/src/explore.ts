@@ -87,14 +87,19 @@ const nothingSelected = ({ calls }: Baseline, unsuitable: ReadonlyArray<string>)
   }
 }
 
-type Searched = Readonly<{ result: SearchResult; runs: number; millis: number; leftOut: ReadonlyMap<string, string> }>
+type SearchSummary = Readonly<{
+  result: SearchResult
+  runs: number
+  millis: number
+  leftOut: ReadonlyMap<string, string>
+}>
 
 const searchOn = async (
   labOf: (job: number, subject: Subject) => Lab,
   { subject, outages }: Pick<StartingState, 'subject' | 'outages'>,
   baseline: Baseline,
   options: ExploreOptions & Readonly<{ jobs: number }>,
-): AsyncResult<Searched> => {
+): AsyncResult<SearchSummary> => {
   const { seconds, signal } = options
   const { run, leftOut } = planRunner(subject, baseline, signal)
   const begin = performance.now()

@@ -3,7 +3,7 @@ import { isatty } from 'node:tty'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Host, openHost, type PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
-import type { Command, Product, Recipe } from '@hsmlab/scenario'
+import type { Command, RunningInstance, Recipe } from '@hsmlab/scenario'
 import { commandText, type ExploreStep, isAtTerminal } from '@hsmlab/scenario/engine'
 import { type Foreground, hostLab } from './host/host-lab.ts'
 import { prepare, saveStartingState, type StartingState } from './host/prepare.ts'
@@ -17,7 +17,7 @@ import { catchLabFailure, INTERRUPTION } from './trial/lab.ts'
 import { type Trial, trialRunner } from './trial/trial.ts'
 
 /** The result of one repeated run. `isReached` is false if the run allows no verdict. `text` describes the finding, or says that there is none. */
-export type Repeated = Readonly<{ isFinding: boolean; isReached: boolean; text: string }>
+export type RepeatResult = Readonly<{ isFinding: boolean; isReached: boolean; text: string }>
 
 const OUTPUT_LINES_MAX = 10
 const EXIT_CODE_NOTE =
@@ -32,7 +32,7 @@ const NO_VERDICT = {
 }
 
 /** `isReplaced`: another command, such as a debugger, ran in place of the program. */
-const repeatedOf = (trial: Trial, isReplaced: boolean): Repeated => {
+const repeatedOf = (trial: Trial, isReplaced: boolean): RepeatResult => {
   const { plan, isReached, output, failure, symptom } = trial
   if (isReplaced && failure === DEBUGGER_ENDED && symptom?.rank !== 1) return NO_VERDICT
   if (!hasFailed(trial)) {
@@ -65,7 +65,7 @@ const repeatOn = async (
   step: ExploreStep,
   signal: AbortSignal,
   foreground?: Foreground,
-): AsyncResult<Repeated> => {
+): AsyncResult<RepeatResult> => {
   const plan = planOfStep(step, state.outages)
   if (E.isLeft(plan)) return E.left({ code: 'ScenarioInvalid', message: plan.left })
   const lab = hostLab(host, state, signal)
@@ -90,7 +90,11 @@ const withHost = async <A>(use: (host: Host) => Promise<A>): Promise<A> => {
 
 /** Implements the step `do: explore` for the instance in `dataDirectory`, which was started with `instance`. */
 export const exploreStepOn =
-  (dataDirectory: string, instance: PrivateOptions, warn: (text: string) => void): NonNullable<Product['explore']> =>
+  (
+    dataDirectory: string,
+    instance: PrivateOptions,
+    warn: (text: string) => void,
+  ): NonNullable<RunningInstance['explore']> =>
   (step, variables, signal) =>
     withHost(async (host) => {
       const state = await saveStartingState(
@@ -119,7 +123,7 @@ export type ForegroundOptions = Readonly<{
 }>
 
 /** Repeats a finding with the program in the foreground, and without time limits. */
-export const repeatInForeground = (options: ForegroundOptions): AsyncResult<Repeated> =>
+export const repeatInForeground = (options: ForegroundOptions): AsyncResult<RepeatResult> =>
   withHost(async (host) => {
     const { recipe, step, instance, command = step.command, log, onTerminal } = options
     const interrupt = new AbortController()

@@ -5,7 +5,7 @@ import { type FollowedRun, followRun } from '../src/host/suite.ts'
 import { type Report, reportOf, type ReportOptions } from '../src/report/report.ts'
 import { search, type SearchOptions } from '../src/search/search.ts'
 import { measureBaseline } from '../src/trial/baseline.ts'
-import type { Lab, Running } from '../src/trial/lab.ts'
+import type { Lab, RunningCommand } from '../src/trial/lab.ts'
 import { planRunner } from '../src/trial/plan-runner.ts'
 import { ModelStore } from './model-store.ts'
 
@@ -154,7 +154,7 @@ class ModelLab implements Lab {
     }
   }
 
-  private start(work: (isAlive: () => boolean) => Promise<unknown>): Running {
+  private start(work: (isAlive: () => boolean) => Promise<unknown>): RunningCommand {
     let [isAlive, end] = [true, (_result: Result): void => undefined]
     const ended = new Promise<Result>((resolve) => (end = resolve))
     work(() => isAlive).then(

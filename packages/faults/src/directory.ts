@@ -1,8 +1,8 @@
 import type { Subject } from '@hsmlab/ports'
-import { type HsmAddress, isServiceName, type Place } from '@hsmlab/protocol/local'
+import { type HsmAddress, isServiceName, type FaultTarget } from '@hsmlab/protocol/local'
 
 /** One end of a link, as all the places that it belongs to, such as an HSM and its zone. */
-export type End = ReadonlyArray<Place>
+export type End = ReadonlyArray<FaultTarget>
 
 const NOWHERE: End = []
 
@@ -18,11 +18,11 @@ export const directoryOf = (hsms: ReadonlyArray<HsmAddress>): ((at: Subject) => 
     const [kind, zone, hsmId] = at.split('.')
     switch (kind) {
       case 'hsm':
-        return [zone as Place, hsmId as Place]
+        return [zone as FaultTarget, hsmId as FaultTarget]
       case 'eni':
         return byAddress.get(at) ?? NOWHERE
       case 'rack':
-        return [zone as Place]
+        return [zone as FaultTarget]
       default:
         return isServiceName(kind) ? [kind] : NOWHERE
     }

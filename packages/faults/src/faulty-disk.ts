@@ -17,10 +17,10 @@ export const diskFaultOf = (faults: ReadonlyArray<Fault>): DiskFault => {
   return { refusal, millis }
 }
 
-type Writing = (write: TaskEither<StoreFailure, void>) => TaskEither<StoreFailure, void>
+type WriteWrapper = (write: TaskEither<StoreFailure, void>) => TaskEither<StoreFailure, void>
 
 const hindered =
-  (fault: () => DiskFault, clock: Clock): Writing =>
+  (fault: () => DiskFault, clock: Clock): WriteWrapper =>
   (write) =>
   () => {
     const { refusal, millis } = fault()

@@ -6,7 +6,7 @@ import {
   type Fault,
   type FaultName,
   type FaultState,
-  type Place,
+  type FaultTarget,
   type ServicePlace,
 } from '@hsmlab/protocol/local'
 import { type Rng, rngOf } from './rng.ts'
@@ -165,7 +165,7 @@ export const faultyHsmNode = (
   const standOf = (hsmId: string): Stand => {
     const known = stands.get(hsmId)
     if (known !== undefined) return known
-    const stand = standAt([zone, hsmId as Place], ports, rng)
+    const stand = standAt([zone, hsmId as FaultTarget], ports, rng)
     stand.set(state)
     if (isReleased) stand.release()
     stands.set(hsmId, stand)

@@ -6,7 +6,7 @@ const HIDDEN_MAX = 100
 /** How long a fault hides each change. */
 export type Staleness = Readonly<{ millis: number; reads: number; isHealed: () => boolean }>
 
-type Hidden = {
+type HiddenChange = {
   readonly change: unknown
   readonly untilMillis: number
   readonly isHealed: () => boolean
@@ -18,8 +18,8 @@ type AccessOf = (staleness: Staleness | undefined, onSeen: () => void) => StaleA
 
 /** Keeps the changes that `hsmlab chaos aws --stale` hides, until their time or their reads are used up. */
 export const hiddenChanges = (clock: Clock): AccessOf => {
-  let all: ReadonlyArray<Hidden> = []
-  const isHidden = ({ readsLeft, isHealed, untilMillis }: Hidden): boolean =>
+  let all: ReadonlyArray<HiddenChange> = []
+  const isHidden = ({ readsLeft, isHealed, untilMillis }: HiddenChange): boolean =>
     readsLeft > 0 && !isHealed() && clock.monotonicMillis() < untilMillis
 
   const hider =

@@ -1,4 +1,4 @@
-import type { Fault, Place } from '@hsmlab/protocol/local'
+import type { Fault, FaultTarget } from '@hsmlab/protocol/local'
 import type { End } from './directory.ts'
 
 const LINK_FAULTS = ['cut', 'flap', 'latency', 'loss', 'duplicate', 'reorder', 'alter', 'bandwidth'] as const
@@ -6,7 +6,7 @@ export type LinkFault = Extract<Fault, Readonly<{ fault: (typeof LINK_FAULTS)[nu
 
 export const isLinkFault = (fault: Fault): fault is LinkFault => LINK_FAULTS.some((name) => name === fault.fault)
 
-const isIn = (end: End, places: ReadonlyArray<Place>): boolean => end.some((place) => places.includes(place))
+const isIn = (end: End, places: ReadonlyArray<FaultTarget>): boolean => end.some((place) => places.includes(place))
 
 /** Whether the fault, in its given direction, applies to messages from `sender` to `receiver`. */
 const joins = ({ places, from }: LinkFault, sender: End, receiver: End): boolean =>

@@ -21,10 +21,10 @@ const isDown = (fault: LinkFault, wallMillis: number): boolean => {
   return wallMillis % (down + up) < down
 }
 
-type Waiting = Readonly<{ at: number; deliver: () => void }>
+type DelayedMessage = Readonly<{ at: number; deliver: () => void }>
 
 export const faultyLink = (faults: ReadonlyArray<LinkFault>, clock: Clock, rng: Rng): Link => {
-  const queue: Waiting[] = []
+  const queue: DelayedMessage[] = []
   let lastArrival = 0
   /** With limited bandwidth: the time at which the link can take the next message. */
   let freeAt = 0

@@ -10,11 +10,11 @@ import { instanceFileOf } from './data-folder/instance-file.ts'
 import { clearUnfinished, keepInstance, openInstance } from './data-folder/instance-folder.ts'
 import { instanceSockets, type SocketFolders } from './data-folder/instance-sockets.ts'
 import { readRoster } from './link/roster.ts'
-import type { Controlled } from './operator/open-operator-server.ts'
+import type { ControlledServices } from './operator/open-operator-server.ts'
 import type { ConsolePort } from './operator/serve-console.ts'
 import { withClusterKeyAhead } from './ready-made/cluster-key-ahead.ts'
 import type { ReadyMade } from './ready-made/make-ready-made.ts'
-import { type Lasting, openServices } from './runtime/open-services.ts'
+import { type SharedHostState, openServices } from './runtime/open-services.ts'
 import { allApis } from './services/all-apis.ts'
 import { drawOwnKey } from './services/open-iam.ts'
 import type { OpenService, ServiceOptions } from './services/open-service.ts'
@@ -49,7 +49,7 @@ export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared'> &
 export type EmbeddedServices = Readonly<{
   root: string
   file: InstanceFile
-  controlled: Controlled
+  controlled: ControlledServices
   /** Returns one client for each cluster that PKCS#11 programs see. */
   clients: () => Promise<ReadonlyArray<ClusterClient>>
   /** Resolves when the resources that start in the background, such as databases, can be used. */
@@ -63,7 +63,7 @@ const NO_FAULTS = { faults: [], hsms: [] }
 /** Opens the services of a data folder in this process. The caller runs `closers`, also after a failure. */
 export const openEmbeddedServices = async (
   options: EmbeddedOptions,
-  lasting: Lasting,
+  lasting: SharedHostState,
   closers: Closers,
 ): Promise<E.Either<StartFailure, EmbeddedServices>> => {
   const plainEngine = opensslEngine()

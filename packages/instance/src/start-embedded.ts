@@ -20,7 +20,7 @@ import type { StartFailure } from './start-failure.ts'
 const RESET_ID_BYTES = 8
 
 /** A running instance in this process. */
-export interface Embedded {
+export interface EmbeddedInstance {
   readonly instance: InstanceFile
   readonly readyMade: ReadyMade | undefined
   /** Resolves when a stop is requested (`hsmlab down`). */
@@ -29,7 +29,7 @@ export interface Embedded {
 }
 
 /** An instance in this process, which can be called without its sockets. */
-export type EmbeddedHere = Embedded &
+export type EmbeddedHere = EmbeddedInstance &
   Pick<EmbeddedServices, 'clients'> &
   Readonly<{
     /** Adds a listener for resets, which close the clients. */

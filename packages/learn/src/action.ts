@@ -49,10 +49,10 @@ type Kinds = {
 }
 export type Kind = keyof Kinds
 export type WhatOf<Name extends Kind> = Tagged<Name, Kinds[Name]>
-export type What = { [Name in Kind]: WhatOf<Name> }[Kind]
+export type ActionDetail = { [Name in Kind]: WhatOf<Name> }[Kind]
 
 /** `untilMicros` is the end of an action with a duration. Times are microseconds of Unix time on the machine's clock. */
-export type Action = Readonly<{ atMicros: number; untilMicros?: number; log?: LogName; what: What }>
+export type Action = Readonly<{ atMicros: number; untilMicros?: number; log?: LogName; what: ActionDetail }>
 
 const keyOf = ({ handle, fixed, mutable }: KeyRecord) => ({
   handle,
@@ -60,7 +60,7 @@ const keyOf = ({ handle, fixed, mutable }: KeyRecord) => ({
   isPrivate: fixed.CKA_CLASS === 'CKO_PRIVATE_KEY',
 })
 
-const onHsm = (event: HsmEvent): What | undefined => {
+const onHsm = (event: HsmEvent): ActionDetail | undefined => {
   switch (event.type) {
     case 'KeyGenerated':
     case 'KeyCreated':
@@ -85,7 +85,7 @@ const onHsm = (event: HsmEvent): What | undefined => {
   }
 }
 
-const onController = (event: ControlEvent): What | undefined => {
+const onController = (event: ControlEvent): ActionDetail | undefined => {
   switch (event.type) {
     case 'ClusterCreationStarted':
       return {
@@ -121,7 +121,7 @@ const usesIn = ({ event }: Fact<KmsEvent>): ReadonlyArray<Action> =>
       }))
     : []
 
-const onKms = ({ event }: Fact<KmsEvent>): What | undefined => {
+const onKms = ({ event }: Fact<KmsEvent>): ActionDetail | undefined => {
   switch (event.type) {
     case 'KeyCreated':
       return { _tag: 'KmsKeyMade', arn: event.arn, description: event.description, storeId: event.backing?.storeId }
@@ -138,7 +138,7 @@ const onKms = ({ event }: Fact<KmsEvent>): What | undefined => {
   }
 }
 
-const onS3 = ({ event }: Fact<S3Event>): What | undefined => {
+const onS3 = ({ event }: Fact<S3Event>): ActionDetail | undefined => {
   if (event.type !== 'ObjectStored') return undefined
   const { bucket, key, seal } = event
   return { _tag: 'ObjectStored', bucket, key, keyArn: seal?.type === 'customer' ? undefined : seal?.keyArn }
@@ -147,7 +147,7 @@ const onS3 = ({ event }: Fact<S3Event>): What | undefined => {
 /** The fields of a CloudTrail record that identify the operation and the client. */
 type Request = Readonly<{ eventName: string; userAgent: string }>
 
-const askedIn = (cause: Cause | undefined): What | undefined => {
+const askedIn = (cause: Cause | undefined): ActionDetail | undefined => {
   const [line = ''] = cause?.records.split('\n') ?? []
   if (cause === undefined || line === '') return undefined
   const { eventName, userAgent } = JSON.parse(line) as Request
@@ -163,7 +163,7 @@ export const hsmAction = (log: LogName, { at, event }: HsmFact): Action | undefi
 
 /** Converts a log record to actions. Their times use the log's own clock. */
 export const actionsIn = (log: LogName, payload: Uint8Array): ReadonlyArray<Action> => {
-  const actionsOf = ({ at, cause }: Fact<unknown>, done: What | undefined): ReadonlyArray<Action> =>
+  const actionsOf = ({ at, cause }: Fact<unknown>, done: ActionDetail | undefined): ReadonlyArray<Action> =>
     [askedIn(cause), done].flatMap((what) => (what === undefined ? [] : [{ atMicros: at, log, what }]))
   switch (log) {
     case 'controller': {

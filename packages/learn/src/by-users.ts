@@ -1,4 +1,4 @@
-import type { Action, Kind, What } from './action.ts'
+import type { Action, Kind, ActionDetail } from './action.ts'
 
 /** The actions that each AWS call causes, immediately or later. */
 const RESULTS: Readonly<Record<string, ReadonlyArray<Kind>>> = {
@@ -11,7 +11,7 @@ const RESULTS: Readonly<Record<string, ReadonlyArray<Kind>>> = {
 }
 const NEEDS_CALL: ReadonlySet<Kind> = new Set(Object.values(RESULTS).flat())
 
-const idOf = (what: What): string | undefined => {
+const idOf = (what: ActionDetail): string | undefined => {
   if ('hsmId' in what) return what.hsmId
   if ('storeId' in what) return what.storeId
   return 'clusterId' in what ? what.clusterId : undefined

@@ -1,9 +1,9 @@
 import type { Fault } from '@hsmlab/protocol/local'
-import type { Action, Kind, What, WhatOf } from './action.ts'
+import type { Action, Kind, ActionDetail, WhatOf } from './action.ts'
 import { byUsers } from './by-users.ts'
 
 /** The context that a step can inspect in addition to the action. */
-export type Before = Readonly<{
+export type StepContext = Readonly<{
   /** The actions that completed the earlier steps. */
   ticked: ReadonlyArray<Action>
   /** The active faults that users have injected. */
@@ -19,7 +19,7 @@ export type Step = Readonly<{
   /** A command that shows the outcome. */
   look?: string
   /** Returns a note if this action completes the step. */
-  done: (action: Action, before: Before) => string | undefined
+  done: (action: Action, before: StepContext) => string | undefined
 }>
 
 export type Exercise = Readonly<{
@@ -38,7 +38,7 @@ export type Progress = Readonly<{ exercise: Exercise; done: ReadonlyArray<StepDo
 
 /** The action's details, if it is of this kind. */
 export const whatOf = <Name extends Kind>(action: Action | undefined, kind: Name): WhatOf<Name> | undefined => {
-  const is = (what: What): what is WhatOf<Name> & What => what._tag === kind
+  const is = (what: ActionDetail): what is WhatOf<Name> & ActionDetail => what._tag === kind
   return action !== undefined && is(action.what) ? action.what : undefined
 }
 

@@ -5,7 +5,7 @@ import type { Action } from './action.ts'
 type Call = LocalClient<ControlMethods>['call']
 
 /** The fields of a CloudTrail record that describe a refusal. */
-type Refused = Readonly<{ eventName: string; eventTime: string; errorCode: string; userAgent: string }>
+type RefusedCall = Readonly<{ eventName: string; eventTime: string; errorCode: string; userAgent: string }>
 
 /** CloudTrail timestamps have a resolution of one second. */
 const SECOND_MICROS = 1_000_000
@@ -16,7 +16,7 @@ const KEY_ARNS = /arn:[\w-]+:kms:[\w-]+:\d+:key\/[\w-]+/g
 
 const refusalIn = (line: string): ReadonlyArray<Action> => {
   if (!line.includes('"errorCode":')) return []
-  const { eventName, eventTime, errorCode, userAgent } = JSON.parse(line) as Refused
+  const { eventName, eventTime, errorCode, userAgent } = JSON.parse(line) as RefusedCall
   if (userAgent === OWN_USER_AGENT) return []
   const atMicros = Date.parse(eventTime) * 1000
   const what = {

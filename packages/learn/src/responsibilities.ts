@@ -1,15 +1,15 @@
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import type { History } from '@hsmlab/audit/replay'
 
 /** A piece of text in a cell. `by` is set if the text names a responsibility of the customer or of AWS. */
-export type Part = Readonly<{ text: string; by?: 'you' | 'aws' }>
-export type Cell = ReadonlyArray<Part>
+export type CellText = Readonly<{ text: string; by?: 'you' | 'aws' }>
+export type Cell = ReadonlyArray<CellText>
 
 /** One operational duty. `figure` is its current status in the running instance. */
 export type Responsibility = Readonly<{ title: string; figure: string; cloudHsm: Cell; keyStore: Cell; kms: Cell }>
 
 export type Figures = Readonly<{
-  status: ProductStatus
+  status: InstanceStatus
   history: History
   /** Numbers of backups that were taken, and of records in the audit log. */
   backups: number
@@ -23,9 +23,9 @@ export const SERVICES = [
   { name: 'KMS', about: 'your program calls KMS' },
 ] as const
 
-const you = (text = 'You'): Part => ({ text, by: 'you' })
-const aws = (text = 'AWS'): Part => ({ text, by: 'aws' })
-const word = (text: string): Part => ({ text })
+const you = (text = 'You'): CellText => ({ text, by: 'you' })
+const aws = (text = 'AWS'): CellText => ({ text, by: 'aws' })
+const word = (text: string): CellText => ({ text })
 const TO = word('→')
 
 const count = (number: number, one: string): string => `${number.toLocaleString('en')} ${one}${number === 1 ? '' : 's'}`

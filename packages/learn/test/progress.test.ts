@@ -1,13 +1,13 @@
 import test from 'ava'
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 import type { Fault } from '@hsmlab/protocol/local'
-import { type Action, EXERCISES, inOrder, progressOf, type What } from '../src/index.ts'
+import { type Action, EXERCISES, inOrder, progressOf, type ActionDetail } from '../src/index.ts'
 
 const [A, B, C] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-ccccccccccc'] as unknown as readonly [HsmId, HsmId, HsmId]
 const SECOND = 1_000_000
 
 /** Builds one action per second. */
-const inTurn = (...all: ReadonlyArray<What | readonly [HsmId, What]>): ReadonlyArray<Action> =>
+const inTurn = (...all: ReadonlyArray<ActionDetail | readonly [HsmId, ActionDetail]>): ReadonlyArray<Action> =>
   all.map((each, i) => {
     const atMicros = (i + 1) * SECOND
     return '_tag' in each ? { atMicros, what: each } : { atMicros, log: each[0], what: each[1] }
@@ -20,10 +20,15 @@ const notesOf = (name: string, actions: ReadonlyArray<Action>): ReadonlyArray<st
 
 const stepsOf = (name: string): number => EXERCISES.find((each) => each.name === name)?.steps.length ?? 0
 
-const made = (handle: number, label = 'k', isPrivate = false): What => ({ _tag: 'KeyMade', handle, label, isPrivate })
-const copied = (handle: number): What => ({ _tag: 'KeyCopied', handle, label: 'k', isPrivate: false })
-const deleted = (handle: number): What => ({ _tag: 'KeyDeleted', handle })
-const signed = (handle: number, label: string, lastMicros = Infinity): What => ({
+const made = (handle: number, label = 'k', isPrivate = false): ActionDetail => ({
+  _tag: 'KeyMade',
+  handle,
+  label,
+  isPrivate,
+})
+const copied = (handle: number): ActionDetail => ({ _tag: 'KeyCopied', handle, label: 'k', isPrivate: false })
+const deleted = (handle: number): ActionDetail => ({ _tag: 'KeyDeleted', handle })
+const signed = (handle: number, label: string, lastMicros = Infinity): ActionDetail => ({
   _tag: 'Signed',
   handle,
   label,
@@ -31,32 +36,37 @@ const signed = (handle: number, label: string, lastMicros = Infinity): What => (
 })
 const steady = signed(9, 'steady-1')
 const killed = (zone: string): Fault => ({ fault: 'kill-az', zone: zone as AvailabilityZone })
-const began = (zone: string): What => ({ _tag: 'FaultBegan', id: zone, fault: killed(zone), text: `kill-az ${zone}` })
-const ended = (zone: string): What => ({ ...began(zone), _tag: 'FaultEnded' }) as What
+const began = (zone: string): ActionDetail => ({
+  _tag: 'FaultBegan',
+  id: zone,
+  fault: killed(zone),
+  text: `kill-az ${zone}`,
+})
+const ended = (zone: string): ActionDetail => ({ ...began(zone), _tag: 'FaultEnded' }) as ActionDetail
 const cluster = { clusterId: 'cluster-1' }
-const user = (username: string, role = 'crypto-user'): What => ({ _tag: 'UserCreated', username, role })
-const asked = (operation: string, ...ids: ReadonlyArray<string>): What => ({
+const user = (username: string, role = 'crypto-user'): ActionDetail => ({ _tag: 'UserCreated', username, role })
+const asked = (operation: string, ...ids: ReadonlyArray<string>): ActionDetail => ({
   _tag: 'Asked',
   operation,
   ids,
   isOwn: false,
 })
-const started = (name: string | undefined, hsmType: string, backupId?: string): ReadonlyArray<What> => [
+const started = (name: string | undefined, hsmType: string, backupId?: string): ReadonlyArray<ActionDetail> => [
   asked('CreateCluster', cluster.clusterId),
   { _tag: 'ClusterStarted', ...cluster, name, hsmType, backupId },
 ]
-const hsmCreated = (hsmId: HsmId, clusterId = cluster.clusterId): ReadonlyArray<What> => [
+const hsmCreated = (hsmId: HsmId, clusterId = cluster.clusterId): ReadonlyArray<ActionDetail> => [
   asked('CreateHsm', clusterId, hsmId),
   { _tag: 'HsmCreated', clusterId, hsmId },
 ]
-const backupTaken: What = { _tag: 'BackupTaken', ...cluster, backupId: 'backup-1' }
-const disconnected = (storeId: string): ReadonlyArray<What> => [
+const backupTaken: ActionDetail = { _tag: 'BackupTaken', ...cluster, backupId: 'backup-1' }
+const disconnected = (storeId: string): ReadonlyArray<ActionDetail> => [
   asked('DisconnectCustomKeyStore', storeId),
   { _tag: 'StoreDisconnected', storeId },
 ]
 const key = { arn: 'arn:1' }
-const kmsKey = (description: string): What => ({ _tag: 'KmsKeyMade', ...key, description, storeId: 'cks-1' })
-const refused = (operation: string, arn = key.arn): What => ({
+const kmsKey = (description: string): ActionDetail => ({ _tag: 'KmsKeyMade', ...key, description, storeId: 'cks-1' })
+const refused = (operation: string, arn = key.arn): ActionDetail => ({
   _tag: 'CallRefused',
   operation,
   code: 'KMSInvalidStateException',
@@ -203,7 +213,7 @@ test('keys, users, signatures and clusters of other programs complete no step', 
 })
 
 test('a step waits for its own key, zone, cluster or key store', (t) => {
-  const ticks = (name: string, ...all: ReadonlyArray<What>): number => notesOf(name, inTurn(...all)).length
+  const ticks = (name: string, ...all: ReadonlyArray<ActionDetail>): number => notesOf(name, inTurn(...all)).length
   t.is(ticks('sign-a-file', made(1, 'contract', true), copied(1), signed(2, 'contract-2')), 2)
   t.is(ticks('lose-a-zone', steady, began('us-east-1b'), began('us-east-1c')), 1)
   t.is(ticks('lose-a-zone', steady, began('us-east-1a'), signed(1, 'tls')), 2)

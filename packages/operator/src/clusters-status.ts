@@ -11,12 +11,12 @@ import {
   joinedTraffic,
   type LogProblem,
   type ProgramTraffic,
-  type Unchecked,
+  type UncheckedPart,
 } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
 import type { HsmNodeHandle, HsmSummary, ServiceApis } from './services.ts'
 
-export type Killed = Readonly<{ zones: ReadonlySet<AvailabilityZone>; hsms: ReadonlySet<HsmId> }>
+export type KilledTargets = Readonly<{ zones: ReadonlySet<AvailabilityZone>; hsms: ReadonlySet<HsmId> }>
 
 /** The description of a stopped HSM has a reason, but no counters. */
 export const isRunning = ({ condition }: HsmDescription): boolean =>
@@ -36,7 +36,7 @@ const hsmStatus = (
   summary: HsmSummary,
   all: ReadonlyMap<HsmId, HsmDescription>,
   traffic: HsmTraffic | undefined,
-  killed: Killed,
+  killed: KilledTargets,
 ): HsmStatus => {
   const chaos = killed.zones.has(summary.availabilityZone)
     ? 'az-killed'
@@ -81,13 +81,13 @@ export type ClustersStatus = Readonly<{
   clusters: ReadonlyArray<ClusterStatus>
   controllerAway?: boolean
   controllerProblems: ReadonlyArray<LogProblem>
-  unchecked: ReadonlyArray<Unchecked>
+  unchecked: ReadonlyArray<UncheckedPart>
 }>
 
 /** The controller's clusters, with current counters from the HSMs and the client proxies. */
 export const clustersStatus = async (
   { controller, hsmNodes, proxies }: Pick<ServiceApis, 'controller' | 'hsmNodes' | 'proxies'>,
-  killed: Killed,
+  killed: KilledTargets,
 ): Promise<ClustersStatus> => {
   const listed = await controller.clusters()
   const proxied = await callEach(proxies, (proxy) => proxy.traffic())

@@ -43,7 +43,7 @@ export type OperatorDeps = StatusDeps &
     writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   }>
 
-type Listed = ReadonlyArray<Readonly<{ name: string; description: string }>>
+type ScenarioList = ReadonlyArray<Readonly<{ name: string; description: string }>>
 
 const noScenariosHere = E.left({
   code: 'NotPossibleHere',
@@ -150,7 +150,7 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     runKeyTask: deps.runKeyTask ?? noCommandLineHere,
     scenarios: async () => {
       const listed = await (deps.scenarios?.list() ?? noScenariosHere)
-      return E.map((scenarios: Listed) => ({ scenarios }))(listed)
+      return E.map((scenarios: ScenarioList) => ({ scenarios }))(listed)
     },
     runScenario: async ({ name }, { emit, onGone }) => {
       const print = (text: string): void => void emit({ text })

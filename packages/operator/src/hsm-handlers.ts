@@ -6,7 +6,7 @@ import type { HsmNodeHandle, LogOwner } from './services.ts'
 import { readStore } from './read-store.ts'
 
 /** Returns `undefined` while the hsm-node is switched off. */
-type Running = () => HsmNode | undefined
+type NodeGetter = () => HsmNode | undefined
 
 type HsmCalls = Pick<
   HsmNodeHandle,
@@ -16,7 +16,7 @@ type HsmCalls = Pick<
 const switchedOff = (name: string) => E.left({ code: 'SwitchedOff', message: `${name} is not running here.` })
 
 /** The calls about the HSMs of an hsm-node in this process. */
-export const hsmHandlers = (running: Running): HsmCalls => {
+export const hsmHandlers = (running: NodeGetter): HsmCalls => {
   const switchPower = async (action: 'crashHsm' | 'restartHsm', hsmId: HsmId) => {
     const hsmNode = running()
     if (hsmNode?.hsmIds().includes(hsmId) !== true) return E.right({ known: false })
@@ -43,7 +43,7 @@ export const hsmHandlers = (running: Running): HsmCalls => {
 }
 
 /** The logs of the running HSMs of an hsm-node in this process. */
-export const runningHsmLogs = (running: Running): LogOwner => {
+export const runningHsmLogs = (running: NodeGetter): LogOwner => {
   const hsmOf = (log: LogName): Hsm | undefined => (HsmIdCodec.is(log) ? running()?.hsm(log) : undefined)
   return {
     logs: async () =>

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Clock, inTime } from '@hsmlab/ports'
-import type { ControlMethods, LogStatus, ProductStatus, ResultOf, Unchecked } from '@hsmlab/protocol/local'
+import type { ControlMethods, LogStatus, InstanceStatus, ResultOf, UncheckedPart } from '@hsmlab/protocol/local'
 import { callEach } from './call-each.ts'
 import { clustersStatus } from './clusters-status.ts'
 import type { Chaos } from './faults/fault-control.ts'
@@ -36,7 +36,7 @@ export type StatusDeps = ServiceApis &
 const REGION_TIMEOUT_MILLIS = 1000
 
 /** Collects the status from all services. An unreachable service does not fail the call: it is listed in `unchecked`. */
-export const statusHandler = (deps: StatusDeps): (() => CallResult<ProductStatus>) => {
+export const statusHandler = (deps: StatusDeps): (() => CallResult<InstanceStatus>) => {
   const { facts, chaos, hosts } = deps
   /** The region's last response. Its losses and problems are still reported while it is unreachable. */
   let region: LogStatus = { losses: [], repairs: [], problems: [] }
@@ -45,7 +45,7 @@ export const statusHandler = (deps: StatusDeps): (() => CallResult<ProductStatus
     const { version, pid, dataDirectory, startedAtMicros } = facts
     const url = facts.console()
     const { controllerProblems, unchecked: ofClusters, ...clusters } = await clustersStatus(deps, chaos.killed())
-    const unchecked: Unchecked[] = [...ofClusters]
+    const unchecked: UncheckedPart[] = [...ofClusters]
 
     const audit = await deps.audit.auditRepairs()
     if (E.isLeft(audit)) unchecked.push({ service: 'audit-sink', subject: 'losses and repairs of the audit log' })

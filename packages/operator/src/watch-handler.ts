@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Clock, sleep } from '@hsmlab/ports'
-import { type ControlMethods, type LocalHandlers, ProductStatus } from '@hsmlab/protocol/local'
+import { type ControlMethods, type LocalHandlers, InstanceStatus } from '@hsmlab/protocol/local'
 
 type Handlers = LocalHandlers<ControlMethods>
 
@@ -19,7 +19,7 @@ export const watchHandler =
     while (isWatched) {
       const current = await status()
       if (E.isLeft(current)) return current
-      const text = JSON.stringify(ProductStatus.encode(current.right))
+      const text = JSON.stringify(InstanceStatus.encode(current.right))
       if (text !== lastSent) isWatched = await emit(current.right)
       lastSent = text
       if (isWatched) await sleep(clock, POLL_MILLIS)

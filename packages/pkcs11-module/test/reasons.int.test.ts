@@ -17,7 +17,7 @@ const failInThreads = async (house: House, rounds: number): Promise<ReadonlyArra
   return (await execute(program, [String(rounds)], { env })).stdout.trim().split('\n')
 }
 
-const isOfProduct = (line: string): boolean => line.startsWith('0 ')
+const isOfInstance = (line: string): boolean => line.startsWith('0 ')
 
 test('each engine or provider thread gets the complete reason for its own failed call', async (t) => {
   if (requireModule(t) === undefined) return
@@ -27,7 +27,7 @@ test('each engine or provider thread gets the complete reason for its own failed
   const lines = await failInThreads(house, 20)
   t.is(lines.length, THREADS * 20 * 2)
   for (const line of lines) {
-    t.regex(line, isOfProduct(line) ? /value (0x\w+)\): \1\.{800}cure$/ : /^(0x\w+) .* has no private key \1\. /)
+    t.regex(line, isOfInstance(line) ? /value (0x\w+)\): \1\.{800}cure$/ : /^(0x\w+) .* has no private key \1\. /)
   }
 })
 
@@ -41,7 +41,7 @@ test('when hsmlab sends fewer texts, the reason is the last text and never comes
   ] as const
   for (const [texts, reason] of olderWays) {
     house.refuseWith(() => ({ code: CKR.CKR_FUNCTION_NOT_SUPPORTED, texts }))
-    const lines = (await failInThreads(house, 1)).filter(isOfProduct)
+    const lines = (await failInThreads(house, 1)).filter(isOfInstance)
     t.is(lines.length, THREADS)
     for (const line of lines) t.regex(line, reason)
   }

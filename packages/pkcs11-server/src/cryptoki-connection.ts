@@ -4,7 +4,7 @@ import type { Reply } from './call-result.ts'
 import type { Attribute, AttributeReadings, AttributeRoom } from './attribute.ts'
 import type { CallMechanism } from './call-mechanism.ts'
 import type { LibraryInfo, SessionInfo, SlotInfo, TokenInfo } from './infos.ts'
-import type { Output, Room, Sealed } from './output.ts'
+import type { Output, Room, EncryptOutput } from './output.ts'
 import type { KeyObject } from './session/object-table.ts'
 
 type Template = ReadonlyArray<Attribute>
@@ -67,7 +67,7 @@ export interface CryptokiConnection {
   readonly C_FindObjectsFinal: (session: number) => Reply<void>
 
   readonly C_EncryptInit: (session: number, mechanism: MaybeMechanism, key: number) => Reply<void>
-  readonly C_Encrypt: (session: number, plaintext: Uint8Array, room: Room) => Reply<Sealed>
+  readonly C_Encrypt: (session: number, plaintext: Uint8Array, room: Room) => Reply<EncryptOutput>
   readonly C_EncryptUpdate: (session: number, part: Uint8Array, room: Room) => Reply<Output>
   readonly C_EncryptFinal: (session: number, room: Room) => Reply<Output>
   readonly C_DecryptInit: (session: number, mechanism: MaybeMechanism, key: number) => Reply<void>
@@ -101,7 +101,7 @@ export interface CryptokiConnection {
     wrappingKey: number,
     key: number,
     room: Room,
-  ) => Reply<Sealed>
+  ) => Reply<EncryptOutput>
   readonly C_UnwrapKey: (
     session: number,
     mechanism: MaybeMechanism,

@@ -8,7 +8,7 @@ import { objectCalls } from './connection/object-calls.ts'
 import { randomCalls } from './connection/random-calls.ts'
 import { sessionCalls } from './connection/session-calls.ts'
 import { wrapCalls } from './connection/wrap-calls.ts'
-import type { Connection, Shared } from './connection/state.ts'
+import type { Connection, SharedState } from './connection/state.ts'
 import { createClusterFacts } from './session/cluster-facts.ts'
 import { handleSource } from './session/handle-source.ts'
 import { EMPTY } from './output.ts'
@@ -23,7 +23,7 @@ export interface Cryptoki {
 }
 
 export const openCryptoki = (dependencies: CryptokiDependencies): Cryptoki => {
-  const shared: Shared = {
+  const shared: SharedState = {
     ...dependencies,
     facts: createClusterFacts(),
     nextHandle: handleSource(dependencies.random),

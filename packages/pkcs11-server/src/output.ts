@@ -7,7 +7,7 @@ export type Output = Uint8Array | number
 /** The result of C_Encrypt or C_WrapKey when the HSM generated the IV. The IV is written to `pIv` in the program's CK_GCM_PARAMS. */
 export type SealedUnderNewIv = Readonly<{ bytes: Uint8Array; iv: Uint8Array }>
 /** The variant with an IV occurs only for a mechanism with `returnsParameter`. */
-export type Sealed = Output | SealedUnderNewIv
+export type EncryptOutput = Output | SealedUnderNewIv
 
 /** The size of the caller's output buffer, or `undefined` if the caller passed no buffer to query the length. */
 export type Room = number | undefined

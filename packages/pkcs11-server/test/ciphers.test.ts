@@ -6,7 +6,7 @@ import { CKK, CKM, CKO, CKZ } from '@hsmlab/pkcs11'
 import type { CallMechanism } from '../src/call-mechanism.ts'
 import type { CryptokiConnection } from '../src/index.ts'
 import { counterAfter } from '../src/operations/block-stream.ts'
-import type { Sealed } from '../src/output.ts'
+import type { EncryptOutput } from '../src/output.ts'
 import { attribute, code, done, generateAes, generateRsa, plain, program, ROOM, text } from './support/program.ts'
 
 const IV = Uint8Array.from({ length: 16 }, (_, i) => i)
@@ -34,7 +34,7 @@ const oaep = (source: number): CallMechanism => ({
 type Direction = 'Encrypt' | 'Decrypt'
 type Running = Readonly<{ p11: CryptokiConnection; session: number }>
 
-const bytes = (t: ExecutionContext, output: Sealed): Uint8Array =>
+const bytes = (t: ExecutionContext, output: EncryptOutput): Uint8Array =>
   output instanceof Uint8Array ? output : t.fail('there was room enough, and an IV to use')
 
 const whole = async (

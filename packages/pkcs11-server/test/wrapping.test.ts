@@ -3,7 +3,7 @@ import { HASHES } from '@hsmlab/crypto'
 import { CKK, CKM, CKO, CKZ } from '@hsmlab/pkcs11'
 import type { Attribute } from '../src/attribute.ts'
 import type { CallMechanism } from '../src/call-mechanism.ts'
-import type { Sealed } from '../src/output.ts'
+import type { EncryptOutput } from '../src/output.ts'
 import {
   attribute,
   code,
@@ -44,7 +44,7 @@ const OAEP: CallMechanism = {
 const WRAPS = [attribute('CKA_WRAP', true), attribute('CKA_UNWRAP', true)]
 const generateWrapping = (t: ExecutionContext, { p11, session }: Running) => generateAes(t, p11, session, 32, WRAPS)
 
-const bytes = (t: ExecutionContext, sealed: Sealed): Uint8Array =>
+const bytes = (t: ExecutionContext, sealed: EncryptOutput): Uint8Array =>
   sealed instanceof Uint8Array ? sealed : t.fail('there was room enough, and an IV to use')
 
 const AES: ReadonlyArray<Attribute> = [

@@ -1,4 +1,4 @@
-type Place = Readonly<{ account: string; region: string }>
+type AccountAndRegion = Readonly<{ account: string; region: string }>
 
 /** The China and GovCloud Regions have their own partitions ("Amazon Resource Names"). */
 export const partitionOf = (region: string): string => {
@@ -18,7 +18,7 @@ export const PARTITIONS: ReadonlyArray<string> = Object.keys(IAM_REGIONS)
 export const iamRegionOf = (partition: string): string => IAM_REGIONS[partition] ?? 'us-east-1'
 
 /** `arnOf('ec2', accountRegion, 'vpc/vpc-1')` is `arn:aws:ec2:us-east-1:111122223333:vpc/vpc-1`. */
-export const arnOf = (service: string, { account, region }: Place, resource: string): string =>
+export const arnOf = (service: string, { account, region }: AccountAndRegion, resource: string): string =>
   `arn:${partitionOf(region)}:${service}:${region}:${account}:${resource}`
 
 /** The fields of an ARN. `region` and `account` are empty for services that do not use them. */

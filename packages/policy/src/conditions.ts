@@ -65,9 +65,9 @@ export const OPERATOR_NAMES: ReadonlyArray<string> = [...Object.keys(OPERATORS),
 
 const FORM = /^(?:(ForAllValues|ForAnyValue):)?([A-Za-z]+?)(IfExists)?$/
 
-type Asked = Readonly<{ name: string; set: string | undefined; ifExists: boolean }>
+type OperatorName = Readonly<{ name: string; set: string | undefined; ifExists: boolean }>
 
-const askedOf = (operator: string): Asked => {
+const askedOf = (operator: string): OperatorName => {
   const [, set, name = '', ifExists] = FORM.exec(operator) ?? []
   return { name, set, ifExists: ifExists !== undefined }
 }

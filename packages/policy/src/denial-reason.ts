@@ -18,15 +18,19 @@ import type { Statement } from './statement.ts'
 export type DenialReason = Readonly<{ cause: string; cure: string }>
 
 /** A statement and its location: `statement 2 ("ReadOnly") of the key policy`. */
-type Placed = Readonly<{ statement: Statement | ResourceStatement; place: string; change?: string | undefined }>
+type LocatedStatement = Readonly<{
+  statement: Statement | ResourceStatement
+  place: string
+  change?: string | undefined
+}>
 
 /** The policies of one type. `change` describes where the user can edit them. */
-type Side = Readonly<{ name: string; statements: ReadonlyArray<Placed>; change: string }>
+type PolicySource = Readonly<{ name: string; statements: ReadonlyArray<LocatedStatement>; change: string }>
 
 /** The maximum number of statements or values in a reason. */
 const NAMED_MAX = 3
 
-const placedIn = (policy: Policy, name: string, change?: string): ReadonlyArray<Placed> =>
+const placedIn = (policy: Policy, name: string, change?: string): ReadonlyArray<LocatedStatement> =>
   policy.map((statement, i) => {
     const sid = statement.sid === undefined ? '' : ` (${JSON.stringify(statement.sid)})`
     return { statement, change, place: `statement ${i + 1}${sid} of ${name}` }
@@ -38,7 +42,7 @@ const RESOURCE_POLICIES: Readonly<Record<string, readonly [name: string, change:
   s3: ['the bucket policy', 'with aws s3api put-bucket-policy'],
 }
 
-const sideOf = (policies: Policies, { principal, resource }: PolicyRequest, kind: PolicyKind): Side => {
+const sideOf = (policies: Policies, { principal, resource }: PolicyRequest, kind: PolicyKind): PolicySource => {
   const owner = principal.entityArn ?? principal.arn
   const ownerKind = owner.includes(':role/') ? 'role' : 'user'
   switch (kind) {
@@ -83,7 +87,7 @@ const listed = (values: ReadonlyArray<string>): string =>
     .map((value) => JSON.stringify(value))
     .join(', ')}${values.length > NAMED_MAX ? ', …' : ''}`
 
-const isAboutCaller = (statement: Placed['statement'], { principal }: PolicyRequest): boolean =>
+const isAboutCaller = (statement: LocatedStatement['statement'], { principal }: PolicyRequest): boolean =>
   !('principals' in statement) || isAbout(statement, principal)
 
 const valueIn = ({ context }: PolicyRequest, key: string): string => {
@@ -92,7 +96,7 @@ const valueIn = ({ context }: PolicyRequest, key: string): string => {
 }
 
 /** Explains why an Allow statement for the action does not apply to the request. */
-const shortfallOf = ({ statement, place }: Placed, request: PolicyRequest): string => {
+const shortfallOf = ({ statement, place }: LocatedStatement, request: PolicyRequest): string => {
   const begin = `${place.charAt(0).toUpperCase()}${place.slice(1)} allows the action, but`
   if (!isAboutCaller(statement, request)) return `${begin} not to this caller.`
   const { patterns, isExcluded } = statement.resources
@@ -104,7 +108,7 @@ const shortfallOf = ({ statement, place }: Placed, request: PolicyRequest): stri
   return `${begin} only if ${key} ${operator} ${listed(wanted)}, and the request has ${valueIn(request, key)}.`
 }
 
-const explicit = ({ statements, change }: Side, request: PolicyRequest): DenialReason => {
+const explicit = ({ statements, change }: PolicySource, request: PolicyRequest): DenialReason => {
   const denying = statements.find(
     ({ statement }) => statement.effect === 'Deny' && applies(statement, request) && isAboutCaller(statement, request),
   )
@@ -123,7 +127,11 @@ const explicit = ({ statements, change }: Side, request: PolicyRequest): DenialR
   }
 }
 
-const implicit = ({ name, statements, change }: Side, request: PolicyRequest, takesGrants: boolean): DenialReason => {
+const implicit = (
+  { name, statements, change }: PolicySource,
+  request: PolicyRequest,
+  takesGrants: boolean,
+): DenialReason => {
   const { action, resource, principal } = request
   const nearest = statements
     .filter(({ statement }) => statement.effect === 'Allow' && namesAction(statement.actions, action))

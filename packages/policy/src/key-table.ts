@@ -180,7 +180,7 @@ export const KEYS_WITHOUT_VALUE: ReadonlyArray<string> = [
   's3:x-amz-object-if-match',
 ]
 
-type Listed = (typeof KEYS_WITH_VALUE)[number]
+type KeyWithValue = (typeof KEYS_WITH_VALUE)[number]
 /** A prefix such as `aws:RequestTag/`. */
-export type KeyPrefix = Extract<Listed, `${string}/` | `${string}:`>
-export type ConditionKey = Exclude<Listed, KeyPrefix> | `${KeyPrefix}${string}`
+export type KeyPrefix = Extract<KeyWithValue, `${string}/` | `${string}:`>
+export type ConditionKey = Exclude<KeyWithValue, KeyPrefix> | `${KeyPrefix}${string}`

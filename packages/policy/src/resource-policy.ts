@@ -43,10 +43,10 @@ const ResourceStatementDocument = members({
   NotPrincipal: optional(PrincipalElement),
 })
 
-type Given = t.TypeOf<typeof ResourceStatementDocument>
+type StatementDocument = t.TypeOf<typeof ResourceStatementDocument>
 
 const resourceStatementOf = (
-  { Principal: included, NotPrincipal: excluded, ...document }: Given,
+  { Principal: included, NotPrincipal: excluded, ...document }: StatementDocument,
   version: string | undefined,
 ): E.Either<string, ResourceStatement> => {
   const names = included ?? excluded
@@ -58,10 +58,10 @@ const resourceStatementOf = (
   return E.right({ ...statement.right, principals: { names, isExcluded: included === undefined } })
 }
 
-const orResource = (given: Given, Resource: ReadonlyArray<string>): Given =>
+const orResource = (given: StatementDocument, Resource: ReadonlyArray<string>): StatementDocument =>
   (given.Resource ?? given.NotResource) === undefined ? { ...given, Resource } : given
 
-const orNoAction = (given: Given): Given =>
+const orNoAction = (given: StatementDocument): StatementDocument =>
   (given.Action ?? given.NotAction) === undefined ? { ...given, Action: [] } : given
 
 /** Decodes a resource policy. A statement without `Resource` applies to the resource that has the policy. */

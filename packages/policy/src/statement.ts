@@ -95,10 +95,10 @@ const documentOf = <A>(statement: t.Type<A>) =>
     Statement: oneOrMore(statement),
   })
 
-type Given = ReadonlyArray<string> | undefined
+type OptionalList = ReadonlyArray<string> | undefined
 
 /** Exactly one of the two elements must be present. */
-const namesOf = (included: Given, excluded: Given): Names | undefined => {
+const namesOf = (included: OptionalList, excluded: OptionalList): Names | undefined => {
   const patterns = included ?? excluded
   if (patterns === undefined || (included !== undefined && excluded !== undefined)) return undefined
   return { patterns, isExcluded: included === undefined }

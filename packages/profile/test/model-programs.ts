@@ -5,7 +5,7 @@ import { seededRandom } from '@hsmlab/ports/memory'
 import { mergedCauses } from '@hsmlab/protocol/local'
 import { callProfiler, type CallProfiler } from '../src/counting/call-profiler.ts'
 import type { Limit } from '../src/rules/limits.ts'
-import { type Measured, type Profile, profileOf } from '../src/rules/profile.ts'
+import { type ProfileFigures, type Profile, profileOf } from '../src/rules/profile.ts'
 
 const START_MICROS = 1_800_000_000_000_000
 
@@ -92,7 +92,7 @@ export const profiled = async (instanceCount = 1) => {
     },
     aws: (name: string, input: number, code?: string) => call(name, { fingerprint: () => input }, code),
     sleep: (millis: number) => void (micros += millis * 1000),
-    end: async (limits: ReadonlyArray<Limit> = [], command = 'model'): Promise<Profile & Measured> => {
+    end: async (limits: ReadonlyArray<Limit> = [], command = 'model'): Promise<Profile & ProfileFigures> => {
       const ended = E.sequenceArray(await Promise.all(instances.map(({ profiler }) => profiler.api.endProfile())))
       const run = {
         command,

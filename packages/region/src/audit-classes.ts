@@ -25,10 +25,10 @@ type Groups<Name> = Readonly<Partial<Record<Group, ReadonlyArray<Name>>>>
 
 /** Operations with these prefixes belong to `metadata` without being listed. */
 const METADATA = /^(?:Describe|List)/
-type Listed<Operations> = Exclude<keyof Operations, `Describe${string}` | `List${string}`>
+type ExplicitOperation<Operations> = Exclude<keyof Operations, `Describe${string}` | `List${string}`>
 
-type Unclassified<Operations, Table> = Exclude<
-  Listed<Operations>,
+type MissingOperation<Operations, Table> = Exclude<
+  ExplicitOperation<Operations>,
   (Table[keyof Table] & ReadonlyArray<unknown>)[number]
 >
 type Complete<Missing> = [Missing] extends [never] ? unknown : Readonly<{ theseOperationsNeedAGroup: Missing }>
@@ -36,8 +36,8 @@ type Complete<Missing> = [Missing] extends [never] ? unknown : Readonly<{ theseO
 /** The compiler refuses a table that lacks an operation of the service's model. */
 const classify =
   <Operations>() =>
-  <const Table extends Groups<Listed<Operations>>>(
-    table: Table & Complete<Unclassified<Operations, Table>>,
+  <const Table extends Groups<ExplicitOperation<Operations>>>(
+    table: Table & Complete<MissingOperation<Operations, Table>>,
   ): Groups<string> =>
     table as Groups<string>
 

@@ -66,7 +66,7 @@ type Code = Awaited<ReturnType<ListedService['load']>>
 type AllEnv = Code['open'] extends (env: infer Env, log: never) => unknown ? Env : never
 
 /** The dependencies that the Region creates itself. */
-type Made =
+type DerivedMember =
   | 'now'
   | 'callService'
   | 'watchService'
@@ -82,7 +82,7 @@ type Made =
   | 'metricSources'
 
 /** The ports and settings that the Region gets from its process. */
-export type RegionEnv = Omit<AllEnv, Made> &
+export type RegionEnv = Omit<AllEnv, DerivedMember> &
   MayTrace &
   Readonly<{
     storageOf: (log: string) => LogStorage
@@ -93,12 +93,12 @@ export type RegionEnv = Omit<AllEnv, Made> &
     watch: FrontEnv['watch']
   }>
 
-type Serving = Pick<EndpointEnv, 'clock' | 'audit' | 'access' | 'allowedOrigins' | 'metrics' | 'gated' | 'health'>
+type EndpointDeps = Pick<EndpointEnv, 'clock' | 'audit' | 'access' | 'allowedOrigins' | 'metrics' | 'gated' | 'health'>
 
 /** The running Region. */
 export type Region = Readonly<{
   /** Starts the background work of the services, and returns the AWS endpoint. Call it once, when the HSMs are reachable. */
-  serve: (serving: Serving) => HttpHandler<HttpIncoming>
+  serve: (serving: EndpointDeps) => HttpHandler<HttpIncoming>
   /** The users and roles that were created through the IAM API. */
   directory: Directory
   dueWork: DueWork
@@ -180,7 +180,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
   const { clock, controller, sessions, watch } = env
   const services = regionServices()
   const apis = loadedApis(withExtensions(controller, env.strictness ?? LENIENT), services)
-  let audit: Serving['audit'] | undefined
+  let audit: EndpointDeps['audit'] | undefined
   let ofFilters: ReturnType<typeof filterCounts> | undefined
   const trail = () => services.running(CLOUDTRAIL)
   const aheadMicros = (): number => services.logOf(KMS)?.state().aheadMicros ?? 0

@@ -10,8 +10,8 @@ export class HsmError extends Error {
   }
 }
 
-type Resulting<F> = F extends (...args: infer Args) => ClientResult<infer A> ? (...args: Args) => Promise<A> : never
+type Unwrapped<F> = F extends (...args: infer Args) => ClientResult<infer A> ? (...args: Args) => Promise<A> : never
 /** The methods of `Application` in `@hsmlab/client`, which take PKCS#11's values. They reject with `HsmError`. */
 export type ApplicationMethods = {
-  [Name in keyof Application as Resulting<Application[Name]> extends never ? never : Name]: Resulting<Application[Name]>
+  [Name in keyof Application as Unwrapped<Application[Name]> extends never ? never : Name]: Unwrapped<Application[Name]>
 }

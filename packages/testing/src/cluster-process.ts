@@ -6,7 +6,7 @@ import { ownOptionsOf, readOptions } from '@hsmlab/cli/from-code'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import {
   clientCalls,
-  type Hosted,
+  type HostedInstance,
   INSTANCE_ENDED,
   serveHost,
   startHere,
@@ -21,10 +21,10 @@ import { serveCalls } from './serve-calls.ts'
 
 type Result<A> = Promise<E.Either<Problem, A>>
 /** A running instance. `ready` is its data folder, and `serve` handles the calls of typed clients. */
-type Started = Hosted<string>
+type StartedCluster = HostedInstance<string>
 
 /** Borrows an instance from the surrounding run. Without a run, the instance starts in this process. */
-const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions, folder: string): Result<Started> => {
+const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions, folder: string): Result<StartedCluster> => {
   const borrow = await surroundingRun(process.env)
   if (borrow !== undefined) {
     // This process may be killed with the run's command, and could then not remove the folder that it does not need.
@@ -42,7 +42,11 @@ const start = async ({ dataDirectory, isTemporary, ...options }: UpOptions, fold
 }
 
 /** Connects to the operator of a started instance. */
-const connect = async ({ instance, ready: dataDirectory, serve }: Started): Result<Hosted<ClusterFacts>> => {
+const connect = async ({
+  instance,
+  ready: dataDirectory,
+  serve,
+}: StartedCluster): Result<HostedInstance<ClusterFacts>> => {
   const control = await connectControl(dataDirectory)
   if (E.isLeft(control)) return control
   const [status, env] = await Promise.all([control.right.call('status', {}), control.right.call('env', {})])
@@ -61,7 +65,7 @@ const connect = async ({ instance, ready: dataDirectory, serve }: Started): Resu
   return E.right({ instance, ready, serve: serveCalls(control.right, dataDirectory, serve) })
 }
 
-serveHost(async (given: ClusterOptions, folder): Result<Hosted<ClusterFacts>> => {
+serveHost(async (given: ClusterOptions, folder): Result<HostedInstance<ClusterFacts>> => {
   // The other variables of `hsmlab up` name addresses and folders, which two clusters cannot share.
   const environment = { HSMLAB_STRICT: process.env['HSMLAB_STRICT'], HSMLAB_MODE: process.env['HSMLAB_MODE'] }
   const options = await readOptions(given, folder, environment)

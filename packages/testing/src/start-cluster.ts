@@ -3,7 +3,7 @@ import { Socket } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type HostProcess, INSTANCE_ENDED, launchHost } from '@hsmlab/instance'
-import type { ProductStatus, WorkDone } from '@hsmlab/protocol/local'
+import type { InstanceStatus, WorkDone } from '@hsmlab/protocol/local'
 import { HsmError } from './application-methods.ts'
 import { hsmClient } from './hsm-client.ts'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
@@ -110,7 +110,7 @@ export const startCluster = async ({
       await operator('beginTest', { name })
       return true
     },
-    status: () => operator<ProductStatus>('status', {}),
+    status: () => operator<InstanceStatus>('status', {}),
     stop: () => host.close(),
   }
 }

@@ -1,4 +1,4 @@
-import type { ControlMethods, FaultName, ProductStatus, ResultOf } from '@hsmlab/protocol/local'
+import type { ControlMethods, FaultName, InstanceStatus, ResultOf } from '@hsmlab/protocol/local'
 import type { HsmClient } from './hsm-client.ts'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
 
@@ -49,7 +49,7 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables'> {
    * run. Resolves to false if the search wants only another test: skip this one then.
    */
   readonly beginTest: (name: string) => Promise<boolean>
-  readonly status: () => Promise<ProductStatus>
+  readonly status: () => Promise<InstanceStatus>
   /** Stops the cluster, and removes its folder. */
   readonly stop: () => Promise<void>
 }

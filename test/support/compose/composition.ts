@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { freePort } from '@hsmlab/adapter-nats/testing'
 import type { ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { SUBNET } from '../client-place.ts'
 import { forwardPort } from '../own-network.ts'
 import { until } from '../until.ts'
@@ -22,7 +22,7 @@ const partsOf = (zone: Zone): ReadonlyArray<string> => [`nats-${zone}`, `hsm-nod
 export type Composition = Home &
   Pick<Running, 'env'> &
   Readonly<{
-    ready: Readonly<{ pkcs11Socket: string; endpoint: string; clusters: ProductStatus['clusters'] }>
+    ready: Readonly<{ pkcs11Socket: string; endpoint: string; clusters: InstanceStatus['clusters'] }>
     docker: Command
     dockerd: Docker
     compose: Command
@@ -96,7 +96,7 @@ export const startComposition = async (t: ExecutionContext): Promise<Composition
     () => home.hsmlab('status', '--json'),
     (ran) => ran.status === 0,
   )
-  const { clusters } = JSON.parse(status.stdout.toString()) as ProductStatus
+  const { clusters } = JSON.parse(status.stdout.toString()) as InstanceStatus
   const { stdout } = await home.hsmlab('env')
   const region = `${PROJECT}_region`
   const all = (zone: Zone): ReadonlyArray<string> => partsOf(zone).map(container)

@@ -21,7 +21,7 @@ const HEARTBEAT_MILLIS = 3000
 const RETRY_MILLIS = 250
 const UNTIL_UP_MILLIS = 5000
 
-export type Following = Readonly<{
+export type FollowerContext = Readonly<{
   connection: Connection
   client: JetStreamClient
   manager: JetStreamManager
@@ -53,7 +53,12 @@ type Receive = (entry: FeedEntry) => Promise<void>
  * Follows one subject with a dedicated consumer on the server. The consumer is recreated from the last sequence seen after any failure: a
  * lost connection, a missed message, or a stream that was deleted or replaced.
  */
-export const followRuns = (following: Following, subject: string, from: number, receive: Receive): Unsubscribe => {
+export const followRuns = (
+  following: FollowerContext,
+  subject: string,
+  from: number,
+  receive: Receive,
+): Unsubscribe => {
   const { connection, client, manager, stream, logger } = following
   const stopping = new AbortController()
   const hadBefore = recentRuns()

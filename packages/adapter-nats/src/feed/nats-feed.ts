@@ -7,7 +7,7 @@ import type { NatsStartFailure } from '../start-failure.ts'
 import { ensureStream, type FeedConfig } from './feed-stream.ts'
 import { followRuns } from './follow.ts'
 import { reachOf } from './reach.ts'
-import { type Publishing, runPublisher, type RunPublisher } from './publish.ts'
+import { type PublisherContext, runPublisher, type RunPublisher } from './publish.ts'
 
 /**
  * Three servers that start together elect a leader within ten seconds, or within a minute on a busy machine. A running cluster responds
@@ -60,7 +60,7 @@ export const openFeed = async (
   if (E.isLeft(started)) return started
 
   const shared = { connection, client, manager, stream: config.stream }
-  const publishing: Publishing = {
+  const publishing: PublisherContext = {
     ...shared,
     // A restarted server has a new id, and its configuration may have changed.
     ready: () =>

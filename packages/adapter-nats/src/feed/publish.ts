@@ -16,7 +16,7 @@ const RECONNECTED_WITHIN_MILLIS = 10_000
 /** The maximum number of queued runs for one log. */
 const WAITING_MAX = 1000
 
-export type Publishing = Readonly<{
+export type PublisherContext = Readonly<{
   connection: Connection
   client: JetStreamClient
   manager: JetStreamManager
@@ -27,11 +27,11 @@ export type Publishing = Readonly<{
   invalidate: () => void
 }>
 
-type Kept = E.Either<FeedFailure, void>
-export type RunPublisher = (entry: FeedEntry) => Promise<Kept>
+type PublishResult = E.Either<FeedFailure, void>
+export type RunPublisher = (entry: FeedEntry) => Promise<PublishResult>
 
-const kept: Kept = E.right(undefined)
-const unavailable = (cause: unknown): Kept => E.left({ _tag: 'FeedUnavailable', cause })
+const kept: PublishResult = E.right(undefined)
+const unavailable = (cause: unknown): PublishResult => E.left({ _tag: 'FeedUnavailable', cause })
 
 /** Failures of a restarted server that retrying does not resolve. */
 const LASTING: ReadonlySet<NatsStartFailure['_tag']> = new Set([
@@ -54,7 +54,7 @@ const isAmbiguous = (cause: unknown): boolean =>
   cause === CONNECTION_LOST || (cause instanceof NatsError && NO_ANSWER.has(cause.code))
 
 /** Publishes the runs of the log on `subject` in order, and retries each run until its outcome is known. */
-export const runPublisher = (publishing: Publishing, subject: string): RunPublisher => {
+export const runPublisher = (publishing: PublisherContext, subject: string): RunPublisher => {
   const { connection, client, manager, stream } = publishing
   let waiting = 0
   let last: Promise<unknown> = Promise.resolve()
@@ -79,8 +79,8 @@ export const runPublisher = (publishing: Publishing, subject: string): RunPublis
     return found !== undefined && run?.from === entry.from && run.to === entry.to && isSame(found.data, entry.message)
   }
 
-  const keep = async (entry: FeedEntry): Promise<Kept> => {
-    let failure: Kept = unavailable('NATS is not connected')
+  const keep = async (entry: FeedEntry): Promise<PublishResult> => {
+    let failure: PublishResult = unavailable('NATS is not connected')
     for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt += 1) {
       if (!connection.isUp()) return failure
       const ready = await publishing.ready()
@@ -105,7 +105,7 @@ export const runPublisher = (publishing: Publishing, subject: string): RunPublis
     return failure
   }
 
-  return async (given: FeedEntry): Promise<Kept> => {
+  return async (given: FeedEntry): Promise<PublishResult> => {
     if (given.message.length > MESSAGE_BYTES_MAX)
       return unavailable(`an entry holds at most ${MESSAGE_BYTES_MAX} bytes`)
     if (waiting >= WAITING_MAX) return E.left({ _tag: 'FeedFull', cause: `${WAITING_MAX} runs wait already` })

@@ -1,7 +1,7 @@
 import type { FeedFailure } from '@hsmlab/ports'
 import * as E from 'fp-ts/lib/Either.js'
 import { errorCodeOf, MESSAGE_NOT_FOUND, STREAM_NOT_FOUND } from './feed-stream.ts'
-import type { Publishing } from './publish.ts'
+import type { PublisherContext } from './publish.ts'
 import { readRun } from './run-header.ts'
 
 type Reach = E.Either<FeedFailure, number>
@@ -12,7 +12,7 @@ const unavailable = (cause: unknown): Reach => E.left({ _tag: 'FeedUnavailable',
  * Asks the stream's leader for the end position of the last run on `subject`. Runs of one log are published in order, so no later position
  * was stored. A deleted stream is recreated empty.
  */
-export const reachOf = async (publishing: Publishing, subject: string): Promise<Reach> => {
+export const reachOf = async (publishing: PublisherContext, subject: string): Promise<Reach> => {
   const { connection, manager, stream } = publishing
   if (!connection.isUp()) return unavailable('NATS is not connected')
   try {

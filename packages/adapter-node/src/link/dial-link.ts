@@ -18,7 +18,7 @@ import {
 export type DialFailure = Tagged<'OperatorUnreachable', { why: string }> | Tagged<'OtherOperator'>
 
 /** A service's end of its link to the operator. `ownAddress` is the local IP address of the connection. */
-export type Dialed = Readonly<{ ownAddress: string; closed: Promise<void>; close: () => void }>
+export type ServiceLink = Readonly<{ ownAddress: string; closed: Promise<void>; close: () => void }>
 
 /** The handlers for the streams that the operator opens, by stream name. */
 export type LinkServers = Readonly<Record<string, (stream: Duplex) => void>>
@@ -26,7 +26,7 @@ export type LinkServers = Readonly<Record<string, (stream: Duplex) => void>>
 /** The link is closed after this many heartbeat intervals without a ping. */
 const DEAD_BEATS = 10
 
-const serveOver = (socket: TLSSocket, servers: LinkServers): Dialed => {
+const serveOver = (socket: TLSSocket, servers: LinkServers): ServiceLink => {
   const ownAddress = socket.localAddress ?? ''
   const server = createServer(LINK_OPTIONS)
   let missed = 0
@@ -69,7 +69,7 @@ const serveOver = (socket: TLSSocket, servers: LinkServers): Dialed => {
 export const dialLink = (
   { host, port, fingerprint }: OperatorAddress,
   servers: LinkServers,
-): Promise<E.Either<DialFailure, Dialed>> =>
+): Promise<E.Either<DialFailure, ServiceLink>> =>
   new Promise((resolve) => {
     // The pin replaces the checks of the CA, the host name and the validity dates.
     const socket = connect({ host, port, minVersion: 'TLSv1.3', rejectUnauthorized: false, ALPNProtocols: ['h2'] })

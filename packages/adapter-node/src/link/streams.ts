@@ -8,7 +8,7 @@ import {
   type LocalMethods,
   type LocalPeer,
 } from '@hsmlab/protocol/local'
-import { listenAt, type ListenFailure, type Listening } from '../local/listen.ts'
+import { listenAt, type ListenFailure, type SocketListener } from '../local/listen.ts'
 import { connectionOf, feed } from '../local/unix-socket.ts'
 
 /** Serves the line-based protocol on a stream. */
@@ -46,7 +46,7 @@ export const toSocket =
 export const forwardSocket = (
   path: string,
   open: () => Duplex | undefined,
-): Promise<E.Either<ListenFailure, Listening>> =>
+): Promise<E.Either<ListenFailure, SocketListener>> =>
   listenAt(path, (socket) => {
     const stream = open()
     if (stream === undefined) socket.destroy()

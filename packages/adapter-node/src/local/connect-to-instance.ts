@@ -11,7 +11,7 @@ import {
   type LocalMethods,
 } from '@hsmlab/protocol/local'
 import { NOT_RUNNING } from '../remote/connect-failure.ts'
-import { isRemote, type ProductAddress } from '../remote/remote-instance.ts'
+import { isRemote, type InstanceAddress } from '../remote/remote-instance.ts'
 import { findInstance } from './instance.ts'
 import { systemReason } from './system-reason.ts'
 import { connectToUnixSocket } from './unix-socket.ts'
@@ -63,17 +63,17 @@ export const connectToInstance = async <Methods extends LocalMethods>(
 export type ControlClient = LocalClient<ControlMethods>
 
 /** Connects to an instance's operator, through the control socket in its data folder or over the network. */
-export const connectControl = async (product: ProductAddress): Promise<E.Either<LocalError, ControlClient>> =>
-  isRemote(product)
-    ? (await import('../remote/connect-to-url.ts')).connectToUrl(product)
-    : connectToInstance(product, ({ controlSocket }) => controlSocket, CONTROL_METHODS)
+export const connectControl = async (address: InstanceAddress): Promise<E.Either<LocalError, ControlClient>> =>
+  isRemote(address)
+    ? (await import('../remote/connect-to-url.ts')).connectToUrl(address)
+    : connectToInstance(address, ({ controlSocket }) => controlSocket, CONTROL_METHODS)
 
 /** Calls `use` with a connection to the running instance, and closes the connection afterwards. */
 export const withControl = async <A>(
-  product: ProductAddress,
+  address: InstanceAddress,
   use: (control: ControlClient) => Promise<E.Either<LocalError, A>>,
 ): Promise<E.Either<LocalError, A>> => {
-  const control = await connectControl(product)
+  const control = await connectControl(address)
   if (E.isLeft(control)) return control
   try {
     return await use(control.right)

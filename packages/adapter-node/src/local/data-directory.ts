@@ -14,5 +14,5 @@ export const dataDirectory = (given: string | undefined, environment: Environmen
 /**
  * Whether the folder belongs to a running or stopped instance. Its settings then hold the simulated HSM addresses, where nothing listens.
  */
-export const isOfProduct = (folder: string): boolean =>
+export const isDataFolder = (folder: string): boolean =>
   ['keys', 'instance.json', 'pkcs11.sock'].some((name) => existsSync(join(folder, name)))

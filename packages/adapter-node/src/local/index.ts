@@ -1,5 +1,5 @@
 export { endOnBrokenPipe } from './broken-pipe.ts'
-export { dataDirectory, type Environment, isOfProduct } from './data-directory.ts'
+export { dataDirectory, type Environment, isDataFolder } from './data-directory.ts'
 export { nearestDataDirectory, readInstanceFile, removeInstanceFile, writeInstanceFile } from './instance.ts'
 export { connectControl, connectToInstance, type ControlClient, withControl } from './connect-to-instance.ts'
 export { isLoopback } from '../http/peers.ts'
@@ -9,7 +9,7 @@ export { pinOf } from '../remote/pin.ts'
 export {
   addressText,
   isRemote,
-  type ProductAddress,
+  type InstanceAddress,
   remoteAccess,
   type RemoteInstance,
 } from '../remote/remote-instance.ts'
@@ -18,7 +18,7 @@ export { system } from '../system/index.ts'
 export { needsLinux } from './needs-linux.ts'
 export { packageVersion } from './package-version.ts'
 export { canStart, startProgram } from './start-program.ts'
-export type { Listening, ListenFailure } from './listen.ts'
+export type { SocketListener, ListenFailure } from './listen.ts'
 export { type TerminalInput, openTerminal, type Terminal, type TerminalOptions } from './terminal.ts'
 export { serveTls, type TlsIdentity } from './tls-server.ts'
 export { serveUnixSocket } from './unix-server.ts'

@@ -9,7 +9,7 @@ import type { SocketUsers } from '../system/system.ts'
 export type ListenFailure = Tagged<'SocketInUse'> | Tagged<'SocketUnavailable', { cause: unknown }>
 
 /** A listening socket. `close` drops its connections and removes its file. */
-export type Listening = Readonly<{ close: () => Promise<void> }>
+export type SocketListener = Readonly<{ close: () => Promise<void> }>
 
 export const codeOf = (cause: unknown): unknown =>
   typeof cause === 'object' && cause !== null && 'code' in cause ? cause.code : undefined
@@ -40,7 +40,7 @@ export const listenAt =
     path: string,
     accept: (socket: Socket) => void,
     users: SocketUsers = 'owner',
-  ): TaskEither<ListenFailure, Listening> =>
+  ): TaskEither<ListenFailure, SocketListener> =>
   async () => {
     const sockets = new Set<Socket>()
     const server = createServer((socket) => {

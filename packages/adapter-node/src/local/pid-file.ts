@@ -46,9 +46,9 @@ const clearDead = async (path: string): Promise<void> => {
 const ATTEMPTS_MAX = 500
 const TURN_MILLIS = 10
 
-type Taken = Readonly<{ release: () => Promise<void> }>
+type PidLock = Readonly<{ release: () => Promise<void> }>
 
-const take = async (path: string): Promise<E.Either<PidFileHeld, Taken>> => {
+const take = async (path: string): Promise<E.Either<PidFileHeld, PidLock>> => {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const own = `${path}.${randomUUID()}`
   await writeFile(own, `${process.pid}\n${await system.processes.ownIdentity()}\n`, { mode: 0o600 })
@@ -69,7 +69,7 @@ const take = async (path: string): Promise<E.Either<PidFileHeld, Taken>> => {
  * Acquires `path` for this process, and stores its pid and process identity in the file. The file of a dead process is taken over, and the
  * file of a running process is left alone. The file is created atomically, so it is never seen empty.
  */
-export const takePidFile = async (path: string): Promise<E.Either<PidFileHeld | PidFileUnavailable, Taken>> => {
+export const takePidFile = async (path: string): Promise<E.Either<PidFileHeld | PidFileUnavailable, PidLock>> => {
   try {
     return await take(path)
   } catch (cause) {

@@ -13,7 +13,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { ByteServer } from '@hsmlab/ports'
 import { toPem } from '../x509/pem.ts'
-import type { Listening } from './listen.ts'
+import type { SocketListener } from './listen.ts'
 import { serveSocket } from './unix-server.ts'
 
 /** The server's private key and certificate chain. */
@@ -62,7 +62,7 @@ const clientCertificates = (socket: TLSSocket): string => {
 
 /** Serves remote clients on a TCP port, with TLS 1.2 or newer. Fails with the system's error if it cannot listen. */
 export const serveTls =
-  ({ host, port, identity, serve, refused }: TlsServerOptions): TaskEither<unknown, Listening> =>
+  ({ host, port, identity, serve, refused }: TlsServerOptions): TaskEither<unknown, SocketListener> =>
   async () => {
     const sockets = new Set<Socket>()
 

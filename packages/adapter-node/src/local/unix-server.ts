@@ -2,7 +2,7 @@ import type { Socket } from 'node:net'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { ByteConnection, ByteServer } from '@hsmlab/ports'
 import { adaptHeapGrowth } from './heap-growth.ts'
-import { listenAt, type ListenFailure, type Listening } from './listen.ts'
+import { listenAt, type ListenFailure, type SocketListener } from './listen.ts'
 import type { SocketUsers } from '../system/system.ts'
 
 /** Backpressure limit: the server stops reading from a peer that has left this many bytes unread. */
@@ -77,4 +77,4 @@ export const serveUnixSocket = (
   path: string,
   serve: ByteServer,
   users: SocketUsers = 'owner',
-): TaskEither<ListenFailure, Listening> => listenAt(path, (socket) => serveSocket(socket, serve), users)
+): TaskEither<ListenFailure, SocketListener> => listenAt(path, (socket) => serveSocket(socket, serve), users)

@@ -5,7 +5,7 @@ import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { Tagged } from '@hsmlab/event-sourcing'
 import type { LocalConnection, LocalPeer } from '@hsmlab/protocol/local'
 import { system } from '../system/index.ts'
-import { codeOf, listenAt, type ListenFailure, type Listening } from './listen.ts'
+import { codeOf, listenAt, type ListenFailure, type SocketListener } from './listen.ts'
 
 /** `NobodyListens`: the socket does not exist, or is stale. */
 export type ConnectFailure = Tagged<'NobodyListens'> | Tagged<'SocketUnavailable', { cause: unknown }>
@@ -41,7 +41,7 @@ export const feed = (socket: Duplex, peer: LocalPeer): void => {
 export const listenOnUnixSocket = (
   path: string,
   serve: (connection: LocalConnection) => LocalPeer,
-): TaskEither<ListenFailure, Listening> => listenAt(path, (socket) => feed(socket, serve(connectionOf(socket))))
+): TaskEither<ListenFailure, SocketListener> => listenAt(path, (socket) => feed(socket, serve(connectionOf(socket))))
 
 /** Connects to `path`, and passes incoming data to the peer that `peerOf` creates. */
 export const connectToUnixSocket =

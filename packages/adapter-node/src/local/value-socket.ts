@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net'
 import { deserialize, serialize } from 'node:v8'
 import type * as E from 'fp-ts/lib/Either.js'
-import { listenAt, type ListenFailure, type Listening } from './listen.ts'
+import { listenAt, type ListenFailure, type SocketListener } from './listen.ts'
 
 /** A connection between two of hsmlab's own processes. It carries values that JSON cannot represent, such as bytes and bigints. */
 export interface ValueConnection<In, Out> {
@@ -53,7 +53,7 @@ const connectionOf = <In, Out>(socket: Socket): ValueConnection<In, Out> => {
 export const listenForValues = <In, Out>(
   path: string,
   accept: (connection: ValueConnection<In, Out>) => void,
-): Promise<E.Either<ListenFailure, Listening>> => listenAt(path, (socket) => accept(connectionOf(socket)))()
+): Promise<E.Either<ListenFailure, SocketListener>> => listenAt(path, (socket) => accept(connectionOf(socket)))()
 
 /** Resolves to `undefined` if no process accepts connections at `path`. */
 export const connectForValues = <In, Out>(path: string): Promise<ValueConnection<In, Out> | undefined> =>

@@ -17,8 +17,8 @@ const OVERLOADED = refuse(
   'Make fewer calls at a time.',
 )
 
-type Waiting = Readonly<{ job: HeavyJob; settle: (result: CryptoResult) => void }>
-type Member = { readonly worker: Worker; isReady: boolean; readonly pending: Array<Waiting> }
+type QueuedJob = Readonly<{ job: HeavyJob; settle: (result: CryptoResult) => void }>
+type Member = { readonly worker: Worker; isReady: boolean; readonly pending: Array<QueuedJob> }
 
 /**
  * Runs jobs that take over 100 µs. A job runs on this thread if no other work is waiting, because switching threads costs about as much as
@@ -38,7 +38,7 @@ const workerFile = (): URL =>
 
 /** A pool of at most `size` threads, which start when jobs first overlap. */
 export const workerPool = (size: number): WorkerPool => {
-  const queue: Array<Waiting> = []
+  const queue: Array<QueuedJob> = []
   const members = new Set<Member>()
   let losses = 0
   let shortOperations = 0
@@ -67,9 +67,9 @@ export const workerPool = (size: number): WorkerPool => {
     members.add(member)
   }
 
-  const runHere = ({ job, settle }: Waiting): void => settle(runHeavyJob(job))
+  const runHere = ({ job, settle }: QueuedJob): void => settle(runHeavyJob(job))
 
-  const give = (member: Member, waiting: Waiting): void => {
+  const give = (member: Member, waiting: QueuedJob): void => {
     member.worker.ref()
     member.pending.push(waiting)
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread is no window

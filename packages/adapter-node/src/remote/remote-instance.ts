@@ -11,9 +11,9 @@ export type RemoteInstance = Readonly<{
 }>
 
 /** The location of an instance: its data folder or its network address. */
-export type ProductAddress = string | RemoteInstance
+export type InstanceAddress = string | RemoteInstance
 
-export const isRemote = (product: ProductAddress): product is RemoteInstance => typeof product !== 'string'
+export const isRemote = (instance: InstanceAddress): instance is RemoteInstance => typeof instance !== 'string'
 
 /** `url` is an origin. */
 export type RemoteAccess = Readonly<{ url: URL; token: string }>
@@ -27,8 +27,8 @@ const parsed = (text: string): URL | undefined => {
 }
 
 /** The data folder or the URL, for messages. It never includes the token. */
-export const addressText = (product: ProductAddress): string =>
-  isRemote(product) ? (parsed(product.url)?.origin ?? 'HSMLAB_URL') : product
+export const addressText = (instance: InstanceAddress): string =>
+  isRemote(instance) ? (parsed(instance.url)?.origin ?? 'HSMLAB_URL') : instance
 
 /**
  * Validates the URL and the token. The URL may include the token, as `hsmlab open --print` prints it. Error messages quote neither value.

@@ -6,7 +6,7 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { localClient, type LocalHandlers, serveLocal } from '@hsmlab/protocol/local'
-import { connectToUnixSocket, listenOnUnixSocket, type Listening } from '../../src/local/index.ts'
+import { connectToUnixSocket, listenOnUnixSocket, type SocketListener } from '../../src/local/index.ts'
 
 const METHODS = {
   echo: { params: t.strict({ text: t.string }), result: t.strict({ text: t.string }) },
@@ -29,7 +29,11 @@ const handlers: LocalHandlers<typeof METHODS> = {
   watch: (_, { onGone }) => new Promise((resolve) => onGone(() => resolve(E.right({})))),
 }
 
-const served = async (context: ExecutionContext, path: string, ended: () => void = () => {}): Promise<Listening> => {
+const served = async (
+  context: ExecutionContext,
+  path: string,
+  ended: () => void = () => {},
+): Promise<SocketListener> => {
   const listening = await listenOnUnixSocket(path, (connection) =>
     serveLocal(METHODS, { handlers, ended }, connection),
   )()

@@ -2,7 +2,7 @@ import type { Reference } from '../keys/reference.ts'
 import type { Action } from './action.ts'
 
 /** One HSM's record of an action. The records of one action have the same `identity`. */
-export type Recorded = Readonly<{ action: Action; identity: string; isStamped: boolean }>
+export type HsmActionRecord = Readonly<{ action: Action; identity: string; isStamped: boolean }>
 
 /** A client repeats a command on an unresponsive HSM for less than this time. */
 const COMMAND_MICROS = 30_000_000
@@ -13,7 +13,7 @@ type Group = Readonly<{ first: Action; hsms: Set<string>; more: Reference[] }>
  * Joins the records that several HSMs wrote for one command. An HSM records a command once, so its second record with the same identity
  * starts another action. An identity without the stamp of the change holds only for a short time.
  */
-export const joinedAcrossHsms = (records: ReadonlyArray<Recorded>): ReadonlyArray<Action> => {
+export const joinedAcrossHsms = (records: ReadonlyArray<HsmActionRecord>): ReadonlyArray<Action> => {
   const groups: Group[] = []
   const open = new Map<string, Group>()
   for (const { action, identity, isStamped } of records.toSorted((a, b) => a.action.atMicros - b.action.atMicros)) {

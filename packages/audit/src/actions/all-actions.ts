@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { withAllLogs } from '../open/with-logs.ts'
 import type { Period } from '../replay/when.ts'
@@ -11,8 +11,8 @@ import { type NamedAction, namedAction } from './hsm-activity.ts'
 export type AllActions = Coverage & Readonly<{ lines: ReadonlyArray<NamedAction> }>
 
 /** Lists the actions of a period, without the calls that only read. Fails if the period is empty. */
-export const allActions = (product: ProductAddress, period: Period): AsyncResult<AllActions> =>
-  withAllLogs(product, async (logs) => {
+export const allActions = (instance: InstanceAddress, period: Period): AsyncResult<AllActions> =>
+  withAllLogs(instance, async (logs) => {
     const found = await activityIn(logs, period, ({ kind }) => kind !== 'read')
     if (E.isLeft(found)) return found
     const { actions, namesOf, span: _span, secondLines: _lines, index: _index, keys: _keys, ...coverage } = found.right

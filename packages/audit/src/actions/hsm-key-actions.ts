@@ -12,7 +12,7 @@ import {
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
-import { joinedAcrossHsms, type Recorded } from './across-hsms.ts'
+import { joinedAcrossHsms, type HsmActionRecord } from './across-hsms.ts'
 import type { Action } from './action.ts'
 
 type Description = Pick<Action, 'what' | 'detail'> & Partial<Pick<Action, 'kind' | 'isSecondLine'>>
@@ -88,7 +88,7 @@ const identityOf = ({ event, reference }: HsmKeyStep): string => {
 
 /** The actions on one key. The copies that other HSMs of the cluster receive are references of the action that brought the key. */
 const actionsOn = (index: KeyIndex, { clusterId, handle, steps }: HsmKey): ReadonlyArray<Action> => {
-  const records: Recorded[] = []
+  const records: HsmActionRecord[] = []
   const copies = new Map<Reference, Reference[]>()
   let ownCopies: Reference[] = []
   let isPresent = false

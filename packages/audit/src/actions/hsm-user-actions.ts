@@ -1,6 +1,6 @@
 import { HSM_RETURN, type HsmEvent } from '@hsmlab/domain/hsm'
 import type { WatchHsms } from '../keys/hsm-keys.ts'
-import { joinedAcrossHsms, type Recorded } from './across-hsms.ts'
+import { joinedAcrossHsms, type HsmActionRecord } from './across-hsms.ts'
 import type { Action } from './action.ts'
 
 type Description = Pick<Action, 'what' | 'detail'> & Partial<Pick<Action, 'kind' | 'by'>>
@@ -56,7 +56,7 @@ export interface HsmUserActions {
 
 export const hsmUserActions = (): HsmUserActions => {
   const clusters = new Map<string, string>()
-  const records: Recorded[] = []
+  const records: HsmActionRecord[] = []
   return {
     watch: (hsmId, { event }, { atMicros, reference, by: loggedIn = '', credentials: own }) => {
       if (event.type === 'HsmProvisioned') clusters.set(hsmId, event.clusterId)

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { closest } from '@hsmlab/event-sourcing'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
@@ -72,8 +72,9 @@ export const userHistoryIn = async (logs: Logs, name: string, period: Period): A
  * `UserUnknown` if no record of any time names this person, and with `InvalidArgument` if the period is empty.
  */
 export const userHistory = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   name: string,
   period: Period = {},
   progress?: Progress,
-): AsyncResult<UserHistory> => withAllLogs(product, (logs) => userHistoryIn(withProgress(logs, progress), name, period))
+): AsyncResult<UserHistory> =>
+  withAllLogs(instance, (logs) => userHistoryIn(withProgress(logs, progress), name, period))

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { foldOf } from '@hsmlab/aws-kit'
 import { KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
@@ -12,9 +12,9 @@ import type { Logs, LogSource } from '../logs/log-source.ts'
 import { withLogs } from '../open/with-logs.ts'
 import { type BrokenLog, withDepartures } from '../replay/departures.ts'
 import { hsmFold, unreadableRecord } from '../replay/fold.ts'
+import { momentOf, type HistoryPoint } from '../replay/history-point.ts'
 import { endAt } from '../replay/history.ts'
 import { timeMovesIn } from '../replay/moment.ts'
-import { momentOf, type Place } from '../replay/place.ts'
 import { regionNow } from '../replay/when.ts'
 import { type Change, changesBetween } from './changes.ts'
 import { clusterItems } from './cluster-items.ts'
@@ -32,7 +32,7 @@ export type Diff = Readonly<{
 /** A point in history at which a replay stops. `micros` is the Region's time at that point. */
 type Stop = Readonly<{ micros: number; endOf: (source: LogSource) => FoldEnd }>
 
-const stopAt = async (logs: Logs, place: Place | undefined): AsyncResult<Stop> => {
+const stopAt = async (logs: Logs, place: HistoryPoint | undefined): AsyncResult<Stop> => {
   if (place === undefined) return E.right({ micros: regionNow(await timeMovesIn(logs)), endOf: () => ({}) })
   const moment = await momentOf(logs, place)
   return E.isLeft(moment) ? moment : E.right({ micros: moment.right.regionMicros, endOf: endAt(place, moment.right) })
@@ -83,7 +83,7 @@ const compare = async (logs: Logs, from: Stop, to: Stop): Promise<Pick<Diff, 'ch
   return { changes: changesBetween(itemsAt(0), itemsAt(1)), broken: await withDepartures(logs, broken) }
 }
 
-const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined): AsyncResult<Diff> => {
+const diffIn = async (logs: Logs, from: HistoryPoint | undefined, to: HistoryPoint | undefined): AsyncResult<Diff> => {
   const first = await stopAt(logs, from)
   if (E.isLeft(first)) return first
   const second = await stopAt(logs, to)
@@ -104,7 +104,7 @@ const diffIn = async (logs: Logs, from: Place | undefined, to: Place | undefined
  * later than `to`.
  */
 export const replayDiff = (
-  product: ProductAddress,
-  from: Place | undefined,
-  to: Place | undefined,
-): AsyncResult<Diff> => withLogs(product, (logs) => diffIn(logs, from, to))
+  instance: InstanceAddress,
+  from: HistoryPoint | undefined,
+  to: HistoryPoint | undefined,
+): AsyncResult<Diff> => withLogs(instance, (logs) => diffIn(logs, from, to))

@@ -47,24 +47,24 @@ export const readAccepted = (
 
 const isWild = ({ pattern }: Acceptance): boolean => /[*?]/.test(pattern)
 
-type Named = Readonly<{ id: string; rule: string; subject: Readonly<{ name: string }> }>
+type FindingName = Readonly<{ id: string; rule: string; subject: Readonly<{ name: string }> }>
 
-type Separated<Finding> = Readonly<{
+type FindingsByAcceptance<Finding> = Readonly<{
   findings: ReadonlyArray<Finding>
   accepted: ReadonlyArray<Finding & Readonly<{ acceptedBy: Acceptance }>>
   stale: ReadonlyArray<Acceptance>
 }>
 
 /** Separates the findings that `entries` accept, and lists the entries that match no finding. */
-export const withAccepted = <Finding extends Named>(
+export const withAccepted = <Finding extends FindingName>(
   all: ReadonlyArray<Finding>,
   entries: ReadonlyArray<Acceptance>,
-): Separated<Finding> => {
+): FindingsByAcceptance<Finding> => {
   const wild = entries.filter(isWild)
   const exact = new Map(entries.toReversed().map((entry) => [entry.pattern, entry]))
   const used = new Set<string>()
   const findings: Finding[] = []
-  const accepted: Array<Separated<Finding>['accepted'][number]> = []
+  const accepted: Array<FindingsByAcceptance<Finding>['accepted'][number]> = []
   for (const each of all) {
     const names = [each.id, `${each.rule}/${each.subject.name.normalize()}`]
     const matching = [

@@ -8,8 +8,8 @@ import type { Logs } from '../logs/log-source.ts'
 import { type Progress, withProgress } from '../logs/progress.ts'
 import { resetsOf } from '../open/resets.ts'
 import { foldLog } from '../replay/fold.ts'
+import { momentOf, type HistoryPoint } from '../replay/history-point.ts'
 import { clockOf, type Moment, momentAtMachineTime } from '../replay/moment.ts'
-import { momentOf, type Place } from '../replay/place.ts'
 import { withDiscardedUses } from './discarded-uses.ts'
 import type { ClusterFacts, Facts } from './facts.ts'
 import { hsmKeyFactsIn, hsmUsesIn } from './hsm-key-facts.ts'
@@ -17,7 +17,7 @@ import { hsmUsers } from './hsm-users.ts'
 import { kmsFactsIn } from './kms-facts.ts'
 
 /** `at` is the point in history to evaluate. The default is now. */
-export type FactsOptions = Readonly<{ at?: Place | undefined; progress?: Progress | undefined }>
+export type FactsOptions = Readonly<{ at?: HistoryPoint | undefined; progress?: Progress | undefined }>
 
 const livingClusters = async ({ sources }: Logs, end: Moment | undefined): AsyncResult<ReadonlyArray<Cluster>> => {
   const source = sources.find(({ log }) => log === 'controller')

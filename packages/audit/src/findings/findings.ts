@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { type ControlClient, isRemote, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import { KEY_USES_LOG } from '@hsmlab/client-proxy/key-uses'
 import { closest } from '@hsmlab/event-sourcing'
 import type { AsyncResult, ClientSettings, Problem, ResetRecord } from '@hsmlab/protocol/local'
@@ -27,7 +27,7 @@ export type Evaluation = Readonly<{ report: FindingsReport; facts: Facts; record
 
 /** The settings of all client proxies. `isWhole` is false if a proxy is unreachable. */
 const settingsOf = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   { sources, readFromFolder = [] }: Logs,
   control: ControlClient | undefined,
 ): AsyncResult<Readonly<{ proxies: ReadonlyArray<ClientSettings>; isWhole: boolean }>> => {
@@ -35,7 +35,7 @@ const settingsOf = async (
     control === undefined
       ? sources.every(({ log, absent }) => log !== KEY_USES_LOG || absent === undefined)
       : readFromFolder.includes(serviceOf(KEY_USES_LOG))
-  const here = isFirstHere && !isRemote(product) ? [await clientSettingsIn(product)] : []
+  const here = isFirstHere && !isRemote(instance) ? [await clientSettingsIn(instance)] : []
   const answer = await control?.call('clientSettings', {})
   if (answer === undefined) return E.right({ proxies: here, isWhole: isFirstHere })
   if (E.isLeft(answer)) return answer
@@ -87,8 +87,8 @@ const evaluationOf = (
   return { report: { ...report, notes, ...(unevaluated && { isIncomplete: true }) }, facts, record }
 }
 
-const evaluateAtCut = (product: ProductAddress, options: FindingsOptions): AsyncResult<Evaluation> =>
-  withAllLogs(product, async (logs, control) => {
+const evaluateAtCut = (instance: InstanceAddress, options: FindingsOptions): AsyncResult<Evaluation> =>
+  withAllLogs(instance, async (logs, control) => {
     const facts = await factsIn(logs, options)
     if (E.isLeft(facts)) return facts
     if (options.at !== undefined) {
@@ -99,7 +99,7 @@ const evaluateAtCut = (product: ProductAddress, options: FindingsOptions): Async
     }
     const unknown = unknownManager(facts.right, options.keyManagers ?? [])
     if (unknown !== undefined) return E.left(unknown)
-    const settings = await settingsOf(product, logs, control)
+    const settings = await settingsOf(instance, logs, control)
     if (E.isLeft(settings)) return settings
     const { proxies, isWhole } = settings.right
     const unread = [...proxies.flatMap((each) => each.unread), ...(isWhole ? [] : ['a client proxy is out of reach.'])]
@@ -109,12 +109,12 @@ const evaluateAtCut = (product: ProductAddress, options: FindingsOptions): Async
     return E.right({ ...input, report: { ...report, notes: [...report.notes, ...notes] } })
   })
 
-const findingsAtCut = async (product: ProductAddress, options: FindingsOptions): AsyncResult<FindingsReport> =>
-  E.map(({ report }: Evaluation) => report)(await evaluateAtCut(product, options))
+const findingsAtCut = async (instance: InstanceAddress, options: FindingsOptions): AsyncResult<FindingsReport> =>
+  E.map(({ report }: Evaluation) => report)(await evaluateAtCut(instance, options))
 
 /** The findings of the present logs, for the record of resets. Unlike `findings`, it never waits for a command in progress. */
-export const evaluateNow = (product: ProductAddress): AsyncResult<Evaluation> =>
-  evaluateAtCut(product, { isCurrentOnly: true })
+export const evaluateNow = (instance: InstanceAddress): AsyncResult<Evaluation> =>
+  evaluateAtCut(instance, { isCurrentOnly: true })
 
 /** A user management command reaches the HSMs one after the other. Within this time it reaches all HSMs that respond. */
 const USER_COMMAND_MILLIS = 2000
@@ -127,13 +127,16 @@ const mayBeInFlight = ({ rule, evidence }: Finding, atMicros: number): boolean =
  * Finds the security problems of a data folder, now or `at` a point in its history. The instance may be running or stopped. Fails like
  * `factsIn`, and with `UserUnknown` if a key manager does not currently exist in any cluster.
  */
-export const findings = async (product: ProductAddress, options: FindingsOptions = {}): AsyncResult<FindingsReport> => {
-  const first = await findingsAtCut(product, options)
+export const findings = async (
+  instance: InstanceAddress,
+  options: FindingsOptions = {},
+): AsyncResult<FindingsReport> => {
+  const first = await findingsAtCut(instance, options)
   if (E.isLeft(first) || options.at !== undefined) return first
   const doubtful = first.right.findings.filter((each) => mayBeInFlight(each, first.right.atMicros))
   if (doubtful.length === 0) return first
   await setTimeout(USER_COMMAND_MILLIS)
-  const second = await findingsAtCut(product, options)
+  const second = await findingsAtCut(instance, options)
   if (E.isLeft(second)) return second
   // If the command has completed in the meantime, the evidence differs.
   const isConfirmed = (each: Finding): boolean =>

@@ -2,7 +2,7 @@ import { blankHsm, evolveHsm, type HsmEvent, type HsmState, isLocked, quorumPoli
 import type { WatchHsms } from '../keys/hsm-keys.ts'
 import type { HsmFacts, RecordRef, UserFacts } from './facts.ts'
 
-type Followed = {
+type HsmUserState = {
   readonly state: HsmState
   readonly userRecords: Map<string, RecordRef>
   began?: RecordRef
@@ -51,7 +51,7 @@ const usersOf = ({ users }: HsmState): ReadonlyMap<string, UserFacts> =>
   )
 
 export const hsmUsers = (): HsmUsers => {
-  const hsms = new Map<string, Followed>()
+  const hsms = new Map<string, HsmUserState>()
   return {
     watch: (hsmId, fact, ref) => {
       const { event } = fact

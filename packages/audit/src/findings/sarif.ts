@@ -13,13 +13,13 @@ const RANKS: Readonly<Record<Severity, Readonly<{ level: string; score: string }
 /** In a message, brackets denote a link and braces a placeholder (SARIF 2.1.0 §3.11.5, §3.11.6). */
 const messageOf = (text: string) => ({ text: text.replaceAll(/[\\[\]]/g, '\\$&').replaceAll(/[{}]/g, '$&$&') })
 
-type Ranked = Pick<Finding, 'rule' | 'severity'>
+type RuleAndSeverity = Pick<Finding, 'rule' | 'severity'>
 
 /** GitHub gives each result the rank of its rule. So a finding with another severity than its rule gets a variant of that rule. */
-const ruleIdOf = ({ rule, severity }: Ranked): string =>
+const ruleIdOf = ({ rule, severity }: RuleAndSeverity): string =>
   severity === RULES[rule].severity ? rule : `${rule}.${severity}`
 
-const ruleOf = ({ rule, severity }: Ranked) => {
+const ruleOf = ({ rule, severity }: RuleAndSeverity) => {
   const { title, source } = RULES[rule]
   const id = ruleIdOf({ rule, severity })
   return {

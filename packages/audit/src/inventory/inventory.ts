@@ -46,7 +46,7 @@ export type Inventory = Readonly<{
   broken: ReadonlyArray<BrokenLog>
 }>
 
-type Listed = Omit<InventoryKey, 'ageDays'>
+type KeyEntry = Omit<InventoryKey, 'ageDays'>
 
 const TYPES = { CKO_SECRET_KEY: 'secret-key', CKO_PRIVATE_KEY: 'private-key', CKO_PUBLIC_KEY: 'public-key' } as const
 
@@ -60,7 +60,7 @@ const KMS_USES = {
   ENCAPSULATE_DECAPSULATE: ['encapsulate', 'decapsulate'],
 } as const
 
-const ofHsm = ({ clusterId }: ClusterFacts, key: HsmKeyFacts): Listed => {
+const ofHsm = ({ clusterId }: ClusterFacts, key: HsmKeyFacts): KeyEntry => {
   const handle = handleText(key.handle)
   return {
     id: `${clusterId}/${handle}`,
@@ -82,7 +82,7 @@ const ofHsm = ({ clusterId }: ClusterFacts, key: HsmKeyFacts): Listed => {
   }
 }
 
-const ofKms = (facts: KmsKeyFacts): Listed => {
+const ofKms = (facts: KmsKeyFacts): KeyEntry => {
   const { arn, spec, usage, origin, account, createdAt, backing } = facts.key
   const algorithm = kmsAlgorithm(spec)
   return {

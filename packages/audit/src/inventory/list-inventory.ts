@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { factsIn, type FactsOptions } from '../findings/facts-in.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { type Inventory, inventoryOf } from './inventory.ts'
 
 /** Lists all keys of a data folder, now or `at` a point in its history. Fails like `factsIn`. */
-export const inventory = async (product: ProductAddress, options: FactsOptions = {}): AsyncResult<Inventory> =>
-  E.map(inventoryOf)(await withAllLogs(product, (logs) => factsIn(logs, options)))
+export const inventory = async (instance: InstanceAddress, options: FactsOptions = {}): AsyncResult<Inventory> =>
+  E.map(inventoryOf)(await withAllLogs(instance, (logs) => factsIn(logs, options)))

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { hsmKeyActions } from '../actions/hsm-key-actions.ts'
 import { listActions } from '../actions/list-actions.ts'
@@ -15,10 +15,10 @@ import { type Period, spanOf } from '../replay/when.ts'
 import { buildKeyHistory } from './build-key-history.ts'
 import type { KeyHistory } from './history.ts'
 
-type Asked = FoundKey & Pick<KeyHistory, 'askedDependant'>
+type SelectedKey = FoundKey & Pick<KeyHistory, 'askedDependant'>
 
 /** The names of keys take precedence over the names of the resources that depend on them. */
-const askedKey = async (logs: Logs, index: KeyIndex, name: string): AsyncResult<Asked> => {
+const askedKey = async (logs: Logs, index: KeyIndex, name: string): AsyncResult<SelectedKey> => {
   const found = findKey(index, name)
   if (E.isRight(found) || found.left.code !== 'KeyUnknown' || name === '') return found
   const arn = keyOfDependant(await dependantsOf(logs, index.kms, () => true), name, found.left)
@@ -47,8 +47,8 @@ export const keyHistoryIn = async (logs: Logs, name: string, period: Period): As
  * `keyOfDependant` for `name`. Fails if the name is unknown or ambiguous, or if the period is empty.
  */
 export const keyHistory = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   name: string,
   period: Period = {},
   progress?: Progress,
-): AsyncResult<KeyHistory> => withAllLogs(product, (logs) => keyHistoryIn(withProgress(logs, progress), name, period))
+): AsyncResult<KeyHistory> => withAllLogs(instance, (logs) => keyHistoryIn(withProgress(logs, progress), name, period))

@@ -9,7 +9,7 @@ export type KeyChangeMade = Readonly<{
   shares: ReadonlyArray<Readonly<{ username: string; isShared: boolean }>>
 }>
 
-type Changed = Readonly<{
+type KeyChange = Readonly<{
   /** `undefined` if the change turned a session key into a token key. */
   change: KeyChangeMade | undefined
   /** Attributes and shares of concurrent changes that this change overrode. */
@@ -27,8 +27,8 @@ export type KeyEvent =
   /** A client read the masked object, to insert it into other HSMs. */
   | Tagged<'CopiedOut'>
   | Tagged<'Inserted', { source: KeySource; generation: number; superseded: ReadonlyArray<string> }>
-  | Tagged<'AttributesChanged', Changed>
-  | Tagged<'SharesChanged', Changed>
+  | Tagged<'AttributesChanged', KeyChange>
+  | Tagged<'SharesChanged', KeyChange>
   | Tagged<'Deleted', { source: KeySource; generation: number }>
   | Tagged<'CertificateStored', { source: KeySource; changed: string }>
   | Tagged<'CertificateDeleted', { source: KeySource }>

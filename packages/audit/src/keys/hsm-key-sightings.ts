@@ -6,7 +6,7 @@ import {
   type KeyOrigin,
   type KeyRecord,
 } from '@hsmlab/domain/hsm'
-import type { AttributeChange, HsmKeyEvent, Made, ShareChange } from './hsm-key.ts'
+import type { AttributeChange, HsmKeyEvent, KeyCreation, ShareChange } from './hsm-key.ts'
 import { type Reference, referenceTo } from './reference.ts'
 
 /** The effect of one HSM fact on one key. `record` is the key's new state. `event` is missing if there is no audit record. */
@@ -49,7 +49,7 @@ const sharesOf = (before: KeyRecord, after: KeyRecord): ReadonlyArray<ShareChang
 const made = (handle: number, record: KeyRecord | undefined, origin?: KeyOrigin): Sighting => {
   const how = origin?.by ?? 'generate'
   const through = origin === undefined || origin.by === 'import' ? {} : { through: origin.through }
-  const event: Made = { _tag: 'Made', how, ...through, ...(record && { record }) }
+  const event: KeyCreation = { _tag: 'Made', how, ...through, ...(record && { record }) }
   return { handle, event, record }
 }
 
@@ -63,9 +63,9 @@ const pair = (one: Sighting, other: Sighting): ReadonlyArray<Sighting> => [
   { ...other, otherHalf: one.handle },
 ]
 
-type Held = ReadonlyMap<number, KeyRecord>
+type KeysByHandle = ReadonlyMap<number, KeyRecord>
 
-const changed = (held: Held, { what, record }: Extract<HsmEvent, { type: 'KeyChanged' }>): HsmKeyEvent => {
+const changed = (held: KeysByHandle, { what, record }: Extract<HsmEvent, { type: 'KeyChanged' }>): HsmKeyEvent => {
   const before = held.get(record.handle)
   if (before === undefined) return { _tag: 'Kept', record }
   return what === 'share'
@@ -73,7 +73,7 @@ const changed = (held: Held, { what, record }: Extract<HsmEvent, { type: 'KeyCha
     : { _tag: 'Changed', changes: changesOf(before, record), record }
 }
 
-const sightingsOf = (event: HsmEvent, held: Held, backupId: string): ReadonlyArray<Sighting> => {
+const sightingsOf = (event: HsmEvent, held: KeysByHandle, backupId: string): ReadonlyArray<Sighting> => {
   switch (event.type) {
     case 'KeyGenerated':
       return [made(event.record.handle, event.record)]

@@ -3,10 +3,10 @@ import { type Base64, fromBase64, type Tagged, utf8Text } from '@hsmlab/event-so
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Reference } from './reference.ts'
 
-export type HowMade = 'generate' | KeyOrigin['by']
+export type CreationMethod = 'generate' | KeyOrigin['by']
 
 /** `through` is the unwrapping key, or the key that this key was derived or copied from. A session key has no `record`. */
-export type Made = Tagged<'Made', { how: HowMade; through?: number; record?: KeyRecord }>
+export type KeyCreation = Tagged<'Made', { how: CreationMethod; through?: number; record?: KeyRecord }>
 
 export type AttributeChange = Readonly<{
   name: keyof MutableAttributes
@@ -17,7 +17,7 @@ export type ShareChange = Readonly<{ username: string; isShared: boolean }>
 
 /** A user's operation on a key. `record` is the key's state afterwards. */
 export type HsmKeyEvent =
-  | Made
+  | KeyCreation
   /** A session key became a token key. */
   | Tagged<'Kept', { record: KeyRecord }>
   | Tagged<'Replicated'>
@@ -50,7 +50,7 @@ export type HsmKey = Readonly<{
   /** The same in all clusters that received this key from a backup or by replication. */
   identity: string
   /** The key's creation, possibly in another cluster. `undefined` if the creating HSM's log is unreadable. */
-  made: HsmKeyStep<Made> | undefined
+  made: HsmKeyStep<KeyCreation> | undefined
   /** The current or last state. `undefined` for a session key. */
   record: KeyRecord | undefined
   /** The HSMs of the cluster that hold the key. */

@@ -5,10 +5,10 @@ import type { Logs } from '../logs/log-source.ts'
 import { type BrokenLog, departuresIn } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { type Moment, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
-import type { HsmKey, HsmKeyStep, Made } from './hsm-key.ts'
+import type { HsmKey, HsmKeyStep, KeyCreation } from './hsm-key.ts'
 import { hsmFollower, type Sighting } from './hsm-key-sightings.ts'
 
-type Gathered = {
+type KeyDraft = {
   readonly clusterId: string
   readonly handle: number
   readonly steps: HsmKeyStep[]
@@ -24,7 +24,7 @@ const isNewer = (record: KeyRecord, than: KeyRecord | undefined): boolean =>
   record.generation > than.generation ||
   (record.generation === than.generation && (latestStamp(record) ?? '') >= (latestStamp(than) ?? ''))
 
-const note = (key: Gathered, { record, otherHalf, isDeleted }: Sighting, atMicros: number, generation: number) => {
+const note = (key: KeyDraft, { record, otherHalf, isDeleted }: Sighting, atMicros: number, generation: number) => {
   if (otherHalf !== undefined) key.otherHalf = otherHalf
   if (record !== undefined && isNewer(record, key.record)) key.record = record
   if (isDeleted !== true) return
@@ -35,16 +35,16 @@ const note = (key: Gathered, { record, otherHalf, isDeleted }: Sighting, atMicro
 }
 
 /** Clones of a cluster assign the same handles, so the identity also depends on the key's value. */
-const identityOf = ({ clusterId, handle, record }: Gathered): string => {
+const identityOf = ({ clusterId, handle, record }: KeyDraft): string => {
   if (record === undefined) return `${clusterId} ${handle}`
   const { CKA_MODULUS, CKA_EC_POINT, CKA_CHECK_VALUE } = record.fixed
   return `${record.maskingKeyId} ${handle} ${(CKA_MODULUS ?? CKA_EC_POINT ?? CKA_CHECK_VALUE ?? record.sealed).slice(0, 64)}`
 }
 
-const isMade = (step: HsmKeyStep): step is HsmKeyStep<Made> => step.event._tag === 'Made'
+const isMade = (step: HsmKeyStep): step is HsmKeyStep<KeyCreation> => step.event._tag === 'Made'
 
 /** A key from a backup or a clone inherits the creation step of the original key. */
-const finished = (gathered: ReadonlyArray<Gathered>): ReadonlyArray<HsmKey> => {
+const finished = (gathered: ReadonlyArray<KeyDraft>): ReadonlyArray<HsmKey> => {
   const originals = new Map(gathered.filter(({ steps }) => steps.some(isMade)).map((key) => [identityOf(key), key]))
   return gathered.map((key) => {
     const { clusterId, handle, record, holders, deleted, steps } = key
@@ -90,8 +90,8 @@ export const hsmKeysIn = async (
   end?: Moment,
   watch?: WatchHsms,
 ): Promise<HsmKeys> => {
-  const keys = new Map<string, Gathered>()
-  const keyAt = (clusterId: string, handle: number): Gathered => {
+  const keys = new Map<string, KeyDraft>()
+  const keyAt = (clusterId: string, handle: number): KeyDraft => {
     const name = `${clusterId} ${handle}`
     const key = keys.get(name) ?? { clusterId, handle, steps: [], holders: [] }
     keys.set(name, key)

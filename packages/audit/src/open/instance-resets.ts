@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, type ProductAddress, readResetRecord } from '@hsmlab/adapter-node/local'
+import { type ControlClient, type InstanceAddress, readResetRecord } from '@hsmlab/adapter-node/local'
 import { type AsyncResult, LOCAL_ERROR, type ResetRecord } from '@hsmlab/protocol/local'
-import { withProduct } from '../logs/with-product.ts'
-import { productClock } from '../replay/product-clock.ts'
+import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
+import { instanceClock } from '../replay/instance-clock.ts'
 import type { HasResets } from './resets.ts'
 
 /** An instance of an earlier release has no such method, and keeps no record. */
@@ -13,12 +13,12 @@ export const askResetRecord = async ({ call }: Pick<ControlClient, 'call'>): Asy
 }
 
 /** The resets of a running or stopped instance, for the views that do not read all logs. */
-export const productResets = async (product: ProductAddress): AsyncResult<HasResets> => {
-  const record = await withProduct(product, askResetRecord, readResetRecord)
+export const instanceResets = async (instance: InstanceAddress): AsyncResult<HasResets> => {
+  const record = await withRunningOrStopped(instance, askResetRecord, readResetRecord)
   if (E.isLeft(record)) return record
   if (record.right === undefined) return E.right({})
   const { resets } = record.right
-  const clock = await productClock(product)
+  const clock = await instanceClock(instance)
   // The views have their own notice of an unreadable clock.
   if (E.isLeft(clock)) return E.right({ resets })
   const { fromMachine } = clock.right

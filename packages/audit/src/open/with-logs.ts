@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, isRemote, type ProductAddress, readResetRecord } from '@hsmlab/adapter-node/local'
+import { type ControlClient, isRemote, type InstanceAddress, readResetRecord } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import { foldsToState } from '../logs/folds-to-state.ts'
@@ -7,8 +7,8 @@ import { serviceOf } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { problemOfLog, serviceAway } from '../logs/out-of-reach.ts'
 import { runningLogs } from '../logs/running-logs.ts'
+import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { logsInFolder, storedLogs } from '../logs/stored-logs.ts'
-import { withProduct } from '../logs/with-product.ts'
 import { isAway } from '../problem.ts'
 import { askResetRecord } from './instance-resets.ts'
 
@@ -25,10 +25,14 @@ const completedFrom = async (dataDirectory: string, logs: Logs): Promise<Logs> =
 }
 
 /** `control` is the connection to the instance, if it is running. */
-type Use<A> = (logs: Logs, control?: ControlClient) => AsyncResult<A>
+type LogsCallback<A> = (logs: Logs, control?: ControlClient) => AsyncResult<A>
 
 /** Many readers use a log up to its first failure. If a service disconnects during a read, the whole result must fail instead. */
-const useRunning = async <A>(product: ProductAddress, control: ControlClient, use: Use<A>): AsyncResult<A> => {
+const useRunning = async <A>(
+  instance: InstanceAddress,
+  control: ControlClient,
+  use: LogsCallback<A>,
+): AsyncResult<A> => {
   let lost: Problem | undefined
   const call: ControlClient['call'] = async (method, params, receive) => {
     const answer = await control.call(method, params, receive)
@@ -40,7 +44,7 @@ const useRunning = async <A>(product: ProductAddress, control: ControlClient, us
   }
   const logs = await runningLogs({ call }, HASHES)
   if (E.isLeft(logs)) return logs
-  const all = isRemote(product) ? logs.right : await completedFrom(product, logs.right)
+  const all = isRemote(instance) ? logs.right : await completedFrom(instance, logs.right)
   const record = await askResetRecord({ call })
   if (E.isLeft(record)) return record
   const used = await use({ ...all, resetRecord: record.right }, { ...control, call })
@@ -51,10 +55,10 @@ const useRunning = async <A>(product: ProductAddress, control: ControlClient, us
  * Passes the logs of an instance to `use`. They are streamed by the services if the instance is running, and read from disk otherwise. They
  * stay readable until `use` resolves. Fails if a service becomes unreachable in the meantime.
  */
-export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): AsyncResult<A> =>
-  withProduct(
-    product,
-    (control) => useRunning(product, control, use),
+export const withAllLogs = <A>(instance: InstanceAddress, use: LogsCallback<A>): AsyncResult<A> =>
+  withRunningOrStopped(
+    instance,
+    (control) => useRunning(instance, control, use),
     async (dataDirectory) => {
       const stored = await storedLogs(dataDirectory, HASHES)
       if (E.isLeft(stored)) return stored
@@ -64,7 +68,7 @@ export const withAllLogs = <A>(product: ProductAddress, use: Use<A>): AsyncResul
   )
 
 /** Like `withAllLogs`, but without the logs of AWS calls and key uses, which produce no state. */
-export const withLogs = <A>(product: ProductAddress, use: Use<A>): AsyncResult<A> =>
-  withAllLogs(product, (logs, control) =>
+export const withLogs = <A>(instance: InstanceAddress, use: LogsCallback<A>): AsyncResult<A> =>
+  withAllLogs(instance, (logs, control) =>
     use({ ...logs, sources: logs.sources.filter(({ log }) => foldsToState(log)) }, control),
   )

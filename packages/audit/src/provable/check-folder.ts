@@ -13,7 +13,7 @@ import {
   type MerkleTree,
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
-import type { Checked } from './checked.ts'
+import type { CheckResult } from './check-result.ts'
 import { afterResets } from './reset-line.ts'
 
 const { sha256 } = HASHES.primitives
@@ -36,8 +36,8 @@ const treeOfEntries = async (folder: string, size: number): Promise<E.Either<str
 export const checkFolder = async (
   path: string,
   unsigned: (head: NotedCheckpoint) => string | undefined,
-): Promise<Checked> => {
-  const fail = (message: string): Checked => ({ path, sound: false, message })
+): Promise<CheckResult> => {
+  const fail = (message: string): CheckResult => ({ path, sound: false, message })
   const text = await tryFile('has a checkpoint that cannot be read', () => readFile(join(path, 'checkpoint'), 'utf8'))
   const head = E.isLeft(text) ? text : parseCheckpoint(text.right)
   if (E.isLeft(head)) return fail(`has a damaged checkpoint: ${head.left}`)

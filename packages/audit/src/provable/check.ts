@@ -20,7 +20,7 @@ import {
 } from '@hsmlab/transparency-log'
 import { HASHES } from '../hashes.ts'
 import { checkFolder } from './check-folder.ts'
-import type { Checked } from './checked.ts'
+import type { CheckResult } from './check-result.ts'
 import { BUNDLE_BYTES_MAX, checkBundle, isBundle } from './history-bundle.ts'
 import { verifyEd25519 } from './log-key.ts'
 import { afterResets, resetsBefore } from './reset-line.ts'
@@ -29,9 +29,9 @@ import { type TrustedKeys, trustedKeys } from './trusted-keys.ts'
 const { sha256 } = HASHES.primitives
 
 /** `keysFrom` is set if the keys came from a file next to the checked files. That file could be forged together with them. */
-export type CheckReport = Readonly<{ sound: boolean; checked: ReadonlyArray<Checked>; keysFrom?: string }>
+export type CheckReport = Readonly<{ sound: boolean; checked: ReadonlyArray<CheckResult>; keysFrom?: string }>
 
-type Read =
+type EvidenceFile =
   | Readonly<{ kind: 'folder'; path: string }>
   | Readonly<{ kind: 'checkpoint'; path: string; head: NotedCheckpoint }>
   | Readonly<{ kind: 'proof'; path: string; proof: ParsedProof }>
@@ -45,7 +45,7 @@ const logFolders = async (path: string): Promise<ReadonlyArray<string>> => {
   return names.map((name) => join(path, name)).filter((folder) => existsSync(join(folder, 'checkpoint')))
 }
 
-const readOne = async (path: string): Promise<ReadonlyArray<Read>> => {
+const readOne = async (path: string): Promise<ReadonlyArray<EvidenceFile>> => {
   if (existsSync(path) && statSync(path).isDirectory()) {
     const folders = await logFolders(path)
     if (folders.length === 0) return [{ kind: 'unreadable', path, why: 'has no checkpoint in it' }]
@@ -77,7 +77,7 @@ const isSameHead = (a: Checkpoint, b: Checkpoint): boolean => a.size === b.size 
 const headsOf = (heads: ReadonlyArray<NotedCheckpoint>, origin: string, size: number): ReadonlyArray<NotedCheckpoint> =>
   heads.filter(({ checkpoint }) => checkpoint.origin === origin && checkpoint.size === size)
 
-const checkInclusion = (path: string, proof: Extract<ParsedProof, { kind: 'inclusion' }>): Checked => {
+const checkInclusion = (path: string, proof: Extract<ParsedProof, { kind: 'inclusion' }>): CheckResult => {
   const { index, hashes, extra, head } = proof
   if (extra === undefined) return { path, sound: false, message: 'has no record with it' }
   const { checkpoint } = head
@@ -99,7 +99,7 @@ const checkGrowth = (
   path: string,
   { older, hashes, head }: Extract<ParsedProof, { kind: 'consistency' }>,
   heads: ReadonlyArray<NotedCheckpoint>,
-): Checked => {
+): CheckResult => {
   const { checkpoint } = head
   const { origin, size } = checkpoint
   const before = headsOf(heads, origin, older)
@@ -116,7 +116,7 @@ const checkGrowth = (
 }
 
 /** Two checkpoints of one size may differ only if a reset lies between them. */
-const checkHead = (path: string, head: NotedCheckpoint, heads: ReadonlyArray<NotedCheckpoint>): Checked => {
+const checkHead = (path: string, head: NotedCheckpoint, heads: ReadonlyArray<NotedCheckpoint>): CheckResult => {
   const { origin, size } = head.checkpoint
   const twins = headsOf(heads, origin, size).filter(({ checkpoint }) => !isSameHead(checkpoint, head.checkpoint))
   if (twins.some((twin) => resetsBefore(twin) === resetsBefore(head))) {
@@ -128,7 +128,11 @@ const checkHead = (path: string, head: NotedCheckpoint, heads: ReadonlyArray<Not
   return { path, sound: true, message: `is signed by ${origin}: ${size} records${differs}` }
 }
 
-const check = async (read: Read, keys: TrustedKeys, heads: ReadonlyArray<NotedCheckpoint>): Promise<Checked> => {
+const check = async (
+  read: EvidenceFile,
+  keys: TrustedKeys,
+  heads: ReadonlyArray<NotedCheckpoint>,
+): Promise<CheckResult> => {
   const { path } = read
   if (read.kind === 'unreadable') return { path, sound: false, message: read.why }
   if (read.kind === 'story')
@@ -152,7 +156,7 @@ export const checkProofs = async (paths: ReadonlyArray<string>, key: string | un
   const heads = read.flatMap((one) =>
     one.kind === 'checkpoint' && unsigned(keys.right, one.head) === undefined ? [one.head] : [],
   )
-  const checked: Checked[] = []
+  const checked: CheckResult[] = []
   for (const one of read) checked.push(await check(one, keys.right, heads))
   const { foundIn } = keys.right
   return E.right({ sound: checked.every(({ sound }) => sound), checked, ...(foundIn && { keysFrom: foundIn }) })

@@ -19,7 +19,7 @@ import type { KeyHistory } from '../key-history/history.ts'
 import { parseReference, type Reference } from '../keys/reference.ts'
 import type { Progress } from '../logs/progress.ts'
 import { bundledHistory } from './bundled-history.ts'
-import type { Checked } from './checked.ts'
+import type { CheckResult } from './check-result.ts'
 import { logKey, verifyEd25519 } from './log-key.ts'
 import { proveRecords } from './prove.ts'
 import { originOf } from './publish.ts'
@@ -114,8 +114,8 @@ const proofErrorOf = (reference: Reference, text: string | undefined, { publicKe
  * Checks a key history's signature and the proof of every line. One key signs all logs of a data folder, so any key in `trusted` is enough.
  * Without `trusted`, the key in the file is used and reported in the result.
  */
-export const checkBundle = (path: string, source: string, trusted: ReadonlyArray<NoteKey> | undefined): Checked => {
-  const fail = (message: string): Checked => ({ path, sound: false, message })
+export const checkBundle = (path: string, source: string, trusted: ReadonlyArray<NoteKey> | undefined): CheckResult => {
+  const fail = (message: string): CheckResult => ({ path, sound: false, message })
   const decoded = Bundle.decode(parseJson(source))
   if (E.isLeft(decoded)) return fail('is not a whole file of hsmlab audit key --bundle')
   const { story: history, proofs, signature, key: ownKey } = decoded.right

@@ -18,7 +18,7 @@ import type { Progress } from '../logs/progress.ts'
 import { logKey, verifyEd25519 } from './log-key.ts'
 import { logOfOrigin, type PublishedLog } from './publish.ts'
 import { resetsBefore } from './reset-line.ts'
-import { type Signed, signLogs } from './sign-logs.ts'
+import { type SigningResult, signLogs } from './sign-logs.ts'
 
 /** A proof in its file format. `records` is the size of its checkpoint. `hsmId` is set for an HSM's log. */
 export type Proof = Readonly<{ log: string; hsmId?: string; records: number; proof: string }>
@@ -32,10 +32,13 @@ const proofOf = (log: string, records: number, proof: string): Proof => ({
   proof,
 })
 
-const logIn = (signed: ReadonlyArray<Signed>, log: string): E.Either<Problem, PublishedLog> =>
+const logIn = (signed: ReadonlyArray<SigningResult>, log: string): E.Either<Problem, PublishedLog> =>
   signed.find(({ name }) => name === log)?.published ?? problem('NoRecords', `There are no audit records of ${log}.`)
 
-const inclusion = (signed: ReadonlyArray<Signed>, { log, index }: ReferencedRecord): E.Either<Problem, Proof> => {
+const inclusion = (
+  signed: ReadonlyArray<SigningResult>,
+  { log, index }: ReferencedRecord,
+): E.Either<Problem, Proof> => {
   const published = logIn(signed, log)
   if (E.isLeft(published)) return published
   const { tree, checkpoint, records, entries } = published.right

@@ -17,7 +17,8 @@ import {
 } from './publish.ts'
 
 /** The new checkpoint of a log, or why there is none. */
-export type Signed = Pick<ProvableLog, 'name' | 'findings'> & Readonly<{ published: E.Either<Problem, PublishedLog> }>
+export type SigningResult = Pick<ProvableLog, 'name' | 'findings'> &
+  Readonly<{ published: E.Either<Problem, PublishedLog> }>
 
 export type SignOptions = Readonly<{
   /** The logs to sign, each with the entries to keep. The default is all logs. */
@@ -32,10 +33,10 @@ const signEach = async (
   logs: ReadonlyArray<ProvableLog>,
   earlier: Pick<PublishOptions, 'checkpoints' | 'resets'>,
   { only, exportsAll = false }: SignOptions,
-): AsyncResult<ReadonlyArray<Signed>> => {
+): AsyncResult<ReadonlyArray<SigningResult>> => {
   const key = await logKey(dataDirectory)
   if (E.isLeft(key)) return key
-  const signed: Signed[] = []
+  const signed: SigningResult[] = []
   for (const log of logs.filter(({ name }) => only?.has(name) ?? true)) {
     const { name, findings } = log
     signed.push({
@@ -52,7 +53,7 @@ const signEach = async (
 export const signLogs = async (
   dataDirectory: string,
   options: SignOptions = {},
-): AsyncResult<ReadonlyArray<Signed>> => {
+): AsyncResult<ReadonlyArray<SigningResult>> => {
   const resets = await resetCount(dataDirectory)
   if (E.isLeft(resets)) return resets
   const checkpoints = await earlierCheckpoints(dataDirectory)

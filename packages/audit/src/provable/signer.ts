@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import { isRemote, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { isRemote, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { parseJson, struct } from '@hsmlab/event-sourcing'
 import { type AsyncResult, LocalError, type Problem } from '@hsmlab/protocol/local'
 import type { KeyHistory } from '../key-history/history.ts'
@@ -13,16 +13,17 @@ import { type Period, spanOf } from '../replay/when.ts'
 import { bundleHistory, type HistoryBundle } from './history-bundle.ts'
 import { type Proof, proveGrowthIn, proveRecordIn, readCheckpointFile } from './prove.ts'
 import { provableFolder, type PublishedLog } from './publish.ts'
-import { type Signed, signLogs } from './sign-logs.ts'
+import { type SigningResult, signLogs } from './sign-logs.ts'
 
 /** A log with its new checkpoint. */
 export type CheckpointedLog = Omit<PublishedLog, 'tree' | 'entries'>
 
 /** The new checkpoint of a log, or why there is none. */
-export type Checkpointed = Omit<Signed, 'published'> & Readonly<{ published: E.Either<Problem, CheckpointedLog> }>
+export type CheckpointResult = Omit<SigningResult, 'published'> &
+  Readonly<{ published: E.Either<Problem, CheckpointedLog> }>
 
 /** `folder` holds the provable logs on the instance's host. */
-export type Checkpoints = Readonly<{ folder: string; logs: ReadonlyArray<Checkpointed> }>
+export type Checkpoints = Readonly<{ folder: string; logs: ReadonlyArray<CheckpointResult> }>
 
 /** A signed key history, with its gaps and unreadable logs. */
 export type BundledHistory = HistoryBundle & Pick<KeyHistory, 'usesCountedSinceMicros' | 'gaps' | 'broken' | 'resets'>
@@ -94,13 +95,13 @@ export const answerSigning = async (dataDirectory: string, question: unknown): A
 
 /** The signing key never leaves its data folder, so a remote instance does the signing itself. */
 const sign = <Asked extends Question>(
-  product: ProductAddress,
+  instance: InstanceAddress,
   question: Asked,
   progress?: Progress,
 ): AsyncResult<Results[Asked['type']]> => {
   type Expected = Results[Asked['type']]
-  if (!isRemote(product)) return signIn(product, question, progress) as AsyncResult<Expected>
-  return withControl(product, async (control) => {
+  if (!isRemote(instance)) return signIn(instance, question, progress) as AsyncResult<Expected>
+  return withControl(instance, async (control) => {
     const texts: string[] = []
     const answer = await control.call('sign', { question }, ({ text }) => texts.push(text))
     if (E.isLeft(answer)) return answer
@@ -114,34 +115,34 @@ const sign = <Asked extends Question>(
 
 /** Signs and exports checkpoints of all logs, or of the logs in `only`. Logs that do not exist are omitted from the results. */
 export const checkpointLogs = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   only?: ReadonlyArray<string>,
   progress?: Progress,
-): AsyncResult<Checkpoints> => sign(product, { type: 'checkpoints', ...(only !== undefined && { only }) }, progress)
+): AsyncResult<Checkpoints> => sign(instance, { type: 'checkpoints', ...(only !== undefined && { only }) }, progress)
 
 /** Proves that a record is in its log. The proof contains the record. */
 export const proveRecord = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   record: ReferencedRecord,
   progress?: Progress,
-): AsyncResult<Proof> => sign(product, { type: 'record', ...record }, progress)
+): AsyncResult<Proof> => sign(instance, { type: 'record', ...record }, progress)
 
 /** Proves that a log has only grown from the checkpoint in one file to that in another, or to the newest. */
-export const proveGrowth = async (product: ProductAddress, since: string, until?: string): AsyncResult<Proof> => {
+export const proveGrowth = async (instance: InstanceAddress, since: string, until?: string): AsyncResult<Proof> => {
   const older = await readCheckpointFile(since)
   if (E.isLeft(older)) return older
   const newer = until === undefined ? undefined : await readCheckpointFile(until)
   if (newer !== undefined && E.isLeft(newer)) return newer
-  return sign(product, { type: 'growth', since: older.right, ...(newer !== undefined && { until: newer.right }) })
+  return sign(instance, { type: 'growth', since: older.right, ...(newer !== undefined && { until: newer.right }) })
 }
 
 /** The signed history of one key, with a proof for each record. Fails like `keyHistory`, and above 50,000 records. */
 export const bundleKeyHistory = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   name: string,
   period: Period,
   progress?: Progress,
 ): AsyncResult<BundledHistory> => {
-  const span = await withLogs(product, async (logs) => spanOf(period, await timeMovesIn(logs)))
-  return E.isLeft(span) ? span : sign(product, { type: 'story', name, ...span.right }, progress)
+  const span = await withLogs(instance, async (logs) => spanOf(period, await timeMovesIn(logs)))
+  return E.isLeft(span) ? span : sign(instance, { type: 'story', name, ...span.right }, progress)
 }

@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, readHostLosses } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, readHostLosses } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, HostLoss } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
-import { withProduct } from '../logs/with-product.ts'
+import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { departuresIn } from '../replay/departures.ts'
 
 /** Lists the data that was lost with hosts. Queries the operator if it is running, and reads its data folder otherwise. */
-export const hostLossesOf = (product: ProductAddress): AsyncResult<ReadonlyArray<HostLoss>> =>
-  withProduct(
-    product,
+export const hostLossesOf = (instance: InstanceAddress): AsyncResult<ReadonlyArray<HostLoss>> =>
+  withRunningOrStopped(
+    instance,
     async ({ call }) => {
       const answer = await call('hostLosses', {})
       return E.isLeft(answer) ? answer : E.right(answer.right.losses)

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
+import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { serviceAway } from '../logs/out-of-reach.ts'
-import { withProduct } from '../logs/with-product.ts'
+import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { isAway } from '../problem.ts'
 import { type KeptAudit, storedAudit } from './stored-audit.ts'
 
@@ -40,5 +40,5 @@ const runningAudit = async (control: ControlClient): AsyncResult<KeptAudit> => {
 }
 
 /** Reads the whole audit log from the running instance, or from disk if the instance is stopped. */
-export const keptAudit = (product: ProductAddress): AsyncResult<KeptAudit> =>
-  withProduct(product, async (control) => namingSink(control, await runningAudit(control)), storedAudit)
+export const keptAudit = (instance: InstanceAddress): AsyncResult<KeptAudit> =>
+  withRunningOrStopped(instance, async (control) => namingSink(control, await runningAudit(control)), storedAudit)

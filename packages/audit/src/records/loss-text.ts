@@ -8,7 +8,7 @@ import {
   type LogProblem,
   type LogRepair,
   missingRecordsText,
-  type ProductStatus,
+  type InstanceStatus,
 } from '@hsmlab/protocol/local'
 import type { RegionClock } from '../replay/when.ts'
 
@@ -78,7 +78,7 @@ export const hostLossText = ({ atMicros, service, kind, missing, lastSeenMicros,
 }
 
 /** The controller stops when its log is damaged. The clusters are then unknown. */
-export const isControllerStopped = ({ logProblems = [] }: ProductStatus): boolean =>
+export const isControllerStopped = ({ logProblems = [] }: InstanceStatus): boolean =>
   logProblems.some(({ log, kind }) => log === 'controller' && kind === 'damaged')
 
 /** A full disk is reported only once, even if it affects several logs. */
@@ -117,7 +117,7 @@ export const lossTexts = ({
   hostLosses = [],
   logProblems = [],
   logRepairs = [],
-}: ProductStatus): ReadonlyArray<string> => [
+}: InstanceStatus): ReadonlyArray<string> => [
   ...problemTexts(logProblems),
   ...logRepairs.map(logRepairText),
   ...hostLosses.map(hostLossText),

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { connectControl, type ControlClient, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { connectControl, type ControlClient, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { HsmId } from '@hsmlab/domain'
 import type { ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import { type AsyncResult, LOCAL_ERROR } from '@hsmlab/protocol/local'
@@ -13,11 +13,11 @@ const isSelected = ({ hsmId, from = 0 }: AuditSelection, { record }: ChainedAudi
   (hsmId === undefined || record.hsmId === hsmId) && record.sequence >= from
 
 const periodTest = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   period: Period,
 ): AsyncResult<(chained: ChainedAuditRecord) => boolean> => {
   if (period.from === undefined && period.to === undefined) return E.right(() => true)
-  return withLogs(product, async (logs) => {
+  return withLogs(instance, async (logs) => {
     const absent = logs.sources.find(({ log }) => log === 'controller')?.absent
     if (absent !== undefined) return E.left(absent)
     const moves = await timeMovesIn(logs)
@@ -29,13 +29,13 @@ const periodTest = async (
 
 /** The audit records of a data folder in chronological order. The instance may be running or stopped. */
 export const auditRecords = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   selection: AuditSelection = {},
   period: Period = {},
 ): AsyncResult<ReadonlyArray<ChainedAuditRecord>> => {
-  const isInPeriod = await periodTest(product, period)
+  const isInPeriod = await periodTest(instance, period)
   if (E.isLeft(isInPeriod)) return isInPeriod
-  const kept = await keptAudit(product)
+  const kept = await keptAudit(instance)
   if (E.isLeft(kept)) return kept
   return E.right(
     byTime(kept.right.records.filter((chained) => isSelected(selection, chained) && isInPeriod.right(chained))),
@@ -80,13 +80,13 @@ const followFrom = async (
 
 /** Streams the newest records of the running instance and then each new record, until `stop` is called or the instance exits. */
 export const followAudit = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   selection: AuditSelection,
   { newest, period = {}, see, onFollowing }: AuditFollower,
 ): AsyncResult<void> => {
-  const isInPeriod = await periodTest(product, period)
+  const isInPeriod = await periodTest(instance, period)
   if (E.isLeft(isInPeriod)) return isInPeriod
-  const control = await connectControl(product)
+  const control = await connectControl(instance)
   if (E.isLeft(control)) return control
   try {
     const records = await collectAudit(control.right, selection)

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { isRemote, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, AuditGap, AuditRepair, HostLoss, LogRepair } from '@hsmlab/protocol/local'
 import { withAllLogs } from '../open/with-logs.ts'
 import { isDamage } from '../problem.ts'
@@ -46,21 +46,21 @@ const NO_AUDIT: KeptAudit = { records: [], heads: [], forked: [], repairs: [] }
  * region, and the files of objects and blocks. With `'logs only'` in place of a listener for their progress, the files are not read.
  */
 export const verifyAudit = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   onProgress: OnFilesProgress | 'logs only' = () => undefined,
 ): AsyncResult<AuditReport> => {
-  const read = await keptAudit(product)
+  const read = await keptAudit(instance)
   const auditDamage = E.isLeft(read) && isDamage(read.left) ? read.left.message : undefined
   const kept = auditDamage === undefined ? read : E.right(NO_AUDIT)
   if (E.isLeft(kept)) return kept
   const hsms = auditVerdicts(kept.right)
-  return withAllLogs(product, async (logs, control) => {
+  return withAllLogs(instance, async (logs, control) => {
     const filesOf = async (name: string): AsyncResult<FilesVerdict | undefined> => {
       if (onProgress === 'logs only') return E.right(undefined)
       const source = logs.sources.find(({ log, absent }) => log === name && absent === undefined)
       if (source?.live !== undefined && control !== undefined) return verifyServedFiles(control, name, onProgress)
       return E.right(
-        source === undefined || isRemote(product) ? undefined : await verifyStoredFiles(product, source, onProgress),
+        source === undefined || isRemote(instance) ? undefined : await verifyStoredFiles(instance, source, onProgress),
       )
     }
     const clock = regionClock(await timeMovesIn(logs))
@@ -70,7 +70,7 @@ export const verifyAudit = async (
     const [objects, blocks] = files.right
     const unreached = logs.sources.flatMap(({ log, absent }) => (absent === undefined ? [] : [{ log, ...absent }]))
     const auditLost = await lostOfDeparted(logs, kept.right)
-    const hostLosses = await hostLossesOf(product)
+    const hostLosses = await hostLossesOf(instance)
     if (E.isLeft(hostLosses)) return hostLosses
     const losses = lossesInRegion({ auditRepairs: kept.right.repairs, hostLosses: hostLosses.right }, clock)
     const sound =

@@ -9,8 +9,8 @@ import { type ListedService, serviceNamed } from '@hsmlab/region/services'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { type BrokenLog, withDepartures } from './departures.ts'
 import { foldLog, hsmFold } from './fold.ts'
+import { hasRegionTime, momentOf, type HistoryPoint } from './history-point.ts'
 import type { Moment } from './moment.ts'
-import { hasRegionTime, momentOf, type Place } from './place.ts'
 
 /** The bits of a key handle above this unit identify the HSM that created the key (its `lane`). */
 const LANE_UNIT = 2 ** 24
@@ -83,7 +83,7 @@ type ReplayedServices = {
   readonly [Service in ListedService as Service['name']]?: Readonly<{ records: number }> &
     ReturnType<Service['summary']>
 }
-export type Replayed<Name extends ListedService['name']> = NonNullable<ReplayedServices[Name]>
+export type ReplayedService<Name extends ListedService['name']> = NonNullable<ReplayedServices[Name]>
 
 /** Clusters, HSMs and the Region's services at one point in history. A broken log does not affect the other logs. */
 export type History = ReplayedServices &
@@ -121,14 +121,14 @@ const replayAll = async (logs: Logs, endOf: (source: LogSource) => FoldEnd): Pro
 
 /** The log named in `place` is replayed up to that position. The other logs are replayed up to the time of that position. */
 export const endAt =
-  (place: Place, { regionMicros, machineMicros }: Moment) =>
+  (place: HistoryPoint, { regionMicros, machineMicros }: Moment) =>
   ({ log }: LogSource): FoldEnd => {
     if (place._tag === 'position' && place.log === log) return { length: place.length }
     return { atMicros: hasRegionTime(log) ? regionMicros : machineMicros }
   }
 
 /** Replays all logs up to `place`; without a place, to their ends. */
-export const historyIn = async (logs: Logs, place?: Place): AsyncResult<History> => {
+export const historyIn = async (logs: Logs, place?: HistoryPoint): AsyncResult<History> => {
   if (place === undefined) return E.right(await replayAll(logs, () => ({})))
   const moment = await momentOf(logs, place)
   return E.isLeft(moment) ? moment : E.right(await replayAll(logs, endAt(place, moment.right)))

@@ -6,7 +6,7 @@ import type { LogName } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 
 /** An event that is worth showing to somebody who monitors a cluster. Key replication and key repairs are omitted. */
-export type What =
+export type NotableChange =
   | Tagged<'KeyMade', { handle: number; label: string; owner: string }>
   | Tagged<'KeyDeleted', { handle: number }>
   | Tagged<'UserCreated' | 'UserDeleted' | 'PasswordChanged', { username: string }>
@@ -15,19 +15,19 @@ export type What =
   | Tagged<'HsmCreated' | 'HsmDeleted' | 'HsmReplaced' | 'HsmDegraded' | 'HsmRecovered', { hsmId: string }>
 
 /** `atMicros` is in microseconds of Unix time, by the clock of the HSM or the controller. `log` is the log that recorded the event. */
-export type NotableEvent = Readonly<{ atMicros: number; log: LogName; what: What }>
+export type NotableEvent = Readonly<{ atMicros: number; log: LogName; what: NotableChange }>
 
 /** Empty when it is not UTF-8. */
 const labelOf = ({ mutable }: KeyRecord): string => utf8Text(fromBase64(mutable.CKA_LABEL)) ?? ''
 
-const made = (record: KeyRecord): What => ({
+const made = (record: KeyRecord): NotableChange => ({
   _tag: 'KeyMade',
   handle: record.handle,
   label: labelOf(record),
   owner: record.owner,
 })
 
-const onHsm = ({ event }: HsmFact): What | undefined => {
+const onHsm = ({ event }: HsmFact): NotableChange | undefined => {
   switch (event.type) {
     case 'KeyGenerated':
     case 'KeyCreated':
@@ -47,7 +47,7 @@ const onHsm = ({ event }: HsmFact): What | undefined => {
   }
 }
 
-const onController = ({ event }: ControlFact): What | undefined => {
+const onController = ({ event }: ControlFact): NotableChange | undefined => {
   switch (event.type) {
     case 'ClusterCreated':
     case 'ClusterActivated':

@@ -10,10 +10,10 @@ export type RegionClock = Readonly<{
 }>
 
 /** A time in microseconds since 1970 on the Region's clock, or a function of that clock for inputs like `2h` or `yesterday`. */
-export type When = number | ((clock: RegionClock) => number)
+export type TimeExpression = number | ((clock: RegionClock) => number)
 
 /** `to` is exclusive. */
-export type Period = Readonly<{ from?: When | undefined; to?: When | undefined }>
+export type Period = Readonly<{ from?: TimeExpression | undefined; to?: TimeExpression | undefined }>
 
 export const regionNow = (moves: ReadonlyArray<TimeMove>): number =>
   momentAtMachineTime(moves, Date.now() * 1000).regionMicros
@@ -27,7 +27,7 @@ export const regionClock = (moves: ReadonlyArray<TimeMove>): RegionClock => {
   }
 }
 
-export const microsOf = (when: When, moves: ReadonlyArray<TimeMove>): number =>
+export const microsOf = (when: TimeExpression, moves: ReadonlyArray<TimeMove>): number =>
   typeof when === 'number' ? when : when(regionClock(moves))
 
 /** A period on the Region's clock. Its end is excluded. */

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
 import { html, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
-import type { Checkpointed } from '../provable/signer.ts'
+import type { CheckpointResult } from '../provable/signer.ts'
 import { auditReportText } from '../records/verify-text.ts'
 import { lackTexts } from './action-tables.ts'
 import { CHECK_SCRIPT } from './check-script.ts'
@@ -31,7 +31,7 @@ export const logsVerdict = (period: AuditPeriod): Markup => {
   </section>`
 }
 
-const logRow = ({ records }: AuditPeriod, { name: hsmId, findings, published }: Checkpointed): Markup => {
+const logRow = ({ records }: AuditPeriod, { name: hsmId, findings, published }: CheckpointResult): Markup => {
   const own = records.flatMap(({ record }) => (record.hsmId === hsmId ? record.sequence : [])).sort((a, b) => a - b)
   const gaps = findings.map((finding) => html`<br />${describeAuditFinding(finding)}`)
   const state = findings.length === 0 ? 'complete and unaltered' : 'NOT INTACT'
@@ -52,7 +52,7 @@ export const logsTable = (period: AuditPeriod): Markup =>
     'No HSM has a log.',
   )
 
-const checkpointOf = ({ published: checkpoint }: Checkpointed): Markup =>
+const checkpointOf = ({ published: checkpoint }: CheckpointResult): Markup =>
   E.isRight(checkpoint)
     ? html`<pre>${multiline(checkpoint.right.checkpoint)}</pre>
         <p>Its key: <code>${checkpoint.right.key}</code></p>`

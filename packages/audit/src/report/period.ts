@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { type Activity, activityIn } from '../actions/activity.ts'
 import type { FindingsReport } from '../findings/finding.ts'
@@ -31,14 +31,14 @@ export type AuditPeriod = Checkpoints &
 
 /** Reads a period, by default from the first record until now. Also signs a checkpoint of each HSM's log. */
 export const auditPeriod = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   period: Period,
   progress?: Progress,
 ): AsyncResult<AuditPeriod> => {
   const cutMicros = Date.now() * 1000
-  const kept = await keptAudit(product)
+  const kept = await keptAudit(instance)
   if (E.isLeft(kept)) return kept
-  const read = await withAllLogs(product, (logs) =>
+  const read = await withAllLogs(instance, (logs) =>
     activityIn(withProgress(logs, progress), period, ({ kind }) => kind !== 'read'),
   )
   if (E.isLeft(read)) return read
@@ -46,9 +46,9 @@ export const auditPeriod = async (
   const { span, actions, index } = activity
   const { records: chained, heads } = kept.right
   const hsmIds = new Set([...chained.map(({ record }) => record.hsmId), ...heads.map(({ head }) => head.hsmId)])
-  const signed = await checkpointLogs(product, [...hsmIds])
+  const signed = await checkpointLogs(instance, [...hsmIds])
   if (E.isLeft(signed)) return signed
-  const verified = await verifyAudit(product, 'logs only')
+  const verified = await verifyAudit(instance, 'logs only')
   if (E.isLeft(verified)) return verified
   const inRegion = (machineMicros: number): number => momentAtMachineTime(index.moves, machineMicros).regionMicros
   const records = attributedRecords(chained)
@@ -62,7 +62,7 @@ export const auditPeriod = async (
   const { toMicros = Math.max(inRegion(cutMicros), lastMicros + 1) } = span
   const { fromMicros = Math.min(records[0]?.atMicros ?? toMicros, actions[0]?.atMicros ?? toMicros) } = span
   const isPast = (span.toMicros ?? Infinity) < regionNow(index.moves)
-  const found = await findings(product, { progress, ...(isPast && { at: { _tag: 'time', atMicros: toMicros - 1 } }) })
+  const found = await findings(instance, { progress, ...(isPast && { at: { _tag: 'time', atMicros: toMicros - 1 } }) })
   const madeAtMicros = regionNow(index.moves)
   return E.right({
     fromMicros,

@@ -2,7 +2,7 @@ import { keyStateOf, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 import { LEAVING, type Resource } from './resource.ts'
 
 /** Data that needs KMS keys. */
-export type Encrypted = Pick<Resource, 'name' | 'title'> &
+export type EncryptedResource = Pick<Resource, 'name' | 'title'> &
   Readonly<{
     kind: Resource['kind'] | 'file'
     /** The keys that it needs and that are deleted or scheduled for deletion, such as `KMS key 1234…, which is deleted`. */
@@ -12,7 +12,7 @@ export type Encrypted = Pick<Resource, 'name' | 'title'> &
   }>
 
 /** `keyArn`: the key of its encryption at rest. `keyIds`: the keys of the ciphertexts in it. */
-export type Candidate = Pick<Encrypted, 'kind' | 'name' | 'title'> &
+export type Candidate = Pick<EncryptedResource, 'kind' | 'name' | 'title'> &
   Readonly<{ keyArn?: string | undefined; keyIds: ReadonlyArray<string> }>
 
 const idOf = (arn: string): string => arn.slice(arn.lastIndexOf('/') + 1)
@@ -22,7 +22,7 @@ export const encryptedOf = (
   candidates: ReadonlyArray<Candidate>,
   state: KmsState,
   deleted: ReadonlyArray<KmsKey>,
-): ReadonlyArray<Encrypted> => {
+): ReadonlyArray<EncryptedResource> => {
   const aliases = new Map([...state.aliases.values()].map(({ keyArn, name }) => [keyArn, name]))
   const textOf = ({ arn, description }: KmsKey, fate: string): string => {
     const name = aliases.get(arn) ?? description
@@ -37,7 +37,7 @@ export const encryptedOf = (
   // The replicas of a multi-Region key share its id, and any of them can decrypt a ciphertext.
   const usableIds = new Set(keys.filter((key) => !isLeaving(key)).map(({ arn }) => idOf(arn)))
   const lostIds = new Map([...lost].map(([arn, text]) => [idOf(arn), text]))
-  return candidates.flatMap(({ keyArn, keyIds, ...names }): Encrypted | ReadonlyArray<never> => {
+  return candidates.flatMap(({ keyArn, keyIds, ...names }): EncryptedResource | ReadonlyArray<never> => {
     const ofRest = keyArn === undefined ? undefined : lost.get(keyArn)
     if (ofRest !== undefined) return { ...names, lostKeys: [ofRest], usable: 0 }
     const lostKeys = [...new Set(keyIds.flatMap((id) => (usableIds.has(id) ? [] : (lostIds.get(id) ?? []))))]

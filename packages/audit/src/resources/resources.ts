@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { foldOf } from '@hsmlab/aws-kit'
 import { KMS, type KmsKey } from '@hsmlab/aws-kms'
 import { type CurrentObject, currentObjects, S3 } from '@hsmlab/aws-s3'
@@ -18,7 +18,7 @@ import { type BrokenLog, isCurrent, withDepartures } from '../replay/departures.
 import { foldLog, hsmFold } from '../replay/fold.ts'
 import { historyIn } from '../replay/history.ts'
 import { ciphertextKeyIds, type ContentCache, contentOf, readContents } from './contents.ts'
-import { type Candidate, type Encrypted, encryptedOf } from './encrypted.ts'
+import { type Candidate, type EncryptedResource, encryptedOf } from './encrypted.ts'
 import { LEAVING, ofItem, ofObject, ofOtherServices, type Resource } from './resource.ts'
 
 /** The resources of an instance at one moment. */
@@ -26,7 +26,7 @@ export type ResourceState = Readonly<{
   present: ReadonlyArray<Resource>
   /** The objects and HSM keys that the logs have ever had, and that are overwritten or deleted now. */
   destroyed: ReadonlyArray<Resource>
-  encrypted: ReadonlyArray<Encrypted>
+  encrypted: ReadonlyArray<EncryptedResource>
   /** The number of KMS keys that are deleted or scheduled for deletion. */
   lostKmsKeys: number
 }>
@@ -158,5 +158,5 @@ const resourcesIn = async (
 }
 
 /** Reads the resources of an instance by replaying its logs. Fails if a log that is still in use cannot be read. */
-export const resourcesOf = (instance: ProductAddress, options: ResourceOptions): AsyncResult<ResourceState> =>
+export const resourcesOf = (instance: InstanceAddress, options: ResourceOptions): AsyncResult<ResourceState> =>
   withLogs(instance, (logs, control) => resourcesIn(logs, control, options))

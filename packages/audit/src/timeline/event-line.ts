@@ -1,8 +1,8 @@
 import type { LogName } from '@hsmlab/protocol/local'
-import type { NotableEvent, What } from '../replay/notable-events.ts'
+import type { NotableEvent, NotableChange } from '../replay/notable-events.ts'
 
 /** An event on the timeline. HSMs that recorded the same event share one entry. `atMicros` is in microseconds of Unix time. */
-export type LineEvent = Readonly<{ atMicros: number; what: What; logs: ReadonlyArray<LogName> }>
+export type LineEvent = Readonly<{ atMicros: number; what: NotableChange; logs: ReadonlyArray<LogName> }>
 
 /** The notable events of all logs. */
 export interface EventLine {
@@ -16,7 +16,7 @@ export interface EventLine {
 /** Clients change users on all HSMs one after the other. */
 const TOGETHER_MICROS = 3_000_000
 
-const subjectOf = (what: What): string | number => {
+const subjectOf = (what: NotableChange): string | number => {
   if ('handle' in what) return what.handle
   if ('username' in what) return what.username
   return 'clusterId' in what ? what.clusterId : what.hsmId
@@ -27,7 +27,7 @@ export const eventLine = (): EventLine => {
   let line: ReadonlyArray<LineEvent> | undefined = []
 
   const merge = (): ReadonlyArray<LineEvent> => {
-    const merged: { atMicros: number; what: What; logs: LogName[] }[] = []
+    const merged: { atMicros: number; what: NotableChange; logs: LogName[] }[] = []
     const last = new Map<string, (typeof merged)[number]>()
     // Sorted in place, so that the array is mostly sorted the next time.
     happenings.sort((a, b) => a.atMicros - b.atMicros)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import type { HistoryPoint } from '../../src/replay/history-point.ts'
 import { type History, historyIn } from '../../src/replay/history.ts'
-import type { Place } from '../../src/replay/place.ts'
 import {
   CLUSTER,
   controllerLog,
@@ -31,7 +31,7 @@ const both = logs([
   ]),
 ])
 
-const at = async (place?: Place): Promise<History> => {
+const at = async (place?: HistoryPoint): Promise<History> => {
   const history = await historyIn(both, place)
   if (E.isLeft(history)) throw new Error(history.left.message)
   return history.right

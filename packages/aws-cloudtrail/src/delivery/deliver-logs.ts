@@ -16,7 +16,7 @@ const FILE_CHARACTERS = 10_000_000
 
 type Draft = { readonly lines: string[]; readonly position: number; oldestAt: number; newestAt: number }
 
-type Found = Readonly<{
+type DeliveryBatch = Readonly<{
   /** By Region. */
   drafts: ReadonlyMap<string, Draft>
   /** The position after the last batch that was read. */
@@ -27,7 +27,11 @@ type Found = Readonly<{
   isOwn: boolean
 }>
 
-const collect = async ({ events, strictness }: CloudTrail, trail: Trail, from: number): Promise<Outcome<Found>> => {
+const collect = async (
+  { events, strictness }: CloudTrail,
+  trail: Trail,
+  from: number,
+): Promise<Outcome<DeliveryBatch>> => {
   const selects = selectsOf(trail, strictness)
   const { isMultiRegion } = trail.settings
   const substrings = [

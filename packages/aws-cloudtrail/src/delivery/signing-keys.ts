@@ -11,14 +11,14 @@ const MODULUS_BITS = 2048
 const PUBLIC_EXPONENT = Uint8Array.of(1, 0, 1)
 const NONCE_BYTES = 12
 
-type Sealing = Pick<CloudTrail, 'env' | 'sealingKey'>
+type SealingContext = Pick<CloudTrail, 'env' | 'sealingKey'>
 
-const seal = ({ env, sealingKey }: Sealing, region: string, secret: Uint8Array): Base64 => {
+const seal = ({ env, sealingKey }: SealingContext, region: string, secret: Uint8Array): Base64 => {
   const nonce = env.random.bytes(NONCE_BYTES)
   return toBase64(Uint8Array.from([...nonce, ...env.engine.aesGcm(sealingKey).seal(nonce, utf8Bytes(region), secret)]))
 }
 
-const unseal = ({ env, sealingKey }: Sealing, { region, sealedPrivateKey }: SigningKey): Uint8Array => {
+const unseal = ({ env, sealingKey }: SealingContext, { region, sealedPrivateKey }: SigningKey): Uint8Array => {
   const whole = fromBase64(sealedPrivateKey)
   const aead = env.engine.aesGcm(sealingKey)
   const secret = aead.open(whole.subarray(0, NONCE_BYTES), utf8Bytes(region), whole.subarray(NONCE_BYTES))

@@ -11,18 +11,18 @@ export type ReadBatch = Readonly<{ position: number; text: string }>
 export const linesWith = ({ text }: ReadBatch, substrings: ReadonlyArray<string>): ReadonlyArray<string> =>
   substrings.every((substring) => text.includes(substring)) ? text.split('\n') : []
 
-type Read<A> = Promise<E.Either<ReadFailure, A>>
+type ReadResult<A> = Promise<E.Either<ReadFailure, A>>
 
 /** The records of calls, read from the log. */
 export interface EventReader {
   /** The number of batches. */
   readonly end: () => number
   /** The first batch that was written at or after a moment, in microseconds of the Region's time. */
-  readonly firstSince: (atMicros: number) => Read<number>
+  readonly firstSince: (atMicros: number) => ReadResult<number>
   /** Visits the batches before `end`, newest first, until `visit` returns false. */
-  readonly backwards: (end: number, visit: (batch: ReadBatch) => boolean) => Read<void>
+  readonly backwards: (end: number, visit: (batch: ReadBatch) => boolean) => ReadResult<void>
   /** Visits the batches from `from` on, oldest first, until `visit` returns false. */
-  readonly forwards: (from: number, visit: (batch: ReadBatch) => boolean) => Read<void>
+  readonly forwards: (from: number, visit: (batch: ReadBatch) => boolean) => ReadResult<void>
 }
 
 /** The initial and the maximum number of batches in one read. */
@@ -34,14 +34,14 @@ export const eventReader = (
 ): EventReader => {
   const end = (): number => store.durableHead().revision
 
-  const payloads = async (from: number, to: number): Read<ReadonlyArray<Uint8Array>> => {
+  const payloads = async (from: number, to: number): ReadResult<ReadonlyArray<Uint8Array>> => {
     const found: Uint8Array[] = []
     // The bytes are only valid during the visit.
     const read = await store.read(from, to, (_, record) => void found.push(payloadOf(record).slice()))()
     return E.isLeft(read) ? read : E.right(found)
   }
 
-  const batches = async (from: number, to: number): Read<ReadonlyArray<ReadBatch>> => {
+  const batches = async (from: number, to: number): ReadResult<ReadonlyArray<ReadBatch>> => {
     const read = await payloads(from, to)
     if (E.isLeft(read)) return read
     const texts = await Promise.all(
@@ -50,7 +50,7 @@ export const eventReader = (
     return E.right(texts.map((bytes, at) => ({ position: from + at, text: utf8Text(bytes) ?? '' })))
   }
 
-  const timeAt = async (position: number): Read<number> => {
+  const timeAt = async (position: number): ReadResult<number> => {
     const read = await payloads(position, position + 1)
     if (E.isLeft(read)) return read
     const [payload] = read.right

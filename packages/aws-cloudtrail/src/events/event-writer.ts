@@ -9,7 +9,7 @@ import type { Batch } from './event-fold.ts'
 /** The records of one call, and its time in microseconds of the Region's time. */
 type Call = Readonly<{ lines: ReadonlyArray<string>; atMicros: number }>
 
-type Waiting = Readonly<{
+type PendingCall = Readonly<{
   call: Call
   /** Called when the lines are on the disk, or when a write has failed. */
   done?: () => void
@@ -18,7 +18,7 @@ type Waiting = Readonly<{
 }>
 
 /** `since`: when writes to the log began to fail, in microseconds of the machine's clock. */
-export type Dropped = Readonly<{ calls: number; since: number }>
+export type DroppedCalls = Readonly<{ calls: number; since: number }>
 
 export interface EventWriter {
   /**
@@ -45,14 +45,14 @@ export const eventWriter = (
   { clock, logger, compression }: HasClock & HasLogger & HasCompression,
   log: Pick<StateLog<undefined, Batch>, 'submit'>,
   /** Reports the calls that were dropped while writes failed. It is called once a write succeeds again. */
-  onDropped: (dropped: Dropped) => Promise<unknown>,
+  onDropped: (dropped: DroppedCalls) => Promise<unknown>,
 ): EventWriter => {
-  let waiting: Waiting[] = []
+  let waiting: PendingCall[] = []
   let isRunning = false
   let running: Promise<void> = Promise.resolve()
   let cancel: (() => void) | undefined
   let isClosed = false
-  let dropped: Dropped | undefined
+  let dropped: DroppedCalls | undefined
 
   const write = async (
     lines: ReadonlyArray<string>,
@@ -63,7 +63,7 @@ export const eventWriter = (
     return E.isRight(await log.submit(() => E.right({ events: [{ lines: packed }], reply: undefined, at })))
   }
 
-  const takeBatch = (): ReadonlyArray<Waiting> => {
+  const takeBatch = (): ReadonlyArray<PendingCall> => {
     let [taken, size] = [0, 0]
     for (const { call } of waiting) {
       size += call.lines.reduce((sum, line) => sum + line.length, 0)

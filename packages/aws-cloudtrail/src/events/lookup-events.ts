@@ -82,7 +82,7 @@ const eventOf = (record: TrailRecord, line: string): Event => {
 }
 
 /** The batch and the line at which a page ends. Earlier lines belong to the next page. */
-type Place = Readonly<{ position: number; line: number }>
+type EventPosition = Readonly<{ position: number; line: number }>
 
 /** The query that a token belongs to, without the page size. */
 const queryOf = ({ accountRegion }: Caller, input: LookupEventsRequest): string => {
@@ -91,10 +91,10 @@ const queryOf = ({ accountRegion }: Caller, input: LookupEventsRequest): string 
   return JSON.stringify([accountRegion.account, accountRegion.region, asked, from, to])
 }
 
-const tokenOf = (query: string, { position, line }: Place): string =>
+const tokenOf = (query: string, { position, line }: EventPosition): string =>
   encodeToken(JSON.stringify([position, line, query]))
 
-const placeIn = (query: string, token: string): Place | undefined => {
+const placeIn = (query: string, token: string): EventPosition | undefined => {
   const read = parseJson(decodeToken(token))
   const [position, line, of] = Array.isArray(read) ? (read as ReadonlyArray<unknown>) : []
   const isPlace = [position, line].every((part) => Number.isSafeInteger(part) && Number(part) >= 0)
@@ -169,7 +169,7 @@ export const lookupEvents = async (
   if (E.isLeft(first) || E.isLeft(last)) return logUnavailable
 
   const events: Event[] = []
-  let next: Place | undefined
+  let next: EventPosition | undefined
   let searched = 0
   const substrings = substringsOf(caller, attribute)
   const wanted = (line: string): Event | undefined => {

@@ -17,7 +17,7 @@ import { type Batch, eventFold, timeOfBatch } from './event-fold.ts'
 import { salvageEvents } from './salvage-events.ts'
 
 export type EventsLog = StateLog<undefined, Batch>
-type Opened = Awaited<Opening<EventsLog>>
+type OpenResult = Awaited<Opening<EventsLog>>
 
 type Env = Pick<ServiceEnv, 'clock' | 'logger' | 'engine' | 'rootKey' | 'now'>
 
@@ -37,7 +37,7 @@ export const noteLoss = async (log: CloudTrail['log'], loss: Loss): Promise<bool
 /** The number of empty batches in one append. */
 const RUN = 10_000
 const NO_LINES = new Uint8Array(0)
-const LOSS_UNRECORDED: Opened = E.left({ _tag: 'StoreUnavailable', cause: 'the loss cannot be recorded' })
+const LOSS_UNRECORDED: OpenResult = E.left({ _tag: 'StoreUnavailable', cause: 'the loss cannot be recorded' })
 
 /** Pads the log to its former length, because other logs refer to positions in it. Returns false if the log cannot be written. */
 export const pad = async (log: EventsLog, length: number): Promise<boolean> => {
@@ -48,14 +48,14 @@ export const pad = async (log: EventsLog, length: number): Promise<boolean> => {
   return true
 }
 
-const padded = async (log: EventsLog, length: number): Promise<Opened> => {
+const padded = async (log: EventsLog, length: number): Promise<OpenResult> => {
   if (await pad(log, length)) return E.right(log)
   await log.close()
   return LOSS_UNRECORDED
 }
 
 /** An intact log can still be too short, if an older copy was restored together with its head file. */
-const withWholeLength = async ({ now }: Env, log: EventsLog, { trails, lengthKnown }: Options): Promise<Opened> => {
+const withWholeLength = async ({ now }: Env, log: EventsLog, { trails, lengthKnown }: Options): Promise<OpenResult> => {
   const { revision: length } = log.store.durableHead()
   if (length >= lengthKnown || trails.isDamaged()) return E.right(log)
   let from = 0
@@ -80,14 +80,14 @@ export const shortLogText = (length: number, lengthKnown: number): string =>
  * Opens the event log. A damaged history does not prevent startup: its intact records are salvaged. The loss is recorded first, so that a
  * crash cannot hide it.
  */
-export const openEvents = async (env: Env, storage: LogStorage, options: Options): Promise<Opened> => {
+export const openEvents = async (env: Env, storage: LogStorage, options: Options): Promise<OpenResult> => {
   const { logger, engine, rootKey, now } = env
   const { trails, lengthKnown, readsAll = false } = options
   const { replacement } = storage
   const logEnv = { ...env, ...storage, primitives: engine }
   const owner = { identity: EVENTS_LOG, macKey: logMacKey(engine, rootKey, EVENTS_LOG) }
   const fold = readsAll ? { ...eventFold, snapshots: undefined } : eventFold
-  const open = (create: boolean): Promise<Opened> => openStateLog({ ...logEnv, create }, { ...owner, fold, now })
+  const open = (create: boolean): Promise<OpenResult> => openStateLog({ ...logEnv, create }, { ...owner, fold, now })
   const opened = await open(storage.create)
   if (E.isRight(opened)) return withWholeLength(env, opened.right, options)
   const { left: failure } = opened

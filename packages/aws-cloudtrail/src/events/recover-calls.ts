@@ -8,7 +8,7 @@ import type { EventReader } from './event-reader.ts'
 import type { EventWriter } from './event-writer.ts'
 import { type EventsLog, pad } from './open-events.ts'
 
-type Writing = Readonly<{ log: EventsLog; writer: Pick<EventWriter, 'write'> }>
+type WriteContext = Readonly<{ log: EventsLog; writer: Pick<EventWriter, 'write'> }>
 
 /**
  * The records stored in a cause, flagged as recovered. Their `responseElements` may be missing, so the ids of the changed resources are
@@ -26,7 +26,7 @@ const recordsIn = ({ records, changes }: Cause): ReadonlyArray<TrailRecord> =>
  */
 const recoverCalls = async (
   events: EventReader,
-  { log, writer }: Writing,
+  { log, writer }: WriteContext,
   causes: ReadonlyArray<Cause>,
 ): Promise<number | undefined> => {
   const missing = new Map(causes.map((cause) => [cause.id, cause]))
@@ -57,7 +57,7 @@ export interface Recovery {
   readonly close: () => void
 }
 
-export const recovery = ({ env, events, wake }: CloudTrail, writing: Writing, open: OpenCalls): Recovery => {
+export const recovery = ({ env, events, wake }: CloudTrail, writing: WriteContext, open: OpenCalls): Recovery => {
   const retries = new Map<string, () => void>()
   let [count, isClosed] = [0, false]
 

@@ -3,7 +3,7 @@ import {
   type AppendRefusal,
   type LogOwner,
   type OpenFailure,
-  type Salvaged,
+  type SalvagedRecord,
   type SalvageEnv,
   salvageLog,
   writeLog,
@@ -42,7 +42,7 @@ export const salvageEvents = async (
   let [lost, from] = [0, 0]
   let to: number | undefined
   let before: Uint8Array | undefined
-  const payloadOf = (each: Salvaged): Uint8Array => {
+  const payloadOf = (each: SalvagedRecord): Uint8Array => {
     before = each.sound ? each.payload : emptyBatchAfter(before)
     const at = timeOfBatch(before)
     if (lost === 0) from = at

@@ -20,10 +20,10 @@ const S3_EVENT_NAMES: ReadonlyMap<string, string> = new Map([
   ['PutPublicAccessBlock', 'PutBucketPublicAccessBlock'],
 ])
 
-type Named = Pick<TrailRecord, 'eventSource' | 'eventName'>
+type EventIdentity = Pick<TrailRecord, 'eventSource' | 'eventName'>
 
 /** CloudTrail's name for an operation, or for an event that a release before 0.3.0 stored under the name of its operation. */
-export const eventNameOf = ({ eventSource, eventName }: Named): string =>
+export const eventNameOf = ({ eventSource, eventName }: EventIdentity): string =>
   (eventSource === S3 ? S3_EVENT_NAMES.get(eventName) : undefined) ?? eventName
 
 /** The operation that is logged under this event name, if the two names differ. */

@@ -14,11 +14,11 @@ import type { Json } from '@hsmlab/event-sourcing'
 const lowerFirst = (name: string): string => name.charAt(0).toLowerCase() + name.slice(1)
 
 type Model = Pick<ServiceModel, 'shapes'>
-type Hidden = ReadonlySet<string>
-const NOTHING: Hidden = new Set()
+type SecretMembers = ReadonlySet<string>
+const NOTHING: SecretMembers = new Set()
 
 /** Blobs, and members that AWS's model marks as sensitive, are never logged. */
-const loggedValue = (model: Model, shapeName: string, value: unknown, hidden: Hidden): Json | undefined => {
+const loggedValue = (model: Model, shapeName: string, value: unknown, hidden: SecretMembers): Json | undefined => {
   if (value === undefined || value === null) return undefined
   const shape = shapeOf(model, shapeName)
   if (shape.sensitive === true || shape.streaming === true) return undefined
@@ -49,7 +49,7 @@ const loggedValue = (model: Model, shapeName: string, value: unknown, hidden: Hi
   }
 }
 
-const structure = (model: Model, shapeName: string, value: Input, hidden: Hidden): TrailObject => {
+const structure = (model: Model, shapeName: string, value: Input, hidden: SecretMembers): TrailObject => {
   const members: Record<string, Json> = {}
   for (const [name, member] of membersOf(shapeOf(model, shapeName))) {
     if (hidden.has(name) || member.streaming === true) continue
@@ -59,9 +59,9 @@ const structure = (model: Model, shapeName: string, value: Input, hidden: Hidden
   return members
 }
 
-const hiddenBy = new WeakMap<object, Hidden>()
+const hiddenBy = new WeakMap<object, SecretMembers>()
 
-const hiddenIn = ({ rows }: Service, operation: string): Hidden => {
+const hiddenIn = ({ rows }: Service, operation: string): SecretMembers => {
   const hides = rows[operation]?.hides
   if (hides === undefined) return NOTHING
   const known = hiddenBy.get(hides) ?? new Set(hides)

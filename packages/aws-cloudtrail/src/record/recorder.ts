@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
-  type Begun,
+  type CallStart,
   type BegunCall,
   type CallRecord,
   type Input,
@@ -22,7 +22,7 @@ export interface Recorder {
    * Registers a call that is about to run. For a call that may change state, the result has the cause to store with its changes, from which
    * the record is recovered after a crash. The caller must call `record` afterwards.
    */
-  readonly begin: (call: BegunCall) => Begun | undefined
+  readonly begin: (call: BegunCall) => CallStart | undefined
   /** Stores the record of a call. For a change, the promise resolves when the record is on the disk. */
   readonly record: (call: CallRecord) => Promise<void> | void
   /** Runs an automatic action of a service, and stores its record if `change` returns true. */
@@ -47,7 +47,7 @@ export const recorder = (
   const isData = ({ service, operation = '' }: BegunCall | CallRecord): boolean =>
     service.trail?.data?.has(operation) === true
 
-  const begin = (recordsFor: (eventId: string, reply: unknown) => ReadonlyArray<TrailRecord>): Begun => {
+  const begin = (recordsFor: (eventId: string, reply: unknown) => ReadonlyArray<TrailRecord>): CallStart => {
     const [id, position] = [requestId(env.random), events.end()]
     open.set(id, position)
     const cause: CauseOf = (reply) => {

@@ -39,14 +39,14 @@ export const invalidArn = (text: string): Outcome<never> =>
   refuse('CloudTrailARNInvalidException', `The ARN ${text.slice(0, 256)} is invalid.`)
 
 /** Operations differ in the error code for a missing trail, and in how they name it. Default: by its ARN. */
-type Missing = Readonly<{ code?: string; shown?: string }>
+type NotFoundOptions = Readonly<{ code?: string; shown?: string }>
 
 /** A trail of the caller's account, by its name in this Region or by its ARN in any. */
 export const findTrail = (
   { trails }: TrailState,
   caller: Caller,
   nameOrArn: string,
-  { code = 'TrailNotFoundException', shown }: Missing = {},
+  { code = 'TrailNotFoundException', shown }: NotFoundOptions = {},
 ): Outcome<Trail> => {
   if (nameOrArn.startsWith('arn:') && !isTrailArn(nameOrArn)) return invalidArn(nameOrArn)
   if (!nameOrArn.startsWith('arn:')) {
@@ -66,7 +66,7 @@ export const findOwnTrail = (
   state: TrailState,
   caller: Caller,
   nameOrArn: string,
-  missing?: Missing,
+  missing?: NotFoundOptions,
 ): Outcome<Trail> => {
   const found = findTrail(state, caller, nameOrArn, missing)
   if (E.isLeft(found) || found.right.region === caller.accountRegion.region) return found

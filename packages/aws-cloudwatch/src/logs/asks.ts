@@ -4,7 +4,7 @@ import { arnOf, parseArn } from '@hsmlab/policy'
 import { groupArnOf } from './log-group.ts'
 import type { GroupsState } from './state.ts'
 
-type Named = Readonly<{
+type GroupRequest = Readonly<{
   [member: string]: unknown
   logGroupName?: string | undefined
   logGroupIdentifier?: string | undefined
@@ -23,7 +23,7 @@ export const asksAboutGroups = (
   state: GroupsState | undefined,
   operation: string,
   accountRegion: AccountRegion,
-  input: Named,
+  input: GroupRequest,
 ): ReadonlyArray<Ask> => {
   const group = input.logGroupName ?? groupNameOf(input.logGroupIdentifier ?? '')
   return [

@@ -24,7 +24,7 @@ export type SearchRequest = Readonly<{
   limit?: number | undefined
   nextToken?: string | undefined
 }>
-type Found = {
+type StreamMatches = {
   readonly stream: AuditStream
   readonly events: ReadonlyArray<LogEvent>
   readonly next: number
@@ -32,11 +32,11 @@ type Found = {
 }
 
 /** Merges the streams by time, and preserves the order within each stream. */
-const merge = (found: ReadonlyArray<Found>, limit: number): ReadonlyArray<LogEvent> => {
+const merge = (found: ReadonlyArray<StreamMatches>, limit: number): ReadonlyArray<LogEvent> => {
   const page: LogEvent[] = []
   let bytes = 0
   while (page.length < limit) {
-    let first: Found | undefined
+    let first: StreamMatches | undefined
     for (const each of found) {
       const event = each.events[each.at]
       if (event === undefined) {
@@ -69,7 +69,7 @@ export const searchStreams = async (
   if (places === undefined || !isOfGroup) return invalidToken
   const isWanted = ({ timestamp, message }: LogEvent): boolean =>
     timestamp >= startTime && timestamp <= endTime && matches(message)
-  const found: Found[] = []
+  const found: StreamMatches[] = []
   for (const stream of streams) {
     const read = await readForward(audit, stream, places.get(stream.hsmId) ?? 0, { isWanted, limit })
     if (E.isLeft(read)) return read

@@ -5,15 +5,15 @@ import { invalidToken } from './page.ts'
 import { type Outcome, readBackward, readForward } from './read-events.ts'
 
 /** Where a page begins, and in which direction it is read. */
-type Place = Readonly<{ direction: 'f' | 'b'; place: number }>
+type PageCursor = Readonly<{ direction: 'f' | 'b'; place: number }>
 
 /** Tokens have the same format as on AWS. */
 const TOKEN = /^([fb])\/(\d{56})\/s$/
 
-const tokenOf = (direction: Place['direction'], place: number): string =>
+const tokenOf = (direction: PageCursor['direction'], place: number): string =>
   `${direction}/${String(place).padStart(56, '0')}/s`
 
-const placeOf = (token: string): Place | undefined => {
+const placeOf = (token: string): PageCursor | undefined => {
   const [, direction, digits] = TOKEN.exec(token) ?? []
   const place = Number(digits)
   return Number.isSafeInteger(place) ? { direction: direction === 'f' ? 'f' : 'b', place } : undefined
@@ -38,7 +38,7 @@ export const readPage = async (
   stream: AuditStream,
   { startTime = 0, endTime = Infinity, limit = PAGE_EVENTS_MAX, nextToken, startFromHead = false }: EventsRequest,
 ): Outcome<EventsPage> => {
-  const fresh: Place = startFromHead ? { direction: 'f', place: 0 } : { direction: 'b', place: stream.records }
+  const fresh: PageCursor = startFromHead ? { direction: 'f', place: 0 } : { direction: 'b', place: stream.records }
   const start = nextToken === undefined ? fresh : placeOf(nextToken)
   if (start === undefined || start.place > stream.records) return invalidToken
   const { direction, place } = start

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Ask, awsError, type Call, explained, type Outcome, serviceCaller, type Table } from '@hsmlab/aws-front'
 import {
-  type Decided,
+  type DecisionResult,
   decisions,
   exceedsTagLimit,
   type HasCallService,
@@ -28,7 +28,7 @@ import type { GroupEvent, GroupSettings, GroupsState, MadeGroup } from './state.
 export type Groups = HasCallService &
   Readonly<{ log: ServiceLog<GroupsState, GroupEvent>; clusterGroups: ClusterGroups; strictness: Strictness }>
 
-type Done = Promise<Outcome<Readonly<Record<string, unknown>>>>
+type EmptyOutcome = Promise<Outcome<Readonly<Record<string, unknown>>>>
 type TagMap = Readonly<Record<string, string>>
 
 /** "PutRetentionPolicy", Amazon CloudWatch Logs API Reference. */
@@ -85,8 +85,8 @@ const decideOn = async (
   groups: Groups,
   identifier: string,
   call: Call,
-  decide: (group: LogGroup | undefined) => Decided<GroupEvent, Readonly<Record<string, unknown>>>,
-): Done => {
+  decide: (group: LogGroup | undefined) => DecisionResult<GroupEvent, Readonly<Record<string, unknown>>>,
+): EmptyOutcome => {
   const others = await ofClusters(groups, identifier, call)
   if (E.isLeft(others)) return others
   return change(groups, (state) => decide(ownGroups(state, call.caller.accountRegion, others.right).find(identifier)))
@@ -100,7 +100,7 @@ export const changeGroup = (
   identifier: string,
   call: Call,
   decide: (group: Changeable, streams: LogGroup['streams']) => Outcome<GroupEvent>,
-): Done =>
+): EmptyOutcome =>
   decideOn(groups, identifier, call, (group) => {
     if (group === undefined) return noSuchGroup
     const { arn, name, made } = group
@@ -109,7 +109,7 @@ export const changeGroup = (
     return decided(made ? [event.right] : [{ type: 'LogGroupCreated', arn, name, ...USUAL }, event.right], {})
   })
 
-const createGroup = async (groups: Groups, input: Operations['CreateLogGroup']['input'], call: Call): Done => {
+const createGroup = async (groups: Groups, input: Operations['CreateLogGroup']['input'], call: Call): EmptyOutcome => {
   const { logGroupName: name, kmsKeyId: keyArn = '', logGroupClass: groupClass = 'STANDARD' } = input
   const [arn, tags] = [groupArnOf(call.caller.accountRegion, name), tagsIn(input.tags)]
   const fit = name.startsWith('aws/') ? invalid("Log group names can't start with aws/") : checkTags([], tags)
@@ -142,15 +142,15 @@ export const groupRows = (groups: Groups): Table<Operations> => {
       ...further,
     }
   }
-  const set = (identifier: string, call: Call, changed: Partial<GroupSettings>): Done =>
+  const set = (identifier: string, call: Call, changed: Partial<GroupSettings>): EmptyOutcome =>
     changeGroup(groups, identifier, call, ({ arn, settings }) =>
       E.right({ type: 'LogGroupChanged', arn, settings: { ...settings, ...changed } }),
     )
-  const tag = (identifier: string, call: Call, added: TagMap): Done =>
+  const tag = (identifier: string, call: Call, added: TagMap): EmptyOutcome =>
     changeGroup(groups, identifier, call, ({ arn, tags }) =>
       E.map((): GroupEvent => ({ type: 'LogGroupTagged', arn, tags: tagsIn(added) }))(checkTags(tags, tagsIn(added))),
     )
-  const untag = (identifier: string, call: Call, tagKeys: ReadonlyArray<string>): Done =>
+  const untag = (identifier: string, call: Call, tagKeys: ReadonlyArray<string>): EmptyOutcome =>
     changeGroup(groups, identifier, call, ({ arn }) => E.right({ type: 'LogGroupUntagged', arn, tagKeys }))
   const listTags = async (identifier: string, call: Call): Promise<Outcome<Readonly<{ tags: TagMap }>>> => {
     const others = await ofClusters(groups, identifier, call)

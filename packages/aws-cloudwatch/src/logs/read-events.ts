@@ -10,7 +10,7 @@ export type Outcome<A> = Promise<E.Either<AwsError, A>>
 export const auditUnavailable = awsError('ServiceUnavailableException', 'The audit log cannot be read now.', 503)
 
 /** The filter and the maximum number of events for a page. */
-export type Wanted = Readonly<{ isWanted: (event: LogEvent) => boolean; limit: number }>
+export type EventQuery = Readonly<{ isWanted: (event: LogEvent) => boolean; limit: number }>
 
 /** The number of records in one read. */
 export const WINDOW = 2000
@@ -47,7 +47,7 @@ export const readForward = async (
   audit: AuditReader,
   { hsmId, records }: AuditStream,
   from: number,
-  { isWanted, limit }: Wanted,
+  { isWanted, limit }: EventQuery,
 ): Outcome<Readonly<{ events: ReadonlyArray<LogEvent>; next: number }>> => {
   let found: ReadonlyArray<LogEvent> = []
   for (let at = from; at < records; at += WINDOW) {
@@ -66,7 +66,7 @@ export const readBackward = async (
   audit: AuditReader,
   { hsmId }: AuditStream,
   before: number,
-  { isWanted, limit }: Wanted,
+  { isWanted, limit }: EventQuery,
 ): Outcome<ReadonlyArray<LogEvent>> => {
   let found: ReadonlyArray<LogEvent> = []
   for (let end = before; end > 0; end -= WINDOW) {

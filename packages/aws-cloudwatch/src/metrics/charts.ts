@@ -6,14 +6,14 @@ import { samplesOf, statisticNamed, STATISTICS_TEXT } from './statistics.ts'
 /** The values of the console's charts, which are stored in a separate history. All times are whole seconds. */
 
 type Figure = Readonly<{ name: string; line: string; values: ReadonlyArray<readonly [number, number]> }>
-type Asked = Readonly<{
+type ChartRequest = Readonly<{
   queries: ReadonlyArray<Readonly<{ name: string; statistic: string; lines?: ReadonlyArray<string> }>>
   spans: ReadonlyArray<Readonly<{ from: number; periods: number }>>
   periodSeconds: number
 }>
 type Line = Readonly<{ name: string; values: ReadonlyArray<number | null> }>
 type Result = Readonly<{ lines: ReadonlyArray<Line>; omitted: number }>
-type Refused = Readonly<{ code: string; message: string }>
+type ChartError = Readonly<{ code: string; message: string }>
 
 const QUERIES_MAX = 20
 const PERIODS_MAX = 400
@@ -29,14 +29,14 @@ export const holdFigures = (history: History, at: number, step: number, figures:
   }
 }
 
-const refuse = (message: string): E.Either<Refused, never> => E.left({ code: 'InvalidParams', message })
+const refuse = (message: string): E.Either<ChartError, never> => E.left({ code: 'InvalidParams', message })
 const highestOf = ({ values }: Line): number => Math.max(...values.map((value) => value ?? -Infinity))
 
 /** For each query, the lines with the highest values, sorted by name. Fails if the request exceeds a limit. */
 export const readCharts = (
   history: History,
-  { queries, spans, periodSeconds: period }: Asked,
-): E.Either<Refused, Readonly<{ results: ReadonlyArray<Result> }>> => {
+  { queries, spans, periodSeconds: period }: ChartRequest,
+): E.Either<ChartError, Readonly<{ results: ReadonlyArray<Result> }>> => {
   const count = spans.reduce((sum, { periods }) => sum + periods, 0)
   if (period < 1 || spans.some(({ periods }) => periods < 1))
     return refuse('periodSeconds and periods must be 1 or more.')

@@ -16,12 +16,12 @@ export type Gauge = Readonly<{
 }>
 
 /** Samples that occurred since the previous collection. Without `atMicros`, they count for the minute of that collection. */
-export type Occurred = Readonly<{ id: SeriesId; samples: Samples; atMicros?: number | undefined }>
+export type NewSamples = Readonly<{ id: SeriesId; samples: Samples; atMicros?: number | undefined }>
 
 /** The sources of the metrics of AWS services. */
 export type MetricSources = Readonly<{
   gauges: () => Promise<ReadonlyArray<Gauge>>
-  occurred: () => Promise<ReadonlyArray<Occurred>>
+  occurred: () => Promise<ReadonlyArray<NewSamples>>
 }>
 
 export interface Collector {
@@ -55,7 +55,7 @@ export const collector = ({ clock, now, metricSources }: Env): Collector => {
   let last = { at: secondsOf(now()), ahead: aheadSeconds() }
   let ofMinute = new Map<string, Gauge>()
 
-  const count = (history: History, all: ReadonlyArray<Occurred>): void => {
+  const count = (history: History, all: ReadonlyArray<NewSamples>): void => {
     for (const { id, samples, atMicros } of all)
       history.add(id, roundDown(atMicros === undefined ? last.at : secondsOf(atMicros), MINUTE), samples)
   }

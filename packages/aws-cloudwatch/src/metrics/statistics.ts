@@ -1,4 +1,4 @@
-type Counted = readonly [value: number, count: number]
+type ValueCount = readonly [value: number, count: number]
 
 /** Some samples of a metric. `values` are in ascending order, and are missing if only a statistic set was published. */
 export type Samples = Readonly<{
@@ -6,13 +6,13 @@ export type Samples = Readonly<{
   sum: number
   min: number
   max: number
-  values?: ReadonlyArray<Counted> | undefined
+  values?: ReadonlyArray<ValueCount> | undefined
 }>
 
 /** Above this number of distinct values, they are rounded for percentiles: to three significant digits, or to two if necessary. */
 const VALUES_MAX = 300
 
-const tallied = (values: ReadonlyArray<Counted>, digits?: number): ReadonlyArray<Counted> => {
+const tallied = (values: ReadonlyArray<ValueCount>, digits?: number): ReadonlyArray<ValueCount> => {
   const counts = new Map<number, number>()
   for (const [exact, count] of values) {
     const value = digits === undefined ? exact : Number(exact.toPrecision(digits))
@@ -23,7 +23,7 @@ const tallied = (values: ReadonlyArray<Counted>, digits?: number): ReadonlyArray
 }
 
 /** `values` must not be empty. */
-export const samplesOf = (values: ReadonlyArray<Counted>): Samples => ({
+export const samplesOf = (values: ReadonlyArray<ValueCount>): Samples => ({
   count: values.reduce((sum, [, count]) => sum + count, 0),
   sum: values.reduce((sum, [value, count]) => sum + value * count, 0),
   min: values.reduce((least, [value]) => Math.min(least, value), Infinity),
@@ -33,7 +33,7 @@ export const samplesOf = (values: ReadonlyArray<Counted>): Samples => ({
 
 export const repeated = (samples: Samples, times: number): Samples => {
   if (times === 1) return samples
-  const values = samples.values?.map(([value, count]): Counted => [value, count * times])
+  const values = samples.values?.map(([value, count]): ValueCount => [value, count * times])
   return { ...samples, count: samples.count * times, sum: samples.sum * times, values }
 }
 

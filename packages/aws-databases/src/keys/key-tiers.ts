@@ -9,15 +9,15 @@ import type { Seal } from '../state/events.ts'
 
 export type TiersEnv = Parameters<typeof sealedSecrets>[0]
 export type Tiers = NonNullable<Seal['tiers']>
-type Sealed = Tiers['blockKey']
+type SealedKey = Tiers['blockKey']
 
 /** Cluster keys and database keys are AES-256 keys. */
 export const TIER_KEY_BYTES = 32
 
 const PURPOSE = 'hsmlab redshift'
-const wrap = (env: TiersEnv, upper: Uint8Array, name: string, key: Uint8Array): Sealed =>
+const wrap = (env: TiersEnv, upper: Uint8Array, name: string, key: Uint8Array): SealedKey =>
   toBase64(sealedSecrets(env, upper, PURPOSE).seal(name, key))
-const unwrap = (env: TiersEnv, upper: Uint8Array, name: string, sealed: Sealed): Uint8Array | undefined =>
+const unwrap = (env: TiersEnv, upper: Uint8Array, name: string, sealed: SealedKey): Uint8Array | undefined =>
   sealedSecrets(env, upper, PURPOSE).open(name, fromBase64(sealed))
 
 /** Generates a database key, encrypts the block key with it, and encrypts it with the cluster key. */

@@ -18,7 +18,7 @@ export type KmsEnv = HasRandom &
   }>
 
 export type Grant = Readonly<{ keyArn: string; grantId: string }>
-type Granted = Readonly<{ operations: CreateGrantRequest['Operations']; context: Seal['context'] }>
+type GrantScope = Readonly<{ operations: CreateGrantRequest['Operations']; context: Seal['context'] }>
 
 /** The KMS calls of RDS and Redshift. `open` returns the decrypted `dataKey` of the seal. */
 export interface KmsCalls extends FileKeys {
@@ -34,7 +34,7 @@ export interface KmsCalls extends FileKeys {
    */
   readonly withGrant: <A>(
     keyArn: string,
-    granted: Granted,
+    granted: GrantScope,
     who: Readonly<{ owner: Owner; call: Call }>,
     use: (grant: Grant) => Promise<Outcome<A>>,
   ) => Promise<Outcome<A>>

@@ -13,13 +13,13 @@ import { newId } from './new-id.ts'
 import { dropFiles, settle } from './steps.ts'
 import { withAddress } from './with-address.ts'
 
-type Wanted = Omit<
+type LaunchRequest = Omit<
   DatabaseEventOf<'InstanceCreationStarted'>,
   'account' | 'address' | 'arn' | 'files' | 'origin' | 'port' | 'region' | 'resourceId' | 'seal' | 'service' | 'type'
 >
 
 export type Launch = Readonly<{
-  wanted: Wanted
+  wanted: LaunchRequest
   /** `undefined` selects any free port. */
   port: number | undefined
   /** The master password for an empty database, or the snapshot to restore. */

@@ -11,15 +11,23 @@ import { type Instance, namedFiles, type Snapshot } from '../state/state.ts'
 import { newId } from './new-id.ts'
 import { begin, dropFiles, type Step } from './steps.ts'
 
-type Started = DatabaseEventOf<'SnapshotStarted'>
+type SnapshotStart = DatabaseEventOf<'SnapshotStarted'>
 
 /** Without `keptDays`, the snapshot is kept until it is deleted. */
 export type WantedSnapshot = Readonly<{ name: string; tags: Tags; keptDays?: number | undefined; isAutomated?: true }>
 
 /** The fields that a snapshot inherits from its source instance or source snapshot. */
-type Content = Omit<Started, 'arn' | 'files' | 'identifier' | 'isAutomated' | 'keptDays' | 'seal' | 'tags' | 'type'>
+type Content = Omit<
+  SnapshotStart,
+  'arn' | 'files' | 'identifier' | 'isAutomated' | 'keptDays' | 'seal' | 'tags' | 'type'
+>
 
-const started = (fleet: Fleet, from: Content, seal: Seal | undefined, wanted: WantedSnapshot): Outcome<Started> => {
+const started = (
+  fleet: Fleet,
+  from: Content,
+  seal: Seal | undefined,
+  wanted: WantedSnapshot,
+): Outcome<SnapshotStart> => {
   const { refusals, quotas } = fleet.rules
   const { name, tags, keptDays, isAutomated } = wanted
   const others = snapshotsIn(fleet, from)
@@ -55,7 +63,7 @@ const started = (fleet: Fleet, from: Content, seal: Seal | undefined, wanted: Wa
 }
 
 /** The event that begins a snapshot of an instance. `finishSnapshots` writes its files. */
-export const snapshotStarted = (fleet: Fleet, instance: Instance, wanted: WantedSnapshot): Outcome<Started> =>
+export const snapshotStarted = (fleet: Fleet, instance: Instance, wanted: WantedSnapshot): Outcome<SnapshotStart> =>
   started(
     fleet,
     { ...instance, instance: instance.identifier, instanceCreatedAt: instance.createdAt },
@@ -108,7 +116,7 @@ export const takeSnapshot = async (
 ): Promise<Outcome<Snapshot>> => {
   const begun = await begin(fleet, instance, {
     ...when,
-    events: (now) => E.map((event: Started) => [event])(snapshotStarted(fleet, now, wanted)),
+    events: (now) => E.map((event: SnapshotStart) => [event])(snapshotStarted(fleet, now, wanted)),
     run: (now) => finishSnapshots(fleet, now),
   })
   return E.isLeft(begun) ? begun : findSnapshot(fleet, instance, wanted.name)

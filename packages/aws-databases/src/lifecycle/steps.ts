@@ -3,7 +3,7 @@ import type { Outcome } from '@hsmlab/aws-front'
 import { change, type Fleet, newest } from '../fleet.ts'
 import { VALID } from '../refusals.ts'
 import type { Condition, Phase } from '../service-rules.ts'
-import type { DatabaseEvent, Settled } from '../state/events.ts'
+import type { DatabaseEvent, StableStatus } from '../state/events.ts'
 import { type Instance, namedFiles, type Status } from '../state/state.ts'
 
 /** The conditions in which a step may begin. A refusal names the first condition. */
@@ -52,7 +52,7 @@ export const settle = async (
   fleet: Fleet,
   seen: Instance,
   from: Status,
-  status: Settled,
+  status: StableStatus,
   why?: string,
 ): Promise<void> => {
   if (why !== undefined) {

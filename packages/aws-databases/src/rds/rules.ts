@@ -1,14 +1,14 @@
 import { parseArn } from '@hsmlab/policy'
-import { invalidValue, refuse, type Refused } from '../refusals.ts'
+import { invalidValue, refuse, type Refusal } from '../refusals.ts'
 import type { ServiceRules } from '../service-rules.ts'
 
 const NOT_FOUND = 404
 
-const noSuchInstance = (name: string): Refused =>
+const noSuchInstance = (name: string): Refusal =>
   refuse('DBInstanceNotFound', `DBInstance ${name} not found.`, NOT_FOUND)
-const noSuchSnapshot = (name: string): Refused =>
+const noSuchSnapshot = (name: string): Refusal =>
   refuse('DBSnapshotNotFound', `DBSnapshot ${name} not found.`, NOT_FOUND)
-const noSuchGroup = (name: string): Refused =>
+const noSuchGroup = (name: string): Refusal =>
   refuse('DBSubnetGroupNotFoundFault', `DB subnet group '${name}' does not exist.`, NOT_FOUND)
 
 /** "Amazon RDS API Reference", "Quotas and constraints for Amazon RDS", "Encrypting Amazon RDS resources" */

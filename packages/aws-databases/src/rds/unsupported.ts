@@ -1,4 +1,4 @@
-import type { Unsupported } from '@hsmlab/aws-front'
+import type { UnsupportedMembers } from '@hsmlab/aws-front'
 import type { Operations } from './model.ts'
 
 const TAGS = { TagSpecifications: 'this form of tags; Tags and AddTagsToResource work' }
@@ -6,7 +6,7 @@ const INSTANCE = { ...TAGS, AdditionalStorageVolumes: 'additional storage volume
 const IAM_LOGIN = { 'MasterUserAuthenticationType=iam-db-auth': 'IAM database authentication' }
 
 /** The request members of RDS that hsmlab refuses by name. */
-export const UNSUPPORTED: Unsupported<keyof Operations> = {
+export const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'InvalidParameterCombination',
   members: {
     CopyDBSnapshot: TAGS,

@@ -2,18 +2,18 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Ask, Call } from '@hsmlab/aws-front'
 import { creationAsks } from '@hsmlab/aws-kit'
 import { arnOf } from '@hsmlab/policy'
-import { refuse, type Refused } from '../refusals.ts'
+import { refuse, type Refusal } from '../refusals.ts'
 import type { Rows } from './rows.ts'
 
 /** "Amazon Redshift database encryption", "Encryption using hardware security modules" */
 const CLASSIC =
   'HSM client certificates and HSM configurations belong to CloudHSM Classic, which is closed to new customers. Redshift cannot use a cluster of CloudHSM by them, and DC2, RA3 and RG nodes do not support them. To keep the root key in your CloudHSM cluster, make a KMS key in a CloudHSM key store (aws kms create-custom-key-store) and pass it as KmsKeyId. alias/hsmlab is such a key.'
 
-export const NO_HSM: Refused = refuse('UnsupportedOperation', CLASSIC)
+export const NO_HSM: Refusal = refuse('UnsupportedOperation', CLASSIC)
 
-const noCertificate = (name: string): Refused =>
+const noCertificate = (name: string): Refusal =>
   refuse('HsmClientCertificateNotFoundFault', `HSM client certificate ${name} not found. ${CLASSIC}`)
-const noConfiguration = (name: string): Refused =>
+const noConfiguration = (name: string): Refusal =>
   refuse('HsmConfigurationNotFoundFault', `HSM configuration ${name} not found. ${CLASSIC}`)
 
 const askAbout = (operation: string, { caller }: Call, resource: string): Ask => ({

@@ -14,9 +14,9 @@ import { answerWith } from './cluster-description.ts'
 import type { Input, Redshift, Row } from './rows.ts'
 import { checkOffered, settingsOf, ECHOED_DEFAULTS } from './settings.ts'
 
-type Asked = Input<'ModifyCluster'>
+type ModifyRequest = Input<'ModifyCluster'>
 
-const checkAll = (redshift: Redshift, cluster: Instance, asked: Asked): Outcome<void> => {
+const checkAll = (redshift: Redshift, cluster: Instance, asked: ModifyRequest): Outcome<void> => {
   const { NodeType: nodeType = cluster.class } = asked
   return allValid(
     checkOffered(asked),
@@ -33,7 +33,7 @@ const checkAll = (redshift: Redshift, cluster: Instance, asked: Asked): Outcome<
 const targetOf = async (
   redshift: Redshift,
   cluster: Instance,
-  asked: Asked,
+  asked: ModifyRequest,
   call: Call,
 ): Promise<Outcome<Storage | undefined>> => {
   const { seal, createdAt } = cluster

@@ -3,12 +3,12 @@ import type { Ask, Call, Outcome } from '@hsmlab/aws-front'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { arnOf, parseArn } from '@hsmlab/policy'
 import type { Fleet } from '../fleet.ts'
-import type { Refused } from '../refusals.ts'
+import type { Refusal } from '../refusals.ts'
 import type { Instance, Snapshot, SubnetGroup } from '../state/state.ts'
 
 /** Lookups are limited to the caller's account and Region. They accept a case-insensitive name or an ARN. */
 
-type Named = Readonly<{ arn: string; identifier: string }>
+type ResourceName = Readonly<{ arn: string; identifier: string }>
 type Book = Pick<Fleet, 'log' | 'rules'>
 
 export const instanceArn = ({ rules }: Book, place: AccountRegion, name: string): string =>
@@ -18,7 +18,11 @@ export const snapshotArn = ({ rules }: Book, place: AccountRegion, name: string,
 export const groupArn = ({ rules }: Book, place: AccountRegion, name: string): string =>
   arnOf(rules.name, place, rules.resources.group(name.toLowerCase()))
 
-const within = <A extends Named>({ rules }: Book, place: AccountRegion, all: Map<string, A>): ReadonlyArray<A> => {
+const within = <A extends ResourceName>(
+  { rules }: Book,
+  place: AccountRegion,
+  all: Map<string, A>,
+): ReadonlyArray<A> => {
   const start = arnOf(rules.name, place, '')
   return [...all.values()].filter(({ arn }) => arn.startsWith(start))
 }
@@ -32,14 +36,14 @@ export const groupsIn = (fleet: Book, place: AccountRegion): ReadonlyArray<Subne
 
 export const hasName =
   (name: string) =>
-  ({ arn, identifier }: Named): boolean =>
+  ({ arn, identifier }: ResourceName): boolean =>
     arn === name || identifier === name.toLowerCase()
 
 /** The item that a Describe request names, or all items if it names none. */
-export const oneOrAll = <A extends Named>(
+export const oneOrAll = <A extends ResourceName>(
   all: ReadonlyArray<A>,
   name: string | undefined,
-  missing: (name: string) => Refused,
+  missing: (name: string) => Refusal,
 ): Outcome<ReadonlyArray<A>> => {
   if (name === undefined) return E.right(all)
   const found = all.filter(hasName(name))
@@ -74,7 +78,9 @@ export const namedGroup = (
   place: AccountRegion,
   name: string | undefined,
 ): Outcome<Readonly<{ subnetGroup?: string }>> =>
-  name === undefined ? E.right({}) : E.map(({ arn }: Named) => ({ subnetGroup: arn }))(findGroup(fleet, place, name))
+  name === undefined
+    ? E.right({})
+    : E.map(({ arn }: ResourceName) => ({ subnetGroup: arn }))(findGroup(fleet, place, name))
 
 /** Runs an operation on the caller's instance of this name. */
 export const withInstance = <Output>(
@@ -87,9 +93,9 @@ export const withInstance = <Output>(
   return E.isLeft(found) ? found : run(found.right)
 }
 
-type Tagged = Named & Pick<Instance, 'tags'>
+type TaggedResource = ResourceName & Pick<Instance, 'tags'>
 
-const askAbout = ({ rules }: Book, operation: string, found: Outcome<Tagged>, otherwise: string): Ask => ({
+const askAbout = ({ rules }: Book, operation: string, found: Outcome<TaggedResource>, otherwise: string): Ask => ({
   action: `${rules.name}:${operation}`,
   ...(E.isRight(found) ? { resource: found.right.arn, resourceTags: found.right.tags } : { resource: otherwise }),
 })

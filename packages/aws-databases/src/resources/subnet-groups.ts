@@ -11,7 +11,7 @@ import { type AwsTags, readTags } from './tags.ts'
 /** Subnet groups are recorded. Connections do not depend on them. */
 
 type Subnets = Pick<SubnetGroup, 'subnets' | 'vpcId'>
-type Wanted = Readonly<{ name: string; description: string | undefined; subnetIds: ReadonlyArray<string> }>
+type SubnetGroupRequest = Readonly<{ name: string; description: string | undefined; subnetIds: ReadonlyArray<string> }>
 
 /** Looks up the subnets in EC2. They must be in one VPC. */
 const findSubnets = async (
@@ -43,7 +43,7 @@ const findSubnets = async (
 export const createGroup = async (
   fleet: Fleet,
   call: Call,
-  { name, description = '', subnetIds }: Wanted,
+  { name, description = '', subnetIds }: SubnetGroupRequest,
   given: AwsTags | undefined,
 ): Promise<Outcome<SubnetGroup>> => {
   const { refusals, quotas } = fleet.rules
@@ -69,7 +69,7 @@ export const createGroup = async (
 export const modifyGroup = async (
   fleet: Fleet,
   call: Call,
-  { name, description, subnetIds }: Wanted,
+  { name, description, subnetIds }: SubnetGroupRequest,
 ): Promise<Outcome<SubnetGroup>> => {
   const find = () => findGroup(fleet, call.caller.accountRegion, name)
   const subnets = await findSubnets(fleet, subnetIds, call)

@@ -58,8 +58,8 @@ const Origin = t.union([t.strict({ verifier: Base64Codec }), t.strict({ files: t
 export type Origin = t.TypeOf<typeof Origin>
 
 /** `key-away`: the KMS key is unusable, but the instance can recover. `key-lost`: the key was unusable for too long. */
-const Settled = oneOf('available', 'stopped', 'failed', 'key-away', 'key-lost')
-export type Settled = t.TypeOf<typeof Settled>
+const StableStatus = oneOf('available', 'stopped', 'failed', 'key-away', 'key-lost')
+export type StableStatus = t.TypeOf<typeof StableStatus>
 
 const EVENTS = {
   InstanceCreationStarted: t.intersection([
@@ -84,7 +84,7 @@ const EVENTS = {
     },
   ),
   /** `why` describes a failure. This event also aborts an unfinished migration. */
-  InstanceSettled: struct({ arn: t.string, status: Settled }, { why: t.string }),
+  InstanceSettled: struct({ arn: t.string, status: StableStatus }, { why: t.string }),
   /** The instance's files are being copied to `target`, with different keys or without encryption. */
   InstanceMigrationStarted: t.strict({ arn: t.string, target: Storage }),
   InstanceMigrated: t.strict({ arn: t.string }),

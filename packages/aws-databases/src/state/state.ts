@@ -1,7 +1,7 @@
-import type { DatabaseEventOf, Settled, Storage } from './events.ts'
+import type { DatabaseEventOf, StableStatus, Storage } from './events.ts'
 
 /** The work for `creating`, `migrating` and `deleting` is resumed after a restart. */
-export type Status = Settled | 'creating' | 'deleting' | 'migrating'
+export type Status = StableStatus | 'creating' | 'deleting' | 'migrating'
 
 /** A DB instance of RDS, or a cluster of Redshift. */
 export type Instance = Readonly<

@@ -4,19 +4,19 @@ import type { StoreFailure } from '@hsmlab/ports'
 
 /** Errors with EC2's codes and messages ("Error codes for the Amazon EC2 API"). */
 
-export type Refused = E.Either<AwsError, never>
-export const refuse = (code: string, message: string): Refused => E.left(awsError(code, message))
+export type Refusal = E.Either<AwsError, never>
+export const refuse = (code: string, message: string): Refusal => E.left(awsError(code, message))
 
-export const invalid = (message: string): Refused => refuse('InvalidParameterValue', message)
-export const incorrectState = (message: string): Refused => refuse('IncorrectState', message)
+export const invalid = (message: string): Refusal => refuse('InvalidParameterValue', message)
+export const incorrectState = (message: string): Refusal => refuse('IncorrectState', message)
 
-export const noSuchVolume = (volumeId: string, why = ''): Refused =>
+export const noSuchVolume = (volumeId: string, why = ''): Refusal =>
   refuse('InvalidVolume.NotFound', `The volume '${volumeId}' does not exist.${why}`)
-export const noSuchSnapshot = (snapshotId: string): Refused =>
+export const noSuchSnapshot = (snapshotId: string): Refusal =>
   refuse('InvalidSnapshot.NotFound', `The snapshot '${snapshotId}' does not exist.`)
-export const noSuchInstance = (instanceId: string): Refused =>
+export const noSuchInstance = (instanceId: string): Refusal =>
   refuse('InvalidInstanceID.NotFound', `The instance ID '${instanceId}' does not exist`)
-export const noSuchKeyPair = (name: string): Refused =>
+export const noSuchKeyPair = (name: string): Refusal =>
   refuse('InvalidKeyPair.NotFound', `The key pair '${name}' does not exist`)
 
 const REASONS: Readonly<Partial<Record<StoreFailure['_tag'], string>>> = {
@@ -30,4 +30,4 @@ const fileFault = ({ _tag }: StoreFailure): string => REASONS[_tag] ?? 'see hsml
 
 export const fileError = (failure: StoreFailure): AwsError =>
   awsError('InternalError', `EBS cannot use its files: ${fileFault(failure)}.`)
-export const filesFailed = (failure: StoreFailure): Refused => E.left(fileError(failure))
+export const filesFailed = (failure: StoreFailure): Refusal => E.left(fileError(failure))

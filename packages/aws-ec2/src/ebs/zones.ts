@@ -15,10 +15,13 @@ export const networkClient = ({ rows }: Network): Client<Operations> =>
       refuse('InternalError', `There is no ${operation} of networks.`),
   )
 
-type Asked = Readonly<{ AvailabilityZone?: string | undefined; AvailabilityZoneId?: string | undefined }>
+type ZoneRequest = Readonly<{ AvailabilityZone?: string | undefined; AvailabilityZoneId?: string | undefined }>
 
 /** Resolves the zone name or zone id in a request to a zone name. */
-export const zoneOf = ({ AvailabilityZone: name, AvailabilityZoneId: id }: Asked, call: Call): Outcome<string> => {
+export const zoneOf = (
+  { AvailabilityZone: name, AvailabilityZoneId: id }: ZoneRequest,
+  call: Call,
+): Outcome<string> => {
   if (name === undefined && id === undefined) {
     return refuse('MissingParameter', 'The request must contain the parameter AvailabilityZone or AvailabilityZoneId')
   }

@@ -8,7 +8,7 @@ import { typeOf } from './tagging.ts'
 /** The resource that an action is about: existing ones by their ids, or a new one of this type. `*` is any type. */
 export type Subject = Readonly<{ type: string; ids?: ReadonlyArray<string> }>
 
-type Tagging = Readonly<{ requestTags?: ReadonlyArray<Tag>; tagKeys?: ReadonlyArray<string> }>
+type TagContext = Readonly<{ requestTags?: ReadonlyArray<Tag>; tagKeys?: ReadonlyArray<string> }>
 
 /**
  * Members that name further resources of an action, with their types ("Actions, resources, and condition keys for Amazon
@@ -62,7 +62,7 @@ export const asksAbout = (
   action: string,
   subject: Subject | undefined,
   input: Readonly<Record<string, unknown>>,
-  tagging: Tagging,
+  tagging: TagContext,
 ): ReadonlyArray<Ask> => {
   const general = { action: `ec2:${action}`, ...tagging, context: { 'ec2:Region': accountRegion.region } }
   if (subject === undefined) return [{ ...general, resource: '*' }]

@@ -5,7 +5,7 @@ import { type FilterValues, matcherOf } from './filters.ts'
 import type { Filter } from '../model.ts'
 
 /** The members that Describe operations have in common. */
-export type Wanted = Readonly<{
+export type DescribeRequest = Readonly<{
   Filters?: ReadonlyArray<Filter> | undefined
   MaxResults?: number | undefined
   NextToken?: string | undefined
@@ -44,7 +44,7 @@ const smallCollection = <A>(items: ReadonlyArray<A>, idOf: (item: A) => string):
 
 /** One page of an EC2 list ("Pagination"). `list` names the list, so that tokens of other lists are refused. */
 export const ec2Page = <A>(
-  { MaxResults: size = PAGE_SIZE_MAX, NextToken: token }: Wanted,
+  { MaxResults: size = PAGE_SIZE_MAX, NextToken: token }: DescribeRequest,
   listing: Listing<A>,
   list: string,
 ): E.Either<AwsError, Page<A>> => {
@@ -61,21 +61,24 @@ export const ec2Page = <A>(
 const WILDCARD = /[*?\\]/
 
 /** The candidates that an index finds for one of the filters. */
-const lookedUp = <A>({ lookUp }: Collection<A>, filters: Wanted['Filters'] = []): ReadonlyArray<A> | undefined =>
+const lookedUp = <A>(
+  { lookUp }: Collection<A>,
+  filters: DescribeRequest['Filters'] = [],
+): ReadonlyArray<A> | undefined =>
   filters
     .filter(({ Values = [] }) => !Values.some((value) => WILDCARD.test(value)))
     .map(({ Name = '', Values = [] }) => lookUp(Name, Values))
     .find((items) => items !== undefined)
 
-export type Described<View> = Readonly<{ views: ReadonlyArray<View>; NextToken: string | undefined }>
+export type DescribePage<View> = Readonly<{ views: ReadonlyArray<View>; NextToken: string | undefined }>
 
 /** The items that a Describe request selects by ids and filters. They are paginated only if the request asks for it. */
 export const described = <A extends object, View>(
-  wanted: Wanted,
+  wanted: DescribeRequest,
   all: ReadonlyArray<A> | Collection<A>,
   { ids = [], missing, idOf, filters }: Kind<A>,
   view: (item: A) => View,
-): E.Either<AwsError, Described<View>> => {
+): E.Either<AwsError, DescribePage<View>> => {
   const collection = 'listing' in all ? all : smallCollection(all, idOf)
   const named = ids.length === 0 ? undefined : collection.named(ids)
   const known = new Set(named?.map(idOf))
@@ -96,6 +99,6 @@ export const described = <A extends object, View>(
 /** The response of a Describe operation, with the items under the member name of the model. */
 export const listed = <Name extends string, View>(
   name: Name,
-  found: E.Either<AwsError, Described<View>>,
+  found: E.Either<AwsError, DescribePage<View>>,
 ): E.Either<AwsError, Readonly<Record<Name, ReadonlyArray<View>>> & Readonly<{ NextToken: string | undefined }>> =>
   E.isLeft(found) ? found : E.right({ [name]: found.right.views, NextToken: found.right.NextToken } as never)

@@ -21,9 +21,9 @@ const NOT_FOUND: Readonly<Record<NetworkResource, readonly [code: string, name: 
   shareable: ['InvalidParameterValue', 'resource'],
 }
 
-type Limited = Extract<NetworkRejection, { _tag: 'ResourceLimitExceeded' }>['resource']
+type LimitedResource = Extract<NetworkRejection, { _tag: 'ResourceLimitExceeded' }>['resource']
 
-const LIMIT_CODES: Readonly<Partial<Record<Limited, string>>> = {
+const LIMIT_CODES: Readonly<Partial<Record<LimitedResource, string>>> = {
   vpc: 'VpcLimitExceeded',
   subnet: 'SubnetLimitExceeded',
   group: 'SecurityGroupLimitExceeded',

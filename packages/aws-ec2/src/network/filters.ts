@@ -15,10 +15,14 @@ const tagValues = (tags: ReadonlyArray<Tag>, name: string): ReadonlyArray<string
   return tags.flatMap(({ key, value }) => (key === name.slice('tag:'.length) ? [value] : []))
 }
 
-type Tagged = Readonly<{ tags?: ReadonlyArray<Tag>; Tags?: ReadonlyArray<AwsTag>; TagSet?: ReadonlyArray<AwsTag> }>
+type TaggedResource = Readonly<{
+  tags?: ReadonlyArray<Tag>
+  Tags?: ReadonlyArray<AwsTag>
+  TagSet?: ReadonlyArray<AwsTag>
+}>
 
 /** The tags of a stored or described resource. Not every resource can be tagged. */
-const tagsOf = ({ tags, Tags, TagSet }: Tagged): ReadonlyArray<Tag> => tags ?? fromAwsTags(Tags ?? TagSet)
+const tagsOf = ({ tags, Tags, TagSet }: TaggedResource): ReadonlyArray<Tag> => tags ?? fromAwsTags(Tags ?? TagSet)
 
 /** Builds a predicate that requires every filter to match with any of its values. Returns a Left for an unknown filter. */
 export const matcherOf = <A extends object>(

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { awsError, type Outcome } from '@hsmlab/aws-front'
-import { ec2Page, type Wanted } from './described.ts'
+import { ec2Page, type DescribeRequest } from './described.ts'
 
 /** The response's list member, the request's id parameter, and the error code for an unknown id. */
 type Kind = readonly [list: string, ids: string, missing: string]
@@ -45,7 +45,7 @@ export const NONE_HERE = {
 
 export const describeNone =
   ([list, ids, missing]: Kind) =>
-  (input: Wanted): Outcome<Readonly<Record<string, unknown>>> => {
+  (input: DescribeRequest): Outcome<Readonly<Record<string, unknown>>> => {
     const [named] = (input as Readonly<Record<string, ReadonlyArray<string> | undefined>>)[ids] ?? []
     if (named !== undefined) return E.left(awsError(missing, `The ID '${named}' does not exist`))
     const page = ec2Page(input, () => [], list)

@@ -26,7 +26,7 @@ import * as zones from './zones.ts'
 export type Ec2Env = HasRandom & Readonly<{ controller: Controller }>
 
 type Row<Name extends keyof Operations> = Operation<Operations[Name]['input'], Operations[Name]['output']>
-type Tagged = Readonly<{ TagSpecifications?: ReadonlyArray<TagSpecification> | undefined }>
+type TaggingRequest = Readonly<{ TagSpecifications?: ReadonlyArray<TagSpecification> | undefined }>
 
 const [VPC, TABLE, ACL, PEERING] = ['vpc', 'route-table', 'network-acl', 'vpc-peering-connection']
 const INTERNET_GATEWAY = 'internet-gateway'
@@ -45,10 +45,10 @@ export const ec2 = ({ controller, random }: Ec2Env): Service => {
     asks: (input, call) =>
       idFault(input) ??
       asksAbout(controller, call, name, subjectOf(input, call.caller.accountRegion), input, {
-        requestTags: tagsIn(input as Tagged),
+        requestTags: tagsIn(input as TaggingRequest),
       }),
     run: async (input, { caller }) => {
-      const fault = tagging.tagsFault(tagsIn(input as Tagged))
+      const fault = tagging.tagsFault(tagsIn(input as TaggingRequest))
       if (fault !== undefined) return E.left(awsError('InvalidParameterValue', fault))
       const { accountRegion, identity } = caller
       return run({ controller, accountRegion, random, identity }, input)

@@ -56,13 +56,13 @@ const associationView = (
   external: type === 'PRINCIPAL' && !entity.includes(share.account),
 })
 
-type Shared = Readonly<{
+type ShareMembers = Readonly<{
   resourceArns?: ReadonlyArray<string> | undefined
   principals?: ReadonlyArray<string> | undefined
 }>
 
 /** Validates the ARNs and principals of a request. */
-const sharedIn = ({ resourceArns = [], principals = [] }: Shared) => {
+const sharedIn = ({ resourceArns = [], principals = [] }: ShareMembers) => {
   const arn = resourceArns.find((each) => parseAccountArn(each) === undefined)
   if (arn !== undefined)
     return E.left(awsError('MalformedArnException', `The specified resource ARN ${arn} is not valid.`))
@@ -144,7 +144,8 @@ const associate =
     if (share?.ofPolicy === undefined) {
       return changed(env, accountRegion, { type, shareArn, ...shared.right }, ({ shares }) => output(shares[shareArn]))
     }
-    const namesAll = (list: keyof Shared): boolean => share[list].every((each) => shared.right[list].includes(each))
+    const namesAll = (list: keyof ShareMembers): boolean =>
+      share[list].every((each) => shared.right[list].includes(each))
     const isRemoval = status === 'DISASSOCIATED' && (namesAll('resourceArns') || namesAll('principals'))
     return removePolicy(env, accountRegion, share.ofPolicy, isRemoval, output(share))
   }
@@ -173,7 +174,7 @@ export const promoteShare: Run<'PromoteResourceShareCreatedFromPolicy'> = async 
   return E.isLeft(promoted) ? NOT_RECORDED : E.right({ returnValue: true })
 }
 
-type Wanted = Readonly<{
+type ShareQuery = Readonly<{
   resourceShareArns?: ReadonlyArray<string> | undefined
   name?: string | undefined
   resourceOwner?: 'SELF' | 'OTHER-ACCOUNTS'
@@ -181,7 +182,11 @@ type Wanted = Readonly<{
 }>
 
 /** The account's own shares, or the shares that other accounts have shared with it. */
-const visibleShares = ({ controller }: RamEnv, accountRegion: AccountRegion, wanted: Wanted): ReadonlyArray<Share> => {
+const visibleShares = (
+  { controller }: RamEnv,
+  accountRegion: AccountRegion,
+  wanted: ShareQuery,
+): ReadonlyArray<Share> => {
   const { resourceShareArns, name, resourceOwner = 'SELF', resourceShareStatus } = wanted
   const all: ReadonlyArray<Share> = [
     ...Object.values(controller.networks(accountRegion).shares),

@@ -6,7 +6,7 @@ import {
   requestId,
   type Service,
   service,
-  type Unsupported,
+  type UnsupportedMembers,
 } from '@hsmlab/aws-front'
 import type { Controller } from '@hsmlab/controller'
 import { arnOf } from '@hsmlab/policy'
@@ -14,18 +14,18 @@ import type { HasRandom } from '@hsmlab/ports'
 import { MODEL, type Operations, type Tag } from './model.ts'
 import * as operations from './operations.ts'
 
-type Named = Readonly<{ resourceShareArn?: string | undefined; tags?: ReadonlyArray<Tag> | undefined }>
+type ShareRequest = Readonly<{ resourceShareArn?: string | undefined; tags?: ReadonlyArray<Tag> | undefined }>
 
-type Paged = Readonly<{ nextToken?: string | undefined }>
+type PageRequest = Readonly<{ nextToken?: string | undefined }>
 
 const SOURCES = { sources: 'shares with service principals' }
 
-const UNSUPPORTED: Unsupported<keyof Operations> = {
+const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'InvalidParameterException',
   members: { AssociateResourceShare: SOURCES, CreateResourceShare: SOURCES, DisassociateResourceShare: SOURCES },
 }
 
-const askOf = (operation: string, { resourceShareArn: resource = '*', tags }: Named): Ask => {
+const askOf = (operation: string, { resourceShareArn: resource = '*', tags }: ShareRequest): Ask => {
   const ask = { action: `ram:${operation}`, resource }
   return tags === undefined ? ask : { ...ask, requestTags: tags.map(({ key = '', value = '' }) => ({ key, value })) }
 }
@@ -41,12 +41,12 @@ export const ram = ({ controller, random }: HasRandom & Readonly<{ controller: C
     run: operations.Run<Name>,
   ): Operation<Operations[Name]['input'], Operations[Name]['output']> => ({
     asks: (input, { caller }) => {
-      const ask = askOf(name, input as Named)
+      const ask = askOf(name, input as ShareRequest)
       return [{ ...ask, resourceTags: controller.networks(caller.accountRegion).shares[ask.resource]?.tags ?? [] }]
     },
     run: async (input, { caller }) =>
       // Lists are never paginated, so any token is invalid.
-      (input as Paged).nextToken === undefined
+      (input as PageRequest).nextToken === undefined
         ? run(env, caller.accountRegion, input)
         : E.left(awsError('InvalidNextTokenException', 'The specified value for NextToken is not valid.')),
   })

@@ -40,7 +40,7 @@ export const ownValuesOf = ({ context = {} }: Pick<Ask, 'context'>): ConditionVa
   typeof context === 'function' ? context() : context
 
 /** How a request to S3 was signed. */
-export type Signing = Readonly<{
+export type SignatureFacts = Readonly<{
   isPresigned: boolean
   /** The request uses Signature Version 2. */
   isOld: boolean
@@ -51,7 +51,7 @@ export type Signing = Readonly<{
 }>
 
 /** AWS's access-denied message, and the policy that caused the denial. */
-export type Denied = Readonly<{ message: string; reason: Reason }>
+export type AccessDenial = Readonly<{ message: string; reason: Reason }>
 
 /** The authenticated sender of a request. */
 export interface Caller {
@@ -66,9 +66,9 @@ export interface Caller {
   /** Only for temporary credentials that hsmlab issued. */
   readonly session?: SessionFacts | undefined
   /** Only for signed requests to S3. */
-  readonly signing?: Signing | undefined
+  readonly signing?: SignatureFacts | undefined
   /** Returns `undefined` if the caller has the permission. */
-  readonly refusalOf: (ask: Ask) => Denied | undefined
+  readonly refusalOf: (ask: Ask) => AccessDenial | undefined
   /** The error if these credentials cannot call an API such as `iam:ListRoles`, whatever the policies allow. */
   readonly apiRefusal?: (action: string) => AwsError | undefined
   /** Reads the caller's policies from the directory again. Returns `undefined` if the user or role does not exist. */

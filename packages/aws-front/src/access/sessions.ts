@@ -87,7 +87,7 @@ const IdentityCodec = t.intersection([
   }),
   t.partial({ sessionName: t.string, path: t.string, id: t.string }),
 ])
-const Sealed = t.intersection([
+const SessionClaims = t.intersection([
   t.strict({
     identity: IdentityCodec,
     accessKeyId: t.string,
@@ -111,7 +111,7 @@ const Sealed = t.intersection([
     aheadMicros: t.number,
   }),
 ])
-type Sealed = t.TypeOf<typeof Sealed>
+type SessionClaims = t.TypeOf<typeof SessionClaims>
 
 /** Distinguishes hsmlab's tokens from AWS's. The length is a multiple of 3 bytes, so the Base64 prefix is constant too. */
 const MARK = utf8Bytes('hsmlab-session:')
@@ -137,15 +137,15 @@ export const openSessions = (env: SessionsEnv, instanceKey: Uint8Array): Session
   let roleSerialMin = 0
   const nextSerial = (): number => (lastSerial = Math.max(lastSerial + 1, clock.wallMicros()))
 
-  const unseal = (sessionToken: string): Sealed | undefined => {
+  const unseal = (sessionToken: string): SessionClaims | undefined => {
     const text = Base64Codec.decode(sessionToken)
     if (E.isLeft(text)) return undefined
     const bytes = fromBase64(text.right).subarray(MARK.length)
     const content = aead.open(bytes.subarray(0, NONCE_BYTES), MARK, bytes.subarray(NONCE_BYTES))
-    const read = Sealed.decode(content === undefined ? undefined : parseJsonBytes(content))
+    const read = SessionClaims.decode(content === undefined ? undefined : parseJsonBytes(content))
     return E.isLeft(read) ? undefined : read.right
   }
-  const hasExpired = (session: Sealed): boolean => {
+  const hasExpired = (session: SessionClaims): boolean => {
     if (session.identity.kind === 'role' && (session.serial ?? 0) < roleSerialMin) return true
     const skippedMicros = Math.max(0, aheadMicros() - (session.aheadMicros ?? Infinity))
     return session.expiresAtMicros <= clock.wallMicros() + skippedMicros

@@ -46,10 +46,16 @@ const wrongType = (reading: Reading, value: WireValue, wanted: string): undefine
 }
 
 /** Returns the path and the printable form of a value. Called only for invalid values. */
-type Where = () => Pick<Violation, 'path' | 'value'>
+type LazyLocation = () => Pick<Violation, 'path' | 'value'>
 
 /** Reports a violation if `size` is out of range. `what` is the word for it in the message: length or value. */
-const checkRange = (reading: Reading, { min, max }: Shape, size: number, what: string, where: Where): boolean => {
+const checkRange = (
+  reading: Reading,
+  { min, max }: Shape,
+  size: number,
+  what: string,
+  where: LazyLocation,
+): boolean => {
   if (max !== undefined && size > max) {
     reading.violations.push({ ...where(), constraint: `Member must have ${what} less than or equal to ${max}` })
     return false
@@ -64,7 +70,7 @@ const checkRange = (reading: Reading, { min, max }: Shape, size: number, what: s
 const readString = (reading: Reading, shape: Shape, value: WireValue, path: string, isHidden: boolean) => {
   const text = shape.takesNumbers === true && typeof value === 'number' ? String(value) : value
   if (typeof text !== 'string') return wrongType(reading, value, 'String')
-  const where: Where = () => ({ path, value: isHidden ? undefined : displayValue(text) })
+  const where: LazyLocation = () => ({ path, value: isHidden ? undefined : displayValue(text) })
   // Skip the pattern for a string of invalid length, so that matching runs only on bounded input.
   const isInRange = checkRange(reading, shape, text.length, 'length', where)
   const { pattern, enum: values } = shape

@@ -84,16 +84,16 @@ const readValue = (reading: Reading, member: Member, element: Element): Json => 
 }
 
 /** `each` is set for a flattened list, whose elements are direct children of the structure. */
-type Place = Readonly<{ name: string; member: Member; wireName: string; each: Member | undefined }>
+type XmlMember = Readonly<{ name: string; member: Member; wireName: string; each: Member | undefined }>
 
-const placesOf = (model: Model, shape: Shape): ReadonlyArray<Place> =>
+const placesOf = (model: Model, shape: Shape): ReadonlyArray<XmlMember> =>
   membersOf(shape).map(([name, member]) => {
     const { flattened, member: element } = shapeOf(model, member.shape)
     const each = flattened === true || member.flattened === true ? element : undefined
     return { name, member, each, wireName: localName(each?.locationName ?? member.locationName ?? name) }
   })
 
-const known = new WeakMap<Shape, ReadonlyArray<Place>>()
+const known = new WeakMap<Shape, ReadonlyArray<XmlMember>>()
 
 const readStructure = (reading: Reading, shape: Shape, element: Element): Json => {
   const places = known.get(shape) ?? placesOf(reading.model, shape)

@@ -79,7 +79,7 @@ const IamFile = members({
   ),
 })
 
-type Given = t.TypeOf<typeof KeyCodec>
+type KeyEntry = t.TypeOf<typeof KeyCodec>
 
 const PEOPLE = { users: 'user', roles: 'role' } as const
 
@@ -97,7 +97,7 @@ export const readIamFile = (text: string, file = 'the IAM file'): E.Either<strin
   const iam = new Map<string, AccessKey>()
   const everybody: Principal[] = []
   let twice: FileProblem | undefined
-  const add = (principal: Principal, given: ReadonlyArray<Given>, path: ReadonlyArray<string>): void => {
+  const add = (principal: Principal, given: ReadonlyArray<KeyEntry>, path: ReadonlyArray<string>): void => {
     everybody.push(principal)
     for (const [i, key] of given.entries()) {
       if (iam.has(key.accessKeyId)) {

@@ -1,6 +1,6 @@
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { parseArn, partitionOf } from '@hsmlab/policy'
-import type { Ask, Denied } from '../access/access.ts'
+import type { Ask, AccessDenial } from '../access/access.ts'
 import { type Directory, roleArnOf } from './directory.ts'
 
 export const PASS_ROLE = 'iam:PassRole'
@@ -20,8 +20,8 @@ export const passRoleRefusal = (
   directory: Directory,
   { account, region }: AccountRegion,
   ask: Ask,
-  evaluate: (ask: Ask) => Denied | undefined,
-): Denied | undefined => {
+  evaluate: (ask: Ask) => AccessDenial | undefined,
+): AccessDenial | undefined => {
   const given = parseArn(ask.resource)
   if (given !== undefined && given.account !== account) {
     return {

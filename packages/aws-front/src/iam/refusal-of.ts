@@ -8,7 +8,7 @@ import {
   type Principal,
   requestContext,
 } from '@hsmlab/policy'
-import { type Ask, type Denied, ownValuesOf } from '../access/access.ts'
+import { type Ask, type AccessDenial, ownValuesOf } from '../access/access.ts'
 import { identityArn } from '../access/identity.ts'
 import { authorizationMessage } from './authorization-message.ts'
 import { roleArnOf } from './directory.ts'
@@ -24,7 +24,7 @@ export const refusalOf = (
   { region }: AccountRegion,
   occasion: Occasion,
   ask: Ask,
-): Denied | undefined => {
+): AccessDenial | undefined => {
   const { identity, policies } = holder
   const { account } = identity
   const partition = partitionOf(region)

@@ -8,7 +8,7 @@ import { readInput } from '../codec/read-input.ts'
 import { writeTimestamp } from '../codec/timestamps.ts'
 import { writeStructure } from '../codec/write-json.ts'
 import { type Micros, type ServiceModel, shapeOf } from '../service-model.ts'
-import { type Found, mediaTypeOf, messageMemberOf, type Protocol, statusOf } from './protocol.ts'
+import { type OperationMatch, mediaTypeOf, messageMemberOf, type Protocol, statusOf } from './protocol.ts'
 import { RPC_V2_CBOR, rpcRouteOf, shortNameOf } from './rpc-route.ts'
 
 const MEDIA_TYPE = 'application/cbor'
@@ -40,7 +40,7 @@ const responseOf = (status: number, requestId: string, content: unknown): HttpRe
 const unknown = (message: string, status = 400): E.Either<AwsError, never> =>
   E.left(awsError('UnknownOperationException', message, status))
 
-const find = (model: ServiceModel, request: HttpRequest): E.Either<AwsError, Found> => {
+const find = (model: ServiceModel, request: HttpRequest): E.Either<AwsError, OperationMatch> => {
   const { title, targetPrefix, namespace = '' } = model
   if (targetPrefix === undefined) {
     return unknown(`${title} does not accept Smithy RPC v2 CBOR in hsmlab. Use its ${model.protocol} protocol.`)

@@ -3,7 +3,7 @@ import type { HttpHead } from '@hsmlab/ports'
 import { type Member, type OperationModel, type ServiceModel, type Shape, shapeOf } from '../service-model.ts'
 import { type Parameters, readQuery } from '../codec/query-string.ts'
 import { type TimestampFormat, writeTimestamp } from '../codec/timestamps.ts'
-import type { Found, Input } from './protocol.ts'
+import type { OperationMatch, Input } from './protocol.ts'
 
 const decoded = (text: string): string => unlessThrown(() => decodeURIComponent(text)) ?? text
 
@@ -63,7 +63,10 @@ const routesOf = ({ operations, shapes }: ServiceModel): ReadonlyMap<string, Rea
 }
 
 /** The operation whose method, path and constant parameters fit best ("HTTP binding traits", Smithy specification). */
-export const findByPath = (model: ServiceModel, { method, path, query, headers }: HttpHead): Found | undefined => {
+export const findByPath = (
+  model: ServiceModel,
+  { method, path, query, headers }: HttpHead,
+): OperationMatch | undefined => {
   const given = readQuery(query)
   for (const route of routesOf(model).get(method) ?? []) {
     const fits =
@@ -94,7 +97,7 @@ const boundValue = (
   name: string,
   head: HttpHead,
   given: Parameters,
-  { labels }: Found,
+  { labels }: OperationMatch,
 ) => {
   const { location, locationName = name } = member
   const isList = shapeOf(model, member.shape).type === 'list'
@@ -120,7 +123,7 @@ export const boundInput = (
   model: ServiceModel,
   shape: Shape,
   head: HttpHead,
-  found: Found,
+  found: OperationMatch,
 ): Readonly<Record<string, Json>> => {
   const given = readQuery(head.query)
   return Object.fromEntries(

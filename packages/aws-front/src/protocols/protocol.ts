@@ -5,18 +5,18 @@ import type { InputFault } from '../codec/read-input.ts'
 import type { ServiceModel } from '../service-model.ts'
 
 /** An operation of the model, with the labels from the request's path. */
-export type Found = Readonly<{ name: string; labels: Readonly<Record<string, string>> }>
+export type OperationMatch = Readonly<{ name: string; labels: Readonly<Record<string, string>> }>
 
 export type Input = Readonly<Record<string, unknown>>
 
 /** The wire format of a service's requests and responses. */
 export interface Protocol {
   /** Finds the operation of a request. */
-  readonly find: (model: ServiceModel, request: HttpRequest) => E.Either<AwsError, Found>
+  readonly find: (model: ServiceModel, request: HttpRequest) => E.Either<AwsError, OperationMatch>
   /** Reads the members of a request, except for a streaming member. */
   readonly read: (
     model: ServiceModel,
-    found: Found,
+    found: OperationMatch,
     request: HttpRequest,
     hidden: ReadonlySet<string>,
   ) => E.Either<InputFault, Input>

@@ -7,7 +7,7 @@ import type { Catalog } from './catalog.ts'
 import { AWS } from './given-entities.ts'
 import type { Entity } from './state/state.ts'
 
-type Written = Readonly<{ document: string }>
+type PolicyText = Readonly<{ document: string }>
 
 const UNREADABLE: Policy = [
   {
@@ -33,9 +33,9 @@ const managedSource = ({ kind, name: holder }: Entity, reference: string): Polic
 
 /** The users and roles that were created through the API, for signature and permission checks. */
 export const directoryOf = (catalogNow: () => Catalog, secrets: SealedSecrets): Directory => {
-  const known = new WeakMap<Written, Policy>()
+  const known = new WeakMap<PolicyText, Policy>()
   /** A document that can no longer be parsed denies everything, because it may have contained a Deny. */
-  const read = (written: Written): Policy => {
+  const read = (written: PolicyText): Policy => {
     const before = known.get(written)
     if (before !== undefined) return before
     const policy = E.getOrElse(() => UNREADABLE)(readDocument(PolicyCodec, written.document))

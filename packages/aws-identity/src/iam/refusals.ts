@@ -2,11 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import { awsError, type Outcome } from '@hsmlab/aws-front'
 import type { Entity, EntityName } from './state/state.ts'
 
-type Refused = Outcome<never>
+type Refusal = Outcome<never>
 
 const refusal =
   (code: string, status: number) =>
-  (message: string): Refused =>
+  (message: string): Refusal =>
     E.left(awsError(code, message, status))
 
 export const noSuchEntity = refusal('NoSuchEntity', 404)
@@ -19,11 +19,11 @@ export const accessDenied = refusal('AccessDenied', 403)
 const alreadyExists = refusal('EntityAlreadyExists', 409)
 const unmodifiable = refusal('UnmodifiableEntity', 400)
 
-export const overQuota = (quota: string, most: number): Refused =>
+export const overQuota = (quota: string, most: number): Refusal =>
   limitExceeded(`Cannot exceed quota for ${quota}: ${most}`)
 
 /** `must` is the required step, such as `delete access keys`. */
-export const inUse = (must: string): Refused => deleteConflict(`Cannot delete entity, must ${must} first.`)
+export const inUse = (must: string): Refusal => deleteConflict(`Cannot delete entity, must ${must} first.`)
 
 /** A hint for an AWS managed policy, which may exist on AWS but not in hsmlab. */
 export const hintFor = (arn: string): string =>
@@ -32,7 +32,7 @@ export const hintFor = (arn: string): string =>
     : ''
 
 /** For a policy, `name` is its ARN. */
-export const notFound = ({ kind, name }: EntityName): Refused => {
+export const notFound = ({ kind, name }: EntityName): Refusal => {
   if (kind === 'policy') return noSuchEntity(`Policy ${name} was not found.${hintFor(name)}`)
   return noSuchEntity(
     kind === 'instance-profile'
@@ -41,15 +41,15 @@ export const notFound = ({ kind, name }: EntityName): Refused => {
   )
 }
 
-export const nameTaken = ({ kind, name }: EntityName): Refused => {
+export const nameTaken = ({ kind, name }: EntityName): Refusal => {
   if (kind === 'policy')
     return alreadyExists(`A policy called ${name} already exists. Duplicate names are not allowed.`)
   if (kind === 'instance-profile') return alreadyExists(`Instance Profile ${name} already exists.`)
   return alreadyExists(`${kind.charAt(0).toUpperCase()}${kind.slice(1)} with name ${name} already exists.`)
 }
 
-export const ofFile = ({ kind, name }: Entity): Refused =>
+export const ofFile = ({ kind, name }: Entity): Refusal =>
   unmodifiable(`The ${kind} ${name} is defined in the file of --iam. Change it there, and start hsmlab again.`)
 
-export const protectedRole = ({ name }: Entity): Refused =>
+export const protectedRole = ({ name }: Entity): Refusal =>
   unmodifiable(`Cannot perform the operation on the protected role '${name}' - this role is only modifiable by AWS`)

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Ask, Iam as IamFile, Identity, Outcome } from '@hsmlab/aws-front'
-import { type Decided, pageOf, type ServiceEnv, type ServiceLog, smallListing } from '@hsmlab/aws-kit'
+import { type DecisionResult, pageOf, type ServiceEnv, type ServiceLog, smallListing } from '@hsmlab/aws-kit'
 import type { SealedSecrets } from '@hsmlab/event-store'
 import { parseArn } from '@hsmlab/policy'
 import { arnOfEntity, type Catalog } from './catalog.ts'
@@ -23,7 +23,7 @@ export type Iam = Readonly<{
 export type CallContext = Pick<Iam, 'env' | 'secrets'> &
   Readonly<{ catalog: Catalog; identity: Identity; account: string; partition: string; now: number }>
 
-export type IamDecision<Output> = Decided<IamEvent, Output>
+export type IamDecision<Output> = DecisionResult<IamEvent, Output>
 
 /** An operation of IAM. */
 export type Row<Input, Output> = Readonly<{
@@ -36,7 +36,7 @@ export type Row<Input, Output> = Readonly<{
 
 export type Rows = Readonly<{ [Name in keyof Operations]?: Row<Operations[Name]['input'], Operations[Name]['output']> }>
 
-export type Done = Readonly<Record<string, unknown>>
+export type EmptyOutput = Readonly<Record<string, unknown>>
 
 export const answer = <Output>(reply: Output, ...events: ReadonlyArray<IamEvent>): IamDecision<Output> =>
   E.right({ events, reply })
@@ -46,7 +46,7 @@ type Without<Event> = Event extends unknown ? Omit<Event, keyof EntityName> : ne
 export const eventOf = (entity: EntityName, change: Without<IamEvent>): IamEvent => ({ ...nameOf(entity), ...change })
 
 /** Changes an entity, with an empty response. */
-export const done = (entity: Entity, ...changes: ReadonlyArray<Without<IamEvent>>): IamDecision<Done> =>
+export const done = (entity: Entity, ...changes: ReadonlyArray<Without<IamEvent>>): IamDecision<EmptyOutput> =>
   answer({}, ...changes.map((change) => eventOf(entity, change)))
 
 const NAME_MEMBERS = {
@@ -57,14 +57,14 @@ const NAME_MEMBERS = {
   'instance-profile': 'InstanceProfileName',
 } as const
 
-export type Named = Readonly<{ [Member in (typeof NAME_MEMBERS)[Kind]]?: string | undefined }>
+export type EntityRequest = Readonly<{ [Member in (typeof NAME_MEMBERS)[Kind]]?: string | undefined }>
 
 /** The managed policy with this ARN, which must have the caller's partition and no Region. */
 export const policyWithArn = (arn: string, { catalog, account, partition }: CallContext): Entity | undefined =>
   arn.startsWith(`arn:${partition}:iam::`) ? catalog.policyAt(account, arn) : undefined
 
 /** The entity that a request names. If the user name is omitted, the entity is the caller. */
-export const entityIn = (kind: Kind, input: Named, callContext: CallContext): Outcome<Entity> => {
+export const entityIn = (kind: Kind, input: EntityRequest, callContext: CallContext): Outcome<Entity> => {
   const { catalog, account, identity } = callContext
   const name = input[NAME_MEMBERS[kind]] ?? (identity.kind === 'user' ? identity.name : undefined)
   if (name === undefined) return invalid('Must specify userName when calling with non-User credentials')
@@ -74,7 +74,7 @@ export const entityIn = (kind: Kind, input: Named, callContext: CallContext): Ou
 }
 
 /** The resource for the permission check. An entity that does not exist has no path and no tags. */
-export const targetIn = (kind: Kind, input: Named, callContext: CallContext): Omit<Ask, 'action'> => {
+export const targetIn = (kind: Kind, input: EntityRequest, callContext: CallContext): Omit<Ask, 'action'> => {
   const { partition, account, catalog } = callContext
   const entity = entityIn(kind, input, callContext)
   if (E.isLeft(entity)) {
@@ -102,7 +102,10 @@ export const refusalToChange = (entity: Entity, mayBeLinked = false): Outcome<ne
 type OnEntity<Input, Output> = (entity: Entity, input: Input, callContext: CallContext) => IamDecision<Output>
 
 /** An operation on the entity that its request names. */
-export const on = <Input extends Named, Output>(kind: Kind, decide: OnEntity<Input, Output>): Row<Input, Output> => ({
+export const on = <Input extends EntityRequest, Output>(
+  kind: Kind,
+  decide: OnEntity<Input, Output>,
+): Row<Input, Output> => ({
   target: (input, callContext) => targetIn(kind, input, callContext),
   decide: (input, callContext) => {
     const entity = entityIn(kind, input, callContext)
@@ -111,7 +114,7 @@ export const on = <Input extends Named, Output>(kind: Kind, decide: OnEntity<Inp
 })
 
 /** Like `on`, for an operation that changes the entity. `mayBeLinked` allows the change for service-linked roles too. */
-export const changing = <Input extends Named, Output>(
+export const changing = <Input extends EntityRequest, Output>(
   kind: Kind,
   decide: OnEntity<Input, Output>,
   mayBeLinked = false,
@@ -121,12 +124,12 @@ export const changing = <Input extends Named, Output>(
     (entity, input: Input, callContext) => refusalToChange(entity, mayBeLinked) ?? decide(entity, input, callContext),
   )
 
-export type Paged = Readonly<{ Marker?: string | undefined; MaxItems?: number | undefined }>
+export type PageRequest = Readonly<{ Marker?: string | undefined; MaxItems?: number | undefined }>
 export type PageEnd = Readonly<{ IsTruncated: boolean; Marker: string | undefined }>
 
 /** One page of items, sorted case-insensitively by `keyOf`. */
 export const paged = <Item, Output>(
-  { Marker: token, MaxItems: size = 100 }: Paged,
+  { Marker: token, MaxItems: size = 100 }: PageRequest,
   items: ReadonlyArray<Item>,
   keyOf: (item: Item) => string,
   show: (items: ReadonlyArray<Item>) => Output,
@@ -139,11 +142,11 @@ export const paged = <Item, Output>(
   return answer({ ...show(page.items), IsTruncated: page.nextToken !== undefined, Marker: page.nextToken })
 }
 
-export type Listed = Paged & Readonly<{ PathPrefix?: string | undefined }>
+export type ListRequest = PageRequest & Readonly<{ PathPrefix?: string | undefined }>
 
 /** Like `paged`, for the entities under the request's path prefix. */
 export const listed = <Output>(
-  input: Listed,
+  input: ListRequest,
   entities: ReadonlyArray<Entity>,
   show: (entities: ReadonlyArray<Entity>) => Output,
 ): IamDecision<Output & PageEnd> =>
@@ -157,6 +160,6 @@ export const listed = <Output>(
 /** AWS authorizes a list of users, roles, groups or instance profiles on the ARN of its path prefix, such as `role/`. */
 export const pathTarget =
   (kind: Kind) =>
-  ({ PathPrefix: path = '/' }: Listed, { partition, account }: CallContext): Omit<Ask, 'action'> => ({
+  ({ PathPrefix: path = '/' }: ListRequest, { partition, account }: CallContext): Omit<Ask, 'action'> => ({
     resource: arnOfEntity(partition, { account, kind, path, name: '' }),
   })

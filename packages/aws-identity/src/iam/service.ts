@@ -18,7 +18,7 @@ import type { IamState } from './state/state.ts'
 type AnyRow = Row<Input, Input>
 
 /** The request members that policy conditions can refer to. */
-type Asked = Readonly<{
+type ConditionMembers = Readonly<{
   Tags?: ReadonlyArray<AwsTag>
   TagKeys?: ReadonlyArray<string>
   PolicyArn?: string
@@ -61,7 +61,7 @@ const ownArn = (arn: string, { catalog, account, partition }: CallContext): stri
 
 /** "Actions, resources, and condition keys for AWS Identity and Access Management (IAM)". */
 const asksOf = (operation: string, row: AnyRow, input: Input, callContext: CallContext): ReadonlyArray<Ask> => {
-  const { Tags, TagKeys: tagKeys = [], PolicyArn, PermissionsBoundary } = input as Asked
+  const { Tags, TagKeys: tagKeys = [], PolicyArn, PermissionsBoundary } = input as ConditionMembers
   const target = row.target?.(input, callContext) ?? { resource: '*' }
   const context = {
     ...ownValuesOf(target),

@@ -8,7 +8,7 @@ import {
   type Outcome,
   type Service,
   service,
-  type Unsupported,
+  type UnsupportedMembers,
   userIdOf,
 } from '@hsmlab/aws-front'
 import { partitionOf } from '@hsmlab/policy'
@@ -78,7 +78,7 @@ const SHAPES = {
 } as const
 
 /** The request members of STS that hsmlab refuses by name. */
-const UNSUPPORTED: Unsupported<keyof Operations> = {
+const UNSUPPORTED: UnsupportedMembers<keyof Operations> = {
   code: 'ValidationError',
   members: {
     AssumeRole: { ProvidedContexts: 'trusted context assertions' },

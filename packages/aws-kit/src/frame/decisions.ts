@@ -13,14 +13,17 @@ export type ServiceLog<State, Event> = StateLog<State, Event> &
 
 type HasLog<State, Event> = Readonly<{ log: ServiceLog<State, Event> }>
 
-export type Decided<Event, Reply> = E.Either<AwsError, Decision<Event, Reply>>
+export type DecisionResult<Event, Reply> = E.Either<AwsError, Decision<Event, Reply>>
 
 /** How the operations of a service use its log. */
 export type Decisions<State, Event> = Readonly<{
   /** A decision: the events to write, and the reply to return afterwards. */
-  decided: <Reply>(events: ReadonlyArray<Event>, reply: Reply) => Decided<Event, Reply>
+  decided: <Reply>(events: ReadonlyArray<Event>, reply: Reply) => DecisionResult<Event, Reply>
   /** Decides on the latest state, and resolves when the events are durable. */
-  change: <Reply>(on: HasLog<State, Event>, decide: (state: State) => Decided<Event, Reply>) => Promise<Outcome<Reply>>
+  change: <Reply>(
+    on: HasLog<State, Event>,
+    decide: (state: State) => DecisionResult<Event, Reply>,
+  ) => Promise<Outcome<Reply>>
   /** Resolves to the reply of a read once the state that it reflects is durable. */
   settled: <Reply>(on: HasLog<State, Event>, reply: Outcome<Reply>) => Promise<Outcome<Reply>>
 }>

@@ -36,13 +36,13 @@ const nameFault = (name: string): Outcome<void> => {
       )
 }
 
-type Named = Readonly<{ AliasName: string; TargetKeyId?: string }>
+type AliasRequest = Readonly<{ AliasName: string; TargetKeyId?: string }>
 type AliasAction = 'CreateAlias' | 'UpdateAlias' | 'DeleteAlias'
 
 /** Changing an alias needs the permission on the alias, and on its old and new target keys. */
 const asksAboutAlias =
   (kms: Kms, operation: AliasAction) =>
-  ({ AliasName: name, TargetKeyId: target }: Named, { caller, via }: Call): ReadonlyArray<Ask> | AwsError => {
+  ({ AliasName: name, TargetKeyId: target }: AliasRequest, { caller, via }: Call): ReadonlyArray<Ask> | AwsError => {
     const action = `kms:${operation}`
     const state = kms.log.state()
     const arn = aliasArn(caller.accountRegion, name)

@@ -75,7 +75,7 @@ const checkConstraints = ({ contextEquals, contextSubset }: Constraints, key: Km
   return E.right(undefined)
 }
 
-type Wanted = Omit<KmsEventOf<'GrantCreated'>, 'type' | 'grantId'>
+type GrantRequest = Omit<KmsEventOf<'GrantCreated'>, 'type' | 'grantId'>
 
 /** Policy conditions treat the constraints of a grant as the encryption context. */
 const constraintValues = ({ contextEquals, contextSubset }: Constraints): ConditionValues => ({
@@ -95,7 +95,15 @@ const sortedPairs = (context: Constraints['contextEquals']): ReadonlyArray<strin
     .sort()
 
 /** Identifies a named grant. The order of operations and of context pairs does not matter. */
-const parametersOf = ({ keyArn, name, grantee, retiring, operations, contextEquals, contextSubset }: Wanted): string =>
+const parametersOf = ({
+  keyArn,
+  name,
+  grantee,
+  retiring,
+  operations,
+  contextEquals,
+  contextSubset,
+}: GrantRequest): string =>
   JSON.stringify([
     keyArn,
     name,
@@ -109,7 +117,7 @@ const parametersOf = ({ keyArn, name, grantee, retiring, operations, contextEqua
 const GRANT_ID_BYTES = 32
 
 /** A named grant gets the same id again after it was revoked. */
-const newGrantId = ({ env }: Kms, wanted: Wanted): string =>
+const newGrantId = ({ env }: Kms, wanted: GrantRequest): string =>
   bytesToHex(
     wanted.name === undefined ? env.random.bytes(GRANT_ID_BYTES) : env.engine.sha256(utf8Bytes(parametersOf(wanted))),
   )
@@ -144,7 +152,7 @@ const createGrant = (kms: Kms): Row<'CreateGrant'> =>
         const constraints = constraintsOf(input)
         const checked = checkConstraints(constraints, key)
         if (E.isLeft(checked)) return checked
-        const wanted: Wanted = {
+        const wanted: GrantRequest = {
           keyArn: key.arn,
           grantee,
           operations: input.Operations,

@@ -20,11 +20,11 @@ import { checkTags, tagsOf } from './tags.ts'
 /** Keys per account and Region ("AWS KMS quotas"). */
 const KEYS_MAX = 100_000
 
-type Asked = Input<'CreateKey'>
+type CreateKeyInput = Input<'CreateKey'>
 type Kind = Readonly<{ spec: KeySpec; usage: KeyUsage }>
 
 /** Validates KeySpec and KeyUsage ("CreateKey", AWS KMS API Reference). */
-const kindIn = (input: Asked): E.Either<AwsError, Kind> => {
+const kindIn = (input: CreateKeyInput): E.Either<AwsError, Kind> => {
   const { KeySpec: spec, CustomerMasterKeySpec: old, KeyUsage: wanted } = input
   if (spec !== undefined && old !== undefined && spec !== old) {
     return invalid(
@@ -60,7 +60,7 @@ export const keyCreated = (accountRegion: AccountRegion, key: NewKey): KmsEventO
   ...key,
 })
 
-const originFault = ({ Origin: origin, CustomKeyStoreId: storeId }: Asked): Outcome<void> => {
+const originFault = ({ Origin: origin, CustomKeyStoreId: storeId }: CreateKeyInput): Outcome<void> => {
   if ((origin === 'AWS_CLOUDHSM') !== (storeId !== undefined)) {
     return invalid('A key in a custom key store needs both: Origin AWS_CLOUDHSM, and CustomKeyStoreId.')
   }
@@ -68,7 +68,7 @@ const originFault = ({ Origin: origin, CustomKeyStoreId: storeId }: Asked): Outc
 }
 
 /** Refuses settings that a key in a key store does not support ("Create a KMS key in an AWS CloudHSM key store"). */
-const storeFault = ({ spec }: Kind, { MultiRegion: isMultiRegion }: Asked): Outcome<void> => {
+const storeFault = ({ spec }: Kind, { MultiRegion: isMultiRegion }: CreateKeyInput): Outcome<void> => {
   if (spec !== 'SYMMETRIC_DEFAULT') return unsupported(`Custom key stores do not support the KeySpec ${spec}.`)
   return isMultiRegion === true
     ? unsupported('Custom key stores do not support multi-Region keys.')
@@ -80,7 +80,7 @@ const materialFor = async (
   call: Call,
   keyId: string,
   { spec }: Kind,
-  { Origin: origin = 'AWS_KMS', CustomKeyStoreId: storeId = '' }: Asked,
+  { Origin: origin = 'AWS_KMS', CustomKeyStoreId: storeId = '' }: CreateKeyInput,
 ): Promise<Outcome<Pick<NewKey, 'materials' | 'backing'>>> => {
   const { accountRegion } = call.caller
   if (origin === 'EXTERNAL') return E.right({})
@@ -92,7 +92,7 @@ const materialFor = async (
   return E.right({ materials: [kms.materials.seal(owner, await drawMaterial(kms.env, spec))] })
 }
 
-const createKey = async (kms: Kms, input: Asked, call: Call): Promise<Outcome<Output<'CreateKey'>>> => {
+const createKey = async (kms: Kms, input: CreateKeyInput, call: Call): Promise<Outcome<Output<'CreateKey'>>> => {
   const { accountRegion } = call.caller
   const { account, region } = accountRegion
   const { Origin: origin = 'AWS_KMS', MultiRegion: isMultiRegion = false } = input

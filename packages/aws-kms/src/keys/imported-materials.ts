@@ -8,7 +8,7 @@ import { currentMaterial, lacksMaterial } from './key-state.ts'
 
 /** The rules for importing and deleting key material ("ImportKeyMaterial" and "DeleteImportedKeyMaterial", API Reference). */
 
-type Asked = Pick<Input<'ImportKeyMaterial'>, 'ImportType' | 'KeyMaterialId' | 'KeyMaterialDescription'>
+type ImportRequest = Pick<Input<'ImportKeyMaterial'>, 'ImportType' | 'KeyMaterialId' | 'KeyMaterialDescription'>
 type Events = Outcome<ReadonlyArray<KmsEvent>>
 
 const incorrect = (message: string, cause = message): Outcome<never> =>
@@ -41,7 +41,7 @@ export const awaitedFrom = ({ materials }: KmsKey, arn: string): KmsEvent => ({
 })
 
 /** Refuses request members that conflict with each other or with the key. */
-export const checkImport = ({ spec }: KmsKey, asked: Asked): Outcome<void> => {
+export const checkImport = ({ spec }: KmsKey, asked: ImportRequest): Outcome<void> => {
   const member = (['ImportType', 'KeyMaterialId', 'KeyMaterialDescription'] as const).find(
     (name) => asked[name] !== undefined,
   )
@@ -94,7 +94,7 @@ const imported = (
   state: KmsState,
   key: KmsKey,
   material: Material,
-  { ImportType: type, KeyMaterialId: id }: Asked,
+  { ImportType: type, KeyMaterialId: id }: ImportRequest,
 ): Events => {
   if (id !== undefined && id !== material.materialId)
     return unexpected(id, `The key material has the id ${material.materialId}, not ${id}.`)
@@ -111,7 +111,7 @@ const imported = (
 }
 
 /** The events of an import. A key that lacked material also becomes enabled. */
-export const materialImported = (state: KmsState, key: KmsKey, material: Material, asked: Asked): Events => {
+export const materialImported = (state: KmsState, key: KmsKey, material: Material, asked: ImportRequest): Events => {
   const events = imported(state, key, material, asked)
   if (E.isLeft(events) || key.isEnabled || !lacksMaterial(key)) return events
   return E.right([...events.right, { type: 'KeyEnabled', arn: key.arn }])

@@ -51,29 +51,29 @@ export const inState = (
 /** All states except the pending-deletion states. */
 export const LIVING: ReadonlyArray<KeyState> = ['Enabled', 'Disabled', 'PendingImport', 'Unavailable']
 
-type Timed = Pick<Kms, 'log' | 'now' | 'strictness'>
+type StateContext = Pick<Kms, 'log' | 'now' | 'strictness'>
 
 /** How long a new replica is `Creating`. AWS documents "a few seconds" ("ReplicateKey", API Reference). */
 const CREATING_MICROS = 5_000_000
 
 /** `Creating` ends after a fixed time and has no event, so `keyStateOf` never returns it. */
-const isCreatingOnAws = ({ now }: Timed, key: KmsKey): boolean =>
+const isCreatingOnAws = ({ now }: StateContext, key: KmsKey): boolean =>
   isReplica(key) && key.deletion === undefined && now() < key.createdAt + CREATING_MICROS
 
 /** Whether DescribeKey shows the state `Creating`. */
-export const isCreating = (kms: Timed, key: KmsKey): boolean =>
+export const isCreating = (kms: StateContext, key: KmsKey): boolean =>
   kms.strictness.enforces('new-replica') && isCreatingOnAws(kms, key)
 
 /** Whether the use of a key is refused because it is still `Creating`. */
-export const isTooNew = (kms: Timed, key: KmsKey): boolean =>
+export const isTooNew = (kms: StateContext, key: KmsKey): boolean =>
   isCreatingOnAws(kms, key) && kms.strictness.refuses('new-replica')
 
 /** Refuses a key that is not `Enabled`. */
-export const whenEnabled = (kms: Timed, key: KmsKey): Outcome<KmsKey> =>
+export const whenEnabled = (kms: StateContext, key: KmsKey): Outcome<KmsKey> =>
   isTooNew(kms, key) ? invalidState(key.arn, 'creating') : inState(kms.log.state(), key)
 
 /** Refuses a key that is not usable in its current state, or has another key usage. */
-export const forUse = (kms: Timed, key: KmsKey, usage: KeyUsage, operation: string): Outcome<KmsKey> => {
+export const forUse = (kms: StateContext, key: KmsKey, usage: KeyUsage, operation: string): Outcome<KmsKey> => {
   const usable = whenEnabled(kms, key)
   if (E.isLeft(usable)) return usable
   return key.usage === usage ? usable : wrongUsage(key.arn, key.usage, operation)

@@ -32,7 +32,7 @@ export type GivenKey = Readonly<{
   material?: Base64
 }>
 
-type Created = KmsEventOf<'KeyCreated'>
+type CreationEvent = KmsEventOf<'KeyCreated'>
 
 const materialTakenBy = (spec: KeySpec): string => {
   const facts = factsOf(spec)
@@ -65,7 +65,7 @@ const inStore = async (
   kms: Kms,
   env: ReadyMadeEnv,
   { account, region, keyId, material }: GivenKey,
-): Promise<Outcome<Pick<Created, 'origin' | 'backing'>>> => {
+): Promise<Outcome<Pick<CreationEvent, 'origin' | 'backing'>>> => {
   const cluster = await env.readyMade()
   if (cluster === 'unreachable') return E.left(CLUSTER_UNREACHABLE)
   if (cluster === undefined)
@@ -85,7 +85,7 @@ const inStore = async (
 const inKms = (kms: Kms, { account, keyId }: GivenKey, material: KeyMaterial) =>
   E.right({ origin: 'AWS_KMS', materials: [kms.materials.seal({ account, keyId }, material)] } as const)
 
-const createdOf = async (kms: Kms, env: ReadyMadeEnv, given: GivenKey): Promise<Outcome<Created>> => {
+const createdOf = async (kms: Kms, env: ReadyMadeEnv, given: GivenKey): Promise<Outcome<CreationEvent>> => {
   const { account, region, keyId, spec, description } = given
   if (!isKeySpec(spec)) return noSuchSpec(spec)
   const usages = usagesOf(spec)

@@ -4,7 +4,7 @@ import type { Base64 } from '@hsmlab/event-sourcing'
 import type { Attachment, ConnectionErrorCode, KmsEventOf, Material } from './events.ts'
 import { emptyIndexes, type KmsIndexes } from './indexes.ts'
 
-type Created = KmsEventOf<'KeyCreated'>
+type CreationEvent = KmsEventOf<'KeyCreated'>
 
 /** `rotatedAt` and `rotation` describe the rotation that made the material current. A key's first material has neither. */
 export type KeptMaterial = Omit<Material, 'sealed'> &
@@ -18,7 +18,7 @@ export type KeptMaterial = Omit<Material, 'sealed'> &
 export type LastUse = Readonly<{ operation: string; usedAt: number; requestId: string }>
 
 /** Timestamps are in microseconds since 1970. */
-export type KmsKey = Omit<Created, 'type' | 'materials'> &
+export type KmsKey = Omit<CreationEvent, 'type' | 'materials'> &
   Readonly<{
     createdAt: number
     isEnabled: boolean

@@ -6,7 +6,7 @@ import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { type Base64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, type Mechanism, type Rejection } from '@hsmlab/pkcs11'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
-import { invalidCiphertext, refuse, refuseBecause, type Refused } from '../refusals.ts'
+import { invalidCiphertext, refuse, refuseBecause, type Refusal } from '../refusals.ts'
 import type { KmsKey } from '../state/state.ts'
 
 export type Backing = NonNullable<KmsKey['backing']>
@@ -43,7 +43,7 @@ const CANNOT_REACH =
   'KMS cannot communicate with your AWS CloudHSM cluster. This might be a transient network issue. If you see this error repeatedly, verify that the Network ACLs and the security group rules for the VPC of your AWS CloudHSM cluster are correct.'
 const LOCKED_OUT = 'KMS cannot communicate with your AWS CloudHSM cluster because the kmsuser is locked out.'
 
-const notUsable = (cause: string, cure = 'To see the HSMs and the active faults: hsmlab status'): Refused =>
+const notUsable = (cause: string, cure = 'To see the HSMs and the active faults: hsmlab status'): Refusal =>
   refuseBecause('KMSInvalidStateException', CANNOT_REACH, cause, cure)
 
 export const cannotReach = notUsable('KMS has no connection to an HSM of the key store.')

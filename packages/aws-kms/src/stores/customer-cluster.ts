@@ -82,7 +82,7 @@ const codeOf = ({ code }: AwsError): ConnectionErrorCode => {
   return code.startsWith('InvalidSubnetID') ? 'SUBNET_NOT_FOUND' : 'INTERNAL_ERROR'
 }
 
-type Attached = E.Either<ConnectionErrorCode, Attachment>
+type AttachResult = E.Either<ConnectionErrorCode, Attachment>
 
 /** Creates the security group of a key store, and one network interface in each subnet of the cluster. */
 export const attach = async (
@@ -90,7 +90,7 @@ export const attach = async (
   accountRegion: AccountRegion,
   storeId: string,
   cluster: Cluster,
-): Promise<Attached> => {
+): Promise<AttachResult> => {
   const ec2 = ec2Client(callAws)
   const group = await ec2(
     'CreateSecurityGroup',
@@ -103,7 +103,7 @@ export const attach = async (
   )
   if (E.isLeft(group)) return E.left(codeOf(group.left))
   const groupId = present(group.right.GroupId)
-  const fail = async (error: AwsError, interfaces: Attachment['interfaces']): Promise<Attached> => {
+  const fail = async (error: AwsError, interfaces: Attachment['interfaces']): Promise<AttachResult> => {
     // The cleanup is best effort. The caller gets the error that made it necessary.
     void (await detach(callAws, accountRegion, { groupId, interfaces }))
     return E.left(codeOf(error))

@@ -6,7 +6,7 @@ import { present, smallListing } from '@hsmlab/aws-kit'
 import type { CustomKeyStoresListEntry, Operations } from '@hsmlab/aws-kit/kms-model'
 import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { askAboutStores, askForServiceRole } from '../access/account-asks.ts'
-import { change, type Decided, decided, type Kms, settled } from '../kms.ts'
+import { change, type KmsDecision, decided, type Kms, settled } from '../kms.ts'
 import { kmsPage } from '../page.ts'
 import { invalid, limitExceeded, noSuchStore, refuse, refuseBecause, refuseWithoutMessage } from '../refusals.ts'
 import type { Input, Output, Row } from '../rows.ts'
@@ -186,7 +186,7 @@ export const connectStore = async (
   const cluster = await usableCluster(env, accountRegion, clusterId, 0)
   // A deleted cluster is reported later, in ConnectionErrorCode.
   if (E.isLeft(cluster) && cluster.left.code !== 'CloudHsmClusterNotFoundException') return cluster
-  const begun = await change(kms, (state): Decided<boolean> => {
+  const begun = await change(kms, (state): KmsDecision<boolean> => {
     const isFree = state.stores.get(storeId)?.connection === 'DISCONNECTED'
     return decided(isFree ? [{ type: 'KeyStoreConnecting', storeId }] : [], isFree)
   })
@@ -243,7 +243,7 @@ const deleteStore = (
   state: KmsState,
   accountRegion: AccountRegion,
   storeId: string,
-): Decided<Output<'DeleteCustomKeyStore'>> => {
+): KmsDecision<Output<'DeleteCustomKeyStore'>> => {
   const found = findStore(state, accountRegion, storeId)
   if (E.isLeft(found)) return found
   if (found.right.connection !== 'DISCONNECTED') return wrongState(found.right, 'DISCONNECTED')

@@ -15,14 +15,14 @@ export type OpenClient = (
 
 type Session = Readonly<{ client: ClusterClient; application: Application }>
 
-type Opened = E.Either<ConnectionErrorCode, Session>
+type SessionResult = E.Either<ConnectionErrorCode, Session>
 
 /** The sessions in which KMS is logged in as `kmsuser`, at most one for each key store. */
 export interface StoreSessions {
   /** Replaces the store's session with a new one, and logs in with `enter`. */
-  readonly open: (store: KeyStore, enter: typeof logIn) => Promise<Opened>
+  readonly open: (store: KeyStore, enter: typeof logIn) => Promise<SessionResult>
   /** The store's session. After a restart KMS logs in again, and concurrent calls share that login. */
-  readonly sessionOf: (store: KeyStore) => Session | Promise<Opened>
+  readonly sessionOf: (store: KeyStore) => Session | Promise<SessionResult>
   readonly close: (storeId: string) => Promise<void>
   readonly closeAll: () => Promise<void>
 }
@@ -41,7 +41,7 @@ const placesOf = (attachment: Attachment | undefined, account: string, securityG
 
 export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSessions => {
   const sessions = new Map<string, Session>()
-  const opening = new Map<string, Promise<Opened>>()
+  const opening = new Map<string, Promise<SessionResult>>()
 
   const passwordsOf = ({ storeId, sealedPasswords }: KeyStore): ReadonlyArray<Uint8Array> =>
     sealedPasswords.map((sealed) => kmsOf().vault.open(passwordName(storeId), sealed))
@@ -53,7 +53,7 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
     await session?.client.close()
   }
 
-  const open = async (store: KeyStore, enter: typeof logIn): Promise<Opened> => {
+  const open = async (store: KeyStore, enter: typeof logIn): Promise<SessionResult> => {
     const { storeId, clusterId, trustAnchor, attachment, account } = store
     await close(storeId)
     const client = openClient({ clusterId, trustAnchor }, placesOf(attachment, account))
@@ -69,7 +69,7 @@ export const storeSessions = (openClient: OpenClient, kmsOf: () => Kms): StoreSe
     return entered
   }
 
-  const sessionOf = (store: KeyStore): Session | Promise<Opened> => {
+  const sessionOf = (store: KeyStore): Session | Promise<SessionResult> => {
     const session = sessions.get(store.storeId)
     if (session?.application.loggedIn() !== undefined) return session
     const before = opening.get(store.storeId)

@@ -12,7 +12,7 @@ import { dryRun, incorrectKey, invalid, refuseBecause } from '../refusals.ts'
 import { findOrMake, finish, type Input, type Row, withKey } from '../rows.ts'
 import type { KmsKey } from '../state/state.ts'
 import { decryptWith, type EncryptionAlgorithm, encryptWith, keyIdFor, SYMMETRIC } from './encrypt.ts'
-import { isOf, type Opened } from './symmetric.ts'
+import { isOf, type DecryptionResult } from './symmetric.ts'
 
 const unknownKey = ({ caller }: Call, action: string): string =>
   concealingRefusal(caller, action, 'the resource associated with this ciphertext')
@@ -114,7 +114,7 @@ const decryptSource = async (
   call: Call,
   operation: string,
   source: Source,
-): Promise<Outcome<Opened & Readonly<{ key: KmsKey }>>> => {
+): Promise<Outcome<DecryptionResult & Readonly<{ key: KmsKey }>>> => {
   const state = kms.log.state()
   const keyId = keyOf(kms, source, call)
   if (E.isLeft(keyId)) return keyId

@@ -10,7 +10,7 @@ import { invalid, invalidCiphertext, invalidState } from '../refusals.ts'
 import { type Input, wrongAlgorithm } from '../rows.ts'
 import { algorithmsOf } from '../state/specs.ts'
 import type { KmsKey, KmsState } from '../state/state.ts'
-import { open, type Opened, refuseEmptyValue, seal, type Sealed } from './symmetric.ts'
+import { open, type DecryptionResult, refuseEmptyValue, seal, type EncryptionResult } from './symmetric.ts'
 
 export type EncryptionAlgorithm = NonNullable<Input<'Encrypt'>['EncryptionAlgorithm']>
 export const SYMMETRIC = 'SYMMETRIC_DEFAULT'
@@ -25,7 +25,7 @@ export const encryptWith = async (
   algorithm: EncryptionAlgorithm,
   context: EncryptionContext | undefined,
   plaintext: Uint8Array,
-): Promise<Outcome<Sealed>> => {
+): Promise<Outcome<EncryptionResult>> => {
   if (!fits(key, algorithm)) return wrongAlgorithm(algorithm, key)
   if (algorithm === SYMMETRIC) return seal(kms, key, context, plaintext)
   const opened = kms.materials.open(key, currentMaterial(key))
@@ -45,7 +45,7 @@ export const decryptWith = async (
   algorithm: EncryptionAlgorithm,
   context: EncryptionContext | undefined,
   blob: Uint8Array,
-): Promise<Outcome<Opened>> => {
+): Promise<Outcome<DecryptionResult>> => {
   if (!fits(key, algorithm)) return wrongAlgorithm(algorithm, key)
   if (algorithm === SYMMETRIC) {
     const ciphertext = readCiphertext(blob)

@@ -13,8 +13,8 @@ const NONCE_BYTES = 12
 const NO_MATERIAL_ID = '0'.repeat(64)
 
 /** `materialId` is missing for keys in key stores. */
-export type Sealed = Readonly<{ blob: Uint8Array; materialId: string | undefined }>
-export type Opened = Readonly<{ plaintext: Uint8Array; materialId: string | undefined }>
+export type EncryptionResult = Readonly<{ blob: Uint8Array; materialId: string | undefined }>
+export type DecryptionResult = Readonly<{ plaintext: Uint8Array; materialId: string | undefined }>
 
 /** The header and the encryption context are authenticated together with the ciphertext. */
 const associatedData = (headBytes: Uint8Array, context: EncryptionContext | undefined): Uint8Array =>
@@ -31,7 +31,7 @@ export const seal = async (
   key: KmsKey,
   context: EncryptionContext | undefined,
   plaintext: Uint8Array,
-): Promise<Outcome<Sealed>> => {
+): Promise<Outcome<EncryptionResult>> => {
   const refused = refuseEmptyValue(context)
   if (refused !== undefined) return refused
   const { account, keyId, backing } = key
@@ -60,7 +60,7 @@ export const open = async (
   key: KmsKey,
   context: EncryptionContext | undefined,
   { head, headBytes, sealed }: Ciphertext,
-): Promise<Outcome<Opened>> => {
+): Promise<Outcome<DecryptionResult>> => {
   if (!isOf(key, head)) return incorrectKey
   const data = associatedData(headBytes, context)
   if (key.backing !== undefined) {

@@ -13,7 +13,7 @@ export const CRC_FORMS = {
 } as const satisfies Readonly<Record<string, CrcForm>>
 
 /** The product of two polynomials modulo the CRC's polynomial. The highest bit is x⁰. */
-const product = ({ bits, polynomial }: CrcForm, a: bigint, b: bigint): bigint => {
+const instance = ({ bits, polynomial }: CrcForm, a: bigint, b: bigint): bigint => {
   let sum = 0n
   let shifted = b
   for (let bit = 1n << BigInt(bits - 1); bit > 0n; bit >>= 1n) {
@@ -28,12 +28,12 @@ const shiftBy = (form: CrcForm, bytes: number): bigint => {
   const one = 1n << BigInt(form.bits - 1)
   let [power, result] = [one >> 8n, one]
   for (let left = BigInt(bytes); left > 0n; left >>= 1n) {
-    if ((left & 1n) === 1n) result = product(form, power, result)
-    power = product(form, power, power)
+    if ((left & 1n) === 1n) result = instance(form, power, result)
+    power = instance(form, power, power)
   }
   return result
 }
 
 /** `size`: the length in bytes of the second block. */
 export const combineCrc = (form: CrcForm, first: bigint, second: bigint, size: number): bigint =>
-  product(form, shiftBy(form, size), first) ^ second
+  instance(form, shiftBy(form, size), first) ^ second

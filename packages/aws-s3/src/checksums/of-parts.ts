@@ -11,8 +11,8 @@ const bytesOf = (value: bigint, bits: number): Uint8Array =>
 /** For CRCs, the checksum of the full object can be computed from the checksums of its parts. */
 export const isCrc = (kind: ChecksumKind): kind is keyof typeof CRC_FORMS => kind in CRC_FORMS
 
-type Summed = Pick<Part, 'size' | 'checksum'>
-const valuesOf = (parts: ReadonlyArray<Summed>): ReadonlyArray<Uint8Array> =>
+type PartChecksum = Pick<Part, 'size' | 'checksum'>
+const valuesOf = (parts: ReadonlyArray<PartChecksum>): ReadonlyArray<Uint8Array> =>
   parts.map(({ checksum }) => (Base64Codec.is(checksum?.value) ? fromBase64(checksum.value) : new Uint8Array(0)))
 
 /** The digest of the digests of the parts. */
@@ -31,7 +31,7 @@ export const checksumOfParts = async (
   startChecksum: StartChecksum,
   kind: ChecksumKind,
   isComposite: boolean,
-  parts: ReadonlyArray<Summed>,
+  parts: ReadonlyArray<PartChecksum>,
 ): Promise<Checksum> => {
   const values = valuesOf(parts)
   if (isComposite || !isCrc(kind)) {

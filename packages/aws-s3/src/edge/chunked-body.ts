@@ -4,10 +4,10 @@ import type { CryptoEngine } from '@hsmlab/ports'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
 import { type ByteReader, byteReader } from './byte-reader.ts'
 import { s3Error } from './s3-error.ts'
-import type { Signing } from './verify-signature.ts'
+import type { RequestSigner } from './verify-signature.ts'
 
 /** Chunk signatures form a chain that starts with the request's signature. */
-export type ChunkSigning = Readonly<{ signing: Signing; seed: string }>
+export type ChunkSigning = Readonly<{ signing: RequestSigner; seed: string }>
 
 export type ChunkedOptions = Readonly<{
   hashes: Pick<CryptoEngine, 'sha256' | 'startHash'>

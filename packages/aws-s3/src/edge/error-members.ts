@@ -1,4 +1,4 @@
-import { type AwsError, type Found, readQuery } from '@hsmlab/aws-front'
+import { type AwsError, type OperationMatch, readQuery } from '@hsmlab/aws-front'
 import type { HttpHead } from '@hsmlab/ports'
 
 /** The errors that include the bucket name or the upload id, according to recorded AWS responses. */
@@ -22,7 +22,7 @@ const OF_UPLOAD: ReadonlySet<string> = new Set(['InvalidPart', 'InvalidPartOrder
 /** The error members that are derived from the request. Members set by the operation take precedence. */
 export const errorMembers = (
   { code, members }: AwsError,
-  found: Found | undefined,
+  found: OperationMatch | undefined,
   { method, query }: HttpHead,
 ): AwsError['members'] => {
   const { Bucket, Key } = found?.labels ?? {}

@@ -1,5 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Access, type AwsError, type Caller, readTimestamp, type Signing, writeTimestamp } from '@hsmlab/aws-front'
+import {
+  type Access,
+  type AwsError,
+  type Caller,
+  readTimestamp,
+  type SignatureFacts,
+  writeTimestamp,
+} from '@hsmlab/aws-front'
 import type { HttpHead } from '@hsmlab/ports'
 import type { ChunkSigning } from './chunked-body.ts'
 import { OLD_SIGNATURE, type S3Signature } from './read-signature.ts'
@@ -35,14 +42,14 @@ const skewOf = ({ time, expiresSeconds }: S3Signature, now: number): AwsError | 
   })
 }
 
-const signingOf = ({ time, payload, expiresSeconds, isOld }: S3Signature, now: number): Signing => ({
+const signingOf = ({ time, payload, expiresSeconds, isOld }: S3Signature, now: number): SignatureFacts => ({
   isOld: isOld === true,
   isPresigned: isOld === true || expiresSeconds !== undefined,
   payload,
   ageMillis: expiresSeconds === undefined ? undefined : Math.max(0, Math.floor((now - microsOf(time)) / 1000)),
 })
 
-export type Identified = Readonly<{
+export type CallerIdentity = Readonly<{
   caller: Caller
   /** If omitted, signatures are not verified. */
   chunks?: ChunkSigning
@@ -55,7 +62,7 @@ export const identify = (
   head: HttpHead,
   signature: S3Signature,
   nowMicros: number,
-): E.Either<AwsError, Identified> => {
+): E.Either<AwsError, CallerIdentity> => {
   const expired = expiryOf(signature, nowMicros)
   if (expired !== undefined) return E.left(expired)
   const holder = access.holderOf(signature, head)

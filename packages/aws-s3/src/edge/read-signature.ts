@@ -33,7 +33,7 @@ export type S3Signature = Readonly<{
   isOld?: true
 }>
 
-type Read = E.Either<AwsError, S3Signature | undefined>
+type SignatureResult = E.Either<AwsError, S3Signature | undefined>
 
 export const OLD_SIGNATURE = s3Error(
   'InvalidRequest',
@@ -54,7 +54,7 @@ const wrongRegion = (header: string, Region: string): AwsError => {
   return { ...s3Error('AuthorizationHeaderMalformed', message, { Region }), headers: { 'x-amz-bucket-region': Region } }
 }
 
-const inHeader = ({ headers }: HttpHead, expectedRegion: string): Read => {
+const inHeader = ({ headers }: HttpHead, expectedRegion: string): SignatureResult => {
   const header = headers['authorization'] ?? ''
   const read = readAuthorization(header, 's3')
   if (E.isLeft(read)) {
@@ -88,7 +88,7 @@ const expiryProblem = (text: string): string | undefined => {
 }
 
 /** "Authenticating Requests: Using Query Parameters (AWS Signature Version 4)". */
-const inQuery = (query: Parameters, { headers }: HttpHead): Read => {
+const inQuery = (query: Parameters, { headers }: HttpHead): SignatureResult => {
   if (query.get('X-Amz-Algorithm') !== ALGORITHM) return wrongQuery(`X-Amz-Algorithm only supports "${ALGORITHM}"`)
   const given = (name: string): string => query.get(name) ?? ''
   if (NEEDED.some((name) => given(name) === '')) {
@@ -123,7 +123,7 @@ const inQuery = (query: Parameters, { headers }: HttpHead): Read => {
  * The AWS CLI (version 1) and boto3 still presign with Version 2 in the oldest Regions ("Authenticating Requests (AWS Signature Version
  * 2)").
  */
-const inOldQuery = (query: Parameters): Read => {
+const inOldQuery = (query: Parameters): SignatureResult => {
   const [accessKeyId, signature] = [query.get('AWSAccessKeyId') ?? '', query.get('Signature') ?? '']
   const until = readTimestamp(query.get('Expires') ?? '')
   if (accessKeyId === '' || signature === '' || until === undefined) {
@@ -146,7 +146,7 @@ const inOldQuery = (query: Parameters): Read => {
  * Parses the signature of an S3 request, or returns `undefined` if it is unsigned. `bucketRegion`: the Region of the request's bucket, if
  * that exists.
  */
-export const readSignature = (head: HttpHead, bucketRegion = OLD_REGION): Read => {
+export const readSignature = (head: HttpHead, bucketRegion = OLD_REGION): SignatureResult => {
   const { headers, query: text } = head
   const query = readQuery(text)
   const header = headers['authorization']

@@ -7,14 +7,14 @@ import {
   hostIdOf,
   isHeaderValue,
   readQuery,
-  type Received,
+  type AuthenticatedRequest,
   UNSIGNED_PAYLOAD,
 } from '@hsmlab/aws-front'
 import { bucketOfHost, type HasClock, type HttpHead, readWhole } from '@hsmlab/ports'
 import { choiceProblem, withChoicesSpelled } from './choices.ts'
 import { allowsPage, type CorsRule, corsHeaders } from './cors.ts'
 import { errorMembers } from './error-members.ts'
-import { type Identified, identify } from './identify.ts'
+import { type CallerIdentity, identify } from './identify.ts'
 import { decodedBody, withoutCoding } from './payload.ts'
 import { preflight } from './preflight.ts'
 import { readSignature, type S3Signature } from './read-signature.ts'
@@ -124,7 +124,7 @@ export const s3Edge = ({ clock, engine, bucketOf }: S3EdgeEnv): Edge => {
   const senderOf = (
     { access, incoming }: Arrival,
     signature: S3Signature | undefined,
-  ): E.Either<AwsError, Identified> => {
+  ): E.Either<AwsError, CallerIdentity> => {
     const now = clock.wallMicros()
     if (signature === undefined)
       return E.right({ caller: anonymousCaller(incoming, bucketOf(bucketIn(locate(incoming)))?.region) })
@@ -138,7 +138,7 @@ export const s3Edge = ({ clock, engine, bucketOf }: S3EdgeEnv): Edge => {
 
   return {
     locate,
-    receive: async (arrival): Promise<E.Either<AwsError, Received>> => {
+    receive: async (arrival): Promise<E.Either<AwsError, AuthenticatedRequest>> => {
       const { incoming, isStreaming } = arrival
       const problem = pathProblem(locate(incoming)) ?? encryptionProblem(incoming) ?? overrideProblem(incoming)
       if (problem !== undefined) return E.left(problem)

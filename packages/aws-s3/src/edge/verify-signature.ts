@@ -13,13 +13,13 @@ export type Hashes = Pick<CryptoEngine, 'sha256' | 'hmacSha256' | 'startHash'>
 const scopeOf = ({ time, region }: S3Signature): string => `${time.slice(0, 8)}/${region}/s3/aws4_request`
 
 /** Computes the signatures of one request: for its head, then for each chunk of its body. */
-export interface Signing {
+export interface RequestSigner {
   /** The signature of `lines` under an algorithm: `AWS4-HMAC-SHA256-PAYLOAD`. */
   readonly sign: (algorithm: string, ...lines: ReadonlyArray<string>) => string
 }
 
 /** "Task 3: Calculate Signature": the key for one day, Region and service. */
-export const signingFor = (hashes: Hashes, secretAccessKey: string, signature: S3Signature): Signing => {
+export const signingFor = (hashes: Hashes, secretAccessKey: string, signature: S3Signature): RequestSigner => {
   const { time, region } = signature
   let key = utf8Bytes(`AWS4${secretAccessKey}`)
   for (const part of [time.slice(0, 8), region, 's3', 'aws4_request']) key = hashes.hmacSha256(key, utf8Bytes(part))
@@ -38,7 +38,7 @@ const unsignedHeaders = ({ headers }: HttpHead, { signedHeaders }: S3Signature):
 /** Whether the holder of the secret key has signed this request. */
 export const verifySignature = (
   hashes: Hashes,
-  signing: Signing,
+  signing: RequestSigner,
   head: HttpHead,
   signature: S3Signature,
 ): E.Either<AwsError, void> => {

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { HasChecksums, HasCryptoEngine, HasRandom } from '@hsmlab/ports'
-import { invalidArgument, refuse, type Refused } from '../refusals.ts'
+import { invalidArgument, refuse, type Refusal } from '../refusals.ts'
 
 /** A customer-provided key (SSE-C), which the client sends with each request for the object. */
 export type CustomerKey = Readonly<{ key: Uint8Array; keyMd5: string }>
@@ -21,7 +21,7 @@ const bytesOf = (text: string): Uint8Array | undefined => (Base64Codec.is(text) 
 const HEADER = 'x-amz-server-side-encryption'
 
 /** AWS names this one header for all errors in the headers of SSE-C. */
-export const invalidEncryption = (message: string, value?: string): Refused => invalidArgument(message, HEADER, value)
+export const invalidEncryption = (message: string, value?: string): Refusal => invalidArgument(message, HEADER, value)
 
 /** Parses the three SSE-C headers. Returns `Right(undefined)` if they are absent. */
 export const readCustomerKey = async (

@@ -7,8 +7,8 @@ import type { HasClock, HasCryptoEngine, HasRandom } from '@hsmlab/ports'
 import { bucketArn } from '../buckets/find-bucket.ts'
 import { refuse } from '../refusals.ts'
 import type { Seal } from '../state/events.ts'
-import type { Wanted } from './asked.ts'
 import { type CustomerKey, isProven, proofOf } from './customer-key.ts'
+import type { EncryptionChoice } from './requested.ts'
 
 const S3 = 's3.amazonaws.com'
 /** S3 uses a bucket's key "for a limited time" (Amazon S3 User Guide). */
@@ -16,18 +16,18 @@ const BUCKET_KEY_MILLIS = 300_000
 const BUCKET_KEYS_MAX = 1000
 
 /** The data keys of an object's files, and the stored information for recovering them. */
-export type Sealed = Readonly<{ dataKeys: ReadonlyArray<Uint8Array>; seal?: Seal }>
-type Place = Readonly<{ bucket: string; key: string }>
+export type ObjectKeys = Readonly<{ dataKeys: ReadonlyArray<Uint8Array>; seal?: Seal }>
+type ObjectAddress = Readonly<{ bucket: string; key: string }>
 
 export interface DataKeys {
-  readonly make: (wanted: Wanted, place: Place, call: Call) => Promise<Outcome<Sealed>>
+  readonly make: (wanted: EncryptionChoice, place: ObjectAddress, call: Call) => Promise<Outcome<ObjectKeys>>
   /** Recovers the data keys of an object. `customer`: the SSE-C key of the request. */
   readonly find: (
     seal: Seal | undefined,
-    place: Place,
+    place: ObjectAddress,
     customer: CustomerKey | undefined,
     call: Call,
-  ) => Promise<Outcome<Sealed['dataKeys']>>
+  ) => Promise<Outcome<ObjectKeys['dataKeys']>>
 }
 
 /** Translates a KMS error into the error that S3 returns. */
@@ -38,7 +38,7 @@ const passedOn = ({ code, message, status }: AwsError): AwsError => {
     : awsError(`KMS.${code}`, message, 400)
 }
 
-type Kept = Readonly<{ plaintext: Uint8Array; dataKey: Base64; keyArn: string; until: number }>
+type CachedDataKey = Readonly<{ plaintext: Uint8Array; dataKey: Base64; keyArn: string; until: number }>
 
 /** The data key of SSE-S3. */
 export const ownDataKey = ({ hkdfSha256 }: Pick<Primitives, 'hkdfSha256'>, rootKey: Uint8Array): Uint8Array =>
@@ -53,15 +53,15 @@ export const dataKeys = (
   const { clock, engine } = env
   const kms = kmsClient(callService)
   const ownKey = ownDataKey(engine, rootKey)
-  const kept = new Map<string, Kept>()
+  const kept = new Map<string, CachedDataKey>()
 
-  const keptAt = (name: string): Kept | undefined => {
+  const keptAt = (name: string): CachedDataKey | undefined => {
     const found = kept.get(name)
     if (found !== undefined && found.until > clock.monotonicMillis()) return found
     kept.delete(name)
     return undefined
   }
-  const keep = (name: string, key: Omit<Kept, 'until'>): void => {
+  const keep = (name: string, key: Omit<CachedDataKey, 'until'>): void => {
     const [oldest] = kept.keys()
     if (kept.size >= BUCKET_KEYS_MAX && oldest !== undefined) kept.delete(oldest)
     kept.set(name, { ...key, until: clock.monotonicMillis() + BUCKET_KEY_MILLIS })
@@ -70,21 +70,25 @@ export const dataKeys = (
   const nameFor = ({ caller }: Call, ...parts: ReadonlyArray<string>): string =>
     [identityArn(caller.identity), ...parts].join('\n')
 
-  const contextOf = (context: Readonly<Record<string, string>>, { bucket, key }: Place, hasBucketKey: boolean) => ({
+  const contextOf = (
+    context: Readonly<Record<string, string>>,
+    { bucket, key }: ObjectAddress,
+    hasBucketKey: boolean,
+  ) => ({
     ...context,
     'aws:s3:arn': hasBucketKey ? bucketArn(bucket) : `${bucketArn(bucket)}/${key}`,
   })
-  const layersOf = (type: 'aws:kms' | 'aws:kms:dsse', plaintext: Uint8Array): Sealed['dataKeys'] =>
+  const layersOf = (type: 'aws:kms' | 'aws:kms:dsse', plaintext: Uint8Array): ObjectKeys['dataKeys'] =>
     type === 'aws:kms' ? [plaintext] : [plaintext, ownKey]
 
   const generate = async (
-    { type, keyId, context, hasBucketKey }: Extract<Wanted, { keyId: string }>,
-    place: Place,
+    { type, keyId, context, hasBucketKey }: Extract<EncryptionChoice, { keyId: string }>,
+    place: ObjectAddress,
     call: Call,
-  ): Promise<Outcome<Sealed>> => {
+  ): Promise<Outcome<ObjectKeys>> => {
     const all = contextOf(context, place, hasBucketKey)
     const name = nameFor(call, keyId, JSON.stringify(all))
-    let found: Omit<Kept, 'until'> | undefined = hasBucketKey ? keptAt(name) : undefined
+    let found: Omit<CachedDataKey, 'until'> | undefined = hasBucketKey ? keptAt(name) : undefined
     if (found === undefined) {
       const asked = { KeyId: keyId, KeySpec: 'AES_256', EncryptionContext: all } as const
       const made = await kms('GenerateDataKey', asked, { ...call, via: S3 })

@@ -1,6 +1,6 @@
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { LifecycleRule } from '../model.ts'
-import { refuse, type Refused } from '../refusals.ts'
+import { refuse, type Refusal } from '../refusals.ts'
 
 /** The storage classes from warm to cold, with their minimum storage duration in days ("Transitioning objects", S3 User Guide). */
 const DAYS_MIN: Readonly<Record<string, number>> = {
@@ -16,14 +16,14 @@ const DAYS_MIN: Readonly<Record<string, number>> = {
 type Step = Readonly<{ storageClass: string | undefined; at: number | undefined }>
 type Names = Readonly<{ member: string; transition: string; expiration: string; filter: string }>
 
-const invalid = (message: string): Refused => refuse('InvalidArgument', message)
+const invalid = (message: string): Refusal => refuse('InvalidArgument', message)
 
 const filterText = ({ Prefix, Filter = { Prefix } }: LifecycleRule): string => {
   const { Prefix: prefix } = Filter.And ?? Filter
   return `filter '(${prefix === undefined ? '' : `prefix=${prefix}`})'`
 }
 
-const problemIn = (steps: ReadonlyArray<Step>, expiry: number | undefined, names: Names): Refused | undefined => {
+const problemIn = (steps: ReadonlyArray<Step>, expiry: number | undefined, names: Names): Refusal | undefined => {
   const { member, transition, expiration, filter } = names
   const action = (name: string): string => `in the '${transition}' action for StorageClass '${name}'`
   const named = (name: string): string => `'${member}' ${action(name)} for ${filter}`
@@ -55,7 +55,7 @@ const problemIn = (steps: ReadonlyArray<Step>, expiry: number | undefined, names
 const daysOf = (date: number | undefined): number | undefined => date && date / DAY_MICROS
 
 /** A rule moves objects only to colder classes, after the minimum duration of the class before, and before they expire. */
-export const transitionProblem = (rule: LifecycleRule): Refused | undefined => {
+export const transitionProblem = (rule: LifecycleRule): Refusal | undefined => {
   const { Transitions = [], Expiration, NoncurrentVersionTransitions = [], NoncurrentVersionExpiration } = rule
   const current = { transition: 'Transition', expiration: 'Expiration', filter: filterText(rule) }
   const byDays = Transitions.map(({ StorageClass, Days }) => ({ storageClass: StorageClass, at: Days }))

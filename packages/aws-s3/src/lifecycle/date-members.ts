@@ -5,10 +5,10 @@ import type { ObjectVersion } from '../state/versions.ts'
 import { abortionOf, expiriesOf } from './expiries.ts'
 import { lifecycleRulesOf } from './lifecycle-rows.ts'
 
-type Dated = Readonly<{ at: number; ruleId: string }>
+type DueRule = Readonly<{ at: number; ruleId: string }>
 
-const earliest = (bucket: Bucket, dateOf: (rule: LifecycleRule) => number | undefined): Dated | undefined =>
-  lifecycleRulesOf(bucket).reduce<Dated | undefined>((first, rule) => {
+const earliest = (bucket: Bucket, dateOf: (rule: LifecycleRule) => number | undefined): DueRule | undefined =>
+  lifecycleRulesOf(bucket).reduce<DueRule | undefined>((first, rule) => {
     const at = dateOf(rule)
     return at === undefined || (first !== undefined && first.at <= at)
       ? first

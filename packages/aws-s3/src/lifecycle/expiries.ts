@@ -6,12 +6,16 @@ import { midnightAfterDays } from './dates.ts'
 /** A deletion that a rule schedules for `at`, in microseconds. Without `versionId`, it acts like a DeleteObject without a version id. */
 export type Expiry = Readonly<{ at: number; versionId?: string }>
 
-type Known = Readonly<{ key: string; size?: number; tags?: ReadonlyArray<Readonly<{ key: string; value: string }>> }>
+type ObjectFacts = Readonly<{
+  key: string
+  size?: number
+  tags?: ReadonlyArray<Readonly<{ key: string; value: string }>>
+}>
 
-const hasTag = ({ tags = [] }: Known, { Key, Value }: Tag): boolean =>
+const hasTag = ({ tags = [] }: ObjectFacts, { Key, Value }: Tag): boolean =>
   tags.some(({ key, value }) => key === Key && value === Value)
 
-const fitsFilter = (filter: LifecycleRuleFilter, known: Known): boolean => {
+const fitsFilter = (filter: LifecycleRuleFilter, known: ObjectFacts): boolean => {
   const { Prefix = '', ObjectSizeGreaterThan: above = -1, ObjectSizeLessThan: below = Infinity } = filter.And ?? filter
   const { size = 0, key } = known
   const tags = [...(filter.Tag === undefined ? [] : [filter.Tag]), ...(filter.And?.Tags ?? [])]
@@ -19,7 +23,7 @@ const fitsFilter = (filter: LifecycleRuleFilter, known: Known): boolean => {
 }
 
 /** Whether a rule is enabled and matches an object. */
-const applies = ({ Status, Prefix, Filter = { Prefix } }: LifecycleRule, known: Known): boolean =>
+const applies = ({ Status, Prefix, Filter = { Prefix } }: LifecycleRule, known: ObjectFacts): boolean =>
   Status === 'Enabled' && fitsFilter(Filter, known)
 
 const idOf = ({ versionId = 'null' }: Version): string => versionId

@@ -3,7 +3,7 @@ import { type Outcome, requestId } from '@hsmlab/aws-front'
 import { fromAwsTags, tagFaults } from '@hsmlab/aws-kit'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { LifecycleExpiration, LifecycleRule } from '../model.ts'
-import { refuse, type Refused } from '../refusals.ts'
+import { refuse, type Refusal } from '../refusals.ts'
 import type { Output, Rows, S3 } from '../s3.ts'
 import { changes, reads, removes } from '../settings/setting-row.ts'
 import type { Bucket } from '../state/state.ts'
@@ -20,15 +20,15 @@ export const lifecycleRulesOf = ({ settings }: Bucket): ReadonlyArray<LifecycleR
 
 const isPositive = (days: number | undefined): boolean => days === undefined || days > 0
 
-const malformed = (message: string): Refused => refuse('MalformedXML', message)
-const notPositive = (member: string, action: string): Refused =>
+const malformed = (message: string): Refusal => refuse('MalformedXML', message)
+const notPositive = (member: string, action: string): Refusal =>
   refuse('InvalidArgument', `'${member}' for ${action} action must be a positive integer`)
 
 const expirationProblem = ({
   Date: date,
   Days,
   ExpiredObjectDeleteMarker: marker,
-}: LifecycleExpiration): Refused | undefined => {
+}: LifecycleExpiration): Refusal | undefined => {
   if ([date, Days, marker].filter((one) => one !== undefined).length !== 1) {
     return malformed('An Expiration has either Date, Days or ExpiredObjectDeleteMarker')
   }
@@ -38,7 +38,7 @@ const expirationProblem = ({
     : undefined
 }
 
-const problemOf = (rule: LifecycleRule): Refused | undefined => {
+const problemOf = (rule: LifecycleRule): Refusal | undefined => {
   const { ID = '', Prefix, Filter, Expiration, AbortIncompleteMultipartUpload: abort, ...others } = rule
   const { NoncurrentVersionExpiration: noncurrent, Transitions, NoncurrentVersionTransitions } = others
   if (ID.length > ID_LENGTH_MAX)

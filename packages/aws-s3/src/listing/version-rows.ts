@@ -11,10 +11,10 @@ import { walk } from './walk.ts'
 import { wholeSeconds } from '../whole-seconds.ts'
 
 type Entry = Readonly<{ key: string; version: Version; isLatest: boolean }> | Readonly<{ commonPrefix: string }>
-type Asked = Readonly<{ prefix: string; delimiter: string; keyMarker: string; idMarker: string }>
+type VersionQuery = Readonly<{ prefix: string; delimiter: string; keyMarker: string; idMarker: string }>
 
 /** All versions after the markers, by key, and newest first within a key. */
-function* entriesOf({ objects }: Bucket, { prefix, delimiter, keyMarker, idMarker }: Asked): Generator<Entry> {
+function* entriesOf({ objects }: Bucket, { prefix, delimiter, keyMarker, idMarker }: VersionQuery): Generator<Entry> {
   const includesAfter = idMarker !== ''
   for (const found of walk(objects, { prefix, delimiter, after: keyMarker, includesAfter })) {
     if ('commonPrefix' in found) {

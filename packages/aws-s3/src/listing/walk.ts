@@ -11,7 +11,7 @@ export type Walk = Readonly<{
   includesAfter?: boolean
 }>
 
-export type Found<Value> = Readonly<{ key: string; value: Value }> | Readonly<{ commonPrefix: string }>
+export type ListEntry<Value> = Readonly<{ key: string; value: Value }> | Readonly<{ commonPrefix: string }>
 
 /**
  * Iterates over a bucket's keys in the order of S3's listings. A common prefix costs one step, however many keys it has. The function works
@@ -20,7 +20,7 @@ export type Found<Value> = Readonly<{ key: string; value: Value }> | Readonly<{ 
 export function* walk<Value>(
   tree: SortedMap<string, Value>,
   { after, includesAfter = false, ...asked }: Walk,
-): Generator<Found<Value>> {
+): Generator<ListEntry<Value>> {
   const [prefix, delimiter, last] = [inByteOrder(asked.prefix), inByteOrder(asked.delimiter), inByteOrder(after)]
   const commonOf = (key: string): string | undefined => {
     const at = delimiter === '' ? -1 : key.indexOf(delimiter, prefix.length)

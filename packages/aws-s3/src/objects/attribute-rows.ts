@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isComposite, memberOf, checksumMembers, withoutPartCount } from '../checksums/asked.ts'
+import { isComposite, memberOf, checksumMembers, withoutPartCount } from '../checksums/requested.ts'
 import { pageSize } from '../listing/list-members.ts'
 import { type Input, type Rows, type S3, settled } from '../s3.ts'
 import type { Part } from '../state/events.ts'
 import type { ObjectVersion } from '../state/versions.ts'
+import { versionIdMember } from './find-version.ts'
 import { askAboutObject } from './object-asks.ts'
 import { locateObject } from './read-object.ts'
-import { versionIdMember } from './find-version.ts'
 
 /** The list entry of a part. */
 export const partEntry = ({ number, size, checksum }: Part) => ({

@@ -7,7 +7,7 @@ import type { Bucket, S3State } from '../state/state.ts'
 import type { ObjectVersion } from '../state/versions.ts'
 import { findVersion, versionIdMember } from './find-version.ts'
 
-type Asked = Readonly<{
+type VersionRequest = Readonly<{
   Bucket: string
   Key: string
   VersionId?: string | undefined
@@ -20,7 +20,7 @@ export type LocatedVersion = Readonly<{
 }>
 
 /** Finds the version that a request refers to. */
-export const locateVersion = (state: S3State, asked: Asked): Outcome<LocatedVersion> => {
+export const locateVersion = (state: S3State, asked: VersionRequest): Outcome<LocatedVersion> => {
   const found = findBucket(state, asked)
   if (E.isLeft(found)) return found
   const bucket = found.right
@@ -29,13 +29,13 @@ export const locateVersion = (state: S3State, asked: Asked): Outcome<LocatedVers
   )
 }
 
-type Place = Readonly<{ bucket: string; key: string; versionId?: string }>
+type VersionAddress = Readonly<{ bucket: string; key: string; versionId?: string }>
 
 /** Changes the metadata of a version. `next` computes the change from the latest state. */
 export const changeVersion = (
   s3: S3,
-  asked: Asked,
-  next: (place: Place, located: LocatedVersion) => Outcome<S3Event>,
+  asked: VersionRequest,
+  next: (place: VersionAddress, located: LocatedVersion) => Outcome<S3Event>,
 ): Promise<Outcome<LocatedVersion['idMember']>> =>
   change(s3, (state) => {
     const located = locateVersion(state, asked)

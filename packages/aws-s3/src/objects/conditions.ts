@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
-import { headerNotImplemented, noSuchKey, notModified, preconditionFailed, type Refused } from '../refusals.ts'
+import { headerNotImplemented, noSuchKey, notModified, preconditionFailed, type Refusal } from '../refusals.ts'
 import type { ObjectVersion, Version } from '../state/versions.ts'
 import { wholeSeconds } from '../whole-seconds.ts'
 
@@ -58,7 +58,7 @@ export const checkMatch = (condition: string | undefined, current: Version | und
   return names(condition, current.etag) ? E.right(undefined) : preconditionFailed('If-Match')
 }
 
-const wrongValue = (header: string): Refused =>
+const wrongValue = (header: string): Refusal =>
   headerNotImplemented(header, `We don't accept the provided value of ${header} header for this API`)
 
 /** Checks the preconditions for overwriting `current` ("Conditional writes", Amazon S3 User Guide). */

@@ -1,30 +1,30 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { findBucket } from '../buckets/find-bucket.ts'
-import { checksumMembers } from '../checksums/asked.ts'
-import { encryptionWanted } from '../encryption/asked.ts'
+import { checksumMembers } from '../checksums/requested.ts'
 import { encryptionMembers } from '../encryption/data-keys.ts'
+import { encryptionWanted } from '../encryption/requested.ts'
 import { refuse } from '../refusals.ts'
 import type { Input, Rows, S3 } from '../s3.ts'
 import type { Description } from '../state/events.ts'
 import type { Bucket } from '../state/state.ts'
+import { versionIn } from '../state/versions.ts'
+import { wholeSeconds } from '../whole-seconds.ts'
 import { checkWrite, quoted } from './conditions.ts'
 import { asksToCopy, type CopySource, openCopySource } from './copy-source.ts'
 import { descriptionIn } from './description.ts'
+import { versionsAt } from './find-version.ts'
 import { asksToWrite } from './object-asks.ts'
 import { putVersion } from './put-version.ts'
 import { storeBody } from './store-body.ts'
-import { versionsAt } from './find-version.ts'
-import { versionIn } from '../state/versions.ts'
-import { wholeSeconds } from '../whole-seconds.ts'
 
-type Asked = Input<'CopyObject'>
+type CopyRequest = Input<'CopyObject'>
 
 /** A copy gets the source's headers, metadata and tags, unless the request replaces them. */
 const descriptionOfCopy = (
   bucket: Bucket,
   { version }: CopySource,
-  asked: Asked,
+  asked: CopyRequest,
   now: number,
 ): Outcome<Description> => {
   const given = descriptionIn(bucket, asked, now)
@@ -56,7 +56,7 @@ const descriptionOfCopy = (
 }
 
 /** An object may be copied to itself only to change something. Any encryption but S3's own default counts as a change. */
-const changesNothing = (asked: Asked, { bucket, key, version }: CopySource): boolean =>
+const changesNothing = (asked: CopyRequest, { bucket, key, version }: CopySource): boolean =>
   bucket.name === asked.Bucket &&
   key === asked.Key &&
   bucket.settings.encryption === undefined &&

@@ -9,7 +9,7 @@ import { refuseArchived } from './archive.ts'
 import { locateVersion } from './change-version.ts'
 import { checkCopy } from './conditions.ts'
 import { IS_MARKER } from './find-version.ts'
-import { askAboutObject, type Place, tagsAt } from './object-asks.ts'
+import { askAboutObject, type ObjectReference, tagsAt } from './object-asks.ts'
 import type { ByteRange } from './range.ts'
 
 /** "You can copy up to 5 GB in a single operation." */
@@ -17,7 +17,7 @@ const COPY_BYTES_MAX = 5 * 1024 ** 3
 /** The slashes may be encoded too. */
 const SOURCE = /^(?:\/|%2[fF])?([^/?%]+)(?:\/|%2[fF])([^?]+)(?:\?versionId=(.+))?$/s
 
-type Asked = Omit<Input<'UploadPartCopy'>, 'PartNumber' | 'UploadId' | 'RequestPayer' | 'CopySourceRange'>
+type CopySourceRequest = Omit<Input<'UploadPartCopy'>, 'PartNumber' | 'UploadId' | 'RequestPayer' | 'CopySourceRange'>
 
 export type CopySource = Readonly<{
   bucket: Bucket
@@ -29,7 +29,7 @@ export type CopySource = Readonly<{
 }>
 
 /** Parses a URL-encoded `bucket/key` with an optional `?versionId=`. A `+` in the key is a space. */
-export const placeOf = (text: string): Outcome<Place> => {
+export const placeOf = (text: string): Outcome<ObjectReference> => {
   const [, bucket, key, versionId] = SOURCE.exec(text) ?? []
   try {
     if (bucket !== undefined && key !== undefined) {
@@ -46,7 +46,7 @@ export const placeOf = (text: string): Outcome<Place> => {
 }
 
 /** The permissions needed on the source of a copy. `withTags`: the source's tags are copied too, if it has any. */
-export const asksToCopy = (s3: S3, { CopySource }: Asked, withTags = false): ReadonlyArray<Ask> => {
+export const asksToCopy = (s3: S3, { CopySource }: CopySourceRequest, withTags = false): ReadonlyArray<Ask> => {
   const place = placeOf(CopySource)
   // The operation itself rejects a malformed source.
   if (E.isLeft(place)) return []
@@ -55,7 +55,7 @@ export const asksToCopy = (s3: S3, { CopySource }: Asked, withTags = false): Rea
 }
 
 /** Finds the object that a request copies, if its conditions hold. */
-export const openCopySource = async (s3: S3, asked: Asked, call: Call): Promise<Outcome<CopySource>> => {
+export const openCopySource = async (s3: S3, asked: CopySourceRequest, call: Call): Promise<Outcome<CopySource>> => {
   const place = placeOf(asked.CopySource)
   if (E.isLeft(place)) return place
   const located = locateVersion(s3.log.state(), {

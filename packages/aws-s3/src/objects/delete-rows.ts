@@ -19,9 +19,11 @@ import { nextVersionId } from './put-version.ts'
 
 const KEYS_MAX = 1000
 
-type Asked = Omit<Input<'DeleteObject'>, 'RequestPayer' | 'MFA'>
-type Deleted = Omit<Output<'DeleteObject'>, 'RequestCharged'>
-type Decided = Outcome<Readonly<{ events: ReadonlyArray<S3Event>; reply: Deleted; removed: ReadonlyArray<Version> }>>
+type DeleteRequest = Omit<Input<'DeleteObject'>, 'RequestPayer' | 'MFA'>
+type DeleteResponse = Omit<Output<'DeleteObject'>, 'RequestCharged'>
+type DeleteDecision = Outcome<
+  Readonly<{ events: ReadonlyArray<S3Event>; reply: DeleteResponse; removed: ReadonlyArray<Version> }>
+>
 
 const actionOf = ({ VersionId }: Readonly<{ VersionId?: string | undefined }>): string =>
   VersionId === undefined ? 'DeleteObject' : 'DeleteObjectVersion'
@@ -29,7 +31,12 @@ const actionOf = ({ VersionId }: Readonly<{ VersionId?: string | undefined }>): 
 const idOf = (versionId: string | undefined) => (versionId === undefined || versionId === 'null' ? {} : { versionId })
 
 /** Deletes one version permanently. */
-const removeVersion = (found: Bucket, asked: Asked, versions: Versions | undefined, now: number): Decided => {
+const removeVersion = (
+  found: Bucket,
+  asked: DeleteRequest,
+  versions: Versions | undefined,
+  now: number,
+): DeleteDecision => {
   const { Bucket: bucket, Key: key, VersionId = 'null', BypassGovernanceRetention: mayBypass = false } = asked
   const checked = checkVersionId(found, VersionId)
   if (E.isLeft(checked)) return checked
@@ -43,7 +50,12 @@ const removeVersion = (found: Bucket, asked: Asked, versions: Versions | undefin
 }
 
 /** Deletes the object in an unversioned bucket, and adds a delete marker in a versioned bucket. */
-const hideObject = (s3: S3, { settings, ...bucket }: Bucket, asked: Asked, versions: Versions | undefined): Decided => {
+const hideObject = (
+  s3: S3,
+  { settings, ...bucket }: Bucket,
+  asked: DeleteRequest,
+  versions: Versions | undefined,
+): DeleteDecision => {
   const place = { bucket: asked.Bucket, key: asked.Key }
   const nulls = versionsOf(versionIn(versions))
   if (settings.versioning === undefined) {
@@ -58,14 +70,14 @@ const hideObject = (s3: S3, { settings, ...bucket }: Bucket, asked: Asked, versi
 }
 
 /** Only directory buckets have conditions on time and size. */
-const checkConditions = (asked: Asked, newest: Version | undefined): Outcome<void> => {
+const checkConditions = (asked: DeleteRequest, newest: Version | undefined): Outcome<void> => {
   if (asked.IfMatchLastModifiedTime !== undefined) return headerNotImplemented('x-amz-if-match-last-modified-time')
   if (asked.IfMatchSize !== undefined) return headerNotImplemented('x-amz-if-match-size')
   return checkMatch(asked.IfMatch, newest)
 }
 
 /** Deletes an object with the semantics of DeleteObject. */
-export const deleteObject = async (s3: S3, asked: Asked): Promise<Outcome<Deleted>> => {
+export const deleteObject = async (s3: S3, asked: DeleteRequest): Promise<Outcome<DeleteResponse>> => {
   let removed: ReadonlyArray<Version> = []
   const done = await change(s3, (state) => {
     const found = findBucket(state, asked)
@@ -88,7 +100,7 @@ export const deleteObject = async (s3: S3, asked: Asked): Promise<Outcome<Delete
 }
 
 /** In an unversioned bucket, a bucket policy's Deny for either delete action applies ("DeleteObject", Amazon S3 API Reference). */
-const underEitherDeny = ({ log }: S3, { Bucket }: Asked, ask: Ask): Ask =>
+const underEitherDeny = ({ log }: S3, { Bucket }: DeleteRequest, ask: Ask): Ask =>
   log.state().buckets.get(Bucket)?.settings.versioning === undefined
     ? alsoUnder(
         ask,
@@ -98,7 +110,7 @@ const underEitherDeny = ({ log }: S3, { Bucket }: Asked, ask: Ask): Ask =>
       )
     : ask
 
-const asksToDelete = (s3: S3, asked: Asked) => [
+const asksToDelete = (s3: S3, asked: DeleteRequest) => [
   ...askAboutBucket(s3, actionOf(asked), asked.Bucket, asked.Key).map((ask) => underEitherDeny(s3, asked, ask)),
   ...(asked.BypassGovernanceRetention === true
     ? askAboutBucket(s3, 'BypassGovernanceRetention', asked.Bucket, asked.Key)

@@ -23,7 +23,7 @@ const DEFAULT_TYPE = 'binary/octet-stream'
 const STORAGE_CLASSES =
   /^(STANDARD|REDUCED_REDUNDANCY|STANDARD_IA|ONEZONE_IA|INTELLIGENT_TIERING|GLACIER|DEEP_ARCHIVE|GLACIER_IR)$/
 
-type Asked = Pick<
+type ObjectHeaders = Pick<
   Input<'PutObject'>,
   | (typeof HEADERS)[number]
   | 'Expires'
@@ -35,7 +35,7 @@ type Asked = Pick<
 >
 
 /** The headers, metadata, tags and locks of a new object. `now`: the Region's time, from which the bucket's default retention counts. */
-export const descriptionIn = (bucket: Bucket, asked: Asked, now: number): Outcome<Description> => {
+export const descriptionIn = (bucket: Bucket, asked: ObjectHeaders, now: number): Outcome<Description> => {
   const { Metadata: metadata = {}, Expires: expires, StorageClass: storageClass = 'STANDARD' } = asked
   const size = Object.entries(metadata).reduce((sum, pair) => sum + utf8Bytes(pair.join('')).length, 0)
   if (size > METADATA_BYTES_MAX) {

@@ -8,23 +8,27 @@ import { filesOf, type S3State } from '../state/state.ts'
 import { versionsOf } from '../state/versions.ts'
 
 /** The object or upload that would reference the files. */
-type Place = Readonly<{ bucket: string; key: string; uploadId?: string | undefined }>
+type ObjectAddress = Readonly<{ bucket: string; key: string; uploadId?: string | undefined }>
 
-const isNamed = ({ buckets, uploads }: S3State, { bucket, key, uploadId = '' }: Place, file: string): boolean => {
+const isNamed = (
+  { buckets, uploads }: S3State,
+  { bucket, key, uploadId = '' }: ObjectAddress,
+  file: string,
+): boolean => {
   const versions = versionsOf(buckets.get(bucket)?.objects.get(inByteOrder(key)))
   const inVersions = versions.some((version) => version.isMarker !== true && filesOf(version).includes(file))
   return inVersions || filesOf({ parts: uploads.get(uploadId)?.parts.values() ?? [] }).includes(file)
 }
 
 /** Removes the files of a failed change. */
-export type DropFailed = (outcome: Outcome<unknown>, place: Place, files: ReadonlyArray<string>) => void
+export type DropFailed = (outcome: Outcome<unknown>, place: ObjectAddress, files: ReadonlyArray<string>) => void
 
 /** After a failed write, the change may or may not be in the log. That is known only after the log has been reopened. */
 export const dropFailed = (
   log: Pick<ServiceLog<S3State, S3Event>, 'state' | 'onDurable' | 'unconfirmed'>,
   files: Pick<ObjectFiles, 'drop'>,
 ): DropFailed => {
-  const doubtful = new Map<string, Place>()
+  const doubtful = new Map<string, ObjectAddress>()
   log.onDurable(() => {
     if (doubtful.size === 0) return
     files.drop([...doubtful].flatMap(([file, place]) => (isNamed(log.state(), place, file) ? [] : [file])))

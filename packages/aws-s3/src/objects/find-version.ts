@@ -26,7 +26,7 @@ export const IS_MARKER: AwsError = {
   members: { ResourceType: 'DeleteMarker' },
 }
 
-const asMarker = (error: AwsError, { versionId = 'null' }: Version): E.Either<AwsError, never> =>
+const deleteMarkerError = (error: AwsError, { versionId = 'null' }: Version): E.Either<AwsError, never> =>
   E.left({ ...error, headers: { 'x-amz-delete-marker': 'true', 'x-amz-version-id': versionId } })
 
 /** Finds a version that is not a delete marker. The default is the newest version. */
@@ -38,9 +38,9 @@ export const findVersion = (bucket: Bucket, key: string, versionId: string | und
     const newest = newestOf(versions)
     if (newest !== undefined && newest.isMarker !== true) return E.right(newest)
     const missing = { ...awsError('NoSuchKey', 'The specified key does not exist.', 404), members: { Key: key } }
-    return newest === undefined ? E.left(missing) : asMarker(missing, newest)
+    return newest === undefined ? E.left(missing) : deleteMarkerError(missing, newest)
   }
   const found = versionIn(versions, versionId)
   if (found === undefined) return noSuchVersion(key, versionId)
-  return found.isMarker === true ? asMarker(IS_MARKER, found) : E.right(found)
+  return found.isMarker === true ? deleteMarkerError(IS_MARKER, found) : E.right(found)
 }

@@ -7,7 +7,7 @@ import { type Input, type Rows, type S3, settled } from '../s3.ts'
 import { refusalIn } from '../settings/condition-values.ts'
 import { refuseArchived } from './archive.ts'
 import { askAboutObject } from './object-asks.ts'
-import { headersOf, type Located, locateObject } from './read-object.ts'
+import { headersOf, type ObjectToRead, locateObject } from './read-object.ts'
 
 /** Headers that are returned only if the caller has an additional permission ("GetObject" and "HeadObject", Amazon S3 API Reference). */
 const GUARDED = [
@@ -16,7 +16,7 @@ const GUARDED = [
   ['GetObjectLegalHold', ['ObjectLockLegalHoldStatus']],
 ] as const
 
-const headersFor = (s3: S3, input: Input<'GetObject'>, located: Located, call: Call) => {
+const headersFor = (s3: S3, input: Input<'GetObject'>, located: ObjectToRead, call: Call) => {
   const headers = headersOf(input, located)
   for (const [action, members] of GUARDED) {
     if (headers[members[0]] === undefined) continue

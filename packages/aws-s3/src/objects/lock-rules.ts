@@ -13,7 +13,7 @@ export const RETENTION_DAYS_MAX = 100 * YEAR_DAYS
 
 export const retentionDays = (days = 0, years = 0): number => days + years * YEAR_DAYS
 
-type Asked = Readonly<{
+type LockRequest = Readonly<{
   ObjectLockMode?: Retention['mode'] | undefined
   ObjectLockRetainUntilDate?: number | undefined
   ObjectLockLegalHoldStatus?: 'ON' | 'OFF' | undefined
@@ -61,7 +61,7 @@ const byDefault = ({ settings }: Bucket, now: number): Retention | undefined => 
 /** The Object Lock settings of a new object: from the request, or else the bucket's default. */
 export const lockAsked = (
   bucket: Bucket,
-  { ObjectLockMode: mode, ObjectLockRetainUntilDate: until, ObjectLockLegalHoldStatus: hold }: Asked,
+  { ObjectLockMode: mode, ObjectLockRetainUntilDate: until, ObjectLockLegalHoldStatus: hold }: LockRequest,
   now: number,
 ): Outcome<Pick<Description, 'retention' | 'isHeld'>> => {
   const asked = retentionAsked(mode, until, now)

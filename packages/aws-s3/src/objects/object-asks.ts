@@ -8,16 +8,21 @@ import { type AclAsked, hasGrants, OWNERS_ACL } from '../settings/acl.ts'
 import { locateVersion } from './change-version.ts'
 import { type Tags, tagsInHeader } from './tag-rules.ts'
 
-export type Place = Readonly<{ Bucket: string; Key: string; VersionId?: string | undefined }>
+export type ObjectReference = Readonly<{ Bucket: string; Key: string; VersionId?: string | undefined }>
 
-export const tagsAt = ({ log }: S3, { Bucket, Key, VersionId }: Place): Tags => {
+export const tagsAt = ({ log }: S3, { Bucket, Key, VersionId }: ObjectReference): Tags => {
   const located = locateVersion(log.state(), { Bucket, Key, VersionId })
   // A missing object has no tags. The operation itself reports that it is missing.
   return E.isLeft(located) ? [] : (located.right.version.tags ?? [])
 }
 
 /** The permission for an object that exists. A request that names a version needs `GetObjectVersion` in place of `GetObject`. */
-export const askAboutObject = (s3: S3, action: string, place: Place, more?: ConditionValues): ReadonlyArray<Ask> => {
+export const askAboutObject = (
+  s3: S3,
+  action: string,
+  place: ObjectReference,
+  more?: ConditionValues,
+): ReadonlyArray<Ask> => {
   const { Bucket, Key, VersionId } = place
   return askAboutBucket(s3, VersionId === undefined ? action : action.replace('Object', 'ObjectVersion'), Bucket, Key, {
     context: () => ({ 's3:versionid': VersionId, ...tagValues('s3:ExistingObjectTag/', tagsAt(s3, place)), ...more }),
@@ -41,7 +46,7 @@ export const retentionValues = ({ now }: S3, mode: string | undefined, until: nu
 /** A condition on the ETag needs read permission ("How to prevent object overwrites with conditional writes"). */
 export const asksToCompare = (
   s3: S3,
-  { Bucket, Key, IfMatch = '*' }: Place & Readonly<{ IfMatch?: string | undefined }>,
+  { Bucket, Key, IfMatch = '*' }: ObjectReference & Readonly<{ IfMatch?: string | undefined }>,
 ): ReadonlyArray<Ask> => (IfMatch === '*' ? [] : askAboutObject(s3, 'GetObject', { Bucket, Key }))
 
 const namesAcl = ({ conditions }: ResourcePolicy[number]): boolean =>
@@ -54,7 +59,7 @@ const namesAcl = ({ conditions }: ResourcePolicy[number]): boolean =>
 const coveringAcl = (ask: Ask): Ask =>
   alsoUnder(ask, (one) => one.effect === 'Allow' && namesAction(one.actions, 's3:PutObject') && namesAcl(one))
 
-type Write = Place &
+type Write = ObjectReference &
   AclAsked &
   Pick<
     Input<'PutObject'>,

@@ -19,7 +19,7 @@ const drawVersionId = ({ env }: Pick<S3, 'env'>): string =>
 export const nextVersionId = (s3: Pick<S3, 'env'>, { settings }: Bucket): string | undefined =>
   settings.versioning === 'Enabled' ? drawVersionId(s3) : undefined
 
-type Stored = Omit<S3EventOf<'ObjectStored'>, 'type' | 'versionId'>
+type NewVersion = Omit<S3EventOf<'ObjectStored'>, 'type' | 'versionId'>
 type Put = Readonly<{ VersionId?: string; Expiration?: string }>
 
 /**
@@ -28,7 +28,7 @@ type Put = Readonly<{ VersionId?: string; Expiration?: string }>
  */
 export const putVersion = async (
   s3: S3,
-  stored: Stored,
+  stored: NewVersion,
   check: (bucket: Bucket, newest: Version | undefined, state: S3State) => Outcome<void>,
 ): Promise<Outcome<Put>> => {
   let replaced: ReadonlyArray<string> = []

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import { findBucket } from '../buckets/find-bucket.ts'
-import { isComposite, checksumMembers } from '../checksums/asked.ts'
-import { encryptionMembers } from '../encryption/data-keys.ts'
+import { isComposite, checksumMembers } from '../checksums/requested.ts'
 import { readCustomerKey } from '../encryption/customer-key.ts'
+import { encryptionMembers } from '../encryption/data-keys.ts'
 import { expirationMembers } from '../lifecycle/date-members.ts'
 import { refuse } from '../refusals.ts'
 import type { Input, S3 } from '../s3.ts'
@@ -14,9 +14,9 @@ import { descriptionMembers } from './description.ts'
 import { findVersion, versionIdMember } from './find-version.ts'
 import { type ByteRange, rangeIn } from './range.ts'
 
-type Asked = Omit<Input<'GetObject'>, 'RequestPayer'>
+type ReadRequest = Omit<Input<'GetObject'>, 'RequestPayer'>
 
-export type Located = Readonly<{
+export type ObjectToRead = Readonly<{
   bucket: Bucket
   version: ObjectVersion
   dataKeys: ReadonlyArray<Uint8Array>
@@ -41,7 +41,12 @@ const partRange = ({ parts, size }: ObjectVersion, number: number): Outcome<Byte
  * Finds the object of a GET or HEAD request and its data keys, and checks the preconditions. If `asksKms` is false, keys that need a KMS
  * call are not fetched.
  */
-export const locateObject = async (s3: S3, asked: Asked, call: Call, asksKms = true): Promise<Outcome<Located>> => {
+export const locateObject = async (
+  s3: S3,
+  asked: ReadRequest,
+  call: Call,
+  asksKms = true,
+): Promise<Outcome<ObjectToRead>> => {
   const found = findBucket(s3.log.state(), asked)
   if (E.isLeft(found)) return found
   const bucket = found.right
@@ -65,7 +70,7 @@ export const locateObject = async (s3: S3, asked: Asked, call: Call, asksKms = t
 }
 
 /** The headers of an object. */
-export const headersOf = (asked: Asked, { bucket, version, range }: Omit<Located, 'dataKeys'>) => {
+export const headersOf = (asked: ReadRequest, { bucket, version, range }: Omit<ObjectToRead, 'dataKeys'>) => {
   const { size, etag, at, parts, checksum, seal } = version
   const isWhole = range === undefined || (range.from === 0 && range.to === size)
   const part = parts?.find(({ number }) => number === asked.PartNumber)

@@ -4,9 +4,9 @@ import { awsError, type Call, type Outcome } from '@hsmlab/aws-front'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { ChecksumKind } from '@hsmlab/ports'
 import { ReadingFailed, type StoredBytes } from '../bytes/object-files.ts'
-import { type ChecksumAsked, givenChecksum, isWellFormed, kindOf, trailingChecksum } from '../checksums/asked.ts'
+import { type ChecksumAsked, givenChecksum, isWellFormed, kindOf, trailingChecksum } from '../checksums/requested.ts'
 import { startChecksums } from '../checksums/running.ts'
-import type { Sealed } from '../encryption/data-keys.ts'
+import type { ObjectKeys } from '../encryption/data-keys.ts'
 import { filesFailed, refuse } from '../refusals.ts'
 import type { S3 } from '../s3.ts'
 import type { Checksum } from '../state/events.ts'
@@ -28,7 +28,7 @@ async function* partsOf(body: Body): AsyncGenerator<Uint8Array> {
   else yield* body
 }
 
-type Asked = ChecksumAsked &
+type BodyRequest = ChecksumAsked &
   Readonly<{
     ContentLength?: number | undefined
     /** The algorithm of the stored checksum. The default is the algorithm that the client used. */
@@ -42,8 +42,8 @@ type Asked = ChecksumAsked &
 export const storeBody = async (
   { env, files }: Pick<S3, 'env' | 'files'>,
   body: Body,
-  { dataKeys, seal }: Sealed,
-  asked: Asked,
+  { dataKeys, seal }: ObjectKeys,
+  asked: BodyRequest,
   call: Pick<Call, 'trailers'>,
 ): Promise<Outcome<StoredBody>> => {
   const { ContentMD5: wantedMd5, ContentLength: length = 0 } = asked

@@ -4,7 +4,7 @@ import { fromAwsTags, toAwsTags } from '@hsmlab/aws-kit'
 import { type Input, type Rows, type S3, settled } from '../s3.ts'
 import { changeVersion, locateVersion } from './change-version.ts'
 import { IS_MARKER } from './find-version.ts'
-import { askAboutObject, type Place, requestTagValues } from './object-asks.ts'
+import { askAboutObject, type ObjectReference, requestTagValues } from './object-asks.ts'
 import { checkedTags, type Tags } from './tag-rules.ts'
 
 const tagsIn = ({ Tagging }: Input<'PutObjectTagging'>): Tags => fromAwsTags(Tagging.TagSet)
@@ -14,7 +14,7 @@ const ofMarker = E.mapLeft((error: AwsError): AwsError =>
   error.headers?.['x-amz-delete-marker'] === undefined ? error : { ...IS_MARKER, headers: error.headers },
 )
 
-const setTags = async (s3: S3, asked: Place, tags: Outcome<Tags>) =>
+const setTags = async (s3: S3, asked: ObjectReference, tags: Outcome<Tags>) =>
   ofMarker(
     await changeVersion(s3, asked, (place) =>
       E.map((all: Tags) => ({ type: 'ObjectTagged' as const, ...place, tags: all }))(tags),

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { fitsXml, type Outcome } from '@hsmlab/aws-front'
 import { type AwsTag, fromAwsTags, tagFaults } from '@hsmlab/aws-kit'
 import { unlessThrown } from '@hsmlab/event-sourcing'
-import { invalidArgument, refuse, type Refused } from '../refusals.ts'
+import { invalidArgument, refuse, type Refusal } from '../refusals.ts'
 
 export type Tags = ReadonlyArray<Readonly<{ key: string; value: string }>>
 
@@ -11,9 +11,9 @@ const OBJECT_TAGS_MAX = 10
 /** AWS allows letters, digits, white space and a few symbols in a tag. */
 export const isTagText = (text: string): boolean => /^[\p{L}\p{N}\s_.:/=+\-@]*$/u.test(text) && fitsXml(text)
 
-const invalidKey = ({ key }: Tags[number]): Refused =>
+const invalidKey = ({ key }: Tags[number]): Refusal =>
   refuse('InvalidTag', 'The TagKey you have provided is invalid', 400, { TagKey: key })
-const invalidValue = ({ key, value }: Tags[number]): Refused =>
+const invalidValue = ({ key, value }: Tags[number]): Refusal =>
   refuse('InvalidTag', 'The TagValue you have provided is invalid', 400, { TagKey: key, TagValue: value })
 
 const withText = (tags: Tags, fits: (text: string) => boolean): Outcome<Tags> => {

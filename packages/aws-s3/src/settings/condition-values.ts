@@ -1,4 +1,4 @@
-import { type Ask, type Call, type Caller, type Denied, ownValuesOf } from '@hsmlab/aws-front'
+import { type Ask, type Call, type Caller, type AccessDenial, ownValuesOf } from '@hsmlab/aws-front'
 import type { ConditionKey, ConditionValues } from '@hsmlab/policy'
 import type { S3 } from '../s3.ts'
 
@@ -66,7 +66,7 @@ export const withConditionValues = ({ env }: Pick<S3, 'env'>, ask: Ask, input: I
 })
 
 /** Checks permissions while an operation runs. Returns the denial, or `undefined` if the caller has all of them. */
-export const refusalIn = (s3: S3, asks: ReadonlyArray<Ask>, input: Input, call: Call): Denied | undefined =>
+export const refusalIn = (s3: S3, asks: ReadonlyArray<Ask>, input: Input, call: Call): AccessDenial | undefined =>
   asks
     .map((ask) => call.caller.refusalOf(withConditionValues(s3, ask, input, call)))
     .find((denied) => denied !== undefined)

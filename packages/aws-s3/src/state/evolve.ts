@@ -14,7 +14,7 @@ import {
   withoutVersion,
 } from './versions.ts'
 
-type Place = Readonly<{ bucket: string; key: string; versionId?: string }>
+type VersionAddress = Readonly<{ bucket: string; key: string; versionId?: string }>
 
 const bucketOf = ({ buckets }: S3State, name: string): Bucket => {
   const bucket = buckets.get(name)
@@ -24,7 +24,7 @@ const bucketOf = ({ buckets }: S3State, name: string): Bucket => {
 
 const changeVersions = (
   state: S3State,
-  place: Place,
+  place: VersionAddress,
   change: (versions: Versions | undefined) => Versions | undefined,
 ): void => {
   const { objects, visible } = bucketOf(state, place.bucket)
@@ -36,10 +36,14 @@ const changeVersions = (
   else visible.set(key, true)
 }
 
-const add = (state: S3State, place: Place, version: Version): void =>
+const add = (state: S3State, place: VersionAddress, version: Version): void =>
   changeVersions(state, place, (versions) => withNewest(versions, version))
 
-const changeVersion = (state: S3State, place: Place, change: (version: ObjectVersion) => ObjectVersion): void =>
+const changeVersion = (
+  state: S3State,
+  place: VersionAddress,
+  change: (version: ObjectVersion) => ObjectVersion,
+): void =>
   changeVersions(state, place, (versions) => {
     const version = versionIn(versions, place.versionId)
     return versions && version && version.isMarker !== true ? withChanged(versions, change(version)) : versions

@@ -2,11 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { type AwsError, awsError, type Outcome } from '@hsmlab/aws-front'
 import { CHECKSUM_KINDS } from '@hsmlab/ports'
-import { givenChecksum, memberOf, withoutPartCount } from '../checksums/asked.ts'
 import { checksumOfParts, digestOfDigests } from '../checksums/of-parts.ts'
+import { givenChecksum, memberOf, withoutPartCount } from '../checksums/requested.ts'
 import type { CompletedPart } from '../model.ts'
 import { unquoted } from '../objects/conditions.ts'
-import { malformedXml, refuse, type Refused } from '../refusals.ts'
+import { malformedXml, refuse, type Refusal } from '../refusals.ts'
 import type { Input, S3 } from '../s3.ts'
 import type { Checksum, Part } from '../state/events.ts'
 import { checksumTypeOf, type Upload } from '../state/state.ts'
@@ -17,7 +17,7 @@ const PART_BYTES_MIN = 5 * 1024 ** 2
 
 type Completion = Input<'CompleteMultipartUpload'>
 
-const invalidPart = ({ PartNumber, ETag = '' }: CompletedPart): Refused =>
+const invalidPart = ({ PartNumber, ETag = '' }: CompletedPart): Refusal =>
   refuse(
     'InvalidPart',
     "One or more of the specified parts could not be found. The part may not have been uploaded, or the specified entity tag may not match the part's entity tag.",
@@ -97,14 +97,14 @@ const chosenParts = (upload: Upload, asked: ReadonlyArray<CompletedPart>): Outco
   return small === undefined ? E.right(chosen) : tooSmall(small)
 }
 
-export type Completed = Readonly<{ parts: ReadonlyArray<Part>; size: number; etag: string; checksum: Checksum }>
+export type AssembledObject = Readonly<{ parts: ReadonlyArray<Part>; size: number; etag: string; checksum: Checksum }>
 
 /** Assembles the object from the parts of an upload. */
 export const completeUpload = async (
   { env }: Pick<S3, 'env'>,
   upload: Upload,
   asked: Completion,
-): Promise<Outcome<Completed>> => {
+): Promise<Outcome<AssembledObject>> => {
   if (asked.MultipartUpload === undefined) return refuse('InvalidRequest', 'You must specify at least one part')
   const named = asked.MultipartUpload.Parts ?? []
   if (named.length === 0) return malformedXml

@@ -4,10 +4,15 @@ import { findBucket } from '../buckets/find-bucket.ts'
 import { noSuchUpload } from '../refusals.ts'
 import type { S3State, Upload } from '../state/state.ts'
 
-type Asked = Readonly<{ Bucket: string; Key: string; UploadId: string; ExpectedBucketOwner?: string | undefined }>
+type UploadRequest = Readonly<{
+  Bucket: string
+  Key: string
+  UploadId: string
+  ExpectedBucketOwner?: string | undefined
+}>
 
 /** Finds the multipart upload that a request refers to. */
-export const findUpload = (state: S3State, asked: Asked): Outcome<Upload> => {
+export const findUpload = (state: S3State, asked: UploadRequest): Outcome<Upload> => {
   const found = findBucket(state, asked)
   if (E.isLeft(found)) return found
   const upload = state.uploads.get(asked.UploadId)

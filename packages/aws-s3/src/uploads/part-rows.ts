@@ -7,29 +7,31 @@ import {
   givenChecksum,
   memberOf,
   trailingChecksum,
-} from '../checksums/asked.ts'
+} from '../checksums/requested.ts'
 import { type CustomerKeyAsked, isProven, readCustomerKey } from '../encryption/customer-key.ts'
-import { type Sealed, encryptionMembers } from '../encryption/data-keys.ts'
-import { asksToCopy, openCopySource } from '../objects/copy-source.ts'
+import { type ObjectKeys, encryptionMembers } from '../encryption/data-keys.ts'
 import { quoted } from '../objects/conditions.ts'
+import { asksToCopy, openCopySource } from '../objects/copy-source.ts'
 import { copiedRange } from '../objects/range.ts'
 import { type Body, storeBody } from '../objects/store-body.ts'
 import { invalidArgument, refuse } from '../refusals.ts'
 import { change, decided, type Rows, type S3 } from '../s3.ts'
 import type { Part } from '../state/events.ts'
 import { filesOf, type Upload } from '../state/state.ts'
+import { wholeSeconds } from '../whole-seconds.ts'
 import { findUpload } from './find-upload.ts'
 import { asksToContinue } from './upload-access.ts'
-import { wholeSeconds } from '../whole-seconds.ts'
 
 const PARTS_MAX = 10_000
 /** Used if the client chose no algorithm for the upload. */
 export const DEFAULT_KIND: ChecksumKind = 'CRC64NVME'
 
-type Asked = Parameters<typeof findUpload>[1] & CustomerKeyAsked & Readonly<{ PartNumber: number; CopySource?: string }>
+type PartRequest = Parameters<typeof findUpload>[1] &
+  CustomerKeyAsked &
+  Readonly<{ PartNumber: number; CopySource?: string }>
 
 /** The data keys from the start of the upload. With SSE-C, each part must provide the same key again. */
-const keysOf = async (s3: S3, upload: Upload, asked: Asked, call: Call): Promise<Outcome<Sealed>> => {
+const keysOf = async (s3: S3, upload: Upload, asked: PartRequest, call: Call): Promise<Outcome<ObjectKeys>> => {
   const customer = await readCustomerKey(s3.env, asked)
   if (E.isLeft(customer)) return customer
   const { seal, bucket, key } = upload
@@ -52,7 +54,7 @@ const keysOf = async (s3: S3, upload: Upload, asked: Asked, call: Call): Promise
  * If the upload has a checksum algorithm, parts must not use another one. For a composite checksum, every uploaded part must provide its
  * checksum.
  */
-const checkKind = ({ checksumKind, isComposite }: Upload, asked: ChecksumAsked & Asked): Outcome<void> => {
+const checkKind = ({ checksumKind, isComposite }: Upload, asked: ChecksumAsked & PartRequest): Outcome<void> => {
   const given = givenChecksum(asked)
   if (E.isLeft(given)) return given
   const kind = given.right?.kind ?? asked.ChecksumAlgorithm
@@ -65,15 +67,15 @@ const checkKind = ({ checksumKind, isComposite }: Upload, asked: ChecksumAsked &
       )
 }
 
-type Stored = Readonly<{ part: Part; upload: Upload }>
+type StoredPart = Readonly<{ part: Part; upload: Upload }>
 
 /** Stores one part. `open` provides its body, and is called after the upload has been found. */
 const storePart = async (
   s3: S3,
-  asked: Asked & ChecksumAsked & Readonly<{ ContentLength?: number | undefined }>,
+  asked: PartRequest & ChecksumAsked & Readonly<{ ContentLength?: number | undefined }>,
   call: Call,
   open: () => Promise<Outcome<Body>>,
-): Promise<Outcome<Stored>> => {
+): Promise<Outcome<StoredPart>> => {
   const { PartNumber: number, UploadId: uploadId } = asked
   if (number < 1 || number > PARTS_MAX) {
     const message = `Part number must be an integer between 1 and ${PARTS_MAX}, inclusive`
@@ -108,7 +110,7 @@ const storePart = async (
  * The part's checksum in the upload's algorithm. If the upload has no algorithm, the response repeats the client's checksum, which is
  * verified but not stored.
  */
-const partChecksumMembers = ({ part, upload }: Stored, asked: ChecksumAsked, call: Call): ChecksumMembers => {
+const partChecksumMembers = ({ part, upload }: StoredPart, asked: ChecksumAsked, call: Call): ChecksumMembers => {
   if (upload.checksumKind !== undefined) return { [memberOf(upload.checksumKind)]: part.checksum?.value }
   const given = givenChecksum(asked)
   if (E.isRight(given) && given.right !== undefined) return { [memberOf(given.right.kind)]: given.right.value }

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Ask, Call, Outcome } from '@hsmlab/aws-front'
 import { askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import { locateVersion } from '../objects/change-version.ts'
-import type { Place } from '../objects/object-asks.ts'
+import type { ObjectReference } from '../objects/object-asks.ts'
 import type { Input, S3 } from '../s3.ts'
 import type { Description } from '../state/events.ts'
 import type { Upload } from '../state/state.ts'
@@ -24,7 +24,7 @@ export const withoutEncryptionHeaders = (headers: Description['headers']): Pick<
 }
 
 /** A client may repeat CompleteMultipartUpload after the upload is gone. The encryption settings are then read from the object. */
-const completedAs = ({ log }: S3, { Bucket, Key }: Place): Pick<Description, 'headers' | 'seal'> => {
+const completedAs = ({ log }: S3, { Bucket, Key }: ObjectReference): Pick<Description, 'headers' | 'seal'> => {
   const located = locateVersion(log.state(), { Bucket, Key })
   if (E.isLeft(located)) return {}
   const { seal } = located.right.version

@@ -1,6 +1,6 @@
 import { textTable } from './table.ts'
 import {
-  type Distributed,
+  type NatsFigures,
   type DistributedFigures,
   type Figures,
   type ProcessorTimes,
@@ -194,7 +194,7 @@ const signatureCost = (times: ProcessorTimes): string =>
 const upkeepText = ({ framesPerSecond, processorMicrosPerSecond: times }: Upkeep): string =>
   `${whole(framesPerSecond)} frames/s; of a core: ${processorText(times, (micros) => `${(micros / 10_000).toFixed(1)} %`)}`
 
-const distributedTable = ({ oneThread: one, eightThreads: eight, failed, withProgram, idle }: Distributed): string =>
+const distributedTable = ({ oneThread: one, eightThreads: eight, failed, withProgram, idle }: NatsFigures): string =>
   textTable([
     ['OVER NATS', 'FIGURE'],
     ['A bare NATS request and reply', `p50 ${microsText(one.bareMicros)}`],

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { commandResult, type Outcome } from './outcome.ts'
 
 const TEXTS = {
@@ -8,8 +8,8 @@ const TEXTS = {
 }
 
 /** Implements `hsmlab checkpoint` and `hsmlab reset --to-checkpoint`. */
-export const callCheckpoint = (product: ProductAddress, method: keyof typeof TEXTS): Promise<Outcome> =>
-  withControl(product, async ({ call }): Promise<Outcome> => {
+export const callCheckpoint = (instance: InstanceAddress, method: keyof typeof TEXTS): Promise<Outcome> =>
+  withControl(instance, async ({ call }): Promise<Outcome> => {
     const done = await call(method, {})
     return E.isLeft(done) ? done : E.right(commandResult(done.right, TEXTS[method]))
   })

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { spanText } from '@hsmlab/audit'
 import type { RegionTime, WorkDone } from '@hsmlab/protocol/local'
 import { EXIT, type Outcome, commandResult } from './outcome.ts'
@@ -27,19 +27,19 @@ const timeJson = ({ nowMicros, aheadMicros, nextDueMicros }: RegionTime) => ({
 })
 
 /** Implements `hsmlab clock`: shows the Region's time. */
-export const showClock = (product: ProductAddress): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+export const showClock = (instance: InstanceAddress): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
     const time = await control.call('clock', {})
     return E.isLeft(time) ? time : E.right(commandResult(timeJson(time.right), timeLines(time.right).join('\n')))
   })
 
 /** Implements `hsmlab clock forward`. `print` receives a line for each scheduled task that completes. */
 export const forwardClock = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   millis: number,
   print: (line: string) => void,
 ): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+  withControl(instance, async (control): Promise<Outcome> => {
     const work: WorkDone[] = []
     const moved = await control.call('clockForward', { millis }, (done) => {
       work.push(done)

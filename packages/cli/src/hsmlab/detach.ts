@@ -8,7 +8,7 @@ import { findAbove, MEMORY_ENVIRONMENT, readInstanceFile, systemReason } from '@
 import { decodeJson, unlessThrown } from '@hsmlab/event-sourcing'
 import { dataFolderProblem, logPath } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { Started } from './start-text.ts'
+import type { StartSummary } from './start-text.ts'
 import { startedOn } from './started-on.ts'
 
 const BIN = findAbove(import.meta.url, 'bin/hsmlab.mjs')
@@ -121,5 +121,5 @@ export const startDetached = (
   dataDirectory: string,
   args: ReadonlyArray<string>,
   variables: Readonly<Record<string, string>> = {},
-): Promise<E.Either<Problem, Started>> =>
+): Promise<E.Either<Problem, StartSummary>> =>
   runDetached(dataDirectory, ['up', ...args], (millis) => startedOn(dataDirectory, millis), variables)

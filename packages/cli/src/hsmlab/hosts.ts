@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
 import { type Outcome, commandResult } from './outcome.ts'
 import { ownShell } from './own-shell.ts'
 
@@ -8,12 +8,12 @@ const ONLY_HERE =
 
 /** Prints only the token on standard output, so that a script can capture it. Instructions go to `log`. */
 export const invite = (
-  product: ProductAddress,
+  address: InstanceAddress,
   service: string,
   forMillis: number,
   log: (text: string) => void,
 ): Promise<Outcome> =>
-  withControl(product, async ({ call }): Promise<Outcome> => {
+  withControl(address, async ({ call }): Promise<Outcome> => {
     const answer = await call('invite', { service, forMillis })
     if (E.isLeft(answer)) return answer
     const { token, title, untilMicros, isLocal } = answer.right
@@ -25,8 +25,8 @@ export const invite = (
     return E.right(commandResult({ token, service: title, until, isLocal }, token))
   })
 
-export const forget = (product: ProductAddress, service: string, discardData: boolean): Promise<Outcome> =>
-  withControl(product, async ({ call }): Promise<Outcome> => {
+export const forget = (address: InstanceAddress, service: string, discardData: boolean): Promise<Outcome> =>
+  withControl(address, async ({ call }): Promise<Outcome> => {
     const answer = await call('forget', { service, discardData })
     return E.isLeft(answer) ? answer : E.right(commandResult({ service: answer.right.title }, answer.right.text))
   })

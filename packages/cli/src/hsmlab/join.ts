@@ -9,17 +9,20 @@ import {
   readNatsCredentials,
 } from '@hsmlab/instance'
 import { readListenAddress } from '@hsmlab/instance/facts'
-import { type Joined, type JoinOptions, startJoined } from '@hsmlab/instance/join'
+import { type JoinedService, type JoinOptions, startJoined } from '@hsmlab/instance/join'
 import type { Problem } from '@hsmlab/protocol/local'
 
-type Asked = Pick<JoinOptions, 'dataDirectory' | 'token' | 'switches' | 'host' | 'port' | 'metricsPort' | 'restore'> &
+type JoinRequest = Pick<
+  JoinOptions,
+  'dataDirectory' | 'token' | 'switches' | 'host' | 'port' | 'metricsPort' | 'restore'
+> &
   NatsCredentialOptions &
   Readonly<{ listen?: string; share?: string; environment: Environment; log: (text: string) => void }>
 
 const PROGRESS_STEP_BYTES = 64 * 2 ** 20
 
 /** Starts the service that a token grants, or the service that previously joined with this data folder. */
-export const startJoinedHere = async (asked: Asked): Promise<E.Either<Problem, Joined>> => {
+export const startJoinedHere = async (asked: JoinRequest): Promise<E.Either<Problem, JoinedService>> => {
   const { dataDirectory, environment, listen, log } = asked
   const problem = await dataFolderProblem(dataDirectory)
   if (problem !== undefined) return E.left(problem)

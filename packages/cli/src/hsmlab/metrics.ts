@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { metricsText } from '@hsmlab/protocol/local'
 import { type Outcome, exactResult } from './outcome.ts'
 
 /** Implements `hsmlab metrics`: prints the metrics of all services in Prometheus's text format. */
-export const showMetrics = (product: ProductAddress): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+export const showMetrics = (instance: InstanceAddress): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('metrics', {})
     return E.isLeft(answer) ? answer : E.right(exactResult(answer.right, metricsText(answer.right.metrics).trimEnd()))
   })

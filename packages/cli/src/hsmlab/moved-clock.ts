@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
-import { clockNotes, lossesInRegion, lossTexts, productClock } from '@hsmlab/audit'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
+import { clockNotes, lossesInRegion, lossTexts, instanceClock } from '@hsmlab/audit'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { EXIT, lazyResult, type Outcome } from './outcome.ts'
 
 /** `notes` say that the Region's clock was moved, or that it is unknown. `json` is the same fact for `--json`. */
@@ -17,8 +17,8 @@ const UNKNOWN: MovedClock = {
   json: {},
 }
 
-export const movedClock = async (product: ProductAddress): Promise<MovedClock> => {
-  const clock = await productClock(product)
+export const movedClock = async (instance: InstanceAddress): Promise<MovedClock> => {
+  const clock = await instanceClock(instance)
   if (E.isLeft(clock)) return UNKNOWN
   const { fromMachine, aheadMicros } = clock.right
   return { fromMachine, notes: clockNotes(clock.right), json: aheadMicros === undefined ? {} : { aheadMicros } }
@@ -45,27 +45,27 @@ export const withClockNote = (outcome: Outcome, { notes, json }: MovedClock): Ou
       )
 
 /** For commands that follow events: reads the clock for each batch, and passes a notice to `warn` when it is new. */
-export const clockFollower = (product: ProductAddress, warn: (text: string) => void): (() => Promise<MovedClock>) => {
+export const clockFollower = (instance: InstanceAddress, warn: (text: string) => void): (() => Promise<MovedClock>) => {
   let known: ReadonlyArray<string> = []
   return async () => {
-    const clock = await movedClock(product)
+    const clock = await movedClock(instance)
     for (const note of clock.notes) if (!known.includes(note)) warn(note)
     known = clock.notes
     return clock
   }
 }
 
-export type StatusOnClock = Readonly<{ status: ProductStatus; clock: MovedClock }>
+export type StatusOnClock = Readonly<{ status: InstanceStatus; clock: MovedClock }>
 
 const ISO_TIME = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z/g
 
 /** Converts the times of losses and repairs, which are the only dates in the text of a status. */
 export const statusOnClock = async (
-  product: ProductAddress,
-  status: ProductStatus,
+  instance: InstanceAddress,
+  status: InstanceStatus,
   known?: MovedClock,
 ): Promise<StatusOnClock> => {
-  const clock = status.controllerAway === true ? UNKNOWN : (known ?? (await movedClock(product)))
+  const clock = status.controllerAway === true ? UNKNOWN : (known ?? (await movedClock(instance)))
   if (clock === UNKNOWN && lossTexts(status).length === 0) return { status, clock: { ...clock, notes: [] } }
   // A client proxy does not know the Region's clock, and reports its losses as text with the machine's times.
   const moved = (time: string): string => new Date(clock.fromMachine(Date.parse(time) * 1000) / 1000).toISOString()

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
 import {
   isRemote,
-  type ProductAddress,
+  type InstanceAddress,
   remoteAccess,
   type RemoteInstance,
   system,
@@ -30,11 +30,11 @@ const consoleUrlOf = (remote: RemoteInstance): string | undefined => {
 }
 
 /** Opens the console in the user's browser, or prints its address. */
-export const openConsole = (product: ProductAddress, isPrintedOnly: boolean): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+export const openConsole = (instance: InstanceAddress, isPrintedOnly: boolean): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('status', {})
     if (E.isLeft(answer)) return answer
-    const url = isRemote(product) ? consoleUrlOf(product) : answer.right.console
+    const url = isRemote(instance) ? consoleUrlOf(instance) : answer.right.console
     if (url === undefined) {
       const message = 'The instance runs without a console. Start it without --no-console.'
       return E.left({ code: 'NoConsole', message })

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { repairLossText } from '@hsmlab/audit'
-import { type Repaired, repairLogs, type RepairReport, startCommand } from '@hsmlab/instance'
+import { type RepairSummary, repairLogs, type RepairReport, startCommand } from '@hsmlab/instance'
 import { type Outcome, commandResult } from './outcome.ts'
 import { type ChangeOptions, confirmed, refuse, whileStopped } from './while-stopped.ts'
 
@@ -27,7 +27,7 @@ const planText = (planned: ReadonlyArray<RepairReport>): string =>
     ...(planned.some((report) => report.log === 'kms' && mayLose(report)) ? [LOST_KEYS] : []),
   ].join('\n')
 
-const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: Repaired): string => {
+const resultText = ({ dataDirectory, log }: RepairOptions, { repaired, left }: RepairSummary): string => {
   const done = repaired.map(
     (report) =>
       `${report.isReset ? 'Reset' : 'Repaired'} ${report.log}. ${costText(report)}${report.keptIn === '' ? '' : `\n  The old log is kept in ${report.keptIn}`}`,

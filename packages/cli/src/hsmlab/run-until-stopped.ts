@@ -1,10 +1,10 @@
-import type { Embedded } from '@hsmlab/instance'
+import type { EmbeddedInstance } from '@hsmlab/instance'
 import { EXIT, type ExitCode } from './outcome.ts'
 import type { StopSignals } from './stop-signals.ts'
 
 /** Waits for a signal or `hsmlab down`, then stops the instance. */
 export const runUntilStopped = async (
-  embedded: Pick<Embedded, 'stop' | 'stopRequested'>,
+  embedded: Pick<EmbeddedInstance, 'stop' | 'stopRequested'>,
   signals: StopSignals,
   log: (text: string) => void,
 ): Promise<ExitCode> => {

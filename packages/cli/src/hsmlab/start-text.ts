@@ -1,7 +1,7 @@
-import { type Environment, type ProductAddress, system } from '@hsmlab/adapter-node/local'
+import { type Environment, type InstanceAddress, system } from '@hsmlab/adapter-node/local'
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
-import type { ClusterLogins, ClusterStatus, InstanceFile, ProductStatus } from '@hsmlab/protocol/local'
+import type { ClusterLogins, ClusterStatus, InstanceFile, InstanceStatus } from '@hsmlab/protocol/local'
 import { loginRows } from './start/logins.ts'
 import { mustChoose, nextCommands } from './start/next-commands.ts'
 import { npmPrograms } from './start/npm-programs.ts'
@@ -11,9 +11,9 @@ import { ownShell } from './own-shell.ts'
 import { textTable } from './table.ts'
 
 /** The details of a started instance that `up` prints. */
-export type Started = Readonly<{
+export type StartSummary = Readonly<{
   instance: InstanceFile
-  status: ProductStatus
+  status: InstanceStatus
   clock: MovedClock
   /** Whether the ready-made users can still log in with their initial passwords. */
   logins: ReadonlyArray<ClusterLogins>
@@ -33,13 +33,13 @@ const clusterText = ({ clusterId, state, mode, hsms }: ClusterStatus): string =>
   return `${clusterId}  ${state}  ${mode === 'FIPS' ? '' : `${mode}  `}${hsms.length === 0 ? 'no HSM' : `${count} in ${zones}`}`
 }
 
-const clusterRows = (started: Started): ReadonlyArray<ReadonlyArray<string>> =>
+const clusterRows = (started: StartSummary): ReadonlyArray<ReadonlyArray<string>> =>
   started.status.clusters.length === 0
     ? [['Cluster', isControllerStopped(started.status) ? 'not known' : 'none yet']]
     : started.status.clusters.flatMap((cluster) => [['Cluster', clusterText(cluster)], ...loginRows(started, cluster)])
 
 /** With several clusters, programs use the first active one until another one is chosen. */
-const choiceRows = (started: Started): ReadonlyArray<ReadonlyArray<string>> => {
+const choiceRows = (started: StartSummary): ReadonlyArray<ReadonlyArray<string>> => {
   if (!mustChoose(started)) return []
   const { pkcs11 } = started.configured
   const { clusters } = started.status
@@ -49,7 +49,7 @@ const choiceRows = (started: Started): ReadonlyArray<ReadonlyArray<string>> => {
 }
 
 /** Explains why `--empty` has no effect on a data folder with clusters. */
-const notEmpty = ({ status: { clusters }, dataDirectory }: Started): string => {
+const notEmpty = ({ status: { clusters }, dataDirectory }: StartSummary): string => {
   const what = clusters.length === 1 ? `the cluster ${clusters[0]?.clusterId}` : `${clusters.length} clusters`
   return `Not empty: ${dataDirectory} has ${what}, started as before. To start over: hsmlab reset --stop\n`
 }
@@ -61,7 +61,7 @@ type Invocation = Readonly<{
   settingsFile: string | undefined
   environment: Environment
   /** The instance that commands select without `--data`. */
-  defaultInstance: ProductAddress
+  defaultInstance: InstanceAddress
 }>
 
 const pathHint = (environment: Environment): ReadonlyArray<string> => {
@@ -71,7 +71,7 @@ const pathHint = (environment: Environment): ReadonlyArray<string> => {
 }
 
 /** The output of `up` when the instance is ready. Its example commands can be pasted into a shell. */
-export const startText = (started: Started, invocation: Invocation): string => {
+export const startText = (started: StartSummary, invocation: Invocation): string => {
   const { empty = false, mode, settingsFile, environment, defaultInstance } = invocation
   const { instance, status, readyMillis, dataDirectory } = started
   const module = moduleForPrograms()
@@ -107,7 +107,7 @@ export const startText = (started: Started, invocation: Invocation): string => {
 }
 
 /** The output of `up --json`. */
-export const startedJson = ({ instance, status, clock, readyMillis, dataDirectory }: Started) => ({
+export const startedJson = ({ instance, status, clock, readyMillis, dataDirectory }: StartSummary) => ({
   ...instance,
   ...clock.json,
   ...(status.console !== undefined && { console: status.console }),

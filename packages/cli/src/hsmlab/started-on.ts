@@ -7,7 +7,7 @@ import { CLIENT_SWITCHES } from '@hsmlab/instance/facts'
 import type { Problem } from '@hsmlab/protocol/local'
 import { statusOnClock } from './moved-clock.ts'
 import { switchFlag } from './program/switch-options.ts'
-import type { Started } from './start-text.ts'
+import type { StartSummary } from './start-text.ts'
 
 /** Ids of the clusters in the configuration of a client tool. */
 const configuredFor = async (dataDirectory: string, tool: ClientTool): Promise<ReadonlyArray<string>> => {
@@ -33,9 +33,12 @@ const readyMadeOn = async (dataDirectory: string): Promise<string | undefined> =
   /^made (\S+)/.exec((await readFileIfAny(join(dataDirectory, 'ready-made'))) ?? '')?.[1]
 
 /** Queries the running instance for the details that `up` prints. */
-export const startedOn = async (dataDirectory: string, readyMillis: number): Promise<E.Either<Problem, Started>> => {
+export const startedOn = async (
+  dataDirectory: string,
+  readyMillis: number,
+): Promise<E.Either<Problem, StartSummary>> => {
   const instance = await readInstanceFile(dataDirectory)
-  return withControl(dataDirectory, async (control): Promise<E.Either<Problem, Started>> => {
+  return withControl(dataDirectory, async (control): Promise<E.Either<Problem, StartSummary>> => {
     const status = await control.call('status', {})
     if (E.isLeft(status)) return status
     if (instance === undefined) return E.left({ code: 'NotRunning', message: 'The instance has ended.' })

@@ -1,10 +1,16 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { addressText, type ControlClient, isRemote, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import {
+  addressText,
+  type ControlClient,
+  isRemote,
+  type InstanceAddress,
+  withControl,
+} from '@hsmlab/adapter-node/local'
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
-import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, type Problem, ProductStatus } from '@hsmlab/protocol/local'
-import type { Watching } from './calls/calls.ts'
+import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, type Problem, InstanceStatus } from '@hsmlab/protocol/local'
+import type { WatchOutput } from './calls/calls.ts'
 import { activeFaultsText } from './chaos/faults.ts'
 import { type Colour, ownCode } from './colour.ts'
 import { type MovedClock, type StatusOnClock, statusOnClock } from './moved-clock.ts'
@@ -59,7 +65,7 @@ const clusterText = (cluster: ClusterStatus, colour: Colour): string => {
 }
 
 /** Lists the services that run on other hosts or do not respond. */
-const servicesText = ({ services = [] }: ProductStatus, colour: Colour): ReadonlyArray<string> => {
+const servicesText = ({ services = [] }: InstanceStatus, colour: Colour): ReadonlyArray<string> => {
   const rows = services
     .filter(({ isElsewhere, isConnected }) => isElsewhere || !isConnected)
     .map(({ title, address = '-', isConnected }) => [
@@ -71,7 +77,7 @@ const servicesText = ({ services = [] }: ProductStatus, colour: Colour): Readonl
 }
 
 /** Lists the information that is missing because a service did not answer. */
-const uncheckedText = ({ unchecked = [] }: ProductStatus, colour: Colour): ReadonlyArray<string> => {
+const uncheckedText = ({ unchecked = [] }: InstanceStatus, colour: Colour): ReadonlyArray<string> => {
   const lines = unchecked.map(({ service, subject }) => `  ${subject} (no response from ${service})`)
   return lines.length === 0 ? [] : [[colour.bad('Could not be checked:'), ...lines].join('\n')]
 }
@@ -84,13 +90,13 @@ const duration = (millis: number): string => {
 
 /** The text of `hsmlab status`. */
 const statusText = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   { status, clock }: StatusOnClock,
   nowMillis: number,
   colour: Colour,
 ): string => {
   const up = duration(nowMillis - status.startedAtMicros / 1000)
-  const where = isRemote(product) ? `at ${addressText(product)}` : `data ${status.dataDirectory}`
+  const where = isRemote(instance) ? `at ${addressText(instance)}` : `data ${status.dataDirectory}`
   const first = `hsmlab ${status.version}  pid ${status.pid}  up ${up}${status.strict === true ? '  strict' : ''}  ${where}`
   const clusters = status.clusters.map((cluster) => clusterText(cluster, colour))
   const none =
@@ -121,27 +127,27 @@ const statusText = (
   ].join('\n\n')
 }
 
-const statusJson = ({ status, clock }: StatusOnClock): object => ({ ...ProductStatus.encode(status), ...clock.json })
+const statusJson = ({ status, clock }: StatusOnClock): object => ({ ...InstanceStatus.encode(status), ...clock.json })
 
 /** Formats the errors in client settings. A PKCS#11 program would only show no slots, without a reason. */
 const settingsText = (problems: ReadonlyArray<string>, colour: Colour): string =>
   problems.length === 0 ? '' : `\n\n${colour.bad('Client settings:')}\n${problems.join('\n').replaceAll(/^/gm, '  ')}`
 
 /** Reads the errors from the data folder if it has client settings, and otherwise asks the client proxies. */
-const settingsProblems = async (product: ProductAddress, control: ControlClient): Promise<ReadonlyArray<string>> => {
-  if (!isRemote(product) && existsSync(join(product, 'etc'))) {
-    return (await import('./settings-problems.ts')).settingsProblems(product)
+const settingsProblems = async (instance: InstanceAddress, control: ControlClient): Promise<ReadonlyArray<string>> => {
+  if (!isRemote(instance) && existsSync(join(instance, 'etc'))) {
+    return (await import('./settings-problems.ts')).settingsProblems(instance)
   }
   const answer = await control.call('clientSettings', {})
   return E.isLeft(answer) ? [] : answer.right.proxies.flatMap(({ mistakes }) => mistakes)
 }
 
-export const status = (product: ProductAddress, colour: Colour): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
-    const [answer, problems] = await Promise.all([control.call('status', {}), settingsProblems(product, control)])
+export const status = (instance: InstanceAddress, colour: Colour): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
+    const [answer, problems] = await Promise.all([control.call('status', {}), settingsProblems(instance, control)])
     if (E.isLeft(answer)) return answer
-    const dated = await statusOnClock(product, answer.right)
-    const text = `${statusText(product, dated, Date.now(), colour)}${settingsText(problems, colour)}`
+    const dated = await statusOnClock(instance, answer.right)
+    const text = `${statusText(instance, dated, Date.now(), colour)}${settingsText(problems, colour)}`
     return E.right(
       commandResult({ ...statusJson(dated), ...(problems.length > 0 && { settingsProblems: problems }) }, text),
     )
@@ -153,20 +159,20 @@ const CLEAR_SCREEN = ownCode('H') + ownCode('2J')
 
 /** Implements `hsmlab status --watch`: prints the status at each change, until Ctrl-C or until the instance stops. */
 export const watchStatus = (
-  product: ProductAddress,
-  { print, colour, json, onStop }: Watching,
+  instance: InstanceAddress,
+  { print, colour, json, onStop }: WatchOutput,
   isTerminal: boolean,
 ): Promise<E.Either<Problem, ExitCode>> =>
-  withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
+  withControl(instance, async (control): Promise<E.Either<Problem, ExitCode>> => {
     onStop(control.close)
     let lastPrinted = ''
     const show = (dated: StatusOnClock): void => {
       if (json) return print(`${JSON.stringify(statusJson(dated))}\n`)
       // Compares the text at a fixed time, so that neither elapsed time nor traffic counts as a change.
-      const timeless = statusText(product, dated, 0, colour)
+      const timeless = statusText(instance, dated, 0, colour)
       if (timeless === lastPrinted) return
       lastPrinted = timeless
-      const text = statusText(product, dated, Date.now(), colour)
+      const text = statusText(instance, dated, Date.now(), colour)
       print(isTerminal ? `${CLEAR_SCREEN}${text}\n` : `${text}\n\n`)
     }
     let printing = Promise.resolve()
@@ -174,7 +180,7 @@ export const watchStatus = (
     const ended = await control.call('watch', {}, (seen) => {
       printing = printing.then(async () => {
         if (last !== undefined && performance.now() - last.atMillis > CLOCK_MILLIS) last = undefined
-        const dated = await statusOnClock(product, seen, last?.clock)
+        const dated = await statusOnClock(instance, seen, last?.clock)
         last ??= { clock: dated.clock, atMillis: performance.now() }
         return show(dated)
       })

@@ -1,5 +1,5 @@
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
-import type { RegionClock, When } from '@hsmlab/audit'
+import type { RegionClock, TimeExpression } from '@hsmlab/audit'
 import { readDuration } from '@hsmlab/user-files'
 
 export const TIME_EXPECTED =
@@ -108,7 +108,7 @@ const withIsoDate = (text: string): string =>
 export type Edge = 'from' | 'to' | 'at'
 
 /** Parses a time that a user typed, including every form that hsmlab prints. `undefined`: the text is not a time. */
-export const typedTime = (typed: string, edge: Edge): When | undefined => {
+export const typedTime = (typed: string, edge: Edge): TimeExpression | undefined => {
   const text = typed.trim().toLowerCase().replaceAll(/\s+/g, ' ')
   const ago = text === 'now' ? 0 : agoMicros(typed.trim())
   if (ago !== undefined) return ({ nowMicros }) => Math.max(0, nowMicros - ago)

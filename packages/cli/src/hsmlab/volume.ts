@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import type { Readable, Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type ControlClient, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import type { Base64 } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
 import { EXIT, type ExitCode, type Outcome, commandResult } from './outcome.ts'
@@ -50,12 +50,12 @@ const readRange = async (
 
 /** Implements `hsmlab volume read`: prints the raw bytes of a volume. */
 export const readVolume = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   place: VolumePlace,
   length: number | undefined,
   output: Writable,
 ): Promise<E.Either<Problem, ExitCode>> =>
-  withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
+  withControl(instance, async (control): Promise<E.Either<Problem, ExitCode>> => {
     const take = async (bytes: Uint8Array): Promise<void> => {
       if (!output.write(bytes)) await once(output, 'drain')
     }
@@ -64,11 +64,11 @@ export const readVolume = (
 
 /** Implements `hsmlab volume read --json`, with the bytes in Base64. */
 export const readVolumeJson = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   place: VolumePlace,
   length: number | undefined,
 ): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+  withControl(instance, async (control): Promise<Outcome> => {
     const size = await control.call('volumeSize', { volumeId: place.volumeId })
     if (E.isLeft(size)) return size
     if ((length ?? size.right.bytes - place.offset) > JSON_BYTES_MAX) {
@@ -107,8 +107,8 @@ async function* inBlocks(
 }
 
 /** Implements `hsmlab volume write`: writes all of `input` to a volume. The bytes are on disk when it resolves. */
-export const writeVolume = (product: ProductAddress, place: VolumePlace, input: Readable): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+export const writeVolume = (instance: InstanceAddress, place: VolumePlace, input: Readable): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
     const { volumeId, offset } = place
     const size = await control.call('volumeSize', { volumeId })
     if (E.isLeft(size)) return size

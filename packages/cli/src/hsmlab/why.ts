@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { timeText } from '@hsmlab/audit'
 import { isProbe, LOCAL_ERROR, type Problem, type Refusal } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
@@ -33,17 +33,17 @@ const lastOf = (refusals: ReadonlyArray<Refusal>, count: number): ReadonlyArray<
   refusals.slice(Math.max(0, refusals.length - count))
 
 /** `last`: the number of recent refusals to print. `foldsProbes`: one line replaces the probes of libraries. */
-export type WhyOptions = Readonly<{ product: ProductAddress; last: number; foldsProbes: boolean; colour: Colour }>
+export type WhyOptions = Readonly<{ instance: InstanceAddress; last: number; foldsProbes: boolean; colour: Colour }>
 
 /** Implements `hsmlab why`. */
-export const showRefusals = ({ product, last, foldsProbes, colour }: WhyOptions): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+export const showRefusals = ({ instance, last, foldsProbes, colour }: WhyOptions): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('refusals', {})
     if (E.isLeft(answer)) return answer
     const { refusals: listed, silent } = answer.right
     const probes = foldsProbes ? listed.filter(isProbe) : []
     const all = listed.filter((each) => !probes.includes(each))
-    const clock = all.length === 0 ? undefined : await movedClock(product)
+    const clock = all.length === 0 ? undefined : await movedClock(instance)
     const refusals = clock === undefined ? [] : lastOf(all, last).map(onClock(clock))
     const earlier = all.length - refusals.length
     const parts = [
@@ -62,7 +62,7 @@ export const showRefusals = ({ product, last, foldsProbes, colour }: WhyOptions)
     return E.right(commandResult({ refusals, silent, ...clock?.json }, parts.length === 0 ? NONE : parts.join('\n\n')))
   })
 
-export type Following = Readonly<{
+export type FollowOutput = Readonly<{
   json: boolean
   print: (text: string) => void
   warn: (text: string) => void
@@ -71,13 +71,13 @@ export type Following = Readonly<{
 
 /** Implements `hsmlab why --follow`: prints each refusal once, until Ctrl-C or until the instance stops. */
 export const followRefusals = (
-  { product, last, foldsProbes, colour }: WhyOptions,
-  { json, print, warn, onStop }: Following,
+  { instance, last, foldsProbes, colour }: WhyOptions,
+  { json, print, warn, onStop }: FollowOutput,
 ): Promise<E.Either<Problem, ExitCode>> =>
-  withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
+  withControl(instance, async (control): Promise<E.Either<Problem, ExitCode>> => {
     const stopping = new AbortController()
     onStop(() => stopping.abort())
-    const readClock = clockFollower(product, warn)
+    const readClock = clockFollower(instance, warn)
     let known: ReadonlySet<string> | undefined
     const probed = new Set<string>()
     let wereSilent: ReadonlyArray<string> = []

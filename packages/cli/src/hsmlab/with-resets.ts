@@ -1,15 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
-import { productResets, resetNotes, withResetNote } from '@hsmlab/audit'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
+import { instanceResets, resetNotes, withResetNote } from '@hsmlab/audit'
 import { EXIT, lazyResult, type Outcome } from './outcome.ts'
 
 /** These errors may be about something that a reset has discarded. */
 const NOT_FOUND = /^(?:KeyUnknown|NoRecords?)$/
 
 /** Adds the notice of resets to a result whose JSON is an object. */
-export const withResets = async (product: ProductAddress, outcome: Outcome): Promise<Outcome> => {
+export const withResets = async (instance: InstanceAddress, outcome: Outcome): Promise<Outcome> => {
   if (E.isLeft(outcome) && !NOT_FOUND.test(outcome.left.code)) return outcome
-  const found = await productResets(product)
+  const found = await instanceResets(instance)
   if (E.isLeft(found)) return found
   if (found.right.resets === undefined) return outcome
   if (E.isLeft(outcome)) return E.left(withResetNote(outcome.left, found.right))
@@ -23,7 +23,7 @@ export const withResets = async (product: ProductAddress, outcome: Outcome): Pro
 }
 
 /** For commands that print records in a fixed format: passes the notice of resets to `warn`. */
-export const warnOfResets = async (product: ProductAddress, warn: (text: string) => void): Promise<void> => {
-  const found = await productResets(product)
+export const warnOfResets = async (instance: InstanceAddress, warn: (text: string) => void): Promise<void> => {
+  const found = await instanceResets(instance)
   for (const note of E.isLeft(found) ? [found.left.message] : resetNotes(found.right)) warn(note)
 }

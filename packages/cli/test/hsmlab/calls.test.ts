@@ -1,9 +1,9 @@
 import test from 'ava'
-import type { ProductStatus, RecordedCall } from '@hsmlab/protocol/local'
+import type { InstanceStatus, RecordedCall } from '@hsmlab/protocol/local'
 import { controlledBy } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
-const STATUS = {} as ProductStatus
+const STATUS = {} as InstanceStatus
 
 const REFUSED: RecordedCall = {
   id: '1',

@@ -1,9 +1,9 @@
 import test from 'ava'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { controlledBy } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
-const STATUS = {} as ProductStatus
+const STATUS = {} as InstanceStatus
 
 test("clock shows the Region's time and the next scheduled task", async (t) => {
   const { data } = await controlledBy(t, STATUS)

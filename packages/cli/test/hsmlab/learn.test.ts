@@ -1,5 +1,5 @@
 import test, { type ExecutionContext } from 'ava'
-import type { ActiveFault, ProductStatus } from '@hsmlab/protocol/local'
+import type { ActiveFault, InstanceStatus } from '@hsmlab/protocol/local'
 import { controlledBy, KILLED } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
@@ -28,7 +28,7 @@ const STATUS = {
     },
   ],
   faults: [],
-} as unknown as ProductStatus
+} as unknown as InstanceStatus
 
 /** Returns the data folder of a fake instance in which the first step of key-on-one-hsm is done. */
 const withTwoZonesKilled = async (t: ExecutionContext): Promise<string> => {

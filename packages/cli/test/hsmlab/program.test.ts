@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
-import { faultNames, type ProductStatus } from '@hsmlab/protocol/local'
+import { faultNames, type InstanceStatus } from '@hsmlab/protocol/local'
 import { controlledBy, KILLED } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
@@ -35,7 +35,7 @@ const status = {
       ],
     },
   ],
-} as unknown as ProductStatus
+} as unknown as InstanceStatus
 
 test('status prints clusters, zones and HSMs in aligned columns', async (t) => {
   const { data } = await controlledBy(t, status)
@@ -64,7 +64,7 @@ test('status reports HSMs that differ, and the number of keys that only one zone
     ...status,
     keysInOneZone: 4,
     clusters: [{ ...cluster, hsms: differing }],
-  } as ProductStatus)
+  } as InstanceStatus)
   const { output } = await hsmlab(data, 'status')
   t.regex(output, /The HSMs do not hold the same keys yet\./)
   t.regex(output, /would be lost with it: 4/)

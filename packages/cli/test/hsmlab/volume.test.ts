@@ -1,9 +1,9 @@
 import test from 'ava'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { controlledBy } from '../support/control-server.ts'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
-const STATUS = {} as ProductStatus
+const STATUS = {} as InstanceStatus
 const ID = 'vol-0123456789abcdef0'
 const text = (value: string): Uint8Array => new TextEncoder().encode(value)
 

@@ -18,8 +18,8 @@ test('replay and audit cover a real instance in which a key was created and a zo
   const data = temporaryFolder(t)
   const started = await startHere({ dataDirectory: data, port: 0, empty: false, realTime: false, environment: {} })
   if (E.isLeft(started)) return t.fail(started.left.message)
-  const product = started.right
-  t.teardown(product.stop)
+  const instance = started.right
+  t.teardown(instance.stop)
 
   const second = await startHere({ dataDirectory: data, port: 0, empty: false, realTime: false, environment: {} })
   t.true(E.isLeft(second) && second.left.message.includes(`held by process ${process.pid}`))
@@ -50,7 +50,7 @@ test('replay and audit cover a real instance in which a key was created and a zo
 
   const before = (await hsmlab(data, 'replay')).output
   t.regex(before, /user {2}user1 {5}crypto-user/)
-  await product.stop()
+  await instance.stop()
 
   t.is((await hsmlab(data, 'status')).code, 3)
   const stored = (await hsmlab(data, 'replay --verify --json')).json as Verified

@@ -9,7 +9,7 @@ import {
 } from '@hsmlab/domain/hsm'
 import type { HsmId } from '@hsmlab/domain'
 import { toBase64 } from '@hsmlab/event-sourcing'
-import type { ProductStatus, SignedAuditHead } from '@hsmlab/protocol/local'
+import type { InstanceStatus, SignedAuditHead } from '@hsmlab/protocol/local'
 
 export const first = 'hsm-aaaaaaaaaaa' as HsmId
 export const second = 'hsm-bbbbbbbbbbb' as HsmId
@@ -54,6 +54,6 @@ export const signedBy = (head: AuditHead, privateKey: KeyObject, publicKey: KeyO
   signature: toBase64(sign(null, Buffer.from(auditHeadStatement(head)), privateKey)),
 })
 
-const noClusters = { ...({} as ProductStatus), version: '', pid: 1, dataDirectory: '', startedAtMicros: 0 }
+const noClusters = { ...({} as InstanceStatus), version: '', pid: 1, dataDirectory: '', startedAtMicros: 0 }
 /** Of an instance without clusters. */
-export const status: ProductStatus = { ...noClusters, controllerPosition: 0, keysInOneZone: 0, clusters: [] }
+export const status: InstanceStatus = { ...noClusters, controllerPosition: 0, keysInOneZone: 0, clusters: [] }

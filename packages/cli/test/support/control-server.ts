@@ -13,7 +13,7 @@ import {
   type ControlMethods,
   type LocalHandlers,
   type Metric,
-  type ProductStatus,
+  type InstanceStatus,
   type RecordedCall,
   serveLocal,
   type SignedAuditHead,
@@ -21,7 +21,7 @@ import {
 
 /** The answers of a fake instance, and the requests that it got. */
 export type Shown = {
-  status: ProductStatus
+  status: InstanceStatus
   records: ChainedAuditRecord[]
   heads: SignedAuditHead[]
   /** Sends new audit records to a follower. `undefined`: nobody follows yet. */
@@ -156,7 +156,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
 })
 
 /** A data folder whose control socket answers with `status` and the other members of `shown`. */
-export const controlledBy = async (t: ExecutionContext, status: ProductStatus) => {
+export const controlledBy = async (t: ExecutionContext, status: InstanceStatus) => {
   const data = temporaryFolder(t)
   const shown: Shown = {
     status,

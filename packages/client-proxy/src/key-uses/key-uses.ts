@@ -11,7 +11,7 @@ import {
 import type { LogProblem } from '@hsmlab/protocol/local'
 import { KEY_USES_LOG, RECORDING_BEGAN, type UseEvent } from './events.ts'
 import { usesLossText } from './loss-text.ts'
-import { type Dropped, openCounts } from './open-counts.ts'
+import { type DroppedUses, openCounts } from './open-counts.ts'
 import { openUseLog, type UseLog, type UseLogEnv } from './open-use-log.ts'
 
 /** Counts key uses and writes them to disk. Log failures never affect a program: the counts wait in memory until the log works again. */
@@ -39,7 +39,7 @@ const troubleProblem = ({ kind, cause }: LogTrouble): LogProblem => {
   return { log, kind: cause._tag === 'StoreFull' ? 'disk-full' : kind, message }
 }
 
-const lossOf = ({ uses, fromMicros }: Dropped, toMicros: number): UseEvent => {
+const lossOf = ({ uses, fromMicros }: DroppedUses, toMicros: number): UseEvent => {
   const why = `The log could not be written, and ${uses} ${uses === 1 ? 'use' : 'uses'} found no room in memory.`
   return { type: 'UsesLost', why, records: 0, fromMicros, toMicros, keptIn: '' }
 }

@@ -8,7 +8,7 @@ import { openRequests } from './open-requests.ts'
 type OpenCount = { -readonly [Name in keyof Count]: Count[Name] }
 
 /** Uses that were dropped at the memory limit, starting in the minute `fromMicros`. */
-export type Dropped = Readonly<{ uses: number; fromMicros: number }>
+export type DroppedUses = Readonly<{ uses: number; fromMicros: number }>
 
 /** The counts that have not been written to the log yet. */
 export interface OpenCounts extends UseCounter {
@@ -17,7 +17,7 @@ export interface OpenCounts extends UseCounter {
     counts: ReadonlyArray<Count>
     misses: ReadonlyArray<Miss>
     requests: ReadonlyArray<RequestCount>
-    dropped: Dropped | undefined
+    dropped: DroppedUses | undefined
   }>
 }
 
@@ -59,7 +59,7 @@ export const openCounts = (clock: Clock, onDue: () => void): OpenCounts => {
   /** Counts in one entry differ only in the reason of their refusal. */
   const open = new Map<string, OpenCount[]>()
   let size = 0
-  let dropped: Dropped | undefined
+  let dropped: DroppedUses | undefined
   let period: Period | undefined
 
   const beginPeriod = (): Period => {

@@ -7,7 +7,7 @@ import {
   LOSS_UNKNOWN,
   type OpenFailure,
   type RecordUnreadable,
-  type Salvaged,
+  type SalvagedRecord,
   type SalvageEnv,
   salvageLog,
   writeLog,
@@ -17,7 +17,7 @@ import { COUNTING_BEGAN, RECORDING_BEGAN, type UseEvent, useFacts } from './even
 
 type Env = SalvageEnv & HasClock & Readonly<{ replacement: DiskReplacement }>
 
-const factOf = (record: Salvaged | undefined): Fact<UseEvent> | undefined => {
+const factOf = (record: SalvagedRecord | undefined): Fact<UseEvent> | undefined => {
   const fact = record?.sound === true ? useFacts.decode(record.payload) : undefined
   // Callers only need a timestamp, and have a fallback if there is none.
   return fact === undefined || E.isLeft(fact) ? undefined : fact.right

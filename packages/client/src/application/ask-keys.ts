@@ -21,7 +21,7 @@ export const askPage = (
     ask(application.cluster, link, 'findKeys', request, options),
   )
 
-export type Found = Readonly<{ handles: ReadonlyArray<KeyHandle>; keys: ReadonlyArray<KeyView> }>
+export type KeyMatches = Readonly<{ handles: ReadonlyArray<KeyHandle>; keys: ReadonlyArray<KeyView> }>
 export type FindOptions = Readonly<{ keysOnly: boolean; views: number }>
 
 /**
@@ -33,7 +33,7 @@ export const findOn = async (
   hsmSession: HsmSession,
   filter: KeyFilter,
   { keysOnly, views }: FindOptions,
-): Promise<AskResult<Found>> => {
+): Promise<AskResult<KeyMatches>> => {
   const handles: KeyHandle[] = []
   let keys: ReadonlyArray<KeyView> = []
   for (let after = 0, pages = 1; ; pages += 1) {

@@ -15,7 +15,7 @@ import { noteDeletion } from './placements.ts'
 import { holdersNeeded, noteStamp, othersThan, spreadTo } from './replicate.ts'
 import { hasSession } from './hsm-sessions.ts'
 
-type Destroyed = ReplyOf<'destroyKey'>
+type DestroyReply = ReplyOf<'destroyKey'>
 
 /** Deletes a key on one HSM. The HSM creates a tombstone, or stores the tombstone from another HSM. */
 export const destroyOn = (
@@ -24,7 +24,7 @@ export const destroyOn = (
   handle: KeyHandle,
   silenceTimeout: number,
   tombstone?: Tombstone,
-): Promise<AskResult<Destroyed>> => {
+): Promise<AskResult<DestroyReply>> => {
   const { cluster } = application
   const seen = cluster.highestStamp
   const request = {

@@ -7,7 +7,7 @@ import type { ClientResult, ClusterKey, FoundKeys, KeyWindow } from '../api.ts'
 import { TOO_FEW_HSMS } from '../failure.ts'
 import { FIND_PAGE } from '../limits.ts'
 import type { ApplicationState, HsmSession } from '../state.ts'
-import { findOn, type Found, viewsOn } from './ask-keys.ts'
+import { findOn, type KeyMatches, viewsOn } from './ask-keys.ts'
 import { checkKey } from './first-holder.ts'
 import { setHolders, staysDeleted } from './placements.ts'
 import { sessionsWhere } from './ready-sessions.ts'
@@ -19,7 +19,7 @@ const serves = (application: ApplicationState, hsmSession: HsmSession): boolean 
   isReady(application, hsmSession) && hsmSession.link.serving
 
 /** An HSM that responded, with the handles of its matching keys in ascending order. */
-type HsmMatches = Found & Readonly<{ hsmSession: HsmSession }>
+type HsmMatches = KeyMatches & Readonly<{ hsmSession: HsmSession }>
 
 const holds = ({ handles }: HsmMatches, handle: KeyHandle): boolean => handles[placeOf(handles, handle)] === handle
 

@@ -26,7 +26,7 @@ import { isTokenKey } from './session-keys.ts'
 import { tooFewForKeys, withdrawKeys } from './withdraw-keys.ts'
 
 /** A request to create keys. */
-export type Making<Reply> = Readonly<{
+export type CreationRequest<Reply> = Readonly<{
   /** The PKCS#11 session that session keys belong to; 0 for token keys. */
   tag: number
   /** Keys that the operation needs on the same HSM, such as the unwrapping key. */
@@ -35,7 +35,7 @@ export type Making<Reply> = Readonly<{
   keysOf: (reply: Reply) => ReadonlyArray<KeyView>
 }>
 
-type Made<Reply> = Readonly<{ reply: Reply; hsmSession: HsmSession; incarnation: number }>
+type CreationResult<Reply> = Readonly<{ reply: Reply; hsmSession: HsmSession; incarnation: number }>
 
 /**
  * Waits for an HSM that can create a key. After a network failure it also waits for the other HSMs. Otherwise the first HSM to reconnect
@@ -72,8 +72,8 @@ const MISSES_MAX = 3
  */
 const make = async <Reply>(
   application: ApplicationState,
-  { tag, through, ask }: Making<Reply>,
-): Promise<E.Either<Rejection, Made<Reply>>> => {
+  { tag, through, ask }: CreationRequest<Reply>,
+): Promise<E.Either<Rejection, CreationResult<Reply>>> => {
   const { cluster } = application
   const deadline = cluster.now + CALL_MILLIS
   for (let misses = 0; ;) {
@@ -135,7 +135,7 @@ const keep = async (
 /** Creates keys and replicates them to enough HSMs. */
 export const makeKeys = async <Reply>(
   application: ApplicationState,
-  making: Making<Reply>,
+  making: CreationRequest<Reply>,
 ): Promise<E.Either<Rejection, Reply>> => {
   const made = await make(application, making)
   if (E.isLeft(made)) return made

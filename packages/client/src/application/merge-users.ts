@@ -1,7 +1,7 @@
 import type { UserView } from '@hsmlab/protocol'
-import type { Agreed, ClusterUser } from '../api.ts'
+import type { Consensus, ClusterUser } from '../api.ts'
 
-export const agreed = <A>(values: ReadonlyArray<A>): Agreed<A> => {
+export const agreed = <A>(values: ReadonlyArray<A>): Consensus<A> => {
   const [first] = values
   return first !== undefined && values.every((value) => value === first) ? first : 'inconsistent'
 }

@@ -10,7 +10,7 @@ import {
 import type { KeyHandle } from '@hsmlab/domain'
 import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { ApprovalSignature } from '@hsmlab/protocol'
-import type { Agreed, ClientResult } from '../api.ts'
+import type { Consensus, ClientResult } from '../api.ts'
 import { ABSENT_MILLIS } from '../limits.ts'
 import type { AskResult } from '../link/ask.ts'
 import type { Quorum } from '../quorum-api.ts'
@@ -36,9 +36,9 @@ const policies = async (application: ApplicationState): ClientResult<ReadonlyArr
 const agreedValues = <Name extends string>(
   names: ReadonlyArray<Name>,
   settings: ReadonlyArray<Readonly<Record<Name, number>>>,
-): Readonly<Record<Name, Agreed<number>>> => {
+): Readonly<Record<Name, Consensus<number>>> => {
   const values = names.map((name) => [name, agreed(settings.map((each) => each[name]))] as const)
-  return Object.fromEntries(values) as Readonly<Record<Name, Agreed<number>>>
+  return Object.fromEntries(values) as Readonly<Record<Name, Consensus<number>>>
 }
 
 const withdraw = async (
@@ -80,9 +80,9 @@ const issue = async (
   return E.left(why)
 }
 
-type Approved = Readonly<{ approvalData: Base64; signatures: ReadonlyArray<ApprovalSignature> }>
+type SignedApproval = Readonly<{ approvalData: Base64; signatures: ReadonlyArray<ApprovalSignature> }>
 
-const approveOn = (application: ApplicationState, hsmSession: HsmSession, approved: Approved) =>
+const approveOn = (application: ApplicationState, hsmSession: HsmSession, approved: SignedApproval) =>
   persist(application, hsmSession, { silenceTimeout: ABSENT_MILLIS }, (to, { within }) =>
     askOnSession(application, to, 'approveToken', approved, within),
   )
@@ -91,7 +91,7 @@ const approveOn = (application: ApplicationState, hsmSession: HsmSession, approv
  * Approves a token for a key on one HSM and deletes the tokens on the others. The operation then runs on that HSM. So
  * the approval allows only one operation in the whole cluster.
  */
-const approveForKey = async (application: ApplicationState, approved: Approved): ClientResult<void> => {
+const approveForKey = async (application: ApplicationState, approved: SignedApproval): ClientResult<void> => {
   const hsmSessions = await sessionsWhere(application, isReady)
   if (E.isLeft(hsmSessions)) return hsmSessions
   const { approvedOn } = application
@@ -114,7 +114,7 @@ const approveForKey = async (application: ApplicationState, approved: Approved):
   return combineResults('The token was approved', last === undefined ? [] : [last], { subject: 'the cluster' })
 }
 
-const approve = async (application: ApplicationState, approved: Approved): ClientResult<void> => {
+const approve = async (application: ApplicationState, approved: SignedApproval): ClientResult<void> => {
   const [record] = approvalRecords(fromBase64(approved.approvalData))
   if (record !== undefined && keyOfRecord(record) !== 0) return approveForKey(application, approved)
   const answers = await askAll(application, isReady, (hsmSession, within) =>

@@ -18,14 +18,14 @@ import { addHolder } from './placements.ts'
 import { holdersNeeded, noteStamp, othersThan, spreadTo } from './replicate.ts'
 import { tooFewForKeys, withdrawKeys } from './withdraw-keys.ts'
 
-type Stored = ReplyOf<'storeCertificate'>
+type StoreReply = ReplyOf<'storeCertificate'>
 
 const storeOn = (
   application: ApplicationState,
   hsmSession: HsmSession,
   wish: RequestOf<'storeCertificate'>['wish'],
   silenceTimeout: number,
-): Promise<AskResult<Stored>> => {
+): Promise<AskResult<StoreReply>> => {
   const { cluster } = application
   const seen = cluster.highestStamp
   const request = { commandId: commandId(cluster), wish, ...(seen !== undefined && { seen }) }
@@ -38,7 +38,7 @@ const storeOn = (
 const spread = async (
   application: ApplicationState,
   first: HsmSession,
-  { record, key }: Stored,
+  { record, key }: StoreReply,
 ): Promise<E.Either<Rejection, KeyView>> => {
   const { handle } = record
   noteStamp(application.cluster, record.changed)

@@ -19,7 +19,7 @@ export type Trust = Readonly<{
 }>
 
 /** The expected HSM and cluster, as far as they are known. */
-export type Expected = Readonly<{ clusterId: string | undefined; hsmId: string | undefined }>
+export type ExpectedPeer = Readonly<{ clusterId: string | undefined; hsmId: string | undefined }>
 
 /** A verified HSM of the customer's cluster. */
 export type KnownHsm = Readonly<{ clusterId: string; hsmId: string; staticKey: Uint8Array; membership: Membership }>
@@ -30,7 +30,7 @@ export type KnownHsm = Readonly<{ clusterId: string; hsmId: string; staticKey: U
  */
 export const verifyHello = (
   trust: Trust,
-  expected: Expected,
+  expected: ExpectedPeer,
   bytes: Uint8Array,
   nowMicros: number,
 ): E.Either<TrustFailure, KnownHsm> => {

@@ -5,7 +5,7 @@ import {
   connectToNetwork,
   dataDirectory,
   type Environment,
-  isOfProduct,
+  isDataFolder,
   keyOfCertificate,
   namedPath,
   readPemFile,
@@ -23,7 +23,7 @@ import {
 import { isSimulated, simulatedRefusal } from '../simulated-address.ts'
 import { findSettings, isDataChosen, type OwnSettings, readOwnSettings } from './own-settings.ts'
 
-type Connected = Promise<E.Either<LocalError, LocalClient<ClientMethods>>>
+type ConnectResult = Promise<E.Either<LocalError, LocalClient<ClientMethods>>>
 
 const refuse = (message: string): E.Either<LocalError, never> => E.left({ code: 'Unreachable', message })
 
@@ -54,7 +54,7 @@ const overNetwork = async (
   configured: ConfiguredCluster,
   endpoint: string | undefined,
   warn: (text: string) => void,
-): Connected => {
+): ConnectResult => {
   const problems: string[] = []
   for (const server of enabledServers(configured)) {
     const { hostname: host, port } = server
@@ -79,7 +79,7 @@ const overNetwork = async (
 }
 
 /** Sends the settings. An hsmlab instance older than this tool lacks the method, which is not an error. */
-const configured = async (client: LocalClient<ClientMethods>, settings: string): Connected => {
+const configured = async (client: LocalClient<ClientMethods>, settings: string): ConnectResult => {
   const answer = await client.call('configure', { settings })
   return E.isLeft(answer) && answer.left.code !== LOCAL_ERROR.unknownMethod ? answer : E.right(client)
 }
@@ -128,11 +128,11 @@ const settingsFor = (
  * Connects to hsmlab. Uses the data folder in `HSMLAB_DATA`, else the address in the tool's own settings, else the nearest data folder.
  * `clusterId` selects one of several clusters.
  */
-export const connectToProduct = async (
+export const connectToProxy = async (
   environment: Environment,
   warn: (text: string) => void,
   clusterId?: string,
-): Connected => {
+): ConnectResult => {
   const file = findSettings(environment)
   const read = await readOwnSettings(file)
   if (E.isLeft(read)) return refuse(read.left)
@@ -141,8 +141,8 @@ export const connectToProduct = async (
   const endpoint = environment['AWS_ENDPOINT_URL']
   const servers = own?.configuration.clusters.flatMap(enabledServers) ?? []
   const namesOnlyHsms = servers.length > 0 && servers.every((server) => isSimulated(server, endpoint))
-  const nearest = namesOnlyHsms && isOfProduct(data) ? data : undefined
-  const local = isDataChosen(environment) ? data : (file?.product ?? nearest)
+  const nearest = namesOnlyHsms && isDataFolder(data) ? data : undefined
+  const local = isDataChosen(environment) ? data : (file?.dataDirectory ?? nearest)
   const chosen = local !== undefined || own === undefined ? E.right(undefined) : settingsFor(own, clusterId)
   if (E.isLeft(chosen)) return refuse(chosen.left)
   if (own !== undefined && local === undefined && chosen.right === undefined && !existsSync(data)) {

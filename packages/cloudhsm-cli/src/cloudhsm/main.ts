@@ -12,10 +12,10 @@ import { ClusterIdCodec } from '@hsmlab/domain'
 import { reasonOf } from '@hsmlab/pkcs11'
 import { textOf } from '../syntax/given.ts'
 import { parseCommand } from '../syntax/parse-command.ts'
-import type { CliArguments, CommandSyntax, Parsed } from '../syntax/syntax.ts'
+import type { CliArguments, CommandSyntax, ParseResult } from '../syntax/syntax.ts'
 import { type CommandLog, openCommandLog } from './client-log.ts'
 import type { CliCommand } from './command.ts'
-import { connectToProduct } from './connect.ts'
+import { connectToProxy } from './connect.ts'
 import { envelope } from './envelope.ts'
 import { readHistory, withoutSecrets, writeHistory } from './history.ts'
 import { runInteractive } from './interactive.ts'
@@ -56,7 +56,7 @@ const sessionOf = (
 ): CliSession => {
   const warn = (text: string): void => void errors.write(`warning: ${text}\n`)
   const client = reconnecting(
-    () => connectToProduct(environment, warn, connectTo),
+    () => connectToProxy(environment, warn, connectTo),
     () => session.forgetLogins(),
   )
   const decoded = ClusterIdCodec.decode(clusterId)
@@ -119,10 +119,10 @@ const interactive = async (given: CliArguments, io: CliIo): Promise<ExitCode> =>
   return 0
 }
 
-type Runnable<C extends CommandSyntax> = Extract<Parsed<C>, { _tag: 'run' }>
+type Runnable<C extends CommandSyntax> = Extract<ParseResult<C>, { _tag: 'run' }>
 
 const run = async <C extends CommandSyntax>(
-  parsed: Parsed<C>,
+  parsed: ParseResult<C>,
   io: CliIo,
   start: (runnable: Runnable<C>) => Promise<ExitCode>,
 ): Promise<ExitCode> => {

@@ -5,7 +5,7 @@ import {
   clientConfigurationPath,
   dataDirectory,
   type Environment,
-  isOfProduct,
+  isDataFolder,
   namedPath,
   readNamedFile,
 } from '@hsmlab/adapter-node/local'
@@ -19,7 +19,7 @@ export type SettingsFile = Readonly<{
   /** The base for relative paths in the file: the parent of `etc`. */
   folder: string
   /** The data folder that contains the file, after resolving symbolic links. */
-  product: string | undefined
+  dataDirectory: string | undefined
 }>
 
 /** Settings that the hsmlab instance does not read itself. */
@@ -30,7 +30,7 @@ const isDataNamed = (environment: Environment): boolean => (environment['HSMLAB_
 /** Whether `HSMLAB_DATA` selects the instance. A folder that contains only settings belongs to a client on another host. */
 export const isDataChosen = (environment: Environment): boolean => {
   const data = dataDirectory(undefined, environment)
-  return isDataNamed(environment) && (isOfProduct(data) || !existsSync(clientConfigurationPath(data, 'cli')))
+  return isDataNamed(environment) && (isDataFolder(data) || !existsSync(clientConfigurationPath(data, 'cli')))
 }
 
 const isUnconfigured = (path: string, home: string): boolean => {
@@ -55,9 +55,9 @@ const settingsPath = (environment: Environment): string | undefined => {
 export const findSettings = (environment: Environment): SettingsFile | undefined => {
   const path = settingsPath(environment)
   if (path === undefined) return undefined
-  if (!existsSync(path)) return { path, folder: dirname(dirname(path)), product: undefined }
-  const product = [dirname(dirname(realpathSync(path)))].find(isOfProduct)
-  return { path, folder: dirname(realpathSync(dirname(path))), product }
+  if (!existsSync(path)) return { path, folder: dirname(dirname(path)), dataDirectory: undefined }
+  const dataDirectory = [dirname(dirname(realpathSync(path)))].find(isDataFolder)
+  return { path, folder: dirname(realpathSync(dirname(path))), dataDirectory }
 }
 
 /** Resolves to `undefined` if there is no file or the instance reads it itself. Left: why the file cannot be used. */
@@ -65,8 +65,9 @@ export const readOwnSettings = async (
   file: SettingsFile | undefined,
 ): Promise<E.Either<string, OwnSettings | undefined>> => {
   if (file === undefined) return E.right(undefined)
-  const { path, folder, product } = file
-  if (product !== undefined && realpathSync(path) === clientConfigurationPath(product, 'cli')) return E.right(undefined)
+  const { path, folder, dataDirectory } = file
+  if (dataDirectory !== undefined && realpathSync(path) === clientConfigurationPath(dataDirectory, 'cli'))
+    return E.right(undefined)
   const text = await readNamedFile(path)
   if (E.isLeft(text)) return text
   const read = readClientConfiguration(text.right, certificateIn(folder))

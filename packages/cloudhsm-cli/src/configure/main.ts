@@ -5,7 +5,7 @@ import type { AwsEndpoint } from '@hsmlab/adapter-node/aws'
 import {
   dataDirectory,
   type Environment,
-  isOfProduct,
+  isDataFolder,
   packageVersion,
   readInstanceFile,
   readNamedFileIfAny,
@@ -26,7 +26,7 @@ import type { CliArguments } from '../syntax/syntax.ts'
 import { addCluster, changeConfiguration, type ConfigurationChange, isUnnamed, removeCluster } from './change.ts'
 import { changeOf } from './change-of.ts'
 import { configureSyntax, hasSeveralClusters, type Tool } from './options.ts'
-import { reach, type Surroundings } from './reach.ts'
+import { reach, type InstanceContext } from './reach.ts'
 import { firstClusterBeside } from './resolve-cluster.ts'
 
 export type ConfigureIo = Readonly<{ environment: Environment; output: Writable; errors: Writable }>
@@ -69,7 +69,7 @@ const surroundingsOf = async (
   home: ClientHome,
   environment: Environment,
   given: CliArguments,
-): Promise<Surroundings> => {
+): Promise<InstanceContext> => {
   const data = dataDirectory(undefined, environment)
   const instance = await readInstanceFile(data)
   const endpoint = endpointOf(instance, environment, given)
@@ -80,14 +80,14 @@ const surroundingsOf = async (
   return {
     endpoint,
     local: isMeant ? { dataDirectory: data, instance } : undefined,
-    isOutside: home.isInstalled || !isOfProduct(data),
+    isOutside: home.isInstalled || !isDataFolder(data),
     followsAddresses: hasSeveralClusters(tool),
   }
 }
 
 /** The cluster that programs use without a configuration. `undefined`: there is none, or it is unknown. */
 const presentBeside = async (
-  surroundings: Surroundings,
+  surroundings: InstanceContext,
   { clusterId: added }: ConfigurationChange,
 ): Promise<ConfigurationChange | undefined> => {
   const { endpoint } = surroundings
@@ -102,7 +102,7 @@ const presentBeside = async (
 const copyCertificate = async (
   home: ClientHome,
   path: string,
-  { local, isOutside }: Surroundings,
+  { local, isOutside }: InstanceContext,
   { clusterId, hsmCaFile }: ConfigurationChange,
 ): Attempt<void> => {
   const isNeeded =

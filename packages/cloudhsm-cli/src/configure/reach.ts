@@ -10,7 +10,7 @@ import type { ConfigurationChange } from './change.ts'
 import { hsmsAt, type PlacedHsm, resolveCluster } from './resolve-cluster.ts'
 
 /** The information that a configure tool has about the hsmlab instance. */
-export type Surroundings = Readonly<{
+export type InstanceContext = Readonly<{
   endpoint: AwsEndpoint | undefined
   /** The data folder's instance, if it is running and no other instance was specified. */
   local: Readonly<{ dataDirectory: string; instance: InstanceFile }> | undefined
@@ -21,12 +21,12 @@ export type Surroundings = Readonly<{
 }>
 
 /** A change with reachable addresses, and a note about them for the user. */
-export type Reached = Readonly<{ change: ConfigurationChange; note?: string }>
+export type ReachableChange = Readonly<{ change: ConfigurationChange; note?: string }>
 
 const SIMULATED = 'Nothing listens at the addresses of simulated HSMs'
 
 /** Prefers the control socket, which lists the HSMs of all accounts and needs no credentials. */
-const knownHsms = async ({ endpoint, local }: Surroundings): Promise<ReadonlyArray<PlacedHsm>> => {
+const knownHsms = async ({ endpoint, local }: InstanceContext): Promise<ReadonlyArray<PlacedHsm>> => {
   const status = local && (await withControl(local.dataDirectory, (control) => control.call('status', {})))
   if (status === undefined || E.isLeft(status)) return endpoint === undefined ? [] : hsmsAt(endpoint)
   return status.right.clusters.flatMap(({ clusterId, hsms }) =>
@@ -38,7 +38,7 @@ const knownHsms = async ({ endpoint, local }: Surroundings): Promise<ReadonlyArr
  * Replaces HSM addresses with hsmlab's listener, and keeps them for the admission of programs. Without a listener, the client falls back to
  * the socket in the data folder.
  */
-const throughProduct = (given: ConfigurationChange, url: string, { local }: Surroundings): Reached => {
+const throughInstance = (given: ConfigurationChange, url: string, { local }: InstanceContext): ReachableChange => {
   const change = { ...given, isListener: true, hsmAddresses: given.addresses ?? [] }
   if (local === undefined) {
     const note = `${SIMULATED}, so the file names ${hostOf(url)}, the host of the AWS endpoint. hsmlab must run there with --listen.`
@@ -56,8 +56,8 @@ const throughProduct = (given: ConfigurationChange, url: string, { local }: Surr
 
 const byClusterId = async (
   change: ConfigurationChange & Required<Pick<ConfigurationChange, 'clusterId'>>,
-  surroundings: Surroundings,
-): Promise<E.Either<string, Reached>> => {
+  surroundings: InstanceContext,
+): Promise<E.Either<string, ReachableChange>> => {
   const { endpoint, isOutside } = surroundings
   if (endpoint === undefined) {
     return E.left(
@@ -67,14 +67,14 @@ const byClusterId = async (
   const resolved = await resolveCluster(endpoint, change.clusterId)
   if (E.isLeft(resolved)) return resolved
   const whole = { ...change, ...resolved.right }
-  return E.right(isOutside ? throughProduct(whole, endpoint.url, surroundings) : { change: whole })
+  return E.right(isOutside ? throughInstance(whole, endpoint.url, surroundings) : { change: whole })
 }
 
 /** The warning for addresses that belong to no known HSM. */
 const warningOf = (
   addresses: ReadonlyArray<string>,
   hsms: ReadonlyArray<PlacedHsm>,
-  surroundings: Surroundings,
+  surroundings: InstanceContext,
 ): string | undefined => {
   const { endpoint, isOutside } = surroundings
   if (!isOutside) {
@@ -102,8 +102,8 @@ const warningOf = (
  */
 export const reach = async (
   change: ConfigurationChange,
-  surroundings: Surroundings,
-): Promise<E.Either<string, Reached>> => {
+  surroundings: InstanceContext,
+): Promise<E.Either<string, ReachableChange>> => {
   const { addresses, clusterId: named } = change
   const { endpoint, isOutside } = surroundings
   if (addresses === undefined)
@@ -122,7 +122,7 @@ export const reach = async (
     // A setup script may name an HSM that is gone. Its programs then see what a stale address causes.
     const isGone = hsms.length > 0 && addresses.every((hostname) => isSimulated({ hostname }, endpoint?.url))
     if (isGone && isOutside && endpoint !== undefined) {
-      const reached = throughProduct(change, endpoint.url, surroundings)
+      const reached = throughInstance(change, endpoint.url, surroundings)
       return E.right({ ...reached, note: `No HSM has the address ${addresses.join(' or ')}. ${reached.note ?? ''}` })
     }
     const note = warningOf(addresses, hsms, surroundings)
@@ -135,5 +135,5 @@ export const reach = async (
   if (named === undefined && ids.length > 1)
     return E.left(`The addresses are in several clusters. Add --cluster-id with one of ${ids.join(', ')}`)
   const whole = { ...change, clusterId: named ?? found }
-  return E.right(isOutside ? throughProduct(whole, endpoint.url, surroundings) : { change: whole })
+  return E.right(isOutside ? throughInstance(whole, endpoint.url, surroundings) : { change: whole })
 }

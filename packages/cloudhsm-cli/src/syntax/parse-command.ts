@@ -1,9 +1,9 @@
 import { Command, CommanderError, Option } from 'commander'
 import { closest } from '@hsmlab/event-sourcing'
 import { commandHelp, commandUsage, groupsOf, groupSyntax, optionSyntax } from './help.ts'
-import type { CliArguments, CliOption, CommandSyntax, Parsed, Unparsed } from './syntax.ts'
+import type { CliArguments, CliOption, CommandSyntax, ParseResult, HelpOrError } from './syntax.ts'
 
-export const refused = (problem: string, usage: string, tip?: string): Unparsed => ({
+export const refused = (problem: string, usage: string, tip?: string): HelpOrError => ({
   _tag: 'refused',
   text: `error: ${problem}\n${tip === undefined ? '' : `\n  tip: ${tip}\n`}\n${usage}\n\nFor more information, try '--help'.\n`,
 })
@@ -33,7 +33,7 @@ const explained = (
   command: CommandSyntax,
   args: ReadonlyArray<string>,
   error: CommanderError,
-): Unparsed => {
+): HelpOrError => {
   const usage = commandUsage(program, command)
   if (error.code === 'commander.helpDisplayed') {
     return { _tag: 'help', text: commandHelp(program, command, args.includes('--help') ? '--help' : '-h') }
@@ -49,7 +49,7 @@ const explained = (
   return refused(`a value is required for '${optionSyntax(option)}' but none was supplied`, usage)
 }
 
-const wrongChoice = (program: string, command: CommandSyntax, given: CliArguments): Unparsed | undefined => {
+const wrongChoice = (program: string, command: CommandSyntax, given: CliArguments): HelpOrError | undefined => {
   for (const option of command.options) {
     const value = given[option.name]
     if (option.choices === undefined || typeof value !== 'string' || option.choices.includes(value)) continue
@@ -62,7 +62,7 @@ const wrongChoice = (program: string, command: CommandSyntax, given: CliArgument
 }
 
 /** Finds missing options, and options that exclude each other. */
-const wrongPresence = (program: string, command: CommandSyntax, given: CliArguments): Unparsed | undefined => {
+const wrongPresence = (program: string, command: CommandSyntax, given: CliArguments): HelpOrError | undefined => {
   const isGiven = ({ name }: CliOption): boolean => given[name] !== undefined
   const missing = command.options.filter((option) => option.required && !isGiven(option)).map(optionSyntax)
   for (const group of groupsOf(command)) {
@@ -82,7 +82,7 @@ export const parseCommand = <C extends CommandSyntax>(
   program: string,
   command: C,
   args: ReadonlyArray<string>,
-): Parsed<C> => {
+): ParseResult<C> => {
   const parser = optionParser(command)
   try {
     parser.parse([...args], { from: 'user' })

@@ -32,9 +32,10 @@ export type CommandSyntax = Readonly<{
 /** The value of an option: one text, several texts, or true for a flag and for an option without its value. */
 export type CliArguments = Readonly<Record<string, string | ReadonlyArray<string> | true | undefined>>
 
-export type Unparsed =
+export type HelpOrError =
   | Readonly<{ _tag: 'help'; text: string }>
   /** `text` contains the error and the usage. */
   | Readonly<{ _tag: 'refused'; text: string }>
 
-export type Parsed<C extends CommandSyntax> = Readonly<{ _tag: 'run'; command: C; given: CliArguments }> | Unparsed
+export type ParseResult<C extends CommandSyntax> =
+  Readonly<{ _tag: 'run'; command: C; given: CliArguments }> | HelpOrError

@@ -9,7 +9,7 @@ export type Line = Readonly<{ name: string; values: ReadonlyArray<number | null>
 export type Mark = Readonly<{ from: number; to?: number; colour: string; text: string }>
 
 /** All times are seconds of Unix time. */
-type Drawn = Readonly<{
+type ChartContent = Readonly<{
   times: ReadonlyArray<number>
   lines: ReadonlyArray<Line>
   unit: string
@@ -30,7 +30,7 @@ const colourOf = (name: string): string => getComputedStyle(document.documentEle
 const figureText = (value: number): string =>
   value.toLocaleString('en', Math.abs(value) >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 3 })
 
-const drawMarks = (plot: UPlot, { marks, threshold }: Drawn): void => {
+const drawMarks = (plot: UPlot, { marks, threshold }: ChartContent): void => {
   const { ctx, bbox } = plot
   const x = (at: number): number => plot.valToPos(at, 'x', true)
   const thin = 1.5 * devicePixelRatio
@@ -51,11 +51,11 @@ const drawMarks = (plot: UPlot, { marks, threshold }: Drawn): void => {
 }
 
 /** Rounded to milliseconds, because a tick that is a rounding error early would get the label of the minute before. */
-const labelMicros = ({ toRegionTime }: Drawn, at: number): number =>
+const labelMicros = ({ toRegionTime }: ChartContent, at: number): number =>
   Math.round((toRegionTime?.(at * 1e6) ?? at * 1e6) / 1000) * 1000
 
 const optionsOf = (
-  drawn: () => Drawn,
+  drawn: () => ChartContent,
   { clientWidth: width, clientHeight: height }: HTMLElement,
   point: (index: number | undefined) => void,
 ): UPlot.Options => {
@@ -98,7 +98,7 @@ const optionsOf = (
   }
 }
 
-const Plot = (drawn: Drawn): JSX.Element => {
+const Plot = (drawn: ChartContent): JSX.Element => {
   const { times, lines, unit, marks, at, threshold } = drawn
   const box = useRef<HTMLDivElement>(null)
   const plot = useRef<UPlot | undefined>(undefined)
@@ -165,7 +165,7 @@ const Plot = (drawn: Drawn): JSX.Element => {
 }
 
 /** A line chart with a legend that shows the values, and a button that enlarges it. All charts on a page share one cursor. */
-export const Chart = ({ title = 'Chart', ...drawn }: Drawn & Readonly<{ title?: string }>): JSX.Element => {
+export const Chart = ({ title = 'Chart', ...drawn }: ChartContent & Readonly<{ title?: string }>): JSX.Element => {
   const dialog = useRef<HTMLDialogElement>(null)
   const [isLarge, setLarge] = useState(false)
   // A modal dialog takes the focus, closes on Escape, and then returns the focus to the button.

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import type { Answered, Answers, Begin, Question } from './questions.ts'
+import type { WorkerResponse, Answers, Begin, Question } from './questions.ts'
 
 export type Ask = <Kind extends Question['kind']>(question: Extract<Question, { kind: Kind }>) => Promise<Answers[Kind]>
 
@@ -11,7 +11,7 @@ export const openHistory = (begin: Begin): Ask => {
   const worker = new Worker(new URL('worker.js', import.meta.url), { type: 'module' })
   const waiting = new Map<number, (answer: unknown) => void>()
   let lastId = 0
-  worker.addEventListener('message', ({ data: { id, answer } }: MessageEvent<Answered>) => {
+  worker.addEventListener('message', ({ data: { id, answer } }: MessageEvent<WorkerResponse>) => {
     waiting.get(id)?.(answer)
     waiting.delete(id)
   })

@@ -27,24 +27,24 @@ export type KeyKind = 'all' | 'partly' | 'deleted'
 export type KeyQuery = ListQuery<KeyKind>
 export type KeyPage = Page<KeyRow, KeyKind>
 
-type Named = Readonly<{ label: string; owner: string; type: string; class: string; text: string }>
-type Made = Readonly<{ atMicros: number }> & Named
+type KeyDescription = Readonly<{ label: string; owner: string; type: string; class: string; text: string }>
+type KeyCreation = Readonly<{ atMicros: number }> & KeyDescription
 type Entry = Readonly<{
   id: string
   clusterId: string
   alias: string | undefined
   handle: number
-  named: Named
+  named: KeyDescription
   hsmIds: ReadonlyArray<string>
   madeMicros: number
   isPartly: boolean
 }>
 
-const UNKNOWN: Named = { label: '', owner: '', type: '', class: '', text: '' }
+const UNKNOWN: KeyDescription = { label: '', owner: '', type: '', class: '', text: '' }
 /** The bits of a handle above this unit identify the HSM that created the key (its `lane`). The lower bits count that HSM's keys. */
 const LANE_UNIT = 2 ** 24
 
-const nameKey = ({ handle, owner, fixed, mutable }: KeyRecord): Named => {
+const nameKey = ({ handle, owner, fixed, mutable }: KeyRecord): KeyDescription => {
   const label = utf8Text(fromBase64(mutable.CKA_LABEL)) ?? ''
   const [type, kind] = [hsmAlgorithm(fixed).name, CLASSES[fixed.CKA_CLASS]]
   return {
@@ -75,11 +75,11 @@ const rowOf = ({ named: { text: _text, ...names }, madeMicros: _made, ...entry }
   isDeleted: entry.hsmIds.length === 0,
 })
 
-type Held = { record?: KeyRecord; readonly hsmIds: string[] }
+type KeyHolders = { record?: KeyRecord; readonly hsmIds: string[] }
 
 /** The current and deleted keys of the HSMs of one cluster, by handle. */
-const keysOn = (hsms: KeptMoment['hsms']): ReadonlyMap<number, Held> => {
-  const found = new Map<number, Held>()
+const keysOn = (hsms: KeptMoment['hsms']): ReadonlyMap<number, KeyHolders> => {
+  const found = new Map<number, KeyHolders>()
   for (const { hsmId, state } of hsms) {
     for (const [handle, record] of state.keys) {
       const key = found.get(handle) ?? { hsmIds: [] }
@@ -103,8 +103,8 @@ export interface KeyList {
 }
 
 export const keyList = (): KeyList => {
-  const made = new Map<number, Made>()
-  const names = new WeakMap<KeyRecord, Named>()
+  const made = new Map<number, KeyCreation>()
+  const names = new WeakMap<KeyRecord, KeyDescription>()
   let kept: Readonly<{ name: string; entries: ReadonlyArray<Entry> }> | undefined
   const pageOf = listPages<Entry, KeyRow, KeyKind>({
     textOf: ({ named: { text }, handle, alias }) =>
@@ -114,7 +114,7 @@ export const keyList = (): KeyList => {
     rowOf,
   })
 
-  const named = (record: KeyRecord): Named => {
+  const named = (record: KeyRecord): KeyDescription => {
     const known = names.get(record) ?? nameKey(record)
     names.set(record, known)
     return known

@@ -27,13 +27,16 @@ export type Listing<Item, Row, Kind extends string> = Readonly<{
   rowOf: (item: Item) => Row
 }>
 
-type Found<Item, Kind extends string> = Readonly<{ found: ReadonlyArray<Item>; counts: Readonly<Record<Kind, number>> }>
+type MatchPage<Item, Kind extends string> = Readonly<{
+  found: ReadonlyArray<Item>
+  counts: Readonly<Record<Kind, number>>
+}>
 
 /** Serves pages of a list of any length. The search result is cached, so scrolling does not repeat the search. */
 export const listPages = <Item, Row, Kind extends string>({ textOf, idOf, isOf, rowOf }: Listing<Item, Row, Kind>) => {
-  let kept: (Readonly<{ items: ReadonlyArray<Item>; asked: string }> & Found<Item, Kind>) | undefined
+  let kept: (Readonly<{ items: ReadonlyArray<Item>; asked: string }> & MatchPage<Item, Kind>) | undefined
 
-  const find = (items: ReadonlyArray<Item>, which: Kind, search: string): Found<Item, Kind> => {
+  const find = (items: ReadonlyArray<Item>, which: Kind, search: string): MatchPage<Item, Kind> => {
     const words = search
       .toLowerCase()
       .split(/\s+/)

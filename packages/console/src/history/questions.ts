@@ -2,7 +2,7 @@ import type { AllActions, KeyHistory, KeyStep, LineEvent, TimeMove } from '@hsml
 import type { Action, Figures, responsibilities } from '@hsmlab/learn'
 import type { AsyncResult, HistoryMethods, ParamsOf } from '@hsmlab/protocol/local'
 import type { AuditPage, AuditQuery, AuditReading } from './audit-log.ts'
-import type { Encrypted } from './encrypted.ts'
+import type { EncryptedResource } from './encrypted.ts'
 import type { HistoryView } from './history-view.ts'
 import type { KeyPage, KeyQuery } from './key-list.ts'
 import type { Marks } from './marks.ts'
@@ -68,7 +68,7 @@ export type Answers = Readonly<{
   /** `undefined` until records have been read. */
   audit: AuditPage | undefined
   allActions: AllActions
-  encrypted: ReadonlyMap<string, ReadonlyArray<Encrypted>>
+  encrypted: ReadonlyMap<string, ReadonlyArray<EncryptedResource>>
   marks: Marks
   events: ReadonlyArray<LineEvent>
   neighbour: number | undefined
@@ -77,7 +77,7 @@ export type Answers = Readonly<{
   responsibilities: ReturnType<typeof responsibilities>
 }>
 
-export type Asked = Readonly<{ id: number; question: Question }>
-export type Answered = Readonly<{ id: number; answer: unknown }>
+export type WorkerRequest = Readonly<{ id: number; question: Question }>
+export type WorkerResponse = Readonly<{ id: number; answer: unknown }>
 /** The first message: the console's token, or a channel to the simulated cluster of the playground. */
 export type Begin = Readonly<{ token: string }> | Readonly<{ gate: MessagePort }>

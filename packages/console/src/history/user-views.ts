@@ -4,7 +4,7 @@ import type { KeptMoment } from '@hsmlab/audit/replay'
 import { userView } from '@hsmlab/protocol'
 
 type HsmAt = KeptMoment['hsms'][number]
-type Agreed = number | 'inconsistent'
+type Consensus = number | 'inconsistent'
 
 /** A user of a cluster as `cloudhsm-cli user list` shows it, and the HSMs that have this user. */
 export type UserView = Omit<ClusterUser, 'isLoggedIn'> &
@@ -18,9 +18,9 @@ export type ClusterView = Readonly<{
   clusterId: string
   users: ReadonlyArray<UserView>
   /** The number of admins who must approve. 1 means that no other admin is needed. */
-  quorum: Readonly<Record<AdminService, Agreed>>
+  quorum: Readonly<Record<AdminService, Consensus>>
   /** For how many seconds tokens are valid, before and after their approval. */
-  timeouts: Readonly<Record<keyof TokenTimeouts, Agreed>>
+  timeouts: Readonly<Record<keyof TokenTimeouts, Consensus>>
 }>
 
 const usersOf = (hsms: ReadonlyArray<HsmAt>): ReadonlyArray<UserView> =>
@@ -38,8 +38,8 @@ const usersOf = (hsms: ReadonlyArray<HsmAt>): ReadonlyArray<UserView> =>
 
 const clusterOf = (clusterId: string, hsms: ReadonlyArray<HsmAt>): ClusterView => {
   const policies = hsms.map(({ state }) => quorumPolicyOf(state))
-  const value = (service: AdminService): Agreed => agreed(policies.map(({ values }) => values[service]))
-  const timeout = (name: keyof TokenTimeouts): Agreed => agreed(policies.map(({ timeouts }) => timeouts[name]))
+  const value = (service: AdminService): Consensus => agreed(policies.map(({ values }) => values[service]))
+  const timeout = (name: keyof TokenTimeouts): Consensus => agreed(policies.map(({ timeouts }) => timeouts[name]))
   return {
     clusterId,
     users: usersOf(hsms),

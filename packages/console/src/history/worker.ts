@@ -12,13 +12,13 @@ import { hsmActions } from './hsm-actions.ts'
 import { hsmClustersIn } from './hsm-clusters.ts'
 import { keyList } from './key-list.ts'
 import { marksBetween } from './marks.ts'
-import type { Answers, Asked, Begin, Question } from './questions.ts'
+import type { Answers, WorkerRequest, Begin, Question } from './questions.ts'
 import { historyViewOf, withMembers } from './history-view.ts'
 import { allActionsOf, keyHistoryOf } from './without-server.ts'
 
 /** This worker caches and replays the logs, so that the page stays responsive. */
 
-type Asks<Kind extends Question['kind']> = Extract<Question, { kind: Kind }>
+type QuestionOf<Kind extends Question['kind']> = Extract<Question, { kind: Kind }>
 type Answerer = (question: Question) => Promise<unknown>
 
 /** These requests do not need the cached logs. */
@@ -29,7 +29,7 @@ const clusterOfEvent = ({ what, logs: [log = ''] }: LineEvent, clusterOfHsm: Rea
 
 const newestOf = (
   line: ReadonlyArray<LineEvent>,
-  { atMicros, count, username, clusterId }: Asks<'events'>,
+  { atMicros, count, username, clusterId }: QuestionOf<'events'>,
   clusterOfHsm: ReadonlyMap<string, string>,
 ): ReadonlyArray<LineEvent> => {
   const found: LineEvent[] = []
@@ -186,7 +186,7 @@ const answererFor = (call: Call): Answerer => {
 
 let answer: Answerer | undefined
 
-addEventListener('message', ({ data }: MessageEvent<Begin | Asked>) => {
+addEventListener('message', ({ data }: MessageEvent<Begin | WorkerRequest>) => {
   if ('token' in data || 'gate' in data) {
     answer = answererFor('token' in data ? httpCalls(data.token) : portCalls(data.gate))
     return

@@ -1,5 +1,5 @@
 import type { Clock } from '@hsmlab/ports'
-import { type Ground, pureEngine } from '@hsmlab/simulation/cluster'
+import { type RealRuntime, pureEngine } from '@hsmlab/simulation/cluster'
 
 /** Resolves after all pending microtasks. It uses a message, because browser timers have a delay of several milliseconds. */
 const turnByMessage = (): (() => Promise<void>) => {
@@ -15,7 +15,7 @@ const turnByMessage = (): (() => Promise<void>) => {
 }
 
 /** The browser's event loop, and the noble cryptography engine. */
-export const browserGround = (): Ground => ({
+export const browserGround = (): RealRuntime => ({
   turn: turnByMessage(),
   strays: () => async () => undefined,
   engines: { real: () => pureEngine, 'stand-in': () => pureEngine },

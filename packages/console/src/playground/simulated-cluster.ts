@@ -35,7 +35,7 @@ import {
   type Cluster,
   type ClusterImage,
   drive,
-  type Ground,
+  type RealRuntime,
   newWorld,
   proxyNamed,
   resumeCluster,
@@ -53,7 +53,7 @@ export type SimulatedCluster = Readonly<{
 }>
 
 export type SimulatedClusterOptions = Readonly<{
-  ground: Ground
+  ground: RealRuntime
   image: ClusterImage
   seed: string
   /** The real clock, for the delay between two polls of the cluster. */

@@ -15,10 +15,10 @@ import { isInSelectedCluster } from '../selected-cluster.ts'
 import { counted, personName } from '../texts.ts'
 import { date, knownTime } from '../time-text.ts'
 import { useAnswer } from '../use-answer.ts'
-import { type Found, SearchList } from './search-list.tsx'
+import { type SearchableItem, SearchList } from './search-list.tsx'
 
-type Listed = Readonly<{ list: AllActions; omitted: number }>
-type Row = NamedAction & Found
+type ActionPage = Readonly<{ list: AllActions; omitted: number }>
+type Row = NamedAction & SearchableItem
 
 const showsLogins = signal(false)
 
@@ -28,7 +28,7 @@ const actionsUntil = async (
   ask: Ask,
   toMicros: number | undefined,
   until: AbortSignal,
-): Promise<E.Either<LocalError, Listed>> => {
+): Promise<E.Either<LocalError, ActionPage>> => {
   const period = toMicros === undefined ? {} : { toMicros: Math.round(toMicros) }
   const result = await call('actions', period, undefined, until)
   if (E.isRight(result)) return E.right({ list: result.right.list as AllActions, omitted: result.right.omitted.lines })

@@ -11,13 +11,13 @@ import { counted } from '../texts.ts'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'
 import { isInSelectedCluster } from '../selected-cluster.ts'
 import { dateAndClock } from '../time-text.ts'
-import { type Found, SearchList } from './search-list.tsx'
+import { type SearchableItem, SearchList } from './search-list.tsx'
 
 const HEADS = [{ text: 'Severity' }, { text: 'Finding' }, { text: 'About', isOptional: true }]
 const SEVERITIES = ['high', 'medium', 'low'] as const
 const TONES = { high: 'bad', medium: 'mid', low: 'low' } as const
 
-const rowOf = (finding: Finding): Finding & Found => {
+const rowOf = (finding: Finding): Finding & SearchableItem => {
   const { id, title, severity, subject, who } = finding
   return { ...finding, text: [id, title, severity, subject.name, subject.clusterId, who].join(' ').toLowerCase() }
 }

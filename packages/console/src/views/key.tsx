@@ -18,7 +18,7 @@ import { KeyCard } from './key-card.tsx'
 import { Lines, Uses } from './key-history.tsx'
 import { KeyTimeline } from './key-timeline.tsx'
 
-type Asked = ParamsOf<HistoryMethods['keyStory']>
+type HistoryQuery = ParamsOf<HistoryMethods['keyStory']>
 type HistoryResult = Readonly<{ story: KeyHistory; omitted: ResultOf<HistoryMethods['keyStory']>['omitted'] }>
 
 const NOTHING_OMITTED: HistoryResult['omitted'] = { keys: 0, grants: 0, lines: 0, totals: 0, dependants: 0 }
@@ -27,7 +27,7 @@ const NOTHING_OMITTED: HistoryResult['omitted'] = { keys: 0, grants: 0, lines: 0
 const historyOf = async (
   call: Call,
   ask: Ask,
-  asked: Asked,
+  asked: HistoryQuery,
   until: AbortSignal,
 ): Promise<E.Either<LocalError, HistoryResult>> => {
   const result = await call('keyStory', asked, undefined, until)

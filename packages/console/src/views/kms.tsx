@@ -3,7 +3,7 @@ import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
 import { listGrants, listKeyStores, listKmsKeys } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
-import type { Encrypted } from '../history/encrypted.ts'
+import type { EncryptedResource } from '../history/encrypted.ts'
 import { fromHistory, history, historyView, reading } from '../history/past.ts'
 import { Command } from '../components/command.tsx'
 import { Head } from '../components/head.tsx'
@@ -131,12 +131,12 @@ const ENCRYPTED_MAX = 50
 const LOOK_MICROS = 10_000_000
 
 /** `2 buckets, 1 volume`. */
-const kindsText = (all: ReadonlyArray<Encrypted> = []): string =>
+const kindsText = (all: ReadonlyArray<EncryptedResource> = []): string =>
   [...new Set(all.map(({ kind }) => kind))]
     .map((kind) => counted(all.filter((each) => each.kind === kind).length, kind))
     .join(', ')
 
-const Encrypts = ({ all }: Readonly<{ all: ReadonlyArray<Encrypted> }>): JSX.Element => (
+const Encrypts = ({ all }: Readonly<{ all: ReadonlyArray<EncryptedResource> }>): JSX.Element => (
   <section class="card pane" aria-label="Depends on it">
     <h2>Depends on it</h2>
     {all.length === 0 && <p class="f">No stored data and no setting.</p>}

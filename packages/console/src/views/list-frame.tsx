@@ -5,7 +5,7 @@ import { LongList, type Slice } from '../components/long-list.tsx'
 import { Loaded } from '../components/loaded.tsx'
 import type { Loadable } from '../loadable.ts'
 
-export type Identified = Readonly<{ id: string }>
+export type ListItem = Readonly<{ id: string }>
 
 /** The texts that a view supplies for its list. */
 export type ListTexts<Item, Kind> = Readonly<{
@@ -31,7 +31,7 @@ const emptyText = (state: Loadable<unknown>, count: number): string => {
 }
 
 /** A search field above a long list, next to a pane for the selected item. */
-export const ListFrame = <Item extends Identified, Kind extends string>({
+export const ListFrame = <Item extends ListItem, Kind extends string>({
   slice,
   chosen,
   choose,

@@ -7,13 +7,13 @@ import { inTurns } from '../in-turns.ts'
 import type { Option } from '../components/choice.tsx'
 import { moment } from '../time.ts'
 import { selectedCluster } from '../selected-cluster.ts'
-import { type Identified, ListFrame, type ListTexts } from './list-frame.tsx'
+import { type ListItem, ListFrame, type ListTexts } from './list-frame.tsx'
 
 /** The number of rows per page. It includes rows outside the visible area, so that scrolling needs no wait. */
 const ROWS = 200
 
 /** A list of any length whose items stay in a worker. The page holds only the visible rows and their neighbours. */
-export const PageList = <Row extends Identified, Kind extends string, More>({
+export const PageList = <Row extends ListItem, Kind extends string, More>({
   ask,
   page,
   chosen: given,

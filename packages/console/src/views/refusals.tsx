@@ -12,11 +12,11 @@ import { isLive, viewedMicros } from '../time.ts'
 import { counted } from '../texts.ts'
 import { afterFailure, type Loadable, loadable, LOADING, valueOf } from '../loadable.ts'
 import { regionClock } from '../region-time.ts'
-import { type Found, SearchList } from './search-list.tsx'
+import { type SearchableItem, SearchList } from './search-list.tsx'
 
 const POLL_MILLIS = 1000
 
-type Row = Refusal & Found
+type Row = Refusal & SearchableItem
 
 /** A repeated refusal keeps the same row. */
 const rowOf = (refusal: Refusal): Row => {

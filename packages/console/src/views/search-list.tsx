@@ -1,12 +1,12 @@
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
-import { type Identified, ListFrame, type ListTexts } from './list-frame.tsx'
+import { type ListItem, ListFrame, type ListTexts } from './list-frame.tsx'
 
 /** `text` is the searchable text, in lower case. */
-export type Found = Identified & Readonly<{ text: string }>
+export type SearchableItem = ListItem & Readonly<{ text: string }>
 
 /** A long list of items held by the page, with a search field and a pane for the selected item. */
-export const SearchList = <Item extends Found, Kind extends string>({
+export const SearchList = <Item extends SearchableItem, Kind extends string>({
   items,
   isOf,
   seeEnd,

@@ -4,7 +4,7 @@ import type { ControlMethods, Fault, LocalError, LocalHandlers } from '@hsmlab/p
 import {
   buildCluster,
   drive,
-  type Ground,
+  type RealRuntime,
   newWorld,
   pureEngine,
   readImage,
@@ -14,7 +14,7 @@ import { browserClock } from '../../src/playground/browser-ground.ts'
 import { readLink, writeAction } from '../../src/playground/link.ts'
 import { openRegion, type SimulatedRegion } from '../../src/playground/region.ts'
 
-const ground: Ground = {
+const ground: RealRuntime = {
   turn: () => new Promise((resolve) => void setImmediate(resolve)),
   strays: () => async () => undefined,
   engines: { real: () => pureEngine, 'stand-in': () => pureEngine },

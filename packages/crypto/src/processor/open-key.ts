@@ -31,7 +31,7 @@ export type Handle =
   | Readonly<{ _tag: 'ml-dsa-private'; bits: number; parameterSet: MlDsaParameterSet; secretKey: Uint8Array }>
   | Readonly<{ _tag: 'ml-dsa-public'; bits: number; parameterSet: MlDsaParameterSet; publicKey: Uint8Array }>
 
-type Opened = E.Either<Rejection, Handle>
+type OpenResult = E.Either<Rejection, Handle>
 
 /** *Supported key types for the PKCS #11 library*: a generic secret has 1 to 800 bytes. */
 export const GENERIC_SECRET_BYTES_MAX = 800
@@ -41,7 +41,7 @@ const KEY_BYTES = 32
 /** The size that C_GetMechanismInfo reports for this Edwards curve (PKCS#11 v3.1 §6.3.14). */
 const ED25519_BITS = 255
 
-const INVALID: Opened = refuse(
+const INVALID: OpenResult = refuse(
   'CKR_ATTRIBUTE_VALUE_INVALID',
   'The value has a size or range that such a key cannot have.',
 )
@@ -50,7 +50,7 @@ const isAesLength = (length: number): boolean => length === 16 || length === 24 
 
 const isRsaSize = (bits: number): boolean => bits >= 2048 && bits <= 4096 && bits % 256 === 0
 
-const openSecret = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'secret' }>): Opened => {
+const openSecret = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'secret' }>): OpenResult => {
   const { keyType, value } = material
   const bits = value.length * 8
   if (keyType === 'CKK_AES') {
@@ -63,7 +63,7 @@ const openSecret = (backend: CryptoBackend, material: Extract<KeyMaterial, { _ta
   return fits ? E.right({ _tag: 'mac', bits, key: backend.openMac(value) }) : INVALID
 }
 
-const openEcPrivate = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'ec-private' }>): Opened => {
+const openEcPrivate = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'ec-private' }>): OpenResult => {
   const curve = CURVES[material.curve]
   const scalar = bytesToNumber(material.scalar)
   if (material.scalar.length !== curve.bytes || scalar === 0n || scalar >= curve.n) return INVALID
@@ -72,7 +72,7 @@ const openEcPrivate = (backend: CryptoBackend, material: Extract<KeyMaterial, { 
   return E.right({ _tag: 'ec-private', curve: material.curve, bits: curve.bits, key })
 }
 
-const openEcPublic = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'ec-public' }>): Opened => {
+const openEcPublic = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'ec-public' }>): OpenResult => {
   const curve = CURVES[material.curve]
   if (!isPointOn(material.curve, material.point)) return INVALID
   const key = backend.openEcPublic(material.curve, material.point)
@@ -80,7 +80,10 @@ const openEcPublic = (backend: CryptoBackend, material: Extract<KeyMaterial, { _
   return E.right({ _tag: 'ec-public', bits: curve.bits, signatureBytes: 2 * curve.bytes, key })
 }
 
-const openRsaPrivate = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'rsa-private' }>): Opened => {
+const openRsaPrivate = (
+  backend: CryptoBackend,
+  material: Extract<KeyMaterial, { _tag: 'rsa-private' }>,
+): OpenResult => {
   const parts = rsaParts(material.pkcs8)
   const bits = parts === undefined ? 0 : bitLength(bytesToNumber(parts.modulus))
   if (!isRsaSize(bits)) return INVALID
@@ -88,7 +91,7 @@ const openRsaPrivate = (backend: CryptoBackend, material: Extract<KeyMaterial, {
   return key === undefined ? INVALID : E.right({ _tag: 'rsa-private', bits, modulusBytes: bits / 8, key })
 }
 
-const openRsaPublic = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'rsa-public' }>): Opened => {
+const openRsaPublic = (backend: CryptoBackend, material: Extract<KeyMaterial, { _tag: 'rsa-public' }>): OpenResult => {
   const modulus = withoutLeadingZeros(material.modulus)
   const bits = bitLength(bytesToNumber(modulus))
   const exponent = bytesToNumber(material.publicExponent)
@@ -97,7 +100,7 @@ const openRsaPublic = (backend: CryptoBackend, material: Extract<KeyMaterial, { 
   return key === undefined ? INVALID : E.right({ _tag: 'rsa-public', bits, modulusBytes: bits / 8, key })
 }
 
-const openEd25519 = (material: Extract<KeyMaterial, { _tag: 'ed25519-private' | 'ed25519-public' }>): Opened => {
+const openEd25519 = (material: Extract<KeyMaterial, { _tag: 'ed25519-private' | 'ed25519-public' }>): OpenResult => {
   const bits = ED25519_BITS
   if (material._tag === 'ed25519-private') {
     const seed = Uint8Array.from(material.seed)
@@ -110,7 +113,7 @@ const openEd25519 = (material: Extract<KeyMaterial, { _tag: 'ed25519-private' | 
 const openMlDsa = (
   backend: CryptoBackend,
   material: Extract<KeyMaterial, { _tag: 'ml-dsa-private' | 'ml-dsa-public' }>,
-): Opened => {
+): OpenResult => {
   const { parameterSet } = material
   const publicKeyBytes = ML_DSA_PUBLIC_KEY_BYTES[parameterSet]
   const bits = publicKeyBytes * 8
@@ -131,7 +134,7 @@ export const closeHandle = (handle: Handle): void => {
 }
 
 /** Checks sizes and ranges, then hands the key to the backend. */
-export const openKey = (backend: CryptoBackend, material: KeyMaterial): Opened => {
+export const openKey = (backend: CryptoBackend, material: KeyMaterial): OpenResult => {
   switch (material._tag) {
     case 'secret':
       return openSecret(backend, material)

@@ -3,7 +3,7 @@ import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { CryptoResult } from '../engine.ts'
 import type { Direction } from './backend.ts'
 
-type Refused = E.Either<Rejection, never>
+type Refusal = E.Either<Rejection, never>
 
 const VALID: CryptoResult = E.right(new Uint8Array(0))
 export const SIGNATURE_INVALID = refuse('CKR_SIGNATURE_INVALID', 'The signature does not match the data and the key.')
@@ -27,18 +27,18 @@ export const DECRYPTION_FAILED = refuse(
 /** The result of a verification. */
 export const verdict = (holds: boolean): CryptoResult => (holds ? VALID : SIGNATURE_INVALID)
 
-export const badParameter = (message: string, cure?: string): Refused =>
+export const badParameter = (message: string, cure?: string): Refusal =>
   refuse('CKR_MECHANISM_PARAM_INVALID', message, cure)
 
 /** The error for an input length that the mechanism does not accept. `takes` describes the valid lengths, as in `at most 64 bytes`. */
-export const lengthRange = (direction: Direction | 'sign', bytes: number, takes: string, cure?: string): Refused =>
+export const lengthRange = (direction: Direction | 'sign', bytes: number, takes: string, cure?: string): Refusal =>
   refuse(
     direction === 'decrypt' ? 'CKR_ENCRYPTED_DATA_LEN_RANGE' : 'CKR_DATA_LEN_RANGE',
     `The input has ${bytes} bytes, and the mechanism takes ${takes}.`,
     cure,
   )
 
-export const signatureLengthRange = (bytes: number, wantedBytes: number): Refused =>
+export const signatureLengthRange = (bytes: number, wantedBytes: number): Refusal =>
   refuse(
     'CKR_SIGNATURE_LEN_RANGE',
     `The signature has ${bytes} bytes, and one of this key and mechanism has ${wantedBytes}.`,

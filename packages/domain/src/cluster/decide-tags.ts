@@ -9,7 +9,7 @@ import { TAGS_MAX, withTags } from './tags.ts'
 
 type RequestOf<Type extends BackupRequest['type']> = Extract<BackupRequest, { type: Type }>
 
-type Tagged = Readonly<{
+type TaggedResource = Readonly<{
   of: Readonly<{ clusterId: ClusterId; backupId?: BackupId }>
   tags: ReadonlyArray<M.Tag>
 }>
@@ -20,7 +20,7 @@ const isBackupId = (resourceId: ResourceId): resourceId is BackupId => resourceI
 export const findTagged = (
   plane: ControlPlane,
   { account, region, resourceId }: M.AccountRegion & Readonly<{ resourceId: ResourceId }>,
-): E.Either<M.ClusterRejection, Tagged> => {
+): E.Either<M.ClusterRejection, TaggedResource> => {
   if (isBackupId(resourceId)) {
     const found = findOwnBackup(plane, { account, region, backupId: resourceId })
     if (E.isLeft(found)) return found

@@ -35,9 +35,9 @@ const started = (event: EventOf<'ClusterCreationStarted'>, at: number): Cluster 
   backupDue: false,
 })
 
-type Coming = Pick<Hsm, 'hsmId' | 'place' | 'lane' | 'origin' | 'hsmType' | 'isReplacement' | 'replaces'>
+type NewHsm = Pick<Hsm, 'hsmId' | 'place' | 'lane' | 'origin' | 'hsmType' | 'isReplacement' | 'replaces'>
 
-const freshHsm = ({ backupsTaken, incarnation }: Cluster, coming: Coming, at: number): Hsm => ({
+const freshHsm = ({ backupsTaken, incarnation }: Cluster, coming: NewHsm, at: number): Hsm => ({
   ...coming,
   createdAt: at,
   state: 'CREATE_IN_PROGRESS',

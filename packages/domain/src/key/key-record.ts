@@ -13,8 +13,8 @@ export const Stamps = t.record(t.string, StampCodec)
 export type Stamps = t.TypeOf<typeof Stamps>
 
 /** A version vector: for each HSM, the stamp of its latest change that this replica includes. */
-export const Seen = t.record(t.string, StampCodec)
-export type Seen = t.TypeOf<typeof Seen>
+export const VersionVector = t.record(t.string, StampCodec)
+export type VersionVector = t.TypeOf<typeof VersionVector>
 
 /**
  * A key as HSMs replicate it. `sealed` is the masked object: the key bytes encrypted under the cluster's masking key, with `fixed`, the
@@ -31,7 +31,7 @@ export const KeyRecord = t.strict({
   mutable: MutableAttributes,
   stamps: Stamps,
   shares: Shares,
-  seen: Seen,
+  seen: VersionVector,
   mac: Base64Codec,
 })
 export type KeyRecord = t.TypeOf<typeof KeyRecord>

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Base64, Base64Codec, canonicalJson, decodeQuickly, parseJson } from '@hsmlab/event-sourcing'
 import { type KeyHandle, KeyHandleCodec, UsernameCodec } from '../identifiers.ts'
 import { FixedAttributes, MutableAttributes } from './attributes.ts'
-import { type KeyRecord, Seen, Shares, Stamps } from './key-record.ts'
+import { type KeyRecord, VersionVector, Shares, Stamps } from './key-record.ts'
 
 /**
  * Packs key records for a snapshot into a quarter of their JSON size. Most keys differ in only a few values. Their common part, the kind,
@@ -24,7 +24,7 @@ const Kind = t.strict({
 })
 type Kind = t.TypeOf<typeof Kind>
 
-const Changes = t.strict({ seen: Seen, shares: Shares, stamps: Stamps })
+const Changes = t.strict({ seen: VersionVector, shares: Shares, stamps: Stamps })
 type Changes = t.TypeOf<typeof Changes>
 
 /** `changes` is null for a key that was never changed or shared. `fixed`: the values of `OWN_FIXED` that the key has. */

@@ -3,7 +3,7 @@ import { aclAssociationId, aclIdOfSubnet, findAcl, isDefaultAcl } from './acls.t
 import {
   type CommandOf,
   events,
-  type Ground,
+  type NetworkContext,
   inUse,
   type NetworkDecision,
   notFound,
@@ -18,12 +18,12 @@ type AclCommand = CommandOf<
   'DeleteNetworkAcl' | 'SetNetworkAclEntry' | 'DeleteNetworkAclEntry' | 'ReplaceNetworkAclAssociation'
 >
 
-const ownAcl = (command: AclCommand, { networks }: Ground): E.Either<NetworkRejection, NetworkAcl> => {
+const ownAcl = (command: AclCommand, { networks }: NetworkContext): E.Either<NetworkRejection, NetworkAcl> => {
   const acl = findAcl(networks, command.aclId)
   return acl !== undefined && isOf(command)(acl) ? E.right(acl) : notFound('acl', command.aclId)
 }
 
-export const decideCreateAcl = (command: CommandOf<'CreateNetworkAcl'>, ground: Ground): NetworkDecision => {
+export const decideCreateAcl = (command: CommandOf<'CreateNetworkAcl'>, ground: NetworkContext): NetworkDecision => {
   const { account, region, aclId, vpcId, tags } = command
   const vpc = ownVpc(ground, command, vpcId)
   if (E.isLeft(vpc)) return vpc
@@ -42,7 +42,7 @@ const decideEntry = (command: CommandOf<'SetNetworkAclEntry'>, { entries }: Netw
   return full ?? events({ type: 'NetworkAclEntrySet', aclId, entry })
 }
 
-export const decideAcl = (command: AclCommand, ground: Ground): NetworkDecision => {
+export const decideAcl = (command: AclCommand, ground: NetworkContext): NetworkDecision => {
   const { networks } = ground
   const { aclId } = command
   const acl = ownAcl(command, ground)

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   type CommandOf,
   events,
-  type Ground,
+  type NetworkContext,
   inUse,
   type NetworkDecision,
   notFound,
@@ -23,7 +23,10 @@ type GatewayKind = 'internetGateway' | 'natGateway' | 'address' | 'interface'
 const isGatewayKind = (kind: NetworkResource): kind is GatewayKind =>
   ['internetGateway', 'natGateway', 'address', 'interface'].includes(kind)
 
-export const decideCreateGateway = (command: CommandOf<'CreateGateway'>, { networks }: Ground): NetworkDecision => {
+export const decideCreateGateway = (
+  command: CommandOf<'CreateGateway'>,
+  { networks }: NetworkContext,
+): NetworkDecision => {
   const { account, region, gatewayId, needs, facts, tags } = command
   const stranger = needs.find((id) => findResource(networks, id)?.accountRegions.some(isOf(command)) !== true)
   if (stranger !== undefined) return notFound(kindOf(stranger), stranger)
@@ -38,11 +41,11 @@ export const decideCreateGateway = (command: CommandOf<'CreateGateway'>, { netwo
 
 const ownGateway = (
   command: CommandOf<'AttachGateway' | 'DetachGateway' | 'DeleteGateway'>,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ): ReturnType<typeof ownOf<Gateway>> =>
   ownOf(networks.gateways ?? {}, command, kindOf(command.gatewayId), command.gatewayId)
 
-export const decideAttachGateway = (command: CommandOf<'AttachGateway'>, ground: Ground): NetworkDecision => {
+export const decideAttachGateway = (command: CommandOf<'AttachGateway'>, ground: NetworkContext): NetworkDecision => {
   const { gatewayId, vpcId } = command
   const gateway = ownGateway(command, ground)
   if (E.isLeft(gateway)) return gateway
@@ -55,7 +58,7 @@ export const decideAttachGateway = (command: CommandOf<'AttachGateway'>, ground:
 }
 
 /** Public addresses in the VPC must be removed first. */
-export const decideDetachGateway = (command: CommandOf<'DetachGateway'>, ground: Ground): NetworkDecision => {
+export const decideDetachGateway = (command: CommandOf<'DetachGateway'>, ground: NetworkContext): NetworkDecision => {
   const { gatewayId, vpcId } = command
   const { networks } = ground
   const gateway = ownGateway(command, ground)
@@ -68,7 +71,7 @@ export const decideDetachGateway = (command: CommandOf<'DetachGateway'>, ground:
   return hasPublicAddress ? inUse('vpc', vpcId) : events({ type: 'GatewayDetached', gatewayId, vpcId })
 }
 
-export const decideDeleteGateway = (command: CommandOf<'DeleteGateway'>, ground: Ground): NetworkDecision => {
+export const decideDeleteGateway = (command: CommandOf<'DeleteGateway'>, ground: NetworkContext): NetworkDecision => {
   const { gatewayId } = command
   const gateway = ownGateway(command, ground)
   if (E.isLeft(gateway)) return gateway

@@ -3,7 +3,7 @@ import { allClusters, hsmsOf } from '../cluster/cluster.ts'
 import {
   type CommandOf,
   events,
-  type Ground,
+  type NetworkContext,
   inUse,
   type NetworkDecision,
   notFound,
@@ -17,7 +17,10 @@ import { isOf, type Networks, usableSubnets } from './networks.ts'
 import { isNeeded } from './resources.ts'
 
 /** The VPC must belong to the account, or have a subnet that is shared with it. */
-export const decideCreateGroup = (command: CommandOf<'CreateSecurityGroup'>, { networks }: Ground): NetworkDecision => {
+export const decideCreateGroup = (
+  command: CommandOf<'CreateSecurityGroup'>,
+  { networks }: NetworkContext,
+): NetworkDecision => {
   const { account, region, groupId, vpcId, name, description, tags } = command
   const vpc = networks.vpcs[vpcId]
   const isUsable =
@@ -34,7 +37,7 @@ export const decideCreateGroup = (command: CommandOf<'CreateSecurityGroup'>, { n
 
 export const decideDeleteGroup = (
   command: CommandOf<'DeleteSecurityGroup'>,
-  { networks, plane }: Ground,
+  { networks, plane }: NetworkContext,
 ): NetworkDecision => {
   const { groupId } = command
   const group = ownOf(networks.groups, command, 'group', groupId)
@@ -64,7 +67,7 @@ const strangerAmong = (rules: ReadonlyArray<GroupRule>, { groups }: Networks): s
 
 export const decideAuthorize = (
   command: CommandOf<'AuthorizeSecurityGroup'>,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ): NetworkDecision => {
   const { groupId, rules, tags = [] } = command
   const group = ownOf(networks.groups, command, 'group', groupId)
@@ -84,7 +87,10 @@ export const decideAuthorize = (
 }
 
 /** Revokes all named rules, or none. */
-export const decideRevoke = (command: CommandOf<'RevokeSecurityGroup'>, { networks }: Ground): NetworkDecision => {
+export const decideRevoke = (
+  command: CommandOf<'RevokeSecurityGroup'>,
+  { networks }: NetworkContext,
+): NetworkDecision => {
   const { groupId, isEgress } = command
   const group = ownOf(networks.groups, command, 'group', groupId)
   if (E.isLeft(group)) return group
@@ -101,7 +107,7 @@ export const decideRevoke = (command: CommandOf<'RevokeSecurityGroup'>, { networ
 /** A modified rule keeps its id and its direction. */
 export const decideModifyRules = (
   command: CommandOf<'ModifySecurityGroupRules'>,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ): NetworkDecision => {
   const { groupId, rules } = command
   const group = ownOf(networks.groups, command, 'group', groupId)
@@ -124,7 +130,7 @@ export const decideModifyRules = (
 /** Rules are identified by their ids or by their content. */
 export const decideDescribeRules = (
   command: CommandOf<'DescribeSecurityGroupRules'>,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ): NetworkDecision => {
   const { groupId, isEgress, rules } = command
   const group = ownOf(networks.groups, command, 'group', groupId)

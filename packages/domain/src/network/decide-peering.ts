@@ -4,7 +4,7 @@ import type { AccountRegion } from '../cluster/messages.ts'
 import {
   type CommandOf,
   events,
-  type Ground,
+  type NetworkContext,
   type NetworkDecision,
   notFound,
   overLimit,
@@ -25,7 +25,7 @@ const isPartOf =
 
 export const decideRequestPeering = (
   command: CommandOf<'CreateVpcPeeringConnection'>,
-  ground: Ground,
+  ground: NetworkContext,
 ): NetworkDecision => {
   const { peeringId, vpcId, peer, tags } = command
   const own = ownVpc(ground, command, vpcId)
@@ -44,7 +44,7 @@ export const decideRequestPeering = (
 /** Only the accepter's account can accept it. */
 export const decideAcceptPeering = (
   command: CommandOf<'AcceptVpcPeeringConnection'>,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ): NetworkDecision => {
   const { peeringId } = command
   const peering = networks.peerings[peeringId]
@@ -56,7 +56,7 @@ export const decideAcceptPeering = (
 
 export const decideDeletePeering = (
   command: CommandOf<'DeleteVpcPeeringConnection'>,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ): NetworkDecision => {
   const { peeringId } = command
   const peering = networks.peerings[peeringId]

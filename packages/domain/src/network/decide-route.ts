@@ -3,7 +3,7 @@ import { parseCidr } from '../cidr.ts'
 import {
   type CommandOf,
   events,
-  type Ground,
+  type NetworkContext,
   inUse,
   type NetworkDecision,
   notFound,
@@ -17,7 +17,7 @@ import { isOf, type RouteTable } from './networks.ts'
 import { kindOf } from './resources.ts'
 import { associationsIn, findAssociation, firstTableId } from './route-tables.ts'
 
-export const decideCreateTable = (command: CommandOf<'CreateRouteTable'>, ground: Ground): NetworkDecision => {
+export const decideCreateTable = (command: CommandOf<'CreateRouteTable'>, ground: NetworkContext): NetworkDecision => {
   const { account, region, routeTableId, vpcId, tags } = command
   const vpc = ownVpc(ground, command, vpcId)
   if (E.isLeft(vpc)) return vpc
@@ -26,7 +26,10 @@ export const decideCreateTable = (command: CommandOf<'CreateRouteTable'>, ground
   return full ?? events({ type: 'RouteTableCreated', account, region, routeTableId, vpcId, tags })
 }
 
-export const decideDeleteTable = (command: CommandOf<'DeleteRouteTable'>, { networks }: Ground): NetworkDecision => {
+export const decideDeleteTable = (
+  command: CommandOf<'DeleteRouteTable'>,
+  { networks }: NetworkContext,
+): NetworkDecision => {
   const { routeTableId } = command
   const table = ownOf(networks.routeTables, command, 'routeTable', routeTableId)
   if (E.isLeft(table)) return table
@@ -37,7 +40,10 @@ export const decideDeleteTable = (command: CommandOf<'DeleteRouteTable'>, { netw
   return isHeld ? inUse('routeTable', routeTableId) : events({ type: 'RouteTableDeleted', routeTableId })
 }
 
-export const decideAssociate = (command: CommandOf<'AssociateRouteTable'>, { networks }: Ground): NetworkDecision => {
+export const decideAssociate = (
+  command: CommandOf<'AssociateRouteTable'>,
+  { networks }: NetworkContext,
+): NetworkDecision => {
   const { associationId, routeTableId, subnetId } = command
   const table = ownOf(networks.routeTables, command, 'routeTable', routeTableId)
   if (E.isLeft(table)) return table
@@ -52,7 +58,7 @@ export const decideAssociate = (command: CommandOf<'AssociateRouteTable'>, { net
 
 export const decideReplaceAssociation = (
   command: CommandOf<'ReplaceRouteTableAssociation'>,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ): NetworkDecision => {
   const { associationId, newId, routeTableId } = command
   const table = ownOf(networks.routeTables, command, 'routeTable', routeTableId)
@@ -67,7 +73,7 @@ export const decideReplaceAssociation = (
 /** A VPC always has a main table, so the main association can be replaced but not removed. */
 export const decideDisassociate = (
   command: CommandOf<'DisassociateRouteTable'>,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ): NetworkDecision => {
   const { associationId } = command
   const known = findAssociation(networks, associationId)
@@ -85,7 +91,7 @@ type CreateRoute = CommandOf<'CreateRoute'>
 const targetOf = (
   { routeTableId, cidr, peeringId, gatewayId = '' }: CreateRoute,
   { vpcId, account, region }: RouteTable,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ): E.Either<NetworkRejection, NetworkEvent> => {
   if (peeringId !== undefined) {
     const peering = networks.peerings[peeringId]
@@ -103,7 +109,7 @@ const targetOf = (
     : notFound(kindOf(gatewayId), gatewayId)
 }
 
-export const decideCreateRoute = (command: CreateRoute, ground: Ground): NetworkDecision => {
+export const decideCreateRoute = (command: CreateRoute, ground: NetworkContext): NetworkDecision => {
   const { routeTableId, cidr, replaces = false } = command
   const { networks } = ground
   const table = ownOf(networks.routeTables, command, 'routeTable', routeTableId)
@@ -124,7 +130,7 @@ export const decideCreateRoute = (command: CreateRoute, ground: Ground): Network
   return overLimit('route', routes.length + 1) ?? events(target.right)
 }
 
-export const decideDeleteRoute = (command: CommandOf<'DeleteRoute'>, { networks }: Ground): NetworkDecision => {
+export const decideDeleteRoute = (command: CommandOf<'DeleteRoute'>, { networks }: NetworkContext): NetworkDecision => {
   const { routeTableId, cidr } = command
   const table = ownOf(networks.routeTables, command, 'routeTable', routeTableId)
   if (E.isLeft(table)) return table

@@ -1,4 +1,4 @@
-import { type CommandOf, events, type Ground, type NetworkDecision, notFound, overLimit } from './decision.ts'
+import { type CommandOf, events, type NetworkContext, type NetworkDecision, notFound, overLimit } from './decision.ts'
 import type { NetworkEvent } from './messages.ts'
 import { isOf } from './networks.ts'
 import { findResource, kindOf } from './resources.ts'
@@ -6,17 +6,20 @@ import { findResource, kindOf } from './resources.ts'
 const isOwn = (
   command: CommandOf<'TagNetwork' | 'UntagNetwork' | 'ChangeNetworkSettings'>,
   id: string,
-  { networks }: Ground,
+  { networks }: NetworkContext,
 ) => findResource(networks, id)?.accountRegions.some(isOf(command)) === true
 
-export const decideSettings = (command: CommandOf<'ChangeNetworkSettings'>, ground: Ground): NetworkDecision => {
+export const decideSettings = (
+  command: CommandOf<'ChangeNetworkSettings'>,
+  ground: NetworkContext,
+): NetworkDecision => {
   const { resourceId, settings } = command
   if (!isOwn(command, resourceId, ground)) return notFound(kindOf(resourceId), resourceId)
   return events({ type: 'NetworkSettingsChanged', resourceId, settings })
 }
 
 /** Tags all named resources, or none. */
-export const decideTag = (command: CommandOf<'TagNetwork'>, ground: Ground): NetworkDecision => {
+export const decideTag = (command: CommandOf<'TagNetwork'>, ground: NetworkContext): NetworkDecision => {
   const { resourceIds, tags } = command
   const stranger = resourceIds.find((id) => !isOwn(command, id, ground))
   if (stranger !== undefined) return notFound(kindOf(stranger), stranger)
@@ -28,7 +31,7 @@ export const decideTag = (command: CommandOf<'TagNetwork'>, ground: Ground): Net
 }
 
 /** Tags that do not exist are ignored. */
-export const decideUntag = (command: CommandOf<'UntagNetwork'>, ground: Ground): NetworkDecision => {
+export const decideUntag = (command: CommandOf<'UntagNetwork'>, ground: NetworkContext): NetworkDecision => {
   const { resourceIds, tags } = command
   const stranger = resourceIds.find((id) => !isOwn(command, id, ground))
   if (stranger !== undefined) return notFound(kindOf(stranger), stranger)

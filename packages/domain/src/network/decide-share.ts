@@ -1,7 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { backupArn } from '../cluster/backup-arn.ts'
 import { backupsOf } from '../cluster/backups.ts'
-import { type CommandOf, events, type Ground, type NetworkDecision, notFound, overLimit, ownOf } from './decision.ts'
+import {
+  type CommandOf,
+  events,
+  type NetworkContext,
+  type NetworkDecision,
+  notFound,
+  overLimit,
+  ownOf,
+} from './decision.ts'
 import { isOf, subnetArn } from './networks.ts'
 
 type ShareCommand = CommandOf<
@@ -14,7 +22,7 @@ const strangerAmong = (
     resourceArns,
     ...accountRegion
   }: Readonly<{ account: string; region: string; resourceArns: ReadonlyArray<string> }>,
-  { networks, plane }: Ground,
+  { networks, plane }: NetworkContext,
 ): string | undefined => {
   const subnets = Object.values(networks.subnets).filter(isOf(accountRegion)).map(subnetArn)
   const backups = backupsOf(plane, accountRegion).filter(({ state }) => state === 'READY')
@@ -22,7 +30,7 @@ const strangerAmong = (
   return resourceArns.find((arn) => !own.has(arn))
 }
 
-export const decideShare = (command: ShareCommand, ground: Ground): NetworkDecision => {
+export const decideShare = (command: ShareCommand, ground: NetworkContext): NetworkDecision => {
   const { account, region, shareArn } = command
   if ('resourceArns' in command && command.type !== 'DisassociateResourceShare') {
     const stranger = strangerAmong(command, ground)

@@ -6,7 +6,7 @@ import { allAcls, isDefaultAcl } from './acls.ts'
 import {
   type CommandOf,
   events,
-  type Ground,
+  type NetworkContext,
   inUse,
   type NetworkDecision,
   overLimit,
@@ -29,7 +29,7 @@ const hasFitSize = (cidr: string): boolean => {
 const countIn = (all: Readonly<Record<string, AccountRegion>>, accountRegion: AccountRegion): number =>
   Object.values(all).filter(isOf(accountRegion)).length
 
-export const decideCreateVpc = (command: CommandOf<'CreateVpc'>, { networks }: Ground): NetworkDecision => {
+export const decideCreateVpc = (command: CommandOf<'CreateVpc'>, { networks }: NetworkContext): NetworkDecision => {
   const { account, region, vpcId, cidr, tags, settings = {} } = command
   if (!hasFitSize(cidr)) return refused({ _tag: 'CidrUnfit', resource: 'vpc', cidr })
   const full = overLimit('vpc', countIn(networks.vpcs, command) + 1)
@@ -41,7 +41,7 @@ export const decideCreateVpc = (command: CommandOf<'CreateVpc'>, { networks }: G
 }
 
 /** Deletes the VPC's peering connections too. Resources that customers created in it must be deleted first. */
-export const decideDeleteVpc = (command: CommandOf<'DeleteVpc'>, ground: Ground): NetworkDecision => {
+export const decideDeleteVpc = (command: CommandOf<'DeleteVpc'>, ground: NetworkContext): NetworkDecision => {
   const { vpcId } = command
   const vpc = ownVpc(ground, command, vpcId)
   if (E.isLeft(vpc)) return vpc
@@ -65,7 +65,7 @@ export const decideDeleteVpc = (command: CommandOf<'DeleteVpc'>, ground: Ground)
   })
 }
 
-export const decideCreateSubnet = (command: CommandOf<'CreateSubnet'>, ground: Ground): NetworkDecision => {
+export const decideCreateSubnet = (command: CommandOf<'CreateSubnet'>, ground: NetworkContext): NetworkDecision => {
   const { account, region, subnetId, vpcId, cidr, zones, tags } = command
   const { networks } = ground
   const vpc = ownVpc(ground, command, vpcId)
@@ -90,7 +90,7 @@ export const decideCreateSubnet = (command: CommandOf<'CreateSubnet'>, ground: G
 /** A subnet that contains an HSM's network interface cannot be deleted. */
 export const decideDeleteSubnet = (
   command: CommandOf<'DeleteSubnet'>,
-  { networks, plane }: Ground,
+  { networks, plane }: NetworkContext,
 ): NetworkDecision => {
   const { subnetId } = command
   const subnet = ownOf(networks.subnets, command, 'subnet', subnetId)

@@ -23,11 +23,11 @@ import {
 import { decideSettings, decideTag, decideUntag } from './decide-settings.ts'
 import { decideShare } from './decide-share.ts'
 import { decideCreateSubnet, decideCreateVpc, decideDeleteSubnet, decideDeleteVpc } from './decide-vpc.ts'
-import type { Ground, NetworkDecision } from './decision.ts'
+import type { NetworkContext, NetworkDecision } from './decision.ts'
 import { defaultsToKeep, networksWith } from './evolve.ts'
 import type { NetworkCommand, NetworkFact, NetworkRejection } from './messages.ts'
 
-const decideOn = (command: NetworkCommand, ground: Ground): NetworkDecision => {
+const decideOn = (command: NetworkCommand, ground: NetworkContext): NetworkDecision => {
   switch (command.type) {
     case 'CreateVpc':
       return decideCreateVpc(command, ground)

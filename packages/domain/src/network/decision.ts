@@ -7,7 +7,7 @@ import type { Networks, OwnedVpc } from './networks.ts'
 export type CommandOf<Type extends NetworkRequest['type']> = Extract<NetworkCommand, { type: Type }>
 
 /** The state, including the default resources of the command's Regions. */
-export type Ground = Readonly<{ networks: Networks; plane: ControlPlane }>
+export type NetworkContext = Readonly<{ networks: Networks; plane: ControlPlane }>
 
 export type NetworkDecision = E.Either<NetworkRejection, ReadonlyArray<NetworkEvent>>
 
@@ -33,7 +33,7 @@ export const ownOf = <A extends AccountRegion>(
 }
 
 export const ownVpc = (
-  { networks }: Ground,
+  { networks }: NetworkContext,
   accountRegion: AccountRegion,
   vpcId: string,
 ): E.Either<NetworkRejection, OwnedVpc> => ownOf(networks.vpcs, accountRegion, 'vpc', vpcId)

@@ -18,10 +18,18 @@ const rule = (groupId: string, text: RuleText): GroupRule => ({
 const allOut = (groupId: string): GroupRule =>
   rule(groupId, { isEgress: true, protocol: ALL_PROTOCOLS, peer: ANYWHERE })
 
-type Naming = AccountRegion & Pick<SecurityGroup, 'groupId' | 'vpcId' | 'name' | 'description' | 'tags'>
+type GroupIdentity = AccountRegion & Pick<SecurityGroup, 'groupId' | 'vpcId' | 'name' | 'description' | 'tags'>
 
 /** A new group allows all outbound traffic and no inbound traffic. */
-export const newGroup = ({ account, region, groupId, vpcId, name, description, tags }: Naming): SecurityGroup => ({
+export const newGroup = ({
+  account,
+  region,
+  groupId,
+  vpcId,
+  name,
+  description,
+  tags,
+}: GroupIdentity): SecurityGroup => ({
   account,
   region,
   groupId,

@@ -27,7 +27,7 @@ export type PeeringSide = AccountRegion & Readonly<{ vpcId: string; cidr: string
 export type DefaultVpc = AccountRegion & Vpc
 
 /** Shares name resources and principals by their ARNs; a principal may be an account of 12 digits. */
-type Shared = Readonly<{ resourceArns: ReadonlyArray<string>; principals: ReadonlyArray<string> }>
+type ShareMembers = Readonly<{ resourceArns: ReadonlyArray<string>; principals: ReadonlyArray<string> }>
 
 export type NetworkRequest =
   | Message<'CreateVpc', { vpcId: string; cidr: string; tags: ReadonlyArray<Tag>; settings?: NetworkSettings }>
@@ -69,9 +69,9 @@ export type NetworkRequest =
       { routeTableId: string; cidr: string; peeringId?: string; gatewayId?: string; replaces?: boolean }
     >
   | Message<'DeleteRoute', { routeTableId: string; cidr: string }>
-  | Message<'CreateResourceShare', Shared & { shareArn: string; name: string; tags: ReadonlyArray<Tag> }>
-  | Message<'AssociateResourceShare', Shared & { shareArn: string }>
-  | Message<'DisassociateResourceShare', Shared & { shareArn: string }>
+  | Message<'CreateResourceShare', ShareMembers & { shareArn: string; name: string; tags: ReadonlyArray<Tag> }>
+  | Message<'AssociateResourceShare', ShareMembers & { shareArn: string }>
+  | Message<'DisassociateResourceShare', ShareMembers & { shareArn: string }>
   | Message<'DeleteResourceShare', { shareArn: string }>
   | SurroundingRequest
 

@@ -3,14 +3,14 @@ import { equalBytes } from '@hsmlab/crypto'
 import { type Base64, canonicalJson, fromBase64, toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CertificateRecord } from '../certificate/certificate-record.ts'
 import type { Username } from '../identifiers.ts'
-import { KeyRecord, type Seen, type Shares, Tombstone } from '../key/key-record.ts'
+import { KeyRecord, type VersionVector, type Shares, Tombstone } from '../key/key-record.ts'
 import { withSeen } from './seen.ts'
 
 /** The object stored for a handle: a key, a certificate, or the tombstone of either. */
 export type KeyEntry = KeyRecord | CertificateRecord | Tombstone
 /** Tombstone comes last in the union, because the other types have all of its members. */
 export const KeyEntryCodec: t.Type<KeyEntry, unknown> = t.union([KeyRecord, CertificateRecord, Tombstone])
-export type Unsigned<Entry extends KeyEntry = KeyEntry> = Entry extends KeyEntry ? Omit<Entry, 'mac'> : never
+export type UnsignedEntry<Entry extends KeyEntry = KeyEntry> = Entry extends KeyEntry ? Omit<Entry, 'mac'> : never
 
 /** HMAC-SHA-256 under one key: `hmacOf` of the lineage or of the peers. */
 export type Hmac = (message: Uint8Array) => Uint8Array
@@ -25,14 +25,14 @@ const MAC_CONTEXT = 'hsmlab key entry 1\n'
  * The bytes that the MAC covers and that HSMs compare: a context string for domain separation, and the canonical JSON without the MAC. Two
  * HSMs have the same key if and only if these bytes are equal.
  */
-export const entryBytes = (entry: Unsigned): Uint8Array =>
+export const entryBytes = (entry: UnsignedEntry): Uint8Array =>
   utf8Bytes(MAC_CONTEXT + canonicalJson({ ...entry, mac: undefined }))
 
-export const entryMac = (hmac: Hmac, entry: Unsigned): Base64 => toBase64(hmac(entryBytes(entry)))
+export const entryMac = (hmac: Hmac, entry: UnsignedEntry): Base64 => toBase64(hmac(entryBytes(entry)))
 
 /** `entry` with its MAC. */
 export const signed = <Entry extends KeyEntry>(hmac: Hmac, entry: Omit<Entry, 'mac'>): Entry =>
-  ({ ...entry, mac: entryMac(hmac, entry as Unsigned) }) as Entry
+  ({ ...entry, mac: entryMac(hmac, entry as UnsignedEntry) }) as Entry
 
 /** Whether the entry's MAC is valid, which proves that its author has the masking key. */
 export const macHolds = (hmac: Hmac, entry: KeyEntry): boolean =>
@@ -44,7 +44,7 @@ export const newKeyRecord = (
   made: Omit<KeyRecord, 'stamps' | 'shares' | 'seen' | 'mac'>,
   shares: Shares = {},
 ): KeyRecord => {
-  const seen = Object.values(shares).reduce<Seen>((soFar, { stamp }) => withSeen(soFar, stamp), {})
+  const seen = Object.values(shares).reduce<VersionVector>((soFar, { stamp }) => withSeen(soFar, stamp), {})
   return signed<KeyRecord>(hmac, { ...made, stamps: {}, shares, seen })
 }
 

@@ -5,7 +5,7 @@ import { isCertificate, isTombstone, type KeyEntry } from './entry.ts'
 
 /** The attributes that programs usually search by. A search without any of them scans every object. */
 const INDEXED = ['CKA_LABEL', 'CKA_ID', 'CKA_CLASS', 'CKA_KEY_TYPE'] as const
-type Indexed = (typeof INDEXED)[number]
+type IndexedAttribute = (typeof INDEXED)[number]
 
 /** A mutable index of an HSM's token objects by attribute value. It excludes tombstones. */
 export interface KeyIndex {
@@ -40,7 +40,7 @@ const remove = (handles: KeyHandle[], handle: KeyHandle): void => {
 
 type IndexedEntry = Exclude<KeyEntry, Tombstone>
 
-const valueOf = (entry: IndexedEntry | undefined, name: Indexed): string | undefined => {
+const valueOf = (entry: IndexedEntry | undefined, name: IndexedAttribute): string | undefined => {
   if (entry === undefined) return undefined
   if (isCertificate(entry)) {
     if (name === 'CKA_CLASS') return CERTIFICATE_CONSTANTS.CKA_CLASS
@@ -57,14 +57,14 @@ const NONE: ReadonlyArray<KeyHandle> = []
 
 export const keyIndex = (): KeyIndex => {
   const all: KeyHandle[] = []
-  const byValue: Readonly<Record<Indexed, Map<string, KeyHandle[]>>> = {
+  const byValue: Readonly<Record<IndexedAttribute, Map<string, KeyHandle[]>>> = {
     CKA_LABEL: new Map(),
     CKA_ID: new Map(),
     CKA_CLASS: new Map(),
     CKA_KEY_TYPE: new Map(),
   }
 
-  const move = (name: Indexed, handle: KeyHandle, from: string | undefined, to: string | undefined): void => {
+  const move = (name: IndexedAttribute, handle: KeyHandle, from: string | undefined, to: string | undefined): void => {
     if (from === to) return
     const old = from === undefined ? undefined : byValue[name].get(from)
     if (from !== undefined && old !== undefined) {

@@ -8,10 +8,10 @@ import { joinSeen, knew } from './seen.ts'
  * A change that lost to a concurrent change. `what` is an attribute name, or `share` and a username. `value` and `stamp` describe the
  * losing change, and `by` is the stamp of the winning one.
  */
-export type Superseded = Readonly<{ what: string; value: string; stamp: Stamp; by: Stamp }>
+export type SupersededChange = Readonly<{ what: string; value: string; stamp: Stamp; by: Stamp }>
 
-/** One line for the log: the members of `Superseded` in their order. */
-export const supersededText = ({ what, value, stamp, by }: Superseded): string =>
+/** One line for the log: the members of `SupersededChange` in their order. */
+export const supersededText = ({ what, value, stamp, by }: SupersededChange): string =>
   `${what} ${value} of ${stamp} by ${by}`
 
 /** The stamp of a key's initial values. It sorts before every other stamp. */
@@ -33,8 +33,8 @@ const isGreater = <A extends string | boolean>(a: Register<A>, b: Register<A>, f
 export const joinRecords = (
   mine: KeyRecord,
   theirs: KeyRecord,
-): Readonly<{ record: Omit<KeyRecord, 'mac'>; superseded: ReadonlyArray<Superseded> }> => {
-  const superseded: Superseded[] = []
+): Readonly<{ record: Omit<KeyRecord, 'mac'>; superseded: ReadonlyArray<SupersededChange> }> => {
+  const superseded: SupersededChange[] = []
   const joinRegister = <A extends string | boolean>(
     what: string,
     own: Register<A> | undefined,

@@ -3,7 +3,7 @@ import type { CertificateRecord } from '../certificate/certificate-record.ts'
 import type { KeyRecord, Tombstone } from '../key/key-record.ts'
 import { entryMac, isCertificate, isKey, isTombstone, type KeyEntry, macHolds } from './entry.ts'
 import type { Lineage } from './lineage.ts'
-import { joinRecords, type Superseded } from './merge-record.ts'
+import { joinRecords, type SupersededChange } from './merge-record.ts'
 
 /** Why an incoming entry is refused. The local entry stays unchanged. */
 export type MergeRefusal =
@@ -19,7 +19,7 @@ export type MergeRefusal =
 export type Merge =
   | Readonly<{ kind: 'unchanged' }>
   /** `entry` is the handle's new record or tombstone. */
-  | Readonly<{ kind: 'changed'; entry: KeyEntry; superseded: ReadonlyArray<Superseded> }>
+  | Readonly<{ kind: 'changed'; entry: KeyEntry; superseded: ReadonlyArray<SupersededChange> }>
   | Readonly<{ kind: 'refused'; why: MergeRefusal }>
 
 const UNCHANGED: Merge = { kind: 'unchanged' }

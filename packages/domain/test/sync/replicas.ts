@@ -13,7 +13,7 @@ import {
 import type { HsmId, KeyHandle, Stamp, Username } from '../../src/index.ts'
 import { plainRecord, sampleLineage } from '../../src/arbitrary/index.ts'
 import { changeAttributes, changeShare } from '../../src/sync/change.ts'
-import type { Superseded } from '../../src/sync/merge-record.ts'
+import type { SupersededChange } from '../../src/sync/merge-record.ts'
 import { laterStamp } from '../../src/sync/stamp.ts'
 
 const { hmac } = sampleLineage
@@ -69,7 +69,7 @@ export type History = Readonly<{
   replicas: ReadonlyArray<Replica>
   /** For each change, the changes that its author had received before making it. */
   past: ReadonlyMap<Stamp, ReadonlySet<Stamp>>
-  superseded: ReadonlyArray<Superseded>
+  superseded: ReadonlyArray<SupersededChange>
   refusals: number
 }>
 
@@ -80,7 +80,7 @@ const generationOf = (generation: number): KeyRecord =>
 export const runHistory = (actions: ReadonlyArray<Action>, heal = true): History => {
   const replicas: Replica[] = HSMS.map(() => ({ entry: generationOf(1), last: undefined, knows: new Set() }))
   const past = new Map<Stamp, ReadonlySet<Stamp>>()
-  const superseded: Superseded[] = []
+  const superseded: SupersededChange[] = []
   let refusals = 0
 
   const stampOf = (replica: Replica, { on, wall }: Action): Stamp => {

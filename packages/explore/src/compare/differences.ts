@@ -1,4 +1,4 @@
-import type { Encrypted, Resource } from '@hsmlab/audit'
+import type { EncryptedResource, Resource } from '@hsmlab/audit'
 import { type Changes, groupedBy, identityKey, nameKey } from './changes.ts'
 
 /**
@@ -9,7 +9,7 @@ import { type Changes, groupedBy, identityKey, nameKey } from './changes.ts'
 /** `kept`: the clean run removes the resource. `text`: for example `secret key "master" is gone`. */
 export type Difference = Readonly<{
   change: 'lost' | 'replaced' | 'changed' | 'unreadable' | 'missing' | 'kept' | 'extra'
-  kind: Encrypted['kind']
+  kind: EncryptedResource['kind']
   /** The name of the resource. It is empty if there is none. */
   name: string
   text: string
@@ -26,7 +26,7 @@ const OPAQUE_FIELDS = ['content', 'policy']
 
 export const difference = (
   change: Difference['change'],
-  { kind, name, title }: Pick<Encrypted, 'kind' | 'name' | 'title'>,
+  { kind, name, title }: Pick<EncryptedResource, 'kind' | 'name' | 'title'>,
   text: string,
 ): Difference => ({
   change,

@@ -1,4 +1,4 @@
-import type { Encrypted, Resource } from '@hsmlab/audit'
+import type { EncryptedResource, Resource } from '@hsmlab/audit'
 import { type Changes, countsBy, groupedBy, identityKey, nameKey } from './changes.ts'
 import { type Clean, createdByName, difference, type Difference, growthOf } from './differences.ts'
 
@@ -107,16 +107,16 @@ export const racedOf = (
     )
 }
 
-const hasLostKey = ({ lostKeys }: Encrypted): boolean => lostKeys.length > 0
+const hasLostKey = ({ lostKeys }: EncryptedResource): boolean => lostKeys.length > 0
 
 /** The data that a run leaves under a key which it has deleted, or has scheduled for deletion. */
-export const strandedIn = ({ stretches }: Changes): ReadonlyArray<Encrypted> =>
+export const strandedIn = ({ stretches }: Changes): ReadonlyArray<EncryptedResource> =>
   stretches.flatMap(({ start, end }) => {
     const before = new Set(start.encrypted.filter(hasLostKey).map(({ title }) => title))
     return end.encrypted.filter((each) => hasLostKey(each) && !before.has(each.title))
   })
 
-export const strandedDifference = (data: Encrypted): Difference =>
+export const strandedDifference = (data: EncryptedResource): Difference =>
   difference(
     'unreadable',
     data,
@@ -126,7 +126,7 @@ export const strandedDifference = (data: Encrypted): Difference =>
 /** How much can be read at the ends of a run: each ciphertext under a usable key counts, and each other resource that is not stranded. */
 const readableIn = (
   { stretches }: Changes,
-  key: (each: Pick<Encrypted, 'kind' | 'name'>) => string,
+  key: (each: Pick<EncryptedResource, 'kind' | 'name'>) => string,
 ): ((wanted: string) => number) => {
   const sums = new Map<string, number>()
   const add = (wanted: string, count: number): void => void sums.set(wanted, (sums.get(wanted) ?? 0) + count)
@@ -145,7 +145,7 @@ const readableIn = (
 export const unreadableOf = (run: Changes, clean: Clean, hasSucceeded: boolean): ReadonlyArray<Difference> => {
   const stranded = strandedIn(run)
   if (stranded.length === 0) return []
-  const lacks = (key: Parameters<typeof readableIn>[1]): ((each: Encrypted) => boolean) => {
+  const lacks = (key: Parameters<typeof readableIn>[1]): ((each: EncryptedResource) => boolean) => {
     const [own, usual] = [readableIn(run, key), clean.map((changes) => readableIn(changes, key))]
     return (each) => usual.every((readable) => own(key(each)) < readable(key(each)))
   }

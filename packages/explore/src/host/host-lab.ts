@@ -11,7 +11,7 @@ import {
   OK,
   pause,
   plainLine,
-  type Ready,
+  type ReadyConditions,
   request,
   type Result,
   type Subject,
@@ -19,13 +19,13 @@ import {
   withoutInjected,
   withPort,
 } from '@hsmlab/scenario/engine'
-import type { Lab, Running } from '../trial/lab.ts'
+import type { Lab, RunningCommand } from '../trial/lab.ts'
 import { instanceAccess, required } from './instance-access.ts'
 import { restoreSetupFiles, type SetupFiles } from './setup-files.ts'
 import { type FollowedRun, followRun } from './suite.ts'
 
 /** What all runs of a search start from. */
-export type Prepared = Readonly<{
+export type RunSetup = Readonly<{
   subject: Subject
   /** The options of the instance, including the saved state. */
   instance: PrivateOptions
@@ -43,7 +43,7 @@ export type Foreground = Readonly<{
   command: Command
   /** Replaces the input of the clean runs. `undefined`: the command inherits our standard input. */
   input: Uint8Array | undefined
-  around: (running: Running, pid: number | undefined) => Running
+  around: (running: RunningCommand, pid: number | undefined) => RunningCommand
 }>
 
 /** The search stops a request itself, so this limit only keeps the timer in range. */
@@ -54,7 +54,7 @@ const CHECK_LINES_MAX = 10
 /** The variable that tells a test kit to run only one test. */
 const TEST_VARIABLE = 'HSMLAB_TEST'
 
-const startUrlRequest = (asked: Parameters<typeof request>[0], masked: Commands['masked']): Running => {
+const startUrlRequest = (asked: Parameters<typeof request>[0], masked: Commands['masked']): RunningCommand => {
   const cancel = new AbortController()
   const ended = request(asked, cancel.signal).then(({ code, why }): Result => ({
     code,
@@ -68,7 +68,7 @@ const startUrlRequest = (asked: Parameters<typeof request>[0], masked: Commands[
 }
 
 /** Stops a command when its time is over. */
-const limited = (running: Running, millis: number | undefined): Running => {
+const limited = (running: RunningCommand, millis: number | undefined): RunningCommand => {
   if (millis === undefined) return running
   let isLate = false
   const timer = setTimeout(() => {
@@ -87,10 +87,10 @@ const readyOf = (
   { ready: given = {}, request: asked }: Subject,
   port: number,
   isForeground: boolean,
-): Ready | undefined => {
+): ReadyConditions | undefined => {
   // Output in the foreground cannot be read.
   const { output: _output, ...others } = given
-  const ready: Ready = isForeground ? others : given
+  const ready: ReadyConditions = isForeground ? others : given
   if ((ready.url ?? ready.port ?? ready.output) !== undefined) return ready
   if (asked?.url === undefined) return undefined
   const url = new URL(withPort(asked.url, port))
@@ -101,7 +101,7 @@ const readyOf = (
 type Server = { readonly port: number; hasPrinted: boolean }
 
 /** Implements `Lab` with a host of private instances and real processes. */
-export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, foreground?: Foreground): Lab => {
+export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, foreground?: Foreground): Lab => {
   const { subject, cache } = prepared
   const instance = instanceAccess(host.dataDirectory, cache.contents, signal)
   const lender = lendInTurn(host, prepared.instance)
@@ -135,7 +135,7 @@ export const hostLab = (host: Host, prepared: Prepared, signal: AbortSignal, for
     const see = (line: string): void => void (own.hasPrinted ||= line.includes(subject.ready?.output ?? ''))
     return onPort(own, () => runner.start(name, command, see, { input, isForeground }))
   }
-  const startRequest = (own: Server, millis = subject.request?.timeout): Running => {
+  const startRequest = (own: Server, millis = subject.request?.timeout): RunningCommand => {
     const { command, url = '', ...rest } = subject.request ?? {}
     if (command !== undefined)
       return limited(

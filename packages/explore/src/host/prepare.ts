@@ -12,18 +12,18 @@ import {
   loadTarget,
   makeKeysAndUsers,
   OK,
-  prepareProduct,
-  runningProduct,
+  prepareInstance,
+  runningInstance,
   type Subject,
   withReached,
 } from '@hsmlab/scenario/engine'
 import type { Outage } from '../plan/plan.ts'
 import { outagesOf } from '../search/plans.ts'
-import type { Prepared } from './host-lab.ts'
+import type { RunSetup } from './host-lab.ts'
 import { saveSetupFiles } from './setup-files.ts'
 
 /** `outages`: those that the cluster tolerates. */
-export type StartingState = Prepared & Readonly<{ outages: ReadonlyArray<Outage> }>
+export type StartingState = RunSetup & Readonly<{ outages: ReadonlyArray<Outage> }>
 
 const INPUT_BYTES_MAX = 64 * 1024 * 1024
 
@@ -32,7 +32,7 @@ export const saveStartingState = async (
   { dataDirectory, file }: Readonly<{ dataDirectory: string; file: string }>,
   instance: PrivateOptions,
   subject: Subject,
-  variables: Prepared['variables'],
+  variables: RunSetup['variables'],
 ): AsyncResult<StartingState> => {
   const input = subject.input === undefined ? E.right(undefined) : await readNamedBytes(subject.input, INPUT_BYTES_MAX)
   if (E.isLeft(input)) return E.left({ code: 'InputUnreadable', message: input.left })
@@ -72,20 +72,20 @@ export const prepare = async (
   if (E.isLeft(environment)) return environment
   const commands = commandsOn(environment.right, signal)
   const done = await withReached(host.dataDirectory, async (reached): AsyncResult<unknown> => {
-    const running = await runningProduct(reached)
+    const running = await runningInstance(reached)
     if (E.isLeft(running)) return running
-    const [product, scenario] = [running.right, { name: 'explore', duration: 0, setup: recipe.setup }]
-    const configured = await prepareProduct(scenario, product, true)
+    const [hsmlab, scenario] = [running.right, { name: 'explore', duration: 0, setup: recipe.setup }]
+    const configured = await prepareInstance(scenario, hsmlab, true)
     if (E.isLeft(configured)) return configured
-    const status = await product.status()
+    const status = await hsmlab.status()
     if (E.isLeft(status)) return status
     for (const { clusterId } of status.right.clusters.slice(0, 1)) commands.set('HSMLAB_CLUSTER_ID', clusterId)
     const { admin, cryptoUser } = READY_MADE
-    const target = loadTarget(product, { pin: `${cryptoUser.username}:${cryptoUser.password}`, admin }, [], signal)
+    const target = loadTarget(hsmlab, { pin: `${cryptoUser.username}:${cryptoUser.password}`, admin }, [], signal)
     const labelOf = (key: string): string => `explore-${key}`
-    const places = clusterPlaces(product, 1, labelOf)
+    const places = clusterPlaces(hsmlab, 1, labelOf)
     places.number(status.right)
-    const actor = actions({ product, places, target, commands, labelOf, signal })
+    const actor = actions({ instance: hsmlab, places, target, commands, labelOf, signal })
     try {
       const made = await makeKeysAndUsers(scenario, actor)
       for (const step of E.isLeft(made) ? [] : recipe.steps) {

@@ -23,14 +23,14 @@ export type FollowedRun = Pick<Lab, 'inject' | 'recording' | 'stretches' | 'isSu
   Readonly<{ see: (event: SuiteEvent | Readonly<{ type: 'loan' }>) => Promise<void> }>
 
 /** `start` is missing if the stretch is not looked at. */
-type Open = Readonly<{ test?: string; start?: ResourceState }>
+type CurrentTest = Readonly<{ test?: string; start?: ResourceState }>
 
 const NO_CALLS = { calls: [], dropped: 0 }
 
 export const followRun = (instance: SuiteInstance, start: ResourceState, selected: string | undefined): FollowedRun => {
   const inTurn = mutex()
   const closed: Stretch[] = []
-  let open: Open = selected === undefined ? { start } : {}
+  let open: CurrentTest = selected === undefined ? { start } : {}
   let pending: ReadonlyArray<Injection> | undefined
   let earlier: Awaited<ReturnType<Lab['recording']>> = NO_CALLS
   let [isSuite, hasTests] = [false, selected !== undefined]

@@ -6,7 +6,7 @@ import type { Difference } from '../compare/differences.ts'
 import { type Call, callOf } from '../plan/failure-modes.ts'
 import { conditionText, keyOf, type Plan, planText, testOf } from '../plan/plan.ts'
 import { adviceFor } from '../search/advice.ts'
-import type { Cause, Failed } from '../search/findings.ts'
+import type { Cause, FailedTrial } from '../search/findings.ts'
 import { faultsOf } from '../search/plans.ts'
 import type { Finding, SearchResult } from '../search/search.ts'
 import { hiddenWarnings, leakWarnings, waitWarnings } from '../search/warnings.ts'
@@ -88,7 +88,7 @@ const CALLS_BEFORE = 5
 const CALLS_MAX = 30
 const DIFFERENCES_MAX = 100
 
-export const sentenceOf = ({ plan, symptom, isReached }: Failed): string =>
+export const sentenceOf = ({ plan, symptom, isReached }: FailedTrial): string =>
   isReached
     ? `${conditionText(plan)}, ${symptom.text}.`
     : `In a run that did not reach its faults, ${symptom.text}. The program may be flaky.`

@@ -1,4 +1,4 @@
-import type { Cause, Failed } from './findings.ts'
+import type { Cause, FailedTrial } from './findings.ts'
 
 /** The fix for a clean failure, by the fault that the program does not handle. */
 const HANDLING: Readonly<Record<Cause, string>> = {
@@ -49,7 +49,7 @@ const LOCKED_OUT = `${HANDLING.crash} If it waits for a lease that lasts longer 
 const RECONNECT = 'After a failed call, discard the session or connection, and initialize again with the next request.'
 
 /** The advice for a finding. It follows from the symptom: a retry does not fix a swallowed error. It is empty if only the user's check knows what is wrong. */
-export const adviceFor = ({ symptom }: Failed, cause: Cause): string => {
+export const adviceFor = ({ symptom }: FailedTrial, cause: Cause): string => {
   const { kind, leaked, differences: [difference] = [], isOfSecondRun = false } = symptom
   if (kind === 'check-fails' && difference === undefined) return ''
   if (cause === 'race' && difference !== undefined) return difference.kind === 'HSM key' ? RACED_IN_HSM : RACED

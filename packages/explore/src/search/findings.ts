@@ -49,19 +49,24 @@ export const causeOfFault = (fault: PlannedFault): Cause => {
   }
 }
 
-export type Failed = Trial & Readonly<{ symptom: Symptom }>
+export type FailedTrial = Trial & Readonly<{ symptom: Symptom }>
 
-export const hasFailed = (trial: Trial): trial is Failed => trial.symptom !== undefined
+export const hasFailed = (trial: Trial): trial is FailedTrial => trial.symptom !== undefined
 
 /** Failed runs with the same id. The most informative run comes first. */
-export type Group = Readonly<{ id: string; prefix: string; cause: Cause; trials: readonly [Failed, ...Failed[]] }>
+export type Group = Readonly<{
+  id: string
+  prefix: string
+  cause: Cause
+  trials: readonly [FailedTrial, ...FailedTrial[]]
+}>
 
 /**
  * A program sees a lost response, a timeout or an outage as an error. If it also fails on plain errors, the cause is the missing retry,
  * unless it survived a plain error of the same call.
  */
 const causeOf = (
-  { plan, symptom }: Failed,
+  { plan, symptom }: FailedTrial,
   trials: ReadonlyMap<string, Trial>,
   unretried: ReadonlyArray<Cause>,
 ): Cause => {
@@ -79,7 +84,7 @@ const causeOf = (
 }
 
 /** Lower is more informative. Outages come last, because they hit a different call in each run. */
-const orderOf = ({ plan, symptom, isReached }: Failed): number => {
+const orderOf = ({ plan, symptom, isReached }: FailedTrial): number => {
   const costs = plan.map((fault): number => {
     if (fault._tag === 'outage') return 20
     return (
@@ -94,7 +99,7 @@ const orderOf = ({ plan, symptom, isReached }: Failed): number => {
  * `trials`: all runs, by `keyOf`. `clean`: the calls of the clean run.
  */
 export const groupsOf = (
-  failed: ReadonlyArray<Failed>,
+  failed: ReadonlyArray<FailedTrial>,
   trials: ReadonlyMap<string, Trial>,
   clean: ReadonlyArray<Call>,
 ): ReadonlyArray<Group> => {

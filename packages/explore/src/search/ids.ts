@@ -3,7 +3,7 @@ import { escaped } from '../compare/resource-ids.ts'
 import type { Call } from '../plan/failure-modes.ts'
 import { callFaultsOf, hasRace, phaseOf, testOf } from '../plan/plan.ts'
 import { listing } from '../trial/symptom.ts'
-import type { Cause, Failed } from './findings.ts'
+import type { Cause, FailedTrial } from './findings.ts'
 
 /**
  * The id of a finding is `SYMPTOM/SUBJECT/DETAIL`, and is the same in every search. The first two parts are its prefix. The detail is the
@@ -12,7 +12,7 @@ import type { Cause, Failed } from './findings.ts'
  */
 
 /** `trial` has only the differences of this id. */
-export type Identified = Readonly<{ id: string; prefix: string; trial: Failed }>
+export type IdentifiedTrial = Readonly<{ id: string; prefix: string; trial: FailedTrial }>
 
 /** A program that makes a call more often makes it in a loop, so the number does not identify a place in its code. */
 const NUMBERED_CALLS_MAX = 3
@@ -21,7 +21,7 @@ const NAMED_CAUSES: ReadonlyArray<Cause> = ['login', 'handles', 'time-out', 'sta
 const NAMED_CHANGES = ['unreadable', 'changed', 'kept']
 
 /** `trigger`: the cause that the last fault has by itself. */
-const subjectOf = ({ plan, symptom }: Failed, cause: Cause, trigger: Cause): string => {
+const subjectOf = ({ plan, symptom }: FailedTrial, cause: Cause, trigger: Cause): string => {
   const { kind, rank, differences: [difference] = [], leaked, isOfSecondRun = false } = symptom
   if (kind === 'check-fails') return rank === 1 ? 'after-failure' : 'after-success'
   if (difference !== undefined) return difference.kind.toLowerCase().replace(' ', '-')
@@ -33,11 +33,11 @@ const subjectOf = ({ plan, symptom }: Failed, cause: Cause, trigger: Cause): str
 
 /** `countOf`: how often the clean run makes a call. */
 export const identify = (
-  trial: Failed,
+  trial: FailedTrial,
   cause: Cause,
   trigger: Cause,
   countOf: (call: Call) => number,
-): ReadonlyArray<Identified> => {
+): ReadonlyArray<IdentifiedTrial> => {
   const { plan, symptom } = trial
   const { kind, rank, lead, differences = [] } = symptom
   const { call } = callFaultsOf(plan).at(-1) ?? {}
@@ -46,7 +46,7 @@ export const identify = (
   // A missing retry makes every test fail that has the call.
   const test = kind === 'fails' ? undefined : testOf(plan)
   const suffix = `${hasRace(plan) && (rank <= 2 || lead !== undefined) ? ':race' : ''}${test === undefined ? '' : `@${escaped(test)}`}`
-  const identified = (own: Failed, detail: string): Identified => {
+  const identified = (own: FailedTrial, detail: string): IdentifiedTrial => {
     const prefix = `${kind}/${subjectOf(own, cause, trigger)}`
     return { id: `${prefix}/${detail}${suffix}`, prefix, trial: own }
   }

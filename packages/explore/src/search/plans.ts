@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { FAILURE_MODES, type FailureMode } from '@hsmlab/scenario/engine'
 import { type Call, callOf, failureModesOf, hasEffect, isPersistent, seriesOf } from '../plan/failure-modes.ts'
 import type { CallFault, Outage, Plan } from '../plan/plan.ts'
@@ -56,7 +56,7 @@ export const roundsOf = (faults: ReadonlyArray<CallFault>): ReadonlyArray<Readon
 }
 
 /** The outages that the first cluster tolerates: each zone, and one HSM. Scenarios number zones and HSMs in zone order. */
-export const outagesOf = ({ clusters: [cluster] }: ProductStatus): ReadonlyArray<Outage> => {
+export const outagesOf = ({ clusters: [cluster] }: InstanceStatus): ReadonlyArray<Outage> => {
   const hsms = cluster?.hsms.toSorted((a, b) => (a.availabilityZone < b.availabilityZone ? -1 : 1)) ?? []
   const [first] = hsms
   if (first === undefined || new Set(hsms.map((hsm) => hsm.availabilityZone)).size < ZONES_MIN) return []

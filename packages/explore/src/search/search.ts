@@ -2,7 +2,7 @@ import { type Call, serviceOf } from '../plan/failure-modes.ts'
 import { type CallFault, keyOf, type Outage, type Plan } from '../plan/plan.ts'
 import { hasPairs, isSelected, type Selection } from '../plan/selection.ts'
 import type { Trial } from '../trial/trial.ts'
-import { type Cause, causeOfFault, type Failed, type Group, groupsOf, hasFailed } from './findings.ts'
+import { type Cause, causeOfFault, type FailedTrial, type Group, groupsOf, hasFailed } from './findings.ts'
 import { drawPair, faultsOf, isMomentary, roundsOf } from './plans.ts'
 
 export type SearchOptions = Readonly<{
@@ -21,7 +21,7 @@ export type SearchOptions = Readonly<{
 }>
 
 /** `example`: the run that is reported. `repeats`: false if the plan did not fail in the same way when it ran alone. */
-export type Finding = Group & Readonly<{ example: Failed; repeats: boolean }>
+export type Finding = Group & Readonly<{ example: FailedTrial; repeats: boolean }>
 
 export type SearchResult = Readonly<{
   /** One trial for each plan that was run, by `keyOf`. */
@@ -77,7 +77,7 @@ export const singleFaults = ({
 class Search {
   private readonly options: SearchOptions
   private readonly trials = new Map<string, Trial>()
-  private readonly failed: Failed[] = []
+  private readonly failed: FailedTrial[] = []
   private readonly untried: Queued[] = []
   /** The causes of the findings so far. */
   private readonly known = new Set<Cause>()
@@ -100,7 +100,7 @@ class Search {
   }
 
   /** Removes faults from the plan one at a time, as long as the run does at least the same harm. */
-  private async shrunk(trial: Failed, job: number): Promise<Failed> {
+  private async shrunk(trial: FailedTrial, job: number): Promise<FailedTrial> {
     const { plan, symptom } = trial
     for (const index of plan.length > 1 ? [...plan.keys()].toReversed() : []) {
       const smaller = await this.tried(plan.toSpliced(index, 1), job)

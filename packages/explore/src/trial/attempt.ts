@@ -3,11 +3,11 @@ import { NO_ANSWER, OK, type Phase, type Result } from '@hsmlab/scenario/engine'
 import { type Changes, changesOf } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
 import { hasRace, injectionOf, phaseOf } from '../plan/plan.ts'
-import { type Checked, INTERRUPTION, type Lab, LabFailure, type Running } from './lab.ts'
-import type { Held } from './leaks.ts'
-import { raceWith, type SecondCopy, type Waiting } from './race.ts'
+import { type CheckResult, INTERRUPTION, type Lab, LabFailure, type RunningCommand } from './lab.ts'
+import type { UnreleasedCounts } from './leaks.ts'
+import { raceWith, type SecondCopy, type WaitCriteria } from './race.ts'
 import type { RetryStorm } from './retry-storm.ts'
-import { type Cutoff, supervise, type Supervised, type Supervision } from './supervise.ts'
+import { type Cutoff, supervise, type SupervisionResult, type Supervision } from './supervise.ts'
 import { hasCrashed } from './symptom.ts'
 
 /** How the program ended. For a server, `succeeded` means that it serves after the faults were healed. */
@@ -34,10 +34,10 @@ export type Attempt = Readonly<{
   changes: Changes
   /** In a race: what the second copy created while the first was held. */
   ofCopy: ReadonlyArray<Resource> | undefined
-  check: Checked | undefined
+  check: CheckResult | undefined
   /** The results of the profile, which does not include the check. */
   warnings: ReadonlyArray<string>
-  held: Held | undefined
+  held: UnreleasedCounts | undefined
 }>
 
 export type AttemptOptions = Supervision &
@@ -45,7 +45,7 @@ export type AttemptOptions = Supervision &
     /** For a server: the milliseconds that it gets to recover, and how many requests in a row must then succeed. */
     server: Readonly<{ recovery: number; successes: number }> | undefined
     isTest: boolean
-    waiting: Waiting
+    waiting: WaitCriteria
   }>
 
 /** The time limit for the setup, the check, and the program in a clean run. */
@@ -80,7 +80,7 @@ class Phases {
     phase: Phase | undefined,
     work: (over: AbortSignal) => Promise<A>,
     cutOff: (cutoff: Cutoff) => Promise<void>,
-  ): Promise<Supervised<A>['outcome']> {
+  ): Promise<SupervisionResult<A>['outcome']> {
     const { lab, options, facts } = this
     const plan = options.plan.filter((fault) => phase === undefined || phaseOf(fault) === phase)
     const clean = options.clean.filter((call) => call.phase === phase)
@@ -150,10 +150,10 @@ const untilServing = async (
 const runServer = async (
   lab: Lab,
   phases: Phases,
-  start: () => Promise<Running>,
+  start: () => Promise<RunningCommand>,
   options: AttemptOptions,
 ): Promise<Ending> => {
-  let [server, exit, why]: [Running | undefined, Result | undefined, string | undefined] = [
+  let [server, exit, why]: [RunningCommand | undefined, Result | undefined, string | undefined] = [
     undefined,
     undefined,
     undefined,
@@ -188,8 +188,8 @@ const runServer = async (
   return exit === undefined ? { _tag: 'not-serving', result: failure } : { _tag: 'exited', result: exit }
 }
 
-const runCommand = async (phases: Phases, start: () => Promise<Running>): Promise<Ending> => {
-  let program: Running | undefined
+const runCommand = async (phases: Phases, start: () => Promise<RunningCommand>): Promise<Ending> => {
+  let program: RunningCommand | undefined
   const work = async (): Promise<Result> => (program = await start()).ended
   const outcome = await phases.run(undefined, work, async () => program?.kill())
   if (typeof outcome === 'string') return { _tag: outcome }
@@ -202,8 +202,8 @@ const runCommand = async (phases: Phases, start: () => Promise<Running>): Promis
 /** Starts the program once under the faults of a plan, heals them, reads the resources, and runs the check. Rejects with `LabFailure`. */
 export const attempt = async (lab: Lab, options: AttemptOptions): Promise<Attempt> => {
   const phases = new Phases(lab, options)
-  let started: Promise<Running> | undefined
-  const start = (): Promise<Running> => (started = lab.startProgram())
+  let started: Promise<RunningCommand> | undefined
+  const start = (): Promise<RunningCommand> => (started = lab.startProgram())
   try {
     const endProfile = await lab.profile()
     const ending = await (options.server === undefined

@@ -5,7 +5,7 @@ import { type ResourceId, resourceIds } from '../compare/resource-ids.ts'
 import { hasEffect, type RecordedCall } from '../plan/failure-modes.ts'
 import { type Attempt, attempt, type AttemptOptions, DEFAULT_TIMEOUT_MILLIS } from './attempt.ts'
 import { type Lab, LabFailure } from './lab.ts'
-import type { Held } from './leaks.ts'
+import type { UnreleasedCounts } from './leaks.ts'
 import { endingText, listing, reasonOf } from './symptom.ts'
 
 /** What the program does without faults. Runs with faults are compared with it. */
@@ -18,7 +18,7 @@ export type Baseline = Readonly<{
    */
   twice: Readonly<{ changes: Changes; rerun: Changes; succeeds: boolean; passesCheck: boolean }> | undefined
   idOf: ResourceId
-  held: Held | undefined
+  held: UnreleasedCounts | undefined
   checkPassesAtStart: boolean
   /** False for a server whose requests change resources, because the number of requests differs between runs. */
   hasFixedWork: boolean
@@ -109,9 +109,9 @@ const warningsOf = ({ warnings, changes }: Attempt): ReadonlyArray<string> => {
   return stranded.length === 0 ? warnings : [`${listing('Without any fault, ', stranded).text}.`, ...warnings]
 }
 
-const mostHeld = (runs: ReadonlyArray<Attempt>): Held | undefined => {
+const mostHeld = (runs: ReadonlyArray<Attempt>): UnreleasedCounts | undefined => {
   const all = runs.flatMap(({ held }) => held ?? [])
-  const most = (name: keyof Held): number => Math.max(...all.map((held) => held[name]))
+  const most = (name: keyof UnreleasedCounts): number => Math.max(...all.map((held) => held[name]))
   return all.length < runs.length ? undefined : { sessions: most('sessions'), sessionKeys: most('sessionKeys') }
 }
 

@@ -13,7 +13,7 @@ import { endingText, hasCrashed, listing, reasonOf, type Symptom } from './sympt
 export type Outcome = Pick<Attempt, 'ending' | 'check' | 'storm' | 'changes' | 'calls' | 'held' | 'waited' | 'ofCopy'>
 
 /** `second`: the run without faults that follows a crash, or a clean failure. */
-export type Observed = Readonly<{ plan: Plan; first: Outcome; second: Outcome | undefined }>
+export type TrialOutcomes = Readonly<{ plan: Plan; first: Outcome; second: Outcome | undefined }>
 
 const failsCheck = ({ check }: Outcome): boolean => check !== undefined && check.code !== OK
 
@@ -157,7 +157,7 @@ const ofSecondRun = (second: Outcome, baseline: Baseline): Symptom | undefined =
 }
 
 /** Compares a run with the clean runs. Returns its most harmful symptom, or `undefined` if the program behaved correctly. */
-export const evaluate = ({ plan, first, second }: Observed, baseline: Baseline): Symptom | undefined => {
+export const evaluate = ({ plan, first, second }: TrialOutcomes, baseline: Baseline): Symptom | undefined => {
   const mayLeaveMore = callFaultsOf(plan).some(
     ({ mode, call }) => mode === 'unavailable' || (mode === 'persistent' && isRemoval(call)),
   )

@@ -5,16 +5,16 @@ import type { Result } from '@hsmlab/scenario/engine'
 import type { Stretch } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
 import type { Injection } from '../plan/plan.ts'
-import type { Held } from './leaks.ts'
+import type { UnreleasedCounts } from './leaks.ts'
 
 /** A running command or request. `stop` and `kill` resolve when it has ended, and may be called again. */
-export type Running = Readonly<{ ended: Promise<Result>; stop: () => Promise<void>; kill: () => Promise<void> }>
+export type RunningCommand = Readonly<{ ended: Promise<Result>; stop: () => Promise<void>; kill: () => Promise<void> }>
 
 /** A second copy of the program. Only a server has `isReady`. */
-export type Copy = Running & Readonly<{ isReady?: (signal: AbortSignal) => Promise<boolean> }>
+export type Copy = RunningCommand & Readonly<{ isReady?: (signal: AbortSignal) => Promise<boolean> }>
 
 /** The result of the user's check, with its last lines. */
-export type Checked = Result & Readonly<{ output?: ReadonlyArray<string> }>
+export type CheckResult = Result & Readonly<{ output?: ReadonlyArray<string> }>
 
 /** hsmlab failed, or the search was interrupted. Neither says anything about the user's program, so the run is abandoned. */
 export class LabFailure extends Error {
@@ -46,20 +46,22 @@ export interface Lab {
   readonly heal: () => Promise<void>
   readonly recording: () => Promise<Readonly<{ calls: ReadonlyArray<RecordedCall>; dropped: number }>>
   /** Starts a profile. The returned function ends it, and resolves to its results. A failure is one of the warnings. */
-  readonly profile: () => Promise<() => Promise<Readonly<{ warnings: ReadonlyArray<string>; held: Held | undefined }>>>
+  readonly profile: () => Promise<
+    () => Promise<Readonly<{ warnings: ReadonlyArray<string>; held: UnreleasedCounts | undefined }>>
+  >
   readonly resources: () => Promise<ResourceState>
   /** The stretches since `reset`. The last one ends now. */
   readonly stretches: () => Promise<ReadonlyArray<Stretch>>
   /** Whether the program has borrowed the instance, reset it, or named a test. */
   readonly isSuite: () => boolean
   readonly forwardClock: (millis: number) => Promise<void>
-  readonly startProgram: () => Promise<Running>
+  readonly startProgram: () => Promise<RunningCommand>
   readonly startCopy: () => Promise<Copy>
   /** For a server: the condition that it does not meet yet. */
   readonly whyNotReady: (signal: AbortSignal) => Promise<string | undefined>
-  readonly startRequest: () => Running
+  readonly startRequest: () => RunningCommand
   /** `undefined`: the user gave no check. */
-  readonly check: (timeoutMillis: number) => Promise<Checked | undefined>
+  readonly check: (timeoutMillis: number) => Promise<CheckResult | undefined>
   /** The first and the last lines that the commands printed since the reset. */
   readonly output: () => ReadonlyArray<string>
   /** Milliseconds of a monotonic clock. */

@@ -5,7 +5,7 @@ import type { Baseline } from './baseline.ts'
 import type { Outcome } from './evaluate.ts'
 
 /** The most sessions and session keys that one process did not release. */
-export type Held = Readonly<{ sessions: number; sessionKeys: number }>
+export type UnreleasedCounts = Readonly<{ sessions: number; sessionKeys: number }>
 
 /** `isCertain`: a pool that opens sessions on demand cannot explain it. `text`: for example `2 sessions more than in a clean run`. */
 export type Leak = Readonly<{ what: 'sessions' | 'session-keys'; text: string; isCertain: boolean }>

@@ -6,7 +6,7 @@ import type { Call } from '../plan/failure-modes.ts'
 import type { Copy, Lab } from './lab.ts'
 
 /** When a second copy counts as waiting for the first: after `quiet` milliseconds without a call, or when it makes a call more often than the clean runs, which made `calls`. */
-export type Waiting = Readonly<{ quiet: number; calls: ReadonlyArray<Call> }>
+export type WaitCriteria = Readonly<{ quiet: number; calls: ReadonlyArray<Call> }>
 
 /** `result` is missing for a server that did not exit. `created`: what the copy created, if it succeeded while the first was held. */
 export type SecondCopy = Readonly<{ result: Result | undefined; created: ReadonlyArray<Resource> }>
@@ -51,7 +51,7 @@ const untilDone = async (
 export const raceWith = async (
   lab: Lab,
   first: Promise<unknown>,
-  waiting: Waiting,
+  waiting: WaitCriteria,
   over: AbortSignal,
 ): Promise<SecondCopy | undefined> => {
   const isOver = first.then(() => true)

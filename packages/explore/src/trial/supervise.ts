@@ -28,7 +28,7 @@ export type Supervision = Readonly<{
 /** `killed`: the point of a planned crash is reached. `no-timeout`: the program still waits for the stalled call. */
 export type Cutoff = 'killed' | 'hung' | 'no-timeout'
 
-export type Supervised<A> = Readonly<{
+export type SupervisionResult<A> = Readonly<{
   outcome: Readonly<{ value: A }> | Cutoff
   storm: RetryStorm | undefined
   /** How many milliseconds the program waited for the stalled call. */
@@ -94,7 +94,11 @@ class Watch {
 }
 
 /** Waits for `work` under the faults of a plan. The caller stops the work after a cutoff. Rejects with `LabFailure`. */
-export const supervise = async <A>(lab: Lab, work: Promise<A>, supervision: Supervision): Promise<Supervised<A>> => {
+export const supervise = async <A>(
+  lab: Lab,
+  work: Promise<A>,
+  supervision: Supervision,
+): Promise<SupervisionResult<A>> => {
   const { plan, signal } = supervision
   const isWatched = callFaultsOf(plan).some(({ mode }) => isPersistent(mode) || mode === 'stall' || mode === 'crash')
   const begin = lab.now()

@@ -4,7 +4,7 @@ import type { RecordedCall } from '../plan/failure-modes.ts'
 import { callFaultsOf, isSameCall, type Plan } from '../plan/plan.ts'
 import { attempt } from './attempt.ts'
 import { type Baseline, cleanRun, FLAKY_HINT } from './baseline.ts'
-import { allowsFailure, evaluate, type Observed, type Outcome } from './evaluate.ts'
+import { allowsFailure, evaluate, type TrialOutcomes, type Outcome } from './evaluate.ts'
 import type { Lab } from './lab.ts'
 import { type Leak, leakOf } from './leaks.ts'
 import { leaseWaiter, type OutlastLease } from './lease.ts'
@@ -52,7 +52,7 @@ const observe = async (
   plan: Plan,
   outlastLease: OutlastLease,
   signal: AbortSignal,
-): Promise<Observed> => {
+): Promise<TrialOutcomes> => {
   const options = { ...baseline.limits, clean: baseline.calls, signal }
   await lab.reset()
   const first = await attempt(lab, { ...options, plan })
@@ -63,7 +63,7 @@ const observe = async (
   const isRunAgain = ending._tag === 'killed' || (isHarmless && (allowsFailure(plan) || hasChanged))
   if (!isRunAgain || baseline.twice === undefined) return alone
 
-  let latest: Observed = alone
+  let latest: TrialOutcomes = alone
   const runAgain = async (): Promise<string | undefined> => {
     const second = await attempt(lab, { ...options, plan: [] })
     latest = { plan, first, second }

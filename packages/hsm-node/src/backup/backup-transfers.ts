@@ -20,21 +20,26 @@ export interface BackupTransfers {
 }
 
 /** An upload. It is keyed by `hsmId` too, because two HSMs may be restored from one backup at the same time. */
-type Incoming = { readonly hsmId: string; readonly backupId: string; readonly pieces: Uint8Array[]; written: number }
+type IncomingBackup = {
+  readonly hsmId: string
+  readonly backupId: string
+  readonly pieces: Uint8Array[]
+  written: number
+}
 
 const isOffset = (offset: number): boolean => Number.isSafeInteger(offset) && offset >= 0
 
 export const backupTransfers = (): BackupTransfers => {
-  let incoming: ReadonlyArray<Incoming> = []
+  let incoming: ReadonlyArray<IncomingBackup> = []
   let offered: Readonly<{ hsmId: string; backupId: string; backup: Uint8Array }> | undefined
 
-  const find = (hsmId: string, backupId: string): Incoming | undefined =>
+  const find = (hsmId: string, backupId: string): IncomingBackup | undefined =>
     incoming.find((each) => each.hsmId === hsmId && each.backupId === backupId)
 
-  const incomingOf = (hsmId: string, backupId: string): Incoming => {
+  const incomingOf = (hsmId: string, backupId: string): IncomingBackup => {
     const known = find(hsmId, backupId)
     if (known !== undefined) return known
-    const fresh: Incoming = { hsmId, backupId, pieces: [], written: 0 }
+    const fresh: IncomingBackup = { hsmId, backupId, pieces: [], written: 0 }
     incoming = [...incoming, fresh].slice(-INCOMING_MAX)
     return fresh
   }

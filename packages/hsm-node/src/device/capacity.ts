@@ -57,14 +57,14 @@ export const CAPACITIES: Readonly<Record<string, Capacity>> = {
   },
 }
 
-type Sized = Pick<FixedAttributes, 'CKA_KEY_TYPE' | 'CKA_MODULUS_BITS' | 'CKA_EC_PARAMS'>
+type KeySize = Pick<FixedAttributes, 'CKA_KEY_TYPE' | 'CKA_MODULUS_BITS' | 'CKA_EC_PARAMS'>
 type Rate = Exclude<keyof Capacity, 'queueMax'>
 
 const RSA_BITS = 2048
 const EC_BITS = 256
 
 /** The cost relative to RSA-2048 and P-256. A smaller curve costs as much as P-256. */
-const effortOf = ({ CKA_KEY_TYPE, CKA_MODULUS_BITS = RSA_BITS, CKA_EC_PARAMS }: Sized): number => {
+const effortOf = ({ CKA_KEY_TYPE, CKA_MODULUS_BITS = RSA_BITS, CKA_EC_PARAMS }: KeySize): number => {
   if (CKA_KEY_TYPE === 'CKK_RSA') return (CKA_MODULUS_BITS / RSA_BITS) ** 3
   if (CKA_KEY_TYPE !== 'CKK_EC' || CKA_EC_PARAMS === undefined) return 1
   const curve = curveOfEcParams(fromBase64(CKA_EC_PARAMS))
@@ -74,7 +74,7 @@ const effortOf = ({ CKA_KEY_TYPE, CKA_MODULUS_BITS = RSA_BITS, CKA_EC_PARAMS }: 
 /** The processing time of one operation, in milliseconds. */
 const costOf = (capacity: Capacity, rate: Rate, effort = 1): number => (1000 * effort) / capacity[rate]
 
-const keyRate = (cost: 'private-key' | 'public-key', { CKA_KEY_TYPE }: Sized): Rate => {
+const keyRate = (cost: 'private-key' | 'public-key', { CKA_KEY_TYPE }: KeySize): Rate => {
   const isPrivate = cost === 'private-key'
   if (CKA_KEY_TYPE === 'CKK_RSA') return isPrivate ? 'rsa2048Sign' : 'rsa2048Verify'
   if (CKA_KEY_TYPE === 'CKK_EC') return isPrivate ? 'p256Sign' : 'p256Verify'
@@ -93,7 +93,11 @@ const pairCost = (capacity: Capacity, body: Uint8Array): number => {
   return costOf(capacity, isRsa ? 'rsa2048Pairs' : 'p256Pairs', effortOf(size))
 }
 
-const keyFor = ({ log, sessions }: HsmCore, channel: string, { session, body }: SessionRequest): Sized | undefined => {
+const keyFor = (
+  { log, sessions }: HsmCore,
+  channel: string,
+  { session, body }: SessionRequest,
+): KeySize | undefined => {
   const handle = decodeCryptoRequest(body)?.handle as KeyHandle | undefined
   if (handle === undefined) return undefined
   return (sessions.find(channel, session)?.keys.get(handle) ?? log.state.keys.get(handle))?.fixed

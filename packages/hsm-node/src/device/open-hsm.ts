@@ -175,7 +175,7 @@ export const createHsm = async (
   return E.isLeft(closed) ? closed : E.right(undefined)
 }
 
-type Opened = Readonly<{ log: HsmLog; identity: HsmIdentity; deviceKeys: DeviceKeys; sealer: Sealer }>
+type OpenDevice = Readonly<{ log: HsmLog; identity: HsmIdentity; deviceKeys: DeviceKeys; sealer: Sealer }>
 
 /**
  * Opens the store. If its files cannot be opened but contain every record, as when `CURRENT` or `MANIFEST` is missing, the store is
@@ -202,7 +202,7 @@ const openStore = async ({ engine, logger }: HsmEnv, { disk, replacement }: Devi
   return open()
 }
 
-const openLog = async (env: HsmEnv, home: DeviceHome, hsmId: HsmId): Promise<E.Either<HsmOpenFailure, Opened>> => {
+const openLog = async (env: HsmEnv, home: DeviceHome, hsmId: HsmId): Promise<E.Either<HsmOpenFailure, OpenDevice>> => {
   const deviceKeys = await readDeviceKeys(home.deviceKey)()
   if (E.isLeft(deviceKeys)) return deviceKeys
   const { fold, store } = await openStore(env, home, { macKey: deviceKeys.right.macKey, identity: hsmId })

@@ -20,11 +20,11 @@ import { callerOf, rememberCommand, type Session, type SessionKey } from '../cha
 import { goneSince } from '../operations/still-there.ts'
 
 export type Handles = ReadonlyArray<KeyHandle>
-type Done = E.Either<Rejection, Handles>
+type HandlesResult = E.Either<Rejection, Handles>
 type Command = Readonly<{ caller: Caller; commandId: CommandId; volatile: KeyCount }>
 
 /** New keys, and the events that record them. Session keys exist in memory, token keys on the log. */
-export type Made = Readonly<{
+export type NewKeys = Readonly<{
   keys: ReadonlyArray<UnsealedKey>
   sessionEvent: (session: number) => HsmEvent
   decide: (state: HsmState, command: Command, mask: MaskingKey['mask']) => HsmDecision<Handles>
@@ -37,7 +37,7 @@ export type Creation = Readonly<{
   more: KeyCount
   /** The reason to refuse. It is checked before the work and again after it, because keys may have changed. */
   refusal?: () => Rejection | undefined
-  make: () => Promise<E.Either<Rejection, Made>> | E.Either<Rejection, Made>
+  make: () => Promise<E.Either<Rejection, NewKeys>> | E.Either<Rejection, NewKeys>
   /** Called when the keys are on the log. */
   kept?: () => void
 }>
@@ -56,9 +56,9 @@ const keepKeys = async (
   core: HsmCore,
   session: Session,
   { commandId, tag }: CreationRequest,
-  { keys: made, sessionEvent, decide }: Made,
+  { keys: made, sessionEvent, decide }: NewKeys,
   kept: (() => void) | undefined,
-): Promise<Done> => {
+): Promise<HandlesResult> => {
   const volatile = made.filter(({ fixed }) => !fixed.CKA_TOKEN)
   let events: ReadonlyArray<HsmEvent> = []
   if (volatile.length < made.length) {
@@ -83,7 +83,7 @@ const keepKeys = async (
   })
 }
 
-const countOf = (keys: Made['keys']): KeyCount => ({
+const countOf = (keys: NewKeys['keys']): KeyCount => ({
   keys: keys.length,
   asymmetric: keys.filter(({ fixed }) => fixed.CKA_CLASS !== 'CKO_SECRET_KEY').length,
 })
@@ -95,7 +95,7 @@ const answered = (
   { commandId }: CreationRequest,
   { event, refusal }: Creation,
   more: KeyCount,
-): Promise<Done> | Done | undefined => {
+): Promise<HandlesResult> | HandlesResult | undefined => {
   const inSession = session.commands.get(commandId)
   if (inSession !== undefined) return core.log.commit({ events: [], reply: E.right(inSession.handles as Handles) })
   const before = repeatedCreation(core.log.state, commandId, event)
@@ -112,14 +112,14 @@ export const createKeys = async (
   session: Session,
   request: CreationRequest,
   creation: Creation,
-): Promise<Done> => {
+): Promise<HandlesResult> => {
   const before = await answered(core, session, request, creation, creation.more)
   if (before !== undefined) return before
   const { user } = session
   const made = await creation.make()
   if (E.isLeft(made)) return made
   const { keys } = made.right
-  const keep = (): Promise<Done> => keepKeys(core, session, request, made.right, creation.kept)
+  const keep = (): Promise<HandlesResult> => keepKeys(core, session, request, made.right, creation.kept)
   const gone = goneSince(core, session, user)
   const [unknown] = keys.flatMap(({ fixed }) => keyTypeRefusal(core.log.state, fixed.CKA_KEY_TYPE) ?? [])
   const refused = unknown === undefined ? gone : E.left(unknown)

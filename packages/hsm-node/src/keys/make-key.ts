@@ -19,11 +19,11 @@ import type { HsmCore } from '../device/hsm-core.ts'
 import type { UnsealedKey } from './masking-key.ts'
 import type { Session } from '../channel/session-table.ts'
 
-type Sharing = Readonly<{ sharedWith: ReadonlyArray<KeyRecord['owner']>; quorum?: KeyQuorum | undefined }>
-type Request = Sharing & Readonly<{ mechanism: number }>
+type SharingRequest = Readonly<{ sharedWith: ReadonlyArray<KeyRecord['owner']>; quorum?: KeyQuorum | undefined }>
+type Request = SharingRequest & Readonly<{ mechanism: number }>
 
 /** The owner of a new key, and the users with whom it is shared. */
-export type Belonging = Pick<UnsealedKey, 'owner' | 'shares'>
+export type KeyOwnership = Pick<UnsealedKey, 'owner' | 'shares'>
 
 /**
  * New keys belong to the user of the session. They can be shared only with crypto users of this HSM, which also limits
@@ -32,9 +32,9 @@ export type Belonging = Pick<UnsealedKey, 'owner' | 'shares'>
 export const belonging = (
   { log }: HsmCore,
   { user }: Session,
-  { sharedWith, quorum }: Sharing,
+  { sharedWith, quorum }: SharingRequest,
   stamp: Stamp,
-): E.Either<Rejection, Belonging> => {
+): E.Either<Rejection, KeyOwnership> => {
   if (user === undefined) return E.left(rejection('CKR_USER_NOT_LOGGED_IN', 'Only crypto users make keys.'))
   if (!sharedWith.every((username) => log.state.users.get(username)?.role === 'crypto-user')) {
     return E.left(rejection('CKR_ATTRIBUTE_VALUE_INVALID', 'A key can be shared only with crypto users of this HSM.'))

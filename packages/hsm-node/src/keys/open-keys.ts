@@ -37,10 +37,10 @@ const UNKNOWN = E.left(NO_KEY_TO_USE)
 const UNUSABLE = E.left(rejection('CKR_FUNCTION_FAILED', 'The key cannot be opened on this HSM.'))
 
 /** A changed key has a new `record` object and is opened again. */
-type Opened = Readonly<{ record: KeyRecord; usable: E.Either<Rejection, UsableKey> }>
+type CachedKey = Readonly<{ record: KeyRecord; usable: E.Either<Rejection, UsableKey> }>
 
 export const openKeys = (state: HsmState, engine: CryptoEngine, maskingKey: () => MaskingKey | undefined): OpenKeys => {
-  const opened = new Map<number, Opened>()
+  const opened = new Map<number, CachedKey>()
 
   const unseal = (record: KeyRecord): E.Either<Rejection, UsableKey> => {
     const material = maskingKey()?.unmask(record)
@@ -52,7 +52,7 @@ export const openKeys = (state: HsmState, engine: CryptoEngine, maskingKey: () =
     return E.right({ handle, owner, shares, fixed, mutable, open: open.right })
   }
 
-  const close = ({ usable }: Opened): void => {
+  const close = ({ usable }: CachedKey): void => {
     if (E.isRight(usable)) usable.right.open.close()
   }
 

@@ -46,7 +46,7 @@ export interface HsmLog {
   /** The durable phase. Only this phase is reported to other services, because they cannot undo their reaction. */
   readonly durablePhase: () => HsmPhase
   /** Applies and appends all of `events`, or nothing. */
-  readonly append: (events: ReadonlyArray<HsmEvent>) => Appending
+  readonly append: (events: ReadonlyArray<HsmEvent>) => AppendOutcome
   /**
    * Appends the events of a decision. The reply waits until these and all earlier events are on the disk. `applied`
    * runs when the events are accepted, to change volatile data together with the state.
@@ -58,7 +58,7 @@ export interface HsmLog {
 }
 
 /** `durable` resolves when the events are on the disk, to false when the outcome is unknown. */
-export type Appending =
+export type AppendOutcome =
   | Tagged<'Taken', { durable: Promise<boolean> }>
   /** The disk is too slow at the moment. */
   | Tagged<'Busy'>
@@ -68,13 +68,13 @@ export type Appending =
 const STOPPED = E.left(rejection('CKR_DEVICE_ERROR', `${LOG_STOPPED} The outcome is unknown.`))
 
 /** The reason why nothing was appended. The state is unchanged. */
-const REFUSALS: Readonly<Record<Exclude<Appending['_tag'], 'Taken'>, E.Either<Rejection, never>>> = {
+const REFUSALS: Readonly<Record<Exclude<AppendOutcome['_tag'], 'Taken'>, E.Either<Rejection, never>>> = {
   Busy: busy('The HSM is busy.'),
   TooLarge: E.left(rejection('CKR_FUNCTION_FAILED', 'The change is too large for one write.')),
   Stopped: STOPPED,
 }
 
-const refusalOf = ({ _tag }: AppendRefusal): Exclude<Appending['_tag'], 'Taken'> => {
+const refusalOf = ({ _tag }: AppendRefusal): Exclude<AppendOutcome['_tag'], 'Taken'> => {
   switch (_tag) {
     case 'LogBusy':
       return 'Busy'
@@ -169,7 +169,7 @@ export const hsmLog =
     }
 
     const recent = recentFacts(store)
-    const append = (events: ReadonlyArray<HsmEvent>): Appending => {
+    const append = (events: ReadonlyArray<HsmEvent>): AppendOutcome => {
       if (failed) return { _tag: 'Stopped' }
       const at = clock.wallMicros()
       const facts = events.map((event) => ({ at, event }))

@@ -16,7 +16,7 @@ import { NO_MASKING_KEY } from './reply.ts'
 import type { Session } from '../channel/session-table.ts'
 import { stampNow } from '../keys/stamp-now.ts'
 
-type Decided = E.Either<Rejection, HsmDecision<CertificateRecord>>
+type CertificateDecision = E.Either<Rejection, HsmDecision<CertificateRecord>>
 type Request = RequestOf<'storeCertificate'>
 
 /** Merges a certificate that another HSM has stored. */
@@ -25,12 +25,12 @@ const brought = (
   session: Session,
   commandId: Request['commandId'],
   record: CertificateRecord,
-): Decided => {
+): CertificateDecision => {
   const { events, reply } = insertRecord(core, record, { source: 'client', session: session.handle, commandId })
   return E.isLeft(reply) ? reply : E.right({ events, reply: E.right(record) })
 }
 
-const decided = (core: HsmCore, session: Session, { commandId, wish, seen }: Request): Decided => {
+const decided = (core: HsmCore, session: Session, { commandId, wish, seen }: Request): CertificateDecision => {
   if ('record' in wish) return brought(core, session, commandId, wish.record)
   const masking = core.maskingKey()
   const stamp = stampNow(core, seen)

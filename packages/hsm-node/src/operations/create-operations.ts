@@ -5,7 +5,7 @@ import type { Rejection } from '@hsmlab/pkcs11'
 import type { CreateKeyRequest } from '@hsmlab/protocol'
 import { findView, NO_KEY } from './find-operations.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
-import { createKeys, type Made } from '../keys/keep-keys.ts'
+import { createKeys, type NewKeys } from '../keys/keep-keys.ts'
 import { wipe } from '../keys/key-material.ts'
 import { spendAll } from './key-approvals.ts'
 import { findKey, type FoundKey, routeApprovals, routeRefusal } from './key-routes.ts'
@@ -15,7 +15,7 @@ import type { Handler } from './handler.ts'
 import type { Session } from '../channel/session-table.ts'
 import { stampNow } from '../keys/stamp-now.ts'
 
-const created = (key: UnsealedKey, origin: KeyOrigin): Made => ({
+const created = (key: UnsealedKey, origin: KeyOrigin): NewKeys => ({
   keys: [key],
   sessionEvent: (session) => ({ type: 'SessionKeyCreated', session, origin, handle: key.handle }),
   decide: (state, command, mask) => decideCreateKey(state, command, origin, mask(key)),
@@ -42,7 +42,11 @@ const arrival = (
   return E.right({ handle: taken.right, origin: { by, through: handle, aesWrap } })
 }
 
-const make = async (core: HsmCore, session: Session, request: CreateKeyRequest): Promise<E.Either<Rejection, Made>> => {
+const make = async (
+  core: HsmCore,
+  session: Session,
+  request: CreateKeyRequest,
+): Promise<E.Either<Rejection, NewKeys>> => {
   const stamp = stampNow(core)
   if (E.isLeft(stamp)) return stamp
   const whose = belonging(core, session, request, stamp.right)

@@ -1,19 +1,19 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { decideGenerateKey, decideGenerateKeyPair, ONE_PAIR, oneKey } from '@hsmlab/domain/hsm'
 import { findView, NO_KEY } from './find-operations.ts'
-import { createKeys, type Made } from '../keys/keep-keys.ts'
+import { createKeys, type NewKeys } from '../keys/keep-keys.ts'
 import { makeKeyPair, makeSecretKey } from '../keys/make-key.ts'
 import type { UnsealedKey } from '../keys/masking-key.ts'
 import type { Handler } from './handler.ts'
 import { stampNow } from '../keys/stamp-now.ts'
 
-const generated = (key: UnsealedKey): Made => ({
+const generated = (key: UnsealedKey): NewKeys => ({
   keys: [key],
   sessionEvent: (session) => ({ type: 'SessionKeyGenerated', session, handle: key.handle }),
   decide: (state, command, mask) => decideGenerateKey(state, command, mask(key)),
 })
 
-const uniformPair = (publicKey: UnsealedKey, privateKey: UnsealedKey): Made => ({
+const uniformPair = (publicKey: UnsealedKey, privateKey: UnsealedKey): NewKeys => ({
   keys: [publicKey, privateKey],
   sessionEvent: (session) => ({
     type: 'SessionKeyPairGenerated',
@@ -25,7 +25,7 @@ const uniformPair = (publicKey: UnsealedKey, privateKey: UnsealedKey): Made => (
 })
 
 /** A pair of a token key and a session key is recorded as two single keys, because each event for a pair has only one kind. */
-const generatedPair = (keys: readonly [UnsealedKey, UnsealedKey]): Made => {
+const generatedPair = (keys: readonly [UnsealedKey, UnsealedKey]): NewKeys => {
   const [publicKey, privateKey] = keys
   if (publicKey.fixed.CKA_TOKEN === privateKey.fixed.CKA_TOKEN) return uniformPair(publicKey, privateKey)
   const [tokenKey, sessionKey] = privateKey.fixed.CKA_TOKEN ? [privateKey, publicKey] : keys

@@ -22,14 +22,20 @@ import type { Session } from '../channel/session-table.ts'
 
 /** A key that is not generated: its attributes and its value. */
 export type FoundKey = Readonly<{ key: NewKey; material: KeyMaterial }>
-type Found = E.Either<Rejection, FoundKey>
+type LookupResult = E.Either<Rejection, FoundKey>
 type Request = Pick<CreateKeyRequest, 'mechanism' | 'template' | 'value'>
 
 /** Explains why the bytes are not a valid key. */
 type Explain = (form: KeyForm, bytes: Uint8Array) => string
 
 /** Decodes the key in `bytes` and wipes them. Every error has the code `invalid`. */
-const keyIn = ({ engine }: HsmCore, key: NewKey, bytes: Uint8Array, invalid: CkrName, explain: Explain): Found => {
+const keyIn = (
+  { engine }: HsmCore,
+  key: NewKey,
+  bytes: Uint8Array,
+  invalid: CkrName,
+  explain: Explain,
+): LookupResult => {
   const { CKA_CLASS: keyClass, CKA_KEY_TYPE: keyType } = key.fixed
   const form = { keyClass, keyType }
   const material = materialOf(form, bytes)
@@ -46,7 +52,7 @@ const keyIn = ({ engine }: HsmCore, key: NewKey, bytes: Uint8Array, invalid: Ckr
 }
 
 /** One message for every error. Different messages would reveal the unwrapped bytes to an attacker (RFC 8017 §7.2). */
-const invalidWrappedKey = ({ fixed }: NewKey): Found => {
+const invalidWrappedKey = ({ fixed }: NewKey): LookupResult => {
   const cause = `The unwrapped bytes are no ${fixed.CKA_KEY_TYPE} key that an HSM takes.`
   const others = 'was wrapped by another key or mechanism, was altered, or has another type'
   return fixed.CKA_CLASS === 'CKO_PRIVATE_KEY'
@@ -58,7 +64,11 @@ const invalidWrappedKey = ({ fixed }: NewKey): Found => {
     : refuse('CKR_WRAPPED_KEY_INVALID', `${cause} The key ${others} or size.`)
 }
 
-const unwrapped = async (core: HsmCore, base: UsableKey, { mechanism, template, value }: Request): Promise<Found> => {
+const unwrapped = async (
+  core: HsmCore,
+  base: UsableKey,
+  { mechanism, template, value }: Request,
+): Promise<LookupResult> => {
   const key = unwrappedKey(template, base)
   if (E.isLeft(key)) return key
   const payload = await core.engine.unwrap(base.open, mechanism, value)
@@ -66,7 +76,7 @@ const unwrapped = async (core: HsmCore, base: UsableKey, { mechanism, template, 
   return E.isLeft(found) && found.left._tag === 'CKR_WRAPPED_KEY_INVALID' ? invalidWrappedKey(key.right) : found
 }
 
-const derived = async (core: HsmCore, base: UsableKey, { mechanism, template }: Request): Promise<Found> => {
+const derived = async (core: HsmCore, base: UsableKey, { mechanism, template }: Request): Promise<LookupResult> => {
   const key = derivedKey(template, base)
   if (E.isLeft(key)) return key
   const { lengthBytes, ...attributes } = key.right
@@ -74,7 +84,13 @@ const derived = async (core: HsmCore, base: UsableKey, { mechanism, template }: 
   return E.isLeft(value) ? value : keyIn(core, attributes, value.right, 'CKR_FUNCTION_FAILED', keyFault)
 }
 
-const copied = (core: HsmCore, session: Session, base: UsableKey, handle: KeyHandle, { template }: Request): Found => {
+const copied = (
+  core: HsmCore,
+  session: Session,
+  base: UsableKey,
+  handle: KeyHandle,
+  { template }: Request,
+): LookupResult => {
   const key = copiedKey(base, template)
   if (E.isLeft(key)) return key
   const material = materialOfKey(core, session, handle)
@@ -111,7 +127,7 @@ export const routeRefusal = (core: HsmCore, session: Session, request: CreateKey
 }
 
 /** Creates a key by import, unwrapping, derivation or copying. */
-export const findKey = async (core: HsmCore, session: Session, request: CreateKeyRequest): Promise<Found> => {
+export const findKey = async (core: HsmCore, session: Session, request: CreateKeyRequest): Promise<LookupResult> => {
   const { by, handle, template, value } = request
   if (by === 'import') {
     const key = importedKey(template)

@@ -11,12 +11,12 @@ import { whenSettled } from './when-settled.ts'
 const NO_LISTENER = refuse('CKR_FUNCTION_NOT_SUPPORTED', 'This HSM has no public key of a TLS listener.')
 const NO_CERTIFICATE = refuse('CKR_DEVICE_ERROR', 'The HSM has no cluster certificate.')
 
-type Issued = Readonly<{ clusterCertificate: string; certificates: string }>
+type IssuedCertificates = Readonly<{ clusterCertificate: string; certificates: string }>
 
 /** Every connecting program requests the certificate, so it is signed once and cached. */
-const issued = new WeakMap<HsmCore, Issued>()
+const issued = new WeakMap<HsmCore, IssuedCertificates>()
 
-const issue = (core: HsmCore, listenerKey: Uint8Array): Issued | undefined => {
+const issue = (core: HsmCore, listenerKey: Uint8Array): IssuedCertificates | undefined => {
   const { hardware, clock, log, sealer } = core
   const { clusterCertificate } = log.state
   const known = issued.get(core)

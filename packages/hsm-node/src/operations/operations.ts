@@ -13,7 +13,7 @@ import type { TimedRequest } from '../channel/request-times.ts'
 import type { Session } from '../channel/session-table.ts'
 import type { HsmCore } from '../device/hsm-core.ts'
 import { HANDLERS } from './handlers.ts'
-import { type Answer, MALFORMED, NOT_LOGGED_IN, type Refused } from './reply.ts'
+import { type Answer, MALFORMED, NOT_LOGGED_IN, type Refusal } from './reply.ts'
 
 const NO_SESSION = refuse('CKR_SESSION_HANDLE_INVALID', 'This HSM has no such session.')
 const NOT_SERVING = refuse('CKR_DEVICE_ERROR', 'The HSM does not serve keys now: it is joining or leaving its cluster.')
@@ -44,7 +44,7 @@ const DISTURBED_BY_BACKUP: ReadonlySet<number> = new Set(
   ).map((name) => OPERATIONS[name].code),
 )
 
-const refusalOf = (asker: Asker, { user }: Session): Refused | undefined => {
+const refusalOf = (asker: Asker, { user }: Session): Refusal | undefined => {
   switch (asker) {
     case 'crypto-user':
       return user?.role === 'crypto-user' ? undefined : FOR_CRYPTO_USERS

@@ -5,7 +5,7 @@ import { refuse } from '@hsmlab/pkcs11'
 import type { SecondFactor } from '@hsmlab/protocol'
 import type { HsmCore } from '../device/hsm-core.ts'
 import type { Handler } from './handler.ts'
-import type { Refused } from './reply.ts'
+import type { Refusal } from './reply.ts'
 import { callerOf, type Session } from '../channel/session-table.ts'
 import { isSigned } from './signed-digest.ts'
 import { goneSince } from './still-there.ts'
@@ -51,7 +51,7 @@ export const enrolmentRefusal = async (
   core: HsmCore,
   session: Session,
   { publicKey, signature }: SecondFactor = {},
-): Promise<Refused | undefined> => {
+): Promise<Refusal | undefined> => {
   if (publicKey === undefined) return undefined
   const expected = takeChallenge(session)
   const isProven =

@@ -20,7 +20,7 @@ import { visibleKey } from '../keys/key-at-work.ts'
 import type { UsableKey } from '../keys/open-keys.ts'
 import { liveTokens, type QuorumToken } from './quorum-tokens.ts'
 import type { Handler, Outcome } from './handler.ts'
-import { done, MALFORMED, NOT_LOGGED_IN, type Refused } from './reply.ts'
+import { done, MALFORMED, NOT_LOGGED_IN, type Refusal } from './reply.ts'
 import { callerOf, type Session } from '../channel/session-table.ts'
 import { isSigned } from './signed-digest.ts'
 import { goneSince } from './still-there.ts'
@@ -105,7 +105,7 @@ const SIGNATURES_MAX = 64
 // The texts that CloudHSM CLI 5.18 prints.
 const NO_SIGNATURES = refuse('CKR_ARGUMENTS_BAD', 'No token signatures provided')
 const INVALID_PAIR = refuse('CKR_SIGNATURE_INVALID', 'Invalid username-signature pair for quorum authorization')
-const tooFew = (given: number, required: number): Refused =>
+const tooFew = (given: number, required: number): Refusal =>
   refuse(
     'CKR_FUNCTION_FAILED',
     `Too few quorum approvals: currently ${given} approvals, but ${required} approvals required`,

@@ -91,7 +91,7 @@ const clearShared = async (folder: string, ours: RegExp): Promise<boolean> => {
   return names.every((name) => ours.test(name))
 }
 
-export type Cleared = Readonly<{
+export type ClearResult = Readonly<{
   /** Names in the data folder that were removed or emptied. */
   removed: ReadonlyArray<string>
   /** Names that were left unchanged. */
@@ -99,7 +99,7 @@ export type Cleared = Readonly<{
 }>
 
 /** Removes hsmlab's own files from a data folder. It keeps `.gitignore`, and `nats`, which identifies a folder for containers. */
-export const clearDataFolder = async (dataDirectory: string): Promise<Cleared> => {
+export const clearDataFolder = async (dataDirectory: string): Promise<ClearResult> => {
   const removed: string[] = []
   const kept: string[] = []
   for (const entry of await readdir(dataDirectory, { withFileTypes: true })) {

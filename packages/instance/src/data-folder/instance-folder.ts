@@ -19,7 +19,7 @@ import { parseJson } from '@hsmlab/event-sourcing'
 import type { Random } from '@hsmlab/ports'
 import { LogsKept } from '@hsmlab/protocol/local'
 import { servicesIn } from '../services/index.ts'
-import { type Drawing, isOlderThanLogs, type Secrets, SecretsIn } from '../services/keys.ts'
+import { type KeyGenerationDeps, isOlderThanLogs, type Secrets, SecretsIn } from '../services/keys.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import type { FolderFailure } from '../start-failure.ts'
 import { makeInstanceKeys, type ServiceKeys } from './make-instance-keys.ts'
@@ -140,7 +140,7 @@ const newLogsIn = async (
 /** Opens an existing instance, and generates keys for new services and zones. */
 const openKept = async (
   paths: InstancePaths,
-  drawing: Drawing,
+  drawing: KeyGenerationDeps,
   wanted: ReadonlyArray<AvailabilityZone>,
 ): Promise<E.Either<FolderFailure, Omit<Instance, 'roots'>>> => {
   const before = await readServiceKeys(paths.controllerKeys, ZonesKept)

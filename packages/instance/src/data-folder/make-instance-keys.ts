@@ -1,4 +1,4 @@
-import { drawSecrets, type Drawing, lacksSecrets, othersOf, type Secrets } from '../services/keys.ts'
+import { drawSecrets, type KeyGenerationDeps, lacksSecrets, othersOf, type Secrets } from '../services/keys.ts'
 import type { Service } from '../services/service.ts'
 
 /** The content of a service's key file. */
@@ -9,7 +9,7 @@ export type ServiceKeys = Readonly<Record<string, unknown>>
  * keys of the other services are derived from them.
  */
 export const makeInstanceKeys = (
-  drawing: Drawing,
+  drawing: KeyGenerationDeps,
   services: ReadonlyArray<Service>,
   kept: ReadonlyMap<Service, Secrets> = new Map(),
 ): ReadonlyMap<Service, ServiceKeys> => {

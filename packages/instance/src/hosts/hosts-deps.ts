@@ -4,7 +4,7 @@ import type { CallResult } from '@hsmlab/operator'
 import type { Logger } from '@hsmlab/ports'
 import type { OperatorAddress, ServiceCredentials } from '@hsmlab/protocol/local'
 import type { Instance } from '../data-folder/instance-folder.ts'
-import { credentialsOf, type Surroundings } from '../link/credentials.ts'
+import { credentialsOf, type ServiceSettings } from '../link/credentials.ts'
 import type { Links } from '../link/hub.ts'
 import { hashOf, type Roster } from '../link/roster.ts'
 import type { Service } from '../services/service.ts'
@@ -28,9 +28,9 @@ export type HostsDeps = Readonly<{
   /** Where other hosts reach the operator. */
   operator: () => OperatorAddress
   /** The settings of a service that apply on every host. */
-  settings: (service: Service) => Pick<Surroundings, 'nats' | 'variables'>
+  settings: (service: Service) => Pick<ServiceSettings, 'nats' | 'variables'>
   /** For `hsmlab env` on other hosts. `undefined`: the AWS endpoint does not listen yet. */
-  shell: (roster: Roster) => Surroundings['shell']
+  shell: (roster: Roster) => ServiceSettings['shell']
   /** Stops and starts a service's process on this host. Missing if the services are containers. */
   home?: Readonly<{ stop: (service: Service) => Promise<void>; start: (service: Service) => Promise<void> }> | undefined
 }>

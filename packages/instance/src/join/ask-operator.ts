@@ -108,13 +108,17 @@ export const redeem = async (host: JoiningHost, { operator, secret }: Token): Ca
 const logsOf = ({ keys }: ServiceCredentials): ReadonlyArray<string> => (LogsKept.is(keys) ? keys.logs : [])
 
 /** `ownAddress`: this host's source address towards the operator, if the operator responded. */
-export type Renewed = Readonly<{ credentials: ServiceCredentials; ownAddress: string | undefined }>
+export type RenewedCredentials = Readonly<{ credentials: ServiceCredentials; ownAddress: string | undefined }>
 
 /**
  * Has the operator check the folder before a start, and fetches the current credentials. A service that has moved here starts without
  * the operator too, unless it was refused before. `isRestore`: the operator accepts an outdated folder, and records the loss.
  */
-export const renew = async (host: JoiningHost, folder: JoinedFolder, isRestore = false): CallResult<Renewed> => {
+export const renew = async (
+  host: JoiningHost,
+  folder: JoinedFolder,
+  isRestore = false,
+): CallResult<RenewedCredentials> => {
   const { root } = host
   const { service } = folder
   const kept = await readCredentials(root, service)

@@ -31,11 +31,11 @@ import { type HostOptions, hostVariables } from '../processes/service-variables.
 import { loopbackWarning } from '../runtime/endpoint-address.ts'
 import { serverOf } from '../services/open-service.ts'
 import type { Service } from '../services/service.ts'
-import type { Embedded } from '../start-embedded.ts'
+import type { EmbeddedInstance } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import type { ClientSwitches } from '../switches/client-switches.ts'
 import { writeSwitches } from '../switches/write-switches.ts'
-import { type JoiningHost, redeem, renew, type Renewed } from './ask-operator.ts'
+import { type JoiningHost, redeem, renew, type RenewedCredentials } from './ask-operator.ts'
 import { dropDraft, type JoinedFolder, readJoined } from './joined-folder.ts'
 
 export type JoinOptions = Omit<JoiningHost, 'root'> &
@@ -51,7 +51,7 @@ export type JoinOptions = Omit<JoiningHost, 'root'> &
   }>
 
 /** A service that runs on this host for a remote instance. */
-export type Joined = Omit<Embedded, 'readyMade'> &
+export type JoinedService = Omit<EmbeddedInstance, 'readyMade'> &
   Readonly<{
     /** The operator's refusal, if it caused the stop. */
     refusal: () => LocalError | undefined
@@ -88,7 +88,7 @@ const controlHandlers = (
   file: InstanceFile,
   root: string,
   service: Service,
-  { credentials }: Renewed,
+  { credentials }: RenewedCredentials,
   stop: () => void,
 ) => {
   const { title, operator } = credentials
@@ -117,7 +117,7 @@ const controlHandlers = (
 }
 
 /** Runs an invited service in a child process on this host, and restarts it when it exits. A final refusal requests the stop. */
-export const startJoined = async (options: JoinOptions): CallResult<Joined> => {
+export const startJoined = async (options: JoinOptions): CallResult<JoinedService> => {
   const root = resolve(options.dataDirectory)
   const closers: Closers = []
   const fail = (failure: StartFailure): Promise<E.Either<LocalError, never>> =>

@@ -31,7 +31,7 @@ import {
   readMode,
   readOrigins,
 } from '../ready-made/facts.ts'
-import type { Embedded, startEmbedded } from '../start-embedded.ts'
+import type { EmbeddedInstance, startEmbedded } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { prepareSharedFolder } from './shared-folder.ts'
 
@@ -177,7 +177,7 @@ const failureText = (failure: StartFailure, { dataDirectory, clientPlace, stateF
 }
 
 /** Starts an instance. Its services run in this process, or as child processes if NATS servers are given. */
-export const startHere = async (options: UpOptions): Promise<E.Either<Problem, Embedded>> => {
+export const startHere = async (options: UpOptions): Promise<E.Either<Problem, EmbeddedInstance>> => {
   const { dataDirectory, port, empty, realTime, environment } = options
   const {
     capacity,

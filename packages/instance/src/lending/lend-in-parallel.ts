@@ -18,7 +18,7 @@ export type Run = Readonly<{
   watch: (dataDirectory: string) => Promise<E.Either<Problem, () => Promise<void>>>
 }>
 
-type Lent = E.Either<Problem, Loan>
+type LoanResult = E.Either<Problem, Loan>
 
 const CHECKPOINT = { name: 'loan' }
 
@@ -52,7 +52,7 @@ export const lendInParallel = ({ host, options, openHost, watch }: Run): Lend =>
     })
 
   /** `undefined`: the instance is lent already, or it cannot be reset. */
-  const lendOwnInstance = async (): Promise<Lent | undefined> => {
+  const lendOwnInstance = async (): Promise<LoanResult | undefined> => {
     if (stateBeforeLoan !== undefined) return undefined
     if (E.isLeft(await withControl(host.dataDirectory, ({ call }) => call('checkpoint', CHECKPOINT)))) return undefined
     const state = await savedState()
@@ -62,7 +62,7 @@ export const lendInParallel = ({ host, options, openHost, watch }: Run): Lend =>
     return loan
   }
 
-  const lendFurtherInstance = async (own: OwnOptions): Promise<Lent> => {
+  const lendFurtherInstance = async (own: OwnOptions): Promise<LoanResult> => {
     const state = hasOwnState(own) ? E.right(undefined) : await inTurn(savedState)
     if (E.isLeft(state)) return state
     const sinceMicros = Date.now() * 1000

@@ -17,13 +17,13 @@ export const servicePaths = (root: string, service: Pick<Service, 'name' | 'zone
 }
 
 /** A service's addresses and settings, without its keys. */
-export type Surroundings = Omit<ServiceCredentials, 'keys' | 'hardware'>
+export type ServiceSettings = Omit<ServiceCredentials, 'keys' | 'hardware'>
 
 /** The credentials of a service. They contain no secret of another service, except those that all HSM nodes share. */
 export const credentialsOf = (
   { keys, roots }: Instance,
   service: Service,
-  given: Surroundings,
+  given: ServiceSettings,
 ): ServiceCredentials => ({
   ...given,
   keys: keys.get(service) ?? {},

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Dialed, dialLink, type LinkServers, servingLines } from '@hsmlab/adapter-node/link'
+import { type ServiceLink, dialLink, type LinkServers, servingLines } from '@hsmlab/adapter-node/link'
 import {
   LINK_METHODS,
   type LinkHello,
@@ -15,7 +15,7 @@ import { addressText } from '../addresses/join-address.ts'
 /** The names of the streams on a link. Streams to a service's sockets use the socket's file name. */
 export const STREAMS = { greeting: 'greeting', methods: 'methods' } as const
 
-export type Greeting = Readonly<{
+export type GreetingOptions = Readonly<{
   operator: OperatorAddress
   hello: Omit<LinkHello, 'run'>
   /** Handlers for the credentials, files and records that the operator sends. */
@@ -36,7 +36,7 @@ export const greetOperator = async ({
   hello,
   takes,
   servers,
-}: Greeting): Promise<E.Either<LocalError, Dialed>> => {
+}: GreetingOptions): Promise<E.Either<LocalError, ServiceLink>> => {
   const at = addressText(operator)
   const unreachable = (why: string) =>
     E.left({ code: 'OperatorUnreachable', message: `The operator at ${at} cannot be reached: ${why}.` })

@@ -1,13 +1,13 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Dialed } from '@hsmlab/adapter-node/link'
+import type { ServiceLink } from '@hsmlab/adapter-node/link'
 import type { Logger } from '@hsmlab/ports'
-import { type Greeting, greetOperator } from './greet-operator.ts'
+import { type GreetingOptions, greetOperator } from './greet-operator.ts'
 import { isRefusal, type Refusal } from './refusal.ts'
 
 const RETRY_MILLIS = 250
 
-export type Linked = Readonly<{
+export type OperatorLink = Readonly<{
   /** Resolves when the operator refuses this process. */
   refused: Promise<Refusal>
   close: () => Promise<void>
@@ -17,9 +17,9 @@ export type Linked = Readonly<{
  * Maintains a service's link to the operator. The service also works without the link. `greeting` is called for each attempt. Resolves
  * after the first attempt, even if it fails.
  */
-export const keepLinked = async (greeting: () => Greeting, logger: Logger): Promise<Linked> => {
+export const keepLinked = async (greeting: () => GreetingOptions, logger: Logger): Promise<OperatorLink> => {
   let isClosed = false
-  let link: Dialed | undefined
+  let link: ServiceLink | undefined
 
   const keep = async (first: Awaited<ReturnType<typeof greetOperator>>): Promise<Refusal> => {
     /** The last logged error code, so that a long outage of the operator is logged only once. */

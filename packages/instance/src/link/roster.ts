@@ -14,8 +14,8 @@ import {
 import { struct } from '@hsmlab/event-sourcing'
 
 /** A service on another host. `endpoint`: where it serves the AWS API, if it does. */
-const Joined = struct({ title: t.string, secretHash: t.string, address: t.string }, { endpoint: t.string })
-export type Joined = t.TypeOf<typeof Joined>
+const RosterEntry = struct({ title: t.string, secretHash: t.string, address: t.string }, { endpoint: t.string })
+export type RosterEntry = t.TypeOf<typeof RosterEntry>
 
 /** `title` names the invited service. */
 const Invitation = t.strict({ title: t.string, secretHash: t.string, untilMicros: t.number, isUsed: t.boolean })
@@ -28,7 +28,7 @@ const Roster = struct(
     privateKey: t.string,
     /** The port of its last start; 0: none yet. */
     port: t.number,
-    joined: t.readonlyArray(Joined),
+    joined: t.readonlyArray(RosterEntry),
     invitations: t.readonlyArray(Invitation),
     /** The titles of forgotten client proxies, whose counts of key uses are lost. */
     forgotten: t.readonlyArray(t.string),

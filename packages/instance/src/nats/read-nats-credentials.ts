@@ -9,29 +9,29 @@ import type { NatsCredentialOptions } from './nats-options.ts'
 
 export type NatsCredentials = Omit<NatsAccess, 'servers' | 'monitors' | 'assumeSynced'>
 
-type Read<A> = E.Either<string, A>
-type Reader = (path: string) => Promise<Read<string>>
+type ReadResult<A> = E.Either<string, A>
+type Reader = (path: string) => Promise<ReadResult<string>>
 /** `by`: the option or variable that names the file. */
 type NamedFile = Readonly<{ path: string; by: string }>
 
 /** Matches a seed, JWT or PEM text that was given instead of a path. It must not be quoted in a "missing file" error. */
 const CONTENT = /S[A-Z][A-Z2-7]{56}|eyJ[\w-]+\.[\w-]+\.|-----BEGIN/
 
-const readFile = async (file: NamedFile | undefined, read: Reader): Promise<Read<string | undefined>> => {
+const readFile = async (file: NamedFile | undefined, read: Reader): Promise<ReadResult<string | undefined>> => {
   if (file === undefined) return E.right(undefined)
   if (CONTENT.test(file.path)) return E.left(`${file.by} takes the path of a file, and not its content`)
   return E.mapLeft((why: string) => `${file.by}: ${why}`)(await read(file.path))
 }
 
 const textWith =
-  (parse: (text: string) => Read<string>): Reader =>
+  (parse: (text: string) => ReadResult<string>): Reader =>
   async (path) => {
     const text = await readNamedFile(path)
     return E.isLeft(text) ? text : E.mapLeft((what: string) => `${path} ${what}`)(parse(text.right))
   }
 
 /** Spaces are part of a password; line endings are not. */
-const oneLine = (text: string): Read<string> => {
+const oneLine = (text: string): ReadResult<string> => {
   const [line = '', more] = text.split('\n').filter((each) => each.trim() !== '')
   return more === undefined ? E.right(line) : E.left('has more than one line')
 }
@@ -62,7 +62,7 @@ const keyOf =
 const readClient = async (
   file: NamedFile | undefined,
   keyFile: NamedFile | undefined,
-): Promise<Read<NatsCredentials>> => {
+): Promise<ReadResult<NatsCredentials>> => {
   const certificate = await readFile(file, clientCertificate)
   if (E.isLeft(certificate)) return certificate
   if (certificate.right === undefined) {
@@ -80,7 +80,7 @@ const readLogin = async (
   { natsUser, natsPasswordFile, natsTokenFile }: NatsCredentialOptions,
   environment: Environment,
   login: string | undefined,
-): Promise<Read<NatsCredentials>> => {
+): Promise<ReadResult<NatsCredentials>> => {
   const [name, ...rest] = login?.split(':').map(unescaped) ?? []
   const isTwice =
     name !== undefined && (natsUser ?? natsTokenFile ?? (rest.length > 0 ? natsPasswordFile : undefined)) !== undefined
@@ -111,8 +111,8 @@ const readLogin = async (
 
 const asMember = async (
   name: 'ca' | 'creds' | 'nkeySeed',
-  read: Promise<Read<string | undefined>>,
-): Promise<Read<NatsCredentials>> =>
+  read: Promise<ReadResult<string | undefined>>,
+): Promise<ReadResult<NatsCredentials>> =>
   E.map((text: string | undefined) => (text === undefined ? {} : { [name]: text }))(await read)
 
 /**

@@ -73,7 +73,7 @@ export type OperatorServerOptions = Readonly<{
 }>
 
 /** The services that an operator controls. */
-export type Controlled = Pick<OperatorServerOptions, 'apis' | 'services' | 'metrics'>
+export type ControlledServices = Pick<OperatorServerOptions, 'apis' | 'services' | 'metrics'>
 
 export interface OperatorServer {
   /** The URL of the console, if there is one. */
@@ -82,7 +82,7 @@ export interface OperatorServer {
   /** Releases the services. Clients stay connected, and their calls wait for `attach`. */
   readonly detach: () => void
   /** Takes control of other services. `prepare` runs before the waiting calls. */
-  readonly attach: <A>(next: Controlled, prepare: (chaos: Chaos) => Promise<A>) => Promise<A>
+  readonly attach: <A>(next: ControlledServices, prepare: (chaos: Chaos) => Promise<A>) => Promise<A>
   readonly close: () => Promise<void>
 }
 

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { removeInstanceFile, systemReason, writeInstanceFile } from '@hsmlab/adapter-node/local'
-import type { OwnKey } from '@hsmlab/aws-front'
+import type { InternalAccessKey } from '@hsmlab/aws-front'
 import { sleep } from '@hsmlab/ports'
 import type { Member } from '../hosts/members.ts'
 import type { OpenLinks } from '../hosts/open-links.ts'
@@ -23,7 +23,7 @@ export type OperatorOptions = Omit<OperatorServerOptions, 'apis' | 'services' | 
     clientSocket: string
     endpoint: () => string
     /** With IAM: the access key for hsmlab's own calls to the AWS endpoint. */
-    ownKey?: OwnKey | undefined
+    ownKey?: InternalAccessKey | undefined
   }>
 
 export type Operator = Readonly<{ readyMade: ReadyMade | undefined; close: () => Promise<void> }>

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Application } from '@hsmlab/client'
 import { LENIENT, STRICT } from '@hsmlab/ports'
 import type { UpOptions } from '../launch/start-here.ts'
-import type { Embedded, EmbeddedHere } from '../start-embedded.ts'
+import type { EmbeddedInstance, EmbeddedHere } from '../start-embedded.ts'
 import type { Call, CallResult } from './messages.ts'
 
 type Methods = Record<string, (...args: ReadonlyArray<unknown>) => Promise<unknown>>
@@ -15,7 +15,7 @@ const ENDED = E.left({
 
 /** Serves the typed clients of `hsmlab/testing`. The method `openClient` returns the number of a new client. */
 export const clientCalls = (
-  instance: Embedded | EmbeddedHere,
+  instance: EmbeddedInstance | EmbeddedHere,
   { switches, strict, environment }: Pick<UpOptions, 'switches' | 'strict' | 'environment'>,
 ): ((call: Call) => Promise<CallResult>) => {
   const settings = {

@@ -3,14 +3,14 @@ import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { isSystemError, system, systemErrorMessage, withDescendants } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { Embedded } from '../start-embedded.ts'
+import type { EmbeddedInstance } from '../start-embedded.ts'
 import { dataIn, removeHostFolder, removeTree } from './folder.ts'
 import type { Call, CallReply, CallRequest, CallResult, HostRequest, StartReply } from './messages.ts'
 import { INSTANCE_ENDED } from './pending-calls.ts'
 
 /** A started instance. `ready`: the value that the parent's `start` resolves to. `serve` handles the parent's `call`. */
-export type Hosted<Ready> = Readonly<{
-  instance: Pick<Embedded, 'stop' | 'stopRequested'>
+export type HostedInstance<Ready> = Readonly<{
+  instance: Pick<EmbeddedInstance, 'stop' | 'stopRequested'>
   ready: Ready
   serve: (call: Call) => Promise<CallResult>
 }>
@@ -23,12 +23,12 @@ const STOP_MILLIS_MAX = 15_000
  * dies, this process stops the instance, removes the folder and exits.
  */
 export const serveHost = <Options, Ready>(
-  startInstance: (options: Options, dataDirectory: string) => Promise<E.Either<Problem, Hosted<Ready>>>,
+  startInstance: (options: Options, dataDirectory: string) => Promise<E.Either<Problem, HostedInstance<Ready>>>,
 ): void => {
   const [, , folder] = process.argv
   if (folder === undefined || process.send === undefined) throw new Error('Only hsmlab itself starts this program.')
   const guarded = new Set<number>()
-  let running: Hosted<Ready> | undefined
+  let running: HostedInstance<Ready> | undefined
   let lastStart: Promise<unknown> = Promise.resolve()
 
   const stopRunning = async (): Promise<void> => {
@@ -36,7 +36,7 @@ export const serveHost = <Options, Ready>(
     running = undefined
   }
   /** `hsmlab down` waits for the process to exit, and expects the data to stay. */
-  const exitOnDown = async ({ stopRequested, stop }: Hosted<Ready>['instance']): Promise<void> => {
+  const exitOnDown = async ({ stopRequested, stop }: HostedInstance<Ready>['instance']): Promise<void> => {
     await stopRequested
     await stop()
     process.exit()

@@ -1,4 +1,4 @@
-import type { OwnKey } from '@hsmlab/aws-front'
+import type { InternalAccessKey } from '@hsmlab/aws-front'
 import type { Chaos } from '@hsmlab/operator'
 import { FaultState, type ServiceCredentials } from '@hsmlab/protocol/local'
 import { placeVariables } from '@hsmlab/reachability'
@@ -31,7 +31,7 @@ const commonVariables = (options: ProcessesOptions): Variables => ({
 })
 
 /** The name and text of the IAM file, and the access key for hsmlab's own calls to the AWS endpoint. */
-export type IamSettings = Readonly<{ name: string; text: string; ownKey: OwnKey }>
+export type IamSettings = Readonly<{ name: string; text: string; ownKey: InternalAccessKey }>
 
 const endpointVariables = (
   { empty, allowedOrigins = [] }: ProcessesOptions,
@@ -45,7 +45,7 @@ const endpointVariables = (
 })
 
 /** The settings of a service that apply on every host. */
-export const productSettings = (
+export const commonSettings = (
   options: ProcessesOptions,
   { zones }: Instance,
   iam: IamSettings | undefined,

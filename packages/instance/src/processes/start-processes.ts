@@ -22,11 +22,11 @@ import { dropCheckpoint } from '../reset/checkpoint-folder.ts'
 import { boundUrl, loopbackWarning, movedEndpoint, publishedAt } from '../runtime/endpoint-address.ts'
 import { derivedOwnKey } from '../services/open-iam.ts'
 import { type Service, titleOf } from '../services/service.ts'
-import type { Embedded } from '../start-embedded.ts'
+import type { EmbeddedInstance } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import { zonesWith } from '../zones.ts'
 import { type ReadyMessage, type ServiceProcess, serviceProcess } from './service-process.ts'
-import { faultVariables, hostVariables, productSettings } from './service-variables.ts'
+import { faultVariables, hostVariables, commonSettings } from './service-variables.ts'
 
 export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam' | 'isRealTime' | 'tracer'> &
   Readonly<{
@@ -122,7 +122,7 @@ const regionSecret = ({ keys }: Instance): string => {
  * Starts one process for each service that has not moved to another host. The services communicate over NATS. This process is the operator,
  * and restarts services that die.
  */
-export const startProcesses = async (options: ProcessesOptions): Promise<E.Either<StartFailure, Embedded>> => {
+export const startProcesses = async (options: ProcessesOptions): Promise<E.Either<StartFailure, EmbeddedInstance>> => {
   const { logger } = options
   const closers: Closers = []
   const held = await takeDataFolder(options.dataDirectory)
@@ -140,7 +140,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
   const { root } = instance.paths
   const socket = instanceSockets(root, options)
   const iam = options.iamFile && { ...options.iamFile, ownKey: derivedOwnKey(regionSecret(instance)) }
-  const settingsOf = (service: Service) => productSettings(options, instance, iam, service)
+  const settingsOf = (service: Service) => commonSettings(options, instance, iam, service)
   /** The endpoint of the region on this host. A restarted region reuses its port. */
   let ownEndpoint: string | undefined
   let chaos: Chaos | undefined

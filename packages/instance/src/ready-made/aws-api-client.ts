@@ -3,7 +3,7 @@ import { type IncomingMessage, request } from 'node:http'
 import { text } from 'node:stream/consumers'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
-import type { OwnKey } from '@hsmlab/aws-front'
+import type { InternalAccessKey } from '@hsmlab/aws-front'
 import type { ClusterMode } from '@hsmlab/domain/cluster'
 import { OWN_USER_AGENT } from '@hsmlab/protocol/local'
 import { READY_MADE } from './facts.ts'
@@ -67,7 +67,7 @@ const headersOf = async (
   service: AwsServiceName,
   operation: string,
   body: string,
-  key: OwnKey | undefined,
+  key: InternalAccessKey | undefined,
 ): Promise<Readonly<Record<string, string>>> => {
   const target = `${TARGETS[service]}.${operation}`
   if (key === undefined) {
@@ -86,7 +86,7 @@ const post = async (
   service: AwsServiceName,
   operation: string,
   input: object,
-  key: OwnKey | undefined,
+  key: InternalAccessKey | undefined,
 ): Promise<Readonly<{ status: number; body: unknown }>> => {
   const body = JSON.stringify(input)
   // Uses `node:http`, because loading `fetch` would take a tenth of the start-up time.
@@ -103,7 +103,7 @@ const post = async (
 }
 
 /** `key`: the access key to sign with, if IAM is enabled. */
-export const awsApiClient = (endpoint: string, key?: OwnKey): AwsApiClient => {
+export const awsApiClient = (endpoint: string, key?: InternalAccessKey): AwsApiClient => {
   const ask: AwsApiClient['ask'] = async (service, operation, input) => {
     try {
       const { status, body } = await post(endpoint, service, operation, input, key)

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { createCustomerCa, signClusterCsr } from '@hsmlab/adapter-node'
 import { connectToUnixSocket, readFileIfAny, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
-import type { OwnKey } from '@hsmlab/aws-front'
+import type { InternalAccessKey } from '@hsmlab/aws-front'
 import type { AvailabilityZone, ClusterId, Username } from '@hsmlab/domain'
 import { type ClusterMode, CREATION_FAILED, defaultVpc } from '@hsmlab/domain/cluster'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
@@ -26,7 +26,7 @@ export type ReadyMadeDeps = Readonly<{
   clientSocket: string
   zones: ReadonlyArray<AvailabilityZone>
   /** The access key for hsmlab's own calls, if IAM is enabled. */
-  key?: OwnKey | undefined
+  key?: InternalAccessKey | undefined
   /** Subscribes to cluster changes. Without it, the endpoint is polled frequently. */
   onChange?: ((listener: () => void) => Unsubscribe) | undefined
   /** Ends the cluster's running transitions early. With `--time-scale real` they would take minutes. */
@@ -43,7 +43,7 @@ export type OtherMode = Readonly<{ _tag: 'OtherMode'; clusterId: string; mode: s
 export type ReadyMade = Readonly<{ clusterId: string; isNew: boolean }>
 
 type Step<A> = Promise<E.Either<ReadyMadeFailure, A>>
-type Working = ReadyMadeDeps & Readonly<{ api: AwsApiClient; mode?: ClusterMode | undefined }>
+type StepContext = ReadyMadeDeps & Readonly<{ api: AwsApiClient; mode?: ClusterMode | undefined }>
 
 const failed = (step: string, why: string): E.Either<ReadyMadeFailure, never> =>
   E.left({ _tag: 'ReadyMadeFailed', step, why })
@@ -79,7 +79,7 @@ const describeProgress = ({ State, Hsms }: DescribedCluster): string =>
 
 /** Resolves when the cluster satisfies `wanted`, or when the creation of one of its HSMs has failed. */
 const waitFor = async (
-  working: Working,
+  working: StepContext,
   clusterId: string,
   step: string,
   wanted: (cluster: DescribedCluster) => boolean,
@@ -117,7 +117,7 @@ export const customerCa = async (dataDirectory: string, nowMicros: number) => {
   return made
 }
 
-const existingOrNew = async (deps: Working): Step<DescribedCluster> => {
+const existingOrNew = async (deps: StepContext): Step<DescribedCluster> => {
   const step = 'create the cluster'
   const described = await taken(step, deps.api.describeClusters())
   if (E.isLeft(described)) return described
@@ -137,7 +137,7 @@ const existingOrNew = async (deps: Working): Step<DescribedCluster> => {
 }
 
 /** Deletes the HSMs whose creation failed in an earlier start. */
-const withoutFailedHsms = async (deps: Working, cluster: DescribedCluster): Step<DescribedCluster> => {
+const withoutFailedHsms = async (deps: StepContext, cluster: DescribedCluster): Step<DescribedCluster> => {
   const step = 'delete the HSMs that could not be made'
   const ids = failedHsms(cluster).map(({ HsmId = '' }) => HsmId)
   if (ids.length === 0) return E.right(cluster)
@@ -148,7 +148,7 @@ const withoutFailedHsms = async (deps: Working, cluster: DescribedCluster): Step
   return waitFor(deps, cluster.ClusterId, step, ({ Hsms }) => Hsms.every(({ HsmId = '' }) => !ids.includes(HsmId)))
 }
 
-const firstHsm = async (deps: Working, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
+const firstHsm = async (deps: StepContext, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'create the first HSM'
   const [zone] = deps.zones
   if (Hsms.length === 0 && zone !== undefined) {
@@ -158,7 +158,7 @@ const firstHsm = async (deps: Working, { ClusterId, Hsms }: DescribedCluster): S
   return waitFor(deps, ClusterId, step, ({ Certificates }) => Certificates.ClusterCsr !== undefined)
 }
 
-const initialize = async (deps: Working, { ClusterId, Certificates }: DescribedCluster): Step<DescribedCluster> => {
+const initialize = async (deps: StepContext, { ClusterId, Certificates }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'initialize the cluster'
   const nowMicros = deps.clock.wallMicros()
   const ca = await customerCa(deps.dataDirectory, nowMicros)
@@ -194,7 +194,7 @@ const makeCryptoUser = async ({ call }: Tool): Step<unknown> => {
 }
 
 /** Activates the cluster and creates its users, through the socket of `cloudhsm-cli`. */
-const activate = async (deps: Working, { ClusterId }: DescribedCluster): Step<DescribedCluster> => {
+const activate = async (deps: StepContext, { ClusterId }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'activate the cluster'
   const connected = await connectToUnixSocket(deps.clientSocket, (connection) =>
     localClient(CLIENT_METHODS, connection),
@@ -222,7 +222,7 @@ const activate = async (deps: Working, { ClusterId }: DescribedCluster): Step<De
   return waitFor(deps, ClusterId, step, (cluster) => cluster.State !== 'INITIALIZED')
 }
 
-const waitForCluster = async ({ clock }: Working, { call }: Tool): Promise<boolean> => {
+const waitForCluster = async ({ clock }: StepContext, { call }: Tool): Promise<boolean> => {
   const start = clock.monotonicMillis()
   while (clock.monotonicMillis() - start < STEP_MILLIS_MAX) {
     const clusters = await call('clusters', {})
@@ -233,7 +233,7 @@ const waitForCluster = async ({ clock }: Working, { call }: Tool): Promise<boole
 }
 
 /** Adds an HSM to each zone that has none. */
-const addHsms = async (deps: Working, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
+const addHsms = async (deps: StepContext, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'create the other HSMs'
   for (const zone of deps.zones) {
     if (Hsms.some(({ AvailabilityZone }) => AvailabilityZone === zone)) continue
@@ -244,7 +244,7 @@ const addHsms = async (deps: Working, { ClusterId, Hsms }: DescribedCluster): St
   return waitFor(deps, ClusterId, step, (cluster) => cluster.Hsms.filter(isActive).length >= deps.zones.length)
 }
 
-const everyStep = async (working: Working): Step<DescribedCluster> => {
+const everyStep = async (working: StepContext): Step<DescribedCluster> => {
   let step = await existingOrNew(working)
   if (E.isRight(step)) step = await withoutFailedHsms(working, step.right)
   const isUninitialized = (): boolean => E.isRight(step) && step.right.State === 'UNINITIALIZED'
@@ -260,7 +260,7 @@ export const finishCluster = (deps: ReadyMadeDeps): Step<unknown> =>
   everyStep({ ...deps, api: awsApiClient(deps.endpoint, deps.key) })
 
 /** Users are not replicated, so a user created before the client has found all HSMs would be permanently missing on some. */
-const untilConnected = async ({ clock, clientSocket }: Working, { Hsms }: DescribedCluster): Promise<void> => {
+const untilConnected = async ({ clock, clientSocket }: StepContext, { Hsms }: DescribedCluster): Promise<void> => {
   const connected = await connectToUnixSocket(clientSocket, (connection) => localClient(CLIENT_METHODS, connection))()
   // The cluster is complete, so the wait is optional. It also ends without an error at its time limit.
   if (E.isLeft(connected)) return
@@ -300,7 +300,7 @@ export const makeReadyMade = async (
   deps: ReadyMadeDeps,
   mode?: ClusterMode,
 ): Promise<E.Either<ReadyMadeFailure | OtherMode, ReadyMade | undefined>> => {
-  const working: Working = { ...deps, mode, api: awsApiClient(deps.endpoint, deps.key) }
+  const working: StepContext = { ...deps, mode, api: awsApiClient(deps.endpoint, deps.key) }
   const marker = join(deps.dataDirectory, 'ready-made')
   const before = await readFileIfAny(marker)
   const clusters = await taken('look at the clusters', working.api.describeClusters())

@@ -43,7 +43,7 @@ export type RepairOptions = Readonly<{
 }>
 
 /** `left`: damaged logs that were skipped, because their services still start and the user did not name them. */
-export type Repaired = Readonly<{ repaired: ReadonlyArray<RepairReport>; left: ReadonlyArray<RepairReport> }>
+export type RepairSummary = Readonly<{ repaired: ReadonlyArray<RepairReport>; left: ReadonlyArray<RepairReport> }>
 
 const SILENT: Logger = { log: () => undefined, with: () => SILENT }
 
@@ -137,7 +137,7 @@ const carryOut = async (env: Env, trails: StoredLog, planned: PlannedRepair): An
   return E.isLeft(finished) ? logFailure(identity, finished.left) : E.right({ ...reportOf(planned), keptIn })
 }
 
-const repairIn = async (env: Env, logs: ReadonlyArray<StoredLog>, options: RepairOptions): Answer<Repaired> => {
+const repairIn = async (env: Env, logs: ReadonlyArray<StoredLog>, options: RepairOptions): Answer<RepairSummary> => {
   const { dataDirectory, log: wanted, isReset, confirm } = options
   const trails = logs.find(({ identity }) => identity === CLOUDTRAIL.name)
   if (trails === undefined)
@@ -163,7 +163,7 @@ const repairIn = async (env: Env, logs: ReadonlyArray<StoredLog>, options: Repai
 }
 
 /** Replaces the damaged logs of a stopped instance with their intact records, or one log with an empty log. The old files are kept. */
-export const repairLogs = async (options: RepairOptions): Answer<Repaired> => {
+export const repairLogs = async (options: RepairOptions): Answer<RepairSummary> => {
   const { dataDirectory, log: wanted, isReset } = options
   const lost = lostLogsProblem(dataDirectory)
   if (lost !== undefined) return E.left(lost)

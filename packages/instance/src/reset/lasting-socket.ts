@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Listening, serveUnixSocket } from '@hsmlab/adapter-node/local'
+import { type SocketListener, serveUnixSocket } from '@hsmlab/adapter-node/local'
 import { serverSwitch } from '@hsmlab/client-proxy'
 
 /** The PKCS#11 socket of an instance that can be reset. It stays open while one set of services replaces another. */
 export const lastingSocket = (): Readonly<{ serve: typeof serveUnixSocket; close: () => Promise<void> }> => {
   const servers = serverSwitch()
-  let listening: Listening | undefined
+  let listening: SocketListener | undefined
   return {
     serve: (path, server, users) => async () => {
       if (listening === undefined) {

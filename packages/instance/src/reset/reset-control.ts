@@ -12,7 +12,7 @@ import {
   type SuiteMethods,
 } from '@hsmlab/protocol/local'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
-import type { Controlled, OperatorServer } from '../operator/open-operator-server.ts'
+import type { ControlledServices, OperatorServer } from '../operator/open-operator-server.ts'
 import { flushRecords } from '../saved-state/flush-records.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import {
@@ -38,7 +38,7 @@ type Restartable = Readonly<{
   memory: MemoryFolders | undefined
   /** `continued`: the arguments of the faults that keep their counts. */
   closeServices: (continued: ReadonlyArray<string>) => Promise<void>
-  openServices: () => Promise<E.Either<StartFailure, Controlled>>
+  openServices: () => Promise<E.Either<StartFailure, ControlledServices>>
   /** Ends the restart. `wait` gets a promise that resolves when the databases are ready. */
   untilReady: (wait: (ready: Promise<unknown>) => Promise<boolean>) => Promise<boolean>
   requestStop: () => void
@@ -60,10 +60,10 @@ type Checkpoint = Readonly<{
   logs: LogsSnapshot | undefined
   record: ResetRecord | undefined
 }>
-type Done = CallResult<object>
+type EmptyResult = CallResult<object>
 /** `copied`: the id of the checkpoint whose files are already copied for a reset. `arrivedAt`: the monotonic time of the call. */
 type Turn = Readonly<{ name: string | undefined; copied: number | undefined; arrivedAt: number }>
-type Work = (instance: Restartable, turn: Turn) => Done
+type Work = (instance: Restartable, turn: Turn) => EmptyResult
 
 const NOT_ALLOWED = E.left({
   code: 'ResetNotAllowed',
@@ -111,9 +111,9 @@ const restart = async (
   ofCheckpoint: SavedFaults,
   restore: () => Promise<void>,
   stopping: AbortSignal,
-): Done => {
+): EmptyResult => {
   const { root, operator, logger } = instance
-  const stop = (why: string): Awaited<Done> => {
+  const stop = (why: string): Awaited<EmptyResult> => {
     const message = `The reset failed, and hsmlab stops. ${why}`
     logger.log('error', message)
     instance.requestStop()
@@ -227,11 +227,11 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
 
   const inTurn =
     (work: Work) =>
-    async ({ name }: Readonly<{ name?: string | undefined }>): Done => {
+    async ({ name }: Readonly<{ name?: string | undefined }>): EmptyResult => {
       if (!isAllowed) return NOT_ALLOWED
       const arrivedAt = performance.now()
       const done = last
-        .then(async (): Done => {
+        .then(async (): EmptyResult => {
           const copied = await prepared
           prepared = Promise.resolve(undefined)
           return running === undefined ? NOT_READY : work(running, { name, copied, arrivedAt })
@@ -256,7 +256,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
         return E.right({})
       },
       recordInstance: ({ dataDirectory, sinceMicros }) => {
-        const done = last.then(async (): Done => {
+        const done = last.then(async (): EmptyResult => {
           if (running === undefined) return NOT_READY
           const { root } = running
           const record = await nextRecord(root, { fromMicros: sinceMicros, other: dataDirectory })

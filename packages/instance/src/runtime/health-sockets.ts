@@ -3,7 +3,7 @@ import { listenOnUnixSocket } from '@hsmlab/adapter-node/local'
 import { healthHandlers } from '@hsmlab/operator'
 import { HEALTH_METHODS } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from '../closers.ts'
-import { type Served, serverOf } from '../services/open-service.ts'
+import { type OpenServer, serverOf } from '../services/open-service.ts'
 import { describeStartFailure } from '../start-failure.ts'
 
 /** The first socket is for the container's health check. The second lets commands on the host detect that their folder is in use. */
@@ -13,7 +13,7 @@ const VARIABLES = ['HSMLAB_HEALTH_SOCKET', 'HSMLAB_HOST_SOCKET']
 export const serveHealth = async (
   environment: Readonly<Record<string, string | undefined>>,
   isConnected: () => boolean,
-): Promise<E.Either<string, Served>> => {
+): Promise<E.Either<string, OpenServer>> => {
   const closers: Closers = []
   const serve = serverOf(
     HEALTH_METHODS,

@@ -23,7 +23,7 @@ import { closableClock } from './closable-clock.ts'
 const FEED_RETENTION = { entriesMax: 1024, bytesMax: 2 * 1024 * 1024, lasting: false } as const
 
 /** The dependencies that outlive the services, which a reset replaces. */
-export type Lasting = Required<
+export type SharedHostState = Required<
   Pick<ServiceHost, 'logs' | 'isStarting' | 'isDiscarding' | 'resetId' | 'servePrograms' | 'profilers' | 'callMemories'>
 >
 
@@ -36,7 +36,7 @@ export type ServicesToOpen = Readonly<{
   faults: FaultState
   /** Path of a socket by the name that it has in the data folder. */
   socket: (name: string) => string
-  lasting: Lasting
+  lasting: SharedHostState
   /** Called for each service that opens later: the HSM node of a zone that gets its first HSM. */
   onAdded: (service: OpenService) => void
 }>

@@ -18,7 +18,7 @@ import { type Logger, type MetricSource, sleep } from '@hsmlab/ports'
 import type { NatsAccess, ServiceCredentials } from '@hsmlab/protocol/local'
 import { abandon, closeAll, type Closers } from '../closers.ts'
 import { readCredentials, servicePaths } from '../link/credentials.ts'
-import { type Greeting, STREAMS } from '../link/greet-operator.ts'
+import { type GreetingOptions, STREAMS } from '../link/greet-operator.ts'
 import { keepLinked } from '../link/keep-linked.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { storeRefusal } from '../link/refusal.ts'
@@ -177,7 +177,7 @@ const runService = async (
       Object.entries(service.sockets ?? {}).map(([name, file]) => [file, toSocket(socketAt(name))]),
     ),
   }
-  const greeting = (): Greeting =>
+  const greeting = (): GreetingOptions =>
     reporting === undefined
       ? { operator, hello, servers }
       : {

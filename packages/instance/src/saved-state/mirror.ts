@@ -18,7 +18,7 @@ export interface Mirror {
   readonly entries: () => ReadonlyMap<string, number>
 }
 
-type Seen = Readonly<{ isFolder: boolean; size: number; stamp: string; isSettled: boolean }>
+type FileStatus = Readonly<{ isFolder: boolean; size: number; stamp: string; isSettled: boolean }>
 
 /** Services remove files at any time. The next pass notices, because their folder has changed. */
 const ignoreMissing = (cause: unknown): undefined => {
@@ -26,7 +26,7 @@ const ignoreMissing = (cause: unknown): undefined => {
   return undefined
 }
 
-const scan = (root: string, path: string, found: Map<string, Seen>): void => {
+const scan = (root: string, path: string, found: Map<string, FileStatus>): void => {
   try {
     const now = Date.now()
     const stats = statSync(join(root, path))
@@ -47,9 +47,9 @@ const scan = (root: string, path: string, found: Map<string, Seen>): void => {
 
 /** Recursively mirrors the entries of `source` that `isWanted` accepts into the existing folder `target`. */
 export const mirrorOf = (source: string, target: string, isWanted: (name: string) => boolean): Mirror => {
-  let copied = new Map<string, Seen>()
+  let copied = new Map<string, FileStatus>()
   const pass = async (): Promise<boolean> => {
-    const found = new Map<string, Seen>()
+    const found = new Map<string, FileStatus>()
     for (const name of readdirSync(source).filter(isWanted)) scan(source, name, found)
     const gone = [...copied.keys()].filter((path) => !found.has(path))
     const changed = [...found].filter(([path, { stamp }]) => {

@@ -32,7 +32,7 @@ export type SaveOptions = Readonly<{
 }>
 
 /** `file` is an absolute path. */
-export type Saved = Readonly<{ file: string; dataDirectory: string; bytes: number }>
+export type SavedState = Readonly<{ file: string; dataDirectory: string; bytes: number }>
 
 /** These passes copy most of the data while the instance keeps running. */
 const FREE_PASSES = 3
@@ -97,7 +97,7 @@ const pack = async (draft: string, mirror: Mirror, { dataDirectory, onProgress }
 
 const refuse = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
 
-const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Problem, Saved>> => {
+const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Problem, SavedState>> => {
   const { dataDirectory, file } = options
   await flushRecords(dataDirectory)
   const written = await writeLogs(dataDirectory)
@@ -116,7 +116,7 @@ const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Pro
 }
 
 /** Writes a consistent snapshot to a file, atomically. The instance may be running or stopped. */
-export const saveState = async (options: SaveOptions): Promise<E.Either<Problem, Saved>> => {
+export const saveState = async (options: SaveOptions): Promise<E.Either<Problem, SavedState>> => {
   const { dataDirectory } = options
   const file = resolve(options.file)
   if (!existsSync(instancePaths(dataDirectory).controllerKeys)) {

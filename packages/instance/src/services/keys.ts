@@ -51,7 +51,7 @@ export const SecretsIn = (names: ReadonlyArray<SecretName>): t.Type<Secrets, unk
   )
 
 /** The dependencies for generating the secrets of one instance. */
-export type Drawing = Readonly<{ primitives: Pick<Primitives, 'ed25519' | 'x25519'>; random: Random }>
+export type KeyGenerationDeps = Readonly<{ primitives: Pick<Primitives, 'ed25519' | 'x25519'>; random: Random }>
 
 type RawKeyPair = Readonly<{ privateKey: Uint8Array; publicKey: Uint8Array }>
 const textOf = ({ privateKey, publicKey }: RawKeyPair): KeyPair => ({
@@ -64,7 +64,7 @@ export const rawPair = ({ privateKey, publicKey }: KeyPair): RawKeyPair => ({
   publicKey: fromBase64(publicKey),
 })
 
-const draw = ({ primitives, random }: Drawing, name: SecretName): Secrets => {
+const draw = ({ primitives, random }: KeyGenerationDeps, name: SecretName): Secrets => {
   switch (name) {
     case 'signingKey':
       return { signingKey: textOf(primitives.ed25519.generate()) }
@@ -79,7 +79,11 @@ const draw = ({ primitives, random }: Drawing, name: SecretName): Secrets => {
 }
 
 /** Generates the secrets of a new service. `sibling`: the secrets of the same service in another zone. */
-export const drawSecrets = (drawing: Drawing, { secrets }: Service, sibling: Secrets | undefined): Secrets => {
+export const drawSecrets = (
+  drawing: KeyGenerationDeps,
+  { secrets }: Service,
+  sibling: Secrets | undefined,
+): Secrets => {
   const drawn = secrets.map((name) =>
     sibling !== undefined && SHARED.includes(name) ? { [name]: sibling[name] } : draw(drawing, name),
   )

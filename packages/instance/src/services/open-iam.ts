@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto'
 import { systemClock } from '@hsmlab/adapter-node'
 import type { Access, Directory, Sessions } from '@hsmlab/aws-front'
-import type { Iam, OwnKey } from '@hsmlab/aws-front'
+import type { Iam, InternalAccessKey } from '@hsmlab/aws-front'
 import type { Logger, Random } from '@hsmlab/ports'
 import { READY_MADE } from '../ready-made/facts.ts'
 
@@ -10,13 +10,13 @@ const KEY_BYTES = 16
 const hex = (random: Random): string => Buffer.from(random.bytes(KEY_BYTES)).toString('hex')
 
 /** Generates a new access key at each start, so it needs no storage. */
-export const drawOwnKey = (random: Random): OwnKey => ({
+export const drawOwnKey = (random: Random): InternalAccessKey => ({
   accessKeyId: `hsmlab_${hex(random)}`,
   secretAccessKey: hex(random),
 })
 
 /** The same key at each start, for a region that outlives the operator. `secret` is known only to those two. */
-export const derivedOwnKey = (secret: string): OwnKey => {
+export const derivedOwnKey = (secret: string): InternalAccessKey => {
   const derive = (label: string): string =>
     createHmac('sha256', secret)
       .update(label)
@@ -28,7 +28,7 @@ export const derivedOwnKey = (secret: string): OwnKey => {
 /** The code that verifies signatures is loaded only if IAM is enabled. */
 export const openIam = async (
   iam: Iam,
-  ownKey: OwnKey | undefined,
+  ownKey: InternalAccessKey | undefined,
   sessions: Sessions,
   made: Directory,
   logger: Logger,

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { LogFolders } from '@hsmlab/adapter-leveldb'
 import type { HardwareRoots, OpensslEngine } from '@hsmlab/adapter-node'
 import type { InstancePaths, serveUnixSocket, ServiceKeysFailure } from '@hsmlab/adapter-node/local'
-import type { Iam, OwnKey } from '@hsmlab/aws-front'
+import type { Iam, InternalAccessKey } from '@hsmlab/aws-front'
 import type { ClusterClient } from '@hsmlab/client'
 import type { Controller, ControllerIdentity, ControllerSettings } from '@hsmlab/controller'
 import type { ClientPlace } from '@hsmlab/domain/cluster'
@@ -49,7 +49,7 @@ export type ServiceOptions = Readonly<{
   /** IAM users and policies of the AWS endpoint; left out, every call is allowed. */
   iam?: Iam | undefined
   /** With IAM: the access key for hsmlab's own calls to the AWS endpoint. */
-  ownKey?: OwnKey | undefined
+  ownKey?: InternalAccessKey | undefined
   /** The network location of programs that use keys. By default they reach all HSMs. */
   clientPlace?: ClientPlace | undefined
   /** Whether other users may connect to the PKCS#11 socket. */
@@ -124,7 +124,7 @@ export const operatorServer =
   (common) =>
     serverOf({ ...COMMON_METHODS, ...methods }, { ...common, ...api })
 
-export type Served = Readonly<{ close: () => Promise<unknown>; endpoint?: string }>
+export type OpenServer = Readonly<{ close: () => Promise<unknown>; endpoint?: string }>
 
 /** A service that runs in this process. */
 export type OpenService = Readonly<{
@@ -141,7 +141,7 @@ export type OpenService = Readonly<{
   /** Set only for the audit sink. */
   auditReader?: AuditReader
   /** Opens the listeners for users' programs. It is called after all services of this process are open. */
-  serve?: () => Promise<E.Either<StartFailure, Served>>
+  serve?: () => Promise<E.Either<StartFailure, OpenServer>>
   /** Returns one client for each existing cluster. */
   clients?: () => Promise<ReadonlyArray<ClusterClient>>
   /** Subscribes to changes of the clusters. */

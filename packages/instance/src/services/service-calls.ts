@@ -11,12 +11,12 @@ import { RESTART_MILLIS } from './service.ts'
 
 /** The services that the region calls over the bus. Like in-process calls, these calls bypass the network faults of `hsmlab chaos`. */
 
-type Called = 'controller' | 'audit-sink'
+type CalledService = 'controller' | 'audit-sink'
 
 /** Lets a service answer the region with `serve`. */
 export const answeringRegion = (
   host: ServiceHost,
-  service: Called,
+  service: CalledService,
 ): E.Either<ServiceKeysFailure, (serve: () => Server) => NonNullable<OpenService['answerRegion']>> => {
   const keys = readOwnKeys(host, CalledKeys)
   if (E.isLeft(keys)) return keys
@@ -32,14 +32,14 @@ export const remoteNeighbours = (host: ServiceHost): E.Either<ServiceKeysFailure
   const common = { ownKey: rawPair(keys.right.callKey), restartMillis: RESTART_MILLIS }
   const controller = callClient(env, {
     ...common,
-    service: 'controller' satisfies Called,
+    service: 'controller' satisfies CalledService,
     serviceKey: fromBase64(keys.right.controllerCallKey),
     methods: AWS_METHODS,
     once: ['awsRun'],
   })
   const audit = callClient(env, {
     ...common,
-    service: 'audit-sink' satisfies Called,
+    service: 'audit-sink' satisfies CalledService,
     serviceKey: fromBase64(keys.right.auditCallKey),
     methods: AUDIT_READER_METHODS,
   })

@@ -70,10 +70,10 @@ export type Service = Readonly<{
   remoteApis: (service: RemoteService) => Partial<ServiceApis>
 }>
 
-type Named = Pick<Service, 'name' | 'zone'>
+type ServiceIdentity = Pick<Service, 'name' | 'zone'>
 
 /** `audit-sink`, `hsm-node-us-east-1a`: names its container, its credentials and its log file. */
-export const titleOf = ({ name, zone }: Named): string => (zone === undefined ? name : `${name}-${zone}`)
+export const titleOf = ({ name, zone }: ServiceIdentity): string => (zone === undefined ? name : `${name}-${zone}`)
 
 /** Name of its connection to NATS. */
-export const busNameOf = ({ name, zone }: Named): string => (zone === undefined ? name : `${name} ${zone}`)
+export const busNameOf = ({ name, zone }: ServiceIdentity): string => (zone === undefined ? name : `${name} ${zone}`)

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { listenerPrivateKey, listenerSigner } from '@hsmlab/adapter-node'
-import { type Listening, serveTls, type TlsIdentity } from '@hsmlab/adapter-node/local'
+import { type SocketListener, serveTls, type TlsIdentity } from '@hsmlab/adapter-node/local'
 import { cliOrPrograms, type ClientProxy, pkcs11Server } from '@hsmlab/client-proxy'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import type { ByteServer } from '@hsmlab/ports'
@@ -21,7 +21,7 @@ export const openTlsListener = async (
   { env }: Pick<ServiceHost, 'env'>,
   { host, port }: ListenAddress,
   { proxy, listenerKey, gated }: Needs,
-): Promise<E.Either<StartFailure, Listening>> => {
+): Promise<E.Either<StartFailure, SocketListener>> => {
   const storedKey = fromBase64(listenerKey.privateKey)
   const identity = async (name?: string): Promise<E.Either<string, TlsIdentity>> => {
     const certified = await proxy.certifyListener(name)

@@ -7,7 +7,7 @@ import {
   isRemote,
   namedPath,
   pinOf,
-  type ProductAddress,
+  type InstanceAddress,
   remoteAccess,
   type RemoteInstance,
   withControl,
@@ -86,12 +86,12 @@ const urlAt = (own: URL, host: string | undefined): string | undefined => {
 }
 
 /** `hsmlab env --remote`: the three variables with which commands on another host reach this instance. */
-export const variablesForOtherHosts = (product: ProductAddress, host: string | undefined, warn: Warn): Variables =>
-  withControl(product, async (control): Variables => {
+export const variablesForOtherHosts = (instance: InstanceAddress, host: string | undefined, warn: Warn): Variables =>
+  withControl(instance, async (control): Variables => {
     const answer = await control.call('env', {})
     if (E.isLeft(answer)) return answer
     const { variables, listener } = answer.right
-    const own = isRemote(product) ? product.url : valueOf(variables, 'HSMLAB_API_URL')
+    const own = isRemote(instance) ? instance.url : valueOf(variables, 'HSMLAB_API_URL')
     if (own === undefined || listener === undefined) {
       return E.left({
         code: 'NoConsole',

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Environment, isRemote, type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type Environment, isRemote, type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { MODULE_HINT, moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { Problem } from '@hsmlab/protocol/local'
 import { remoteVariables, type Variable, type Warn } from './remote-variables.ts'
@@ -26,9 +26,9 @@ const asPublished = (
 
 type Variables = Promise<E.Either<Problem, ReadonlyArray<Variable>>>
 
-const productVariables = (product: ProductAddress, environment: Environment, warn: Warn): Variables => {
-  if (isRemote(product)) return remoteVariables(product, environment['HSMLAB_ENDPOINT'] || undefined, warn)
-  return withControl(product, async (control) => {
+const variablesOfInstance = (instance: InstanceAddress, environment: Environment, warn: Warn): Variables => {
+  if (isRemote(instance)) return remoteVariables(instance, environment['HSMLAB_ENDPOINT'] || undefined, warn)
+  return withControl(instance, async (control) => {
     const answer = await control.call('env', {})
     if (E.isLeft(answer)) return answer
     if (answer.right.warning !== undefined && !environment['HSMLAB_ENDPOINT']) warn(answer.right.warning)
@@ -41,12 +41,12 @@ const productVariables = (product: ProductAddress, environment: Environment, war
 
 /** The variables for programs on this host that use the instance. `isHttps`: they reach the AWS endpoint over HTTPS. */
 export const variablesOf = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   environment: Environment = {},
   warn: Warn = () => undefined,
   isHttps = false,
 ): Variables => {
-  const fromInstance = await productVariables(product, environment, warn)
+  const fromInstance = await variablesOfInstance(instance, environment, warn)
   if (E.isLeft(fromInstance)) return fromInstance
   const secured = ({ name, value }: Variable): Variable => ({
     name,

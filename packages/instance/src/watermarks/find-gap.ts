@@ -4,7 +4,7 @@ import type { Checkpoint, MissingRecords } from '@hsmlab/protocol/local'
 export const RUNS_MAX = 50
 
 /** The last checkpoint that another host has seen. `isStopped`: the run ended there, so no later change can exist. */
-export type Seen = Checkpoint & Readonly<{ isStopped: boolean }>
+export type SeenWatermark = Checkpoint & Readonly<{ isStopped: boolean }>
 
 /**
  * The records that a folder lacks. `base`: its last checkpoint before the histories diverge. `missing` is empty if the logs have the same
@@ -13,7 +13,7 @@ export type Seen = Checkpoint & Readonly<{ isStopped: boolean }>
 export type Gap = Readonly<{ base: Checkpoint | undefined; missing: ReadonlyArray<MissingRecords> }>
 
 /** Compares the runs of a folder with a checkpoint that was seen. `undefined`: the folder has everything up to that checkpoint. */
-export const findGap = (runs: ReadonlyArray<Checkpoint>, seen: Seen): Gap | undefined => {
+export const findGap = (runs: ReadonlyArray<Checkpoint>, seen: SeenWatermark): Gap | undefined => {
   const same = runs.find(({ run }) => run === seen.run)
   if (same !== undefined && same.step >= seen.step) return undefined
   const isBeyondMemory = runs.length >= RUNS_MAX && runs.every(({ step }) => step > seen.step)

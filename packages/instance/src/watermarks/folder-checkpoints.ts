@@ -13,8 +13,8 @@ import { RUNS_MAX } from './find-gap.ts'
 import { type LogHead, logHeads } from './log-heads.ts'
 
 /** `services/checkpoints.json`. `repairs`: the newest repair of each log at the last checkpoint. */
-const Stored = t.strict({ report: FolderReport, repairs: t.record(t.string, t.string) })
-type Stored = t.TypeOf<typeof Stored>
+const WatermarkFile = t.strict({ report: FolderReport, repairs: t.record(t.string, t.string) })
+type WatermarkFile = t.TypeOf<typeof WatermarkFile>
 
 /** A joined service's copies of the operator's records. */
 type Copies = Pick<FolderReport, 'operator' | 'losses'>
@@ -29,8 +29,8 @@ export interface FolderRun {
 const pathOf = (root: string): string => join(root, 'services', 'checkpoints.json')
 
 /** A damaged file counts as missing: `reportOf` then identifies the folder by its logs. */
-const readStored = async (root: string): Promise<Stored | undefined> => {
-  const read = await readServiceKeys(pathOf(root), Stored)
+const readStored = async (root: string): Promise<WatermarkFile | undefined> => {
+  const read = await readServiceKeys(pathOf(root), WatermarkFile)
   return E.isRight(read) ? read.right : undefined
 }
 
@@ -39,15 +39,15 @@ const stateOf = (heads: ReadonlyArray<LogHead>): Pick<Checkpoint, 'digest' | 're
   records: Object.fromEntries(heads.map(({ log, records }) => [log, records])),
 })
 
-const repairsOf = (heads: ReadonlyArray<LogHead>): Stored['repairs'] =>
+const repairsOf = (heads: ReadonlyArray<LogHead>): WatermarkFile['repairs'] =>
   Object.fromEntries(heads.flatMap(({ log, repair }) => (repair === '' ? [] : [[log, repair]])))
 
 /** Only a repair shortens a log. Otherwise the log comes from an older copy than the checkpoint file. */
-const hasOlderLog = (heads: ReadonlyArray<LogHead>, last: Checkpoint, repairs: Stored['repairs']): boolean =>
+const hasOlderLog = (heads: ReadonlyArray<LogHead>, last: Checkpoint, repairs: WatermarkFile['repairs']): boolean =>
   heads.some(({ log, records, repair }) => records < (last.records[log] ?? 0) && repair <= (repairs[log] ?? ''))
 
 /** If the checkpoint file is missing or does not match the logs, the folder is identified by the logs alone. */
-const reportOf = (stored: Stored | undefined, heads: ReadonlyArray<LogHead>): FolderReport => {
+const reportOf = (stored: WatermarkFile | undefined, heads: ReadonlyArray<LogHead>): FolderReport => {
   const { report = { runs: [], losses: [] }, repairs = {} } = stored ?? {}
   const [last, state] = [report.runs.at(-1), stateOf(heads)]
   return last === undefined || hasOlderLog(heads, last, repairs)
@@ -61,7 +61,7 @@ export const readFolderReport = async (root: string, services: ReadonlyArray<Ser
 
 /** Adds a run to a data folder, before its logs are opened. Rejects with the system's error. */
 export const beginRun = async (root: string, services: ReadonlyArray<Service>): Promise<FolderRun> => {
-  const write = (next: Stored): Promise<void> => writeSecretFile(pathOf(root), `${JSON.stringify(next)}\n`)
+  const write = (next: WatermarkFile): Promise<void> => writeSecretFile(pathOf(root), `${JSON.stringify(next)}\n`)
   const atStart = await logHeads(root, services)
   const before = reportOf(await readStored(root), atStart)
   const run = randomUUID()
@@ -72,7 +72,7 @@ export const beginRun = async (root: string, services: ReadonlyArray<Service>): 
     ...stateOf(heads),
   })
   let last = after(before.runs.at(-1), atStart)
-  let stored: Stored = {
+  let stored: WatermarkFile = {
     report: { ...before, runs: [...before.runs, last].slice(-RUNS_MAX) },
     repairs: repairsOf(atStart),
   }

@@ -10,7 +10,7 @@ import { isRefusal, storeRefusal } from '../link/refusal.ts'
 import type { Service } from '../services/service.ts'
 import { beginRun, type FolderRun } from './folder-checkpoints.ts'
 
-export type Reporting = Readonly<{
+export type WatermarkReporter = Readonly<{
   report: () => FolderReport
   /** Answers the operator's polls. */
   checkpoint: LocalHandlers<LinkMethods>['checkpoint']
@@ -29,7 +29,7 @@ export const reportCheckpoints = async (
   root: string,
   service: Service,
   credentials: ServiceCredentials,
-): Promise<E.Either<string, Reporting>> => {
+): Promise<E.Either<string, WatermarkReporter>> => {
   let run: FolderRun
   try {
     run = await beginRun(root, [service])

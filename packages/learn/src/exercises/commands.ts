@@ -11,19 +11,19 @@ export const AS_ADMIN = 'CLOUDHSM_ROLE=admin CLOUDHSM_PIN=admin:password1 cloudh
 export const AWS = 'aws --endpoint-url ${AWS_ENDPOINT_URL:?}'
 
 /** The commands that point a shell at the instance of a data folder. */
-export const enterProduct = (dataDirectory: string): string => {
+export const enterInstance = (dataDirectory: string): string => {
   const word = /^[\w@%+=:,./-]+$/.test(dataDirectory) ? dataDirectory : `'${dataDirectory.replaceAll("'", `'\\''`)}'`
   return `eval "$(hsmlab env --data ${word})"`
 }
 
 /** Whether this data folder belongs to the instance that was started for the exercise. */
-export const isOwnProduct = ({ own }: Exercise, dataDirectory: string): boolean =>
+export const isOwnInstance = ({ own }: Exercise, dataDirectory: string): boolean =>
   dataDirectory.split(/[\\/]/).at(-1) === own?.folder
 
 /** The setup before the first step. `dataDirectory` belongs to the instance that shows the exercise. */
 export const preparation = (exercise: Exercise, dataDirectory: string): Readonly<{ text: string; command: string }> => {
-  if (exercise.own === undefined || isOwnProduct(exercise, dataDirectory)) {
-    return { text: 'Run this first in the shell for the commands:', command: enterProduct(dataDirectory) }
+  if (exercise.own === undefined || isOwnInstance(exercise, dataDirectory)) {
+    return { text: 'Run this first in the shell for the commands:', command: enterInstance(dataDirectory) }
   }
   return {
     text: `This exercise needs a cluster of its own. This command starts one in the folder ${exercise.own.folder}, and prints the address of its console:`,

@@ -13,7 +13,7 @@ import {
   valueFromArgument,
 } from '@hsmlab/protocol/local'
 import { hasToken, isFromOtherOrigin, isInTheClear, type PeerAt, TLS_REQUIRED } from '../console/guard.ts'
-import { apiOperations, type Given, invalid } from './operations.ts'
+import { apiOperations, type RequestValues, invalid } from './operations.ts'
 
 const BODY_SIZE_MAX = 65_536
 const WHAT = '{what}'
@@ -67,13 +67,15 @@ const unescaped = (segment: string): string | undefined => {
 const readGiven = async (
   { path, query, body }: ApiOperation,
   incoming: HttpIncoming,
-): Promise<E.Either<LocalError, Given>> => {
+): Promise<E.Either<LocalError, RequestValues>> => {
   if (path.endsWith(WHAT)) return E.right({ what: incoming.path.slice(path.length - WHAT.length) })
   if (body !== undefined) {
     const { body: bytes } = await readWhole(incoming, BODY_SIZE_MAX)
     const value = bytes.length > BODY_SIZE_MAX ? undefined : parseJson(utf8Text(bytes))
     const isObject = typeof value === 'object' && value !== null && !Array.isArray(value)
-    return isObject ? E.right(value as Given) : invalid(`Send one JSON object of at most ${BODY_SIZE_MAX} bytes.`)
+    return isObject
+      ? E.right(value as RequestValues)
+      : invalid(`Send one JSON object of at most ${BODY_SIZE_MAX} bytes.`)
   }
   const pairs = (incoming.query ?? '').split('&').filter((pair) => pair !== '')
   // `DELETE /v1/faults?id=f1` must not heal all faults.

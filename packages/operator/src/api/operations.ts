@@ -16,12 +16,12 @@ import {
 import type { CallResult } from '../services.ts'
 
 /** The values of a request, from its path, its query or its body. */
-export type Given = Readonly<Record<string, unknown>>
+export type RequestValues = Readonly<Record<string, unknown>>
 
 export const invalid = (message: string): E.Either<LocalError, never> => E.left({ code: 'InvalidArgument', message })
 
 /** Validates `given`. All of `params` are optional. */
-const validationError = (params: FaultParams, given: Given): string | undefined => {
+const validationError = (params: FaultParams, given: RequestValues): string | undefined => {
   for (const [key, value] of Object.entries(given)) {
     const codec = Object.hasOwn(params, key) ? params[key]?.codec : undefined
     if (codec === undefined) return `${key} is not known here. There is: ${Object.keys(params).join(', ')}.`
@@ -39,7 +39,7 @@ const collecting = <Event>(events: Event[] = []): EventSink<Event> => ({
 /** Implements the operations of the HTTP API with the methods of the control socket. */
 export const apiOperations = (
   handlers: LocalHandlers<ControlMethods>,
-): Readonly<Record<keyof ApiOperations, (given: Given) => CallResult<unknown>>> => ({
+): Readonly<Record<keyof ApiOperations, (given: RequestValues) => CallResult<unknown>>> => ({
   getStatus: () => handlers.status({}, collecting()),
   listFaults: () => handlers.chaosList({}, collecting()),
   injectFault: async ({ forMillis, ...values }) => {

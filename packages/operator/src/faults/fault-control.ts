@@ -15,8 +15,8 @@ import {
   type RunMode,
 } from '@hsmlab/protocol/local'
 import type { CallResult, ServiceApis, ServiceHandle } from '../services.ts'
-import type { Killed } from '../clusters-status.ts'
-import { type Injected, injection } from './injection.ts'
+import type { KilledTargets } from '../clusters-status.ts'
+import { type InjectionResult, injection } from './injection.ts'
 import { faultState, placesOf, refusal } from './places.ts'
 import { powerOf } from './power.ts'
 import { untilReplaced } from './until-replaced.ts'
@@ -46,7 +46,7 @@ export interface Chaos {
     fault: Fault,
     forMillis?: number,
     by?: ActiveFault['by'],
-  ) => CallResult<Injected & Readonly<{ id: string }>>
+  ) => CallResult<InjectionResult & Readonly<{ id: string }>>
   readonly active: () => ReadonlyArray<ActiveFault>
   /** The last faults that have ended, the newest last. */
   readonly ended: () => ReadonlyArray<EndedFault>
@@ -54,7 +54,7 @@ export interface Chaos {
   readonly heal: (
     which: Readonly<{ id?: string; what?: string; by?: ActiveFault['by'] }>,
   ) => CallResult<Readonly<{ healed: ReadonlyArray<ActiveFault>; hsmIds: ReadonlyArray<HsmId> }>>
-  readonly killed: () => Killed
+  readonly killed: () => KilledTargets
   /** The active faults of the injector `by`, by default those of users, up to the id with the number `idMax`. */
   readonly save: (by?: ActiveFault['by'], idMax?: number) => SavedFaults
   /** Starts saved faults again under their ids. Call it before any other fault is injected. */

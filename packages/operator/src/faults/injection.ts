@@ -10,7 +10,7 @@ import type { Power } from './power.ts'
 import { describeReplacement } from './until-replaced.ts'
 
 /** The HSMs that a fault affects, and the message for the user. */
-export type Injected = Readonly<{ hsmIds: ReadonlyArray<HsmId>; text: string }>
+export type InjectionResult = Readonly<{ hsmIds: ReadonlyArray<HsmId>; text: string }>
 
 const named = (hsmIds: ReadonlyArray<HsmId>): string => (hsmIds.length === 0 ? 'no HSM' : hsmIds.join(', '))
 
@@ -55,7 +55,7 @@ const isPortFault = (fault: Fault): fault is Extract<Fault, Readonly<{ fault: (t
 
 /** Applies and ends the faults that services do not apply by themselves. */
 export interface Injection {
-  readonly inject: (fault: Fault, id: string) => CallResult<Injected>
+  readonly inject: (fault: Fault, id: string) => CallResult<InjectionResult>
   /** Runs after the start or end of a fault has been broadcast. */
   readonly follow: (fault: Fault) => Promise<void>
   /** Ends the fault. Returns the HSMs that were powered on again. */
@@ -90,14 +90,14 @@ export const injection = ({
   const mapped = async (
     answer: CallResult<ReadonlyArray<HsmId>>,
     text: (names: string) => string,
-  ): CallResult<Injected> => E.map(withText(text))(await answer)
+  ): CallResult<InjectionResult> => E.map(withText(text))(await answer)
 
   const serviceNamed = (name: string): ServiceHandle | undefined => services.find((each) => each.name === name)
   const ofService = async (
     fault: Extract<Fault, Readonly<{ service: string }>>,
     what: 'kill' | 'pause' | 'restart',
     text: string,
-  ): CallResult<Injected> => {
+  ): CallResult<InjectionResult> => {
     const power = serviceNamed(fault.service)?.power
     if (power === undefined)
       return refusal('NotPossibleHere', `${fault.service} cannot be stopped alone: ${WHY_NOT[runMode]}.`)
@@ -110,10 +110,10 @@ export const injection = ({
     return fault.fault === 'pause-service' && serviceNamed(fault.service)?.power?.pause !== undefined
   }
 
-  const broadcastFault = async (fault: Fault, text: (names: string) => string): CallResult<Injected> =>
+  const broadcastFault = async (fault: Fault, text: (names: string) => string): CallResult<InjectionResult> =>
     mapped(places.reachedBy(fault), text)
 
-  const pauseZone = async (fault: Extract<Fault, Readonly<{ fault: 'pause-az' }>>): CallResult<Injected> => {
+  const pauseZone = async (fault: Extract<Fault, Readonly<{ fault: 'pause-az' }>>): CallResult<InjectionResult> => {
     const { zone } = fault
     const reached = await broadcastFault(
       fault,
@@ -123,10 +123,10 @@ export const injection = ({
     return reached
   }
 
-  const loseFeed = async (): CallResult<Injected> =>
+  const loseFeed = async (): CallResult<InjectionResult> =>
     E.map(() => ({ hsmIds: [], text: 'All messages of the feed are deleted.' }))(await controller.loseFeed())
 
-  const lose = async (what: ProgramLoss): CallResult<Injected> => {
+  const lose = async (what: ProgramLoss): CallResult<InjectionResult> => {
     const lost = await callAny(proxies, (proxy) => proxy.lose({ what }))
     if (E.isLeft(lost)) return lost
     const programs = lost.right.reduce((sum, each) => sum + each.programs, 0)
@@ -135,12 +135,12 @@ export const injection = ({
     return E.right({ hsmIds: [], text: programs === 0 ? later : `${who} ${what}.` })
   }
 
-  const expireCredentials = async (): CallResult<Injected> =>
+  const expireCredentials = async (): CallResult<InjectionResult> =>
     E.map(() => ({ hsmIds: [], text: 'All role sessions have expired. New sessions work.' }))(
       await region.expireCredentials(),
     )
 
-  const harm = async (fault: Harm): CallResult<Injected> => {
+  const harm = async (fault: Harm): CallResult<InjectionResult> => {
     const hsmNode = await power.switchedOn(fault.hsm)
     if (E.isLeft(hsmNode)) return hsmNode
     const harmed = await hsmNode.right.harmHsm({ fault })

@@ -3,13 +3,13 @@ import type { HsmId } from '@hsmlab/domain'
 import { type Clock, sleep } from '@hsmlab/ports'
 import type { HsmReplacement } from '@hsmlab/protocol/local'
 import type { CallResult, ControllerHandle } from '../services.ts'
-import type { Injected } from './injection.ts'
+import type { InjectionResult } from './injection.ts'
 
 /** The controller waits 30 seconds for an old HSM that does not answer. Other faults can block a replacement until they are healed. */
 const REPLACEMENT_MILLIS_MAX = 45_000
 const POLL_MILLIS = 20
 
-export const describeReplacement = (hsmId: HsmId, { successor, stage }: HsmReplacement): Injected => {
+export const describeReplacement = (hsmId: HsmId, { successor, stage }: HsmReplacement): InjectionResult => {
   const named = `${successor.hsmId} at ${successor.eniIp}`
   const text =
     stage === 'complete'
@@ -24,7 +24,7 @@ export const untilReplaced = async (
   controller: Pick<ControllerHandle, 'hsmReplacement'>,
   hsmId: HsmId,
   isClosed: () => boolean,
-): CallResult<Injected> => {
+): CallResult<InjectionResult> => {
   const end = clock.monotonicMillis() + REPLACEMENT_MILLIS_MAX
   for (;;) {
     const replacement = await controller.hsmReplacement({ hsmId })

@@ -4,11 +4,11 @@ import type { Metric } from '@hsmlab/ports'
 import type { HsmDescription } from '@hsmlab/protocol'
 import type { Controller } from '@hsmlab/controller'
 
-type Seen = Readonly<{ cluster: Cluster; hsm: Hsm; description: HsmDescription | undefined; isSilent: boolean }>
+type ObservedHsm = Readonly<{ cluster: Cluster; hsm: Hsm; description: HsmDescription | undefined; isSilent: boolean }>
 
-const isUnhealthy = ({ hsm, isSilent }: Seen): boolean => isSilent || hsm.state === 'DEGRADED'
+const isUnhealthy = ({ hsm, isSilent }: ObservedHsm): boolean => isSilent || hsm.state === 'DEGRADED'
 
-const CLOUDWATCH: Readonly<Record<string, (each: Seen) => number | undefined>> = {
+const CLOUDWATCH: Readonly<Record<string, (each: ObservedHsm) => number | undefined>> = {
   HsmUnhealthy: (each) => (isUnhealthy(each) ? 1 : 0),
   HsmKeysSessionOccupied: ({ description }) => description?.sessionKeys,
   HsmKeysTokenOccupied: ({ description }) => description?.keys,
@@ -26,7 +26,7 @@ export const CLOUDWATCH_NAMES: ReadonlyMap<string, string> = new Map(
 )
 
 /** The number of records from the HSM's peers that it has not applied yet. */
-const lagOf = ({ cluster, hsm, description }: Seen, all: ReadonlyArray<Seen>): number | undefined => {
+const lagOf = ({ cluster, hsm, description }: ObservedHsm, all: ReadonlyArray<ObservedHsm>): number | undefined => {
   if (description === undefined) return undefined
   return all
     .filter((other) => other.cluster === cluster && other.hsm !== hsm)
@@ -43,13 +43,13 @@ export const controllerMetrics = ({ state, sighting, showsTransitions }: Control
   const { plane, position } = state()
   const clusters = allClusters(plane).filter(({ phase }) => phase !== 'DELETED')
   const seen = clusters.flatMap((cluster) =>
-    hsmsOf(cluster).map((hsm): Seen => {
+    hsmsOf(cluster).map((hsm): ObservedHsm => {
       const { description, isSilent } = sighting(hsm.hsmId) ?? { description: undefined, isSilent: false }
       // The last description of an unresponsive HSM is stale.
       return { cluster, hsm, description: isSilent ? undefined : description, isSilent }
     }),
   )
-  const ofEach = (name: string, help: string, valueOf: (each: Seen) => number | undefined): Metric => ({
+  const ofEach = (name: string, help: string, valueOf: (each: ObservedHsm) => number | undefined): Metric => ({
     name,
     help,
     type: 'gauge',

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemRandom } from '@hsmlab/adapter-node'
-import { type Listening, serveTls, serveUnixSocket } from '@hsmlab/adapter-node/local'
+import { type SocketListener, serveTls, serveUnixSocket } from '@hsmlab/adapter-node/local'
 import type { ClusterMode } from '@hsmlab/crypto'
 import { DEFAULT_SETTINGS, openCryptoki } from '@hsmlab/pkcs11-server'
 import { type CallListener, servePkcs11 } from '@hsmlab/pkcs11-server/p11-kit'
@@ -59,7 +59,7 @@ const replaceRefusal = (frame: Uint8Array, make: () => WireRefusal): Uint8Array 
 
 export type Transport = Readonly<{
   env: House['env']
-  open: (serve: ByteServer) => Promise<E.Either<unknown, Listening>>
+  open: (serve: ByteServer) => Promise<E.Either<unknown, SocketListener>>
 }>
 
 /** The platform that the programs run on. */
@@ -116,7 +116,7 @@ export const openHouse = async (
   }
   let otherRefusal: (() => WireRefusal) | undefined
   let isIgnoring = false
-  let listening: Listening | undefined
+  let listening: SocketListener | undefined
 
   const counted =
     (serve: ByteServer): ByteServer =>

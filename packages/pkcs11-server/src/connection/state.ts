@@ -10,12 +10,12 @@ import type { Session, Token } from '../session/session.ts'
 import type { CryptokiDependencies, CryptokiSettings } from '../settings.ts'
 
 /** The state that all connections share. `programs` contains the initialized connections. */
-export type Shared = CryptokiDependencies &
+export type SharedState = CryptokiDependencies &
   Readonly<{ facts: ClusterFacts; nextHandle: HandleSource; programs: Set<Connection> }>
 
 /** The library state of one program. */
 export type Connection = {
-  readonly shared: Shared
+  readonly shared: SharedState
   readonly clients: ReadonlyArray<ClusterClient>
   /** The reason for a missing slot, for C_GetSlotInfo. */
   readonly whyNone: string | undefined

@@ -11,7 +11,7 @@ import { keyTemplate, statedKind } from '../keys/templates.ts'
 import { beginKeyOperation, withCheckedKey } from '../operations/begin.ts'
 import { roomWithIv, splitNewIv, underNewIv } from '../operations/new-iv.ts'
 import type { KeyOperation } from '../operations/sign.ts'
-import { fit, type Room, type Sealed } from '../output.ts'
+import { fit, type Room, type EncryptOutput } from '../output.ts'
 import { NO_MECHANISM, READ_ONLY_SESSION, unknownHandle, withTemplateError } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
 import { hsmHandleOf } from './audited-call.ts'
@@ -58,7 +58,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     wrappingKey: number,
     object: number,
     room: Room,
-  ): Reply<Sealed> => {
+  ): Reply<EncryptOutput> => {
     const begun = begin(session, 'wrap', mechanism, wrappingKey)
     if (E.isLeft(begun)) return begun
     const payload = session.token.objects.key(object)
@@ -67,7 +67,7 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     const under = makesIv ? underNewIv(begun.right.mechanism) : begun.right.mechanism
     return application
       .wrapKey(key.handle, under, payload.handle, makesIv ? roomWithIv(room ?? 0) : (room ?? 0))
-      .then(E.map((wrapped): Sealed => (makesIv ? splitNewIv(wrapped, room) : fit(wrapped, room))))
+      .then(E.map((wrapped): EncryptOutput => (makesIv ? splitNewIv(wrapped, room) : fit(wrapped, room))))
   }
 
   /** Validates the template of an unwrapped or derived key, and determines the session that owns the key. */

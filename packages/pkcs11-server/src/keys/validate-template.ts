@@ -68,14 +68,14 @@ const onlyValue = (
   context: TemplateContext,
 ): CallResult<never> => refuse(code, `${name} must be ${value} in a template ${purposeOf(context)}.`)
 
-type Meaning = Readonly<{ name: AttributeName; value: KeyValue }>
+type NamedAttribute = Readonly<{ name: AttributeName; value: KeyValue }>
 
 /** Validates one attribute. Returns its value, `undefined` if it is ignored, or a refusal. */
 const validateAttribute = (
   { type, value }: Attribute,
   rule: TemplateRule | undefined,
   context: TemplateContext,
-): CallResult<Meaning | undefined> => {
+): CallResult<NamedAttribute | undefined> => {
   const { identity, constants, settings } = context
   if (!KNOWN.has(type) || rule === 'unknown') return unfit('CKR_ATTRIBUTE_TYPE_INVALID', type, context)
   const name = attributeName(type)

@@ -99,7 +99,7 @@ const gcmFault = (
     : badParameter(`A GCM IV has 1 to ${GCM_IV_BYTES_MAX} bytes.`)
 }
 
-type Given = Readonly<{
+type ParameterContext = Readonly<{
   mechanism: CallMechanism
   facts: MechanismFacts
   shape: KeyShape
@@ -115,7 +115,10 @@ const ECDH_WITHOUT_KDF = badParameter(
 )
 
 /** Only the HSM checks the parameters of derivations and key wraps, because these have no separate Init call. */
-const faultOf = (parameter: MechanismParameter, { mechanism, facts, shape, wanted, mode, settings }: Given): Fault => {
+const faultOf = (
+  parameter: MechanismParameter,
+  { mechanism, facts, shape, wanted, mode, settings }: ParameterContext,
+): Fault => {
   switch (parameter._tag) {
     case 'none':
     case 'rsa-aes-wrap':
@@ -183,7 +186,7 @@ const withSource = (parameter: MechanismParameter): MechanismParameter =>
 export type CheckedMechanism = Readonly<{ mechanism: Mechanism; makesIv: boolean }>
 
 /** Returns CKR_MECHANISM_PARAM_INVALID for an invalid parameter. */
-export const checkedMechanism = (given: Given): CallResult<CheckedMechanism> => {
+export const checkedMechanism = (given: ParameterContext): CallResult<CheckedMechanism> => {
   const { mechanism, facts, wanted } = given
   const { type, parameter } = mechanism
   if (parameter._tag === 'other' || !takesParameter(facts, parameter)) {

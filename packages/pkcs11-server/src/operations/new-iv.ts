@@ -1,5 +1,5 @@
 import { CKM, type Mechanism } from '@hsmlab/pkcs11'
-import { EMPTY, type Output, type Room, type Sealed } from '../output.ts'
+import { EMPTY, type Output, type Room, type EncryptOutput } from '../output.ts'
 
 const IV_BYTES = 12
 
@@ -16,7 +16,7 @@ export const underNewIv = ({ type, parameter }: Mechanism): Mechanism =>
 export const roomWithIv = (room: number): number => room + IV_BYTES
 
 /** Returns the IV and the ciphertext, or only the ciphertext's length if it does not fit into the caller's buffer. */
-export const splitNewIv = (sealed: Uint8Array, room: Room): Sealed => {
+export const splitNewIv = (sealed: Uint8Array, room: Room): EncryptOutput => {
   const length: Output = sealed.length - IV_BYTES
   if (room === undefined || room < length) return length
   return { iv: sealed.subarray(0, IV_BYTES), bytes: sealed.subarray(IV_BYTES) }

@@ -1,5 +1,5 @@
 import type { Reply } from '../call-result.ts'
-import type { Output, Room, Sealed } from '../output.ts'
+import type { Output, Room, EncryptOutput } from '../output.ts'
 
 /**
  * An active operation of a session. If the output does not fit, a call returns the required length and changes nothing. Every other call
@@ -25,4 +25,4 @@ export interface CipherOperation<Whole = Output> {
   readonly final: (room: Room) => Reply<Output>
 }
 
-export type EncryptOperation = CipherOperation<Sealed>
+export type EncryptOperation = CipherOperation<EncryptOutput>

@@ -31,7 +31,7 @@ export interface P11KitClient {
 const CLOSED = refuse('CKR_DEVICE_ERROR', 'The connection has ended.')
 const MALFORMED = refuse('CKR_DEVICE_ERROR', 'The answer does not fit the call.')
 
-type Pending = Readonly<{ call: Call; settle: (answer: CallResult<unknown>) => void }>
+type PendingCall = Readonly<{ call: Call; settle: (answer: CallResult<unknown>) => void }>
 
 export const createP11KitClient = (
   send: (bytes: Uint8Array) => void,
@@ -41,12 +41,12 @@ export const createP11KitClient = (
   const frames = createFrameReader()
   const reader = createWireReader()
   const writer = createWireWriter()
-  const pending = new Map<number, Pending>()
+  const pending = new Map<number, PendingCall>()
   let negotiated: number | undefined
   let nextCode = FIRST_CODE
   let open = true
 
-  const read = ({ call }: Pending, source: Uint8Array, from: number, to: number): CallResult<unknown> => {
+  const read = ({ call }: PendingCall, source: Uint8Array, from: number, to: number): CallResult<unknown> => {
     reader.reset(source, from, to, dialect)
     const number = reader.u32()
     const isError = number === ERROR_CALL

@@ -1,11 +1,11 @@
-import type { Sealed } from '../output.ts'
+import type { EncryptOutput } from '../output.ts'
 import { type FieldCodec, output } from './field-codec.ts'
 
 /**
  * Encrypted or wrapped bytes. For our own module, the HSM's IV or a null string follows. p11-kit cannot return an IV, so its mechanisms
  * never request one.
  */
-export const sealed: FieldCodec<Sealed> = {
+export const sealed: FieldCodec<EncryptOutput> = {
   text: output.text,
   read: (reader) => {
     const value = output.read(reader)

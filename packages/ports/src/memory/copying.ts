@@ -21,9 +21,9 @@ export const sharedRoom = (): Room => {
 }
 
 /** Copies `message` into a plain Uint8Array that the receiver owns, as if it came from a network. */
-export type Copying = (message: Uint8Array) => Uint8Array
+export type MessageCopier = (message: Uint8Array) => Uint8Array
 
-export const copying = (): Copying => {
+export const copying = (): MessageCopier => {
   const room = sharedRoom()
   return (message) => {
     const bytes = room(message.length)

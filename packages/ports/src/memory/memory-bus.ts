@@ -8,7 +8,7 @@ import {
   type Subject,
 } from '../bus.ts'
 import type { Clock } from '../clock.ts'
-import { type Copying, copying } from './copying.ts'
+import { type MessageCopier, copying } from './copying.ts'
 import { type DeliveryQueue, deliveryQueue } from './delivery-queue.ts'
 import { type FeedRetention, memoryFeed } from './memory-feed.ts'
 
@@ -29,7 +29,7 @@ export type MemoryBusOptions = Readonly<{
 /** `loseFeed` forgets every entry of the feed, as a feed is allowed to do at any time. */
 export type MemoryBus = Bus & Readonly<{ loseFeed: () => void }>
 
-const memoryDatagrams = ({ put }: DeliveryQueue, copy: Copying): Datagrams => {
+const memoryDatagrams = ({ put }: DeliveryQueue, copy: MessageCopier): Datagrams => {
   const receiversOf = new Map<Subject, Set<(message: Uint8Array) => void>>()
 
   /** Each delivery is a separate task, so a receiver that throws does not stop the others. */
@@ -57,7 +57,7 @@ const memoryDatagrams = ({ put }: DeliveryQueue, copy: Copying): Datagrams => {
   }
 }
 
-const memoryRequests = (clock: Clock, { put }: DeliveryQueue, copy: Copying): Requests => {
+const memoryRequests = (clock: Clock, { put }: DeliveryQueue, copy: MessageCopier): Requests => {
   type Responder = (message: Uint8Array) => Promise<Uint8Array>
   const servers = new Map<Subject, ReadonlyArray<Responder>>()
 

@@ -7,7 +7,7 @@ import {
   type Subject,
   type Unsubscribe,
 } from '../bus.ts'
-import { type Copying, copying } from './copying.ts'
+import { type MessageCopier, copying } from './copying.ts'
 import type { DeliveryQueue } from './delivery-queue.ts'
 
 /** A stream's oldest entries are dropped when either limit is exceeded. `lasting` simulates a feed outside this process. */
@@ -31,7 +31,7 @@ const isKept = (stream: Stream, { from, to }: FeedEntry): boolean => {
   return stream.entries.some((kept) => kept.from === from && kept.to === to)
 }
 
-const keep = (stream: Stream, entry: FeedEntry, retention: FeedRetention, copy: Copying): void => {
+const keep = (stream: Stream, entry: FeedEntry, retention: FeedRetention, copy: MessageCopier): void => {
   stream.entries.push({ ...entry, message: copy(entry.message) })
   stream.bytes += entry.message.length
   while (stream.entries.length > retention.entriesMax || stream.bytes > retention.bytesMax) dropOldest(stream, 1)
@@ -43,7 +43,7 @@ const followStream = (
   first: number,
   receive: (entry: FeedEntry) => Promise<void>,
   { put }: DeliveryQueue,
-  copy: Copying,
+  copy: MessageCopier,
 ): Unsubscribe => {
   let place = 0
   let busy = false
@@ -84,7 +84,7 @@ const followStream = (
 const tooLong: FeedFailure = { _tag: 'FeedUnavailable', cause: `an entry holds at most ${MESSAGE_BYTES_MAX} bytes` }
 
 /** An in-process feed that stores log ranges within `retention`. */
-export const memoryFeed = (retention: FeedRetention, queue: DeliveryQueue, copy: Copying): MemoryFeed => {
+export const memoryFeed = (retention: FeedRetention, queue: DeliveryQueue, copy: MessageCopier): MemoryFeed => {
   const streams = new Map<Subject, Stream>()
   /** Stored entries use their own slabs. If they shared slabs with transient messages, each entry would retain a whole slab. */
   const copyToKeep = copying()

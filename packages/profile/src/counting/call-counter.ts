@@ -11,7 +11,7 @@ const ERROR_CODES_MAX = 8
 /** PKCS#11 calls are compared by name only. Other errors than these, such as an invalid signature, can be results for different items. */
 const RETRIED_CODES: ReadonlyArray<string> = ['CKR_DEVICE_ERROR', 'CKR_FUNCTION_FAILED', 'CKR_GENERAL_ERROR']
 
-type Named = {
+type CallTotals = {
   name: string
   count: number
   failed: number
@@ -32,7 +32,7 @@ export interface CallCounter {
   readonly finish: () => CallCounts
 }
 
-const countEnd = (named: Named, micros: number, code: string | undefined): void => {
+const countEnd = (named: CallTotals, micros: number, code: string | undefined): void => {
   named.micros += micros
   named.microsMax = Math.max(named.microsMax, micros)
   if (code === undefined) return
@@ -42,7 +42,7 @@ const countEnd = (named: Named, micros: number, code: string | undefined): void 
 }
 
 export const callCounter = ({ wallMicros }: Pick<Clock, 'wallMicros'>): CallCounter => {
-  const calls = new Map<string, Named>()
+  const calls = new Map<string, CallTotals>()
   const leniencies = new Map<string, CallCounts['leniencies'][number]>()
   const [programs, retries, quotas, overTime] = [programUsages(), retryTracker(), quotaPeaks(), timeline()]
   /** A call can end after its process has disconnected. */

@@ -1,4 +1,4 @@
-import type { Held } from '@hsmlab/protocol/local'
+import type { HeldPeaks } from '@hsmlab/protocol/local'
 
 /** The meaning of a decrease: the program released one item, or several with one call, or it lost items that it had left. */
 type Decrease = 'released' | 'released-together' | 'dropped'
@@ -9,10 +9,10 @@ export interface HeldCount {
   /** Returns the change. */
   readonly set: (count: number, work: number, decrease: Decrease) => number
   /** `isReset`: a reset has ended what the process still holds. */
-  readonly summary: (work: number, isReset: boolean) => Held
+  readonly summary: (work: number, isReset: boolean) => HeldPeaks
 }
 
-export const NOTHING_HELD: Held = { peak: 0, left: 0, atReset: 0, grown: 0 }
+export const NOTHING_HELD: HeldPeaks = { peak: 0, left: 0, atReset: 0, grown: 0 }
 
 /** A pool is filled at once, or stops growing early. A leak reaches new peaks for as long as the process works. */
 export const heldCount = (): HeldCount => {

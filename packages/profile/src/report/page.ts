@@ -1,5 +1,5 @@
 import { html, htmlPage, many, type Markup, NOTHING } from '@hsmlab/html-report'
-import type { Measured, Profile } from '../rules/profile.ts'
+import type { ProfileFigures, Profile } from '../rules/profile.ts'
 import type { Warning } from '../rules/warnings.ts'
 import { refusalCards } from './refusal-cards.ts'
 import { profileTables, summaryLines, type Table } from './text.ts'
@@ -44,7 +44,7 @@ const tableCard = ({ title, rows: [heads = [], ...rows] }: Table): Markup =>
       </table>
     </section>`
 
-const sections = (profile: Profile & Measured): Markup =>
+const sections = (profile: Profile & ProfileFigures): Markup =>
   html`${profile.warnings.map(warningCard)} ${refusalCards(profile.refusals)}
   ${
     profile.calls.length === 0

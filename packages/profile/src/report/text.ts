@@ -1,6 +1,6 @@
 import { many, seconds } from '@hsmlab/html-report'
 import { type CheckedLimit, PER_OPERATION } from '../rules/limits.ts'
-import type { Measured, Profile } from '../rules/profile.ts'
+import type { ProfileFigures, Profile } from '../rules/profile.ts'
 import { sumOf } from '../rules/usage.ts'
 
 /** The first row has the heads. The first column has names, and the others have figures. */
@@ -11,7 +11,7 @@ const figure = (value: number): string =>
 const millis = (micros: number): string =>
   (micros / 1000).toLocaleString('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 })
 
-const callRows = ({ calls }: Measured): Table['rows'] => [
+const callRows = ({ calls }: ProfileFigures): Table['rows'] => [
   ['Call', 'Count', 'Total ms', 'Mean ms', 'Max ms', 'Failed'],
   ...calls.map(({ name, count, micros, microsMax, failed, errors }) => [
     name,
@@ -21,7 +21,7 @@ const callRows = ({ calls }: Measured): Table['rows'] => [
   ]),
 ]
 
-const programRows = ({ programs }: Measured): Table['rows'] => [
+const programRows = ({ programs }: ProfileFigures): Table['rows'] => [
   ['Program', 'Operations', 'Searches', 'Logins', 'Sessions', 'Sessions left', 'Session keys left'],
   ...programs.map((usage) => [
     usage.program,
@@ -34,13 +34,13 @@ const programRows = ({ programs }: Measured): Table['rows'] => [
   ]),
 ]
 
-const quotaRows = ({ quotas }: Measured): Table['rows'] => [
+const quotaRows = ({ quotas }: ProfileFigures): Table['rows'] => [
   ['Quota', 'Busiest second', 'Allowed by default'],
   ...quotas.map(({ name, peak, perSecond }) => [name, figure(peak), figure(perSecond)]),
 ]
 
 /** The tables that have rows, for the terminal and the page. */
-export const profileTables = (profile: Measured): ReadonlyArray<Table> =>
+export const profileTables = (profile: ProfileFigures): ReadonlyArray<Table> =>
   [
     { title: 'Calls, with their time in hsmlab', rows: callRows(profile) },
     { title: 'PKCS#11 programs, in total and (per operation)', rows: programRows(profile) },

@@ -11,7 +11,7 @@ import {
   stacks,
 } from '@hsmlab/html-report'
 import type { Interval } from '@hsmlab/protocol/local'
-import type { Measured, Profile } from '../rules/profile.ts'
+import type { ProfileFigures, Profile } from '../rules/profile.ts'
 import { sumOf } from '../rules/usage.ts'
 
 const CALLS_HEIGHT = 200
@@ -33,7 +33,7 @@ const HELD: Series = [
 ]
 
 /** Draws the calls over time, and below them what the programs held. Warnings that have a time are shaded. */
-export const timelineCharts = ({ atMicros, micros, timeline, warnings }: Profile & Measured): Markup => {
+export const timelineCharts = ({ atMicros, micros, timeline, warnings }: Profile & ProfileFigures): Markup => {
   const { intervals, intervalMicros } = timeline
   const at = (time: number): number => (time - atMicros) / 1000
   const faults = warnings.flatMap(({ atMicros: time, evidence }) =>

@@ -15,13 +15,13 @@ type Run = Readonly<{
   refusals: RefusalCauses
 }>
 
-export type Measured = Omit<Usage, 'retries' | 'leniencies' | 'programsOfServices'> &
+export type ProfileFigures = Omit<Usage, 'retries' | 'leniencies' | 'programsOfServices'> &
   Readonly<{ verdict: 'no-warnings' | 'warnings' | 'no-calls'; warnings: ReadonlyArray<Warning> }>
 
 /** The output of `hsmlab run --profile --json`. A profile that was not recorded has no lists, so that none looks empty. */
 export type Profile = Run &
   Readonly<{ version: 1; limits: ReadonlyArray<CheckedLimit> }> &
-  (Measured | Readonly<{ verdict: 'not-recorded'; reason: string }>)
+  (ProfileFigures | Readonly<{ verdict: 'not-recorded'; reason: string }>)
 
 export const profileOf = (
   run: Run,

@@ -1,6 +1,6 @@
 import { many, seconds } from '@hsmlab/html-report'
 import { EXTENSIONS, type Leniency } from '@hsmlab/ports'
-import type { Held, ProgramUsage, QuotaPeak, RetrySeries } from '@hsmlab/protocol/local'
+import type { HeldPeaks, ProgramUsage, QuotaPeak, RetrySeries } from '@hsmlab/protocol/local'
 import { EXTENSION_TEXTS } from './extension-texts.ts'
 import { LENIENCY_TEXTS } from './leniency-texts.ts'
 import type { Usage } from './usage.ts'
@@ -56,7 +56,7 @@ const warning = (rule: keyof typeof ADVICE, subject: string, evidence: string): 
 const isHabit = (repeated: number, operations: number): boolean =>
   repeated >= REPEATED.count && repeated >= operations * REPEATED.share
 
-const leakText = ({ left, atReset, grown }: Held, what: string, leftMax: number): string | undefined => {
+const leakText = ({ left, atReset, grown }: HeldPeaks, what: string, leftMax: number): string | undefined => {
   const count = Math.max(left, atReset)
   const text = `${many(count, what)} in one process${atReset > left ? ' before a reset' : ''}.`
   if (grown >= LEAK.grown) return `${text} Their number kept growing while the process worked.`

@@ -139,12 +139,12 @@ export const ApiStatus = t.intersection([
 ])
 
 /** Information that the status lacks, because `service` did not answer. */
-const Unchecked = t.strict({ service: t.string, subject: t.string })
-export type Unchecked = t.TypeOf<typeof Unchecked>
+const UncheckedPart = t.strict({ service: t.string, subject: t.string })
+export type UncheckedPart = t.TypeOf<typeof UncheckedPart>
 
 /** The status for `hsmlab status` and the console. */
-export const ProductStatus = t.intersection([ApiStatus, optional({ unchecked: t.readonlyArray(Unchecked) })])
-export type ProductStatus = t.TypeOf<typeof ProductStatus>
+export const InstanceStatus = t.intersection([ApiStatus, optional({ unchecked: t.readonlyArray(UncheckedPart) })])
+export type InstanceStatus = t.TypeOf<typeof InstanceStatus>
 
 /** Audit records of one HSM or all, by their sequence numbers: `from` inclusive, `to` exclusive. */
 export const AuditRange = optional({ hsmId: HsmIdCodec, from: t.number, to: t.number })
@@ -194,9 +194,9 @@ export const FORWARD_MILLIS_MAX = 3650 * 86_400_000
 
 /** The methods of `control.sock`, for `hsmlab`. */
 export const CONTROL_METHODS = {
-  status: { params: Nothing, result: ProductStatus },
+  status: { params: Nothing, result: InstanceStatus },
   /** Streams the current status and every change, until the client disconnects. */
-  watch: { params: Nothing, event: ProductStatus, result: Nothing },
+  watch: { params: Nothing, event: InstanceStatus, result: Nothing },
   /** The lines of `hsmlab env`, in the order in which they are printed. `listener`: the address that the console listens on, and its CA in PEM. */
   env: {
     params: Nothing,

@@ -43,9 +43,9 @@ const isServicePlace = (value: unknown): value is ServicePlace =>
   isServiceName(value) || AvailabilityZoneCodec.is(value)
 
 /** Places that send and receive messages. A zone stands for all of its HSMs. */
-export type Place = ServicePlace | HsmId
-const isPlace = (value: unknown): value is Place => isServicePlace(value) || HsmIdCodec.is(value)
-const arePlaces = (value: unknown): value is ReadonlyArray<Place> =>
+export type FaultTarget = ServicePlace | HsmId
+const isPlace = (value: unknown): value is FaultTarget => isServicePlace(value) || HsmIdCodec.is(value)
+const arePlaces = (value: unknown): value is ReadonlyArray<FaultTarget> =>
   Array.isArray(value) && value.length > 0 && value.every(isPlace)
 
 /** A text parameter. Its summary is also used in the error for an invalid value. */
@@ -126,7 +126,7 @@ export const PLACES = `${orList(['zones', 'HSMs', ...serviceNames])}, with comma
 export const placesParam = (summary: string) =>
   ({
     kind: 'list',
-    codec: new t.Type<ReadonlyArray<Place>>(
+    codec: new t.Type<ReadonlyArray<FaultTarget>>(
       PLACES,
       arePlaces,
       (value, context) => {

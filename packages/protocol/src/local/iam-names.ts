@@ -1,9 +1,9 @@
 import { namesAction } from './fault-params.ts'
 
-type Covered = Readonly<Record<string, string>>
+type ActionsByOperation = Readonly<Record<string, string>>
 
 /** S3's actions that have an operation of their own name, and the further operations that they cover. */
-const S3_SHARED: Covered = {
+const S3_SHARED: ActionsByOperation = {
   PutObject: 'CopyObject CreateMultipartUpload UploadPart UploadPartCopy CompleteMultipartUpload',
   GetObject: 'HeadObject GetObjectAttributes',
   DeleteObject: 'DeleteObjects',
@@ -13,7 +13,7 @@ const S3_SHARED: Covered = {
 }
 
 /** S3's actions that have no operation of their name ("Required permissions for Amazon S3 API operations"). */
-const S3_IAM_ONLY: Covered = {
+const S3_IAM_ONLY: ActionsByOperation = {
   ListBucket: 'ListObjects ListObjectsV2 HeadBucket',
   ListBucketVersions: 'ListObjectVersions',
   ListBucketMultipartUploads: 'ListMultipartUploads',
@@ -32,9 +32,13 @@ const S3_IAM_ONLY: Covered = {
   GetReplicationConfiguration: 'GetBucketReplication',
 }
 
-const KMS_IAM_ONLY: Covered = { ReEncryptFrom: 'ReEncrypt', ReEncryptTo: 'ReEncrypt' }
+const KMS_IAM_ONLY: ActionsByOperation = { ReEncryptFrom: 'ReEncrypt', ReEncryptTo: 'ReEncrypt' }
 
-const callsUnder = (service: string, covered: Covered, isNamed: (action: string) => boolean): ReadonlyArray<string> =>
+const callsUnder = (
+  service: string,
+  covered: ActionsByOperation,
+  isNamed: (action: string) => boolean,
+): ReadonlyArray<string> =>
   Object.entries(covered).flatMap(([action, operations]) =>
     isNamed(`${service}:${action}`) ? operations.split(' ').map((operation) => `${service}:${operation}`) : [],
   )

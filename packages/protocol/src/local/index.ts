@@ -32,10 +32,10 @@ export {
   LogOffer,
   HeldToken,
   LoginState,
-  ProductStatus,
+  InstanceStatus,
   RegionTime,
   STATE_EVENT_BYTES_MAX,
-  type Unchecked,
+  type UncheckedPart,
   WorkDone,
 } from './control-methods.ts'
 export {
@@ -44,7 +44,7 @@ export {
   millisOf,
   type NatsName,
   percentOf,
-  type Place,
+  type FaultTarget,
   type ServicePlace,
   valueFromArgument,
   namesAction,
@@ -75,7 +75,7 @@ export {
 export {
   addedCounts,
   type CallCounts,
-  type Held,
+  type HeldPeaks,
   type Interval,
   mostHeld,
   type ProfileApi,

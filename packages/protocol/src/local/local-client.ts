@@ -18,7 +18,7 @@ export interface LocalClient<Methods extends LocalMethods> {
   readonly close: () => void
 }
 
-type Outstanding = Readonly<{
+type PendingRequest = Readonly<{
   event: t.Mixed | undefined
   result: t.Mixed
   receive: (event: unknown) => void
@@ -36,7 +36,7 @@ export const localClient = <Methods extends LocalMethods>(
   warn: (text: string) => void = () => {},
 ): LocalClient<Methods> & LocalPeer => {
   const lines = lineReader()
-  const outstanding = new Map<number, Outstanding>()
+  const outstanding = new Map<number, PendingRequest>()
   let lastId = 0
   let closed: E.Either<LocalError, never> | undefined
 
@@ -82,7 +82,7 @@ export const localClient = <Methods extends LocalMethods>(
         outstanding.set(lastId, {
           event: known.event,
           result: known.result,
-          receive: receive as Outstanding['receive'],
+          receive: receive as PendingRequest['receive'],
           resolve,
         })
         void connection.send(JSON.stringify({ id: lastId, method, params: known.params.encode(params) }))

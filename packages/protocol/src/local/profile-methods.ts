@@ -15,7 +15,7 @@ const NamedCalls = t.strict({
 })
 
 /** The sessions or session keys of a program. Each figure is the maximum over its processes. */
-const Held = t.strict({
+const HeldPeaks = t.strict({
   peak: t.number,
   /** How many were still held at the end, or ended without being released. Closing a session releases its keys. */
   left: t.number,
@@ -24,9 +24,9 @@ const Held = t.strict({
   /** How many of these accumulated between other work, if that growth lasted into the second half of the work. Otherwise 0. */
   grown: t.number,
 })
-export type Held = t.TypeOf<typeof Held>
+export type HeldPeaks = t.TypeOf<typeof HeldPeaks>
 
-export const mostHeld = (one: Held, other: Held): Held => ({
+export const mostHeld = (one: HeldPeaks, other: HeldPeaks): HeldPeaks => ({
   peak: Math.max(one.peak, other.peak),
   left: Math.max(one.left, other.left),
   atReset: Math.max(one.atReset, other.atReset),
@@ -52,8 +52,8 @@ const ProgramUsage = t.strict({
   afterRepeatedSearch: t.number,
   /** The operations that followed another login. */
   afterRepeatedLogin: t.number,
-  heldSessions: Held,
-  heldSessionKeys: Held,
+  heldSessions: HeldPeaks,
+  heldSessionKeys: HeldPeaks,
   /** The keys without a usage attribute, by the call that created them. */
   unusableKeys: t.record(t.string, t.number),
 })

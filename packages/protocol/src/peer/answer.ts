@@ -10,7 +10,7 @@ import {
   encodeFetched,
   encodeListing,
   LISTED_SIZE,
-  type Listed,
+  type ListedKey,
   type ListRequest,
 } from './bodies.ts'
 import { openPeerMessage, PEER_MESSAGE_SIZE_MAX, type PeerDrop, type PeerKind, sealPeerMessage } from './envelope.ts'
@@ -37,15 +37,15 @@ const compared = (table: KeyTable, body: Uint8Array): Answer | undefined => {
   return { kind: 'compared', body: equalBuckets(table.total(), theirs) ? NOTHING : encodeDigest(table.digest()) }
 }
 
-const listedEntry = (entry: KeyEntry): Listed => ({
+const listedEntry = (entry: KeyEntry): ListedKey => ({
   handle: entry.handle,
   generation: entry.generation,
   leaf: leafOf(entry),
 })
 
 /** Lists one entry more than fits on a page, to determine `more`. */
-const listingAfter = (table: KeyTable, { buckets, after }: ListRequest): ReadonlyArray<Listed> => {
-  const listed: Listed[] = []
+const listingAfter = (table: KeyTable, { buckets, after }: ListRequest): ReadonlyArray<ListedKey> => {
+  const listed: ListedKey[] = []
   for (const bucket of buckets) {
     if (bucket < after.bucket) continue
     const from = bucket === after.bucket ? after.handle : 0

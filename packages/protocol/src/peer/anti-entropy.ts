@@ -20,7 +20,7 @@ import {
   FETCH_HANDLES_MAX,
   LIST_START,
   LISTED_LEAF_SIZE,
-  type Listed,
+  type ListedKey,
   type ListPosition,
 } from './bodies.ts'
 import { openPeerMessage, type PeerDrop, type PeerKind, sealPeerMessage } from './envelope.ts'
@@ -135,7 +135,7 @@ const stepFrom = (
 
 /** The listing must be in ascending order, or the round might never end. */
 const positionAfter = (
-  listed: ReadonlyArray<Listed>,
+  listed: ReadonlyArray<ListedKey>,
   { buckets, after }: Readonly<{ buckets: ReadonlyArray<number>; after: ListPosition }>,
 ): ListPosition | undefined => {
   let last = after
@@ -149,7 +149,7 @@ const positionAfter = (
 }
 
 /** An entry of an older generation is not needed. A newer generation, or different bytes of the same generation, may be. */
-const isWanted = (mine: KeyTable, { handle, generation, leaf }: Listed): boolean => {
+const isWanted = (mine: KeyTable, { handle, generation, leaf }: ListedKey): boolean => {
   const own = mine.get(handle)
   if (own === undefined) return true
   return generation >= own.generation && !equalBytes(leaf, leafOf(own).subarray(0, LISTED_LEAF_SIZE))

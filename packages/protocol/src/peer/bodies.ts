@@ -16,11 +16,11 @@ export type ListPosition = Readonly<{ bucket: number; handle: number }>
 /** Sorts before every entry, because no handle is 0. */
 export const LIST_START: ListPosition = { bucket: 0, handle: 0 }
 
-export type Listed = Readonly<{ handle: KeyHandle; generation: number; leaf: Uint8Array }>
+export type ListedKey = Readonly<{ handle: KeyHandle; generation: number; leaf: Uint8Array }>
 export type ListRequest = Readonly<{ buckets: ReadonlyArray<number>; after: ListPosition }>
-export type Listing = Readonly<{ listed: ReadonlyArray<Listed>; more: boolean }>
+export type Listing = Readonly<{ listed: ReadonlyArray<ListedKey>; more: boolean }>
 /** The response covers the first `answered` of the requested handles. Unknown handles have no entry. */
-export type Fetched = Readonly<{ answered: number; entries: ReadonlyArray<KeyEntry> }>
+export type FetchResponse = Readonly<{ answered: number; entries: ReadonlyArray<KeyEntry> }>
 
 /** `compare`: the count and sum of all of the requester's entries. */
 export const encodeTotal = ({ count, sum }: Bucket): Uint8Array =>
@@ -84,7 +84,7 @@ export const encodeListing = ({ listed, more }: Listing): Uint8Array => {
 export const decodeListing = (body: Uint8Array): Listing | undefined => {
   const reader = byteReader(body)
   const more = reader.u8()
-  const listed: Listed[] = []
+  const listed: ListedKey[] = []
   while (reader.remaining() > 0 && !reader.failed()) {
     const handle = reader.u64()
     if (!KeyHandleCodec.is(handle)) return undefined
@@ -127,7 +127,7 @@ export const encodeFetched = (answered: number, entries: ReadonlyArray<Uint8Arra
   return writer.finish()
 }
 
-export const decodeFetched = (body: Uint8Array): Fetched | undefined => {
+export const decodeFetched = (body: Uint8Array): FetchResponse | undefined => {
   const reader = byteReader(body)
   const answered = reader.u32()
   const entries: KeyEntry[] = []

@@ -32,11 +32,11 @@ export const jsonAsItIs = <A>(codec: t.Type<A, unknown>): BodyCodec<A> => ({
 /** The body as it is, without a copy. */
 export const BYTES: BodyCodec<Uint8Array> = { encode: (bytes) => bytes, decode: (body) => body }
 
-export type Nothing = Readonly<Record<string, never>>
-const NOTHING: Nothing = {}
+export type EmptyBody = Readonly<Record<string, never>>
+const NOTHING: EmptyBody = {}
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
 /** An empty body. The receiver ignores its content. */
-export const EMPTY_REQUEST: BodyCodec<Nothing> = { encode: () => NO_BYTES, decode: () => NOTHING }
+export const EMPTY_REQUEST: BodyCodec<EmptyBody> = { encode: () => NO_BYTES, decode: () => NOTHING }
 /** The successful reply of an operation that returns nothing. */
 export const EMPTY_REPLY: BodyCodec<unknown> = EMPTY_REQUEST as BodyCodec<unknown>

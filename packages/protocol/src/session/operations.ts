@@ -125,9 +125,9 @@ export const OPERATION = Object.fromEntries(OPERATION_NAMES.map((name) => [name,
   Record<OperationName, number>
 >
 
-type Named = OperationRules & Readonly<{ name: OperationName }>
+type NamedOperation = OperationRules & Readonly<{ name: OperationName }>
 
-const BY_CODE: ReadonlyArray<Named | undefined> = OPERATION_NAMES.reduce<Array<Named | undefined>>(
+const BY_CODE: ReadonlyArray<NamedOperation | undefined> = OPERATION_NAMES.reduce<Array<NamedOperation | undefined>>(
   (rows, name) => {
     const { code, asker, retry, cost, phase, isSecret } = OPERATIONS[name]
     rows[code] = { name, code, asker, retry, cost, phase, isSecret }
@@ -137,4 +137,4 @@ const BY_CODE: ReadonlyArray<Named | undefined> = OPERATION_NAMES.reduce<Array<N
 )
 
 /** The operation with this code; `undefined`: there is none. */
-export const operationOf = (code: number): Named | undefined => BY_CODE[code]
+export const operationOf = (code: number): NamedOperation | undefined => BY_CODE[code]

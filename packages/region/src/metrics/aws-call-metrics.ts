@@ -2,11 +2,11 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { CallRecord } from '@hsmlab/aws-front'
 import type { MetricSource } from '@hsmlab/ports'
 
-type Counted = { readonly labels: Readonly<Record<string, string>>; value: number }
+type LabelledCount = { readonly labels: Readonly<Record<string, string>>; value: number }
 
 /** Counts the calls of the AWS endpoint by service, operation and error. */
 export const awsCallMetrics = (): Readonly<{ count: (call: CallRecord) => void; metrics: MetricSource }> => {
-  const counted = new Map<string, Counted>()
+  const counted = new Map<string, LabelledCount>()
   return {
     count: ({ service, operation = '', outcome }) => {
       const labels = {

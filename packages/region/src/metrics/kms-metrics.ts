@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Gauge, KMS_NAMESPACE, type Occurred, samplesOf, type SeriesId } from '@hsmlab/aws-cloudwatch'
+import { type Gauge, KMS_NAMESPACE, type NewSamples, samplesOf, type SeriesId } from '@hsmlab/aws-cloudwatch'
 import type { CallRecord } from '@hsmlab/aws-front'
 import { itemsIn } from '@hsmlab/aws-kit'
 import { isCryptographic, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
@@ -10,7 +10,7 @@ import { isCryptographic, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 export interface KmsMetrics {
   readonly count: (call: CallRecord) => void
   /** The values that were counted since the previous call. */
-  readonly occurred: () => ReadonlyArray<Occurred>
+  readonly occurred: () => ReadonlyArray<NewSamples>
   readonly gauges: () => ReadonlyArray<Gauge>
 }
 

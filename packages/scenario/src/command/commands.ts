@@ -2,7 +2,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import { seconds } from '@hsmlab/html-report'
 import { type Command, commandText } from '../file/own-programs.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
-import { type Ended, type Group, type GroupOptions, startInGroup } from './group.ts'
+import { type CommandEnd, type Group, type GroupOptions, startInGroup } from './group.ts'
 import { eachLine, ends, type Output, type OutputLine, plainLine } from './output.ts'
 
 /** A report keeps this many lines from the start and from the end of a run's output. The second limit is for one command. */
@@ -44,7 +44,7 @@ const NAMES_ERROR = /^(?!\s|===).*(?:error|exception|fail|CKR_)/i
 /** hsmlab's own clients log the injected fault. That line does not explain the program's failure, so any other line is preferred. */
 const OF_HSMLAB = /^(?:libhsmlab|hsmlab chaos )/
 
-const resultOf = (ended: Ended, why: string | undefined): Result => {
+const resultOf = (ended: CommandEnd, why: string | undefined): Result => {
   if (ended._tag === 'NotStarted') return { code: 'not started', why: ended.reason }
   if (ended._tag === 'Exited' && ended.code === 0) return { code: OK }
   const code = ended._tag === 'Exited' ? `exit ${ended.code}` : ended.signal

@@ -10,7 +10,7 @@ const STOP_MILLIS = 3000
 /** Limits the wait for remaining output, because a process that has left the group may keep the pipes open forever. */
 const LAST_OUTPUT_MILLIS = 500
 
-export type Ended =
+export type CommandEnd =
   | Readonly<{ _tag: 'Exited'; code: number }>
   | Readonly<{ _tag: 'Killed'; signal: string }>
   | Readonly<{ _tag: 'NotStarted'; reason: string }>
@@ -20,7 +20,7 @@ export type Group = Readonly<{
   pid: number | undefined
   stdout: Readable
   stderr: Readable
-  ended: Promise<Ended>
+  ended: Promise<CommandEnd>
   stop: () => Promise<void>
   kill: () => Promise<void>
 }>
@@ -61,7 +61,7 @@ export const startInGroup = (command: Command, env: NodeJS.ProcessEnv, options: 
   const [stdout, stderr] = [child.stdout ?? new PassThrough(), child.stderr ?? new PassThrough()]
   if (pid === undefined) {
     hook.revoke()
-    const ended = once(child, 'error').then(([cause]): Ended => ({
+    const ended = once(child, 'error').then(([cause]): CommandEnd => ({
       _tag: 'NotStarted',
       reason: `${program}: ${systemReason(cause)}`,
     }))
@@ -72,7 +72,7 @@ export const startInGroup = (command: Command, env: NodeJS.ProcessEnv, options: 
   child.stdin?.on('error', () => undefined).end(input)
   const closed = once(child, 'close')
   let isOver = false
-  const ended = once(child, 'exit').then(async (): Promise<Ended> => {
+  const ended = once(child, 'exit').then(async (): Promise<CommandEnd> => {
     isOver = true
     if (hasGroup) sweep(pid)
     hook.revoke()

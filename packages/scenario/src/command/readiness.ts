@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
-import { type Ready, withPort } from '../file/own-programs.ts'
+import { type ReadyConditions, withPort } from '../file/own-programs.ts'
 import { OK } from '../load/samples.ts'
 import { request } from './request.ts'
 
@@ -29,7 +29,7 @@ const listens = async (port: number): Promise<boolean> => {
 
 /** Returns the first condition that a server does not meet yet. `port`: the value of `$PORT`. `hasPrinted`: whether it printed `output`. */
 export const whyNotReady = async (
-  { url, port: fixedPort, output }: Ready,
+  { url, port: fixedPort, output }: ReadyConditions,
   { port, hasPrinted }: Readonly<{ port: number; hasPrinted: boolean }>,
   signal: AbortSignal,
 ): Promise<string | undefined> => {

@@ -1,7 +1,7 @@
 import { mutex } from '@hsmlab/event-sourcing'
 import { type AsyncResult, type Fault, faultArguments, isLasting, type ServiceName } from '@hsmlab/protocol/local'
 import { poll } from '../ports/clock.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import type { Composition } from './composition.ts'
 import { byDocker, type Container, inspect } from './containers.ts'
 import { DockerFailure } from './docker.ts'
@@ -10,7 +10,7 @@ type Harm = 'killed' | 'paused' | 'disconnected'
 type Strike = Readonly<{ harm: Harm; services: ReadonlyArray<string> }>
 
 /** Injects faults into the containers of a composition with docker. Left: docker's error message. */
-export interface DockerFaults extends Pick<Product, 'inject' | 'heal'> {
+export interface DockerFaults extends Pick<RunningInstance, 'inject' | 'heal'> {
   /** Whether docker can inject this fault. hsmlab injects all others itself. */
   readonly canDo: (fault: Fault) => boolean
   /** Whether `inject` returned this id. */

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult } from '@hsmlab/protocol/local'
-import type { Product, ProgramContainer, Verified } from '../ports/instance.ts'
+import type { RunningInstance, ProgramContainer, CheckResult } from '../ports/instance.ts'
 import type { Composition } from './composition.ts'
 import { byDocker, containersWith, inspect } from './containers.ts'
 import type { DockerFaults } from './docker-faults.ts'
@@ -42,7 +42,7 @@ const SEARCH = 'command -v grep >/dev/null && { grep -r -l -s -F -f - /data; tru
 const searchVolumes = async (
   { docker, containers, operator }: Composition,
   texts: ReadonlyArray<string>,
-): Promise<Verified | undefined> => {
+): Promise<CheckResult | undefined> => {
   if (texts.length === 0) return undefined
   const all = [['operator', operator] as const, ...containers]
   const hits = await byDocker(() =>
@@ -61,10 +61,14 @@ const searchVolumes = async (
 }
 
 /** Wraps a containerized instance so that docker injects the faults that it supports. */
-export const withDocker = (product: Product, composition: Composition, faults: DockerFaults): Product => ({
-  ...product,
-  inject: (fault) => (faults.canDo(fault) ? faults : product).inject(fault),
-  heal: (id) => (faults.has(id) ? faults : product).heal(id),
+export const withDocker = (
+  instance: RunningInstance,
+  composition: Composition,
+  faults: DockerFaults,
+): RunningInstance => ({
+  ...instance,
+  inject: (fault) => (faults.canDo(fault) ? faults : instance).inject(fault),
+  heal: (id) => (faults.has(id) ? faults : instance).heal(id),
   searchFiles: (texts) => searchVolumes(composition, texts),
   containers: {
     untilHealthy: faults.untilHealthy,

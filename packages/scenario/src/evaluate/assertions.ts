@@ -10,23 +10,23 @@ import { errorCounts, inWindow, latencies, longestPause, missedIn, successRate, 
 /** The description of an assertion, whether it holds, and the measured value. */
 export type AssertionResult = Readonly<{ text: string; holds: boolean; found: string }>
 
-type Selected = Readonly<{ of?: string; from?: number; to?: number }>
+type SampleSelection = Readonly<{ of?: string; from?: number; to?: number }>
 
-const windowOf = ({ from = 0, to }: Selected, { endedAt }: Evidence): Window => ({ from, to: to ?? endedAt })
+const windowOf = ({ from = 0, to }: SampleSelection, { endedAt }: Evidence): Window => ({ from, to: to ?? endedAt })
 
 const ofClient = <A extends Readonly<{ client: number }>>(
   all: ReadonlyArray<A>,
-  { of }: Selected,
+  { of }: SampleSelection,
   { scenario }: Evidence,
 ): ReadonlyArray<A> => {
   const index = (scenario.load ?? []).findIndex((client) => client.name === of)
   return of === undefined ? all : all.filter(({ client }) => client === index)
 }
 
-const select = (params: Selected, evidence: Evidence): ReadonlyArray<Sample> =>
+const select = (params: SampleSelection, evidence: Evidence): ReadonlyArray<Sample> =>
   inWindow(ofClient(evidence.samples, params, evidence), windowOf(params, evidence))
 
-const clientsText = ({ of, from, to }: Selected): string => {
+const clientsText = ({ of, from, to }: SampleSelection): string => {
   const client = of === undefined ? 'all clients' : of
   if (from === undefined && to === undefined) return client
   return `${client} from ${seconds(from ?? 0)} to ${to === undefined ? 'the end' : seconds(to)}`

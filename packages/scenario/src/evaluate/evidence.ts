@@ -3,9 +3,9 @@ import type { Output } from '../command/output.ts'
 import type { Inventory } from '../file/resources.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { LedgerFacts } from '../load/ledger.ts'
-import type { Missed, Sample } from '../load/samples.ts'
+import type { MissedCalls, Sample } from '../load/samples.ts'
 import type { InjectedFault, Observation, RunEvent } from '../ports/events.ts'
-import type { HsmContent, Verified } from '../ports/instance.ts'
+import type { HsmContent, CheckResult } from '../ports/instance.ts'
 import type { AlarmFacts } from './alarms.ts'
 
 /** A PKCS#11 or AWS call that hsmlab recorded. */
@@ -15,7 +15,7 @@ export type SeenCall = Omit<ProgramCall, 'api' | 'atMicros' | 'micros'> & Readon
 export type Evidence = Readonly<{
   scenario: Scenario
   samples: ReadonlyArray<Sample>
-  missed: ReadonlyArray<Missed>
+  missed: ReadonlyArray<MissedCalls>
   calls: ReadonlyArray<SeenCall>
   /** The number of calls that did not fit the recording. */
   unrecorded: number
@@ -39,10 +39,10 @@ export type Evidence = Readonly<{
    * expected to.
    */
   convergedMillis: number | undefined
-  replay: Verified
-  audit: Verified
+  replay: CheckResult
+  audit: CheckResult
   /** `undefined`: this run cannot read the instance's files. */
-  files: Verified | undefined
+  files: CheckResult | undefined
   /** How many passwords this run created. */
   passwords: number
   pidBefore: number

@@ -1,4 +1,4 @@
-import { type Missed, OK, type Sample } from '../load/samples.ts'
+import { type MissedCalls, OK, type Sample } from '../load/samples.ts'
 
 /** Milliseconds from the start of the load. `from` is included, `to` is not. */
 export type Window = Readonly<{ from: number; to: number }>
@@ -11,7 +11,7 @@ const isOk = ({ code }: Sample): boolean => code === OK
 /** Scheduled calls that were never sent. Calls that were due while the client was failing count as failed. */
 export type MissedCounts = Readonly<{ whileFailing: number; behind: number }>
 
-export const missedIn = (missed: ReadonlyArray<Missed>, { from, to }: Window): MissedCounts => {
+export const missedIn = (missed: ReadonlyArray<MissedCalls>, { from, to }: Window): MissedCounts => {
   const counts = { whileFailing: 0, behind: 0 }
   for (const { first, every, count, whileFailing } of missed) {
     const before = (time: number): number => Math.min(count, Math.max(0, Math.ceil((time - first) / every)))

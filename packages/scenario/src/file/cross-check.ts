@@ -170,12 +170,12 @@ const checkClient = (scenario: Scenario, client: LoadClient, i: number): Mistake
 }
 
 const checkSetup = ({ setup = {} }: Scenario): Mistake[] => {
-  const { product, hsms, availabilityCheck, keys = [], users = [] } = setup
+  const { product: initialState, hsms, availabilityCheck, keys = [], users = [] } = setup
   const needsCluster = hsms !== undefined || keys.length + users.length > 0
   const isAlone = hsms === 1 && availabilityCheck !== 'off' && keys.length > 0
   return [
     ...mistakeIf(
-      product === 'empty' && needsCluster,
+      initialState === 'empty' && needsCluster,
       ['setup'],
       'an empty instance has no cluster for hsms, keys or users',
     ),

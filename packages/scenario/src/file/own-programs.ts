@@ -70,7 +70,7 @@ const service = written('the name of a service in a compose file', form(SERVICE)
 )
 
 export const ready = object('ready', {}, { url, port: count(1, 65_535), output: text, within: duration })
-export type Ready = t.TypeOf<typeof ready>
+export type ReadyConditions = t.TypeOf<typeof ready>
 
 /** A command or a container that runs for the duration of the load. The program is ready when every condition in `ready` holds. */
 export const program = object('program', {}, { command, service, ready })

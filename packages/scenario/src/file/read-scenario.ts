@@ -3,14 +3,14 @@ import type * as t from 'io-ts'
 import { type FileProblem, withPlainYamlSpaces } from '@hsmlab/user-files'
 import { decodeYaml, type ReadYaml } from '@hsmlab/user-files/yaml'
 import { crossCheck } from './cross-check.ts'
-import { warningsOf, type Surroundings } from './warnings.ts'
+import { warningsOf, type CheckContext } from './warnings.ts'
 import { Scenario } from './scenario.ts'
 
-type Read<A> = E.Either<ReadonlyArray<FileProblem>, A>
+type ReadResult<A> = E.Either<ReadonlyArray<FileProblem>, A>
 
 const pathOf = (context: t.Context): ReadonlyArray<string> => context.slice(1).map(({ key }) => key)
 
-const scenarioIn = ({ value, lineAt }: ReadYaml): Read<Scenario> => {
+const scenarioIn = ({ value, lineAt }: ReadYaml): ReadResult<Scenario> => {
   const decoded = Scenario.decode(value)
   if (E.isLeft(decoded)) {
     const problems = decoded.left.map(({ context, message }) => ({
@@ -24,10 +24,10 @@ const scenarioIn = ({ value, lineAt }: ReadYaml): Read<Scenario> => {
 }
 
 /** Reads a scenario. Left: all errors, in the order of their lines. */
-export const readScenario = (source: string): Read<Scenario> => decodeYaml(source, scenarioIn)
+export const readScenario = (source: string): ReadResult<Scenario> => decodeYaml(source, scenarioIn)
 
 /** Warnings about a valid scenario that would run but not test what its author intended. */
-export const warningsAbout = (source: string, scenario: Scenario, known: Surroundings): ReadonlyArray<FileProblem> => {
+export const warningsAbout = (source: string, scenario: Scenario, known: CheckContext): ReadonlyArray<FileProblem> => {
   const yaml = decodeYaml(withPlainYamlSpaces(source), E.right)
   return warningsOf(scenario, known)
     .map(({ path, message }) => ({ line: E.isRight(yaml) ? yaml.right.lineAt(path) : 1, message }))

@@ -31,8 +31,8 @@ const KMS_CODES = [
 ] as const
 
 /** The expected result of an action. `failure`: any error code. `anything`: success or failure. */
-export type Expected = 'ok' | 'failure' | 'anything' | CkrName | (typeof KMS_CODES)[number]
-const expected = word<Expected>('outcome', [
+export type ExpectedResult = 'ok' | 'failure' | 'anything' | CkrName | (typeof KMS_CODES)[number]
+const expected = word<ExpectedResult>('outcome', [
   'ok',
   'failure',
   'anything',
@@ -78,16 +78,16 @@ export type Action = { [N in ActionName]: ActionOf<N> }[ActionName]
 /** The actions that control the program and the clients of the scenario. */
 export type LoadStep = 'pause-load' | 'resume-load' | 'restart'
 
-type Timed = Readonly<{ at: number; name?: string }>
+type StepTiming = Readonly<{ at: number; name?: string }>
 /** One step of the timeline. Places in a fault are still symbolic. */
 export type Step =
-  | (Timed & Readonly<{ _tag: 'fault'; fault: Readonly<Record<string, unknown>>; for?: number }>)
-  | (Timed & Readonly<{ _tag: 'heal'; what: string }>)
-  | (Timed & Readonly<{ _tag: 'action'; action: Action }>)
+  | (StepTiming & Readonly<{ _tag: 'fault'; fault: Readonly<Record<string, unknown>>; for?: number }>)
+  | (StepTiming & Readonly<{ _tag: 'heal'; what: string }>)
+  | (StepTiming & Readonly<{ _tag: 'action'; action: Action }>)
 
 const timed = object('step', { at: duration }, { name, for: duration })
 
-type Read<A> = E.Either<ReadonlyArray<t.ValidationError>, A>
+type DecodeResult<A> = E.Either<ReadonlyArray<t.ValidationError>, A>
 const wrong = (value: unknown, context: t.Context, message: string): E.Either<t.ValidationError[], never> =>
   E.left([{ value, context, message }])
 
@@ -110,7 +110,7 @@ const withTypedValues = (fault: Readonly<Record<string, unknown>>): Readonly<Rec
   return Object.fromEntries(Object.entries(fault).map(([key, value]) => [key, typed(key, value)]))
 }
 
-const readFaultStep = (rest: Readonly<Record<string, unknown>>, context: t.Context): Read<Step['_tag']> => {
+const readFaultStep = (rest: Readonly<Record<string, unknown>>, context: t.Context): DecodeResult<Step['_tag']> => {
   const own = rest['fault']
   if (!isFaultName(own)) return wrong(own, at(context, 'fault', own), unknownWord('fault', own, faultNames))
   const example = Object.fromEntries(Object.entries(rest).map(([key, value]) => [key, withExamplePlaces(value)]))
@@ -120,7 +120,7 @@ const readFaultStep = (rest: Readonly<Record<string, unknown>>, context: t.Conte
 
 const ACTION_NAMES = Object.keys(ACTIONS) as ReadonlyArray<ActionName>
 
-const readAction = (rest: Readonly<Record<string, unknown>>, context: t.Context): Read<Action> => {
+const readAction = (rest: Readonly<Record<string, unknown>>, context: t.Context): DecodeResult<Action> => {
   const { do: own, ...params } = rest
   const action = ACTION_NAMES.find((each) => each === own)
   if (action === undefined) return wrong(own, at(context, 'do', own), unknownWord('action', own, ACTION_NAMES))
@@ -130,7 +130,7 @@ const readAction = (rest: Readonly<Record<string, unknown>>, context: t.Context)
 
 const KINDS = ['fault', 'heal', 'do'] as const
 
-const readStep = (value: unknown, context: t.Context): Read<Step> => {
+const readStep = (value: unknown, context: t.Context): DecodeResult<Step> => {
   if (!isObject(value)) return wrong(value, context, 'must be a step: at, and one of fault, heal or do')
   const kinds = KINDS.filter((kind) => value[kind] !== undefined)
   if (kinds.length !== 1) return wrong(value, context, 'a step has one of fault, heal or do')

@@ -9,7 +9,7 @@ import type { LoadKind, Scenario } from './scenario.ts'
 import type { KeyType, Step } from './steps.ts'
 
 /** Facts about hsmlab and this machine against which a scenario is checked. */
-export type Surroundings = Readonly<{
+export type CheckContext = Readonly<{
   /** IAM action names, such as `kms:Decrypt`. */
   awsActions: ReadonlyArray<string>
   awsErrors: ReadonlyArray<string>
@@ -20,7 +20,7 @@ export type Surroundings = Readonly<{
 const faultWarnings = (
   fault: Readonly<Record<string, unknown>>,
   path: Mistake['path'],
-  known: Surroundings,
+  known: CheckContext,
 ): Mistake[] => {
   const { action, error = fault['code'] } = fault
   if (typeof action !== 'string') return []
@@ -34,7 +34,7 @@ const faultWarnings = (
   ]
 }
 
-const commandWarnings = (command: Command | undefined, path: Mistake['path'], { canStart }: Surroundings): Mistake[] =>
+const commandWarnings = (command: Command | undefined, path: Mistake['path'], { canStart }: CheckContext): Mistake[] =>
   typeof command === 'object'
     ? mistakeIf(!canStart(command[0]), [...path, 'command'], `there is no program ${command[0]} here`)
     : []
@@ -42,7 +42,7 @@ const commandWarnings = (command: Command | undefined, path: Mistake['path'], { 
 const lasts = (step: Step): boolean =>
   step._tag === 'fault' && isFaultName(step.fault['fault']) && !faultKind(step.fault['fault']).atOnce
 
-const stepWarnings = (scenario: Scenario, step: Step, i: number, known: Surroundings): Mistake[] => {
+const stepWarnings = (scenario: Scenario, step: Step, i: number, known: CheckContext): Mistake[] => {
   const path = ['timeline', String(i)]
   const before = (scenario.timeline ?? []).slice(0, i)
   if (step._tag === 'fault') {
@@ -90,7 +90,7 @@ const assertionWarnings = ({ _tag, params }: Assertion, i: number): Mistake[] =>
 }
 
 /** Finds settings with which a run would not test what its author intended, and problems that are specific to this machine. */
-export const warningsOf = (scenario: Scenario, known: Surroundings): ReadonlyArray<Mistake> => {
+export const warningsOf = (scenario: Scenario, known: CheckContext): ReadonlyArray<Mistake> => {
   const { setup, program, load = [], timeline = [], assertions = [] } = scenario
   const keys = setup?.keys ?? []
   return [

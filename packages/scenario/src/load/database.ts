@@ -2,7 +2,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { Client } from 'pg'
 import type { AsyncResult } from '@hsmlab/protocol/local'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import { NO_ANSWER, NO_CONNECTION, OK } from './samples.ts'
 import type { Work } from './work.ts'
 
@@ -33,7 +33,7 @@ const codeOfSql = (error: unknown): string => {
   return /^[0-9A-Z]{5}$/.test(code) ? `SQLSTATE ${code}` : NO_CONNECTION
 }
 
-export const database = ({ rds }: Pick<Product, 'rds'>, makePassword: () => string): Database => {
+export const database = ({ rds }: Pick<RunningInstance, 'rds'>, makePassword: () => string): Database => {
   const rows = new Set<string>()
   let password = ''
   let endpoint: Readonly<{ host: string; port: number }> | undefined

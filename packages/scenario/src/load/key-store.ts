@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import { NO_ANSWER, OK, WRONG_RESULT } from './samples.ts'
 
 /** The HSM user that KMS logs in as. */
@@ -27,7 +27,7 @@ const POLL_MILLIS = 100
 const SETTLED_MILLIS_MAX = 60_000
 const NAME = 'scenario'
 
-export const keyStore = ({ aws, cluster }: Pick<Product, 'aws' | 'cluster'>): KeyStore => {
+export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluster'>): KeyStore => {
   let store: Readonly<{ id: string; clusterId: string }> | undefined
 
   const ask = async (operation: string, input: object): Promise<E.Either<string, Readonly<Record<string, unknown>>>> =>

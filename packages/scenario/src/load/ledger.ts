@@ -12,16 +12,16 @@ export type Ledger = Readonly<{
   facts: () => LedgerFacts
 }>
 
-export type Acknowledged = 'made' | 'deleted' | 'unsure'
+export type KeyStatus = 'made' | 'deleted' | 'unsure'
 export type LedgerFacts = Readonly<{
-  keys: ReadonlyMap<string, Acknowledged>
-  users: ReadonlyMap<string, Acknowledged>
+  keys: ReadonlyMap<string, KeyStatus>
+  users: ReadonlyMap<string, KeyStatus>
 }>
 
 export const ledger = (): Ledger => {
-  const keys = new Map<string, Acknowledged>()
-  const users = new Map<string, Acknowledged>()
-  const into = (map: Map<string, Acknowledged>, state: Acknowledged) => (name: string) => void map.set(name, state)
+  const keys = new Map<string, KeyStatus>()
+  const users = new Map<string, KeyStatus>()
+  const into = (map: Map<string, KeyStatus>, state: KeyStatus) => (name: string) => void map.set(name, state)
   return {
     keyMade: into(keys, 'made'),
     keyDeleted: into(keys, 'deleted'),

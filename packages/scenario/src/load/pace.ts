@@ -25,7 +25,7 @@ export const pacesOf = (own: LoadClient, client: number, threads: number): Reado
   return Array.from({ length: threads }, (_, i) => ({ client, first: start + i * gap, every: threads * gap, stop }))
 }
 
-export type Paced = Readonly<{
+export type PaceContext = Readonly<{
   now: () => number
   ended: AbortSignal
   /** The time at which `ended` was aborted, and `Infinity` until then. */
@@ -41,7 +41,7 @@ export type Paced = Readonly<{
 export const keepPace = async (
   { client, first, every, stop }: Pace,
   call: () => Promise<Result>,
-  { now, ended, endedAt, recorder, gate }: Paced,
+  { now, ended, endedAt, recorder, gate }: PaceContext,
 ): Promise<void> => {
   let due = first
   const missUntil = (until: number, whileFailing: boolean): void => {

@@ -2,7 +2,7 @@ import { setTimeout as after } from 'node:timers/promises'
 import type { LoadClient } from '../file/scenario.ts'
 import { type Connection, codeOfError, connection } from './connection.ts'
 import { createUsersErrand, kmsErrand, loginErrand, rowsErrand } from './errands.ts'
-import { keepPace, type Paced, pacesOf } from './pace.ts'
+import { keepPace, type PaceContext, pacesOf } from './pace.ts'
 import { NO_ANSWER, type Result } from './samples.ts'
 import { type Work, workIn } from './work.ts'
 import type { LoadTarget } from './target.ts'
@@ -16,7 +16,7 @@ export type RunningClient = Readonly<{
   /** Closes the connections, so that the next calls come from new programs. */
   disconnect: () => void
   /** Runs until the load ends. */
-  run: (paced: Paced) => Promise<void>
+  run: (paced: PaceContext) => Promise<void>
 }>
 
 /** One thread. Its label changes at a restart, so that it generates a new key. */

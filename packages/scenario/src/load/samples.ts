@@ -13,7 +13,13 @@ export type Sample = Result & Readonly<{ client: number; at: number; millis: num
  * Scheduled calls that were never sent: `count` calls at intervals of `every` milliseconds, starting at `first`. `whileFailing`: they were
  * due during a call that failed. Otherwise the client was behind its rate when the load ended.
  */
-export type Missed = Readonly<{ client: number; first: number; every: number; count: number; whileFailing: boolean }>
+export type MissedCalls = Readonly<{
+  client: number
+  first: number
+  every: number
+  count: number
+  whileFailing: boolean
+}>
 
 export const OK = 'CKR_OK'
 /** The socket did not exist, or the connection was lost. */
@@ -34,14 +40,14 @@ const SAMPLES_MAX = 20_000_000
 export type Recorder = Readonly<{
   record: (sample: Sample) => void
   samples: () => ReadonlyArray<Sample>
-  miss: (missed: Missed) => void
-  missed: () => ReadonlyArray<Missed>
+  miss: (missed: MissedCalls) => void
+  missed: () => ReadonlyArray<MissedCalls>
   isFull: () => boolean
 }>
 
 export const recorder = (): Recorder => {
   const samples: Sample[] = []
-  const missed: Missed[] = []
+  const missed: MissedCalls[] = []
   return {
     miss: (some) => void missed.push(some),
     missed: () => missed,

@@ -1,4 +1,4 @@
-import type { AsyncResult, Fault, ProductStatus, Recording, AlarmView } from '@hsmlab/protocol/local'
+import type { AsyncResult, Fault, InstanceStatus, Recording, AlarmView } from '@hsmlab/protocol/local'
 import type { ExploreStep } from '../file/explore-step.ts'
 import type { Inventory } from '../file/resources.ts'
 
@@ -15,7 +15,7 @@ export type HsmContent = Readonly<{
 }>
 
 /** The result of a check, with its reason. */
-export type Verified = Readonly<{ holds: boolean; found: string }>
+export type CheckResult = Readonly<{ holds: boolean; found: string }>
 
 /** The user's container that serves as the program of a run. */
 export type ProgramContainer = Readonly<{
@@ -35,10 +35,10 @@ export interface Containers {
 }
 
 /** A running hsmlab instance. Scenarios use the same sockets and AWS API as users do. */
-export interface Product {
+export interface RunningInstance {
   readonly pkcs11Socket: string
   readonly clientSocket: string
-  readonly status: () => AsyncResult<ProductStatus>
+  readonly status: () => AsyncResult<InstanceStatus>
   readonly inject: (fault: Fault) => AsyncResult<Readonly<{ id: string | undefined; text: string }>>
   /** Heals the fault with this id. */
   readonly heal: (id: string) => AsyncResult<unknown>
@@ -73,10 +73,10 @@ export interface Product {
   readonly setKeyAvailabilityCheck: (on: boolean) => AsyncResult<unknown>
   readonly contents: () => AsyncResult<ReadonlyArray<HsmContent>>
   readonly inventory: () => AsyncResult<Inventory>
-  readonly verifyReplay: () => Promise<Verified>
-  readonly verifyAudit: () => Promise<Verified>
+  readonly verifyReplay: () => Promise<CheckResult>
+  readonly verifyAudit: () => Promise<CheckResult>
   /** Checks that no file of the instance contains any of the texts. `undefined`: the files are not accessible. */
-  readonly searchFiles: (texts: ReadonlyArray<string>) => Promise<Verified | undefined>
+  readonly searchFiles: (texts: ReadonlyArray<string>) => Promise<CheckResult | undefined>
   readonly containers?: Containers
   /**
    * Repeats one run of the search on copies of this instance. `variables` are added to the program's environment. Right: the finding, if

@@ -6,7 +6,7 @@ import { evaluatePromises } from '../evaluate/promises.ts'
 import { errorCounts, latencies, longestPause, missedIn } from '../evaluate/statistics.ts'
 import type { Assertion } from '../file/assertions.ts'
 import { isAboutProgram } from '../file/uses.ts'
-import type { Acknowledged } from '../load/ledger.ts'
+import type { KeyStatus } from '../load/ledger.ts'
 import { OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { HsmContent } from '../ports/instance.ts'
 import { failuresOf, withStepOutput } from './failures.ts'
@@ -120,7 +120,7 @@ const tally = (all: ReadonlyArray<Placement>, hsms: number, named: ReadonlySet<s
 
 const placements = (
   contents: ReadonlyArray<HsmContent>,
-  ledger: ReadonlyMap<string, Acknowledged>,
+  ledger: ReadonlyMap<string, KeyStatus>,
   namesOn: (content: HsmContent) => Iterable<string>,
 ): ReadonlyArray<Placement> => {
   const holders = contents.map((content) => ({ hsmId: content.hsmId, names: new Set(namesOn(content)) }))

@@ -10,7 +10,7 @@ import { codeOfError, type Connection, connection } from '../load/connection.ts'
 import { INTERRUPTED, OK } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
 import { type Thread, type Work, workIn } from '../load/work.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import type { Program, Template } from '../program/index.ts'
 import { untilAgreed } from './agreement.ts'
 import type { ClusterPlaces } from './cluster-places.ts'
@@ -18,7 +18,7 @@ import { kmsActions } from './kms-actions.ts'
 import { userActions } from './user-actions.ts'
 
 export type Actor = Readonly<{
-  product: Product
+  instance: RunningInstance
   places: ClusterPlaces
   target: LoadTarget
   commands: Commands
@@ -94,7 +94,7 @@ export type Actions = Readonly<{
 }>
 
 export const actions = (actor: Actor): Actions => {
-  const { product, places, target, commands, labelOf, signal } = actor
+  const { instance, places, target, commands, labelOf, signal } = actor
   const own = connection(target)
   const users = userActions(target)
   const kms = kmsActions(target, users)
@@ -154,11 +154,11 @@ export const actions = (actor: Actor): Actions => {
 
   const deleteHsm = async (place: string): Promise<string> => {
     const hsmId = await places.hsm(place)
-    return E.isLeft(hsmId) ? hsmId.left.message : codeOfResult(product.deleteHsm(hsmId.right))
+    return E.isLeft(hsmId) ? hsmId.left.message : codeOfResult(instance.deleteHsm(hsmId.right))
   }
 
   const deleteCluster = async (): Promise<string> => {
-    const code = await codeOfResult(product.deleteCluster())
+    const code = await codeOfResult(instance.deleteCluster())
     if (code === OK) target.ledger.clusterDeleted()
     return code
   }
@@ -187,7 +187,7 @@ export const actions = (actor: Actor): Actions => {
           return why === undefined ? code : `${code}: ${why}`
         }
         case 'explore': {
-          const found = await product.explore?.(action, commands.added(), signal)
+          const found = await instance.explore?.(action, commands.added(), signal)
           if (found === undefined) return 'this step needs an instance of its own, without NATS'
           if (signal.aborted) return INTERRUPTED
           return E.isLeft(found) ? found.left.message : (found.right ?? OK)
@@ -223,19 +223,19 @@ export const actions = (actor: Actor): Actions => {
         case 'check-rows':
           return target.database.check()
         case 'create-hsm':
-          return codeOfResult(product.createHsm(places.zone(action.zone)))
+          return codeOfResult(instance.createHsm(places.zone(action.zone)))
         case 'delete-hsm':
           return deleteHsm(action.hsm)
         case 'create-cluster':
-          return codeOfResult(product.createCluster())
+          return codeOfResult(instance.createCluster())
         case 'finish-cluster':
-          return codeOfResult(product.finishCluster())
+          return codeOfResult(instance.finishCluster())
         case 'delete-cluster':
           return deleteCluster()
         case 'restore-cluster':
-          return codeOfResult(product.restoreCluster(kms.createdAt(action.before) ?? new Date()))
+          return codeOfResult(instance.restoreCluster(kms.createdAt(action.before) ?? new Date()))
         case 'wait-until-agreed': {
-          const agreed = await untilAgreed(product, action.within ?? AGREEMENT_MILLIS_MAX, signal)
+          const agreed = await untilAgreed(instance, action.within ?? AGREEMENT_MILLIS_MAX, signal)
           return agreed === undefined ? 'the HSMs did not hold the same keys in time' : OK
         }
       }

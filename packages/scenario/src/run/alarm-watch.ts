@@ -7,7 +7,7 @@ import { assertsAlarms, firesOf, isWatched, quietOf } from '../file/alarms.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { Step } from '../file/steps.ts'
 import type { RunEvent } from '../ports/events.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import { settle } from './settle.ts'
 
 /**
@@ -29,7 +29,7 @@ export interface AlarmWatch {
 
 export type AlarmWatchDeps = Readonly<{
   scenario: Scenario
-  product: Product
+  instance: RunningInstance
   now: () => number
   emit: (event: RunEvent) => void
   signal: AbortSignal
@@ -46,7 +46,7 @@ const windowOf = (alarms: ReadonlyArray<AlarmView>): number =>
   Math.max(0, ...alarms.map(({ periodSeconds, evaluationPeriods }) => periodSeconds * evaluationPeriods * 1e6))
 
 /** Caches the Region's time and alarms. An alarm stays in the cache after a step deletes it. */
-const regionOf = ({ product, now, emit, signal }: AlarmWatchDeps) => {
+const regionOf = ({ instance, now, emit, signal }: AlarmWatchDeps) => {
   const alarms = new Map<string, AlarmView>()
   let nowMicros = 0
   const failed = (message: string): false => {
@@ -70,7 +70,7 @@ const regionOf = ({ product, now, emit, signal }: AlarmWatchDeps) => {
   }
   /** This function and the next return false on failure, and emit the reason as an event. */
   const read = async (): Promise<boolean> => {
-    const seen = await product.alarms()
+    const seen = await instance.alarms()
     if (E.isLeft(seen)) return failed(seen.left.message)
     ;({ nowMicros } = seen.right)
     for (const alarm of seen.right.alarms) {
@@ -81,7 +81,7 @@ const regionOf = ({ product, now, emit, signal }: AlarmWatchDeps) => {
   }
   const moveTo = async (micros: number): Promise<boolean> => {
     if (signal.aborted) return false
-    const moved = await product.forward(Math.max(1, Math.ceil((micros - nowMicros) / 1000)))
+    const moved = await instance.forward(Math.max(1, Math.ceil((micros - nowMicros) / 1000)))
     return E.isLeft(moved) ? failed(moved.left.message) : read()
   }
   return { read, moveTo, now: () => nowMicros, alarms: () => [...alarms.values()] }
@@ -96,7 +96,7 @@ const IDLE: AlarmWatch = {
 }
 
 export const alarmWatch = (deps: AlarmWatchDeps): AlarmWatch => {
-  const { scenario, product, now, emit, signal } = deps
+  const { scenario, instance, now, emit, signal } = deps
   if (!assertsAlarms(scenario)) return IDLE
   const region = regionOf(deps)
   const [inTurn, oneLook] = [mutex(), mutex()]
@@ -157,7 +157,7 @@ export const alarmWatch = (deps: AlarmWatchDeps): AlarmWatch => {
   const look = (): Promise<void> =>
     oneLook(async () => {
       if (!hasNews) return
-      await settle(product, () => changedAt, signal)
+      await settle(instance, () => changedAt, signal)
       await inTurn(letTimePass)
     })
 

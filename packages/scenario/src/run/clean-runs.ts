@@ -5,7 +5,7 @@ import type { Subject } from '../file/explore-step.ts'
 import { commandText } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { INTERRUPTED, NO_ANSWER, OK, type Result } from '../load/samples.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import { isFailure } from '../report/program-calls.ts'
 import { notRun } from './prepare.ts'
 
@@ -32,12 +32,12 @@ export const cleanRuns = async (
   call: (name: string) => Promise<Result>,
   subject: Subject,
   scenario: Scenario,
-  product: Pick<Product, 'record'>,
+  instance: Pick<RunningInstance, 'record'>,
   commands: Pick<Commands, 'output' | 'masked'>,
 ): AsyncResult<number> => {
   let longest = 0
   for (const name of RUNS) {
-    const stopRecording = await product.record()
+    const stopRecording = await instance.record()
     const began = performance.now()
     const result = await call(name)
     longest = Math.max(longest, performance.now() - began)

@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import { type AsyncResult, Fault, type ProductStatus } from '@hsmlab/protocol/local'
+import { type AsyncResult, Fault, type InstanceStatus } from '@hsmlab/protocol/local'
 import { placesIn, replacePlaces, symbolicPlace, type SymbolicPlace } from '../file/places.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
 type SymbolicFault = Readonly<Record<string, unknown>>
 
 /** Resolves the symbolic places of a scenario, such as `zone-1` and `creator of k1`, to the cluster's zones and HSMs. */
 export type ClusterPlaces = Readonly<{
   /** Numbers the HSMs. An HSM keeps its number; new ones get the next numbers. */
-  number: (status: ProductStatus) => void
+  number: (status: InstanceStatus) => void
   zone: (word: string) => string
   hsm: (word: string) => AsyncResult<string>
   /** Returns a fault for each HSM that `all-hsms` or `all-hsms-but-one` names now. Any other fault is returned as it is. */
@@ -27,7 +27,11 @@ const drawn = (seed: number, turn: number, below: number): number =>
 
 const byText = (a: string, b: string): number => (a < b ? -1 : 1)
 
-export const clusterPlaces = (product: Product, seed: number, labelOf: (key: string) => string): ClusterPlaces => {
+export const clusterPlaces = (
+  instance: RunningInstance,
+  seed: number,
+  labelOf: (key: string) => string,
+): ClusterPlaces => {
   let zones: ReadonlyArray<string> = []
   const hsms: string[] = []
   const zoneOfHsm = new Map<string, string>()
@@ -35,7 +39,7 @@ export const clusterPlaces = (product: Product, seed: number, labelOf: (key: str
   let turn = 0
 
   const creatorOf = async (key: string): AsyncResult<string> => {
-    const contents = await product.contents()
+    const contents = await instance.contents()
     if (E.isLeft(contents)) return contents
     const creator = contents.right.find(({ made }) => made.has(labelOf(key)))
     return creator === undefined ? refused(`No HSM created the key ${key}.`) : E.right(creator.hsmId)

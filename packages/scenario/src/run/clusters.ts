@@ -6,10 +6,10 @@ import { defaultVpc } from '@hsmlab/domain/cluster'
 import type { AwsApiClient, DescribedCluster } from '@hsmlab/instance'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
 type Clusters = Pick<
-  Product,
+  RunningInstance,
   'cluster' | 'createCluster' | 'createHsm' | 'deleteHsm' | 'deleteCluster' | 'restoreCluster'
 >
 

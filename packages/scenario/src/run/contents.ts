@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ControlClient, ProductAddress } from '@hsmlab/adapter-node/local'
+import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
 import { historyAt, type ReplayedHsm } from '@hsmlab/audit'
 import { keyReference } from '@hsmlab/cloudhsm-cli'
 import type { AsyncResult } from '@hsmlab/protocol/local'
@@ -16,7 +16,7 @@ const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMemb
 
 /** Reads the keys and users of each HSM from its log. HSMs that are stopped or have left the cluster are included. */
 export const contents = async (
-  address: ProductAddress,
+  address: InstanceAddress,
   control: ControlClient,
 ): AsyncResult<ReadonlyArray<HsmContent>> => {
   const status = await control.call('status', {})

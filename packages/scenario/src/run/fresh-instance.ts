@@ -6,7 +6,7 @@ import type { Problem } from '@hsmlab/protocol/local'
 import { exploreStepOf } from '../file/recipe.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { wantsStrict } from '../file/uses.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import { type NatsServers, startNatsServers } from './nats-servers.ts'
 import type { SearchPort } from './search-port.ts'
 
@@ -16,7 +16,10 @@ export type ParseUpArguments = (
   hasCopies: boolean,
 ) => Promise<E.Either<Problem, PrivateOptions>>
 
-type Use<A> = (dataDirectory: string, around: (product: Product) => Product) => Promise<E.Either<Problem, A>>
+type InstanceCallback<A> = (
+  dataDirectory: string,
+  around: (instance: RunningInstance) => RunningInstance,
+) => Promise<E.Either<Problem, A>>
 
 /** AWS raises its quota of HSMs on request. The scenario's own options come later, and can override this. */
 const quotaArguments = ({ setup: { hsms = 0 } = {} }: Scenario): ReadonlyArray<string> =>
@@ -43,7 +46,7 @@ export const withFreshInstance = async <A>(
     log,
     search,
   }: Readonly<{ search: SearchPort; parseUpArguments: ParseUpArguments; log: (text: string) => void }>,
-  use: Use<A>,
+  use: InstanceCallback<A>,
 ): Promise<E.Either<Problem, A>> => {
   const servers = scenario.requires === 'nats' ? await startNatsServers() : E.right(undefined)
   if (E.isLeft(servers)) return servers
@@ -58,7 +61,7 @@ export const withFreshInstance = async <A>(
     })
     if (E.isLeft(started)) return started
     const explore = search.exploreStepOn(host.dataDirectory, options.right, (text) => log(`warning: ${text}`))
-    return await use(host.dataDirectory, nats?.around ?? ((product) => ({ ...product, explore })))
+    return await use(host.dataDirectory, nats?.around ?? ((instance) => ({ ...instance, explore })))
   } finally {
     await host.close()
     await nats?.stop()

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Fault, placesNamedBy } from '@hsmlab/protocol/local'
 import { poll } from '../ports/clock.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
 /** A fault waits for a call as long as two runs of the program take, within these limits. */
 const WAIT_MILLIS_MIN = 1000
@@ -11,7 +11,7 @@ const WAIT_MILLIS_MAX = 30_000
 export type HoldCall = (fault: Fault) => Promise<(() => Promise<void>) | undefined>
 
 export type HoldDeps = Readonly<{
-  product: Pick<Product, 'holdCall'>
+  instance: Pick<RunningInstance, 'holdCall'>
   hsms: () => ReadonlyArray<Readonly<{ hsmId: string; availabilityZone: string }>>
   /** The duration of the longest run or request so far. */
   runMillis: () => number
@@ -21,7 +21,7 @@ export type HoldDeps = Readonly<{
 }>
 
 export const holdCall =
-  ({ product, hsms, runMillis, isPaused, signal }: HoldDeps): HoldCall =>
+  ({ instance, hsms, runMillis, isPaused, signal }: HoldDeps): HoldCall =>
   async (fault) => {
     const places = placesNamedBy(fault).map((place) => place.replace(/^nats-/, ''))
     const hsmIds = hsms()
@@ -29,9 +29,9 @@ export const holdCall =
       .map(({ hsmId }) => hsmId)
     if (hsmIds.length === 0 || isPaused()) return undefined
     // A hold that cannot be released ends by itself.
-    const release = async (): Promise<void> => void (await product.holdCall([]))
+    const release = async (): Promise<void> => void (await instance.holdCall([]))
     const isHeld = await poll(Math.min(WAIT_MILLIS_MIN + 2 * runMillis(), WAIT_MILLIS_MAX), signal, async () => {
-      const held = await product.holdCall(hsmIds)
+      const held = await instance.holdCall(hsmIds)
       // Another fault may have stopped the client proxy and the region. The report then counts no held call.
       if (E.isLeft(held)) return false
       return held.right.isHeld ? true : undefined

@@ -1,16 +1,16 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
 import { type AsyncResult, type Fault, faultArguments, faultKind } from '@hsmlab/protocol/local'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
-type Injected = Readonly<{ id: string | undefined; text: string }>
+type InjectedFault = Readonly<{ id: string | undefined; text: string }>
 
 /**
  * Injects and heals faults over the control socket. A one-time fault has no id, because it cannot be healed. hsmlab heals all other faults
  * automatically when this process exits.
  */
-export const faultCalls = (control: ControlClient): Pick<Product, 'inject' | 'heal'> => ({
-  inject: async (fault: Fault): AsyncResult<Injected> => {
+export const faultCalls = (control: ControlClient): Pick<RunningInstance, 'inject' | 'heal'> => ({
+  inject: async (fault: Fault): AsyncResult<InjectedFault> => {
     const injected = await control.call('chaosInject', { fault, whileConnected: true, by: 'scenario' })
     if (E.isLeft(injected)) return injected
     const id = faultKind(fault.fault).atOnce ? undefined : injected.right.id

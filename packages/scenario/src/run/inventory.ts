@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import { historyAt } from '@hsmlab/audit'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Inventory } from '../file/resources.ts'
 
 /** Counts the resources of an instance. HSMs in `staleZones` are ignored, because they may not have received a deletion yet. */
 export const inventoryOf = async (
-  address: ProductAddress,
+  address: InstanceAddress,
   staleZones: ReadonlyArray<string> = [],
 ): AsyncResult<Inventory> => {
   const history = await historyAt(address)

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { findNatsServer, type NatsServer, startNatsCluster } from '@hsmlab/adapter-nats/testing'
 import { DEFAULT_ZONES } from '@hsmlab/instance'
 import { type AsyncResult, type Fault, faultArguments, type Problem } from '@hsmlab/protocol/local'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
 /**
  * The NATS servers of a run, one for each zone. The run injects their faults, because the instance does not control
@@ -12,7 +12,7 @@ export type NatsServers = Readonly<{
   /** Options of `hsmlab up`. */
   args: ReadonlyArray<string>
   /** Adds the faults of NATS servers to an instance. */
-  around: (product: Product) => Product
+  around: (instance: RunningInstance) => RunningInstance
   stop: () => Promise<void>
 }>
 
@@ -35,7 +35,7 @@ const giveBack = async (fault: Service['fault'], all: ReadonlyArray<NatsServer>)
 
 const around =
   (servers: ReadonlyArray<NatsServer>) =>
-  (product: Product): Product => {
+  (instance: RunningInstance): RunningInstance => {
     const active = new Map<string, () => Promise<void>>()
     const healOwn = async (id: string): Promise<void> => {
       const back = active.get(id)
@@ -43,9 +43,9 @@ const around =
       await back?.()
     }
     return {
-      ...product,
+      ...instance,
       inject: async (fault): AsyncResult<Readonly<{ id: string | undefined; text: string }>> => {
-        if (!isNatsFault(fault)) return product.inject(fault)
+        if (!isNatsFault(fault)) return instance.inject(fault)
         const reached = named(servers, fault.service)
         const text = faultArguments(fault)
         if (reached.length === 0) return E.left({ code: 'ServiceUnknown', message: `There is no ${fault.service}` })
@@ -55,7 +55,7 @@ const around =
         active.set(id, () => giveBack(fault.fault, reached))
         return E.right({ id, text })
       },
-      heal: async (id) => (active.has(id) ? E.right(await healOwn(id)) : product.heal(id)),
+      heal: async (id) => (active.has(id) ? E.right(await healOwn(id)) : instance.heal(id)),
     }
   }
 

@@ -1,39 +1,39 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { AsyncResult, Problem, ProductStatus } from '@hsmlab/protocol/local'
+import type { AsyncResult, Problem, InstanceStatus } from '@hsmlab/protocol/local'
 import type { Scenario } from '../file/scenario.ts'
 import { needsFresh, wantsStrict } from '../file/uses.ts'
 import { OK } from '../load/samples.ts'
 import { poll } from '../ports/clock.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import type { Actions } from './actions.ts'
 
 export const STEADY_MILLIS_MAX = 30_000
 
 export const notRun = (message: string): E.Either<Problem, never> => E.left({ code: 'ScenarioNotRun', message })
 
-export const statusOf = async (product: Product): Promise<ProductStatus | undefined> => {
-  const status = await product.status()
+export const statusOf = async (instance: RunningInstance): Promise<InstanceStatus | undefined> => {
+  const status = await instance.status()
   return E.isRight(status) ? status.right : undefined
 }
 
 /** Creates or deletes HSMs over the AWS API until there are `wanted`, spread over the zones. */
-const setHsmCount = async (product: Product, wanted: number): AsyncResult<unknown> => {
-  const status = await product.status()
+const setHsmCount = async (instance: RunningInstance, wanted: number): AsyncResult<unknown> => {
+  const status = await instance.status()
   if (E.isLeft(status)) return status
   const [cluster] = status.right.clusters
   const hsms = cluster?.hsms ?? []
   const zones = [...(cluster?.availabilityZones ?? [])].sort()
   for (const { hsmId } of hsms.slice(wanted)) {
-    const deleted = await product.deleteHsm(hsmId)
+    const deleted = await instance.deleteHsm(hsmId)
     if (E.isLeft(deleted)) return deleted
   }
   for (let i = hsms.length; i < wanted; i += 1) {
-    const created = await product.createHsm(zones[i % zones.length] ?? '')
+    const created = await instance.createHsm(zones[i % zones.length] ?? '')
     if (E.isLeft(created)) return created
   }
   const never = new AbortController().signal
   const isDone = async () => {
-    const now = await statusOf(product)
+    const now = await statusOf(instance)
     return now?.clusters[0]?.hsms.length === wanted ? true : undefined
   }
   return (await poll(STEADY_MILLIS_MAX, never, isDone)) === undefined
@@ -44,15 +44,19 @@ const setHsmCount = async (product: Product, wanted: number): AsyncResult<unknow
 /**
  * Applies a scenario's HSM count and settings to the instance. Also returns Left if an existing instance is unsuitable for the scenario.
  */
-export const prepareProduct = async (scenario: Scenario, product: Product, isFresh: boolean): AsyncResult<unknown> => {
+export const prepareInstance = async (
+  scenario: Scenario,
+  instance: RunningInstance,
+  isFresh: boolean,
+): AsyncResult<unknown> => {
   const { name, setup } = scenario
-  const hasDocker = product.containers !== undefined
+  const hasDocker = instance.containers !== undefined
   const fresh = isFresh ? undefined : needsFresh(scenario, hasDocker)
   if (fresh !== undefined) {
     const hint = hasDocker ? 'Run it with --fresh instead of --docker' : 'Add --fresh'
     return notRun(`${name} needs an instance of its own, because ${fresh}. ${hint}`)
   }
-  const status = wantsStrict(scenario) ? await product.status() : undefined
+  const status = wantsStrict(scenario) ? await instance.status() : undefined
   if (status !== undefined && E.isLeft(status)) return status
   if (status !== undefined && status.right.strict !== true) {
     const hint = hasDocker
@@ -60,8 +64,8 @@ export const prepareProduct = async (scenario: Scenario, product: Product, isFre
       : 'hsmlab up --strict, or add --fresh or --no-strict'
     return notRun(`${name} is a strict run, and the running instance is more lenient than AWS. Start it with: ${hint}`)
   }
-  const set = setup?.hsms === undefined ? E.right(undefined) : await setHsmCount(product, setup.hsms)
-  return E.isRight(set) && setup?.availabilityCheck === 'off' ? product.setKeyAvailabilityCheck(false) : set
+  const set = setup?.hsms === undefined ? E.right(undefined) : await setHsmCount(instance, setup.hsms)
+  return E.isRight(set) && setup?.availabilityCheck === 'off' ? instance.setKeyAvailabilityCheck(false) : set
 }
 
 /** Creates the keys and users of `setup`. */

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
 const ANSWER_MILLIS_MAX = 60_000
 const VERSION = '2014-10-31'
@@ -12,7 +12,7 @@ export const textIn = (xml: string, name: string): string | undefined => new Reg
 
 /** Calls RDS with the AWS query protocol. */
 export const rdsClient =
-  (endpoint: string): Product['rds'] =>
+  (endpoint: string): RunningInstance['rds'] =>
   async (operation, input) => {
     try {
       const answer = await fetch(endpoint, {

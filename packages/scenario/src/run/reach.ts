@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   type ControlClient,
   isRemote,
-  type ProductAddress,
+  type InstanceAddress,
   readInstanceFile,
   type RemoteInstance,
   withControl,
@@ -14,8 +14,8 @@ import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 
 /** A connection from this host to a running instance. */
-export type Reached = Readonly<{
-  address: ProductAddress
+export type InstanceConnection = Readonly<{
+  address: InstanceAddress
   control: ControlClient
   /** The folder with the instance's sockets: its data folder, or a local stand-in for a remote instance. */
   folder: string
@@ -41,7 +41,10 @@ const overNetwork = async ({ url, token, ca }: RemoteInstance, folder: string): 
 }
 
 /** Connects to an instance for the duration of `use`. */
-export const withReached = <A>(address: ProductAddress, use: (reached: Reached) => AsyncResult<A>): AsyncResult<A> =>
+export const withReached = <A>(
+  address: InstanceAddress,
+  use: (reached: InstanceConnection) => AsyncResult<A>,
+): AsyncResult<A> =>
   withControl(address, (control) => {
     const inFolder = async (folder: string): AsyncResult<A> => {
       const own = await variablesOf(folder)

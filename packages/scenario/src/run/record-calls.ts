@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
 import { wholeRecording } from '@hsmlab/protocol/local'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
-/** Implements `Product.record`. Recording fails while a fault makes a service unreachable. */
-export const recordCalls = async (control: Pick<ControlClient, 'call'>): ReturnType<Product['record']> => {
+/** Implements `RunningInstance.record`. Recording fails while a fault makes a service unreachable. */
+export const recordCalls = async (control: Pick<ControlClient, 'call'>): ReturnType<RunningInstance['record']> => {
   const started = await control.call('startRecording', {})
   return async () => {
     // Stops also after a failed start, because the reachable services are recording.

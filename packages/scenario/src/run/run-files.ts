@@ -10,9 +10,15 @@ import { withSetup } from './with-setup.ts'
 import { writeReport } from './write-report.ts'
 
 /** The result of one scenario file. */
-export type Ran = Readonly<{ file: string; html?: string; json?: string; report?: Report; problem?: Problem }>
+export type ScenarioResult = Readonly<{
+  file: string
+  html?: string
+  json?: string
+  report?: Report
+  problem?: Problem
+}>
 
-const keep = async (report: Report, options: ScenarioOptions): AsyncResult<Pick<Ran, 'html' | 'json'>> => {
+const keep = async (report: Report, options: ScenarioOptions): AsyncResult<Pick<ScenarioResult, 'html' | 'json'>> => {
   const inFolder = (ending: string): string => join(options.reportFolder, `${report.scenario.name}.${ending}`)
   const { html = inFolder('html'), jsonReport: json = inFolder('json') } = options
   const page = await writeReport(html, reportPage(report))
@@ -34,7 +40,7 @@ const runOne = async (
   options: ScenarioOptions,
   io: RunIo,
   signal: AbortSignal,
-): AsyncResult<Ran> => {
+): AsyncResult<ScenarioResult> => {
   const opened = await openScenario(word)
   if (E.isLeft(opened)) return E.right({ file: word, problem: opened.left })
   const { scenario } = opened.right
@@ -58,9 +64,9 @@ export const runScenarioFiles = (
   asked: ScenarioOptions,
   io: RunIo,
   signal: AbortSignal,
-): AsyncResult<ReadonlyArray<Ran>> =>
-  withSetup(asked, io, signal, async (options): AsyncResult<ReadonlyArray<Ran>> => {
-    const all: Ran[] = []
+): AsyncResult<ReadonlyArray<ScenarioResult>> =>
+  withSetup(asked, io, signal, async (options): AsyncResult<ReadonlyArray<ScenarioResult>> => {
+    const all: ScenarioResult[] = []
     const taken = new Set<string>()
     for (const file of files) {
       if (signal.aborted) break

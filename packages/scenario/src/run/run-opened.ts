@@ -1,6 +1,6 @@
 import { cpus, release, type } from 'node:os'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Environment, packageVersion, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { type Environment, packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
@@ -10,21 +10,21 @@ import type { Scenario } from '../file/scenario.ts'
 import { needsFresh, runsCommands, testsOwnProgram } from '../file/uses.ts'
 import { withCommand } from '../file/with-command.ts'
 import type { RunEvent } from '../ports/events.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import type { Report } from '../report/report.ts'
 import { type ParseUpArguments, withFreshInstance } from './fresh-instance.ts'
 import type { ScenarioFile } from './open-scenario.ts'
 import { notRun } from './prepare.ts'
-import { type Reached, withReached } from './reach.ts'
+import { type InstanceConnection, withReached } from './reach.ts'
 import { runScenario } from './run-scenario.ts'
-import { runningProduct } from './running-instance.ts'
+import { runningInstance } from './running-instance.ts'
 import type { SearchPort } from './search-port.ts'
 import type { Configure } from './start-load.ts'
 import { type MeantFolder, withComposition } from './with-composition.ts'
 
 export type ScenarioOptions = Readonly<{
   /** Unused with `fresh` and `docker`. */
-  product: ProductAddress
+  instance: InstanceAddress
   /** Given: the instance is a composition, and docker does the faults that it can do. */
   docker?: MeantFolder | undefined
   /** `undefined`: only for a scenario that starts commands. */
@@ -69,7 +69,7 @@ export type RunIo = Readonly<{
   search: SearchPort
 }>
 
-const productText = ({ fresh, docker }: ScenarioOptions): string => {
+const instanceText = ({ fresh, docker }: ScenarioOptions): string => {
   if (docker !== undefined) return 'in docker compose, with faults by docker'
   return fresh === true ? 'started for this run' : 'already running'
 }
@@ -79,24 +79,24 @@ const environmentOf = (options: ScenarioOptions): Readonly<Record<string, string
   node: process.versions.node,
   system: `${type()} ${release()}`,
   machine: `${cpus().length} × ${cpus()[0]?.model ?? 'unknown'}`,
-  product: productText(options),
+  product: instanceText(options),
   ...(options.recipe !== undefined && { command: commandText(options.recipe.subject.command) }),
 })
 
-const onProduct = async (
+const onInstance = async (
   { file, source, scenario }: ScenarioFile,
   options: ScenarioOptions,
-  reached: Reached,
-  around: (product: Product) => Product,
+  reached: InstanceConnection,
+  around: (instance: RunningInstance) => RunningInstance,
   io: RunIo,
   signal: AbortSignal,
 ): Promise<E.Either<Problem, Report>> => {
-  const product = await runningProduct(reached)
-  if (E.isLeft(product)) return product
+  const instance = await runningInstance(reached)
+  if (E.isLeft(instance)) return instance
   const progress = io.progressOf(scenario)
   const { admin, cryptoUser } = READY_MADE
   try {
-    return await runScenario(scenario, around(product.right), {
+    return await runScenario(scenario, around(instance.right), {
       file,
       source,
       seed: options.seed,
@@ -133,7 +133,7 @@ export const NEEDS_SERVER = 'NeedsServer'
 const whyNotRun = (own: ScenarioFile, scenario: Scenario, options: ScenarioOptions): string | undefined => {
   const { isFromConsole, docker, fresh, moveTime, startingState, hsms } = options
   const { service } = scenario.program ?? {}
-  const { product, options: upArguments } = own.scenario.setup ?? {}
+  const { product: initialState, options: upArguments } = own.scenario.setup ?? {}
   const run = `hsmlab chaos run ${own.word}`
   if (isFromConsole && testsOwnProgram(scenario))
     return `A scenario that runs commands or asks URLs does not start from the console. Use: ${run}`
@@ -141,10 +141,10 @@ const whyNotRun = (own: ScenarioFile, scenario: Scenario, options: ScenarioOptio
     return `Its program is the container of the service ${service}. Run it in the folder of the compose project, with --docker`
   if (assertsAlarms(scenario) && moveTime !== true && fresh !== true)
     return `It asserts alarms, so it moves the Region's time forward, and that cannot be undone. Allow it with: ${run} --move-time. Or use --fresh, and make the alarms in a step`
-  if (hsms !== undefined && product === 'empty') return 'It starts without a cluster, so remove --hsms'
+  if (hsms !== undefined && initialState === 'empty') return 'It starts without a cluster, so remove --hsms'
   if (startingState === undefined) return undefined
   if (fresh !== true) return 'The setup of your program needs an instance of its own. Add --fresh'
-  return product === 'empty' || upArguments !== undefined
+  return initialState === 'empty' || upArguments !== undefined
     ? 'It chooses the options of its instance, so it cannot start from the setup of your program. Remove --setup and --scenario'
     : undefined
 }
@@ -166,9 +166,9 @@ export const runOpened = async (
     const message = 'This incident affects only a program that keeps running. If yours is a server, add its --request.'
     return E.left({ code: NEEDS_SERVER, message })
   }
-  const { docker, product, startingState } = asked
-  const use = (address: ProductAddress, around: (product: Product) => Product = (same) => same) =>
-    withReached(address, (reached) => onProduct({ ...opened, scenario }, options, reached, around, io, signal))
+  const { docker, instance, startingState } = asked
+  const use = (address: InstanceAddress, around: (instance: RunningInstance) => RunningInstance = (same) => same) =>
+    withReached(address, (reached) => onInstance({ ...opened, scenario }, options, reached, around, io, signal))
   if (options.fresh) return withFreshInstance(scenario, startingState?.stateFile, io, use)
-  return docker === undefined ? use(product) : withComposition(docker, io, use)
+  return docker === undefined ? use(instance) : withComposition(docker, io, use)
 }

@@ -15,7 +15,7 @@ import { recorder } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
 import { poll, runClock } from '../ports/clock.ts'
 import type { RunEvent } from '../ports/events.ts'
-import type { Product, Verified } from '../ports/instance.ts'
+import type { RunningInstance, CheckResult } from '../ports/instance.ts'
 import { makeReport } from '../report/make-report.ts'
 import type { Report } from '../report/report.ts'
 import { actions } from './actions.ts'
@@ -23,7 +23,7 @@ import { untilAgreed } from './agreement.ts'
 import { alarmWatch } from './alarm-watch.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import { holdCall } from './hold-call.ts'
-import { makeKeysAndUsers, notRun, prepareProduct, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
+import { makeKeysAndUsers, notRun, prepareInstance, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
 import { type Configure, type Load, runConfigure, startLoad } from './start-load.ts'
 import { timeline } from './timeline.ts'
 import { watch } from './watch.ts'
@@ -67,36 +67,36 @@ const recordedCalls = (
 /** Collects the state of the instance after the load, for the promises and assertions. */
 const finalState = async (
   scenario: Scenario,
-  product: Product,
+  instance: RunningInstance,
   passwords: ReadonlyArray<string>,
 ): AsyncResult<Pick<Evidence, 'contents' | 'inventory' | 'audit' | 'replay' | 'files' | 'passwords' | 'pidAfter'>> => {
-  const healthy = await product.containers?.untilHealthy()
+  const healthy = await instance.containers?.untilHealthy()
   if (healthy !== undefined && E.isLeft(healthy)) return healthy
-  const contents = await product.contents()
+  const contents = await instance.contents()
   if (E.isLeft(contents)) return contents
   const isCounted = scenario.assertions?.some(({ _tag }) => _tag === 'leaves') === true
-  const inventory = isCounted ? await product.inventory() : E.right(undefined)
+  const inventory = isCounted ? await instance.inventory() : E.right(undefined)
   if (E.isLeft(inventory)) return inventory
-  let audit: Verified = { holds: false, found: 'not verified' }
+  let audit: CheckResult = { holds: false, found: 'not verified' }
   await poll(AUDIT_MILLIS_MAX, new AbortController().signal, async () => {
-    audit = await product.verifyAudit()
+    audit = await instance.verifyAudit()
     return audit.holds ? true : undefined
   })
   return E.right({
     contents: contents.right,
     inventory: inventory.right,
     audit,
-    replay: await product.verifyReplay(),
-    files: await product.searchFiles(passwords),
+    replay: await instance.verifyReplay(),
+    files: await instance.searchFiles(passwords),
     passwords: passwords.length,
     // A failed status call counts as a different process, which breaks promise P7.
-    pidAfter: (await statusOf(product))?.pid ?? 0,
+    pidAfter: (await statusOf(instance))?.pid ?? 0,
   })
 }
 
 /** Creates the state that clients and actions share. New passwords are added to `drawn`. */
 export const loadTarget = (
-  product: Product,
+  instance: RunningInstance,
   { pin, admin }: Pick<RunOptions, 'pin' | 'admin'>,
   drawn: string[],
   ended: AbortSignal,
@@ -107,12 +107,12 @@ export const loadTarget = (
     return password
   }
   return {
-    pkcs11Socket: product.pkcs11Socket,
-    clientSocket: product.clientSocket,
+    pkcs11Socket: instance.pkcs11Socket,
+    clientSocket: instance.clientSocket,
     pin,
     admin,
-    keyStore: keyStore(product),
-    database: database(product, makePassword),
+    keyStore: keyStore(instance),
+    database: database(instance, makePassword),
     ledger: ledger(),
     passwords: new Map(),
     makePassword,
@@ -121,10 +121,14 @@ export const loadTarget = (
 }
 
 /** Runs a scenario on an instance. Left: why the scenario could not run. */
-export const runScenario = async (scenario: Scenario, product: Product, options: RunOptions): AsyncResult<Report> => {
+export const runScenario = async (
+  scenario: Scenario,
+  instance: RunningInstance,
+  options: RunOptions,
+): AsyncResult<Report> => {
   const { signal, emit: onEvent, seed, isFresh, subject, configure } = options
   const startedAt = new Date().toISOString()
-  const prepared = await prepareProduct(scenario, product, isFresh)
+  const prepared = await prepareInstance(scenario, instance, isFresh)
   if (E.isLeft(prepared)) return prepared
 
   const events: RunEvent[] = []
@@ -144,18 +148,18 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   const loadEnd = new AbortController()
   // Every thread of every client listens to these signals.
   for (const each of [loadEnd.signal, signal]) setMaxListeners(0, each)
-  const target = loadTarget(product, options, drawn, loadEnd.signal)
+  const target = loadTarget(instance, options, drawn, loadEnd.signal)
   const { setup, duration } = scenario
   const isEmpty = setup?.product === 'empty'
 
   phase('steady state')
-  const steady = isEmpty ? 0 : await untilAgreed(product, scenario.steadyState?.within ?? STEADY_MILLIS_MAX, signal)
+  const steady = isEmpty ? 0 : await untilAgreed(instance, scenario.steadyState?.within ?? STEADY_MILLIS_MAX, signal)
   if (steady === undefined)
     return notRun('the cluster is not in a steady state: not all HSMs are ACTIVE and hold the same keys')
-  const first = await product.status()
+  const first = await instance.status()
   if (E.isLeft(first)) return first
 
-  const places = clusterPlaces(product, seed, (key) => actor.labelOf(key))
+  const places = clusterPlaces(instance, seed, (key) => actor.labelOf(key))
   places.number(first.right)
   for (const { clusterId } of first.right.clusters.slice(0, 1)) commands.set('HSMLAB_CLUSTER_ID', clusterId)
   const [hsm] = (first.right.clusters[0]?.hsms ?? []).toSorted((a, b) =>
@@ -163,7 +167,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   )
   if (hsm !== undefined) commands.set('HSMLAB_HSM_IP', hsm.eniIp)
   let load: Load | undefined
-  const actor = actions({ product, places, target, commands, labelOf, onLoad: (step) => load?.take(step), signal })
+  const actor = actions({ instance, places, target, commands, labelOf, onLoad: (step) => load?.take(step), signal })
   const stopAll = async <A>(outcome: A): Promise<A> => {
     loadEnd.abort()
     actor.close()
@@ -176,7 +180,7 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   const made = await makeKeysAndUsers(scenario, actor)
   if (E.isLeft(made)) return stopAll(made)
   const started = await startLoad(scenario, {
-    product,
+    instance,
     target,
     commands,
     subject,
@@ -191,20 +195,20 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   load = started.right
   const { cleanMillis, gate } = load
 
-  const stopRecording = await product.record()
+  const stopRecording = await instance.record()
   const beganMillis = Date.now()
   clock.begin()
   phase('load')
   const watchEnd = new AbortController()
-  const watching = watch(product, clock.now, emit, places.number, watchEnd.signal)
-  const alarms = alarmWatch({ scenario, product, now: clock.now, emit, signal })
+  const watching = watch(instance, clock.now, emit, places.number, watchEnd.signal)
+  const alarms = alarmWatch({ scenario, instance, now: clock.now, emit, signal })
   const record = recorder()
   const hsms = () => watching.observations().at(-1)?.hsms ?? first.right.clusters.flatMap((cluster) => cluster.hsms)
   const runMillis = (): number =>
     record.samples().reduce((longest, { millis }) => Math.max(longest, millis), cleanMillis)
   const isAimed = isAboutProgram(scenario) && (scenario.load ?? []).some(isOwnClient)
-  const hold = isAimed ? holdCall({ product, hsms, runMillis, isPaused: gate.isClosed, signal }) : undefined
-  const line = timeline({ product, places, actions: actor, alarms, holdCall: hold, now: clock.now, emit, signal })
+  const hold = isAimed ? holdCall({ instance, hsms, runMillis, isPaused: gate.isClosed, signal }) : undefined
+  const line = timeline({ instance, places, actions: actor, alarms, holdCall: hold, now: clock.now, emit, signal })
   let endedAt = Infinity
   const paced = { now: clock.now, ended: loadEnd.signal, endedAt: () => endedAt, recorder: record }
   const loads = load.run(paced)
@@ -220,13 +224,14 @@ export const runScenario = async (scenario: Scenario, product: Product, options:
   phase('convergence')
   const within = scenario.convergence ?? AGREEMENT_MILLIS_MAX
   const never = new AbortController().signal
-  const convergedMillis = within === 'none' ? undefined : await untilAgreed(product, signal.aborted ? 0 : within, never)
+  const convergedMillis =
+    within === 'none' ? undefined : await untilAgreed(instance, signal.aborted ? 0 : within, never)
   const alarmFacts = await alarms.finish()
   watchEnd.abort()
   await watching.done
 
   phase('promises')
-  const state = await finalState(scenario, product, drawn)
+  const state = await finalState(scenario, instance, drawn)
   if (E.isLeft(state)) return state
   const evidence: Evidence = {
     scenario,

@@ -1,19 +1,19 @@
 import { Writable } from 'node:stream'
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
-import { isRemote, NOT_RUNNING, type ProductAddress, readInstanceFile } from '@hsmlab/adapter-node/local'
+import { isRemote, NOT_RUNNING, type InstanceAddress, readInstanceFile } from '@hsmlab/adapter-node/local'
 import { auditReportText, replayReportText, replaySummary, verifyAudit, verifyReplay } from '@hsmlab/audit'
 import { runConfigure } from '@hsmlab/cloudhsm-cli'
 import type { AvailabilityZone } from '@hsmlab/domain'
 import { awsApiClient, DEFAULT_ZONES, finishCluster } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
-import type { Product, Verified } from '../ports/instance.ts'
+import type { RunningInstance, CheckResult } from '../ports/instance.ts'
 import { awsClusters } from './clusters.ts'
 import { contents } from './contents.ts'
 import { faultCalls } from './inject.ts'
 import { inventoryOf } from './inventory.ts'
 import { rdsClient } from './rds-client.ts'
-import type { Reached } from './reach.ts'
+import type { InstanceConnection } from './reach.ts'
 import { recordCalls } from './record-calls.ts'
 import { searchFiles } from './search-files.ts'
 
@@ -21,7 +21,7 @@ const refused =
   (code: string) =>
   (message: string): Problem => ({ code, message })
 
-const auditOf = async (address: ProductAddress): Promise<Verified> => {
+const auditOf = async (address: InstanceAddress): Promise<CheckResult> => {
   const report = await verifyAudit(address)
   if (E.isLeft(report)) return { holds: false, found: report.left.message }
   const { sound: isIntact, hsms } = report.right
@@ -29,7 +29,7 @@ const auditOf = async (address: ProductAddress): Promise<Verified> => {
   return { holds: isIntact, found: isIntact ? complete : auditReportText(report.right) }
 }
 
-const replayOf = async (address: ProductAddress): Promise<Verified> => {
+const replayOf = async (address: InstanceAddress): Promise<CheckResult> => {
   const report = await verifyReplay(address)
   if (E.isLeft(report)) return { holds: false, found: report.left.message }
   const { same } = report.right
@@ -38,8 +38,12 @@ const replayOf = async (address: ProductAddress): Promise<Verified> => {
 
 const silent = (): Writable => new Writable({ write: (_chunk, _encoding, done) => done() })
 
-/** Implements `Product` for a running instance. */
-export const runningProduct = async ({ address, control, folder: dataDirectory }: Reached): AsyncResult<Product> => {
+/** Implements `RunningInstance` for a running instance. */
+export const runningInstance = async ({
+  address,
+  control,
+  folder: dataDirectory,
+}: InstanceConnection): AsyncResult<RunningInstance> => {
   const instance = await readInstanceFile(dataDirectory)
   if (instance === undefined)
     return E.left({ code: NOT_RUNNING, message: `hsmlab is not running on ${dataDirectory}.` })

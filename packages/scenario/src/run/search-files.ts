@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Verified } from '../ports/instance.ts'
+import type { CheckResult } from '../ports/instance.ts'
 
 const bytesOf = (path: string): Promise<Buffer | 'removed' | 'unreadable'> =>
   readFile(path).catch(({ code }: NodeJS.ErrnoException) => (code === 'ENOENT' ? 'removed' : 'unreadable'))
@@ -9,7 +9,7 @@ const bytesOf = (path: string): Promise<Buffer | 'removed' | 'unreadable'> =>
  * Searches all files below a folder for texts. It may miss a text in older records, which LevelDB compresses.
  * `undefined`: no text was found, but a file could not be read. Files that are removed during the search are skipped.
  */
-export const searchFiles = async (folder: string, texts: ReadonlyArray<string>): Promise<Verified | undefined> => {
+export const searchFiles = async (folder: string, texts: ReadonlyArray<string>): Promise<CheckResult | undefined> => {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true })
   const files = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name))
   const hits: string[] = []

@@ -1,7 +1,7 @@
 import type { Host, PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Recipe } from '../file/recipe.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
 /** The saved state that the setup of the user's program has left, and the variables that it has set. */
 type SetupResult = Readonly<{ instance: PrivateOptions; variables: Readonly<Record<string, string>> }>
@@ -13,7 +13,7 @@ export interface SearchPort {
     dataDirectory: string,
     options: PrivateOptions,
     warn: (text: string) => void,
-  ) => NonNullable<Product['explore']>
+  ) => NonNullable<RunningInstance['explore']>
   /** Starts an instance on `host`, runs the setup of the recipe, and saves the state. */
   readonly prepare: (
     host: Host,

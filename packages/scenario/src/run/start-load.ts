@@ -9,11 +9,11 @@ import type { Scenario } from '../file/scenario.ts'
 import type { LoadStep } from '../file/steps.ts'
 import { isOwnClient, usesPort } from '../file/uses.ts'
 import { type LoadGate, loadGate } from '../load/gate.ts'
-import type { Paced } from '../load/pace.ts'
+import type { PaceContext } from '../load/pace.ts'
 import { runningClient } from '../load/run-client.ts'
 import { OK, type Result } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import { cleanRuns } from './clean-runs.ts'
 import { notRun } from './prepare.ts'
 
@@ -26,14 +26,14 @@ export type Load = Readonly<{
   /** The duration of the longest run without faults, in milliseconds. */
   cleanMillis: number
   /** Runs the clients until `paced.ended`, and waits for their last calls. */
-  run: (paced: Omit<Paced, 'gate'>) => Promise<void>
+  run: (paced: Omit<PaceContext, 'gate'>) => Promise<void>
   /** Resolves to CKR_OK, or to the reason why the program did not start again. */
   take: (step: LoadStep) => Promise<string>
   stop: () => Promise<void>
 }>
 
 export type LoadDeps = Readonly<{
-  product: Product
+  instance: RunningInstance
   target: LoadTarget
   commands: Commands
   /** The program from the command line. It must succeed without faults before the load begins. */
@@ -56,7 +56,7 @@ export const runConfigure = async (commands: Commands, { command }: Configure): 
 
 /** Starts the program of a scenario, tries the user's command without faults, and connects the clients. */
 export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult<Load> => {
-  const { product, target, commands, subject, configure, signal } = deps
+  const { instance, target, commands, subject, configure, signal } = deps
   const { load = [] } = scenario
   const gate = loadGate()
   const beforeStart = async (): Promise<Result> =>
@@ -73,7 +73,7 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
     const isProbed = subject?.request !== undefined && subject.ready === undefined && first !== undefined
     const started = await startProgram(scenario.program, {
       ...deps,
-      containers: product.containers,
+      containers: instance.containers,
       needsPort: usesPort(scenario),
       probe: isProbed
         ? (own, timeout) => ownCall({ ...first, name: 'readiness', timeout }, { ...ownTarget, port: () => own })
@@ -90,7 +90,7 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
       (name) => ownCall({ ...first, name }, ownTarget),
       subject,
       scenario,
-      product,
+      instance,
       commands,
     )
     if (E.isLeft(clean)) return stop().then(() => clean)

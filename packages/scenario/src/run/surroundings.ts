@@ -1,7 +1,7 @@
 import { canStart } from '@hsmlab/adapter-node/local'
 import { actionsIn } from '@hsmlab/aws-front'
 import { awsModels } from '@hsmlab/instance'
-import type { Surroundings } from '../file/warnings.ts'
+import type { CheckContext } from '../file/warnings.ts'
 
 /** Errors that no model lists: the "Common Errors" of AWS's API references, and those of S3 and EC2 that SDKs retry. */
 const COMMON_ERRORS = [
@@ -25,7 +25,7 @@ const COMMON_ERRORS = [
 ]
 
 /** Collects the AWS actions and errors that hsmlab knows, and a check for the programs on this machine. */
-export const surroundings = async (): Promise<Surroundings> => {
+export const surroundings = async (): Promise<CheckContext> => {
   const models = await awsModels()
   return {
     awsActions: models.flatMap(actionsIn),

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { faultArguments } from '@hsmlab/protocol/local'
 import { commandText } from '../file/own-programs.ts'
-import type { Action, Expected, Step } from '../file/steps.ts'
+import type { Action, ExpectedResult, Step } from '../file/steps.ts'
 import { startsCommand } from '../file/uses.ts'
 import { INTERRUPTED, OK } from '../load/samples.ts'
 import { pause } from '../ports/clock.ts'
 import type { InjectedFault, RunEvent } from '../ports/events.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 import type { Actions } from './actions.ts'
 import type { AlarmWatch } from './alarm-watch.ts'
 import type { ClusterPlaces } from './cluster-places.ts'
@@ -24,7 +24,7 @@ export type Timeline = Readonly<{
 }>
 
 export type TimelineDeps = Readonly<{
-  product: Product
+  instance: RunningInstance
   places: ClusterPlaces
   actions: Actions
   alarms: AlarmWatch
@@ -39,18 +39,18 @@ type FaultStep = Step & Readonly<{ _tag: 'fault' }>
 type Active = Readonly<{ id: string; span: InjectedFault; step: Step }>
 
 /** The scheduled healing of a fault with `for`. `planned`: the time in the scenario. `done` resolves to the actual time. */
-type Healing = Readonly<{ planned: number; done: Promise<number> }>
+type PlannedHeal = Readonly<{ planned: number; done: Promise<number> }>
 
 /** Smaller delays do not shift the timeline, so that the usual few milliseconds of each step do not add up. */
 const LATE_MILLIS = 250
 
-const meets = (expected: Expected, code: string): boolean => {
+const meets = (expected: ExpectedResult, code: string): boolean => {
   if (expected === 'anything') return true
   if (expected === 'failure') return code !== OK
   return expected === 'ok' ? code === OK : code === expected
 }
 
-const expectedOf = (action: Action): Expected => ('expect' in action ? (action.expect ?? 'ok') : 'ok')
+const expectedOf = (action: Action): ExpectedResult => ('expect' in action ? (action.expect ?? 'ok') : 'ok')
 
 const actionText = (action: Action): string => {
   if (action.do === 'run' || action.do === 'explore') return `${action.do} ${commandText(action.command)}`
@@ -60,10 +60,10 @@ const actionText = (action: Action): string => {
 }
 
 export const timeline = (deps: TimelineDeps): Timeline => {
-  const { product, places, actions, alarms, holdCall, now, emit, signal } = deps
+  const { instance, places, actions, alarms, holdCall, now, emit, signal } = deps
   const spans: InjectedFault[] = []
   let active: ReadonlyArray<Active> = []
-  const healings: Healing[] = []
+  const healings: PlannedHeal[] = []
   /** How many milliseconds the run is behind the scenario. */
   let delay = 0
   /** Faults with the same time are one outage, and only the first of them waits for a call. */
@@ -92,7 +92,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     if (!active.includes(one)) return
     active = active.filter((each) => each !== one)
     await alarms.end(one.step, async () => {
-      const healed = await product.heal(one.id)
+      const healed = await instance.heal(one.id)
       one.span.to = now()
       if (E.isLeft(healed)) return problem(`${one.span.text} cannot be healed: ${healed.left.message}`)
       return emit({ at: now(), kind: 'heal', text: `healed: ${one.span.text}` })
@@ -115,7 +115,7 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     lastFaultAt = step.at
     const held = release && { hasHeldCall: true }
     const span: InjectedFault = { fault: fault.right, text, zones: places.zonesOf(fault.right), from: now(), ...held }
-    const injected = await product.inject(fault.right)
+    const injected = await instance.inject(fault.right)
     await release?.()
     if (E.isLeft(injected)) return problem(`${text} was refused: ${injected.left.message}`)
     spans.push(span)

@@ -1,12 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { HsmStatus, ProductStatus } from '@hsmlab/protocol/local'
+import type { HsmStatus, InstanceStatus } from '@hsmlab/protocol/local'
 import { pause } from '../ports/clock.ts'
 import type { Observation, RunEvent } from '../ports/events.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
 const POLL_MILLIS = 200
 
-const observationOf = (at: number, { pid, clusters }: ProductStatus): Observation => ({
+const observationOf = (at: number, { pid, clusters }: InstanceStatus): Observation => ({
   at,
   pid,
   hsms: clusters.flatMap(({ hsms }) =>
@@ -44,15 +44,15 @@ export type Watch = Readonly<{ observations: () => ReadonlyArray<Observation>; d
 
 /** Polls the instance's status until the signal is aborted. A final poll follows, because assertions evaluate the last observation. */
 export const watch = (
-  product: Product,
+  instance: RunningInstance,
   now: () => number,
   emit: (event: RunEvent) => void,
-  seen: (status: ProductStatus) => void,
+  seen: (status: InstanceStatus) => void,
   signal: AbortSignal,
 ): Watch => {
   const observations: Observation[] = []
   const look = async (): Promise<void> => {
-    const status = await product.status()
+    const status = await instance.status()
     if (E.isLeft(status)) return
     seen(status.right)
     const observation = observationOf(now(), status.right)

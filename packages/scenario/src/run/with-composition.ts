@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, packageVersion, type RemoteInstance } from '@hsmlab/adapter-node/local'
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
-import { isOfContainers, remoteProductOf } from '@hsmlab/instance'
+import { isOfContainers, remoteInstanceOf } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { type Composition, findComposition } from '../docker/composition.ts'
 import { byDocker } from '../docker/containers.ts'
 import { dockerFaults } from '../docker/docker-faults.ts'
 import { dockerClient } from '../docker/docker.ts'
 import { withDocker } from '../docker/with-docker.ts'
-import type { Product } from '../ports/instance.ts'
+import type { RunningInstance } from '../ports/instance.ts'
 
 /** The data folder of a command, and whether `--data` names it. */
 export type MeantFolder = Readonly<{ path: string; isNamed: boolean }>
@@ -38,16 +38,19 @@ export const operatorOf = async (
   if (typeof url !== 'string' || typeof token !== 'string') {
     return E.left({ code: 'NoConsole', message: 'The service operator has no console. Give it HSMLAB_CONSOLE_URL.' })
   }
-  return E.right({ url, ca: undefined, version: packageVersion(), ...remoteProductOf(environment), token })
+  return E.right({ url, ca: undefined, version: packageVersion(), ...remoteInstanceOf(environment), token })
 }
 
-type Use<A> = (operator: RemoteInstance, around: (product: Product) => Product) => AsyncResult<A>
+type InstanceCallback<A> = (
+  operator: RemoteInstance,
+  around: (instance: RunningInstance) => RunningInstance,
+) => AsyncResult<A>
 
 /** Heals all containers of a composition before calling `use`, and again afterwards, also if `use` fails. */
 export const withComposition = async <A>(
   data: MeantFolder,
   { environment, log }: Readonly<{ environment: Environment; log: (text: string) => void }>,
-  use: Use<A>,
+  use: InstanceCallback<A>,
 ): AsyncResult<A> => {
   const found = await meantComposition(data, environment)
   if (E.isLeft(found)) return found
@@ -62,7 +65,7 @@ export const withComposition = async <A>(
   const operator = E.isLeft(healthy) ? healthy : await operatorOf(composition, environment)
   if (E.isLeft(operator)) return operator
   try {
-    return await use(operator.right, (product) => withDocker(product, composition, faults))
+    return await use(operator.right, (instance) => withDocker(instance, composition, faults))
   } finally {
     const healed = await faults.healAll()
     if (E.isLeft(healed)) logLine(`a fault may be left, which the next run heals. ${healed.left.message}`)

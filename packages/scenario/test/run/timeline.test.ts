@@ -23,7 +23,7 @@ const run = async (steps: ReadonlyArray<Step>, durationMillis: number, slow: str
     times.set(`${operation} ends`, clock.now())
   }
   const parts = {
-    product: {
+    instance: {
       inject: async ({ zone }: { zone: string }) => perform(`kill ${zone}`).then(() => E.right({ id: zone })),
       heal: async (zone: string) => perform(`heal ${zone}`).then(() => E.right(undefined)),
     },

@@ -1,6 +1,6 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import type { Product } from '../../src/ports/instance.ts'
+import type { RunningInstance } from '../../src/ports/instance.ts'
 import { changes, watch } from '../../src/run/watch.ts'
 import { HSMS, observation } from '../support/evidence.ts'
 
@@ -21,7 +21,7 @@ test('the last observation includes an HSM that became ACTIVE just before the ru
   const status = async () => E.right({ pid: 1, clusters: [{ hsms: [{ hsmId: 'hsm-a', state }] }] })
   const end = new AbortController()
   const ignore = (): void => undefined
-  const watching = watch({ status } as unknown as Product, () => 0, ignore, ignore, end.signal)
+  const watching = watch({ status } as unknown as RunningInstance, () => 0, ignore, ignore, end.signal)
   state = 'ACTIVE'
   end.abort()
   await watching.done

@@ -110,7 +110,7 @@ const findingOf = async (hsm: Hsm): Promise<E.Either<Violation, Finding>> => {
 }
 
 /** Observations of a history: addresses, sampled states, and the audited length of each log. */
-export type Seen = Readonly<{
+export type Observations = Readonly<{
   samples: ReadonlyArray<Sample>
   audited: ReadonlyMap<string, number>
   /** The locations of the HSMs at the start. */
@@ -125,7 +125,7 @@ export const checkHistory = async (
   cluster: Cluster,
   plan: Plan,
   journal: Journal,
-  { samples, audited, addresses }: Seen,
+  { samples, audited, addresses }: Observations,
 ): Promise<ReadonlyArray<Violation>> => {
   const found = await Promise.all(
     placementsOf(cluster).flatMap(({ hsm: running }) => {

@@ -1,4 +1,4 @@
-import type { Journal, MadeKey, Use, WorkRecord } from '../history/record.ts'
+import type { Journal, MadeKey, KeyUse, WorkRecord } from '../history/record.ts'
 import { createsHsm, losesStorage, type Plan, replacesSilent, type WorkStep } from '../history/steps.ts'
 import type { Holdings } from './holdings.ts'
 import type { Violation } from './violation.ts'
@@ -79,7 +79,7 @@ const checkUnused = (
   const informed = new Set(
     records.filter((each) => each.invokedAt <= deletedAt && touches(each, key)).map(({ process }) => process),
   )
-  const isForbidden = ({ step, call }: Use): boolean => {
+  const isForbidden = ({ step, call }: KeyUse): boolean => {
     const process = records.find((record) => record.step === step)?.process
     return process === deletion.process || (hasMajority && checks(step) && call !== 'get' && !informed.has(process))
   }

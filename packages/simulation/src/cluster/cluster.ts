@@ -5,7 +5,7 @@ import type { AuditMachine } from './audit-machine.ts'
 import type { ControllerMachine } from './controller-machine.ts'
 import type { Machine } from './machine.ts'
 import type { Operator } from './operator.ts'
-import type { Place } from './places.ts'
+import type { HsmLocation } from './places.ts'
 import type { ProxyName } from './programs.ts'
 import type { Proxy } from './proxy.ts'
 import type { World } from './world.ts'
@@ -28,7 +28,7 @@ export const proxyNamed = ({ proxies }: Pick<Cluster, 'proxies'>, name: ProxyNam
   proxies.find((proxy) => proxy.name === name)
 
 /** A machine, and a member HSM in its zone. */
-export type Placement = Readonly<{ machine: Machine; place: Place; hsm: () => Hsm | undefined }>
+export type Placement = Readonly<{ machine: Machine; place: HsmLocation; hsm: () => Hsm | undefined }>
 
 export const placementsOf = ({
   machines,

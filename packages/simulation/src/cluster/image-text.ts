@@ -4,14 +4,14 @@ import { newStoreImage, type StoreImage } from '../disk/store-image.ts'
 import { EVERYTHING } from '../disk/tamper.ts'
 import type { ClusterImage } from './build-cluster.ts'
 
-type Written =
+type EncodedValue =
   | Readonly<{ $bytes: string }>
   | Readonly<{ $map: ReadonlyArray<readonly [unknown, unknown]> }>
   | Readonly<{ $entries: ReadonlyArray<Readonly<{ key: Uint8Array; value: Uint8Array }>> }>
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 const isStoreImage = (value: unknown): value is StoreImage => isObject(value) && 'contents' in value
-const isWritten = (value: unknown): value is Written =>
+const isWritten = (value: unknown): value is EncodedValue =>
   isObject(value) && ('$bytes' in value || '$map' in value || '$entries' in value)
 
 /** Serializes all disks of a cluster as JSON. */

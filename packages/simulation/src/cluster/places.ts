@@ -1,7 +1,7 @@
 import type { AvailabilityZone, HsmId } from '@hsmlab/domain'
 
 /** An HSM of the cluster: its id and zone. */
-export type Place = Readonly<{ hsmId: HsmId; zone: AvailabilityZone }>
+export type HsmLocation = Readonly<{ hsmId: HsmId; zone: AvailabilityZone }>
 
 export const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c'].map((zone) => zone as AvailabilityZone) as [
   AvailabilityZone,

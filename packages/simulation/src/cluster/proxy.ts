@@ -54,7 +54,7 @@ export interface Proxy {
 }
 
 type RunningProgram = Readonly<{ application: Application; process: string }>
-type Running = Readonly<{ process: Process; client: ClusterClient; programs: Map<string, RunningProgram> }>
+type RunningProxy = Readonly<{ process: Process; client: ClusterClient; programs: Map<string, RunningProgram> }>
 
 /** Retries the login until it succeeds. Each attempt times out after 10 s. */
 const logIn = async (application: Application, program: Program, isWanted: () => boolean): Promise<void> => {
@@ -65,7 +65,7 @@ const logIn = async (application: Application, program: Program, isWanted: () =>
 }
 
 export const newProxy = (world: World, options: ProxyOptions): Proxy => {
-  let running: Running | undefined
+  let running: RunningProxy | undefined
   let incarnation = 0
   let programStarts = 0
 

@@ -9,7 +9,7 @@ import { simulatedCertificates } from '../certificates/simulated-certificates.ts
 import { noTrace, type TraceHash } from './trace-hash.ts'
 
 /** The services that a simulation needs from the real runtime. */
-export type Ground = Readonly<{
+export type RealRuntime = Readonly<{
   /** Resolves when all started promises have settled. */
   turn: () => Promise<void>
   /** Reports unhandled rejections. Returns a function that stops the reporting. */
@@ -40,7 +40,7 @@ export type World = Readonly<{
 }>
 
 export const newWorld = (
-  ground: Ground,
+  ground: RealRuntime,
   seed: string,
   cryptography: Cryptography,
   trace: TraceHash = noTrace,

@@ -15,17 +15,17 @@ const wordAt = (bytes: Uint8Array, i: number): number =>
 
 /** Invertible in `word`, and in `accumulator`. */
 const mixed = (accumulator: number, word: number, factor: number): number => {
-  const product = Math.imul(accumulator ^ word, factor)
-  return product ^ (product >>> 15)
+  const instance = Math.imul(accumulator ^ word, factor)
+  return instance ^ (instance >>> 15)
 }
 
 /** Invertible in `word`, so that different inputs of one length keep different states for four words. */
 const step = (word: number): void => {
-  const product = mixed(a, word, 0x85ebca6b)
-  a = (b + product) | 0
+  const instance = mixed(a, word, 0x85ebca6b)
+  a = (b + instance) | 0
   b = Math.imul(c ^ (c >>> 13), 0xc2b2ae35)
   c = (d << 7) | (d >>> 25)
-  d = product
+  d = instance
 }
 
 const begin = (context: number): void => {

@@ -84,7 +84,7 @@ const aead = (key: Uint8Array, tagBytes: number, watch: Watch): AesGcm => {
 }
 
 /** A commutative product of eight words in place of X25519. Both sides get the same result. */
-const product = (scalar: Uint8Array, point: Uint8Array): Uint8Array => {
+const instance = (scalar: Uint8Array, point: Uint8Array): Uint8Array => {
   const result = new Uint8Array(KEY_BYTES)
   const left = new DataView(scalar.buffer, scalar.byteOffset, KEY_BYTES)
   const right = new DataView(point.buffer, point.byteOffset, KEY_BYTES)
@@ -99,10 +99,10 @@ const BASE_POINT = checksum(KEY_BYTES, FOR.pair).map((byte) => byte | 1)
 const keyAgreement = (random: Random): CryptoBackend['x25519'] => ({
   generate: () => {
     const privateKey = random.bytes(KEY_BYTES)
-    return { privateKey, publicKey: product(privateKey, BASE_POINT) }
+    return { privateKey, publicKey: instance(privateKey, BASE_POINT) }
   },
   sharedSecret: (privateKey, publicKey) =>
-    publicKey.some((byte) => byte !== 0) ? product(privateKey, publicKey) : undefined,
+    publicKey.some((byte) => byte !== 0) ? instance(privateKey, publicKey) : undefined,
 })
 
 const signatures = (random: Random): CryptoBackend['ed25519'] => {

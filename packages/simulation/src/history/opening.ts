@@ -1,7 +1,7 @@
 import { buildCluster, type ClusterImage, type ClusterOptions, resumeCluster } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { drive } from '../cluster/drive.ts'
-import { type Cryptography, type Ground, newWorld, type World } from '../cluster/world.ts'
+import { type Cryptography, type RealRuntime, newWorld, type World } from '../cluster/world.ts'
 import type { MadeKey } from './record.ts'
 import { makeSteadyKeys } from './steady-keys.ts'
 
@@ -16,7 +16,7 @@ export const openNew = async (world: World, options: ClusterOptions): Promise<Op
 
 type Prototype = Readonly<{ image: ClusterImage; steady: ReadonlyMap<number, MadeKey> }>
 
-const makePrototype = async (ground: Ground, cryptography: Cryptography): Promise<Prototype> => {
+const makePrototype = async (ground: RealRuntime, cryptography: Cryptography): Promise<Prototype> => {
   const world = newWorld(ground, 'prototype', cryptography)
   const { cluster, image } = await drive(
     world,
@@ -26,9 +26,9 @@ const makePrototype = async (ground: Ground, cryptography: Cryptography): Promis
   return { image: image(), steady }
 }
 
-const prototypes = new WeakMap<Ground, Map<Cryptography, Promise<Prototype>>>()
+const prototypes = new WeakMap<RealRuntime, Map<Cryptography, Promise<Prototype>>>()
 
-const prototypeOf = (ground: Ground, cryptography: Cryptography): Promise<Prototype> => {
+const prototypeOf = (ground: RealRuntime, cryptography: Cryptography): Promise<Prototype> => {
   const made = prototypes.get(ground) ?? new Map<Cryptography, Promise<Prototype>>()
   prototypes.set(ground, made)
   const prototype = made.get(cryptography) ?? makePrototype(ground, cryptography)
@@ -40,7 +40,7 @@ const prototypeOf = (ground: Ground, cryptography: Cryptography): Promise<Protot
  * Most histories start the same cluster from its disks, because building one takes as long as a history. The cluster has its
  * own fixed seed, so a history still depends only on its seed.
  */
-export const openPrototype = async (ground: Ground, world: World, options: ClusterOptions): Promise<Opening> => {
+export const openPrototype = async (ground: RealRuntime, world: World, options: ClusterOptions): Promise<Opening> => {
   const { image, steady } = await prototypeOf(ground, world.cryptography)
   return { cluster: await drive(world, resumeCluster(world, image, options)), steady }
 }

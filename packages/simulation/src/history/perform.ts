@@ -8,7 +8,7 @@ import { CKM, type Mechanism, NO_PARAMETER, type Rejection } from '@hsmlab/pkcs1
 import type { KeyView } from '@hsmlab/protocol'
 import { SECRETS } from '../check/secrets.ts'
 import { FRIEND } from '../cluster/programs.ts'
-import type { Journal, MadeKey, Use } from './record.ts'
+import type { Journal, MadeKey, KeyUse } from './record.ts'
 import type { WorkStep } from './steps.ts'
 
 const USAGE: KeyTemplate = { CKA_ENCRYPT: true, CKA_DECRYPT: true }
@@ -110,7 +110,7 @@ const makeSessionKey: Performer = async (performance) => {
 const used = async <A>(
   { step, journal, now }: Performance,
   key: number | undefined,
-  call: Use['call'],
+  call: KeyUse['call'],
   make: () => ClientResult<A>,
 ): ClientResult<A> => {
   const invokedAt = now()

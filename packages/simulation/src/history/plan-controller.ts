@@ -5,7 +5,7 @@ import type { Rng } from '../random/rng.ts'
 import type { Fault } from './steps.ts'
 
 /** A fault and its time, before it is assigned a step id. */
-export type Happening = Readonly<{ at: number; fault: Fault }>
+export type TimedFault = Readonly<{ at: number; fault: Fault }>
 
 /** Share of histories with controller faults, and the most faults in one history. */
 const CONTROLLER_SUFFERS = 0.3
@@ -31,7 +31,7 @@ const TROUBLES: ReadonlyArray<(rng: Rng, millis: number) => Fault> = [
   }),
 ]
 
-const planTroubles = (rng: Rng, durationMillis: number): ReadonlyArray<Happening> => {
+const planTroubles = (rng: Rng, durationMillis: number): ReadonlyArray<TimedFault> => {
   if (!rng.happens(CONTROLLER_SUFFERS)) return []
   return Array.from({ length: 1 + rng.below(TROUBLES_MAX) }, () => {
     const [one, ...others] = TROUBLES as [(typeof TROUBLES)[number], ...typeof TROUBLES]
@@ -40,11 +40,11 @@ const planTroubles = (rng: Rng, durationMillis: number): ReadonlyArray<Happening
   })
 }
 
-const planGrowth = (rng: Rng, durationMillis: number): ReadonlyArray<Happening> => {
+const planGrowth = (rng: Rng, durationMillis: number): ReadonlyArray<TimedFault> => {
   if (!rng.happens(GROWS)) return []
   const zone = (): AvailabilityZone => rng.pick(ZONES)
   const at = Math.round(rng.between(0, durationMillis * 0.7))
-  const grown: Happening = { at, fault: { type: 'create-hsm', zone: zone() } }
+  const grown: TimedFault = { at, fault: { type: 'create-hsm', zone: zone() } }
   if (!rng.happens(SHRINKS)) return [grown]
   const later = Math.round(Math.min(at + rng.between(0, SHRINKS_AFTER_MILLIS), durationMillis * 0.95))
   return [grown, { at: later, fault: { type: 'delete-hsm', zone: zone() } }]
@@ -60,7 +60,7 @@ export type ControllerPlanOptions = Readonly<{
 export const planController = (
   rng: Rng,
   { durationMillis, mayGrow }: ControllerPlanOptions,
-): ReadonlyArray<Happening> => {
+): ReadonlyArray<TimedFault> => {
   const troubles = planTroubles(rng, durationMillis)
   return [...troubles, ...(mayGrow ? planGrowth(rng, durationMillis) : [])]
 }

@@ -1,12 +1,12 @@
 import type { Rng } from '../random/rng.ts'
-import type { Happening } from './plan-controller.ts'
+import type { TimedFault } from './plan-controller.ts'
 import type { Fault } from './steps.ts'
 
 /** Share of histories with overload. */
 const CROWDED = 0.15
 
 /** Draws an overload: too many programs at once, or low-bandwidth links. */
-export const planCrowd = (rng: Rng, durationMillis: number): ReadonlyArray<Happening> => {
+export const planCrowd = (rng: Rng, durationMillis: number): ReadonlyArray<TimedFault> => {
   if (!rng.happens(CROWDED)) return []
   return Array.from({ length: 1 + rng.below(2) }, () => {
     const millis = Math.round(rng.between(100, 2000))

@@ -1,6 +1,6 @@
 import { ZONES } from '../cluster/places.ts'
 import type { Rng } from '../random/rng.ts'
-import type { Happening } from './plan-controller.ts'
+import type { TimedFault } from './plan-controller.ts'
 
 /** Share of histories in which programs restart, and the share of those in which only one HSM is left for a while. */
 const RESTARTING = 0.3
@@ -9,9 +9,9 @@ const ONE_HSM_LEFT = 0.35
 const OUTAGE_MILLIS = [1300, 2200] as const
 
 /** Draws restarts of single programs. A new process has to check the availability of its keys again, which needs two HSMs. */
-export const planRestarts = (rng: Rng, durationMillis: number): ReadonlyArray<Happening> => {
+export const planRestarts = (rng: Rng, durationMillis: number): ReadonlyArray<TimedFault> => {
   if (!rng.happens(RESTARTING)) return []
-  const restarts = Array.from({ length: 1 + rng.below(3) }, (): Happening => ({
+  const restarts = Array.from({ length: 1 + rng.below(3) }, (): TimedFault => ({
     at: Math.round(rng.between(0, durationMillis * 0.95)),
     fault: {
       type: 'stop-program',

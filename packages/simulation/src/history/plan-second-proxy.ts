@@ -1,6 +1,6 @@
 import { SECOND_CLIENT_ZONE, ZONES } from '../cluster/places.ts'
 import type { Rng } from '../random/rng.ts'
-import type { Happening } from './plan-controller.ts'
+import type { TimedFault } from './plan-controller.ts'
 import type { Fault, Step } from './steps.ts'
 
 /** Share of histories with a second proxy, and its share of the work. */
@@ -19,7 +19,7 @@ export const withSecondProxy = (rng: Rng, steps: ReadonlyArray<Step>): ReadonlyA
 }
 
 /** Draws faults that affect only the second proxy. The first proxy still reaches all HSMs. */
-export const planSecondProxyFaults = (rng: Rng, durationMillis: number): ReadonlyArray<Happening> => {
+export const planSecondProxyFaults = (rng: Rng, durationMillis: number): ReadonlyArray<TimedFault> => {
   if (!rng.happens(SUFFERS)) return []
   return Array.from({ length: 1 + rng.below(2) }, () => {
     const millis = Math.round(rng.between(20, 2500))

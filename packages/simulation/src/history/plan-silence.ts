@@ -2,7 +2,7 @@ import type { AvailabilityZone } from '@hsmlab/domain'
 import { EVERYWHERE } from '../bus/network.ts'
 import { CLIENT_ZONE, CONTROL_ZONE, SECOND_CLIENT_ZONE, ZONES } from '../cluster/places.ts'
 import type { Rng } from '../random/rng.ts'
-import type { Happening } from './plan-controller.ts'
+import type { TimedFault } from './plan-controller.ts'
 import type { Fault } from './steps.ts'
 
 /** Share of histories in which the controller replaces unresponsive HSMs, and its timeout for them. */
@@ -14,7 +14,7 @@ const AGAIN = 0.3
 /** Before an HSM becomes unresponsive, clients reach only that HSM for this long, so no other HSM has their latest changes. */
 const ALONE_MILLIS = 700
 
-export type Silence = Readonly<{ replaceAfterMillis: number | undefined; happenings: ReadonlyArray<Happening> }>
+export type Silence = Readonly<{ replaceAfterMillis: number | undefined; happenings: ReadonlyArray<TimedFault> }>
 
 /** Draws a fault that makes an HSM unreachable for the controller. If `isAlone` is false, clients may still reach it. */
 const silence = (rng: Rng, zone: AvailabilityZone, millis: number, isAlone: boolean): Fault => {
@@ -65,7 +65,7 @@ export type SilencePlanOptions = Readonly<{
 export const planSilence = (rng: Rng, { durationMillis, faultyZone, mayBeReplaced }: SilencePlanOptions): Silence => {
   if (!mayBeReplaced || !rng.happens(REPLACING)) return { replaceAfterMillis: undefined, happenings: [] }
   const replaceAfterMillis = Math.round(rng.between(REPLACE_AFTER_MILLIS[0], REPLACE_AFTER_MILLIS[1]))
-  const happenings = Array.from({ length: rng.happens(AGAIN) ? 2 : 1 }, (): ReadonlyArray<Happening> => {
+  const happenings = Array.from({ length: rng.happens(AGAIN) ? 2 : 1 }, (): ReadonlyArray<TimedFault> => {
     const millis = Math.round(replaceAfterMillis + rng.between(SILENT_LONGER_MILLIS[0], SILENT_LONGER_MILLIS[1]))
     const zone = faultyZone ?? rng.pick(ZONES)
     const isAlone = faultyZone === undefined

@@ -40,16 +40,16 @@ const ECHO_AFTER_END_MILLIS = 500
 
 const APPLICATIONS: readonly [ProgramName, ...ProgramName[]] = ['app-1', 'app-2']
 
-type Made = { aes: number[]; pairs: number[]; users: number[] }
+type CreatedIds = { aes: number[]; pairs: number[]; users: number[] }
 
 const oneOf = (rng: Rng, ids: ReadonlyArray<number>, otherwise: number): number =>
   ids[rng.below(ids.length)] ?? otherwise
 
 /** Changes of keys are drawn separately. */
-type Drawn = Exclude<Operation['type'], 'label' | 'share'>
+type RandomOperation = Exclude<Operation['type'], 'label' | 'share'>
 
 /** Weights of the operations. Cheap operations are more frequent. */
-const TABLE: ReadonlyArray<readonly [weight: number, type: Drawn]> = [
+const TABLE: ReadonlyArray<readonly [weight: number, type: RandomOperation]> = [
   [14, 'make-aes'],
   [2, 'make-pair'],
   [2, 'make-session-key'],
@@ -64,7 +64,7 @@ const TABLE: ReadonlyArray<readonly [weight: number, type: Drawn]> = [
 ]
 const WEIGHTS = TABLE.reduce((sum, [weight]) => sum + weight, 0)
 
-const draw = (rng: Rng): Drawn => {
+const draw = (rng: Rng): RandomOperation => {
   let rest = rng.between(0, WEIGHTS)
   for (const [weight, type] of TABLE) {
     rest -= weight
@@ -73,7 +73,7 @@ const draw = (rng: Rng): Drawn => {
   return 'crypt'
 }
 
-const operationOf = (rng: Rng, type: Drawn, { aes, pairs, users }: Made): Operation => {
+const operationOf = (rng: Rng, type: RandomOperation, { aes, pairs, users }: CreatedIds): Operation => {
   switch (type) {
     case 'sign':
       return { type, key: rng.happens(0.4) ? STEADY_PAIR : oneOf(rng, pairs, STEADY_PAIR) }
@@ -119,7 +119,7 @@ const echoes = (rng: Rng, { at, program, operation, id }: Draft, isPair: boolean
 }
 
 const planWork = (rng: Rng, durationMillis: number): ReadonlyArray<WorkStep> => {
-  const made: Made = { aes: [], pairs: [], users: [] }
+  const made: CreatedIds = { aes: [], pairs: [], users: [] }
   const count = Math.round(rng.between(OPERATIONS[0], OPERATIONS[1]))
   const times = Array.from({ length: count }, () => rng.between(0, durationMillis)).sort((a, b) => a - b)
   const drawn = times.map((at, id): Draft => {

@@ -31,7 +31,7 @@ export type MadeKey = Readonly<{ views: ReadonlyArray<KeyView> }>
 export type Wrong = Readonly<{ step: number; what: string }>
 
 /** A successful call with a key. Times are in milliseconds after the cluster was ready. */
-export type Use = Readonly<{
+export type KeyUse = Readonly<{
   step: WorkStep
   key: number
   invokedAt: number
@@ -45,7 +45,7 @@ export type Journal = Readonly<{
   keys: Map<number, MadeKey>
   /** The handles that each search found, indexed by its step id. */
   found: Map<number, ReadonlyArray<number>>
-  uses: Use[]
+  uses: KeyUse[]
   wrong: Wrong[]
 }>
 

@@ -15,7 +15,7 @@ import {
 import { drive, pass } from '../cluster/drive.ts'
 import { proxyOf } from '../cluster/programs.ts'
 import { noTrace, traceHash } from '../cluster/trace-hash.ts'
-import { type Ground, newWorld, type World } from '../cluster/world.ts'
+import { type RealRuntime, newWorld, type World } from '../cluster/world.ts'
 import type { LogLine } from '@hsmlab/ports/memory'
 import { checkFailures, checkHistory } from '../check/check-history.ts'
 import { readAtTheEnd } from '../check/read-your-writes.ts'
@@ -206,7 +206,7 @@ export interface History {
 
 /** Starts the cluster that `plan` needs, but none of its steps. */
 export const beginHistory = async (
-  ground: Ground,
+  ground: RealRuntime,
   world: World,
   plan: Plan,
   chosen: Partial<ClusterOptions>,
@@ -284,7 +284,7 @@ const thrownViolation = (cause: unknown): Violation => ({
 
 /** Runs one history and checks all promises. Any exception also counts as a violation. */
 export const runHistory = async (
-  ground: Ground,
+  ground: RealRuntime,
   plan: Plan,
   options: Partial<ClusterOptions> = {},
   isTraced = true,

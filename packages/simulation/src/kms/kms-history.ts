@@ -3,7 +3,7 @@ import { toBase64 } from '@hsmlab/event-sourcing'
 import { buildCluster } from '../cluster/build-cluster.ts'
 import { isSettled } from '../cluster/cluster.ts'
 import { drive, pass } from '../cluster/drive.ts'
-import { type Ground, newWorld, randomOf } from '../cluster/world.ts'
+import { type RealRuntime, newWorld, randomOf } from '../cluster/world.ts'
 import { rngFrom } from '../random/rng.ts'
 import { KMS_ZONE, newKmsMachine } from './kms-machine.ts'
 
@@ -26,7 +26,7 @@ export type KmsHistory = Readonly<{
  * Runs KMS on a cluster whose HSMs lose power and are cut off, while KMS itself crashes too. No key is deleted, so every ciphertext must
  * decrypt at the end.
  */
-export const runKmsHistory = async (ground: Ground, seed: string): Promise<KmsHistory> => {
+export const runKmsHistory = async (ground: RealRuntime, seed: string): Promise<KmsHistory> => {
   const world = newWorld(ground, seed, 'stand-in')
   const options = { syncPeriodMillis: 500, waivedFor: [], hasSecondProxy: false, snapshots: true }
   const { cluster, image } = await drive(world, buildCluster(world, options))

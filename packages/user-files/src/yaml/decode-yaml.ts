@@ -3,7 +3,7 @@ import { oddCharacterIn, withPlainYamlSpaces } from '../odd-characters.ts'
 import type { FileProblem } from '../problem.ts'
 import { type ReadYaml, readYaml } from './read-yaml.ts'
 
-type Decoded<A> = E.Either<ReadonlyArray<FileProblem>, A>
+type DecodeResult<A> = E.Either<ReadonlyArray<FileProblem>, A>
 
 /** Names an invisible or misleading character in the line of the problem. It quotes no value, which may be a secret. */
 const withOddCharacter = (lines: ReadonlyArray<string>, { line, message }: FileProblem): FileProblem => {
@@ -18,8 +18,8 @@ const withOddCharacter = (lines: ReadonlyArray<string>, { line, message }: FileP
  * Parses a YAML file and passes it to `decode`. A text that is valid as written is never changed. Otherwise, no-break and other unusual
  * spaces count as spaces where YAML needs one. Fails with the errors in line order.
  */
-export const decodeYaml = <A>(source: string, decode: (yaml: ReadYaml) => Decoded<A>): Decoded<A> => {
-  const attempt = (text: string): Decoded<A> => {
+export const decodeYaml = <A>(source: string, decode: (yaml: ReadYaml) => DecodeResult<A>): DecodeResult<A> => {
+  const attempt = (text: string): DecodeResult<A> => {
     const yaml = readYaml(text)
     return E.isLeft(yaml) ? E.left([yaml.left]) : decode(yaml.right)
   }

@@ -14,7 +14,7 @@ import { type DirectRows, ofEbs } from './rows.ts'
 /** "If you don't specify a value", AWS returns at most 10,000 blocks. */
 const PAGE_MAX = 10_000
 
-type Paged = Readonly<{
+type PageRequest = Readonly<{
   NextToken?: string | undefined
   MaxResults?: number | undefined
   StartingBlockIndex?: number | undefined
@@ -26,7 +26,7 @@ const TOKEN_MICROS = 7 * DAY_MICROS
 const blockPage = (
   from: (first: number) => Iterable<number>,
   list: string,
-  { NextToken: token, MaxResults = PAGE_MAX, StartingBlockIndex = 0 }: Paged,
+  { NextToken: token, MaxResults = PAGE_MAX, StartingBlockIndex = 0 }: PageRequest,
 ): Outcome<Page<number>> => {
   const listing: Listing<number> = function* (after) {
     for (const index of from(after === undefined ? StartingBlockIndex : Number(after) + 1)) yield [String(index), index]

@@ -1,17 +1,17 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
-import type { Refused } from '../refusals.ts'
+import type { Refusal } from '../refusals.ts'
 
 /** Errors of the EBS direct APIs carry a reason beside their message. */
-const because = (code: string, reason: string, message: string): Refused =>
+const because = (code: string, reason: string, message: string): Refusal =>
   E.left({ ...awsError(code, message), members: { Reason: reason } })
 
-export const invalid = (reason: string, message: string): Refused => because('ValidationException', reason, message)
-export const noSuchSnapshot = (snapshotId: string): Refused =>
+export const invalid = (reason: string, message: string): Refusal => because('ValidationException', reason, message)
+export const noSuchSnapshot = (snapshotId: string): Refusal =>
   because('ResourceNotFoundException', 'SNAPSHOT_NOT_FOUND', `The snapshot '${snapshotId}' does not exist.`)
 
 /** Converts a KMS error to an error of the direct APIs. */
-export const keyRefused = ({ code, message }: AwsError): Refused =>
+export const keyRefused = ({ code, message }: AwsError): Refusal =>
   code.startsWith('AccessDenied')
     ? because('AccessDeniedException', 'DEPENDENCY_ACCESS_DENIED', message)
     : invalid('INVALID_CUSTOMER_KEY', message)

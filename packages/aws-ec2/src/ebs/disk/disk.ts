@@ -17,7 +17,7 @@ export interface Disk {
   readonly write: (volumeId: string, offset: number, bytes: Uint8Array) => Promise<Outcome<void>>
 }
 
-type Open = Readonly<{ volume: Volume; dataKey: Uint8Array }>
+type OpenVolume = Readonly<{ volume: Volume; dataKey: Uint8Array }>
 const bytesIn = ({ size }: Volume): number => size * BLOCKS_PER_GIB * BLOCK_BYTES
 
 /** Finds a running instance to which the volume is attached. */
@@ -40,7 +40,7 @@ export const diskOf = (ebs: Ebs): Disk => {
   /** Writes to a volume are serialized, because two writes may change parts of the same block. */
   const writing = new Map<string, Promise<unknown>>()
 
-  const open = async (volumeId: string): Promise<Outcome<Open>> => {
+  const open = async (volumeId: string): Promise<Outcome<OpenVolume>> => {
     const found = attachmentIn(ebs, ebs.log.state(), volumeId)
     if (E.isLeft(found)) return found
     const { volume, attachment } = found.right
@@ -52,7 +52,7 @@ export const diskOf = (ebs: Ebs): Disk => {
     offset < 0 || offset + length > bytesIn(volume)
       ? invalid(`Volume '${volume.volumeId}' ends after ${bytesIn(volume)} bytes.`)
       : E.right(undefined)
-  const readBlock = async ({ volume, dataKey }: Open, index: number): Promise<Outcome<Uint8Array>> => {
+  const readBlock = async ({ volume, dataKey }: OpenVolume, index: number): Promise<Outcome<Uint8Array>> => {
     const block = volume.blocks.get(index)
     if (block === undefined) return E.right(new Uint8Array(BLOCK_BYTES))
     const bytes = await ebs.blocks.read(dataKey, { index, ...block })

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
-import type { Decided } from '@hsmlab/aws-kit'
+import type { DecisionResult } from '@hsmlab/aws-kit'
 import { change, type Ebs } from '../ebs.ts'
 import { refuse } from '../refusals.ts'
 import type { EbsEvent } from '../state/events.ts'
@@ -19,7 +19,7 @@ export const changeInstance = <Reply>(
   ebs: Ebs,
   call: Call,
   instanceId: string,
-  decide: (instance: Instance, state: EbsState) => Decided<EbsEvent, Reply>,
+  decide: (instance: Instance, state: EbsState) => DecisionResult<EbsEvent, Reply>,
 ): Promise<Outcome<Reply>> =>
   change(ebs, (state) => {
     const found = findLiving(state, call, instanceId)

@@ -8,7 +8,7 @@ import type { Instance } from '../state/state.ts'
 import { changeInstance, findLiving, setting } from './change-instance.ts'
 import { type OptionName, optionSettings, optionsOf } from './options.ts'
 
-type Named = Readonly<{ InstanceId: string; DryRun?: boolean | undefined }>
+type InstanceRequest = Readonly<{ InstanceId: string; DryRun?: boolean | undefined }>
 
 /** Operations that change options which only appear in an instance's description. */
 export const optionRows = (
@@ -23,7 +23,7 @@ export const optionRows = (
   | 'MonitorInstances'
   | 'UnmonitorInstances'
 > => {
-  const optionRow = <Input extends Named, Output>(
+  const optionRow = <Input extends InstanceRequest, Output>(
     action: string,
     name: OptionName,
     answer: (options: aws.Instance, instanceId: string) => Output,

@@ -20,7 +20,11 @@ type Subnet = Readonly<{
 }>
 
 /** `card`: the network interface that the request names. */
-export type Place = Readonly<{ subnet: Subnet; groups: Instance['groups']; card?: aws.NetworkInterface | undefined }>
+export type NetworkPlacement = Readonly<{
+  subnet: Subnet
+  groups: Instance['groups']
+  card?: aws.NetworkInterface | undefined
+}>
 
 /** AWS reserves the first four addresses and the last address of a subnet. */
 const HOST_MIN = 4
@@ -98,7 +102,11 @@ export const changeGroups = async (
 }
 
 /** The subnet and security groups of a new instance. The defaults are the zone's default subnet and the VPC's default group. */
-export const placeOf = async (network: Network, input: In<'RunInstances'>, call: Call): Promise<Outcome<Place>> => {
+export const placeOf = async (
+  network: Network,
+  input: In<'RunInstances'>,
+  call: Call,
+): Promise<Outcome<NetworkPlacement>> => {
   const [asked] = input.NetworkInterfaces ?? []
   const eniId = given(asked?.NetworkInterfaceId)
   const cards =

@@ -11,7 +11,7 @@ import type { Instance } from '../state/state.ts'
 import { changeInstance, setting } from './change-instance.ts'
 import { associated, findProfile, NO_PROFILE, profileOf, withPassRole } from './profile.ts'
 
-type Changed = aws.AssociateIamInstanceProfileResult
+type AssociationResult = aws.AssociateIamInstanceProfileResult
 
 const idOf = ({ settings }: Instance): string => settings['IamInstanceProfileAssociationId'] ?? ''
 
@@ -53,7 +53,7 @@ export const profileRows = (
     replaced: string,
     profile: aws.IamInstanceProfileSpecification,
     call: Call,
-  ): Promise<Outcome<Changed>> => {
+  ): Promise<Outcome<AssociationResult>> => {
     const found = await findProfile(ebs, profile, call)
     if (E.isLeft(found)) return found
     const settings = associated(ebs, found.right)

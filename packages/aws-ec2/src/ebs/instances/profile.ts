@@ -12,9 +12,9 @@ const ARN = /^arn:[\w-]+:iam::\d{12}:instance-profile\/[!-~]{1,640}$/
 
 export const NO_PROFILE: Instance['settings'] = { IamInstanceProfileArn: '', IamInstanceProfileAssociationId: '' }
 
-type Named = aws.IamInstanceProfileSpecification
+type ProfileReference = aws.IamInstanceProfileSpecification
 
-const invalidProfile = ({ Name: name = '', Arn: arn = '' }: Named): Outcome<never> => {
+const invalidProfile = ({ Name: name = '', Arn: arn = '' }: ProfileReference): Outcome<never> => {
   const [member, title] = arn === '' ? ['name', 'name'] : ['arn', 'ARN']
   return invalid(
     `Value (${arn || name}) for parameter iamInstanceProfile.${member} is invalid. Invalid IAM Instance Profile ${title}`,
@@ -23,7 +23,7 @@ const invalidProfile = ({ Name: name = '', Arn: arn = '' }: Named): Outcome<neve
 
 const lookUp = async (
   ebs: Ebs,
-  { Name: name = '', Arn: arn = '' }: Named,
+  { Name: name = '', Arn: arn = '' }: ProfileReference,
   call: Call,
 ): Promise<Outcome<InstanceProfile | undefined>> => {
   const wanted = arn === '' ? name : arn.slice(arn.lastIndexOf('/') + 1)
@@ -37,7 +37,7 @@ const lookUp = async (
 /** Adds iam:PassRole for the role of the named instance profile to `asks`. Returns IAM's error if the profile cannot be looked up. */
 export const withPassRole = async (
   ebs: Ebs,
-  named: Named | undefined,
+  named: ProfileReference | undefined,
   call: Call,
   asks: ReadonlyArray<Ask>,
 ): Promise<ReadonlyArray<Ask> | AwsError> => {
@@ -50,7 +50,11 @@ export const withPassRole = async (
 /**
  * Finds an instance profile by name or ARN. Configuration files name profiles of real accounts, so only strict mode requires it to exist.
  */
-export const findProfile = async (ebs: Ebs, named: Named, call: Call): Promise<Outcome<aws.IamInstanceProfile>> => {
+export const findProfile = async (
+  ebs: Ebs,
+  named: ProfileReference,
+  call: Call,
+): Promise<Outcome<aws.IamInstanceProfile>> => {
   const { Name: name = '', Arn: arn = '' } = named
   const found = await lookUp(ebs, named, call)
   if (E.isLeft(found)) return found

@@ -15,7 +15,7 @@ import { makeVolume } from '../volumes/make-volume.ts'
 import { type Disks, disksOf } from './disks.ts'
 import { endInstance, reasonFor } from './end-instance.ts'
 import { optionSettings } from './options.ts'
-import { addressesIn, given, type Place, placeOf } from './place.ts'
+import { addressesIn, given, type NetworkPlacement, placeOf } from './place.ts'
 import { associated, findProfile } from './profile.ts'
 
 /** "The maximum number of On-Demand instances that you can run" (DescribeAccountAttributes, Amazon EC2 API Reference). */
@@ -37,7 +37,7 @@ const IMDS_V2 = { HttpTokens: 'required', HttpPutResponseHopLimit: 2 }
 const settingsIn = (
   input: In<'RunInstances'>,
   image: Image | undefined,
-  { subnet, card }: Place,
+  { subnet, card }: NetworkPlacement,
 ): Instance['settings'] => {
   const isPublic = input.NetworkInterfaces?.[0]?.AssociatePublicIpAddress ?? (card === undefined && subnet.mapsPublicIp)
   const requested = {
@@ -102,7 +102,7 @@ const check = (ebs: Ebs, input: In<'RunInstances'>, call: Call): Outcome<void> =
 /** The addresses of the new instances. An existing network interface in the request already has an address. */
 const addressesFor = (
   state: EbsState,
-  { subnet, card }: Place,
+  { subnet, card }: NetworkPlacement,
   input: In<'RunInstances'>,
 ): Outcome<ReadonlyArray<string>> => {
   if (card === undefined) {

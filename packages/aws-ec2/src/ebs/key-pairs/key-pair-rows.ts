@@ -19,7 +19,7 @@ const KEY_PAIRS_MAX = 5000
 /** Much larger than the file of a 16,384-bit key. */
 const KEY_FILE_BYTES_MAX = 16_384
 
-type Wanted = Pick<In<'CreateKeyPair'>, 'KeyName' | 'TagSpecifications'>
+type KeyPairRequest = Pick<In<'CreateKeyPair'>, 'KeyName' | 'TagSpecifications'>
 
 const FILTERS: FilterValues<KeyPair> = {
   'key-pair-id': ({ keyPairId }) => keyPairId,
@@ -35,7 +35,12 @@ const summaryOf = ({ keyPairId, name, fingerprint, tags }: Omit<KeyPair, 'at'>):
   Tags: toAwsTags(tags),
 })
 
-const add = async (ebs: Ebs, wanted: Wanted, key: PublicKey, call: Call): Promise<Outcome<aws.ImportKeyPairResult>> => {
+const add = async (
+  ebs: Ebs,
+  wanted: KeyPairRequest,
+  key: PublicKey,
+  call: Call,
+): Promise<Outcome<aws.ImportKeyPairResult>> => {
   const { accountRegion } = call.caller
   const [name, tags] = [wanted.KeyName, tagsIn(wanted)]
   const fault = /^[ -~]{1,255}$/.test(name) ? tagsFault(tags) : 'The name of a key pair has 1 to 255 ASCII characters.'
@@ -52,7 +57,7 @@ const add = async (ebs: Ebs, wanted: Wanted, key: PublicKey, call: Call): Promis
 
 const asksToAdd =
   (action: string) =>
-  (wanted: Wanted, call: Call): ReadonlyArray<Ask> => {
+  (wanted: KeyPairRequest, call: Call): ReadonlyArray<Ask> => {
     const resource = arnOfType(call.caller.accountRegion, 'key-pair', wanted.KeyName)
     return askToMake(call, action, 'key-pair', tagsIn(wanted)).map((ask) => ({ ...ask, resource }))
   }

@@ -14,7 +14,7 @@ const HOSTS = 'aws:ec2-infrastructure'
 export const DATA_KEY_BYTES = 64
 
 /** A plaintext data key, and the grant under which a host decrypted it. */
-export type Lent = Readonly<{ dataKey: Uint8Array; grantId: string }>
+export type GrantedDataKey = Readonly<{ dataKey: Uint8Array; grantId: string }>
 
 /**
  * The KMS calls of EBS and EC2 ("How Amazon EBS uses AWS KMS"). They are made on the caller's behalf unless stated otherwise. `context` is
@@ -34,7 +34,7 @@ export interface KmsKeys {
   ) => Promise<Outcome<Readonly<{ seal: Seal; dataKey: Uint8Array }>>>
   readonly open: (seal: Seal, call: Call) => Promise<Outcome<Uint8Array>>
   /** Creates a grant for the host of an instance, and decrypts the data key as that host. */
-  readonly lend: (seal: Seal, instanceId: string, call: Call) => Promise<Outcome<Lent>>
+  readonly lend: (seal: Seal, instanceId: string, call: Call) => Promise<Outcome<GrantedDataKey>>
   /** Retires the grant of a host as EC2. If this fails, the grant remains but is never used. */
   readonly retire: (keyArn: string, grantId: string, accountRegion: AccountRegion, requestId: string) => Promise<void>
 }

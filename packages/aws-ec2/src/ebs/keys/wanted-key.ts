@@ -8,14 +8,14 @@ import type { Defaults } from '../state/state.ts'
 const MANAGED_KEY = 'alias/aws/ebs'
 export const defaultKeyOf = ({ keyId = MANAGED_KEY }: Defaults): string => keyId
 
-type Asked = Readonly<{ Encrypted?: boolean | undefined; KmsKeyId?: string | undefined }>
+type EncryptionRequest = Readonly<{ Encrypted?: boolean | undefined; KmsKeyId?: string | undefined }>
 
 /** Whether a new volume or snapshot copy is encrypted. It always is if its source is encrypted. */
-export const isToEncrypt = ({ Encrypted }: Asked, defaults: Defaults, source: Seal | undefined): boolean =>
+export const isToEncrypt = ({ Encrypted }: EncryptionRequest, defaults: Defaults, source: Seal | undefined): boolean =>
   Encrypted === true || defaults.isEncrypted || source !== undefined
 
 /** Refuses invalid combinations of encryption parameters. */
-export const checkAsked = (asked: Asked, defaults: Defaults, source: Seal | undefined): Outcome<void> => {
+export const checkAsked = (asked: EncryptionRequest, defaults: Defaults, source: Seal | undefined): Outcome<void> => {
   if (asked.KmsKeyId !== undefined && !isToEncrypt(asked, defaults, source)) {
     return refuse('InvalidParameterDependency', 'The parameter KmsKeyId requires the parameter Encrypted to be set.')
   }

@@ -9,14 +9,14 @@ export type Blocks = SortedMap<number, Omit<Block, 'index'>>
 export type Attachment = HostKey &
   Readonly<{ instanceId: string; device: string; at: number; endsWithInstance?: true | undefined }>
 
-type Made<Type extends 'VolumeCreated' | 'SnapshotStarted' | 'InstanceLaunched' | 'KeyPairAdded'> = Omit<
+type CreatedResource<Type extends 'VolumeCreated' | 'SnapshotStarted' | 'InstanceLaunched' | 'KeyPairAdded'> = Omit<
   EbsEventOf<Type>,
   'type' | 'blocksOf'
 > &
   Readonly<{ at: number }>
 
 /** `before` is the volume as it was before its last modification. */
-export type Volume = Made<'VolumeCreated'> &
+export type Volume = CreatedResource<'VolumeCreated'> &
   Readonly<{
     attachments: ReadonlyArray<Attachment>
     blocks: Blocks
@@ -24,7 +24,7 @@ export type Volume = Made<'VolumeCreated'> &
   }>
 
 /** `written` has the indexes of the blocks from PutSnapshotBlock. */
-export type Snapshot = Made<'SnapshotStarted'> &
+export type Snapshot = CreatedResource<'SnapshotStarted'> &
   Readonly<{
     blocks: Blocks
     written: Set<number>
@@ -34,10 +34,10 @@ export type Snapshot = Made<'SnapshotStarted'> &
   }>
 
 export type InstanceState = 'running' | 'stopped' | 'terminated'
-export type Instance = Made<'InstanceLaunched'> &
+export type Instance = CreatedResource<'InstanceLaunched'> &
   Readonly<{ state: InstanceState; changedAt: number; reason?: Readonly<{ code: string; message: string }> }>
 
-export type KeyPair = Made<'KeyPairAdded'>
+export type KeyPair = CreatedResource<'KeyPairAdded'>
 
 export type Defaults = Omit<EbsEventOf<'DefaultsSet'>, 'type'>
 
@@ -64,14 +64,14 @@ export const emptyState = (): EbsState => ({
   indexes: emptyIndexes(),
 })
 
-type Place = Readonly<{ account: string; region: string }>
+type ResourceScope = Readonly<{ account: string; region: string }>
 
-export const defaultsAt = ({ defaults }: EbsState, { account, region }: Place): Defaults =>
+export const defaultsAt = ({ defaults }: EbsState, { account, region }: ResourceScope): Defaults =>
   defaults.get(`${account} ${region}`) ?? { account, region, isEncrypted: false }
 
 /** Finds a taggable resource of EBS by its id. */
 export const taggedAs = (
   { volumes, snapshots, instances, keyPairs }: EbsState,
   id: string,
-): (Place & Readonly<{ tags: ReadonlyArray<Tag> }>) | undefined =>
+): (ResourceScope & Readonly<{ tags: ReadonlyArray<Tag> }>) | undefined =>
   volumes.get(id) ?? snapshots.get(id) ?? instances.get(id) ?? keyPairs.get(id)

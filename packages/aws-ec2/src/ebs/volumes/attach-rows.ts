@@ -69,10 +69,10 @@ export const takeKeyBack = async (
   if (grantId !== undefined) await ebs.kms.retire(seal.keyArn, grantId, call.caller.accountRegion, call.requestId)
 }
 
-type Wanted = Omit<EbsEventOf<'VolumeAttached'>, 'type' | 'hostKey' | 'grantId'>
+type AttachRequest = Omit<EbsEventOf<'VolumeAttached'>, 'type' | 'hostKey' | 'grantId'>
 
 /** Attaches a volume. The host of a stopped instance gets the data key only when the instance starts. */
-export const attach = async (ebs: Ebs, wanted: Wanted, call: Call): Promise<Outcome<void>> => {
+export const attach = async (ebs: Ebs, wanted: AttachRequest, call: Call): Promise<Outcome<void>> => {
   const { volumeId, instanceId, device } = wanted
   const { accountRegion } = call.caller
   const find = (state: EbsState): Outcome<Readonly<{ volume: Volume; instance: Instance }>> => {

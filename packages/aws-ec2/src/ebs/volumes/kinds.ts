@@ -24,7 +24,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
 const MULTI_ATTACH_KINDS: ReadonlyArray<string> = ['io1', 'io2']
 
 export type Shape = Readonly<{ kind: string; size: number; iops?: number; throughput?: number; isShared?: true }>
-type Asked = Readonly<{
+type VolumeSpec = Readonly<{
   kind: string
   size: number
   iops?: number | undefined
@@ -38,7 +38,7 @@ const gp2Iops = (size: number): number => Math.min(Math.max(3 * size, 100), 16_0
 const outside = ({ least, most }: Range, value: number): boolean => value < least || value > most
 
 /** Validates the type, size and performance that a client requests for a volume. */
-export const shapeOf = ({ kind, size, iops, throughput, isShared }: Asked): Outcome<Shape> => {
+export const shapeOf = ({ kind, size, iops, throughput, isShared }: VolumeSpec): Outcome<Shape> => {
   const limits = KINDS[kind]
   if (limits === undefined) return refuse('UnknownVolumeType', `Unsupported volume type '${kind}'`)
   if (outside(limits.size, size)) {

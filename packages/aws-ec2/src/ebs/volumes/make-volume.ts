@@ -12,7 +12,7 @@ import { findSnapshot } from '../snapshots/find-snapshot.ts'
 import { noteFailure } from './find-volume.ts'
 import { type Shape, shapeOf } from './kinds.ts'
 
-type Created = Omit<EbsEventOf<'VolumeCreated'>, 'type' | 'blocksOf'>
+type NewVolume = Omit<EbsEventOf<'VolumeCreated'>, 'type' | 'blocksOf'>
 
 /** The parameters of a new volume, from CreateVolume or RunInstances. */
 export type WantedVolume = Readonly<{
@@ -44,7 +44,7 @@ const madeBefore = (
   { token, zone }: WantedVolume,
   size: number,
   call: Call,
-): Outcome<Created> | undefined => {
+): Outcome<NewVolume> | undefined => {
   const [found] = madeWith(ebs.log.state(), 'volumes', call.caller.accountRegion, token)
   if (found === undefined) return undefined
   return found.zone === zone && found.size === size
@@ -52,10 +52,10 @@ const madeBefore = (
     : refuse('IdempotentParameterMismatch', 'The client token was used for another volume.')
 }
 
-type Planned = Readonly<{ shape: Shape; source: Snapshot | undefined; defaults: Defaults }>
+type VolumePlan = Readonly<{ shape: Shape; source: Snapshot | undefined; defaults: Defaults }>
 
 /** Validates a request and computes the settings of the new volume, without creating it. */
-export const planVolume = (ebs: Ebs, wanted: Omit<WantedVolume, 'zone' | 'tags'>, call: Call): Outcome<Planned> => {
+export const planVolume = (ebs: Ebs, wanted: Omit<WantedVolume, 'zone' | 'tags'>, call: Call): Outcome<VolumePlan> => {
   const { accountRegion } = call.caller
   const { SnapshotId: snapshotId } = wanted
   const state = ebs.log.state()
@@ -81,7 +81,7 @@ export const planVolume = (ebs: Ebs, wanted: Omit<WantedVolume, 'zone' | 'tags'>
  * Creates a volume. If KMS refuses its key, the response still reports success but the volume never appears: "AWS authenticates the KMS key
  * asynchronously" ("CreateVolume", Amazon EC2 API Reference).
  */
-export const makeVolume = async (ebs: Ebs, wanted: WantedVolume, call: Call): Promise<Outcome<Created>> => {
+export const makeVolume = async (ebs: Ebs, wanted: WantedVolume, call: Call): Promise<Outcome<NewVolume>> => {
   const { accountRegion } = call.caller
   const { zone, tags, token, SnapshotId: snapshotId, KmsKeyId } = wanted
   const planned = planVolume(ebs, wanted, call)
@@ -94,7 +94,7 @@ export const makeVolume = async (ebs: Ebs, wanted: WantedVolume, call: Call): Pr
   const encrypts = isToEncrypt(wanted, defaults, source?.seal)
   // "Encrypted by the same key", unless the client specifies another key.
   const keyId = !encrypts ? undefined : (KmsKeyId ?? (source?.seal === undefined ? defaultKeyOf(defaults) : undefined))
-  const made: Created = {
+  const made: NewVolume = {
     volumeId,
     ...accountRegion,
     zone,

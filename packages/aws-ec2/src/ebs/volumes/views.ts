@@ -27,10 +27,10 @@ export const attachmentView = (
 export const statusOf = ({ attachments }: Volume): 'in-use' | 'available' =>
   attachments.length > 0 ? 'in-use' : 'available'
 
-type Made = Omit<Volume, 'blocks' | 'attachments' | 'at'>
+type VolumeSettings = Omit<Volume, 'blocks' | 'attachments' | 'at'>
 
 /** A volume as CreateVolume returns it. */
-export const createdView = (volume: Made, at: number): aws.Volume => ({
+export const createdView = (volume: VolumeSettings, at: number): aws.Volume => ({
   VolumeId: volume.volumeId,
   Size: volume.size,
   SnapshotId: volume.snapshotId ?? '',

@@ -7,13 +7,13 @@ import { inUse, limitExceeded, noSuchEntity, overQuota } from '../refusals.ts'
 import {
   answer,
   changing,
-  type Done,
+  type EmptyOutput,
   done,
-  type Listed,
+  type ListRequest,
   listed,
-  type Named,
+  type EntityRequest,
   on,
-  type Paged,
+  type PageRequest,
   paged,
   type PageEnd,
   policyWithArn,
@@ -34,8 +34,8 @@ const HOLDERS = {
 } as const
 type Holder = keyof typeof HOLDERS
 
-type OfInline = Named & Readonly<{ PolicyName: string }>
-type OfManaged = Named & Readonly<{ PolicyArn: string }>
+type OfInline = EntityRequest & Readonly<{ PolicyName: string }>
+type OfManaged = EntityRequest & Readonly<{ PolicyArn: string }>
 
 /** The error for deleting a role, user or group that still has policies. */
 export const policiesInUse = ({ attached, inline }: Entity): Outcome<never> | undefined => {
@@ -48,7 +48,7 @@ const inlineOf = ({ kind, inline }: Entity, name: string): Outcome<InlinePolicy>
   return policy === undefined ? noSuchEntity(`The ${kind} policy with name ${name} cannot be found.`) : E.right(policy)
 }
 
-const putInline = (kind: Holder): Row<OfInline & Readonly<{ PolicyDocument: string }>, Done> =>
+const putInline = (kind: Holder): Row<OfInline & Readonly<{ PolicyDocument: string }>, EmptyOutput> =>
   changing(kind, (entity, { PolicyName: policyName, PolicyDocument: document }, callContext) => {
     const refusal = documentRefusal('inline', document, arnOfEntity(callContext.partition, entity), callContext)
     if (refusal !== undefined) return refusal
@@ -73,13 +73,15 @@ const getInline = <Owner>(
     })
   })
 
-const deleteInline = (kind: Holder): Row<OfInline, Done> =>
+const deleteInline = (kind: Holder): Row<OfInline, EmptyOutput> =>
   changing(kind, (entity, { PolicyName: policyName }) => {
     const policy = inlineOf(entity, policyName)
     return E.isLeft(policy) ? policy : done(entity, { type: 'InlinePolicyDeleted', policyName })
   })
 
-const listInline = (kind: Holder): Row<Named & Paged, PageEnd & Readonly<{ PolicyNames: ReadonlyArray<string> }>> =>
+const listInline = (
+  kind: Holder,
+): Row<EntityRequest & PageRequest, PageEnd & Readonly<{ PolicyNames: ReadonlyArray<string> }>> =>
   on(kind, ({ inline }, input) =>
     paged(
       input,
@@ -89,7 +91,7 @@ const listInline = (kind: Holder): Row<Named & Paged, PageEnd & Readonly<{ Polic
     ),
   )
 
-const attach = (kind: Holder): Row<OfManaged, Done> =>
+const attach = (kind: Holder): Row<OfManaged, EmptyOutput> =>
   changing(kind, (entity, { PolicyArn }, callContext) => {
     const policy = attachable(PolicyArn, callContext)
     if (E.isLeft(policy)) return policy
@@ -100,7 +102,7 @@ const attach = (kind: Holder): Row<OfManaged, Done> =>
       : done(entity, { type: 'PolicyAttached', policy: policy.right })
   })
 
-const detach = (kind: Holder): Row<OfManaged, Done> =>
+const detach = (kind: Holder): Row<OfManaged, EmptyOutput> =>
   changing(kind, (entity, { PolicyArn }, callContext) => {
     const policy = policyWithArn(PolicyArn, callContext)
     return policy === undefined || !entity.attached.includes(referenceOf(policy))
@@ -110,7 +112,7 @@ const detach = (kind: Holder): Row<OfManaged, Done> =>
 
 const listAttached = (
   kind: Holder,
-): Row<Named & Listed, PageEnd & Readonly<{ AttachedPolicies: ReadonlyArray<AttachedPolicy> }>> =>
+): Row<EntityRequest & ListRequest, PageEnd & Readonly<{ AttachedPolicies: ReadonlyArray<AttachedPolicy> }>> =>
   on(kind, ({ attached }, input, { catalog, partition }) =>
     listed(
       input,
@@ -124,13 +126,13 @@ const listAttached = (
     ),
   )
 
-const putBoundary = (kind: Holder): Row<Named & Readonly<{ PermissionsBoundary: string }>, Done> =>
+const putBoundary = (kind: Holder): Row<EntityRequest & Readonly<{ PermissionsBoundary: string }>, EmptyOutput> =>
   changing(kind, (entity, { PermissionsBoundary }, callContext) => {
     const policy = attachable(PermissionsBoundary, callContext)
     return E.isLeft(policy) ? policy : done(entity, { type: 'BoundarySet', policy: policy.right })
   })
 
-const deleteBoundary = (kind: Holder): Row<Named, Done> =>
+const deleteBoundary = (kind: Holder): Row<EntityRequest, EmptyOutput> =>
   changing(kind, (entity) => done(entity, { type: 'BoundarySet', policy: '' }))
 
 /** Inline policies, attachments and permissions boundaries. */

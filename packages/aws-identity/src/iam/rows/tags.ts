@@ -4,11 +4,11 @@ import { type Tag, TAGS_MAX } from '@hsmlab/domain/cluster'
 import { invalidInput, limitExceeded } from '../refusals.ts'
 import {
   changing,
-  type Done,
+  type EmptyOutput,
   done,
-  type Named,
+  type EntityRequest,
   on,
-  type Paged,
+  type PageRequest,
   paged,
   type PageEnd,
   type Row,
@@ -33,7 +33,7 @@ export const tagsRefusal = (kind: Kind, tags: ReadonlyArray<Tag>): Outcome<never
     : undefined
 }
 
-const tag = (kind: Kind): Row<Named & Readonly<{ Tags: ReadonlyArray<AwsTag> }>, Done> =>
+const tag = (kind: Kind): Row<EntityRequest & Readonly<{ Tags: ReadonlyArray<AwsTag> }>, EmptyOutput> =>
   changing(
     kind,
     (entity, { Tags }) => {
@@ -51,14 +51,16 @@ const tag = (kind: Kind): Row<Named & Readonly<{ Tags: ReadonlyArray<AwsTag> }>,
     true,
   )
 
-const untag = (kind: Kind): Row<Named & Readonly<{ TagKeys: ReadonlyArray<string> }>, Done> =>
+const untag = (kind: Kind): Row<EntityRequest & Readonly<{ TagKeys: ReadonlyArray<string> }>, EmptyOutput> =>
   changing(
     kind,
     (entity, { TagKeys }) => done(entity, { type: 'TagsSet', tags: without(kind, entity.tags, TagKeys) }),
     true,
   )
 
-const listTags = (kind: Kind): Row<Named & Paged, PageEnd & Readonly<{ Tags: ReturnType<typeof toAwsTags> }>> =>
+const listTags = (
+  kind: Kind,
+): Row<EntityRequest & PageRequest, PageEnd & Readonly<{ Tags: ReturnType<typeof toAwsTags> }>> =>
   on(kind, ({ tags }, input) =>
     paged(
       input,

@@ -7,12 +7,12 @@ import {
   type IamDecision,
   answer,
   changing,
-  type Done,
+  type EmptyOutput,
   done,
   entityIn,
   eventOf,
   listed,
-  type Named,
+  type EntityRequest,
   on,
   pathTarget,
   refusalToChange,
@@ -49,10 +49,10 @@ const getUser = (): Row<GetUserRequest, GetUserResponse> => {
   }
 }
 
-type Renaming = Named &
+type RenameRequest = EntityRequest &
   Readonly<{ NewPath?: string | undefined; NewUserName?: string | undefined; NewGroupName?: string | undefined }>
 
-const rename = (entity: Entity, input: Renaming, callContext: CallContext): IamDecision<Done> => {
+const rename = (entity: Entity, input: RenameRequest, callContext: CallContext): IamDecision<EmptyOutput> => {
   const { account, kind, name } = entity
   const newName = input.NewUserName ?? input.NewGroupName ?? name
   const wanted = { account, kind, name: newName }
@@ -65,7 +65,7 @@ const rename = (entity: Entity, input: Renaming, callContext: CallContext): IamD
 }
 
 /** The caller needs the permission for the new name too ("UpdateUser", IAM API Reference). */
-const renaming = (kind: 'user' | 'group', action: string): Row<Renaming, Done> => ({
+const renaming = (kind: 'user' | 'group', action: string): Row<RenameRequest, EmptyOutput> => ({
   ...changing(kind, rename),
   alsoAsks: (input, callContext) => {
     const found = entityIn(kind, input, callContext)
@@ -114,7 +114,9 @@ export const userRows = (): Rows => ({
   ListAccountAliases: { decide: (input) => listed(input, [], () => ({ AccountAliases: [] })) },
 })
 
-const membership = (decide: (user: Entity, group: string) => IamDecision<Done>): Row<Named, Done> =>
+const membership = (
+  decide: (user: Entity, group: string) => IamDecision<EmptyOutput>,
+): Row<EntityRequest, EmptyOutput> =>
   on('group', (group, input, callContext) => {
     const user = entityIn('user', input, callContext)
     return E.isLeft(user) ? user : (refusalToChange(user.right) ?? decide(user.right, group.name))

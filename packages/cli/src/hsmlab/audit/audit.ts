@@ -1,6 +1,6 @@
 import { SingleBar } from 'cli-progress'
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import {
   auditRecords,
   auditReportText,
@@ -19,11 +19,11 @@ import { auditPrinter } from './print.ts'
 
 export type AuditOutput = Readonly<{ print: (text: string) => void; warn: (text: string) => void; json: boolean }>
 
-type Ended = Promise<E.Either<Problem, ExitCode>>
+type ExitResult = Promise<E.Either<Problem, ExitCode>>
 
 /** CloudHSM's format stays as the HSMs signed it, so its times differ from those of all other commands. */
-const warnOfClock = async (product: ProductAddress, warn: AuditOutput['warn']): Promise<void> => {
-  const span = spanText((await movedClock(product)).json.aheadMicros ?? 0)
+const warnOfClock = async (instance: InstanceAddress, warn: AuditOutput['warn']): Promise<void> => {
+  const span = spanText((await movedClock(instance)).json.aheadMicros ?? 0)
   if (span === '') return
   warn(
     `The clock was moved forward by ${span} (hsmlab clock forward). These records keep this machine's time, and --from and --to accept it in their form.`,
@@ -32,39 +32,39 @@ const warnOfClock = async (product: ProductAddress, warn: AuditOutput['warn']): 
 
 /** Implements `hsmlab audit show`. */
 export const auditShow = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   selection: AuditSelection,
   period: Period,
   { print, warn, json }: AuditOutput,
-): Ended => {
-  const records = await auditRecords(product, selection, period)
+): ExitResult => {
+  const records = await auditRecords(instance, selection, period)
   if (E.isLeft(records)) return records
   records.right.forEach(auditPrinter(print, json, selection.hsmId !== undefined))
-  await warnOfClock(product, warn)
-  await warnOfResets(product, warn)
+  await warnOfClock(instance, warn)
+  await warnOfResets(instance, warn)
   return E.right(EXIT.done)
 }
 
 /** Implements `hsmlab audit tail`, which runs until Ctrl-C or until the instance stops. */
 export const auditTail = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   selection: AuditSelection,
   period: Period,
   newest: number,
   { print, warn, json }: AuditOutput,
   onInterrupt: (run: () => void) => void,
-): Ended => {
-  await warnOfClock(product, warn)
-  await warnOfResets(product, warn)
+): ExitResult => {
+  await warnOfClock(instance, warn)
+  await warnOfResets(instance, warn)
   const see = auditPrinter(print, json, selection.hsmId !== undefined)
-  const followed = await followAudit(product, selection, { newest, period, see, onFollowing: onInterrupt })
+  const followed = await followAudit(instance, selection, { newest, period, see, onFollowing: onInterrupt })
   return E.isLeft(followed) ? followed : E.right(EXIT.done)
 }
 
 /** Implements `hsmlab audit verify`. If `errors` is a terminal, it shows a progress bar while files are read. */
-export const auditVerify = async (product: ProductAddress, errors: HsmlabIo['errors']): Promise<Outcome> => {
+export const auditVerify = async (instance: InstanceAddress, errors: HsmlabIo['errors']): Promise<Outcome> => {
   const bar = new SingleBar({ stream: errors, format: '{what} {bar} {value}/{total} files', clearOnComplete: true })
-  const report = await verifyAudit(product, (what, done, total) => {
+  const report = await verifyAudit(instance, (what, done, total) => {
     if (done === 1) bar.start(total, 0, { what })
     if (done === total) bar.stop()
     else bar.update(done)
@@ -73,9 +73,9 @@ export const auditVerify = async (product: ProductAddress, errors: HsmlabIo['err
   const { repairs, auditLost, ...verdicts } = report.right
   const json = { ...verdicts, ...(repairs.length > 0 && { repairs }), ...(auditLost.length > 0 && { auditLost }) }
   const exit = verdicts.sound ? EXIT.done : EXIT.differs
-  const outcome = await withResets(product, E.right(commandResult(json, auditReportText(report.right), exit)))
+  const outcome = await withResets(instance, E.right(commandResult(json, auditReportText(report.right), exit)))
   // Only losses and repairs have times.
   return verdicts.sound && repairs.length === 0 && verdicts.hostLosses === undefined
     ? outcome
-    : withClockNote(outcome, await movedClock(product))
+    : withClockNote(outcome, await movedClock(instance))
 }

@@ -1,7 +1,7 @@
 import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
-import { packageVersion, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import { findings, type FindingsReport, findingsSarif, isCurrent, SEVERITIES, type Severity } from '@hsmlab/audit'
 import { acceptedIn } from '../accepted-file.ts'
 import { EXIT, type ExitCode, type Outcome, lazyResult } from '../outcome.ts'
@@ -40,7 +40,7 @@ const exitOf = (
 
 /** Implements `hsmlab audit findings`. */
 export const auditFindings = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   flags: FindingsFlags,
   { colour, io }: Context,
 ): Promise<Outcome> => {
@@ -61,7 +61,7 @@ export const auditFindings = async (
     keyManagers: flags.keyManager,
     isCurrentOnly: flags.current,
   }
-  const found = await whileReading(io.errors, (progress) => findings(product, { ...options, progress }))
+  const found = await whileReading(io.errors, (progress) => findings(instance, { ...options, progress }))
   if (E.isLeft(found)) return found
   const report = found.right
   const text = (): string => findingsText(report, flags, colour)

@@ -32,11 +32,11 @@ const tableText = ({ title, empty = 'nothing', columns, rows }: Table, leftOut =
   return `${title}\n${table}${leftOut > 0 ? `\n  and ${leftOut} more${which}: add --all` : ''}`
 }
 
-type Listed = Readonly<{ lines: ReadonlyArray<Action>; totals: ReadonlyArray<ActionTotal> }>
+type ActionLines = Readonly<{ lines: ReadonlyArray<Action>; totals: ReadonlyArray<ActionTotal> }>
 
 /** The changes and the totals, or with `isWhole` every action. A long table of changes is reduced to the first and the newest ones. */
 const actionTexts = (
-  { lines, totals }: Listed,
+  { lines, totals }: ActionLines,
   view: View<Omit<Action, 'atMicros'>>,
   isWhole: boolean,
 ): ReadonlyArray<string> => {
@@ -84,7 +84,7 @@ export const userHistoryText = (history: UserHistory, isWhole: boolean): string 
 }
 
 /** Yields the JSON one action at a time, because a long history can exceed the maximum length of a string. */
-export function* historyJson({ lines, ...rest }: Listed): Generator<string> {
+export function* historyJson({ lines, ...rest }: ActionLines): Generator<string> {
   yield `${JSON.stringify(rest, undefined, 2).slice(0, -2)},\n  "lines": [`
   for (const [at, line] of lines.entries()) yield `${at === 0 ? '' : ','}\n    ${JSON.stringify(line)}`
   yield '\n  ]\n}\n'

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
 import {
   actionsCsv,
   bundleKeyHistory,
@@ -27,13 +27,13 @@ export type HistoryOptions = Period & Readonly<{ all?: true; csv?: true; json?: 
 export const exitOfHistory = ({ broken }: Pick<KeyHistory, 'broken'>): ExitCode =>
   broken.some(isCurrent) ? EXIT.differs : EXIT.done
 
-type Ended = Promise<E.Either<Problem, ExitCode>>
+type ExitResult = Promise<E.Either<Problem, ExitCode>>
 
 const printed = async (
   history: KeyHistory | UserHistory,
   options: HistoryOptions,
   { output, errors }: HsmlabIo,
-): Ended => {
+): ExitResult => {
   const textsOf = (): Iterable<string> => {
     if (options.json === true) return historyJson(history)
     if (options.csv === true) return actionsCsv(history.lines, 'keys' in history ? history.dependants : [])
@@ -55,32 +55,37 @@ const printed = async (
 }
 
 /** Implements `hsmlab audit key`: prints the history of one key as text, CSV or JSON. */
-export const auditKey = async (product: ProductAddress, name: string, options: HistoryOptions, io: HsmlabIo): Ended => {
-  const history = await whileReading(io.errors, (progress) => keyHistory(product, name, options, progress))
+export const auditKey = async (
+  instance: InstanceAddress,
+  name: string,
+  options: HistoryOptions,
+  io: HsmlabIo,
+): ExitResult => {
+  const history = await whileReading(io.errors, (progress) => keyHistory(instance, name, options, progress))
   return E.isLeft(history) ? history : printed(history.right, options, io)
 }
 
 /** Implements `hsmlab audit user`: prints the actions of one person as text, CSV or JSON. */
 export const auditUser = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   name: string,
   options: HistoryOptions,
   io: HsmlabIo,
-): Ended => {
-  const history = await whileReading(io.errors, (progress) => userHistory(product, name, options, progress))
+): ExitResult => {
+  const history = await whileReading(io.errors, (progress) => userHistory(instance, name, options, progress))
   return E.isLeft(history) ? history : printed(history.right, options, io)
 }
 
 /** Implements `hsmlab audit key --bundle`: writes a key's history and its proofs to a file. */
 export const auditKeyBundle = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   name: string,
   period: Period,
   file: string,
   { errors }: HsmlabIo,
 ): Promise<Outcome> =>
   whileReading(errors, async (progress) => {
-    const bundle = await bundleKeyHistory(product, name, period, progress)
+    const bundle = await bundleKeyHistory(instance, name, period, progress)
     if (E.isLeft(bundle)) return bundle
     const { text, key, proofs, unproved, resets } = bundle.right
     const written = await writeNamedFile(file, text)

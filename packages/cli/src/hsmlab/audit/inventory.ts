@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
-import { packageVersion, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import {
   brokenText,
   clockNotes,
@@ -53,15 +53,15 @@ const inventoryText = ({ keys, broken, usesCountedSinceMicros: since, aheadMicro
 
 /** Implements `hsmlab audit inventory`. */
 export const auditInventory = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   flags: InventoryFlags,
   { io, warn }: Context,
 ): Promise<Outcome> => {
   const at = flags.at === undefined ? E.right(undefined) : placeOf(flags.at)
   if (E.isLeft(at)) return at
-  const found = await whileReading(io.errors, (progress) => inventory(product, { at: at.right, progress }))
+  const found = await whileReading(io.errors, (progress) => inventory(instance, { at: at.right, progress }))
   if (E.isLeft(found)) return found
-  const listed = { ...found.right, ...(await movedClock(product)).json }
+  const listed = { ...found.right, ...(await movedClock(instance)).json }
   if (flags.cyclonedx === true || flags.cyclonedx === '-') clockNotes(listed).forEach(warn)
   const exit = listed.broken.some(isCurrent) ? EXIT.failed : EXIT.done
   return withDocument(

@@ -1,8 +1,8 @@
 import { join, relative } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { addressText, isRemote, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { addressText, isRemote, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import {
-  type Checked,
+  type CheckResult,
   type CheckpointedLog,
   checkpointLogs,
   checkProofs,
@@ -45,11 +45,11 @@ const logJson = ({ name, folder, records, checkpoint, key, findings }: Checkpoin
 
 /** Implements `hsmlab audit checkpoint`. An HSM's log that cannot be signed fails the command. Other unsigned logs are only reported. */
 export const auditCheckpoint = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   hsmId: HsmId | undefined,
   progress?: Progress,
 ): Promise<Outcome> => {
-  const answer = await checkpointLogs(product, hsmId && [hsmId], progress)
+  const answer = await checkpointLogs(instance, hsmId && [hsmId], progress)
   if (E.isLeft(answer)) return answer
   const { folder, logs: signed } = answer.right
   if (signed.length === 0) {
@@ -64,19 +64,19 @@ export const auditCheckpoint = async (
   const otherLogs = others.filter(E.isRight).map(({ right }) => right)
   const unsigned = others.filter(E.isLeft).map(({ left }) => left.message)
   const keys = join(folder, 'keys')
-  const pathText = isRemote(product) ? (path: string): string => path : displayPath
+  const pathText = isRemote(instance) ? (path: string): string => path : displayPath
   const text = [
     ...[...ofHsms.right, ...otherLogs].map((log) => logText(log, pathText)),
     ...unsigned.map((why) => `NOT SIGNED: ${why}`),
     '',
     `Keys, for hsmlab audit check --key: ${pathText(keys)}`,
-    ...(isRemote(product)
-      ? [`These files are on the host of ${addressText(product)}. --json prints each checkpoint and its key.`]
+    ...(isRemote(instance)
+      ? [`These files are on the host of ${addressText(instance)}. --json prints each checkpoint and its key.`]
       : []),
   ].join('\n')
   const isValid = unsigned.length === 0 && ofHsms.right.every(({ findings }) => findings.length === 0)
   const json = { logs: ofHsms.right.map(logJson), otherLogs: otherLogs.map(logJson), unsigned, keys }
-  return withResets(product, E.right(commandResult(json, text, isValid ? EXIT.done : EXIT.differs)))
+  return withResets(instance, E.right(commandResult(json, text, isValid ? EXIT.done : EXIT.differs)))
 }
 
 export type ProveOptions = Readonly<{
@@ -90,20 +90,20 @@ export type ProveOptions = Readonly<{
 const invalid = async (message: string): AsyncResult<never> => E.left({ code: 'InvalidArgument', message })
 
 const asked = (
-  product: ProductAddress,
+  instance: InstanceAddress,
   { reference, hsm, record, since, until }: ProveOptions,
   progress?: Progress,
 ): AsyncResult<Proof> => {
   if (reference !== undefined) {
     if ((hsm ?? record ?? since) !== undefined) return invalid('A reference goes without --hsm, --record and --since.')
     const named = parseReference(reference.trim())
-    if (named !== undefined) return proveRecord(product, named, progress)
+    if (named !== undefined) return proveRecord(instance, named, progress)
     return invalid(
       `${JSON.stringify(reference)} is no reference. hsmlab audit key prints them: cloudtrail/7, key-uses/7, kms/7, hsm-abcdefghijk/7.`,
     )
   }
-  if (since !== undefined) return proveGrowth(product, since, until)
-  if (hsm !== undefined && record !== undefined) return proveRecord(product, { log: hsm, index: record })
+  if (since !== undefined) return proveGrowth(instance, since, until)
+  if (hsm !== undefined && record !== undefined) return proveRecord(instance, { log: hsm, index: record })
   return invalid(
     'Name a record with --hsm HSM --record N or by its reference, or an earlier checkpoint with --since FILE.',
   )
@@ -111,15 +111,17 @@ const asked = (
 
 /** Implements `hsmlab audit prove`. The output is the proof itself, so that it can be redirected to a file. */
 export const auditProve = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   options: ProveOptions,
   progress?: Progress,
 ): Promise<Outcome> => {
-  const proof = await asked(product, options, progress)
-  return E.isLeft(proof) ? withResets(product, proof) : E.right(commandResult(proof.right, proof.right.proof.trimEnd()))
+  const proof = await asked(instance, options, progress)
+  return E.isLeft(proof)
+    ? withResets(instance, proof)
+    : E.right(commandResult(proof.right, proof.right.proof.trimEnd()))
 }
 
-const checkedText = ({ path, sound, message, record, entry, ownKey, history }: Checked, isWhole: boolean): string =>
+const checkedText = ({ path, sound, message, record, entry, ownKey, history }: CheckResult, isWhole: boolean): string =>
   [
     `${path} ${sound ? '' : 'IS NOT VALID: it '}${visible(message)}`,
     ...(record === undefined ? [] : [auditText(record)]),

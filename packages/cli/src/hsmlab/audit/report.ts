@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, writeNamedFile } from '@hsmlab/adapter-node/local'
 import {
   actionsCsv,
   auditCsv,
@@ -39,12 +39,12 @@ const writeAll = async (files: ReadonlyArray<readonly [string, Iterable<string>]
 }
 
 const keyReport = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   name: string,
   options: ReportOptions,
   progress?: Progress,
 ): Promise<Outcome> => {
-  const found = await keyHistory(product, name, options, progress)
+  const found = await keyHistory(instance, name, options, progress)
   if (E.isLeft(found)) return found
   const history = found.right
   const page = options.out ?? `audit-key-${name.replaceAll(/[^\w-]+/g, '-').slice(-60)}.html`
@@ -70,12 +70,12 @@ const keyReport = async (
 
 /** Implements `hsmlab audit report`: writes an HTML page, and CSV files in the same folder. */
 export const auditReport = async (
-  product: ProductAddress,
+  instance: InstanceAddress,
   options: ReportOptions,
   progress?: Progress,
 ): Promise<Outcome> => {
-  if (options.key !== undefined) return keyReport(product, options.key, options, progress)
-  const period = await auditPeriod(product, options, progress)
+  if (options.key !== undefined) return keyReport(instance, options.key, options, progress)
+  const period = await auditPeriod(instance, options, progress)
   if (E.isLeft(period)) return period
   const { records, logs, verified, activity, fromMicros, toMicros } = period.right
   const page = options.out ?? `audit-${dayOf(fromMicros)}-to-${dayOf(toMicros - 1)}.html`

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { LOCAL_ERROR, type Problem, RecordedCall } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
 import { clockFollower, movedClock, onClock } from '../moved-clock.ts'
@@ -10,18 +10,18 @@ import { callText } from './text.ts'
 const NONE = `No program has used a key since hsmlab started. Try: cloudhsm-cli, or pkcs11-tool (see hsmlab env).`
 
 /** Implements `hsmlab calls`. */
-export const showCalls = (product: ProductAddress, colour: Colour): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+export const showCalls = (instance: InstanceAddress, colour: Colour): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('calls', {})
     if (E.isLeft(answer)) return answer
     if (answer.right.calls.length === 0) return E.right(commandResult({ calls: [] }, NONE))
-    const clock = await movedClock(product)
+    const clock = await movedClock(instance)
     const calls = answer.right.calls.map(onClock(clock))
     const text = [...calls.map((call) => callText(call, colour)), ...clock.notes].join('\n')
     return E.right(commandResult({ calls: calls.map(RecordedCall.encode), ...clock.json }, text.trimEnd()))
   })
 
-export type Watching = Readonly<{
+export type WatchOutput = Readonly<{
   print: (text: string) => void
   colour: Colour
   json: boolean
@@ -32,13 +32,13 @@ const LOOK_MILLIS = 500
 
 /** Implements `hsmlab calls --watch`: prints each call once, until Ctrl-C or until the instance stops. */
 export const watchCalls = (
-  product: ProductAddress,
-  { print, colour, json, onStop }: Watching,
+  instance: InstanceAddress,
+  { print, colour, json, onStop }: WatchOutput,
   warn: (text: string) => void,
 ): Promise<E.Either<Problem, ExitCode>> =>
-  withControl(product, async (control): Promise<E.Either<Problem, ExitCode>> => {
+  withControl(instance, async (control): Promise<E.Either<Problem, ExitCode>> => {
     const stopped = new Promise<'stopped'>((resolve) => onStop(() => resolve('stopped')))
-    const readClock = clockFollower(product, warn)
+    const readClock = clockFollower(instance, warn)
     const printed = new Set<string>()
     for (;;) {
       const answer = await Promise.race([control.call('calls', {}), stopped])

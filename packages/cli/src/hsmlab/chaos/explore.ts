@@ -40,9 +40,16 @@ export type ExploreFlags = ProgramFlags &
   }>
 
 /** The command line. `args`: the program and its arguments. `upArguments`: the options of the instance, as they were typed. */
-type Typed = Readonly<{ args: ReadonlyArray<string>; upArguments: ReadonlyArray<string>; flags: ExploreFlags }>
+type ExploreArguments = Readonly<{
+  args: ReadonlyArray<string>
+  upArguments: ReadonlyArray<string>
+  flags: ExploreFlags
+}>
 
-const mistakeIn = ({ flags: { only = [], skip = [] }, upArguments }: Typed, { strict }: Recipe): string | undefined => {
+const mistakeIn = (
+  { flags: { only = [], skip = [] }, upArguments }: ExploreArguments,
+  { strict }: Recipe,
+): string | undefined => {
   if (strict && upArguments.includes('--non-private-keys'))
     return '--non-private-keys has no effect in strict mode, because CloudHSM refuses such keys. Add --no-strict.'
   const unknown = [...only, ...skip].find((each) => !isSelector(each))
@@ -52,9 +59,9 @@ const mistakeIn = ({ flags: { only = [], skip = [] }, upArguments }: Typed, { st
 }
 
 /** `step`: the finding that `--foreground` repeats. */
-type Opened = Readonly<{ recipe: Recipe; step: ReturnType<typeof exploreStepOf>; instance: PrivateOptions }>
+type SearchSetup = Readonly<{ recipe: Recipe; step: ReturnType<typeof exploreStepOf>; instance: PrivateOptions }>
 
-const readFinding = async (file: string): AsyncResult<Opened['step']> => {
+const readFinding = async (file: string): AsyncResult<SearchSetup['step']> => {
   const opened = await openScenario(file)
   if (E.isLeft(opened)) return opened
   const step = exploreStepOf(opened.right.scenario)
@@ -63,7 +70,7 @@ const readFinding = async (file: string): AsyncResult<Opened['step']> => {
     : E.right(step)
 }
 
-const open = async (typed: Typed, { environment }: HsmlabIo): AsyncResult<Opened> => {
+const open = async (typed: ExploreArguments, { environment }: HsmlabIo): AsyncResult<SearchSetup> => {
   const { scenario, foreground } = typed.flags
   const step = foreground === undefined ? E.right(undefined) : await readFinding(foreground)
   if (E.isLeft(step)) return step
@@ -80,9 +87,9 @@ const open = async (typed: Typed, { environment }: HsmlabIo): AsyncResult<Opened
 }
 
 const inForeground = async (
-  { recipe, instance }: Opened,
-  step: NonNullable<Opened['step']>,
-  { args }: Typed,
+  { recipe, instance }: SearchSetup,
+  step: NonNullable<SearchSetup['step']>,
+  { args }: ExploreArguments,
   io: HsmlabIo,
 ): Promise<Outcome> => {
   const [program] = args
@@ -107,7 +114,11 @@ const inForeground = async (
   return E.right(commandResult(repeated.right, text, isFinding ? EXIT.failed : withoutFinding))
 }
 
-const search = async ({ recipe, instance }: Opened, { flags }: Typed, io: HsmlabIo): AsyncResult<Report> => {
+const search = async (
+  { recipe, instance }: SearchSetup,
+  { flags }: ExploreArguments,
+  io: HsmlabIo,
+): AsyncResult<Report> => {
   const acceptances = await acceptedIn(flags.accepted, SYMPTOM_KINDS)
   if (E.isLeft(acceptances)) return acceptances
   const folder = await tryFile(`--report: cannot create ${flags.report}`, () =>
@@ -151,7 +162,7 @@ const writeJunit = async (path: string | undefined, text: string): AsyncResult<v
 }
 
 /** `hsmlab chaos explore`. Left: why the search could not run. */
-export const runExplore = async (typed: Typed, io: HsmlabIo): Promise<Outcome> => {
+export const runExplore = async (typed: ExploreArguments, io: HsmlabIo): Promise<Outcome> => {
   const { junit } = typed.flags
   const opened = await open(typed, io)
   if (E.isRight(opened) && opened.right.step !== undefined)

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ProductAddress, withControl } from '@hsmlab/adapter-node/local'
+import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import {
   ActiveFault,
   type Fault,
@@ -13,8 +13,8 @@ import { textTable } from '../table.ts'
 import { type Outcome, commandResult } from '../outcome.ts'
 
 /** Injects a fault. It lasts `forMillis`, or until it is healed. */
-export const inject = (product: ProductAddress, fault: Fault, forMillis: number | undefined): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+export const inject = (instance: InstanceAddress, fault: Fault, forMillis: number | undefined): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
     const limit = forMillis === undefined ? {} : { forMillis }
     const answer = await control.call('chaosInject', { fault, ...limit })
     if (E.isLeft(answer)) return answer
@@ -23,11 +23,11 @@ export const inject = (product: ProductAddress, fault: Fault, forMillis: number 
     return E.right(commandResult({ ...lasts, hsmIds }, text))
   })
 
-type Healed = ResultOf<(typeof CONTROL_METHODS)['chaosHeal']>
+type HealResult = ResultOf<(typeof CONTROL_METHODS)['chaosHeal']>
 
 const TAKEN_AWAY: ReadonlyArray<FaultName> = ['kill-az', 'kill-hsm']
 
-const healedText = ({ healed, hsmIds }: Healed): string => {
+const healedText = ({ healed, hsmIds }: HealResult): string => {
   const others = healed.filter(({ fault }) => !TAKEN_AWAY.includes(fault.fault))
   const lines = others.map(({ text }) => `Healed: ${text}`)
   if (others.length > 0 && others.length === healed.length) return lines.join('\n')
@@ -35,8 +35,8 @@ const healedText = ({ healed, hsmIds }: Healed): string => {
 }
 
 /** Heals the faults that `what` names by id, place or kind. `undefined`: all faults. */
-export const heal = (product: ProductAddress, what: string | undefined): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+export const heal = (instance: InstanceAddress, what: string | undefined): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('chaosHeal', what === undefined ? {} : { what })
     if (E.isLeft(answer)) return answer
     const { healed, hsmIds } = answer.right
@@ -56,8 +56,8 @@ export const activeFaultsText = (active: ReadonlyArray<ActiveFault>, nowMicros: 
     ]),
   )
 
-export const chaosList = (product: ProductAddress): Promise<Outcome> =>
-  withControl(product, async (control): Promise<Outcome> => {
+export const chaosList = (instance: InstanceAddress): Promise<Outcome> =>
+  withControl(instance, async (control): Promise<Outcome> => {
     const answer = await control.call('chaosList', {})
     if (E.isLeft(answer)) return answer
     const { active } = answer.right

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { canStart, system } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
 import { exploreStepOn, prepare } from '@hsmlab/explore'
-import { type Ran, reportText, type RunIo, runScenarioFiles, type ScenarioOptions } from '@hsmlab/scenario'
+import { type ScenarioResult, reportText, type RunIo, runScenarioFiles, type ScenarioOptions } from '@hsmlab/scenario'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
@@ -12,15 +12,15 @@ import { progressOn } from './progress.ts'
 import { readRecipe, type TypedProgram } from './read-recipe.ts'
 import { writeText } from '../write-text.ts'
 
-const textOf = ({ file, html, report, problem }: Ran): string =>
+const textOf = ({ file, html, report, problem }: ScenarioResult): string =>
   report === undefined
     ? `${file}: NOT RUN\n${problem?.message ?? ''}`
     : `${reportText(report)}\n  report: ${html ?? ''}`
 
 /** Nothing broke, but no fault hit a call of the user's program. */
-const isInconclusive = ({ report }: Ran): boolean => report?.warning !== undefined
+const isInconclusive = ({ report }: ScenarioResult): boolean => report?.warning !== undefined
 
-const exitOf = (all: ReadonlyArray<Ran>, { requireHit = false }: ScenarioOptions): ExitCode => {
+const exitOf = (all: ReadonlyArray<ScenarioResult>, { requireHit = false }: ScenarioOptions): ExitCode => {
   const verdicts = all.map(({ report }) => report?.verdict)
   if (verdicts.includes('interrupted')) return EXIT.interrupted
   if (verdicts.includes(undefined)) return EXIT.usage
@@ -28,7 +28,7 @@ const exitOf = (all: ReadonlyArray<Ran>, { requireHit = false }: ScenarioOptions
   return requireHit && all.some(isInconclusive) ? EXIT.inconclusive : EXIT.done
 }
 
-const summary = (all: ReadonlyArray<Ran>): ReadonlyArray<string> => {
+const summary = (all: ReadonlyArray<ScenarioResult>): ReadonlyArray<string> => {
   if (all.length < 2) return []
   const count = (wanted: string | undefined): number => all.filter(({ report }) => report?.verdict === wanted).length
   const missed = all.filter(isInconclusive).length
@@ -36,7 +36,10 @@ const summary = (all: ReadonlyArray<Ran>): ReadonlyArray<string> => {
   return [`${all.length} scenarios: ${counts}${missed === 0 ? '' : `, ${missed} inconclusive`}.`]
 }
 
-const inconclusiveLines = (all: ReadonlyArray<Ran>, { requireHit = false }: ScenarioOptions): ReadonlyArray<string> => {
+const inconclusiveLines = (
+  all: ReadonlyArray<ScenarioResult>,
+  { requireHit = false }: ScenarioOptions,
+): ReadonlyArray<string> => {
   const files = all.filter(isInconclusive).map(({ file }) => file)
   const hint = requireHit ? '' : ' To exit with 5 in this case, add --require-hit.'
   return files.length === 0 ? [] : [`INCONCLUSIVE: no fault of ${files.join(', ')} hit a call of the program.${hint}`]

@@ -13,14 +13,14 @@ import {
   responsibilities,
 } from '@hsmlab/learn'
 import { EXERCISES } from '@hsmlab/learn/exercises'
-import { LOCAL_ERROR, type LocalError, type Problem, type ProductStatus } from '@hsmlab/protocol/local'
+import { LOCAL_ERROR, type LocalError, type Problem, type InstanceStatus } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
 import { clockFollower, type MovedClock, movedClock, onClock } from '../moved-clock.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import { doneText, introText, listText, nextText, progressJson, responsibilitiesText } from './text.ts'
 
-type Seen = Readonly<{ status: ProductStatus; actions: ReadonlyArray<Action> }>
-type Look = () => Promise<E.Either<LocalError, Seen>>
+type LearnerState = Readonly<{ status: InstanceStatus; actions: ReadonlyArray<Action> }>
+type Look = () => Promise<E.Either<LocalError, LearnerState>>
 
 /** Returns a function that reads the user's actions from the running instance. Each call reads only new records. */
 const looker = (control: ControlClient): Look => {
@@ -63,7 +63,7 @@ export const showExercise = (dataDirectory: string, exercise: Exercise): Promise
     return E.right(commandResult({ ...progressJson(progress), ...clock.json }, ''))
   })
 
-export type Following = Readonly<{
+export type FollowOutput = Readonly<{
   print: (text: string) => void
   colour: Colour
   onStop: (run: () => void) => void
@@ -75,7 +75,7 @@ const LOOK_MILLIS = 300
 export const followExercise = (
   dataDirectory: string,
   exercise: Exercise,
-  { print, colour, onStop }: Following,
+  { print, colour, onStop }: FollowOutput,
 ): Promise<E.Either<Problem, ExitCode>> =>
   withControl(dataDirectory, async (control): Promise<E.Either<Problem, ExitCode>> => {
     const look = looker(control)

@@ -1,16 +1,16 @@
 import { resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { NOT_RUNNING, withControl } from '@hsmlab/adapter-node/local'
-import { type Exercise, isOwnProduct } from '@hsmlab/learn'
+import { type Exercise, isOwnInstance } from '@hsmlab/learn'
 import type { Problem } from '@hsmlab/protocol/local'
 import { startDetached } from '../detach.ts'
 
 /** The data folder for an exercise. `usual`: the folder that other commands would use. */
 export const folderOf = (exercise: Exercise, usual: string): string =>
-  exercise.own === undefined || isOwnProduct(exercise, usual) ? usual : resolve(exercise.own.folder)
+  exercise.own === undefined || isOwnInstance(exercise, usual) ? usual : resolve(exercise.own.folder)
 
 /** Starts a separate instance for an exercise that needs one, unless it is already running. */
-export const startOwnProduct = async (
+export const startOwnInstance = async (
   { own }: Exercise,
   folder: string,
   print: (text: string) => void,

@@ -2,13 +2,13 @@ import { timeText } from '@hsmlab/audit'
 import {
   type Cell,
   type Exercise,
-  isOwnProduct,
+  isOwnInstance,
   preparation,
   type Progress,
   type Responsibility,
   SERVICES,
 } from '@hsmlab/learn'
-import type { ProductStatus } from '@hsmlab/protocol/local'
+import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import type { Colour } from '../colour.ts'
 import { textTable } from '../table.ts'
@@ -27,7 +27,7 @@ export const listText = (all: ReadonlyArray<Progress>, colour: Colour): string =
 }
 
 /** Introduces the exercise, and explains how to reach its instance from a browser and a shell. */
-export const introText = (exercise: Exercise, status: ProductStatus, colour: Colour): string => {
+export const introText = (exercise: Exercise, status: InstanceStatus, colour: Colour): string => {
   const { text, command } = preparation(exercise, status.dataDirectory)
   const page = status.console === undefined ? '' : `Watch the cluster at ${status.console}\n`
   return `${colour.strong(exercise.title)}\n${exercise.about}\n${page}\n${text}\n${indented(command, '    ')}\n\n`
@@ -48,7 +48,7 @@ export const nextText = ({ exercise, done }: Progress, dataDirectory: string, co
   const step = exercise.steps[done.length]
   if (step === undefined) {
     const own = ' Stop their cluster in the shell of the commands, and close that shell: hsmlab down'
-    return `\nAll steps are done.${isOwnProduct(exercise, dataDirectory) ? own : ''}\n`
+    return `\nAll steps are done.${isOwnInstance(exercise, dataDirectory) ? own : ''}\n`
   }
   const look = step.look === undefined ? '' : `  ${colour.faint('Then look:')}\n${indented(step.look, '    ')}\n`
   return `\n○ ${colour.strong(step.title)}\n  ${step.text}\n${indented(step.command, '    ')}\n${look}\n`

@@ -7,7 +7,7 @@ import { isOfContainers } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
-import { type Following, followLines } from './follow.ts'
+import { type FileFollower, followLines } from './follow.ts'
 import { lastLines, type Tail } from './last-lines.ts'
 import { readableLine, timeOf } from './readable-line.ts'
 
@@ -33,10 +33,10 @@ const logFiles = (dataDirectory: string): ReadonlyArray<string> => {
   return [join(dataDirectory, 'hsmlab.log'), ...services.sort().map((name) => join(folder, name))].filter(existsSync)
 }
 
-type Dated = Readonly<{ time: string; line: string }>
+type TimedLine = Readonly<{ time: string; line: string }>
 
 /** Lines without a time get the time of the line before them. */
-const dated = (lines: ReadonlyArray<string>): ReadonlyArray<Dated> => {
+const dated = (lines: ReadonlyArray<string>): ReadonlyArray<TimedLine> => {
   let last = ''
   return lines.map((line) => {
     last = timeOf(line) || last
@@ -63,7 +63,7 @@ const followAll = async (
   ends: ReadonlyMap<string, number>,
   printLine: (line: string) => void,
 ): Promise<void> => {
-  const followed = new Map<string, Following>()
+  const followed = new Map<string, FileFollower>()
   const stopping = new AbortController()
   onStopSignal(() => stopping.abort())
   while (!stopping.signal.aborted) {

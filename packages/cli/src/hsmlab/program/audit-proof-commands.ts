@@ -34,7 +34,7 @@ Examples:
   hsmlab audit user role/billing --csv >billing.csv`
 
 /** Registers `audit key`, `user`, `checkpoint`, `prove`, `check` and `report`. */
-export const addAuditProofCommands = (audit: Command, { printOutcome, end, product, io }: Context): void => {
+export const addAuditProofCommands = (audit: Command, { printOutcome, end, instance, io }: Context): void => {
   const reading = async (work: (progress?: Progress) => Promise<Outcome>): Promise<Outcome> =>
     (await import('../audit/reading.ts')).whileReading(io.errors, work)
 
@@ -49,8 +49,8 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, produ
     .addHelpText('after', KEY_EXAMPLES)
     .action(async (name: string, options: Common & HistoryOptions & Readonly<{ bundle?: string }>) => {
       const { auditKey, auditKeyBundle } = await import('../audit/history.ts')
-      if (options.bundle === undefined) end(await auditKey(product(options), name, options, io), options)
-      else printOutcome(await auditKeyBundle(product(options), name, options, options.bundle, io), options)
+      if (options.bundle === undefined) end(await auditKey(instance(options), name, options, io), options)
+      else printOutcome(await auditKeyBundle(instance(options), name, options, options.bundle, io), options)
     })
   withPeriod(
     commandUnder(audit, 'user', 'Show the changes, key uses and refused calls of an HSM user or AWS principal'),
@@ -61,13 +61,13 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, produ
     .addHelpText('after', USER_EXAMPLES)
     .action(async (name: string, options: Common & HistoryOptions) => {
       const { auditUser } = await import('../audit/history.ts')
-      end(await auditUser(product(options), name, options, io), options)
+      end(await auditUser(instance(options), name, options, io), options)
     })
   commandUnder(audit, 'checkpoint', 'Sign checkpoints of all audit logs, and export the logs for other verifiers')
     .option('--hsm <HSM>', 'include only the log of this HSM', hsmIdArgument)
     .action(async (options: Common & Readonly<{ hsm?: HsmId }>) => {
       const { auditCheckpoint } = await import('../audit/prove.ts')
-      printOutcome(await reading((progress) => auditCheckpoint(product(options), options.hsm, progress)), options)
+      printOutcome(await reading((progress) => auditCheckpoint(instance(options), options.hsm, progress)), options)
     })
   commandUnder(audit, 'prove', 'Print a proof that a record is in its log, or that a log has only grown')
     .argument('[REFERENCE]', 'a reference from "hsmlab audit key", such as cloudtrail/7 or hsm-abcdefghijk/7')
@@ -78,7 +78,7 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, produ
     .action(async (reference: string | undefined, options: Common & ProveOptions) => {
       const { auditProve } = await import('../audit/prove.ts')
       printOutcome(
-        await reading((progress) => auditProve(product(options), { ...options, reference }, progress)),
+        await reading((progress) => auditProve(instance(options), { ...options, reference }, progress)),
         options,
       )
     })
@@ -107,6 +107,6 @@ export const addAuditProofCommands = (audit: Command, { printOutcome, end, produ
     .option('--out <FILE>', 'file for the HTML report [audit-FROM-to-TO.html, or audit-key-NAME.html]')
     .action(async (options: Common & ReportOptions) => {
       const { auditReport } = await import('../audit/report.ts')
-      printOutcome(await reading((progress) => auditReport(product(options), options, progress)), options)
+      printOutcome(await reading((progress) => auditReport(instance(options), options, progress)), options)
     })
 }

@@ -8,15 +8,15 @@ their reason. Only a few calls per second are timed, so that the others stay fas
 
 export const addCallsCommand = (
   program: Command,
-  { printOutcome, end, product, print, warn, colour, io }: Context,
+  { printOutcome, end, instance, print, warn, colour, io }: Context,
 ): void => {
   commandUnder(program, 'calls', 'Show how long each step of recent calls took')
     .option('--watch', 'follow new calls until Ctrl-C; --json prints one per line')
     .addHelpText('after', NOTE)
     .action(async (options: Common & Readonly<{ watch?: true }>) => {
       const { showCalls, watchCalls } = await import('../calls/calls.ts')
-      if (options.watch !== true) return printOutcome(await showCalls(product(options), colour), options)
+      if (options.watch !== true) return printOutcome(await showCalls(instance(options), colour), options)
       const watching = { print, colour, json: options.json === true, onStop: io.onStopSignal }
-      end(await watchCalls(product(options), watching, warn), options)
+      end(await watchCalls(instance(options), watching, warn), options)
     })
 }

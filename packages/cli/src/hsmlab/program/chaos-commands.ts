@@ -69,9 +69,9 @@ const flagOf = (key: string, { kind, placeholder }: FaultParam): string => {
   return kind === 'flag' ? name : `${name} <${placeholder}>`
 }
 
-type Given = Readonly<Record<string, unknown>> & Common & Readonly<{ for?: number }>
+type FaultOptions = Readonly<Record<string, unknown>> & Common & Readonly<{ for?: number }>
 
-const addFault = (chaos: Command, name: FaultName, { printOutcome, product }: Context): void => {
+const addFault = (chaos: Command, name: FaultName, { printOutcome, instance }: Context): void => {
   const { target, summary, required, optional, atOnce } = faultKind(name)
   const params = { ...required, ...optional }
   const command = commandUnder(chaos, name, summary)
@@ -93,21 +93,21 @@ const addFault = (chaos: Command, name: FaultName, { printOutcome, product }: Co
     const param = params[key]
     return param === undefined || typeof argument !== 'string' ? argument : valueFromArgument(param, argument)
   }
-  const act = async (argument: string | undefined, options: Given): Promise<void> => {
+  const act = async (argument: string | undefined, options: FaultOptions): Promise<void> => {
     const values = Object.keys(params).map(
       (key) => [key, valueOf(key, key === target ? argument : options[key])] as const,
     )
     const given = values.filter(([, value]) => value !== undefined)
     const fault = readFault({ fault: name, ...Object.fromEntries(given) })
     if (E.isLeft(fault)) return printOutcome(E.left({ code: 'InvalidArgument', message: fault.left }), options)
-    printOutcome(await inject(product(options), fault.right, options.for), options)
+    printOutcome(await inject(instance(options), fault.right, options.for), options)
   }
-  command.action(own === undefined ? (options: Given) => act(undefined, options) : act)
+  command.action(own === undefined ? (options: FaultOptions) => act(undefined, options) : act)
 }
 
 /** Registers `chaos`, with a subcommand for each fault, and `list` and `heal`. */
 export const addChaosCommands = (program: Command, context: Context): void => {
-  const { printOutcome, product } = context
+  const { printOutcome, instance } = context
   const chaos = program
     .command('chaos')
     .description('Inject faults, run scenarios, and search for bugs')
@@ -115,13 +115,13 @@ export const addChaosCommands = (program: Command, context: Context): void => {
   commandUnder(chaos, 'list', 'Show the active faults')
     .option('--available', 'list all kinds of faults instead')
     .action(async (options: Common & Readonly<{ available?: true }>) =>
-      printOutcome(options.available === true ? chaosAvailable() : await chaosList(product(options)), options),
+      printOutcome(options.available === true ? chaosAvailable() : await chaosList(instance(options)), options),
     )
   commandUnder(chaos, 'heal', 'Heal one fault, the faults of one place, or all faults')
     .argument('[WHAT]', 'an id from "hsmlab chaos list", a place, or a kind of fault [all faults]')
     .option('--all', 'heal all faults; the same as leaving out WHAT')
     .action(async (what: string | undefined, options: Common & Readonly<{ all?: true }>) =>
-      printOutcome(await heal(product(options), options.all === true ? undefined : what), options),
+      printOutcome(await heal(instance(options), options.all === true ? undefined : what), options),
     )
   addScenarioCommands(chaos, context)
   addExploreCommand(chaos, context)

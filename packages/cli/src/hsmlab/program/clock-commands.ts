@@ -19,16 +19,16 @@ records and API responses. Request signatures, session tokens and certificates
 use the machine's clock. The Region's time cannot be moved back.`
 
 /** Registers `clock` and `clock forward`. */
-export const addClockCommands = (program: Command, { printOutcome, product, print }: Context): void => {
+export const addClockCommands = (program: Command, { printOutcome, instance, print }: Context): void => {
   const clock = commandUnder(program, 'clock', 'Show the simulated time, or move it forward')
     .addHelpText('after', NOTE)
-    .action(async (options: Common) => printOutcome(await showClock(product(options)), options))
+    .action(async (options: Common) => printOutcome(await showClock(instance(options)), options))
   commandUnder(clock, 'forward', "Move the Region's time forward, and run the scheduled work that becomes due")
     .argument('<TIME>', 'how far to move, such as 90m, 12h, 8d or 2w', forwardArgument)
     .action(async (millis: number, _: Common, command: Command) => {
       // The parent command `clock` declares the same options, so commander stores their values there.
       const options = command.optsWithGlobals<Common>()
       const printLine = options.json === true ? () => undefined : print
-      printOutcome(await forwardClock(product(options), millis, printLine), options)
+      printOutcome(await forwardClock(instance(options), millis, printLine), options)
     })
 }

@@ -2,16 +2,16 @@ import { isIP } from 'node:net'
 import type { Readable, Writable } from 'node:stream'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
-import { dataDirectory, type Environment, NOT_RUNNING, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { dataDirectory, type Environment, NOT_RUNNING, type InstanceAddress } from '@hsmlab/adapter-node/local'
+import type { TimeExpression } from '@hsmlab/audit'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
-import type { When } from '@hsmlab/audit'
-import { type PrivateHostProcess, remoteProductOf } from '@hsmlab/instance'
+import { type PrivateHostProcess, remoteInstanceOf } from '@hsmlab/instance'
 import { CLUSTER_MODES, MODE_EXPECTED, readMode } from '@hsmlab/instance/facts'
 import type { Problem } from '@hsmlab/protocol/local'
 import { readDuration, visible } from '@hsmlab/user-files'
 import { type Colour, colourFor } from '../colour.ts'
+import { FolderNeeded } from '../instance-address.ts'
 import { EXIT, type ExitCode, type Outcome } from '../outcome.ts'
-import { FolderNeeded } from '../product-address.ts'
 import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
 import { writeText } from '../write-text.ts'
 
@@ -42,7 +42,7 @@ export interface Context {
   /** Prints a line on standard error. */
   readonly warn: (text: string) => void
   /** The selected instance: `--data`, else `HSMLAB_URL`, else the default data folder. */
-  readonly product: (options: Common) => ProductAddress
+  readonly instance: (options: Common) => InstanceAddress
   /** The data folder of the selected instance. Throws `FolderNeeded`, which aborts the command, if the instance is remote. */
   readonly data: (options: Common) => string
   /** The data folder in which to start an instance. `HSMLAB_URL` is ignored. */
@@ -71,8 +71,8 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
     else writeText(errors, `hsmlab: ${withVisibleArguments(message, args)}\n`)
   }
   const dataHere = ({ data }: Common): string => dataDirectory(data, settled)
-  const product = (options: Common): ProductAddress =>
-    ((options.data ?? '') === '' ? remoteProductOf(environment) : undefined) ?? dataHere(options)
+  const instance = (options: Common): InstanceAddress =>
+    ((options.data ?? '') === '' ? remoteInstanceOf(environment) : undefined) ?? dataHere(options)
   return {
     io,
     args,
@@ -80,10 +80,10 @@ export const contextOf = (io: HsmlabIo, settled = io.environment, args: Readonly
     print,
     fail,
     warn: (text) => writeText(errors, `hsmlab: ${text}\n`),
-    product,
+    instance,
     dataHere,
     data: (options) => {
-      const meant = product(options)
+      const meant = instance(options)
       if (typeof meant !== 'string') throw new FolderNeeded(meant)
       return meant
     },
@@ -156,7 +156,7 @@ export const durationArgument =
 /** Parses a time in one of the formats of `typedTime`. */
 export const timeArgument =
   (edge: Edge) =>
-  (text: string): When => {
+  (text: string): TimeExpression => {
     const when = typedTime(text, edge)
     if (when !== undefined) return when
     throw new InvalidArgumentError(`Give ${TIME_EXPECTED}.`)

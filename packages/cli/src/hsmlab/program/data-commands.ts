@@ -84,7 +84,7 @@ export const addDataCommands = (program: Command, context: Context): void => {
   commandUnder(program, 'checkpoint', 'Remember the state, for "reset --to-checkpoint"')
     .addHelpText('after', '\nThe instance must be temporary, or have been started with --allow-reset.')
     .action(async (options: Common) =>
-      printOutcome(await callCheckpoint(context.product(options), 'checkpoint'), options),
+      printOutcome(await callCheckpoint(context.instance(options), 'checkpoint'), options),
     )
 
   commandUnder(program, 'reset', 'With --to-checkpoint, return to it; else delete all data')
@@ -97,7 +97,7 @@ export const addDataCommands = (program: Command, context: Context): void => {
     .option('--stop', 'stop hsmlab before deleting its data')
     .action(async (options: Common & Readonly<{ yes?: true; stop?: true; toCheckpoint?: true }>) => {
       if (options.toCheckpoint === true)
-        return printOutcome(await callCheckpoint(context.product(options), 'reset'), options)
+        return printOutcome(await callCheckpoint(context.instance(options), 'reset'), options)
       const { yes = false, stop = false } = options
       const { reset } = await import('../reset.ts')
       printOutcome(await reset({ dataDirectory: data(options), yes, stop, ask: io.ask }), options)

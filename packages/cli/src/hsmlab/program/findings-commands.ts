@@ -25,7 +25,7 @@ Exit codes:
 
 /** `audit findings` and `audit inventory`. */
 export const addFindingsCommands = (audit: Command, context: Context): void => {
-  const { printOutcome, product } = context
+  const { printOutcome, instance } = context
   commandUnder(audit, 'findings', 'Find unsafe keys, users and clusters, and show how to fix them')
     .option('--at <PLACE>', AT)
     .option('--current', 'leave out the findings from history that resets have discarded')
@@ -48,13 +48,13 @@ export const addFindingsCommands = (audit: Command, context: Context): void => {
     .addHelpText('after', FINDINGS_HELP)
     .action(async (options: Common & FindingsFlags) => {
       const { auditFindings } = await import('../audit/findings.ts')
-      printOutcome(await auditFindings(product(options), options, context), options)
+      printOutcome(await auditFindings(instance(options), options, context), options)
     })
   commandUnder(audit, 'inventory', 'List all keys with their algorithm, age, owner, last use and quantum risk')
     .option('--at <PLACE>', AT)
     .option('--cyclonedx [FILE]', 'also write CycloneDX 1.6 to this file; without FILE, print only CycloneDX')
     .action(async (options: Common & InventoryFlags) => {
       const { auditInventory } = await import('../audit/inventory.ts')
-      printOutcome(await auditInventory(product(options), options, context), options)
+      printOutcome(await auditInventory(instance(options), options, context), options)
     })
 }

@@ -1,13 +1,14 @@
 import { type Command, Option } from 'commander'
 import type { HsmId } from '@hsmlab/domain'
-import type { Period, When } from '@hsmlab/audit'
+import type { Period, TimeExpression } from '@hsmlab/audit'
 import type { ReplayOptions } from '../replay/replay.ts'
 import { addAuditProofCommands } from './audit-proof-commands.ts'
 import { commandUnder, type Common, type Context, hsmIdArgument, timeArgument, wholeNumber } from './context.ts'
 import { addFindingsCommands } from './findings-commands.ts'
 import { type CommandGroups, groupCommands } from './help.ts'
 
-type Selection = Common & Readonly<{ hsm?: HsmId; from?: Readonly<{ from: number } | { when: When }>; to?: When }>
+type Selection = Common &
+  Readonly<{ hsm?: HsmId; from?: Readonly<{ from: number } | { when: TimeExpression }>; to?: TimeExpression }>
 type Tail = Selection & Readonly<{ lines: number }>
 
 const selectionOf = ({ hsm, from }: Selection) => ({
@@ -36,7 +37,7 @@ const AUDIT_GROUPS: CommandGroups = {
 
 /** `replay`, and `audit show`, `tail` and `verify`. */
 export const addHistoryCommands = (program: Command, context: Context): void => {
-  const { printOutcome, end, product, print, warn, io } = context
+  const { printOutcome, end, instance, print, warn, io } = context
   commandUnder(program, 'replay', 'Show the state at an earlier time, or what has changed')
     .addOption(
       new Option('--verify', 'replay all logs, and compare the result with the live state byte for byte').conflicts([
@@ -59,7 +60,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
     .option('--key <NAME>', 'show the events of one key in the logs of the HSMs or KMS; see also "hsmlab audit key"')
     .action(async (options: Common & ReplayOptions) => {
       const { replay } = await import('../replay/replay.ts')
-      printOutcome(await replay(product(options), options), options)
+      printOutcome(await replay(instance(options), options), options)
     })
 
   const audit = program.command('audit').description('Show who used a key, find unsafe keys, and verify the audit logs')
@@ -72,7 +73,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
     .option('--to <TIME>', 'end at this time, including its whole day, minute or second', timeArgument('to'))
     .action(async (options: Selection) => {
       const { auditShow } = await import('../audit/audit.ts')
-      end(await auditShow(product(options), selectionOf(options), periodOf(options), printing(options)), options)
+      end(await auditShow(instance(options), selectionOf(options), periodOf(options), printing(options)), options)
     })
   selecting('tail', 'Print the latest records, and follow new ones until Ctrl-C')
     .option('-n, --lines <N>', 'number of records to print first', wholeNumber(0, 1_000_000), NEWEST_DEFAULT)
@@ -81,7 +82,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
       const selection = selectionOf(options)
       end(
         await auditTail(
-          product(options),
+          instance(options),
           selection,
           periodOf(options),
           options.lines,
@@ -94,7 +95,7 @@ export const addHistoryCommands = (program: Command, context: Context): void => 
   commandUnder(audit, 'verify', 'Find changed, removed or lost records, and damaged objects and blocks').action(
     async (options: Common) => {
       const { auditVerify } = await import('../audit/audit.ts')
-      printOutcome(await auditVerify(product(options), io.errors), options)
+      printOutcome(await auditVerify(instance(options), io.errors), options)
     },
   )
   addAuditProofCommands(audit, context)

@@ -102,7 +102,7 @@ export const addHostCommands = (program: Command, context: Context): void => {
     .addHelpText('after', INVITE_HELP)
     .action(async (service: string, options: Common & Readonly<{ for?: number }>) => {
       const log = (text: string): void => (options.json === true ? undefined : writeText(context.io.errors, text))
-      context.printOutcome(await invite(context.product(options), service, options.for ?? HOUR_MILLIS, log), options)
+      context.printOutcome(await invite(context.instance(options), service, options.for ?? HOUR_MILLIS, log), options)
     })
   addJoinCommand(program, context)
   commandUnder(program, 'forget', 'Remove a lost host, and take over its service')
@@ -113,6 +113,6 @@ export const addHostCommands = (program: Command, context: Context): void => {
     )
     .addHelpText('after', FORGET_HELP)
     .action(async (service: string, options: Common & Readonly<{ discardData?: true }>) =>
-      context.printOutcome(await forget(context.product(options), service, options.discardData === true), options),
+      context.printOutcome(await forget(context.instance(options), service, options.discardData === true), options),
     )
 }

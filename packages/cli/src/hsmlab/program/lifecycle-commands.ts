@@ -14,7 +14,7 @@ import { openConsole } from '../open-console.ts'
 import { ownShell } from '../own-shell.ts'
 import { runUntilStopped } from '../run-until-stopped.ts'
 import { servicesOption } from '../service-endpoints.ts'
-import { type Started, startedJson, startText } from '../start-text.ts'
+import { type StartSummary, startedJson, startText } from '../start-text.ts'
 import { startedOn } from '../started-on.ts'
 import { status, watchStatus } from '../status.ts'
 import { watchStopSignals } from '../stop-signals.ts'
@@ -22,7 +22,7 @@ import { commandUnder, type Common, type Context } from './context.ts'
 import { natsOptionsIn } from './nats-options.ts'
 import { switchesOf } from './switch-options.ts'
 import { addUpCommand } from './up-options.ts'
-import { type Settled, withSettings } from './with-settings.ts'
+import { type ResolvedSettings, withSettings } from './with-settings.ts'
 import { writeText } from '../write-text.ts'
 
 const ASSUMED_SYNCED =
@@ -63,13 +63,18 @@ export type Up = Common &
     region: ReadonlyArray<string>
   }>
 
-const announce = (context: Context, started: E.Either<Problem, Started>, options: Up, { file }: Settled): void => {
+const announce = (
+  context: Context,
+  started: E.Either<Problem, StartSummary>,
+  options: Up,
+  { file }: ResolvedSettings,
+): void => {
   const invocation = {
     empty: options.empty,
     mode: options.mode,
     settingsFile: file,
     environment: context.io.environment,
-    defaultInstance: context.product({}),
+    defaultInstance: context.instance({}),
   }
   if (E.isLeft(started)) context.fail(started.left, options)
   else if (options.json === true) context.print(`${JSON.stringify(startedJson(started.right), undefined, 2)}\n`)
@@ -93,7 +98,7 @@ const upInBackground = async (
   context: Context,
   options: Up,
   typed: ReadonlyArray<string>,
-  settled: Settled,
+  settled: ResolvedSettings,
 ): Promise<void> => {
   const folder = context.dataHere(options)
   const others = [...typed, ...settled.args].filter((argument) => argument !== '--detach' && argument !== '--json')
@@ -149,7 +154,7 @@ export const upOptionsOf = (options: Up, environment: Environment): Omit<UpOptio
   }
 }
 
-const upHere = async (context: Context, options: Up, settled: Settled): Promise<void> => {
+const upHere = async (context: Context, options: Up, settled: ResolvedSettings): Promise<void> => {
   const signals = watchStopSignals(context.io.onStopSignal)
   // Imported lazily, because loading all services takes longer than most other commands take to run.
   const { startHere } = await import('@hsmlab/instance/start')
@@ -189,7 +194,7 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
     const settled = await withSettings(command, context.io.environment)
     if (E.isLeft(settled)) return context.fail(settled.left, typed)
     const options = command.opts<Up>()
-    if (isRemote(context.product(command.getOptionValueSource('data') === 'cli' ? options : {}))) {
+    if (isRemote(context.instance(command.getOptionValueSource('data') === 'cli' ? options : {}))) {
       context.warn(
         'HSMLAB_URL is set. This starts hsmlab here, but other commands go to that URL unless you give --data.',
       )
@@ -201,7 +206,7 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
   commandUnder(program, 'open', 'Open the web console in your browser')
     .option('--print', "print the console's address instead")
     .action(async (options: Common & Readonly<{ print?: true }>) =>
-      context.printOutcome(await openConsole(context.product(options), options.print === true), options),
+      context.printOutcome(await openConsole(context.instance(options), options.print === true), options),
     )
   commandUnder(program, 'down', 'Stop hsmlab').action(async (options: Common) =>
     context.printOutcome(await down(context.data(options)), options),
@@ -210,9 +215,9 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
     .option('--watch', 'keep showing changes until Ctrl-C; --json prints one status per line')
     .action(async (options: Common & Readonly<{ watch?: true }>) => {
       const { print, colour, io } = context
-      if (options.watch !== true) return context.printOutcome(await status(context.product(options), colour), options)
+      if (options.watch !== true) return context.printOutcome(await status(context.instance(options), colour), options)
       const watching = { print, colour, json: options.json === true, onStop: io.onStopSignal }
-      context.end(await watchStatus(context.product(options), watching, io.output.isTTY === true), options)
+      context.end(await watchStatus(context.instance(options), watching, io.output.isTTY === true), options)
     })
   commandUnder(program, 'env', 'Print the environment variables that programs need')
     .addOption(
@@ -228,6 +233,9 @@ export const addLifecycleCommands = (program: Command, context: Context): void =
     )
     .addHelpText('after', ENV_EXAMPLES)
     .action(async (options: Common & EnvOptions) =>
-      context.printOutcome(await env(context.product(options), options, context.io.environment, context.warn), options),
+      context.printOutcome(
+        await env(context.instance(options), options, context.io.environment, context.warn),
+        options,
+      ),
     )
 }

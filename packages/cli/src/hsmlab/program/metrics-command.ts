@@ -6,11 +6,11 @@ The metrics cover calls, latencies, refusals, sessions and keys. They include
 all services, even if each runs as a separate process. Prometheus can scrape
 them at /metrics.`
 
-export const addMetricsCommand = (program: Command, { printOutcome, product }: Context): void => {
+export const addMetricsCommand = (program: Command, { printOutcome, instance }: Context): void => {
   commandUnder(program, 'metrics', 'Print metrics in the Prometheus format')
     .addHelpText('after', NOTE)
     .action(async (options: Common) => {
       const { showMetrics } = await import('../metrics.ts')
-      printOutcome(await showMetrics(product(options)), options)
+      printOutcome(await showMetrics(instance(options)), options)
     })
 }

@@ -2,9 +2,10 @@ import { Command, CommanderError } from 'commander'
 import { isSystemError, packageVersion, systemErrorMessage } from '@hsmlab/adapter-node/local'
 import { finishInterruptedReset } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
+import { FolderNeeded } from '../instance-address.ts'
 import { EXIT, type ExitCode } from '../outcome.ts'
 import { expandPathOptions } from '../path-options.ts'
-import { FolderNeeded } from '../product-address.ts'
+import { writeText } from '../write-text.ts'
 import { addBenchCommand } from './bench-command.ts'
 import { addCallsCommand } from './calls-command.ts'
 import { addChaosCommands } from './chaos-commands.ts'
@@ -25,7 +26,6 @@ import { addTemporaryCommand } from './temporary-command.ts'
 import { addVolumeCommands } from './volume-commands.ts'
 import { addWhyCommand } from './why-command.ts'
 import { withDataOfSettings } from './with-settings.ts'
-import { writeText } from '../write-text.ts'
 
 const GROUPS: CommandGroups = {
   'Start and stop:': ['up', 'open', 'env', 'status', 'down'],
@@ -69,8 +69,8 @@ class CommandRefused extends Error {
 /** No command may see the data folder in the middle of a reset that was killed. */
 const finishReset = async (context: Context, command: Command): Promise<void> => {
   const options = command.opts<Common>()
-  const product = command.options.some(({ long }) => long === '--data') ? context.product(options) : undefined
-  const problem = typeof product === 'string' ? await finishInterruptedReset(product) : undefined
+  const instance = command.options.some(({ long }) => long === '--data') ? context.instance(options) : undefined
+  const problem = typeof instance === 'string' ? await finishInterruptedReset(instance) : undefined
   if (problem !== undefined) throw new CommandRefused(problem)
 }
 

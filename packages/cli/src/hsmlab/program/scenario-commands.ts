@@ -82,7 +82,7 @@ Examples:
   hsmlab chaos run incidents --request 'http://127.0.0.1:$PORT/sign' -- node server.js`
 
 /** `chaos run`, `check`, `scenarios` and `schema`. */
-export const addScenarioCommands = (chaos: Command, { printOutcome, product, dataHere, io, args }: Context): void => {
+export const addScenarioCommands = (chaos: Command, { printOutcome, instance, dataHere, io, args }: Context): void => {
   commandUnder(chaos, 'scenarios', 'List the scenarios that come with hsmlab').action(async (options: Common) => {
     const { shippedScenarios } = await import('../chaos/scenario-files.ts')
     printOutcome(await shippedScenarios(), options)
@@ -164,10 +164,10 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, product, dat
       const upArguments = (['from', 'fixtures', 'mode'] as const).flatMap((name) =>
         options[name] === undefined ? [] : [`--${name}=${options[name]}`],
       )
-      const isChosen = docker || options.data !== undefined || isRemote(product(options))
+      const isChosen = docker || options.data !== undefined || isRemote(instance(options))
       const chosen = {
         upArguments,
-        product: product(options),
+        instance: instance(options),
         docker: docker ? { path: dataHere(options), isNamed: options.data !== undefined } : undefined,
         fresh: fresh ?? (isChosen ? false : undefined),
         configure: configure === undefined ? undefined : { command: configure, isRepeated: reconfigure },

@@ -21,10 +21,10 @@ Examples:
   hsmlab volume write vol-0123456789abcdef0 <disk.img
   hsmlab volume read vol-0123456789abcdef0 --offset 1M --length 4096 | xxd`
 
-type Place = Common & Readonly<{ offset: number }>
+type OffsetOptions = Common & Readonly<{ offset: number }>
 
 /** Registers `volume read` and `volume write`. */
-export const addVolumeCommands = (program: Command, { io, product, printOutcome, end }: Context): void => {
+export const addVolumeCommands = (program: Command, { io, instance, printOutcome, end }: Context): void => {
   const volume = program
     .command('volume')
     .description('Read and write the contents of an EBS volume')
@@ -36,15 +36,15 @@ export const addVolumeCommands = (program: Command, { io, product, printOutcome,
 
   on('read', 'Copy a volume to standard output; --json prints Base64')
     .option('--length <BYTES>', 'number of bytes [up to the end of the volume]', bytesArgument)
-    .action(async (volumeId: string, options: Place & Readonly<{ length?: number }>) => {
+    .action(async (volumeId: string, options: OffsetOptions & Readonly<{ length?: number }>) => {
       const { readVolume, readVolumeJson } = await import('../volume.ts')
       const { offset, length } = options
       if (options.json === true)
-        printOutcome(await readVolumeJson(product(options), { volumeId, offset }, length), options)
-      else end(await readVolume(product(options), { volumeId, offset }, length, io.output), options)
+        printOutcome(await readVolumeJson(instance(options), { volumeId, offset }, length), options)
+      else end(await readVolume(instance(options), { volumeId, offset }, length, io.output), options)
     })
-  on('write', 'Copy standard input to a volume').action(async (volumeId: string, options: Place) => {
+  on('write', 'Copy standard input to a volume').action(async (volumeId: string, options: OffsetOptions) => {
     const { writeVolume } = await import('../volume.ts')
-    printOutcome(await writeVolume(product(options), { volumeId, offset: options.offset }, io.input()), options)
+    printOutcome(await writeVolume(instance(options), { volumeId, offset: options.offset }, io.input()), options)
   })
 }

@@ -10,7 +10,7 @@ so a restart of hsmlab clears it.`
 
 const LAST_MAX = 10_000
 
-export const addWhyCommand = (program: Command, { printOutcome, end, product, print, colour, io }: Context): void => {
+export const addWhyCommand = (program: Command, { printOutcome, end, instance, print, colour, io }: Context): void => {
   commandUnder(program, 'why', 'Show why recent calls failed, and how to fix them')
     .option('-n, --last <COUNT>', 'number of refusals to show', wholeNumber(0, LAST_MAX), 10)
     .option('-f, --follow', 'follow new refusals until Ctrl-C; --json prints one per line')
@@ -19,7 +19,7 @@ export const addWhyCommand = (program: Command, { printOutcome, end, product, pr
     .action(async (options: Common & Readonly<{ last: number; follow?: true; all?: true }>) => {
       const { followRefusals, showRefusals } = await import('../why.ts')
       const foldsProbes = options.all !== true && options.json !== true
-      const asked = { product: product(options), last: options.last, foldsProbes, colour }
+      const asked = { instance: instance(options), last: options.last, foldsProbes, colour }
       if (options.follow !== true) return printOutcome(await showRefusals(asked), options)
       const warn = (text: string): void => writeText(io.errors, `${text}\n`)
       end(await followRefusals(asked, { json: options.json === true, print, warn, onStop: io.onStopSignal }), options)

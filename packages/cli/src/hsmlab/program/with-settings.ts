@@ -18,7 +18,7 @@ const fileFor = (config: string | boolean | undefined): string | undefined => {
   return typeof config === 'string' ? resolve(config) : NAMES.map((name) => resolve(name)).find(existsSync)
 }
 
-export type Settled = Readonly<{
+export type ResolvedSettings = Readonly<{
   /** The file that was read, if any. */
   file: string | undefined
   /** The settings as command-line arguments, for a child process that does not read the file. */
@@ -26,14 +26,14 @@ export type Settled = Readonly<{
 }>
 
 /** `options`: the options that the file may contain. `ignored`: the flags that this command does not read from the file. */
-type Known = Readonly<{ options: ReadonlyArray<Option>; ignored: ReadonlyArray<string> }>
+type KnownOptions = Readonly<{ options: ReadonlyArray<Option>; ignored: ReadonlyArray<string> }>
 
 /** Sets the options of `command` from its settings file, which `--config` can name. Command-line options take precedence. */
 export const withSettings = async (
   command: Command,
   environment: Environment,
-  known: Known = { options: command.options, ignored: [] },
-): Promise<E.Either<Problem, Settled>> => {
+  known: KnownOptions = { options: command.options, ignored: [] },
+): Promise<E.Either<Problem, ResolvedSettings>> => {
   const file = fileFor(command.getOptionValue('config') as string | boolean | undefined)
   if (file === undefined) return E.right({ file, args: [] })
   const text = await readNamedFile(file, undefined, { mayBeEmpty: true })

@@ -1,5 +1,5 @@
 import { CLASS_NAMES, KEY_TYPE_NAMES, keyReference } from '@hsmlab/cloudhsm-cli'
-import { brokenText, type History, type Replayed, type ReplayedCluster, type ReplayedHsm } from '@hsmlab/audit'
+import { brokenText, type History, type ReplayedService, type ReplayedCluster, type ReplayedHsm } from '@hsmlab/audit'
 import { textTable } from '../table.ts'
 
 /** `replay --json`: keys, types and classes are named as in CloudHSM CLI. */
@@ -49,7 +49,7 @@ const clusterText = ({ clusterId, state, hsmType, mode, hsms }: ReplayedCluster)
     .join('\n')
 }
 
-const kmsText = ({ records, keys, keyStores }: Replayed<'kms'>): string => {
+const kmsText = ({ records, keys, keyStores }: ReplayedService<'kms'>): string => {
   const keyRows = keys.map(({ arn, state, spec, origin, aliases, description }) => [
     arn.slice(arn.indexOf('key/') + 4),
     state,
@@ -64,12 +64,12 @@ const kmsText = ({ records, keys, keyStores }: Replayed<'kms'>): string => {
     .join('\n')
 }
 
-const s3Text = ({ records, buckets }: Replayed<'s3'>): string => {
+const s3Text = ({ records, buckets }: ReplayedService<'s3'>): string => {
   const rows = buckets.map(({ name, region, owner, keys }) => [name, region, owner, `${keys} keys`])
   return [`s3  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
-const ebsText = ({ records, volumes, snapshots }: Replayed<'ebs'>): string => {
+const ebsText = ({ records, volumes, snapshots }: ReplayedService<'ebs'>): string => {
   const volumeRows = volumes.map(({ volumeId, region, size, instances, keyArn = '' }) => [
     volumeId,
     region,
@@ -88,7 +88,7 @@ const ebsText = ({ records, volumes, snapshots }: Replayed<'ebs'>): string => {
     .join('\n')
 }
 
-const databasesText = ({ records, instances, snapshots }: Replayed<'databases'>): string => {
+const databasesText = ({ records, instances, snapshots }: ReplayedService<'databases'>): string => {
   const instanceRows = instances.map(({ service, identifier, region, status, version, keyArn = '' }) => [
     service,
     identifier,
@@ -110,12 +110,12 @@ const databasesText = ({ records, instances, snapshots }: Replayed<'databases'>)
     .join('\n')
 }
 
-const trailsText = ({ records, trails }: Replayed<'cloudtrail'>): string => {
+const trailsText = ({ records, trails }: ReplayedService<'cloudtrail'>): string => {
   const rows = trails.map(({ arn, bucket, isLogging }) => [arn, bucket, isLogging ? 'logging' : 'stopped'])
   return [`cloudtrail  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
-const iamText = ({ records, entities }: Replayed<'iam'>): string => {
+const iamText = ({ records, entities }: ReplayedService<'iam'>): string => {
   const rows = entities.map(({ account, kind, path, name, policies, accessKeyIds }) => [
     account,
     `${kind}${path}${name}`,
@@ -124,12 +124,12 @@ const iamText = ({ records, entities }: Replayed<'iam'>): string => {
   return [`iam  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
-const alarmsText = ({ records, alarms }: Replayed<'cloudwatch'>): string => {
+const alarmsText = ({ records, alarms }: ReplayedService<'cloudwatch'>): string => {
   const rows = alarms.map(({ arn, state }) => [arn, state])
   return [`cloudwatch  ${records} records`, textTable(rows, '  ')].filter((section) => section !== '').join('\n')
 }
 
-const logGroupsText = ({ records, groups }: Replayed<'log-groups'>): string => {
+const logGroupsText = ({ records, groups }: ReplayedService<'log-groups'>): string => {
   const rows = groups.map(({ arn, retentionDays: days, keyArn = '' }) => [
     arn,
     days === undefined ? '' : `${days} days`,

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec } from '@hsmlab/domain'
-import type { Place } from '@hsmlab/audit'
+import type { HistoryPoint } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { type Edge, TIME_EXPECTED, typedTime } from '../typed-time.ts'
@@ -15,7 +15,7 @@ const invalid = (text: string): E.Either<Problem, never> =>
 const wholeNumber = (text: string): number | undefined => (/^\d{1,9}$/.test(text) ? Number(text) : undefined)
 
 /** Parses the value of `--at`. */
-export const placeOf = (text: string, edge: Edge = 'at'): E.Either<Problem, Place> => {
+export const placeOf = (text: string, edge: Edge = 'at'): E.Either<Problem, HistoryPoint> => {
   const controller = wholeNumber(text)
   if (controller !== undefined) return E.right({ _tag: 'position', log: 'controller', length: controller })
   const separator = text.lastIndexOf(':')

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { KeyHandle } from '@hsmlab/domain'
 import {
   type BrokenLog,
@@ -9,7 +9,7 @@ import {
   keyLife,
   keyNamed,
   kmsKeyLife,
-  type Place,
+  type HistoryPoint,
   replayDiff,
   replayReportText,
   verifyReplay,
@@ -30,18 +30,18 @@ export type ReplayOptions = Readonly<{ verify?: boolean; at?: string; key?: stri
 
 const exitOf = (broken: ReadonlyArray<BrokenLog>): ExitCode => (broken.some(isCurrent) ? EXIT.failed : EXIT.done)
 
-const showHistory = async (product: ProductAddress, place?: Place): Promise<Outcome> => {
-  const history = await historyAt(product, place)
+const showHistory = async (instance: InstanceAddress, place?: HistoryPoint): Promise<Outcome> => {
+  const history = await historyAt(instance, place)
   if (E.isLeft(history)) return history
   const [json, text] = [() => historyJson(history.right), () => historyText(history.right)]
   return E.right(lazyResult(json, text, exitOf(history.right.broken)))
 }
 
 /** `now` means the end of every log, even for an HSM whose clock is ahead. */
-const placeOrNow = (text: string, edge: Edge): E.Either<Problem, Place | undefined> =>
+const placeOrNow = (text: string, edge: Edge): E.Either<Problem, HistoryPoint | undefined> =>
   text.trim().toLowerCase() === 'now' ? E.right(undefined) : placeOf(text, edge)
 
-const showDiff = async (product: ProductAddress, places: ReadonlyArray<string>): Promise<Outcome> => {
+const showDiff = async (instance: InstanceAddress, places: ReadonlyArray<string>): Promise<Outcome> => {
   const [first = '', second = 'now', ...more] = places
   if (more.length > 0) {
     const message = `--diff takes FROM and TO, and got ${places.length} values. Put a time with blanks in quotes: --diff "yesterday 09:00" now`
@@ -50,7 +50,7 @@ const showDiff = async (product: ProductAddress, places: ReadonlyArray<string>):
   const [from, to] = [placeOrNow(first, 'from'), placeOrNow(second, 'at')]
   if (E.isLeft(from)) return from
   if (E.isLeft(to)) return to
-  const diff = await replayDiff(product, from.right, to.right)
+  const diff = await replayDiff(instance, from.right, to.right)
   if (E.isLeft(diff)) return diff
   return E.right(
     lazyResult(
@@ -64,17 +64,17 @@ const showDiff = async (product: ProductAddress, places: ReadonlyArray<string>):
 /** Matches the identifiers of KMS keys. References to HSM keys are numbers instead. */
 const KMS_KEY = /^(?:arn:|alias\/|mrk-|[0-9a-f]{8}-)/
 
-const showKmsKey = async (product: ProductAddress, name: string): Promise<Outcome> => {
-  const found = await kmsKeyLife(product, name)
+const showKmsKey = async (instance: InstanceAddress, name: string): Promise<Outcome> => {
+  const found = await kmsKeyLife(instance, name)
   if (E.isLeft(found)) return found
   const { arn, steps } = found.right
-  if (arn === undefined) return showNamed(product, name, `KMS never had a key ${name}.`)
+  if (arn === undefined) return showNamed(instance, name, `KMS never had a key ${name}.`)
   const rows = steps.map(({ atMicros, reference, what, detail }) => [isoTimeText(atMicros), reference, what, detail])
   return E.right(commandResult({ arn, life: steps }, [arn, textTable(rows, '  ')].join('\n'), EXIT.done))
 }
 
-const showKey = async (product: ProductAddress, handle: KeyHandle): Promise<Outcome> => {
-  const found = await keyLife(product, handle)
+const showKey = async (instance: InstanceAddress, handle: KeyHandle): Promise<Outcome> => {
+  const found = await keyLife(instance, handle)
   if (E.isLeft(found)) return found
   const life = found.right
   const exit = exitOf(life.broken)
@@ -85,41 +85,41 @@ const showKey = async (product: ProductAddress, handle: KeyHandle): Promise<Outc
 }
 
 /** Finds a key by its label or a former name. `unknown`: the error message if no such key exists. */
-const showNamed = async (product: ProductAddress, name: string, unknown?: string): Promise<Outcome> => {
-  const found = await keyNamed(product, name)
+const showNamed = async (instance: InstanceAddress, name: string, unknown?: string): Promise<Outcome> => {
+  const found = await keyNamed(instance, name)
   if (E.isLeft(found))
     return found.left.code === 'KeyUnknown' ? E.left({ ...found.left, message: unknown ?? found.left.message }) : found
-  return 'arn' in found.right ? showKmsKey(product, found.right.arn) : showKey(product, found.right.handle)
+  return 'arn' in found.right ? showKmsKey(instance, found.right.arn) : showKey(instance, found.right.handle)
 }
 
-const showLife = (product: ProductAddress, name: string): Promise<Outcome> => {
-  if (KMS_KEY.test(name)) return showKmsKey(product, name)
+const showLife = (instance: InstanceAddress, name: string): Promise<Outcome> => {
+  if (KMS_KEY.test(name)) return showKmsKey(instance, name)
   const handle = handleOf(name)
-  return handle === undefined ? showNamed(product, name) : showKey(product, handle)
+  return handle === undefined ? showNamed(instance, name) : showKey(instance, handle)
 }
 
-const showVerified = async (product: ProductAddress): Promise<Outcome> => {
-  const report = await verifyReplay(product)
+const showVerified = async (instance: InstanceAddress): Promise<Outcome> => {
+  const report = await verifyReplay(instance)
   if (E.isLeft(report)) return report
   const { same, logs } = report.right
   const failure = logs.some(({ state }) => state === 'broken') ? EXIT.failed : EXIT.differs
   return E.right(commandResult(report.right, replayReportText(report.right), same ? EXIT.done : failure))
 }
 
-const showPast = async (product: ProductAddress, { at, key, diff }: ReplayOptions): Promise<Outcome> => {
-  if (diff !== undefined) return showDiff(product, diff)
-  if (key !== undefined) return showLife(product, key)
-  if (at === undefined) return showHistory(product)
+const showPast = async (instance: InstanceAddress, { at, key, diff }: ReplayOptions): Promise<Outcome> => {
+  if (diff !== undefined) return showDiff(instance, diff)
+  if (key !== undefined) return showLife(instance, key)
+  if (at === undefined) return showHistory(instance)
   const place = placeOf(at)
-  return E.isLeft(place) ? place : showHistory(product, place.right)
+  return E.isLeft(place) ? place : showHistory(instance, place.right)
 }
 
 /**
  * Implements `hsmlab replay`: shows the state at a point in history, the changes between two points, the life of one key, or a comparison
  * with the live state.
  */
-export const replay = async (product: ProductAddress, options: ReplayOptions): Promise<Outcome> => {
-  if (options.verify === true) return withResets(product, await showVerified(product))
-  const outcome = await withResets(product, await showPast(product, options))
-  return E.isLeft(outcome) ? outcome : withClockNote(outcome, await movedClock(product))
+export const replay = async (instance: InstanceAddress, options: ReplayOptions): Promise<Outcome> => {
+  if (options.verify === true) return withResets(instance, await showVerified(instance))
+  const outcome = await withResets(instance, await showPast(instance, options))
+  return E.isLeft(outcome) ? outcome : withClockNote(outcome, await movedClock(instance))
 }

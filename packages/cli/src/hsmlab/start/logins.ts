@@ -1,20 +1,20 @@
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { ClusterStatus, LoginState } from '@hsmlab/protocol/local'
-import type { Started } from '../start-text.ts'
+import type { StartSummary } from '../start-text.ts'
 
 const { admin, cryptoUser } = READY_MADE
 
 /** The current login state of a ready-made user, or `undefined` if it is unknown. */
 export const loginOn = (
-  { logins }: Pick<Started, 'logins'>,
+  { logins }: Pick<StartSummary, 'logins'>,
   clusterId: string | undefined,
   username: string,
 ): LoginState | undefined =>
   logins.find((of) => of.clusterId === clusterId)?.logins.find((login) => login.username === username)?.state
 
-type Known = Readonly<{ username: string; password: string }>
+type Credentials = Readonly<{ username: string; password: string }>
 
-const loginText = ({ username, password }: Known, state: LoginState, pin: string): string => {
+const loginText = ({ username, password }: Credentials, state: LoginState, pin: string): string => {
   switch (state) {
     case 'holds':
       return `${username} / ${password}${pin}`
@@ -30,8 +30,11 @@ const loginText = ({ username, password }: Known, state: LoginState, pin: string
 }
 
 /** Table rows with the ready-made users of a cluster and their current credentials. */
-export const loginRows = (started: Started, { clusterId }: ClusterStatus): ReadonlyArray<ReadonlyArray<string>> => {
-  const row = (title: string, known: Known, pin = ''): ReadonlyArray<ReadonlyArray<string>> => {
+export const loginRows = (
+  started: StartSummary,
+  { clusterId }: ClusterStatus,
+): ReadonlyArray<ReadonlyArray<string>> => {
+  const row = (title: string, known: Credentials, pin = ''): ReadonlyArray<ReadonlyArray<string>> => {
     const state = loginOn(started, clusterId, known.username)
     if (state === undefined || (state === 'missing' && clusterId !== started.readyMade)) return []
     return [[title, loginText(known, state, pin)]]

@@ -1,7 +1,7 @@
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { ClusterStatus } from '@hsmlab/protocol/local'
 import { ownShell } from '../own-shell.ts'
-import type { Started } from '../start-text.ts'
+import type { StartSummary } from '../start-text.ts'
 import { loginOn } from './logins.ts'
 
 /** A command to paste, with its purpose as a shell comment. */
@@ -12,7 +12,7 @@ const UNNAMED = ['CREATE_IN_PROGRESS', 'UNINITIALIZED', 'INITIALIZE_IN_PROGRESS'
 const NOT_YET = [...UNNAMED, 'INITIALIZED']
 
 /** Whether clients must choose a cluster, because there are several. */
-export const mustChoose = ({ status }: Pick<Started, 'status'>): boolean =>
+export const mustChoose = ({ status }: Pick<StartSummary, 'status'>): boolean =>
   status.clusters.filter(({ state }) => !UNNAMED.includes(state)).length > 1
 
 const activeHsms = ({ hsms }: ClusterStatus) =>
@@ -22,7 +22,7 @@ const canBeUsed = (cluster: ClusterStatus): boolean =>
   !NOT_YET.includes(cluster.state) && activeHsms(cluster).length > 0
 
 /** The usable cluster for the examples: preferably a configured one, then the ready-made one. */
-const chosenCluster = ({ status, configured, readyMade }: Started): ClusterStatus | undefined => {
+const chosenCluster = ({ status, configured, readyMade }: StartSummary): ClusterStatus | undefined => {
   const usable = status.clusters.filter(canBeUsed)
   return (
     usable.find(({ clusterId }) => configured.pkcs11.includes(clusterId)) ??
@@ -32,7 +32,7 @@ const chosenCluster = ({ status, configured, readyMade }: Started): ClusterStatu
 }
 
 /** Commands that select the cluster for tools that would not use it by default. */
-const choosing = (started: Started, clusterId: string): ReadonlyArray<Try> =>
+const choosing = (started: StartSummary, clusterId: string): ReadonlyArray<Try> =>
   (['pkcs11', 'cli'] as const).flatMap((tool): ReadonlyArray<Try> => {
     const known = started.configured[tool]
     if (known.includes(clusterId) || (known.length === 0 && !mustChoose(started))) return []
@@ -56,7 +56,7 @@ const secondHsm = (cluster: ClusterStatus): ReadonlyArray<Try> => {
   return [[command, 'keys need a second HSM']]
 }
 
-const firstKey = (started: Started, clusterId: string, module: string): Try => {
+const firstKey = (started: StartSummary, clusterId: string, module: string): Try => {
   const { username, password } = READY_MADE.cryptoUser
   const isKnown = loginOn(started, clusterId, username) === 'holds'
   const login = isKnown ? `-l -p ${username}:${password}` : '-l'
@@ -68,7 +68,7 @@ const firstKey = (started: Started, clusterId: string, module: string): Try => {
   ]
 }
 
-const withCluster = (started: Started, cluster: ClusterStatus): ReadonlyArray<Try> => {
+const withCluster = (started: StartSummary, cluster: ClusterStatus): ReadonlyArray<Try> => {
   const { clusterId } = cluster
   const module = ownShell().variable('HSMLAB_PKCS11_MODULE')
   const zone = activeHsms(cluster)[0]?.availabilityZone ?? ''
@@ -84,7 +84,7 @@ const withCluster = (started: Started, cluster: ClusterStatus): ReadonlyArray<Tr
   ]
 }
 
-const tries = (started: Started, data: string | undefined): ReadonlyArray<Try> => {
+const tries = (started: StartSummary, data: string | undefined): ReadonlyArray<Try> => {
   const open: Try = [
     `hsmlab open${data === undefined ? '' : ` --data ${ownShell().word(data)}`}`,
     'open the web console',
@@ -109,5 +109,5 @@ const tryText = ([command, remark]: Try): string => {
 }
 
 /** Example commands for the current clusters. `data` is the value of `--data`, if commands need it to find the instance. */
-export const nextCommands = (started: Started, data: string | undefined): string =>
+export const nextCommands = (started: StartSummary, data: string | undefined): string =>
   tries(started, data).map(tryText).join('\n')

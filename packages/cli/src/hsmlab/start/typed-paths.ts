@@ -1,5 +1,5 @@
 import { isAbsolute, relative, sep } from 'node:path'
-import { dataDirectory, type Environment, type ProductAddress } from '@hsmlab/adapter-node/local'
+import { dataDirectory, type Environment, type InstanceAddress } from '@hsmlab/adapter-node/local'
 
 /** npm runs a script in its package's folder, and keeps the folder of the user's shell in INIT_CWD. */
 const isInShellFolder = ({ INIT_CWD: folder = process.cwd() }: Environment): boolean => folder === process.cwd()
@@ -17,7 +17,7 @@ export const typedPath = (path: string, environment: Environment): string => {
  */
 export const typedDataFolder = (
   folder: string,
-  defaultInstance: ProductAddress,
+  defaultInstance: InstanceAddress,
   environment: Environment,
 ): string | undefined => {
   // HSMLAB_DATA may have been set for this one command.

@@ -3,13 +3,13 @@ import type { ClientMethods, EventOf, LocalError, ParamsOf, ResultOf } from '@hs
 import type { CommandContext } from '../command.ts'
 
 type Methods = Omit<ClientMethods, 'clusters'>
-type Own<Params> = Params extends unknown ? Omit<Params, 'clusterId'> : never
+type WithoutClusterId<Params> = Params extends unknown ? Omit<Params, 'clusterId'> : never
 
 /** Calls the cluster of the context. Left: the error with its code. */
 export const askForCode = <Name extends keyof Methods>(
   { client, clusterId }: CommandContext,
   method: Name,
-  params: Own<ParamsOf<Methods[Name]>>,
+  params: WithoutClusterId<ParamsOf<Methods[Name]>>,
   receive?: (event: EventOf<Methods[Name]>) => void,
 ): Promise<E.Either<LocalError, ResultOf<Methods[Name]>>> =>
   client.call(method, clusterId === undefined ? params : { ...params, clusterId }, receive)
@@ -18,7 +18,7 @@ export const askForCode = <Name extends keyof Methods>(
 export const ask = async <Name extends keyof Methods>(
   context: CommandContext,
   method: Name,
-  params: Own<ParamsOf<Methods[Name]>>,
+  params: WithoutClusterId<ParamsOf<Methods[Name]>>,
   receive?: (event: EventOf<Methods[Name]>) => void,
 ): Promise<E.Either<string, ResultOf<Methods[Name]>>> => {
   const answer = await askForCode(context, method, params, receive)

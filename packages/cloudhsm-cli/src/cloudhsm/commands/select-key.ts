@@ -7,7 +7,7 @@ import { filterOf } from '../key/filter.ts'
 import type { LocalKeyView } from '../key/view.ts'
 import { ask } from './ask.ts'
 
-type Found = Readonly<{ keys: ReadonlyArray<LocalKeyView>; total: number }>
+type KeyPage = Readonly<{ keys: ReadonlyArray<LocalKeyView>; total: number }>
 
 /** The matching keys from `skip` to `skip + limit`, and the number of all matches. */
 export const findKeys = async (
@@ -15,7 +15,7 @@ export const findKeys = async (
   filter: KeyFilter,
   skip: number,
   limit: number,
-): Promise<E.Either<string, Found>> => {
+): Promise<E.Either<string, KeyPage>> => {
   const keys: LocalKeyView[] = []
   const answer = await ask(context, 'findKeys', { filter, skip, limit }, (event) => keys.push(...event.keys))
   return E.isLeft(answer) ? answer : E.right({ keys, total: answer.right.total })

@@ -1,6 +1,6 @@
 import { closest } from '@hsmlab/event-sourcing'
 import { parseCommand, refused } from '../../syntax/parse-command.ts'
-import type { Parsed, Unparsed } from '../../syntax/syntax.ts'
+import type { ParseResult, HelpOrError } from '../../syntax/syntax.ts'
 import type { CliCommand } from '../command.ts'
 import { CLI_COMMANDS, CLI_GROUPS } from '../table.ts'
 import { childrenOf, groupHelp, groupUsage, withSubcommands } from './help.ts'
@@ -9,7 +9,7 @@ const isHelp = (word: string | undefined): boolean => word === '-h' || word === 
 
 const samePath = (a: ReadonlyArray<string>, b: ReadonlyArray<string>): boolean => a.join(' ') === b.join(' ')
 
-const unknownWord = (program: string, path: ReadonlyArray<string>, word: string): Unparsed => {
+const unknownWord = (program: string, path: ReadonlyArray<string>, word: string): HelpOrError => {
   if (word.startsWith('-')) return refused(`unexpected argument '${word}' found`, groupUsage(program, path))
   const near = closest(
     word,
@@ -23,7 +23,7 @@ const unknownWord = (program: string, path: ReadonlyArray<string>, word: string)
  * Some commands have a subcommand after their options: `login --username alice --role admin mfa-token-sign --token
  * file`.
  */
-const parseVariant = (program: string, command: CliCommand, args: ReadonlyArray<string>): Parsed<CliCommand> => {
+const parseVariant = (program: string, command: CliCommand, args: ReadonlyArray<string>): ParseResult<CliCommand> => {
   const variant = CLI_COMMANDS.find(
     ({ path }) => samePath(path.slice(0, -1), command.path) && args.includes(path.at(-1) ?? ''),
   )
@@ -38,7 +38,7 @@ const parseVariant = (program: string, command: CliCommand, args: ReadonlyArray<
  * Parses the arguments of one command. `program` is the start of usage lines: `cloudhsm-cli`, or empty in interactive mode. A leading
  * `help` means the same as `--help`.
  */
-export const parseArguments = (program: string, args: ReadonlyArray<string>): Parsed<CliCommand> => {
+export const parseArguments = (program: string, args: ReadonlyArray<string>): ParseResult<CliCommand> => {
   let path: ReadonlyArray<string> = []
   for (const [place, word] of args.entries()) {
     if (isHelp(word)) return { _tag: 'help', text: groupHelp(program, path) }

@@ -3,7 +3,7 @@ import type { Json } from '@hsmlab/event-sourcing'
 import type { KeyHistory } from '../key-history/history.ts'
 
 /** The result of checking one file or folder. */
-export type Checked = Readonly<{
+export type CheckResult = Readonly<{
   path: string
   sound: boolean
   /** Completes a sentence whose subject is the path. */

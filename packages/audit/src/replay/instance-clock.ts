@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { ProductAddress } from '@hsmlab/adapter-node/local'
+import type { InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { HASHES } from '../hashes.ts'
 import { runningControllerLog } from '../logs/read-running-log.ts'
-import { withProduct } from '../logs/with-product.ts'
+import { withRunningOrStopped } from '../logs/running-or-stopped.ts'
 import { clockOf, readTimeMoves, type TimeMove } from './moment.ts'
 import { type RegionClock, regionClock } from './when.ts'
 
 /** `aheadMicros` is missing if the clock was never moved. */
-type ProductClock = RegionClock & Readonly<{ aheadMicros?: number }>
+type InstanceClock = RegionClock & Readonly<{ aheadMicros?: number }>
 
 /** How long to wait for the controller, which may be paused. */
 const TIMEOUT_MILLIS = 2000
@@ -21,9 +21,9 @@ const inTime = <A>(work: AsyncResult<A>): AsyncResult<A> =>
   })
 
 /** Reads the Region's clock of a running or stopped instance. Fails if the controller's log cannot be read. */
-export const productClock = async (product: ProductAddress): AsyncResult<ProductClock> => {
-  const moves = await withProduct(
-    product,
+export const instanceClock = async (instance: InstanceAddress): AsyncResult<InstanceClock> => {
+  const moves = await withRunningOrStopped(
+    instance,
     (control) => inTime(readTimeMoves([runningControllerLog(control, HASHES)], [])),
     async (dataDirectory) => {
       // Imported lazily, so that commands for a running instance do not load LevelDB.

@@ -5,11 +5,11 @@ import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
 import { kindOf, unreadableRecord } from './fold.ts'
 import { type Moment, momentAtMachineTime, momentAtRegionTime, timeMovesIn } from './moment.ts'
-import { microsOf, type When } from './when.ts'
+import { microsOf, type TimeExpression } from './when.ts'
 
 /** A point in history: a time, or the first `length` records of one log. */
-export type Place =
-  Readonly<{ _tag: 'time'; atMicros: When }> | Readonly<{ _tag: 'position'; log: LogName; length: number }>
+export type HistoryPoint =
+  Readonly<{ _tag: 'time'; atMicros: TimeExpression }> | Readonly<{ _tag: 'position'; log: LogName; length: number }>
 
 /** These logs use the Region's time. HSM logs use the machine's time. */
 export const hasRegionTime = (log: LogName): boolean => log === 'controller' || serviceNamed(log) !== undefined
@@ -20,7 +20,7 @@ const timeOf = ({ log }: LogSource, payload: Uint8Array): number | undefined => 
 }
 
 /** Converts a place to a moment. A position maps to the time of its last record. A given time is in the Region's time. */
-export const momentOf = async (logs: Logs, place: Place): AsyncResult<Moment> => {
+export const momentOf = async (logs: Logs, place: HistoryPoint): AsyncResult<Moment> => {
   const moves = await timeMovesIn(logs)
   if (place._tag === 'time') return E.right(momentAtRegionTime(moves, microsOf(place.atMicros, moves)))
   const { log, length } = place

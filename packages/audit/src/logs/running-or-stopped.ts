@@ -5,21 +5,21 @@ import {
   isRemote,
   lostLogsProblem,
   NOT_RUNNING,
-  type ProductAddress,
+  type InstanceAddress,
 } from '@hsmlab/adapter-node/local'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 
 /** Calls `running` if the instance is running. Calls `stopped` only for a data folder whose instance is stopped. */
-export const withProduct = async <A>(
-  product: ProductAddress,
+export const withRunningOrStopped = async <A>(
+  instance: InstanceAddress,
   running: (control: ControlClient) => AsyncResult<A>,
   stopped: (dataDirectory: string) => AsyncResult<A>,
 ): AsyncResult<A> => {
-  const control = await connectControl(product)
+  const control = await connectControl(instance)
   if (E.isLeft(control)) {
-    if (control.left.code !== NOT_RUNNING || isRemote(product)) return control
-    const lost = lostLogsProblem(product)
-    return lost === undefined ? stopped(product) : E.left(lost)
+    if (control.left.code !== NOT_RUNNING || isRemote(instance)) return control
+    const lost = lostLogsProblem(instance)
+    return lost === undefined ? stopped(instance) : E.left(lost)
   }
   try {
     return await running(control.right)

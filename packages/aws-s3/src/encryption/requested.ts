@@ -9,7 +9,7 @@ import type { Bucket } from '../state/state.ts'
 import { type CustomerKey, type CustomerKeyAsked, invalidEncryption, readCustomerKey } from './customer-key.ts'
 
 /** How an object is to be encrypted. `AES256` means SSE-S3. */
-export type Wanted =
+export type EncryptionChoice =
   | Readonly<{ type: 'AES256' }>
   | Readonly<{
       type: 'aws:kms' | 'aws:kms:dsse'
@@ -56,7 +56,7 @@ export const encryptionWanted = async (
   env: HasChecksums,
   bucket: Bucket,
   asked: EncryptionAsked,
-): Promise<Outcome<Wanted>> => {
+): Promise<Outcome<EncryptionChoice>> => {
   const { ServerSideEncryption: type, SSEKMSKeyId: keyId } = asked
   if (type !== undefined && asked.SSECustomerAlgorithm !== undefined) {
     return invalidEncryption(

@@ -7,27 +7,27 @@ import type { Fault } from '@hsmlab/protocol/local'
 import { got, untilHealed } from './heal.ts'
 import type { Figures, ZoneLoss } from './figures.ts'
 import type { Load, LoadGenerator, Target } from './load.ts'
-import { type Product, startProduct } from './targets.ts'
+import { type BenchInstance, startInstance } from './targets.ts'
 
 /** Starts instances in new folders, and then restarts in the last folder. That instance keeps running. */
 export const measureStarts = async (
   folder: string,
   times: number,
-): Promise<Readonly<{ product: Product; readyMillis: Figures['readyMillis'] }>> => {
+): Promise<Readonly<{ instance: BenchInstance; readyMillis: Figures['readyMillis'] }>> => {
   const first: number[] = []
   let data = ''
   for (let i = 0; i < times; i += 1) {
     data = join(folder, `data-${i}`)
-    const product = await startProduct(data)
-    first.push(product.readyMillis)
-    await product.stop()
+    const instance = await startInstance(data)
+    first.push(instance.readyMillis)
+    await instance.stop()
   }
   const again: number[] = []
   for (;;) {
-    const product = await startProduct(data)
-    again.push(product.readyMillis)
-    if (again.length === times) return { product, readyMillis: { first, again } }
-    await product.stop()
+    const instance = await startInstance(data)
+    again.push(instance.readyMillis)
+    if (again.length === times) return { instance, readyMillis: { first, again } }
+    await instance.stop()
   }
 }
 
@@ -79,16 +79,16 @@ const signMeanwhile = async (sign: () => Promise<Load>, done: Promise<void>): Pr
 /** Stops one zone after the other while a thread signs. Each zone returns before the next one is stopped. */
 export const measureZoneLoss = (
   load: LoadGenerator,
-  product: Target & Readonly<{ data: string }>,
+  instance: Target & Readonly<{ data: string }>,
   breakerOn: (control: ControlClient) => ZoneBreaker,
   times: number,
   loopMillis = LOOP_MILLIS,
 ): Promise<ZoneLoss> =>
-  withControl(product.data, async (control) => {
+  withControl(instance.data, async (control) => {
     const breaker = breakerOn(control)
     const pausesMillis: number[] = []
     const returnsMillis: number[] = []
-    const sign = () => load.run(product, 'ecdsa', 'threads', 1, loopMillis)
+    const sign = () => load.run(instance, 'ecdsa', 'threads', 1, loopMillis)
     let failed = 0
     for (const zone of zonesInTurn(times)) {
       const signing = sign()

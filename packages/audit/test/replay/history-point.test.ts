@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { LogSource } from '../../src/logs/log-source.ts'
-import { momentOf } from '../../src/replay/place.ts'
+import { momentOf } from '../../src/replay/history-point.ts'
 
 test('a position is refused if its record cannot be decoded', async (t) => {
   const source: LogSource = {
