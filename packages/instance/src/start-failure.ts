@@ -49,7 +49,7 @@ export type StartFailure =
   | Tagged<'JoinPortUnavailable', { host: string; port: number; cause: unknown }>
   /** A single process cannot run an instance whose services have moved to other hosts. */
   | Tagged<'ServicesElsewhere', { titles: ReadonlyArray<string> }>
-  | Tagged<'CheckpointsDamaged', { path: string }>
+  | Tagged<'WatermarksDamaged', { path: string }>
   | Tagged<'SocketFailed', { path: string; cause: ListenFailure }>
 
 const describeController = (cause: ControllerOpenFailure): string =>
@@ -134,7 +134,7 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
       return `Services cannot reach the operator at port ${failure.port} of ${failure.host}: ${systemReason(failure.cause)}. Name an address of this machine and a free port with --join-at ADDRESS:PORT.`
     case 'ServicesElsewhere':
       return `Services of ${dataDirectory} have moved to other hosts: ${failure.titles.join(', ')}. Start it as before, with --nats and --join-at.`
-    case 'CheckpointsDamaged':
+    case 'WatermarksDamaged':
       return `${failure.path} is damaged. Remove it, and start again. An outdated copy of a joined service is then not detected until the current one has connected.`
     case 'FolderOfService':
       return `${failure.path} has the data of a service, and not the keys of a whole instance. If it has joined another host, start it with: hsmlab join --data ${failure.path}`

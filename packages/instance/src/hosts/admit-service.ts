@@ -13,7 +13,7 @@ import { serviceAmong } from './members.ts'
 import { fits } from './refusals.ts'
 import { setFilesAside } from './service-files.ts'
 
-/** The polling interval for a joined service's checkpoint. The operator may miss changes within the last interval. */
+/** The polling interval for a joined service's watermark. The operator may miss changes within the last interval. */
 const POLL_MILLIS = 250
 
 /**
@@ -92,8 +92,8 @@ export const admitService = async (deps: HostsDeps, caller: Caller): CallResult<
   return E.right(await noteWhere(deps, caller))
 }
 
-/** Exchanges checkpoints with a joined service until its link ends. `drop` ends the link, so that the service is checked again. */
-export const pollCheckpoints = async (deps: HostsDeps, { hello, client }: Caller, drop: () => void): Promise<void> => {
+/** Exchanges watermarks with a joined service until its link ends. `drop` ends the link, so that the service is checked again. */
+export const pollWatermarks = async (deps: HostsDeps, { hello, client }: Caller, drop: () => void): Promise<void> => {
   while (hello.folder !== undefined) {
     const shell = deps.shell(deps.roster())
     const answer = await client.call('checkpoint', { ...(await deps.ledger.copies()), ...(shell && { shell }) })

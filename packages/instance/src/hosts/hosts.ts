@@ -7,7 +7,7 @@ import { isLoopback } from '../addresses/join-address.ts'
 import type { Admission, Caller } from '../link/hub.ts'
 import { hashOf, type Invitation, joinedSecret } from '../link/roster.ts'
 import { type Service, titleOf } from '../services/service.ts'
-import { admitService, pollCheckpoints } from './admit-service.ts'
+import { admitService, pollWatermarks } from './admit-service.ts'
 import { forgetService } from './forget-service.ts'
 import { changeRoster, credentialsFor, type HostsDeps } from './hosts-deps.ts'
 import { type Member, memberNamed, membersOf, shortNameOf } from './members.ts'
@@ -122,7 +122,7 @@ export const openHosts = (deps: HostsDeps): Hosts & Admission => {
         return refuse('OperatorFailed', `The operator has failed: ${systemReason(cause)}.`)
       }
     },
-    follow: (caller, drop) => pollCheckpoints(deps, caller, drop),
+    follow: (caller, drop) => pollWatermarks(deps, caller, drop),
     invite: (params) => inTurn(() => invite(params)),
     forget: (params) => inTurn(() => forget(params)),
     forgotten: () => roster().forgotten,

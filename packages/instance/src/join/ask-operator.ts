@@ -17,7 +17,7 @@ import { clearRefusal, isRefusal, storedRefusal, storeRefusal } from '../link/re
 import { hashOf } from '../link/roster.ts'
 import { openBus } from '../runtime/start-service.ts'
 import type { Service } from '../services/service.ts'
-import { readFolderReport } from '../watermarks/folder-checkpoints.ts'
+import { readFolderReport } from '../watermarks/folder-watermarks.ts'
 import { isFree, type JoinedFolder, writeJoined } from './joined-folder.ts'
 
 type OwnNats = Omit<NatsAccess, 'servers'>

@@ -25,7 +25,7 @@ import { storeRefusal } from '../link/refusal.ts'
 import type { ServiceHost } from '../services/open-service.ts'
 import { busNameOf, type Service } from '../services/service.ts'
 import { describeStartFailure } from '../start-failure.ts'
-import { reportCheckpoints } from '../watermarks/report-checkpoints.ts'
+import { reportWatermarks } from '../watermarks/report-watermarks.ts'
 import { boundUrl } from './endpoint-address.ts'
 import { serveHealth } from './health-sockets.ts'
 
@@ -111,7 +111,7 @@ const runService = async (
   const bus = connected.right
   closers.push(bus.close)
   // Only the credentials of a joined service have a digest.
-  const announced = credentials.digest === undefined ? undefined : await reportCheckpoints(root, service, credentials)
+  const announced = credentials.digest === undefined ? undefined : await reportWatermarks(root, service, credentials)
   if (announced !== undefined && E.isLeft(announced)) return abandon(closers, announced.left)
   const reporting = announced?.right
   if (reporting !== undefined) closers.push(reporting.close)
@@ -184,7 +184,7 @@ const runService = async (
           operator,
           hello: { ...hello, folder: reporting.report() },
           servers,
-          takes: { checkpoint: reporting.checkpoint },
+          takes: { checkpoint: reporting.answerPoll },
         }
   const linked = await keepLinked(greeting, logger)
   closers.push(linked.close, async () => running.release())

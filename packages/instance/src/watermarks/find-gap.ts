@@ -1,19 +1,19 @@
-import type { Checkpoint, MissingRecords } from '@hsmlab/protocol/local'
+import type { Watermark, MissingRecords } from '@hsmlab/protocol/local'
 
 /** The maximum number of runs that a data folder records. */
 export const RUNS_MAX = 50
 
-/** The last checkpoint that another host has seen. `isStopped`: the run ended there, so no later change can exist. */
-export type SeenWatermark = Checkpoint & Readonly<{ isStopped: boolean }>
+/** The last watermark that another host has seen. `isStopped`: the run ended there, so no later change can exist. */
+export type SeenWatermark = Watermark & Readonly<{ isStopped: boolean }>
 
 /**
- * The records that a folder lacks. `base`: its last checkpoint before the histories diverge. `missing` is empty if the logs have the same
+ * The records that a folder lacks. `base`: its last watermark before the histories diverge. `missing` is empty if the logs have the same
  * lengths: the other run may have ended before it reported its changes.
  */
-export type Gap = Readonly<{ base: Checkpoint | undefined; missing: ReadonlyArray<MissingRecords> }>
+export type Gap = Readonly<{ base: Watermark | undefined; missing: ReadonlyArray<MissingRecords> }>
 
-/** Compares the runs of a folder with a checkpoint that was seen. `undefined`: the folder has everything up to that checkpoint. */
-export const findGap = (runs: ReadonlyArray<Checkpoint>, seen: SeenWatermark): Gap | undefined => {
+/** Compares the runs of a folder with a watermark that was seen. `undefined`: the folder has everything up to that watermark. */
+export const findGap = (runs: ReadonlyArray<Watermark>, seen: SeenWatermark): Gap | undefined => {
   const same = runs.find(({ run }) => run === seen.run)
   if (same !== undefined && same.step >= seen.step) return undefined
   const isBeyondMemory = runs.length >= RUNS_MAX && runs.every(({ step }) => step > seen.step)

@@ -12,15 +12,15 @@ import {
 } from '@hsmlab/adapter-node/local'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { Logger } from '@hsmlab/ports'
-import { Checkpoint, type FolderReport, type HostLoss, missingRecordsText } from '@hsmlab/protocol/local'
+import { Watermark, type FolderReport, type HostLoss, missingRecordsText } from '@hsmlab/protocol/local'
 import type { Instance } from '../data-folder/instance-folder.ts'
 import { type Refusal, refusal } from '../link/refusal.ts'
 import type { StartFailure } from '../start-failure.ts'
 import { findGap, type Gap } from './find-gap.ts'
-import { beginRun } from './folder-checkpoints.ts'
+import { beginRun } from './folder-watermarks.ts'
 
-/** The last checkpoint of a joined service, and the address from which it came. */
-const Entry = t.strict({ checkpoint: Checkpoint, isStopped: t.boolean, address: t.string })
+/** The last watermark of a joined service, and the address from which it came. */
+const Entry = t.strict({ checkpoint: Watermark, isStopped: t.boolean, address: t.string })
 type Entry = t.TypeOf<typeof Entry>
 
 /** `keys/checkpoints.json`, by title. */
@@ -35,20 +35,20 @@ export type ReportingService = Readonly<{ title: string; address: string }>
 export interface Ledger {
   /** Refuses a folder that lacks changes which the service has reported. */
   readonly admit: (service: ReportingService, report: FolderReport, use: FolderUse) => Promise<E.Either<Refusal, void>>
-  /** Stores a later checkpoint of the admitted run. False: another run was admitted since. */
-  readonly advance: (title: string, checkpoint: Checkpoint) => Promise<boolean>
-  readonly lastSeen: (title: string) => Checkpoint | undefined
+  /** Stores a later watermark of the admitted run. False: another run was admitted since. */
+  readonly advance: (title: string, watermark: Watermark) => Promise<boolean>
+  readonly lastSeen: (title: string) => Watermark | undefined
   readonly remove: (title: string) => Promise<void>
   readonly recordLoss: (loss: Omit<HostLoss, 'id' | 'atMicros'>) => Promise<void>
   /** The records of which each joined service keeps a copy. */
-  readonly copies: () => Promise<Readonly<{ operator: Checkpoint; losses: ReadonlyArray<HostLoss> }>>
+  readonly copies: () => Promise<Readonly<{ operator: Watermark; losses: ReadonlyArray<HostLoss> }>>
 }
 
-/** How long the checkpoint of the operator's own logs is cached for all links. */
-const OWN_CHECKPOINT_MILLIS = 200
+/** How long the watermark of the operator's own logs is cached for all links. */
+const OWN_WATERMARK_MILLIS = 200
 
-const staleText = (title: string, { checkpoint, address }: Entry, { missing }: Gap): string => {
-  const time = new Date(Math.floor(checkpoint.atMicros / 1000)).toISOString()
+const staleText = (title: string, { checkpoint: watermark, address }: Entry, { missing }: Gap): string => {
+  const time = new Date(Math.floor(watermark.atMicros / 1000)).toISOString()
   const cause =
     missing.length === 0
       ? `may lack changes: ${title} has run without this copy on ${address} at ${time}`
@@ -68,12 +68,12 @@ export const openLedger = async (
 ): Promise<E.Either<StartFailure, Ledger>> => {
   const path = paths.keyFile('checkpoints')
   const [read, readLosses] = [await readEntries(path), await readHostLosses(paths.root)]
-  if (E.isLeft(read)) return E.left({ _tag: 'CheckpointsDamaged', path })
+  if (E.isLeft(read)) return E.left({ _tag: 'WatermarksDamaged', path })
   if (E.isLeft(readLosses)) return E.left({ _tag: 'ServiceFailed', message: readLosses.left.message })
   const entries = new Map(Object.entries(read.right))
   let losses = readLosses.right
   const own = await beginRun(paths.root, services)
-  let ownCheckpoint: Readonly<{ atMillis: number; value: Promise<Checkpoint> }> | undefined
+  let ownWatermark: Readonly<{ atMillis: number; value: Promise<Watermark> }> | undefined
   let isUnsaved = false
   const inTurn = mutex()
 
@@ -101,7 +101,7 @@ export const openLedger = async (
     for (const { service, kind } of added) logger.log('warn', 'data was lost with a host', { service, kind })
   }
 
-  const restored = (id: string, service: string, seen: Checkpoint, { missing }: Gap): HostLoss => ({
+  const restored = (id: string, service: string, seen: Watermark, { missing }: Gap): HostLoss => ({
     id,
     atMicros: systemClock.wallMicros(),
     service,
@@ -111,7 +111,7 @@ export const openLedger = async (
   })
 
   /** Several joined services may reveal the same restore. The first run after the restore is the id of the loss. */
-  const ownLoss = (seen: Checkpoint | undefined): ReadonlyArray<HostLoss> => {
+  const ownLoss = (seen: Watermark | undefined): ReadonlyArray<HostLoss> => {
     const { runs } = own.report()
     const gap = seen && findGap(runs, { ...seen, isStopped: true })
     if (seen === undefined || gap === undefined) return []
@@ -122,23 +122,23 @@ export const openLedger = async (
   const admit: Ledger['admit'] = async ({ title, address }, report, use) => {
     await addLosses(report.losses)
     await addLosses(ownLoss(report.operator))
-    const [entry, checkpoint] = [entries.get(title), report.runs.at(-1)]
+    const [entry, watermark] = [entries.get(title), report.runs.at(-1)]
     const gap = entry && findGap(report.runs, { ...entry.checkpoint, isStopped: entry.isStopped })
     if (entry !== undefined && gap !== undefined) {
       if (use !== 'restore') return refusal('StaleFolder', staleText(title, entry, gap))
       await addLosses([restored(randomUUID(), title, entry.checkpoint, gap)])
     } else if (use !== 'run') return E.right(undefined)
     const isStopped = use === 'restore' || report.isStopped === true
-    return E.right(await setEntry(title, checkpoint && { checkpoint, isStopped, address }))
+    return E.right(await setEntry(title, watermark && { checkpoint: watermark, isStopped, address }))
   }
 
   return E.right({
     admit: (...asked) => inTurn(() => admit(...asked)),
-    advance: (title, checkpoint) =>
+    advance: (title, watermark) =>
       inTurn(async () => {
         const entry = entries.get(title)
-        if (entry?.checkpoint.run !== checkpoint.run) return false
-        if (checkpoint.step >= entry.checkpoint.step) await setEntry(title, { ...entry, checkpoint })
+        if (entry?.checkpoint.run !== watermark.run) return false
+        if (watermark.step >= entry.checkpoint.step) await setEntry(title, { ...entry, checkpoint: watermark })
         return true
       }),
     lastSeen: (title) => entries.get(title)?.checkpoint,
@@ -146,10 +146,10 @@ export const openLedger = async (
     recordLoss: (loss) => inTurn(() => addLosses([{ ...loss, id: randomUUID(), atMicros: systemClock.wallMicros() }])),
     copies: async () => {
       const atMillis = performance.now()
-      if (ownCheckpoint === undefined || atMillis - ownCheckpoint.atMillis > OWN_CHECKPOINT_MILLIS) {
-        ownCheckpoint = { atMillis, value: own.checkpoint() }
+      if (ownWatermark === undefined || atMillis - ownWatermark.atMillis > OWN_WATERMARK_MILLIS) {
+        ownWatermark = { atMillis, value: own.watermark() }
       }
-      return { operator: await ownCheckpoint.value, losses }
+      return { operator: await ownWatermark.value, losses }
     },
   })
 }

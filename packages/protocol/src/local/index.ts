@@ -183,14 +183,7 @@ export {
 } from './network-access.ts'
 export { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
 export { type ClientSettings, type FileDefect } from './stored-methods.ts'
-export {
-  Checkpoint,
-  FolderReport,
-  HostLoss,
-  HostLosses,
-  type MissingRecords,
-  missingRecordsText,
-} from './checkpoints.ts'
+export { Watermark, FolderReport, HostLoss, HostLosses, type MissingRecords, missingRecordsText } from './watermarks.ts'
 export {
   FILE_PART_BYTES_MAX,
   type HostMethods,

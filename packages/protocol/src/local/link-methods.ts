@@ -1,6 +1,6 @@
 import * as t from 'io-ts'
 import { Base64Codec, struct } from '@hsmlab/event-sourcing'
-import { Checkpoint, FolderReport, HostLoss } from './checkpoints.ts'
+import { Watermark, FolderReport, HostLoss } from './watermarks.ts'
 import { LocalError } from './messages.ts'
 import { NatsAccess } from './nats-access.ts'
 
@@ -81,10 +81,10 @@ export const LINK_METHODS = {
   /** For `join`: responds once the files and credentials are on disk. The operator then removes its own copies of the files. */
   keep: { params: Nothing, result: Nothing },
   welcome: { params: Nothing, result: Nothing },
-  /** Called repeatedly on a joined service after `welcome`. The service stores the operator's records, and returns its own checkpoint. */
+  /** Called repeatedly on a joined service after `welcome`. The service stores the operator's records, and returns its own watermark. */
   checkpoint: {
-    params: struct({ operator: Checkpoint, losses: t.readonlyArray(HostLoss) }, { shell: Shell }),
-    result: Checkpoint,
+    params: struct({ operator: Watermark, losses: t.readonlyArray(HostLoss) }, { shell: Shell }),
+    result: Watermark,
   },
 } as const
 export type LinkMethods = typeof LINK_METHODS

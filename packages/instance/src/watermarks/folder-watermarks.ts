@@ -6,24 +6,24 @@ import * as t from 'io-ts'
 import { systemClock } from '@hsmlab/adapter-node'
 import { readServiceKeys, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { mutex } from '@hsmlab/event-sourcing'
-import { type Checkpoint, FolderReport } from '@hsmlab/protocol/local'
+import { type Watermark, FolderReport } from '@hsmlab/protocol/local'
 import { hashOf } from '../link/roster.ts'
 import type { Service } from '../services/service.ts'
 import { RUNS_MAX } from './find-gap.ts'
 import { type LogHead, logHeads } from './log-heads.ts'
 
-/** `services/checkpoints.json`. `repairs`: the newest repair of each log at the last checkpoint. */
+/** `services/checkpoints.json`. `repairs`: the newest repair of each log at the last watermark. */
 const WatermarkFile = t.strict({ report: FolderReport, repairs: t.record(t.string, t.string) })
 type WatermarkFile = t.TypeOf<typeof WatermarkFile>
 
 /** A joined service's copies of the operator's records. */
 type Copies = Pick<FolderReport, 'operator' | 'losses'>
 
-/** The checkpoints of the current run on a data folder. Each checkpoint is written to disk before it is returned. */
+/** The watermarks of the current run on a data folder. Each watermark is written to disk before it is returned. */
 export interface FolderRun {
   readonly report: () => FolderReport
-  /** Reads the log heads, and stores a checkpoint if they have changed. If that fails, returns the previous checkpoint. */
-  readonly checkpoint: (copies?: Copies) => Promise<Checkpoint>
+  /** Reads the log heads, and stores a watermark if they have changed. If that fails, returns the previous watermark. */
+  readonly watermark: (copies?: Copies) => Promise<Watermark>
 }
 
 const pathOf = (root: string): string => join(root, 'services', 'checkpoints.json')
@@ -34,7 +34,7 @@ const readStored = async (root: string): Promise<WatermarkFile | undefined> => {
   return E.isRight(read) ? read.right : undefined
 }
 
-const stateOf = (heads: ReadonlyArray<LogHead>): Pick<Checkpoint, 'digest' | 'records'> => ({
+const stateOf = (heads: ReadonlyArray<LogHead>): Pick<Watermark, 'digest' | 'records'> => ({
   digest: hashOf(JSON.stringify(heads.map(({ log, hash }) => [log, hash]))),
   records: Object.fromEntries(heads.map(({ log, records }) => [log, records])),
 })
@@ -42,11 +42,11 @@ const stateOf = (heads: ReadonlyArray<LogHead>): Pick<Checkpoint, 'digest' | 're
 const repairsOf = (heads: ReadonlyArray<LogHead>): WatermarkFile['repairs'] =>
   Object.fromEntries(heads.flatMap(({ log, repair }) => (repair === '' ? [] : [[log, repair]])))
 
-/** Only a repair shortens a log. Otherwise the log comes from an older copy than the checkpoint file. */
-const hasOlderLog = (heads: ReadonlyArray<LogHead>, last: Checkpoint, repairs: WatermarkFile['repairs']): boolean =>
+/** Only a repair shortens a log. Otherwise the log comes from an older copy than the watermark file. */
+const hasOlderLog = (heads: ReadonlyArray<LogHead>, last: Watermark, repairs: WatermarkFile['repairs']): boolean =>
   heads.some(({ log, records, repair }) => records < (last.records[log] ?? 0) && repair <= (repairs[log] ?? ''))
 
-/** If the checkpoint file is missing or does not match the logs, the folder is identified by the logs alone. */
+/** If the watermark file is missing or does not match the logs, the folder is identified by the logs alone. */
 const reportOf = (stored: WatermarkFile | undefined, heads: ReadonlyArray<LogHead>): FolderReport => {
   const { report = { runs: [], losses: [] }, repairs = {} } = stored ?? {}
   const [last, state] = [report.runs.at(-1), stateOf(heads)]
@@ -65,7 +65,7 @@ export const beginRun = async (root: string, services: ReadonlyArray<Service>): 
   const atStart = await logHeads(root, services)
   const before = reportOf(await readStored(root), atStart)
   const run = randomUUID()
-  const after = (previous: Checkpoint | undefined, heads: ReadonlyArray<LogHead>): Checkpoint => ({
+  const after = (previous: Watermark | undefined, heads: ReadonlyArray<LogHead>): Watermark => ({
     run,
     step: (previous?.step ?? 0) + 1,
     atMicros: systemClock.wallMicros(),
@@ -93,7 +93,7 @@ export const beginRun = async (root: string, services: ReadonlyArray<Service>): 
   const inTurn = mutex()
   return {
     report: () => stored.report,
-    checkpoint: async (copies) => {
+    watermark: async (copies) => {
       // The services report a full disk themselves, and the next call tries again.
       await inTurn(() => update(copies)).catch(() => undefined)
       return last

@@ -8,12 +8,12 @@ import { writeCredentials } from '../link/credentials.ts'
 import { greetOperator } from '../link/greet-operator.ts'
 import { isRefusal, storeRefusal } from '../link/refusal.ts'
 import type { Service } from '../services/service.ts'
-import { beginRun, type FolderRun } from './folder-checkpoints.ts'
+import { beginRun, type FolderRun } from './folder-watermarks.ts'
 
 export type WatermarkReporter = Readonly<{
   report: () => FolderReport
   /** Answers the operator's polls. */
-  checkpoint: LocalHandlers<LinkMethods>['checkpoint']
+  answerPoll: LocalHandlers<LinkMethods>['checkpoint']
   /** Reports the end of the run. Call it after the logs are closed. */
   close: () => Promise<void>
 }>
@@ -25,7 +25,7 @@ const LAST_REPORT_MILLIS_MAX = 3000
  * Begins the run of a joined service, and announces it to the operator before any log is opened. Left: why the service must not start. An
  * unreachable operator does not prevent the start.
  */
-export const reportCheckpoints = async (
+export const reportWatermarks = async (
   root: string,
   service: Service,
   credentials: ServiceCredentials,
@@ -52,19 +52,19 @@ export const reportCheckpoints = async (
   let storedShell = credentials.shell
   return E.right({
     report: run.report,
-    checkpoint: async ({ shell, ...copies }) => {
-      const checkpoint = await run.checkpoint(copies)
-      if (shell === undefined || isDeepStrictEqual(shell, storedShell)) return E.right(checkpoint)
+    answerPoll: async ({ shell, ...copies }) => {
+      const watermark = await run.watermark(copies)
+      if (shell === undefined || isDeepStrictEqual(shell, storedShell)) return E.right(watermark)
       // `hsmlab env` on this host reads the endpoint from the credentials. After a failure, the next poll writes them again.
       await writeCredentials(root, service, { ...credentials, shell }).then(
         () => (storedShell = shell),
         () => undefined,
       )
-      return E.right(checkpoint)
+      return E.right(watermark)
     },
     close: async () => {
-      await run.checkpoint()
-      // The service must be able to stop without its operator. It reports the same checkpoint at its next start.
+      await run.watermark()
+      // The service must be able to stop without its operator. It reports the same watermark at its next start.
       void (await inTime(systemClock, LAST_REPORT_MILLIS_MAX, send(true)))
     },
   })

@@ -4,15 +4,17 @@ import { struct } from '@hsmlab/event-sourcing'
 /**
  * The state of the logs in a data folder. `run` identifies one start of a process on that folder. `step` increases with each start
  * and each observed change. `digest` covers the last record of every log, and `records` has their lengths, by the log's folder.
+ *
+ * Stored and wire names spell a watermark `checkpoint`: the files `checkpoints.json`, their members, and the method of the link.
  */
-export const Checkpoint = t.strict({
+export const Watermark = t.strict({
   run: t.string,
   step: t.number,
   atMicros: t.number,
   digest: t.string,
   records: t.record(t.string, t.number),
 })
-export type Checkpoint = t.TypeOf<typeof Checkpoint>
+export type Watermark = t.TypeOf<typeof Watermark>
 
 /** A lower bound of the records that an older copy of a log lacks. */
 export const MissingRecords = t.strict({ log: t.string, records: t.number })
@@ -44,11 +46,11 @@ export const missingRecordsText = (missing: ReadonlyArray<MissingRecords>): stri
   missing.map(({ log, records }) => `${records} ${records === 1 ? 'record' : 'records'} of ${log}`).join(', ')
 
 /**
- * What a joined service reports about its data folder. `runs`: the last checkpoint of each recent run, the oldest first.
+ * What a joined service reports about its data folder. `runs`: the last watermark of each recent run, the oldest first.
  * `operator` and `losses` are its copies of the operator's records, which reveal a restored backup of the operator.
  */
 export const FolderReport = struct(
-  { runs: t.readonlyArray(Checkpoint), losses: t.readonlyArray(HostLoss) },
-  { operator: Checkpoint, isStopped: t.boolean },
+  { runs: t.readonlyArray(Watermark), losses: t.readonlyArray(HostLoss) },
+  { operator: Watermark, isStopped: t.boolean },
 )
 export type FolderReport = t.TypeOf<typeof FolderReport>

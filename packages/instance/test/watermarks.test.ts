@@ -12,7 +12,7 @@ import { memoryLogger } from '@hsmlab/ports/memory'
 import { auditSink } from '../src/services/audit-sink.ts'
 import { controller } from '../src/services/controller.ts'
 import { findGap, RUNS_MAX } from '../src/watermarks/find-gap.ts'
-import { beginRun, readFolderReport } from '../src/watermarks/folder-checkpoints.ts'
+import { beginRun, readFolderReport } from '../src/watermarks/folder-watermarks.ts'
 import { type Ledger, openLedger } from '../src/watermarks/ledger.ts'
 
 const SERVICE = { title: 'controller', address: '192.0.2.2' }
@@ -33,7 +33,7 @@ const append = async (folder: string, count: number): Promise<void> => {
 }
 
 const setUp = (t: ExecutionContext) => {
-  const top = mkdtempSync(join(tmpdir(), 'hsmlab-checkpoints-'))
+  const top = mkdtempSync(join(tmpdir(), 'hsmlab-watermarks-'))
   t.teardown(() => rmSync(top, { recursive: true, force: true }))
   const at = (...names: string[]): string => join(top, ...names)
   const copy = (from: string, to: string): void => {
@@ -49,7 +49,7 @@ const setUp = (t: ExecutionContext) => {
     if (ledger !== undefined) right(await ledger.admit(SERVICE, own.report(), 'run'))
     await append(at(name, 'controller'), records)
     if (end === 'killed') return
-    await own.checkpoint(await ledger?.copies())
+    await own.watermark(await ledger?.copies())
     await ledger?.admit(SERVICE, { ...own.report(), isStopped: true }, 'run')
   }
   /** Starts a new operator, and returns its reason for refusing the folder, if any. */
@@ -124,7 +124,7 @@ test('a restore records its loss once, and then the replaced folder is refused',
   t.not(await verdict('current'), undefined)
 })
 
-test('a folder from 0.3.0 without checkpoints is accepted, and its backup is refused after the next change', async (t) => {
+test('a folder from 0.3.0 without watermarks is accepted, and its backup is refused after the next change', async (t) => {
   const { at, copy, operator, run, verdict } = setUp(t)
   await append(at('current', 'controller'), 2)
   copy('current', 'backup')
