@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, dirname, join, relative, sep } from 'node:path'
 import test from 'ava'
 import { dependenciesOf, filesUnder, importsOf, packages, read, referencesOf, root } from './support/repository.ts'
 
@@ -51,6 +51,30 @@ test('the tsconfig of the end-to-end tests references every package that they im
     [],
   )
 })
+
+/** The folders and top-level files of a package's source that remain when those without imports of the others are removed repeatedly. */
+const foldersInCycles = (source: string): ReadonlyArray<string> => {
+  const folderOf = (path: string): string => relative(source, path).split(sep)[0] ?? ''
+  const imports = filesUnder(source).flatMap((path) =>
+    [...read(path).matchAll(/(?:from |import\()'(\.[^']+)'/g)].map(([, target = '']) => ({
+      from: folderOf(path),
+      to: folderOf(join(dirname(path), target)),
+    })),
+  )
+  let left = imports.filter(({ from, to }) => from !== to)
+  for (let before = Infinity; left.length < before;) {
+    before = left.length
+    const [importing, imported] = [new Set(left.map(({ from }) => from)), new Set(left.map(({ to }) => to))]
+    left = left.filter(({ from, to }) => importing.has(to) && imported.has(from))
+  }
+  return sorted(left.map(({ from, to }) => `${from} imports ${to}`))
+}
+
+for (const name of ['audit', 'explore', 'instance', 'profile', 'scenario']) {
+  test(`the folders of packages/${name} import in one direction`, (t) => {
+    t.deepEqual(foldersInCycles(`packages/${name}/src`), [])
+  })
+}
 
 const aggregates = filesUnder('packages/domain/src')
   .filter((path) => basename(path) === 'codec.ts')

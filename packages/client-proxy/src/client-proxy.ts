@@ -209,7 +209,11 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
         env.logger.log(level === 'trace' ? 'debug' : level, `PKCS#11 client: ${text}`),
       ),
     serveCli: (connection, remote) => {
-      const socket = { clusters: cliClusters({ selector, admit, failsStart }, remote), strictness }
+      const socket = {
+        clusters: cliClusters({ selector, admit, failsStart }, remote),
+        strictness,
+        isRemote: remote !== undefined,
+      }
       return serveApplication(socket, connection, { tracer: env.tracer, callTracker })
     },
     warmUp: async () => {

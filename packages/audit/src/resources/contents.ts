@@ -60,6 +60,8 @@ const checksumOf = ({ checksum, etag, size }: CurrentObject): string =>
 export const contentOf = (object: CurrentObject, cache: ContentCache): Content =>
   cache.get(checksumOf(object)) ?? { digest: checksumOf(object), keyIds: [] }
 
+export const isCached = (object: CurrentObject, cache: ContentCache): boolean => cache.has(checksumOf(object))
+
 /** Adds objects to the cache. It leaves out those that are large, or whose key is unusable. */
 export const readContents = async (
   { call }: Control,
@@ -68,7 +70,7 @@ export const readContents = async (
 ): Promise<void> => {
   for (const object of objects) {
     const { bucket, key, size } = object
-    if (size > CONTENT_BYTES_MAX || cache.has(checksumOf(object))) continue
+    if (size > CONTENT_BYTES_MAX || isCached(object, cache)) continue
     const pieces: Uint8Array[] = []
     if (E.isLeft(await call('readObject', { bucket, key }, ({ bytes }) => pieces.push(fromBase64(bytes))))) continue
     const whole = Buffer.concat(pieces)

@@ -17,7 +17,7 @@ import { withLogs } from '../open/with-logs.ts'
 import { type BrokenLog, isCurrent, withDepartures } from '../replay/departures.ts'
 import { foldLog, hsmFold } from '../replay/fold.ts'
 import { historyIn } from '../replay/history.ts'
-import { ciphertextKeyIds, type ContentCache, contentOf, readContents } from './contents.ts'
+import { ciphertextKeyIds, type ContentCache, contentOf, isCached, readContents } from './contents.ts'
 import { type Candidate, type EncryptedResource, encryptedOf } from './encrypted.ts'
 import { LEAVING, ofItem, ofObject, ofOtherServices, type Resource } from './resource.ts'
 
@@ -29,12 +29,14 @@ export type ResourceState = Readonly<{
   encrypted: ReadonlyArray<EncryptedResource>
   /** The number of KMS keys that are deleted or scheduled for deletion. */
   lostKmsKeys: number
+  /** The titles of the objects and files whose contents could not be read. Missing if there are none. */
+  unread?: ReadonlyArray<string>
 }>
 
 export type ResourceOptions = Readonly<{
   contents: ContentCache
-  /** Files of the user that may hold KMS ciphertexts, by name. */
-  files: ReadonlyMap<string, Uint8Array>
+  /** Files of the user that may hold KMS ciphertexts, by name. The value is `undefined` if a file could not be read. */
+  files: ReadonlyMap<string, Uint8Array | undefined>
 }>
 
 /** CloudTrail delivers its files on its own schedule, whatever a program does. */
@@ -116,8 +118,9 @@ const resourcesIn = async (
   const isRead = (log: string): boolean => isOfHsms(log) || ['controller', KMS.name, S3.name].includes(log)
   const others = await historyIn({ ...logs, sources: logs.sources.filter(({ log }) => !isRead(log)) })
   if (E.isLeft(others)) return others
-  const unread = [...(await withDepartures(logs, broken)), ...others.right.broken].find(isCurrent)
-  if (unread !== undefined) return E.left({ code: unread.code, message: `${unread.log}: ${unread.message}` })
+  const unreadLog = [...(await withDepartures(logs, broken)), ...others.right.broken].find(isCurrent)
+  if (unreadLog !== undefined)
+    return E.left({ code: unreadLog.code, message: `${unreadLog.log}: ${unreadLog.message}` })
 
   const objects = currentObjects(s3).filter(isOfProgram)
   if (control !== undefined) await readContents(control, objects, contents)
@@ -142,11 +145,16 @@ const resourcesIn = async (
       kind: 'file',
       name,
       title: `file ${name}`,
-      keyIds: ciphertextKeyIds(bytes),
+      keyIds: bytes === undefined ? [] : ciphertextKeyIds(bytes),
     })),
   ]
   const leaving = items.filter(({ kind, fields }) => kind === 'kms-key' && LEAVING.test(String(fields['state'])))
+  const unread = [
+    ...objects.filter((object) => !isCached(object, contents)).map((object) => resourceOf(object).title),
+    ...[...files].flatMap(([name, bytes]) => (bytes === undefined ? `file ${name}` : [])),
+  ]
   return E.right({
+    ...(unread.length > 0 && { unread }),
     present,
     destroyed: [
       ...[...seen.everyKey.values()].filter(({ identity }) => !keyIdentities.has(identity)),

@@ -23,6 +23,8 @@ export type ServedCluster = Readonly<{
  */
 export type ClientSocket = Readonly<{
   strictness?: Strictness | undefined
+  /** A client on the network is never hsmlab itself, whatever it claims. */
+  isRemote?: boolean
   clusters: (
     note: (text: string) => void,
     wanted?: ClusterId,
@@ -107,7 +109,7 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
     allowsWeakHash: (application) => withWeakHash.has(application),
     relax: () => {
       strictness = LENIENT
-      isOwn = true
+      isOwn = socket.isRemote !== true
     },
     configure: (text) => {
       own = text

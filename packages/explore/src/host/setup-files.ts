@@ -21,18 +21,22 @@ const copyAll = async (from: string, names: ReadonlyArray<string>, to: string): 
   for (const name of names) await cp(join(from, name), join(to, name), options)
 }
 
-/** Reads the user's files in a data folder, by their relative paths. A running program may remove one meanwhile. */
-export const readUserFiles = async (dataDirectory: string): Promise<ReadonlyMap<string, Buffer>> => {
-  const files = new Map<string, Buffer>()
+/**
+ * Reads the user's files in a data folder, by their relative paths. A file that is too large or unreadable has the value `undefined`, and so
+ * has `FOLDER/*` if not all of a folder was read. A running program may remove a file meanwhile.
+ */
+export const readUserFiles = async (dataDirectory: string): Promise<ReadonlyMap<string, Buffer | undefined>> => {
+  const files = new Map<string, Buffer | undefined>()
   const paths = [...(await userFilesIn(dataDirectory))]
   for (const path of paths) {
     const whole = join(dataDirectory, path)
     const stats = await lstat(whole).catch(() => undefined)
-    const names = stats?.isDirectory() === true ? await readdir(whole).catch(() => []) : []
-    paths.push(...names.slice(0, Math.max(0, READ_FILES_MAX - paths.length)).map((name) => `${path}/${name}`))
-    const isRead = stats?.isFile() === true && stats.size <= CONTENT_BYTES_MAX
-    const bytes = isRead ? await readFile(whole).catch(() => undefined) : undefined
-    if (bytes !== undefined) files.set(path, bytes)
+    const names = stats?.isDirectory() === true ? await readdir(whole).catch(() => undefined) : []
+    const room = Math.max(0, READ_FILES_MAX - paths.length)
+    if (names === undefined || names.length > room) files.set(`${path}/*`, undefined)
+    paths.push(...(names ?? []).slice(0, room).map((name) => `${path}/${name}`))
+    if (stats?.isFile() !== true) continue
+    files.set(path, stats.size <= CONTENT_BYTES_MAX ? await readFile(whole).catch(() => undefined) : undefined)
   }
   return files
 }
@@ -41,8 +45,11 @@ export const readUserFiles = async (dataDirectory: string): Promise<ReadonlyMap<
 export const saveSetupFiles = async (origin: string, folder: string): Promise<SetupFiles> => {
   await mkdir(folder, { recursive: true })
   await copyAll(origin, await userFilesIn(origin), folder)
-  const texts = [...(await readUserFiles(origin))].filter(([, bytes]) => !bytes.includes(0) && isUtf8(bytes))
-  return { folder, origin, withPath: texts.filter(([, bytes]) => bytes.includes(origin)).map(([path]) => path) }
+  const namesOrigin = (bytes: Buffer): boolean => !bytes.includes(0) && isUtf8(bytes) && bytes.includes(origin)
+  const withPath = [...(await readUserFiles(origin))].flatMap(([path, bytes]) =>
+    bytes && namesOrigin(bytes) ? path : [],
+  )
+  return { folder, origin, withPath }
 }
 
 /** Each job has its own data folder, so a configuration file that names the folder of the setup gets the job's instead. */

@@ -104,9 +104,23 @@ const withOwnSessions = (calls: ReadonlyArray<RecordedCall>): ReadonlyArray<Reco
     ? calls
     : calls.map(({ hasSession: _given, ...call }) => call)
 
+const UNREAD_NAMED_MAX = 3
+
+const unreadWarnings = ({ stretches }: Attempt['changes']): ReadonlyArray<string> => {
+  const titles = [...new Set(stretches.flatMap(({ end }) => end.unread ?? []))]
+  const more = titles.length > UNREAD_NAMED_MAX ? ` and ${titles.length - UNREAD_NAMED_MAX} more` : ''
+  const names = titles.slice(0, UNREAD_NAMED_MAX).join(', ') + more
+  return titles.length === 0
+    ? []
+    : [
+        `The search could not read ${names}, so it cannot tell whether their contents need a deleted key. See "Limits" in docs/reference/explore.md.`,
+      ]
+}
+
 const warningsOf = ({ warnings, changes }: Attempt): ReadonlyArray<string> => {
   const stranded = strandedIn(changes).map(strandedDifference)
-  return stranded.length === 0 ? warnings : [`${listing('Without any fault, ', stranded).text}.`, ...warnings]
+  const ofStranded = stranded.length === 0 ? [] : [`${listing('Without any fault, ', stranded).text}.`]
+  return [...ofStranded, ...unreadWarnings(changes), ...warnings]
 }
 
 const mostHeld = (runs: ReadonlyArray<Attempt>): UnreleasedCounts | undefined => {
