@@ -1,8 +1,8 @@
-/** scripts/test/test.mjs and scripts/test/test-long.mjs name the files to run, in the order in which they should start. */
+/** scripts/test-runner/test.mjs and scripts/test-runner/test-long.mjs name the files to run, in the order in which they should start. */
 export default {
   files: ['dist/tests/**/*.test.js'],
   sortTestFiles: (a, b) => process.argv.indexOf(a) - process.argv.indexOf(b),
-  require: ['./scripts/test/fail-on-bugs.mjs'],
+  require: ['./scripts/test-runner/fail-on-bugs.mjs'],
   timeout: '5m',
   workerThreads: false,
   // More than there are cores, because tests also wait for timers and for the processes that they started.

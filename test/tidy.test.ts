@@ -162,7 +162,7 @@ test('every test is in a file that npm run test:all or npm run test:long runs', 
 })
 
 test('the lists of the test tiers name no missing file', (t) => {
-  const listed = read('scripts/test/test-tiers.mjs').match(/[\w./-]+\/[\w.-]+\.test\.ts/g) ?? []
+  const listed = read('scripts/test-runner/test-tiers.mjs').match(/[\w./-]+\/[\w.-]+\.test\.ts/g) ?? []
   t.not(listed.length, 0)
   t.deepEqual(
     listed.filter((path) => !has(path)),

@@ -13,7 +13,7 @@ type Packed = Readonly<{ filename: string; size: number; files: ReadonlyArray<Re
 /** The packed npm package. */
 export type Tarball = Readonly<{ path: string; size: number; files: ReadonlyArray<string> }>
 
-/** npm may need CA certificates for its registry, which scripts/test/run-ava.mjs hides from other programs. */
+/** npm may need CA certificates for its registry, which scripts/test-runner/run-ava.mjs hides from other programs. */
 export const NODE_EXTRA_CA_CERTS = process.env['HSMLAB_REGISTRY_CA_CERTS'] ?? process.env['NODE_EXTRA_CA_CERTS']
 
 const npm = async (args: Arguments, cwd: string): Promise<Ran> => {

@@ -7,7 +7,7 @@ import { root, sources } from '../build/sources.mjs'
 
 /**
  * `npm run coverage`, after the build: runs the tests of `npm run test:all` with V8's coverage, which child processes inherit. Prints
- * the line coverage of each package, and has c8 write coverage/index.html. Arguments go to scripts/test/test.mjs.
+ * the line coverage of each package, and has c8 write coverage/index.html. Arguments go to scripts/test-runner/test.mjs.
  */
 
 const OUT = join(root, 'coverage')
@@ -22,7 +22,10 @@ const measure = async () => {
   try {
     // Cached code has no counters for its blocks.
     const variables = { NODE_V8_COVERAGE: RAW, NODE_DISABLE_COMPILE_CACHE: '1' }
-    const status = node(['scripts/test/test.mjs', '--tier', 'all', '--no-build', ...process.argv.slice(2)], variables)
+    const status = node(
+      ['scripts/test-runner/test.mjs', '--tier', 'all', '--no-build', ...process.argv.slice(2)],
+      variables,
+    )
     writeFileSync(join(MAPPED, 'coverage.json'), JSON.stringify(sourceCoverage(root, RAW, sources())))
     return status
   } finally {

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 
-/** What scripts/test/test.mjs and scripts/test/test-long.mjs need to start ava and to count its results. */
+/** What scripts/test-runner/test.mjs and scripts/test-runner/test-long.mjs need to start ava and to count its results. */
 
 export const AVA = 'node_modules/ava/entrypoints/cli.mjs'
 

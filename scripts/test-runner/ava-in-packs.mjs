@@ -2,7 +2,7 @@ import ava from 'ava'
 import { chargeTo } from './processor-time.mjs'
 
 /**
- * Replaces ava inside a pack, which runs the tests of several files in one process (scripts/test/bundle-tests.mjs).
+ * Replaces ava inside a pack, which runs the tests of several files in one process (scripts/test-runner/bundle-tests.mjs).
  *
  * The tests run serially, file by file, and each title is prefixed with its file's name. The `before` hooks of a file run with its first
  * test, and its `after.always` hooks before the first test of the next file. So a file has stopped its instances before the next file needs

@@ -13,7 +13,7 @@ import { compiledOf, root, sourcesIn } from '../build/sources.mjs'
 const OUT = 'dist/tests'
 
 /** Scripts are not bundled, so that a process has one copy of their state. */
-const scriptUrl = (name) => pathToFileURL(join(root, 'scripts/test', name)).href
+const scriptUrl = (name) => pathToFileURL(join(root, 'scripts/test-runner', name)).href
 
 const importOf = (source) => `import('./${compiledOf(source)}')`
 
@@ -93,7 +93,7 @@ const childPrograms = () =>
     .filter((source) => source.endsWith('-child.ts'))
     .map((source) => ({ in: compiledOf(source), out: compiledOf(source).replace(/\.js$/, '') }))
 
-/** `processes`: as from `processesFor` of scripts/test/test-files.mjs. Resolves to the path of each bundle. */
+/** `processes`: as from `processesFor` of scripts/test-runner/test-files.mjs. Resolves to the path of each bundle. */
 export const bundleTests = async (processes) => {
   const packs = processes.filter(({ isPack }) => isPack)
   const others = processes.filter(({ isPack }) => !isPack)
