@@ -70,7 +70,7 @@ test.serial('a scenario with a false assertion fails, and reports the measured v
     report.assertions.map(({ holds }) => holds),
     [false, true],
   )
-  t.regex(text, /BROKEN {2}at least 100 % of the calls of signers succeed: \d+/)
+  t.regex(text, /Assertion FAILED: all calls of client signers succeed\n {4}Result: \d+ of \d+ calls succeeded/)
   t.true((report.clients[0]?.errors['CKR_FUNCTION_FAILED'] ?? 0) > 0)
 })
 

@@ -60,10 +60,10 @@ test.serial('a custom command without retries fails the scenario, and the report
   t.is(status, 1, text)
   t.regex(
     stdout.toString(),
-    /^throttled: FAILED \(seed 1, strict\)\n {2}BROKEN .*\n {2}command failed once with exit 3, .* during aws kms:GenerateRandom.*\n {4}it said: cannot go on with \*{4} <&>: ThrottlingException\n {4}kms:GenerateRandom gave ThrottlingException/,
+    /^throttled: FAILED \(seed 1, strict\)\n {2}Assertion FAILED: .*\n {4}Result: .*\n {2}The command failed once with exit code 3, .* during aws kms:GenerateRandom.*\n {4}Error: cannot go on with \*{4} <&>: ThrottlingException\n {4}Cause: kms:GenerateRandom returned ThrottlingException/,
   )
   t.like(report.calls.listed[0], { name: 'kms:GenerateRandom', nth: 1, struck: true, failed: true })
-  t.true(page.indexOf('What broke') < page.indexOf('<svg'))
+  t.true(page.indexOf('What failed') < page.indexOf('<svg'))
   t.true(page.includes('cannot go on with **** &lt;&amp;&gt;'))
   for (const all of [text, page, junit, JSON.stringify(report)]) t.false(all.includes('password1'))
 
@@ -72,7 +72,7 @@ test.serial('a custom command without retries fails the scenario, and the report
   const count = `import xml.etree.ElementTree as x; s = x.parse('junit.xml').find('testsuite')
 print(s.get('failures'), [c.get('name') for c in s if c.find('failure') is not None], '<&>' in s.find('system-out').text)`
   const parsed = await run(python, ['-c', count], { cwd: home.folder })
-  t.is(parsed.text.trim(), "1 ['at least 100 % of the calls of command succeed'] True")
+  t.is(parsed.text.trim(), "1 ['all runs of the command succeed'] True")
 })
 
 test.serial('a custom command passes the scenario when its SDK retries', async (t) => {

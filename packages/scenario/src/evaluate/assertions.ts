@@ -1,10 +1,10 @@
 import { many, seconds } from '@hsmlab/html-report'
 import type { Assertion, ParamsOf } from '../file/assertions.ts'
 import { type Inventory, RESOURCE_KINDS, RESOURCES } from '../file/resources.ts'
-import type { Sample } from '../load/samples.ts'
+import { OK, type Sample } from '../load/samples.ts'
 import { evaluateFires, evaluateQuiet } from './alarms.ts'
 import type { Evidence } from './evidence.ts'
-import { exactPercent, missedText, percent } from './format.ts'
+import { clientName, errorsText, exactPercent, missedText, percent, timesText, unitOf } from './format.ts'
 import { errorCounts, inWindow, latencies, longestPause, missedIn, successRate, type Window } from './statistics.ts'
 
 /** The description of an assertion, whether it holds, and the measured value. */
@@ -27,23 +27,28 @@ const select = (params: SampleSelection, evidence: Evidence): ReadonlyArray<Samp
   inWindow(ofClient(evidence.samples, params, evidence), windowOf(params, evidence))
 
 const clientsText = ({ of, from, to }: SampleSelection): string => {
-  const client = of === undefined ? 'all clients' : of
+  const client = of === undefined ? 'all clients' : clientName(of)
   if (from === undefined && to === undefined) return client
   return `${client} from ${seconds(from ?? 0)} to ${to === undefined ? 'the end' : seconds(to)}`
 }
 
 const codesText = (samples: ReadonlyArray<Sample>): string => {
-  const counts = Object.entries(errorCounts(samples)).map(([code, count]) => `${count} ${code}`)
-  return counts.length === 0 ? 'no errors' : counts.join(', ')
+  const errors = errorsText(errorCounts(samples))
+  return errors === '' ? 'no errors' : `errors: ${errors}`
 }
 
 const evaluateSuccessRate = (params: ParamsOf<'successRate'>, evidence: Evidence): AssertionResult => {
   const samples = select(params, evidence)
   const missed = missedIn(ofClient(evidence.missed, params, evidence), windowOf(params, evidence))
   const rate = successRate(samples, missed.whileFailing)
-  const calls = `${many(samples.length + missed.whileFailing, 'call')}; ${codesText(samples)}${missedText(missed)}`
-  const found = rate === undefined ? 'no calls' : `${percent(rate)} of ${calls}`
-  const text = `at least ${exactPercent(params.atLeast)} of the calls of ${clientsText(params)} succeed`
+  const unit = unitOf(evidence.scenario.load?.find(({ name }) => name === params.of)?.kind)
+  const counts = `${samples.filter(({ code }) => code === OK).length} of ${many(samples.length + missed.whileFailing, unit)}`
+  const found =
+    rate === undefined
+      ? `no ${unit}s`
+      : `${counts} succeeded (${percent(rate)}); ${codesText(samples)}${missedText(missed)}`
+  const share = params.atLeast === 1 ? 'all' : `at least ${exactPercent(params.atLeast)} of the`
+  const text = `${share} ${unit}s of ${clientsText(params)} succeed`
   return { text, holds: rate !== undefined && rate >= params.atLeast, found }
 }
 
@@ -68,7 +73,7 @@ const evaluateErrors = (params: ParamsOf<'errors'>, evidence: Evidence): Asserti
   const { only, atLeast = 0 } = params
   const parts = [
     ...(only === undefined ? [] : [only.length === 0 ? 'do not fail' : `fail only with ${only.join(', ')}`]),
-    ...(atLeast === 0 ? [] : [`fail at least ${atLeast} times`]),
+    ...(atLeast === 0 ? [] : [`fail at least ${timesText(atLeast)}`]),
   ]
   const isNamed = only === undefined || Object.keys(counts).every((code) => only.includes(code))
   const text = `calls of ${clientsText(params)} ${parts.join(', and ')}`
@@ -110,7 +115,7 @@ const evaluateLeftovers = (limits: Partial<Inventory>, { inventory }: Evidence):
 
 const evaluateHsms = ({ active }: ParamsOf<'hsms'>, { observations }: Evidence): AssertionResult => {
   const found = (observations.at(-1)?.hsms ?? []).filter(({ state, answers }) => state === 'ACTIVE' && answers).length
-  return { text: `${active} HSMs are ACTIVE`, holds: found === active, found: `${found} are` }
+  return { text: `${active} HSMs are ACTIVE`, holds: found === active, found: `ACTIVE and responding: ${found}` }
 }
 
 const evaluateConvergence = ({ within }: ParamsOf<'converges'>, { convergedMillis }: Evidence): AssertionResult => ({

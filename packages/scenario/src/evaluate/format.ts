@@ -19,15 +19,33 @@ export const percent = (share: number): string => {
 
 /** Describes the scheduled calls that were never sent. The text is appended to the number of sent calls. */
 export const missedText = ({ whileFailing, behind }: MissedCounts): string =>
-  (whileFailing === 0 ? '' : `; ${whileFailing} fell due during a failure, were never made and count as failed`) +
-  (behind === 0 ? '' : `; ${behind} more were due and never made, because calls were too slow for the rate`)
+  (whileFailing === 0 ? '' : `; ${whileFailing} could not be sent during a failure, and count as failed`) +
+  (behind === 0 ? '' : `; ${behind} more were not sent, because the calls were too slow for the rate`)
+
+/** Names a client in a sentence. The clients `command` and `request` stand for the user's own, from the command line. */
+export const clientName = (name: string): string =>
+  name === 'command' || name === 'request' ? `the ${name}` : `client ${name}`
+
+/** A command is run. All other kinds of client make calls. */
+export const unitOf = (kind: string | undefined): string => (kind === 'command' ? 'run' : 'call')
+
+/** The result of a failed call or run: `CKR_DEVICE_ERROR`, `exit code 1`. */
+export const codeText = (code: string): string => code.replace(/^exit (?=\d)/, 'exit code ')
+
+export const timesText = (count: number): string => (count === 1 ? 'once' : `${count} times`)
+
+/** Lists errors with their counts: `CKR_DEVICE_ERROR (3 times), exit code 1 (once)`. */
+export const errorsText = (counts: Readonly<Record<string, number>>): string =>
+  Object.entries(counts)
+    .map(([code, count]) => `${codeText(code)} (${timesText(count)})`)
+    .join(', ')
 
 /** The first sentence of a text, on one line. */
 export const firstSentence = (text: string): string => text.split(/(?<=\.)\s/)[0]?.replaceAll(/\s+/g, ' ') ?? ''
 
 /** A failed call, with hsmlab's reason. */
 export const callText = ({ name, result, reason }: SeenCall): string =>
-  `${name} gave ${result}${reason === undefined ? '' : `: ${reason}`}`
+  `${name} returned ${result}${reason === undefined ? '' : `: ${reason}`}`
 
 /** A part of hsmlab's reason for an error that the fault `call` or `aws` has injected. */
 export const INJECTED = 'asked for this error'

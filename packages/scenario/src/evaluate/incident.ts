@@ -3,7 +3,7 @@ import type { FixPlace } from '../file/incident.ts'
 import { OK, reportedAt } from '../load/samples.ts'
 import type { RunEvent } from '../ports/events.ts'
 import type { Evidence } from './evidence.ts'
-import { callText, INJECTED } from './format.ts'
+import { callText, codeText, INJECTED } from './format.ts'
 import { harmedCalls, type Hits, SLACK_MILLIS } from './hits.ts'
 import type { PromiseResult } from './promises.ts'
 
@@ -61,7 +61,7 @@ const failureText = ({ scenario, samples, events }: Evidence): string | undefine
   const [first] = failed
   if (first === undefined) return undefined
   const all = many(samples.length, scenario.program === undefined ? 'run' : 'request')
-  return `${failed.length} of ${all} failed, the first with ${first.code}${first.why === undefined ? '' : `: ${first.why}`}`
+  return `${failed.length} of ${all} failed, the first with ${codeText(first.code)}${first.why === undefined ? '' : `: ${first.why}`}`
 }
 
 /** When the program first failed, in milliseconds from the start of the load. */
@@ -84,7 +84,8 @@ const remedyOf = (evidence: Evidence, usual: Fix): Pick<IncidentResult, 'cause' 
     return spans.some(({ hasHeldCall }) => hasHeldCall) ? { fix: usual } : {}
   }
   // The reason of an injected error only names the fault.
-  const cause = harmed.reason?.includes(INJECTED) === true ? `${harmed.name} gave ${harmed.result}` : callText(harmed)
+  const cause =
+    harmed.reason?.includes(INJECTED) === true ? `${harmed.name} returned ${harmed.result}` : callText(harmed)
   return { cause, fix: fixFor(cause) }
 }
 

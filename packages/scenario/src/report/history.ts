@@ -13,7 +13,7 @@ const callEntry = ({
   struck,
   failed,
 }: Report['calls']['listed'][number]): HistoryEntry => {
-  const end = `${result ?? 'no answer yet'}${struck === true ? ', struck by a fault' : ''}`
+  const end = `${result ?? 'no answer yet'}${struck === true ? ', hit by a fault' : ''}`
   return {
     // The fault may have begun while the call was in progress.
     at: failed ? at + millis : at,

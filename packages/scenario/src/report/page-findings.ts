@@ -1,4 +1,5 @@
 import { html, many, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
+import { codeText, errorsText } from '../evaluate/format.ts'
 import { type HistoryEntry, historyOf } from './history.ts'
 import type { Report } from './report.ts'
 import { recordingFailureLines, whenText } from './text.ts'
@@ -11,7 +12,7 @@ export const brokenTable = ({ assertions, events, promises }: Report): Markup =>
   const rows: ReadonlyArray<Readonly<{ text: string; found: string; output?: ReadonlyArray<string> | undefined }>> = [
     ...events
       .filter(({ isUnexpected }) => isUnexpected === true)
-      .map(({ at, text, output }) => ({ text: `not as expected at ${seconds(at)}`, found: text, output })),
+      .map(({ at, text, output }) => ({ text: `unexpected result at ${seconds(at)}`, found: text, output })),
     ...assertions.filter(({ holds }) => !holds),
     ...promises
       .filter(({ verdict }) => verdict === 'broken')
@@ -32,9 +33,9 @@ export const failureTable = ({ failures }: Report): Markup =>
   html`<table>
     <tr>
       <th>Client</th>
-      <th>Calls</th>
+      <th>Failures</th>
       <th>Result</th>
-      <th>Why</th>
+      <th>Cause</th>
     </tr>
     ${failures.map((failure) => {
       const { of, count, code, why, cause } = failure
@@ -42,8 +43,8 @@ export const failureTable = ({ failures }: Report): Markup =>
       const caused = cause === undefined ? NOTHING : html`${cause}<br />`
       return html`<tr>
         <td>${of}</td>
-        <td data-label="Calls">${count}</td>
-        <td class="result" data-label="Result">${code}</td>
+        <td data-label="Failures">${count}</td>
+        <td class="result" data-label="Result">${codeText(code)}</td>
         <td class="reason">
           ${printed}${caused}<span class="faint">${whenText(failure)}</span>${outputBlock(failure.output)}
         </td>
@@ -66,7 +67,7 @@ export const historyTable = (report: Report): Markup => {
   const notes = [
     ...recordingFailureLines(report),
     ...(calls.listed.length < all
-      ? [`Of ${many(all, 'call')}, only the first that failed or were struck are listed.`]
+      ? [`Of ${many(all, 'call')}, only the first ones that failed or were hit by a fault are listed.`]
       : []),
     ...(output.leftOut > 0 ? [`Left out: ${many(output.leftOut, 'line')} of output.`] : []),
   ]
@@ -82,16 +83,16 @@ export const callTable = ({ calls: { byName, unrecorded } }: Report): Markup =>
   html`<table>
       <tr>
         <th>Call</th>
-        <th>Made</th>
+        <th>Count</th>
         <th>Failed</th>
       </tr>
-      ${byName.map(({ name, calls, errors }) => {
-        const failed = Object.entries(errors).map(([code, count]) => `${count} ${code}`)
-        return html`<tr>
-          <td>${name}</td>
-          <td data-label="Made">${calls}</td>
-          <td class="broken">${failed.join(', ')}</td>
-        </tr>`
-      })}
+      ${byName.map(
+        ({ name, calls, errors }) =>
+          html`<tr>
+            <td>${name}</td>
+            <td data-label="Count">${calls}</td>
+            <td class="broken">${errorsText(errors)}</td>
+          </tr>`,
+      )}
     </table>
     ${unrecorded === 0 ? NOTHING : html`<p class="faint">${many(unrecorded, 'later call')} did not fit the recording.</p>`}`

@@ -1,5 +1,5 @@
 import { type Frame, html, htmlPage, many, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
-import { missedText, percent } from '../evaluate/format.ts'
+import { clientName, missedText, percent, unitOf } from '../evaluate/format.ts'
 import {
   alarmChart,
   callsChart,
@@ -34,7 +34,7 @@ const figures = ({ clients, assertions, promises, convergedMillis }: Report): Ma
   const kept = promises.filter(({ verdict }) => verdict === 'held').length
   const checked = promises.filter(({ verdict }) => verdict !== 'not checked').length
   return html`<div class="figures">
-    ${figure(calls === 0 ? '-' : percent(succeeded(clients)), `of ${many(calls, 'call')} succeeded`)}${figure(seconds(longest), 'longest pause of a client')}${figure(seconds(slowest), 'slowest call')}${figure(convergedMillis === undefined ? '-' : seconds(convergedMillis), 'until all HSMs held the same keys')}${figure(`${holding} of ${assertions.length}`, 'assertions hold')}${figure(`${kept} of ${checked}`, 'checked promises held')}
+    ${figure(calls === 0 ? '-' : percent(succeeded(clients)), `of ${many(calls, 'call')} succeeded`)}${figure(seconds(longest), 'longest pause of a client')}${figure(seconds(slowest), 'slowest call')}${figure(convergedMillis === undefined ? '-' : seconds(convergedMillis), 'until all HSMs held the same keys')}${figure(`${holding} of ${assertions.length}`, 'assertions passed')}${figure(`${kept} of ${checked}`, 'checked promises held')}
   </div>`
 }
 
@@ -42,7 +42,7 @@ const programFigures = ({ clients, hits }: Report): Markup => {
   const tiles = clients
     .filter(({ calls }) => calls > 0)
     .map(({ name, kind, calls, failed }) =>
-      figure(`${calls - failed} of ${calls}`, `${kind === 'command' ? 'runs' : 'calls'} of ${name} succeeded`),
+      figure(`${calls - failed} of ${calls}`, `${unitOf(kind)}s of ${clientName(name)} succeeded`),
     )
   return html`${hits === undefined ? NOTHING : html`<p>${hits.text}</p>`}
   ${tiles.length === 0 ? NOTHING : html`<div class="figures">${tiles}</div>`}`
@@ -53,8 +53,8 @@ const clientSection = (client: ClientReport, { bucketMillis }: Report, frame: Fr
   const summary =
     calls === 0
       ? 'no calls'
-      : `${many(calls, 'call')}, ${failed} failed${missedText(client.missed)}; P50 ${seconds(p50)}, P99 ${seconds(p99)}, slowest ${seconds(max)}, longest pause ${seconds(longestPauseMillis)}`
-  return html`<h3>${name} <span class="faint">${kind}: ${summary}</span></h3>
+      : `${many(calls, unitOf(kind))}, ${failed} failed${missedText(client.missed)}; P50 ${seconds(p50)}, P99 ${seconds(p99)}, slowest ${seconds(max)}, longest pause ${seconds(longestPauseMillis)}`
+  return html`<h3>${name} <span class="faint">${name === kind ? '' : `${kind}: `}${summary}</span></h3>
     ${callsChart(client, bucketMillis, frame)}${latencyChart(client, frame)}`
 }
 
@@ -74,12 +74,12 @@ const assertionTable = ({ assertions: rows }: Report): Markup => {
     <tr>
       <th></th>
       <th>Assertion</th>
-      <th>Found</th>
+      <th>Result</th>
     </tr>
     ${rows.map(
       ({ text, holds, found }) =>
         html`<tr>
-          <td class="${holds ? 'held' : 'broken'}">${holds ? 'holds' : 'broken'}</td>
+          <td class="${holds ? 'held' : 'broken'}">${holds ? 'passed' : 'failed'}</td>
           <td>${text}</td>
           <td class="reason">${found}</td>
         </tr>`,
@@ -93,7 +93,7 @@ const promiseTable = ({ promises }: Report): Markup =>
       <th></th>
       <th></th>
       <th>Promise</th>
-      <th>Found</th>
+      <th>Result</th>
     </tr>
     ${promises.map(
       ({ id, text, verdict, found }) =>
@@ -178,7 +178,7 @@ export const reportSections = (whole: Report): Markup => {
   const frame = frameOf(report)
   const hasErrors = clients.some(({ failed }) => failed > 0)
   return html`${paragraphs(scenario.description)}
-  ${verdict === 'failed' ? card('What broke', brokenTable(report)) : NOTHING}
+  ${verdict === 'failed' ? card('What failed', brokenTable(report)) : NOTHING}
   ${report.failures.length === 0 ? NOTHING : card('Why calls failed', failureTable(report))}
   ${isAboutProgram ? programFigures(report) : figures(report)}
   ${isAboutProgram && report.assertions.length === 0 ? NOTHING : card('Assertions', assertionTable(report))}

@@ -1,5 +1,5 @@
 import { many, seconds } from '@hsmlab/html-report'
-import { missedText, percent } from '../evaluate/format.ts'
+import { clientName, codeText, errorsText, missedText, percent, timesText, unitOf } from '../evaluate/format.ts'
 import { historyOf } from './history.ts'
 import type { ClientReport, Failure, Report } from './report.ts'
 
@@ -9,21 +9,22 @@ export const succeeded = (clients: ReadonlyArray<ClientReport>): number => {
   return sum(({ calls, failed }) => calls - failed) / sum(({ calls, missed }) => calls + missed.whileFailing)
 }
 
+const clientTitle = (name: string): string => clientName(name).replace(/^./, (first) => first.toUpperCase())
+
 const clientText = (client: ClientReport): string => {
   const { name, kind, calls, p50, p99, max, longestPauseMillis, errors } = client
-  if (calls === 0) return `  ${name} (${kind}): no calls`
-  const codes = Object.entries(errors).map(([code, count]) => `${count} ${code}`)
-  const ending = codes.length === 0 ? '' : `: ${codes.join(', ')}`
+  const title = `${clientTitle(name)}${name === kind ? '' : ` (${kind})`}`
+  if (calls === 0) return `  ${title}: no ${unitOf(kind)}s`
+  const ending = Object.keys(errors).length === 0 ? '' : `; errors: ${errorsText(errors)}`
   const times = `p50 ${seconds(p50 ?? 0)}, p99 ${seconds(p99 ?? 0)}, max ${seconds(max ?? 0)}`
   const pause = `longest pause ${seconds(longestPauseMillis)}`
-  const made = many(calls, kind === 'command' ? 'run' : 'call')
-  return `  ${name} (${kind}): ${made}, ${percent(succeeded([client]))} succeeded, ${times}, ${pause}${ending}${missedText(client.missed)}`
+  return `  ${title}: ${many(calls, unitOf(kind))}, ${percent(succeeded([client]))} succeeded, ${times}, ${pause}${ending}${missedText(client.missed)}`
 }
 
 /** Describes when a kind of failure first occurred, and which faults were active. */
-export const whenText = ({ firstAt, during, after }: Failure): string => {
+export const whenText = ({ count, firstAt, during, after }: Failure): string => {
   const without = after === undefined ? 'with no fault active' : `after ${after}`
-  return `first at ${seconds(firstAt)}, ${during.length === 0 ? without : `during ${during.join(' and ')}`}`
+  return `${count === 1 ? '' : 'first '}at ${seconds(firstAt)}, ${during.length === 0 ? without : `during ${during.join(' and ')}`}`
 }
 
 /** The verdict, with its warning if the run tested less than it seems. */
@@ -47,10 +48,10 @@ export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
   failures.flatMap((failure) => {
     const { of, count, code, why, cause, output } = failure
     return [
-      `${of} failed ${count === 1 ? 'once' : `${count} times`} with ${code}, ${whenText(failure)}`,
-      ...(why === undefined ? [] : [`  it said: ${why}`]),
-      ...(cause === undefined ? [] : [`  ${cause}`]),
-      ...quoted(output),
+      `${clientTitle(of)} failed ${timesText(count)} with ${codeText(code)}, ${whenText(failure)}`,
+      ...(why === undefined ? [] : [`  Error: ${why}`]),
+      ...(cause === undefined ? [] : [`  Cause: ${cause}`]),
+      ...(output === undefined ? [] : ['  Output:', ...quoted(output)]),
     ]
   })
 
@@ -67,26 +68,26 @@ export const historyLines = (report: Report): ReadonlyArray<string> => [
   ...recordingFailureLines(report),
 ]
 
-/** The report for a terminal: the verdict, what broke and why, then one line for each client, assertion and promise. */
+/** The report for a terminal: the verdict, what broke and why, then each client, and the assertions and promises that held. */
 export const reportText = (report: Report): string => {
   const { scenario, hits, seed, isStrict, assertions, promises, clients, events } = aboutSubject(report)
   const unexpected = events.filter(({ isUnexpected }) => isUnexpected === true)
   const asserted = (holding: boolean): ReadonlyArray<string> =>
     assertions
       .filter(({ holds }) => holds === holding)
-      .map(({ text, found }) => `  ${holding ? 'holds ' : 'BROKEN'}  ${text}: ${found}`)
+      .map(({ text, found }) => `  Assertion ${holding ? 'passed' : 'FAILED'}: ${text}\n    Result: ${found}`)
   const promised = (holding: boolean): ReadonlyArray<string> =>
     promises
       .filter(({ verdict: each }) => (each !== 'broken') === holding)
       .map(({ id, text, verdict: each, found }) =>
         each === 'not checked'
-          ? `  ${id} not checked: ${found}`
-          : `  ${id} ${holding ? 'held' : 'BROKEN'}: ${text}: ${found}`,
+          ? `  Promise ${id} not checked: ${found}`
+          : `  Promise ${id} ${holding ? 'held' : 'BROKEN'}: ${text}\n    Result: ${found}`,
       )
   return [
     `${scenario.name}: ${verdictText(report).toUpperCase()} (seed ${seed}${isStrict ? ', strict' : ''})`,
     ...unexpected.flatMap(({ at, text, output }) => [
-      `  NOT AS EXPECTED at ${seconds(at)}: ${text}`,
+      `  Unexpected result at ${seconds(at)}: ${text}`,
       ...quoted(output).map((line) => `  ${line}`),
     ]),
     ...asserted(false),

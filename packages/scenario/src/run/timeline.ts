@@ -73,7 +73,11 @@ export const timeline = (deps: TimelineDeps): Timeline => {
   const reached = (planned: number, actual: number): void => {
     if (actual - planned < delay + LATE_MILLIS) return
     delay = actual - planned
-    emit({ at: now(), kind: 'clock', text: `${(delay / 1000).toFixed(1)} s behind the timeline: later steps move` })
+    emit({
+      at: now(),
+      kind: 'clock',
+      text: `${(delay / 1000).toFixed(1)} s behind schedule, so the later steps are delayed`,
+    })
   }
 
   /** Waits for all healings that are scheduled up to `planned`, and then for that time. */

@@ -6,10 +6,14 @@ import { calls, content, evidence, observation } from '../support/evidence.ts'
 const failing = evidence({ samples: calls(10, (at) => (at >= 4000 && at < 6000 ? 'CKR_DEVICE_ERROR' : 'CKR_OK')) })
 
 const planted: ReadonlyArray<readonly [title: string, assertion: Assertion, found: RegExp]> = [
-  ['a success rate', { _tag: 'successRate', params: { atLeast: 0.9 } }, /^80 % of 100 calls; 20 CKR_DEVICE_ERROR$/],
+  [
+    'a success rate',
+    { _tag: 'successRate', params: { atLeast: 0.9 } },
+    /^80 of 100 calls succeeded \(80 %\); errors: CKR_DEVICE_ERROR \(20 times\)$/,
+  ],
   ['a longest pause', { _tag: 'longestPause', params: { atMost: 1000 } }, /2\.00 s/],
-  ['a list of codes', { _tag: 'errors', params: { only: ['CKR_FUNCTION_FAILED'] } }, /20 CKR_DEVICE_ERROR/],
-  ['a number of failures', { _tag: 'errors', params: { atLeast: 21 } }, /20 CKR_DEVICE_ERROR/],
+  ['a list of codes', { _tag: 'errors', params: { only: ['CKR_FUNCTION_FAILED'] } }, /CKR_DEVICE_ERROR \(20 times\)/],
+  ['a number of failures', { _tag: 'errors', params: { atLeast: 21 } }, /CKR_DEVICE_ERROR \(20 times\)/],
   ['a slowest call', { _tag: 'slowestCall', params: { atMost: 4 } }, /5 ms/],
 ]
 
@@ -83,5 +87,8 @@ test('calls missed during a failure count as failed, and calls missed by a slow 
   ]
   const { holds, found } = evaluateAssertion({ _tag: 'successRate', params: { atLeast: 0.6 } }, evidence({ missed }))
   t.false(holds)
-  t.regex(found, /^50 % of 200 calls; no errors; 100 fell due during a failure.*; 7 more were due and never made/)
+  t.regex(
+    found,
+    /^100 of 200 calls succeeded \(50 %\); no errors; 100 could not be sent during a failure.*; 7 more were not sent/,
+  )
 })

@@ -58,8 +58,8 @@ test("a failure after a harmed call gets the incident's fix, or the fix for that
     })
   t.deepEqual(failed('The HSM was lost.'), {
     outcome: 'failed',
-    found: '1 of 100 runs failed, the first with exit 1.',
-    cause: 'C_Sign gave CKR_DEVICE_ERROR: The HSM was lost.',
+    found: '1 of 100 runs failed, the first with exit code 1.',
+    cause: 'C_Sign returned CKR_DEVICE_ERROR: The HSM was lost.',
     fix: USUAL,
   })
   t.regex(failed('The session key ended with its HSM session.')?.fix?.text ?? '', /^Replace a lost session key/)

@@ -88,7 +88,10 @@ test('the page of a complete run contains no NaN, Infinity or undefined', (t) =>
 test('the terminal report names each broken assertion with its measured value', (t) => {
   const text = reportText(failing)
   t.regex(text, /^test: FAILED \(seed 5\)$/m)
-  t.regex(text, /BROKEN {2}at least 100 % of the calls of all clients succeed: 99 % of 100 calls; 1 CKR_DEVICE_ERROR/)
+  t.regex(
+    text,
+    /Assertion FAILED: all calls of all clients succeed\n {4}Result: 99 of 100 calls succeeded \(99 %\); errors: CKR_DEVICE_ERROR \(once\)/,
+  )
   t.regex(text, /P8 not checked/)
 })
 
@@ -120,7 +123,7 @@ test('a failure is never shown before the fault that began during its call', (t)
       { at: 4500, kind: 'action', text: 'delete-hsm hsm-1: done', step: { from: 3800, isCommand: false } },
     ],
   })
-  t.regex(reportText(report), /first at 4\.24 s, during kill-az/)
+  t.regex(reportText(report), /at 4\.24 s, during kill-az/)
   t.regex(historyLines(report).join(), /kill-az.*delete-hsm.*C_Sign/)
   const bars = report.clients[0]?.series.filter(({ errors }) => 'CKR_DEVICE_ERROR' in errors)
   t.deepEqual(

@@ -56,7 +56,7 @@ for (const slow of ['kill a', 'heal a', 'kill b', 'heal b', 'heal c']) {
     t.true(between('heal a ends', 'kill b begins') >= 0)
     t.true(between('heal b ends', 'kill c begins') >= 0)
     t.true(between('kill a begins', 'the run ends') >= 600 + SLOW_MILLIS / 2)
-    t.true(texts.some((text) => text.endsWith('behind the timeline: later steps move')))
+    t.true(texts.some((text) => text.endsWith('behind schedule, so the later steps are delayed')))
   })
 }
 

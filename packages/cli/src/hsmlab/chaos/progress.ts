@@ -8,7 +8,7 @@ const TICK_MILLIS = 250
 const FORMAT = '{name} {bar} {value}/{total} s'
 
 const lineOf = (name: string, { at, kind, text, isUnexpected }: RunEvent): string =>
-  `${name} ${(at / 1000).toFixed(1).padStart(6)} s  ${isUnexpected === true ? 'NOT AS EXPECTED: ' : ''}${kind === 'phase' ? `--- ${text}` : text}\n`
+  `${name} ${(at / 1000).toFixed(1).padStart(6)} s  ${isUnexpected === true ? 'UNEXPECTED: ' : ''}${kind === 'phase' ? `--- ${text}` : text}\n`
 
 /** Prints a line for each event, and on a terminal also a progress bar. */
 export const progressOn = (stream: HsmlabIo['errors'], { name, duration }: Scenario): Progress => {
