@@ -16,8 +16,8 @@ const KEPT = [
   { name: /users-out-of-step/g },
   // The defects of an alarm or of stored files.
   { name: /\bflaws\b/g, files: /alarm|verif|named-file|stored-methods|busy\.long|remote\.int/ },
-  // The start timeout of `hsmlab/testing`.
-  { name: /\bpatience\b/g, files: /testing|programs\.long/ },
+  // The older name of the start timeout of `hsmlab/testing`.
+  { name: /\bpatience\b/g, files: /packages\/testing/ },
 ]
 
 const TEXT_FILE = /\.(?:tsx?|mjs|md|c|h|java|py|sh|ya?ml|tf|css|html)$/

@@ -101,7 +101,7 @@ test('hsmlab/testing gives a test a cluster, and removes it when the test ends w
   const { wine, node } = home.windows
   const testing = pathToFileURL(`/Z:${join(root, 'packages/cli/dist/bundle/testing.js')}`).href
   const suite = `const { startCluster } = await import('${testing}')
-const cluster = await startCluster({ patience: 120000 })
+const cluster = await startCluster({ timeout: 120000 })
 await cluster.inject({ fault: 'kill-az', zone: 'us-east-1a' })
 await cluster.login()
 console.log((await cluster.status()).clusters[0].hsms.length)`

@@ -67,7 +67,8 @@ const callsTo = ({ child, call }: ClusterHost) => {
  * `hsmlab chaos explore`, the cluster belongs to that run. Rejects with the reason if an option is unknown or invalid, or if the start fails.
  */
 export const startCluster = async ({
-  patience: timeoutMillis = TIMEOUT_MILLIS,
+  patience = TIMEOUT_MILLIS,
+  timeout: timeoutMillis = patience,
   ...options
 }: StartOptions = {}): Promise<TestCluster> => {
   const host: ClusterHost = launchHost(CHILD)

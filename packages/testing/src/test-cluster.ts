@@ -5,6 +5,8 @@ import type { ClusterFacts, ClusterOptions } from './messages.ts'
 export type StartOptions = ClusterOptions &
   Readonly<{
     /** How long the start may take, in milliseconds. The default is one minute. */
+    timeout?: number
+    /** An older name of `timeout`. It is ignored if `timeout` is given too. */
     patience?: number
   }>
 

@@ -97,6 +97,12 @@ test('an invalid option is named in the error', async (t) => {
   await t.throwsAsync(startCluster({ stritc: true } as StartOptions), { message: /stritc; did you mean strict\?/ })
 })
 
+test('timeout limits the start, and so does its older name patience unless both are given', async (t) => {
+  for (const options of [{ timeout: 1 }, { patience: 1 }, { timeout: 1, patience: 60_000 }]) {
+    await t.throwsAsync(startCluster(options), { message: /not ready after 1 ms/ })
+  }
+})
+
 test('a cluster starts with IAM, a settings file and a persistent data folder', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-options-'))
   const [iam = '', config = '', data = ''] = ['iam.json', 'lab.yaml', 'data'].map((name) => join(folder, name))
