@@ -186,6 +186,26 @@ test('tests start programs only through the helper that skips the test if a prog
   )
 })
 
+/** The start of an AWS CLI command in a string: `aws kms enable-key`, or `aws ${service} …`. `hsmlab chaos aws` is another command. */
+const AWS_COMMAND =
+  /(?<![\w./:$-]|chaos )aws (?!--endpoint-url)(?:--[a-z]|\$\{|[a-z][a-z\d-]+ (?:[a-z]+-[a-z$]|\$\{)|s3 [a-z]|kms [a-z]|logs tail)|\[\s*'aws',\s*(?:\.\.\.|'--)/
+
+test('every AWS CLI command in a message comes from awsCommand, which adds --endpoint-url', (t) => {
+  for (const text of ['run: aws kms enable-key', '`aws kms ${verb}`', "'aws s3 cp a b'", "['aws', ...args]"]) {
+    t.regex(text, AWS_COMMAND)
+  }
+  const found = ['packages', 'services']
+    .flatMap(filesUnder)
+    .filter((path) => /\.(tsx?|mjs|c|h|java|py|html)$/.test(path) && !/\/test\/|\/aws-command\.ts$/.test(path))
+    .flatMap((path) =>
+      read(path)
+        .split('\n')
+        .filter((line) => !/^\s*(\/?\*|\/\/|# )/.test(line) && AWS_COMMAND.test(line))
+        .map((line) => `${path}: ${line.trim()}`),
+    )
+  t.deepEqual(found, [], 'use awsCommand of @hsmlab/user-files')
+})
+
 test('the code contains no placeholders', (t) => {
   const placeholders = sources.filter(
     (path) => basename(path) === 'placeholder.ts' || read(path).trim() === 'export {}',

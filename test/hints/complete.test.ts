@@ -38,7 +38,12 @@ test('every command in a hint of the HSMs and their clients has a case in hints.
   const hinted = filesUnder('packages')
     .filter((path) => SOURCE.test(path))
     .flatMap((path) =>
-      (read(path).replaceAll(COMMENT, '').match(COMMAND) ?? [])
+      (
+        read(path)
+          .replaceAll(COMMENT, '')
+          .replaceAll(/awsCommand\(['`]/g, 'aws ')
+          .match(COMMAND) ?? []
+      )
         .filter((command) => !READ_ONLY.test(command))
         .map((command) => `${path.slice('packages/'.length)}: ${command}`),
     )

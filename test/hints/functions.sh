@@ -9,7 +9,7 @@ refused() {
   if "$@" >refusal 2>&1; then echo 'The call was not refused.' && return 1; fi
   HSMLAB_DATA=${CA%/*} hsmlab why --all >>refusal
   cat refusal
-  HINT=$(grep -oPm1 -e "\\Q$COMMAND\\E.*?(?=[.,] |[\")]|:[a-z.]|\\.?$)" refusal)
+  HINT=$(grep -oPm1 -e "\\Q$COMMAND\\E(?: --endpoint-url \"[^\"]*\"|.*?(?=[.,] |[\")]|:[a-z.]|\\.?$))" refusal)
 }
 
 # Runs the printed command. An argument PLACEHOLDER=VALUE fills in a placeholder; other arguments are appended.

@@ -3,6 +3,7 @@ import { civilDate } from '@hsmlab/domain/hsm'
 import type { HsmReference, Subnet } from '@hsmlab/domain/cluster'
 import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
+import { awsCommand } from '@hsmlab/user-files'
 
 const invalid = (message: string): AwsError => awsError('CloudHsmInvalidRequestException', message)
 
@@ -12,7 +13,7 @@ const INTERNAL =
 
 const known = (subnets: ReadonlyArray<Subnet>): string =>
   subnets.length === 0
-    ? 'Create a subnet, and use its id: aws ec2 create-subnet --vpc-id VPC --cidr-block CIDR'
+    ? `Create a subnet, and use its id: ${awsCommand('ec2 create-subnet --vpc-id VPC --cidr-block CIDR')}`
     : `Use one of: ${subnets.map((s) => `${s.subnetId} (${s.availabilityZone})`).join(', ')}.`
 
 const named = ({ by, value }: HsmReference): string => {

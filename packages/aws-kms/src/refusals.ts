@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError, explained } from '@hsmlab/aws-front'
 import { parseArn } from '@hsmlab/policy'
+import { awsCommand } from '@hsmlab/user-files'
 
 /** Codes and messages follow the AWS KMS API Reference and the AWS Emulator Evaluation Suite (see `test/aws-suite`). */
 
@@ -13,8 +14,8 @@ export const refuseBecause = (code: string, message: string, cause: string, cure
 export const refuseWithoutMessage = (code: string, cause: string): Refusal => refuseBecause(code, '', cause)
 
 /** An AWS CLI command on a key, for a hint. */
-export const keyCommand = (command: string, arn: string): string =>
-  `aws kms ${command} --key-id ${arn} --region ${parseArn(arn)?.region}`
+export const keyCommand = (command: string, arn: string, ...options: ReadonlyArray<string>): string =>
+  awsCommand([`kms ${command} --key-id ${arn} --region ${parseArn(arn)?.region}`, ...options].join(' '))
 
 export const invalid = (message: string): Refusal => refuse('ValidationException', message)
 export const noSuchKey = (arn: string): Refusal => refuse('NotFoundException', `Key '${arn}' does not exist`)

@@ -1,3 +1,5 @@
+import { awsCommand } from '@hsmlab/user-files'
+
 /** Messages that explain why a program finds no cluster and how to fix it. PKCS#11 return values cannot express this. */
 
 const named = (clusterId: string | undefined): string =>
@@ -19,6 +21,6 @@ export const noCluster = (clusters: ReadonlyArray<string> | undefined): string =
   if (clusters === undefined) return 'The controller does not answer, so no cluster is known. To see why: hsmlab status'
   const [known] = clusters
   return known === undefined
-    ? 'No cluster is initialized yet. If none exists, run: aws cloudhsmv2 create-cluster, and create-hsm. Then run: aws cloudhsmv2 initialize-cluster'
+    ? `No cluster is initialized yet. If none exists, run: ${awsCommand('cloudhsmv2 create-cluster')}, and create-hsm. Then run: ${awsCommand('cloudhsmv2 initialize-cluster')}`
     : notReached(known, 'the client has not connected to it.')
 }

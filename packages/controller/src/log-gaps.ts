@@ -9,6 +9,7 @@ import {
 } from '@hsmlab/domain/cluster'
 import type { HsmDescription } from '@hsmlab/protocol'
 import type { LogProblem } from '@hsmlab/protocol/local'
+import { awsCommand } from '@hsmlab/user-files'
 import { CONTROLLER_LOG } from './controller-fold.ts'
 
 /*
@@ -84,6 +85,6 @@ export const lostBackupProblems = (plane: ControlPlane, damaged: ReadonlySet<Bac
   const lost = readyBackups(plane).flatMap(({ backupId }) => (damaged.has(backupId) ? [backupId] : []))
   if (lost.length === 0) return []
   const message = `These backups are damaged or missing on the disk, and cannot be restored: ${lost.join(', ')}.
-  Delete each with: aws cloudhsmv2 delete-backup --backup-id ID. The controller takes a new one when you add an HSM.`
+  Delete each with: ${awsCommand('cloudhsmv2 delete-backup --backup-id ID')}. The controller takes a new one when you add an HSM.`
   return [{ log: CONTROLLER_LOG.name, kind: 'history-damaged', message }]
 }

@@ -1,3 +1,4 @@
+import { awsCommand } from '@hsmlab/user-files'
 import { parseArn } from './arn.ts'
 import {
   applies,
@@ -37,9 +38,9 @@ const placedIn = (policy: Policy, name: string, change?: string): ReadonlyArray<
   })
 
 const RESOURCE_POLICIES: Readonly<Record<string, readonly [name: string, change: string]>> = {
-  iam: ['the trust policy', 'with aws iam update-assume-role-policy'],
-  kms: ['the key policy', 'with aws kms put-key-policy'],
-  s3: ['the bucket policy', 'with aws s3api put-bucket-policy'],
+  iam: ['the trust policy', `with ${awsCommand('iam update-assume-role-policy')}`],
+  kms: ['the key policy', `with ${awsCommand('kms put-key-policy')}`],
+  s3: ['the bucket policy', `with ${awsCommand('s3api put-bucket-policy')}`],
 }
 
 const sideOf = (policies: Policies, { principal, resource }: PolicyRequest, kind: PolicyKind): PolicySource => {
@@ -54,13 +55,13 @@ const sideOf = (policies: Policies, { principal, resource }: PolicyRequest, kind
       const change =
         sources === undefined
           ? 'in the file of --iam, and start hsmlab again'
-          : `with aws iam put-${ownerKind}-policy, or in a managed policy`
+          : `with ${awsCommand(`iam put-${ownerKind}-policy`)}, or in a managed policy`
       return { name: `the policies of ${owner}`, statements, change }
     }
     case 'permissions boundary': {
       const name = `the permissions boundary of ${owner}`
       // The boundary may be an AWS managed policy, which cannot get a new version.
-      const change = `in a new policy, and set that with aws iam put-${ownerKind}-permissions-boundary`
+      const change = `in a new policy, and set that with ${awsCommand(`iam put-${ownerKind}-permissions-boundary`)}`
       return { name, statements: placedIn(policies.boundary ?? [], name), change }
     }
     case 'session policy': {

@@ -1,7 +1,7 @@
 import { countText } from '../format.ts'
 import type { ClusterFacts, HsmFacts, UserFacts, WaivedCheck } from './facts.ts'
 import { type Evidence, type Finding, finding, type Remediation, type Subject } from './finding.ts'
-import { anyAdmin, approvedFix, awsCommand, cloudhsmFix, type Login, loginOf, NEW_PASSWORD } from './fixes.ts'
+import { anyAdmin, approvedFix, cloudhsmFix, type Login, loginOf, NEW_PASSWORD, regionCommand } from './fixes.ts'
 import { evidenceOf, listText } from './texts.ts'
 
 const clusterSubject = ({ clusterId }: ClusterFacts): Subject => ({
@@ -67,7 +67,7 @@ const oneAdmin = (cluster: ClusterFacts): ReadonlyArray<Finding> => {
 const withoutMfa = (cluster: ClusterFacts, username: string): ReadonlyArray<Finding> => {
   const hsm = cluster.hsms.find(({ users }) => users.get(username)?.role === 'admin' && !users.get(username)?.hasMfa)
   if (hsm === undefined) return []
-  const text = `Switch MFA on. That needs ${username}.token, signed with an RSA key of 2048 bits that ${username} keeps outside the HSMs, and its public key.`
+  const text = `Enable MFA. This needs ${username}.token, signed with an RSA key of 2048 bits that ${username} keeps outside the HSMs, and its public key.`
   const line = `user change-mfa token-sign --username ${username} --role admin --token ${username}.token --change-password ${NEW_PASSWORD}`
   return [
     finding('admin-without-mfa', userSubject(cluster, username), {
@@ -123,7 +123,7 @@ const oneZone = (cluster: ClusterFacts): ReadonlyArray<Finding> => {
           ? { text: move, commands: [] }
           : {
               text: `Add an HSM in another zone, in the account ${account}.`,
-              commands: [awsCommand(region, ...create, free)],
+              commands: [regionCommand(region, ...create, free)],
             },
     }),
   ]

@@ -1,4 +1,4 @@
-import { shellWord } from '@hsmlab/user-files'
+import { awsCommand, shellWord } from '@hsmlab/user-files'
 import type { ClusterFacts } from './facts.ts'
 import type { Remediation } from './finding.ts'
 
@@ -62,14 +62,14 @@ export const approvedFix = (
         lines.map((line) => `${line} --approval approval.json`),
       )
 
-/** An AWS CLI command. It sets the endpoint explicitly, so that it can never reach AWS. */
-export const awsCommand = (region: string, ...args: ReadonlyArray<string>): string =>
-  ['aws', ...[...args, '--region', region].map(shellWord), '--endpoint-url', variable('AWS_ENDPOINT_URL')].join(' ')
+/** An AWS CLI command in a Region, with quoted arguments. */
+export const regionCommand = (region: string, ...args: ReadonlyArray<string>): string =>
+  awsCommand([...args, '--region', region].map(shellWord).join(' '))
 
 /** Commands that import the file `$KEY_MATERIAL` into a symmetric KMS key. They write three files to the current folder. */
 export const importCommands = ({ region, arn }: Readonly<{ region: string; arn: string }>): ReadonlyArray<string> => {
   const onKey = (operation: string, args: string): string =>
-    awsCommand(region, 'kms', operation, '--key-id', arn, ...args.split(' '))
+    regionCommand(region, 'kms', operation, '--key-id', arn, ...args.split(' '))
   const wrapping = '--wrapping-algorithm RSAES_OAEP_SHA_256 --wrapping-key-spec RSA_2048'
   const oaep = '-pkeyopt rsa_padding_mode:oaep -pkeyopt rsa_oaep_md:sha256'
   const files = '--import-token fileb://import-token.bin --encrypted-key-material fileb://wrapped-material.bin'

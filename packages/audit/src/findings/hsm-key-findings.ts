@@ -26,7 +26,8 @@ import {
 } from './trusted-key-findings.ts'
 import { evidenceOf, hsmKeyName, hsmKeySubject, listText } from './texts.ts'
 
-const SEAL = 'Make it unextractable, which cannot be undone. Only a new key also ends the risk from its past.'
+const SEAL =
+  'Make it unextractable, which cannot be undone. Copies may already exist, so only a new key removes the risk.'
 
 const exposureEvidence = (key: HsmKeyFacts) =>
   key.versions.some(({ mutable }) => isReadable(key, mutable))

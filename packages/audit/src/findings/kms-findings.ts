@@ -5,14 +5,14 @@ import { isPublicPolicy, KeyPolicyCodec, readDocument } from '@hsmlab/policy'
 import { settingFailureOf } from '../keys/settings.ts'
 import type { DeletedKeyFacts, Facts, KmsKeyFacts, StoreFacts } from './facts.ts'
 import { type Finding, finding, type Remediation } from './finding.ts'
-import { awsCommand, importCommands } from './fixes.ts'
+import { importCommands, regionCommand } from './fixes.ts'
 import { evidenceOf, kmsKeyName, kmsKeySubject, listText, secondText } from './texts.ts'
 import { countText } from '../format.ts'
 
 const CALLER_ACCOUNT = 'kms:CallerAccount'
 
 const onKey = ({ key }: KmsKeyFacts, operation: string, ...args: ReadonlyArray<string>): string =>
-  awsCommand(key.region, 'kms', operation, '--key-id', key.arn, ...args)
+  regionCommand(key.region, 'kms', operation, '--key-id', key.arn, ...args)
 
 const membersOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {})
 
@@ -52,7 +52,7 @@ const openPolicy = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
         evidenceOf(facts.policyRecord ?? facts.made, `the policy was set with the statement ${sid ?? place + 1}`),
       ),
       mend: {
-        text: `Limit these statements to the account ${account}. Then look for grants that others have made: aws kms list-grants.`,
+        text: `Limit these statements to the account ${account}. Then use ListGrants to look for grants that others have created.`,
         commands: [onKey(facts, 'put-key-policy', '--policy-name', 'default', '--policy', restricted)],
       },
     }),
@@ -196,7 +196,7 @@ const unused = (facts: KmsKeyFacts): ReadonlyArray<Finding> =>
 
 const connectFix = ({ region, storeId, connection, errorCode }: KeyStore): Remediation => {
   const command = (verb: string) =>
-    awsCommand(region, 'kms', `${verb}-custom-key-store`, '--custom-key-store-id', storeId)
+    regionCommand(region, 'kms', `${verb}-custom-key-store`, '--custom-key-store-id', storeId)
   return connection === 'FAILED'
     ? {
         text: `Remove the cause of ${errorCode ?? 'the failure'}. Then connect again.`,

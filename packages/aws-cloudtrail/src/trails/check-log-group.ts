@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type Caller, type Outcome, serviceCaller } from '@hsmlab/aws-front'
 import { arnOf, readDocument, TrustPolicyCodec } from '@hsmlab/policy'
+import { awsCommand } from '@hsmlab/user-files'
 import type { CloudTrail } from '../cloudtrail.ts'
 import { CLOUDTRAIL } from '../delivery/put-file.ts'
 import type { UpdateTrailRequest } from '../model.ts'
@@ -59,7 +60,7 @@ const checkTargets = async (
         INVALID_GROUP,
         NO_GROUP,
         `The log group ${group} does not exist.`,
-        `Create it with: aws logs create-log-group --log-group-name ${group} --region ${accountRegion.region}`,
+        `Create it with: ${awsCommand(`logs create-log-group --log-group-name ${group} --region ${accountRegion.region}`)}`,
       )
 }
 

@@ -7,7 +7,7 @@ import type { Rows } from './rows.ts'
 
 /** "Amazon Redshift database encryption", "Encryption using hardware security modules" */
 const CLASSIC =
-  'HSM client certificates and HSM configurations belong to CloudHSM Classic, which is closed to new customers. Redshift cannot use a cluster of CloudHSM by them, and DC2, RA3 and RG nodes do not support them. To keep the root key in your CloudHSM cluster, make a KMS key in a CloudHSM key store (aws kms create-custom-key-store) and pass it as KmsKeyId. alias/hsmlab is such a key.'
+  'HSM client certificates and HSM configurations belong to CloudHSM Classic, which is closed to new customers. Redshift cannot use a cluster of CloudHSM by them, and DC2, RA3 and RG nodes do not support them. To keep the root key in your CloudHSM cluster, create a KMS key in a CloudHSM key store (see CreateCustomKeyStore) and pass it as KmsKeyId. alias/hsmlab is such a key.'
 
 export const NO_HSM: Refusal = refuse('UnsupportedOperation', CLASSIC)
 

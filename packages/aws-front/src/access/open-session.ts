@@ -6,7 +6,7 @@ import type { OpenedSession, Sessions } from './sessions.ts'
 export const INVALID_TOKEN = explained(
   awsError('UnrecognizedClientException', 'The security token included in the request is invalid.'),
   'The access key is neither in the file of --iam nor an active key of a user, the session token does not belong to it, or the user or role of the session is deleted.',
-  'Use a key of that file, or one of aws iam create-access-key for a user that is not in the file. Unset AWS_SESSION_TOKEN if the key has no token.',
+  'Use a key of that file, or a key from iam:CreateAccessKey for a user that is not in the file. Unset AWS_SESSION_TOKEN if the key has no token.',
 )
 const EXPIRED_TOKEN = explained(
   awsError('ExpiredTokenException', 'The security token included in the request is expired'),

@@ -1,3 +1,4 @@
+import { awsCommand } from '@hsmlab/user-files'
 import { type AwsError, awsError, explained } from '../aws-error.ts'
 import type { Signer } from './signer.ts'
 
@@ -17,7 +18,7 @@ export const sessionRefusal = ({ identity: { kind }, session }: Signer, action: 
       `Credentials from ${origin} cannot call IAM${isFederated ? '' : ' without MFA'}.`,
       isFederated
         ? cure
-        : `${cure} Or get credentials with: aws sts get-session-token --serial-number GAHT12345678 --token-code 123456`,
+        : `${cure} Or get credentials with: ${awsCommand('sts get-session-token --serial-number GAHT12345678 --token-code 123456')}`,
     )
   }
   const allowed = isFederated ? ['GetCallerIdentity'] : ['AssumeRole', 'GetCallerIdentity']

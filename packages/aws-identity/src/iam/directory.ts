@@ -3,6 +3,7 @@ import type { Directory, Principal } from '@hsmlab/aws-front'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { SealedSecrets } from '@hsmlab/event-store'
 import { type Policy, PolicyCodec, type PolicySource, readDocument } from '@hsmlab/policy'
+import { awsCommand } from '@hsmlab/user-files'
 import type { Catalog } from './catalog.ts'
 import { AWS } from './given-entities.ts'
 import type { Entity } from './state/state.ts'
@@ -21,14 +22,14 @@ const UNREADABLE: Policy = [
 
 const inlineSource = ({ kind, name: holder }: Entity, name: string): PolicySource => ({
   name,
-  change: `with aws iam put-${kind}-policy --${kind}-name ${holder} --policy-name ${name}`,
+  change: `with ${awsCommand(`iam put-${kind}-policy --${kind}-name ${holder} --policy-name ${name}`)}`,
 })
 
 const managedSource = ({ kind, name: holder }: Entity, reference: string): PolicySource => ({
   name: reference.replace(/.*\//, ''),
   change: reference.startsWith(`${AWS}/`)
-    ? `in a copy of AWS's policy, and remove the original with aws iam detach-${kind}-policy --${kind}-name ${holder}`
-    : 'with aws iam create-policy-version --set-as-default',
+    ? `in a copy of AWS's policy, and remove the original with ${awsCommand(`iam detach-${kind}-policy --${kind}-name ${holder}`)}`
+    : `with ${awsCommand('iam create-policy-version --set-as-default')}`,
 })
 
 /** The users and roles that were created through the API, for signature and permission checks. */

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { awsError, type Outcome } from '@hsmlab/aws-front'
+import { awsCommand } from '@hsmlab/user-files'
 import type { Entity, EntityName } from './state/state.ts'
 
 type Refusal = Outcome<never>
@@ -28,7 +29,7 @@ export const inUse = (must: string): Refusal => deleteConflict(`Cannot delete en
 /** A hint for an AWS managed policy, which may exist on AWS but not in hsmlab. */
 export const hintFor = (arn: string): string =>
   arn.includes(':iam::aws:')
-    ? ' hsmlab has only some AWS managed policies. To list them: aws iam list-policies --scope AWS'
+    ? ` hsmlab has only some AWS managed policies. To list them: ${awsCommand('iam list-policies --scope AWS')}`
     : ''
 
 /** For a policy, `name` is its ARN. */

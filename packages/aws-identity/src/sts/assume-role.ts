@@ -15,6 +15,7 @@ import {
   userIdOf,
 } from '@hsmlab/aws-front'
 import { parseArn, partitionOf, readDocument, tagValues, TrustPolicyCodec } from '@hsmlab/policy'
+import { awsCommand } from '@hsmlab/user-files'
 import { LINKED_PATH } from '../iam/state/state.ts'
 import { describeCredentials, HOUR } from './credentials.ts'
 import type {
@@ -95,7 +96,7 @@ const roleToAssume = (env: StsEnv, arn: string, caller: Caller): Outcome<Princip
   const { account, path, name } = named.right
   const cure = path.startsWith(LINKED_PATH)
     ? ONLY_FOR_SERVICE
-    : `Create it in account ${account} with aws iam create-role --role-name ${name} --path ${path}`
+    : `Create it in account ${account} with ${awsCommand(`iam create-role --role-name ${name} --path ${path}`)}`
   return E.left(explained(error, 'There is no such role.', cure))
 }
 

@@ -26,7 +26,7 @@ export const makeReadyMadeKey = async (kms: Kms, env: ReadyMadeEnv, asked: Accou
   if (cluster === undefined || !isThere) return E.right(undefined)
   const storeId = await readyMadeStore(kms, env, cluster)
   if (E.isLeft(storeId)) {
-    const message = `The key of ${READY_MADE_ALIAS} cannot be made: ${storeId.left.reason?.cause ?? storeId.left.message} See docs/guides/kms.md.`
+    const message = `The key of ${READY_MADE_ALIAS} cannot be created: ${storeId.left.reason?.cause ?? storeId.left.message} See docs/guides/kms.md.`
     return E.left({ ...storeId.left, message })
   }
   const call: Call = { caller: callerIn(asked), requestId: 'alias/hsmlab' }

@@ -228,7 +228,7 @@ const retireGrant = (kms: Kms): Row<'RetireGrant'> => ({
           'AccessDeniedException',
           refusal.message,
           NOT_A_RETIRER,
-          `Instead, an administrator of the key can run: ${keyCommand('revoke-grant', key.arn)} --grant-id ${grantId}`,
+          `Instead, an administrator of the key can run: ${keyCommand('revoke-grant', key.arn, '--grant-id', grantId)}`,
         )
       return input.DryRun === true ? dryRun : decided([{ type: 'GrantRetired', keyArn: key.arn, grantId }], {})
     }),

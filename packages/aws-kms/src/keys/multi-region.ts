@@ -27,7 +27,7 @@ const noReplica = ({ arn, keyId }: KmsKey, region: string): Outcome<never> =>
     'ValidationException',
     `${keyId} does not have a replica key in the specified Region.`,
     `${arn} has no replica key in ${region}.`,
-    `Create it with: ${keyCommand('replicate-key', arn)} --replica-region ${region}`,
+    `Create it with: ${keyCommand('replicate-key', arn, '--replica-region', region)}`,
   )
 
 /** A replica shares the key material, but has its own policy, tags and description. Imported material must be imported again. */

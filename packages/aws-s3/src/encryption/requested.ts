@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { Base64Codec, fromBase64, parseJsonBytes } from '@hsmlab/event-sourcing'
 import type { HasChecksums } from '@hsmlab/ports'
+import { awsCommand } from '@hsmlab/user-files'
 import { encryptionRuleOf } from '../buckets/encryption-rows.ts'
 import { accessDenied, refuse } from '../refusals.ts'
 import { MANAGED_KEY } from '../state/dependants.ts'
@@ -71,7 +72,7 @@ export const encryptionWanted = async (
       ? E.right({ type: 'customer', ...customer.right })
       : accessDenied(
           'The encryption settings of the bucket block SSE-C.',
-          'Set BlockedEncryptionTypes to NONE with: aws s3api put-bucket-encryption',
+          `Set BlockedEncryptionTypes to NONE with: ${awsCommand('s3api put-bucket-encryption')}`,
         )
   }
   const rule = encryptionRuleOf(bucket)

@@ -10,6 +10,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import { isControllerStopped, lossTexts } from '@hsmlab/audit'
 import { type ClusterStatus, type HsmStatus, LOCAL_ERROR, type Problem, InstanceStatus } from '@hsmlab/protocol/local'
+import { awsCommand } from '@hsmlab/user-files'
 import type { WatchOutput } from './calls/calls.ts'
 import { activeFaultsText } from './chaos/faults.ts'
 import { type Colour, ownCode } from './colour.ts'
@@ -104,7 +105,7 @@ const statusText = (
       ? colour.bad(
           'The controller does not answer, so the clusters cannot be shown. Programs can still use their keys.',
         )
-      : 'No cluster. Create one with: aws cloudhsmv2 create-cluster …, or start without --empty.'
+      : `No cluster. Start hsmlab without --empty, or create a cluster with: ${awsCommand('cloudhsmv2 create-cluster …')}`
   const alone =
     status.keysInOneZone === 0
       ? []

@@ -77,6 +77,6 @@ test('replay at the start of history shows an empty state', async (t) => {
   const beyond = await hsmlab(data, 'replay --at 1000000')
   t.is(beyond.code, 1)
   t.regex(beyond.errors, /holds \d+ records, not 1000000/)
-  t.regex((await hsmlab(data, 'status')).output, /No cluster\. Create one with/)
+  t.regex((await hsmlab(data, 'status')).output, /No cluster\. .* create a cluster with: aws .* --endpoint-url /)
   t.is((await hsmlab(data, 'replay --key 0x1')).errors, 'hsmlab: No HSM ever held a key 0x0000000000000001.\n')
 })

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
+import { awsCommand } from '@hsmlab/user-files'
 import { BLOCK_BYTES, BLOCKS_PER_GIB } from '../blocks/block-files.ts'
 import { change, decided, type Ebs } from '../ebs.ts'
 import { filesFailed, incorrectState, invalid } from '../refusals.ts'
@@ -27,7 +28,7 @@ const attachmentIn = (ebs: Ebs, { volumes, instances }: EbsState, volumeId: stri
   const [first] = volume.attachments
   if (first === undefined) {
     return incorrectState(
-      `Volume '${volumeId}' is not attached to an instance. Attach it first: aws ec2 attach-volume --volume-id ${volumeId} --instance-id i-... --device /dev/sdf`,
+      `Volume '${volumeId}' is not attached to an instance. Attach it first: ${awsCommand(`ec2 attach-volume --volume-id ${volumeId} --instance-id i-... --device /dev/sdf`)}`,
     )
   }
   const running = volume.attachments.find(({ instanceId }) => instances.get(instanceId)?.state === 'running')

@@ -4,6 +4,7 @@ import { fromAwsTags } from '@hsmlab/aws-kit'
 import { tagsFault } from '../../network/tagging.ts'
 import { drawEc2Id, type Tag } from '@hsmlab/domain/cluster'
 import { Base64Codec, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { awsCommand } from '@hsmlab/user-files'
 import { change, decided, type Ebs, type In, type Network } from '../ebs.ts'
 import { type Image, isImageId, knownImage } from '../images/catalog.ts'
 import { invalid, noSuchKeyPair, refuse } from '../refusals.ts'
@@ -67,7 +68,7 @@ const check = (ebs: Ebs, input: In<'RunInstances'>, call: Call): Outcome<void> =
   if (image === undefined) return refuse('MissingParameter', 'The request must contain the parameter ImageId')
   if (image.startsWith('resolve:ssm:')) {
     return invalid(
-      "hsmlab does not have Systems Manager. Find the image with: aws ec2 describe-images --owners amazon --filters 'Name=name,Values=al2023-ami-2023.*-kernel-6.1-x86_64'",
+      `hsmlab does not have Systems Manager. Find the image with: ${awsCommand("ec2 describe-images --owners amazon --filters 'Name=name,Values=al2023-ami-2023.*-kernel-6.1-x86_64'")}`,
     )
   }
   if (!isImageId(image)) {

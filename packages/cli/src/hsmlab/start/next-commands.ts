@@ -1,5 +1,6 @@
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { ClusterStatus } from '@hsmlab/protocol/local'
+import { awsCommand } from '@hsmlab/user-files'
 import { ownShell } from '../own-shell.ts'
 import type { StartSummary } from '../start-text.ts'
 import { loginOn } from './logins.ts'
@@ -52,8 +53,8 @@ const secondHsm = (cluster: ClusterStatus): ReadonlyArray<Try> => {
   if (activeHsms(cluster).length > 1) return []
   const zone = availabilityZones.find((each) => hsms.every(({ availabilityZone }) => availabilityZone !== each))
   if (zone === undefined) return []
-  const command = `aws cloudhsmv2 create-hsm --cluster-id ${clusterId} --availability-zone ${zone}`
-  return [[command, 'keys need a second HSM']]
+  const args = `cloudhsmv2 create-hsm --cluster-id ${clusterId} --availability-zone ${zone}`
+  return [[awsCommand(args, ownShell().format), 'keys need a second HSM']]
 }
 
 const firstKey = (started: StartSummary, clusterId: string, module: string): Try => {
@@ -94,7 +95,7 @@ const tries = (started: StartSummary, data: string | undefined): ReadonlyArray<T
     ...(started.status.console === undefined ? [] : [open]),
     [ownShell().enter(data), 'point this shell at hsmlab'],
     ...(cluster === undefined
-      ? [['aws cloudhsmv2 describe-clusters', 'call the AWS API'] as const]
+      ? [[awsCommand('cloudhsmv2 describe-clusters', ownShell().format), 'call the AWS API'] as const]
       : withCluster(started, cluster)),
   ]
 }
