@@ -136,5 +136,5 @@ test('the error for key material of the wrong length states the length that the 
   const home = await makeHome(t)
   await writeFile(home.file('short.yaml'), `kms: [{ alias: alias/short, material: ${'ab'.repeat(16)} }]`)
   const { text } = await home.hsmlab('up', '--empty', '--port', '0', '--no-console', '--fixtures', 'short.yaml')
-  t.regex(text, /alias\/short could not be made: .* takes 32 bytes .* The material is 16 bytes in hexadecimal/)
+  t.regex(text, /alias\/short could not be created: .* takes 32 bytes .* The material is 16 bytes in hexadecimal/)
 })

@@ -102,6 +102,6 @@ test('limits in hsmlab.yaml imply a profile, and the command line overrides them
   await writeFile(home.file('hsmlab.yaml'), 'empty: true\nmax:\n  warning: 0\n')
   const misspelt = await home.hsmlab('run', '--', 'true')
   t.is(misspelt.status, 125)
-  t.regex(misspelt.stderr, /hsmlab\.yaml:3: max: warning is neither a figure nor a call\. Did you mean warnings\?/)
+  t.regex(misspelt.stderr, /hsmlab\.yaml:3: max: there is no limit named warning\. Did you mean warnings\?/)
   t.like(await home.hsmlab('run', '--no-profile', '--', 'true'), { status: 0, stderr: '' })
 })

@@ -60,8 +60,9 @@ export const overloadFailure = rejection(
   'Make fewer calls at a time.',
 )
 export const tooLongFailure = rejection('CKR_DATA_LEN_RANGE', 'The request is too long for the HSM.')
-export const noSuchKeyFailure = rejection('CKR_KEY_HANDLE_INVALID', 'No HSM holds this key.', NO_OBJECT.cure)
-export const noSuchObjectFailure = rejection('CKR_OBJECT_HANDLE_INVALID', 'No HSM holds this key.', NO_OBJECT.cure)
+const NO_KEY = 'The key does not exist, or this user is not allowed to see it.'
+export const noSuchKeyFailure = rejection('CKR_KEY_HANDLE_INVALID', NO_KEY, NO_OBJECT.cure)
+export const noSuchObjectFailure = rejection('CKR_OBJECT_HANDLE_INVALID', NO_KEY, NO_OBJECT.cure)
 export const sessionKeyLostFailure = rejection(
   'CKR_KEY_HANDLE_INVALID',
   'The session key ended with its HSM session.',
@@ -85,7 +86,11 @@ export const outcomeUnknownFailure = (cluster: Cluster | undefined, what: string
   const failure =
     cause === connectionLostFailure
       ? rejection(cause._tag, `${cause.message} ${message}`)
-      : rejection('CKR_FUNCTION_FAILED', message, `Look whether it did before you repeat it. ${SEE_STATUS}`)
+      : rejection(
+          'CKR_FUNCTION_FAILED',
+          message,
+          `Check whether the call took effect before you repeat it. ${SEE_STATUS}`,
+        )
   return cluster === undefined ? failure : withFullDisks(cluster, failure)
 }
 

@@ -6,7 +6,7 @@ type Context = Pick<PlanContext, 'sight' | 'settings'>
 /** API Reference: Cluster, `StateMessage`. */
 export const STATE_MESSAGE_LENGTH_MAX = 300
 
-const REPLACEMENT_WAITS = 'This HSM replaces another one. It cannot be made yet, and is tried again.'
+const REPLACEMENT_WAITS = 'This HSM replaces another one. It cannot be created yet, and is tried again.'
 
 /** The `StateMessage` of a new HSM whose creation has been blocked for too long, or `undefined`. */
 export const whyNotMade = ({ hsmId, isReplacement }: Hsm, { sight, settings }: Context): string | undefined => {

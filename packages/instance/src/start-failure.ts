@@ -108,13 +108,13 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
     case 'RootsUnavailable':
       return `The hardware roots in ${failure.folder} cannot be used: ${systemReason(failure.cause)}.`
     case 'ReadyMadeFailed':
-      return `The ready-made cluster could not be made: ${failure.step}: ${failure.why}`
+      return `The ready-made cluster could not be created: ${failure.step}: ${failure.why}`
     case 'OtherMode':
       return `The data folder ${dataDirectory} has ${failure.clusterId} in ${failure.mode} mode, and a cluster cannot change its mode. For one in ${failure.wanted} mode, choose another folder with --data, or remove all clusters and keys with: hsmlab reset`
     case 'SwitchesFailed':
       return `The switches of the clients could not be set: ${failure.why}`
     case 'FixturesFailed':
-      return `Of the fixtures, ${failure.what} could not be made: ${failure.why}`
+      return `In the fixtures, ${failure.what} could not be created: ${failure.why}`
     case 'ControllerFailed':
       return describeController(failure.cause)
     case 'StateLogFailed':
@@ -144,6 +144,6 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
     case 'SocketFailed':
       return failure.cause._tag === 'SocketInUse'
         ? `Another process listens on ${failure.path}.`
-        : `The socket ${failure.path} cannot be made: ${systemReason(failure.cause.cause)}.`
+        : `The socket ${failure.path} cannot be created: ${systemReason(failure.cause.cause)}.`
   }
 }

@@ -122,7 +122,7 @@ export const countedText = ({ usesCountedSinceMicros: since, broken }: Coverage)
   if (broken.some(({ log }) => isUsesLog(log))) return 'Uses by PKCS#11 are not all known: their log cannot be read.'
   return since === null
     ? 'Uses by PKCS#11 are not on record in this data folder. They are counted from the first start of 0.3.0 or later.'
-    : `Uses by PKCS#11 are counted since ${timeText(since)}. This is beyond AWS: CloudHSM logs none.`
+    : `Uses by PKCS#11 are counted since ${timeText(since)}. Real CloudHSM does not log them.`
 }
 
 /** Warnings about gaps and unreadable logs. */

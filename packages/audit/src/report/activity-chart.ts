@@ -54,7 +54,7 @@ export const activityChart = (actions: ReadonlyArray<Action>, fromMicros: number
             ><title>${title}</title></rect
           >`
     })
-    return html`<div><b>${name}</b><br /><span class="faint">at most ${peak.toLocaleString('en')}</span></div>
+    return html`<div><b>${name}</b><br /><span class="faint">peak: ${peak.toLocaleString('en')}</span></div>
       <svg viewBox="0 0 ${bars} ${HEIGHT}" preserveAspectRatio="none" role="img" aria-label="${name} over time">
         ${rects}
       </svg>`

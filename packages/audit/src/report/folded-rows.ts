@@ -113,7 +113,7 @@ export const keyRows = (activity: Activity): Readonly<{ count: number; markup: M
   })
   return {
     count: rows.length,
-    markup: foldedRows('Key, and its kind now', rows, 'No record of this period names a key.'),
+    markup: foldedRows('Key and its current properties', rows, 'No record of this period names a key.'),
   }
 }
 

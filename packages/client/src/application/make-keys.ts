@@ -95,7 +95,7 @@ const make = async <Reply>(
     if (E.isRight(answer)) return E.right({ reply: answer.right, hsmSession, incarnation })
     const { failure, fate } = answer.left
     if (fate === 'unknown')
-      return E.left(outcomeUnknownFailure(application.cluster, 'The key may have been made', failure))
+      return E.left(outcomeUnknownFailure(application.cluster, 'The key may have been created', failure))
     const isNotThere = through.length > 0 && failure._tag === 'CKR_OBJECT_HANDLE_INVALID'
     if (isNotThere) {
       misses += 1

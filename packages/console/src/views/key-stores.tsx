@@ -17,7 +17,7 @@ export const KeyStore = ({ store: { name, connection } }: Readonly<{ store: Stor
         <b>
           KMS key store <a href={hrefOf('kms')}>{name}</a>
         </b>{' '}
-        <span class="f">has links of its own, as kmsuser</span>
+        <span class="f">connects to the HSMs itself, as the user kmsuser</span>
       </span>
       <span class={`dot ${connection === 'CONNECTED' ? '' : 'mid'}`}>{connection}</span>
     </div>

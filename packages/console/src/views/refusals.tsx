@@ -37,7 +37,7 @@ const Reason = ({ call, code, count, caller, resource, cause, cure }: Row): JSX.
     </p>
     {cure !== undefined && (
       <p>
-        <WithKeyLinks text={cure} />
+        Fix: <WithKeyLinks text={cure} />
       </p>
     )}
     {caller !== undefined && <p class="f">{`Caller: ${caller}`}</p>}

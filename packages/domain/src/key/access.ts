@@ -60,9 +60,9 @@ const FLAG_OF: Readonly<Partial<Record<KeyFunction, MutableAttributeName>>> = {
   derive: 'CKA_DERIVE',
 }
 
-const NOT_VISIBLE = 'This HSM has no such key.'
+const NOT_VISIBLE = 'The key is not on this HSM, or this user is not allowed to see it.'
 const VISIBILITY_HINT =
-  'A user sees only own, shared and public keys. Find the key again, or let its owner run: cloudhsm-cli key share --filter attr.label=LABEL --username USER --role crypto-user'
+  'Users see only their own keys, keys shared with them, and public keys. Find the key again, or let its owner run: cloudhsm-cli key share --filter attr.label=LABEL --username USER --role crypto-user'
 
 /** The refusal for an operation with a missing key. A hidden key gets the same refusal. */
 export const NO_KEY_TO_USE = rejection('CKR_KEY_HANDLE_INVALID', NOT_VISIBLE, VISIBILITY_HINT)

@@ -16,8 +16,8 @@ import {
 const COLUMNS: ReadonlyArray<readonly [FailureMode, string]> = [
   ['error', 'Error'],
   ['throttled', 'Throttled'],
-  ['lost-answer', 'Answer lost'],
-  ['stall', 'No answer'],
+  ['lost-answer', 'Response lost'],
+  ['stall', 'Call hangs'],
   ['sessions', 'Sessions lost'],
   ['login', 'Login lost'],
   ['handles', 'Handles stale'],

@@ -33,7 +33,7 @@ const untriedText = ({ verdict, calls, notTried, isInterrupted, testsLeftOut }: 
   if (notTried === 0)
     return skipped === 0
       ? 'Every planned fault was tried.'
-      : `Every selected fault was tried. Skipped: ${many(skipped, 'fault')}.`
+      : `The search skipped ${many(skipped, 'fault')} because of its options or an earlier long wait, and tried all others.`
   const hint =
     verdict === 'inconclusive' ? 'Omit --seconds, so that the first round completes.' : 'Raise --seconds to try them.'
   return `Not tried: ${many(notTried, 'further run')}. ${isInterrupted ? 'The search was interrupted.' : hint}`

@@ -16,6 +16,6 @@ export const readToken = (text: string): E.Either<string, Token> => {
   const { address = '', fingerprint = '', secret = '' } = TOKEN.exec(text.replaceAll(/\s/g, ''))?.groups ?? {}
   const { host, port } = readAddress(Buffer.from(address, 'base64url').toString()) ?? {}
   return host === undefined || port === undefined
-    ? E.left('This is no token of hsmlab, or only a part of one. Copy all of what this prints: hsmlab invite SERVICE')
+    ? E.left('This is not a complete hsmlab token. Copy the whole output of: hsmlab invite SERVICE')
     : E.right({ operator: { host, port, fingerprint }, secret })
 }

@@ -66,7 +66,7 @@ export const planRepair = async (
     ...(E.isLeft(verified) ? [describeOpenFailure(verified.left, identity)] : []),
     ...(repairsVault ? [`${VAULT_DAMAGED} If a backup is lost, hsmlab status names it after the repair.`] : []),
   ]
-  const why = causes.join(' ') || 'The log was sound.'
+  const why = causes.join(' ') || 'The log was intact.'
   const planned = { stored, why, isReset, repairsVault, stillStarts: false }
   if (fold === undefined) {
     const found = await salvageLog(env, { identity, macKey })

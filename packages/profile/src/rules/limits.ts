@@ -33,7 +33,7 @@ export const limitProblem = async (
     near === undefined
       ? `Name a call, such as C_Login or kms:Decrypt, or one of: ${NAMES.join(', ')}.`
       : `Did you mean ${near}?`
-  return `${origin}: ${unknown} is neither a figure nor a call. ${hint}`
+  return `${origin}: there is no limit named ${unknown}. ${hint}`
 }
 
 const valueOf = (name: string, { calls, programs }: Usage, warnings: ReadonlyArray<Warning>): number | undefined => {

@@ -21,7 +21,7 @@ If the command fails, its refused calls are printed, with their causes and fixes
 
 --profile counts the command's PKCS#11, JCE and AWS calls, and warns of patterns
 that are slow or fail on AWS. It prints the result to standard error, and writes
-profile.html and profile.json. --max can limit these figures:
+profile.html and profile.json. --max can limit these values:
   warnings    all warnings
   a rule      repeated-search, repeated-login, session-leak, session-key-leak,
               retry-storm, kms-quota, not-strict, not-on-aws or unusable-key
@@ -81,7 +81,7 @@ export const addRunCommands = (program: Command, context: Context): void => {
     .option('--profile', 'report how the command used the HSMs and KMS')
     .option('--no-profile', 'ignore the limits in hsmlab.yaml, which imply --profile')
     .addOption(
-      new Option('--max <NAME=N>', 'fail if a figure of the profile exceeds N; repeatable')
+      new Option('--max <NAME=N>', 'fail if a value in the profile exceeds N; repeatable')
         .argParser(limitArgument)
         .implies({ profile: true }),
     )
