@@ -5,7 +5,7 @@ import { filesUnder, read } from './support/repository.ts'
 /** `hsmlab run --profile` must report everything that works only outside strict mode. */
 
 /** These packages set or show the mode, and decide nothing about a call. */
-const PASSING_ON = /^packages\/(?:cli|explore|instance|operator|profile|protocol|scenario|simulation|testing|console)\//
+const PASSING_ON = /^packages\/(?:cli|explore|instance|operator|protocol|scenario|simulation|testing|console)\//
 /** The code that uses the mode as a flag, with the leniencies that it reports. */
 const WITH_FLAG: Readonly<Record<string, string>> = {
   'packages/profile/src/counting/call-profiler.ts': 'countDifference',

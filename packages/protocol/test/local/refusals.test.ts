@@ -43,8 +43,11 @@ test('a summary keeps the first causes, and counts the calls that it leaves out'
   const [one, other] = [latestRefusals(() => (now += 1)), latestRefusals(() => (now += 1))]
   for (let i = 0; i < 1000; i++) (i % 2 === 0 ? other : one).add(refusal(`cause ${i}\u001b`))
   const summary = refusalSummary(mergedCauses([one.causes(), other.causes()]))
-  t.regex(summary, /^hsmlab refused 1000 calls:\n\n1\. kms:Decrypt: AccessDenied \(1 call\)\n {3}Cause: cause 0 \n/)
-  t.regex(summary, /cause 19 \n\nNot listed: 980 calls with other causes\.$/)
+  t.regex(
+    summary,
+    /^hsmlab refused 1000 calls:\n\n1\. kms:Decrypt: AccessDenied \(1 call\)\n {3}Cause: cause 0\\u\{1b\}\n/,
+  )
+  t.regex(summary, /cause 19\\u\{1b\}\n\nNot listed: 980 calls with other causes\.$/)
 })
 
 test('a summary omits probes, but not a service that did not answer', (t) => {
