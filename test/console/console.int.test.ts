@@ -72,7 +72,7 @@ test.serial('a zone can be killed and healed with the mouse while signing contin
   t.deepEqual(errors, [])
 })
 
-test.serial('the keyboard can break and heal an HSM, and move the time back to before the first HSM', async (t) => {
+test.serial('faults and the time slider can be operated with the keyboard', async (t) => {
   const browser = await browserFor(t)
   if (browser === undefined) return
   const { page, errors } = await openPage(browser, instance.ready.console)

@@ -105,8 +105,8 @@ export type Call = RequestBase & {
   tried: ReadonlyArray<Link>
   moves: number
   lookUps: number
-  /** Too few HSMs held the key when it was looked up for this call. */
-  wasShort: boolean
+  /** A look-up found too few HSMs with the key, and the call has been parked once for that reason. */
+  hasWaitedForHolders: boolean
   throttled: number
   /** A parked call is not tried before this time. */
   notBefore: number

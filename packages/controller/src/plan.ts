@@ -1,3 +1,25 @@
+/**
+ * The controller's reconciliation: a pure function from the current state to the steps that are needed next.
+ *
+ * Creating or deleting an HSM takes several commands to other services. A procedure that ran them in order would lose its place when the
+ * controller crashed, and would not notice that its HSM broke or was deleted meanwhile. So no procedure exists. `plan` derives the steps
+ * from the control plane (the state in the controller's log) and the sightings (what each HSM last reported, and how long it has been
+ * silent). `step-runner.ts` executes and retries them. A finished step changes the state, and the next plan has the following step.
+ *
+ * The state of an HSM selects its steps. Its content is its users and keys, and the membership is the signed list of a cluster's HSMs.
+ *
+ * - CREATE_IN_PROGRESS: `provision` creates the device. `takeBackup` of an active HSM and `restore` give it content. `enrol` adds it to the
+ *   membership, and `admit` makes it ACTIVE once it has compared its keys with its peers. New HSMs join one at a time.
+ * - ACTIVE or DEGRADED: `pushMembership` sends it the newest membership, if it has an older one.
+ * - DELETE_IN_PROGRESS: `handOver` lets the peers fetch its keys, `takeBackup` saves them, `dismiss` removes it from the membership, and
+ *   `decommission` destroys it. The first two are skipped if it is broken, or has long been silent while another HSM has content.
+ * - `replace` starts a successor for an HSM that is broken, silent for too long, or of the wrong type. `clearRemains` later removes an HSM
+ *   that left without being destroyed.
+ *
+ * The cluster's own phase, changes of the HSM type and backups add further steps. `waitMillis` delays a step, mostly so that a transition
+ * takes as long as on AWS. `stepKey` identifies a step across plans, so that it is not started twice.
+ */
+
 import {
   allClusters,
   type Cluster,
@@ -13,6 +35,7 @@ import {
   targetType,
 } from '@hsmlab/domain/cluster'
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '@hsmlab/domain'
+import { invariant } from '@hsmlab/event-sourcing'
 import type { TransitionDelays } from './controller-env.ts'
 import { whyNotMade } from './hindrances.ts'
 import { backupSteps, type BackupStep, isBackupDue } from './plan-backups.ts'
@@ -120,7 +143,7 @@ const contentStep = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readonly
  * New HSMs restore and join one after the other, so that each finds serving peers. A broken or silent one does not delay
  * the next.
  */
-const isItsTurn = (cluster: Cluster, hsm: Hsm, { sight, settings }: PlanContext): boolean => {
+const isNextToJoin = (cluster: Cluster, hsm: Hsm, { sight, settings }: PlanContext): boolean => {
   const [next = hsm] = hsmsOf(cluster).filter(
     ({ hsmId, state, serialNumber }) =>
       state === 'CREATE_IN_PROGRESS' &&
@@ -131,7 +154,8 @@ const isItsTurn = (cluster: Cluster, hsm: Hsm, { sight, settings }: PlanContext)
   return next.hsmId === hsm.hsmId
 }
 
-const comingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
+const creationSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
+  invariant(hsm.state === 'CREATE_IN_PROGRESS', 'only a new HSM gets the steps of a creation')
   const reason = hsm.isReplacement ? undefined : whyNotMade(hsm, context)
   if (reason !== undefined) return [{ kind: 'failCreation', ...stepOn(cluster, hsm), reason }]
   if (isBroken(context.sight(hsm.hsmId))) {
@@ -140,7 +164,7 @@ const comingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readonly
     return [{ kind: 'replace', ...stepOn(cluster, hsm), waitMillis }]
   }
   if (hsm.serialNumber === undefined) return [{ kind: 'provision', ...stepOn(cluster, hsm) }]
-  const isNext = isItsTurn(cluster, hsm, context)
+  const isNext = isNextToJoin(cluster, hsm, context)
   if (!hasContent(hsm)) {
     // An HSM that joins later waits for its turn after the restore.
     const mayGoAhead = joinsLater(cluster, hsm, context) && backupSource(cluster, context) !== undefined
@@ -152,7 +176,7 @@ const comingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readonly
 }
 
 /** True if the HSM has no content, is broken, or has been unresponsive for so long that its deletion stops waiting. */
-const isLost = (cluster: Cluster, hsm: Hsm, context: PlanContext): boolean => {
+const mayGiveUpOn = (cluster: Cluster, hsm: Hsm, context: PlanContext): boolean => {
   const sighting = context.sight(hsm.hsmId)
   const isSilent = sighting.silentMillis > context.settings.giveUpMillis
   return !hasContent(hsm) || isBroken(sighting) || (isSilent && othersHaveContent(cluster, hsm, context))
@@ -162,10 +186,10 @@ const isLost = (cluster: Cluster, hsm: Hsm, context: PlanContext): boolean => {
 const handOverSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
   const hsms = hsmsOf(cluster)
   // A restored HSM that is not a member yet lacks the newest keys, and only an ACTIVE HSM could pass them on.
-  const isAwaited = hsms.some(
+  const hasPendingJoin = hsms.some(
     (other) => other.state === 'CREATE_IN_PROGRESS' && hasContent(other) && !isMember(cluster, other.hsmId),
   )
-  if (isAwaited && !hsms.some(({ state }) => state === 'ACTIVE')) return []
+  if (hasPendingJoin && !hsms.some(({ state }) => state === 'ACTIVE')) return []
   const hasSuccessor = successorOf(cluster, hsm.hsmId) !== undefined
   const waitMillis = hasSuccessor ? remaining(context, hsm.since, SUCCESSION_MILLIS) : 0
   return [{ kind: 'handOver', ...stepOn(cluster, hsm), mayGiveUp: false, waitMillis }]
@@ -181,9 +205,10 @@ const activationSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): Read
   return [{ kind: waitMillis > 0 ? 'wait' : 'recordActivation', ...stepOn(cluster, hsm), waitMillis }]
 }
 
-const leavingSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
+const deletionSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
+  invariant(hsm.state === 'DELETE_IN_PROGRESS', 'only a leaving HSM gets the steps of a deletion')
   if (activationSteps(cluster, hsm, context).length > 0) return []
-  const mayGiveUp = isLost(cluster, hsm, context)
+  const mayGiveUp = mayGiveUpOn(cluster, hsm, context)
   // Without an active cluster or a membership, the HSM has no keys that the others lack.
   if (cluster.phase === 'ACTIVE' && isMember(cluster, hsm.hsmId) && !mayGiveUp) {
     if (!hsm.handedOver) return handOverSteps(cluster, hsm, context)
@@ -207,15 +232,15 @@ const mustBeReplaced = (cluster: Cluster, hsm: Hsm, { sight, settings }: PlanCon
 
 const hsmSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
   if (mustBeReplaced(cluster, hsm, context)) return [{ kind: 'replace', ...stepOn(cluster, hsm) }]
-  if (hsm.state === 'CREATE_IN_PROGRESS') return comingSteps(cluster, hsm, context)
-  if (hsm.state === 'DELETE_IN_PROGRESS') return leavingSteps(cluster, hsm, context)
+  if (hsm.state === 'CREATE_IN_PROGRESS') return creationSteps(cluster, hsm, context)
+  if (hsm.state === 'DELETE_IN_PROGRESS') return deletionSteps(cluster, hsm, context)
   // An HSM whose creation failed must learn that it is not a member, unless it never had content and so cannot serve clients.
   if (hsm.creationFailed && hsm.restoredFrom === undefined) return []
   const isBehind = context.sight(hsm.hsmId).membershipVersion !== cluster.membership.version
   return isBehind ? [{ kind: 'pushMembership', ...stepOn(cluster, hsm) }] : []
 }
 
-const timeOf = ({ nowMicros, settings }: PlanContext) => ({
+const backupTimeOf = ({ nowMicros, settings }: PlanContext) => ({
   at: nowMicros,
   dayMicros: settings.backupDayMillis * 1000,
 })
@@ -234,12 +259,12 @@ const phaseSteps = (cluster: Cluster, context: PlanContext): ReadonlyArray<Step>
     if (cluster.source !== undefined) return [{ kind: 'completeClusterRestore', clusterId, waitMillis }]
     return hsmsOf(cluster).map((hsm) => ({ kind: 'installCertificate', ...stepOn(cluster, hsm), waitMillis }))
   }
-  const isDue = isBackupDue(cluster, timeOf(context)) || isBackupRequested(context.pace, cluster)
+  const isDue = isBackupDue(cluster, backupTimeOf(context)) || isBackupRequested(context.pace, cluster)
   const source = isDue ? backupSource(cluster, context) : undefined
   return source === undefined ? [] : [{ kind: 'takeBackup', ...stepOn(cluster, source) }]
 }
 
-const remainsSteps = ({ clusterId, gone }: Cluster): ReadonlyArray<Step> =>
+const cleanUpSteps = ({ clusterId, gone }: Cluster): ReadonlyArray<Step> =>
   Object.values(gone)
     .filter(({ decommissioned }) => !decommissioned)
     .map(({ hsmId, availabilityZone: zone }) => ({ kind: 'clearRemains', clusterId, hsmId, zone, waitMillis: 0 }))
@@ -253,8 +278,8 @@ export const plan = (plane: ControlPlane, context: PlanContext): ReadonlyMap<str
       ...hsmsOf(cluster).flatMap((hsm) => activationSteps(cluster, hsm, context)),
       ...typeChangeSteps(cluster, context),
       ...phaseSteps(cluster, context),
-      ...remainsSteps(cluster),
-      ...backupSteps(cluster, timeOf(context)),
+      ...cleanUpSteps(cluster),
+      ...backupSteps(cluster, backupTimeOf(context)),
     ]
     for (const step of planned) if (!steps.has(stepKey(step))) steps.set(stepKey(step), step)
   }

@@ -47,7 +47,7 @@ const lengthsUpTo = (room: number): ReadonlyArray<number> => {
   return [...nearEnd, ...short]
 }
 
-export const remainsFinder = (context: LogContext): RemainsFinder => {
+export const createRemainsFinder = (context: LogContext): RemainsFinder => {
   const { mac, seal, identity, genesis } = context
   const records: Remains['records'] = new Map()
   const altered: Remains['altered'] = new Map()

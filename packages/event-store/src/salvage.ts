@@ -1,7 +1,25 @@
+/**
+ * Finds the intact records of a damaged log, and counts the lost ones, so that a repair can write a new log.
+ *
+ * Reading the store in the usual way is not enough. LevelDB may refuse a damaged folder, or drop intact records along with a damaged block
+ * (decision 36). And the records that remain cannot show how many are missing at the end. `salvageLog` therefore has these steps:
+ *
+ * 1. It scans the raw bytes of all files for records, heads and snapshots, and accepts those with a valid MAC (`find-remains.ts`).
+ * 2. It adds the values that the store can still read. This comes second, because opening the store can destroy data.
+ * 3. It takes the log's length from the furthest evidence: the last record found, the head in the store, the cell in the head file, or the
+ *    cell's copy. Head and cell each state the number of records and the hash of the last one.
+ * 4. It follows the hash chain from the end to the start. A position can have two authentic records, if a write was torn and its position
+ *    was used again. The hash in the following record shows which of them belongs to the log.
+ *
+ * The result has one entry for each position, intact or lost. The count of lost records is exact only if the head file is intact and
+ * current, and the chain agrees with its copy. Otherwise `isLossUnknown` is set. `salvage-state.ts` then decides which records can still be
+ * applied.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { DiskReplacement, StoreFailure } from '@hsmlab/ports'
 import { mayPass } from './failure.ts'
-import { type Remains, remainsFinder, type RemainsFinder } from './find-remains.ts'
+import { type Remains, createRemainsFinder, type RemainsFinder } from './find-remains.ts'
 import { readHeadCopy } from './head-copy.ts'
 import { HEAD_KEY, positionOfKey, recordsFrom } from './layout.ts'
 import type { Mark } from './mark.ts'
@@ -38,7 +56,7 @@ export type SalvageEnv = HasDisk & HasSha256 & Readonly<{ replacement: Pick<Disk
 export const LOSS_UNKNOWN = 'The total loss is unknown: without an intact head file, the newest records may be missing.'
 
 /** Adds the values that the store can still read, such as those of a table that another tool has compressed. */
-const readStore = async ({ disk }: HasDisk, finder: RemainsFinder): Promise<E.Either<StoreFailure, void>> => {
+const addStoreValues = async ({ disk }: HasDisk, finder: RemainsFinder): Promise<E.Either<StoreFailure, void>> => {
   const opened = await disk.open(false)()
   if (E.isLeft(opened)) return mayPass(opened.left) ? opened : E.right(undefined)
   const store = opened.right
@@ -55,7 +73,7 @@ const readStore = async ({ disk }: HasDisk, finder: RemainsFinder): Promise<E.Ei
 }
 
 /** Follows the chain backwards, so that a record from a torn write is not mistaken for the record that replaced it. */
-const chainOf = (env: HasSha256, { records, altered }: Remains, length: number, end: Mark | undefined) => {
+const followChainBackwards = (env: HasSha256, { records, altered }: Remains, length: number, end: Mark | undefined) => {
   const chain: SalvagedRecord[] = []
   let next: LogRecord | undefined
   for (let position = length - 1; position >= 0; position--) {
@@ -78,11 +96,11 @@ const chainOf = (env: HasSha256, { records, altered }: Remains, length: number, 
  */
 export const salvageLog = async (env: SalvageEnv, owner: LogOwner): Promise<E.Either<StoreFailure, SalvagedLog>> => {
   const context = contextOf(env, owner)
-  const finder = remainsFinder(context)
+  const finder = createRemainsFinder(context)
   const remains = await env.replacement.salvage()()
   if (E.isLeft(remains)) return remains
   remains.right.files.forEach(finder.scan)
-  const read = await readStore(env, finder)
+  const read = await addStoreValues(env, finder)
   if (E.isLeft(read)) return read
 
   // An unreadable head file is reported through `isLossUnknown`.
@@ -93,7 +111,7 @@ export const salvageLog = async (env: SalvageEnv, owner: LogOwner): Promise<E.Ei
   const copy = cell && readHeadCopy(context)
   let length = Math.max(cell?.revision ?? 0, head?.revision ?? 0, copy?.revision ?? 0)
   for (const position of found.records.keys()) length = Math.max(length, position + 1)
-  const records = chainOf(
+  const records = followChainBackwards(
     env,
     found,
     length,

@@ -1,3 +1,26 @@
+/**
+ * Decides whether a stored log may be opened: it must contain every record that was ever acknowledged, unchanged.
+ *
+ * Each record has a MAC and the hash of its predecessor, which reveals a changed or missing record in the middle. That is not enough,
+ * because a log that has lost its end, or was replaced with an older copy, is still a valid chain. An HSM would then bring deleted keys
+ * back. The end of the log is therefore also kept in marks. A mark has a MAC, and names the log's owner, the number of records (the
+ * revision), the last hash, and the number of times that the log was opened (the boot counter). There are three marks:
+ *
+ * - The head is in the store, and is written atomically with each batch of records.
+ * - The cell is in the head file beside the store, and is written after each batch. A crash can leave it one batch behind, but never ahead.
+ * - The optional copy of the cell is outside the log's folder. It may lag, and reveals that the whole folder was replaced with an older
+ *   one.
+ *
+ * `verifyLog` stops at the first of these steps that fails:
+ *
+ * 1. It reads the cell and the head, and checks that both belong to this owner.
+ * 2. It compares them. A cell that is ahead means a rollback of the store. A cell that is too far behind means a rollback of the head file.
+ * 3. It verifies the chain from the newest usable snapshot to the head, and passes each record to `replay`, which rebuilds the state.
+ * 4. It checks that the chain contains the cell's hash, and the copy's. Another hash means a fork: a different history of the same owner.
+ *
+ * Records before the snapshot are left to a background check. Nothing is repaired here; the only write is the first head of a new log.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyValueStore, StoreFailure } from '@hsmlab/ports'
 import type { Replay, VisitRecord } from './event-store.ts'
@@ -31,7 +54,7 @@ export const readCell = async ({ disk, seal, identity }: LogContext): Opening<Ma
 }
 
 /** Diagnoses a head with an invalid seal. The genesis hash in the first record shows whether the log belongs to another owner. */
-const blameHead = async (
+const diagnoseHead = async (
   context: LogContext,
   store: KeyValueStore,
   sealedHead: Uint8Array,
@@ -62,7 +85,7 @@ const readHead = async (
     return E.isLeft(begun) ? begun : E.right(first)
   }
   const head = openMark(seal, DOMAIN.head, found.sealedHead)
-  if (typeof head === 'string') return await blameHead(context, store, found.sealedHead)
+  if (typeof head === 'string') return await diagnoseHead(context, store, found.sealedHead)
   return head.identity === identity
     ? E.right(head)
     : E.left({ _tag: 'LogForeign', expected: identity, found: head.identity })
@@ -74,7 +97,10 @@ const isUntouched = (head: Mark): boolean => head.revision === 0 && head.bootCou
 /**
  * Compares the head in the store with the cell in the head file. The cell is written after each batch, so it is at most one batch behind.
  */
-const compare = (head: Mark, cell: Mark | undefined): E.Either<LogDamaged | LogRolledBack | HeadFileDamaged, Mark> => {
+const compareHeadWithCell = (
+  head: Mark,
+  cell: Mark | undefined,
+): E.Either<LogDamaged | LogRolledBack | HeadFileDamaged, Mark> => {
   if (cell === undefined)
     return isUntouched(head) ? E.right(head) : E.left({ _tag: 'HeadFileDamaged', what: 'missing' })
   if (cell.revision > head.revision) {
@@ -90,7 +116,7 @@ const compare = (head: Mark, cell: Mark | undefined): E.Either<LogDamaged | LogR
 }
 
 /** The newest of `snapshots` that the owner can use. */
-const chooseBase = (snapshots: ReadonlyArray<Snapshot>, replay: Replay | undefined): Snapshot | undefined =>
+const chooseSnapshot = (snapshots: ReadonlyArray<Snapshot>, replay: Replay | undefined): Snapshot | undefined =>
   snapshots.find(({ revision, state }) => replay?.fromSnapshot(revision, state) ?? true)
 
 /** Verifies the records from the newest usable snapshot to the head. */
@@ -102,7 +128,7 @@ const verifyToHead = async (
   replay: Replay | undefined,
 ): Opening<void> => {
   const { mac, genesis } = context
-  const base = chooseBase(snapshots, replay)
+  const base = chooseSnapshot(snapshots, replay)
   const verifier = recordVerifier(context, mac, { revision: base?.revision ?? 0, hash: base?.hash ?? genesis })
   const visit: VisitRecord = (position, record) => {
     if (position < head.revision) replay?.record(position, record)
@@ -136,16 +162,17 @@ export const verifyLog = async (
   if (E.isLeft(found)) return found
   const head = await readHead(context, store, found.right, cell.right, create)
   if (E.isLeft(head)) return head
-  const remembered = compare(head.right, cell.right)
+  const remembered = compareHeadWithCell(head.right, cell.right)
   if (E.isLeft(remembered)) return remembered
   const { snapshots, strays } = found.right
   const verified = await verifyToHead(context, store, head.right, snapshots, replay)
   if (E.isLeft(verified)) return verified
-  const known = await headAt(context, store, remembered.right.revision)
-  if (E.isLeft(known)) return known
-  if (!sameBytes(known.right.hash, remembered.right.hash)) return damaged(Math.max(0, known.right.revision - 1), 'fork')
-  const current = create ? E.right(undefined) : await compareWithHeadCopy(context, store, head.right)
-  if (E.isLeft(current)) return current
+  const headAtCell = await headAt(context, store, remembered.right.revision)
+  if (E.isLeft(headAtCell)) return headAtCell
+  if (!sameBytes(headAtCell.right.hash, remembered.right.hash))
+    return damaged(Math.max(0, headAtCell.right.revision - 1), 'fork')
+  const copyCheck = create ? E.right(undefined) : await compareWithHeadCopy(context, store, head.right)
+  if (E.isLeft(copyCheck)) return copyCheck
   const { revision, hash } = head.right
   const { bootCounter } = remembered.right
   return E.right({ head: { revision, hash }, bootCounter, snapshots: snapshots.map((s) => s.revision), strays })

@@ -1,3 +1,25 @@
+/**
+ * The single writer of an event log. A head is an end of the log: the number of records (its revision), and the hash of the last one.
+ *
+ * A record counts only when it is synced to the disk, but one sync for each append would be too slow. The writer therefore uses group
+ * commit, and has two heads. `append` extends the speculative head at once, so that the caller can decide its next command, and queues the
+ * records. One batch is written at a time, and the appends that arrive meanwhile share the next batch. `commit` has these steps, in this
+ * order:
+ *
+ * 1. It writes the records and the new head to the store, in one atomic batch.
+ * 2. It writes the head to the head file (`nvram`), which is outside the store. If the store later loses records, that file reveals it.
+ * 3. It advances the durable head, and only then notifies the listeners and the appenders.
+ *
+ * A crash between steps 1 and 2 leaves the head file one batch behind, which `verify-log.ts` accepts. The writer is in one of three states:
+ *
+ * - Running: it accepts appends, up to `PENDING_BYTES_MAX` of queued records.
+ * - Closed, by `drain`: it refuses new appends, and still writes the queued ones.
+ * - Failed: a write has failed. It does not retry, because LevelDB would acknowledge later writes and then lose them. The appends of the
+ *   failed batch get the outcome `unknown`, and later ones `not-written`. The owner must open the log again to learn what it contains.
+ *
+ * Snapshots add no record. They pass through the same queue, so they reach the disk after the records that they cover.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import { invariant, type Tagged } from '@hsmlab/event-sourcing'
@@ -10,19 +32,20 @@ import { sealMark } from './mark.ts'
 import { encodeRecord, type Head, type LogRecord, PAYLOAD_BYTES_MAX } from './record.ts'
 import { DOMAIN, type HasSha256, type Mac, type Seal } from './seal.ts'
 
-/** A batch accepts no more commands once it reaches this size. */
+/** A batch accepts no more appends once it reaches this size. */
 const BATCH_BYTES_MAX = 4 << 20
 /** The maximum number of bytes that may wait for the disk. */
 export const PENDING_BYTES_MAX = 64 << 20
 
-type Command = Readonly<{ _tag: 'command'; records: ReadonlyArray<LogRecord>; head: Head; bytes: number }>
+type AppendJob = Readonly<{ _tag: 'append'; records: ReadonlyArray<LogRecord>; head: Head; bytes: number }>
 /** Writes that add no record: snapshots. */
-type Upkeep = Readonly<{
+type UpkeepJob = Readonly<{
   _tag: 'upkeep'
   operations: ReadonlyArray<StoreOperation>
   settle: (result: E.Either<StoreStopped, void>) => void
 }>
 type Waiter = Readonly<{ revision: number; settle: (result: E.Either<StoreStopped, void>) => void }>
+/** `unknownUpTo`: the records up to this revision may have reached the disk. */
 type Stop = Readonly<{ reason: StoreFailure | Tagged<'StoreClosed'>; unknownUpTo: number }>
 
 export type WriterOptions = HasSha256 &
@@ -50,23 +73,19 @@ export interface Writer {
   readonly drain: () => Promise<void>
 }
 
-/**
- * The single writer of a log, with group commit: one batch is written at a time, and records appended meanwhile share the next batch. Each
- * batch also updates the head in the store. Then the head file is written, and then the appenders are notified. The writer stops at the
- * first failed write, because LevelDB would acknowledge later writes and lose them.
- */
+/** Starts the writer of a verified log that ends at `context.head`. */
 export const startWriter = (context: WriterOptions): Writer => {
   const { store, nvram, mac, seal, identity, bootCounter } = context
   const committed = listenersOf<CommittedRun>()
-  const stops = listenersOf<StoreFailure>()
-  const queue: Array<Command | Upkeep> = []
+  const stopListeners = listenersOf<StoreFailure>()
+  const queue: Array<AppendJob | UpkeepJob> = []
   let waiters: Array<Waiter> = []
   let speculative = context.head
   let durable = context.head
   let pendingBytes = 0
-  let underWay = context.head.revision
+  let writingUpTo = context.head.revision
   let stop: Stop | undefined
-  let pump: Promise<void> | undefined
+  let queueRun: Promise<void> | undefined
 
   const refusalAt = ({ reason, unknownUpTo }: Stop, revision: number): StoreStopped => ({
     _tag: 'StoreStopped',
@@ -76,13 +95,13 @@ export const startWriter = (context: WriterOptions): Writer => {
   const refusal = (why: Stop): StoreStopped => refusalAt(why, Infinity)
 
   const failStop = (reason: StoreFailure): void => {
-    const why = { reason, unknownUpTo: underWay }
+    const why = { reason, unknownUpTo: writingUpTo }
     stop = why
     const waiting = waiters
     waiters = []
     for (const { revision, settle } of waiting) settle(E.left(refusalAt(why, revision)))
     for (const job of queue.splice(0)) if (job._tag === 'upkeep') job.settle(E.left(refusal(why)))
-    stops.emit(reason)
+    stopListeners.emit(reason)
   }
 
   const settleUpTo = (revision: number): void => {
@@ -91,11 +110,11 @@ export const startWriter = (context: WriterOptions): Writer => {
     for (const { settle } of ready) settle(E.right(undefined))
   }
 
-  /** The commands at the front of the queue that fit into one batch; at least one. */
-  const takeCommands = (): ReadonlyArray<Command> => {
-    const taken: Array<Command> = []
+  /** The appends at the front of the queue that fit into one batch; at least one. */
+  const takeBatch = (): ReadonlyArray<AppendJob> => {
+    const taken: Array<AppendJob> = []
     let bytes = 0
-    for (let job = queue[0]; job?._tag === 'command' && bytes < BATCH_BYTES_MAX; job = queue[0]) {
+    for (let job = queue[0]; job?._tag === 'append' && bytes < BATCH_BYTES_MAX; job = queue[0]) {
       bytes += job.bytes
       taken.push(job)
       queue.shift()
@@ -104,24 +123,25 @@ export const startWriter = (context: WriterOptions): Writer => {
     return taken
   }
 
-  const commit = async (commands: ReadonlyArray<Command>): Promise<void> => {
+  const commit = async (appends: ReadonlyArray<AppendJob>): Promise<void> => {
     const from = durable.revision
-    const head = commands.at(-1)?.head ?? durable
-    const records = commands.flatMap((command) => command.records)
+    const head = appends.at(-1)?.head ?? durable
+    const records = appends.flatMap((job) => job.records)
+    invariant(from + records.length === head.revision, 'a batch continues the durable log without a gap')
     const mark = { ...head, previousRevision: from, bootCounter, identity }
-    underWay = head.revision
+    writingUpTo = head.revision
     const operations = records.map((value, i) => ({ type: 'put', key: recordKey(from + i), value }) as const)
     const headPut = { type: 'put', key: HEAD_KEY, value: sealMark(seal, DOMAIN.head, mark) } as const
     const stored = await store.batch([...operations, headPut])()
     if (E.isLeft(stored)) return failStop(stored.left)
-    const remembered = await nvram.write(sealMark(seal, DOMAIN.cell, mark))()
-    if (E.isLeft(remembered)) return failStop(remembered.left)
+    const headWritten = await nvram.write(sealMark(seal, DOMAIN.cell, mark))()
+    if (E.isLeft(headWritten)) return failStop(headWritten.left)
     durable = head
     committed.emit({ from, records })
     settleUpTo(head.revision)
   }
 
-  const upkeep = async ({ operations, settle }: Upkeep): Promise<void> => {
+  const writeUpkeep = async ({ operations, settle }: UpkeepJob): Promise<void> => {
     const stored = await store.batch(operations)()
     if (E.isRight(stored)) return settle(E.right(undefined))
     failStop(stored.left)
@@ -131,24 +151,24 @@ export const startWriter = (context: WriterOptions): Writer => {
   const runQueue = async (): Promise<void> => {
     await Promise.resolve() // Wait a microtask, so that other appends of this turn share the first batch.
     for (let job = queue[0]; job !== undefined; job = queue[0]) {
-      if (job._tag === 'command') await commit(takeCommands())
+      if (job._tag === 'append') await commit(takeBatch())
       else {
         queue.shift()
-        await upkeep(job)
+        await writeUpkeep(job)
       }
     }
-    pump = undefined
+    queueRun = undefined
   }
 
-  const enqueue = (job: Command | Upkeep): void => {
+  const enqueue = (job: AppendJob | UpkeepJob): void => {
     queue.push(job)
-    pump ??= runQueue()
+    queueRun ??= runQueue()
   }
 
   const whenDurable =
     (revision: number): TaskEither<StoreStopped, void> =>
     () => {
-      invariant(revision <= speculative.revision, 'only what was appended becomes durable')
+      invariant(revision <= speculative.revision, 'a caller waits only for records that were appended')
       if (revision <= durable.revision) return Promise.resolve(E.right(undefined))
       const why = stop
       if (why !== undefined && why.reason._tag !== 'StoreClosed') {
@@ -178,13 +198,13 @@ export const startWriter = (context: WriterOptions): Writer => {
     }
     speculative = head
     pendingBytes += bytes
-    if (records.length > 0) enqueue({ _tag: 'command', records, head, bytes })
+    if (records.length > 0) enqueue({ _tag: 'append', records, head, bytes })
     const settled = whenDurable(head.revision)
-    const durably: AppendReceipt['durable'] = async () => {
+    const whenHeadDurable: AppendReceipt['durable'] = async () => {
       const result = await settled()
       return E.isLeft(result) ? result : E.right(head)
     }
-    return E.right({ from: expected, head, durable: durably })
+    return E.right({ from: expected, head, durable: whenHeadDurable })
   }
 
   return {
@@ -198,10 +218,10 @@ export const startWriter = (context: WriterOptions): Writer => {
         : Promise.resolve(E.left(refusal(stop))),
     stopped: () => stop && refusal(stop),
     onCommitted: committed.add,
-    onStopped: stops.add,
+    onStopped: stopListeners.add,
     drain: async () => {
       stop ??= { reason: { _tag: 'StoreClosed' }, unknownUpTo: durable.revision }
-      await pump
+      await queueRun
     },
   }
 }

@@ -1,3 +1,23 @@
+/**
+ * Builds the list of actions behind the audit's views, such as the history of a key or a user, and the report. An action is one thing that
+ * somebody did: a change, an export, a use, a refusal, a read or a login. The views share this list so that they cannot disagree.
+ *
+ * No single log has all actions, and concatenating the logs would count some of them several times. There are three sources:
+ *
+ * 1. The HSMs' logs have changes and logins, but no uses. Each HSM records its own copy of a change. The caller has already joined these
+ *    copies into one action each (`across-hsms.ts`), and passes them as `ofHsms`.
+ * 2. The client proxies' logs have what no HSM records: counts of uses such as signatures, and refused requests (`counted-actions.ts`).
+ * 3. CloudTrail has the AWS calls. A change of a KMS key is also in KMS's own log, and the two records become one action
+ *    (`aws-actions.ts`).
+ *
+ * Each source passes its actions to `visit`, which keeps those that match the key, the caller's filter and the span of time. The logs are
+ * streamed, so only these stay in memory. They are then sorted by the Region's clock, which `hsmlab clock forward` can move.
+ *
+ * An empty list must not be mistaken for proof that nothing happened. The result therefore also states its coverage: `gaps` are periods
+ * with lost records, `broken` are logs that could not be read, `blindSpots` are kinds of action that no log records, and `resets` describes
+ * discarded history. For a single key, the gaps and blind spots of a source that cannot concern the key are left out.
+ */
+
 import type { WholeKey } from '../keys/find-key.ts'
 import { handleText } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
@@ -18,48 +38,44 @@ export type Selection = Readonly<{
   span: Span
   /** The selected actions from the HSM logs. */
   ofHsms: ReadonlyArray<Action>
-  /** Limits the other logs to this key. */
+  /** Limits the list to this key. A KMS key in a key store also has keys in the HSMs. */
   key?: WholeKey
-  /** Receives every action, also outside the span, and returns whether to list it. */
+  /** Receives every action on the selected keys, also outside the span, and returns whether to list it. */
   isWanted?: (action: Action) => boolean
 }>
 
-const NO_LOSS = { gaps: [], broken: [] } as const
+const FULL_COVERAGE = { gaps: [], broken: [] } as const
 
-const isAbout = ({ kms, hsm }: WholeKey): ((action: Action) => boolean) => {
+const keyFilter = ({ kms, hsm }: WholeKey): ((action: Action) => boolean) => {
   const names = new Set(hsm.map(({ clusterId, handle }) => `${clusterId} ${handleText(handle)}`))
   return ({ key, clusterId }) => (clusterId === undefined ? key === kms?.key.arn : names.has(`${clusterId} ${key}`))
 }
 
-/**
- * The one list of actions behind every audit view. It joins the HSM logs with the counts of uses, KMS and CloudTrail. Logs are streamed,
- * so only the selected actions are held in memory.
- */
+/** Lists the selected actions of all sources. `index` has the keys of the HSMs and of KMS, and the moves of the Region's clock. */
 export const listActions = async (logs: Logs, index: KeyIndex, selection: Selection): Promise<ActionList> => {
   const { span, ofHsms, key, isWanted = () => true } = selection
-  const isOfKey = key === undefined ? () => true : isAbout(key)
+  const isOfKey = key === undefined ? () => true : keyFilter(key)
   const actions: Action[] = []
   const visit = (action: Action): void => {
     if (isOfKey(action) && isWanted(action) && isInSpan(span, action)) actions.push(action)
   }
   for (const action of ofHsms) visit(action)
   const counted = await countedActions(logs, index, visit)
-  const readAws = () => {
+  const visitAwsActions = () => {
     if (key === undefined) return awsActions(logs, index.kmsKeys, {}, visit)
-    return key.kms === undefined ? NO_LOSS : awsActions(logs, [key.kms], { substring: key.kms.key.keyId }, visit)
+    return key.kms === undefined ? FULL_COVERAGE : awsActions(logs, [key.kms], { substring: key.kms.key.keyId }, visit)
   }
-  const losses = [await readAws(), key?.hsm.length === 0 ? NO_LOSS : counted]
+  const concernsHsms = key === undefined || key.hsm.length > 0
+  const concernsKms = key === undefined || key.kms !== undefined
+  const coverages = [await visitAwsActions(), concernsHsms ? counted : FULL_COVERAGE]
   return {
     actions: actions.sort(byTime),
     usesCountedSinceMicros: counted.usesCountedSinceMicros,
-    blindSpots: [
-      ...((key?.hsm.length === 0 ? undefined : counted.blindSpots) ?? []),
-      ...(key === undefined || key.kms !== undefined ? [OBJECT_CALLS] : []),
-    ],
-    gaps: losses
+    blindSpots: [...(concernsHsms ? (counted.blindSpots ?? []) : []), ...(concernsKms ? [OBJECT_CALLS] : [])],
+    gaps: coverages
       .flatMap(({ gaps }) => gaps)
       .filter(({ fromMicros, toMicros }) => isWithin(span, fromMicros, toMicros - fromMicros + 1)),
-    broken: [...index.broken, ...losses.flatMap(({ broken }) => broken)],
+    broken: [...index.broken, ...coverages.flatMap(({ broken }) => broken)],
     ...clockOf(index.moves),
     ...resetsOf(logs, index.moves),
   }

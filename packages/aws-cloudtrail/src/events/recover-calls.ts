@@ -46,7 +46,10 @@ const recoverCalls = async (
   return missing.size
 }
 
-/** Returns the causes in a log whose calls may lack records, or `undefined` if the log's service is unreachable. */
+/**
+ * Asks a service for the API calls that changed its log, but whose CloudTrail records a crash may have lost. Resolves to `undefined` if the
+ * service is unreachable.
+ */
 export type AskCauses = () => Promise<ReadonlyArray<Cause> | undefined>
 
 const RETRY_MILLIS = 1000

@@ -1,4 +1,28 @@
+/**
+ * Runs a call: an operation that may be repeated, such as a signature, and that any HSM with the key can serve. Such an HSM is a holder of
+ * the key, and a placement is the cached list of a key's holders. An application is one program's connection to the cluster.
+ *
+ * Picking an HSM and waiting for its reply is not enough. The HSM may be down, may have restarted and lost the session, or may not have the
+ * key yet. The program must still get exactly one result, in bounded time. A call is therefore always in one of four states:
+ *
+ * - Looking up: it waits in `application.lookUps` while the HSMs are asked whether they hold the key.
+ * - Pending: it was sent to one HSM, and waits in `link.pending`. The link reports back through `callReplied` or `callLost`.
+ * - Parked: it waits in `cluster.parked`, because no holder is ready, a look-up was undecided, or the HSM throttled it. `retryParked` runs
+ *   at each tick of the client's timer.
+ * - Settled: the program has its result. Only `settle` leads here.
+ *
+ * `dispatch` chooses the next state of a new call, and of a call that has finished waiting. A pending call is dispatched again if its HSM
+ * lacks the key, is silent, or has lost the session. The last two cases are failover, which the settings or strict mode can forbid.
+ * `CALL_MILLIS`, `MOVES_MAX` (sends of one call) and `LOOK_UPS_MAX` bound the retries.
+ *
+ * Two rules of CloudHSM restrict the choice. By "key availability", an application can begin to use a token key only if two reachable HSMs
+ * hold it. A session key exists in one session of one HSM, so its calls cannot move.
+ *
+ * The states are fields and callbacks instead of an async loop, so that a signature allocates only one `Call` and one promise here.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
+import { invariant } from '@hsmlab/event-sourcing'
 import { CKR, type Rejection } from '@hsmlab/pkcs11'
 import { OPERATION } from '@hsmlab/protocol'
 import { anyAlive, isReachable, isReachSettled } from '../cluster/reach.ts'
@@ -40,6 +64,8 @@ type CallResult = E.Either<Rejection, Uint8Array>
 
 const NOT_TRIED: ReadonlyArray<Link> = []
 const LOOK_UPS_MAX = 2
+/** The handle of a call that uses no key. */
+const NO_KEY = 0
 
 /**
  * Runs an idempotent operation, such as a signature, on any HSM that has the key. `handle` is 0 if the operation needs no key. Fails with
@@ -76,7 +102,7 @@ export const call = (
       tried: NOT_TRIED,
       moves: 0,
       lookUps: 0,
-      wasShort: false,
+      hasWaitedForHolders: false,
       throttled: 0,
       notBefore: 0,
       resolve,
@@ -86,6 +112,7 @@ export const call = (
 
 const settle = (request: Call, result: CallResult): void => {
   const { application, resolve } = request
+  invariant(request.requestId === 0, 'a call leaves its link before it is settled')
   noteResult(request, result)
   application.cluster.calls -= 1
   if (E.isRight(result)) application.calls.done += 1
@@ -96,31 +123,32 @@ const settle = (request: Call, result: CallResult): void => {
 const dispatch = (request: Call): void => {
   const { application, handle } = request
   if (application.closed) return settle(request, E.left(closedFailure))
-  if (handle === 0) return place(request, undefined)
+  if (handle === NO_KEY) return sendToHolder(request, undefined)
   const sessionKey = application.sessionKeys.get(handle)
-  if (sessionKey !== undefined) return placeSessionKey(request, sessionKey)
+  if (sessionKey !== undefined) return sendToSessionKeyHost(request, sessionKey)
   const placement = application.placements.get(handle)
   if (placement === undefined) return lookUp(request)
-  if (!passesCheck(application, handle, placement) && !isReadable(request, placement)) {
+  if (!passesCheck(application, handle, placement) && !isExemptFromCheck(request, placement)) {
     return handleTooFewHolders(request)
   }
-  if (application.cluster.now >= placement.refreshAt) refresh(application, handle, placement)
-  place(request, placement)
+  if (application.cluster.now >= placement.refreshAt) refreshPlacement(application, handle, placement)
+  sendToHolder(request, placement)
 }
 
 /** Looks for the key on the other HSMs in the background, so that a program can outlive all the HSMs on which it found the key. */
-const refresh = (application: ApplicationState, handle: number, placement: Placement): void => {
+const refreshPlacement = (application: ApplicationState, handle: number, placement: Placement): void => {
   placement.refreshAt = application.cluster.now + REFRESH_MILLIS
-  const isOther = (hsmSession: HsmSession): boolean =>
+  const mayBeNewHolder = (hsmSession: HsmSession): boolean =>
     isReady(application, hsmSession) && hsmSession.link.serving && !placement.holders.includes(hsmSession.link)
-  if (!application.lookUps.has(handle) && application.hsmSessions.some(isOther)) void lookUpFor(application, handle, [])
+  if (!application.lookUps.has(handle) && application.hsmSessions.some(mayBeNewHolder))
+    void runLookUp(application, handle, [])
 }
 
 /** The "key availability" check restricts only the use of a key. Its attributes can be read from a single HSM. */
-const isReadable = ({ operation, lookUps }: Call, { holders }: Placement): boolean =>
+const isExemptFromCheck = ({ operation, lookUps }: Call, { holders }: Placement): boolean =>
   operation === OPERATION.getKey && lookUps > 0 && holders.some(isReachable)
 
-const place = (request: Call, placement: Placement | undefined): void => {
+const sendToHolder = (request: Call, placement: Placement | undefined): void => {
   const hsmSession = chooseHsmForCall(request.application, placement?.holders, request.tried)
   if (hsmSession !== undefined) return send(request, hsmSession)
   const isDeniedByAll = placement?.holders.every((holder) => request.tried.includes(holder)) === true
@@ -128,16 +156,16 @@ const place = (request: Call, placement: Placement | undefined): void => {
   park(request)
 }
 
-/** The fault `key-sync-delay` spares the reading of a key, which clients do as a step of its creation. */
-const lateFailure = ({ application, handle, operation }: Call, { link }: HsmSession): Rejection | undefined =>
+/** The failure that the fault `key-sync-delay` injects. Reads of a key are exempt, because clients read a key while they create it. */
+const syncDelayFailure = ({ application, handle, operation }: Call, { link }: HsmSession): Rejection | undefined =>
   operation === OPERATION.getKey || operation === OPERATION.revealKey
     ? undefined
     : application.cluster.env.keySyncDelay?.failure(application, handle, link)
 
 const send = (request: Call, hsmSession: HsmSession): void => {
   if (request.moves >= MOVES_MAX) return settle(request, E.left(unreachableFailure(request.application.cluster)))
-  const late = lateFailure(request, hsmSession)
-  if (late !== undefined) return settle(request, E.left(late))
+  const delayFailure = syncDelayFailure(request, hsmSession)
+  if (delayFailure !== undefined) return settle(request, E.left(delayFailure))
   request.moves += 1
   request.hsmSession = hsmSession
   request.session = hsmSession.session
@@ -154,8 +182,8 @@ const handleTooFewHolders = (request: Call): void => {
   const { cluster } = application
   if (!anyAlive(cluster) || !isReachSettled(cluster)) return park(request)
   if (request.lookUps === 0) return lookUp(request)
-  if (!request.wasShort) {
-    request.wasShort = true
+  if (!request.hasWaitedForHolders) {
+    request.hasWaitedForHolders = true
     request.notBefore = cluster.now + LOOK_UP_WAIT_MILLIS
     return park(request)
   }
@@ -165,7 +193,7 @@ const handleTooFewHolders = (request: Call): void => {
 }
 
 /** A session key exists only in one session on one HSM, and is lost with that session. */
-const placeSessionKey = (request: Call, { hsmSession, incarnation }: SessionKey): void => {
+const sendToSessionKeyHost = (request: Call, { hsmSession, incarnation }: SessionKey): void => {
   const { application, handle } = request
   const isGone = hsmSession.link.closed || hsmSession.incarnation !== incarnation || !hasSession(hsmSession)
   if (isGone) {
@@ -186,11 +214,12 @@ const lookUp = (request: Call): void => {
   const { application, handle } = request
   if (request.lookUps >= LOOK_UPS_MAX) return settle(request, E.left(noSuchKey(request)))
   const waiting = application.lookUps.get(handle)
-  if (waiting === undefined) void lookUpFor(application, handle, [request])
+  if (waiting === undefined) void runLookUp(application, handle, [request])
   else waiting.push(request)
 }
 
-const lookUpFor = async (application: ApplicationState, handle: number, requests: Call[]): Promise<void> => {
+const runLookUp = async (application: ApplicationState, handle: number, requests: Call[]): Promise<void> => {
+  invariant(!application.lookUps.has(handle), 'an application runs one look-up for a key at a time')
   application.lookUps.set(handle, requests)
   const found = await findHolders(application, handle, 'use')
   application.lookUps.delete(handle)
@@ -210,6 +239,7 @@ const afterLookUp = (request: Call, found: LookUpResult): void => {
 
 /** Queues the call for a retry at the next tick or later. */
 const park = (request: Call): void => {
+  invariant(request.requestId === 0, 'a call leaves its link before it is parked')
   request.hsmSession = undefined
   request.application.cluster.parked.push(request)
 }
@@ -236,14 +266,14 @@ const isKeyProblem = (ckr: number): boolean =>
 export const callReplied = (request: Call, { ckr, hsmReturn, body }: Reply): void => {
   if (ckr === CKR.CKR_OK) return settle(request, E.right(body))
   noteFailure(request, refusal(ckr, hsmReturn, body)._tag)
-  if (hsmReturn === THROTTLED) return callThrottled(request, refusal(ckr, hsmReturn, body))
-  if (isSessionProblem(ckr)) return sessionLost(request)
-  if (isKeyProblem(ckr) && request.handle !== 0) return keyUnknown(request)
+  if (hsmReturn === THROTTLED) return handleThrottled(request, refusal(ckr, hsmReturn, body))
+  if (isSessionProblem(ckr)) return handleSessionLost(request)
+  if (isKeyProblem(ckr) && request.handle !== NO_KEY) return handleKeyUnknown(request)
   if (ckr === CKR.CKR_DEVICE_ERROR) return handleDeviceError(request, refusal(ckr, hsmReturn, body))
   settle(request, E.left(refusal(ckr, hsmReturn, body)))
 }
 
-const callThrottled = (request: Call, why: Rejection): void => {
+const handleThrottled = (request: Call, why: Rejection): void => {
   const { cluster } = request.application
   const wait = throttleWait(cluster, why, request.throttled)
   if (wait === undefined) return settle(request, E.left(why))
@@ -252,11 +282,11 @@ const callThrottled = (request: Call, why: Rejection): void => {
   park(request)
 }
 
-/** Call this when a request is about to move to another HSM. */
+/** Whether a request may move to another HSM. Call it only right before the move, because it records the use of a leniency. */
 export const mayFailOver = ({ failsOver, strictness }: ApplicationState): boolean =>
   failsOver && !strictness.refuses('failover')
 
-const sessionLost = (request: Call): void => {
+const handleSessionLost = (request: Call): void => {
   const { application, hsmSession } = request
   if (hsmSession !== undefined) {
     if (hsmSession.session === request.session) dropSession(hsmSession)
@@ -266,7 +296,7 @@ const sessionLost = (request: Call): void => {
   else settle(request, E.left(connectionLostFailure))
 }
 
-const keyUnknown = (request: Call): void => {
+const handleKeyUnknown = (request: Call): void => {
   const { application, handle, hsmSession } = request
   if (application.sessionKeys.delete(handle) || hsmSession === undefined) {
     return settle(request, E.left(noSuchKey(request)))
@@ -301,15 +331,15 @@ export const callLost = (request: Call, why: Loss): void => {
 /** Fails the waiting calls of an application. */
 export const abandonCalls = (application: ApplicationState): void => {
   const { cluster } = application
-  const mine = cluster.parked.filter((request) => request.application === application)
+  const abandoned = cluster.parked.filter((request) => request.application === application)
   cluster.parked = cluster.parked.filter((request) => request.application !== application)
   for (const { link } of application.hsmSessions) {
     for (const request of link.pending.values()) {
       if (request._tag !== 'call' || request.application !== application) continue
       link.pending.delete(request.requestId)
       request.requestId = 0
-      mine.push(request)
+      abandoned.push(request)
     }
   }
-  for (const request of mine) settle(request, E.left(closedFailure))
+  for (const request of abandoned) settle(request, E.left(closedFailure))
 }

@@ -1,3 +1,21 @@
+/**
+ * Looks up which HSMs hold a key, and caches the answer for the application (`placements.ts`). Such an HSM is a holder.
+ *
+ * One HSM's answer is not enough, because the HSMs of a cluster can disagree. An HSM may not have received a new key yet, or may have
+ * missed a deletion. Nor can silence count as "no": a program that is told that its key does not exist may create another one. The look-up
+ * therefore asks all HSMs that are ready, and takes the first rule that applies:
+ *
+ * 1. An HSM has it as a session key: found. Session keys are not replicated.
+ * 2. An HSM has a tombstone (the record of a deletion), or this application has deleted the key: absent, whatever the others hold.
+ * 3. No HSM answered: undecided.
+ * 4. An HSM holds it, or a silent HSM is cached as a holder: found. But if the holders are too few for CloudHSM's availability check, which
+ *    needs two, and another HSM may still respond: undecided.
+ * 5. Every HSM has denied it, except those that refused the login: absent.
+ * 6. Otherwise a silent HSM may hold it: undecided, or out of reach once all such HSMs have been silent for `CALL_MILLIS`.
+ *
+ * The caller repeats an undecided look-up until its own deadline. "Found" does not mean usable: the caller applies the availability check.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import { isReachable, isReachSettled, mayConnect } from '../cluster/reach.ts'
@@ -26,7 +44,11 @@ export const isShort = (application: ApplicationState, handle: number, purpose: 
   return !(purpose === 'use' ? passesCheck(application, handle, placement) : isAvailable(placement))
 }
 
-const look = async (application: ApplicationState, hsmSession: HsmSession, handle: number): Promise<KeyPresence> => {
+const presenceOn = async (
+  application: ApplicationState,
+  hsmSession: HsmSession,
+  handle: number,
+): Promise<KeyPresence> => {
   const answer = await askPage(application, hsmSession, { filter: { handle: handle as KeyHandle }, after: 0, limit: 1 })
   if (E.isLeft(answer)) return 'unanswered'
   if (answer.right.isDeleted === true) return 'deleted'
@@ -69,7 +91,7 @@ export const findHolders = async (
   const hsmSessions = application.hsmSessions.filter(
     (hsmSession) => isReady(application, hsmSession) && hsmSession.link.serving,
   )
-  const presences = await Promise.all(hsmSessions.map((hsmSession) => look(application, hsmSession, handle)))
+  const presences = await Promise.all(hsmSessions.map((hsmSession) => presenceOn(application, hsmSession, handle)))
   const sessionsWhere = (presence: KeyPresence): ReadonlyArray<HsmSession> =>
     hsmSessions.filter((_, i) => presences[i] === presence)
   const [host] = sessionsWhere('session')

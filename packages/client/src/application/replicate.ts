@@ -1,6 +1,25 @@
+/**
+ * Replicates a new token key to the other HSMs, before the program is told that the key exists. An HSM that has the key is a holder.
+ *
+ * A cluster has no leader: one HSM creates the key, and the client carries it to the others, as CloudHSM's client does. Acknowledging the
+ * key at once would lose it if that HSM failed. Waiting for every HSM would let one dead HSM delay every creation. The steps are:
+ *
+ * 1. `extract` reads the key's record from its creator. The key material in it is masked: encrypted under a key that only the HSMs have.
+ * 2. `insert` sends the record to all other reachable HSMs in parallel. A retry has the same command id, so an HSM applies it once.
+ * 3. `spreadTo` waits for the results. Once `holdersNeeded` HSMs have the key, it waits only for the HSMs that still respond.
+ * 4. `replicate` returns the holders. If they are too few, its caller in `make-keys.ts` deletes the key again and reports a failure.
+ *
+ * An HSM that misses the insert fetches the key from its peers later (`peer-sync.ts` of `hsm-node`). Changes and deletions use `spreadTo`
+ * too.
+ *
+ * A stamp is the logical time of a change, and decides between conflicting changes. The client remembers the highest stamp that it has
+ * seen, and sends it with its next change. That change then wins over the earlier ones, even on an HSM whose clock is behind.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle, Stamp } from '@hsmlab/domain'
 import type { KeyRecord } from '@hsmlab/domain/hsm'
+import { invariant } from '@hsmlab/event-sourcing'
 import { isReachable } from '../cluster/reach.ts'
 import { ABSENT_MILLIS, AVAILABILITY_HOLDERS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import { type AskResult, ask } from '../link/ask.ts'
@@ -32,23 +51,24 @@ export const othersThan = (application: ApplicationState, first: HsmSession): Re
   const others = application.hsmSessions.filter(
     (hsmSession) => hsmSession !== first && hsmSession.link.serving && isReachable(hsmSession.link),
   )
-  const isNear = ({ link }: HsmSession): boolean => link.member.availabilityZone === first.link.member.availabilityZone
-  return [...others.filter((hsmSession) => !isNear(hsmSession)), ...others.filter(isNear)]
+  const isInSameZone = ({ link }: HsmSession): boolean =>
+    link.member.availabilityZone === first.link.member.availabilityZone
+  return [...others.filter((hsmSession) => !isInSameZone(hsmSession)), ...others.filter(isInSameZone)]
 }
 
 /**
- * Runs `spread` on all `hsmSessions` in parallel, and returns the HSMs that have the change. Once enough HSMs have it, the client stops
+ * Runs `applyOn` on all `hsmSessions` in parallel, and returns the HSMs that have the change. Once enough HSMs have it, the client stops
  * waiting for unresponsive HSMs. Unfinished work continues in the background.
  */
 export const spreadTo = async (
   application: ApplicationState,
   hsmSessions: ReadonlyArray<HsmSession>,
-  has: ReadonlyArray<Link>,
-  spread: (hsmSession: HsmSession) => Promise<boolean>,
+  initialHolders: ReadonlyArray<Link>,
+  applyOn: (hsmSession: HsmSession) => Promise<boolean>,
 ): Promise<ReadonlyArray<Link>> => {
-  const holders = [...has]
+  const holders = [...initialHolders]
   const run = async (hsmSession: HsmSession): Promise<void> => {
-    if (await spread(hsmSession)) holders.push(hsmSession.link)
+    if (await applyOn(hsmSession)) holders.push(hsmSession.link)
   }
   const tasks = hsmSessions.map((hsmSession) => ({ hsmSession, ended: run(hsmSession) }))
   await awaitTasks(
@@ -76,7 +96,7 @@ export const insert = (
   )
 }
 
-const reportInsert = ({ cluster }: ApplicationState, { link }: HsmSession, { handle }: KeyRecord): void =>
+const logFailedInsert = ({ cluster }: ApplicationState, { link }: HsmSession, { handle }: KeyRecord): void =>
   cluster.env.logger.log('warn', 'key could not be replicated; the HSMs will synchronize it', {
     hsmId: link.member.hsmId,
     handle,
@@ -91,6 +111,7 @@ export const replicate = async (
   creator: HsmSession,
   handles: ReadonlyArray<KeyHandle>,
 ): Promise<ReadonlyArray<Link>> => {
+  invariant(handles.length > 0, 'a replication has at least one key')
   for (const handle of handles) addHolder(application, handle, creator.link)
   const targets = othersThan(application, creator)
   if (targets.length === 0) return [creator.link]
@@ -105,12 +126,13 @@ export const replicate = async (
     for (const [i, record] of records.entries()) {
       const answer = answers[i]
       if (answer !== undefined && E.isRight(answer)) addHolder(application, record.handle, hsmSession.link)
-      else reportInsert(application, hsmSession, record)
+      else logFailedInsert(application, hsmSession, record)
     }
     return answers.every(E.isRight)
   })
-  // Only an HSM that the acknowledgement does not need can be late.
-  const late = holders.length > holdersNeeded(application) ? holders.at(-1) : undefined
-  if (late !== undefined) for (const handle of handles) application.cluster.env.keySyncDelay?.created(handle, late)
+  // The fault `key-sync-delay` hides the new key on one HSM. It may choose only an HSM that the acknowledgement does not need.
+  const delayedHolder = holders.length > holdersNeeded(application) ? holders.at(-1) : undefined
+  if (delayedHolder !== undefined)
+    for (const handle of handles) application.cluster.env.keySyncDelay?.created(handle, delayedHolder)
   return holders
 }

@@ -1,5 +1,28 @@
+/**
+ * The client's connection to one HSM. It sends requests, matches the replies, and detects that the HSM has become silent.
+ *
+ * The bus between them carries datagrams. It may lose, duplicate or reorder them, and does not report a dead receiver. A timeout for each
+ * request could not tell a dead HSM from a slow operation. Both ends therefore send heartbeats, and the link measures the silence since the
+ * HSM's last frame. A frame is one encrypted datagram, with rows for requests or replies. Rows with request id 0 are control data, such as
+ * heartbeats. The channel holds the keys of that encryption; `connect-link.ts` opens it. A link is in one of four states:
+ *
+ * - Without a channel: at first, and after the HSM has closed the channel. Nothing is sent.
+ * - Alive: a frame arrived within `SUSPECT_MILLIS`. Unanswered requests are resent with the same id, so that the HSM can detect duplicates.
+ * - Silent: the channel is kept, because the HSM may only be paused. Its next frame makes the link alive, and pending requests are resent.
+ *   After `RECONNECT_MILLIS`, the client also tries to open a new channel, because the HSM may have restarted.
+ * - Closed: the HSM has left the cluster, or the client is closing. This state is final.
+ *
+ * `post` gives a request an id, and puts it into `pending` and `outbox`. `flush` packs the outbox into as few frames as possible. The
+ * request ends with `events.replied`, or with `events.lost` if its deadline passes, the HSM is silent for too long, or the channel is
+ * replaced or closed. A lost request may still have been executed, so its owner decides whether to repeat it. The owner of a `call` can
+ * move it to another HSM, and gives up early. An `ask` is meant for this HSM only, and has its own `silenceTimeout`.
+ *
+ * Requests have no timers of their own: `tickLink` checks all of them at each tick of the client's timer.
+ */
+
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { scratchRoom } from '@hsmlab/crypto'
+import { invariant } from '@hsmlab/event-sourcing'
 import {
   BEAT_ROW_OPERATION,
   CLOSING_ROW,
@@ -34,6 +57,7 @@ export interface LinkEvents {
   readonly membershipChanged: (link: Link) => void
 }
 
+const REQUEST_ID_MAX = 0xffff_ffff
 const TRACE_ROW_SIZE = REQUEST_HEADER_SIZE + TRACE_CONTEXT_SIZE
 const PLAINTEXT_MAX = FRAME_SIZE_MAX - FRAME_OVERHEAD - TRACE_ROW_SIZE
 /** The longest request that a frame can carry. */
@@ -87,14 +111,15 @@ const membershipVersion = ({ membership }: Cluster): number => membership?.versi
  * callback.
  */
 export const post = (cluster: Cluster, link: Link, request: Request): void => {
+  invariant(request.requestId === 0, 'a request is pending on one link at a time')
   request.requestId = link.nextRequestId
-  link.nextRequestId = (link.nextRequestId % 0xffff_ffff) + 1
+  link.nextRequestId = (link.nextRequestId % REQUEST_ID_MAX) + 1
   request.postedAt = cluster.env.clock.monotonicMillis()
   request.resendWait = RESEND_BACKOFF.first
   request.resendAt = cluster.now + request.resendWait
   link.pending.set(request.requestId, request)
   if (cluster.env.hold?.takes(link.member, request.operation) === true) link.heldId = request.requestId
-  send(cluster, link, request)
+  enqueue(cluster, link, request)
 }
 
 /** Removes `request` from the link. A later answer is ignored. */
@@ -103,7 +128,7 @@ const withdraw = (link: Link, request: Request): void => {
   request.requestId = 0
 }
 
-const send = (cluster: Cluster, link: Link, request: Request): void => {
+const enqueue = (cluster: Cluster, link: Link, request: Request): void => {
   link.outbox.push(request)
   scheduleFlush(cluster, link)
 }
@@ -112,10 +137,10 @@ const scheduleFlush = (cluster: Cluster, link: Link): void => {
   if (link.flushing) return
   link.flushing = true
   const { afterInput } = cluster.env.bus
-  if (afterInput === undefined) void resolved.then(() => flush(cluster, link))
+  if (afterInput === undefined) void RESOLVED.then(() => flush(cluster, link))
   else afterInput(() => flush(cluster, link))
 }
-const resolved = Promise.resolve()
+const RESOLVED = Promise.resolve()
 
 const flush = (cluster: Cluster, link: Link): void => {
   link.flushing = false
@@ -239,7 +264,7 @@ const markAlive = (cluster: Cluster, link: Link): void => {
 const resend = (cluster: Cluster, link: Link, request: Request): void => {
   request.resendWait = Math.min(request.resendWait * 2, RESEND_BACKOFF.max)
   request.resendAt = cluster.now + request.resendWait
-  send(cluster, link, request)
+  enqueue(cluster, link, request)
 }
 
 /** Replaces the channel. Pending requests of the old channel have lost their session. */
@@ -257,12 +282,12 @@ export const installChannel = (cluster: Cluster, link: Link, channel: FrameChann
   link.silence = 0
   link.serving = false
   link.connectWait = RECONNECT_BACKOFF.first
-  for (const request of orphans) lose(link, request, 'channel', events)
+  for (const request of orphans) reportLoss(link, request, 'channel', events)
   beat(cluster, link)
   events.opened(link)
 }
 
-const lose = ({ traffic }: Link, request: Request, why: Loss, events: LinkEvents): void => {
+const reportLoss = ({ traffic }: Link, request: Request, why: Loss, events: LinkEvents): void => {
   countLoss(traffic, request.operation)
   request.requestId = 0
   events.lost(request, why)
@@ -285,17 +310,18 @@ export const tickLink = (cluster: Cluster, link: Link, elapsed: number, events: 
     link.alive = false
     cluster.env.logger.log('warn', 'HSM is silent', { hsmId: link.member.hsmId, outstanding: link.pending.size })
   }
-  if (link.heldId !== 0 && cluster.env.hold?.isHolding() !== true) release(cluster, link)
+  if (link.heldId !== 0 && cluster.env.hold?.isHolding() !== true) releaseHeld(cluster, link)
   for (const request of link.pending.values()) checkPending(cluster, link, request, events)
 }
 
-const release = (cluster: Cluster, link: Link): void => {
+/** Sends the request that a `CallHold` has kept back. A scenario holds a request to inject a fault while it is in flight. */
+const releaseHeld = (cluster: Cluster, link: Link): void => {
   const request = link.pending.get(link.heldId)
   link.heldId = 0
-  if (request !== undefined) send(cluster, link, request)
+  if (request !== undefined) enqueue(cluster, link, request)
 }
 
-/** A call that cannot fail over waits out a short silence. */
+/** A call that can fail over is given up as soon as the HSM is silent. Other calls wait until the connection counts as lost. */
 const isGivenUp = ({ alive, silence }: Link, request: Request): boolean => {
   if (request._tag === 'ask') return silence > request.silenceTimeout
   return !alive && (request.application.failsOver || silence >= RECONNECT_MILLIS)
@@ -305,7 +331,7 @@ const checkPending = (cluster: Cluster, link: Link, request: Request, events: Li
   const isLate = cluster.now >= request.deadline
   if (isLate || isGivenUp(link, request)) {
     withdraw(link, request)
-    lose(link, request, isLate ? 'deadline' : 'silent', events)
+    reportLoss(link, request, isLate ? 'deadline' : 'silent', events)
     return
   }
   if (link.alive && cluster.now >= request.resendAt) resend(cluster, link, request)
@@ -318,7 +344,7 @@ const dropChannel = (link: Link, why: Loss, events: LinkEvents): void => {
   link.channel = undefined
   link.pending.clear()
   link.outbox = []
-  for (const request of orphans) lose(link, request, why, events)
+  for (const request of orphans) reportLoss(link, request, why, events)
 }
 
 /** Closes the link permanently, because the HSM has left the cluster or the client is closing. */

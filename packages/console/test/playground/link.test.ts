@@ -35,7 +35,7 @@ test('invalid parameters of a link are ignored and reported with a reason', (t) 
   t.regex(problems.join('\n'), /“1s kil-az x” was left out\. There is no fault kil-az\./)
 })
 
-test('a URL without parameters starts with a zone failure', (t) => {
+test('the playground plays a zone failure by default if its URL has no parameters', (t) => {
   const { link, problems } = readLink('')
   t.deepEqual(problems, [])
   t.is(writeLink(link), '?seed=1&speed=1&do=0.5s+kill-az+us-east-1b+--for+20s')

@@ -1,7 +1,7 @@
 import type { ClusterMode, NetworkType } from './messages.ts'
 
 type HsmTypeRule = Readonly<{
-  /** No new clusters since April 2025 ("Deprecation Notifications"), unless the limits allow them. */
+  /** AWS has refused new clusters of this type since April 2025 ("Deprecation Notifications"). `allowsRetiredTypes` overrides that. */
   isRetired: boolean
   /** The type that its clusters can change to. */
   successor?: string

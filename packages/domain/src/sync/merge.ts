@@ -31,7 +31,7 @@ const UNCHANGED: Merge = { kind: 'unchanged' }
  * when it arrived.
  */
 export const mergeEntry = (mine: KeyEntry | undefined, theirs: KeyEntry, { maskingKeyId, hmac }: Lineage): Merge => {
-  invariant(mine === undefined || mine.handle === theirs.handle, 'what stands under one handle is merged')
+  invariant(mine === undefined || mine.handle === theirs.handle, 'only entries with the same handle are merged')
   if (mine !== undefined && mine.mac === theirs.mac && canonicalJson(mine) === canonicalJson(theirs)) return UNCHANGED
   if (theirs.maskingKeyId !== maskingKeyId) {
     return { kind: 'refused', why: { _tag: 'ForeignLineage', maskingKeyId: theirs.maskingKeyId } }

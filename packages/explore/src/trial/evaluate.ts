@@ -1,3 +1,24 @@
+/**
+ * Decides whether a user's program behaved correctly under a plan, which is a list of injected faults. The functions here are pure.
+ *
+ * The search has no specification of the program, and the exit code is not one. A program can exit with 0 after it has destroyed a key, and
+ * it is right to fail while a service stays down. The reference is therefore the baseline: the changes that clean runs, without faults,
+ * made to keys, objects and other resources. The user may add a check, a command that tests the result.
+ *
+ * An outcome is what one start of the program did. Detectors compare it with the baseline in the order of harm, and the first symptom wins:
+ *
+ * 1. Data loss: something is destroyed or unreadable that the clean runs keep, or a failed run breaks a check that passed before.
+ * 2. Silent failure: the program reports success, but work is missing or the check fails.
+ * 3. No recovery: the program crashes, hangs or retries without a pause, or a server does not serve again.
+ * 4. Leftovers: the run leaves more resources than the clean runs, or leaks sessions or session keys.
+ * 5. Clean failure: the program fails without damage, although a retry would have helped.
+ *
+ * `Expectation` holds what the plan excuses. A persistent fault allows a clean failure. A race, in which a second copy of the program runs,
+ * allows that too, and also the changes of two runs. A program that the plan kills is evaluated only by its second run, which has no
+ * faults. A clean failure of a second run is "no recovery", unless the work is finished and the program also refuses a second clean run.
+ */
+
+import { invariant } from '@hsmlab/event-sourcing'
 import { OK } from '@hsmlab/scenario/engine'
 import type { Changes } from '../compare/changes.ts'
 import { type Difference, extrasOf, undoneWorkOf } from '../compare/differences.ts'
@@ -7,7 +28,7 @@ import { callFaultsOf, hasRace, type Plan } from '../plan/plan.ts'
 import type { Attempt } from './attempt.ts'
 import type { Baseline } from './baseline.ts'
 import { leakOf } from './leaks.ts'
-import { endingText, hasCrashed, listing, reasonOf, type Symptom } from './symptom.ts'
+import { endingText, hasCrashed, listing, RANK, reasonOf, type Symptom } from './symptom.ts'
 
 /** What one start of the program did. */
 export type Outcome = Pick<Attempt, 'ending' | 'check' | 'storm' | 'changes' | 'calls' | 'held' | 'waited' | 'ofCopy'>
@@ -21,7 +42,7 @@ export const allowsFailure = (plan: Plan): boolean =>
   hasRace(plan) || callFaultsOf(plan).some(({ mode }) => isPersistent(mode))
 
 /** What an outcome is compared with, and what it may do without a finding. `plan`: the faults under which it came about. */
-type Expected = Readonly<{
+type Expectation = Readonly<{
   plan: Plan
   clean: ReadonlyArray<Changes>
   mayFail: boolean
@@ -29,16 +50,16 @@ type Expected = Readonly<{
   mayFailCheck: boolean
 }>
 
-type Detector = (outcome: Outcome, expected: Expected, baseline: Baseline) => Symptom | undefined
+type Detector = (outcome: Outcome, expected: Expectation, baseline: Baseline) => Symptom | undefined
 
 const withIds = (differences: ReadonlyArray<Difference>, { idOf }: Baseline): NonNullable<Symptom['differences']> =>
   differences.map((each) => ({ ...each, id: idOf(each) }))
 
 /**
- * Whether the program acted on a failed read. It did not if it repeated the call until it had the answer, and succeeded. After a failed
- * write, it cannot know what it has stored, and under two faults a retry after one would be blamed on the other.
+ * Whether the program went on without the answer of a failed read. That is assumed unless it repeated the read and then succeeded. Only
+ * plans with one fault on a read count: after a failed write the program cannot know what is stored, and two faults cannot be told apart.
  */
-const hasGuessed = (outcome: Outcome, plan: Plan, baseline: Baseline): boolean => {
+const hasActedOnFailedRead = (outcome: Outcome, plan: Plan, baseline: Baseline): boolean => {
   const [fault, second] = plan
   if (fault?._tag !== 'call' || second !== undefined || hasEffect(fault.call)) return false
   const answersIn = (calls: Outcome['calls']): number =>
@@ -48,7 +69,7 @@ const hasGuessed = (outcome: Outcome, plan: Plan, baseline: Baseline): boolean =
   )
 }
 
-const lossesIn = (outcome: Outcome, { plan, clean }: Expected, baseline: Baseline): ReadonlyArray<Difference> => {
+const lossesIn = (outcome: Outcome, { plan, clean }: Expectation, baseline: Baseline): ReadonlyArray<Difference> => {
   const { changes, ending, ofCopy = [] } = outcome
   const { hasFixedWork, twice } = baseline
   // Each request of a server may remove something, and the number of requests varies.
@@ -61,7 +82,7 @@ const lossesIn = (outcome: Outcome, { plan, clean }: Expected, baseline: Baselin
     ...[
       ...lossesOf(changes, clean),
       ...droppedOf(changes, clean, twice?.rerun),
-      ...(hasGuessed(outcome, plan, baseline) ? overwrittenOf(changes, clean, twice?.rerun) : []),
+      ...(hasActedOnFailedRead(outcome, plan, baseline) ? overwrittenOf(changes, clean, twice?.rerun) : []),
     ].filter(isComparable),
   ]
 }
@@ -71,11 +92,12 @@ const dataLoss: Detector = (outcome, expected, baseline) => {
   const differences = withIds(lossesIn(outcome, expected, baseline), baseline)
   const ended = endingText(ending, baseline.limits)
   const reason = failsCheck(outcome) ? check?.why : reasonOf(ending)
-  if (differences.length > 0) return { kind: 'loses-data', rank: 1, ...listing(`${ended}, and `, differences), reason }
+  if (differences.length > 0)
+    return { kind: 'loses-data', rank: RANK.dataLoss, ...listing(`${ended}, and `, differences), reason }
   if (ending._tag === 'succeeded' || !failsCheck(outcome) || !baseline.checkPassesAtStart || expected.mayFailCheck)
     return undefined
   const text = `${ended}, and the check fails (${check?.code}) although it passed on the starting state`
-  return { kind: 'check-fails', rank: 1, text, reason, checkOutput: check?.output ?? [] }
+  return { kind: 'check-fails', rank: RANK.dataLoss, text, reason, checkOutput: check?.output ?? [] }
 }
 
 const silentFailure: Detector = (outcome, { clean, mayFailCheck }, baseline) => {
@@ -85,46 +107,51 @@ const silentFailure: Detector = (outcome, { clean, mayFailCheck }, baseline) => 
   const differences = withIds(baseline.hasFixedWork ? undoneWorkOf(changes, clean) : [], baseline)
   if (failsCheck(outcome) && !mayFailCheck) {
     const text = `${ended}, but the check fails (${check?.code})`
-    const checked = { kind: 'check-fails', rank: 2, reason: check?.why, checkOutput: check?.output ?? [] } as const
+    const checked = {
+      kind: 'check-fails',
+      rank: RANK.silentFailure,
+      reason: check?.why,
+      checkOutput: check?.output ?? [],
+    } as const
     return { ...checked, ...(differences.length === 0 ? { text } : listing(`${text}, and `, differences)) }
   }
   return differences.length === 0
     ? undefined
-    : { kind: 'work-missing', rank: 2, ...listing(`${ended}, but `, differences) }
+    : { kind: 'work-missing', rank: RANK.silentFailure, ...listing(`${ended}, but `, differences) }
 }
 
 const noRecovery: Detector = ({ ending, storm }, _expected, { limits }) => {
-  const ended = { rank: 3, text: endingText(ending, limits), reason: reasonOf(ending) } as const
+  const ended = { rank: RANK.noRecovery, text: endingText(ending, limits), reason: reasonOf(ending) } as const
   if (ending._tag !== 'not-serving' && hasCrashed(ending)) return { kind: 'crashes', ...ended }
   if (['exited', 'not-serving'].includes(ending._tag)) return { kind: 'no-recovery', ...ended }
   if (storm !== undefined) {
     const text = `the program calls ${storm.name} at least ${storm.attempts} times without a pause`
-    return { kind: 'retry-storm', rank: 3, text }
+    return { kind: 'retry-storm', rank: RANK.noRecovery, text }
   }
   return ['hung', 'no-timeout', 'not-ready'].includes(ending._tag) ? { kind: 'hangs', ...ended } : undefined
 }
 
 const leftovers: Detector = ({ ending, changes }, expected, baseline) => {
   if (ending._tag !== 'succeeded' || expected.mayLeaveMore || !baseline.hasFixedWork) return undefined
-  // Two copies at once may both upload what a later run would have found. Under a random name, that harms nobody.
+  // In a race, both copies may upload the same object. The duplicate is harmless if its name is random.
   const isDuplicate = ({ kind, id }: ReturnType<typeof withIds>[number]): boolean =>
     hasRace(expected.plan) && kind === 'S3 object' && id === undefined
   const differences = withIds(extrasOf(changes, expected.clean), baseline).filter((each) => !isDuplicate(each))
   return differences.length === 0
     ? undefined
-    : { kind: 'leaves-more', rank: 4, ...listing('the run leaves ', differences) }
+    : { kind: 'leaves-more', rank: RANK.leftovers, ...listing('the run leaves ', differences) }
 }
 
 const leaks: Detector = (outcome, { plan }, baseline) => {
   const leak = plan.length === 0 ? undefined : leakOf(plan, outcome, baseline)
   if (leak?.isCertain !== true) return undefined
   const text = `${endingText(outcome.ending, baseline.limits)}, but holds ${leak.text}`
-  return { kind: 'leaks', rank: 4, text, leaked: leak.what }
+  return { kind: 'leaks', rank: RANK.leftovers, text, leaked: leak.what }
 }
 
 const cleanFailure: Detector = ({ ending }, { mayFail }, { limits }) =>
   ending._tag === 'failed' && !mayFail
-    ? { kind: 'fails', rank: 5, text: endingText(ending, limits), reason: reasonOf(ending) }
+    ? { kind: 'fails', rank: RANK.cleanFailure, text: endingText(ending, limits), reason: reasonOf(ending) }
     : undefined
 
 /** In the order of harm. */
@@ -134,22 +161,23 @@ const symptomOf: Detector = (outcome, expected, baseline) =>
   DETECTORS.reduce<Symptom | undefined>((found, detect) => found ?? detect(outcome, expected, baseline), undefined)
 
 /** What two starts of the program may do: as much as one clean run, or as two in a row. */
-const ofTwoStarts = ({ once, twice }: Baseline): Pick<Expected, 'clean' | 'mayFailCheck'> => ({
+const expectationOfTwoStarts = ({ once, twice }: Baseline): Pick<Expectation, 'clean' | 'mayFailCheck'> => ({
   clean: twice === undefined ? once : [...once, twice.changes],
   mayFailCheck: twice?.passesCheck === false,
 })
 
-const ofSecondRun = (second: Outcome, baseline: Baseline): Symptom | undefined => {
-  const both = ofTwoStarts(baseline)
+const secondRunSymptom = (second: Outcome, baseline: Baseline): Symptom | undefined => {
+  invariant(baseline.twice !== undefined, 'a second run is compared with two clean runs in a row')
+  const both = expectationOfTwoStarts(baseline)
   // Some programs refuse to run on a finished state. That is correct only if the work is finished.
   const isFinished = !failsCheck(second) && undoneWorkOf(second.changes, both.clean).length === 0
-  const mayFail = baseline.twice?.succeeds === false && isFinished
+  const mayFail = !baseline.twice.succeeds && isFinished
   const symptom = symptomOf(second, { ...both, plan: [], mayFail, mayLeaveMore: false }, baseline)
   if (symptom === undefined) return undefined
   const prefix = 'in a second run without faults '
   return {
     ...symptom,
-    ...(symptom.kind === 'fails' && { kind: 'no-recovery', rank: 3 }),
+    ...(symptom.kind === 'fails' && { kind: 'no-recovery', rank: RANK.noRecovery }),
     ...(symptom.lead !== undefined && { lead: prefix + symptom.lead }),
     text: prefix + symptom.text,
     isOfSecondRun: true,
@@ -161,13 +189,13 @@ export const evaluate = ({ plan, first, second }: TrialOutcomes, baseline: Basel
   const mayLeaveMore = callFaultsOf(plan).some(
     ({ mode, call }) => mode === 'unavailable' || (mode === 'persistent' && isRemoval(call)),
   )
-  const compared = hasRace(plan) ? ofTwoStarts(baseline) : { clean: baseline.once, mayFailCheck: false }
+  const compared = hasRace(plan) ? expectationOfTwoStarts(baseline) : { clean: baseline.once, mayFailCheck: false }
   const expected = { ...compared, plan, mayFail: allowsFailure(plan), mayLeaveMore }
   const symptom = first.ending._tag === 'killed' ? undefined : symptomOf(first, expected, baseline)
   // A server that loses its sessions during the start-up has the same bug as one that loses them later.
-  const hasLost = callFaultsOf(plan).some(({ mode }) => ['sessions', 'login', 'handles'].includes(mode))
-  if (symptom?.kind === 'hangs' && first.ending._tag === 'not-ready' && hasLost)
+  const losesSessionState = callFaultsOf(plan).some(({ mode }) => ['sessions', 'login', 'handles'].includes(mode))
+  if (symptom?.kind === 'hangs' && first.ending._tag === 'not-ready' && losesSessionState)
     return { ...symptom, kind: 'no-recovery' }
-  // A second run follows only a harmless first one.
-  return (second && ofSecondRun(second, baseline)) ?? symptom
+  // The second run takes precedence, because it happens only after a kill or a clean failure.
+  return (second && secondRunSymptom(second, baseline)) ?? symptom
 }

@@ -28,6 +28,8 @@ export const RANKS = {
 } as const
 export type Rank = keyof typeof RANKS
 
+export const RANK = { dataLoss: 1, silentFailure: 2, noRecovery: 3, leftovers: 4, cleanFailure: 5 } as const
+
 /** The most harmful thing that went wrong in a run. */
 export type Symptom = Readonly<{
   kind: (typeof SYMPTOM_KINDS)[number]

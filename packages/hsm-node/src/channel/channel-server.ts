@@ -1,3 +1,26 @@
+/**
+ * The HSM's end of its encrypted channels. A channel connects it to one client proxy, the service that calls HSMs for programs.
+ *
+ * The bus between them is not trusted, and has no connections. Anybody can send or replay a message, and a proxy resends a request whose
+ * reply is late. Executing whatever arrives would run a login twice, and replayed handshakes would fill the table of channels.
+ *
+ * A channel is in one of three states:
+ *
+ * - Unproven: `accept` has answered a Noise NK handshake, which may be a replay. Such a channel is the first to go when the table is full.
+ * - Proven: an authentic frame has arrived, so the proxy has the channel's keys. A frame is one encrypted message with several requests.
+ * - Dropped: the proxy was silent for too long (`heartbeats.ts`), its certificate is no longer accepted, or a new channel needed the room.
+ *   The sessions of the channel end with it.
+ *
+ * `handleRequest` treats each request by its id, and takes the first case that applies:
+ *
+ * 1. The request is still running: the duplicate is ignored.
+ * 2. Its reply is cached: that reply is sent again. Replies are cached unless the operation can simply run again, as a signature can.
+ * 3. The channel has too many running requests: the reply is "busy", and is not cached.
+ * 4. Otherwise `options.answer` executes it. An exception becomes CKR_GENERAL_ERROR for this request only.
+ *
+ * Replies that are ready in the same microtask share a frame. Request bodies with secrets are wiped after use.
+ */
+
 import { bytesToHex, concatBytes } from '@noble/hashes/utils.js'
 import * as E from 'fp-ts/lib/Either.js'
 import { channel, handshake, type X25519KeyPair } from '@hsmlab/crypto'
@@ -45,7 +68,7 @@ const OUTSTANDING_BYTES_MAX = 32 * 1024 * 1024
 /** The first Noise message begins with the ephemeral key. */
 const EPHEMERAL_KEY_SIZE = 32
 
-const FAULT: Answer = refuse('CKR_GENERAL_ERROR', 'The HSM failed to process the request.')
+const INTERNAL_ERROR: Answer = refuse('CKR_GENERAL_ERROR', 'The HSM failed to process the request.')
 const NOTHING = new Uint8Array(0)
 
 /** The result of a handshake. Left: the payload that explains the refusal, or no bytes. */
@@ -88,7 +111,7 @@ export interface ChannelServer {
   readonly close: () => void
 }
 
-const resolved = Promise.resolve()
+const RESOLVED = Promise.resolve()
 
 /** Serves the encrypted channels of one HSM: handshakes, frames, heartbeats, and time-outs of silent proxies. */
 export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): ChannelServer => {
@@ -118,26 +141,26 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
     return true
   }
 
-  const freeHeader = (): Uint8Array => {
+  const unusedChannelId = (): Uint8Array => {
     const header = random.bytes(CHANNEL_ID_SIZE)
-    return channels.has(channelKey(header)) ? freeHeader() : header
+    return channels.has(channelKey(header)) ? unusedChannelId() : header
   }
 
   const accept = (message: Uint8Array): Uint8Array => {
-    const shake = handshake(engine, { pattern: 'NK', role: 'responder', prologue, staticKey: options.staticKey })
+    const noise = handshake(engine, { pattern: 'NK', role: 'responder', prologue, staticKey: options.staticKey })
     const proxyId = message.subarray(0, PROXY_ID_SIZE)
     const first = message.subarray(PROXY_ID_SIZE)
-    const payload = proxyId.length < PROXY_ID_SIZE ? undefined : shake.read(first)
+    const payload = proxyId.length < PROXY_ID_SIZE ? undefined : noise.read(first)
     if (payload === undefined) return NOTHING
     const admitted = options.admit?.(payload, first.subarray(0, EPHEMERAL_KEY_SIZE)) ?? E.right(undefined)
     if (E.isLeft(admitted)) {
-      const refusal = admitted.left.length === 0 ? undefined : shake.write(admitted.left)
+      const refusal = admitted.left.length === 0 ? undefined : noise.write(admitted.left)
       return refusal === undefined ? NOTHING : concatBytes(new Uint8Array(CHANNEL_ID_SIZE), refusal)
     }
-    const answer = shake.write(NOTHING)
-    const keys = shake.result()
+    const answer = noise.write(NOTHING)
+    const keys = noise.result()
     if (answer === undefined || keys === undefined || !makeRoom()) return NOTHING
-    const header = freeHeader()
+    const header = unusedChannelId()
     const [key, id] = [channelKey(header), bytesToHex(header)]
     const replyTo = subject(subjects.proxyFrames(bytesToHex(proxyId), options.availabilityZone))
     const cipher = channel(engine, keys)
@@ -163,20 +186,20 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
     drop(to)
   }
 
-  const fault = (request: SessionRequest, cause: unknown): Answer => {
+  const internalError = (request: SessionRequest, cause: unknown): Answer => {
     logger.log('error', 'an operation failed unexpectedly', {
       operation: operationOf(request.operation)?.name ?? request.operation,
       cause: String(cause),
     })
-    return FAULT
+    return INTERNAL_ERROR
   }
 
-  const flushFor = (to: ProxyChannel, request: SessionRequest): void => {
+  const flushOrLog = (to: ProxyChannel, request: SessionRequest): void => {
     try {
       flush(to)
     } catch (cause) {
-      // `fault` logs the cause. Its error reply is dropped, because sending has just failed.
-      void fault(request, cause)
+      // `internalError` logs the cause. Its error reply is dropped, because sending has just failed.
+      void internalError(request, cause)
     }
   }
 
@@ -187,63 +210,63 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
     served += 1
     if (to.flushPlanned) return
     to.flushPlanned = true
-    void resolved.then(() => flushFor(to, request))
+    void RESOLVED.then(() => flushOrLog(to, request))
   }
 
-  const wipe = ({ operation, body }: SessionRequest): void => {
+  const wipeSecret = ({ operation, body }: SessionRequest): void => {
     if (operationOf(operation)?.isSecret === true) body.fill(0)
   }
 
-  const settle = (from: ProxyChannel, request: SessionRequest, answer: Answer): void => {
+  const cacheAndReply = (from: ProxyChannel, request: SessionRequest, answer: Answer): void => {
     const retry = operationOf(request.operation)?.retry ?? 'recomputed'
     if (retry !== 'recomputed') remember(from, request.requestId, answer)
     reply(from, request, answer)
   }
 
-  const settleLater = async (from: ProxyChannel, request: SessionRequest, later: Promise<Answer>): Promise<void> => {
+  const replyWhenDone = async (from: ProxyChannel, request: SessionRequest, later: Promise<Answer>): Promise<void> => {
     begin(from, request)
     outstanding += 1
     const answer = await later
-    wipe(request)
+    wipeSecret(request)
     outstanding -= 1
     end(from, request)
-    settle(from, request, answer)
+    cacheAndReply(from, request, answer)
   }
 
-  const answerNow = (from: ProxyChannel, request: SessionRequest): Answer | Promise<Answer> => {
+  const execute = (from: ProxyChannel, request: SessionRequest): Answer | Promise<Answer> => {
     try {
       const answer = options.answer(from.id, request)
-      return answer instanceof Promise ? answer.catch((cause: unknown) => fault(request, cause)) : answer
+      return answer instanceof Promise ? answer.catch((cause: unknown) => internalError(request, cause)) : answer
     } catch (cause) {
-      return fault(request, cause)
+      return internalError(request, cause)
     }
   }
 
   /** `trace`: the traced call that sent the request. */
-  const answerTo = (from: ProxyChannel, request: SessionRequest, trace: TraceContext | undefined) => {
-    if (trace === undefined || tracer === undefined) return answerNow(from, request)
+  const executeTraced = (from: ProxyChannel, request: SessionRequest, trace: TraceContext | undefined) => {
+    if (trace === undefined || tracer === undefined) return execute(from, request)
     const step = {
       name: `HSM ${operationOf(request.operation)?.name ?? request.operation}`,
       fields: { hsmId: options.hsmId },
       from: trace,
     }
-    return tracer.run(step, () => answerNow(from, request), failureOf)
+    return tracer.run(step, () => execute(from, request), failureOf)
   }
 
   const isFull = ({ outstanding: requests, outstandingBytes }: ProxyChannel): boolean =>
     requests.size >= OUTSTANDING_MAX || outstandingBytes >= OUTSTANDING_BYTES_MAX
 
-  const handle = (from: ProxyChannel, request: SessionRequest, trace: TraceContext | undefined): void => {
+  const handleRequest = (from: ProxyChannel, request: SessionRequest, trace: TraceContext | undefined): void => {
     const { requestId, operation } = request
     if (operation === BEAT_ROW_OPERATION) return heartbeats.take(from, request.body)
     if (requestId === 0) return
-    if (from.outstanding.has(requestId)) return wipe(request)
-    const known = from.answers.get(requestId)
-    const answer = known ?? (isFull(from) ? BUSY : answerTo(from, request, trace))
-    if (answer instanceof Promise) return void settleLater(from, request, answer)
-    wipe(request)
-    if (answer === known || answer === BUSY) reply(from, request, answer)
-    else settle(from, request, answer)
+    if (from.outstanding.has(requestId)) return wipeSecret(request)
+    const cached = from.answers.get(requestId)
+    const answer = cached ?? (isFull(from) ? BUSY : executeTraced(from, request, trace))
+    if (answer instanceof Promise) return void replyWhenDone(from, request, answer)
+    wipeSecret(request)
+    if (answer === cached || answer === BUSY) reply(from, request, answer)
+    else cacheAndReply(from, request, answer)
   }
 
   const receive = (frame: Uint8Array): void => {
@@ -261,7 +284,7 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
       if (request.requestId === 0 && request.operation === TRACE_ROW_OPERATION) trace = decodeTraceContext(request.body)
       else if (isTimesRow(request)) isTimed = true
       else {
-        handle(from, isTimed ? timed(from, request, receivedAt, clock.monotonicMillis()) : request, trace)
+        handleRequest(from, isTimed ? timed(from, request, receivedAt, clock.monotonicMillis()) : request, trace)
         trace = undefined
         isTimed = false
       }

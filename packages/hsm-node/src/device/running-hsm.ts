@@ -1,3 +1,23 @@
+/**
+ * The life cycle of one HSM whose log is open. It connects the log, the clients' channels and the synchronization with peers.
+ *
+ * An HSM cannot simply serve when it starts. It may have missed changes while it was off, and would then use deleted keys. Nor can it
+ * simply stop when it is deleted, because it may have the only replica of a key. `#condition` reports its state to the controller:
+ *
+ * - provisioned: it has an identity, but no certificate yet.
+ * - initialized: it has its certificate, and waits for its activation. As a member it accepts clients, so that an admin can activate it.
+ * - restored: it has users and keys, but is not a member. The membership is the list of the cluster's HSMs, which the controller signs. A
+ *   new HSM is in this state after its restore from a backup. A member that is removed returns to it, and closes its channels (`#fence`).
+ * - joining: it is a member, and accepts channels. It fetches the keys of all reachable peers, and retries until that succeeds (`#join`).
+ * - serving: clients can use its keys.
+ * - draining: `handOver` or `stop` has begun. It no longer serves keys to clients, but its peers can still fetch them.
+ * - zeroized: its users and keys are erased, and the key that sealed its secrets on the disk is destroyed. This state is final.
+ *
+ * The phase (`BLANK` to `ZEROIZED`) and the membership are in the log. `#serving` and `#draining` are only in memory, so an HSM joins again
+ * after every restart. `stop` closes the sessions, waits for the log and takes a snapshot. `crash` does none of that, as in a power
+ * failure. After a failed write, the owner of this object ends it and opens the log again.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import { canonicalHsmState, type HsmIdentity, type HsmPhase, inLimitedWrite, rootDigest } from '@hsmlab/domain/hsm'
 import type { Username } from '@hsmlab/domain'
@@ -51,10 +71,10 @@ const SWITCHED_OFF = refuse('CKR_DEVICE_ERROR', 'The HSM was switched off.')
 /** The delay before a joining HSM retries the synchronization with its peers. */
 const JOIN_RETRY_MILLIS = 200
 /** How long a stopping HSM waits for the feed to accept the end of its log. */
-const FAREWELL_MILLIS = 1000
+const FINAL_PUBLISH_MILLIS = 1000
 
 /** Unseals the masking key at its first use, and caches it until `drop` wipes it. */
-const maskingKeyIn = (
+const cachedMaskingKey = (
   { engine, random }: HsmEnv,
   { state }: HsmLog,
   sealer: Sealer,
@@ -107,8 +127,8 @@ class RunningHsm {
   readonly #state: HsmLog['state']
   readonly #store: HsmLog['store']
   readonly #sessions: SessionTable
-  readonly #staticPrivate: Uint8Array | undefined
-  readonly #masking: ReturnType<typeof maskingKeyIn>
+  readonly #staticPrivateKey: Uint8Array | undefined
+  readonly #masking: ReturnType<typeof cachedMaskingKey>
   readonly #sync: PeerSync
   readonly #publisher: LogPublisher | undefined
   readonly #snapshots: ReturnType<typeof keepSnapshots>
@@ -132,9 +152,9 @@ class RunningHsm {
     this.#state = state
     this.#store = store
     this.#sessions = sessionTable(hsmId, store.bootCounter)
-    this.#staticPrivate = sealer.open(PURPOSE.staticKey, identity.sealedStaticKey)
+    this.#staticPrivateKey = sealer.open(PURPOSE.staticKey, identity.sealedStaticKey)
     const identityPrivateKey = sealer.open(PURPOSE.identityKey, identity.sealedIdentityKey)
-    this.#masking = maskingKeyIn(env, log, sealer)
+    this.#masking = cachedMaskingKey(env, log, sealer)
     this.#membership = state.membership === undefined ? undefined : readMembership(state.membership.document)
     this.core = this.#createCore()
 
@@ -216,7 +236,7 @@ class RunningHsm {
   /** Starts accepting clients once the HSM is initialized, is a member, and has its keys. */
   async openForClients(): Promise<void> {
     const isReady = this.#state.phase === 'INITIALIZED' || this.#state.phase === 'ACTIVE'
-    if (this.#ended || !isReady || !this.#isMember() || this.#staticPrivate === undefined) return
+    if (this.#ended || !isReady || !this.#isMember() || this.#staticPrivateKey === undefined) return
     this.#hello = helloOf(this.#identity, this.#state)
     if (this.#hello === undefined || this.#channels !== undefined) return
     this.#channels = serveChannels(this.#env, {
@@ -225,7 +245,7 @@ class RunningHsm {
       availabilityZone: this.#identity.availabilityZone,
       eniIp: this.#identity.eniIp,
       addresses: this.#options.addresses ?? zoneAddresses(),
-      staticKey: { privateKey: this.#staticPrivate, publicKey: fromBase64(this.#identity.staticKey) },
+      staticKey: { privateKey: this.#staticPrivateKey, publicKey: fromBase64(this.#identity.staticKey) },
       hello: () => this.#hello,
       admit: (payload, ephemeralKey) => admission(this.core, this.#identity, payload, ephemeralKey),
       answer: this.#answer,
@@ -285,14 +305,14 @@ class RunningHsm {
     const next = readMembership(document)
     if (next?.clusterId !== this.#identity.clusterId)
       return refusal('malformed', 'The membership is malformed or belongs to another cluster.')
-    const isNews = (this.#state.membership?.version ?? -1) < next.version
+    const isNewer = (this.#state.membership?.version ?? -1) < next.version
     const stored = await written(
       this.#log,
-      isNews ? [{ type: 'MembershipInstalled', document, signature, membershipVersion: next.version }] : [],
+      isNewer ? [{ type: 'MembershipInstalled', document, signature, membershipVersion: next.version }] : [],
     )
     if (E.isLeft(stored)) return stored
-    if (isNews && next.version > (this.#membership?.version ?? -1)) this.#membership = next
-    if (isNews) this.#channels?.announce()
+    if (isNewer && next.version > (this.#membership?.version ?? -1)) this.#membership = next
+    if (isNewer) this.#channels?.announce()
     if (!this.#isMember()) this.#fence()
     else if (this.#channels === undefined) await this.openForClients()
     else this.#hello = helloOf(this.#identity, this.#state)
@@ -312,7 +332,7 @@ class RunningHsm {
     return refusal('unready', 'No peer answers, or a peer could not replicate the keys of this HSM.')
   }
 
-  #end(): void {
+  #releaseResources(): void {
     this.#ended = true
     this.#sync.close()
     this.#publisher?.close()
@@ -333,7 +353,7 @@ class RunningHsm {
     this.#masking.drop()
     const destroyed = await destroySealingKey(this.#options.home.deviceKey, this.#options.deviceKeys)()
     this.#options.sealer.destroy()
-    this.#staticPrivate?.fill(0)
+    this.#staticPrivateKey?.fill(0)
     if (E.isLeft(destroyed)) return refusal('damaged', 'The sealing key could not be destroyed.')
     if (E.isLeft(stored))
       this.#env.logger.log('warn', 'the event of the zeroisation could not be logged', { hsmId: this.#identity.hsmId })
@@ -354,16 +374,16 @@ class RunningHsm {
     const open = [...this.#sessions.all()]
     await Promise.all(open.map((session) => closeSession(this.core, session)))
     await this.#log.settled()
-    if (this.#publisher !== undefined) await inTime(this.#env.clock, FAREWELL_MILLIS, this.#publisher.flush())
+    if (this.#publisher !== undefined) await inTime(this.#env.clock, FINAL_PUBLISH_MILLIS, this.#publisher.flush())
     await this.#snapshots.finish()
-    this.#end()
+    this.#releaseResources()
     // A failed close loses nothing: every acknowledged record is durable.
     void (await this.#store.close()())
   }
 
   async crash(): Promise<void> {
     if (this.#ended) return
-    this.#end()
+    this.#releaseResources()
     // A failed close loses nothing: every acknowledged record is durable.
     void (await this.#store.close()())
   }

@@ -1,3 +1,20 @@
+/**
+ * The state of one HSM, and the event log from which it is computed. Applying the events in order is called folding.
+ *
+ * A reply must never reveal a change that a crash can undo. The simple way is to write each event, wait for the disk, and only then change
+ * the state. But each command must be decided on the result of the previous one, so the HSM would handle one command per disk sync.
+ *
+ * The state is therefore speculative: it runs ahead of the disk, and only the replies wait. `commit` takes a decision (events and a reply):
+ *
+ * 1. It appends the events to the store. If the store refuses them, nothing changes, and the caller gets that refusal.
+ * 2. It applies them to the state in the same synchronous step, so the next command sees them.
+ * 3. It resolves to the reply when the events are durable. A decision without events waits for all earlier events, because even a refusal
+ *    such as "this user exists" may depend on them.
+ *
+ * There is no undo. After a failed write, the waiting replies report an unknown outcome, and later appends are refused. The HSM is then
+ * opened again, and `hsmFold` rebuilds its state from the newest snapshot and the records that reached the disk.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import {
@@ -30,7 +47,7 @@ export interface HsmLog {
   /** The speculative state, which may be ahead of the disk. Replies that depend on it wait for `settled`. */
   readonly state: HsmState
   readonly store: EventStore
-  /** The start of the fold: the number of records in its snapshot, and their progress in the audit log. */
+  /** The snapshot from which the state was loaded: how many records it covers, and the position of the audit log after them. */
   readonly base: FoldBase
   /** The token keys and tombstones of `state` with their digest. */
   readonly keys: KeyTable
@@ -138,7 +155,7 @@ const updateKeys = (keys: MutableKeyTable, event: HsmEvent): void => {
   for (const entry of entriesIn(event)) keys.put(entry)
 }
 
-/** The log on an open store, with the state from its fold. */
+/** Creates the log of an HSM from its open store. `fold` has received the store's records while the store was opened. */
 export const hsmLog =
   (store: EventStore, fold: HsmFold, clock: Clock): TaskEither<FactUnreadable, HsmLog> =>
   async () => {
@@ -146,31 +163,31 @@ export const hsmLog =
     if (E.isLeft(folded)) return folded
     const state = folded.right
     const keys = keyTable(entriesOf(state))
-    let failed = false
-    const notifyStop = store.onStopped(() => {
-      failed = true
-      notifyStop()
+    let hasStopped = false
+    const unsubscribe = store.onStopped(() => {
+      hasStopped = true
+      unsubscribe()
     })
 
     const settled = (): Promise<boolean> | undefined => {
-      if (failed) return Promise.resolve(false)
+      if (hasStopped) return Promise.resolve(false)
       const head = store.speculativeHead().revision
       if (store.durableHead().revision === head) return undefined
       return store.whenDurable(head)().then(E.isRight)
     }
 
-    let durable = state.phase
-    let phases: ReadonlyArray<Readonly<{ revision: number; phase: HsmPhase }>> = []
+    let lastDurablePhase = state.phase
+    let pendingPhases: ReadonlyArray<Readonly<{ revision: number; phase: HsmPhase }>> = []
     const durablePhase = (): HsmPhase => {
       const { revision } = store.durableHead()
-      durable = phases.findLast((each) => each.revision <= revision)?.phase ?? durable
-      phases = phases.filter((each) => each.revision > revision)
-      return durable
+      lastDurablePhase = pendingPhases.findLast((each) => each.revision <= revision)?.phase ?? lastDurablePhase
+      pendingPhases = pendingPhases.filter((each) => each.revision > revision)
+      return lastDurablePhase
     }
 
     const recent = recentFacts(store)
     const append = (events: ReadonlyArray<HsmEvent>): AppendOutcome => {
-      if (failed) return { _tag: 'Stopped' }
+      if (hasStopped) return { _tag: 'Stopped' }
       const at = clock.wallMicros()
       const facts = events.map((event) => ({ at, event }))
       const appended = store.append(store.speculativeHead().revision, facts.map(encodeHsmFact))
@@ -182,11 +199,11 @@ export const hsmLog =
         updateKeys(keys, fact.event)
       }
       const { head } = appended.right
-      if (state.phase !== phase) phases = [...phases, { revision: head.revision, phase: state.phase }]
+      if (state.phase !== phase) pendingPhases = [...pendingPhases, { revision: head.revision, phase: state.phase }]
       return { _tag: 'Taken', durable: appended.right.durable().then(E.isRight) }
     }
 
-    const settle = async <Reply>(
+    const replyWhenDurable = async <Reply>(
       reply: E.Either<Rejection, Reply>,
       onDisk: Promise<boolean> | undefined,
     ): Promise<E.Either<Rejection, Reply>> => ((await (onDisk ?? true)) ? reply : STOPPED)
@@ -205,7 +222,7 @@ export const hsmLog =
         const appending = events.length > 0 ? append(events) : undefined
         if (appending !== undefined && appending._tag !== 'Taken') return Promise.resolve(REFUSALS[appending._tag])
         if (E.isRight(reply)) applied?.(reply.right)
-        return settle(reply, appending === undefined ? settled() : appending.durable)
+        return replyWhenDurable(reply, appending === undefined ? settled() : appending.durable)
       },
     })
   }

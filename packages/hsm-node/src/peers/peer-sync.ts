@@ -1,3 +1,22 @@
+/**
+ * Keeps the token keys of this HSM equal to those of its peers, which are the other HSMs of the cluster. This is anti-entropy.
+ *
+ * Clients replicate each change, but they skip unreachable HSMs, and can crash half-way. Forwarding events between HSMs would not close the
+ * gap, because messages get lost too. An HSM therefore compares its state with a peer's (decision 1), in a round: it exchanges digests,
+ * fetches the keys and tombstones (records of deletions) that differ, and merges them into its own log. A round only fetches. The peer runs
+ * its own round for the other direction. Its messages are authenticated with the masking key, which only the cluster's HSMs have.
+ *
+ * Rounds run on four occasions:
+ *
+ * - Periodically, with one peer after the other.
+ * - Before the HSM serves, with all peers (`roundWithAll`). A peer that was unreachable then gets a round as soon as it sends a request.
+ * - When a peer is about to leave the cluster. Its `handOver` asks each HSM that it reaches to run a round with it, and to confirm that.
+ * - When an HSM that was replaced becomes reachable again (`takeIn`), because it may have the only replica of a key.
+ *
+ * A round that is already running may have missed the newest keys, so `freshRound` waits for it and starts another one. An HSM answers a
+ * peer only when the state in its answer is on its disk. Otherwise the peer could keep a change that this HSM loses in a crash.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { AvailabilityZone, ClusterId, HsmId } from '@hsmlab/domain'
 import type { KeyEntry } from '@hsmlab/domain/hsm'
@@ -13,11 +32,11 @@ import type { MaskingKey } from '../keys/masking-key.ts'
 import { peerHeads } from './peer-heads.ts'
 
 /** The timeout for one reply from a peer. */
-const ANSWER_MILLIS = 1000
+const REPLY_MILLIS = 1000
 /** The timeout for a whole round, sized for a full HSM. */
 const HAND_OVER_MILLIS = 30_000
 /** The maximum number of requests in one round. A full HSM needs far fewer. */
-const QUESTIONS_MAX = 1000
+const ROUND_REQUESTS_MAX = 1000
 const NOT_CONFIRMED = new Uint8Array(0)
 
 export type PeerSyncOptions = Readonly<{
@@ -60,38 +79,38 @@ export const startPeerSync = (env: HsmEnv, options: PeerSyncOptions): PeerSync =
   const { clusterId, hsmId, log } = options
   const takenIn = new Map<HsmId, number>()
   const heads = peerHeads(env, hsmId)
-  const questionDrops = dropCounter(logger, 'a request from an unknown peer was dropped', { hsmId })
-  const answerDrops = dropCounter(logger, 'a reply from an unknown peer was dropped', { hsmId })
+  const requestDrops = dropCounter(logger, 'a request from an unknown peer was dropped', { hsmId })
+  const replyDrops = dropCounter(logger, 'a reply from an unknown peer was dropped', { hsmId })
   /** The peers that `roundWithAll` did not reach, until they send a request. */
-  const missed = new Set<HsmId>()
+  const unreachedPeers = new Set<HsmId>()
   let closed = false
   let turn = 0
 
-  const serveAnswer = async (request: Uint8Array): Promise<Uint8Array> => {
+  const answerPeer = async (request: Uint8Array): Promise<Uint8Array> => {
     const masking = options.maskingKey()
     if (masking === undefined) throw new Error('no masking key')
     let sender: Member | undefined
     const isPeer = (id: HsmId): boolean => (sender = options.peers().find((peer) => peer.hsmId === id)) !== undefined
     const replied = answer({ clusterId, hsmId, hmac: masking.peerHmac, isPeer }, log.keys, request)
     if (E.isLeft(replied)) {
-      questionDrops.add({ why: replied.left._tag })
+      requestDrops.add({ why: replied.left._tag })
       throw new Error(replied.left._tag)
     }
     // The HSMs of an instance start together. The first one must not serve for a whole period without the keys of the others: if its
     // folder was rolled back, it would give their handles to new keys.
-    if (sender !== undefined && missed.delete(sender.hsmId)) void compareWith(sender)
+    if (sender !== undefined && unreachedPeers.delete(sender.hsmId)) void compareWith(sender)
     // Reply only with durable state. A peer must not replicate a key that this HSM could still lose.
     if ((await log.settled()) === false) throw new Error('log stopped')
     return replied.right
   }
 
   const ask = async (peer: FormerPeer, message: Uint8Array): Promise<Uint8Array | undefined> => {
-    const reply = await bus.request(subject(subjects.peer(peer)), message, ANSWER_MILLIS)()
+    const reply = await bus.request(subject(subjects.peer(peer)), message, REPLY_MILLIS)()
     return E.isRight(reply) ? reply.right : undefined
   }
 
   /** Returns false if the entry could not be written. A refused entry does not stop the round. */
-  const takeIn = async (peer: HsmId, entry: KeyEntry): Promise<boolean> => {
+  const storeEntry = async (peer: HsmId, entry: KeyEntry): Promise<boolean> => {
     const decision = insertRecord(options, entry, bySync('peer'))
     const committed = await log.commit(decision)
     if (E.isRight(committed)) return true
@@ -104,16 +123,16 @@ export const startPeerSync = (env: HsmEnv, options: PeerSyncOptions): PeerSync =
     if (masking === undefined) return 'failed'
     const link: PeerLink = { clusterId, hsmId, peer: peer.hsmId, hmac: masking.peerHmac }
     let { round, request } = startRound(link, log.keys, random.bytes(PEER_NONCE_SIZE))
-    for (let question = 0; question < QUESTIONS_MAX && !closed; question++) {
+    for (let sent = 0; sent < ROUND_REQUESTS_MAX && !closed; sent++) {
       const reply = await ask(peer, request)
-      if (reply === undefined) return question === 0 ? 'unreachable' : 'failed'
+      if (reply === undefined) return sent === 0 ? 'unreachable' : 'failed'
       if (closed) return 'failed'
       const step = onReply(link, round, log.keys, reply, random.bytes(PEER_NONCE_SIZE))
       if (step.kind === 'dropped') {
-        answerDrops.add({ peer: peer.hsmId, why: step.why._tag })
+        replyDrops.add({ peer: peer.hsmId, why: step.why._tag })
         return 'failed'
       }
-      const taken = await Promise.all(step.entries.map((entry) => takeIn(peer.hsmId, entry)))
+      const taken = await Promise.all(step.entries.map((entry) => storeEntry(peer.hsmId, entry)))
       if (taken.includes(false)) return 'failed'
       if (step.kind === 'done') return 'done'
       round = step.round
@@ -122,34 +141,34 @@ export const startPeerSync = (env: HsmEnv, options: PeerSyncOptions): PeerSync =
     return 'failed'
   }
 
-  /** The round covers the peer's log up to its position before the round. */
-  const notedRoundWith = async (peer: Member): Promise<RoundResult> => {
+  /** Runs a round, and records how much of the peer's log it has covered: at least the records that existed before it began. */
+  const roundWithPosition = async (peer: Member): Promise<RoundResult> => {
     const head = await heads.ask(bus, peer)
     const result = await roundWith(peer)
     if (result === 'done' && head !== undefined) takenIn.set(peer.hsmId, head.length)
     return result
   }
 
-  type Rounds = { readonly now: Promise<RoundResult>; next: Promise<RoundResult> | undefined }
-  const rounds = new Map<HsmId, Rounds>()
+  type RunningRound = { readonly result: Promise<RoundResult>; next: Promise<RoundResult> | undefined }
+  const rounds = new Map<HsmId, RunningRound>()
 
-  const start = (peer: Member): Promise<RoundResult> => {
-    const entry: Rounds = {
-      now: notedRoundWith(peer).finally(() => {
+  const beginRound = (peer: Member): Promise<RoundResult> => {
+    const entry: RunningRound = {
+      result: roundWithPosition(peer).finally(() => {
         if (rounds.get(peer.hsmId) === entry) rounds.delete(peer.hsmId)
       }),
       next: undefined,
     }
     rounds.set(peer.hsmId, entry)
-    return entry.now
+    return entry.result
   }
 
   /** Starts a new round, or waits for the next one. Requests during a round share the next round. */
   const freshRound = (peer: Member): Promise<RoundResult> => {
-    const underWay = rounds.get(peer.hsmId)
-    if (underWay === undefined) return start(peer)
-    const again = (): Promise<RoundResult> => start(peer)
-    return (underWay.next ??= underWay.now.then(again, again))
+    const running = rounds.get(peer.hsmId)
+    if (running === undefined) return beginRound(peer)
+    const again = (): Promise<RoundResult> => beginRound(peer)
+    return (running.next ??= running.result.then(again, again))
   }
 
   const confirmation = (masking: MaskingKey, nonce: Uint8Array, from: HsmId): Uint8Array =>
@@ -186,7 +205,7 @@ export const startPeerSync = (env: HsmEnv, options: PeerSyncOptions): PeerSync =
   const roundWithAll = async (): Promise<boolean> => {
     const peers = options.peers()
     const results = await Promise.all(peers.map(freshRound))
-    for (const peer of peers.filter((_, i) => results[i] === 'unreachable')) missed.add(peer.hsmId)
+    for (const peer of peers.filter((_, i) => results[i] === 'unreachable')) unreachedPeers.add(peer.hsmId)
     return results.every((result) => result !== 'failed')
   }
 
@@ -198,16 +217,16 @@ export const startPeerSync = (env: HsmEnv, options: PeerSyncOptions): PeerSync =
     }
   }
 
-  const periodic = async (): Promise<void> => {
+  const runPeriodicRound = async (): Promise<void> => {
     const peers = options.peers()
     const peer = peers[turn++ % Math.max(peers.length, 1)]
     if (peer !== undefined) await compareWith(peer)
-    if (!closed) cancel = clock.after(env.settings.syncPeriodMillis, () => void periodic())
+    if (!closed) cancel = clock.after(env.settings.syncPeriodMillis, () => void runPeriodicRound())
   }
 
-  const endServing = bus.serve(subject(subjects.peer(options)), serveAnswer)
+  const endServing = bus.serve(subject(subjects.peer(options)), answerPeer)
   const endHandOvers = bus.serve(subject(subjects.handOver(options)), serveHandOver)
-  let cancel = clock.after(env.settings.syncPeriodMillis, () => void periodic())
+  let cancel = clock.after(env.settings.syncPeriodMillis, () => void runPeriodicRound())
   return {
     roundWithAll,
     takeIn: roundWith,

@@ -1,3 +1,24 @@
+/**
+ * `hsmlab repair`: replaces the damaged logs of a stopped instance with new logs that contain their intact records.
+ *
+ * A service cannot just skip a damaged record at its start. That record may have disabled a key, which would then silently work again. So
+ * the service stays stopped, a person decides (decision 18), and the loss must remain visible to an audit. The steps are:
+ *
+ * 1. `planRepair` verifies each log, and finds the records that can be kept. A log whose service still starts from a snapshot is skipped
+ *    unless the user names it, because a repair would lose changes that the snapshot still has.
+ * 2. `confirm` shows the user what would be lost. No log has been replaced up to here.
+ * 3. `repairLog` writes the new log beside the old one. Its records are either renumbered, or keep their positions if a snapshot covers the
+ *    gaps (`gapped`).
+ * 4. It appends `LogRepaired` to the log of trails, in which CloudTrail keeps its settings and the known losses. That log is therefore
+ *    repaired first, and the event of its own repair goes into its new copy.
+ * 5. It puts the new log in place, and keeps the old files in the folder `keptIn`.
+ *
+ * Step 4 comes before step 5, so a crash can leave the record of a repair that did not finish, but never a repair without a record.
+ *
+ * CloudTrail's events and the counts of key uses are exceptions. Their services repair these logs and record the losses themselves, so this
+ * file only opens them. HSMs are not repaired here: the controller replaces a damaged HSM.
+ */
+
 import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -16,6 +37,7 @@ import {
 import { openServiceLog, type ServiceEnv, type ServiceLog } from '@hsmlab/aws-kit'
 import { KEY_USES_LOG, openUseLog } from '@hsmlab/client-proxy/key-uses'
 import { CONTROLLER_LOG } from '@hsmlab/controller'
+import { invariant } from '@hsmlab/event-sourcing'
 import { writeGappedLog, writeLog } from '@hsmlab/event-store'
 import type { Logger } from '@hsmlab/ports'
 import type { LocalError } from '@hsmlab/protocol/local'
@@ -24,7 +46,7 @@ import { keepFiles } from './keep-files.ts'
 import { logFailure, type PlannedRepair, planRepair } from './plan-repair.ts'
 import { type StoredLog, storedLogs } from './stored-logs.ts'
 
-type Answer<A> = Promise<E.Either<LocalError, A>>
+type RepairResult<A> = Promise<E.Either<LocalError, A>>
 type Env = Pick<ServiceEnv, 'clock' | 'logger' | 'engine' | 'rootKey' | 'now'>
 
 /** One log in the result. `kept`: the records of the new log; left out for CloudTrail's events and for key uses. */
@@ -39,7 +61,7 @@ export type RepairOptions = Readonly<{
   /** Empties that log, damaged or not. */
   isReset: boolean
   /** Called before anything is changed. */
-  confirm: (planned: ReadonlyArray<RepairReport>) => Answer<void>
+  confirm: (planned: ReadonlyArray<RepairReport>) => RepairResult<void>
 }>
 
 /** `left`: damaged logs that were skipped, because their services still start and the user did not name them. */
@@ -69,11 +91,11 @@ const reportOf = ({
   ...(gapped && { isStateKept: true }),
 })
 
-const withTrails = async <A>(
+const withTrailLog = async <A>(
   env: Env,
   trails: StoredLog,
-  use: (log: ServiceLog<TrailState, TrailEvent>) => Answer<A>,
-): Answer<A> => {
+  use: (log: ServiceLog<TrailState, TrailEvent>) => RepairResult<A>,
+): RepairResult<A> => {
   const log = await openServiceLog(CLOUDTRAIL, env, { ...trails, create: false })
   if (E.isLeft(log)) return logFailure(trails.identity, log.left)
   try {
@@ -83,8 +105,8 @@ const withTrails = async <A>(
   }
 }
 
-/** The log of uses records its own losses. */
-const repairUses = async (env: Env, planned: PlannedRepair): Answer<RepairReport> => {
+/** Opening the log of key uses repairs it. That log records its own losses, so the log of trails is not needed. */
+const repairUseLog = async (env: Env, planned: PlannedRepair): RepairResult<RepairReport> => {
   const { stored } = planned
   const log = await openUseLog({ ...env, ...stored, primitives: env.engine, create: false }, stored.macKey, true)
   if (E.isLeft(log)) return logFailure(stored.identity, log.left)
@@ -93,12 +115,12 @@ const repairUses = async (env: Env, planned: PlannedRepair): Answer<RepairReport
 }
 
 /** The loss is recorded before the new log replaces the old one, so that no crash can hide it. */
-const carryOut = async (env: Env, trails: StoredLog, planned: PlannedRepair): Answer<RepairReport> => {
+const repairLog = async (env: Env, trails: StoredLog, planned: PlannedRepair): RepairResult<RepairReport> => {
   const { stored, payloads, gapped } = planned
   const { identity, replacement, folder, filesFolder } = stored
-  if (identity === KEY_USES_LOG) return repairUses(env, planned)
+  if (identity === KEY_USES_LOG) return repairUseLog(env, planned)
   if (payloads === undefined) {
-    return withTrails(env, trails, async (log) => {
+    return withTrailLog(env, trails, async (log) => {
       const options = { trails: log, lengthKnown: historyLengthKnown(log.state()), readsAll: true }
       const lossesBefore = log.state().losses.length
       const events = await openEvents(env, { ...stored, create: false }, options)
@@ -118,8 +140,8 @@ const carryOut = async (env: Env, trails: StoredLog, planned: PlannedRepair): An
   const { disk, keptIn } = begun.right
   const { kept: _, ...repair } = reportOf(planned)
   const event = { type: 'LogRepaired', ...repair, keptIn } as const
-  const note = (log: StoredLog): Answer<void> =>
-    withTrails(env, log, async ({ submit }) =>
+  const recordRepair = (log: StoredLog): RepairResult<void> =>
+    withTrailLog(env, log, async ({ submit }) =>
       E.isRight(await submit(() => E.right({ events: [event], reply: undefined }))) ? E.right(undefined) : notWritten,
     )
   const target = { disk, primitives: env.engine }
@@ -129,42 +151,47 @@ const carryOut = async (env: Env, trails: StoredLog, planned: PlannedRepair): An
   if (E.isLeft(written)) return notWritten
   // The next start removes the files that the new log does not name.
   if (filesFolder !== undefined) await keepFiles(join(folder, filesFolder), join(keptIn, filesFolder))
-  const noted = await note(stored === trails ? { ...trails, disk } : trails)
-  if (E.isLeft(noted)) return noted
+  const recorded = await recordRepair(stored === trails ? { ...trails, disk } : trails)
+  if (E.isLeft(recorded)) return recorded
   // A truncated backup fails its digest check when it is used.
   if (planned.repairsVault && stored.vault !== undefined) await repairLevel(stored.vault)
   const finished = await replacement.finish()()
   return E.isLeft(finished) ? logFailure(identity, finished.left) : E.right({ ...reportOf(planned), keptIn })
 }
 
-const repairIn = async (env: Env, logs: ReadonlyArray<StoredLog>, options: RepairOptions): Answer<RepairSummary> => {
-  const { dataDirectory, log: wanted, isReset, confirm } = options
+const planAndRepair = async (
+  env: Env,
+  logs: ReadonlyArray<StoredLog>,
+  options: RepairOptions,
+): RepairResult<RepairSummary> => {
+  const { dataDirectory, log: logName, isReset, confirm } = options
+  invariant(!isReset || logName !== undefined, 'only a named log is emptied')
   const trails = logs.find(({ identity }) => identity === CLOUDTRAIL.name)
   if (trails === undefined)
     return refuse('NoTrailLog', `An older hsmlab made ${dataDirectory}. Start this one on it once.`)
   // Repairs are recorded in the log of trails, so that log is repaired first.
-  const others = logs.filter((each) => each !== trails && (wanted === undefined || each.identity === wanted))
+  const others = logs.filter((each) => each !== trails && (logName === undefined || each.identity === logName))
   const found: PlannedRepair[] = []
   for (const stored of [trails, ...others]) {
-    const planned = await planRepair({ primitives: env.engine }, stored, isReset && stored.identity === wanted)
+    const planned = await planRepair({ primitives: env.engine }, stored, isReset && stored.identity === logName)
     if (E.isLeft(planned)) return planned
     if (planned.right !== undefined) found.push(planned.right)
   }
-  const todo = found.filter(({ stored, stillStarts }) => !stillStarts || stored.identity === wanted)
-  const confirmed = todo.length === 0 ? E.right(undefined) : await confirm(todo.map(reportOf))
+  const selected = found.filter(({ stored, stillStarts }) => !stillStarts || stored.identity === logName)
+  const confirmed = selected.length === 0 ? E.right(undefined) : await confirm(selected.map(reportOf))
   if (E.isLeft(confirmed)) return confirmed
   const repaired: RepairReport[] = []
-  for (const planned of todo) {
-    const done = await carryOut(env, trails, planned)
+  for (const planned of selected) {
+    const done = await repairLog(env, trails, planned)
     if (E.isLeft(done)) return done
     repaired.push(done.right)
   }
-  return E.right({ repaired, left: found.filter((each) => !todo.includes(each)).map(reportOf) })
+  return E.right({ repaired, left: found.filter((each) => !selected.includes(each)).map(reportOf) })
 }
 
 /** Replaces the damaged logs of a stopped instance with their intact records, or one log with an empty log. The old files are kept. */
-export const repairLogs = async (options: RepairOptions): Answer<RepairSummary> => {
-  const { dataDirectory, log: wanted, isReset } = options
+export const repairLogs = async (options: RepairOptions): RepairResult<RepairSummary> => {
+  const { dataDirectory, log: logName, isReset } = options
   const lost = lostLogsProblem(dataDirectory)
   if (lost !== undefined) return E.left(lost)
   const engine = opensslEngine()
@@ -172,11 +199,11 @@ export const repairLogs = async (options: RepairOptions): Answer<RepairSummary> 
   if (E.isLeft(stored)) return stored
   const { logs, rootKey } = stored.right
   const names = logs.map(({ identity }) => identity)
-  const named = logs.find(({ identity }) => identity === wanted)
-  if (wanted !== undefined && named === undefined) {
-    return refuse('LogUnknown', `There is no log of ${wanted}. Choose one of: ${names.join(', ')}.`)
+  const named = logs.find(({ identity }) => identity === logName)
+  if (logName !== undefined && named === undefined) {
+    return refuse('LogUnknown', `There is no log of ${logName}. Choose one of: ${names.join(', ')}.`)
   }
-  if (isReset && wanted === CONTROLLER_LOG.name) {
+  if (isReset && logName === CONTROLLER_LOG.name) {
     return refuse('NotResettable', "Without the controller's log no cluster is left. To start over: hsmlab reset")
   }
   if (isReset && named?.fold === undefined) {
@@ -188,7 +215,7 @@ export const repairLogs = async (options: RepairOptions): Answer<RepairSummary> 
   }
   const env = { clock: systemClock, logger: SILENT, engine, rootKey, now: systemClock.wallMicros }
   try {
-    return await repairIn(env, logs, options)
+    return await planAndRepair(env, logs, options)
   } finally {
     await engine.close()
     // Containers run as the owner of the data folder.

@@ -1,7 +1,31 @@
+/**
+ * Checkpoints and resets of a test instance. A checkpoint saves the instance's state, and a reset returns to it, usually before each test.
+ *
+ * A new instance for each test would be slow, and would have new addresses. Undoing changes in the running services would have to reach
+ * every cache and timer. A reset therefore restarts the services inside this process, on a copy of the saved state and at the same
+ * addresses.
+ *
+ * `createCheckpoint` runs while the services do. It copies the data folder in passes, until one pass finds no change, which makes the copy
+ * consistent. It also saves the active faults, and the logs if they are kept in memory. A reset has these steps:
+ *
+ * 1. It copies the checkpoint's files, unless `prepareAhead` has done that during the test.
+ * 2. It evaluates the audit findings of the history that it will discard, for the record of resets (decision 42).
+ * 3. It closes the services, stores that record, and swaps in the files and logs. `checkpoint-folder.ts` makes the swap safe against a
+ *    kill.
+ * 4. It opens the services, waits for the databases, and restores the faults.
+ *
+ * A failure in steps 1 or 2 leaves the instance unchanged. A failure to close, swap or open stops it, because it then has no services.
+ *
+ * The user's checkpoint has no name. Checkpoints that hsmlab takes for itself have one, and a reset to an older checkpoint discards the
+ * user's. A reset to `START_CHECKPOINT` stands for a new instance, so it skips step 2. Calls run one at a time, in the order of
+ * `queueTail`. The `follower` tells a running search (`hsmlab chaos explore`) of each test and reset, and waits for it.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { LogsSnapshot, MemoryFolders } from '@hsmlab/adapter-leveldb'
 import { systemClock } from '@hsmlab/adapter-node'
 import { readResetRecord, systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { invariant } from '@hsmlab/event-sourcing'
 import type { CallResult, SavedFaults } from '@hsmlab/operator'
 import { inTime, type Logger } from '@hsmlab/ports'
 import {
@@ -36,7 +60,7 @@ type Restartable = Readonly<{
   operator: OperatorServer
   /** Set if the instance keeps logs in memory. */
   memory: MemoryFolders | undefined
-  /** `continued`: the arguments of the faults that keep their counts. */
+  /** `continued`: the faults, as command arguments, that go on counting calls after the restart. */
   closeServices: (continued: ReadonlyArray<string>) => Promise<void>
   openServices: () => Promise<E.Either<StartFailure, ControlledServices>>
   /** Ends the restart. `wait` gets a promise that resolves when the databases are ready. */
@@ -62,8 +86,8 @@ type Checkpoint = Readonly<{
 }>
 type EmptyResult = CallResult<object>
 /** `copied`: the id of the checkpoint whose files are already copied for a reset. `arrivedAt`: the monotonic time of the call. */
-type Turn = Readonly<{ name: string | undefined; copied: number | undefined; arrivedAt: number }>
-type Work = (instance: Restartable, turn: Turn) => EmptyResult
+type QueuedCall = Readonly<{ name: string | undefined; copied: number | undefined; arrivedAt: number }>
+type QueuedWork = (instance: Restartable, turn: QueuedCall) => EmptyResult
 
 const NOT_ALLOWED = E.left({
   code: 'ResetNotAllowed',
@@ -89,11 +113,11 @@ const DATABASES_LATE = E.left({
 /** With `CLOSE_MILLIS_MAX` and the limit of `nextRecord`, these limits add up to the bound in docs/reference/test-instances.md. */
 const SETTLE_MILLIS_MAX = 10_000
 const READY_MILLIS_MAX = 30_000
-/** A checkpoint that has waited for its turn, or that a reset waits for, gets only these passes, which suffice for an instance at rest. */
+/** The copy passes that a checkpoint gets even if its time is over or a reset is waiting. They suffice for an idle instance. */
 const PASSES_MIN = 4
 
 /** Resolves to true if `work` ends in time, and before the instance begins to stop. */
-const unlessStopping = async (stopping: AbortSignal, millisMax: number, work: Promise<unknown>): Promise<boolean> => {
+const finishesInTime = async (stopping: AbortSignal, millisMax: number, work: Promise<unknown>): Promise<boolean> => {
   let giveUp = (): void => undefined
   const stopped = new Promise<false>((resolve) => (giveUp = () => resolve(false)))
   if (stopping.aborted) giveUp()
@@ -105,10 +129,10 @@ const unlessStopping = async (stopping: AbortSignal, millisMax: number, work: Pr
   }
 }
 
-/** An instance without services is useless, so a failure stops it. */
-const restart = async (
+/** Closes the services, runs `restore`, and opens them again. A failure stops the instance, because it is useless without services. */
+const restartServices = async (
   instance: Restartable,
-  ofCheckpoint: SavedFaults,
+  checkpointFaults: SavedFaults,
   restore: () => Promise<void>,
   stopping: AbortSignal,
 ): EmptyResult => {
@@ -120,20 +144,20 @@ const restart = async (
     return E.left({ code: 'ResetFailed', message })
   }
   // A suite that resets before each test must not escape the faults that a search injected before the suite's checkpoint.
-  const ofSearch = operator.saveFaults('search', ofCheckpoint.lastId).faults
-  const faults = { ...ofCheckpoint, faults: [...ofSearch, ...ofCheckpoint.faults] }
+  const searchFaults = operator.saveFaults('search', checkpointFaults.lastId).faults
+  const faults = { ...checkpointFaults, faults: [...searchFaults, ...checkpointFaults.faults] }
   try {
     operator.detach()
     const closed = await inTime(
       systemClock,
       CLOSE_MILLIS_MAX,
-      instance.closeServices(ofSearch.map(({ fault }) => faultArguments(fault))).then(() => true),
+      instance.closeServices(searchFaults.map(({ fault }) => faultArguments(fault))).then(() => true),
     )
     if (closed === undefined) return stop(`Its services did not close within ${CLOSE_MILLIS_MAX / 1000} seconds.`)
     await restore()
     const opened = await instance.openServices()
     if (E.isLeft(opened)) return stop(describeStartFailure(opened.left, root))
-    const isReady = await instance.untilReady((ready) => unlessStopping(stopping, READY_MILLIS_MAX, ready))
+    const isReady = await instance.untilReady((ready) => finishesInTime(stopping, READY_MILLIS_MAX, ready))
     logger.log('info', 'the instance was reset to its checkpoint')
     await operator.attach(opened.right, (chaos) => chaos.restore(faults))
     if (isReady) return E.right({})
@@ -154,33 +178,34 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
   let waitingResets = 0
   /** The first and the last test that began since the last reset. */
   let tests: ReadonlyArray<string> = []
-  let last: Promise<unknown> = Promise.resolve()
+  let queueTail: Promise<unknown> = Promise.resolve()
   /** The id of the checkpoint whose files are copied for the next reset. */
-  let prepared: Promise<number | undefined> = Promise.resolve(undefined)
+  let preparedCopy: Promise<number | undefined> = Promise.resolve(undefined)
   /**
    * The copy for the next reset is made while the test runs. If that fails, the reset tries again and reports why. The user's checkpoint
    * has priority, because a suite resets to it before every test.
    */
   const prepareAhead = (root: string, used: Checkpoint, copied?: number): void => {
     const { id } = checkpoints.get(undefined) ?? used
-    prepared = (id === copied ? Promise.resolve() : prepareReset(root, id)).then(
+    preparedCopy = (id === copied ? Promise.resolve() : prepareReset(root, id)).then(
       () => id,
       () => undefined,
     )
   }
 
-  const createCheckpoint: Work = async ({ root, operator, memory }, { name, arrivedAt }) => {
+  const createCheckpoint: QueuedWork = async ({ root, operator, memory }, { name, arrivedAt }) => {
     // The time counts from the arrival, so that any number of queued checkpoints delays a reset no longer than one does.
     const millisLeft = (): number => arrivedAt + SETTLE_MILLIS_MAX - performance.now()
-    const goesOn = (passes: number): boolean =>
+    const mayRunPass = (passes: number): boolean =>
       !stopping.signal.aborted && (passes < PASSES_MIN || (millisLeft() > 0 && waitingResets === 0))
-    await unlessStopping(stopping.signal, millisLeft(), flushRecords(root))
+    await finishesInTime(stopping.signal, millisLeft(), flushRecords(root))
     let logs: LogsSnapshot | undefined
     const copyLogs = (): boolean => memory === undefined || (logs = memory.snapshot()) !== undefined
     const record = name === START_CHECKPOINT ? await readResetRecord(root) : E.right(undefined)
     if (E.isLeft(record)) return record
     const id = (lastId += 1)
-    if (!(await writeCheckpoint(root, id, copyLogs, goesOn))) return stopping.signal.aborted ? NOT_READY : STILL_WRITING
+    if (!(await writeCheckpoint(root, id, copyLogs, mayRunPass)))
+      return stopping.signal.aborted ? NOT_READY : STILL_WRITING
     const earlier = checkpoints.get(name)
     const created = {
       id,
@@ -195,10 +220,11 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     return E.right({})
   }
 
-  const reset: Work = async (instance, { name, copied }) => {
-    const [checkpoint, ofUser] = [checkpoints.get(name), checkpoints.get(undefined)]
+  const reset: QueuedWork = async (instance, { name, copied }) => {
+    const [checkpoint, userCheckpoint] = [checkpoints.get(name), checkpoints.get(undefined)]
     if (checkpoint === undefined) return NO_CHECKPOINT
     const [{ root, memory }, { id, faults, logs }] = [instance, checkpoint]
+    invariant(memory === undefined || logs !== undefined, 'a checkpoint includes the logs that are kept in memory')
     if (copied !== id) await prepareReset(root, id)
     await follower.announce({ type: 'before-reset' })
     if (name !== START_CHECKPOINT) {
@@ -214,26 +240,26 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
       if (logs !== undefined) await memory?.restore(logs)
       isCopyUnused = memory !== undefined && hasCheckpointFiles(root, id)
       if (!isCopyUnused) await applyReset(root)
-      if (ofUser === undefined || ofUser.id <= id) return
+      if (userCheckpoint === undefined || userCheckpoint.id <= id) return
       checkpoints.delete(undefined)
-      await removeCheckpoint(root, ofUser.id)
+      await removeCheckpoint(root, userCheckpoint.id)
     }
-    const done = await restart(instance, faults, restore, stopping.signal)
+    const done = await restartServices(instance, faults, restore, stopping.signal)
     if (E.isLeft(done)) return done
     await follower.announce({ type: 'after-reset' })
     prepareAhead(root, checkpoint, isCopyUnused ? id : undefined)
     return done
   }
 
-  const inTurn =
-    (work: Work) =>
+  const queued =
+    (work: QueuedWork) =>
     async ({ name }: Readonly<{ name?: string | undefined }>): EmptyResult => {
       if (!isAllowed) return NOT_ALLOWED
       const arrivedAt = performance.now()
-      const done = last
+      const done = queueTail
         .then(async (): EmptyResult => {
-          const copied = await prepared
-          prepared = Promise.resolve(undefined)
+          const copied = await preparedCopy
+          preparedCopy = Promise.resolve(undefined)
           return running === undefined ? NOT_READY : work(running, { name, copied, arrivedAt })
         })
         .catch((cause: unknown) =>
@@ -242,33 +268,33 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
             message: `The state cannot be copied, and is unchanged: ${systemErrorMessage(cause)}`,
           }),
         )
-      last = done
+      queueTail = done
       return done
     }
   return {
     handlers: {
       ...follower.handlers,
       beginTest: async ({ name }) => {
-        await (last = last.then(() => {
+        await (queueTail = queueTail.then(() => {
           tests = [...new Set([tests[0] ?? name, name])]
           return follower.announce({ type: 'test', name })
         }))
         return E.right({})
       },
       recordInstance: ({ dataDirectory, sinceMicros }) => {
-        const done = last.then(async (): EmptyResult => {
+        const done = queueTail.then(async (): EmptyResult => {
           if (running === undefined) return NOT_READY
           const { root } = running
           const record = await nextRecord(root, { fromMicros: sinceMicros, other: dataDirectory })
           return E.isLeft(record) ? record : writeRecord(root, record.right).then(() => E.right({}))
         })
-        last = done.catch(() => undefined)
+        queueTail = done.catch(() => undefined)
         return done
       },
-      checkpoint: inTurn(createCheckpoint),
+      checkpoint: queued(createCheckpoint),
       reset: (params) => {
         waitingResets += 1
-        return inTurn(reset)(params).finally(() => (waitingResets -= 1))
+        return queued(reset)(params).finally(() => (waitingResets -= 1))
       },
     },
     open: (instance) => void (running = instance),
@@ -276,7 +302,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
       running = undefined
       stopping.abort()
       follower.close()
-      return last.then(() => prepared)
+      return queueTail.then(() => preparedCopy)
     },
   }
 }

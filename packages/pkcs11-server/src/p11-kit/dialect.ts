@@ -20,7 +20,7 @@ export type Dialect = Readonly<{
   nestedDeriveTemplates: boolean
   /**
    * The dialect of hsmlab's own module. Bodies have no signature string, attributes are raw program memory, parameters carry a type tag and
-   * can be returned, and calls may be joined. See the README of packages/pkcs11-module.
+   * can be returned, and one request can carry two calls, such as C_SignInit and C_Sign. See the README of packages/pkcs11-module.
    */
   ofModule: boolean
 }>

@@ -1,5 +1,28 @@
+/**
+ * Serves PKCS#11 over a byte stream. Each connection is one program, whose client library sends each C function call as a request.
+ *
+ * The client library is p11-kit's, or hsmlab's own module, which extends p11-kit's protocol. One decoder is not enough: releases of p11-kit
+ * encode requests differently (dialects), and the version that a client announces does not identify its dialect. Answering requests one by
+ * one is not enough either, because a program's threads can share the connection, and one slow call would block the others. The steps are:
+ *
+ * 1. `negotiate` answers the first byte, the protocol version (`generation`), which narrows the possible dialects.
+ * 2. The frame reader splits the stream into frames. A frame has a `code`, optional options such as the program's name, and a body.
+ * 3. `onFrame` decodes the body in the dialect of the previous request, or else in another possible one.
+ * 4. `run` passes the call to `library`, which holds this program's sessions and login. C_Initialize may first replace that state with one
+ *    for the program's own settings.
+ * 5. The response repeats the request's `code`, so responses can leave in any order. Reading pauses at `PENDING_REQUESTS_MAX` running
+ *    calls.
+ *
+ * A body that is malformed or too long gets an error response, and the connection continues. A malformed frame closes the connection,
+ * because the start of the next frame is then unknown. The end of a connection closes the program's sessions.
+ *
+ * After a restart of hsmlab, a running program connects again (`isResumed`), and calls are repeated for it to restore its sessions
+ * (`isReplayed`). `watch`, which injects faults into calls and records them, is told that the program did not make these calls.
+ */
+
 import * as E from 'fp-ts/lib/Either.js'
 import type { CallWatchers } from '@hsmlab/client'
+import { invariant } from '@hsmlab/event-sourcing'
 import { rejection } from '@hsmlab/pkcs11'
 import type { ByteConnection, ByteReceiver, ByteServer, CallWatch, Logger } from '@hsmlab/ports'
 import type { CallResult, Reply } from '../call-result.ts'
@@ -18,6 +41,7 @@ import { createWireWriter } from './wire-writer.ts'
 
 /** The maximum number of pending requests per connection. Above it, reading pauses. */
 const PENDING_REQUESTS_MAX = 1_024
+const ACCEPTS_WATCHED = 1
 
 /** Called for each call before its response is sent. */
 export type CallListener = (call: string, answer: CallResult<unknown>) => void
@@ -54,10 +78,10 @@ const TOO_LONG: RefusedRequest = {
 }
 
 /** `dialect` is the encoding of the latest request, which responses use too, and `code` and `isReplayed` describe that request. */
-type PeerState = { dialect: Dialect; code: number; isOpen: boolean; isResumed: boolean; isReplayed: boolean }
+type ConnectionState = { dialect: Dialect; code: number; isOpen: boolean; isResumed: boolean; isReplayed: boolean }
 
 /** Marks replayed calls, and announces each call that will hang to our own client libraries. */
-const watchOfPeer = (watch: CallWatch, peer: ByteConnection, state: Readonly<PeerState>): CallWatch => ({
+const watchOfPeer = (watch: CallWatch, peer: ByteConnection, state: Readonly<ConnectionState>): CallWatch => ({
   ...watch,
   begin: (name, details) => {
     const call = watch.begin(name, state.isReplayed ? { ...details, isReplayed: true } : details)
@@ -72,13 +96,13 @@ type Observers = Watchers & Readonly<{ listener: CallListener | undefined; own: 
 /** Runs decoded requests, and sends their responses. */
 const createResponder = (
   peer: ByteConnection,
-  state: Readonly<PeerState>,
+  state: Readonly<ConnectionState>,
   library: ProgramLibrary,
   { callTracker, watch, listener, own }: Observers,
 ) => {
   const program = callTracker && programNotes(callTracker)
   const writer = createWireWriter()
-  let knowsWatched = false
+  let acceptsWatchedFlag = false
   let pendingCount = 0
 
   /** Reports a call to the listener. Returns the log line for a program that writes its own log. */
@@ -88,7 +112,7 @@ const createResponder = (
   }
 
   /** Refuses a call that never reached a handler. */
-  const refuseUnread = (code: number, { name, refusal }: RefusedRequest): void => {
+  const refuseBeforeHandler = (code: number, { name, refusal }: RefusedRequest): void => {
     if (name === LENIENCY_REPORT) {
       library.current().noteLeniency(refusal.message)
       if (state.isOpen) peer.send(errorFrame(writer, code, state.dialect, refusal, undefined))
@@ -102,8 +126,9 @@ const createResponder = (
   const run = (code: number, request: Request): void => {
     const { served } = request
     const isInitialize = served.name === 'C_Initialize'
-    if (isInitialize) knowsWatched = state.dialect.ofModule && request.values[1] === 1
-    const isWatched = knowsWatched && !isInitialize && watch?.isOn() === true
+    // The second argument of C_Initialize says whether the module understands the flag that turns off its cache of Init calls.
+    if (isInitialize) acceptsWatchedFlag = state.dialect.ofModule && request.values[1] === ACCEPTS_WATCHED
+    const isWatched = acceptsWatchedFlag && !isInitialize && watch?.isOn() === true
     const notes = program?.begin(served.name)
     const answer = (result: CallResult<unknown>): void => {
       const outcome = outcomeOf(served.name, result)
@@ -122,6 +147,7 @@ const createResponder = (
     pendingCount += 1
     if (pendingCount === PENDING_REQUESTS_MAX) peer.pause()
     const settle = (result: CallResult<unknown>): void => {
+      invariant(pendingCount > 0, 'a pending call is answered once')
       if (pendingCount === PENDING_REQUESTS_MAX) peer.resume()
       pendingCount -= 1
       answer(result)
@@ -129,7 +155,7 @@ const createResponder = (
     reply.then(settle, (cause: unknown) => settle(library.defect(served.name, cause)))
   }
 
-  return { arrived: () => program?.arrived(), run, refuseUnread }
+  return { arrived: () => program?.arrived(), run, refuseBeforeHandler }
 }
 
 /** Serves one client library for the lifetime of its connection. */
@@ -139,32 +165,32 @@ const serveClient = (
   logger: Logger,
   observers: Observers,
 ): ByteReceiver => {
-  const state: PeerState = { dialect: DIALECTS[0][0], code: 0, isOpen: true, isResumed: false, isReplayed: false }
+  const state: ConnectionState = { dialect: DIALECTS[0][0], code: 0, isOpen: true, isResumed: false, isReplayed: false }
   const watch = observers.watch && watchOfPeer(observers.watch, peer, state)
   const library = programLibrary(opened, logger, observers.tracer, watch)
-  const { arrived, run, refuseUnread } = createResponder(peer, state, library, observers)
+  const { arrived, run, refuseBeforeHandler } = createResponder(peer, state, library, observers)
   const frames = createFrameReader()
   const reader = createWireReader()
   let generation: Generation | undefined
-  let malformed = 0
+  let malformedCount = 0
 
   /** Refuses an undecodable request as the client library would. Only the first such request is logged; the others are counted. */
   const refuseMalformed = (code: number, bytes: number): void => {
-    if (malformed === 0) logger.log('warn', 'a PKCS#11 request could not be decoded', { bytes })
-    malformed += 1
-    refuseUnread(code, MALFORMED)
+    if (malformedCount === 0) logger.log('warn', 'a PKCS#11 request could not be decoded', { bytes })
+    malformedCount += 1
+    refuseBeforeHandler(code, MALFORMED)
   }
 
   /** Refuses an oversized call. Like every refusal, this cancels the call's operation. */
   const refuseTooLong = (code: number, source: Uint8Array, from: number, to: number): void => {
     const step = beginningOf(reader, source, from, to, state.dialect)
-    const refused = (): void => refuseUnread(code, TOO_LONG)
+    const refused = (): void => refuseBeforeHandler(code, TOO_LONG)
     const ended = step === undefined ? undefined : library.current()[step.begin](step.session, undefined, 0)
     if (ended instanceof Promise) ended.then(refused, refused)
     else refused()
   }
 
-  const takeOptions: FrameSink = (_, source, from, to, length) => {
+  const applyFrameOptions: FrameSink = (_, source, from, to, length) => {
     const options = readFrameOptions(source.subarray(from - length, from))
     library.nameProgram(options.program)
     state.isResumed ||= options.isResumed === true
@@ -176,7 +202,7 @@ const serveClient = (
   const onFrame: FrameSink = (code, source, from, to, options) => {
     if (!state.isOpen) return
     state.isReplayed = false
-    if (options > 0 && state.dialect.ofModule) takeOptions(code, source, from, to, options)
+    if (options > 0 && state.dialect.ofModule) applyFrameOptions(code, source, from, to, options)
     // p11-kit's library sends options of its own. Only the C_Initialize that `serverSwitch` repeats has ours.
     else if (options > 0 && !library.current().isInitialized()) {
       state.isResumed = readFrameOptions(source.subarray(from - options, from)).isResumed === true
@@ -188,7 +214,7 @@ const serveClient = (
     state.code = code
     if (decoded === 'malformed') refuseMalformed(code, to - from)
     else if ('served' in decoded) run(code, decoded)
-    else refuseUnread(code, decoded)
+    else refuseBeforeHandler(code, decoded)
   }
 
   /** Exchanges the version bytes. */
@@ -203,7 +229,7 @@ const serveClient = (
   const close = (): void => {
     if (!state.isOpen) return
     state.isOpen = false
-    if (malformed > 1) logger.log('warn', 'PKCS#11 requests could not be decoded', { requests: malformed })
+    if (malformedCount > 1) logger.log('warn', 'PKCS#11 requests could not be decoded', { requests: malformedCount })
     library.close()
   }
 

@@ -71,7 +71,7 @@ export const AWS_METHODS = {
   },
   /** Runs a permitted call. The outcome is an `Either` of an AWS error and the operation's output. */
   awsRun: { params: AwsCall, result: t.strict({ outcome: t.unknown }) },
-  /** Causes on the controller's log whose calls may lack their records. */
+  /** The API calls that changed the controller's log, but whose CloudTrail records a crash may have lost. */
   causes: { params: t.strict({}), result: t.strict({ causes: t.readonlyArray(Cause) }) },
   controlPlane: { params: t.strict({}), result: ControlPlaneView },
   /** The controller's metrics, which the endpoint serves. */

@@ -23,7 +23,7 @@ import {
 /** One in this many seeds uses real cryptography. */
 const REAL_EVERY = 40
 const DURATION_MILLIS = [1_500, 5_000] as const
-/** Number of operations, not counting those that `echoes` adds. */
+/** Number of operations, not counting those that `followUpUses` adds. */
 const OPERATIONS = [150, 200] as const
 /** Share of histories with faults in one AZ only. */
 const ONE_FAULTY_ZONE = 0.25
@@ -35,7 +35,7 @@ const WAIVED = 0.25
 const STRICT = 0.15
 
 /** Share of created and deleted keys that both applications try to use immediately, even after all faults have ended. */
-const ECHOED = 0.6
+const FOLLOW_UP_PROBABILITY = 0.6
 const ECHO_AFTER_END_MILLIS = 500
 
 const APPLICATIONS: readonly [ProgramName, ...ProgramName[]] = ['app-1', 'app-2']
@@ -102,14 +102,18 @@ type Draft = Omit<WorkStep, 'id'> & Readonly<{ id: number }>
 
 const otherApplication = (program: ProgramName): ProgramName => (program === 'app-1' ? 'app-2' : 'app-1')
 
-/** Operations of both applications with a key, right after its creation and after its deletion. */
-const echoes = (rng: Rng, { at, program, operation, id }: Draft, isPair: boolean): ReadonlyArray<Omit<Draft, 'id'>> => {
+/** Sometimes adds uses of a key that race with its replication: by the other application after a creation, and by both after a deletion. */
+const followUpUses = (
+  rng: Rng,
+  { at, program, operation, id }: Draft,
+  isPair: boolean,
+): ReadonlyArray<Omit<Draft, 'id'>> => {
   const use = (key: number): Operation => ({ type: isPair ? 'get' : 'crypt', key })
   const later = (least: number, most: number): number => Math.round(at + rng.between(least, most))
-  if (operation.type === 'make-aes' && rng.happens(ECHOED)) {
+  if (operation.type === 'make-aes' && rng.happens(FOLLOW_UP_PROBABILITY)) {
     return [{ kind: 'work', at: later(20, 200), program: otherApplication(program), operation: use(id) }]
   }
-  if (operation.type !== 'delete' || !rng.happens(ECHOED)) return []
+  if (operation.type !== 'delete' || !rng.happens(FOLLOW_UP_PROBABILITY)) return []
   return [program, otherApplication(program)].map((who) => ({
     kind: 'work',
     at: later(5, 2000),
@@ -131,8 +135,8 @@ const planWork = (rng: Rng, durationMillis: number): ReadonlyArray<WorkStep> => 
     return { kind: 'work', id, at: Math.round(at), program, operation }
   })
   const isPair = ({ operation }: Draft): boolean => 'key' in operation && made.pairs.includes(operation.key)
-  const echoed = drawn.flatMap((draft) => echoes(rng, draft, isPair(draft)))
-  const inTime = echoed.filter(({ at }) => at < durationMillis + ECHO_AFTER_END_MILLIS)
+  const followUps = drawn.flatMap((draft) => followUpUses(rng, draft, isPair(draft)))
+  const inTime = followUps.filter(({ at }) => at < durationMillis + ECHO_AFTER_END_MILLIS)
   return [...drawn, ...inTime.map((echo, i) => ({ ...echo, id: drawn.length + i }))]
 }
 
