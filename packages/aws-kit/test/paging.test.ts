@@ -1,5 +1,5 @@
 import test from 'ava'
-import { countVisits } from '../src/count-visits.ts'
+import { countVisits } from './count-visits.ts'
 import { type Listing, listingOf, mergedListing, numberKey, pageOf, smallListing } from '../src/paging.ts'
 import { sortedMap } from '../src/sorted-map.ts'
 

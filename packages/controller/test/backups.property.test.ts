@@ -1,7 +1,7 @@
 import { fc, testProp } from '@fast-check/ava'
 import { allBackups, neededBackups } from '@hsmlab/domain/cluster'
 import type { BackupId, ClusterId } from '@hsmlab/domain'
-import { LAB_REGION } from '../src/lab/controller-lab.ts'
+import { LAB_REGION } from './lab/controller-lab.ts'
 import { openVault } from '../src/vault.ts'
 import { activeCluster, right, subnetIds, type VirtualLab, virtualLab } from './lab.ts'
 

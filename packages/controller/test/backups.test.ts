@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { BackupId, ClusterId } from '@hsmlab/domain'
 import { backupArn, findBackup, type AccountRegion } from '@hsmlab/domain/cluster'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
-import { LAB_REGION } from '../src/lab/controller-lab.ts'
+import { LAB_REGION } from './lab/controller-lab.ts'
 import { activeCluster, createHsm, right, subnetIds, type VirtualLab, virtualLab, zoneA, zoneB } from './lab.ts'
 
 const DAY_MILLIS = 2000

@@ -1,6 +1,6 @@
 import { fc, testProp } from '@fast-check/ava'
 import { hsmsOf } from '@hsmlab/domain/cluster'
-import { LAB_REGION, LAB_ZONES } from '../src/lab/controller-lab.ts'
+import { LAB_REGION, LAB_ZONES } from './lab/controller-lab.ts'
 import { activeCluster, type VirtualLab, virtualLab } from './lab.ts'
 
 const zone = fc.constantFrom(...LAB_ZONES)

@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact, DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
 import { payloadOf } from '@hsmlab/event-store'
 import { REAL_TIME_CONTROLLER_SETTINGS } from '../src/controller-env.ts'
-import { LAB_REGION } from '../src/lab/controller-lab.ts'
+import { LAB_REGION } from './lab/controller-lab.ts'
 import { activeCluster, createCluster, right, subnetIds, type VirtualLab, virtualLab } from './lab.ts'
 
 const DAY_MICROS = 86_400_000_000

@@ -2,7 +2,7 @@ import test from 'ava'
 import type { ClusterId, HsmId } from '@hsmlab/domain'
 import { hsmsOf, isMember, stateOf } from '@hsmlab/domain/cluster'
 import { interfering } from '@hsmlab/event-store/testing'
-import { LAB_REGION } from '../src/lab/controller-lab.ts'
+import { LAB_REGION } from './lab/controller-lab.ts'
 import { activeCluster, createCluster, createHsm, right, type VirtualLab, virtualLab, zoneA, zoneB } from './lab.ts'
 
 const FAILED = 'HSM creation failed. Please delete this HSM and try again.'

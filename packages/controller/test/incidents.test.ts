@@ -2,7 +2,7 @@ import test from 'ava'
 import type { ClusterId } from '@hsmlab/domain'
 import { hsmsOf, isMember, successorOf } from '@hsmlab/domain/cluster'
 import { DEFAULT_CONTROLLER_SETTINGS, REAL_TIME_CONTROLLER_SETTINGS } from '../src/controller-env.ts'
-import { LAB_REGION } from '../src/lab/controller-lab.ts'
+import { LAB_REGION } from './lab/controller-lab.ts'
 import {
   activeCluster,
   createCluster,

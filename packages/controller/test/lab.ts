@@ -4,8 +4,8 @@ import type { Disk } from '@hsmlab/ports'
 import type { Cluster } from '@hsmlab/domain/cluster'
 import type { ClusterId, HsmId } from '@hsmlab/domain'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControllerLab, LAB_REGION, LAB_ZONES } from '../src/lab/controller-lab.ts'
-import { controllerLab, type LabOptions } from '../src/lab/index.ts'
+import { type ControllerLab, LAB_REGION, LAB_ZONES } from './lab/controller-lab.ts'
+import { controllerLab, type LabOptions } from './lab/index.ts'
 
 export const [zoneA, zoneB, zoneC] = LAB_ZONES as [
   (typeof LAB_ZONES)[number],

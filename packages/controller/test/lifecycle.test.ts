@@ -5,7 +5,7 @@ import { stateOf } from '@hsmlab/domain/cluster'
 import { subject } from '@hsmlab/ports'
 import { ClusterMemberships, subjects } from '@hsmlab/protocol'
 import { DEFAULT_CONTROLLER_SETTINGS } from '../src/controller-env.ts'
-import { LAB_REGION } from '../src/lab/controller-lab.ts'
+import { LAB_REGION } from './lab/controller-lab.ts'
 import { activeCluster, createCluster, createHsm, initialize, right, virtualLab, zoneA, zoneB, zoneC } from './lab.ts'
 
 test('a delayed HSM reports the reason, and is created later', async (t) => {

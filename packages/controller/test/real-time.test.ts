@@ -1,7 +1,7 @@
 import test from 'ava'
 import { stateOf } from '@hsmlab/domain/cluster'
 import { REAL_TIME_CONTROLLER_SETTINGS } from '../src/controller-env.ts'
-import { LAB_REGION } from '../src/lab/controller-lab.ts'
+import { LAB_REGION } from './lab/controller-lab.ts'
 import { right, subnetIds, type VirtualLab, virtualLab, zoneA } from './lab.ts'
 
 const STEP_MILLIS = 5000

@@ -6,7 +6,7 @@ import {
   DEFAULT_CONTROLLER_SETTINGS,
   REAL_TIME_CONTROLLER_SETTINGS,
 } from '../src/controller-env.ts'
-import { LAB_REGION } from '../src/lab/controller-lab.ts'
+import { LAB_REGION } from './lab/controller-lab.ts'
 import { activeCluster, createHsm, right, type VirtualLab, virtualLab, zoneA, zoneB, zoneC } from './lab.ts'
 
 const ZONES = [zoneA, zoneB, zoneC]

@@ -1,7 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Decider, type Message, replay, type Tagged } from '../src/index.ts'
-import { specify } from '../src/spec/index.ts'
+import { specify } from './spec/index.ts'
 
 type Command = Message<'Deposit', { amount: number }> | Message<'Withdraw', { amount: number }>
 type Event = Message<'Deposited', { amount: number }> | Message<'Withdrawn', { amount: number }>

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { CKK, CKM, CKO } from '@hsmlab/pkcs11'
-import type { SoftCluster } from '../src/soft-token/index.ts'
+import type { SoftCluster } from './soft-token/index.ts'
 import { attribute, code, done, generateAes, generateSecret, plain, program, ROOM, text } from './support/program.ts'
 
 const usesOf = ({ calls }: SoftCluster): Readonly<Record<string, number>> =>

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { type KeyFunction, mayUse, type MutableAttributes, visibility } from '../../src/hsm/index.ts'
 import type { Stamp, Username, KeyHandle } from '../../src/index.ts'
-import { plainRecord } from '../../src/arbitrary/index.ts'
+import { plainRecord } from '../arbitrary/index.ts'
 import { type GuardedKey, mayTrust, mayWrapWith } from '../../src/key/access.ts'
 
 const stamp = '00000000000010000-hsm-aaaaaaaaaaa' as Stamp

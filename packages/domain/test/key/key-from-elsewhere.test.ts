@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { fc, testProp } from '@fast-check/ava'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { Rejection } from '@hsmlab/pkcs11'
-import { keyRecord } from '../../src/arbitrary/entries.ts'
+import { keyRecord } from '../arbitrary/entries.ts'
 import {
   copiedKey,
   derivedKey,
@@ -14,7 +14,7 @@ import {
   unwrappedKey,
 } from '../../src/hsm/index.ts'
 import type { KeyHandle } from '../../src/index.ts'
-import { plainRecord } from '../../src/arbitrary/index.ts'
+import { plainRecord } from '../arbitrary/index.ts'
 
 const base: NewKey = plainRecord(0x100_0001 as KeyHandle)
 const AES: KeyTemplate = { CKA_CLASS: 'CKO_SECRET_KEY', CKA_KEY_TYPE: 'CKK_AES' }

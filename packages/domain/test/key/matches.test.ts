@@ -2,7 +2,7 @@ import test from 'ava'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import type { KeyHandle } from '../../src/index.ts'
 import { matches } from '../../src/hsm/index.ts'
-import { plainRecord } from '../../src/arbitrary/index.ts'
+import { plainRecord } from '../arbitrary/index.ts'
 
 const { fixed, mutable } = plainRecord(0x100_0001 as KeyHandle, 'invoices')
 const attributes = { ...fixed, ...mutable }

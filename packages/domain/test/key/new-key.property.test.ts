@@ -1,7 +1,7 @@
 import { fc, testProp } from '@fast-check/ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { CKM } from '@hsmlab/pkcs11'
-import { keyTemplate } from '../../src/arbitrary/attributes.ts'
+import { keyTemplate } from '../arbitrary/attributes.ts'
 import { FixedAttributes, MutableAttributes, type NewKey, newKeyPair, newSecretKey } from '../../src/hsm/index.ts'
 
 const mode = fc.constantFrom('FIPS', 'NON_FIPS')

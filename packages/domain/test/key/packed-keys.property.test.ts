@@ -1,8 +1,8 @@
 import { fc, testProp } from '@fast-check/ava'
 import test from 'ava'
 import { canonicalJson } from '@hsmlab/event-sourcing'
-import { keyRecord } from '../../src/arbitrary/entries.ts'
-import { plainRecord } from '../../src/arbitrary/index.ts'
+import { keyRecord } from '../arbitrary/entries.ts'
+import { plainRecord } from '../arbitrary/index.ts'
 import type { KeyHandle } from '../../src/identifiers.ts'
 import { packKeys, unpackKeys } from '../../src/key/packed-keys.ts'
 

@@ -8,7 +8,7 @@ import {
   wrapRefusal,
 } from '../../src/hsm/index.ts'
 import type { KeyHandle } from '../../src/index.ts'
-import { plainRecord } from '../../src/arbitrary/index.ts'
+import { plainRecord } from '../arbitrary/index.ts'
 
 const record = plainRecord(0x100_0001 as KeyHandle)
 const owner = { username: record.owner, role: 'crypto-user' }

@@ -11,7 +11,7 @@ import {
   withEntry,
 } from '../../src/hsm/index.ts'
 import type { KeyHandle } from '../../src/index.ts'
-import { entriesOfOneHandle, keyEntries, keyHandle, plainRecord } from '../../src/arbitrary/index.ts'
+import { entriesOfOneHandle, keyEntries, keyHandle, plainRecord } from '../arbitrary/index.ts'
 import { withoutEntry } from '../../src/sync/digest.ts'
 
 const digestOf = (entries: ReadonlyArray<KeyEntry>) => entries.reduce(withEntry, emptyDigest())

@@ -1,6 +1,6 @@
 import { fc, testProp } from '@fast-check/ava'
 import { CERTIFICATE_CONSTANTS, type KeyEntry, keyTable, matches, type ObjectAttributes } from '../../src/hsm/index.ts'
-import { entriesOfOneHandle, keyEntries } from '../../src/arbitrary/index.ts'
+import { entriesOfOneHandle, keyEntries } from '../arbitrary/index.ts'
 
 const attributesOf = (entry: KeyEntry): ObjectAttributes | undefined => {
   if ('sealed' in entry) return { ...entry.fixed, ...entry.mutable }

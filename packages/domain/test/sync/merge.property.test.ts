@@ -1,8 +1,8 @@
 import { fc, testProp } from '@fast-check/ava'
 import { canonicalJson } from '@hsmlab/event-sourcing'
-import { certificatesOfOneHandle } from '../../src/arbitrary/entries.ts'
+import { certificatesOfOneHandle } from '../arbitrary/entries.ts'
 import { isKey, isTombstone, type KeyEntry, macHolds, mergeEntry } from '../../src/hsm/index.ts'
-import { entriesOfOneHandle, sampleLineage } from '../../src/arbitrary/index.ts'
+import { entriesOfOneHandle, sampleLineage } from '../arbitrary/index.ts'
 
 /** Replicas of one key or of one certificate. */
 const copiesOfOne = (count: number) => fc.oneof(entriesOfOneHandle(count), certificatesOfOneHandle(count))

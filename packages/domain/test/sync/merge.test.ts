@@ -11,7 +11,7 @@ import {
   writeStamp,
 } from '../../src/hsm/index.ts'
 import type { HsmId, KeyHandle, Username } from '../../src/index.ts'
-import { plainRecord, sampleLineage } from '../../src/arbitrary/index.ts'
+import { plainRecord, sampleLineage } from '../arbitrary/index.ts'
 import { changeAttributes, changeShare } from '../../src/sync/change.ts'
 import type { Merge } from '../../src/sync/merge.ts'
 

@@ -11,7 +11,7 @@ import {
   tombstoneOf,
 } from '../../src/hsm/index.ts'
 import type { HsmId, KeyHandle, Stamp, Username } from '../../src/index.ts'
-import { plainRecord, sampleLineage } from '../../src/arbitrary/index.ts'
+import { plainRecord, sampleLineage } from '../arbitrary/index.ts'
 import { changeAttributes, changeShare } from '../../src/sync/change.ts'
 import type { SupersededChange } from '../../src/sync/merge-record.ts'
 import { laterStamp } from '../../src/sync/stamp.ts'

@@ -1,9 +1,9 @@
 import { fc, testProp } from '@fast-check/ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { closeStamp } from '../../src/arbitrary/names.ts'
+import { closeStamp } from '../arbitrary/names.ts'
 import { nextStamp, writeStamp } from '../../src/hsm/index.ts'
 import { StampCodec } from '../../src/index.ts'
-import { hsmId, stamp } from '../../src/arbitrary/index.ts'
+import { hsmId, stamp } from '../arbitrary/index.ts'
 import { compareStamps, readStamp } from '../../src/sync/stamp.ts'
 
 const anyStamp = fc.oneof(stamp, closeStamp)

@@ -17,7 +17,7 @@ import {
   DEFAULT_SETTINGS,
   openCryptoki,
 } from '../../src/index.ts'
-import { type SoftCluster, softCluster } from '../../src/soft-token/index.ts'
+import { type SoftCluster, softCluster } from '../soft-token/index.ts'
 
 const random = { bytes: (count: number): Uint8Array => new Uint8Array(randomBytes(count)) }
 export const engine = quickEngine({ random, rsaKeys: RSA_FIXTURES })

@@ -1,4 +1,4 @@
-import { sortedMap } from './sorted-map.ts'
+import { sortedMap } from '../src/sorted-map.ts'
 
 const READS = ['get', 'has', 'nextHigherPair', 'getPairOrNextHigher', 'toArray', 'keysArray', 'valuesArray']
 const WALKS = ['keys', 'values', 'entries', 'entriesReversed', Symbol.iterator]

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Decider, replay } from '../decider.ts'
+import { type Decider, replay } from '../../src/decider.ts'
 
 /** The assertion that a specification needs from a test runner. ava's execution context provides it. */
 export type SpecContext = Readonly<{ deepEqual: (actual: unknown, expected: unknown) => unknown }>

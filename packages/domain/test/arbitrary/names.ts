@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
-import { CommandIdCodec, type HsmId, type KeyHandle, type Stamp, type Username } from '../identifiers.ts'
-import { writeStamp } from '../sync/stamp.ts'
+import { CommandIdCodec, type HsmId, type KeyHandle, type Stamp, type Username } from '../../src/identifiers.ts'
+import { writeStamp } from '../../src/sync/stamp.ts'
 
 /** Only a few ids, so that the same HSM recurs. */
 export const hsmId: fc.Arbitrary<HsmId> = fc.constantFrom(

@@ -8,7 +8,7 @@ import {
   type MutableAttributes,
   type TemplateText,
   toTemplateText,
-} from '../key/attributes.ts'
+} from '../../src/key/attributes.ts'
 
 export const base64 = (maxLength: number): fc.Arbitrary<Base64> => fc.uint8Array({ maxLength }).map(toBase64)
 

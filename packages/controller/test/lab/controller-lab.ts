@@ -4,9 +4,13 @@ import type { Cluster, AccountRegion } from '@hsmlab/domain/cluster'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { CertificateVerifier, Disk, HasBus, HasClock, HasCryptoEngine, HasLogger, HasRandom } from '@hsmlab/ports'
 import type { IdentityCertificates } from '@hsmlab/protocol'
-import type { Controller } from '../controller.ts'
-import { type ControllerIdentity, type ControllerSettings, DEFAULT_CONTROLLER_SETTINGS } from '../controller-env.ts'
-import { openController } from '../open-controller.ts'
+import type { Controller } from '../../src/controller.ts'
+import {
+  type ControllerIdentity,
+  type ControllerSettings,
+  DEFAULT_CONTROLLER_SETTINGS,
+} from '../../src/controller-env.ts'
+import { openController } from '../../src/open-controller.ts'
 import { type ScriptedHsmNode, scriptedHsmNode } from './scripted-hsm-node.ts'
 
 export const LAB_REGION: AccountRegion = { account: '000000000000', region: 'us-east-1' }
