@@ -1,23 +1,9 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { ENV } from '@hsmlab/ports/programs'
+import { engineConfiguration } from '../support/openssl-engine.ts'
 import { MODULES, requireTool } from '../support/tools.ts'
 import { serveSoftToken, PIN, requireTools } from './soft-token.ts'
-
-const configuration = (module: string): string => `openssl_conf = openssl_init
-[openssl_init]
-engines = engines
-[engines]
-pkcs11 = pkcs11
-[pkcs11]
-engine_id = pkcs11
-MODULE_PATH = ${module}
-PIN = ${PIN}
-init = 0
-[req]
-distinguished_name = name
-[name]
-`
 
 for (const [type, label, name] of MODULES.flatMap((each) => [
   ['rsa:2048', 'rsa', each] as const,
@@ -30,7 +16,7 @@ for (const [type, label, name] of MODULES.flatMap((each) => [
       if (tools === undefined || requireTool(t, 'openssl pkcs11 engine') === undefined) return
       const { openssl, pkcs11Tool, module } = tools
       const { file, succeeds } = await serveSoftToken(t)
-      await writeFile(file('openssl.cnf'), configuration(module))
+      await writeFile(file('openssl.cnf'), engineConfiguration(module, PIN))
       await writeFile(file('message'), 'a message')
       const asUser = ['--module', module, '--login', '--pin', PIN]
       succeeds(pkcs11Tool, ...asUser, '--keypairgen', '--key-type', type, '--label', label, '--id', '0a', '--private')

@@ -3,6 +3,7 @@ import { readFile, stat, writeFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { CKA, CKM } from '@hsmlab/pkcs11'
+import { engineConfiguration } from '../support/openssl-engine.ts'
 import { debian13Programs, files, type Programs, systemPrograms } from '../support/pkcs11.ts'
 import { ADMIN, PIN, type Instance, type Arguments } from '../support/instance.ts'
 import { shareInstance } from '../support/shared-instance.ts'
@@ -376,21 +377,6 @@ test.serial('signatures from one long-lived connection verify regardless of whic
   }
 })
 
-const engineConfiguration = (module: string): string => `openssl_conf = openssl_init
-[openssl_init]
-engines = engines
-[engines]
-pkcs11 = pkcs11
-[pkcs11]
-engine_id = pkcs11
-MODULE_PATH = ${module}
-PIN = ${PIN}
-init = 0
-[req]
-distinguished_name = name
-[name]
-`
-
 for (const [type, label, on] of [
   ['rsa:2048', 'rsa', onDebian12],
   ['EC:prime256v1', 'ec', withModule],
@@ -402,7 +388,7 @@ for (const [type, label, on] of [
       const { asUser, openssl, file, module } = bench
       await asUser('--keypairgen', '--key-type', type, '--label', label, '--id', '0b', '--private')
       await writeFile(file('message'), randomBytes(1000))
-      await writeFile(file('openssl.cnf'), engineConfiguration(module))
+      await writeFile(file('openssl.cnf'), engineConfiguration(module, PIN))
       const engine = ['-engine', 'pkcs11', '-keyform', 'engine']
       const key = `pkcs11:token=hsm1;object=${label}`
       const withEngine = async (...args: Arguments) => {

@@ -6,6 +6,7 @@ import { connect } from 'node:tls'
 import type { ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { CKA } from '@hsmlab/pkcs11'
+import { engineConfiguration } from './openssl-engine.ts'
 import type { Programs } from './pkcs11.ts'
 import { type Home, PIN, type Instance } from './instance.ts'
 import { killGroup, launch } from './run.ts'
@@ -51,26 +52,11 @@ const loop = (name: string, sign: () => Promise<string | undefined>): Signer => 
   }
 }
 
-const engineConfiguration = (module: string): string => `openssl_conf = openssl_init
-[openssl_init]
-engines = engines
-[engines]
-pkcs11 = pkcs11
-[pkcs11]
-engine_id = pkcs11
-MODULE_PATH = ${module}
-PIN = ${PIN}
-init = 0
-[req]
-distinguished_name = name
-[name]
-`
-
 /** Writes the configuration that lets OpenSSL load keys through its pkcs11 engine. Returns `undefined` if the engine is missing. */
 const engineEnvironment = async (t: ExecutionContext, { file, env }: Instance) => {
   const module = requireTool(t, 'p11-kit-client.so')
   if (module === undefined || !hasTools(t, 'openssl', 'openssl pkcs11 engine')) return undefined
-  await writeFile(file('openssl.cnf'), engineConfiguration(module))
+  await writeFile(file('openssl.cnf'), engineConfiguration(module, PIN))
   return { ...env, OPENSSL_CONF: file('openssl.cnf') }
 }
 

@@ -1,9 +1,7 @@
-/** Formats a time in UTC as `2026-12-24 18:05:09`. */
-export const timeText = (micros: number): string =>
-  new Date(Math.floor(micros / 1000)).toISOString().slice(0, 19).replace('T', ' ')
+import { countText, isoTime } from '@hsmlab/event-sourcing'
 
-/** A key's handle, as CloudHSM CLI prints it. */
-export const keyText = (handle: number): string => `0x${handle.toString(16).padStart(16, '0')}`
+/** Formats a time in UTC as `2026-12-24 18:05:09`. */
+export const timeText = (micros: number): string => isoTime(micros).slice(0, 19).replace('T', ' ')
 
 const SPANS = [
   ['day', 86_400],
@@ -21,7 +19,7 @@ export const spanText = (micros: number): string => {
   for (const [unit, seconds] of SPANS) {
     const count = Math.floor(rest / seconds)
     rest -= count * seconds
-    if (count > 0) parts.push(`${count} ${unit}${count === 1 ? '' : 's'}`)
+    if (count > 0) parts.push(countText(count, unit))
   }
   return parts.join(' ')
 }
@@ -38,5 +36,3 @@ export const clockNotes = ({
     : [
         `The clock was moved forward by ${spanText(aheadMicros)} (hsmlab clock forward). All times are on the moved clock.`,
       ]
-
-export const countText = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`

@@ -61,7 +61,7 @@ export {
   type View,
 } from './report/action-tables.ts'
 export { countOf } from './report/counts.ts'
-export { clockNotes, countText, spanText, timeText } from './format.ts'
+export { clockNotes, spanText, timeText } from './format.ts'
 export { dependantTable, keySummary, keyView, notesOf } from './report/key-history-tables.ts'
 export { userView } from './report/user-view.ts'
 export { keyPage } from './report/key-page.ts'

@@ -1,4 +1,4 @@
-import type { KeyHandle } from '@hsmlab/domain'
+import { handleText } from '@hsmlab/domain'
 import { NO_OBJECT } from '@hsmlab/domain/hsm'
 import { CKR, type CkrName, type Rejection, rejection } from '@hsmlab/pkcs11'
 import { bodyReason } from '@hsmlab/protocol'
@@ -104,7 +104,7 @@ export const isRefusal = ({ _tag, hsmReturn, message }: Rejection): boolean =>
 
 /** The line that AWS's client library logs, word for word ("Understanding AWS CloudHSM key synchronization"). */
 export const availabilityMessage = (handle: number): string =>
-  `Key ${hexHandle(handle)} does not meet the availability requirements - ` +
+  `Key ${handleText(handle)} does not meet the availability requirements - ` +
   `The key must be available on at least ${AVAILABILITY_HOLDERS} HSMs before being used.`
 
 export const availabilityFailure = (handle: number): Rejection =>
@@ -112,6 +112,3 @@ export const availabilityFailure = (handle: number): Rejection =>
 
 /** The error of AWS's CloudHSM CLI 5.18 in a cluster with one HSM left, word for word. */
 export const TOO_FEW_HSMS = `Cannot perform the requested key operation as the key must be available on at least ${AVAILABILITY_HOLDERS} HSMs`
-
-/** Formats a handle like a key reference of CloudHSM CLI. */
-export const hexHandle = (handle: KeyHandle | number): string => `0x${handle.toString(16).padStart(16, '0')}`

@@ -1,6 +1,6 @@
+import { handleText } from '@hsmlab/domain'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { Clock } from '@hsmlab/ports'
-import { hexHandle } from './failure.ts'
 import { PLACEMENTS_MAX } from './limits.ts'
 import type { ApplicationState, Link } from './state.ts'
 
@@ -56,7 +56,7 @@ export const keySyncDelay = (clock: Clock): KeySyncDelay => {
       key.users.add(application)
       return rejection(
         'CKR_FUNCTION_FAILED',
-        `The new key ${hexHandle(handle)} has not reached ${key.hsmId}, which got the call. The fault key-sync-delay delays new keys by ${delayMillis} ms.`,
+        `The new key ${handleText(handle)} has not reached ${key.hsmId}, which got the call. The fault key-sync-delay delays new keys by ${delayMillis} ms.`,
         'Retry the first uses of a new key, with backoff. To end the fault: hsmlab chaos heal',
       )
     },

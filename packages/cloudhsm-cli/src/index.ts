@@ -7,6 +7,5 @@ export {
   whyNoOpenssl,
 } from './client-home.ts'
 export { CLASS_NAMES, KEY_TYPE_NAMES } from './cloudhsm/key/names.ts'
-export { keyReference } from './cloudhsm/key/view.ts'
 export { runCloudhsmCli } from './cloudhsm/main.ts'
 export { runConfigure } from './configure/main.ts'

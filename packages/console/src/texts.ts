@@ -1,9 +1,7 @@
 import type { NotableChange } from '@hsmlab/audit/replay'
+import { handleText } from '@hsmlab/domain'
 
-/** The handle of a key as the command line writes it: `0x0000611d82000005`. */
-export const reference = (handle: number): string => `0x${handle.toString(16).padStart(16, '0')}`
-
-export const nameOf = (label: string, handle: number): string => (label === '' ? reference(handle) : label)
+export const nameOf = (label: string, handle: number): string => (label === '' ? handleText(handle) : label)
 
 const LABEL_MAX = 32
 
@@ -59,7 +57,3 @@ export const markOf = (what: NotableChange): Mark => {
 
 /** Shortens an ARN to `root`, `user/alice` or `billing/carol`. Automatic actions have no person. */
 export const personName = (by: string): string => by.replace(/^arn:[^:]*:(iam|sts)::\d+:(assumed-role\/)?/, '') || '-'
-
-/** `1 key`, `12,000 keys`. */
-export const counted = (count: number, one: string): string =>
-  `${count.toLocaleString('en')} ${one}${count === 1 ? '' : 's'}`

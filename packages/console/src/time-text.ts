@@ -1,3 +1,5 @@
+import { isoTime } from '@hsmlab/event-sourcing'
+
 /** Time formats for people and for commands. All inputs are microseconds of Unix time. */
 
 const two = (value: number): string => String(value).padStart(2, '0')
@@ -29,7 +31,7 @@ export const knownTime = (micros: number, isMinute = false): string => dateAndCl
 
 /** `2026-12-22T14:32:01.123456Z`, the format of `hsmlab replay --at`. */
 export const exactly = (micros: number): string =>
-  `${new Date(Math.floor(micros / 1000)).toISOString().slice(0, -1)}${String(Math.floor(micros % 1000)).padStart(3, '0')}Z`
+  `${isoTime(micros).slice(0, -1)}${String(Math.floor(micros % 1000)).padStart(3, '0')}Z`
 
 /** Parses the output of `exactly`. Returns `undefined` for any other text. */
 export const readMicros = (text: string): number | undefined => {

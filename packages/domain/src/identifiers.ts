@@ -48,3 +48,6 @@ export const KeyHandleCodec = new t.Type<KeyHandle, number>(
   (u, context) => (Number.isSafeInteger(u) && Number(u) > 0 ? E.right(u as KeyHandle) : t.failure(u, context)),
   (handle) => handle,
 )
+
+/** Formats a key's handle as CloudHSM CLI prints a key reference: `0x00000000001c0006`. */
+export const handleText = (handle: number): string => `0x${handle.toString(16).padStart(16, '0')}`

@@ -7,6 +7,7 @@ export {
   ClusterIdCodec,
   type CommandId,
   CommandIdCodec,
+  handleText,
   type HsmId,
   HsmIdCodec,
   type KeyHandle,

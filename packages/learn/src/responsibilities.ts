@@ -1,3 +1,4 @@
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { InstanceStatus } from '@hsmlab/protocol/local'
 import type { History } from '@hsmlab/audit/replay'
 
@@ -28,7 +29,6 @@ const aws = (text = 'AWS'): CellText => ({ text, by: 'aws' })
 const word = (text: string): CellText => ({ text })
 const TO = word('→')
 
-const count = (number: number, one: string): string => `${number.toLocaleString('en')} ${one}${number === 1 ? '' : 's'}`
 const listed = (texts: Iterable<string>): string => [...new Set(texts)].join(', ')
 
 const KMS_USER = 'kmsuser'
@@ -54,7 +54,7 @@ export const responsibilities = ({
   const programs = (status.programs ?? [])
     .filter(({ username }) => username !== undefined)
     .reduce((sum, program) => sum + program.count, 0)
-  const yours = you(`your ${count(hsms.length, 'HSM')}`)
+  const yours = you(`your ${groupedCountText(hsms.length, 'HSM')}`)
   const same = (title: string, figure: string, own: Cell, kms: Cell): Responsibility => ({
     title,
     figure,
@@ -65,21 +65,21 @@ export const responsibilities = ({
   return [
     {
       title: 'The way of a call',
-      figure: `${count(programs, 'program')} logged in now`,
+      figure: `${groupedCountText(programs, 'program')} logged in now`,
       cloudHsm: [you('your program'), TO, yours],
       keyStore: [you('your program'), TO, aws(`KMS, as ${KMS_USER}`), TO, yours],
       kms: [you('your program'), TO, aws('KMS'), TO, aws("AWS's HSMs")],
     },
     {
       title: 'Take it when',
-      figure: `${count(history.kms?.keyStores.length ?? 0, 'key store')}, ${count(history.kms?.keys.length ?? 0, 'KMS key')}`,
+      figure: `${groupedCountText(history.kms?.keyStores.length ?? 0, 'key store')}, ${groupedCountText(history.kms?.keys.length ?? 0, 'KMS key')}`,
       cloudHsm: [word('programs want PKCS#11, JCE or OpenSSL')],
       keyStore: [word('S3, EBS or RDS use keys in your HSMs')],
       kms: [word('you want no machines')],
     },
     same(
       'Buildings, power, network',
-      `${count(zones.size, 'zone')}, ${zones.size - dark.size} with power`,
+      `${groupedCountText(zones.size, 'zone')}, ${zones.size - dark.size} with power`,
       [aws()],
       [aws()],
     ),
@@ -91,7 +91,7 @@ export const responsibilities = ({
     ),
     same(
       'How many HSMs, and where',
-      `${count(hsms.length, 'HSM')} in ${count(occupied.size, 'zone')}${hsms.length === 1 ? '; one fault stops you' : ''}`,
+      `${groupedCountText(hsms.length, 'HSM')} in ${groupedCountText(occupied.size, 'zone')}${hsms.length === 1 ? '; one fault stops you' : ''}`,
       [you()],
       [aws()],
     ),
@@ -110,29 +110,34 @@ export const responsibilities = ({
     },
     {
       title: 'Making and deleting keys',
-      figure: `${count(keys.size, 'key')} in HSMs, ${ofKms} of them by KMS`,
+      figure: `${groupedCountText(keys.size, 'key')} in HSMs, ${ofKms} of them by KMS`,
       cloudHsm: [you()],
       keyStore: [you(), word('by way of KMS')],
       kms: [you(), word('by way of KMS')],
     },
     {
       title: 'Who could read a key',
-      figure: `${count(wrappable, 'key')} may leave the HSMs, wrapped`,
+      figure: `${groupedCountText(wrappable, 'key')} may leave the HSMs, wrapped`,
       cloudHsm: [you(), word('wrapped, if you allowed it')],
       keyStore: [word('nobody')],
       kms: [word('nobody')],
     },
-    same('Backups', `${count(backups, 'backup')} taken`, [aws(), word('makes'), you(), word('restore')], [aws()]),
+    same(
+      'Backups',
+      `${groupedCountText(backups, 'backup')} taken`,
+      [aws(), word('makes'), you(), word('restore')],
+      [aws()],
+    ),
     {
       title: 'Audit log',
-      figure: count(auditRecords, 'record'),
+      figure: groupedCountText(auditRecords, 'record'),
       cloudHsm: [aws(), word('delivers'), you(), word('read')],
       keyStore: [aws(), word('delivers, with CloudTrail'), you(), word('read')],
       kms: [aws(), word('CloudTrail'), you(), word('read')],
     },
     same(
       'A lost admin password',
-      `${count(admins.size, 'admin')}${admins.size === 1 ? '; have two' : ''}`,
+      `${groupedCountText(admins.size, 'admin')}${admins.size === 1 ? '; have two' : ''}`,
       [you(), word('AWS cannot set it back')],
       [word('there is none')],
     ),

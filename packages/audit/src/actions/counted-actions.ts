@@ -1,5 +1,5 @@
 import { SESSION_KEYS } from '@hsmlab/client-proxy/key-uses'
-import { handleText } from '../keys/hsm-key.ts'
+import { handleText } from '@hsmlab/domain'
 import type { KeyIndex } from '../keys/key-index.ts'
 import { referenceTo } from '../keys/reference.ts'
 import { type KeyUse, readAllUses, type VisitUse } from '../keys/uses.ts'

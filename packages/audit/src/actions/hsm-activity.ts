@@ -1,5 +1,6 @@
+import { handleText } from '@hsmlab/domain'
 import { type WholeKey, uniqueName, wholeKeys } from '../keys/find-key.ts'
-import { handleText, labelOf } from '../keys/hsm-key.ts'
+import { labelOf } from '../keys/hsm-key.ts'
 import { type KeyIndex, keyIndexIn } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { type Action, ALL_SESSION_KEYS } from './action.ts'

@@ -1,7 +1,7 @@
+import { handleText } from '@hsmlab/domain'
 import { latestStamp } from '@hsmlab/domain/hsm'
 import {
   type AttributeChange,
-  handleText,
   hexOf,
   type HsmKey,
   type HsmKeyEvent,

@@ -18,8 +18,8 @@
  * discarded history. For a single key, the gaps and blind spots of a source that cannot concern the key are left out.
  */
 
+import { handleText } from '@hsmlab/domain'
 import type { WholeKey } from '../keys/find-key.ts'
-import { handleText } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { resetsOf } from '../open/resets.ts'

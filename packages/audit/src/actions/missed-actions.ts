@@ -1,6 +1,7 @@
 import type { Miss } from '@hsmlab/client-proxy/key-uses'
+import { handleText } from '@hsmlab/domain'
 import type { KeyRecord } from '@hsmlab/domain/hsm'
-import { handleText, type HsmKey, type HsmKeyStep } from '../keys/hsm-key.ts'
+import type { HsmKey, HsmKeyStep } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'

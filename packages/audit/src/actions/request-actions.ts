@@ -1,6 +1,6 @@
 import type { RequestCount } from '@hsmlab/client-proxy/key-uses'
+import { handleText } from '@hsmlab/domain'
 import { AUDITED_OPERATIONS } from '@hsmlab/protocol'
-import { handleText } from '../keys/hsm-key.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
 import type { Reference } from '../keys/reference.ts'
 import { momentAtMachineTime } from '../replay/moment.ts'

@@ -1,3 +1,4 @@
+import { handleText } from '@hsmlab/domain'
 import { allClusters, type Cluster, type ControlPlane, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
 import {
   type HsmState,
@@ -9,7 +10,7 @@ import {
   type UserRecord,
 } from '@hsmlab/domain/hsm'
 import { hsmAlgorithm } from '../keys/algorithms.ts'
-import { handleText, hexOf, labelText } from '../keys/hsm-key.ts'
+import { hexOf, labelText } from '../keys/hsm-key.ts'
 import { type FieldValue, type Item, tagFields } from './item.ts'
 
 /** HSMs do not synchronize users and settings. Values that differ are reported as `inconsistent`, as in CloudHSM CLI. */

@@ -5,6 +5,7 @@ import { KMS } from '@hsmlab/aws-kms'
 import { S3 } from '@hsmlab/aws-s3'
 import { controllerFold } from '@hsmlab/controller'
 import type { HsmState } from '@hsmlab/domain/hsm'
+import { isoTime } from '@hsmlab/event-sourcing'
 import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { isOfHsms } from '../logs/log-names.ts'
@@ -90,7 +91,7 @@ const diffIn = async (logs: Logs, from: HistoryPoint | undefined, to: HistoryPoi
   if (E.isLeft(second)) return second
   const [fromMicros, toMicros] = [first.right.micros, second.right.micros]
   if (fromMicros > toMicros) {
-    const [one, other] = [fromMicros, toMicros].map((micros) => new Date(micros / 1000).toISOString())
+    const [one, other] = [fromMicros, toMicros].map((micros) => isoTime(micros))
     return E.left({
       code: 'InvalidArgument',
       message: `FROM (${one}) is later than TO (${other}). Name the earlier moment first.`,

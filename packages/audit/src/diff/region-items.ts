@@ -1,12 +1,13 @@
 import { keyStateOf, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 import type { S3 } from '@hsmlab/aws-s3'
-import { handleText } from '../keys/hsm-key.ts'
+import { handleText } from '@hsmlab/domain'
+import { isoTime } from '@hsmlab/event-sourcing'
 import { type Item, tagFields } from './item.ts'
 
 type S3State = ReturnType<typeof S3.empty>
 
 const timeText = (micros: number | undefined): string | undefined =>
-  micros === undefined ? undefined : new Date(Math.floor(micros / 1000)).toISOString()
+  micros === undefined ? undefined : isoTime(micros)
 
 const kmsKeyItem = (state: KmsState, key: KmsKey, aliases: ReadonlyArray<string>): Item => ({
   kind: 'kms-key',

@@ -1,4 +1,4 @@
-import { countText } from '../format.ts'
+import { countText } from '@hsmlab/event-sourcing'
 import type { ClusterFacts, HsmFacts, UserFacts, WaivedCheck } from './facts.ts'
 import { type Evidence, type Finding, finding, type Remediation, type Subject } from './finding.ts'
 import { anyAdmin, approvedFix, cloudhsmFix, type Login, loginOf, NEW_PASSWORD, regionCommand } from './fixes.ts'

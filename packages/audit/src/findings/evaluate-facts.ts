@@ -1,5 +1,5 @@
+import { countText } from '@hsmlab/event-sourcing'
 import type { DiscardedFinding } from '@hsmlab/protocol/local'
-import { countText } from '../format.ts'
 import { withAccepted } from './accepted.ts'
 import { alarmFindings } from './alarm-findings.ts'
 import { clusterFindings, waivedCheckFinding } from './cluster-findings.ts'

@@ -1,5 +1,5 @@
+import { handleText } from '@hsmlab/domain'
 import { sharedWith, wrapRefusal } from '@hsmlab/domain/hsm'
-import { handleText } from '../keys/hsm-key.ts'
 import type { ClusterFacts, HsmKeyFacts, RecordRef } from './facts.ts'
 import { EVIDENCE_MAX, type Finding, finding } from './finding.ts'
 import {

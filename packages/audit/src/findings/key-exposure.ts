@@ -1,5 +1,5 @@
+import { handleText } from '@hsmlab/domain'
 import { type MutableAttributes, rulesOfType } from '@hsmlab/domain/hsm'
-import { handleText } from '../keys/hsm-key.ts'
 import type { ClusterFacts, HsmKeyFacts } from './facts.ts'
 import type { Evidence, Remediation } from './finding.ts'
 import { approvedFix, loginOf, newKeyFix } from './fixes.ts'

@@ -1,13 +1,12 @@
 import { type KeyStore, lacksMaterial } from '@hsmlab/aws-kms'
 import * as E from 'fp-ts/lib/Either.js'
-import { isObject, parseJson } from '@hsmlab/event-sourcing'
+import { countText, isObject, parseJson } from '@hsmlab/event-sourcing'
 import { isPublicPolicy, KeyPolicyCodec, readDocument } from '@hsmlab/policy'
 import { settingFailureOf } from '../keys/settings.ts'
 import type { DeletedKeyFacts, Facts, KmsKeyFacts, StoreFacts } from './facts.ts'
 import { type Finding, finding, type Remediation } from './finding.ts'
 import { importCommands, regionCommand } from './fixes.ts'
 import { evidenceOf, kmsKeyName, kmsKeySubject, listText, secondText } from './texts.ts'
-import { countText } from '../format.ts'
 
 const CALLER_ACCOUNT = 'kms:CallerAccount'
 

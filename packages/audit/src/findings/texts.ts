@@ -1,4 +1,5 @@
-import { handleText } from '../keys/hsm-key.ts'
+import { handleText } from '@hsmlab/domain'
+import { isoTime } from '@hsmlab/event-sourcing'
 import type { ClusterFacts, HsmKeyFacts, KmsKeyFacts, RecordRef } from './facts.ts'
 import type { Evidence, Subject } from './finding.ts'
 
@@ -12,8 +13,7 @@ export const listText = (names: ReadonlyArray<string>): string => {
 }
 
 /** UTC, to the second. */
-export const secondText = (atMicros: number): string =>
-  `${new Date(Math.floor(atMicros / 1000)).toISOString().slice(0, 19)}Z`
+export const secondText = (atMicros: number): string => `${isoTime(atMicros).slice(0, 19)}Z`
 
 export const evidenceOf = ({ atMicros, reference, by }: RecordRef, text: string): Evidence => ({
   text: by === undefined ? text : `${text}, by ${by}`,

@@ -1,9 +1,9 @@
+import { handleText } from '@hsmlab/domain'
 import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import type { ClusterFacts, Facts, HsmKeyFacts, KmsKeyFacts, UseRef } from '../findings/facts.ts'
 import { originText } from '../findings/key-exposure.ts'
 import { hsmKeyName, kmsKeyName } from '../findings/texts.ts'
 import { type Algorithm, hsmAlgorithm, kmsAlgorithm } from '../keys/algorithms.ts'
-import { handleText } from '../keys/hsm-key.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
 /** Times are microseconds since 1970, in the Region's time. */

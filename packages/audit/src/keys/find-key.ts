@@ -1,7 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { closest } from '@hsmlab/event-sourcing'
+import { handleText } from '@hsmlab/domain'
+import { closest, isoTime } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
-import { handleText, hexOf, type HsmKey, labelOf, labelText } from './hsm-key.ts'
+import { hexOf, type HsmKey, labelOf, labelText } from './hsm-key.ts'
 import type { KeyIndex } from './key-index.ts'
 import type { KmsKeyHistory } from './kms-keys.ts'
 
@@ -66,7 +67,7 @@ export const uniqueName = ({ kms, hsm: [key] }: WholeKey): string =>
 
 const candidateText = (whole: WholeKey): string => {
   const made = whole.kms?.key.createdAt ?? whole.hsm[0]?.made?.atMicros
-  const when = made === undefined ? '' : `  made ${new Date(made / 1000).toISOString().slice(0, 19)}Z`
+  const when = made === undefined ? '' : `  made ${isoTime(made).slice(0, 19)}Z`
   return `  ${uniqueName(whole)}${when}${exists(whole) ? '' : ', gone'}`
 }
 

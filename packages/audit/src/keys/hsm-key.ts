@@ -60,9 +60,6 @@ export type HsmKey = Readonly<{
   steps: ReadonlyArray<HsmKeyStep>
 }>
 
-/** A handle as CloudHSM CLI prints it. */
-export const handleText = (handle: number): string => `0x${handle.toString(16).padStart(16, '0')}`
-
 export const hexOf = (bytes: Base64): string => bytesToHex(fromBase64(bytes))
 
 /** A label as text, or in hexadecimal where it is not UTF-8. */

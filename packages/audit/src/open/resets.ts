@@ -1,5 +1,6 @@
+import { countText } from '@hsmlab/event-sourcing'
 import type { Problem, Resets } from '@hsmlab/protocol/local'
-import { countText, timeText } from '../format.ts'
+import { timeText } from '../format.ts'
 import type { Logs } from '../logs/log-source.ts'
 import { momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 

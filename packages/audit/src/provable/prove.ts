@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { readNamedFile, readResetRecord } from '@hsmlab/adapter-node/local'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { toBase64 } from '@hsmlab/event-sourcing'
+import { countText, toBase64 } from '@hsmlab/event-sourcing'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import {
   type Checkpoint,
@@ -11,7 +11,6 @@ import {
   type NotedCheckpoint,
   parseCheckpoint,
 } from '@hsmlab/transparency-log'
-import { countText } from '../format.ts'
 import { HASHES } from '../hashes.ts'
 import { type Reference, type ReferencedRecord, referenceTo } from '../keys/reference.ts'
 import type { Progress } from '../logs/progress.ts'

@@ -1,3 +1,4 @@
+import { isoTime } from '@hsmlab/event-sourcing'
 import {
   auditDamageText,
   type AuditGap,
@@ -12,24 +13,22 @@ import {
 } from '@hsmlab/protocol/local'
 import type { RegionClock } from '../replay/when.ts'
 
-const timeOf = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
-
 /** Describes a loss of CloudTrail events, with its cause and the time when it was detected. */
 export const callLossText = ({ atMicros, why, batches, fromMicros, toMicros, keptIn }: CallLoss): string => {
   const period =
-    fromMicros === 0 ? `before ${timeOf(toMicros)}` : `between ${timeOf(fromMicros)} and ${timeOf(toMicros)}`
+    fromMicros === 0 ? `before ${isoTime(toMicros)}` : `between ${isoTime(fromMicros)} and ${isoTime(toMicros)}`
   const count = batches === 1 ? '1 batch' : `${batches} batches`
   const what =
     batches === 0
       ? `may have lost records of calls ${period}`
       : `has lost records of calls ${period} (at least ${count})`
   const kept = keptIn === '' ? [] : [`  The damaged log is kept in ${keptIn}`]
-  return [`CloudTrail ${what}.`, `  Noticed at ${timeOf(atMicros)}. ${why}`, ...kept].join('\n')
+  return [`CloudTrail ${what}.`, `  Noticed at ${isoTime(atMicros)}. ${why}`, ...kept].join('\n')
 }
 
 export const repairText = (repair: AuditRepair): string =>
   [
-    `The audit log was damaged and rebuilt at ${timeOf(repair.atMicros)}. ${repair.why}`,
+    `The audit log was damaged and rebuilt at ${isoTime(repair.atMicros)}. ${repair.why}`,
     `  Damaged: ${auditDamageText(repair)}. The HSMs were asked again.`,
     ...(repair.keptIn === '' ? [] : [`  The damaged log is kept in ${repair.keptIn}`]),
   ].join('\n')
@@ -54,13 +53,13 @@ export const repairLossText = (repair: Omit<LogRepair, 'atMicros' | 'keptIn'>): 
 
 export const logRepairText = (repair: LogRepair): string =>
   [
-    `The log of ${repair.log} was ${repair.isReset ? 'reset' : 'repaired'} at ${timeOf(repair.atMicros)}. ${repair.why}`,
+    `The log of ${repair.log} was ${repair.isReset ? 'reset' : 'repaired'} at ${isoTime(repair.atMicros)}. ${repair.why}`,
     `  ${repairLossText(repair)} The old log is kept in ${repair.keptIn}`,
   ].join('\n')
 
 export const hostLossText = ({ atMicros, service, kind, missing, lastSeenMicros, keptIn }: HostLoss): string => {
-  const at = timeOf(atMicros)
-  const upTo = lastSeenMicros === undefined ? '' : `, written up to ${timeOf(lastSeenMicros)}`
+  const at = isoTime(atMicros)
+  const upTo = lastSeenMicros === undefined ? '' : `, written up to ${isoTime(lastSeenMicros)}`
   const lost =
     missing.length === 0
       ? 'It is unknown whether records were lost.'

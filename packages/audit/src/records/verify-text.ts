@@ -1,4 +1,5 @@
 import { describeAuditFinding } from '@hsmlab/domain/hsm'
+import { countText } from '@hsmlab/event-sourcing'
 import type { FileDefect, LogRepair } from '@hsmlab/protocol/local'
 import { readFromFolderText } from '../replay/broken-text.ts'
 import { type AuditVerdict, isIntact } from './verdicts.ts'
@@ -51,7 +52,7 @@ const filesText = (name: string, verdict: FilesVerdict | undefined): ReadonlyArr
     unchecked === 0
       ? ''
       : `; ${unchecked} of them, written by hsmlab 0.2.0 under other keys than S3's, were checked by size only`
-  if (defects.length === 0) return [`${name}  ${files} ${files === 1 ? 'file' : 'files'}: present and undamaged${old}`]
+  if (defects.length === 0) return [`${name}  ${countText(files, 'file')}: present and undamaged${old}`]
   const listed = defects
     .slice(0, DEFECTS_LISTED_MAX)
     .map((defect) => `  ${holderText(defect)}: its file is ${defect.is}`)

@@ -1,9 +1,10 @@
+import { isoTime } from '@hsmlab/event-sourcing'
 import type { BrokenLog, Departure } from './departures.ts'
 
 /** UTC, to the microsecond. */
 export const isoTimeText = (atMicros: number): string => {
   const fraction = String(atMicros % 1_000_000).padStart(6, '0')
-  return `${new Date(Math.floor(atMicros / 1000)).toISOString().slice(0, 19)}.${fraction}Z`
+  return `${isoTime(atMicros).slice(0, 19)}.${fraction}Z`
 }
 
 const departureText = ({ atMicros, replacedBy }: Departure): string => {

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { isoTime } from '@hsmlab/event-sourcing'
 import type { Problem } from '@hsmlab/protocol/local'
 import { momentAtMachineTime, momentAtRegionTime, type TimeMove } from './moment.ts'
 
@@ -33,14 +34,12 @@ export const microsOf = (when: TimeExpression, moves: ReadonlyArray<TimeMove>): 
 /** A period on the Region's clock. Its end is excluded. */
 export type Span = Readonly<{ fromMicros?: number; toMicros?: number }>
 
-const timeText = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()
-
 /** Fails if the period is empty. */
 export const spanOf = ({ from, to }: Period, moves: ReadonlyArray<TimeMove>): E.Either<Problem, Span> => {
   const [fromMicros, toMicros] = [from, to].map((when) => (when === undefined ? undefined : microsOf(when, moves)))
   const end = toMicros ?? regionNow(moves)
   if (fromMicros !== undefined && fromMicros >= end) {
-    const message = `--from ${timeText(fromMicros)} is not before ${toMicros === undefined ? 'now,' : '--to'} ${timeText(end)}`
+    const message = `--from ${isoTime(fromMicros)} is not before ${toMicros === undefined ? 'now,' : '--to'} ${isoTime(end)}`
     return E.left({ code: 'InvalidArgument', message })
   }
   return E.right({ ...(fromMicros !== undefined && { fromMicros }), ...(toMicros !== undefined && { toMicros }) })

@@ -1,7 +1,8 @@
+import { isoTime } from '@hsmlab/event-sourcing'
 import type { Action } from '../actions/action.ts'
 import type { NamedAction } from '../actions/hsm-activity.ts'
 import type { HistoryDependant } from '../key-history/history.ts'
-import { csvHead, csvLine, csvTime } from './csv.ts'
+import { csvHead, csvLine } from './csv.ts'
 
 const COLUMNS = [
   'time (UTC)',
@@ -20,7 +21,7 @@ const COLUMNS = [
 ]
 
 const knownTime = (micros: number, { isMinute }: Action): string =>
-  isMinute ? `${csvTime(micros).slice(0, 16)}Z` : csvTime(micros)
+  isMinute ? `${isoTime(micros).slice(0, 16)}Z` : isoTime(micros)
 
 /** Yields a CSV row for each action, and then for each resource that depends on the key. */
 export function* actionsCsv(

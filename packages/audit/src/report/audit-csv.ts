@@ -1,9 +1,10 @@
+import { handleText } from '@hsmlab/domain'
 import { auditActionText } from '@hsmlab/domain/hsm'
+import { isoTime } from '@hsmlab/event-sourcing'
 import { type Action, referencesOf } from '../actions/action.ts'
-import { keyText } from '../format.ts'
 import { labelOf } from '../keys/hsm-key.ts'
 import { referenceTo } from '../keys/reference.ts'
-import { csvHead, csvLine, csvTime } from './csv.ts'
+import { csvHead, csvLine } from './csv.ts'
 import type { AuditPeriod } from './period.ts'
 
 const COLUMNS = [
@@ -32,15 +33,15 @@ const cellsOf = (
   const keyHandle = share === undefined ? record.keyHandle : Number(share.key)
   const key = keyHandle === undefined ? undefined : index.hsmKey(index.clusterOf.get(hsmId) ?? '', keyHandle)
   return [
-    csvTime(atMicros),
+    isoTime(atMicros),
     hsmId,
     sequence,
     by,
     share === undefined ? auditActionText(record) : `${share.what} a key`,
     share?.detail.replace(/^\w+ /, '') ?? about,
-    keyHandle === undefined ? '' : keyText(keyHandle),
+    keyHandle === undefined ? '' : handleText(keyHandle),
     key === undefined ? '' : labelOf(key),
-    publicKeyHandle === 0 ? '' : keyText(publicKeyHandle),
+    publicKeyHandle === 0 ? '' : handleText(publicKeyHandle),
     responseCode,
     responseText,
     opcode,

@@ -15,6 +15,3 @@ export const csvLine = (cells: ReadonlyArray<string | number>): string =>
 
 /** The first line. Its byte order mark tells Excel that the file is UTF-8. */
 export const csvHead = (columns: ReadonlyArray<string>): string => `\u{feff}${csvLine(columns)}`
-
-/** A time in UTC, to the millisecond. */
-export const csvTime = (micros: number): string => new Date(Math.floor(micros / 1000)).toISOString()

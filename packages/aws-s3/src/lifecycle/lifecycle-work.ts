@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { DueTasks } from '@hsmlab/aws-kit'
+import { countText } from '@hsmlab/event-sourcing'
 import { deleteObject } from '../objects/delete-rows.ts'
 import { change, decided, type S3 } from '../s3.ts'
 import { textOf } from '../state/key-order.ts'
@@ -43,8 +44,6 @@ const abort = async (s3: S3, { uploadId }: Upload): Promise<boolean> => {
   return E.isRight(done)
 }
 
-const counted = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`
-
 /** Removes the expired objects of one bucket. Locked versions stay until the next day. */
 const clean = async (s3: S3, bucket: Bucket): Promise<ReadonlyArray<string>> => {
   const { name: Bucket } = bucket
@@ -57,8 +56,8 @@ const clean = async (s3: S3, bucket: Bucket): Promise<ReadonlyArray<string>> => 
   const given = uploadsOf(s3.log.state(), bucket).filter((upload) => (abortionOf(rules, upload) ?? Infinity) <= now)
   const aborted = await inBatches(given, (upload) => abort(s3, upload))
   return [
-    ...(expired === 0 ? [] : [`${counted(expired, 'object')} expired in the bucket ${Bucket}.`]),
-    ...(aborted === 0 ? [] : [`${counted(aborted, 'incomplete upload')} ended in the bucket ${Bucket}.`]),
+    ...(expired === 0 ? [] : [`${countText(expired, 'object')} expired in the bucket ${Bucket}.`]),
+    ...(aborted === 0 ? [] : [`${countText(aborted, 'incomplete upload')} ended in the bucket ${Bucket}.`]),
   ]
 }
 

@@ -1,10 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, withControl } from '@hsmlab/adapter-node/local'
 import { spanText } from '@hsmlab/audit'
+import { isoTime } from '@hsmlab/event-sourcing'
 import type { RegionTime, WorkDone } from '@hsmlab/protocol/local'
 import { EXIT, type Outcome, commandResult } from './outcome.ts'
-
-const isoTime = (micros: number): string => new Date(micros / 1000).toISOString()
 
 /** Formats a time to whole seconds: `2027-01-01T12:00:00Z`. */
 const timeText = (micros: number): string => `${isoTime(micros).slice(0, 19)}Z`

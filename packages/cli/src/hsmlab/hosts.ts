@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type InstanceAddress, readInstanceFile, withControl } from '@hsmlab/adapter-node/local'
+import { isoTime } from '@hsmlab/event-sourcing'
 import { type Outcome, commandResult } from './outcome.ts'
 import { ownShell } from './own-shell.ts'
 
@@ -17,7 +18,7 @@ export const invite = (
     const answer = await call('invite', { service, forMillis })
     if (E.isLeft(answer)) return answer
     const { token, title, untilMicros, isLocal } = answer.right
-    const until = new Date(untilMicros / 1000).toISOString().replace(/\.\d+/, '')
+    const until = isoTime(untilMicros).replace(/\.\d+/, '')
     log(
       `A token for ${title}. It works once, until ${until} on the machine's clock. Keep it secret. On the other host: hsmlab join TOKEN\n`,
     )

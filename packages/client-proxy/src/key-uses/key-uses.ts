@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { UseCounter } from '@hsmlab/client'
-import { mutex } from '@hsmlab/event-sourcing'
+import { countText, mutex } from '@hsmlab/event-sourcing'
 import {
   describeOpenFailure,
   type LogTrouble,
@@ -40,7 +40,7 @@ const troubleProblem = ({ kind, cause }: LogTrouble): LogProblem => {
 }
 
 const lossOf = ({ uses, fromMicros }: DroppedUses, toMicros: number): UseEvent => {
-  const why = `The log could not be written, and ${uses} ${uses === 1 ? 'use' : 'uses'} found no room in memory.`
+  const why = `The log could not be written, and ${countText(uses, 'use')} found no room in memory.`
   return { type: 'UsesLost', why, records: 0, fromMicros, toMicros, keptIn: '' }
 }
 

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import type { KeyHandle } from '@hsmlab/domain'
+import { handleText, type KeyHandle } from '@hsmlab/domain'
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import { waitUntil } from '../cluster/waiters.ts'
-import { hexHandle, AVAILABILITY_HINT, SEE_STATUS, TOO_FEW_HSMS, withFullDisks } from '../failure.ts'
+import { AVAILABILITY_HINT, SEE_STATUS, TOO_FEW_HSMS, withFullDisks } from '../failure.ts'
 import { ABSENT_MILLIS, OUTCOME_TIMEOUT_MILLIS } from '../limits.ts'
 import type { ApplicationState, HsmSession } from '../state.ts'
 import { destroyOn, spreadTombstone } from './destroy-key.ts'
@@ -40,7 +40,7 @@ export const withdrawKeys = async (
       return []
     }),
   )
-  const names = left.flat().map(hexHandle).join(', ')
+  const names = left.flat().map(handleText).join(', ')
   const what = 'The key could not be replicated to another HSM'
   const message = names === '' ? `${what}, and was deleted again.` : `${what}; it may appear later as ${names}.`
   return withFullDisks(application.cluster, rejection('CKR_FUNCTION_FAILED', message, SEE_STATUS))

@@ -1,6 +1,6 @@
+import { handleText } from '@hsmlab/domain'
 import { reasonOf, type Rejection } from '@hsmlab/pkcs11'
 import type { CallKind, CallStep, NewRefusal, RecordedCall } from '@hsmlab/protocol/local'
-import { hexHandle } from '../failure.ts'
 import type { CallNotes } from './call-notes.ts'
 import { type EndedCall, mechanismOf, stepsOf } from './call-steps.ts'
 
@@ -62,5 +62,5 @@ export const refusalOf = ({ name = '', subject }: CallNotes, { _tag, message, cu
   cause: message,
   cure,
   caller: subject?.username,
-  resource: subject === undefined || subject.keyHandle === 0 ? undefined : `key ${hexHandle(subject.keyHandle)}`,
+  resource: subject === undefined || subject.keyHandle === 0 ? undefined : `key ${handleText(subject.keyHandle)}`,
 })

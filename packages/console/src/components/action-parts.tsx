@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { type Action, type AllActions, resetNotes } from '@hsmlab/audit/replay'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { prove } from '../commands.ts'
-import { counted } from '../texts.ts'
 import { dateAndClock, knownTime } from '../time-text.ts'
 import { Command } from './command.tsx'
 
@@ -29,7 +29,7 @@ export const Proofs = ({ action: { reference, moreReferences = [] } }: Readonly<
     <Command text={prove(reference)} />
     {moreReferences.length > 0 && (
       <details>
-        <summary>{`${counted(moreReferences.length, 'more record')} of this action`}</summary>
+        <summary>{`${groupedCountText(moreReferences.length, 'more record')} of this action`}</summary>
         {moreReferences.map((each) => (
           <Command key={each} text={prove(each)} />
         ))}

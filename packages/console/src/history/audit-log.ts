@@ -1,9 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
+import { handleText, type HsmId, HsmIdCodec } from '@hsmlab/domain'
 import { auditActionText, type AuditOpcode, type ChainedAuditRecord } from '@hsmlab/domain/hsm'
 import type { SignedAuditHead } from '@hsmlab/protocol/local'
 import type { Call } from '../operator/http-calls.ts'
-import { reference } from '../texts.ts'
 import { type AuditStream, auditStream, type StringTable, stringTable } from './audit-stream.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'
 
@@ -93,7 +92,7 @@ export const auditLog = (
     const [hsmId, stream, sequence] = streamAt(item)
     const { atMicros = 0, operation = '', keyHandle, responseCode = 0 } = stream?.at(sequence) ?? {}
     const [opcode = '', userName = ''] = operation.split('\n')
-    const key = keyHandle === undefined ? '' : labelOf(keyHandle) || reference(keyHandle)
+    const key = keyHandle === undefined ? '' : labelOf(keyHandle) || handleText(keyHandle)
     return {
       id: `${hsmId} ${sequence}`,
       hsmId,

@@ -1,8 +1,8 @@
+import { handleText } from '@hsmlab/domain'
 import type { HsmFact, KeyRecord } from '@hsmlab/domain/hsm'
 import { fromBase64, utf8Text } from '@hsmlab/event-sourcing'
 import { hsmAlgorithm, type KeptMoment } from '@hsmlab/audit/replay'
 import { CLASSES } from '../key-classes.ts'
-import { reference } from '../texts.ts'
 import { type ListQuery, listPages, type Page } from './page.ts'
 
 /** A key as the HSMs hold it at the selected time. No HSM holds a deleted key. */
@@ -52,7 +52,7 @@ const nameKey = ({ handle, owner, fixed, mutable }: KeyRecord): KeyDescription =
     owner,
     type,
     class: kind,
-    text: [label, owner, type, kind, reference(handle)].join(' ').toLowerCase(),
+    text: [label, owner, type, kind, handleText(handle)].join(' ').toLowerCase(),
   }
 }
 
@@ -108,7 +108,7 @@ export const keyList = (): KeyList => {
   let kept: Readonly<{ name: string; entries: ReadonlyArray<Entry> }> | undefined
   const pageOf = listPages<Entry, KeyRow, KeyKind>({
     textOf: ({ named: { text }, handle, alias }) =>
-      alias === undefined ? text || reference(handle) : `${text} ${alias.toLowerCase()}`,
+      alias === undefined ? text || handleText(handle) : `${text} ${alias.toLowerCase()}`,
     idOf: ({ id }) => id,
     isOf: { all: () => true, partly: ({ isPartly }) => isPartly, deleted: ({ hsmIds }) => hsmIds.length === 0 },
     rowOf,
@@ -132,7 +132,7 @@ export const keyList = (): KeyList => {
           const birth = made.get(handle)
           const names = record === undefined ? (birth ?? UNKNOWN) : named(record)
           return {
-            id: clusterIds.length > 1 ? `${clusterId}/${reference(handle)}` : reference(handle),
+            id: clusterIds.length > 1 ? `${clusterId}/${handleText(handle)}` : handleText(handle),
             clusterId,
             alias: aliases.get(names.label),
             handle,

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { AlarmView } from '@hsmlab/protocol/local'
 import { listAlarms } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
@@ -7,7 +8,6 @@ import { Head } from '../components/head.tsx'
 import { pastRegionMicros, viewedRegionMicros } from '../region-time.ts'
 import { now } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
-import { counted } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { dateAndClock } from '../time-text.ts'
 import { SearchList } from './search-list.tsx'
@@ -101,7 +101,7 @@ export const Alarms = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
     .map((alarm) => ({ ...alarm, id: alarm.arn, text: `${alarm.name} ${alarm.state} ${alarm.rule}`.toLowerCase() }))
   const firing = rows.filter(({ state }) => state === 'ALARM')
   const defective = rows.filter(({ flaws: defects }) => defects.length > 0)
-  const summary = `${counted(rows.length, 'alarm')}: ${firing.length} in ALARM, ${defective.length} with a defect.`
+  const summary = `${groupedCountText(rows.length, 'alarm')}: ${firing.length} in ALARM, ${defective.length} with a defect.`
   return (
     <>
       <Head title="Alarms" command={listAlarms()}>
@@ -131,7 +131,7 @@ export const Alarms = ({ call }: Readonly<{ call: Call }>): JSX.Element => {
             <td>
               <State state={row.state} />
             </td>
-            <td>{row.flaws.length > 0 && <span class="no">{counted(row.flaws.length, 'defect')}</span>}</td>
+            <td>{row.flaws.length > 0 && <span class="no">{groupedCountText(row.flaws.length, 'defect')}</span>}</td>
             <td class="opt cut wide">{row.rule}</td>
           </>
         )}

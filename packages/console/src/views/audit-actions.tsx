@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { ALL_SESSION_KEYS, type AllActions, countOf, isOfKind, type NamedAction } from '@hsmlab/audit/replay'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { LocalError } from '@hsmlab/protocol/local'
 import { auditReport } from '../commands.ts'
 import { ACTION_KINDS, durationText, Losses, Proofs, whatText } from '../components/action-parts.tsx'
@@ -12,7 +13,7 @@ import type { Ask } from '../history/ask.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { pastRegionMicros } from '../region-time.ts'
 import { isInSelectedCluster } from '../selected-cluster.ts'
-import { counted, personName } from '../texts.ts'
+import { personName } from '../texts.ts'
 import { date, knownTime } from '../time-text.ts'
 import { useAnswer } from '../use-answer.ts'
 import { type SearchableItem, SearchList } from './search-list.tsx'
@@ -117,7 +118,7 @@ export const AuditActions = ({
         Each action is one line, however many HSMs recorded it.{' '}
         {answer !== undefined &&
           answer.omitted > 0 &&
-          `${counted(answer.omitted, 'older action')} did not fit. Go back with the time bar, or run the command.`}
+          `${groupedCountText(answer.omitted, 'older action')} did not fit. Go back with the time bar, or run the command.`}
       </Head>
       <div class="bar">
         {choice}

@@ -2,8 +2,10 @@ import * as E from 'fp-ts/lib/Either.js'
 import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
+import { handleText } from '@hsmlab/domain'
 import { auditActionText, auditText, HSM_RETURN } from '@hsmlab/domain/hsm'
 import { resetsOf } from '@hsmlab/audit/replay'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { SHOW_AUDIT, VERIFY_AUDIT } from '../commands.ts'
 import { keepPolling } from '../keep-polling.ts'
 import type { Call } from '../operator/http-calls.ts'
@@ -17,7 +19,6 @@ import { Head } from '../components/head.tsx'
 import { Holders } from '../components/holders.tsx'
 import { KeyLink } from '../components/key-link.tsx'
 import { useAnswer } from '../use-answer.ts'
-import { counted, reference } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { ClusterCell, clusterHeads, NarrowCluster } from '../components/cluster-name.tsx'
 import { hasSeveralClusters, keyNameIn } from '../selected-cluster.ts'
@@ -45,7 +46,7 @@ const watchAudit = (ask: Ask): (() => void) =>
   })
 
 const Key = ({ row: { key, keyHandle, clusterId } }: Readonly<{ row: AuditRow }>): JSX.Element | undefined =>
-  keyHandle === undefined ? undefined : <KeyLink name={keyNameIn(clusterId, reference(keyHandle))}>{key}</KeyLink>
+  keyHandle === undefined ? undefined : <KeyLink name={keyNameIn(clusterId, handleText(keyHandle))}>{key}</KeyLink>
 
 const Cells = ({ row, choose }: Readonly<{ row: AuditRow; choose: () => void }>): JSX.Element => {
   const { atMicros, opcode, userName, responseCode, hsmId, clusterId } = row
@@ -143,8 +144,8 @@ const Completeness = (): JSX.Element => (
           <span class="m">{hsmId}</span>
           <span class={`dot ${defects === 0 ? '' : 'bad'}`}>
             {defects === 0
-              ? `${counted(records, 'record')} unaltered, ${signedUpTo.toLocaleString('en')} signed`
-              : counted(defects, 'defect')}
+              ? `${groupedCountText(records, 'record')} unaltered, ${signedUpTo.toLocaleString('en')} signed`
+              : groupedCountText(defects, 'defect')}
           </span>
         </li>
       ))}
@@ -171,7 +172,7 @@ export const AuditRecords = ({
         What users did to keys and users, as each HSM wrote it down. As on AWS, signing and encrypting are not in it.{' '}
         {unread.value !== undefined &&
           unread.value > 0 &&
-          `${counted(unread.value, 'older record')} come when you scroll to them or search.`}
+          `${groupedCountText(unread.value, 'older record')} come when you scroll to them or search.`}
       </Head>
       <div class="bar">{choice}</div>
       <ResetNotice call={call} />

@@ -2,6 +2,7 @@ import { computed, signal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { shortNameOf } from '@hsmlab/aws-cloudtrail'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { aliasesOfKeys, type AwsCall } from '../aws-call.ts'
 import { type AwsCalls, awsCalls, CALLS_MAX, watchAwsCalls } from '../aws-calls.ts'
 import { lookupEvents } from '../commands.ts'
@@ -12,7 +13,6 @@ import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
 import { viewedRegionMicros } from '../region-time.ts'
 import { clock, date, dateAndClock } from '../time-text.ts'
 import { isLive } from '../time.ts'
-import { counted } from '../texts.ts'
 import { valueOf } from '../loadable.ts'
 import { SearchList } from './search-list.tsx'
 
@@ -48,7 +48,7 @@ const HEADS = [
 ]
 
 const summary = ({ calls: read, before }: AwsCalls): string => {
-  const summaryText = `${counted(rows.value.length, 'call')} of CloudHSM, KMS, S3 and other services, ${refused.value.toLocaleString('en')} refused.`
+  const summaryText = `${groupedCountText(rows.value.length, 'call')} of CloudHSM, KMS, S3 and other services, ${refused.value.toLocaleString('en')} refused.`
   if (before === undefined) return summaryText
   return `${summaryText} ${read.length < CALLS_MAX ? 'Older ones come when you scroll to them or search.' : 'The command finds older ones.'}`
 }

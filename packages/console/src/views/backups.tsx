@@ -1,5 +1,6 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { listBackups, restoreBackup } from '../commands.ts'
 import { history, historyView } from '../history/past.ts'
 import { Command } from '../components/command.tsx'
@@ -7,7 +8,6 @@ import { Head } from '../components/head.tsx'
 import { Why } from '../components/why.tsx'
 import { viewedRegionMicros } from '../region-time.ts'
 import { dateAndClock, span } from '../time-text.ts'
-import { counted } from '../texts.ts'
 import { NarrowCluster } from '../components/cluster-name.tsx'
 import { isInSelectedCluster } from '../selected-cluster.ts'
 import { SearchList } from './search-list.tsx'
@@ -38,7 +38,7 @@ export const Backups = (): JSX.Element => (
   <>
     <Head title="Backups" command={listBackups()}>
       {historyView.value &&
-        `${counted(rows.value.length, 'backup')}. CloudHSM creates them automatically, and before an HSM joins or leaves.`}
+        `${groupedCountText(rows.value.length, 'backup')}. CloudHSM creates them automatically, and before an HSM joins or leaves.`}
     </Head>
     <SearchList
       items={rows.value}

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
+import { handleText } from '@hsmlab/domain'
 import type { RecordedCall } from '@hsmlab/protocol/local'
 import { CALLS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
@@ -10,7 +11,7 @@ import { microsText, titleOf, Waterfall } from '../components/waterfall.tsx'
 import { programCalls, watchProgramCalls } from '../program-calls.ts'
 import { subject } from '../route.ts'
 import { isLive, viewedMicros } from '../time.ts'
-import { nameOf, reference } from '../texts.ts'
+import { nameOf } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { valueOf } from '../loadable.ts'
 import { regionClock } from '../region-time.ts'
@@ -34,7 +35,7 @@ const About = ({ call }: Readonly<{ call: RecordedCall }>): JSX.Element => {
       {keyHandle !== undefined && (
         <>
           {' with '}
-          <KeyLink name={reference(keyHandle)}>{nameOf(label, keyHandle)}</KeyLink>
+          <KeyLink name={handleText(keyHandle)}>{nameOf(label, keyHandle)}</KeyLink>
         </>
       )}
       {username !== undefined && ` by ${username}`}

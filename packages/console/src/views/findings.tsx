@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import type { Finding, FindingsReport, Remediation } from '@hsmlab/audit/replay'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { listFindings, fixCommand, prove } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { Command } from '../components/command.tsx'
@@ -7,7 +8,6 @@ import { Head } from '../components/head.tsx'
 import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
 import { pastRegionMicros } from '../region-time.ts'
 import { useAnswer } from '../use-answer.ts'
-import { counted } from '../texts.ts'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'
 import { isInSelectedCluster } from '../selected-cluster.ts'
 import { dateAndClock } from '../time-text.ts'
@@ -77,7 +77,7 @@ const summaryOf = ({ findings, notes }: FindingsReport, listed: number, omitted:
   [
     findings.length === 0
       ? 'Nothing unsafe was found.'
-      : `${counted(findings.length + omitted, 'finding')}, from the whole history.`,
+      : `${groupedCountText(findings.length + omitted, 'finding')}, from the whole history.`,
     ...(listed < findings.length ? [`The list has the ${listed.toLocaleString('en')} of this cluster.`] : []),
     ...(omitted > 0 ? [`The command also has the ${omitted.toLocaleString('en')} least severe.`] : []),
     ...notes,

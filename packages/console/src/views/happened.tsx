@@ -1,5 +1,6 @@
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
+import { handleText } from '@hsmlab/domain'
 import { FAULTS } from '@hsmlab/protocol/local'
 import { clockJumps } from '../clock-jumps.ts'
 import { EVENTS_MAX, lastEvents } from '../history/events.ts'
@@ -8,7 +9,7 @@ import { faults } from '../live.ts'
 import { hrefOf } from '../route.ts'
 import { date, dateAndClock, span } from '../time-text.ts'
 import { moment } from '../time.ts'
-import { type Mark, markOf, nameOf, reference, sentence } from '../texts.ts'
+import { type Mark, markOf, nameOf, sentence } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { atRegionTime, regionClock, viewedRegionMicros } from '../region-time.ts'
 import { fromHistory, timeMoves } from '../history/past.ts'
@@ -65,7 +66,7 @@ export const Happened = (): JSX.Element => (
             <span>{text}</span>
           </button>
           {handle !== undefined && (
-            <a href={hrefOf('key', reference(handle))} aria-label={`History of ${nameOf(labelOf(handle), handle)}`}>
+            <a href={hrefOf('key', handleText(handle))} aria-label={`History of ${nameOf(labelOf(handle), handle)}`}>
               History
             </a>
           )}

@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { Call } from '../operator/http-calls.ts'
 import { Curve } from '../components/curve.tsx'
 import { Why } from '../components/why.tsx'
@@ -6,7 +7,6 @@ import { secondsOf } from '../rates.ts'
 import type { DrawnHsm } from '../clusters-in-view.ts'
 import { faultsOf } from '../faults-in-view.ts'
 import { isLive, viewedMicros } from '../time.ts'
-import { counted } from '../texts.ts'
 import { BreakOrHeal } from './break-or-heal.tsx'
 
 const DIGEST_LENGTH = 12
@@ -56,7 +56,7 @@ export const HsmCard = ({ hsm, top, call }: Readonly<{ hsm: DrawnHsm; top: numbe
           <small class="purpose m cut">{hit.join(', ')}</small>
         ) : (
           <small class="f">
-            {seconds.length === 0 ? 'calls not measured' : `${counted(seconds.at(-1)?.calls ?? 0, 'call')}/s`}
+            {seconds.length === 0 ? 'calls not measured' : `${groupedCountText(seconds.at(-1)?.calls ?? 0, 'call')}/s`}
           </small>
         )}
         {isLive.value && <BreakOrHeal hsm={hsm} call={call} />}

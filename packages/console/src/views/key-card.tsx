@@ -1,8 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact'
 import type { KeyHistory, HistoryHsmKey, HistoryKmsKey } from '@hsmlab/audit/replay'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { Why } from '../components/why.tsx'
-import { counted } from '../texts.ts'
 import { dateAndClock } from '../time-text.ts'
 
 /** A labelled value. Renders nothing if the value is empty. */
@@ -43,7 +43,7 @@ const InKms = ({ it }: Readonly<{ it: HistoryKmsKey }>): JSX.Element => (
     )}
     {it.grants.length > 0 && (
       <details>
-        <summary>{counted(it.grants.length, 'grant')}</summary>
+        <summary>{groupedCountText(it.grants.length, 'grant')}</summary>
         <ul class="entries">
           {it.grants.map(({ grantId, grantee, operations }) => (
             <li key={grantId}>

@@ -1,9 +1,9 @@
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { type KeyHistory, type Action, type ActionTotal, countOf, isOfKind, personText } from '@hsmlab/audit/replay'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { Choice } from '../components/choice.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
-import { counted } from '../texts.ts'
 import { ACTION_KINDS, durationText, Proofs, whatText } from '../components/action-parts.tsx'
 import { dateAndClock, knownTime } from '../time-text.ts'
 
@@ -77,7 +77,7 @@ export const Uses = ({
           : 'Nobody. ')}
       {countedText(usesCountedSinceMicros)}
       {totals.some(({ isMinute }) => isMinute) && ' Times without seconds are known only to the minute.'}
-      {omitted > 0 && ` The command has ${counted(omitted, 'more row')}.`}
+      {omitted > 0 && ` The command has ${groupedCountText(omitted, 'more row')}.`}
     </p>
     {totals.length > 0 && (
       <Table
@@ -122,7 +122,7 @@ export const Lines = ({ history: { lines, keys }, omitted }: Props): JSX.Element
         />
       </div>
       {omitted > 0 && (
-        <p class="f">{`${counted(omitted, 'older line')} did not fit. Choose a period, or run the command.`}</p>
+        <p class="f">{`${groupedCountText(omitted, 'older line')} did not fit. Choose a period, or run the command.`}</p>
       )}
       {shown.length === 0 ? (
         <p class="f">Nothing in this period.</p>

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Signal, useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { countOf, type KeyHistory } from '@hsmlab/audit/replay'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { HistoryMethods, LocalError, ParamsOf, ResultOf } from '@hsmlab/protocol/local'
 import { auditKey } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
@@ -11,7 +12,6 @@ import { KeyLink } from '../components/key-link.tsx'
 import { pastRegionMicros } from '../region-time.ts'
 import { useAnswer } from '../use-answer.ts'
 import { isLive } from '../time.ts'
-import { counted } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { Losses } from '../components/action-parts.tsx'
 import { KeyCard } from './key-card.tsx'
@@ -42,7 +42,7 @@ const titleOf = ({ keys: [key] }: KeyHistory): string | undefined =>
 
 const summaryOf = ({ story: { keys, lines, dependants }, omitted }: HistoryResult): string => {
   const isDeleted = keys.every(({ deletedAtMicros }) => deletedAtMicros !== undefined)
-  const counts = `${counted(countOf(lines, 'all') + omitted.lines, 'action')}, ${counted(dependants.length + omitted.dependants, 'dependant')}.`
+  const counts = `${groupedCountText(countOf(lines, 'all') + omitted.lines, 'action')}, ${groupedCountText(dependants.length + omitted.dependants, 'dependant')}.`
   return `${isDeleted ? 'This key is deleted. ' : ''}${counts}${isLive.value ? '' : ' Attributes and dependants are those of now.'}`
 }
 
@@ -68,7 +68,7 @@ const Remarks = ({ story: { namesakes, ...coverage }, omitted }: HistoryResult):
   <>
     <Losses {...coverage} />
     {omitted.keys + omitted.grants > 0 && (
-      <p class="notice">{`The command has ${counted(omitted.keys, 'more key')} and ${counted(omitted.grants, 'more grant')}.`}</p>
+      <p class="notice">{`The command has ${groupedCountText(omitted.keys, 'more key')} and ${groupedCountText(omitted.grants, 'more grant')}.`}</p>
     )}
     {namesakes.length > 0 && (
       <p class="notice">

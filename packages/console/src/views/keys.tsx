@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals'
 import type { JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { REPLAY } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
 import type { KeyKind, KeyPage, KeyRow } from '../history/key-list.ts'
@@ -10,7 +11,7 @@ import { Holders } from '../components/holders.tsx'
 import { KeyLink } from '../components/key-link.tsx'
 import { commandOfMoment } from '../region-time.ts'
 import { subject } from '../route.ts'
-import { counted, nameOf } from '../texts.ts'
+import { nameOf } from '../texts.ts'
 import { ClusterCell, clusterHeads, NarrowCluster } from '../components/cluster-name.tsx'
 import { hasSeveralClusters } from '../selected-cluster.ts'
 import type { Call } from '../operator/http-calls.ts'
@@ -64,7 +65,7 @@ const KINDS: ReadonlyArray<Readonly<{ value: KeyKind; text: string }>> = [
 const Summary = (): string => {
   if (page.value === undefined || hsmHistory.value._tag !== 'loaded') return ''
   const { all, deleted } = page.value.counts
-  const gone = `${counted(all - deleted, 'key')}, ${deleted.toLocaleString('en')} deleted.`
+  const gone = `${groupedCountText(all - deleted, 'key')}, ${deleted.toLocaleString('en')} deleted.`
   const past = isReading.value ? ' The names of deleted keys appear when the history is loaded.' : ''
   return `${gone}${past}${unreadText.value}`
 }

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { listGrants, listKeyStores, listKmsKeys } from '../commands.ts'
 import type { Ask } from '../history/ask.ts'
 import type { EncryptedResource } from '../history/encrypted.ts'
@@ -12,7 +13,6 @@ import { Why } from '../components/why.tsx'
 import { commandOfMoment, pastRegionMicros } from '../region-time.ts'
 import { now } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
-import { counted } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import type { Loadable } from '../loadable.ts'
 import { SearchList } from './search-list.tsx'
@@ -133,7 +133,7 @@ const LOOK_MICROS = 10_000_000
 /** `2 buckets, 1 volume`. */
 const kindsText = (all: ReadonlyArray<EncryptedResource> = []): string =>
   [...new Set(all.map(({ kind }) => kind))]
-    .map((kind) => counted(all.filter((each) => each.kind === kind).length, kind))
+    .map((kind) => groupedCountText(all.filter((each) => each.kind === kind).length, kind))
     .join(', ')
 
 const Encrypts = ({ all }: Readonly<{ all: ReadonlyArray<EncryptedResource> }>): JSX.Element => (
@@ -145,7 +145,9 @@ const Encrypts = ({ all }: Readonly<{ all: ReadonlyArray<EncryptedResource> }>):
         <li key={`${kind} ${name}`}>
           <span class="f">{kind}</span> {name}{' '}
           <span class="f">
-            {[isDefault && 'default key', objects > 0 && counted(objects, 'object')].filter(Boolean).join(', ')}
+            {[isDefault && 'default key', objects > 0 && groupedCountText(objects, 'object')]
+              .filter(Boolean)
+              .join(', ')}
           </span>
         </li>
       ))}
@@ -166,7 +168,7 @@ export const Kms = ({ ask }: Readonly<{ ask: Ask }>): JSX.Element => {
     <>
       <Head title="KMS" command={commandOfMoment(listKmsKeys())}>
         {kmsState.value._tag === 'loaded' &&
-          `${counted(rows.value.length, 'key')}, ${rows.value.filter(isInHsms).length} in your HSMs.`}
+          `${groupedCountText(rows.value.length, 'key')}, ${rows.value.filter(isInHsms).length} in your HSMs.`}
       </Head>
       {rows.value.length === 0 ? (
         <Loaded state={kmsState.value} name="the keys of KMS">

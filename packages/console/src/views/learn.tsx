@@ -1,6 +1,7 @@
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
+import { handleText } from '@hsmlab/domain'
 import { preparation, type Progress, type Step, type StepDone } from '@hsmlab/learn'
 import { learn, ofStep, prepareExercise } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
@@ -12,7 +13,6 @@ import { Head } from '../components/head.tsx'
 import { KeyLink } from '../components/key-link.tsx'
 import { regionClock } from '../region-time.ts'
 import { hrefOf, subject } from '../route.ts'
-import { reference } from '../texts.ts'
 import { Responsibilities } from './responsibilities.tsx'
 import { SmallCluster } from './small-cluster.tsx'
 
@@ -53,7 +53,7 @@ const List = ({ selected }: Readonly<{ selected: string }>): JSX.Element => (
 /** The note of a completed step, with links to the keys that it mentions. */
 const Note = ({ atMicros, note }: StepDone): JSX.Element => {
   const what = actionsInView.value.find((action) => action.atMicros === atMicros)?.what
-  const key = what && ('handle' in what ? reference(what.handle) : 'arn' in what ? what.arn : undefined)
+  const key = what && ('handle' in what ? handleText(what.handle) : 'arn' in what ? what.arn : undefined)
   return <small class="f">{key === undefined ? note : <KeyLink name={key}>{note}</KeyLink>}</small>
 }
 

@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { PRINT_ADDRESS, UP } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { healProblem } from '../heal.ts'
@@ -8,7 +9,6 @@ import { connection, status } from '../live.ts'
 import { ExplainButton } from '../components/why.tsx'
 import { subject, view } from '../route.ts'
 import { isLive } from '../time.ts'
-import { counted } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { Alarms } from './alarms.tsx'
 import { Audit } from './audit.tsx'
@@ -45,7 +45,9 @@ const Health = (): JSX.Element | undefined => {
   const down = hsms.filter(({ digest }) => digest === undefined).length
   const now = isLive.value ? '' : 'now: '
   if (down === 0) return <span class="dot">{`${now}all HSMs answer`}</span>
-  return <span class={`dot ${down === hsms.length ? 'bad' : 'mid'}`}>{`${now}${counted(down, 'HSM')} down`}</span>
+  return (
+    <span class={`dot ${down === hsms.length ? 'bad' : 'mid'}`}>{`${now}${groupedCountText(down, 'HSM')} down`}</span>
+  )
 }
 
 export const Page = ({

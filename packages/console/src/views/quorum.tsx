@@ -1,5 +1,6 @@
 import { useEffect } from 'preact/hooks'
 import type { JSX } from 'preact'
+import { handleText } from '@hsmlab/domain'
 import { inCluster, LIST_QUORUM_VALUES, listTokens } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { clusterOfHsm, historyView } from '../history/past.ts'
@@ -11,7 +12,6 @@ import { KeyLink } from '../components/key-link.tsx'
 import { Why } from '../components/why.tsx'
 import { quorumTokens, type SpreadToken, watchQuorumTokens } from '../quorum-tokens.ts'
 import { isLive } from '../time.ts'
-import { reference } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { ClusterLine } from '../components/cluster-name.tsx'
 import { hasSeveralClusters } from '../selected-cluster.ts'
@@ -46,7 +46,7 @@ const TokenRow = ({ token }: Readonly<{ token: SpreadToken }>): JSX.Element => {
     <li>
       <div class="row">
         <span>
-          <b>{username}</b> {service} {key !== 0 && <KeyLink name={reference(key)} />}
+          <b>{username}</b> {service} {key !== 0 && <KeyLink name={handleText(key)} />}
         </span>
         <Holders hsms={holders.value} has={new Set(hsmIds)} />
       </div>

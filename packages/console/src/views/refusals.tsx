@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { useSignal } from '@preact/signals'
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { Refusal } from '@hsmlab/protocol/local'
 import { WHY } from '../commands.ts'
 import { keepPolling } from '../keep-polling.ts'
@@ -9,7 +10,6 @@ import type { Call } from '../operator/http-calls.ts'
 import { Head } from '../components/head.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
 import { isLive, viewedMicros } from '../time.ts'
-import { counted } from '../texts.ts'
 import { afterFailure, type Loadable, loadable, LOADING, valueOf } from '../loadable.ts'
 import { regionClock } from '../region-time.ts'
 import { type SearchableItem, SearchList } from './search-list.tsx'
@@ -30,7 +30,7 @@ const HEADS = [{ text: 'Time' }, { text: 'Call' }, { text: 'Client', isOptional:
 const Reason = ({ call, code, count, caller, resource, cause, cure }: Row): JSX.Element => (
   <section class="card pane" aria-label="Reason">
     <h2>
-      {call} <span class="f">{count === 1 ? code : `${code}, ${counted(count, 'time')}`}</span>
+      {call} <span class="f">{count === 1 ? code : `${code}, ${groupedCountText(count, 'time')}`}</span>
     </h2>
     <p class="bad">
       <WithKeyLinks text={cause} />

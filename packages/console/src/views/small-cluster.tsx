@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { Call } from '../operator/http-calls.ts'
 import { Curve } from '../components/curve.tsx'
 import { isMeasured, newestOf } from '../rates.ts'
@@ -6,7 +7,6 @@ import { clustersInView, type DrawnHsm, hsmsInView } from '../clusters-in-view.t
 import { endText, faultsOf } from '../faults-in-view.ts'
 import { programSeconds } from '../programs-in-view.ts'
 import { isLive, viewedMicros } from '../time.ts'
-import { counted } from '../texts.ts'
 import { ClusterLine } from '../components/cluster-name.tsx'
 import { hasSeveralClusters } from '../selected-cluster.ts'
 import { BreakOrHeal } from './break-or-heal.tsx'
@@ -26,8 +26,8 @@ const Hsm = ({ hsm, clusterId, call }: Readonly<{ hsm: DrawnHsm; clusterId: stri
       <div class="row">
         {fault === undefined ? (
           <small class="f">
-            {keys !== undefined && counted(keys, 'key')}
-            {keys !== undefined && second !== undefined && `, ${counted(second.calls, 'call')}/s`}
+            {keys !== undefined && groupedCountText(keys, 'key')}
+            {keys !== undefined && second !== undefined && `, ${groupedCountText(second.calls, 'call')}/s`}
           </small>
         ) : (
           <small class="purpose">{endText(fault)}</small>

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { connection, status } from '../live.ts'
 import { type DrawnCluster, clustersInView } from '../clusters-in-view.ts'
 import { programSeconds } from '../programs-in-view.ts'
 import { isLive } from '../time.ts'
-import { counted } from '../texts.ts'
 import { historyProblem } from '../history/past.ts'
 import { isMeasured } from '../rates.ts'
 
@@ -15,7 +15,8 @@ const Outcome = (): JSX.Element => {
   if (!isMeasured.value) return <b>Measuring the calls …</b>
   const seconds = programSeconds.value.slice(-SECONDS_COUNTED)
   const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
-  if (failed > 0) return <b class="bad">{`${counted(failed, 'call')} failed in the last ${seconds.length} s.`}</b>
+  if (failed > 0)
+    return <b class="bad">{`${groupedCountText(failed, 'call')} failed in the last ${seconds.length} s.`}</b>
   return <b>{seconds.some(({ calls }) => calls > 0) ? 'No call fails.' : 'No calls at the moment.'}</b>
 }
 
@@ -23,7 +24,7 @@ const answeringText = (clusters: ReadonlyArray<DrawnCluster>): string => {
   const hsms = clusters.flatMap((cluster) => cluster.hsms)
   if (hsms.length === 0) return 'There is no HSM.'
   const answering = hsms.filter(({ isAnswering }) => isAnswering).length
-  const part = `${answering} of ${counted(hsms.length, 'HSM')}`
+  const part = `${answering} of ${groupedCountText(hsms.length, 'HSM')}`
   if (!isLive.value) return `${part} ${answering === 1 ? 'was' : 'were'} ACTIVE.`
   if (answering < 2) return `${part} ${answering === 1 ? 'answers' : 'answer'}.`
   const differ = clusters.some((each) => new Set(each.hsms.flatMap(({ digest }) => digest ?? [])).size > 1)

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { computed } from '@preact/signals'
 import type { JSX } from 'preact'
+import { groupedCountText } from '@hsmlab/event-sourcing'
 import { inCluster, LIST_USERS } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import type { Ask } from '../history/ask.ts'
@@ -13,7 +14,7 @@ import { Why } from '../components/why.tsx'
 import { commandOfMoment, regionDateAndClock } from '../region-time.ts'
 import { moment } from '../time.ts'
 import { useAnswer } from '../use-answer.ts'
-import { counted, sentence } from '../texts.ts'
+import { sentence } from '../texts.ts'
 import { Loaded } from '../components/loaded.tsx'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'
 import { commandCluster, isInSelectedCluster } from '../selected-cluster.ts'
@@ -110,7 +111,7 @@ export const Users = ({ call, ask }: Readonly<{ call: Call; ask: Ask }>): JSX.El
   <>
     <Head title="Users" command={commandOfMoment(inCluster(LIST_USERS, commandCluster.value))}>
       {hsmHistory.value._tag === 'loaded' &&
-        `${counted(rows.value.length, 'user')}. Each HSM keeps its own; clients change them on all.${unreadText.value}`}
+        `${groupedCountText(rows.value.length, 'user')}. Each HSM keeps its own; clients change them on all.${unreadText.value}`}
     </Head>
     <SearchList
       items={rows.value}

@@ -1,5 +1,6 @@
 import { type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { ObjectAttributes } from '../certificate/certificate-attributes.ts'
+import { handleText } from '../identifiers.ts'
 import type { KeyClass } from './attributes.ts'
 import { cliName, keyName } from './key-name.ts'
 
@@ -24,7 +25,7 @@ const WRONG_HALF: Readonly<Record<string, KeyClass>> = {
 
 /** The command that changes an attribute. Without a handle, the user fills in the label. */
 export const setAttributeCommand = (handle: number | undefined, name: string, value = 'true'): string => {
-  const filter = handle === undefined ? 'attr.label=LABEL' : `key-reference=0x${handle.toString(16).padStart(16, '0')}`
+  const filter = handle === undefined ? 'attr.label=LABEL' : `key-reference=${handleText(handle)}`
   return `cloudhsm-cli key set-attribute --filter ${filter} --name ${name} --value ${value}`
 }
 

@@ -1,4 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { isoTime } from '@hsmlab/event-sourcing'
 import type { LinkHello, LocalError } from '@hsmlab/protocol/local'
 import { type Refusal, refusal } from '../link/refusal.ts'
 import { hashOf, type Invitation, type Roster } from '../link/roster.ts'
@@ -30,5 +31,5 @@ export const invitationOf = (roster: Roster, secret: string, nowMicros: number):
   if (found === undefined) return refuse('TokenUnknown', `The operator does not know this token. ${cure}`)
   if (found.isUsed) return refuse('TokenUsed', `This token has been used, and a token works once. ${cure}`)
   if (found.untilMicros >= nowMicros) return E.right(found)
-  return refuse('TokenExpired', `This token expired at ${new Date(found.untilMicros / 1000).toISOString()}. ${cure}`)
+  return refuse('TokenExpired', `This token expired at ${isoTime(found.untilMicros)}. ${cure}`)
 }

@@ -10,7 +10,7 @@ import {
   systemReason,
   writeSecretFile,
 } from '@hsmlab/adapter-node/local'
-import { mutex } from '@hsmlab/event-sourcing'
+import { isoTime, mutex } from '@hsmlab/event-sourcing'
 import type { Logger } from '@hsmlab/ports'
 import { Watermark, type FolderReport, type HostLoss, missingRecordsText } from '@hsmlab/protocol/local'
 import type { Instance } from '../data-folder/instance-folder.ts'
@@ -48,7 +48,7 @@ export interface Ledger {
 const OWN_WATERMARK_MILLIS = 200
 
 const staleText = (title: string, { checkpoint: watermark, address }: Entry, { missing }: Gap): string => {
-  const time = new Date(Math.floor(watermark.atMicros / 1000)).toISOString()
+  const time = isoTime(watermark.atMicros)
   const cause =
     missing.length === 0
       ? `may lack changes: ${title} has run without this copy on ${address} at ${time}`

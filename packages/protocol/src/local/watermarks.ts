@@ -1,5 +1,5 @@
 import * as t from 'io-ts'
-import { struct } from '@hsmlab/event-sourcing'
+import { countText, struct } from '@hsmlab/event-sourcing'
 
 /**
  * The state of the logs in a data folder. `run` identifies one start of a process on that folder. `step` increases with each start
@@ -43,7 +43,7 @@ export const HostLosses = t.strict({ losses: t.readonlyArray(HostLoss) })
 
 /** `2 records of kms, 1 record of s3` */
 export const missingRecordsText = (missing: ReadonlyArray<MissingRecords>): string =>
-  missing.map(({ log, records }) => `${records} ${records === 1 ? 'record' : 'records'} of ${log}`).join(', ')
+  missing.map(({ log, records }) => `${countText(records, 'record')} of ${log}`).join(', ')
 
 /**
  * What a joined service reports about its data folder. `runs`: the last watermark of each recent run, the oldest first.

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient, InstanceAddress } from '@hsmlab/adapter-node/local'
 import { historyAt, type ReplayedHsm } from '@hsmlab/audit'
-import { keyReference } from '@hsmlab/cloudhsm-cli'
+import { handleText } from '@hsmlab/domain'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { HsmContent } from '../ports/instance.ts'
 
@@ -9,7 +9,7 @@ const contentOf = ({ hsmId, availabilityZone, keys, users }: ReplayedHsm, isMemb
   hsmId,
   availabilityZone: availabilityZone ?? '',
   isMember,
-  keys: keys.map(({ handle, label }) => ({ reference: keyReference(handle), label })),
+  keys: keys.map(({ handle, label }) => ({ reference: handleText(handle), label })),
   users: users.map(({ username }) => username),
   made: new Set(keys.filter(({ isMadeHere }) => isMadeHere).map(({ label }) => label)),
 })

@@ -1,7 +1,6 @@
 import {
   brokenText,
   clockNotes,
-  countText,
   type Evidence,
   type Finding,
   type FindingGroup,
@@ -13,6 +12,7 @@ import {
   SEVERITIES,
   subjectNamer,
 } from '@hsmlab/audit'
+import { countText } from '@hsmlab/event-sourcing'
 import { visible } from '@hsmlab/user-files'
 import type { Colour } from '../colour.ts'
 import { textTable } from '../table.ts'

@@ -4,7 +4,6 @@ import { packageVersion, type InstanceAddress } from '@hsmlab/adapter-node/local
 import {
   brokenText,
   clockNotes,
-  countText,
   inventory,
   type Inventory,
   inventoryCycloneDx,
@@ -13,6 +12,7 @@ import {
   resetNotes,
   secondText,
 } from '@hsmlab/audit'
+import { countText } from '@hsmlab/event-sourcing'
 import { visible } from '@hsmlab/user-files'
 import { movedClock } from '../moved-clock.ts'
 import { EXIT, type Outcome, lazyResult } from '../outcome.ts'

@@ -8,7 +8,6 @@ import {
   auditPeriod,
   clockNotes,
   countOf,
-  countText,
   keyHistory,
   keyPage,
   lackTexts,
@@ -19,6 +18,7 @@ import {
   timeText,
   usesAmong,
 } from '@hsmlab/audit'
+import { countText } from '@hsmlab/event-sourcing'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { EXIT, type Outcome, commandResult } from '../outcome.ts'
 import { inChunks } from './history-text.ts'

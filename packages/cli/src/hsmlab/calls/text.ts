@@ -1,4 +1,5 @@
 import { timeText } from '@hsmlab/audit'
+import { handleText } from '@hsmlab/domain'
 import type { CallStep, RecordedCall } from '@hsmlab/protocol/local'
 import { visible } from '@hsmlab/user-files'
 import type { Colour } from '../colour.ts'
@@ -18,7 +19,7 @@ const barOf = ({ fromMicros, toMicros }: CallStep, micros: number): string => {
   return ' '.repeat(from) + '█'.repeat(Math.max(1, at(toMicros) - from))
 }
 
-const keyText = (handle: number): string => `key 0x${handle.toString(16).padStart(16, '0')}`
+const keyText = (handle: number): string => `key ${handleText(handle)}`
 
 /** Formats one call, with a line for each step. */
 export const callText = (call: RecordedCall, colour: Colour): string => {

@@ -1,4 +1,5 @@
 import { timeText } from '@hsmlab/audit'
+import { isoTime } from '@hsmlab/event-sourcing'
 import {
   type Cell,
   type Exercise,
@@ -54,15 +55,13 @@ export const nextText = ({ exercise, done }: Progress, dataDirectory: string, co
   return `\n○ ${colour.strong(step.title)}\n  ${step.text}\n${indented(step.command, '    ')}\n${look}\n`
 }
 
-const timeJson = (micros: number): string => new Date(micros / 1000).toISOString()
-
 export const progressJson = ({ exercise, done }: Progress) => ({
   name: exercise.name,
   title: exercise.title,
   done: done.length,
   steps: exercise.steps.map(({ title, command }, i) => {
     const step = done[i]
-    return { title, command, ...(step !== undefined && { doneAt: timeJson(step.atMicros), note: step.note }) }
+    return { title, command, ...(step !== undefined && { doneAt: isoTime(step.atMicros), note: step.note }) }
   }),
 })
 

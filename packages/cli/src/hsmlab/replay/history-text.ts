@@ -1,5 +1,6 @@
-import { CLASS_NAMES, KEY_TYPE_NAMES, keyReference } from '@hsmlab/cloudhsm-cli'
+import { CLASS_NAMES, KEY_TYPE_NAMES } from '@hsmlab/cloudhsm-cli'
 import { brokenText, type History, type ReplayedService, type ReplayedCluster, type ReplayedHsm } from '@hsmlab/audit'
+import { handleText } from '@hsmlab/domain'
 import { textTable } from '../table.ts'
 
 /** `replay --json`: keys, types and classes are named as in CloudHSM CLI. */
@@ -8,7 +9,7 @@ export const historyJson = ({ clusters, hsms, broken, ...services }: History) =>
   hsms: hsms.map(({ keys, deletedKeys, ...hsm }) => ({
     ...hsm,
     keys: keys.map(({ handle, generation, owner, keyType, keyClass, label }) => ({
-      keyReference: keyReference(handle),
+      keyReference: handleText(handle),
       generation,
       owner,
       keyType: KEY_TYPE_NAMES[keyType],
@@ -30,7 +31,7 @@ const hsmText = ({ hsmId, records, phase, availabilityZone, users, keys, deleted
     locked ? 'locked' : failures > 0 ? `${failures} wrong passwords` : '',
   ])
   const keyRows = keys.map(({ handle, keyType, keyClass, label, owner }) => [
-    keyReference(handle),
+    handleText(handle),
     KEY_TYPE_NAMES[keyType],
     CLASS_NAMES[keyClass],
     label,

@@ -1,5 +1,4 @@
-import { keyReference } from '@hsmlab/cloudhsm-cli'
-import type { KeyHandle } from '@hsmlab/domain'
+import { handleText, type KeyHandle } from '@hsmlab/domain'
 import type { KeyOrigin } from '@hsmlab/domain/hsm'
 import { brokenText, isoTimeText, type KeyChangeMade, type KeyEvent, type KeyLife } from '@hsmlab/audit'
 import { textTable } from '../table.ts'
@@ -12,7 +11,7 @@ const CREATED: Readonly<Record<KeyOrigin['by'], string>> = {
 }
 
 const throughText = ({ by, through }: KeyOrigin): string =>
-  by === 'import' ? '' : ` ${by === 'unwrap' ? 'under' : 'from'} ${keyReference(through)}`
+  by === 'import' ? '' : ` ${by === 'unwrap' ? 'under' : 'from'} ${handleText(through)}`
 
 const supersededText = (superseded: ReadonlyArray<string>): string =>
   superseded.length === 0 ? '' : `; superseded: ${superseded.join(', ')}`
@@ -28,7 +27,7 @@ type Description = Readonly<{ what: string; detail: string }>
 const descriptionOf = (event: KeyEvent): Description => {
   switch (event._tag) {
     case 'Generated': {
-      const pair = event.otherHalf === undefined ? '' : `, one half of a pair with ${keyReference(event.otherHalf)}`
+      const pair = event.otherHalf === undefined ? '' : `, one half of a pair with ${handleText(event.otherHalf)}`
       return { what: 'generated', detail: `by ${event.owner}${pair}` }
     }
     case 'Created':
@@ -40,7 +39,7 @@ const descriptionOf = (event: KeyEvent): Description => {
     case 'SessionKeyDestroyed':
       return { what: 'destroyed', detail: 'session key' }
     case 'Wrapped':
-      return { what: 'wrapped', detail: `under ${keyReference(event.under)}` }
+      return { what: 'wrapped', detail: `under ${handleText(event.under)}` }
     case 'CopiedOut':
       return { what: 'extracted', detail: 'for replication' }
     case 'Inserted': {
@@ -65,7 +64,7 @@ const descriptionOf = (event: KeyEvent): Description => {
 
 /** The output of `replay --key --json`. */
 export const keyLifeJson = (handle: KeyHandle, { steps, broken }: KeyLife) => ({
-  keyReference: keyReference(handle),
+  keyReference: handleText(handle),
   life: steps.map(({ event, ...step }) => ({ ...step, ...descriptionOf(event) })),
   broken,
 })
@@ -82,12 +81,12 @@ export const keyLifeText = (handle: KeyHandle, { steps, broken }: KeyLife): stri
       reference === undefined ? '' : `reference ${reference}`,
     ]
   })
-  return [keyReference(handle), textTable(rows, '  '), ...broken.map(brokenText)].join('\n')
+  return [handleText(handle), textTable(rows, '  '), ...broken.map(brokenText)].join('\n')
 }
 
 /** The error for a key that no log mentions. */
 export const keyUnknownText = (handle: KeyHandle, { broken }: KeyLife): string => {
-  const reference = keyReference(handle)
+  const reference = handleText(handle)
   return broken.length === 0
     ? `No HSM ever held a key ${reference}.`
     : `No readable log mentions a key ${reference}.\n${broken.map(brokenText).join('\n')}`

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { handleText } from '@hsmlab/domain'
 import { toBase64 } from '@hsmlab/event-sourcing'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { SIGNATURE_METHODS, type SignatureMethod } from '../crypto/signature-methods.ts'
 import { bytesGiven } from '../files.ts'
-import { keyReference } from '../key/view.ts'
 import { CLUSTER_ID, dataOptions, filter } from '../options.ts'
 import { APPROVAL, handInApproval } from './approval.ts'
 import { ask, askForCode } from './ask.ts'
@@ -30,7 +30,7 @@ const sign =
     if (E.isLeft(approved)) return approved
     const answer = await ask(context, 'sign', { handle, ...how, message: toBase64(message) })
     if (E.isLeft(answer)) return answer
-    return E.right({ 'key-reference': keyReference(handle), signature: answer.right.signature })
+    return E.right({ 'key-reference': handleText(handle), signature: answer.right.signature })
   }
 
 /** The return values of an HSM for a wrong signature. */

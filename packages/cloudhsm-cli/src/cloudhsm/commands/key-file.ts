@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { readPemFile } from '@hsmlab/adapter-node/local'
+import { handleText } from '@hsmlab/domain'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
@@ -9,7 +10,7 @@ import { isFolder, makeFolder, writeBytes } from '../files.ts'
 import { templateOf } from '../key/new-key.ts'
 import { PUBLIC_KEY_KINDS, publicKeyOf } from '../key/public-key.ts'
 import { pemText } from '../key/pem-text.ts'
-import { keyReference, keyView, type LocalKeyView } from '../key/view.ts'
+import { keyView, type LocalKeyView } from '../key/view.ts'
 import { attributes, CLUSTER_ID, filter, label } from '../options.ts'
 import { ask } from './ask.ts'
 import { isReferenceEncoding, REFERENCE_ENCODINGS, referenceText } from './reference-file.ts'
@@ -78,7 +79,7 @@ const writeAllKeys = async (context: CommandContext, folder: string): Promise<Co
   const made = await makeFolder(folder)
   if (E.isLeft(made)) return made
   for (const key of keys) {
-    const written = await writeKey(context, KSP, key, join(folder, keyReference(key.key.handle)))
+    const written = await writeKey(context, KSP, key, join(folder, handleText(key.key.handle)))
     if (E.isLeft(written)) return written
   }
   return E.right(GENERATED)
@@ -92,7 +93,7 @@ const generateFile = async (context: CommandContext, given: CliArguments): Promi
   const key = await selectKey(context, given)
   if (E.isLeft(key)) return key
   const isInFolder = encoding === KSP && (await isFolder(path))
-  const file = isInFolder ? join(path, keyReference(key.right.key.handle)) : path
+  const file = isInFolder ? join(path, handleText(key.right.key.handle)) : path
   const written = await writeKey(context, encoding, key.right, file)
   return E.isLeft(written) ? written : E.right(GENERATED)
 }

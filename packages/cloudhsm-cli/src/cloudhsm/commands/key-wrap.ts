@@ -1,11 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
+import { handleText } from '@hsmlab/domain'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { textOf } from '../../syntax/given.ts'
 import { writeBytes } from '../files.ts'
 import { hexText } from '../key/hex.ts'
-import { keyReference } from '../key/view.ts'
 import { WRAP_METHODS, type WrapMethod } from '../key/wrap-methods.ts'
 import { CLUSTER_ID, filter } from '../options.ts'
 import { handInApproval, PAYLOAD_APPROVAL, WRAPPING_APPROVAL } from './approval.ts'
@@ -44,8 +44,8 @@ const wrap =
     if (E.isLeft(written)) return written
     return E.right(
       members(joint, {
-        'payload-key-reference': keyReference(handle),
-        'wrapping-key-reference': keyReference(wrappingHandle),
+        'payload-key-reference': handleText(handle),
+        'wrapping-key-reference': handleText(wrappingHandle),
         ...(iv === undefined ? {} : { iv: hexText(toBase64(iv)) }),
         'wrapped-key-data': toBase64(data),
       }),

@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
 import type * as t from 'io-ts'
+import { handleText } from '@hsmlab/domain'
 import { AdminService, isKeyService, QuorumService } from '@hsmlab/domain/hsm'
 import { type Base64, fromBase64, type Json, toBase64 } from '@hsmlab/event-sourcing'
 import { areHsm2m } from '@hsmlab/protocol'
@@ -8,7 +9,6 @@ import type { LocalToken } from '@hsmlab/protocol/local'
 import type { CliArguments, CliOption } from '../../syntax/syntax.ts'
 import { countOf, decodedOf, textOf } from '../../syntax/given.ts'
 import type { CliCommand, CommandContext, CommandResult } from '../command.ts'
-import { keyReference } from '../key/view.ts'
 import { CLUSTER_ID, filter } from '../options.ts'
 import { writeApprovalFile, writeUnsigned } from '../token-file.ts'
 import { APPROVAL, handInApproval, ONE_LOGIN } from './approval.ts'
@@ -52,7 +52,7 @@ const generate = async (context: CommandContext, given: CliArguments): Promise<C
   const issued = await ask(context, 'issueToken', { service: wanted.right, key: handle })
   if (E.isLeft(issued)) return issued
   const { approvalData } = issued.right
-  const reference = isForKey ? keyReference(handle) : undefined
+  const reference = isForKey ? handleText(handle) : undefined
   const token = sha256(fromBase64(approvalData))
   const written = wrote(path, await writeApprovalFile(path, wanted.right, reference, approvalData, token))
   return context.isSingle ? E.map((data: Json): Json => ({ ...(data as object), note: ONE_LOGIN }))(written) : written
@@ -63,7 +63,7 @@ const tokenView = (token: t.TypeOf<typeof LocalToken>) =>
     ? {
         username: token.username,
         service: token.service,
-        'key-reference': keyReference(token.key),
+        'key-reference': handleText(token.key),
         'minimum-token-count': token.count,
       }
     : {

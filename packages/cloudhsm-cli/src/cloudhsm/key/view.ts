@@ -1,5 +1,6 @@
 import type * as t from 'io-ts'
 import { type CurveName, curveOfEcParams, ecParams, isEd25519Params, ML_DSA_PARAMETER_SETS } from '@hsmlab/crypto'
+import { handleText } from '@hsmlab/domain'
 import type { ObjectAttributes } from '@hsmlab/domain/hsm'
 import { type Base64, fromBase64, type Json, toBase64, utf8Text } from '@hsmlab/event-sourcing'
 import type { LocalKey } from '@hsmlab/protocol/local'
@@ -16,9 +17,6 @@ import {
 } from './object-size.ts'
 
 export type LocalKeyView = t.TypeOf<typeof LocalKey>
-
-/** `0x` and 16 hex digits. */
-export const keyReference = (handle: number): string => `0x${handle.toString(16).padStart(16, '0')}`
 
 const EMPTY = '' as Base64
 
@@ -89,7 +87,7 @@ const attributesView = (attributes: ObjectAttributes) => {
 export const keyView = ({ key, coverage }: LocalKeyView): Json => {
   const holding = (username: string) => ({ username, 'key-coverage': coverage })
   return {
-    'key-reference': keyReference(key.handle),
+    'key-reference': handleText(key.handle),
     'key-info': {
       'key-owners': [holding(key.owner)],
       'shared-users': key.sharedWith.map(holding),
@@ -105,6 +103,6 @@ export const keyView = ({ key, coverage }: LocalKeyView): Json => {
 
 /** A key as `key list` prints it without `--verbose`, and to admins. */
 export const keySummary = ({ key }: LocalKeyView): Json => ({
-  'key-reference': keyReference(key.handle),
+  'key-reference': handleText(key.handle),
   attributes: { label: labelText(key.attributes.CKA_LABEL ?? EMPTY) },
 })
