@@ -25,7 +25,7 @@ x-hsmlab: &hsmlab
   pull_policy: never # `instance` builds it. An image of this name in a registry is not ours.
   tmpfs:
     - /tmp
-    - /hsmlab # The image has a volume there, for the whole product in one container.
+    - /hsmlab # The image has a volume there, for all of hsmlab in one container.
   restart: unless-stopped
   stop_grace_period: 15s
 

@@ -28,7 +28,7 @@ const askService = async (path) => {
   end('the socket was closed')
 }
 
-const askProduct = async (folder) => {
+const askInstance = async (folder) => {
   const { endpoint } = JSON.parse(readFileSync(join(folder, 'instance.json'), 'utf8'))
   const answer = await fetch(`${endpoint}/health`)
   end(answer.status === 503 ? await answer.text() : undefined)
@@ -36,6 +36,6 @@ const askProduct = async (folder) => {
 
 if (process.env.HSMLAB_HEALTH_SOCKET) await askService(process.env.HSMLAB_HEALTH_SOCKET)
 else
-  await askProduct(process.env.HSMLAB_DATA).catch((error) =>
+  await askInstance(process.env.HSMLAB_DATA).catch((error) =>
     end(error.code === 'ENOENT' ? 'not ready yet' : error.message),
   )

@@ -21,7 +21,7 @@ static bool exists_in(const char *folder, const char *name) {
 }
 
 /* Reads the socket's path from `<data>/instance.json`. The socket is outside the data folder if that path would be too long. */
-static place_t place_of_product(const char *data, char path[PATH_ROOM]) {
+static place_t place_of_instance(const char *data, char path[PATH_ROOM]) {
   char text[2 * PATH_ROOM];
   if (join(path, data, "instance.json") && read_text(path, text, sizeof text) &&
       json_text(json_member(json_start(text), "pkcs11Socket"), path, PATH_ROOM)) {
@@ -43,13 +43,13 @@ static bool names_servers(const char *configuration, bool is_instance_near) {
 }
 
 /* Whether `data` is the data folder of an instance. The settings there list the HSMs' addresses, on which nothing listens. */
-static bool is_product(const char *data) {
+static bool is_instance(const char *data) {
   return exists_in(data, "keys") || exists_in(data, "instance.json") || exists_in(data, "pkcs11.sock");
 }
 
 /* Finds the data folder that contains a settings file. Follows symbolic links. */
-static bool find_product_of(const char *settings, char data[PATH_ROOM]) {
-  return find_real_path(settings, data) && to_parent(data) && to_parent(data) && is_product(data);
+static bool find_instance_of(const char *settings, char data[PATH_ROOM]) {
+  return find_real_path(settings, data) && to_parent(data) && to_parent(data) && is_instance(data);
 }
 
 /* AWS's library is in `lib`, and its settings file is in the sibling folder `etc`. */
@@ -91,7 +91,7 @@ static const char *path_in(const char *variable, char expanded[PATH_ROOM]) {
 
 /* A copy of this library in `<data>/bound` uses that instance. It serves programs that cannot change their environment, such as a JVM. */
 static bool find_bound_data(char data[PATH_ROOM]) {
-  return find_this_library(data) && to_parent(data) && strcmp(name_in(data), "bound") == 0 && to_parent(data) && is_product(data);
+  return find_this_library(data) && to_parent(data) && strcmp(name_in(data), "bound") == 0 && to_parent(data) && is_instance(data);
 }
 
 static const char *named_data(char data[PATH_ROOM]) { return find_bound_data(data) ? data : path_in("HSMLAB_DATA", data); }
@@ -134,20 +134,20 @@ static place_t find_place(char path[PATH_ROOM]) {
   if (socket != NULL) return copy_path(path, socket) ? SOCKET : NOWHERE;
   bool has_data = find_data(data);
   /* A folder that has settings but no instance belongs to a client on another host. */
-  bool is_chosen = has_data && is_data_named() && (is_product(data) || !exists_in(data, "etc/" SETTINGS_NAME));
+  bool is_chosen = has_data && is_data_named() && (is_instance(data) || !exists_in(data, "etc/" SETTINGS_NAME));
   if (!is_chosen && has_settings) {
-    if (find_product_of(path, beside)) return place_of_product(beside, path);
-    if (names_servers(path, has_data && is_product(data))) return NETWORK;
+    if (find_instance_of(path, beside)) return place_of_instance(beside, path);
+    if (names_servers(path, has_data && is_instance(data))) return NETWORK;
   }
-  return has_data ? place_of_product(data, path) : NOWHERE;
+  return has_data ? place_of_instance(data, path) : NOWHERE;
 }
 
 /* An instance reads the cloudhsm-pkcs11.cfg in its data folder itself, because p11-kit's library sends no settings. */
 bool find_own_settings(char path[PATH_ROOM]) {
-  char data[PATH_ROOM], real[PATH_ROOM], of_product[PATH_ROOM];
+  char data[PATH_ROOM], real[PATH_ROOM], of_instance[PATH_ROOM];
   if (!find_settings(path) || !find_real_path(path, real)) return false;
-  if (strcmp(COMPONENT, "pkcs11") != 0 || !find_product_of(path, data)) return true;
-  return !join(of_product, data, "etc/" SETTINGS_NAME) || strcmp(of_product, real) != 0;
+  if (strcmp(COMPONENT, "pkcs11") != 0 || !find_instance_of(path, data)) return true;
+  return !join(of_instance, data, "etc/" SETTINGS_NAME) || strcmp(of_instance, real) != 0;
 }
 
 static void tell_about(const char *path, const char *why) {
@@ -178,9 +178,9 @@ static bool open_network(const char *configuration, size_t cluster, wire_t *wire
 
 static atomic_bool is_remote;
 
-bool is_product_remote(void) { return atomic_load(&is_remote); }
+bool is_instance_remote(void) { return atomic_load(&is_remote); }
 
-bool is_product_here(void) {
+bool is_instance_here(void) {
   char path[PATH_ROOM];
   return find_place(path) == SOCKET;
 }
@@ -190,7 +190,7 @@ size_t count_clusters(void) {
   return find_place(path) == NETWORK ? count_remotes(path) : 1;
 }
 
-bool connect_to_product(size_t cluster, wire_t *wire) {
+bool connect_to_instance(size_t cluster, wire_t *wire) {
   char path[PATH_ROOM] = "";
   place_t place = find_place(path);
   atomic_store(&is_remote, place == NETWORK);
@@ -206,14 +206,14 @@ void prepare_to_connect(void) {
   if (find_place(path) == NETWORK) tls_load();
 }
 
-void tell_no_product(void) {
+void report_no_instance(void) {
   static const char nobody[] = "no hsmlab answers; is it up, and HSMLAB_DATA set?";
   char path[PATH_ROOM], text[PATH_ROOM + 200];
   bool has_settings = find_settings(path);
   problem_t problem = has_settings ? check_readable(path) : 0;
   if (problem != 0) return tell_problem(path, problem);
   bool is_local = path_in("HSMLAB_PKCS11_SOCKET", text) != NULL || find_data(text);
-  if (is_local || !has_settings || find_product_of(path, text)) return tell(nobody, sizeof nobody - 1);
+  if (is_local || !has_settings || find_instance_of(path, text)) return tell(nobody, sizeof nobody - 1);
   int length = snprintf(text, sizeof text, "%s %s. Set a server with: " CONFIGURE_TOOL " -a ADDRESS", path, why_no_remote(path));
   tell(text, (size_t)length);
 }

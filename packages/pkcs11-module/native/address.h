@@ -13,20 +13,20 @@ size_t count_clusters(void);
  * Connects `wire` to the local instance's socket or pipe, or to the servers of `cluster` in the settings.
  * docs/reference/client.md gives the lookup order.
  */
-bool connect_to_product(size_t cluster, wire_t *wire);
+bool connect_to_instance(size_t cluster, wire_t *wire);
 
 /* Finds this program's settings file. False if there is none, or if the instance reads that file itself. */
 bool find_own_settings(char path[PATH_ROOM]);
 
-/* Whether `connect_to_product` would use a local socket. */
-bool is_product_here(void);
+/* Whether `connect_to_instance` would use a local socket. */
+bool is_instance_here(void);
 
 /* Loads the TLS library if the connection will need it. Must be called without holding a lock. */
 void prepare_to_connect(void);
 /* Whether the last connection attempt used the network. If so, its errors have already been printed. */
-bool is_product_remote(void);
+bool is_instance_remote(void);
 
 /* Prints why no address was found, and how to fix that. */
-void tell_no_product(void);
+void report_no_instance(void);
 
 #endif

@@ -6,7 +6,7 @@
 #pragma GCC diagnostic ignored "-Wunused-parameter"
 
 /* For some unsupported functions, a hint that names the alternative on CloudHSM. */
-static const struct { const char *function, *cure; } CURES[] = {
+static const struct { const char *function, *hint; } HINTS[] = {
   { "C_InitToken", ". A cluster is initialized through the AWS API" },
   { "C_InitPIN", ". An admin creates a user with: cloudhsm-cli user create --username USER --role crypto-user" },
   { "C_SetPIN", ". Change a password with: cloudhsm-cli user change-password --username USER --role crypto-user" },
@@ -14,9 +14,9 @@ static const struct { const char *function, *cure; } CURES[] = {
 };
 
 static CK_RV not_supported(const char *function) {
-  const char *cure = "";
-  for (size_t i = 0; i < sizeof CURES / sizeof *CURES; i++) if (strcmp(CURES[i].function, function) == 0) cure = CURES[i].cure;
-  CK_RV code = refusal(CKR_FUNCTION_NOT_SUPPORTED, "CloudHSM's PKCS#11 library does not have %s%s", function, cure);
+  const char *hint = "";
+  for (size_t i = 0; i < sizeof HINTS / sizeof *HINTS; i++) if (strcmp(HINTS[i].function, function) == 0) hint = HINTS[i].hint;
+  CK_RV code = refusal(CKR_FUNCTION_NOT_SUPPORTED, "CloudHSM's PKCS#11 library does not have %s%s", function, hint);
   /* Not reported, because programs poll this function to detect new tokens. */
   return strcmp(function, "C_WaitForSlotEvent") == 0 ? code : reported(function, code);
 }

@@ -123,7 +123,7 @@ static link_t *link_new(size_t cluster, const link_t *broken) {
   link->cluster = cluster;
   atomic_store(&link->changes, link->serial << 32);
   wire_t wire;
-  if (connect_to_product(cluster, &wire)) link->connection = connection_open(wire);
+  if (connect_to_instance(cluster, &wire)) link->connection = connection_open(wire);
   if (link->connection != NULL && greet(link->connection, cluster, broken != NULL)) {
     bool inherits = broken != NULL && !was_reset(link, broken);
     link->sessions = inherits ? broken->sessions : sessions_new(cluster);
@@ -268,7 +268,7 @@ static CK_RV begin_links(void) {
   problem_t problem = draw_random(object_seed, sizeof object_seed);
   if (problem != 0) return refusal(CKR_GENERAL_ERROR, "The system gives no random bytes: %s", explain_problem(problem, text));
   if (connect_all()) return CKR_OK;
-  if (!is_product_remote() && !lines[0].is_refused) tell_no_product();
+  if (!is_instance_remote() && !lines[0].is_refused) report_no_instance();
   return refusal(CKR_GENERAL_ERROR, "%s", last_reason());
 }
 
@@ -320,7 +320,7 @@ void link_report(const char *function, CK_RV code, const char *reason) {
   }
   /* Connect only to a local instance: a network connection could block the program for seconds. */
   wire_t wire;
-  connection_t *connection = is_product_here() && connect_to_product(0, &wire) ? connection_open(wire) : NULL;
+  connection_t *connection = is_instance_here() && connect_to_instance(0, &wire) ? connection_open(wire) : NULL;
   if (connection == NULL) return;
   send_report(connection, function, code, reason);
   connection_free(connection);

@@ -75,8 +75,8 @@ void log_line(const char *level, const char *text, size_t length) {
   char line[LINE_MAX_BYTES + 1], time[32], word[8] = "";
   strftime(time, sizeof time, "%Y-%m-%dT%H:%M:%S", &utc);
   for (size_t i = 0; LEVELS[rank][i] != '\0'; i++) word[i] = LEVELS[rank][i] & ~0x20;
-  int shown = length < LINE_MAX_BYTES - 100 ? (int)length : LINE_MAX_BYTES - 100;
-  int whole = snprintf(line, sizeof line, "%s.%03dZ %s %.*s\n", time, (int)(now % 1000), word, shown, text);
+  int printed_length = length < LINE_MAX_BYTES - 100 ? (int)length : LINE_MAX_BYTES - 100;
+  int whole = snprintf(line, sizeof line, "%s.%03dZ %s %.*s\n", time, (int)(now % 1000), word, printed_length, text);
   for (int i = 0; i < whole - 1; i++) if ((unsigned char)line[i] < ' ') line[i] = ' ';
   if (logging.to_terminal) return write_to_standard_error(line, (size_t)whole);
   put_away(now / 1000);

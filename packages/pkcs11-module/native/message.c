@@ -96,8 +96,8 @@ uint32_t get_u32(reader_t *reader) { return (uint32_t)get_number(reader, 4); }
 uint64_t get_u64(reader_t *reader) { return get_number(reader, 8); }
 
 bool get_string(reader_t *reader, const uint8_t **bytes, size_t *length) {
-  uint32_t told = get_u32(reader);
-  *bytes = told == NULL_LENGTH ? NULL : take(reader, told);
-  *length = *bytes == NULL ? 0 : told;
+  uint32_t stated_length = get_u32(reader);
+  *bytes = stated_length == NULL_LENGTH ? NULL : take(reader, stated_length);
+  *length = *bytes == NULL ? 0 : stated_length;
   return *bytes != NULL;
 }

@@ -13,19 +13,19 @@ enum { TEXT_MAX = REASON_ROOM - 1, AGAIN_SECONDS = 10, KEPT = 8 };
 
 typedef struct {
   char text[TEXT_MAX + 1];
-  int64_t told_at;
-} told_t;
+  int64_t reported_at;
+} reported_line_t;
 
 /* Whether the line was printed recently. If not, it replaces the oldest remembered line. */
-static bool is_told(const char *line, int64_t now) {
-  static told_t kept[KEPT];
-  told_t *oldest = kept;
-  for (told_t *each = kept; each < kept + KEPT; each++) {
-    if (strcmp(line, each->text) == 0 && now - each->told_at < AGAIN_SECONDS * SECOND_NANOS) return true;
-    if (each->told_at < oldest->told_at) oldest = each;
+static bool was_reported(const char *line, int64_t now) {
+  static reported_line_t kept[KEPT];
+  reported_line_t *oldest = kept;
+  for (reported_line_t *each = kept; each < kept + KEPT; each++) {
+    if (strcmp(line, each->text) == 0 && now - each->reported_at < AGAIN_SECONDS * SECOND_NANOS) return true;
+    if (each->reported_at < oldest->reported_at) oldest = each;
   }
   strcpy(oldest->text, line);
-  oldest->told_at = now;
+  oldest->reported_at = now;
   return false;
 }
 
@@ -38,7 +38,7 @@ static void print(const char *text, size_t length) {
   line[length] = '\0';
   /* If another thread is printing, drop this line instead of waiting. */
   if (length == 0 || atomic_flag_test_and_set(&busy)) return;
-  bool again = is_told(line, now_nanos());
+  bool again = was_reported(line, now_nanos());
   atomic_flag_clear(&busy);
   if (again) return;
   char whole[sizeof LIBRARY + sizeof line + 2];

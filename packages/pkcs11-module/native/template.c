@@ -111,9 +111,9 @@ static bool get_attribute(reader_t *reader, CK_ATTRIBUTE *attribute) {
   if (get_u32(reader) != type_of(attribute)) reader->malformed = true;
   attribute->ulValueLen = CK_UNAVAILABLE_INFORMATION;
   if (get_u8(reader) == 0) return true;
-  uint32_t told = get_u32(reader);
+  uint32_t stated_length = get_u32(reader);
   if (!get_string(reader, &value, &length)) {
-    if (attribute->pValue == NULL && !reader->malformed) attribute->ulValueLen = told / widening_of(attribute);
+    if (attribute->pValue == NULL && !reader->malformed) attribute->ulValueLen = stated_length / widening_of(attribute);
     return true;
   }
   if (length / widening_of(attribute) > room) return false;

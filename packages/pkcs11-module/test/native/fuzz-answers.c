@@ -35,7 +35,7 @@ static void open_ends(void) {
 
 size_t count_clusters(void) { return 1; }
 
-bool connect_to_product(size_t cluster, wire_t *wire) {
+bool connect_to_instance(size_t cluster, wire_t *wire) {
   (void)cluster;
   *wire = (wire_t){ { module_end }, NULL };
   module_end = -1;
@@ -44,13 +44,13 @@ bool connect_to_product(size_t cluster, wire_t *wire) {
 
 void prepare_to_connect(void) {}
 
-void tell_no_product(void) {}
+void report_no_instance(void) {}
 
 bool find_own_settings(char path[PATH_ROOM]) { return path == NULL; }
 
-bool is_product_remote(void) { return false; }
+bool is_instance_remote(void) { return false; }
 
-bool is_product_here(void) { return true; }
+bool is_instance_here(void) { return true; }
 
 static void answer_bytes(const uint8_t *bytes, size_t length) {
   if (length > 0 && write(other_end, bytes, length) != (ssize_t)length) abort();

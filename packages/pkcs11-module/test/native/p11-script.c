@@ -161,9 +161,9 @@ static CK_RV slots(void) {
 }
 
 static CK_RV info(void) {
-  CK_SESSION_INFO told = { 0 };
-  CK_RV code = p11->C_GetSessionInfo(number(1), &told);
-  printf(" %lu", told.state);
+  CK_SESSION_INFO info = { 0 };
+  CK_RV code = p11->C_GetSessionInfo(number(1), &info);
+  printf(" %lu", info.state);
   return code;
 }
 
@@ -182,8 +182,8 @@ static CK_RV reload(void) {
 }
 
 static void *ask(void *session) {
-  CK_SESSION_INFO told;
-  p11->C_GetSessionInfo((CK_SESSION_HANDLE)(size_t)session, &told);
+  CK_SESSION_INFO info;
+  p11->C_GetSessionInfo((CK_SESSION_HANDLE)(size_t)session, &info);
   return NULL;
 }
 
@@ -195,9 +195,9 @@ static CK_RV aside(void) {
 
 /* token: prints the start of the label, the maximum PIN length and the free private memory. */
 static CK_RV token(void) {
-  CK_TOKEN_INFO told = { 0 };
-  CK_RV code = p11->C_GetTokenInfo(1, &told);
-  printf(" %.4s %lu %ld", (char *)told.label, told.ulMaxPinLen, (long)told.ulFreePrivateMemory);
+  CK_TOKEN_INFO info = { 0 };
+  CK_RV code = p11->C_GetTokenInfo(1, &info);
+  printf(" %.4s %lu %ld", (char *)info.label, info.ulMaxPinLen, (long)info.ulFreePrivateMemory);
   return code;
 }
 

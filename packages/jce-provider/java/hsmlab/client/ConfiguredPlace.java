@@ -43,7 +43,7 @@ public final class ConfiguredPlace implements Place {
     if (!certain.isEmpty()) return new Network((isSimulated ? settings.withHsmAddresses(addresses) : settings).withServers(certain));
     Place usual = usualPlace(isSimulated);
     Settings ofHsms = settings.withHsmAddresses(addresses);
-    if (usual instanceof Product product) return new ConfiguredPlace(product.with(ofHsms), ofHsms, isSimulated ? null : direct);
+    if (usual instanceof LocalInstance instance) return new ConfiguredPlace(instance.with(ofHsms), ofHsms, isSimulated ? null : direct);
     List<Settings.Server> listeners = usual == null ? List.of() : usual.settings().listeners();
     if (listeners.isEmpty()) return direct;
     for (Settings.Server server : servers) {

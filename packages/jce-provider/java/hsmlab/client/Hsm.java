@@ -113,7 +113,7 @@ public final class Hsm {
   }
 
   private void greet(Connection next) {
-    byte[] settings = place.settings().forProduct();
+    byte[] settings = place.settings().forInstance();
     byte[] hello = Arrays.copyOf(seed, SEED_SIZE + settings.length);
     System.arraycopy(settings, 0, hello, SEED_SIZE, settings.length);
     next.exchange(new Request(Call.INITIALIZE).fromProgram(programName(), connection != null).data(HANDSHAKE).u8(0).data(hello));

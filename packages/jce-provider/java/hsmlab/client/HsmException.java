@@ -13,11 +13,11 @@ public final class HsmException extends RuntimeException {
   /** The line for the program's log. Empty if nothing should be logged. */
   final String logLine;
 
-  /** @param told the text that the other libraries write to standard error, often CloudHSM's own message */
-  HsmException(long code, String told, String logLine, String reason) {
-    super(messageOf(code, told.isEmpty() ? logLine : told, reason));
+  /** @param errorText the text that the other libraries write to standard error, often CloudHSM's own message */
+  HsmException(long code, String errorText, String logLine, String reason) {
+    super(messageOf(code, errorText.isEmpty() ? logLine : errorText, reason));
     this.code = code;
-    this.reason = reason.isEmpty() ? told : reason;
+    this.reason = reason.isEmpty() ? errorText : reason;
     this.logLine = logLine;
   }
 

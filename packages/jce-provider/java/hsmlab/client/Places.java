@@ -39,16 +39,16 @@ public final class Places {
     Path file = settingsFile(data, named != null);
     Settings settings = file == null ? Settings.none() : Settings.read(file);
     Path socket = variable("HSMLAB_PKCS11_SOCKET");
-    if (socket != null) return new Product(socket, settings);
+    if (socket != null) return new LocalInstance(socket, settings);
     // A folder with settings but no instance belongs to a client on another host.
-    if (named != null && (Product.has(named) || !Files.exists(named.resolve(SETTINGS)))) return Product.in(named, settings);
+    if (named != null && (LocalInstance.has(named) || !Files.exists(named.resolve(SETTINGS)))) return LocalInstance.in(named, settings);
     if (file != null) {
       // Settings in a data folder contain the addresses of simulated HSMs, where nothing listens.
       Path folder = file.toRealPath().getParent().getParent();
-      if (folder != null && Product.has(folder)) return Product.in(folder, settings);
+      if (folder != null && LocalInstance.has(folder)) return LocalInstance.in(folder, settings);
       if (data == null || !settings.listeners().isEmpty()) return new Network(settings);
     }
-    return data == null ? null : Product.in(data, settings);
+    return data == null ? null : LocalInstance.in(data, settings);
   }
 
   private static Path nearestData() {

@@ -203,7 +203,7 @@ public final class Settings {
   }
 
   /** The settings to send to hsmlab, which applies the options and reports errors with file and line. */
-  byte[] forProduct() {
+  byte[] forInstance() {
     return ((text == null ? Json.write(root) : text) + "\0jce\0" + name()).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -74,8 +74,8 @@ public final class HsmKeyStore extends KeyStoreSpi {
   public Key getKey(KeySpec wanted) throws InvalidKeySpecException {
     List<Key> keys = getKeys(wanted);
     if (keys.size() < 2) return keys.isEmpty() ? null : keys.get(0);
-    String cure = ". Add attributes, such as OBJECT_CLASS, or call getKeys.";
-    throw hsm.logged(new InvalidKeySpecException("KeyStore should return only one key, and found " + keys.size() + cure));
+    String fix = ". Add attributes, such as OBJECT_CLASS, or call getKeys.";
+    throw hsm.logged(new InvalidKeySpecException("KeyStore should return only one key, and found " + keys.size() + fix));
   }
 
   @Override

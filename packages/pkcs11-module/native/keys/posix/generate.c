@@ -25,11 +25,11 @@ static CK_RV generate(CK_SESSION_HANDLE session, unsigned long bits, const uint8
   CK_ATTRIBUTE of_private[] = { { CKA_TOKEN, &yes, sizeof yes },
                                 { CKA_SIGN, &yes, sizeof yes },
                                 { CKA_DECRYPT, &yes, sizeof yes } };
-  CK_ATTRIBUTE told[] = { { CKA_MODULUS, modulus, bits / 8 },
+  CK_ATTRIBUTE info[] = { { CKA_MODULUS, modulus, bits / 8 },
                           { CKA_CHECK_VALUE, made->check, CHECK_BYTES },
                           { CKA_HSMLAB_KEY_REFERENCE, &handle, sizeof handle } };
   CK_RV code = C_GenerateKeyPair(session, &mechanism, of_public, 4, of_private, 3, &public_key, &private_key);
-  if (code == CKR_OK) code = C_GetAttributeValue(session, private_key, told, 3);
+  if (code == CKR_OK) code = C_GetAttributeValue(session, private_key, info, 3);
   made->handle = handle;
   return code;
 }

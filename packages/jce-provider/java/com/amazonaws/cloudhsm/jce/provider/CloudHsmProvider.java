@@ -45,8 +45,8 @@ public class CloudHsmProvider extends AuthProvider {
       ofDefault.noteLeniency("second-provider");
       return Places.find();
     }
-    String cure = "Use the first provider: Security.getProvider(\"CloudHSM\").";
-    throw ofDefault.logged(new ProviderInitializationException("HSM connection is already initialized. " + cure));
+    String fix = "Use the first provider: Security.getProvider(\"CloudHSM\").";
+    throw ofDefault.logged(new ProviderInitializationException("HSM connection is already initialized. " + fix));
   }
 
   /** Connects to the cluster of `config`. The provider has the cluster's name. */

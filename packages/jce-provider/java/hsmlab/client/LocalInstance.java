@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** A local hsmlab instance, found by its data folder or its socket. */
-final class Product implements Place {
+final class LocalInstance implements Place {
   private final Path socket;
   private final Settings settings;
 
-  Product(Path socket, Settings settings) {
+  LocalInstance(Path socket, Settings settings) {
     this.socket = socket;
     this.settings = settings;
   }
@@ -21,14 +21,14 @@ final class Product implements Place {
   }
 
   /** Reads the socket path from `instance.json`. The socket is outside the folder on Windows, or when its path would be too long. */
-  static Product in(Path data, Settings settings) throws IOException {
+  static LocalInstance in(Path data, Settings settings) throws IOException {
     Path instance = data.resolve("instance.json");
     Object named = Files.exists(instance) ? Json.member(Json.read(Files.readString(instance)), "pkcs11Socket") : null;
-    return new Product(named instanceof String path ? Path.of(path) : Platform.socketIn(data), settings);
+    return new LocalInstance(named instanceof String path ? Path.of(path) : Platform.socketIn(data), settings);
   }
 
-  Product with(Settings other) {
-    return new Product(socket, other);
+  LocalInstance with(Settings other) {
+    return new LocalInstance(socket, other);
   }
 
   @Override
