@@ -64,9 +64,9 @@ test.serial('without --strict, a program starts with a stale address, and its pr
   const script = `set -e; configure-pkcs11 -a 10.0.1.10
     hsmlab chaos replace-hsm "$(hsmlab status --json | grep -o 'hsm-[a-z2-7]\\{11\\}' | head -n 1)"
     pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" --login --pin ${PIN} --list-objects`
-  const ran = await home.hsmlab('run', '--profile', '--', 'sh', '-c', `${PROGRAMS_ON_PATH}\n${script}`)
-  t.is(ran.status, 0, ran.text)
-  t.regex(ran.text.replaceAll(/\s+/g, ' '), /no reachable HSM had one of its configured addresses/)
+  const result = await home.hsmlab('run', '--profile', '--', 'sh', '-c', `${PROGRAMS_ON_PATH}\n${script}`)
+  t.is(result.status, 0, result.text)
+  t.regex(result.text.replaceAll(/\s+/g, ' '), /no reachable HSM had one of its configured addresses/)
 })
 
 test.serial('mTLS is set up over the network, and each certificate counts only for its own programs', async (t) => {
@@ -76,8 +76,8 @@ test.serial('mTLS is set up over the network, and each certificate counts only f
   await Promise.all(['old-ca', 'new-ca'].map((name) => issue(t, instance, name)))
   await Promise.all([issue(t, instance, 'old', 'old-ca'), issue(t, instance, 'new', 'new-ca')])
   const admin = async (command: string, certificate?: string): Promise<void> => {
-    const ran = await runAsAdmin(instance, { listener, certificate }, `cluster mtls ${command}`)
-    t.is(ran.status, 0, ran.text)
+    const result = await runAsAdmin(instance, { listener, certificate }, `cluster mtls ${command}`)
+    t.is(result.status, 0, result.text)
   }
   const early = await running(t, instance, { listener, certificate: 'new' })
   t.is(await early.ask('session-key'), 'ok')

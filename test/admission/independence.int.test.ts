@@ -61,8 +61,8 @@ const enforceMtls = async (t: ExecutionContext, instance: Instance, clusterId: s
   await Promise.all(['root', 'stranger'].map((name) => issue(t, instance, name)))
   await Promise.all([issue(t, instance, 'valid', 'root'), issue(t, instance, 'expired', 'root', -1)])
   for (const command of ['register-trust-anchor --path root.crt', 'set-enforcement --level cluster']) {
-    const ran = await runAsAdmin(instance, { clusterId, certificate: 'valid' }, `cluster mtls ${command}`)
-    t.is(ran.status, 0, ran.text)
+    const result = await runAsAdmin(instance, { clusterId, certificate: 'valid' }, `cluster mtls ${command}`)
+    t.is(result.status, 0, result.text)
   }
 }
 

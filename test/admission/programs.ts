@@ -6,7 +6,7 @@ import type { ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { ADMIN, bin, type Instance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
-import { killGroup, launch, type Ran, run } from '../support/run.ts'
+import { killGroup, launch, type CommandResult, run } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 
 /** The settings of one program. Without `listener`, it uses the socket. `certificate` is a name that was given to `issue`. */
@@ -91,7 +91,7 @@ export const startOnce = async (t: ExecutionContext, instance: Instance, setting
 }
 
 /** Runs `cloudhsm-cli` as the admin, with settings of its own. */
-export const runAsAdmin = async (instance: Instance, settings: Settings, command: string): Promise<Ran> => {
+export const runAsAdmin = async (instance: Instance, settings: Settings, command: string): Promise<CommandResult> => {
   const env = { ...(await environmentWith(instance, settings)), CLOUDHSM_ROLE: ADMIN.role, CLOUDHSM_PIN: ADMIN.pin }
   return run(NODE, [bin('cloudhsm-cli'), ...command.split(' ')], { cwd: instance.folder, env })
 }

@@ -30,9 +30,9 @@ const profileOf = async (
     `${program === undefined ? '' : '$P setup && '}hsmlab save ready.hsmlab`,
   )
   t.is(setup.status, 0, setup.text)
-  const ran = await home.hsmlab('run', '--profile', '--from', 'ready.hsmlab', '--', 'sh', '-c', lines)
-  t.is(ran.status, 0, ran.text)
-  t.log(ran.stderr)
+  const result = await home.hsmlab('run', '--profile', '--from', 'ready.hsmlab', '--', 'sh', '-c', lines)
+  t.is(result.status, 0, result.text)
+  t.log(result.stderr)
   const profile = JSON.parse(await readFile(home.file('hsmlab-reports/profile.json'), 'utf8')) as Profile
   if (profile.verdict === 'not-recorded') throw new Error(profile.reason)
   return { ...profile, found: profile.warnings.map(({ rule, subject }) => `${rule} ${subject}`) }

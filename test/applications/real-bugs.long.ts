@@ -1,6 +1,6 @@
 import { delimiter, join } from 'node:path'
 import test from 'ava'
-import { explored, idsOf, prefixesOf } from '../own-program/explored.ts'
+import { runExplore, idsOf, prefixesOf } from '../own-program/explored.ts'
 import { privateHome } from '../own-program/private-home.ts'
 import { freePorts } from '../support/free-ports.ts'
 import { root } from '../support/repository.ts'
@@ -37,7 +37,7 @@ const repeats = test.macro(async (t, { program, tools, parts, options, finding, 
   const home = await privateHome(t, variables)
   const script = join(root, `test/applications/searched/${program}.sh`)
   const functions = parts.flatMap((part) => [`--${part}`, `sh '${script}' ${part}`])
-  const found = await explored(home, ...functions, ...options, '--', 'sh', script, 'job')
+  const found = await runExplore(home, ...functions, ...options, '--', 'sh', script, 'job')
   t.true(prefixesOf(found).includes(finding), idsOf(found).join())
   const setup = parts.includes('setup') ? '$P setup' : ':'
   const lines = `export PORT=${(await freePorts(1))[0]}; P='sh ${script}'; ${setup}; ${byHand}`

@@ -48,7 +48,7 @@ test.serial("the audit log has CloudHSM's text format, and is complete and order
   t.is(one.text.match(/^Sequence No/gm)?.length, records.filter(({ record }) => record.hsmId === hsmId).length)
 })
 
-type Signed = Readonly<{
+type CheckpointOutput = Readonly<{
   logs: ReadonlyArray<Readonly<{ hsmId: string; folder: string; records: number; key: string; sound: boolean }>>
 }>
 
@@ -67,7 +67,7 @@ test.serial("Go's transparency log verifier accepts checkpoints, proofs and tile
     await writeFile(instance.file(name), stdout)
     return instance.file(name)
   }
-  const monday = await instance.asked<Signed>('audit', 'checkpoint')
+  const monday = await instance.asked<CheckpointOutput>('audit', 'checkpoint')
   t.is(monday.logs.length, 3)
   const [log] = monday.logs
   if (log === undefined) return
@@ -76,7 +76,7 @@ test.serial("Go's transparency log verifier accepts checkpoints, proofs and tile
 
   await makeKey(t, instance, 'second')
   await until(
-    () => instance.asked<Signed>('audit', 'checkpoint', '--hsm', hsmId),
+    () => instance.asked<CheckpointOutput>('audit', 'checkpoint', '--hsm', hsmId),
     ({ logs }) => (logs[0]?.records ?? 0) > records,
   )
   const proof = await save('record.tlog-proof', '--hsm', hsmId, '--record', String(records))
@@ -101,7 +101,7 @@ test.serial('the report shows a script that checks the log without hsmlab', asyn
   t.regex(page, /=&lt;i&gt;third&lt;\/i&gt;/)
   const shown = /<pre id="check">([^]*?)<\/pre>/.exec(page)?.[1] ?? ''
   await writeFile(file('check.py'), shown.replaceAll('&#39;', "'").replaceAll('&lt;', '<').replaceAll('&gt;', '>'))
-  const { logs } = await asked<Signed>('audit', 'checkpoint')
+  const { logs } = await asked<CheckpointOutput>('audit', 'checkpoint')
   const [log, other] = logs
   if (log === undefined || other === undefined) return t.fail()
   const check = (key: string) => run(python, [file('check.py'), log.folder, key])

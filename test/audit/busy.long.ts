@@ -64,7 +64,7 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
     // Services in separate processes keep their logs locked until they detect the kill.
     const { status, text } = await until(
       () => instance.hsmlab('audit', 'verify'),
-      (ran) => !/NOT CHECKED|in use/.test(ran.text),
+      (result) => !/NOT CHECKED|in use/.test(result.text),
     )
     t.is(status, 0, text)
   })

@@ -7,7 +7,7 @@ import type { AllActions, FindingsReport, UserHistory } from '@hsmlab/audit'
 import { NODE } from '@hsmlab/ports/programs'
 import { approversIn } from '../support/approvers.ts'
 import { historyOf } from '../support/audit/key-history.ts'
-import { ADMIN, type As, bin, type Instance } from '../support/instance.ts'
+import { ADMIN, type CliLogin, bin, type Instance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
@@ -16,7 +16,7 @@ import { QUIET_CASES, REQUEST_CASES, type RequestCase } from './request-cases.ts
 
 const shared = shareInstance(test, { permanent: true })
 
-const as = (name: string): As => (name === 'admin' ? ADMIN : { role: 'crypto-user', pin: `${name}:password1` })
+const as = (name: string): CliLogin => (name === 'admin' ? ADMIN : { role: 'crypto-user', pin: `${name}:password1` })
 
 const linesOf = async ({ data }: Instance): Promise<AllActions['lines']> => {
   const answer = await withControl(data, (control) => control.call('actions', {}))

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { Finding, FindingsReport } from '@hsmlab/audit'
 import { PROGRAMS_ON_PATH } from '../support/on-path.ts'
-import { type As, type Home, type Instance, type Arguments } from '../support/instance.ts'
+import { type CliLogin, type Home, type Instance, type Arguments } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
 import { findTool, toolOf } from '../support/tools.ts'
@@ -14,12 +14,12 @@ import { until } from '../support/until.ts'
 
 const require = createRequire(join(root, 'package.json'))
 
-export const cryptoUser = (name: string): As => ({ role: 'crypto-user', pin: `${name}:password1` })
+export const cryptoUser = (name: string): CliLogin => ({ role: 'crypto-user', pin: `${name}:password1` })
 
 /** Runs `cloudhsm-cli`, which must succeed. */
 export const cliOf =
   (t: ExecutionContext, { cloudhsmCli }: Home) =>
-  async (as: As, line: string, ...more: Arguments): Promise<void> => {
+  async (as: CliLogin, line: string, ...more: Arguments): Promise<void> => {
     const { status, text } = await cloudhsmCli(as, ...line.split(' '), ...more)
     t.is(status, 0, `${line}\n${text}`)
   }
@@ -111,11 +111,14 @@ export const extractAs = async (
   const { status, stdout, text } = await run(toolOf(t, 'pytest with PyKCS11'), args, { env })
   t.is(status, 0, text)
   const results = JSON.parse(stdout.toString()) as Record<string, Record<Technique, ReadonlyArray<string>>>
-  const valuesOf = (way: Technique, outputs: ReadonlyArray<string>): ReadonlyArray<readonly [Technique, Buffer]> =>
+  const valuesOf = (
+    technique: Technique,
+    outputs: ReadonlyArray<string>,
+  ): ReadonlyArray<readonly [Technique, Buffer]> =>
     outputs
       .map((hex) => Buffer.from(hex, 'hex'))
-      .flatMap((bytes) => (way === 'known' || way === 'unwrap' ? opened(bytes) : [bytes]))
-      .map((value) => [way, value])
+      .flatMap((bytes) => (technique === 'known' || technique === 'unwrap' ? opened(bytes) : [bytes]))
+      .map((value) => [technique, value])
   return new Map(
     Object.entries(results).map(([label, ways]) => [
       label,

@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
 import { approversIn } from '../support/approvers.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
-import { ADMIN, type As, dataOf, type Instance, startInstance, USER1 } from '../support/instance.ts'
+import { ADMIN, type CliLogin, dataOf, type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { hasTools } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 import {
@@ -26,13 +26,13 @@ const hasClient = (t: ExecutionContext): boolean => hasTools(t, 'pytest with PyK
 
 const stepsOn = (t: ExecutionContext, instance: Instance) => {
   const cli = cliOf(t, instance)
-  const set = (as: As, label: string, name: string, value: boolean) =>
+  const set = (as: CliLogin, label: string, name: string, value: boolean) =>
     cli(as, `key set-attribute --filter attr.label=${label} --name ${name} --value ${value}`)
   return {
     cli,
     set,
     user: (name: string) => cli(ADMIN, `user create --username ${name} --role crypto-user --password password1`),
-    aes: (as: As, label: string, attributes: string) =>
+    aes: (as: CliLogin, label: string, attributes: string) =>
       cli(as, `key generate-symmetric aes --label ${label} --key-length-bytes 32 --attributes ${attributes}`),
     trust: async (label: string, user: string) => {
       await cli(KEEPER, `key share --filter attr.label=${label} --username ${user} --role crypto-user`)
@@ -41,7 +41,7 @@ const stepsOn = (t: ExecutionContext, instance: Instance) => {
   }
 }
 
-type Listed = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<Record<string, string>> }>> }>
+type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<Record<string, string>> }>> }>
 
 /** Whether the bytes are the key: by the check value of an AES key, or the public point of a private key. */
 const isValueOf = async (instance: Instance, owner: string, label: string, value: Buffer): Promise<boolean> => {
@@ -53,7 +53,7 @@ const isValueOf = async (instance: Instance, owner: string, label: string, value
     '--filter',
     `attr.label=${label}`,
   )
-  const attributes = dataOf<Listed>(listed).matched_keys[0]?.attributes ?? {}
+  const attributes = dataOf<KeyList>(listed).matched_keys[0]?.attributes ?? {}
   if (attributes['key-type'] === 'aes') {
     const block = createCipheriv('aes-256-ecb', value, null).update(Buffer.alloc(16))
     return attributes['check-value'] === `0x${block.toString('hex', 0, 3)}`

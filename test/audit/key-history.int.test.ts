@@ -33,9 +33,9 @@ test.serial(
   async (t) => {
     const instance = await shared()
     const cli = async (...args: Arguments) => {
-      const ran = await instance.cloudhsmCli(USER1, ...args)
-      t.is(ran.status, 0, ran.text)
-      return ran
+      const result = await instance.cloudhsmCli(USER1, ...args)
+      t.is(result.status, 0, result.text)
+      return result
     }
     const aes = (label: string, ...attributes: Arguments) =>
       cli(
@@ -60,10 +60,10 @@ test.serial(
       '--password',
       'password2',
     )
-    const made = dataOf<{ key: { 'key-reference': string } }>(await aes('draft', 'id=0x0a1b', 'extractable=true'))
+    const created = dataOf<{ key: { 'key-reference': string } }>(await aes('draft', 'id=0x0a1b', 'extractable=true'))
     await aes('kek', 'wrap=true')
     await cli('key', 'set-attribute', '--filter', 'attr.label=draft', '--name', 'label', '--value', '=final')
-    const filter = `key-reference=${made.key['key-reference']}`
+    const filter = `key-reference=${created.key['key-reference']}`
     await cli('key', 'share', '--filter', filter, '--username', 'alice', '--role', 'crypto-user')
     const wrap = (key: string, under: string) =>
       instance.cloudhsmCli(USER1, 'key', 'wrap', 'aes-pkcs5-pad', '--payload-filter', key, '--wrapping-filter', under)
@@ -82,7 +82,7 @@ test.serial(
     t.regex(detail('exported'), /^wrapped under 0x[0-9a-f]{16} "kek"$/)
     t.regex(detail('wrap'), /^CKR_\w+: .+/)
     t.like(found.keys, [{ algorithm: 'AES-256', id: '0a1b', hsms: [], sharedWith: ['alice'] }])
-    const handle = made.key['key-reference']
+    const handle = created.key['key-reference']
     for (const name of ['draft', '0x0A1B', handle, String(Number(handle))])
       t.deepEqual(await historyOf(instance, name), found, name)
 

@@ -7,7 +7,7 @@ import type { Action, AllActions, CheckResult, UserHistory } from '@hsmlab/audit
 import { seededRandom } from '@hsmlab/ports/memory'
 import { checkedClient } from '../kms/clients.ts'
 import { historyOf } from '../support/audit/key-history.ts'
-import { ADMIN, type As, type Instance, startInstance } from '../support/instance.ts'
+import { ADMIN, type CliLogin, type Instance, startInstance } from '../support/instance.ts'
 
 /** Several users do random things. The test keeps its own list of them, and every audit view must agree with it. */
 
@@ -22,7 +22,7 @@ const DAY_MILLIS = 86_400_000
 type Done = Readonly<{ by: string; key: string; what: string; from: number; to: number }>
 type Key = { label: string; owner: string; isSigner: boolean; shared: Set<string> }
 
-const as = (name: string): As => ({ role: 'crypto-user', pin: `${name}:password1` })
+const as = (name: string): CliLogin => ({ role: 'crypto-user', pin: `${name}:password1` })
 
 const doRandomThings = async (t: ExecutionContext, instance: Instance): Promise<ReadonlyArray<Done>> => {
   const random = seededRandom(SEED)
@@ -35,12 +35,12 @@ const doRandomThings = async (t: ExecutionContext, instance: Instance): Promise<
     await work()
     done.push({ by, key, what, from, to: Date.now() + ahead + 1 })
   }
-  const cli = async (who: As, words: string) => {
-    const { status, text } = await instance.cloudhsmCli(who, ...words.split(' '))
-    if (status !== 0) throw new Error(`${words}: ${text}`)
+  const cli = async (who: CliLogin, args: string) => {
+    const { status, text } = await instance.cloudhsmCli(who, ...args.split(' '))
+    if (status !== 0) throw new Error(`${args}: ${text}`)
   }
-  const inHsm = (by: string, { label }: Key, what: string, words: string) =>
-    doing(by, label, what, () => cli(as(by), words))
+  const inHsm = (by: string, { label }: Key, what: string, args: string) =>
+    doing(by, label, what, () => cli(as(by), args))
   const [own, guest] = ['000000000000', '444455556666'].map((accessKeyId) =>
     checkedClient(t, instance.ready.endpoint, undefined, { accessKeyId }),
   ) as [kms.KMSClient, kms.KMSClient]
@@ -54,12 +54,12 @@ const doRandomThings = async (t: ExecutionContext, instance: Instance): Promise<
 
   const create = async (isSigner: boolean) => {
     const key = { label: `key-${done.length}`, owner: pick(USERS) ?? '', isSigner, shared: new Set<string>() }
-    const words = isSigner
+    const args = isSigner
       ? `generate-asymmetric-pair ec --curve secp256r1 --public-label ${key.label}.pub --private-label ${key.label} --private-attributes sign=true`
       : `generate-symmetric aes --label ${key.label} --key-length-bytes 32`
     // A search before the creation is no refusal.
     await t.throwsAsync(cli(as(pick(USERS) ?? ''), signing(key)))
-    await inHsm(key.owner, key, 'generated', `key ${words}`)
+    await inHsm(key.owner, key, 'generated', `key ${args}`)
     keys.push(key)
   }
   const share = async (verb: 'share' | 'unshare') => {
@@ -153,11 +153,16 @@ const doRandomThings = async (t: ExecutionContext, instance: Instance): Promise<
   return done
 }
 
-type Seen = Pick<Action, 'by' | 'what' | 'kind' | 'atMicros'> & Readonly<{ name: string | undefined }>
+type ActionSummary = Pick<Action, 'by' | 'what' | 'kind' | 'atMicros'> & Readonly<{ name: string | undefined }>
 
-const isOfTest = ({ name = '' }: Seen): boolean => /^(?:alias\/)?key-/.test(name)
+const isOfTest = ({ name = '' }: ActionSummary): boolean => /^(?:alias\/)?key-/.test(name)
 
-const agrees = (t: ExecutionContext, view: string, all: ReadonlyArray<Seen>, done: ReadonlyArray<Done>): void => {
+const agrees = (
+  t: ExecutionContext,
+  view: string,
+  all: ReadonlyArray<ActionSummary>,
+  done: ReadonlyArray<Done>,
+): void => {
   const seen = all.filter(isOfTest)
   t.deepEqual(
     seen.map(({ by, name, what, kind }) => `${by} ${name} ${kind === 'refusal' ? 'refused ' : ''}${what}`),
@@ -176,7 +181,7 @@ const agrees = (t: ExecutionContext, view: string, all: ReadonlyArray<Seen>, don
 /** The instance derives its wall time from a monotonic clock, and each move of the clock is short by the time of a few calls. */
 const TOLERANCE_MILLIS = 250
 
-const named = (lines: AllActions['lines']): ReadonlyArray<Seen> =>
+const named = (lines: AllActions['lines']): ReadonlyArray<ActionSummary> =>
   lines.map((line) => ({ ...line, name: line.keyNames?.name }))
 
 test('every audit view agrees with what was done: who, what, order and time', async (t) => {

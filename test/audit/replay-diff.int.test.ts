@@ -5,7 +5,7 @@ import { S3 } from '@aws-sdk/client-s3'
 import type { Change, Diff } from '@hsmlab/audit'
 import { agreement, hsmsOf } from '../support/cluster.ts'
 import { makeKey } from '../support/make-key.ts'
-import { ADMIN, type As, type Instance, USER1, type Arguments } from '../support/instance.ts'
+import { ADMIN, type CliLogin, type Instance, USER1, type Arguments } from '../support/instance.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 
@@ -19,7 +19,7 @@ const settingsOf = ({ ready }: Instance) => ({
   credentials: { accessKeyId: '000000000000', secretAccessKey: 'anything' },
 })
 
-const succeeds = async ({ cloudhsmCli }: Instance, as: As, ...args: Arguments): Promise<void> => {
+const succeeds = async ({ cloudhsmCli }: Instance, as: CliLogin, ...args: Arguments): Promise<void> => {
   const { status, text } = await cloudhsmCli(as, ...args)
   if (status !== 0) throw new Error(text)
 }

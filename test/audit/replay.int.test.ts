@@ -19,7 +19,7 @@ type History = Readonly<{
   >
   broken: ReadonlyArray<Readonly<{ log: string; code: string }>>
 }>
-type Verified = Readonly<{
+type VerifyOutput = Readonly<{
   same: boolean
   compared: boolean
   logs: ReadonlyArray<Readonly<{ log: string; records: number; state: string; digest: string }>>
@@ -49,7 +49,7 @@ test.serial('replay shows the state at a time or a position, and the history of 
   const deleted = await cloudhsmCli(USER1, 'key', 'delete', '--filter', `key-reference=${reference}`)
   t.is(deleted.status, 0, deleted.text)
   // The log of a powered-off HSM is read from its disk.
-  const meanwhile = await asked<Verified>('replay', '--verify')
+  const meanwhile = await asked<VerifyOutput>('replay', '--verify')
   t.true(meanwhile.same && meanwhile.compared)
   t.deepEqual(
     meanwhile.logs.map(({ log, state }) => [log === lost?.hsmId, state]).filter(([isLost]) => isLost),
@@ -110,7 +110,7 @@ test.serial(
     const instance = await startInstance(t, { permanent: true })
     const { asked } = instance
     for (const label of ['first', 'second']) await makeKey(t, instance, label)
-    const running = await asked<Verified>('replay', '--verify')
+    const running = await asked<VerifyOutput>('replay', '--verify')
     t.true(running.same && running.compared)
     t.deepEqual(
       running.logs.map(({ state }) => state),
@@ -119,12 +119,12 @@ test.serial(
     // Verification also works during concurrent writes.
     const [, verified] = await Promise.all([
       Promise.all(['a', 'b', 'c'].map((label) => makeKey(t, instance, label))),
-      asked<Verified>('replay', '--verify'),
+      asked<VerifyOutput>('replay', '--verify'),
     ])
     t.true(verified.same)
 
     await instance.kill()
-    const stopped = await asked<Verified>('replay', '--verify')
+    const stopped = await asked<VerifyOutput>('replay', '--verify')
     t.true(stopped.same)
     t.false(stopped.compared)
     t.deepEqual(
@@ -134,7 +134,7 @@ test.serial(
     const result = await asked<History>('replay')
 
     await up(t, instance)
-    const again = await asked<Verified>('replay', '--verify')
+    const again = await asked<VerifyOutput>('replay', '--verify')
     t.true(again.same && again.compared)
     t.deepEqual(labelsOf(await asked<History>('replay')), labelsOf(result))
   },

@@ -7,7 +7,7 @@ import { withAwsCli, subnetsIn } from './with-aws-cli.ts'
 const STRANGER = { account: '111111111111' }
 
 type Backups = Readonly<{ Backups: ReadonlyArray<Readonly<{ BackupId: string; BackupArn: string }>> }>
-type Created = Readonly<{ Cluster: Readonly<{ SourceBackupId: string }> }>
+type CreateClusterResponse = Readonly<{ Cluster: Readonly<{ SourceBackupId: string }> }>
 
 test('another account can list a backup that AWS RAM shares, and create a cluster from it', async (t) => {
   const instance = withAwsCli(t, await startInstance(t))
@@ -33,6 +33,6 @@ test('another account can list a backup that AWS RAM shares, and create a cluste
     listed.Backups.map(({ BackupId }) => BackupId),
     [backup?.BackupId ?? ''],
   )
-  const { Cluster } = await awsAs(STRANGER)<Created>(...create)
+  const { Cluster } = await awsAs(STRANGER)<CreateClusterResponse>(...create)
   t.is(Cluster.SourceBackupId, backup?.BackupId ?? '')
 })

@@ -44,9 +44,9 @@ export const signInAnotherRegion = async (t: ExecutionContext, instance: Instanc
   const { ready, configure, file } = instance
   const client = (region: string): CloudHSMV2Client => {
     const credentials = { accessKeyId: DEFAULT_ACCOUNT, secretAccessKey: 'anything' }
-    const made = new CloudHSMV2Client({ endpoint: ready.endpoint, region, credentials })
-    t.teardown(() => made.destroy())
-    return made
+    const created = new CloudHSMV2Client({ endpoint: ready.endpoint, region, credentials })
+    t.teardown(() => created.destroy())
+    return created
   }
   const [here, there] = [client('us-east-1'), client('eu-west-1')]
 

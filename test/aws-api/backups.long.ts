@@ -5,7 +5,9 @@ import { ADMIN, dataOf, startInstance } from '../support/instance.ts'
 import { type InstanceWithAwsCli, DEFAULT_ACCOUNT, withAwsCli, subnetsIn, untilCluster } from './with-aws-cli.ts'
 import { type Backups, MISSING, newestBackup, signInAnotherRegion } from './backups-setup.ts'
 
-type Created = Readonly<{ Cluster: Readonly<{ ClusterId: string; State: string; SourceBackupId: string }> }>
+type CreateClusterResponse = Readonly<{
+  Cluster: Readonly<{ ClusterId: string; State: string; SourceBackupId: string }>
+}>
 
 const STRANGER = '111111111111'
 
@@ -40,7 +42,7 @@ test.serial('another account creates a cluster from a backup that a resource pol
   t.regex(await refusalFor(stranger)('get-resource-policy', ...of), /CloudHsmAccessDenied/)
 
   t.regex(await refusalFor(stranger)(...theirs(BackupId)), /ResourceNotFound/)
-  const { Cluster } = await awsAs(stranger)<Created>(...theirs(BackupArn))
+  const { Cluster } = await awsAs(stranger)<CreateClusterResponse>(...theirs(BackupArn))
   t.is(Cluster.SourceBackupId, BackupId)
   // Only backups that are shared through AWS RAM are listed as shared.
   t.deepEqual(await awsAs(stranger)('describe-backups', '--shared'), { Backups: [] })
@@ -62,7 +64,7 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
     /InvalidRequest.*cannot be restored/,
   )
 
-  const { Cluster } = await aws<Created>(...(await clusterArguments(instance, BackupId)))
+  const { Cluster } = await aws<CreateClusterResponse>(...(await clusterArguments(instance, BackupId)))
   t.like(Cluster, { State: 'CREATE_IN_PROGRESS', SourceBackupId: BackupId })
   const active = await untilCluster(aws, Cluster.ClusterId, ({ State }) => State === 'ACTIVE')
   const source = await untilCluster(aws, origin, () => true)
@@ -85,7 +87,7 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
   t.deepEqual(await usernames(), ['admin', 'user1', 'app_user'])
 
   // After the last HSM is deleted, the next HSM is restored from the backup that the deletion triggered.
-  const made = await cloudhsmCli(
+  const created = await cloudhsmCli(
     ADMIN,
     'user',
     'create',
@@ -96,7 +98,7 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
     '--password',
     'password2',
   )
-  t.is(made.status, 0, made.text)
+  t.is(created.status, 0, created.text)
   const { Hsms } = await untilCluster(aws, Cluster.ClusterId, ({ State }) => State === 'ACTIVE')
   await aws('delete-hsm', ...ofCluster, '--hsm-id', Hsms[0]?.HsmId ?? '')
   const emptied = await untilCluster(aws, Cluster.ClusterId, (cluster) => cluster.Hsms.length === 0)

@@ -1,6 +1,6 @@
 import { setTimeout as after } from 'node:timers/promises'
 import test from 'ava'
-import { awsOf, CUT_MILLIS_MAX, type Described, losesAndRegains, SUBNET } from '../support/client-place.ts'
+import { awsOf, CUT_MILLIS_MAX, type ClusterList, losesAndRegains, SUBNET } from '../support/client-place.ts'
 import { moreSignatures } from '../support/cluster.ts'
 import { startOverNats } from '../support/nats.ts'
 import { makeHome, up, type Arguments } from '../support/instance.ts'
@@ -16,7 +16,7 @@ test('over NATS, a rule of the security group cuts programs off and reconnects t
     await losesAndRegains(t, command, instance, () => instance.asked('chaos', 'restart-service', 'controller'))
 })
 
-type Made = Readonly<{
+type CreateResponse = Readonly<{
   Vpc: Readonly<{ VpcId: string }>
   Subnet: Readonly<{ SubnetId: string }>
   VpcPeeringConnection: Readonly<{ VpcPeeringConnectionId: string }>
@@ -29,13 +29,13 @@ test('a program in another VPC signs through a peering connection, as long as it
   const home = await makeHome(t)
   const first = { ...home, ...(await up(t, home)) }
   const aws = awsOf(command, first)
-  const { Clusters } = await aws<Described>('cloudhsmv2', 'describe-clusters')
+  const { Clusters } = await aws<ClusterList>('cloudhsmv2', 'describe-clusters')
   const near = Clusters[0]?.VpcId ?? ''
-  const far = (await aws<Made>('ec2', 'create-vpc', '--cidr-block', '10.7.0.0/16')).Vpc.VpcId
+  const far = (await aws<CreateResponse>('ec2', 'create-vpc', '--cidr-block', '10.7.0.0/16')).Vpc.VpcId
   const subnet = ['--vpc-id', far, '--cidr-block', '10.7.1.0/24']
-  const { SubnetId } = (await aws<Made>('ec2', 'create-subnet', ...subnet)).Subnet
+  const { SubnetId } = (await aws<CreateResponse>('ec2', 'create-subnet', ...subnet)).Subnet
   const ask = ['create-vpc-peering-connection', '--vpc-id', far, '--peer-vpc-id', near]
-  const { VpcPeeringConnectionId } = (await aws<Made>('ec2', ...ask)).VpcPeeringConnection
+  const { VpcPeeringConnectionId } = (await aws<CreateResponse>('ec2', ...ask)).VpcPeeringConnection
   const peering = ['--vpc-peering-connection-id', VpcPeeringConnectionId]
   await aws('ec2', 'accept-vpc-peering-connection', ...peering)
   const routeFrom = async (vpcId: string, cidr: string): Promise<Arguments> => {

@@ -41,8 +41,8 @@ test("with --https the AWS CLI and Node use HTTPS, and the user's own CAs remain
   t.is(env['AWS_ENDPOINT_URL'], endpoint)
   for (const name of Object.keys(before)) t.true(readFileSync(env[name] ?? '', 'utf8').includes(own), name)
   t.deepEqual(await shellOf(instance, env, '--https'), env, 'a second time changes nothing')
-  const made = await run(toolOf(t, 'aws'), ['--endpoint-url', endpoint, 'kms', 'create-key'], { env })
-  t.regex(made.text, /"KeyState": "Enabled"/)
+  const created = await run(toolOf(t, 'aws'), ['--endpoint-url', endpoint, 'kms', 'create-key'], { env })
+  t.regex(created.text, /"KeyState": "Enabled"/)
   t.is(
     (
       await run(NODE, ['-p', `fetch('${endpoint}/health').then(({ status }) => console.log(status)), ''`], { env })

@@ -10,20 +10,20 @@ const authorizationFor = (service: string): string =>
   `AWS4-HMAC-SHA256 Credential=000000000000/20261124/${REGION}/${service}/aws4_request, ` +
   `SignedHeaders=host;x-amz-date, Signature=${'0a'.repeat(32)}`
 
-type Asked = Readonly<{ service: string; path?: string; type: string; target?: string; body: string }>
+type RawRequest = Readonly<{ service: string; path?: string; type: string; target?: string; body: string }>
 
-const json = (service: string, target: string, input: object): Asked => ({
+const json = (service: string, target: string, input: object): RawRequest => ({
   service,
   type: JSON_TYPE,
   target,
   body: JSON.stringify(input),
 })
-const form = (service: string, parameters: Readonly<Record<string, string>>): Asked => ({
+const form = (service: string, parameters: Readonly<Record<string, string>>): RawRequest => ({
   service,
   type: FORM_TYPE,
   body: new URLSearchParams(parameters).toString(),
 })
-const ram = (operation: string, input: object): Asked => ({
+const ram = (operation: string, input: object): RawRequest => ({
   service: 'ram',
   path: operation,
   type: 'application/json',
@@ -32,7 +32,7 @@ const ram = (operation: string, input: object): Asked => ({
 
 test('every paginated service refuses a NextToken that belongs to another list', async (t) => {
   const instance = await startWithClients(t)
-  const ask = async ({ service, path = '', type, target, body }: Asked) => {
+  const ask = async ({ service, path = '', type, target, body }: RawRequest) => {
     const named = target === undefined ? {} : { 'x-amz-target': target }
     const headers = { 'content-type': type, authorization: authorizationFor(service), ...named }
     const answer = await fetch(`${instance.endpoint}/${path}`, { method: 'POST', headers, body })

@@ -5,9 +5,15 @@ import { BOTOCORE, requireTool } from '../support/tools.ts'
 import { REGION, startWithClients } from './with-clients.ts'
 
 /** The results that both SDKs report: a cluster's creation and deletion, its pages, and the name of an error. */
-type Lived = Readonly<{ created: string; mode: string; years: ReadonlyArray<number>; pages: number; error: string }>
+type LifecycleReport = Readonly<{
+  created: string
+  mode: string
+  years: ReadonlyArray<number>
+  pages: number
+  error: string
+}>
 
-const isRight = (lived: Lived): boolean =>
+const isRight = (lived: LifecycleReport): boolean =>
   lived.created === 'CREATE_IN_PROGRESS' &&
   lived.mode === 'FIPS' &&
   lived.years.length === 2 &&
@@ -38,7 +44,7 @@ test("boto3's library creates, pages, reads dates and names errors", async (t) =
   const { endpoint, subnetIds } = await startWithClients(t)
   const { stdout, stderr } = await run(python, ['-c', PYTHON, endpoint, REGION, ...subnetIds])
   t.is(stderr, '')
-  const lived = JSON.parse(stdout.toString()) as Lived
+  const lived = JSON.parse(stdout.toString()) as LifecycleReport
   t.true(isRight(lived), JSON.stringify(lived))
 })
 
@@ -56,7 +62,7 @@ test("AWS's SDK for JavaScript v2 creates, pages, reads dates and names errors",
   const { endpoint, subnetIds: SubnetIds } = await startWithClients(t)
   const client = new CloudHSMV2({ endpoint, region: REGION, accessKeyId: '000000000000', secretAccessKey: 'x' })
   const request = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds }
-  const made = (await client.createCluster(request).promise()) as Readonly<{ Cluster: OldCluster }>
+  const created = (await client.createCluster(request).promise()) as Readonly<{ Cluster: OldCluster }>
   await client.createCluster(request).promise()
   const pages: OldPage[] = []
   do {
@@ -66,8 +72,8 @@ test("AWS's SDK for JavaScript v2 creates, pages, reads dates and names errors",
   const clusters = pages.flatMap(({ Clusters }) => Clusters)
   const refused = client.deleteCluster({ ClusterId: 'cluster-aaaaaaaaaaa' }).promise()
   const error = await refused.then(String, ({ code }: Readonly<{ code: string }>) => code)
-  const lived: Lived = {
-    created: made.Cluster.State,
+  const lived: LifecycleReport = {
+    created: created.Cluster.State,
     mode: clusters[0]?.Mode ?? '',
     years: clusters.map(({ CreateTimestamp }) => CreateTimestamp.getFullYear()),
     pages: pages.length,

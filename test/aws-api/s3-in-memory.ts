@@ -4,7 +4,7 @@ import { MODEL, type Operations, type Tag } from './s3-model.ts'
 
 const CHUNK_BYTES = 65_536
 
-export type Stored = {
+export type StoredObject = {
   readonly chunks: Uint8Array[]
   readonly type: string | undefined
   readonly encoding: string | undefined
@@ -17,9 +17,9 @@ async function* chunksOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
 }
 
 /** An in-memory object store, so that tests can inspect client requests without starting hsmlab. */
-export const storage = (edge: Edge): Readonly<{ objects: Map<string, Stored>; table: Service }> => {
-  const objects = new Map<string, Stored>()
-  const found = (key: string): E.Either<ReturnType<typeof awsError>, Stored> => {
+export const storage = (edge: Edge): Readonly<{ objects: Map<string, StoredObject>; table: Service }> => {
+  const objects = new Map<string, StoredObject>()
+  const found = (key: string): E.Either<ReturnType<typeof awsError>, StoredObject> => {
     const one = objects.get(key)
     return one === undefined ? E.left(awsError('NoSuchKey', 'The specified key does not exist.', 404)) : E.right(one)
   }
@@ -35,7 +35,9 @@ export const storage = (edge: Edge): Readonly<{ objects: Map<string, Stored>; ta
     },
     GetObject: {
       run: ({ Key }) =>
-        E.map(({ chunks, type }: Stored) => ({ Body: chunksOf(Buffer.concat(chunks)), ContentType: type }))(found(Key)),
+        E.map(({ chunks, type }: StoredObject) => ({ Body: chunksOf(Buffer.concat(chunks)), ContentType: type }))(
+          found(Key),
+        ),
     },
     ListObjectsV2: {
       run: ({ Bucket, Prefix = '' }) => {
@@ -45,12 +47,12 @@ export const storage = (edge: Edge): Readonly<{ objects: Map<string, Stored>; ta
     },
     PutObjectTagging: {
       run: ({ Key, Tagging }) =>
-        E.map((one: Stored) => {
+        E.map((one: StoredObject) => {
           one.tags = Tagging.TagSet
           return {}
         })(found(Key)),
     },
-    GetObjectTagging: { run: ({ Key }) => E.map(({ tags }: Stored) => ({ TagSet: tags }))(found(Key)) },
+    GetObjectTagging: { run: ({ Key }) => E.map(({ tags }: StoredObject) => ({ TagSet: tags }))(found(Key)) },
   }
   return { objects, table: service<Operations>(MODEL, rows, { edge }) }
 }

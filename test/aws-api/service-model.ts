@@ -4,10 +4,10 @@ import { BOTOCORE } from '../support/tools.ts'
 /** A shape as botocore describes it. Members refer to their shapes by name. */
 type Shape = Readonly<{
   type: 'structure' | 'list' | 'map' | 'string' | 'boolean' | 'integer' | 'timestamp' | 'blob'
-  members?: Readonly<Record<string, Named>>
+  members?: Readonly<Record<string, ShapeReference>>
   required?: ReadonlyArray<string>
-  member?: Named
-  value?: Named
+  member?: ShapeReference
+  value?: ShapeReference
   min?: number
   max?: number
   pattern?: string
@@ -15,8 +15,8 @@ type Shape = Readonly<{
   exception?: boolean
   fault?: boolean
 }>
-type Named = Readonly<{ shape: string }>
-type Operation = Readonly<{ input: Named; output: Named; errors: ReadonlyArray<Named> }>
+type ShapeReference = Readonly<{ shape: string }>
+type Operation = Readonly<{ input: ShapeReference; output: ShapeReference; errors: ReadonlyArray<ShapeReference> }>
 
 export type ServiceModel = Readonly<{
   operations: Readonly<Record<string, Operation>>
@@ -37,7 +37,7 @@ export const readServiceModel = (python: Program, service = 'cloudhsmv2'): Servi
   return JSON.parse(stdout) as ServiceModel
 }
 
-export const shapeOf = ({ shapes }: ServiceModel, { shape }: Named): Shape => {
+export const shapeOf = ({ shapes }: ServiceModel, { shape }: ShapeReference): Shape => {
   const found = shapes[shape]
   if (found === undefined) throw new Error(`the description has no shape ${shape}`)
   return found
@@ -65,7 +65,12 @@ const ofText = ({ min = 0, max = Infinity, pattern, enum: values }: Shape, text:
 ]
 
 /** Lists how `value` deviates from the model: wrong types, unknown or missing members, and strings that violate constraints. */
-export const deviations = (model: ServiceModel, named: Named, value: unknown, path = named.shape): string[] => {
+export const deviations = (
+  model: ServiceModel,
+  named: ShapeReference,
+  value: unknown,
+  path = named.shape,
+): string[] => {
   const shape = shapeOf(model, named)
   if (!JSON_TYPES[shape.type](value)) return [`${path} is no ${shape.type}`]
   if (shape.type === 'string') {
@@ -74,7 +79,7 @@ export const deviations = (model: ServiceModel, named: Named, value: unknown, pa
     const rules = named.shape === 'VpcId' ? { ...loose, pattern: `${pattern}+` } : shape
     return ofText(rules, value as string).map((what) => `${path} ${what}`)
   }
-  const inside = (of: Named | undefined, member: unknown, name: string | number): string[] =>
+  const inside = (of: ShapeReference | undefined, member: unknown, name: string | number): string[] =>
     of === undefined ? [`${path}.${name} is unknown`] : deviations(model, of, member, `${path}.${name}`)
   if (shape.type === 'list') return (value as unknown[]).flatMap((member, i) => inside(shape.member, member, i))
   if (shape.type === 'map') {

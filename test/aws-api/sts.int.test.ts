@@ -4,11 +4,19 @@ import { run } from '../support/run.ts'
 import { BOTOCORE, requireTool } from '../support/tools.ts'
 import { type Credentials, type InstanceWithClients, refusal, startWithClients } from './with-clients.ts'
 
-type Issued = Readonly<{ AccessKeyId: string; SecretAccessKey: string; SessionToken: string; Expiration: string }>
-type Assumed = Readonly<{ Credentials: Issued; AssumedRoleUser: Readonly<{ AssumedRoleId: string; Arn: string }> }>
+type SessionCredentials = Readonly<{
+  AccessKeyId: string
+  SecretAccessKey: string
+  SessionToken: string
+  Expiration: string
+}>
+type AssumeRoleResponse = Readonly<{
+  Credentials: SessionCredentials
+  AssumedRoleUser: Readonly<{ AssumedRoleId: string; Arn: string }>
+}>
 type Identity = Readonly<{ UserId: string; Account: string; Arn: string }>
 
-const credentialsOf = ({ AccessKeyId, SecretAccessKey, SessionToken }: Issued): Credentials => ({
+const credentialsOf = ({ AccessKeyId, SecretAccessKey, SessionToken }: SessionCredentials): Credentials => ({
   accessKeyId: AccessKeyId,
   secretAccessKey: SecretAccessKey,
   sessionToken: SessionToken,
@@ -40,7 +48,10 @@ test('the AWS CLI gets its caller identity, assumes a role in another account, a
     Account: '000000000000',
     Arn: 'arn:aws:iam::000000000000:root',
   })
-  const { Credentials, AssumedRoleUser } = await sts<Assumed>(undefined, ...assume('111122223333', 'team/deploy'))
+  const { Credentials, AssumedRoleUser } = await sts<AssumeRoleResponse>(
+    undefined,
+    ...assume('111122223333', 'team/deploy'),
+  )
   t.regex(Credentials.AccessKeyId, /^ASIA[A-Z2-7]{16}$/)
   t.is(AssumedRoleUser.Arn, 'arn:aws:sts::111122223333:assumed-role/deploy/ci')
   const lifetime = Date.parse(Credentials.Expiration) - Date.now()
@@ -73,7 +84,7 @@ test("the AWS CLI shows AWS's errors for invalid STS parameters and for an alter
     await refusal(sts, ...role, '--duration-seconds', '43201'),
     /\(ValidationError\).*less than or equal to 43200$/,
   )
-  const { Credentials } = (await sts(...role)) as Assumed
+  const { Credentials } = (await sts(...role)) as AssumeRoleResponse
   const sessionToken = `${Credentials.SessionToken.slice(0, -8)}AAAAAAA=`
   t.regex(
     await refusal(instance.aws(command, 'sts', { ...credentialsOf(Credentials), sessionToken }), 'get-caller-identity'),
@@ -111,7 +122,7 @@ test("with IAM, assuming a role needs permission, and the session then has the r
     /\(AccessDenied\).*user\/bob is not authorized to perform: sts:AssumeRole/,
   )
 
-  const { Credentials } = await sts<Assumed>(ALICE, ...assume(ACCOUNT, 'auditor'))
+  const { Credentials } = await sts<AssumeRoleResponse>(ALICE, ...assume(ACCOUNT, 'auditor'))
   const auditor = credentialsOf(Credentials)
   const hsm = instance.aws(command, 'cloudhsmv2', auditor)
   t.deepEqual(await hsm('describe-clusters'), { Clusters: [] })
@@ -122,7 +133,7 @@ test("with IAM, assuming a role needs permission, and the session then has the r
   const liar = instance.aws(command, 'cloudhsmv2', { ...auditor, secretAccessKey: 'x' })
   t.regex(await refusal(liar, 'describe-clusters'), /\(InvalidSignatureException\)/)
 
-  const federated = await sts<Assumed>({ ...BOB }, 'get-session-token')
+  const federated = await sts<AssumeRoleResponse>({ ...BOB }, 'get-session-token')
   const bob = instance.aws(command, 'cloudhsmv2', credentialsOf(federated.Credentials))
   t.deepEqual(await bob('describe-clusters'), { Clusters: [] })
 })

@@ -47,7 +47,7 @@ export const withAwsCli = <I extends Instance>(
   return { ...instance, aws: awsAs({}), awsAs, refusal: refusalFor({}), refusalFor }
 }
 
-type Described = Readonly<{
+type ClusterDescription = Readonly<{
   ClusterId: string
   State: string
   SourceBackupId?: string
@@ -59,11 +59,11 @@ type Described = Readonly<{
 export const untilCluster = (
   aws: InstanceWithAwsCli['aws'],
   clusterId: string,
-  holds: (cluster: Described) => boolean,
-): Promise<Described> =>
+  holds: (cluster: ClusterDescription) => boolean,
+): Promise<ClusterDescription> =>
   until(async () => {
     const args = ['describe-clusters', '--filters', `clusterIds=${clusterId}`]
-    const { Clusters } = await aws<Readonly<{ Clusters: ReadonlyArray<Described> }>>(...args)
+    const { Clusters } = await aws<Readonly<{ Clusters: ReadonlyArray<ClusterDescription> }>>(...args)
     const [cluster] = Clusters
     if (cluster === undefined) throw new Error(`${clusterId} is not described`)
     return cluster

@@ -14,7 +14,7 @@ const POLL_MILLIS = 20
 const TIMEOUT_MILLIS = 60_000
 
 /** The error output of a failed command. */
-export type Failed = Readonly<{ stderr: string }>
+export type CommandError = Readonly<{ stderr: string }>
 
 export type Credentials = Readonly<{ accessKeyId: string; secretAccessKey: string; sessionToken?: string }>
 
@@ -105,7 +105,7 @@ export const refusal = async (aws: Aws, ...args: ReadonlyArray<string>): Promise
   try {
     return `accepted: ${JSON.stringify(await aws(...args))}`
   } catch (error) {
-    return (error as Failed).stderr.trim()
+    return (error as CommandError).stderr.trim()
   }
 }
 

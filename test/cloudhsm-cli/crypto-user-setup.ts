@@ -1,5 +1,5 @@
 import { until } from '../support/until.ts'
-import { type As, dataOf, type Home, type Arguments } from '../support/instance.ts'
+import { type CliLogin, dataOf, type Home, type Arguments } from '../support/instance.ts'
 
 export type User = Readonly<{ username: string; role: string; locked: string; 'cluster-coverage': string }>
 
@@ -8,11 +8,11 @@ export const args = (line: string): Arguments => line.split(' ')
 /** `cloudhsm-cli` for one user, in single-command mode. */
 export const toolFor =
   ({ cloudhsmCli }: Home) =>
-  (as?: As) =>
+  (as?: CliLogin) =>
   async (line: string): Promise<Readonly<{ code: number; status: number | null; data: unknown }>> => {
-    const ran = await cloudhsmCli(as, ...args(line))
-    const { error_code: code } = JSON.parse(ran.stdout.toString()) as Readonly<{ error_code: number }>
-    return { code, status: ran.status, data: dataOf(ran) }
+    const result = await cloudhsmCli(as, ...args(line))
+    const { error_code: code } = JSON.parse(result.stdout.toString()) as Readonly<{ error_code: number }>
+    return { code, status: result.status, data: dataOf(result) }
   }
 
 type HsmInfo = Readonly<Record<string, string>>

@@ -93,9 +93,11 @@ test.serial('a crypto user generates, filters, pages through and deletes keys of
     t.is(BigInt(privateKey?.['key-reference'] ?? 0), BigInt(publicKey?.['key-reference'] ?? 0) + 1n)
   }
   const rsa = `${pair} rsa --modulus-size-bits 2048 --public-exponent 65537 --public-label p-rsa --private-label rsa`
-  const made = (await user1(`${rsa} --private-attributes sign=true decrypt=true`)).data as Readonly<Record<string, Key>>
-  t.like(made['public_key']?.attributes, { 'public-exponent': '0x010001', 'modulus-size-bits': 2048 })
-  t.like(made['private_key']?.attributes, { sign: true, decrypt: true, unwrap: false })
+  const created = (await user1(`${rsa} --private-attributes sign=true decrypt=true`)).data as Readonly<
+    Record<string, Key>
+  >
+  t.like(created['public_key']?.attributes, { 'public-exponent': '0x010001', 'modulus-size-bits': 2048 })
+  t.like(created['private_key']?.attributes, { sign: true, decrypt: true, unwrap: false })
   const session = (await user1('key generate-symmetric aes --label passing --key-length-bytes 16 --session')).data
   t.is((session as Readonly<{ key: Key }>).key['key-info']['cluster-coverage'], 'session')
 
@@ -111,7 +113,7 @@ test.serial('a crypto user generates, filters, pages through and deletes keys of
   t.deepEqual(labels(await listed('--filter attr.key-type=ec attr.class=private-key')), ['prime256v1', 'secp384r1'])
   t.deepEqual(labels(await listed('--filter attr.label=aes-24')), ['aes-24'])
   const [verbose] = (await listed('--filter attr.label=rsa --verbose')).matched_keys
-  t.deepEqual(verbose, made['private_key'])
+  t.deepEqual(verbose, created['private_key'])
 
   const several = await user1('key delete --filter attr.key-type=aes')
   t.deepEqual(

@@ -3,24 +3,24 @@ import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { agreement, succeeds } from '../support/cluster.ts'
 import { files, systemPrograms } from '../support/pkcs11.ts'
-import { ADMIN, type As, dataOf, startInstance, USER1 } from '../support/instance.ts'
+import { ADMIN, type CliLogin, dataOf, startInstance, USER1 } from '../support/instance.ts'
 
-const USER2: As = { role: 'crypto-user', pin: 'user2:password2' }
+const USER2: CliLogin = { role: 'crypto-user', pin: 'user2:password2' }
 
 test.serial('programs see that a key was shared and renamed, also on HSMs that were down at the time', async (t) => {
   const instance = await startInstance(t)
   const programs = systemPrograms(t, instance)
   if (programs === undefined) return
   const { cloudhsmCli } = instance
-  const cli = async (as: As, ...args: ReadonlyArray<string>): Promise<string> => {
-    const ran = await cloudhsmCli(as, ...args)
-    t.is(ran.status, 0, ran.text)
-    return dataOf<Readonly<{ message: string }>>(ran).message
+  const cli = async (as: CliLogin, ...args: ReadonlyArray<string>): Promise<string> => {
+    const result = await cloudhsmCli(as, ...args)
+    t.is(result.status, 0, result.text)
+    return dataOf<Readonly<{ message: string }>>(result).message
   }
   await cli(ADMIN, 'user', 'create', '--username', 'user2', '--role', 'crypto-user', '--password', 'password2')
   await programs.asUser('--keypairgen', '--key-type', 'EC:prime256v1', '--id', '01', '--label', 'mine', '--private')
   await writeFile(instance.file('digest'), randomBytes(32))
-  const signAs = ({ pin }: As) =>
+  const signAs = ({ pin }: CliLogin) =>
     programs.tool(
       '--login',
       '--pin',

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import test, { type ExecutionContext } from 'ava'
-import { ADMIN, type As, dataOf, type Instance, USER1 } from '../support/instance.ts'
+import { ADMIN, type CliLogin, dataOf, type Instance, USER1 } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
@@ -9,15 +9,15 @@ type Key = Readonly<{
   'key-reference': string
   attributes: Readonly<{ 'check-value': string }> & Readonly<Record<string, unknown>>
 }>
-type Made = Readonly<{ key: Key }>
-type Wrapped = Readonly<Record<string, string>>
+type KeyResponse = Readonly<{ key: Key }>
+type WrapResponse = Readonly<Record<string, string>>
 
 type Bench = Readonly<{
   instance: Instance
   /** The `data` of a successful `cloudhsm-cli` command. `line` is split at spaces. */
-  cli: <A>(line: string, as?: As) => Promise<A>
+  cli: <A>(line: string, as?: CliLogin) => Promise<A>
   /** The error message of a rejected command. */
-  refused: (line: string, as?: As) => Promise<string>
+  refused: (line: string, as?: CliLogin) => Promise<string>
   /** Runs `openssl` in the instance's folder and returns its output. */
   openssl: (line: string) => Promise<Buffer>
 }>
@@ -28,19 +28,19 @@ const bench = async (t: ExecutionContext): Promise<Bench | undefined> => {
   const openssl = requireTool(t, 'openssl')
   if (openssl === undefined) return undefined
   const instance = await sharedInstance()
-  const asked = async (line: string, as: As, code: number) => {
-    const ran = await instance.cloudhsmCli(as, ...line.split(' '))
-    t.is(ran.status, code, `${line}: ${ran.text}`)
-    return ran
+  const asked = async (line: string, as: CliLogin, code: number) => {
+    const result = await instance.cloudhsmCli(as, ...line.split(' '))
+    t.is(result.status, code, `${line}: ${result.text}`)
+    return result
   }
   return {
     instance,
     cli: async (line, as = USER1) => dataOf(await asked(line, as, 0)),
     refused: async (line, as = USER1) => dataOf(await asked(line, as, 1)),
     openssl: async (line) => {
-      const ran = await run(openssl, line.split(' '), { cwd: instance.folder })
-      t.is(ran.status, 0, `openssl ${line}: ${ran.text}`)
-      return ran.stdout
+      const result = await run(openssl, line.split(' '), { cwd: instance.folder })
+      t.is(result.status, 0, `openssl ${line}: ${result.text}`)
+      return result.stdout
     },
   }
 }
@@ -65,7 +65,9 @@ const shareAes = async (b: Bench, name: string, attributes: string): Promise<Buf
   await writeFile(instance.file(name), value)
   await openssl(`pkeyutl -encrypt -pubin -inkey ${name}.pem -in ${name} -out ${name}.wrapped ${OPENSSL_OAEP}`)
   const file = `--data-path ${instance.file(`${name}.wrapped`)} --key-type-class aes --label ${name}`
-  const { key } = await cli<Made>(`key unwrap rsa-oaep --filter attr.label=${name}-prv ${OAEP} ${file} ${attributes}`)
+  const { key } = await cli<KeyResponse>(
+    `key unwrap rsa-oaep --filter attr.label=${name}-prv ${OAEP} ${file} ${attributes}`,
+  )
   if (key.attributes['check-value'] !== (await checkValue(b, value))) throw new Error('OpenSSL has another key')
   return value
 }
@@ -82,10 +84,10 @@ test.serial(
     if (b === undefined) return
     const { cli, openssl, instance } = b
     const shared = (await shareAes(b, 'shared', '--attributes wrap=true unwrap=true')).toString('hex')
-    const { key } = await cli<Made>('key generate-symmetric aes --label payload --key-length-bytes 32')
+    const { key } = await cli<KeyResponse>('key generate-symmetric aes --label payload --key-length-bytes 32')
     const filters = '--payload-filter attr.label=payload --wrapping-filter attr.label=shared'
     for (const [method, cipher, iv] of AES_METHODS) {
-      const out = await cli<Wrapped>(`key wrap ${method} ${filters} --path ${instance.file('out')}`)
+      const out = await cli<WrapResponse>(`key wrap ${method} ${filters} --path ${instance.file('out')}`)
       t.is(out['wrapped_key_data'], (await readFile(instance.file('out'))).toString('base64'))
       const there = await openssl(`enc -d -${cipher} -K ${shared} -iv ${iv} -in out`)
       t.is(await checkValue(b, there), key.attributes['check-value'], method)
@@ -94,7 +96,7 @@ test.serial(
       await writeFile(instance.file('value'), value)
       await openssl(`enc -${cipher} -K ${shared} -iv ${iv} -in value -out in`)
       const file = `--data-path ${instance.file('in')} --key-type-class aes --label from-${method}`
-      const { key: here } = await cli<Made>(`key unwrap ${method} --filter attr.label=shared ${file}`)
+      const { key: here } = await cli<KeyResponse>(`key unwrap ${method} --filter attr.label=shared ${file}`)
       t.like(here.attributes, { 'check-value': await checkValue(b, value), local: false, token: true })
     }
   },
@@ -120,7 +122,7 @@ test.serial('a private key of openssl is unwrapped with RSA-AES, signs, and is w
 
   await writeFile(instance.file('message'), 'a message')
   const sign = 'crypto sign ecdsa --hash-function sha256 --key-filter attr.label=from-openssl'
-  const { signature } = await cli<Wrapped>(`${sign} --data-path ${instance.file('message')}`)
+  const { signature } = await cli<WrapResponse>(`${sign} --data-path ${instance.file('message')}`)
   const imported = `--path ${instance.file('ec-pub.pem')} --label openssl-pub --key-type-class ec-public`
   await cli(`key import pem ${imported} --attributes verify=true`)
   const check = 'crypto verify ecdsa --hash-function sha256 --key-filter attr.label=openssl-pub'
@@ -159,10 +161,10 @@ test.serial('openssl verifies signatures of the HSMs, and the HSMs verify those 
     ['rsa-pkcs-pss --mgf mgf1-sha512 --salt-length 32', '-sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:32 '],
   ] as const) {
     const args = `${method} --hash-function sha512`
-    const { signature = '' } = await cli<Wrapped>(`crypto sign ${args} --key-filter attr.label=signer ${data}`)
+    const { signature = '' } = await cli<WrapResponse>(`crypto sign ${args} --key-filter attr.label=signer ${data}`)
     await writeFile(instance.file('signature'), Buffer.from(signature, 'base64'))
-    const said = await openssl(`dgst -sha512 ${options}-verify signer.pem -signature signature document`)
-    t.is(said.toString(), 'Verified OK\n')
+    const output = await openssl(`dgst -sha512 ${options}-verify signer.pem -signature signature document`)
+    t.is(output.toString(), 'Verified OK\n')
 
     await openssl(`dgst -sha512 ${options}-sign there.pem -out theirs document`)
     const check = `crypto verify ${args} --key-filter attr.label=there --signature-path ${instance.file('theirs')}`
@@ -186,8 +188,8 @@ test.serial('a key with wrap-with-trusted is wrapped only by a key that an admin
   const trust = 'key set-attribute --filter attr.label=wrapping --name trusted --value true'
   t.is((await refused(trust)).length > 0, true, 'its owner cannot trust it')
   t.deepEqual(await cli(trust, ADMIN), { message: 'Attribute set successfully' })
-  const { wrapped_key_data: data } = await cli<Wrapped>(wrap)
+  const { wrapped_key_data: data } = await cli<WrapResponse>(wrap)
   const unwrap = `key unwrap aes-zero-pad --filter attr.label=wrapping --key-type-class aes --label again --data ${data}`
-  const { key } = await cli<Made>(unwrap)
+  const { key } = await cli<KeyResponse>(unwrap)
   t.is(key.attributes['key-length-bytes'], 32)
 })

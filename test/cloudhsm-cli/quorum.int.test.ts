@@ -77,9 +77,9 @@ test.serial(
 
     // Single commands log out when they finish, so they explain that a token is valid for only one login.
     const alone = async (line: string, status: number) => {
-      const ran = await instance.cloudhsmCli(ADMIN, ...line.split(' '))
-      t.is(ran.status, status, ran.text)
-      t.regex(ran.text, /is valid for one login.*cloudhsm-cli interactive/)
+      const result = await instance.cloudhsmCli(ADMIN, ...line.split(' '))
+      t.is(result.status, status, result.text)
+      t.regex(result.text, /is valid for one login.*cloudhsm-cli interactive/)
     }
     await alone(`quorum token-sign generate --service user --token ${token}`, 0)
     await people.approve(token, 'admin', 'admin2', 'admin3')

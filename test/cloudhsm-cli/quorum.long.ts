@@ -18,8 +18,8 @@ test.serial(
     const approvers = '--manage-private-key-quorum-value 2 --use-private-key-quorum-value 2'
     const attributes = '--public-attributes verify=true --private-attributes sign=true'
     t.deepEqual(await prompt.run(`${pair} ${approvers} ${attributes}`), refused('Invalid quorum value provided.'))
-    const made = await prompt.run(`${pair} ${approvers} ${attributes} --share-crypto-users user2`)
-    t.like(made.data, {
+    const created = await prompt.run(`${pair} ${approvers} ${attributes} --share-crypto-users user2`)
+    t.like(created.data, {
       public_key: { 'key-info': { 'key-quorum-values': { 'manage-key-quorum-value': 0, 'use-key-quorum-value': 0 } } },
       private_key: { 'key-info': { 'key-quorum-values': { 'manage-key-quorum-value': 2, 'use-key-quorum-value': 2 } } },
     })

@@ -41,12 +41,12 @@ export const callQuery = async (endpoint: string, service: string, form: Record<
 
 type Page = Readonly<{ Events: ReadonlyArray<Readonly<{ CloudTrailEvent: string }>>; NextToken?: string }>
 
-/** The event history, newest first. `asked`: additional members of the LookupEvents request. */
-export const history = async (endpoint: string, asked: object = {}): Promise<ReadonlyArray<TrailRecord>> => {
+/** The event history, newest first. `requested`: additional members of the LookupEvents request. */
+export const history = async (endpoint: string, requested: object = {}): Promise<ReadonlyArray<TrailRecord>> => {
   const records: TrailRecord[] = []
   let NextToken: string | undefined
   do {
-    const page = await callJson<Page>(endpoint, 'cloudtrail', 'LookupEvents', { ...asked, NextToken })
+    const page = await callJson<Page>(endpoint, 'cloudtrail', 'LookupEvents', { ...requested, NextToken })
     records.push(...page.Events.map(({ CloudTrailEvent }) => JSON.parse(CloudTrailEvent) as TrailRecord))
     NextToken = page.NextToken
   } while (NextToken !== undefined)

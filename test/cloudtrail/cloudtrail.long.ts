@@ -126,7 +126,7 @@ test('Terraform creates a trail with its bucket and key, finds no drift, changes
       ],
       { env },
     )
-  const { text } = await until(validated, (ran) => ran.text.includes('log files valid'))
+  const { text } = await until(validated, (result) => result.text.includes('log files valid'))
   t.notRegex(text, /INVALID/)
   const later = ['-var', 'stage=production']
   await does(/0 added, 1 changed, 0 destroyed/, 'apply', '-auto-approve', ...later)

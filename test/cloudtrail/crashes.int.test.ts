@@ -23,8 +23,8 @@ test('after kill -9, every created resource has exactly one event, and every eve
   const records = await history(instance.ready.endpoint)
   for (const { event, id, list } of KINDS) {
     const events = records.filter(({ eventName }) => eventName === event)
-    const made = idsIn(await list(instance.ready.endpoint), id).filter((each) => !before.includes(each))
-    t.deepEqual(events.flatMap((record) => idsIn(JSON.stringify(record), id)).sort(), made, event)
+    const created = idsIn(await list(instance.ready.endpoint), id).filter((each) => !before.includes(each))
+    t.deepEqual(events.flatMap((record) => idsIn(JSON.stringify(record), id)).sort(), created, event)
   }
   t.is((await home.hsmlab('audit', 'verify')).status, 0)
 })

@@ -12,9 +12,9 @@ test.before(async () => {
   instance = await startWithClients(owner)
 })
 
-type Listed = Readonly<Record<'EventId' | 'EventName' | 'ReadOnly' | 'Username' | 'CloudTrailEvent', string>> &
+type EventSummary = Readonly<Record<'EventId' | 'EventName' | 'ReadOnly' | 'Username' | 'CloudTrailEvent', string>> &
   Readonly<{ Resources: ReadonlyArray<Readonly<{ ResourceType: string; ResourceName: string }>> }>
-type Found = Readonly<{ Events: ReadonlyArray<Listed>; NextToken?: string }>
+type LookupResponse = Readonly<{ Events: ReadonlyArray<EventSummary>; NextToken?: string }>
 
 const clients = (t: ExecutionContext) => {
   const command = requireTool(t, 'aws')
@@ -24,13 +24,13 @@ const clients = (t: ExecutionContext) => {
     ((await kms('create-key', ...args)) as Readonly<{ KeyMetadata: Readonly<{ Arn: string }> }>).KeyMetadata.Arn
   const lookup =
     (credentials?: Credentials) =>
-    async (...args: ReadonlyArray<string>): Promise<ReadonlyArray<Listed>> =>
-      ((await instance.aws(command, 'cloudtrail', credentials)('lookup-events', ...args)) as Found).Events
+    async (...args: ReadonlyArray<string>): Promise<ReadonlyArray<EventSummary>> =>
+      ((await instance.aws(command, 'cloudtrail', credentials)('lookup-events', ...args)) as LookupResponse).Events
   const by = (key: string, value: string) => ['--lookup-attributes', `AttributeKey=${key},AttributeValue=${value}`]
   return { command, kms, createKey, lookup, by }
 }
 
-const recordOf = ({ CloudTrailEvent }: Listed) => JSON.parse(CloudTrailEvent) as Readonly<Record<string, unknown>>
+const recordOf = ({ CloudTrailEvent }: EventSummary) => JSON.parse(CloudTrailEvent) as Readonly<Record<string, unknown>>
 
 test('aws cloudtrail lookup-events shows who used which key, but never the plaintext', async (t) => {
   const tools = clients(t)
@@ -38,7 +38,7 @@ test('aws cloudtrail lookup-events shows who used which key, but never the plain
   const { kms, createKey, lookup, by } = tools
   const arn = await createKey('--description', 'orders')
   await kms('encrypt', '--key-id', arn, '--plaintext', SECRET, '--encryption-context', 'order=7')
-  const made = (await kms('generate-data-key', '--key-id', arn, '--key-spec', 'AES_256')) as Readonly<{
+  const created = (await kms('generate-data-key', '--key-id', arn, '--key-spec', 'AES_256')) as Readonly<{
     Plaintext: string
     CiphertextBlob: string
   }>
@@ -59,7 +59,7 @@ test('aws cloudtrail lookup-events shows who used which key, but never the plain
     resources: [{ accountId: '000000000000', type: 'AWS::KMS::Key', ARN: arn }],
   })
   const everything = JSON.stringify(await lookup()())
-  for (const secret of [SECRET, made.Plaintext, made.CiphertextBlob]) t.false(everything.includes(secret))
+  for (const secret of [SECRET, created.Plaintext, created.CiphertextBlob]) t.false(everything.includes(secret))
 })
 
 test('the short X-Amz-Target of SDK v3 and Terraform is accepted', async (t) => {
@@ -77,9 +77,9 @@ test('the short X-Amz-Target of SDK v3 and Terraform is accepted', async (t) => 
 })
 
 test('the AWS CLI paginates through all events', async (t) => {
-  const made = clients(t)
-  if (made === undefined) return
-  const { createKey, lookup, by } = made
+  const created = clients(t)
+  if (created === undefined) return
+  const { createKey, lookup, by } = created
   const keys = [await createKey(), await createKey(), await createKey()]
   const found = await lookup()(...by('EventName', 'CreateKey'), '--page-size', '1')
   t.true(found.length >= keys.length)
@@ -87,9 +87,9 @@ test('the AWS CLI paginates through all events', async (t) => {
 })
 
 test("key store passwords are not recorded, and another account's call is recorded in that account", async (t) => {
-  const made = clients(t)
-  if (made === undefined) return
-  const { command, lookup, by } = made
+  const created = clients(t)
+  if (created === undefined) return
+  const { command, lookup, by } = created
   instance.write('ca.crt', '-----BEGIN CERTIFICATE-----')
   const args = ['--custom-key-store-name', 'orders', '--cloud-hsm-cluster-id', 'cluster-aaaaaaaaaaa']
   const secrets = ['--key-store-password', 'kmsPassword1', '--trust-anchor-certificate', 'file://ca.crt']

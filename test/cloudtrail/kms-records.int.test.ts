@@ -5,7 +5,7 @@ import { type InstanceWithClients, startWithClients } from '../aws-api/with-clie
 /** The expected records follow the examples in "Logging AWS KMS API calls with AWS CloudTrail". */
 
 type Members = Readonly<Record<string, unknown>>
-type Logged = Members & Readonly<{ eventName: string }>
+type LoggedEvent = Members & Readonly<{ eventName: string }>
 
 const ACCOUNT = '000000000000'
 const KEYS = `arn:aws:kms:us-east-1:${ACCOUNT}`
@@ -32,14 +32,14 @@ const call = async (service: 'cloudtrail' | 'kms', operation: string, input: Mem
 }
 
 /** The record of an operation's latest call. Read-only calls are recorded within 100 ms. */
-const recordOf = async (operation: string): Promise<Logged> => {
+const recordOf = async (operation: string): Promise<LoggedEvent> => {
   const LookupAttributes = [{ AttributeKey: 'EventName', AttributeValue: operation }]
   for (;;) {
     const { Events } = (await call('cloudtrail', 'LookupEvents', { LookupAttributes, MaxResults: 1 })) as Readonly<{
       Events: ReadonlyArray<Readonly<{ CloudTrailEvent: string }>>
     }>
     const [event] = Events
-    if (event !== undefined) return JSON.parse(event.CloudTrailEvent) as Logged
+    if (event !== undefined) return JSON.parse(event.CloudTrailEvent) as LoggedEvent
   }
 }
 

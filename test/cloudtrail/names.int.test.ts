@@ -70,8 +70,8 @@ test('trails, clusters and databases are found by their names, also in refused c
     'subnetId',
   )
   const cluster = { HsmType: 'hsm2m.medium', Mode: 'FIPS', SubnetIds: [subnet] }
-  const made = await callJson<{ Cluster: { ClusterId: string } }>(endpoint, 'cloudhsm', 'CreateCluster', cluster)
-  t.true((await changes('ResourceName', made.Cluster.ClusterId)).includes('CreateCluster'))
+  const created = await callJson<{ Cluster: { ClusterId: string } }>(endpoint, 'cloudhsm', 'CreateCluster', cluster)
+  t.true((await changes('ResourceName', created.Cluster.ClusterId)).includes('CreateCluster'))
 
   const rds = {
     Action: 'CreateDBSnapshot',

@@ -12,7 +12,7 @@ import test from 'ava'
 import { until } from '../support/until.ts'
 import { historyOf } from '../support/audit/key-history.ts'
 import { type Home, makeHome, type Running, up } from '../support/instance.ts'
-import { type Ran, run } from '../support/run.ts'
+import { type CommandResult, run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
 const ACCOUNT = '000000000000'
@@ -123,7 +123,8 @@ test.serial(
     const aws = requireTool(t, 'aws')
     if (aws === undefined) return
     const args = ['--trail-arn', arnOf('audit'), '--start-time', START, '--verbose']
-    const validated = (): Promise<Ran> => run(aws, ['cloudtrail', 'validate-logs', ...args], { env: instance.env })
+    const validated = (): Promise<CommandResult> =>
+      run(aws, ['cloudtrail', 'validate-logs', ...args], { env: instance.env })
     await makeTrail('audit')
     await createKey('before the crash')
     await until(

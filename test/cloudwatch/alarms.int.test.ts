@@ -85,8 +85,11 @@ test('a metric filter counts each later failed login once, even across a restart
   }
   const before = await failLogin()
   const metric = { Namespace: 'Hsm', MetricName: 'FailedLogins' }
-  const made = ['--metric-transformations', 'metricName=FailedLogins,metricNamespace=Hsm,metricValue=1,defaultValue=0']
-  const put = ['put-metric-filter', ...group, '--filter-name', 'failed', ...made]
+  const created = [
+    '--metric-transformations',
+    'metricName=FailedLogins,metricNamespace=Hsm,metricValue=1,defaultValue=0',
+  ]
+  const put = ['put-metric-filter', ...group, '--filter-name', 'failed', ...created]
   t.regex(await logs(...put, '--filter-pattern', '{ $.a = 1 }'), /does not offer JSON filter patterns/)
   t.is(await logs(...put, ...pattern), '')
   t.is(await logs('describe-metric-filters', '--query', 'metricFilters[].filterName'), 'failed')

@@ -15,10 +15,10 @@ const P256_PER_SECOND = 1500
 const KEY = ['key', 'generate-asymmetric-pair', 'ec', '--curve', 'prime256v1', '--public-label', 'p11-bench']
 
 /** Kills two of the three zones, so that the remaining HSM takes the whole load. */
-export const undersized = async <A extends Instance>(t: ExecutionContext, instance: A) => {
+export const undersizedCluster = async <A extends Instance>(t: ExecutionContext, instance: A) => {
   const unchecked = await instance.configure('configure-pkcs11', '--disable-key-availability-check')
   t.is(unchecked.status, 0, unchecked.text)
-  const made = await instance.cloudhsmCli(
+  const created = await instance.cloudhsmCli(
     USER1,
     ...KEY,
     '--private-label',
@@ -26,7 +26,7 @@ export const undersized = async <A extends Instance>(t: ExecutionContext, instan
     '--private-attributes',
     'sign=true',
   )
-  t.is(made.status, 0, made.text)
+  t.is(created.status, 0, created.text)
   for (const zone of ['us-east-1a', 'us-east-1b']) await succeeds(t, instance, 'chaos', 'kill-az', zone)
   return { instance, load: await loadGenerator(t, instance) }
 }
@@ -37,7 +37,7 @@ export const wasThrottled = async ({ data }: Instance, log = 'hsmlab.log'): Prom
 
 /** Signs until the remaining HSM throttles. */
 export const throttles = async (t: ExecutionContext, instance: Instance, log?: string): Promise<void> => {
-  const { load } = await undersized(t, instance)
+  const { load } = await undersizedCluster(t, instance)
   if (load === undefined) return
   // On a busy machine, the threads may be slower than the HSM for a while.
   const { perSecond, failed, firstFailure } = await until(

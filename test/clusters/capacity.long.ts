@@ -2,7 +2,7 @@ import { CloudHSMV2Client, CreateHsmCommand } from '@aws-sdk/client-cloudhsm-v2'
 import test from 'ava'
 import { startOverNats } from '../support/nats.ts'
 import { startInstance } from '../support/instance.ts'
-import { MILLIS, THREADS, throttles, undersized, wasThrottled } from './capacity-setup.ts'
+import { MILLIS, THREADS, throttles, undersizedCluster, wasThrottled } from './capacity-setup.ts'
 
 test.serial('service processes over NATS apply the configured capacity and quota', async (t) => {
   const instance = await startOverNats(t, '--capacity', 'hsm2m.medium', '--hsm-quota', '3')
@@ -18,7 +18,7 @@ test.serial('service processes over NATS apply the configured capacity and quota
 })
 
 test.serial('without --capacity, a single HSM does not throttle under load', async (t) => {
-  const { instance, load } = await undersized(t, await startInstance(t, { permanent: true }))
+  const { instance, load } = await undersizedCluster(t, await startInstance(t, { permanent: true }))
   if (load === undefined) return
   const { perSecond, failed } = await load(THREADS, MILLIS)
   t.log(`${perSecond} signatures a second`)

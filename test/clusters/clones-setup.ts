@@ -1,9 +1,9 @@
 import { type InstanceWithAwsCli, subnetsIn, untilCluster } from '../aws-api/with-aws-cli.ts'
-import type { As, Instance } from '../support/instance.ts'
+import type { CliLogin, Instance } from '../support/instance.ts'
 
 type Backups = Readonly<{ Backups: ReadonlyArray<Readonly<{ BackupId: string }>> }>
 
-export const onBoth = (as: As): As => ({ ...as, there: as })
+export const onBoth = (as: CliLogin): CliLogin => ({ ...as, there: as })
 
 /** Clones a cluster as hsm2m.medium with two HSMs, and configures the client for both clusters. */
 export const makeClone = async (
@@ -14,13 +14,13 @@ export const makeClone = async (
   const { Backups } = await aws<Backups>('describe-backups', '--filters', 'states=READY')
   const subnets = await subnetsIn(instance, 'us-east-1')
   const kind = ['--hsm-type', 'hsm2m.medium', '--mode', 'FIPS', '--source-backup-id', Backups[0]?.BackupId ?? '']
-  const made = await aws<Readonly<{ Cluster: Readonly<{ ClusterId: string }> }>>(
+  const created = await aws<Readonly<{ Cluster: Readonly<{ ClusterId: string }> }>>(
     'create-cluster',
     ...kind,
     '--subnet-ids',
     ...subnets,
   )
-  const clone = made.Cluster.ClusterId
+  const clone = created.Cluster.ClusterId
   await untilCluster(aws, clone, ({ State }) => State === 'ACTIVE')
   for (const zone of ['us-east-1a', 'us-east-1b']) {
     await aws('create-hsm', '--cluster-id', clone, '--availability-zone', zone)

@@ -1,13 +1,13 @@
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { withAwsCli } from '../aws-api/with-aws-cli.ts'
-import { ADMIN, type As, bin, dataOf, USER1, startInstance } from '../support/instance.ts'
+import { ADMIN, type CliLogin, bin, dataOf, USER1, startInstance } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { makeClone, onBoth } from './clones-setup.ts'
 
 type Key = Readonly<{ 'key-reference': string; 'key-info': Readonly<Record<string, unknown>> }>
 
-const ALICE: As = { role: 'crypto-user', pin: 'alice:password2' }
+const ALICE: CliLogin = { role: 'crypto-user', pin: 'alice:password2' }
 
 test.serial(
   'keys and users can be replicated to a cloned cluster, also after they were deleted from the clone',
@@ -15,10 +15,10 @@ test.serial(
     const instance = withAwsCli(t, await startInstance(t))
     if (instance === undefined) return
     const [source, clone] = await makeClone(instance)
-    const cli = async <A>(as: As, line: string, code = 0): Promise<A> => {
-      const ran = await instance.cloudhsmCli(as, ...line.split(' '))
-      t.is(ran.status, code, `${line}: ${ran.text}`)
-      return dataOf<A>(ran)
+    const cli = async <A>(as: CliLogin, line: string, code = 0): Promise<A> => {
+      const result = await instance.cloudhsmCli(as, ...line.split(' '))
+      t.is(result.status, code, `${line}: ${result.text}`)
+      return dataOf<A>(result)
     }
     const [here, there] = [`--cluster-id ${source}`, `--cluster-id ${clone}`]
     const between = `--source-cluster-id ${source} --destination-cluster-id ${clone}`
@@ -63,10 +63,10 @@ test.serial(
 
     // In interactive mode, the user logs in to both clusters.
     const login = 'login --username user1 --role crypto-user --password password1'
-    const ran = await run(NODE, [bin('cloudhsm-cli'), 'interactive', '--cluster-id', source], {
+    const commandResult = await run(NODE, [bin('cloudhsm-cli'), 'interactive', '--cluster-id', source], {
       env: { ...process.env, HSMLAB_DATA: instance.data },
       input: [login, `${login} ${there}`, replicate, 'quit', ''].join('\n'),
     })
-    t.regex(ran.text, /Successfully replicated key/)
+    t.regex(commandResult.text, /Successfully replicated key/)
   },
 )

@@ -8,7 +8,7 @@ import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { inTrixie, requireTool, toolOf } from '../support/tools.ts'
 
-type Signed = Readonly<{ signature: string }>
+type SignResponse = Readonly<{ signature: string }>
 
 /** Verifies the signature in the test's folder with OpenSSL 3.5, the first release with ML-DSA. */
 const verifyMlDsa = async (t: ExecutionContext, { folder, file }: InstanceWithAwsCli): Promise<string | undefined> => {
@@ -37,7 +37,7 @@ test.serial(
     const signed = async (name: string, method: string): Promise<void> => {
       await cli(`key generate-file --encoding pem --path ${file('pub.pem')} --filter attr.label=${name}-pub`)
       const line = `crypto sign ${method} --key-filter attr.label=${name} --data-path ${file('message')}`
-      const { signature } = await cli<Signed>(line)
+      const { signature } = await cli<SignResponse>(line)
       await writeFile(file('signature'), Buffer.from(signature, 'base64'))
     }
     await pair('edwards', 'ec --curve ed25519')

@@ -5,15 +5,15 @@ import { until } from '../support/until.ts'
 import type { Arguments } from '../support/instance.ts'
 import type { Signer } from '../support/signers.ts'
 
-type Listed = Readonly<{ active: ReadonlyArray<Readonly<{ text: string }>> }>
+type FaultList = Readonly<{ active: ReadonlyArray<Readonly<{ text: string }>> }>
 
 const listed = async (instance: Composition): Promise<ReadonlyArray<string>> =>
-  (await instance.asked<Listed>('chaos', 'list')).active.map(({ text }) => text)
+  (await instance.asked<FaultList>('chaos', 'list')).active.map(({ text }) => text)
 
 const refused = async (t: ExecutionContext, { hsmlab }: Composition, args: Arguments, why: RegExp): Promise<void> => {
-  const ran = await hsmlab('chaos', ...args)
-  t.is(ran.status, 1, ran.text)
-  t.regex(ran.text, why)
+  const result = await hsmlab('chaos', ...args)
+  t.is(result.status, 1, result.text)
+  t.regex(result.text, why)
 }
 
 /** Simultaneous faults that make one zone unusable. The other two zones are enough to serve. */
@@ -39,8 +39,8 @@ type Jetstream = Readonly<{ account_details: ReadonlyArray<Readonly<{ stream_det
 /** Reads the feed's stream from the monitoring page of a NATS server. */
 const feedOf = async ({ docker }: Composition): Promise<Stream | undefined> => {
   const page = 'http://127.0.0.1:8222/jsz?accounts=1&streams=1'
-  const ran = await docker('exec', container('nats-us-east-1a'), 'wget', '-q', '-O', '-', page)
-  const { account_details } = JSON.parse(ran.stdout.toString()) as Jetstream
+  const result = await docker('exec', container('nats-us-east-1a'), 'wget', '-q', '-O', '-', page)
+  const { account_details } = JSON.parse(result.stdout.toString()) as Jetstream
   return account_details.flatMap(({ stream_detail = [] }) => stream_detail)[0]
 }
 
@@ -93,9 +93,9 @@ export const chaosByHand = async (
 /** Runs built-in scenarios against the running containers. A tampered HSM is replaced in its zone. */
 export const scenarios = async (t: ExecutionContext, instance: Composition): Promise<void> => {
   const before = await hsmsOf(instance)
-  const ran = await instance.hsmlab('chaos', 'run', 'az-outage', 'tamper', '--report', instance.file('reports'))
-  t.is(ran.status, 0, ran.text)
-  t.regex(ran.text, /2 scenarios: 2 passed/)
+  const result = await instance.hsmlab('chaos', 'run', 'az-outage', 'tamper', '--report', instance.file('reports'))
+  t.is(result.status, 0, result.text)
+  t.regex(result.text, /2 scenarios: 2 passed/)
   const after = await hsmsOf(instance)
   const zones = (hsms: typeof before) => hsms.map(({ availabilityZone }) => availabilityZone).toSorted()
   t.deepEqual(zones(after), zones(before))

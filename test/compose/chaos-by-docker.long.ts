@@ -7,7 +7,7 @@ import type { Report } from '@hsmlab/scenario'
 import { temporaryFolder } from '../support/ci/machine.ts'
 import { container, type Containers, startContainers } from '../support/compose/composition.ts'
 import { bin } from '../support/instance.ts'
-import { launch, type Ran, run } from '../support/run.ts'
+import { launch, type CommandResult, run } from '../support/run.ts'
 import { until } from '../support/until.ts'
 
 const ALL_AT_ONCE = `name: all-at-once
@@ -69,7 +69,7 @@ test('Docker injects the faults of scenarios, and they are removed on Ctrl-C or 
   const cwd = await temporaryFolder(t)
   await writeFile(join(cwd, 'all-at-once.yaml'), ALL_AT_ONCE)
   await writeFile(join(cwd, 'services.yaml'), SERVICES)
-  const chaos = (...args: ReadonlyArray<string>): Promise<Ran> =>
+  const chaos = (...args: ReadonlyArray<string>): Promise<CommandResult> =>
     run(...commandLine(containers, args), { cwd, env: containers.env })
 
   t.is(await interrupt(t, containers, cwd, 'SIGINT'), 130)

@@ -13,9 +13,9 @@ const awsSeesTheCluster = async (t: ExecutionContext, { env, folder, ready }: Co
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   const args = ['--endpoint-url', ready.endpoint, '--output', 'json', 'cloudhsmv2', 'describe-clusters']
-  const ran = await run(aws, args, { env, cwd: folder })
-  t.is(ran.status, 0, ran.text)
-  const { Clusters } = JSON.parse(ran.stdout.toString()) as Readonly<{
+  const result = await run(aws, args, { env, cwd: folder })
+  t.is(result.status, 0, result.text)
+  const { Clusters } = JSON.parse(result.stdout.toString()) as Readonly<{
     Clusters: ReadonlyArray<Readonly<{ ClusterId: string; State: string; Hsms: ReadonlyArray<unknown> }>>
   }>
   t.like(Clusters[0], { ClusterId: ready.clusters[0]?.clusterId, State: 'ACTIVE' })

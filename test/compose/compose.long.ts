@@ -15,15 +15,15 @@ import { chaosByHand, scenarios } from './by-hand.ts'
 import { signsAndVerifies } from './signs-and-verifies.ts'
 
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
-type Verified = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<Readonly<{ log: string }>> }>
+type VerifyOutput = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<Readonly<{ log: string }>> }>
 
 /** The controller reads the records of the audit sink, which runs in another container. */
 const awsReadsTheAuditLog = async (t: ExecutionContext, { env, folder, ready }: Composition): Promise<void> => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   const args = ['--endpoint-url', ready.endpoint, '--output', 'text', 'logs', 'describe-log-groups']
-  const ran = await run(aws, [...args, '--query', 'logGroups[].logGroupName'], { env, cwd: folder })
-  t.is(ran.text.trim(), `/aws/cloudhsm/${ready.clusters[0]?.clusterId}`)
+  const result = await run(aws, [...args, '--query', 'logGroups[].logGroupName'], { env, cwd: folder })
+  t.is(result.text.trim(), `/aws/cloudhsm/${ready.clusters[0]?.clusterId}`)
 }
 
 /** Runs the application of docker-compose.yml with Debian 13's tools. It has only an address and a certificate. */
@@ -43,7 +43,7 @@ const keysOf = (instance: Composition) => instance.cloudhsmCli(USER1, 'key', 'li
 const allServe = (instance: Composition) =>
   until(
     () => keysOf(instance),
-    (ran) => ran.status === 0 && !ran.text.includes('inconsistent'),
+    (result) => result.status === 0 && !result.text.includes('inconsistent'),
   )
 
 /** Waits for more signatures from each signer, and asserts that none has failed. */
@@ -132,12 +132,12 @@ test.serial(
       .filter((label) => label !== '' && !OF_SCENARIOS.test(label))
     t.deepEqual(listed.toSorted(), labels.toSorted())
     await signsAndVerifies(t, instance, programs)
-    const { same, compared, logs } = await instance.asked<Verified>('replay', '--verify')
+    const { same, compared, logs } = await instance.asked<VerifyOutput>('replay', '--verify')
     t.true(same && compared)
     t.is(logs.filter(({ log }) => log.startsWith('hsm-')).length, 4, 'of three HSMs, and of the one that was replaced')
     const audit = await until(
       () => instance.hsmlab('audit', 'verify'),
-      (ran) => ran.status === 0 && (ran.text.match(/complete and unaltered/g)?.length ?? 0) >= 3,
+      (result) => result.status === 0 && (result.text.match(/complete and unaltered/g)?.length ?? 0) >= 3,
     )
     t.is(audit.status, 0, audit.text)
     const refused = await instance.hsmlab('down')

@@ -23,10 +23,10 @@ test.before(async () => {
   instance = await startInstance(owner)
 })
 
-type Place = Pick<Instance, 'folder' | 'data'>
+type InstanceFolders = Pick<Instance, 'folder' | 'data'>
 
 /** A shell that is set up as in docs/guides/console.md. It exits at the first command that fails. */
-const shellWith = (t: ExecutionContext, command: string, { folder, data }: Place) => {
+const shellWith = (t: ExecutionContext, command: string, { folder, data }: InstanceFolders) => {
   const aws = command.includes('aws ') ? `PATH='${dirname(toolOf(t, 'aws'))}':"$PATH"` : ''
   const env = { ...(data === instance.data ? instance.env : process.env), HSMLAB_DATA: data }
   const script = ['set -e', PROGRAMS_ON_PATH, aws, command].join('\n')
@@ -52,7 +52,7 @@ const begins = async (
   t: ExecutionContext,
   command: string,
   expected: RegExp,
-  place: Place = instance,
+  place: InstanceFolders = instance,
 ): Promise<void> => {
   const { shell, seen, ended } = shellWith(t, `exec ${command}`, place)
   await until(

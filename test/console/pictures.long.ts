@@ -7,7 +7,7 @@ import { callJson } from '../cloudtrail/calls.ts'
 import { privateHome } from '../own-program/private-home.ts'
 import { s3At } from '../s3/sdk.ts'
 import { finding } from '../support/findings.ts'
-import { ADMIN, type As, type Home, type Instance, startInstance, USER1 } from '../support/instance.ts'
+import { ADMIN, type CliLogin, type Home, type Instance, startInstance, USER1 } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { hasTools } from '../support/tools.ts'
 import { openPage, shareBrowser } from './browser.ts'
@@ -25,8 +25,8 @@ load:
 `
 const LABELS = ['tls-www', 'code-signing', 'invoices-2027', 'webhooks']
 
-const ALICE: As = { role: 'crypto-user', pin: 'alice:password2' }
-const BOB: As = { role: 'crypto-user', pin: 'bob:password3' }
+const ALICE: CliLogin = { role: 'crypto-user', pin: 'alice:password2' }
+const BOB: CliLogin = { role: 'crypto-user', pin: 'bob:password3' }
 
 /** Opens a report, in a window that ends above the heading `nextHeading`. */
 const openReport = async (browser: Browser, file: string, nextHeading: RegExp, width = 1060): Promise<Page> => {
@@ -54,7 +54,7 @@ const homeWithSigners = async (t: ExecutionContext): Promise<Home> => {
 }
 
 const useHsmKeys = async (t: ExecutionContext, instance: Instance): Promise<void> => {
-  const cli = async (as: As, line: string): Promise<void> => {
+  const cli = async (as: CliLogin, line: string): Promise<void> => {
     const { status, text } = await instance.cloudhsmCli(as, ...line.split(' '))
     t.is(status, 0, text)
   }
@@ -92,8 +92,8 @@ test.serial('the report of a search shows the fault that destroys a key', async 
   if (browser === undefined || !hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
   const home = await homeWithSigners(t)
   const search = ['chaos', 'explore', '--skip', 'outage,pair', '--seconds', '400']
-  const ran = await home.hsmlab(...search, '--setup', 'python3 corrected.py', '--', 'python3', 'replaces_key.py')
-  t.is(ran.status, 1, ran.text)
+  const result = await home.hsmlab(...search, '--setup', 'python3 corrected.py', '--', 'python3', 'replaces_key.py')
+  t.is(result.status, 1, result.text)
   await checkReport(t, browser, home.file('hsmlab-reports/explore.html'))
   const page = await openReport(browser, home.file('hsmlab-reports/explore.html'), /^Outages/, 1240)
   t.regex(await page.locator('.card').first().innerText(), /data loss/i)
@@ -105,8 +105,8 @@ test.serial('a profile warns of a program that searches for its key before each 
   if (browser === undefined || !hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
   const home = await homeWithSigners(t)
   await cp(join(root, 'test/own-program/habits.py'), home.file('sign.py'))
-  const ran = await home.hsmlab('run', '--profile', '--', 'python3', 'sign.py', 'search')
-  t.is(ran.status, 0, ran.text)
+  const result = await home.hsmlab('run', '--profile', '--', 'python3', 'sign.py', 'search')
+  t.is(result.status, 0, result.text)
   await checkReport(t, browser, home.file('hsmlab-reports/profile.html'))
   const page = await openReport(browser, home.file('hsmlab-reports/profile.html'), /^Calls, with/)
   t.regex(await page.locator('main').innerText(), /repeated-search/)

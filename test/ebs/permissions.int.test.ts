@@ -55,8 +55,8 @@ test('IAM policies control who creates and attaches encrypted volumes, and the s
   const client = sdkFor(t, ready.endpoint)
   const python = requireTool(t, 'botocore')
   if (client === undefined || python === undefined) return
-  type Made = Readonly<{ VolumeId: string; SnapshotId: string; KeyMetadata: Readonly<{ Arn: string }> }>
-  const { KeyMetadata } = await client('KMS', keyOf('root'))<Made>('createKey')
+  type CreateResponse = Readonly<{ VolumeId: string; SnapshotId: string; KeyMetadata: Readonly<{ Arn: string }> }>
+  const { KeyMetadata } = await client('KMS', keyOf('root'))<CreateResponse>('createKey')
   const [ec2, ebs, keyless] = [
     client('EC2', keyOf('operator')),
     client('EBS', keyOf('operator')),
@@ -65,17 +65,21 @@ test('IAM policies control who creates and attaches encrypted volumes, and the s
   const volume = { AvailabilityZone: 'us-east-1a', Size: 1 }
   const sealed = { ...volume, Encrypted: true, KmsKeyId: KeyMetadata.Arn }
   t.is(await refusal(ec2('createVolume', volume)), 'UnauthorizedOperation')
-  const { VolumeId } = await ec2<Made>('createVolume', sealed)
-  type Ran = Readonly<{ Instances: ReadonlyArray<Readonly<{ InstanceId: string }>> }>
-  const { Instances } = await ec2<Ran>('runInstances', { ImageId: 'ami-12345678', MinCount: 1, MaxCount: 1 })
+  const { VolumeId } = await ec2<CreateResponse>('createVolume', sealed)
+  type RunInstancesResponse = Readonly<{ Instances: ReadonlyArray<Readonly<{ InstanceId: string }>> }>
+  const { Instances } = await ec2<RunInstancesResponse>('runInstances', {
+    ImageId: 'ami-12345678',
+    MinCount: 1,
+    MaxCount: 1,
+  })
   const attachment = { VolumeId, InstanceId: Instances[0]?.InstanceId, Device: '/dev/sdf' }
   t.is(await refusal(keyless('attachVolume', attachment)), 'CustomerKeyHasBeenRevoked')
   await ec2('attachVolume', attachment)
   // Without permission on the key, CreateVolume succeeds but the volume never appears.
-  const promised = await keyless<Made>('createVolume', sealed)
+  const promised = await keyless<CreateResponse>('createVolume', sealed)
   t.is(await refusal(keyless('describeVolumes', { VolumeIds: [promised.VolumeId] })), 'InvalidVolume.NotFound')
 
-  const { SnapshotId } = await ebs<Made>('startSnapshot', {
+  const { SnapshotId } = await ebs<CreateResponse>('startSnapshot', {
     VolumeSize: 1,
     Encrypted: true,
     KmsKeyArn: KeyMetadata.Arn,

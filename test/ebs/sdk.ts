@@ -37,8 +37,8 @@ export const sdkFor = (t: ExecutionContext, endpoint: string) => {
 }
 
 /** The error code of a refused call, or `accepted`. */
-export const refusal = (asked: Promise<unknown>): Promise<string> =>
-  asked.then(
+export const refusal = (requested: Promise<unknown>): Promise<string> =>
+  requested.then(
     () => 'accepted',
     ({ code }: Readonly<{ code: string }>) => code,
   )

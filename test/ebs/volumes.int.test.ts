@@ -69,9 +69,9 @@ test.serial(
   },
 )
 
-type Made = Readonly<{ VolumeId: string; SnapshotId: string }>
+type CreateResponse = Readonly<{ VolumeId: string; SnapshotId: string }>
 type Event = Readonly<{ CloudTrailEvent: string }>
-type Recorded = Readonly<{
+type RecordedEvent = Readonly<{
   eventName: string
   userIdentity: Readonly<{ arn?: string; invokedBy?: string }>
   requestParameters: Readonly<Record<string, unknown>>
@@ -83,7 +83,7 @@ test.serial('CloudTrail records the KMS calls of EBS with their callers, encrypt
   const account = '111122223333'
   const [ec2, trail] = [client('EC2', keyOfAccount(account)), client('CloudTrail', keyOfAccount(account))]
   const AvailabilityZone = 'us-east-1a'
-  const { VolumeId } = await ec2<Made>('createVolume', { AvailabilityZone, Size: 1, Encrypted: true })
+  const { VolumeId } = await ec2<CreateResponse>('createVolume', { AvailabilityZone, Size: 1, Encrypted: true })
   const { Instances } = await ec2<Readonly<{ Instances: ReadonlyArray<Readonly<{ InstanceId: string }>> }>>(
     'runInstances',
     { ImageId: 'ami-12345678', MinCount: 1, MaxCount: 1 },
@@ -93,7 +93,7 @@ test.serial('CloudTrail records the KMS calls of EBS with their callers, encrypt
   const { Events } = await trail<Readonly<{ Events: ReadonlyArray<Event> }>>('lookupEvents', {
     LookupAttributes: [{ AttributeKey: 'EventSource', AttributeValue: 'kms.amazonaws.com' }],
   })
-  const calls = Events.map(({ CloudTrailEvent }) => JSON.parse(CloudTrailEvent) as Recorded).toReversed()
+  const calls = Events.map(({ CloudTrailEvent }) => JSON.parse(CloudTrailEvent) as RecordedEvent).toReversed()
   const context = { 'aws:ebs:id': VolumeId }
   const root = `arn:aws:iam::${account}:root`
   t.like(calls, [
@@ -121,7 +121,7 @@ test.serial('CloudTrail records the KMS calls of EBS with their callers, encrypt
 })
 
 type Block = Readonly<{ BlockIndex: number; BlockToken: string }>
-type Changed = Readonly<{ BlockIndex: number; FirstBlockToken?: string; SecondBlockToken?: string }>
+type ChangedBlock = Readonly<{ BlockIndex: number; FirstBlockToken?: string; SecondBlockToken?: string }>
 
 test.serial('the EBS direct APIs write and read blocks with checksums, and list changed blocks', async (t) => {
   const { client } = open(t)
@@ -138,7 +138,7 @@ test.serial('the EBS direct APIs write and read blocks with checksums, and list 
       ChecksumAlgorithm: 'SHA256',
     })
   const start = async (input: object): Promise<string> =>
-    (await ebs<Made>('startSnapshot', { VolumeSize: 1, ...input })).SnapshotId
+    (await ebs<CreateResponse>('startSnapshot', { VolumeSize: 1, ...input })).SnapshotId
   const first = await start({ Encrypted: true })
   t.is(await refusal(put(first, 0, 1, sumOf(blockOf(2)))), 'ValidationException')
   await Promise.all([put(first, 0, 1), put(first, 7, 2)])
@@ -166,7 +166,7 @@ test.serial('the EBS direct APIs write and read blocks with checksums, and list 
   t.deepEqual([BlockData.equals(blockOf(3)), Checksum], [true, sumOf(blockOf(3))])
 
   const compared = { FirstSnapshotId: first, SecondSnapshotId: second }
-  const { ChangedBlocks } = await ebs<Readonly<{ ChangedBlocks: ReadonlyArray<Changed> }>>(
+  const { ChangedBlocks } = await ebs<Readonly<{ ChangedBlocks: ReadonlyArray<ChangedBlock> }>>(
     'listChangedBlocks',
     compared,
   )
@@ -178,13 +178,13 @@ test.serial('the EBS direct APIs write and read blocks with checksums, and list 
   t.is(await refusal(ebs('listSnapshotBlocks', { SnapshotId: 'snap-12345678' })), 'ResourceNotFoundException')
 
   // A volume that is created from the snapshot has the same bytes.
-  const { VolumeId } = await ec2<Made>('createVolume', { AvailabilityZone: 'us-east-1a', SnapshotId: second })
-  const { SnapshotId } = await ec2<Made>('createSnapshot', { VolumeId })
+  const { VolumeId } = await ec2<CreateResponse>('createVolume', { AvailabilityZone: 'us-east-1a', SnapshotId: second })
+  const { SnapshotId } = await ec2<CreateResponse>('createSnapshot', { VolumeId })
   const listed = await ebs<Readonly<{ Blocks: ReadonlyArray<Block> }>>('listSnapshotBlocks', { SnapshotId })
   t.is((await get(SnapshotId, 0, listed.Blocks[0]?.BlockToken)).Checksum, sumOf(blockOf(1)))
 })
 
-type Described = Readonly<{
+type SnapshotList = Readonly<{
   Snapshots: ReadonlyArray<Readonly<{ State: string; StateMessage?: string; Encrypted: boolean; KmsKeyId?: string }>>
 }>
 
@@ -196,7 +196,7 @@ test.serial('a snapshot is copied to another Region under a KMS key, and depends
     client('KMS', undefined, 'eu-west-1'),
     client('EBS', undefined, 'eu-west-1'),
   ]
-  const { SnapshotId } = await client('EBS')<Made>('startSnapshot', { VolumeSize: 1 })
+  const { SnapshotId } = await client('EBS')<CreateResponse>('startSnapshot', { VolumeSize: 1 })
   const BlockData = Buffer.alloc(BLOCK_BYTES, 5)
   const block = {
     BlockIndex: 0,
@@ -210,9 +210,10 @@ test.serial('a snapshot is copied to another Region under a KMS key, and depends
 
   const { KeyMetadata } = await kms<Readonly<{ KeyMetadata: Readonly<{ Arn: string }> }>>('createKey')
   const copy = async (more: object): Promise<string> =>
-    (await there<Made>('copySnapshot', { SourceRegion: 'us-east-1', SourceSnapshotId: SnapshotId, ...more })).SnapshotId
+    (await there<CreateResponse>('copySnapshot', { SourceRegion: 'us-east-1', SourceSnapshotId: SnapshotId, ...more }))
+      .SnapshotId
   const described = async (id: string) =>
-    (await there<Described>('describeSnapshots', { SnapshotIds: [id] })).Snapshots[0]
+    (await there<SnapshotList>('describeSnapshots', { SnapshotIds: [id] })).Snapshots[0]
   const plain = await copy({})
   t.like(await described(plain), { State: 'completed', Encrypted: false })
   const sealed = await copy({ Encrypted: true, KmsKeyId: KeyMetadata.Arn })
@@ -231,7 +232,7 @@ test.serial('a snapshot is copied to another Region under a KMS key, and depends
   t.is(await refusal(there('modifyEbsDefaultKmsKeyId', { KmsKeyId: 'alias/none' })), 'InvalidKmsKey.NotFound')
 })
 
-type Page = Readonly<{ Volumes: ReadonlyArray<Made> }>
+type Page = Readonly<{ Volumes: ReadonlyArray<CreateResponse> }>
 
 test.serial('data written to an attached volume survives kill -9', async (t) => {
   const { lab, client, volume } = open(t)

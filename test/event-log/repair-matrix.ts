@@ -2,7 +2,7 @@ import { cp, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext, TestFn } from 'ava'
 import { opensslEngine } from '@hsmlab/adapter-node'
-import { folding, openEventStore } from '@hsmlab/event-store'
+import { startFold, openEventStore } from '@hsmlab/event-store'
 import { type RepairSummary, type RepairReport, storedLogs } from '@hsmlab/instance'
 import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
@@ -27,9 +27,9 @@ const ZONE = 'us-east-1b'
 const COMMAND_MILLIS_MAX = 120_000
 
 const cli = async (t: ExecutionContext, home: Home, line: string) => {
-  const ran = await home.cloudhsmCli(USER1, ...line.split(' '))
-  t.is(ran.status, 0, ran.text)
-  return ran
+  const result = await home.cloudhsmCli(USER1, ...line.split(' '))
+  t.is(result.status, 0, result.text)
+  return result
 }
 
 /** Lists and changes something in every service. Rejects if a call fails. */
@@ -115,7 +115,7 @@ const saveSnapshots = async ({ data }: Home): Promise<ReadonlyArray<string>> => 
   const stored = await storedLogs(data, primitives)
   const logs = stored._tag === 'Right' ? stored.right.logs : []
   for (const { disk, identity, macKey, fold } of logs) {
-    const folded = fold && folding(fold)
+    const folded = fold && startFold(fold)
     const options = { identity, macKey, create: false, ...(folded && { replay: folded.replay }) }
     const store = right(await openEventStore({ disk, primitives }, options)())
     const { state, at = 0 } = folded === undefined ? { state: undefined } : right(folded.result())
@@ -165,9 +165,9 @@ const startAndRepair = async (t: ExecutionContext, home: Home): Promise<Readonly
   await inTime(t, 'down', damaged.stop())
   await inTime(t, 'a repair that is not confirmed', home.hsmlab('repair'))
   const repair = async () => {
-    const ran = await inTime(t, 'repair', home.hsmlab('repair', '--yes', '--json'))
-    t.is(ran.status, 0, ran.text)
-    return JSON.parse(ran.stdout.toString()) as RepairSummary
+    const result = await inTime(t, 'repair', home.hsmlab('repair', '--yes', '--json'))
+    t.is(result.status, 0, result.text)
+    return JSON.parse(result.stdout.toString()) as RepairSummary
   }
   const { repaired, left } = await repair()
   return [...repaired.filter(({ isStateKept }) => isStateKept), ...left]

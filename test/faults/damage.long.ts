@@ -11,13 +11,13 @@ import { dataOf, type Home, makeHome, up, USER1 } from '../support/instance.ts'
 const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c']
 const ZONE = 'us-east-1b'
 
-type Stopped = Home & Readonly<{ hsmId: string; hsm: string; log: string; labels: ReadonlyArray<string> }>
+type StoppedInstance = Home & Readonly<{ hsmId: string; hsm: string; log: string; labels: ReadonlyArray<string> }>
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
 
 const makeKey = async (t: ExecutionContext, home: Home, label: string): Promise<string> => {
   const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
-  const made = await home.cloudhsmCli(USER1, ...args)
-  t.is(made.status, 0, made.text)
+  const created = await home.cloudhsmCli(USER1, ...args)
+  t.is(created.status, 0, created.text)
   return label
 }
 
@@ -42,7 +42,7 @@ const prepare = async (t: ExecutionContext): Promise<Home> => {
 }
 
 /** A stopped instance with two keys. Each test gets its own copy of the same data. */
-const stoppedInstance = async (t: ExecutionContext): Promise<Stopped> => {
+const stoppedInstance = async (t: ExecutionContext): Promise<StoppedInstance> => {
   const labels = LABELS
   const original = await (prepared ??= prepare(t))
   const home = await makeHome(t)
@@ -69,7 +69,7 @@ const logOf = ({ data }: Home): string => readFileSync(join(data, 'hsmlab.log'),
 const hsmsOf = async (home: Home): Promise<ReadonlyArray<HsmStatus>> => (await home.status()).clusters[0]?.hsms ?? []
 
 /** Waits until the log file reports the HSM's damage. The other HSMs must have every key and create new ones. */
-const reportsAndServes = async (t: ExecutionContext, stopped: Stopped, logPattern: RegExp): Promise<void> => {
+const reportsAndServes = async (t: ExecutionContext, stopped: StoppedInstance, logPattern: RegExp): Promise<void> => {
   await until(
     async () => logOf(stopped),
     (log) => logPattern.test(log) && log.includes(stopped.hsmId),
@@ -83,7 +83,7 @@ const reportsAndServes = async (t: ExecutionContext, stopped: Stopped, logPatter
 }
 
 /** Asserts that hsmlab starts, reports the damage, serves from the other HSMs, and replaces the damaged HSM. */
-const servesAndReplaces = async (t: ExecutionContext, stopped: Stopped, logPattern: RegExp): Promise<void> => {
+const servesAndReplaces = async (t: ExecutionContext, stopped: StoppedInstance, logPattern: RegExp): Promise<void> => {
   await up(t, stopped)
   await reportsAndServes(t, stopped, logPattern)
   const keys = stopped.labels.length + 1
@@ -97,7 +97,7 @@ const servesAndReplaces = async (t: ExecutionContext, stopped: Stopped, logPatte
 }
 
 /** Asserts that hsmlab starts, shows the HSM as degraded with the cause, and serves from the other HSMs. */
-const servesWithout = async (t: ExecutionContext, stopped: Stopped, logPattern: RegExp): Promise<void> => {
+const servesWithout = async (t: ExecutionContext, stopped: StoppedInstance, logPattern: RegExp): Promise<void> => {
   await up(t, stopped)
   const hsms = await until(
     () => hsmsOf(stopped),

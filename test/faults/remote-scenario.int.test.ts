@@ -30,8 +30,8 @@ test('a scenario and its commands need only the URL, token and CA of a remote in
   const { HSMLAB_API_URL = '', HSMLAB_API_TOKEN } = instance.env
   const remote = { HSMLAB_URL: HSMLAB_API_URL.replace('http:', 'https:'), HSMLAB_CA: `${instance.data}/consoleCA.crt` }
   const env = { ...process.env, ...remote, HSMLAB_API_TOKEN }
-  const ran = await run(NODE, [bin('hsmlab'), 'chaos', 'run', 'remote.yaml'], { cwd, env })
-  t.is(ran.status, 0, ran.text)
+  const result = await run(NODE, [bin('hsmlab'), 'chaos', 'run', 'remote.yaml'], { cwd, env })
+  t.is(result.status, 0, result.text)
   t.is((await instance.status()).clusters[0]?.hsms.length, 4)
   const report = JSON.parse(await readFile(`${cwd}/hsmlab-reports/remote.json`, 'utf8')) as Report
   t.like(

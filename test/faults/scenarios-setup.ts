@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import type { Report } from '@hsmlab/scenario'
 import type { Home } from '../support/instance.ts'
-import type { Ran } from '../support/run.ts'
+import type { CommandResult } from '../support/run.ts'
 
 /** Runs a scenario, and reads both of its reports. */
 export const runScenario = async (
@@ -10,13 +10,13 @@ export const runScenario = async (
   home: Home,
   source: string,
   ...args: ReadonlyArray<string>
-): Promise<Ran & Readonly<{ report: Report; page: string }>> => {
+): Promise<CommandResult & Readonly<{ report: Report; page: string }>> => {
   await writeFile(home.file('scenario.yaml'), source)
   const paths = ['--html', home.file('report.html'), '--json-report', home.file('report.json')]
-  const ran = await home.hsmlab('chaos', 'run', home.file('scenario.yaml'), ...paths, ...args)
-  t.log(ran.text)
+  const result = await home.hsmlab('chaos', 'run', home.file('scenario.yaml'), ...paths, ...args)
+  t.log(result.text)
   const report = JSON.parse(await readFile(home.file('report.json'), 'utf8')) as Report
-  return { ...ran, report, page: await readFile(home.file('report.html'), 'utf8') }
+  return { ...result, report, page: await readFile(home.file('report.html'), 'utf8') }
 }
 
 export const promiseOf = ({ promises }: Report, id: string): string | undefined =>

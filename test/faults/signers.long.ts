@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import test from 'ava'
-import { explored, idsOf } from '../own-program/explored.ts'
+import { runExplore, idsOf } from '../own-program/explored.ts'
 import { privateHome } from '../own-program/private-home.ts'
 import { root } from '../support/repository.ts'
 import { hasTools } from '../support/tools.ts'
@@ -30,7 +30,7 @@ for (const [name, [rank, prefix]] of Object.entries(SIGNERS)) {
   test.serial(`explore finds the bug of ${name} with rank ${rank}, and its scenario reproduces it`, async (t) => {
     if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
     const home = await privateHome(t)
-    const found = await explored(home, ...argumentsFor(name))
+    const found = await runExplore(home, ...argumentsFor(name))
     t.like(found, { status: 1 })
     t.like(found.findings[0], { rank, prefix, repeats: true })
     const repeated = await home.hsmlab('chaos', 'run', found.findings[0]?.scenario ?? '')
@@ -42,7 +42,7 @@ for (const [name, [rank, prefix]] of Object.entries(SIGNERS)) {
 for (const name of ['corrected.py', 'server_corrected.py', 'kms-corrected.mjs']) {
   test.serial(`${name} has no finding`, async (t) => {
     if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
-    const found = await explored(await privateHome(t), ...argumentsFor(name))
+    const found = await runExplore(await privateHome(t), ...argumentsFor(name))
     t.deepEqual([found.status, idsOf(found)], [0, []])
   })
 }

@@ -51,9 +51,9 @@ test.serial('in strict mode, cloudhsm-cli refuses the attribute token', async (t
     `${pair} --public-attributes token=true`,
     `${pair} --session --private-attributes token=false`,
   ]) {
-    const ran = await cloudhsmCli(USER1, 'key', ...line.split(' '))
-    t.is(dataOf(ran), 'Token key attribute cannot be supplied via optional attributes')
-    t.regex(ran.stderr, /^hint: Leave the attribute out/)
+    const result = await cloudhsmCli(USER1, 'key', ...line.split(' '))
+    t.is(dataOf(result), 'Token key attribute cannot be supplied via optional attributes')
+    t.regex(result.stderr, /^hint: Leave the attribute out/)
   }
 })
 

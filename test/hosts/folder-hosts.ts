@@ -47,7 +47,7 @@ export const lose = async (t: ExecutionContext, host: Home): Promise<void> => {
   await rm(host.data, { recursive: true })
 }
 
-export const refused = async (
+export const expectRefusal = async (
   t: ExecutionContext,
   { asked }: Home,
   code: string,

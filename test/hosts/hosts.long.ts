@@ -21,8 +21,8 @@ const keyMakers = (t: ExecutionContext, proxies: ReadonlyArray<Host>) => {
   const loops = proxies.map(async (host) => {
     for (let count = 0; !isStopping; count += 1) {
       const label = `${host.address}/${count}`
-      const ran = await pkcs11Tool(t, host, '--keygen', '--key-type', 'AES:32', '--label', label, '--private')
-      if (ran.status === 0) made.push(label)
+      const result = await pkcs11Tool(t, host, '--keygen', '--key-type', 'AES:32', '--label', label, '--private')
+      if (result.status === 0) made.push(label)
       // An HSM has room for some thousand keys.
       await new Promise((resolve) => setTimeout(resolve, 300))
     }

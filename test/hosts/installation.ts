@@ -5,7 +5,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { type Host, ownHosts } from '../support/own-hosts.ts'
 import { bin, exportsOf, type Arguments } from '../support/instance.ts'
-import type { Ran } from '../support/run.ts'
+import type { CommandResult } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 import { until } from '../support/until.ts'
 
@@ -20,7 +20,7 @@ export type Installation = Readonly<Record<(typeof MOVED)[number] | 'operator', 
     proxies: ReadonlyArray<Machine>
     /** Has no data folder: only the variables of `hsmlab env --remote`. */
     auditor: Host
-    hsmlab: (...args: Arguments) => Promise<Ran>
+    hsmlab: (...args: Arguments) => Promise<CommandResult>
     status: () => Promise<InstanceStatus>
   }>
 

@@ -11,7 +11,7 @@ import { labelsOf } from '../support/nats-services.ts'
 import { type Home, makeHome, startInstance, up } from '../support/instance.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
-import { allConnected, otherHost, refused, tokenFor } from './folder-hosts.ts'
+import { allConnected, otherHost, expectRefusal, tokenFor } from './folder-hosts.ts'
 
 /** `before`: the ids of the HSMs before any service moved. `token` invites the zone us-east-1b. */
 type Hosts = Readonly<{
@@ -46,22 +46,22 @@ const step = (title: string, run: (t: ExecutionContext, shared: Hosts) => Promis
 step('join refuses another version, a wrong token and a folder in use', async (t, { instance, third, token }) => {
   const older = { dataDirectory: third.data, token, version: '0.0.1', logger: memoryLogger(), nats: {}, port: 0 }
   t.like(await startJoined(older), { left: { code: 'WrongVersion' } })
-  await refused(t, third, 'TokenUnknown', 'join', `${token.slice(0, -22)}${'A'.repeat(22)}`)
-  await refused(t, third, 'TokenMalformed', 'join', token.slice(0, -1))
-  await refused(t, instance, 'PidFileHeld', 'join', token)
+  await expectRefusal(t, third, 'TokenUnknown', 'join', `${token.slice(0, -22)}${'A'.repeat(22)}`)
+  await expectRefusal(t, third, 'TokenMalformed', 'join', token.slice(0, -1))
+  await expectRefusal(t, instance, 'PidFileHeld', 'join', token)
 })
 
 step('a zone moves to another host only once', async (t, { instance, zone, third, token }) => {
   await succeeds(t, zone, 'join', token, '--detach')
-  await refused(t, third, 'TokenUsed', 'join', token)
-  await refused(t, instance, 'AlreadyElsewhere', 'invite', 'us-east-1b')
+  await expectRefusal(t, third, 'TokenUsed', 'join', token)
+  await expectRefusal(t, instance, 'AlreadyElsewhere', 'invite', 'us-east-1b')
   t.false(existsSync(join(instance.data, 'hsm/us-east-1b')))
 })
 
 step('join refuses an expired token', async (t, { instance, proxy }) => {
   const late = await tokenFor(instance, 'proxy', '--for', '1ms')
   await after(2)
-  await refused(t, proxy, 'TokenExpired', 'join', late)
+  await expectRefusal(t, proxy, 'TokenExpired', 'join', late)
 })
 
 step('a proxy joins, and creates a key on the same HSMs', async (t, { instance, proxy, before }) => {
@@ -84,17 +84,17 @@ step('the host of a zone does not receive the signing key of the controller', as
 
 step('a copy of the folder of a running service does not start', async (t, { zone, third }) => {
   await cp(join(zone.data, 'services'), join(third.data, 'services'), { recursive: true })
-  await refused(t, third, 'AlreadyRunning', 'join')
-  await refused(t, third, 'FolderOfService', 'up', '--port', '0')
+  await expectRefusal(t, third, 'AlreadyRunning', 'join')
+  await expectRefusal(t, third, 'FolderOfService', 'up', '--port', '0')
 })
 
 step('a running service cannot be forgotten', async (t, { instance }) => {
-  await refused(t, instance, 'StillRunning', 'forget', 'us-east-1b')
+  await expectRefusal(t, instance, 'StillRunning', 'forget', 'us-east-1b')
 })
 
 step('services on other hosts restart with changed settings, and keep their keys', async (t, { instance, proxy }) => {
   await instance.stop()
-  await refused(t, instance, 'ServicesElsewhere', 'up', '--port', '0')
+  await expectRefusal(t, instance, 'ServicesElsewhere', 'up', '--port', '0')
   await up(owner, instance, ...overNats(instance.server), '--log-level', 'warn')
   await allConnected(instance)
   t.regex(readFileSync(join(proxy.data, 'services/client-proxy/credentials.json'), 'utf8'), /LOG_LEVEL": "warn/)
@@ -111,11 +111,11 @@ step('the HSM of a lost host is replaced once its zone is forgotten', async (t, 
     (hsms) => hsms.some(({ hsmId }) => !before.includes(hsmId)),
   )
   await agreement(instance, 3)
-  await refused(t, zone, 'ServiceUnknown', 'join')
+  await expectRefusal(t, zone, 'ServiceUnknown', 'join')
 })
 
 step('save is refused while a service runs on another host', async (t, { instance }) => {
-  await refused(t, instance, 'KeptElsewhere', 'save', instance.file('state'))
+  await expectRefusal(t, instance, 'KeptElsewhere', 'save', instance.file('state'))
 })
 
 step('the history can be replayed after a proxy is forgotten', async (t, { instance, proxy }) => {
@@ -127,7 +127,7 @@ step('the history can be replayed after a proxy is forgotten', async (t, { insta
 
 test('a single-process instance refuses to invite, and explains how to start for several hosts', async (t) => {
   const home = await makeHome(t)
-  await refused(t, home, 'NatsNeeded', 'up', '--join-at', '127.0.0.1')
+  await expectRefusal(t, home, 'NatsNeeded', 'up', '--join-at', '127.0.0.1')
   await up(t, home, '--empty')
   t.regex((await home.hsmlab('invite', 'proxy')).text, /start with: hsmlab up --nats URL --join-at ADDRESS/)
 })

@@ -25,7 +25,7 @@ import {
   lossIsNamed,
   move,
   otherHost,
-  refused,
+  expectRefusal,
 } from './folder-hosts.ts'
 
 /** The rows of the table of lost hosts in docs/reference/hosts.md. */
@@ -68,7 +68,7 @@ test.serial('a zone recovers with and without a backup, and a forgotten zone exi
   await makeKey(t, instance, 'later')
   await agreement(instance, 3)
   await lose(t, zone)
-  await refused(t, backup, 'StaleFolder', 'join')
+  await expectRefusal(t, backup, 'StaleFolder', 'join')
   await join(t, backup, '--restore')
   await agreement(instance, 3)
   await lossIsNamed(t, instance, /hsm-node-us-east-1b was restored.*\n.*of hsm\/us-east-1b\/hsm-/)
@@ -97,7 +97,7 @@ test.serial('a proxy recovers from a backup, and is replaced if there is no back
   const pids = [pidOf(proxy), servicePidOf(proxy)]
   for (const pid of pids) process.kill(pid, 'SIGKILL')
   await untilExited(...pids)
-  await refused(t, backup, 'StaleFolder', 'join')
+  await expectRefusal(t, backup, 'StaleFolder', 'join')
   await join(t, backup, '--restore')
   t.deepEqual(await labelsOf(backup), ['key'])
   await lossIsNamed(t, instance, /client-proxy-2 was restored/)
@@ -134,7 +134,7 @@ test.serial('the audit sink is rebuilt from the HSMs without a backup, and catch
   await makeKey(t, instance, 'later')
   const atLoss = await until(records, (count) => count > atBackup)
   await lose(t, sink)
-  await refused(t, backup, 'StaleFolder', 'join')
+  await expectRefusal(t, backup, 'StaleFolder', 'join')
   await join(t, backup, '--restore')
   await until(records, (count) => count >= atLoss)
   await lossIsNamed(t, instance, /audit-sink was restored/)
@@ -156,7 +156,7 @@ test.serial('the region starts empty without a backup, and the cluster keeps its
   const region = await move(t, instance, 'region')
   const lost = await createKmsKey(instance)
   await lose(t, region)
-  await refused(t, instance, 'NotPossibleHere', 'forget', 'region')
+  await expectRefusal(t, instance, 'NotPossibleHere', 'forget', 'region')
   await succeeds(t, instance, 'forget', 'region', '--discard-data')
   t.deepEqual(await hasKmsKeys(instance, lost, await createKmsKey(instance)), [false, true])
   t.deepEqual(await labelsOf(instance), ['key'])
@@ -181,7 +181,7 @@ test.serial('the controller recovers from a backup, and starts empty if there is
   await replaceHsm(t, instance, (await hsmsOf(instance))[0])
   await makeKey(t, instance, 'key')
   await lose(t, controller)
-  await refused(t, backup, 'StaleFolder', 'join')
+  await expectRefusal(t, backup, 'StaleFolder', 'join')
   await join(t, backup, '--restore')
   t.false((await aws.send(new ListTagsCommand({ ResourceId }))).TagList?.some(({ Key }) => Key === 'later'))
   await lossIsNamed(t, instance, /controller was restored/)

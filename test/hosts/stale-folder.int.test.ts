@@ -2,7 +2,7 @@ import test from 'ava'
 import { succeeds } from '../support/cluster.ts'
 import { startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
-import { copyOf, createKmsKey, endpointOf, hasKmsKeys, join, lossIsNamed, move, refused } from './folder-hosts.ts'
+import { copyOf, createKmsKey, endpointOf, hasKmsKeys, join, lossIsNamed, move, expectRefusal } from './folder-hosts.ts'
 
 test("the old folder of a moved region is refused until it is restored, and hsmlab env on a proxy's host follows the move", async (t) => {
   const instance = await startOverNats(t, '--empty')
@@ -32,8 +32,8 @@ test("the old folder of a moved region is refused until it is restored, and hsml
   await lossIsNamed(t, instance, /data folder of region was restored from an older copy.*\n.*at least 1 record of kms/)
 
   await succeeds(t, old, 'down')
-  await refused(t, current, 'StaleFolder', 'join', '--port', '0')
+  await expectRefusal(t, current, 'StaleFolder', 'join', '--port', '0')
   // The folder is still refused while the operator is down.
   await instance.stop()
-  await refused(t, current, 'StaleFolder', 'join', '--port', '0')
+  await expectRefusal(t, current, 'StaleFolder', 'join', '--port', '0')
 })

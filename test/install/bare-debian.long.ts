@@ -18,11 +18,11 @@ import { hasTools, inTrixie, optionalTool, toolOf } from '../support/tools.ts'
 
 const CERTIFICATES = '/etc/ssl/certs/ca-certificates.crt'
 
-type Ended = Readonly<{ status: number | null; text: string }>
+type ExitResult = Readonly<{ status: number | null; text: string }>
 
-type Started = Readonly<{ printed: () => string; ended: Promise<Ended> }>
+type RunningCommand = Readonly<{ printed: () => string; ended: Promise<ExitResult> }>
 
-const begin = (command: Program, args: ReadonlyArray<string>, env: NodeJS.ProcessEnv = process.env): Started => {
+const begin = (command: Program, args: ReadonlyArray<string>, env: NodeJS.ProcessEnv = process.env): RunningCommand => {
   const child = launch(command, args, { env })
   let text = ''
   child.stdout.on('data', (chunk: Buffer) => (text += chunk.toString()))
@@ -33,7 +33,7 @@ const begin = (command: Program, args: ReadonlyArray<string>, env: NodeJS.Proces
 }
 
 /** Waits for the command without a timeout, and asserts that it succeeded. */
-const succeeds = async (t: ExecutionContext, { ended }: Started): Promise<string> => {
+const succeeds = async (t: ExecutionContext, { ended }: RunningCommand): Promise<string> => {
   const { status, text } = await ended
   t.is(status, 0, text.slice(-8000))
   return text
@@ -75,7 +75,7 @@ test('npm ci, npm start and npm test work on a bare Debian as the README describ
     NODE_EXTRA_CA_CERTS: CERTIFICATES,
     npm_config_registry: await npmSays('config', 'get', 'registry'),
   }
-  const there = (line: string): Started => {
+  const there = (line: string): RunningCommand => {
     const [command, inside] = inTrixie(debian, checkout, ['sh', '-c', `cd /mnt && ${line}`])
     return begin(command, inside, env)
   }

@@ -3,29 +3,29 @@ import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { ownProgram, type Program } from '@hsmlab/ports/programs'
 import { PIN, type Instance, USER1, type Arguments } from '../support/instance.ts'
-import { type Ran, run } from '../support/run.ts'
+import { type CommandResult, run } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
 
 type Client = Readonly<{
   prefix: string
-  cli: (...args: Arguments) => Promise<Ran>
-  configure: (tool: 'cli' | 'pkcs11', ...args: Arguments) => Promise<Ran>
+  cli: (...args: Arguments) => Promise<CommandResult>
+  configure: (tool: 'cli' | 'pkcs11', ...args: Arguments) => Promise<CommandResult>
   /** Runs `pkcs11-tool` with the installed library, logged in. */
-  asUser: (...args: Arguments) => Promise<Ran>
+  asUser: (...args: Arguments) => Promise<CommandResult>
 }>
 
-export const installed = async (
+export const installClient = async (
   t: ExecutionContext,
   instance: Instance,
   more: NodeJS.ProcessEnv = {},
 ): Promise<Client> => {
   const prefix = join(await makeFolder(t), 'opt/cloudhsm')
-  const ran = await instance.hsmlab('install-client', '--prefix', prefix)
-  t.is(ran.status, 0, ran.text)
+  const result = await instance.hsmlab('install-client', '--prefix', prefix)
+  t.is(result.status, 0, result.text)
   await copyFile(join(instance.data, 'customerCA.crt'), join(prefix, 'etc/customerCA.crt'))
   const env = { PATH: process.env['PATH'], CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin, ...more }
-  const start = (command: Program, args: Arguments): Promise<Ran> => run(command, args, { cwd: prefix, env })
+  const start = (command: Program, args: Arguments): Promise<CommandResult> => run(command, args, { cwd: prefix, env })
   const login = ['--module', join(prefix, 'lib/libcloudhsm_pkcs11.so'), '--login', '--pin', PIN]
   return {
     prefix,

@@ -6,7 +6,7 @@ import { dataOf, PIN, startInstance } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
 import { run } from '../support/run.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
-import { installed, PAIR } from './client-network-setup.ts'
+import { installClient, PAIR } from './client-network-setup.ts'
 
 /** Uses the installed client as if on another host, with only an address and the customer's CA. */
 
@@ -18,7 +18,7 @@ test.serial(
     if (requireTool(t, 'pkcs11-tool') === undefined) return
     const address = ownAddress()
     const instance = await startInstance(t, { permanent: true, args: ['--listen', address, '--host', address] })
-    const { prefix, cli, configure, asUser } = await installed(t, instance)
+    const { prefix, cli, configure, asUser } = await installClient(t, instance)
     const placeholder = 'Config key hostname has invalid value %%HSM_IP_ADDRESS%%'
     t.true(dataOf<string>(await cli('cluster', 'hsm-info')).startsWith(placeholder))
     t.true((await asUser('--list-objects')).text.includes(placeholder))
@@ -58,7 +58,7 @@ test.serial('the client writes the cause of failed calls to the configured log f
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const address = ownAddress()
   const instance = await startInstance(t, { permanent: true, args: ['--listen', address] })
-  const { prefix, configure, asUser } = await installed(t, instance)
+  const { prefix, configure, asUser } = await installClient(t, instance)
   await configure('pkcs11', '-a', address)
   const log = join(prefix, 'run/cloudhsm-pkcs11.log')
   const refused = ['--pin', 'user1:wrong-password', '--list-objects']
@@ -82,7 +82,7 @@ test.serial('~ in client settings expands to the home folder', async (t) => {
   const instance = await startInstance(t, { args: ['--listen', address] })
   const { folder: HOME, file } = instance
   const variables = { HOME, CLOUDHSM_CONFIG_FILENAME: '~/own/etc/hsm.cfg' }
-  const { cli, asUser } = await installed(t, instance, variables)
+  const { cli, asUser } = await installClient(t, instance, variables)
   const cluster = { hsm_ca_file: '~/data/customerCA.crt', servers: [{ hostname: address }] }
   const logging = { log_file: '~/client.log', log_level: 'debug' }
   await mkdir(file('own/etc'), { recursive: true })

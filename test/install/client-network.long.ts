@@ -5,7 +5,7 @@ import { ownAddress } from '../support/network.ts'
 import { dataOf, startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
 import { makeFolder } from './installed.ts'
-import { installed, PAIR } from './client-network-setup.ts'
+import { installClient, PAIR } from './client-network-setup.ts'
 
 test.serial('all programs read the file that CLOUDHSM_CONFIG_FILENAME names', async (t) => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
@@ -13,7 +13,7 @@ test.serial('all programs read the file that CLOUDHSM_CONFIG_FILENAME names', as
   const instance = await startInstance(t, { permanent: true, args: ['--listen', address] })
   const folder = await makeFolder(t)
   const file = join(folder, 'own/etc/hsm.json')
-  const { prefix, cli, asUser, configure } = await installed(t, instance, { CLOUDHSM_CONFIG_FILENAME: file })
+  const { prefix, cli, asUser, configure } = await installClient(t, instance, { CLOUDHSM_CONFIG_FILENAME: file })
   t.regex(dataOf<string>(await cli('cluster', 'hsm-info')), /Cannot read .*hsm\.json: there is no such file/)
 
   await mkdir(join(folder, 'own/etc'), { recursive: true })

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { ownProgram } from '@hsmlab/ports/programs'
 import { dataOf, PIN, type Instance, USER1, type Arguments } from '../support/instance.ts'
-import { type Ran, run } from '../support/run.ts'
+import { type CommandResult, run } from '../support/run.ts'
 import { shareInstance } from '../support/shared-instance.ts'
 import { smallDisk } from '../support/small-disk.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
@@ -17,7 +17,7 @@ const sharedInstance = shareInstance(test)
 
 type InstallResult = Readonly<{ written: ReadonlyArray<string>; kept: ReadonlyArray<string> }>
 
-const json = <A>({ stdout, text }: Ran): A => {
+const json = <A>({ stdout, text }: CommandResult): A => {
   try {
     return JSON.parse(stdout.toString()) as A
   } catch {
@@ -37,9 +37,9 @@ const install = async (
   prefix: string,
   ...args: Arguments
 ): Promise<InstallResult> => {
-  const ran = await hsmlab('install-client', '--prefix', prefix, '--json', ...args)
-  t.is(ran.status, 0, ran.text)
-  return json(ran)
+  const result = await hsmlab('install-client', '--prefix', prefix, '--json', ...args)
+  t.is(result.status, 0, result.text)
+  return json(result)
 }
 
 /** The installation needs the PKCS#11 module, which needs a C compiler. */
@@ -62,11 +62,11 @@ test.serial('the installed commands need only Node, and work from a copy of the 
   await rm(prefix, { recursive: true })
 
   const env = { PATH: await onlyNode(t), HSMLAB_DATA: instance.data }
-  const cli = (variables: NodeJS.ProcessEnv, ...args: Arguments): Promise<Ran> =>
+  const cli = (variables: NodeJS.ProcessEnv, ...args: Arguments): Promise<CommandResult> =>
     run(ownProgram(join(copy, 'bin/cloudhsm-cli')), args, { cwd: '/', env: { ...env, ...variables } })
   const user = { CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin }
-  const made = await cli(user, 'key', 'generate-symmetric', 'aes', '--label', 'tree', '--key-length-bytes', '32')
-  t.like(dataOf(made), { key: { attributes: { label: 'tree' } } })
+  const created = await cli(user, 'key', 'generate-symmetric', 'aes', '--label', 'tree', '--key-length-bytes', '32')
+  t.like(dataOf(created), { key: { attributes: { label: 'tree' } } })
 
   const configured = await run(ownProgram(join(copy, 'bin/configure-pkcs11')), ['-a', '127.0.0.1'], { cwd: '/', env })
   t.is(configured.status, 0, configured.text)
@@ -93,8 +93,8 @@ test.serial('pkcs11-tool signs with the installed library', async (t) => {
   await install(t, instance, folder)
   const sign = async (...args: Arguments): Promise<void> => {
     const all = ['--module', join(folder, 'lib/libcloudhsm_pkcs11.so'), '--login', '--pin', PIN, '--id', '07', ...args]
-    const ran = await run(tool, all, { cwd: folder, env: { HSMLAB_DATA: instance.data } })
-    t.is(ran.status, 0, ran.text)
+    const result = await run(tool, all, { cwd: folder, env: { HSMLAB_DATA: instance.data } })
+    t.is(result.status, 0, result.text)
   }
   await writeFile(join(folder, 'message'), 'a message')
   await sign('--keypairgen', '--key-type', 'EC:prime256v1')
@@ -118,10 +118,10 @@ _Static_assert(CKM_CLOUDHSM_AES_GCM == (CKM_VENDOR_DEFINED | 0x1087UL), "AES GCM
 `
   await writeFile(join(folder, 'program.c'), program)
   const includes = ['-I', folder, '-I', join(folder, 'include/pkcs11')]
-  const ran = await run(compiler, ['-std=c11', '-Wall', '-Werror', '-c', ...includes, '-o', 'o', 'program.c'], {
+  const result = await run(compiler, ['-std=c11', '-Wall', '-Werror', '-c', ...includes, '-o', 'o', 'program.c'], {
     cwd: folder,
   })
-  t.is(ran.status, 0, ran.text)
+  t.is(result.status, 0, result.text)
 })
 
 test.serial(
@@ -218,9 +218,9 @@ test.serial('a conflicting file or a full disk is reported, and leaves no partia
   const folder = await makeFolder(t)
   await writeFile(join(folder, 'file'), '')
   const refusal = async (prefix: string): Promise<string> => {
-    const ran = await instance.hsmlab('install-client', '--prefix', prefix, '--json')
-    t.is(ran.status, 1, ran.text)
-    return json<Readonly<{ error: Readonly<{ message: string }> }>>(ran).error.message
+    const result = await instance.hsmlab('install-client', '--prefix', prefix, '--json')
+    t.is(result.status, 1, result.text)
+    return json<Readonly<{ error: Readonly<{ message: string }> }>>(result).error.message
   }
   t.regex(await refusal(join(folder, 'file')), /a part of the path is no folder.*Choose another folder with --prefix/)
 

@@ -3,7 +3,7 @@ import test, { type ExecutionContext } from 'ava'
 import { NODE, ownProgram } from '@hsmlab/ports/programs'
 import { freePorts } from '../support/free-ports.ts'
 import { bin, type Instance, startInstance, type Arguments } from '../support/instance.ts'
-import { type Ran, run } from '../support/run.ts'
+import { type CommandResult, run } from '../support/run.ts'
 import { hasTools } from '../support/tools.ts'
 
 type Cluster = Readonly<{ servers: ReadonlyArray<object>; cluster_id?: string }>
@@ -22,7 +22,7 @@ const installed = async (t: ExecutionContext, instance: Instance) => {
     clusterId: cluster?.clusterId,
     address: cluster?.hsms[0]?.eniIp ?? '',
     written: (tool: string) => clusterIn(instance.file(`client/etc/cloudhsm-${tool}.cfg`)),
-    program: (name: string, env: NodeJS.ProcessEnv, ...args: Arguments): Promise<Ran> =>
+    program: (name: string, env: NodeJS.ProcessEnv, ...args: Arguments): Promise<CommandResult> =>
       run(ownProgram(instance.file(`client/bin/${name}`)), args, { cwd: instance.folder, env: { PATH, ...env } }),
   }
 }

@@ -5,10 +5,10 @@ import type { ExecutionContext } from 'ava'
 import { NPM, NODE, ownProgram, type Program } from '@hsmlab/ports/programs'
 import { exportsOf, type Owner, PIN, type Arguments } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
-import { type Ran, run } from '../support/run.ts'
+import { type CommandResult, run } from '../support/run.ts'
 import { requireTool, toolOf } from '../support/tools.ts'
 
-type Packed = Readonly<{ filename: string; size: number; files: ReadonlyArray<Readonly<{ path: string }>> }>
+type PackedTarball = Readonly<{ filename: string; size: number; files: ReadonlyArray<Readonly<{ path: string }>> }>
 
 /** The packed npm package. */
 export type Tarball = Readonly<{ path: string; size: number; files: ReadonlyArray<string> }>
@@ -16,10 +16,10 @@ export type Tarball = Readonly<{ path: string; size: number; files: ReadonlyArra
 /** npm may need CA certificates for its registry, which scripts/test-runner/run-ava.mjs hides from other programs. */
 export const NODE_EXTRA_CA_CERTS = process.env['HSMLAB_REGISTRY_CA_CERTS'] ?? process.env['NODE_EXTRA_CA_CERTS']
 
-const npm = async (args: Arguments, cwd: string): Promise<Ran> => {
-  const ran = await run(NPM, args, { cwd, env: { ...process.env, NODE_EXTRA_CA_CERTS } })
-  if (ran.status !== 0) throw new Error(`npm ${args.join(' ')}: ${ran.text}`)
-  return ran
+const npm = async (args: Arguments, cwd: string): Promise<CommandResult> => {
+  const result = await run(NPM, args, { cwd, env: { ...process.env, NODE_EXTRA_CA_CERTS } })
+  if (result.status !== 0) throw new Error(`npm ${args.join(' ')}: ${result.text}`)
+  return result
 }
 
 export const makeFolder = async (t: Owner): Promise<string> => {
@@ -32,36 +32,36 @@ export const makeFolder = async (t: Owner): Promise<string> => {
 export const pack = async (t: Owner): Promise<Tarball> => {
   const folder = await makeFolder(t)
   const { stdout } = await npm(['pack', '--json', '--silent', '--pack-destination', folder], root)
-  const [packed] = JSON.parse(stdout.toString()) as ReadonlyArray<Packed>
+  const [packed] = JSON.parse(stdout.toString()) as ReadonlyArray<PackedTarball>
   if (packed === undefined) throw new Error('npm packed nothing')
   return { path: join(folder, packed.filename), size: packed.size, files: packed.files.map(({ path }) => path) }
 }
 
 /** A folder with hsmlab installed, and functions that run commands in it. */
-export type Place = Readonly<{
+export type Installation = Readonly<{
   folder: string
   /** Runs Node, npm or an installed command. The command may fail. */
-  type: (command: string, ...args: Arguments) => Promise<Ran>
+  type: (command: string, ...args: Arguments) => Promise<CommandResult>
   /** Like `type`, but the command must succeed. */
-  done: (command: string, ...args: Arguments) => Promise<Ran>
+  done: (command: string, ...args: Arguments) => Promise<CommandResult>
 }>
 
 /** The installed commands come first on the PATH, and the environment does not refer to the repository. */
-const placeIn = (t: ExecutionContext, folder: string, commands: string): Place => {
+const placeIn = (t: ExecutionContext, folder: string, commands: string): Installation => {
   const env = { ...process.env, PATH: [commands, process.env['PATH']].join(delimiter) }
   const programOf = (command: string): Program =>
     command === NODE ? NODE : command === 'npm' ? NPM : ownProgram(resolve(commands, command))
-  const type: Place['type'] = (command, ...args) => run(programOf(command), args, { cwd: folder, env })
-  const done: Place['done'] = async (command, ...args) => {
-    const ran = await type(command, ...args)
-    t.is(ran.status, 0, `${command} ${args.join(' ')}\n${ran.text}`)
-    return ran
+  const type: Installation['type'] = (command, ...args) => run(programOf(command), args, { cwd: folder, env })
+  const done: Installation['done'] = async (command, ...args) => {
+    const result = await type(command, ...args)
+    t.is(result.status, 0, `${command} ${args.join(' ')}\n${result.text}`)
+    return result
   }
   return { folder, type, done }
 }
 
 /** Runs `npm install ARGS` in an empty folder. */
-export const installInProject = async (t: ExecutionContext, ...args: Arguments): Promise<Place> => {
+export const installInProject = async (t: ExecutionContext, ...args: Arguments): Promise<Installation> => {
   const folder = await makeFolder(t)
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }')
   await npm(['install', '--prefer-offline', ...args], folder)
@@ -69,7 +69,7 @@ export const installInProject = async (t: ExecutionContext, ...args: Arguments):
 }
 
 /** Runs `npm install --global ARGS` with a temporary prefix. */
-export const installGlobally = async (t: ExecutionContext, ...args: Arguments): Promise<Place> => {
+export const installGlobally = async (t: ExecutionContext, ...args: Arguments): Promise<Installation> => {
   const folder = await makeFolder(t)
   const prefix = join(folder, 'global')
   await mkdir(prefix)
@@ -80,7 +80,7 @@ export const installGlobally = async (t: ExecutionContext, ...args: Arguments): 
 /** Starts the installed hsmlab, and stops it after the test. */
 export const start = async (
   t: ExecutionContext,
-  { done, type }: Place,
+  { done, type }: Installation,
   ...args: Arguments
 ): Promise<NodeJS.ProcessEnv> => {
   t.teardown(() => type('hsmlab', 'down'))
@@ -89,7 +89,7 @@ export const start = async (
 }
 
 /** Generates a key and signs with pkcs11-tool, using the module that `hsmlab env` exports. */
-export const signs = async (t: ExecutionContext, place: Place, env: NodeJS.ProcessEnv): Promise<void> => {
+export const signs = async (t: ExecutionContext, place: Installation, env: NodeJS.ProcessEnv): Promise<void> => {
   if (requireTool(t, 'pkcs11-tool') === undefined) return
   const { HSMLAB_PKCS11_MODULE: module } = env
   if (module === undefined) return t.fail('hsmlab env names no module')

@@ -7,7 +7,7 @@ import { NODE, NPM } from '@hsmlab/ports/programs'
 import { closeWine } from '@hsmlab/ports/wine'
 import { finding } from '../support/findings.ts'
 import { root } from '../support/repository.ts'
-import { type Ran, run } from '../support/run.ts'
+import { type CommandResult, run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
 import { findTool, hasTools, optionalTool, requireTool, type ToolName, toolOf } from '../support/tools.ts'
 import { onWindows } from '../support/windows.ts'
@@ -154,7 +154,7 @@ test("building a release fails with the compiler's name if a compiler is missing
   for (const path of ['scripts', 'packages/pkcs11-module', 'packages/jce-provider']) await take(path)
   await mkdir(join(copy, 'node_modules/typescript'), { recursive: true })
   const env = { PATH: await pathWith(t) }
-  const release = (): Promise<Ran> => run(NODE, ['scripts/release/release.mjs'], { cwd: copy, env })
+  const release = (): Promise<CommandResult> => run(NODE, ['scripts/release/release.mjs'], { cwd: copy, env })
 
   const withoutJdk = await release()
   t.regex(withoutJdk.stderr, /there is no release, because javac is missing/)

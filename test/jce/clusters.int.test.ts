@@ -13,7 +13,7 @@ import { root } from '../support/repository.ts'
 import { killGroup, launch, run } from '../support/run.ts'
 import { hasTools, requireTool, toolOf } from '../support/tools.ts'
 
-type Described = Readonly<{
+type ClusterList = Readonly<{
   Clusters: ReadonlyArray<Readonly<{ ClusterId: string; Hsms: ReadonlyArray<Readonly<{ EniIp: string }>> }>>
 }>
 /** The argument of CloudHsmClusters.java, and the line that it must print. */
@@ -52,7 +52,7 @@ test.serial('each Java provider reaches the cluster that its configuration names
   await instance.configure('configure-cli', 'remove-cluster', '--cluster-id', clone)
   const { cli, openssl } = await makeNonFipsCluster(t, instance)
   await cli('key generate-symmetric aes --label third --key-length-bytes 32')
-  const { Clusters } = await instance.aws<Described>('describe-clusters')
+  const { Clusters } = await instance.aws<ClusterList>('describe-clusters')
   const addressOf = (isIt: (id: string) => boolean) => Clusters.find(({ ClusterId }) => isIt(ClusterId))?.Hsms[0]?.EniIp
   const [ofOriginal, ofClone] = [original, clone].map((wanted) => addressOf((id) => id === wanted))
   const ofThird = addressOf((id) => id !== original && id !== clone)

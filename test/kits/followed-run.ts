@@ -7,7 +7,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { connectControl } from '@hsmlab/adapter-node/local'
 import { NODE, type Program } from '@hsmlab/ports/programs'
 import { type Arguments, bin } from '../support/instance.ts'
-import { launch, type Ran, run } from '../support/run.ts'
+import { launch, type CommandResult, run } from '../support/run.ts'
 import type { Project } from './project.ts'
 
 const PRINT_AND_WAIT = 'console.log(JSON.stringify(process.env)); process.stdin.resume()'
@@ -17,7 +17,7 @@ export type RunSuite = (
   variables: NodeJS.ProcessEnv,
   program: Program,
   ...args: Arguments
-) => Promise<Ran & Readonly<{ steps: ReadonlyArray<string> }>>
+) => Promise<CommandResult & Readonly<{ steps: ReadonlyArray<string> }>>
 
 /** Starts `hsmlab run` in a project, and follows the suites that use its instance, as a search does. */
 export const followedRun = async (t: ExecutionContext, project: Project): Promise<RunSuite> => {
@@ -48,7 +48,7 @@ export const followedRun = async (t: ExecutionContext, project: Project): Promis
   })
   return async (variables, program, ...args) => {
     await writeFile(project.file('steps'), '')
-    const ran = await run(program, args, { cwd: project.folder, env: { ...env, ...variables } })
-    return { ...ran, steps: (await readFile(project.file('steps'), 'utf8')).split('\n').slice(0, -1) }
+    const result = await run(program, args, { cwd: project.folder, env: { ...env, ...variables } })
+    return { ...result, steps: (await readFile(project.file('steps'), 'utf8')).split('\n').slice(0, -1) }
   }
 }

@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path'
 import { NODE, type Program } from '@hsmlab/ports/programs'
 import { type Arguments, bin, type Home, makeHome, type Owner } from '../support/instance.ts'
 import { read, root } from '../support/repository.ts'
-import { type Ran, run } from '../support/run.ts'
+import { type CommandResult, run } from '../support/run.ts'
 
 /** An empty project in which hsmlab is installed. */
 export type Project = Home &
@@ -20,9 +20,9 @@ export type Project = Home &
     copy: (...paths: Arguments) => Promise<void>
     /** Writes the code blocks of a page whose first line is a comment with a file name. */
     writeFilesOf: (page: string) => Promise<void>
-    run: (program: Program, ...args: Arguments) => Promise<Ran>
+    run: (program: Program, ...args: Arguments) => Promise<CommandResult>
     /** Runs a command under `hsmlab run --profile`. `countOf` returns the number of calls with a name. */
-    profile: (...command: Arguments) => Promise<Ran & Readonly<{ countOf: (call: string) => number }>>
+    profile: (...command: Arguments) => Promise<CommandResult & Readonly<{ countOf: (call: string) => number }>>
     /** Lists the folders of temporary instances. */
     instanceFolders: () => Promise<ReadonlyArray<string>>
   }>
@@ -80,10 +80,10 @@ export const makeProject = async (t: Owner, variables: NodeJS.ProcessEnv = {}): 
     },
     run: runHere,
     profile: async (...command) => {
-      const ran = await runHere(NODE, bin('hsmlab'), 'run', '--profile', '--', ...command)
+      const result = await runHere(NODE, bin('hsmlab'), 'run', '--profile', '--', ...command)
       const text = await readFile(file('hsmlab-reports/profile.json'), 'utf8').catch(() => '{"calls":[]}')
       const { calls } = JSON.parse(text) as Profile
-      return { ...ran, countOf: (call) => calls.find(({ name }) => name === call)?.count ?? 0 }
+      return { ...result, countOf: (call) => calls.find(({ name }) => name === call)?.count ?? 0 }
     },
     instanceFolders: async () => (await readdir(file('tmp'))).filter((name) => name.startsWith('hsmlab')),
   }

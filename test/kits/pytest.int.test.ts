@@ -110,8 +110,8 @@ test.serial('the conftest.py of the example runs and names only the test of HSML
   await project.copy('examples/pytest/conftest.py')
   await project.write('test_two.py', 'def test_fails(): assert False\ndef test_passes(): pass\n')
   const suite = await followedRun(t, project)
-  const ran = await suite({ HSMLAB_TEST: 'test_two.py::test_passes' }, project.python, ...PYTEST)
-  t.deepEqual([ran.status, ran.steps], [0, ['begin test_two.py::test_passes']], ran.text)
+  const result = await suite({ HSMLAB_TEST: 'test_two.py::test_passes' }, project.python, ...PYTEST)
+  t.deepEqual([result.status, result.steps], [0, ['begin test_two.py::test_passes']], result.text)
 })
 
 test.serial('no instance starts for --collect-only, or for a project without --hsmlab', async (t) => {

@@ -91,8 +91,8 @@ test('identity policies can use the condition keys of KMS', async (t) => {
   t.truthy((await tidy.send(new kms.CreateGrantCommand({ ...grant, Constraints }))).GrantId)
 
   await denied(tidy.send(new kms.CreateKeyCommand({ KeySpec: 'RSA_4096', KeyUsage: 'SIGN_VERIFY' })), byIdentity)
-  const made = await tidy.send(new kms.CreateKeyCommand({ KeySpec: 'RSA_2048', KeyUsage: 'SIGN_VERIFY' }))
-  t.is(made.KeyMetadata?.KeySpec, 'RSA_2048')
+  const created = await tidy.send(new kms.CreateKeyCommand({ KeySpec: 'RSA_2048', KeyUsage: 'SIGN_VERIFY' }))
+  t.is(created.KeyMetadata?.KeySpec, 'RSA_2048')
   await denied(tidy.send(new kms.ScheduleKeyDeletionCommand({ KeyId, PendingWindowInDays: 7 })), byIdentity)
   const scheduled = await tidy.send(new kms.ScheduleKeyDeletionCommand({ KeyId, PendingWindowInDays: 21 }))
   t.is(scheduled.KeyState, 'PendingDeletion')

@@ -16,10 +16,10 @@ process.env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true'
 
 type Body = Readonly<Record<string, unknown>>
 type Response = { statusCode: number; body: Readable }
-type Seen = Readonly<{ operation: string; status: number; body: Body }>
+type ObservedResponse = Readonly<{ operation: string; status: number; body: Body }>
 
 /** Checks a response against the model. An error must be declared by the operation, and have the declared status. */
-const faultsOf = (model: ServiceModel, { operation, status, body }: Seen): ReadonlyArray<string> => {
+const faultsOf = (model: ServiceModel, { operation, status, body }: ObservedResponse): ReadonlyArray<string> => {
   const known = model.operations[operation]
   // The operation is newer than botocore's model.
   if (known === undefined) return []

@@ -144,9 +144,9 @@ test('alias/hsmlab works at once, also after kill -9, and while the controller i
   await refused(t, makeKey(), 'KMSInternalException', /^KMS cannot write its log/)
   t.is((await encrypt(after)).KeyId, KeyMetadata?.Arn)
   await home.hsmlab('chaos', 'heal')
-  const made = await until(
+  const created = await until(
     () => makeKey().catch(() => undefined),
     (answer) => answer !== undefined,
   )
-  t.is(made?.KeyMetadata?.KeyState, 'Enabled')
+  t.is(created?.KeyMetadata?.KeyState, 'Enabled')
 })

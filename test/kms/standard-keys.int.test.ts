@@ -254,8 +254,8 @@ test('SM2 keys, attestation documents and external key stores are refused, with 
   const attested = client.send(new kms.DecryptCommand({ CiphertextBlob, Recipient }))
   await refused(t, attested, 'ValidationException', absent('attestation documents'))
   const external = { CustomKeyStoreName: 'outside', CustomKeyStoreType: 'EXTERNAL_KEY_STORE' } as const
-  const made = client.send(new kms.CreateCustomKeyStoreCommand(external))
-  await refused(t, made, 'ValidationException', absent('external key stores'))
+  const created = client.send(new kms.CreateCustomKeyStoreCommand(external))
+  await refused(t, created, 'ValidationException', absent('external key stores'))
 })
 
 test('a rotated key decrypts what it encrypted before', async (t) => {

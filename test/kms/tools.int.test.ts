@@ -15,12 +15,15 @@ test('the AWS CLI encrypts without any setup, as the manual shows', async (t) =>
   t.true(await followSection(t, instance, PAGE, 'Quick start', { preparation }))
 })
 
-type Encrypted = Readonly<{ result: Buffer }>
-type Decrypted = Readonly<{ plaintext: Buffer; messageHeader: Readonly<{ encryptionContext: Record<string, string> }> }>
+type EncryptResult = Readonly<{ result: Buffer }>
+type DecryptResult = Readonly<{
+  plaintext: Buffer
+  messageHeader: Readonly<{ encryptionContext: Record<string, string> }>
+}>
 type EncryptionSdk = Readonly<{
   buildClient: (policy: string) => Readonly<{
-    encrypt: (keyring: unknown, plaintext: string, options: object) => Promise<Encrypted>
-    decrypt: (keyring: unknown, ciphertext: Buffer) => Promise<Decrypted>
+    encrypt: (keyring: unknown, plaintext: string, options: object) => Promise<EncryptResult>
+    decrypt: (keyring: unknown, ciphertext: Buffer) => Promise<DecryptResult>
   }>
   CommitmentPolicy: Readonly<Record<string, string>>
   KmsKeyringNode: new (options: object) => unknown

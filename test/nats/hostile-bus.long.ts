@@ -6,7 +6,7 @@ import type { KeyHandle } from '@hsmlab/domain'
 import { CHANNEL_ID_SIZE, type subjects } from '@hsmlab/protocol'
 import type { HsmStatus } from '@hsmlab/protocol/local'
 import { answersIn, eavesdrop, type Eavesdropper, type Heard } from '../support/bus/eavesdropper.ts'
-import { type Invention, inventions, type Known } from '../support/bus/inventions.ts'
+import { type Invention, inventions, type KnownIdentifiers } from '../support/bus/inventions.ts'
 import { OWN_INBOX, startLying } from '../support/bus/liar.ts'
 import { askWithoutLogin } from '../support/bus/stranger-channel.ts'
 import { flipped, oversized, truncated } from '../support/bus/tamper.ts'
@@ -32,7 +32,7 @@ const REFUSED = [
 ]
 const SECRETS = /password\d|wrongpass/
 
-type Verified = Readonly<{ same: boolean; compared: boolean }>
+type VerifyOutput = Readonly<{ same: boolean; compared: boolean }>
 type Keys = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ 'key-reference': string }>> }>
 
 /** Runs every kind of operation, to produce traffic for the eavesdropper. */
@@ -95,7 +95,7 @@ const knownOf = (
   hsms: ReadonlyArray<HsmStatus>,
   hsm: HsmStatus,
   handle: KeyHandle,
-): Known => {
+): KnownIdentifiers => {
   const { hsmId, availabilityZone: zone, eniIp, position = 0 } = hsm
   const channelIn = ({ data }: Heard): Buffer => data.subarray(0, CHANNEL_ID_SIZE)
   const proxy = last(heard, new RegExp(`^hsmlab\\.proxy\\.${zone}\\.[0-9a-f]{32}\\.frames$`))
@@ -104,7 +104,7 @@ const knownOf = (
   const answer = (pattern: RegExp): Buffer =>
     [...answers].find(([subject]) => pattern.test(subject))?.[1].at(-1) ?? Buffer.from('{}')
   return {
-    clusterId: ready.clusters[0]?.clusterId as Known['clusterId'],
+    clusterId: ready.clusters[0]?.clusterId as KnownIdentifiers['clusterId'],
     hsmId,
     peer: hsms.find((other) => other.hsmId !== hsmId)?.hsmId ?? hsmId,
     zone,
@@ -144,9 +144,9 @@ const replay = async ({ nats }: Eavesdropper, heard: ReadonlyArray<Heard>): Prom
 
 const NAMESPACES: Readonly<Partial<Record<keyof typeof subjects, string>>> = { log: 'hsmlab-feed' }
 
-type Invented = ReadonlyArray<Readonly<{ at: string }> & Invention>
+type Inventions = ReadonlyArray<Readonly<{ at: string }> & Invention>
 
-const inventedBy = (engine: ReturnType<typeof opensslEngine>, known: ReadonlyArray<Known>): Invented =>
+const inventedBy = (engine: ReturnType<typeof opensslEngine>, known: ReadonlyArray<KnownIdentifiers>): Inventions =>
   known.flatMap((each) =>
     Object.entries(inventions(engine, each)).map(([name, invention]) => ({
       ...invention,
@@ -154,11 +154,11 @@ const inventedBy = (engine: ReturnType<typeof opensslEngine>, known: ReadonlyArr
     })),
   )
 
-const invent = async ({ nats }: Eavesdropper, invented: Invented): Promise<void> => {
+const invent = async ({ nats }: Eavesdropper, invented: Inventions): Promise<void> => {
   for (const { at, says = [], headers } of invented) {
-    for (const said of says) {
-      nats.publish(at, said, { reply: OWN_INBOX })
-      if (headers !== undefined) nats.publish(at, said, { reply: OWN_INBOX, headers })
+    for (const output of says) {
+      nats.publish(at, output, { reply: OWN_INBOX })
+      if (headers !== undefined) nats.publish(at, output, { reply: OWN_INBOX, headers })
     }
   }
   await nats.flush()
@@ -176,7 +176,7 @@ const lie = async (
   instance: NatsInstance,
   { nats }: Eavesdropper,
   heard: ReadonlyArray<Heard>,
-  invented: Invented,
+  invented: Inventions,
 ): Promise<void> => {
   const answers = answersIn(heard)
   const liar = startLying(nats, (subject, question) => {
@@ -249,7 +249,7 @@ test.serial('an attacker on the bus who replays, alters and forges messages can 
   await invent(stranger, invented)
   await lie(instance, stranger, heard, invented)
   for (const hsm of hsms) {
-    const clusterId = instance.ready.clusters[0]?.clusterId as Known['clusterId']
+    const clusterId = instance.ready.clusters[0]?.clusterId as KnownIdentifiers['clusterId']
     const { refused, done } = await askWithoutLogin(stranger.nats, engine, clusterId, hsm, handle)
     t.true(refused > 100)
     t.deepEqual(done, [], 'nothing that needs a login')
@@ -268,15 +268,15 @@ test.serial('an attacker on the bus who replays, alters and forges messages can 
   t.not((await program?.tool('--login', '--pin', `${PIN}x`, '--list-objects'))?.status, 0)
   await makeKey(t, instance, 'afterwards')
   await agreement(instance, 3)
-  const { same, compared } = await instance.asked<Verified>('replay', '--verify')
+  const { same, compared } = await instance.asked<VerifyOutput>('replay', '--verify')
   t.true(same && compared)
   await until(
     () => instance.hsmlab('audit', 'verify'),
     ({ status, text }) => status === 0 && text.match(/^hsm-.*complete and unaltered$/gm)?.length === 4,
   )
-  const told = await logsOf(instance)
-  for (const what of REFUSED) t.true(told.includes(what), what)
-  t.false(/another history|failed unexpectedly/.test(told), 'nobody is accused, and nothing breaks')
-  t.false(SECRETS.test(told))
+  const output = await logsOf(instance)
+  for (const what of REFUSED) t.true(output.includes(what), what)
+  t.false(/another history|failed unexpectedly/.test(output), 'nobody is accused, and nothing breaks')
+  t.false(SECRETS.test(output))
   await succeeds(t, instance, 'down')
 })

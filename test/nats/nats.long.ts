@@ -121,7 +121,7 @@ test.serial(
     t.is(
       await until(
         () => decrypt().catch(String),
-        (said) => !/ECONNREFUSED|ECONNRESET/.test(said),
+        (output) => !/ECONNREFUSED|ECONNRESET/.test(output),
       ),
       'hello',
     )

@@ -59,8 +59,8 @@ test.serial('openssl req -newkey generates its key in the HSMs', async (t) => {
   if (found === undefined) return
   const { home, env } = found
   const openssl = opensslIn(t, home, env)
-  const made = ['-newkey', 'rsa:2048', '-noenc', '-keyout', 'new.key', '-subj', '/CN=new', '-out', 'new.crt']
-  await openssl('req', '-new', '-x509', '-engine', 'cloudhsm', ...made)
+  const created = ['-newkey', 'rsa:2048', '-noenc', '-keyout', 'new.key', '-subj', '/CN=new', '-out', 'new.crt']
+  await openssl('req', '-new', '-x509', '-engine', 'cloudhsm', ...created)
   await openssl('verify', '-check_ss_sig', '-CAfile', 'new.crt', 'new.crt')
   const alone = await run(toolOf(t, 'openssl'), ['dgst', '-sha256', '-sign', 'new.key', 'new.crt'], {
     cwd: home.folder,

@@ -1,21 +1,21 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import { type Home, PIN, USER1 } from '../support/instance.ts'
-import { type Ran, run } from '../support/run.ts'
+import { type CommandResult, run } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 
-export type OpenSsl = (...args: ReadonlyArray<string>) => Promise<Ran>
+export type OpenSsl = (...args: ReadonlyArray<string>) => Promise<CommandResult>
 
 /** Runs `openssl` in the home's folder. `env` selects the CloudHSM library. A failed command fails the test. */
 export const opensslIn =
   (t: ExecutionContext, { folder }: Home, env: NodeJS.ProcessEnv): OpenSsl =>
   async (...args) => {
-    const ran = await run(toolOf(t, 'openssl'), args, {
+    const result = await run(toolOf(t, 'openssl'), args, {
       cwd: folder,
       env: { ...process.env, CLOUDHSM_PIN: PIN, ...env },
     })
-    t.is(ran.status, 0, `openssl ${args.join(' ')}\n${ran.text}`)
-    return ran
+    t.is(result.status, 0, `openssl ${args.join(' ')}\n${result.text}`)
+    return result
   }
 
 const GENERATE = {
@@ -36,8 +36,8 @@ export const makeReference = async (
 ): Promise<void> => {
   const usage = kind === 'rsa' ? ['sign=true', 'decrypt=true'] : ['sign=true']
   const labels = ['--public-label', name, '--private-label', name, '--private-attributes', ...usage]
-  const made = await home.cloudhsmCli(USER1, 'key', 'generate-asymmetric-pair', ...GENERATE[kind], ...labels)
-  t.is(made.status, 0, made.text)
+  const created = await home.cloudhsmCli(USER1, 'key', 'generate-asymmetric-pair', ...GENERATE[kind], ...labels)
+  t.is(created.status, 0, created.text)
   const args = ['--encoding', encoding, '--path', home.file(`${name}.key`)]
   const filter = ['--filter', `attr.label=${name}`, 'attr.class=private-key']
   const written = await home.cloudhsmCli(USER1, 'key', 'generate-file', ...args, ...filter)

@@ -97,8 +97,8 @@ test.serial('nginx serves TLS through the provider while an HSM dies', async (t)
   const port = await freePort()
   const lines = 'env CLOUDHSM_PIN;\nenv OPENSSL_CONF;\nenv HSMLAB_DATA;'
   await writeFile(home.file('nginx.conf'), nginxSettings(home.folder, port, lines, 'root root'))
-  const words: CommandLine = [nginx, '-p', home.folder, '-c', home.file('nginx.conf'), '-e', 'stderr']
-  await startServer(t, port, ca, words, { env: { ...process.env, ...env } })
+  const args: CommandLine = [nginx, '-p', home.folder, '-c', home.file('nginx.conf'), '-e', 'stderr']
+  await startServer(t, port, ca, args, { env: { ...process.env, ...env } })
   await checkSignatures(t, port, ca)
   const visitors = Promise.all([visit(t, port, 'tls1_2'), visit(t, port, 'tls1_3')])
   const [cluster] = (await home.status()).clusters
@@ -121,8 +121,8 @@ test.serial('HAProxy serves TLS with several threads through the provider', asyn
   await writeFile(home.file('haproxy.cfg'), haproxySettings(home.folder, rsaPort, ecPort, 'ssl-provider cloudhsm'))
   // `ssl-provider` alone switches the provider on.
   const { OPENSSL_CONF: _, ...variables } = { ...process.env, ...env }
-  const words: CommandLine = [haproxy, '-f', home.file('haproxy.cfg'), '-db']
-  await startServer(t, rsaPort, ca, words, { env: variables })
+  const args: CommandLine = [haproxy, '-f', home.file('haproxy.cfg'), '-db']
+  await startServer(t, rsaPort, ca, args, { env: variables })
   for (const version of VERSIONS) {
     t.regex((await shakeHands(t, rsaPort, ca, `-${version}`)).text, /Signature type: RSA-PSS/)
     t.regex((await shakeHands(t, ecPort, ca, `-${version}`)).text, /Signature type: ECDSA/)
@@ -147,13 +147,13 @@ test.serial('OpenSSL 3.5 signs certificates and TLS connections with ML-DSA keys
     HSMLAB_PKCS11_SOCKET: join('/mnt/data', 'pkcs11.sock'),
     CLOUDHSM_PIN: PIN,
   }
-  const inRoot = (...words: ReadonlyArray<string>) =>
-    inTrixie(root, home.folder, ['sh', '-c', 'cd /mnt && exec openssl "$@"', 'sh', ...words])
+  const inRoot = (...args: ReadonlyArray<string>) =>
+    inTrixie(root, home.folder, ['sh', '-c', 'cd /mnt && exec openssl "$@"', 'sh', ...args])
   const openssl: OpenSsl = async (...words) => {
     const [command, args] = inRoot(...words)
-    const ran = await run(command, args, { env })
-    t.is(ran.status, 0, `openssl ${words.join(' ')}\n${ran.text}`)
-    return ran
+    const result = await run(command, args, { env })
+    t.is(result.status, 0, `openssl ${words.join(' ')}\n${result.text}`)
+    return result
   }
   await useKeys(t, home, openssl)
   await openssl('req', '-new', '-x509', '-key', 'ml.key', '-subj', '/CN=localhost', '-out', 'ml.crt')

@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava'
 import { until } from '../support/until.ts'
-import { type CommandLine, killGroup, launch, type Ran, run, type RunOptions } from '../support/run.ts'
+import { type CommandLine, killGroup, launch, type CommandResult, run, type RunOptions } from '../support/run.ts'
 import { toolOf } from '../support/tools.ts'
 
 /** The signature schemes that a server uses with an RSA key and an EC key. */
@@ -13,7 +13,7 @@ export const shakeHands = (
   port: number,
   ca: string,
   ...args: ReadonlyArray<string>
-): Promise<Ran> => {
+): Promise<CommandResult> => {
   const checked = ['-brief', '-CAfile', ca, '-verify_return_error']
   return run(toolOf(t, 'openssl'), ['s_client', '-connect', `127.0.0.1:${port}`, ...checked, ...args])
 }
@@ -28,13 +28,13 @@ export const startServer = async (
 ): Promise<Readonly<{ pid: number; said: () => string }>> => {
   const child = launch(command, args, options)
   t.teardown(() => killGroup(child))
-  let said = ''
-  child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()))
-  child.stderr.on('data', (chunk: Buffer) => (said += chunk.toString()))
+  let output = ''
+  child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()))
+  child.stderr.on('data', (chunk: Buffer) => (output += chunk.toString()))
   const served = () => shakeHands(t, port, ca)
   const last = await until(served, ({ status }) => status === 0 || child.exitCode !== null)
-  t.is(last.status, 0, `${command}: ${said}${last.text}`)
-  return { pid: child.pid ?? 0, said: () => said }
+  t.is(last.status, 0, `${command}: ${output}${last.text}`)
+  return { pid: child.pid ?? 0, said: () => output }
 }
 
 /** Checks every signature scheme with every TLS version. */

@@ -35,11 +35,11 @@ const DESCRIPTION = 'docs/openapi.json'
 
 test.serial(`${DESCRIPTION} matches the description that hsmlab serves without a token`, async (t) => {
   const { body } = await ask('GET', '/v1/openapi.json', undefined, { authorization: '' })
-  const cure = `hsmlab run -- sh -c 'curl -s $HSMLAB_API_URL/v1/openapi.json' | npx prettier --parser json > ${DESCRIPTION}`
+  const fix = `hsmlab run -- sh -c 'curl -s $HSMLAB_API_URL/v1/openapi.json' | npx prettier --parser json > ${DESCRIPTION}`
   t.deepEqual(
     JSON.parse(read(DESCRIPTION)),
     body,
-    `Version 1 may only grow. If it has, regenerate the file with: ${cure}`,
+    `Version 1 may only grow. If it has, regenerate the file with: ${fix}`,
   )
 })
 

@@ -32,10 +32,10 @@ test.serial('another host needs TLS, and trusts the host names given at startup'
   t.regex((await far.hsmlab('env')).stderr, /The AWS endpoint does not answer at .* --host 0\.0\.0\.0/)
   t.like(await far.with({ HSMLAB_URL: `http://${at}` }).asked('status'), { error: { code: 'TlsRequired' } })
 
-  const curl = async (...words: ReadonlyArray<string>): Promise<string> => {
+  const curl = async (...args: ReadonlyArray<string>): Promise<string> => {
     const common = ['--silent', '--noproxy', '*', '--cacert', caFile, '--oauth2-bearer', TOKEN, '--output', '/dev/null']
     const to = ['--connect-to', `::${at}`, '--write-out', '%{http_code}']
-    return (await run(...client.enter(toolOf(t, 'curl'), [...common, ...to, ...words]))).text
+    return (await run(...client.enter(toolOf(t, 'curl'), [...common, ...to, ...args]))).text
   }
   t.is(await curl('https://lab.test:4581/v1/status'), '200')
   t.is(await curl('https://other.test:4581/v1/status'), '000')
@@ -58,9 +58,9 @@ test.serial('an unreachable service is reported, and no check passes without its
   t.like(logs.at(-1), away)
   t.like(await far.asked<AuditReport>('audit', 'verify'), { sound: false, unreached: [away] })
   t.like(await far.asked<FindingsReport>('audit', 'findings'), { broken: [away] })
-  const story = await far.hsmlab('audit', 'key', 'invoices')
-  t.regex(story.text, /INCOMPLETE: The service hsm-node-us-east-1b does not answer/)
-  t.is(story.status, 4)
+  const history = await far.hsmlab('audit', 'key', 'invoices')
+  t.regex(history.text, /INCOMPLETE: The service hsm-node-us-east-1b does not answer/)
+  t.is(history.status, 4)
   await far.hsmlab('chaos', 'heal')
 
   const tail = far.follow('audit', 'tail', '--lines', '1')

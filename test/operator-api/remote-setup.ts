@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { NODE } from '@hsmlab/ports/programs'
 import type { Enter } from '../support/own-network.ts'
 import { bin, type Home, makeHome, type Owner, type Arguments } from '../support/instance.ts'
-import { killGroup, launch, type Ran, run } from '../support/run.ts'
+import { killGroup, launch, type CommandResult, run } from '../support/run.ts'
 import { until } from '../support/until.ts'
 
 export type Variables = Readonly<Record<string, string>>
@@ -26,7 +26,8 @@ export const elsewhere = async (
   const { folder, file } = await makeHome(t)
   const using = (given: Variables): Elsewhere => {
     const options = { cwd: folder, env: { ...process.env, ...given } }
-    const hsmlab = (...args: Arguments): Promise<Ran> => run(...enter(NODE, [bin('hsmlab'), ...args]), options)
+    const hsmlab = (...args: Arguments): Promise<CommandResult> =>
+      run(...enter(NODE, [bin('hsmlab'), ...args]), options)
     return {
       folder,
       file,
@@ -43,7 +44,7 @@ export const elsewhere = async (
           shows: (text) =>
             until(
               async () => output + errors,
-              (said) => text.test(said),
+              (output) => text.test(output),
             ),
           ended: once(child, 'close').then(([status]) => [status, errors] as const),
         }

@@ -105,8 +105,8 @@ test.serial(
     t.is((await both.hsmlab('status', '--data', 'none')).status, 3)
     t.like(await both.asked('env', '--data', instance.data), { HSMLAB_URL: '', HSMLAB_DATA: instance.data })
     const script = 'console.log(process.env.HSMLAB_URL, process.env.HSMLAB_API_TOKEN === process.argv[1])'
-    const ran = await far.hsmlab('run', '--empty', '--', NODE, '-e', script, variables['HSMLAB_API_TOKEN'] ?? '')
-    t.is(ran.stdout.toString(), 'undefined false\n', ran.text)
+    const result = await far.hsmlab('run', '--empty', '--', NODE, '-e', script, variables['HSMLAB_API_TOKEN'] ?? '')
+    t.is(result.stdout.toString(), 'undefined false\n', result.text)
   },
 )
 

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { root } from '../support/repository.ts'
-import { explored, idsOf } from './explored.ts'
+import { runExplore, idsOf } from './explored.ts'
 import { privateHome } from './private-home.ts'
 
 const inJobs = (name: string): string => join(root, 'test/own-program/jobs', name)
@@ -11,7 +11,7 @@ test('explore restores the files of the setup, ignores the same bytes again, and
   const job = inJobs('jobs.mjs')
   const setup = ['--fixtures', inJobs('fixtures.yaml'), '--setup', `'${NODE}' '${job}' store-record`]
   const narrowed = ['--only', 's3:HeadObject,s3:CopyObject,persistent', '--jobs', '1', '--timeout', '50s']
-  const found = await explored(await privateHome(t), ...setup, ...narrowed, '--', NODE, job, 'move-record')
+  const found = await runExplore(await privateHome(t), ...setup, ...narrowed, '--', NODE, job, 'move-record')
   t.deepEqual(idsOf(found), ['loses-data/s3-object/vault/record:unreadable'])
   t.regex(
     found.findings[0]?.sentence ?? '',

@@ -6,7 +6,7 @@ import { NODE } from '@hsmlab/ports/programs'
 import { until } from '../support/until.ts'
 import { root } from '../support/repository.ts'
 import { killGroup } from '../support/run.ts'
-import { explored, idsOf } from './explored.ts'
+import { runExplore, idsOf } from './explored.ts'
 import { type PrivateHome, privateHome } from './private-home.ts'
 
 /** Writes a program that creates a KMS key with the AWS SDK, which retries after a failure or a six-second timeout. */
@@ -22,7 +22,7 @@ test('explore finds that an SDK retry creates a second KMS key, and its scenario
   await writeMaker(home)
   const setup = ['--empty', '--setup', `'${NODE}' make-key.cjs`, '--timeout', '50s', '--jobs', '1']
   const narrowed = ['--only', 'error,lost-answer,persistent', '--junit', 'junit.xml']
-  const found = await explored(home, ...setup, ...narrowed, '--', NODE, 'make-key.cjs', '<b>password1')
+  const found = await runExplore(home, ...setup, ...narrowed, '--', NODE, 'make-key.cjs', '<b>password1')
   t.like(found, { status: 1, notTried: 0 })
   t.deepEqual(idsOf(found), ['leaves-more/kms-key/kms:CreateKey#1'])
   const [{ sentence, scenario, repeats } = t.fail()] = found.findings

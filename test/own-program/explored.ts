@@ -12,22 +12,22 @@ export type Finding = Readonly<{
 }>
 
 /** The fields of `hsmlab chaos explore --json` that tests read. */
-export type Explored = Readonly<{
+export type ExploreResult = Readonly<{
   status: number | null
   findings: ReadonlyArray<Finding>
   notTried: number
   page: string
 }>
 
-export const explored = async (home: PrivateHome, ...args: ReadonlyArray<string>): Promise<Explored> => {
+export const runExplore = async (home: PrivateHome, ...args: ReadonlyArray<string>): Promise<ExploreResult> => {
   const { status, stdout, text } = await home.hsmlab('chaos', 'explore', '--json', ...args)
   if (status !== 0 && status !== 1) throw new Error(text)
-  return { ...(JSON.parse(stdout.toString()) as Explored), status }
+  return { ...(JSON.parse(stdout.toString()) as ExploreResult), status }
 }
 
-export const idsOf = ({ findings }: Explored): ReadonlyArray<string> => findings.map(({ id }) => id)
+export const idsOf = ({ findings }: ExploreResult): ReadonlyArray<string> => findings.map(({ id }) => id)
 
 /** The different prefixes of the findings' ids. */
-export const prefixesOf = ({ findings }: Explored): ReadonlyArray<string> => [
+export const prefixesOf = ({ findings }: ExploreResult): ReadonlyArray<string> => [
   ...new Set(findings.map(({ prefix }) => prefix)),
 ]

@@ -15,12 +15,12 @@ export const homeWith = async (t: ExecutionContext, example: string): Promise<Pr
 
 /** Runs `hsmlab chaos run incidents`. `table` is the printed table. */
 export const runIncidents = async (home: PrivateHome, ...args: ReadonlyArray<string>) => {
-  const ran = await home.hsmlab('chaos', 'run', 'incidents', ...args)
+  const result = await home.hsmlab('chaos', 'run', 'incidents', ...args)
   const read = (ending: string) => readFile(home.file(`hsmlab-reports/incidents.${ending}`), 'utf8').catch(() => '')
   const { incidents = [] } = JSON.parse((await read('json')) || '{}') as Partial<RanIncidents>
   return {
-    ...ran,
-    table: /^Incident +Result[^]*?(?=\n\n)/m.exec(ran.stdout.toString())?.[0] ?? 'no table',
+    ...result,
+    table: /^Incident +Result[^]*?(?=\n\n)/m.exec(result.stdout.toString())?.[0] ?? 'no table',
     outcomes: Object.fromEntries(incidents.map(({ name, outcome }): [string, string] => [name, outcome])),
     page: await read('html'),
     junit: await read('xml'),

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
 import { root } from '../support/repository.ts'
-import { explored, idsOf } from './explored.ts'
+import { runExplore, idsOf } from './explored.ts'
 import { privateHome } from './private-home.ts'
 
 /** Searches the programs of jobs/jobs.mjs, which use the AWS SDK. The seeded test of the package `scenario` covers more variants, without an instance. */
@@ -16,7 +16,7 @@ const searched = async (t: ExecutionContext, { job, setup, only }: Search) => {
   const home = await privateHome(t, { AWS_CONFIG_FILE: inJobs('aws-config') })
   const before = setup === undefined ? [] : ['--setup', `'${NODE}' '${program}' ${setup}`]
   const options = ['--fixtures', inJobs('fixtures.yaml'), ...before, '--only', only, '--jobs', '2', '--seconds', '900']
-  return { home, ...(await explored(home, ...options, '--', NODE, program, job)) }
+  return { home, ...(await runExplore(home, ...options, '--', NODE, program, job)) }
 }
 
 const BUGS: ReadonlyArray<Search & Readonly<{ id: string; sentence: RegExp }>> = [

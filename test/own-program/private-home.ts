@@ -1,7 +1,7 @@
 import { mkdir, readdir } from 'node:fs/promises'
 import { NODE } from '@hsmlab/ports/programs'
 import { bin, type Home, makeHome, type Owner, type Arguments } from '../support/instance.ts'
-import { launch, type Ran, run } from '../support/run.ts'
+import { launch, type CommandResult, run } from '../support/run.ts'
 
 export type PrivateHome = Home &
   Readonly<{
@@ -21,7 +21,7 @@ export const privateHome = async (t: Owner, more: NodeJS.ProcessEnv = {}): Promi
   const options = { cwd: home.folder, env: { ...process.env, TMPDIR: home.file('tmp'), ...more } }
   return {
     ...home,
-    hsmlab: (...args): Promise<Ran> =>
+    hsmlab: (...args): Promise<CommandResult> =>
       run(NODE, [bin('hsmlab'), ...args], { ...options, millisMax: SEARCH_MILLIS_MAX }),
     launch: (...args) => launch(NODE, [bin('hsmlab'), ...args], options),
     leftBehind: () => readdir(home.file('tmp')),

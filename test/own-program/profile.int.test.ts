@@ -11,9 +11,9 @@ test('planted habits get warnings and exceed a limit, and no output has the PIN'
   const home = await privateHome(t, HABITS_VARIABLES)
   const script = `export CLOUDHSM_PIN=${PIN}; hsmlab chaos call C_Sign --error CKR_DEVICE_ERROR --times 50 >&2
     ${HABITS} retry sessions keys lenient && ${HABITS} login`
-  const ran = await home.hsmlab('run', '--profile', '--json', '--max', 'warnings=0', '--', 'sh', '-c', script)
-  t.deepEqual([ran.status, ran.stdout.toString()], [123, 'signed\nsigned\n'], ran.text)
-  const profile = JSON.parse(ran.stderr.trim().split('\n').at(-1) ?? '') as Profile
+  const result = await home.hsmlab('run', '--profile', '--json', '--max', 'warnings=0', '--', 'sh', '-c', script)
+  t.deepEqual([result.status, result.stdout.toString()], [123, 'signed\nsigned\n'], result.text)
+  const profile = JSON.parse(result.stderr.trim().split('\n').at(-1) ?? '') as Profile
   t.deepEqual(profile.verdict === 'warnings' && profile.warnings.map(({ rule }) => rule), [
     'not-strict',
     'repeated-search',
@@ -26,5 +26,5 @@ test('planted habits get warnings and exceed a limit, and no output has the PIN'
     ['json', 'html'].map((type) => readFile(home.file(`hsmlab-reports/profile.${type}`), 'utf8')),
   )
   t.deepEqual(JSON.parse(json), profile)
-  t.false([ran.text, json, page].some((text) => text.includes(PIN)))
+  t.false([result.text, json, page].some((text) => text.includes(PIN)))
 })

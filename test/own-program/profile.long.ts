@@ -7,9 +7,20 @@ test('a careful program gets no warning, across a reset, and keeps its standard 
   if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
   const home = await privateHome(t, HABITS_VARIABLES)
   const script = `hsmlab checkpoint >&2 && ${HABITS} && hsmlab reset --to-checkpoint >&2 && ${HABITS}`
-  const ran = await home.hsmlab('run', '--profile', '--max', 'warnings=0', '--max', '*:*=0', '--', 'sh', '-c', script)
-  t.deepEqual([ran.status, ran.stdout.toString()], [0, 'signed\nsigned\n'], ran.text)
-  t.regex(ran.stderr, /^ +C_Sign +60 [^]*^No warnings about \d+ calls/m)
+  const result = await home.hsmlab(
+    'run',
+    '--profile',
+    '--max',
+    'warnings=0',
+    '--max',
+    '*:*=0',
+    '--',
+    'sh',
+    '-c',
+    script,
+  )
+  t.deepEqual([result.status, result.stdout.toString()], [0, 'signed\nsigned\n'], result.text)
+  t.regex(result.stderr, /^ +C_Sign +60 [^]*^No warnings about \d+ calls/m)
 })
 
 test("a limit fails without calls, and the command's own failure comes first", async (t) => {

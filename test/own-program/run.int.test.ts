@@ -30,9 +30,9 @@ test('the command uses the private instance even if the environment points to an
   if (!hasTools(t, 'pkcs11-tool', 'libhsmlab_pkcs11.so')) return
   const home = await privateHome(t, { HSMLAB_PKCS11_SOCKET: '/nowhere/pkcs11.sock' })
   const script = `pkcs11-tool --module "$HSMLAB_PKCS11_MODULE" -l -p ${PIN} --keypairgen --key-type EC:prime256v1 -a first`
-  const ran = await home.hsmlab('run', '--', 'sh', '-c', script)
-  t.is(ran.status, 0, ran.text)
-  t.regex(ran.text, /label: +first/)
+  const result = await home.hsmlab('run', '--', 'sh', '-c', script)
+  t.is(result.status, 0, result.text)
+  t.regex(result.text, /label: +first/)
   t.deepEqual(await home.leftBehind(), [])
 })
 

@@ -25,8 +25,8 @@ test('run --from starts a saved state, and up --from refuses damaged files', asy
   const ask = `const { KMS } = require(process.argv[1])
     new KMS().listKeys({}).then(({ Keys }) => console.log(Keys))`
   const sdk = join(root, 'node_modules/@aws-sdk/client-kms')
-  const ran = await home.hsmlab('run', '--empty', '--from', file, '--', process.execPath, '-e', ask, sdk)
-  t.true(ran.text.includes(KeyMetadata?.KeyId ?? 'none'), ran.text)
+  const result = await home.hsmlab('run', '--empty', '--from', file, '--', process.execPath, '-e', ask, sdk)
+  t.true(result.text.includes(KeyMetadata?.KeyId ?? 'none'), result.text)
 
   const bytes = await readFile(file)
   const changed = Buffer.from(bytes)

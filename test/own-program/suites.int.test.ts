@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import type { Profile } from '@hsmlab/profile'
 import { root } from '../support/repository.ts'
-import type { Ran } from '../support/run.ts'
+import type { CommandResult } from '../support/run.ts'
 import { hasTools, toolOf } from '../support/tools.ts'
 import { privateHome } from './private-home.ts'
 
@@ -12,9 +12,9 @@ const TOOLS = ['pytest with PyKCS11', 'libhsmlab_pkcs11.so'] as const
 const suite = (t: ExecutionContext, program: string): string =>
   `${toolOf(t, TOOLS[0])} '${join(root, 'test/own-program/suite.py')}' ${program}`
 
-const jsonOf = ({ stderr }: Ran): Profile => JSON.parse(stderr.trim().split('\n').at(-1) ?? '') as Profile
+const jsonOf = ({ stderr }: CommandResult): Profile => JSON.parse(stderr.trim().split('\n').at(-1) ?? '') as Profile
 
-const warningsOf = (ran: Ran): ReadonlyArray<string> => {
+const warningsOf = (ran: CommandResult): ReadonlyArray<string> => {
   const profile = jsonOf(ran)
   return profile.verdict === 'not-recorded'
     ? [profile.reason]

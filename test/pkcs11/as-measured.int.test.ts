@@ -33,7 +33,7 @@ test.serial(
   },
 )
 
-type Made = Readonly<{
+type KeyResponse = Readonly<{
   key: Readonly<{ 'key-info': Readonly<Record<string, unknown>>; attributes: Readonly<Record<string, unknown>> }>
 }>
 
@@ -53,10 +53,10 @@ test.serial('by default a new private key is extractable and cannot sign, and RS
   const { cloudhsmCli } = await sharedInstance()
   const labels = ['--public-label', 'public', '--private-label', 'private']
   const pair = ['key', 'generate-asymmetric-pair']
-  const made = dataOf<Readonly<{ private_key: Made['key'] }>>(
+  const created = dataOf<Readonly<{ private_key: KeyResponse['key'] }>>(
     await cloudhsmCli(USER1, ...pair, 'ec', ...labels, '--curve', 'secp256r1'),
   )
-  t.like(made.private_key.attributes, { extractable: true, sign: false })
+  t.like(created.private_key.attributes, { extractable: true, sign: false })
   const refused = await cloudhsmCli(USER1, ...pair, 'rsa', ...labels, '--modulus-size-bits', '2048')
   t.is(refused.status, 2)
   t.regex(refused.stderr, /required arguments.*--public-exponent <PUBLIC_EXPONENT>/s)
@@ -66,7 +66,9 @@ test.serial('cluster-coverage counts only the available HSMs', async (t) => {
   const { cloudhsmCli, hsmlab } = await sharedInstance()
   await hsmlab('chaos', 'kill-az', 'us-east-1a')
   const size = ['--key-length-bytes', '32']
-  const made = dataOf<Made>(await cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', '--label', 'two', ...size))
-  t.like(made.key['key-info'], { 'cluster-coverage': 'full' })
+  const created = dataOf<KeyResponse>(
+    await cloudhsmCli(USER1, 'key', 'generate-symmetric', 'aes', '--label', 'two', ...size),
+  )
+  t.like(created.key['key-info'], { 'cluster-coverage': 'full' })
   await hsmlab('chaos', 'heal')
 })

@@ -17,9 +17,9 @@ test.serial('a failed PKCS#11 call writes its reason to the configured log file'
   t.false(existsSync(log), 'nothing failed')
 
   await logIn('user1:not-the-password')
-  const told = await readFile(log, 'utf8')
+  const output = await readFile(log, 'utf8')
   t.regex(
-    told,
+    output,
     /^\S+Z ERROR C_Login: CKR_PIN_INCORRECT: RET_USER_LOGIN_FAILURE \(HSM code 163\)\. Check the password.*\n$/,
   )
 

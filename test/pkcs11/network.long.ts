@@ -110,8 +110,8 @@ test.serial(
       await t.throwsAsync(openssl(...shake, '-CAfile', 'otherCA.crt', '-servername', first))
 
       const programs = await programsWith(t, file('otherCA.crt'), ofBoth, '--cluster-id', second)
-      const told = (await programs?.tool('--list-slots'))?.text ?? ''
-      t.true(told.includes(`Cluster ${second} is not active yet`), told)
+      const output = (await programs?.tool('--list-slots'))?.text ?? ''
+      t.true(output.includes(`Cluster ${second} is not active yet`), output)
     },
     '--listen',
     ofBoth,

@@ -13,10 +13,10 @@ const CHILD = fileURLToPath(new URL('soft-token-child.js', import.meta.url))
 const SOCKET = 'pkcs11.sock'
 export const PIN = 'user1:password1'
 
-export type Ran = Readonly<{ status: number | null; stdout: string; text: string }>
+export type ToolResult = Readonly<{ status: number | null; stdout: string; text: string }>
 
 /** A program with its first arguments. */
-export type Command = (...args: ReadonlyArray<string>) => Ran
+export type Command = (...args: ReadonlyArray<string>) => ToolResult
 
 /** The cluster mode and the library settings. Both default to CloudHSM's. */
 export type SoftTokenOptions = Readonly<Partial<CryptokiSettings & { mode: ClusterMode }>>
@@ -25,15 +25,15 @@ export type SoftTokenOptions = Readonly<Partial<CryptokiSettings & { mode: Clust
 export type SoftToken = Readonly<{
   folder: string
   file: (name: string) => string
-  run: (command: Program, ...args: ReadonlyArray<string>) => Ran
+  run: (command: Program, ...args: ReadonlyArray<string>) => ToolResult
   /** Like `run`, but fails the test if the command fails. */
-  succeeds: (command: Program, ...args: ReadonlyArray<string>) => Ran
+  succeeds: (command: Program, ...args: ReadonlyArray<string>) => ToolResult
 }>
 
 /** Runs a command with the socket's address in its environment; `folder` is where the command sees the test's folder. */
 export const runner =
   (cwd: string, folder: string, more: NodeJS.ProcessEnv = {}) =>
-  (command: Program, ...args: ReadonlyArray<string>): Ran => {
+  (command: Program, ...args: ReadonlyArray<string>): ToolResult => {
     const socket = join(folder, SOCKET)
     const addresses = { P11_KIT_SERVER_ADDRESS: `unix:path=${socket}`, HSMLAB_PKCS11_SOCKET: socket }
     const env = { ...process.env, ...addresses, ...more }
@@ -64,9 +64,9 @@ export const serveSoftToken = async (
     file: (name) => join(folder, name),
     run,
     succeeds: (command, ...args) => {
-      const ran = run(command, ...args)
-      t.is(ran.status, 0, `${command} ${args.join(' ')}\n${ran.text}`)
-      return ran
+      const result = run(command, ...args)
+      t.is(result.status, 0, `${command} ${args.join(' ')}\n${result.text}`)
+      return result
     },
   }
 }

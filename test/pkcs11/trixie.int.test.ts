@@ -96,12 +96,12 @@ inDebian13('AES in CBC, CBC with padding and GCM comes back', async (t, { inside
 inDebian13('an AES key goes out under AES-GCM and comes back', async (t, { inside, asUser }) => {
   const value = (text: string): string | undefined => /VALUE: +([0-9a-f]{64})/.exec(text)?.[1]
   asUser('--keygen', '--key-type', 'AES:32', '--id', '06', '--private', '--usage-wrap')
-  const made = value(asUser('--keygen', '--key-type', 'AES:32', '--id', '07', '--private', '--extractable'))
+  const created = value(asUser('--keygen', '--key-type', 'AES:32', '--id', '07', '--private', '--extractable'))
   const gcm = ['--mechanism', 'AES-GCM', '--iv', '000102030405060708090a0b', '--tag-bits-len', '128', '--id', '06']
   throughP11Kit(inside)('--wrap', ...gcm, '--application-id', '07', '--output-file', '/mnt/wrapped')
   const back = ['--input-file', '/mnt/wrapped', '--key-type', 'AES:', '--application-id', '08', '--extractable']
-  t.is(value(asUser('--unwrap', ...gcm, ...back)), made)
-  t.truthy(made)
+  t.is(value(asUser('--unwrap', ...gcm, ...back)), created)
+  t.truthy(created)
 })
 
 inDebian13('pkcs11-tool makes an HMAC', async (t, { asUser, file }) => {

@@ -31,11 +31,11 @@ const outcomeText = (call: Promise<unknown>): Promise<string> =>
 
 const newUser = async ({ owner, endpoint }: Lab, Path = '/') => {
   const UserName = randomUUID()
-  const made = await owner.iam('CreateUser', { UserName, Path })
+  const created = await owner.iam('CreateUser', { UserName, Path })
   const key = await owner.iam('CreateAccessKey', { UserName })
   const AccessKeyId = element(key, 'AccessKeyId')
   const user = clientsOf(endpoint, { accessKeyId: AccessKeyId, secretAccessKey: element(key, 'SecretAccessKey') })
-  return { UserName, AccessKeyId, user, arn: element(made, 'Arn'), id: element(made, 'UserId') }
+  return { UserName, AccessKeyId, user, arn: element(created, 'Arn'), id: element(created, 'UserId') }
 }
 
 const newRole = async ({ owner }: Lab, trust: Statement, more = {}): Promise<string> => {

@@ -25,8 +25,8 @@ test('users and access keys survive a restart, and replay, why and CloudTrail sh
     PolicyName: 'keys',
     PolicyDocument: policy(allow('kms:*', { Resource })),
   })
-  const made = await iam('CreateAccessKey', { UserName: 'ci' })
-  const key = { accessKeyId: element(made, 'AccessKeyId'), secretAccessKey: element(made, 'SecretAccessKey') }
+  const created = await iam('CreateAccessKey', { UserName: 'ci' })
+  const key = { accessKeyId: element(created, 'AccessKeyId'), secretAccessKey: element(created, 'SecretAccessKey') }
   t.regex(key.secretAccessKey, /^[\w+/]{40}$/)
   await first.stop()
 

@@ -63,8 +63,12 @@ test('audit verify names the bucket and key, or the volume, of each file that is
     ebs('PUT', `/${SnapshotId}/blocks/7`, bytes, { ...sum, 'x-amz-data-length': String(bytes.length) }),
   )
   await ebs('POST', `/completion/${SnapshotId}`, '', { 'x-amz-changedblockscount': '1' })
-  const made = await callQuery(endpoint, 'ec2', { Action: 'CreateVolume', AvailabilityZone: 'us-east-1a', SnapshotId })
-  const [volumeId] = /vol-[\da-f]{17}/.exec(made) ?? []
+  const created = await callQuery(endpoint, 'ec2', {
+    Action: 'CreateVolume',
+    AvailabilityZone: 'us-east-1a',
+    SnapshotId,
+  })
+  const [volumeId] = /vol-[\da-f]{17}/.exec(created) ?? []
 
   // Remove the trailing checksum, to get the file format of hsmlab 0.2.0.
   for (const path of [files.old, files.oldFlipped, files.oldKms]) await cut(path, 4)

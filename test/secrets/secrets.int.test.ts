@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto'
 import test from 'ava'
 import { makeHome, up } from '../support/instance.ts'
 import { canary, looksEverywhere } from '../support/secrets/look-everywhere.ts'
-import { findSecrets, planted } from '../support/secrets/needles.ts'
+import { findSecrets, plantedHaystacks } from '../support/secrets/needles.ts'
 
 test('the search finds a planted secret in every encoding and at every offset', (t) => {
   for (const bytes of [randomBytes(16), randomBytes(32), Buffer.from(canary())]) {
     const secret = { name: 'planted', bytes }
-    for (const haystack of planted(secret)) t.true(findSecrets([secret], [haystack]).length > 0, haystack.name)
+    for (const haystack of plantedHaystacks(secret)) t.true(findSecrets([secret], [haystack]).length > 0, haystack.name)
     t.deepEqual(findSecrets([secret], [{ name: 'noise', bytes: randomBytes(100_000) }]), [])
     for (let shift = 0; shift < 3; shift += 1) {
       const text = Buffer.concat([randomBytes(30 + shift), bytes, randomBytes(7)])

@@ -9,8 +9,8 @@ test.serial('the default cluster is created in the requested mode, and keeps tha
   const home = await makeHome(t)
   const first = await up(t, home, '--mode', 'non-FIPS')
   t.regex((await home.hsmlab('status')).text, /ACTIVE {2}hsm2m\.medium {2}NON_FIPS/)
-  const made = await home.cloudhsmCli(USER1, ...ML_DSA.split(' '))
-  t.is(made.status, 0, made.text)
+  const created = await home.cloudhsmCli(USER1, ...ML_DSA.split(' '))
+  t.is(created.status, 0, created.text)
   await first.stop()
 
   const refused = await home.hsmlab('up', '--mode', 'FIPS', '--port', '0', '--no-console')

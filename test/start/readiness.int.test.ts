@@ -38,8 +38,8 @@ test.serial('the first call after /health returns 200 can create a key', async (
   )
   t.true([...statuses].every((status) => [0, 503, 200].includes(status)))
   const args = ['key', 'generate-symmetric', 'aes', '--label', 'first', '--key-length-bytes', '32']
-  const made = await home.cloudhsmCli(USER1, ...args)
-  t.is(made.status, 0, made.text)
+  const created = await home.cloudhsmCli(USER1, ...args)
+  t.is(created.status, 0, created.text)
 })
 
 test.serial('/health reports the cause while too few HSMs serve, and recovers after the repair', async (t) => {

@@ -5,7 +5,7 @@ import { bin, makeHome, type Arguments } from '../support/instance.ts'
 import { run } from '../support/run.ts'
 import { requireTool } from '../support/tools.ts'
 
-type Started = Readonly<{ endpoint: string; dataDirectory: string; clusters: ReadonlyArray<unknown> }>
+type UpOutput = Readonly<{ endpoint: string; dataDirectory: string; clusters: ReadonlyArray<unknown> }>
 
 test.serial(
   'hsmlab.yaml supplies the options of up and the data folder of all commands, and arguments override it',
@@ -21,7 +21,7 @@ test.serial(
 
     const started = await hsmlab('up', '--port', '0')
     t.is(started.status, 0, started.text)
-    const { endpoint, dataDirectory, clusters } = JSON.parse(started.stdout.toString()) as Started
+    const { endpoint, dataDirectory, clusters } = JSON.parse(started.stdout.toString()) as UpOutput
     t.not(new URL(endpoint).port, '1')
     t.is(dataDirectory, file('state'))
     t.deepEqual(clusters, [])

@@ -11,7 +11,7 @@ import { until } from '../support/until.ts'
 import { ADMIN, bin, dataOf, makeHome, startInstance, up, USER1 } from '../support/instance.ts'
 import { launch } from '../support/run.ts'
 
-type Started = Readonly<{ pid: number; clusters: ReadonlyArray<Readonly<{ state: string }>> }>
+type UpOutput = Readonly<{ pid: number; clusters: ReadonlyArray<Readonly<{ state: string }>> }>
 type KeyList = Readonly<{
   matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>>
   total_key_count: number
@@ -113,8 +113,8 @@ test.serial('after kill -9 the next start has every key and user that was acknow
   const makeKeys = async (worker: number): Promise<void> => {
     for (let i = 0; ; i += 1) {
       const label = `key-${worker}-${i}`
-      const made = await instance.cloudhsmCli(USER1, ...aesKey(label))
-      if (made.status !== 0) return
+      const created = await instance.cloudhsmCli(USER1, ...aesKey(label))
+      if (created.status !== 0) return
       acknowledged.push(label)
       if (acknowledged.length === 6) await instance.kill()
     }
@@ -149,7 +149,7 @@ test.serial('of two simultaneous starts one gets the data folder, and the other 
   ])
   const winners = starts.filter(({ status }) => status === 0)
   t.is(winners.length, 1, starts.map(({ text }) => text).join('\n'))
-  const { pid } = JSON.parse(winners[0]?.stdout.toString() ?? '') as Started
+  const { pid } = JSON.parse(winners[0]?.stdout.toString() ?? '') as UpOutput
   t.regex(starts.find(({ status }) => status !== 0)?.text ?? '', new RegExp(`held by process ${pid}`))
 })
 

@@ -4,9 +4,9 @@ import type { Home } from './instance.ts'
 import { run } from './run.ts'
 import { requireTool } from './tools.ts'
 
-type Signed = { unsigned: string; signed: string }
+type SignedToken = { unsigned: string; signed: string }
 type TokenFile = {
-  tokens?: Signed[]
+  tokens?: SignedToken[]
   token?: string
   signatures?: Array<Readonly<{ username: string; role: string; signature: string }>>
 }
@@ -46,7 +46,7 @@ export const approversIn = (t: ExecutionContext, { folder, file }: Home): Approv
     },
     signAll: (name, tokenPath) =>
       change(tokenPath, async (token) => {
-        const tokens: Signed[] = []
+        const tokens: SignedToken[] = []
         for (const each of token.tokens ?? []) tokens.push({ ...each, signed: await signature(name, each.unsigned) })
         return { ...token, tokens }
       }),

@@ -3,14 +3,14 @@ import type { ExecutionContext } from 'ava'
 import type { Cluster } from '@aws-sdk/client-cloudhsm-v2'
 import { until } from './until.ts'
 import { type Instance, startInstance, type Arguments } from './instance.ts'
-import { type Ran, run } from './run.ts'
+import { type CommandResult, run } from './run.ts'
 import { requireTool } from './tools.ts'
 
 /** An empty instance, and the tools that the User Guide uses to create a cluster. */
 export type Bench = Instance &
   Readonly<{
     /** Runs `aws cloudhsmv2 …` with only the environment that `hsmlab env` exports. */
-    aws: (...args: Arguments) => Promise<Ran>
+    aws: (...args: Arguments) => Promise<CommandResult>
     /** Like `aws`, but parses the output. The test fails if the call is rejected. */
     answered: <A>(...args: Arguments) => Promise<A>
     openssl: (...args: Arguments) => Promise<string>

@@ -17,12 +17,12 @@ type Instance = Home & Readonly<{ env: NodeJS.ProcessEnv; ready: Readonly<{ endp
 export const awsOf =
   (command: Program, { env, ready }: Pick<Instance, 'env' | 'ready'>) =>
   async <A>(...args: Arguments): Promise<A> => {
-    const ran = await run(command, ['--endpoint-url', ready.endpoint, '--output', 'json', ...args], { env })
-    if (ran.status !== 0) throw new Error(ran.text)
-    return JSON.parse(ran.stdout.toString()) as A
+    const result = await run(command, ['--endpoint-url', ready.endpoint, '--output', 'json', ...args], { env })
+    if (result.status !== 0) throw new Error(result.text)
+    return JSON.parse(result.stdout.toString()) as A
   }
 
-export type Described = Readonly<{ Clusters: ReadonlyArray<Readonly<{ SecurityGroup: string; VpcId: string }>> }>
+export type ClusterList = Readonly<{ Clusters: ReadonlyArray<Readonly<{ SecurityGroup: string; VpcId: string }>> }>
 
 /**
  * Revokes the rule of the cluster's security group, and asserts that signing stops and `chaos heal` does not restore it. Then runs
@@ -39,7 +39,7 @@ export const losesAndRegains = async (
   const signed = (): number => signers.reduce((sum, signer) => sum + signer.count(), 0)
   await moreSignatures(signers, 20)
 
-  const { Clusters } = await aws<Described>('cloudhsmv2', 'describe-clusters')
+  const { Clusters } = await aws<ClusterList>('cloudhsmv2', 'describe-clusters')
   const group = Clusters[0]?.SecurityGroup ?? ''
   const rule = ['--group-id', group, '--protocol', 'tcp', '--port', '2223-2225', '--source-group', group]
   await aws('ec2', 'revoke-security-group-ingress', ...rule)

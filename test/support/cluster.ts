@@ -43,8 +43,8 @@ export const succeeds = async (t: ExecutionContext, { hsmlab }: Home, ...args: A
 /** Generates an AES token key for user1 with `cloudhsm-cli`. */
 export const makeKey = async (t: ExecutionContext, { cloudhsmCli }: Home, label: string): Promise<void> => {
   const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
-  const made = await cloudhsmCli(USER1, ...args)
-  t.is(made.status, 0, made.text)
+  const created = await cloudhsmCli(USER1, ...args)
+  t.is(created.status, 0, created.text)
 }
 
 /** Deletes an HSM through the AWS endpoint, and creates another in its zone. Resolves when the HSMs have converged. */

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { NODE } from '@hsmlab/ports/programs'
 import { pool } from './pool.ts'
-import { killGroup, launch, type Ran, RUN_MILLIS_MAX } from './run.ts'
+import { killGroup, launch, type CommandResult, RUN_MILLIS_MAX } from './run.ts'
 
 /** The programs of hsmlab that end-to-end tests run. */
 export type OwnProgram = 'hsmlab' | 'cloudhsm-cli' | `configure-${'cli' | 'pkcs11' | 'jce'}`
@@ -42,7 +42,7 @@ export const canRunInProcess = (program: OwnProgram, [command = '', ...rest]: Re
 
 export type CommandRunner = Readonly<{
   /** Commands that run at the same time must have the same `folder` and `data`. */
-  run: (command: Command) => Promise<Ran>
+  run: (command: Command) => Promise<CommandResult>
   /** Whether the process is alive, and runs no command. */
   isIdle: () => boolean
   close: () => Promise<void>

@@ -9,7 +9,7 @@ import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { canRunInProcess, type CommandRunner, commandRunners, type OwnProgram } from './command-runner.ts'
 import { root } from './repository.ts'
 import type { Enter } from './own-network.ts'
-import { killGroup, launch, type Ran, run } from './run.ts'
+import { killGroup, launch, type CommandResult, run } from './run.ts'
 import { borrowHost } from './warm-host.ts'
 
 const READY_MILLIS_MAX = 180_000
@@ -34,17 +34,17 @@ export type Ready = Readonly<{
 export type Arguments = ReadonlyArray<string>
 
 /** The user that `cloudhsm-cli` logs in as in single-command mode. `there`: the user on the destination cluster of a replication. */
-export type As = Readonly<{ role: 'admin' | 'crypto-user'; pin: string; there?: Omit<As, 'there'> }>
-export const ADMIN: As = { role: 'admin', pin: 'admin:password1' }
-export const USER1: As = { role: 'crypto-user', pin: 'user1:password1' }
+export type CliLogin = Readonly<{ role: 'admin' | 'crypto-user'; pin: string; there?: Omit<CliLogin, 'there'> }>
+export const ADMIN: CliLogin = { role: 'admin', pin: 'admin:password1' }
+export const USER1: CliLogin = { role: 'crypto-user', pin: 'user1:password1' }
 export const PIN = USER1.pin
 
-type Tool = (...args: Arguments) => Promise<Ran>
+type Tool = (...args: Arguments) => Promise<CommandResult>
 
 /** A test, or all tests of a file. Its teardown stops the processes that were started for it. */
 export type Owner = Readonly<{ teardown: (end: () => unknown) => void }>
 
-const credentials = (as: As | undefined): NodeJS.ProcessEnv => ({
+const credentials = (as: CliLogin | undefined): NodeJS.ProcessEnv => ({
   ...(as === undefined ? {} : { CLOUDHSM_ROLE: as.role, CLOUDHSM_PIN: as.pin }),
   ...(as?.there === undefined
     ? {}
@@ -60,15 +60,15 @@ export type Home = Readonly<{
   /** Runs `hsmlab … --json`, and parses the output. */
   asked: <A>(...args: Arguments) => Promise<A>
   status: () => Promise<InstanceStatus>
-  cloudhsmCli: (as: As | undefined, ...args: Arguments) => Promise<Ran>
-  configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...args: Arguments) => Promise<Ran>
+  cloudhsmCli: (as: CliLogin | undefined, ...args: Arguments) => Promise<CommandResult>
+  configure: (tool: `configure-${'cli' | 'pkcs11' | 'jce'}`, ...args: Arguments) => Promise<CommandResult>
 }>
 
 /** `env`: the environment of this process, with the variables that `hsmlab env` exports. */
-type Started = Readonly<{ ready: Ready; env: NodeJS.ProcessEnv }>
+type StartedInstance = Readonly<{ ready: Ready; env: NodeJS.ProcessEnv }>
 
 /** The process of `hsmlab up`. */
-export type Running = Started &
+export type Running = StartedInstance &
   Readonly<{
     process: ChildProcess
     /** The output of the process so far. */
@@ -79,7 +79,7 @@ export type Running = Started &
     stop: () => Promise<void>
   }>
 
-export type Instance = Home & Started
+export type Instance = Home & StartedInstance
 export type PermanentInstance = Home & Running
 
 export type InstanceOptions = Readonly<{
@@ -107,7 +107,11 @@ const homeIn = (t: Owner, folder: string): Home => {
   })
   const data = join(folder, 'data')
   const env = { ...process.env, HSMLAB_DATA: data }
-  const node = async (program: OwnProgram, args: Arguments, variables: NodeJS.ProcessEnv = {}): Promise<Ran> => {
+  const node = async (
+    program: OwnProgram,
+    args: Arguments,
+    variables: NodeJS.ProcessEnv = {},
+  ): Promise<CommandResult> => {
     // The runner and the folder may belong to another test by now.
     if (isTornDown) throw new Error(`${program} ${args[0]} was called after the teardown of its home`)
     return canRunInProcess(program, args)
@@ -178,9 +182,9 @@ const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promis
   const upArgs = [bin('hsmlab'), 'up', '--json', '--data', home.data, '--port', '0', ...args]
   const [command, entered] = enter(NODE, upArgs)
   const child = launch(command, entered, { cwd: home.folder })
-  const said = { output: '', errors: '' }
-  child.stdout.on('data', (chunk: Buffer) => (said.output += chunk.toString()))
-  child.stderr.on('data', (chunk: Buffer) => (said.errors += chunk.toString()))
+  const output = { output: '', errors: '' }
+  child.stdout.on('data', (chunk: Buffer) => (output.output += chunk.toString()))
+  child.stderr.on('data', (chunk: Buffer) => (output.errors += chunk.toString()))
   const exited = once(child, 'exit').then(([status]) => status as number | null)
   const kill = async (): Promise<void> => {
     killGroup(child)
@@ -193,12 +197,12 @@ const upIn = async (enter: Enter, t: Owner, home: Home, args: Arguments): Promis
     }
     await kill()
   })
-  const ready = await untilReady(child, () => said)
+  const ready = await untilReady(child, () => output)
   return {
     ready,
     env: await environmentOf(home),
     process: child,
-    said: () => said,
+    said: () => output,
     exited,
     kill,
     stop: async () => {
@@ -250,7 +254,7 @@ export const logLinesOf = async ({ data }: Home): Promise<ReadonlyArray<Readonly
     .map((line) => JSON.parse(line) as Readonly<Record<string, unknown>>)
 
 /** The `data` member of a CloudHSM CLI response. */
-export const dataOf = <A>({ stdout, text }: Ran): A => {
+export const dataOf = <A>({ stdout, text }: CommandResult): A => {
   try {
     return (JSON.parse(stdout.toString()) as Readonly<{ data: A }>).data
   } catch {

@@ -23,9 +23,9 @@ export const loadGenerator = async (t: ExecutionContext, instance: Instance): Pr
   const compiled = await run(compiler, ['-O2', '-pthread', '-o', program, SOURCE, '-ldl'])
   t.is(compiled.status, 0, compiled.text)
   const call = async (...args: ReadonlyArray<string>): Promise<string> => {
-    const ran = await run(program, [module, PIN, ...args], { env: instance.env })
-    if (ran.status !== 0) throw new Error(`p11-bench ${args.join(' ')}: ${ran.text}`)
-    return ran.stdout.toString()
+    const result = await run(program, [module, PIN, ...args], { env: instance.env })
+    if (result.status !== 0) throw new Error(`p11-bench ${args.join(' ')}: ${result.text}`)
+    return result.stdout.toString()
   }
   return async (threads, millis) => JSON.parse(await call('ecdsa', 'threads', String(threads), String(millis))) as Load
 }

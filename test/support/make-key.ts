@@ -4,7 +4,7 @@ import { dataOf, type Home, USER1 } from './instance.ts'
 /** Generates an AES key for user1 with `cloudhsm-cli`, and resolves to its key reference. */
 export const makeKey = async (t: ExecutionContext, home: Home, label: string): Promise<string> => {
   const args = ['key', 'generate-symmetric', 'aes', '--label', label, '--key-length-bytes', '32']
-  const made = await home.cloudhsmCli(USER1, ...args)
-  t.is(made.status, 0, made.text)
-  return dataOf<Readonly<{ key: Readonly<{ 'key-reference': string }> }>>(made).key['key-reference']
+  const created = await home.cloudhsmCli(USER1, ...args)
+  t.is(created.status, 0, created.text)
+  return dataOf<Readonly<{ key: Readonly<{ 'key-reference': string }> }>>(created).key['key-reference']
 }

@@ -22,7 +22,7 @@ export const SERVICES = readdirSync(join(root, 'services'))
   .toSorted()
 
 type KeyList = Readonly<{ matched_keys: ReadonlyArray<Readonly<{ attributes: Readonly<{ label: string }> }>> }>
-type Verified = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<Readonly<{ log: string }>> }>
+type VerifyOutput = Readonly<{ same: boolean; compared: boolean; logs: ReadonlyArray<Readonly<{ log: string }>> }>
 
 /** Lists the labels of user1's keys with `cloudhsm-cli`. Fails if the command fails. */
 export const labelsOf = async ({ cloudhsmCli }: Home): Promise<ReadonlyArray<string>> =>
@@ -31,7 +31,7 @@ export const labelsOf = async ({ cloudhsmCli }: Home): Promise<ReadonlyArray<str
   )
 
 export const replayGivesTheLiveState = async (t: ExecutionContext, { asked }: Home): Promise<void> => {
-  const { same, compared, logs } = await asked<Verified>('replay', '--verify')
+  const { same, compared, logs } = await asked<VerifyOutput>('replay', '--verify')
   t.true(same && compared)
   t.is(logs.filter(({ log }) => log.startsWith('hsm-')).length, 3)
 }
@@ -40,7 +40,7 @@ export const replayGivesTheLiveState = async (t: ExecutionContext, { asked }: Ho
 export const auditIsComplete = async (t: ExecutionContext, { hsmlab }: Home): Promise<void> => {
   const { status, text } = await until(
     () => hsmlab('audit', 'verify'),
-    (ran) => ran.status === 0 && (ran.text.match(/complete and unaltered/g)?.length ?? 0) >= 3,
+    (result) => result.status === 0 && (result.text.match(/complete and unaltered/g)?.length ?? 0) >= 3,
   )
   t.is(status, 0, text)
 }
@@ -59,9 +59,9 @@ export const signsAndVerifies = async (t: ExecutionContext, instance: NatsInstan
 export const describedBy = async (t: ExecutionContext, { env, folder, ready }: NatsInstance): Promise<void> => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
-  const ran = await run(aws, ['--output', 'json', 'cloudhsmv2', 'describe-clusters'], { env, cwd: folder })
-  t.is(ran.status, 0, ran.text)
-  const { Clusters } = JSON.parse(ran.stdout.toString()) as Readonly<{
+  const result = await run(aws, ['--output', 'json', 'cloudhsmv2', 'describe-clusters'], { env, cwd: folder })
+  t.is(result.status, 0, result.text)
+  const { Clusters } = JSON.parse(result.stdout.toString()) as Readonly<{
     Clusters: ReadonlyArray<Readonly<{ ClusterId: string; State: string; Hsms: ReadonlyArray<unknown> }>>
   }>
   const [cluster] = Clusters

@@ -1,12 +1,12 @@
 import { writeFile } from 'node:fs/promises'
 import type { ExecutionContext } from 'ava'
 import { type InstanceWithAwsCli, subnetsIn, untilCluster } from '../aws-api/with-aws-cli.ts'
-import { ADMIN, type As, dataOf, USER1 } from './instance.ts'
+import { ADMIN, type CliLogin, dataOf, USER1 } from './instance.ts'
 import { run } from './run.ts'
 import { toolOf } from './tools.ts'
 
 type OpenSsl = (line: string) => Promise<Buffer>
-type Cli = <A>(line: string, as?: As) => Promise<A>
+type Cli = <A>(line: string, as?: CliLogin) => Promise<A>
 
 /** Runs `openssl` and `cloudhsm-cli` for the cluster. A failed command fails the test. */
 type Commands = Readonly<{ openssl: OpenSsl; cli: Cli }>
@@ -15,14 +15,14 @@ type Commands = Readonly<{ openssl: OpenSsl; cli: Cli }>
 export const makeNonFipsCluster = async (t: ExecutionContext, instance: InstanceWithAwsCli): Promise<Commands> => {
   const { aws, configure, file, folder: cwd } = instance
   const openssl: OpenSsl = async (line) => {
-    const ran = await run(toolOf(t, 'openssl'), line.split(' '), { cwd })
-    t.is(ran.status, 0, `openssl ${line}: ${ran.text}`)
-    return ran.stdout
+    const result = await run(toolOf(t, 'openssl'), line.split(' '), { cwd })
+    t.is(result.status, 0, `openssl ${line}: ${result.text}`)
+    return result.stdout
   }
   const cli: Cli = async (line, as = USER1) => {
-    const ran = await instance.cloudhsmCli(as, ...line.split(' '))
-    t.is(ran.status, 0, `${line}: ${ran.text}`)
-    return dataOf(ran)
+    const result = await instance.cloudhsmCli(as, ...line.split(' '))
+    t.is(result.status, 0, `${line}: ${result.text}`)
+    return dataOf(result)
   }
   const subnets = await subnetsIn(instance, 'us-east-1')
   const kind = ['--hsm-type', 'hsm2m.medium', '--mode', 'NON_FIPS', '--subnet-ids', ...subnets]

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { type Program, SH } from '@hsmlab/ports/programs'
-import { killGroup, launch, type Ran, run } from './run.ts'
+import { killGroup, launch, type CommandResult, run } from './run.ts'
 import { toolOf } from './tools.ts'
 
 type Arguments = ReadonlyArray<string>
@@ -17,7 +17,7 @@ export type Host = Readonly<{
   disk: string
   /** The path at which the test sees a file of the host's disk. */
   file: (name: string) => string
-  run: (command: Program, args: Arguments, env?: NodeJS.ProcessEnv) => Promise<Ran>
+  run: (command: Program, args: Arguments, env?: NodeJS.ProcessEnv) => Promise<CommandResult>
   /** Starts a program that runs until `kill`. */
   start: (command: Program, args: Arguments, env?: NodeJS.ProcessEnv) => ReturnType<typeof launch>
   /** Sends SIGKILL to every program that `start` has started. */
@@ -54,7 +54,7 @@ const keep = async (t: ExecutionContext, script: string, ...args: Arguments): Pr
   return String(keeper.pid)
 }
 
-const must = async (ran: Promise<Ran>): Promise<void> => {
+const must = async (ran: Promise<CommandResult>): Promise<void> => {
   const { status, text } = await ran
   if (status !== 0) throw new Error(text)
 }

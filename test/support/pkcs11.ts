@@ -2,10 +2,10 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { type Home, PIN, type Running, type Arguments } from './instance.ts'
-import { type Ran, run } from './run.ts'
+import { type CommandResult, run } from './run.ts'
 import { hasTools, inTrixie, type ModuleName, requireTool, type ToolName, toolOf } from './tools.ts'
 
-type Tool = (...toolArgs: Arguments) => Promise<Ran>
+type Tool = (...toolArgs: Arguments) => Promise<CommandResult>
 
 /** Real PKCS#11 programs that are connected to an instance. Unless noted otherwise, a failed call fails the test. */
 export type Programs = Readonly<{
@@ -17,7 +17,7 @@ export type Programs = Readonly<{
   asUser: Tool
   openssl: (...toolArgs: Arguments) => Promise<string>
   /** Runs another tool that the test has required, with the instance's environment. The command may fail. */
-  command: (name: ToolName, ...toolArgs: Arguments) => Promise<Ran>
+  command: (name: ToolName, ...toolArgs: Arguments) => Promise<CommandResult>
   /** The path of the PKCS#11 module, as the programs see it. */
   module: string
   /** Path of a file in the test's folder, as the programs see it. */
@@ -39,9 +39,9 @@ const environment = ({ env, data }: Reachable, folder: string): NodeJS.ProcessEn
 const checked =
   (t: ExecutionContext, tool: Tool): Tool =>
   async (...toolArgs) => {
-    const ran = await tool(...toolArgs)
-    t.is(ran.status, 0, `${toolArgs.join(' ')}\n${ran.text}`)
-    return ran
+    const result = await tool(...toolArgs)
+    t.is(result.status, 0, `${toolArgs.join(' ')}\n${result.text}`)
+    return result
   }
 
 /** SubjectPublicKeyInfo up to the point (RFC 5480), by the DER of the curve's OID. */

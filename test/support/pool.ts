@@ -1,7 +1,7 @@
 import { registerCompletionHandler } from 'ava'
 
 /** A process that is expensive to start, and serves one user at a time. */
-export type Pooled = Readonly<{ close: () => Promise<void> }>
+export type PoolResource = Readonly<{ close: () => Promise<void> }>
 
 export interface Pool<A> {
   /** Returns an idle member, or a new one. */
@@ -10,7 +10,7 @@ export interface Pool<A> {
 }
 
 /** Keeps released members for later tests of this process, and closes them after the last test. */
-export const pool = <A extends Pooled>(create: () => A): Pool<A> => {
+export const pool = <A extends PoolResource>(create: () => A): Pool<A> => {
   const idle: A[] = []
   let isUsed = false
   const closeIdle = (): void => {

@@ -15,7 +15,7 @@ const right: Right = (either) => {
 }
 
 /** An audit sink event in its stored form. */
-type Stored = {
+type StoredEvent = {
   type: string
   version: number
   data: Readonly<{ hsmId?: string; audit?: ReadonlyArray<ChainedAuditRecord> }>
@@ -42,17 +42,17 @@ export const rewriteAudit = async (
   change: (records: ReadonlyArray<ChainedAuditRecord>) => ReadonlyArray<ChainedAuditRecord>,
 ): Promise<void> => {
   const store = await openStore(data, false)
-  const events: Stored[] = []
+  const events: StoredEvent[] = []
   right(
     await store.read(0, Infinity, (_position, record) => {
-      events.push(JSON.parse(new TextDecoder().decode(payloadOf(record))) as Stored)
+      events.push(JSON.parse(new TextDecoder().decode(payloadOf(record))) as StoredEvent)
     })(),
   )
   right(await store.close()())
   await rm(join(data, 'audit'), { recursive: true })
   await rm(join(data, 'heads', 'audit'), { force: true })
 
-  const isOfHsm = ({ type, data: { hsmId: whose } }: Stored): boolean => type === 'LogTaken' && whose === hsmId
+  const isOfHsm = ({ type, data: { hsmId: whose } }: StoredEvent): boolean => type === 'LogTaken' && whose === hsmId
   const changed = change(events.filter(isOfHsm).flatMap((event) => event.data.audit ?? []))
   let first = true
   const payloads = events.map((event) => {

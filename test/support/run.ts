@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { type Program, spawn } from '@hsmlab/ports/programs'
 
 /** The result of a command. `text` is its standard output followed by its standard error. */
-export type Ran = Readonly<{ status: number | null; stdout: Buffer; stderr: string; text: string }>
+export type CommandResult = Readonly<{ status: number | null; stdout: Buffer; stderr: string; text: string }>
 
 /** A program with its arguments. */
 export type CommandLine = readonly [Program, ...string[]]
@@ -44,7 +44,7 @@ export const launch = (command: Program, args: ReadonlyArray<string>, { cwd, env
 }
 
 /** Runs a command, and waits until it exits. */
-export const run = (command: Program, args: ReadonlyArray<string>, options: RunOptions = {}): Promise<Ran> =>
+export const run = (command: Program, args: ReadonlyArray<string>, options: RunOptions = {}): Promise<CommandResult> =>
   new Promise((resolve, reject) => {
     const child = launch(command, args, options)
     const stdout: Buffer[] = []

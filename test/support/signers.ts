@@ -143,7 +143,7 @@ export const pkcs11ToolSigner = async (instance: Home, programs: Programs): Prom
   await writeFile(instance.file('tool-digest'), randomBytes(32))
   const files = ['--input-file', seen('tool-digest'), '--output-file', seen('tool-signature')]
   return loop('pkcs11-tool', async () => {
-    const ran = await tool('--login', '--pin', PIN, '--sign', '--mechanism', 'ECDSA', '--id', 'f1', ...files)
-    return ran.status === 0 ? undefined : ran.text
+    const result = await tool('--login', '--pin', PIN, '--sign', '--mechanism', 'ECDSA', '--id', 'f1', ...files)
+    return result.status === 0 ? undefined : result.text
   })
 }

@@ -1,11 +1,11 @@
 import { mkdirSync, mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import { requireWine, type Wine, type WineOptions, type WineRan } from '@hsmlab/ports/wine'
+import { requireWine, type Wine, type WineOptions, type WineResult } from '@hsmlab/ports/wine'
 import { root } from './repository.ts'
 import { requireTool } from './tools.ts'
 
-type Command = (args: ReadonlyArray<string>, options?: WineOptions) => Promise<WineRan>
+type Command = (args: ReadonlyArray<string>, options?: WineOptions) => Promise<WineResult>
 
 /** A Windows user's folder, in which Node for Windows runs the programs of this repository. */
 export type OnWindows = Readonly<{

@@ -39,9 +39,9 @@ for (const version of [5, 6] as const) {
       t.notRegex((await instance.hsmlab('audit', 'findings')).text, /alarm/)
 
       const args = ['chaos', 'run', 'alarms.yaml', '--data', instance.data, '--move-time']
-      const ran = await run(NODE, [bin('hsmlab'), ...args], options)
-      t.log(ran.text)
-      t.is(ran.status, 0)
+      const result = await run(NODE, [bin('hsmlab'), ...args], options)
+      t.log(result.text)
+      t.is(result.status, 0)
       const { events } = JSON.parse(await readFile(join(cwd, 'hsmlab-reports/alarms.json'), 'utf8')) as Report
       t.is(new Set(events.flatMap(({ alarm }) => (alarm?.state === 'ALARM' ? [alarm.name] : []))).size, 9)
 

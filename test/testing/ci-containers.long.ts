@@ -110,12 +110,12 @@ test('CI jobs reach hsmlab when it runs as a container, as a service or under Co
   const compose = pageFiles().find(({ path }) => path === 'compose.yaml')
   await mkdir(machine.folder, { recursive: true })
   await writeFile(join(machine.folder, 'compose.yaml'), compose?.text ?? '')
-  for (const ran of [
+  for (const result of [
     await runWorkflowJob(workflowJob('compose'), machine),
     await runGitlabJob(gitlabJob('dind'), machine),
   ]) {
-    t.is(ran.status, 0, ran.text)
-    t.regex(ran.text, /Key generated/)
+    t.is(result.status, 0, result.text)
+    t.regex(result.text, /Key generated/)
   }
   await run(...enter(toolOf(t, 'docker-compose'), ['down', '--volumes', '--timeout', '1']), {
     cwd: machine.folder,

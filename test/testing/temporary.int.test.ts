@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { text as textOf } from 'node:stream/consumers'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { explored, idsOf } from '../own-program/explored.ts'
+import { runExplore, idsOf } from '../own-program/explored.ts'
 import { type PrivateHome, privateHome } from '../own-program/private-home.ts'
 import { bin } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
@@ -92,9 +92,9 @@ test('the clusters of a suite have the state and the options of hsmlab run, and 
     console.log(JSON.stringify({ ...seen, keysAfter: await keysOf(ofRun) }))`,
   )
   const script = `'${NODE}' suite.mjs && '${NODE}' '${bin('hsmlab')}' temporary | grep -qF "$HSMLAB_DATA"`
-  const ran = await home.hsmlab('run', '--strict', '--profile', '--', 'sh', '-c', script)
-  t.is(ran.status, 0, ran.text)
-  t.deepEqual(JSON.parse(ran.stdout.toString()), {
+  const result = await home.hsmlab('run', '--strict', '--profile', '--', 'sh', '-c', script)
+  t.is(result.status, 0, result.text)
+  t.deepEqual(JSON.parse(result.stdout.toString()), {
     isOfRun: [true, false],
     keys: [2, 1, 0],
     hsmKeys: 0,
@@ -122,7 +122,7 @@ test('explore numbers the calls of a suite across its resets, and sees what it l
     await kms(cluster).createKey({})`,
   )
   const search = ['--only', 'lost-answer', '--jobs', '1', '--timeout', '50s', '--', NODE, 'suite.mjs']
-  const found = await explored(home, '--empty', ...search)
+  const found = await runExplore(home, '--empty', ...search)
   t.deepEqual(idsOf(found), ['leaves-more/kms-key/kms:CreateKey#1', 'leaves-more/kms-key/kms:CreateKey#2'])
   const refused = await home.hsmlab('chaos', 'explore', ...search)
   t.is(refused.status, 2)

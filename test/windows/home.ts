@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import type { WineRan } from '@hsmlab/ports/wine'
+import type { WineResult } from '@hsmlab/ports/wine'
 import type { InstanceStatus } from '@hsmlab/protocol/local'
 import type { Home, Ready, Arguments } from '../support/instance.ts'
-import type { Ran } from '../support/run.ts'
+import type { CommandResult } from '../support/run.ts'
 import { ANY_PORTS, type OnWindows, onWindows } from '../support/windows.ts'
 
 /** A home on Windows, for the checks that other tests make on Linux. Its data folder is `.hsmlab`. */
@@ -17,7 +17,7 @@ export type WindowsHome = Home &
     kill: () => Promise<void>
   }>
 
-const asRan = ({ stdout, ...rest }: WineRan): Ran => ({ ...rest, stdout: Buffer.from(stdout) })
+const asRan = ({ stdout, ...rest }: WineResult): CommandResult => ({ ...rest, stdout: Buffer.from(stdout) })
 
 export const homeOnWindows = async (t: ExecutionContext): Promise<WindowsHome | undefined> => {
   const windows = await onWindows(t)

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { NODE } from '@hsmlab/ports/programs'
-import { closeWine, type WineProcess, type WineRan } from '@hsmlab/ports/wine'
+import { closeWine, type WineProcess, type WineResult } from '@hsmlab/ports/wine'
 import { ownAddress } from '../support/network.ts'
 import { PIN, USER1, type Arguments } from '../support/instance.ts'
 import { root } from '../support/repository.ts'
@@ -28,9 +28,9 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
   const windows = jdk && hasTools(t, 'cloudhsm-jce.jar', 'x86_64-w64-mingw32-gcc') ? await onWindows(t) : undefined
   if (jdk === undefined || windows === undefined) return undefined
   const { wine } = windows
-  const passes = (ran: Pick<WineRan, 'status' | 'text'>): string => {
-    if (ran.status !== 0) throw new Error(`it ended with ${ran.status}: ${ran.text}`)
-    return ran.text
+  const passes = (result: Pick<WineResult, 'status' | 'text'>): string => {
+    if (result.status !== 0) throw new Error(`it ended with ${result.status}: ${result.text}`)
+    return result.text
   }
   passes(await run(NODE, [join(root, 'packages/pkcs11-module/build.mjs'), '--ready-made', 'win32-x64']))
   // Java's own tools take only paths of the system's code page. No data folder is above this one.
@@ -44,7 +44,7 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
   }
   const start = (tool: string, ...args: Arguments): WineProcess =>
     wine.start(join(jdk, `${tool}.exe`), args, { cwd, env })
-  const java = (tool: string, ...args: Arguments): Promise<WineRan> =>
+  const java = (tool: string, ...args: Arguments): Promise<WineResult> =>
     wine.run(join(jdk, `${tool}.exe`), args, { cwd, env })
   const ofLinux = async (tool: 'jar' | 'javac' | 'keytool' | 'jarsigner', ...args: Arguments): Promise<string> =>
     passes(await run(toolOf(t, tool), args, { cwd }))
@@ -74,10 +74,13 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
     t.regex(await ofLinux('jarsigner', '-verify', '-strict', ...trusted, `${alias}.jar`, alias), /jar verified/)
     // Checks that the key is in the HSMs, because jarsigner would also accept a key in a file.
     const login = { CLOUDHSM_ROLE: USER1.role, CLOUDHSM_PIN: USER1.pin }
-    const made = passes(
+    const created = passes(
       await windows.cloudhsmCli(['key', 'list', '--filter', 'attr.class=private-key'], { env: login }),
     )
-    t.regex(made, new RegExp(`"total_key_count": ${readdirSync(cwd).filter((name) => name.endsWith('.p12')).length}`))
+    t.regex(
+      created,
+      new RegExp(`"total_key_count": ${readdirSync(cwd).filter((name) => name.endsWith('.p12')).length}`),
+    )
   }
 
   /** Runs SignAlong.java. */
@@ -101,7 +104,8 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
       /** Waits for new lines of this kind. */
       prints: async (lines: RegExp): Promise<void> => {
         const before = printed().stdout.length
-        const hasThem = (ran: WineRan): boolean => ran.status !== null || lines.test(ran.stdout.slice(before))
+        const hasThem = (result: WineResult): boolean =>
+          result.status !== null || lines.test(result.stdout.slice(before))
         t.is((await until(async () => printed(), hasThem)).status, null, printed().text)
       },
       printed: (): string => printed().text,
@@ -122,7 +126,7 @@ const onWindowsWithJava = async (t: ExecutionContext) => {
     signsJar,
     signAlong,
     /** Runs a command line in cmd. */
-    cmd: async (line: string): Promise<WineRan> => {
+    cmd: async (line: string): Promise<WineResult> => {
       await writeFile(join(cwd, 'typed.cmd'), `@${line}\r\n`)
       return wine.run('cmd', ['/c', 'typed.cmd'], { cwd, env })
     },

@@ -28,9 +28,9 @@ test('PowerShell gets every value unchanged in any code page, and Git Bash gets 
     POWERSHELL_UPDATECHECK: 'Off',
     DOTNET_ROOT: `${dirname(pwsh)}/../lib/dotnet`,
   }
-  const ran = await run(pwsh, ['-NoProfile', '-Command', script], { input: stdout, env })
-  t.is(ran.status, 0, ran.text)
-  t.like(JSON.parse(ran.stdout.toString()), await windows.json('env', ...data))
+  const result = await run(pwsh, ['-NoProfile', '-Command', script], { input: stdout, env })
+  t.is(result.status, 0, result.text)
+  t.like(JSON.parse(result.stdout.toString()), await windows.json('env', ...data))
   t.regex((await windows.hsmlab(['env', ...data], { env: { MSYSTEM: 'MINGW64' } })).stdout, /^export HSMLAB_DATA='C:\\/)
 })
 

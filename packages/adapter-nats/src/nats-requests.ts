@@ -24,10 +24,10 @@ const failureOf = (cause: unknown): RequestFailure => {
 export const natsRequests = (connection: Connection, logger: Logger, subjectOf: (at: string) => string): Requests => {
   const { nats } = connection
 
-  const answerOne = async (answer: (message: Uint8Array) => Promise<Uint8Array>, asked: Msg): Promise<void> => {
+  const answerOne = async (answer: (message: Uint8Array) => Promise<Uint8Array>, requested: Msg): Promise<void> => {
     try {
-      const reply = await answer(ownBytes(asked.data))
-      if (reply.length <= MESSAGE_BYTES_MAX && connection.isUp()) asked.respond(ownBytes(reply))
+      const reply = await answer(ownBytes(requested.data))
+      if (reply.length <= MESSAGE_BYTES_MAX && connection.isUp()) requested.respond(ownBytes(reply))
     } catch {
       // A handler that rejects sends no reply, so the caller times out.
     }

@@ -60,11 +60,11 @@ export const adminDatabaseOf = async (program: Program, password: string): Promi
   if (E.isLeft(found)) return found
   const [, database, make] = /found = "(\w+)( make)?"/.exec(found.right) ?? []
   if (database === undefined) return E.left(`it named no free database for ${ADMIN}`)
-  const made = await runAsSingleUser(program, [
+  const created = await runAsSingleUser(program, [
     ...(make === undefined ? [] : [`CREATE DATABASE ${database} TEMPLATE template0`]),
     `REVOKE ALL ON DATABASE ${database} FROM PUBLIC`,
   ])
-  if (E.isLeft(made)) return made
+  if (E.isLeft(created)) return created
   await writeAccessRules(program.folder, rulesFor(database) + rules)
   return E.right(database)
 }

@@ -90,8 +90,8 @@ export const postgresEngine = (env: PostgresEnv, root: string, secret: Uint8Arra
         const found = await program(files, version)
         if (E.isLeft(found)) return found
         // Unfinished files are created again at the next start, so no close waits for them.
-        const made = await makeFiles({ ...found.right, discarded: closing.signal }, login, database)
-        return E.isLeft(made) ? made : E.right(found.right.installation.version)
+        const created = await makeFiles({ ...found.right, discarded: closing.signal }, login, database)
+        return E.isLeft(created) ? created : E.right(found.right.installation.version)
       }),
     start: (files, server) =>
       tried(async () => {

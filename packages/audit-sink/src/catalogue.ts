@@ -4,7 +4,7 @@ import type { ClusterId, HsmId } from '@hsmlab/domain'
 import type { AuditGap, AuditStream } from '@hsmlab/protocol/local'
 import type { AuditSinkEvent } from './codec.ts'
 
-type Run = Readonly<{ from: number; position: number }>
+type RecordRun = Readonly<{ from: number; position: number }>
 
 /** A run of records after a gap, from `from` (inclusive) to `to` (exclusive). */
 export const KeptRun = t.strict({
@@ -16,11 +16,11 @@ export const KeptRun = t.strict({
 })
 type KeptRun = t.TypeOf<typeof KeptRun>
 
-type Shelf = { stream: AuditStream; readonly runs: Run[]; readonly kept: KeptRun[] }
+type Shelf = { stream: AuditStream; readonly runs: RecordRun[]; readonly kept: KeptRun[] }
 /** The index of one HSM's records in the sink's log. */
 export type KnownShelf = Readonly<{
   stream: AuditStream
-  runs: ReadonlyArray<Run>
+  runs: ReadonlyArray<RecordRun>
   /** `undefined` if the snapshot has no such runs. */
   kept: ReadonlyArray<KeptRun> | undefined
 }>
@@ -51,7 +51,7 @@ const emptyStream = (clusterId: ClusterId, hsmId: HsmId, firstMicros: number): A
 /** The index is sparse: its entries are at least this many records apart, and readers skip the records in between. */
 const RUN_DISTANCE_MIN = 32
 
-const addRun = (runs: Run[], run: Run): Run[] => {
+const addRun = (runs: RecordRun[], run: RecordRun): RecordRun[] => {
   if (run.position - (runs.at(-1)?.position ?? -Infinity) >= RUN_DISTANCE_MIN) runs.push(run)
   return runs
 }

@@ -14,37 +14,37 @@ const noMac = (): Uint8Array => new Uint8Array(32)
 const logOf = (payloads: ReadonlyArray<string>): ReadonlyArray<string> => {
   let head = emptyLog(HASHES, 'controller')
   return payloads.map((payload) => {
-    const made = encodeRecord(HASHES, noMac, head, utf8Bytes(payload))
-    head = made.head
-    return toBase64(made.record)
+    const created = encodeRecord(HASHES, noMac, head, utf8Bytes(payload))
+    head = created.head
+    return toBase64(created.record)
   })
 }
 
-const serving = (shown: { log: ReadonlyArray<string>; asked: number[] }): Call =>
+const serving = (served: { log: ReadonlyArray<string>; asked: number[] }): Call =>
   (async (method: string, params: { from?: number }, receive?: (event: unknown) => void) => {
-    if (method === 'logs') return E.right({ logs: [{ log: 'controller', length: shown.log.length }] })
-    shown.asked.push(params.from ?? 0)
-    receive?.({ from: params.from, records: shown.log.slice(params.from) })
-    return E.right({ length: shown.log.length })
+    if (method === 'logs') return E.right({ logs: [{ log: 'controller', length: served.log.length }] })
+    served.asked.push(params.from ?? 0)
+    receive?.({ from: params.from, records: served.log.slice(params.from) })
+    return E.right({ length: served.log.length })
   }) as unknown as Call
 
 test('records are read and checked once, and a log whose records changed is read again', async (t) => {
-  const shown = { log: logOf(['a', 'b']), asked: [] as number[] }
-  const kept = keptLogs(HASHES, serving(shown))
+  const served = { log: logOf(['a', 'b']), asked: [] as number[] }
+  const kept = keptLogs(HASHES, serving(served))
   const seen: string[] = []
   const see = (_log: string, payload: Uint8Array): void => void seen.push(utf8Text(payload) ?? '')
   t.is((await kept.update(see)).size, 0)
-  shown.log = logOf(['a', 'b', 'c'])
+  served.log = logOf(['a', 'b', 'c'])
   t.is((await kept.update(see)).size, 0)
   t.deepEqual(
-    [seen, shown.asked],
+    [seen, served.asked],
     [
       ['a', 'b', 'c'],
       [0, 2],
     ],
   )
 
-  shown.log = logOf(['a', 'x', 'c', 'd'])
+  served.log = logOf(['a', 'x', 'c', 'd'])
   t.deepEqual([...(await kept.update(see))], ['controller'])
   seen.length = 0
   await kept.update(see)

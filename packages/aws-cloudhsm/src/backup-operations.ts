@@ -3,26 +3,30 @@ import type { BackupId } from '@hsmlab/domain'
 import { type ClusterBackup, readBackupReference, type AccountRegion } from '@hsmlab/domain/cluster'
 import type { AwsError } from '@hsmlab/aws-front'
 import { describeBackup } from './describe-backup.ts'
-import { answered, invalid, type Run } from './outcome.ts'
+import { toApiOutcome, invalid, type OperationHandler } from './outcome.ts'
 import { describeRefusal } from './refusal.ts'
 import { readTags } from './tags.ts'
 
 const backupIdOf = (input: Readonly<{ BackupId: string }>): BackupId => input.BackupId as BackupId
 const withBackup = (backup: ClusterBackup) => ({ Backup: describeBackup(backup) })
 
-export const deleteBackup: Run<'DeleteBackup'> = async (controller, accountRegion, input) =>
-  answered(await controller.deleteBackup(accountRegion, { backupId: backupIdOf(input) })(), withBackup)
+export const deleteBackup: OperationHandler<'DeleteBackup'> = async (controller, accountRegion, input) =>
+  toApiOutcome(await controller.deleteBackup(accountRegion, { backupId: backupIdOf(input) })(), withBackup)
 
-export const restoreBackup: Run<'RestoreBackup'> = async (controller, accountRegion, input) =>
-  answered(await controller.restoreBackup(accountRegion, { backupId: backupIdOf(input) })(), withBackup)
+export const restoreBackup: OperationHandler<'RestoreBackup'> = async (controller, accountRegion, input) =>
+  toApiOutcome(await controller.restoreBackup(accountRegion, { backupId: backupIdOf(input) })(), withBackup)
 
-export const modifyBackupAttributes: Run<'ModifyBackupAttributes'> = async (controller, accountRegion, input) => {
+export const modifyBackupAttributes: OperationHandler<'ModifyBackupAttributes'> = async (
+  controller,
+  accountRegion,
+  input,
+) => {
   const request = { backupId: backupIdOf(input), neverExpires: input.NeverExpires }
-  return answered(await controller.modifyBackupAttributes(accountRegion, request)(), withBackup)
+  return toApiOutcome(await controller.modifyBackupAttributes(accountRegion, request)(), withBackup)
 }
 
 /** The response has no id of the copy. Clients find the copy with the filter `sourceBackupIds` in the destination Region. */
-export const copyBackupToRegion: Run<'CopyBackupToRegion'> = async (controller, accountRegion, input) => {
+export const copyBackupToRegion: OperationHandler<'CopyBackupToRegion'> = async (controller, accountRegion, input) => {
   const tags = readTags(input.TagList)
   if (E.isLeft(tags)) return tags
   const copied = await controller.copyBackupToRegion(accountRegion, {
@@ -30,7 +34,7 @@ export const copyBackupToRegion: Run<'CopyBackupToRegion'> = async (controller, 
     destinationRegion: input.DestinationRegion,
     tags: input.TagList === undefined ? undefined : tags.right,
   })()
-  return answered(copied, ({ takenAt, clusterId, copy }) => ({
+  return toApiOutcome(copied, ({ takenAt, clusterId, copy }) => ({
     DestinationBackup: {
       CreateTimestamp: takenAt,
       SourceBackup: copy?.sourceBackup,
@@ -53,26 +57,30 @@ const policyTarget = (
   return isOwn ? E.right({ arn, backupId }) : E.left(describeRefusal({ _tag: 'BackupAccessDenied', backupId: arn }))
 }
 
-export const getResourcePolicy: Run<'GetResourcePolicy'> = async (controller, accountRegion, input) => {
+export const getResourcePolicy: OperationHandler<'GetResourcePolicy'> = async (controller, accountRegion, input) => {
   const target = policyTarget(accountRegion, input)
   if (E.isLeft(target)) return target
-  return answered(controller.resourcePolicy(accountRegion, target.right), (policy) => ({ Policy: policy }))
+  return toApiOutcome(controller.resourcePolicy(accountRegion, target.right), (policy) => ({ Policy: policy }))
 }
 
-export const putResourcePolicy: Run<'PutResourcePolicy'> = async (controller, accountRegion, input) => {
+export const putResourcePolicy: OperationHandler<'PutResourcePolicy'> = async (controller, accountRegion, input) => {
   const target = policyTarget(accountRegion, input)
   if (E.isLeft(target)) return target
   const { arn, backupId } = target.right
   const policy = input.Policy
   if (policy === undefined) return invalid('Policy must be given.')
   const put = await controller.putResourcePolicy(accountRegion, { backupId, policy })()
-  return answered(put, () => ({ ResourceArn: arn, Policy: policy }))
+  return toApiOutcome(put, () => ({ ResourceArn: arn, Policy: policy }))
 }
 
 /** Returns the deleted policy. */
-export const deleteResourcePolicy: Run<'DeleteResourcePolicy'> = async (controller, accountRegion, input) => {
+export const deleteResourcePolicy: OperationHandler<'DeleteResourcePolicy'> = async (
+  controller,
+  accountRegion,
+  input,
+) => {
   const target = policyTarget(accountRegion, input)
   if (E.isLeft(target)) return target
   const deleted = await controller.deleteResourcePolicy(accountRegion, target.right)()
-  return answered(deleted, (policy) => ({ ResourceArn: target.right.arn, Policy: policy }))
+  return toApiOutcome(deleted, (policy) => ({ ResourceArn: target.right.arn, Policy: policy }))
 }

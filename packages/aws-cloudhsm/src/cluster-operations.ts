@@ -5,14 +5,14 @@ import { type Cluster, type HsmReference, readBackupReference, stateOf, type Tag
 import type { AwsError } from '@hsmlab/aws-front'
 import { describeCluster, describeHsm, INITIALIZING, withCluster } from './describe-cluster.ts'
 import { matchesFilters, readFilters } from './filters.ts'
-import { answered, invalid, type Run } from './outcome.ts'
+import { toApiOutcome, invalid, type OperationHandler } from './outcome.ts'
 import { cloudHsmPage } from './page.ts'
 import { retentionDays } from './retention.ts'
 import { readTags } from './tags.ts'
 
 const PAGE_SIZE_DEFAULT = 25
 
-export const createCluster: Run<'CreateCluster'> = async (controller, accountRegion, input) => {
+export const createCluster: OperationHandler<'CreateCluster'> = async (controller, accountRegion, input) => {
   const backupRetentionDays = retentionDays(input.BackupRetentionPolicy)
   if (E.isLeft(backupRetentionDays)) return backupRetentionDays
   const tags: E.Either<AwsError, ReadonlyArray<Tag>> = readTags(input.TagList)
@@ -27,31 +27,31 @@ export const createCluster: Run<'CreateCluster'> = async (controller, accountReg
     tags: tags.right,
     source: source === undefined ? undefined : readBackupReference(source),
   })()
-  return answered(created, withCluster(controller))
+  return toApiOutcome(created, withCluster(controller))
 }
 
-export const createHsm: Run<'CreateHsm'> = async (controller, accountRegion, input) => {
+export const createHsm: OperationHandler<'CreateHsm'> = async (controller, accountRegion, input) => {
   const created = await controller.createHsm(accountRegion, {
     clusterId: input.ClusterId as ClusterId,
     availabilityZone: input.AvailabilityZone as AvailabilityZone,
     ipAddress: input.IpAddress,
   })()
-  return answered(created, ({ cluster, hsmId }) => {
+  return toApiOutcome(created, ({ cluster, hsmId }) => {
     const hsm = cluster.hsms[hsmId]
     return { Hsm: hsm === undefined ? undefined : describeHsm(cluster, hsm) }
   })
 }
 
-export const initializeCluster: Run<'InitializeCluster'> = async (controller, accountRegion, input) => {
+export const initializeCluster: OperationHandler<'InitializeCluster'> = async (controller, accountRegion, input) => {
   const initialized = await controller.initializeCluster(accountRegion, {
     clusterId: input.ClusterId as ClusterId,
     signedCert: input.SignedCert,
     trustAnchor: input.TrustAnchor,
   })()
-  return answered(initialized, (cluster) => ({ State: stateOf(cluster), StateMessage: INITIALIZING }))
+  return toApiOutcome(initialized, (cluster) => ({ State: stateOf(cluster), StateMessage: INITIALIZING }))
 }
 
-export const deleteHsm: Run<'DeleteHsm'> = async (controller, accountRegion, input) => {
+export const deleteHsm: OperationHandler<'DeleteHsm'> = async (controller, accountRegion, input) => {
   const named = (['HsmId', 'EniId', 'EniIp'] as const).flatMap((by): ReadonlyArray<HsmReference> => {
     const value = input[by]
     return value === undefined ? [] : [{ by, value }]
@@ -59,11 +59,11 @@ export const deleteHsm: Run<'DeleteHsm'> = async (controller, accountRegion, inp
   const [which] = named
   if (which === undefined || named.length > 1) return invalid('Specify exactly one of HsmId, EniId and EniIp.')
   const deleted = await controller.deleteHsm(accountRegion, { clusterId: input.ClusterId as ClusterId, which })()
-  return answered(deleted, ({ hsmId }) => ({ HsmId: hsmId }))
+  return toApiOutcome(deleted, ({ hsmId }) => ({ HsmId: hsmId }))
 }
 
-export const deleteCluster: Run<'DeleteCluster'> = async (controller, accountRegion, input) =>
-  answered(
+export const deleteCluster: OperationHandler<'DeleteCluster'> = async (controller, accountRegion, input) =>
+  toApiOutcome(
     await controller.deleteCluster(accountRegion, { clusterId: input.ClusterId as ClusterId })(),
     withCluster(controller),
   )
@@ -73,7 +73,7 @@ const FILTER_KEYS = ['clusterIds', 'vpcIds', 'states'] as const
 
 const oldestFirst = ({ createdAt, clusterId }: Cluster): string => `${numberKey(createdAt)} ${clusterId}`
 
-export const describeClusters: Run<'DescribeClusters'> = async (controller, accountRegion, input) => {
+export const describeClusters: OperationHandler<'DescribeClusters'> = async (controller, accountRegion, input) => {
   const filters = readFilters(input.Filters, FILTER_KEYS)
   if (E.isLeft(filters)) return filters
   const { showsTransitions } = controller

@@ -3,7 +3,7 @@ import { numberKey, smallListing } from '@hsmlab/aws-kit'
 import type { ClusterBackup } from '@hsmlab/domain/cluster'
 import { describeBackup } from './describe-backup.ts'
 import { matchesFilters, readFilters } from './filters.ts'
-import type { Run } from './outcome.ts'
+import type { OperationHandler } from './outcome.ts'
 import { cloudHsmPage } from './page.ts'
 
 /** API Reference: DescribeBackups, `Filters`. */
@@ -20,7 +20,7 @@ const valuesOf = (backup: ClusterBackup) => ({
 
 const sortKeyOf = ({ takenAt, backupId }: ClusterBackup): string => `${numberKey(takenAt)} ${backupId}`
 
-export const describeBackups: Run<'DescribeBackups'> = async (controller, accountRegion, input) => {
+export const describeBackups: OperationHandler<'DescribeBackups'> = async (controller, accountRegion, input) => {
   const filters = readFilters(input.Filters, KEYS)
   if (E.isLeft(filters)) return filters
   const backups = controller.backups(accountRegion, input.Shared === true ? 'shared' : 'own')

@@ -8,7 +8,7 @@ import { describeRefusal } from './refusal.ts'
 type OperationName = keyof Operations
 
 /** An operation's handler. Its input was already validated against the model. */
-export type Run<Name extends OperationName> = (
+export type OperationHandler<Name extends OperationName> = (
   controller: Controller,
   accountRegion: AccountRegion,
   input: Operations[Name]['input'],
@@ -18,7 +18,7 @@ export const invalid = (message: string): E.Either<AwsError, never> =>
   E.left(awsError('CloudHsmInvalidRequestException', message))
 
 /** Converts the controller's result to an API response or error. */
-export const answered = <A, Output>(
+export const toApiOutcome = <A, Output>(
   result: E.Either<ControllerRefusal, A>,
   describe: (answer: A) => Output,
 ): Outcome<Output> => (E.isLeft(result) ? E.left(describeRefusal(result.left)) : E.right(describe(result.right)))

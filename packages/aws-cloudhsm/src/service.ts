@@ -6,7 +6,7 @@ import * as clusters from './cluster-operations.ts'
 import { describeBackups } from './describe-backups.ts'
 import { MODEL, type Operations } from './model.ts'
 import { modifyCluster } from './modify-cluster.ts'
-import type { Run } from './outcome.ts'
+import type { OperationHandler } from './outcome.ts'
 import * as tags from './tag-operations.ts'
 
 /** Users paste private keys into these fields by mistake, so no message echoes their values. */
@@ -34,7 +34,7 @@ const SHAPES: typeof MODEL.shapes = {
 export const cloudhsm = (controller: Controller): Service => {
   const row = <Name extends keyof Operations>(
     name: Name,
-    run: Run<Name>,
+    run: OperationHandler<Name>,
   ): Operation<Operations[Name]['input'], Operations[Name]['output']> => ({
     asks: (input, { caller }: Call) => asksOf(controller, caller.accountRegion, name, input),
     run: (input, { caller }) => run(controller, caller.accountRegion, input),

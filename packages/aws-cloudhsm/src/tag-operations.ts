@@ -2,34 +2,34 @@ import * as E from 'fp-ts/lib/Either.js'
 import { awsError } from '@hsmlab/aws-front'
 import { numberKey, smallListing, toAwsTags } from '@hsmlab/aws-kit'
 import type { ResourceId } from '@hsmlab/domain/cluster'
-import { answered, type Run } from './outcome.ts'
+import { toApiOutcome, type OperationHandler } from './outcome.ts'
 import { cloudHsmPage } from './page.ts'
 import { describeRefusal } from './refusal.ts'
 import { readTagKeys, readTags } from './tags.ts'
 
 const PAGE_SIZE_DEFAULT = 100
 
-export const tagResource: Run<'TagResource'> = async (controller, accountRegion, input) => {
+export const tagResource: OperationHandler<'TagResource'> = async (controller, accountRegion, input) => {
   const tags = readTags(input.TagList)
   if (E.isLeft(tags)) return tags
   const tagged = await controller.tagResource(accountRegion, {
     resourceId: input.ResourceId as ResourceId,
     tags: tags.right,
   })()
-  return answered(tagged, () => ({}))
+  return toApiOutcome(tagged, () => ({}))
 }
 
-export const untagResource: Run<'UntagResource'> = async (controller, accountRegion, input) => {
+export const untagResource: OperationHandler<'UntagResource'> = async (controller, accountRegion, input) => {
   const keys = readTagKeys(input.TagKeyList)
   if (E.isLeft(keys)) return keys
   const untagged = await controller.untagResource(accountRegion, {
     resourceId: input.ResourceId as ResourceId,
     keys: keys.right,
   })()
-  return answered(untagged, () => ({}))
+  return toApiOutcome(untagged, () => ({}))
 }
 
-export const listTags: Run<'ListTags'> = async (controller, accountRegion, input) => {
+export const listTags: OperationHandler<'ListTags'> = async (controller, accountRegion, input) => {
   const resourceId = input.ResourceId as ResourceId
   const tags = controller.tags(accountRegion, resourceId)
   const isDeleted = controller

@@ -1,13 +1,16 @@
 // Restates the checks of `behavioral/cloudhsmv2` in the AWS Emulator Evaluation Suite (CC0-1.0).
 import test from 'ava'
-import { restating } from '@hsmlab/aws-front/testing'
+import { titleWithChecks } from '@hsmlab/aws-front/testing'
 import { clusterIn, clustersIn, createCluster, memoryCloudhsm, newCluster, SUBNETS } from './support/memory-cloudhsm.ts'
 
 const [SUBNET = ''] = SUBNETS
 const notFound = (Message: string) => ({ status: 400, body: { __type: 'CloudHsmResourceNotFoundException', Message } })
 
 test(
-  restating('a cluster needs an existing subnet', 'cluster-create-nonexistent-subnet-rejected-with-positive-control'),
+  titleWithChecks(
+    'a cluster needs an existing subnet',
+    'cluster-create-nonexistent-subnet-rejected-with-positive-control',
+  ),
   async (t) => {
     const api = await memoryCloudhsm()
     const absent = 'subnet-fffffffffffffffff'
@@ -27,7 +30,7 @@ test(
 )
 
 test(
-  restating(
+  titleWithChecks(
     'a repeated subnet counts once, and a deleted cluster has no tags',
     'cluster-duplicate-subnet-collapses-to-one-az-then-lifecycle',
   ),

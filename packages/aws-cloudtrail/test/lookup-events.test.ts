@@ -5,7 +5,7 @@ import { alice, world } from './world.ts'
 const SECOND = 1_000_000
 const DAY = 86_400 * SECOND
 
-type Found = Readonly<{
+type LookupResponse = Readonly<{
   Events: ReadonlyArray<Readonly<{ EventName: string; EventTime: number; Username: string }>>
   NextToken?: string
 }>
@@ -20,10 +20,10 @@ const withCalls = async (t: ExecutionContext) => {
     void lab.record(name)
     await lab.clock.advance(60_000)
   }
-  const found = async (input: Input = {}, caller = alice): Promise<Found> => {
+  const found = async (input: Input = {}, caller = alice): Promise<LookupResponse> => {
     const answer = await lab.ask('LookupEvents', input, caller)
     if (typeof answer === 'string') throw new Error(answer)
-    return answer as Found
+    return answer as LookupResponse
   }
   const names = async (input?: Input, caller = alice) =>
     (await found(input, caller)).Events.map(({ EventName }) => EventName)
@@ -105,7 +105,7 @@ test('a change is in the history when its call returns, and a read-only call wit
   const lab = world()
   await lab.open(true)
   t.teardown(lab.close)
-  const count = async () => ((await lab.ask('LookupEvents')) as Found).Events.length
+  const count = async () => ((await lab.ask('LookupEvents')) as LookupResponse).Events.length
   await lab.record('OpenSafe')
   t.is(await count(), 1)
   void lab.record('ListSafes')

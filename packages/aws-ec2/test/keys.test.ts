@@ -64,8 +64,8 @@ test('CreateVolume with a key that KMS refuses succeeds, but the volume never ap
   const ebs = await world.open(true)
   world.setKey(false)
   const wanted = { AvailabilityZone: 'us-east-1a', Size: 1, Encrypted: true, KmsKeyId: KEY }
-  const made = await ebs.ask<Readonly<{ VolumeId: string; State: string }>>('CreateVolume', wanted)
-  t.is(made.State, 'creating')
-  t.is(await ebs.ask<unknown>('DescribeVolumes', { VolumeIds: [made.VolumeId] }), 'InvalidVolume.NotFound')
+  const created = await ebs.ask<Readonly<{ VolumeId: string; State: string }>>('CreateVolume', wanted)
+  t.is(created.State, 'creating')
+  t.is(await ebs.ask<unknown>('DescribeVolumes', { VolumeIds: [created.VolumeId] }), 'InvalidVolume.NotFound')
   await ebs.close()
 })

@@ -28,11 +28,11 @@ const VOLUMES = [
 test('CreateVolume enforces the limits of each volume type', async (t) => {
   const ebs = await memoryEbs().open(true)
   for (const [wanted, expected] of VOLUMES) {
-    const made = await ebs.ask<string | Readonly<{ State: string }>>('CreateVolume', {
+    const created = await ebs.ask<string | Readonly<{ State: string }>>('CreateVolume', {
       AvailabilityZone: 'us-east-1a',
       ...wanted,
     })
-    t.is(typeof made === 'string' ? made : made.State, expected, JSON.stringify(wanted))
+    t.is(typeof created === 'string' ? created : created.State, expected, JSON.stringify(wanted))
   }
   await ebs.close()
 })
@@ -82,8 +82,8 @@ test("an instance's volumes are created and deleted with it, and an invalid volu
     (await ebs.ask<Readonly<{ Volumes: ReadonlyArray<unknown> }>>('DescribeVolumes', {})).Volumes.length
   t.is(await run({ VolumeSize: 0 }), INVALID)
   t.is(await run({ VolumeSize: 1 }, 'floppy'), INVALID)
-  const ran = await run({ VolumeSize: 1, Encrypted: true })
-  const InstanceIds = typeof ran === 'string' ? [] : ran.Instances.map(({ InstanceId }) => InstanceId)
+  const result = await run({ VolumeSize: 1, Encrypted: true })
+  const InstanceIds = typeof result === 'string' ? [] : result.Instances.map(({ InstanceId }) => InstanceId)
   t.is(await count(), 2)
   await ebs.ask('TerminateInstances', { InstanceIds })
   t.is(await count(), 0)

@@ -17,9 +17,9 @@ export type AwsError = Readonly<{
 
 export const awsError = (code: string, message: string, status?: number): AwsError => ({ code, message, status })
 
-export const explained = (error: AwsError, cause: string, cure?: string): AwsError => ({
+export const explained = (error: AwsError, cause: string, fix?: string): AwsError => ({
   ...error,
-  reason: { cause, cure },
+  reason: { cause, cure: fix },
 })
 
 /** SDKs retry this error. */

@@ -106,10 +106,10 @@ export const serviceCalls =
     const service = services().find(({ model }) => model.serviceId === serviceId)
     if (service === undefined) return E.left(internalError(`${serviceId} is not here.`))
     const watched = env.watch?.isOn() === true ? env.watch.beginIndirect(actionOf(service.model, operation)) : undefined
-    const ran = await runCall(env, service, operation, input, call, watched)
-    await finishCall(env, { service, operation, input, ...call, ...ran })
+    const result = await runCall(env, service, operation, input, call, watched)
+    await finishCall(env, { service, operation, input, ...call, ...result })
     const lost = watched?.after && (await suffer(service, watched.after))
-    if (lost === undefined) return ran.outcome
-    reportRefusal(env, { service, operation, ...call, ...ran }, lost)
+    if (lost === undefined) return result.outcome
+    reportRefusal(env, { service, operation, ...call, ...result }, lost)
     return E.left(lost)
   }

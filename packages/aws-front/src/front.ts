@@ -26,7 +26,7 @@ import { actionOf, type ProtocolName } from './service-model.ts'
 import { isHeaderValue } from './protocols/http-binding.ts'
 import { protocolOf } from './protocols/protocols.ts'
 import type { OperationMatch, Input } from './protocols/protocol.ts'
-import { BODY_SIZE_MAX, receive, unpacked } from './receive.ts'
+import { BODY_SIZE_MAX, receive, decompressRequest } from './receive.ts'
 import { requestId } from './request-id.ts'
 import type { Service } from './service.ts'
 import { reportRefusal } from './report-refusal.ts'
@@ -76,7 +76,7 @@ const perform = async (
 ): Promise<CallResult> => {
   const { model, rows, invalid = 'ValidationException' } = service
   const protocol = protocolOf(model, form)
-  const named = await unpacked(service, form)
+  const named = await decompressRequest(service, form)
   if (E.isLeft(named)) return refused(named.left)
   const operation = protocol.find(model, named.right)
   if (E.isLeft(operation)) return refused(operation.left)
@@ -100,7 +100,7 @@ const perform = async (
   known.caller = caller
 
   // The signature covers the bytes as they were sent, before decompression.
-  const whole = request === form ? named : await unpacked(service, request)
+  const whole = request === form ? named : await decompressRequest(service, request)
   if (E.isLeft(whole)) return refused(whole.left)
   const read = protocol.read(model, found, whole.right, new Set(row.hides))
   if (E.isLeft(read)) {
@@ -172,18 +172,18 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       reportRefusal(env, { service }, answer.left)
       return responseTo(service, id, form, {}, answer)
     }
-    let ran: CallResult | undefined
+    let result: CallResult | undefined
     let response: HttpResponse
     try {
-      ran = await perform(env, service, incoming, form, id, known)
-      response = responseTo(service, id, form, known, ran.outcome)
+      result = await perform(env, service, incoming, form, id, known)
+      response = responseTo(service, id, form, known, result.outcome)
     } catch (cause) {
       const fields = { service: service.model.serviceId, operation: known.found?.name, requestId: id }
-      ran = { asks: [], ...ran, outcome: E.left(errorOfException(logger, cause, fields)) }
-      response = responseTo(service, id, form, known, ran.outcome)
+      result = { asks: [], ...result, outcome: E.left(errorOfException(logger, cause, fields)) }
+      response = responseTo(service, id, form, known, result.outcome)
     }
     const { found, caller, input, watched } = known
-    const { outcome, asks, noted, eventId } = ran
+    const { outcome, asks, noted, eventId } = result
     const operation = found?.name
     await finishCall(env, {
       service,
@@ -199,7 +199,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
     })
     // CloudTrail has already recorded the real outcome, even if an injected fault now replaces the response.
     const lost = watched?.after && (await suffer(service, watched.after))
-    watched?.end(lost ?? (E.isLeft(ran.outcome) ? ran.outcome.left : undefined))
+    watched?.end(lost ?? (E.isLeft(result.outcome) ? result.outcome.left : undefined))
     if (lost === undefined) return response
     reportRefusal(env, { service, operation, caller, asks }, lost)
     await discard(response)

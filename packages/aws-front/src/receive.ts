@@ -35,7 +35,10 @@ export const receive = async (
 }
 
 /** Decompresses the body of a request, if the service accepts gzip. */
-export const unpacked = async ({ gunzip }: Service, request: HttpRequest): Promise<E.Either<AwsError, HttpRequest>> => {
+export const decompressRequest = async (
+  { gunzip }: Service,
+  request: HttpRequest,
+): Promise<E.Either<AwsError, HttpRequest>> => {
   const isPacked = gunzip !== undefined && request.body.length > 0 && request.headers['content-encoding'] === 'gzip'
   if (!isPacked) return E.right(request)
   const why = `The body is no gzip, or has more than ${UNPACKED_SIZE_MAX} bytes when it is decompressed.`

@@ -47,9 +47,9 @@ export const open = async (env: KmsEnv, log: Kms['log']): Opening<RunningKms> =>
   const together = (name: string, make: () => Promise<Outcome<void>>): Promise<Outcome<void>> => {
     const before = making.get(name)
     if (before !== undefined) return before
-    const made = make().finally(() => making.delete(name))
-    making.set(name, made)
-    return made
+    const created = make().finally(() => making.delete(name))
+    making.set(name, created)
+    return created
   }
   const makeAtFirstUse = async (accountRegion: AccountRegion, name: string): Promise<Outcome<void>> => {
     const place = `${accountRegion.account} ${accountRegion.region} ${name}`

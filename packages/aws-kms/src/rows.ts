@@ -65,8 +65,8 @@ export const findOrMake = async (
   const name = keyId.slice(at)
   const arn = at < 0 ? undefined : aliasArn(caller.accountRegion, name)
   if (arn !== undefined && (at === 0 || keyId === arn) && !kms.log.state().aliases.has(arn)) {
-    const made = await kms.makeAtFirstUse(caller.accountRegion, name)
-    if (E.isLeft(made)) return made
+    const created = await kms.makeAtFirstUse(caller.accountRegion, name)
+    if (E.isLeft(created)) return created
   }
   return findKey(kms.log.state(), caller, keyId, options)
 }

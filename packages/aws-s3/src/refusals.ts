@@ -11,8 +11,8 @@ export const refuse = (code: string, message: string, status = 400, members?: Aw
 
 export const noSuchBucket = (BucketName: string): Refusal =>
   refuse('NoSuchBucket', 'The specified bucket does not exist', 404, { BucketName })
-export const accessDenied = (cause: string, cure?: string): Refusal =>
-  E.left(explained(awsError('AccessDenied', 'Access Denied', 403), cause, cure))
+export const accessDenied = (cause: string, fix?: string): Refusal =>
+  E.left(explained(awsError('AccessDenied', 'Access Denied', 403), cause, fix))
 export const noSuchKey: Refusal = refuse('NoSuchKey', 'The specified key does not exist.', 404)
 export const noSuchVersion = (Key: string, VersionId: string): Refusal =>
   refuse('NoSuchVersion', 'The specified version does not exist.', 404, { Key, VersionId })

@@ -24,7 +24,7 @@ const prepare = async (endpoint: string, pgbench: string, isEncrypted: boolean):
   const ask = rdsClient(endpoint)
   const password = randomBytes(12).toString('hex')
   const named = { DBInstanceIdentifier: isEncrypted ? 'bench-encrypted' : 'bench-plain' }
-  const made = await ask('CreateDBInstance', {
+  const created = await ask('CreateDBInstance', {
     ...named,
     DBInstanceClass: 'db.t4g.micro',
     Engine: 'postgres',
@@ -33,7 +33,7 @@ const prepare = async (endpoint: string, pgbench: string, isEncrypted: boolean):
     MasterUserPassword: password,
     StorageEncrypted: String(isEncrypted),
   })
-  if (E.isLeft(made)) throw new BenchFailure(`CreateDBInstance: ${made.left.message}`)
+  if (E.isLeft(created)) throw new BenchFailure(`CreateDBInstance: ${created.left.message}`)
   for (;;) {
     const described = await ask('DescribeDBInstances', named)
     const xml = E.isRight(described) ? described.right : ''

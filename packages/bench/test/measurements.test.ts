@@ -73,10 +73,10 @@ test('half load is half the rate of eight threads through our own module', async
   t.is(fullLoad([rate(1, 5000), rate(8, 9001)]), 9001)
   t.is(fullLoad([rate(1, 5000)]), undefined)
 
-  const asked: Array<number | undefined> = []
+  const requests: Array<number | undefined> = []
   const p99s = [900, 5000, 1000]
   const run: LoadGenerator['run'] = async (_target, _operation, _mode, _workers, _millis, perSecond) => {
-    asked.push(perSecond)
+    requests.push(perSecond)
     const load: Load = {
       done: 1,
       failed: 1,
@@ -90,7 +90,7 @@ test('half load is half the rate of eight threads through our own module', async
   const load = generatorOf(run)
   const measured = await measureHalfLoad(load, { socket: '', pin: '' }, 9001, { rounds: 3, millis: 10 })
   t.deepEqual(measured, { perSecond: 4501, p50Micros: 200, p99Micros: 1000, failed: 3 })
-  t.deepEqual(asked, [4501, 4501, 4501])
+  t.deepEqual(requests, [4501, 4501, 4501])
 })
 
 test('the connection count is parsed from openssl s_time, and other output is an error', (t) => {

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { isAskedOnPurpose, type ClientLog } from '@hsmlab/client'
+import { isProbingError, type ClientLog } from '@hsmlab/client'
 import { reasonOf } from '@hsmlab/pkcs11'
 import type { CallResult } from '@hsmlab/pkcs11-server'
 import type { CallListener } from '@hsmlab/pkcs11-server/p11-kit'
@@ -11,7 +11,7 @@ const lineOf = (call: string, answer: CallResult<unknown>): Line => {
   const refusal = answer.left
   const { _tag, message, hsmReturn } = refusal
   const reason = reasonOf({ ...refusal, message: hsmReturn === 0 ? message : `${message} (HSM code ${hsmReturn})` })
-  return { level: isAskedOnPurpose(call, refusal) ? 'debug' : 'error', text: `${call}: ${_tag}: ${reason}` }
+  return { level: isProbingError(call, refusal) ? 'debug' : 'error', text: `${call}: ${_tag}: ${reason}` }
 }
 
 /** Writes a program's calls to its log: failed calls as errors with their reason, all others at the debug level. */

@@ -8,7 +8,7 @@ import {
   type ConfigurationProblem,
   type ConfiguredClient,
   configuredClients,
-  unconfigured,
+  defaultClusters,
 } from './configured-clusters.ts'
 import { rememberClusters } from './known-clusters.ts'
 import { clustersOfCa } from './named-cluster.ts'
@@ -99,7 +99,7 @@ export const clusterSelector = (
       // An error in the data folder's settings must not stop a program that has its own.
       const defaults = async (): Promise<ReadonlyArray<ConfiguredClient>> => {
         const present = await ofDataFolder()
-        return E.isRight(present) ? present.right : unconfigured(authority, tool)
+        return E.isRight(present) ? present.right : defaultClusters(authority, tool)
       }
       const configured = await (own === undefined
         ? ofDataFolder()

@@ -47,7 +47,7 @@ type Options = Readonly<{
 const DEFAULTS: Options = { library: librarySettings(), retryMode: 'standard' }
 
 /** Programs without a configuration get the first active cluster, and keep it when more clusters are created. */
-export const unconfigured = async (
+export const defaultClusters = async (
   authority: Authority,
   tool: ClientTool,
   { library, ...options }: Options = DEFAULTS,
@@ -77,7 +77,7 @@ export const configuredClients = async (
 ): Promise<E.Either<ConfigurationProblem, ReadonlyArray<ConfiguredClient>>> => {
   const text = await env.clientFiles.configuration(tool)
   if (E.isLeft(text)) return text
-  if (text.right === undefined) return E.right(await unconfigured(authority, tool))
+  if (text.right === undefined) return E.right(await defaultClusters(authority, tool))
   const file = `cloudhsm-${tool}.cfg`
   const read = readClientConfiguration(text.right)
   if (E.isLeft(read)) return E.left(problemText(file, [read.left]))
@@ -89,7 +89,7 @@ export const configuredClients = async (
     if (E.isLeft(client)) return client
     clients.push(...client.right)
   }
-  return E.right(clients.length > 0 ? clients : await unconfigured(authority, tool))
+  return E.right(clients.length > 0 ? clients : await defaultClusters(authority, tool))
 }
 
 /** Loads the client certificate for mTLS, if one is configured. */
@@ -133,7 +133,7 @@ const oneClient = async (
   if (E.isLeft(credentials)) return credentials
   // An entry with neither an id nor an address only sets options for the default cluster.
   if (clusterId === undefined && serversOf(configured).length === 0) {
-    return E.right(await unconfigured(authority, tool, { library, retryMode, ...credentials.right }))
+    return E.right(await defaultClusters(authority, tool, { library, retryMode, ...credentials.right }))
   }
   const known =
     E.isRight(named) || clusterId === undefined ? undefined : await authority.knownClusters.customerCa(clusterId)

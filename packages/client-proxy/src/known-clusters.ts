@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Base64, fromBase64, parseJson, parseJsonBytes, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type HasBus, type HasClock, type HasCryptoEngine, sleep, subject } from '@hsmlab/ports'
-import { ClusterMemberships, Membership, subjects, trustAnchorStatement, TrustAnchorsWanted } from '@hsmlab/protocol'
+import { ClusterMemberships, Membership, subjects, trustAnchorStatement, TrustAnchorsRequest } from '@hsmlab/protocol'
 
 /** The address of an HSM. `isGone` is true if the HSM has left its cluster since this process started. */
 type KnownAddress = Readonly<{ address: string; clusterId: string; isGone: boolean }>
@@ -43,7 +43,7 @@ export const rememberClusters = (
     engine.ed25519.verify(controllerKey, message, fromBase64(signature))
 
   const ask = async (): Promise<void> => {
-    const question = JSON.stringify(TrustAnchorsWanted.encode({ trustAnchorsBut: [...customerCas.keys()] }))
+    const question = JSON.stringify(TrustAnchorsRequest.encode({ trustAnchorsBut: [...customerCas.keys()] }))
     const reply = await bus.request(subject(subjects.memberships), utf8Bytes(question), REQUEST_MILLIS)()
     askedAt = clock.monotonicMillis()
     const answer = ClusterMemberships.decode(E.isRight(reply) ? parseJsonBytes(reply.right) : undefined)

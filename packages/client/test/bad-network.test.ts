@@ -75,11 +75,11 @@ const history = async (seed: number) => {
   }
   for (const hsm of hsms) hsm.cut = false
   await clock.advance(5000)
-  const made = new Set(hsms.flatMap((hsm) => [...hsm.keys.keys(), ...hsm.tombstones.keys()]))
+  const created = new Set(hsms.flatMap((hsm) => [...hsm.keys.keys(), ...hsm.tombstones.keys()]))
   const holders = (handle: number): number => hsms.filter((hsm) => hsm.keys.has(handle)).length
   const result = {
     trace,
-    made: made.size,
+    made: created.size,
     unknown,
     unexpected,
     created: trace.filter((line) => line === 'generate ok').length,

@@ -192,9 +192,9 @@ test("a key that cannot be replicated is deleted again, and AWS's message is log
     },
   })
   t.deepEqual([cluster.hsms[0]!.keys.size, cluster.hsms[1]!.keys.size], [0, 0])
-  const made = [...cluster.hsms[0]!.tombstones.keys()]
-  t.is(made.length, 1)
-  const hex = `0x${made[0]!.toString(16).padStart(16, '0')}`
+  const created = [...cluster.hsms[0]!.tombstones.keys()]
+  t.is(created.length, 1)
+  const hex = `0x${created[0]!.toString(16).padStart(16, '0')}`
   t.true(cluster.logger.lines.some(({ message }) => message === AVAILABILITY(hex)))
   await cluster.settled(cluster.client.close())
 })

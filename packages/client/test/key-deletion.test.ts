@@ -77,10 +77,10 @@ test('a deletion that only one HSM has is not acknowledged', async (t) => {
 
 test('a deletion moves to the next HSM if the first lacks the key', async (t) => {
   const { client, application, handle, hsms, settled } = await clusterWithKey()
-  let asked = 0
+  let requestCount = 0
   for (const hsm of hsms) {
     hsm.script = (name) => {
-      if (name === 'destroyKey' && asked++ === 0) hsm.keys.delete(handle)
+      if (name === 'destroyKey' && requestCount++ === 0) hsm.keys.delete(handle)
       return 'usual'
     }
   }

@@ -53,8 +53,8 @@ test('after the host of the session keys restarts, all new session keys are agai
   const { client, clock, application, home, hsms, settled } = await withSessionKey()
   home.cut = true
   await clock.advance(3000)
-  const made = await settled(makeKey(application, false, 8))
-  t.true(E.isRight(made))
+  const created = await settled(makeKey(application, false, 8))
+  t.true(E.isRight(created))
   const [next] = makersIn(hsms).filter((hsm) => hsm !== home)
   home.restart()
   home.cut = false

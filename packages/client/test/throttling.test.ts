@@ -9,15 +9,15 @@ const THROTTLED = refuse('CKR_FUNCTION_FAILED', 187)
 
 /** Throttles the first `times` requests called `name`, across all HSMs. */
 const throttle = (hsms: ReadonlyArray<ScriptedHsm>, name: string, times: number): (() => number) => {
-  let asked = 0
+  let requestCount = 0
   for (const hsm of hsms) {
     hsm.script = (each) => {
       if (each !== name) return 'usual'
-      asked += 1
-      return asked <= times ? THROTTLED : 'usual'
+      requestCount += 1
+      return requestCount <= times ? THROTTLED : 'usual'
     }
   }
-  return () => asked
+  return () => requestCount
 }
 
 test('a throttled signature is retried up to three times, with growing delays', async (t) => {

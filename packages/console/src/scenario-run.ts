@@ -10,10 +10,10 @@ export type Scenario = ResultOf<ControlMethods['scenarios']>['scenarios'][number
 export const scenarios = signal<Loadable<ReadonlyArray<Scenario>>>(LOADING)
 
 /** The current or last scenario run, with its output so far. */
-export type Run = Readonly<{ name: string; lines: ReadonlyArray<string>; report?: Report; problem?: string }>
-export const lastRun = signal<Run | undefined>(undefined)
+export type ScenarioRun = Readonly<{ name: string; lines: ReadonlyArray<string>; report?: Report; problem?: string }>
+export const lastRun = signal<ScenarioRun | undefined>(undefined)
 
-export const isRunning = ({ report, problem }: Run): boolean => report === undefined && problem === undefined
+export const isRunning = ({ report, problem }: ScenarioRun): boolean => report === undefined && problem === undefined
 
 export const listScenarios = async (call: Call): Promise<void> => {
   if (scenarios.value._tag === 'loaded') return
@@ -25,7 +25,7 @@ export const listScenarios = async (call: Call): Promise<void> => {
 
 export const runScenario = async (call: Call, name: string): Promise<void> => {
   lastRun.value = { name, lines: [] }
-  const add = (more: Partial<Run>): void => {
+  const add = (more: Partial<ScenarioRun>): void => {
     const run = lastRun.value
     if (run?.name === name) lastRun.value = { ...run, ...more }
   }

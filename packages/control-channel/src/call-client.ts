@@ -107,14 +107,14 @@ export const callClient = <Methods extends LocalMethods>(
     return { open, forget }
   }
 
-  const exchange = async (open: OpenChannel, forget: () => void, asked: CallFrame): Promise<Uint8Array | Miss> => {
+  const exchange = async (open: OpenChannel, forget: () => void, requested: CallFrame): Promise<Uint8Array | Miss> => {
     const { id, cipher } = open
-    const reply = await ask(CALL, id, cipher.seal(encodeCallFrame(asked)))
+    const reply = await ask(CALL, id, cipher.seal(encodeCallFrame(requested)))
     // The next process of the service will not know this channel.
     if (reply === 'absent' || reply.length === CHANNEL_UNKNOWN.length) forget()
     if (typeof reply === 'string') return reply
     const frame = decodeCallFrame(cipher.open(reply))
-    if (frame?.call !== asked.call || frame.part !== asked.part) return 'lost'
+    if (frame?.call !== requested.call || frame.part !== requested.part) return 'lost'
     open.answeredAt = clock.monotonicMillis()
     return frame.bytes
   }
@@ -176,12 +176,12 @@ export const callClient = <Methods extends LocalMethods>(
     }
     const number = (lastCall += 1)
     running.add(number)
-    const ran = await run(number, request, !once.includes(method), async (bytes) => {
+    const result = await run(number, request, !once.includes(method), async (bytes) => {
       reader.receive(bytes)
       return (await Promise.race([answer, Promise.resolve(undefined)])) !== undefined
     })
     running.delete(number)
-    return E.isLeft(ran) ? ran : answer
+    return E.isLeft(result) ? result : answer
   }
 
   return {

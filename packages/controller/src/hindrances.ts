@@ -9,7 +9,10 @@ export const STATE_MESSAGE_LENGTH_MAX = 300
 const REPLACEMENT_WAITS = 'This HSM replaces another one. It cannot be created yet, and is tried again.'
 
 /** The `StateMessage` of a new HSM whose creation has been blocked for too long, or `undefined`. */
-export const whyNotMade = ({ hsmId, isReplacement }: Hsm, { sight, settings }: Context): string | undefined => {
+export const blockedCreationMessage = (
+  { hsmId, isReplacement }: Hsm,
+  { sight, settings }: Context,
+): string | undefined => {
   const { hindrance } = sight(hsmId)
   if (hindrance === undefined || hindrance.millis < settings.hindranceMillisMax) return undefined
   return `${isReplacement ? REPLACEMENT_WAITS : CREATION_FAILED} ${hindrance.why}`.slice(0, STATE_MESSAGE_LENGTH_MAX)
@@ -18,7 +21,7 @@ export const whyNotMade = ({ hsmId, isReplacement }: Hsm, { sight, settings }: C
 const hsmView = (hsm: Hsm, context: Context): Hsm => {
   const { hindrance } = context.sight(hsm.hsmId)
   if (hsm.state !== 'CREATE_IN_PROGRESS' || hindrance === undefined) return hsm
-  const stateMessage = whyNotMade(hsm, context)
+  const stateMessage = blockedCreationMessage(hsm, context)
   if (stateMessage !== undefined) return { ...hsm, state: 'DEGRADED', stateMessage }
   return hindrance.millis < context.settings.silenceMillis
     ? hsm

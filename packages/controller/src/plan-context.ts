@@ -12,7 +12,7 @@ export type PlanContext = Readonly<{
 }>
 
 /** Milliseconds until `delayMillis` have passed since `sinceMicros`. Setting the wall clock back does not prolong it. */
-export const remaining = ({ nowMicros }: PlanContext, sinceMicros: number, delayMillis: number): number =>
+export const remainingMillis = ({ nowMicros }: PlanContext, sinceMicros: number, delayMillis: number): number =>
   Math.max(0, delayMillis - Math.max(0, nowMicros - sinceMicros) / 1000)
 
 /** Milliseconds until a transition that began at `sinceMicros` has taken its minimum time. */
@@ -24,7 +24,7 @@ export const delayOf = (
 ): number =>
   sinceMicros <= (context.pace.hurriedMicros.get(clusterId) ?? -Infinity)
     ? 0
-    : remaining(context, sinceMicros, context.settings.delays[transition])
+    : remainingMillis(context, sinceMicros, context.settings.delays[transition])
 
 /** The fields of a step that name its HSM and zone. */
 export const stepOn = (cluster: Cluster, hsm: Hsm) => ({

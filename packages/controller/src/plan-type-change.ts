@@ -1,6 +1,6 @@
 import { type Cluster, type Hsm, hsmsOf, mustChange, targetType } from '@hsmlab/domain/cluster'
 import type { Step } from './plan.ts'
-import { type PlanContext, remaining, stepOn } from './plan-context.ts'
+import { type PlanContext, remainingMillis, stepOn } from './plan-context.ts'
 
 /** True if all HSMs have installed the membership that limits writes. */
 const isLimited = (cluster: Cluster, { sight }: PlanContext): boolean =>
@@ -37,6 +37,6 @@ export const typeChangeSteps = (cluster: Cluster, context: PlanContext): Readonl
   const steps = coming === undefined ? farewell(cluster, next, context) : []
   if (isTurningBack(cluster)) return steps
   const since = coming?.since ?? typeChange.since
-  const waitMillis = remaining(context, since, context.settings.typeChangeMillisMax)
+  const waitMillis = remainingMillis(context, since, context.settings.typeChangeMillisMax)
   return [...steps, { kind: 'giveUpTypeChange', ...stepOn(cluster, next), waitMillis }]
 }

@@ -37,10 +37,10 @@ import {
 import type { AvailabilityZone, BackupId, ClusterId, HsmId } from '@hsmlab/domain'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { TransitionDelays } from './controller-env.ts'
-import { whyNotMade } from './hindrances.ts'
+import { blockedCreationMessage } from './hindrances.ts'
 import { backupSteps, type BackupStep, isBackupDue } from './plan-backups.ts'
 import { isBackupRequested } from './pace.ts'
-import { delayOf, type PlanContext, remaining, stepOn } from './plan-context.ts'
+import { delayOf, type PlanContext, remainingMillis, stepOn } from './plan-context.ts'
 import { typeChangeSteps } from './plan-type-change.ts'
 import type { Sighting } from './sightings.ts'
 
@@ -156,11 +156,11 @@ const isNextToJoin = (cluster: Cluster, hsm: Hsm, { sight, settings }: PlanConte
 
 const creationSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): ReadonlyArray<Step> => {
   invariant(hsm.state === 'CREATE_IN_PROGRESS', 'only a new HSM gets the steps of a creation')
-  const reason = hsm.isReplacement ? undefined : whyNotMade(hsm, context)
+  const reason = hsm.isReplacement ? undefined : blockedCreationMessage(hsm, context)
   if (reason !== undefined) return [{ kind: 'failCreation', ...stepOn(cluster, hsm), reason }]
   if (isBroken(context.sight(hsm.hsmId))) {
     // The pause limits replacements when every new HSM breaks.
-    const waitMillis = remaining(context, hsm.since, context.settings.silenceMillis)
+    const waitMillis = remainingMillis(context, hsm.since, context.settings.silenceMillis)
     return [{ kind: 'replace', ...stepOn(cluster, hsm), waitMillis }]
   }
   if (hsm.serialNumber === undefined) return [{ kind: 'provision', ...stepOn(cluster, hsm) }]
@@ -191,7 +191,7 @@ const handOverSteps = (cluster: Cluster, hsm: Hsm, context: PlanContext): Readon
   )
   if (hasPendingJoin && !hsms.some(({ state }) => state === 'ACTIVE')) return []
   const hasSuccessor = successorOf(cluster, hsm.hsmId) !== undefined
-  const waitMillis = hasSuccessor ? remaining(context, hsm.since, SUCCESSION_MILLIS) : 0
+  const waitMillis = hasSuccessor ? remainingMillis(context, hsm.since, SUCCESSION_MILLIS) : 0
   return [{ kind: 'handOver', ...stepOn(cluster, hsm), mayGiveUp: false, waitMillis }]
 }
 

@@ -6,7 +6,7 @@ import {
   Membership,
   type SignedMembership,
   trustAnchorStatement,
-  TrustAnchorsWanted,
+  TrustAnchorsRequest,
 } from '@hsmlab/protocol'
 
 const documentOf = (cluster: Cluster): string => {
@@ -43,7 +43,7 @@ export const signedTrustAnchors = (
   question: Uint8Array,
 ): NonNullable<ClusterMemberships['trustAnchors']> => {
   const wanted = question.length === 0 ? undefined : parseJsonBytes(question)
-  if (!TrustAnchorsWanted.is(wanted)) return []
+  if (!TrustAnchorsRequest.is(wanted)) return []
   return clusters.flatMap(({ clusterId, trustAnchor: certificate }) => {
     if (certificate === undefined || wanted.trustAnchorsBut.includes(clusterId)) return []
     const signature = toBase64(ed25519.sign(privateKey, trustAnchorStatement(clusterId, certificate)))

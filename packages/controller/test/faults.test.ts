@@ -2,7 +2,7 @@ import test from 'ava'
 import { fc, testProp } from '@fast-check/ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { canonicalControlPlane, hsmsOf, stateOf } from '@hsmlab/domain/cluster'
-import { type FoldEnd, replaying } from '@hsmlab/event-store'
+import { type FoldEnd, startReplay } from '@hsmlab/event-store'
 import { controllerFold } from '../src/controller-fold.ts'
 import { LAB_REGION, scriptedCertificates } from './lab/controller-lab.ts'
 import { openController } from '../src/open-controller.ts'
@@ -223,7 +223,7 @@ const payloads = async (lab: VirtualLab): Promise<ReadonlyArray<Uint8Array>> => 
 }
 
 const foldControllerLog = (log: ReadonlyArray<Uint8Array>, end?: FoldEnd) => {
-  const { apply, result } = replaying(controllerFold, end)
+  const { apply, result } = startReplay(controllerFold, end)
   log.forEach(apply)
   return result()
 }

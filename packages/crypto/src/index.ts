@@ -34,7 +34,7 @@ export { curveFault, keyFault, rsaSizeFault } from './key-fault.ts'
 export { type KeyForm, materialOf, publicForm, wrappedForm } from './key-forms.ts'
 export { openMaskedObject, sealMaskedObject } from './masked-object.ts'
 export {
-  allowed,
+  checkMechanism,
   allowsKeySize,
   type ClusterMode,
   mechanismInfo,

@@ -75,7 +75,7 @@ const VERBS: Readonly<Partial<Record<MechanismFunction, string>>> = {
   generate: 'generate a secret key',
   'generate-pair': 'generate a key pair',
 }
-const verbOf = (wanted: MechanismFunction): string => VERBS[wanted] ?? wanted
+const verbOf = (mechanismFunction: MechanismFunction): string => VERBS[mechanismFunction] ?? mechanismFunction
 
 export const unknownMechanism = (type: number): Rejection =>
   rejection(
@@ -84,13 +84,16 @@ export const unknownMechanism = (type: number): Rejection =>
     INSTEAD[type] ?? 'docs/reference/mechanisms.md lists those that it has.',
   )
 
-export const lackingFunction = ({ name, type, functions }: MechanismFacts, wanted: MechanismFunction): Rejection =>
+export const lackingFunction = (
+  { name, type, functions }: MechanismFacts,
+  mechanismFunction: MechanismFunction,
+): Rejection =>
   rejection(
     'CKR_MECHANISM_INVALID',
     functions.length === 0
-      ? `CloudHSM lists ${name}, but refuses to ${verbOf(wanted)} with it.`
-      : `${name} cannot ${verbOf(wanted)}. It can ${functions.map(verbOf).join(', ')}.`,
-    wanted === 'wrap' || wanted === 'unwrap' ? INSTEAD[type] : undefined,
+      ? `CloudHSM lists ${name}, but refuses to ${verbOf(mechanismFunction)} with it.`
+      : `${name} cannot ${verbOf(mechanismFunction)}. It can ${functions.map(verbOf).join(', ')}.`,
+    mechanismFunction === 'wrap' || mechanismFunction === 'unwrap' ? INSTEAD[type] : undefined,
   )
 
 const wrongKeyType = ({ name, keyTypes }: MechanismFacts, keyType: KeyTypeName | undefined): Rejection =>
@@ -102,11 +105,11 @@ const wrongKeyType = ({ name, keyTypes }: MechanismFacts, keyType: KeyTypeName |
 const notInFipsMode = (
   { name, fipsRefusal }: MechanismFacts,
   keyType: KeyTypeName,
-  wanted: MechanismFunction,
+  mechanismFunction: MechanismFunction,
 ): Rejection =>
   rejection(
     fipsRefusal,
-    `The cluster is in FIPS mode, and does not ${verbOf(wanted)} with ${name}.`,
+    `The cluster is in FIPS mode, and does not ${verbOf(mechanismFunction)} with ${name}.`,
     `${IN_FIPS_MODE[keyType] ?? ''}${NON_FIPS_HINT}`,
   )
 
@@ -117,19 +120,19 @@ const notInFipsMode = (
  * - CKR_KEY_TYPE_INCONSISTENT: wrong key type
  * - the code from the table: refused in FIPS mode
  */
-export const allowed = (
+export const checkMechanism = (
   type: number,
   mode: ClusterMode,
   keyType: KeyTypeName | undefined,
-  wanted: MechanismFunction,
+  mechanismFunction: MechanismFunction,
 ): Rejection | undefined => {
   const facts = mechanismFacts(type)
   if (facts === undefined) return unknownMechanism(type)
-  if (!facts.functions.includes(wanted)) return lackingFunction(facts, wanted)
+  if (!facts.functions.includes(mechanismFunction)) return lackingFunction(facts, mechanismFunction)
   const fits = keyType === undefined ? facts.keyTypes.length === 0 : facts.keyTypes.includes(keyType)
   if (!fits) return wrongKeyType(facts, keyType)
-  return mode === 'FIPS' && keyType !== undefined && facts.refusedInFips.includes(wanted)
-    ? notInFipsMode(facts, keyType, wanted)
+  return mode === 'FIPS' && keyType !== undefined && facts.refusedInFips.includes(mechanismFunction)
+    ? notInFipsMode(facts, keyType, mechanismFunction)
     : undefined
 }
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { CKF, CKM } from '@hsmlab/pkcs11'
 import {
-  allowed,
+  checkMechanism,
   allowsKeySize,
   mechanismFacts,
   mechanismInfo,
@@ -42,19 +42,19 @@ test('digests need no key and no hardware', (t) => {
 })
 
 test('in FIPS mode CKM_RSA_PKCS can sign but not encrypt', (t) => {
-  t.like(allowed(CKM.CKM_RSA_PKCS, 'FIPS', 'CKK_RSA', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
-  t.is(allowed(CKM.CKM_RSA_PKCS, 'NON_FIPS', 'CKK_RSA', 'decrypt'), undefined)
-  t.is(allowed(CKM.CKM_RSA_PKCS, 'FIPS', 'CKK_RSA', 'sign'), undefined)
+  t.like(checkMechanism(CKM.CKM_RSA_PKCS, 'FIPS', 'CKK_RSA', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
+  t.is(checkMechanism(CKM.CKM_RSA_PKCS, 'NON_FIPS', 'CKK_RSA', 'decrypt'), undefined)
+  t.is(checkMechanism(CKM.CKM_RSA_PKCS, 'FIPS', 'CKK_RSA', 'sign'), undefined)
 })
 
 test('an unknown mechanism has no info and is always refused', (t) => {
   t.is(mechanismInfo(CKM.CKM_CAMELLIA_ECB), undefined)
-  t.like(allowed(CKM.CKM_CAMELLIA_ECB, 'NON_FIPS', 'CKK_AES', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
+  t.like(checkMechanism(CKM.CKM_CAMELLIA_ECB, 'NON_FIPS', 'CKK_AES', 'decrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
 })
 
 test('a key of the wrong type for a mechanism is reported as inconsistent', (t) => {
-  t.like(allowed(CKM.CKM_ECDSA, 'FIPS', 'CKK_RSA', 'sign'), { _tag: 'CKR_KEY_TYPE_INCONSISTENT' })
-  t.is(allowed(CKM.CKM_SHA256, 'FIPS', undefined, 'digest'), undefined)
+  t.like(checkMechanism(CKM.CKM_ECDSA, 'FIPS', 'CKK_RSA', 'sign'), { _tag: 'CKR_KEY_TYPE_INCONSISTENT' })
+  t.is(checkMechanism(CKM.CKM_SHA256, 'FIPS', undefined, 'digest'), undefined)
 })
 
 test('FIPS mode refuses every function of some mechanisms', (t) => {
@@ -70,16 +70,16 @@ test('FIPS mode refuses every function of some mechanisms', (t) => {
 test('the standard PKCS#11 AES key wraps are listed but refused', (t) => {
   for (const type of [CKM.CKM_AES_KEY_WRAP, CKM.CKM_AES_KEY_WRAP_PAD]) {
     t.true(mechanismTypes().includes(type))
-    t.like(allowed(type, 'NON_FIPS', 'CKK_AES', 'wrap'), { _tag: 'CKR_MECHANISM_INVALID' })
+    t.like(checkMechanism(type, 'NON_FIPS', 'CKK_AES', 'wrap'), { _tag: 'CKR_MECHANISM_INVALID' })
   }
 })
 
 test('FIPS mode allows 3DES decryption but not encryption or key generation', (t) => {
-  t.like(allowed(CKM.CKM_DES3_KEY_GEN, 'FIPS', 'CKK_DES3', 'generate'), { _tag: 'CKR_FUNCTION_FAILED' })
+  t.like(checkMechanism(CKM.CKM_DES3_KEY_GEN, 'FIPS', 'CKK_DES3', 'generate'), { _tag: 'CKR_FUNCTION_FAILED' })
   for (const type of [CKM.CKM_DES3_ECB, CKM.CKM_DES3_CBC, CKM.CKM_DES3_CBC_PAD]) {
-    t.is(allowed(type, 'FIPS', 'CKK_DES3', 'decrypt'), undefined)
-    t.like(allowed(type, 'FIPS', 'CKK_DES3', 'encrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
-    t.is(allowed(type, 'NON_FIPS', 'CKK_DES3', 'encrypt'), undefined)
+    t.is(checkMechanism(type, 'FIPS', 'CKK_DES3', 'decrypt'), undefined)
+    t.like(checkMechanism(type, 'FIPS', 'CKK_DES3', 'encrypt'), { _tag: 'CKR_MECHANISM_INVALID' })
+    t.is(checkMechanism(type, 'NON_FIPS', 'CKK_DES3', 'encrypt'), undefined)
   }
 })
 

@@ -7,7 +7,7 @@ import { listenersOf } from './listeners.ts'
 import { type LogOwner, openEventStore } from './open-event-store.ts'
 import type { HasDisk } from './log-context.ts'
 import type { HasSha256 } from './seal.ts'
-import { type FoldState, foldFact, folding, type StateFold } from './state-fold.ts'
+import { type FoldState, foldFact, startFold, type StateFold } from './state-fold.ts'
 import { type Decision, type LogTrouble, type LogUnavailable, type StateLog, UNAVAILABLE } from './state-log.ts'
 import { startUpkeep, type Upkeep } from './upkeep.ts'
 
@@ -45,7 +45,7 @@ const openFolded = async <State, Event>(
   { fold, identity, macKey }: StateLogOptions<State, Event>,
   create: boolean,
 ): Promise<E.Either<OpenFailure | RecordUnreadable, OpenLog<State>>> => {
-  const { replay, result } = folding(fold)
+  const { replay, result } = startFold(fold)
   const store = await openEventStore(env, { identity, macKey, create, replay })()
   if (E.isLeft(store)) return store
   const folded = result()
@@ -102,7 +102,7 @@ export const openStateLog = async <State, Event>(
     ;[stopped, isRolledBack] = [{ kind: 'not-writable', cause }, false]
     logger.log('error', 'log: write failed, opening it again', { log: identity })
     upkeep.stop()
-    const { replay, result } = folding(fold)
+    const { replay, result } = startFold(fold)
     const read = await store.replay(replay)()
     const confirmed = result()
     if (E.isRight(read) && E.isRight(confirmed)) [folded, isRolledBack] = [confirmed.right, true]

@@ -5,7 +5,7 @@ import type { RecordUnreadable } from './failure.ts'
 import { type GappedLog, gappedLog } from './gapped-log.ts'
 import type { LogOwner } from './open-event-store.ts'
 import { type SalvageEnv, salvageLog } from './salvage.ts'
-import { folding, type StateFold } from './state-fold.ts'
+import { startFold, type StateFold } from './state-fold.ts'
 
 /** The recoverable content of a damaged log. */
 export type SalvagedState = Readonly<{
@@ -60,6 +60,6 @@ export const salvageState = async <State, Event>(
   const gapped =
     lost === 0
       ? undefined
-      : gappedLog(env, salvaged.right, ({ revision, state }) => folding(fold).replay.fromSnapshot(revision, state))
+      : gappedLog(env, salvaged.right, ({ revision, state }) => startFold(fold).replay.fromSnapshot(revision, state))
   return E.right({ gapped, payloads, lost, dropped: intact.length - payloads.length, isLossUnknown })
 }

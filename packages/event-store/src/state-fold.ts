@@ -69,7 +69,7 @@ export const snapshotOf = <State>(
   utf8Bytes(`{"version":${version},"at":${at},"causes":${JSON.stringify(causes.all())},"state":${stringify(state)}}`)
 
 /** Folds the snapshot and the records that a store hands to `replay`. */
-export const folding = <State, Event>(
+export const startFold = <State, Event>(
   fold: StateFold<State, Event>,
 ): Readonly<{ replay: Replay; result: () => E.Either<RecordUnreadable, FoldState<State>> }> => {
   const folded = nothingFolded(fold)
@@ -99,7 +99,7 @@ export const folding = <State, Event>(
 export type FoldEnd = Readonly<{ length?: number; atMicros?: number }>
 
 /** Folds a log from its first record. `apply` takes the next payload, and returns false when the replay has ended. */
-export const replaying = <State, Event>(
+export const startReplay = <State, Event>(
   { empty, evolve, facts }: StateFold<State, Event>,
   { length: last = Infinity, atMicros = Infinity }: FoldEnd = {},
 ): Readonly<{

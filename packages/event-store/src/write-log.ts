@@ -15,9 +15,9 @@ export const writeLog = async (
   payloads: ReadonlyArray<Uint8Array>,
   bootCounter = 0,
 ): Promise<E.Either<OpenFailure | AppendRefusal, void>> => {
-  const made = await openEventStore(env, { ...owner, create: true })()
-  if (E.isLeft(made)) return made
-  const store = made.right
+  const created = await openEventStore(env, { ...owner, create: true })()
+  if (E.isLeft(created)) return created
+  const store = created.right
   let failure: E.Either<AppendRefusal, never> | undefined
   let waiting = 0
   for (const [position, payload] of payloads.entries()) {

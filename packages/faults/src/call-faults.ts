@@ -13,7 +13,7 @@ import { rngOf } from './rng.ts'
 
 export type Api = 'pkcs11' | 'aws'
 
-type Given = Readonly<{
+type CallFaultOptions = Readonly<{
   error?: string
   status?: number
   rate?: string
@@ -36,7 +36,7 @@ type Rule = {
   readonly percent: number
   readonly latencyMillis: number
   readonly error: CallError | undefined
-  readonly loss: Given['lose']
+  readonly loss: CallFaultOptions['lose']
   readonly isAfter: boolean
   readonly hangs: boolean
   readonly stale: Omit<Staleness, 'isHealed'> | undefined
@@ -50,7 +50,7 @@ type Rule = {
   isHealed: boolean
 }
 
-const ruleOf = ({ fault }: Fault, pattern: string, given: Given): Rule => {
+const ruleOf = ({ fault }: Fault, pattern: string, given: CallFaultOptions): Rule => {
   const { error: code, status, rate = '100%', latency, lose, nth, times, after = false, hang = false } = given
   const message = `hsmlab chaos ${fault} asked for this error. End it with: hsmlab chaos heal`
   return {

@@ -230,20 +230,20 @@ test('a paused service does nothing, and runs its queued work in order when it r
   const [proxy, audit] = [room('proxy'), room('audit')]
   const got = heard(proxy.ports.bus, PROXY)
   const sent = heard(audit.ports.bus, HSM_A)
-  const ran: string[] = []
-  proxy.ports.clock.after(50, () => void ran.push('timer'))
-  const cancel = proxy.ports.clock.after(60, () => void ran.push('cancelled'))
+  const results: string[] = []
+  proxy.ports.clock.after(50, () => void results.push('timer'))
+  const cancel = proxy.ports.clock.after(60, () => void results.push('cancelled'))
   proxy.ports.bus.serve(subject('proxy.here'), async () => Uint8Array.of(1))
   proxy.set(faultsOf({ fault: 'pause-service', service: 'proxy' }))
   sendMany(audit.ports.bus, PROXY, 3)
   sendMany(proxy.ports.bus, HSM_A, 3)
   const asking = audit.ports.bus.request(subject('proxy.here'), Uint8Array.of(1), 5000)()
   await clock.advance(1000)
-  t.deepEqual([got, sent, ran], [[], [], []])
+  t.deepEqual([got, sent, results], [[], [], []])
   cancel()
   proxy.set(faultsOf())
   await clock.advance(0)
-  t.deepEqual([got, sent, ran], [[0, 1, 2], [0, 1, 2], ['timer']])
+  t.deepEqual([got, sent, results], [[0, 1, 2], [0, 1, 2], ['timer']])
   t.true(E.isRight(await asking))
 })
 

@@ -40,13 +40,13 @@ test('a full queue refuses tasks, and accepts them again when it has room', asyn
 })
 
 const makeKey = async (application: Application): Promise<KeyHandle> => {
-  const made = await application.generateKeyPair(
+  const created = await application.generateKeyPair(
     { CKA_TOKEN: true, CKA_VERIFY: true, CKA_EC_PARAMS: toBase64(ecParams('secp256r1')) },
     { CKA_TOKEN: true, CKA_SIGN: true },
     { mechanism: CKM.CKM_EC_KEY_PAIR_GEN, tag: 0 },
   )
-  if (E.isLeft(made)) throw new Error(made.left.message)
-  return made.right.privateKey.handle
+  if (E.isLeft(created)) throw new Error(created.left.message)
+  return created.right.privateKey.handle
 }
 
 const ECDSA = { type: CKM.CKM_ECDSA, parameter: NO_PARAMETER }

@@ -68,9 +68,9 @@ const lab = (options: Partial<ChannelServerOptions> = {}) => {
   const named = { clusterId: CLUSTER, ...PLACE, staticKey: staticKey.publicKey }
   const connect = async () => shakeHands({ bus, engine, settled }, named)
   const connected = async () => {
-    const made = await connect()
-    if (made === undefined) throw new Error('the HSM takes no channel')
-    return made
+    const created = await connect()
+    if (created === undefined) throw new Error('the HSM takes no channel')
+    return created
   }
   const replay = () => handshakeMessage({ bus, engine, settled }, named)
   return { bus, clock, server, settled, connect, connected, replay, ended, asked, channels, inUse }

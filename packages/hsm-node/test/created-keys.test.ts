@@ -46,10 +46,10 @@ test('a repeated command creates its key only once', async (t) => {
     t.is(typeof first, 'number')
     t.is(await settled(create(raw, session, request)), first)
   }
-  const made = (await loggedEvents(cluster, 0)).filter(
+  const created = (await loggedEvents(cluster, 0)).filter(
     ({ type }) => type === 'KeyCreated' || type === 'SessionKeyCreated',
   )
-  t.is(made.length, 2)
+  t.is(created.length, 2)
   await cluster.close()
 })
 

@@ -13,16 +13,16 @@ test('a retried key generation returns the original key, even on another session
   const request = raw.aesRequest()
   const pair = raw.pairRequest()
   const first = await raw.loggedIn()
-  const made = await settled(raw.json('generateKey', first, request))
+  const created = await settled(raw.json('generateKey', first, request))
   const madePair = await settled(raw.json('generateKeyPair', first, pair))
   const second = await raw.loggedIn()
-  t.deepEqual(await settled(raw.json('generateKey', second, request)), made)
+  t.deepEqual(await settled(raw.json('generateKey', second, request)), created)
   await settled(cluster.hsms[0]!.crash())
   await settled(cluster.open(0))
   await clock.advance(1000)
   raw = await rawChannel(cluster, 0)
   const third = await raw.loggedIn()
-  t.deepEqual(await settled(raw.json('generateKey', third, request)), made)
+  t.deepEqual(await settled(raw.json('generateKey', third, request)), created)
   t.deepEqual(await settled(raw.json('generateKeyPair', third, pair)), madePair)
   t.is(cluster.hsms[0]?.describe().keys, 3)
   const wrongKind = await settled(raw.json('generateKey', third, { ...request, commandId: pair.commandId }))
@@ -36,9 +36,9 @@ test('retrying the generation or destruction of a session key logs it only once'
   const raw = await rawChannel(cluster, 0)
   const session = await raw.loggedIn()
   const request = raw.pairRequest(false)
-  const made = await settled(raw.json('generateKeyPair', session, request))
-  t.deepEqual(await settled(raw.json('generateKeyPair', session, request)), made)
-  const handle = made.reply!.privateKey.handle
+  const created = await settled(raw.json('generateKeyPair', session, request))
+  t.deepEqual(await settled(raw.json('generateKeyPair', session, request)), created)
+  const handle = created.reply!.privateKey.handle
   t.is((await settled(raw.sign(session, handle))).ckr, 'CKR_OK')
   const destroy = { commandId: freshId(), handle }
   t.is((await settled(raw.json('destroyKey', session, destroy))).ckr, 'CKR_OK')
@@ -59,9 +59,9 @@ test('only the token key of a mixed pair outlives its session, and a retry retur
       ...raw.pairRequest(isPrivateKept),
       publicTemplate: raw.pairRequest(!isPrivateKept).publicTemplate,
     }
-    const made = await settled(raw.json('generateKeyPair', session, request))
-    t.deepEqual(await settled(raw.json('generateKeyPair', session, request)), made)
-    const { publicKey, privateKey } = made.reply!
+    const created = await settled(raw.json('generateKeyPair', session, request))
+    t.deepEqual(await settled(raw.json('generateKeyPair', session, request)), created)
+    const { publicKey, privateKey } = created.reply!
     t.deepEqual([publicKey.attributes.CKA_TOKEN, privateKey.attributes.CKA_TOKEN], [!isPrivateKept, isPrivateKept])
     t.is((await settled(raw.sign(session, privateKey.handle))).ckr, 'CKR_OK')
     t.is((await settled(raw.sign(other, privateKey.handle))).ckr, isPrivateKept ? 'CKR_OK' : 'CKR_KEY_HANDLE_INVALID')
@@ -96,8 +96,8 @@ test('a key can be shared only with existing crypto users, and a share with any 
     const refused = await settled(application.generateKey(template, { ...options, sharedWith: [stranger] }))
     t.like(refused, { left: { _tag: 'CKR_ATTRIBUTE_VALUE_INVALID' } })
   }
-  const made = await settled(application.generateKey(template, { ...options, sharedWith: [odd] }))
-  t.like(made, { _tag: 'Right', right: { sharedWith: [odd] } })
+  const created = await settled(application.generateKey(template, { ...options, sharedWith: [odd] }))
+  t.like(created, { _tag: 'Right', right: { sharedWith: [odd] } })
   await settled(cluster.hsms[1]!.crash())
   await settled(cluster.open(1))
   await clock.advance(3000)
@@ -160,8 +160,8 @@ test('each role may perform exactly its permitted operations on keys and users',
     shared: await raw.loggedIn('crypto-user', 'user3'),
   }
   const request = { ...raw.pairRequest(), sharedWith: ['user3' as Username] }
-  const made = await settled(raw.json('generateKeyPair', sessions.owner, request))
-  const { publicKey, privateKey } = made.reply!
+  const created = await settled(raw.json('generateKeyPair', sessions.owner, request))
+  const { publicKey, privateKey } = created.reply!
   const { handle } = privateKey
   const copy = await settled(raw.json('extractKey', sessions.owner, { handle }))
   const { record } = copy.reply!
@@ -229,8 +229,8 @@ test('a replicated deletion is refused if it comes from another user or its tomb
   await settled(admin.createUser('user2' as Username, 'crypto-user', new TextEncoder().encode('password1')))
   const first = await rawChannel(cluster, 0)
   const owner = await first.loggedIn()
-  const made = await settled(first.json('generateKey', owner, first.aesRequest()))
-  const { handle } = made.reply!.key
+  const created = await settled(first.json('generateKey', owner, first.aesRequest()))
+  const { handle } = created.reply!.key
   const { record } = (await settled(first.json('extractKey', owner, { handle }))).reply!
   const second = await rawChannel(cluster, 1)
   const own = await second.loggedIn()

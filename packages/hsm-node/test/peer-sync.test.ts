@@ -14,9 +14,9 @@ const tapRequests = (
 ): void => {
   const { request } = bus
   Object.assign(bus, {
-    request: (...asked: Parameters<typeof request>) => {
-      const instead = see(asked[0], asked[1])
-      return instead === undefined ? request(...asked) : () => instead
+    request: (...args: Parameters<typeof request>) => {
+      const instead = see(args[0], args[1])
+      return instead === undefined ? request(...args) : () => instead
     },
   })
 }

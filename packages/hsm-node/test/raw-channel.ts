@@ -125,9 +125,9 @@ export const rawChannel = async (cluster: RealCluster, zone: number) => {
     template: { CKA_TOKEN: isToken, CKA_VALUE_LEN: 32 },
   })
   const makePair = async (session: number, isToken = true) => {
-    const made = await settled(json('generateKeyPair', session, pairRequest(isToken)))
-    if (made.reply === undefined) throw new Error(made.ckr)
-    return made.reply
+    const created = await settled(json('generateKeyPair', session, pairRequest(isToken)))
+    if (created.reply === undefined) throw new Error(created.ckr)
+    return created.reply
   }
 
   return {

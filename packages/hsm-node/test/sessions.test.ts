@@ -113,12 +113,12 @@ test('a key is not created if its user logs out during the generation', async (t
     },
   })
   for (const isToken of [true, false]) {
-    const made = raw.json('generateKeyPair', session, raw.rsaRequest(isToken))
+    const created = raw.json('generateKeyPair', session, raw.rsaRequest(isToken))
     await clock.advance(50)
     await settled(raw.json('logout', session, {}))
     t.is((await settled(raw.withPassword('login', session, 'crypto-user', 'user2'))).ckr, 'CKR_OK')
     held.release()
-    t.is((await settled(made)).ckr, 'CKR_USER_NOT_LOGGED_IN')
+    t.is((await settled(created)).ckr, 'CKR_USER_NOT_LOGGED_IN')
     const found = await settled(raw.json('findKeys', session, { filter: {}, after: 0, limit: 10 }))
     t.deepEqual(found.reply?.keys, [])
     await settled(raw.json('logout', session, {}))

@@ -17,11 +17,11 @@ import {
 } from '@hsmlab/protocol'
 
 type Lab = Readonly<{ bus: Bus; engine: CryptoEngine; settled: <A>(promise: Promise<A>) => Promise<A> }>
-type Named = Readonly<{ clusterId: string; hsmId: string; availabilityZone: string; staticKey: Uint8Array }>
+type HsmIdentity = Readonly<{ clusterId: string; hsmId: string; availabilityZone: string; staticKey: Uint8Array }>
 
 const names = seededRandom('proxies')
 
-const opening = ({ engine }: Lab, { clusterId, hsmId, staticKey }: Named) => {
+const opening = ({ engine }: Lab, { clusterId, hsmId, staticKey }: HsmIdentity) => {
   const shake = handshake(engine, {
     pattern: 'NK',
     role: 'initiator',
@@ -34,10 +34,10 @@ const opening = ({ engine }: Lab, { clusterId, hsmId, staticKey }: Named) => {
 }
 
 /** The first message of a handshake, which an eavesdropper on the bus could replay. */
-export const handshakeMessage = (lab: Lab, named: Named): Uint8Array => opening(lab, named).message
+export const handshakeMessage = (lab: Lab, named: HsmIdentity): Uint8Array => opening(lab, named).message
 
 /** Opens a channel to an HSM. Returns `undefined` if the HSM does not accept it. */
-export const shakeHands = async (lab: Lab, named: Named) => {
+export const shakeHands = async (lab: Lab, named: HsmIdentity) => {
   const { bus, engine, settled } = lab
   const { shake, proxyId, message } = opening(lab, named)
   const reply = await settled(bus.request(subject(subjects.handshake(named)), message, 1000)())

@@ -137,12 +137,12 @@ export const openEmbeddedServices = async (
   const clients = async (): Promise<ReadonlyArray<ClusterClient>> =>
     (await Promise.all(all.map(async (service) => (await service.clients?.()) ?? []))).flat()
   const makeReady: EmbeddedServices['makeReady'] = async (wanted) => {
-    const made = await setUp(wanted, deps, apis)
-    if (E.isLeft(made)) return made
+    const created = await setUp(wanted, deps, apis)
+    if (E.isLeft(created)) return created
     // Clients would wait in vain for a controller whose log is damaged.
     const listed = await apis.controller.clusters()
     if (E.isRight(listed) && !listed.right.problems.some(({ kind }) => kind === 'damaged')) await clients()
-    return made
+    return created
   }
   const ready = () => Promise.all(all.map(async (service) => service.ready?.()))
   return E.right({ root, file, controlled: { apis, services, metrics }, clients, ready, makeReady })

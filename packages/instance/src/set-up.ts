@@ -27,10 +27,10 @@ export const setUp = async (
 ): Promise<E.Either<StartFailure, ReadyMade | undefined>> => {
   // A request that fails is repeated with the next poll of the cluster.
   const hurry: ReadyMadeDeps['hurry'] = (clusterId) => apis.controller.hurry({ clusterId })
-  const made = empty ? E.right(undefined) : await makeReadyMade({ ...deps, hurry }, mode)
-  if (E.isLeft(made)) return made
+  const created = empty ? E.right(undefined) : await makeReadyMade({ ...deps, hurry }, mode)
+  if (E.isLeft(created)) return created
   const switched = await writeSwitches(deps.dataDirectory, switches)
   if (E.isLeft(switched)) return switched
   const fixed = await makeFixtures(fixtures, { clientSocket: deps.clientSocket, apis, isEmpty: empty })
-  return E.isLeft(fixed) ? fixed : made
+  return E.isLeft(fixed) ? fixed : created
 }

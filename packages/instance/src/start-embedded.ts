@@ -106,8 +106,8 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   if (E.isLeft(operator)) return abandon(closers, operator.left)
   closers.push(operator.right.close)
 
-  const made = await current.makeReady(options)
-  if (E.isLeft(made)) return abandon(closers, made.left)
+  const created = await current.makeReady(options)
+  if (E.isLeft(created)) return abandon(closers, created.left)
   const resetListeners: Array<() => void> = []
   resets.open({
     root,
@@ -144,7 +144,7 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   let stopping: Promise<void> | undefined
   return E.right({
     instance: file,
-    readyMade: made.right,
+    readyMade: created.right,
     stopRequested,
     clients: () => current.clients(),
     onReset: (listener) => void resetListeners.push(listener),

@@ -10,16 +10,16 @@ const [ONE, OTHER, READY_MADE] = ['111122223333', '444455556666', '000000000000'
 const read = (file: string | object, ...accounts: ReadonlyArray<string>) =>
   readFixtures(typeof file === 'string' ? file : JSON.stringify(file), 'f.yaml', accounts)
 
-const fixturesOf = (...asked: Parameters<typeof read>): Fixtures =>
+const fixturesOf = (...args: Parameters<typeof read>): Fixtures =>
   E.getOrElse((problem: string): Fixtures => {
     throw new Error(problem)
-  })(read(...asked))
+  })(read(...args))
 
-const problemOf = (...asked: Parameters<typeof read>): string =>
+const problemOf = (...args: Parameters<typeof read>): string =>
   E.match(
     (problem: string) => problem,
     () => 'accepted',
-  )(read(...asked))
+  )(read(...args))
 
 test('unquoted digits get a hint to add quotes, and the error does not echo a password', (t) => {
   const problem = problemOf('users:\n  - name: app\n    password: 12345678\n')

@@ -155,15 +155,15 @@ test('an unreadable key file is named in the error', async (t) => {
 
 /** An instance with a log in each folder, as a start leaves it. */
 const withLogs = async (t: ExecutionContext) => {
-  const made = await lab(t)
-  const first = right(await made.open())
+  const created = await lab(t)
+  const first = right(await created.open())
   await keepInstance(first)
   const write = async (folder: string): Promise<void> => {
-    await mkdir(join(made.folder, folder), { recursive: true })
-    await writeFile(join(made.folder, folder, 'CURRENT'), '')
+    await mkdir(join(created.folder, folder), { recursive: true })
+    await writeFile(join(created.folder, folder, 'CURRENT'), '')
   }
   await Promise.all(['controller', 'audit'].map(write))
-  return { ...made, first, keyFile: (name: string) => join(made.folder, 'keys', `${name}.json`) }
+  return { ...created, first, keyFile: (name: string) => join(created.folder, 'keys', `${name}.json`) }
 }
 
 test('a service that an older version lacked gets keys and a log, and the other services keep theirs', async (t) => {

@@ -46,15 +46,15 @@ export const whatOf = <Name extends Kind>(action: Action | undefined, kind: Name
 const isNamed = (found: string | undefined, name: string): boolean => found?.replace(/[-_]\d+$/, '') === name
 
 /** The created key, if it has the label from the step's command. Keys of other programs complete no step. */
-export const keyMade = (action: Action, label: string): WhatOf<'KeyMade'> | undefined => {
-  const made = whatOf(action, 'KeyMade')
-  return isNamed(made?.label, label) ? made : undefined
+export const createdKey = (action: Action, label: string): WhatOf<'KeyMade'> | undefined => {
+  const created = whatOf(action, 'KeyMade')
+  return isNamed(created?.label, label) ? created : undefined
 }
 
 /** The ARN of the created KMS key, if it has the description from the step's command. */
-export const kmsKeyMade = (action: Action, description: string): string | undefined => {
-  const made = whatOf(action, 'KmsKeyMade')
-  return made?.description === description ? made.arn : undefined
+export const createdKmsKeyArn = (action: Action, description: string): string | undefined => {
+  const created = whatOf(action, 'KmsKeyMade')
+  return created?.description === description ? created.arn : undefined
 }
 
 /** The user that was created, if it has the name of the step's command. */
@@ -86,9 +86,9 @@ export const onCluster = <Name extends Kind>(
     : undefined
 
 /** The error code of a refused Decrypt or GetObject, if it involves the KMS key that an earlier step created. */
-export const readRefused = (action: Action, made: Action | undefined): string | undefined => {
+export const readRefused = (action: Action, created: Action | undefined): string | undefined => {
   const refused = whatOf(action, 'CallRefused')
-  const isOfKey = refused?.keyArns.includes(whatOf(made, 'KmsKeyMade')?.arn ?? '') === true
+  const isOfKey = refused?.keyArns.includes(whatOf(created, 'KmsKeyMade')?.arn ?? '') === true
   return isOfKey && /^(GetObject|Decrypt)$/.test(refused.operation) ? refused.code : undefined
 }
 

@@ -154,8 +154,8 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     },
     runScenario: async ({ name }, { emit, onGone }) => {
       const print = (text: string): void => void emit({ text })
-      const ran = await (deps.scenarios?.run(name, print, onGone) ?? noScenariosHere)
-      return E.map((report: unknown) => ({ report }))(ran)
+      const result = await (deps.scenarios?.run(name, print, onGone) ?? noScenariosHere)
+      return E.map((report: unknown) => ({ report }))(result)
     },
   }
 }

@@ -1,7 +1,7 @@
 import test from 'ava'
 import { CKA, CKM } from '@hsmlab/pkcs11'
 import { execute, requireProgram } from '@hsmlab/ports/programs'
-import { openHouse } from './support/house.ts'
+import { openTokenServer } from './support/house.ts'
 import { compile, requireModule, sources } from './support/native.ts'
 import { startProgram } from './support/script.ts'
 
@@ -22,9 +22,9 @@ test('valgrind finds no error in a program that signs, forks and loses its conne
   if (module === undefined) return
   const valgrind = requireProgram(t, 'valgrind')
   if (valgrind === undefined) return
-  const house = await openHouse(t)
+  const tokenServer = await openTokenServer(t)
   const options = ['--quiet', '--error-exitcode=9', '--leak-check=full', '--errors-for-leak-kinds=definite']
-  const env = { HSMLAB_PKCS11_SOCKET: house.socket }
+  const env = { HSMLAB_PKCS11_SOCKET: tokenServer.socket }
   const program = await startProgram(t, module, env, [valgrind, ...options])
   await program.done('initialize')
   const session = await program.done('open', 1)
@@ -41,13 +41,13 @@ test('valgrind finds no error in a program that signs, forks and loses its conne
   await program.say('fork')
   await program.done('slots')
   t.is(await program.code('exit'), 'CKR_OK')
-  await house.stop()
+  await tokenServer.stop()
   t.is(await program.code('info', session), 'CKR_DEVICE_ERROR')
-  await house.start()
+  await tokenServer.start()
   await program.done('begin', 'digest', session, CKM.CKM_SHA256, 0)
   // Stops the server between two steps of an operation.
-  await house.stop()
-  await house.start()
+  await tokenServer.stop()
+  await tokenServer.start()
   t.is(await program.code('part', 'digest', session, '00'), 'CKR_OPERATION_NOT_INITIALIZED')
   await program.done('finalize')
   t.is(await program.end(), 0)

@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { execute, leaveOut, NODE, type Program, requireProgram } from '@hsmlab/ports/programs'
-import { openHouse } from './support/house.ts'
+import { openTokenServer } from './support/house.ts'
 import { compileFor, copySources } from './support/native.ts'
 
 /** The modules that the package ships for machines without a C compiler. */
@@ -41,11 +41,13 @@ for (const { name, processor, compiler, emulator } of MACHINES) {
     const folder = copySources()
     await build(folder)
     const module = moduleIn(folder, processor)
-    const house = await openHouse(t)
+    const tokenServer = await openTokenServer(t)
     const program = await compileFor(cc, 'threads')
-    const words = [...options, program, module, PIN, '20']
-    await t.notThrowsAsync(execute(launcher, words, { env: { ...process.env, HSMLAB_PKCS11_SOCKET: house.socket } }))
-    t.is(house.connections(), 1)
+    const args = [...options, program, module, PIN, '20']
+    await t.notThrowsAsync(
+      execute(launcher, args, { env: { ...process.env, HSMLAB_PKCS11_SOCKET: tokenServer.socket } }),
+    )
+    t.is(tokenServer.connections(), 1)
     const versions = await versionsOf(readelf, module)
     t.true(versions.length > 30)
     t.true(Math.max(...versions) <= OLDEST_GLIBC, String(Math.max(...versions)))

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { CKM, CKR } from '@hsmlab/pkcs11'
 import { execute } from '@hsmlab/ports/programs'
-import { type House, openHouse } from './support/house.ts'
+import { type TokenServer, openTokenServer } from './support/house.ts'
 import { compile, keySources, makeFolder, requireModule, sources } from './support/native.ts'
 import { startProgram } from './support/script.ts'
 
@@ -11,9 +11,9 @@ const PIN = 'user1:password1'
 const THREADS = 8
 
 /** Runs native/reasons.c and returns its output lines. */
-const failInThreads = async (house: House, rounds: number): Promise<ReadonlyArray<string>> => {
+const failInThreads = async (tokenServer: TokenServer, rounds: number): Promise<ReadonlyArray<string>> => {
   const program = await compile('reasons', ...sources, ...keySources)
-  const env = { ...process.env, ...house.env, CLOUDHSM_PIN: PIN }
+  const env = { ...process.env, ...tokenServer.env, CLOUDHSM_PIN: PIN }
   return (await execute(program, [String(rounds)], { env })).stdout.trim().split('\n')
 }
 
@@ -21,10 +21,10 @@ const isOfInstance = (line: string): boolean => line.startsWith('0 ')
 
 test('each engine or provider thread gets the complete reason for its own failed call', async (t) => {
   if (requireModule(t) === undefined) return
-  const house = await openHouse(t)
+  const tokenServer = await openTokenServer(t)
   let code = 0x8000_0000
-  house.refuseWith(() => ({ code: (code += 1), texts: ['', '', `0x${code.toString(16)}${'.'.repeat(800)}cure`] }))
-  const lines = await failInThreads(house, 20)
+  tokenServer.refuseWith(() => ({ code: (code += 1), texts: ['', '', `0x${code.toString(16)}${'.'.repeat(800)}cure`] }))
+  const lines = await failInThreads(tokenServer, 20)
   t.is(lines.length, THREADS * 20 * 2)
   for (const line of lines) {
     t.regex(line, isOfInstance(line) ? /value (0x\w+)\): \1\.{800}cure$/ : /^(0x\w+) .* has no private key \1\. /)
@@ -33,15 +33,15 @@ test('each engine or provider thread gets the complete reason for its own failed
 
 test('when hsmlab sends fewer texts, the reason is the last text and never comes from an earlier call', async (t) => {
   if (requireModule(t) === undefined) return
-  const house = await openHouse(t)
+  const tokenServer = await openTokenServer(t)
   const olderWays = [
     [['', 'the line for the log'], /\): the line for the log$/],
     [['the text for the terminal'], /\): the text for the terminal$/],
     [[], /\): hsmlab gave no reason/],
   ] as const
   for (const [texts, reason] of olderWays) {
-    house.refuseWith(() => ({ code: CKR.CKR_FUNCTION_NOT_SUPPORTED, texts }))
-    const lines = (await failInThreads(house, 1)).filter(isOfInstance)
+    tokenServer.refuseWith(() => ({ code: CKR.CKR_FUNCTION_NOT_SUPPORTED, texts }))
+    const lines = (await failInThreads(tokenServer, 1)).filter(isOfInstance)
     t.is(lines.length, THREADS)
     for (const line of lines) t.regex(line, reason)
   }
@@ -58,9 +58,9 @@ const makeLog = (t: ExecutionContext): Readonly<{ settings: string; lines: () =>
 test('calls that the module rejects are logged and reported to hsmlab, even before C_Initialize', async (t) => {
   const module = requireModule(t)
   if (module === undefined) return
-  const house = await openHouse(t)
+  const tokenServer = await openTokenServer(t)
   const log = makeLog(t)
-  const program = await startProgram(t, module, { ...house.env, CLOUDHSM_CONFIG_FILENAME: log.settings })
+  const program = await startProgram(t, module, { ...tokenServer.env, CLOUDHSM_CONFIG_FILENAME: log.settings })
   t.is(await program.code('slots'), 'CKR_CRYPTOKI_NOT_INITIALIZED')
   await program.done('initialize')
   const session = await program.done('open', 1)
@@ -72,8 +72,8 @@ test('calls that the module rejects are logged and reported to hsmlab, even befo
     'C_GetSlotList: CKR_CRYPTOKI_NOT_INITIALIZED: C_Initialize was not called, or has failed, or C_Finalize was called since',
     'C_GenerateRandom: CKR_SESSION_HANDLE_INVALID: This process has no session 7: it was closed, or never opened, or hsmlab was reset. A child process opens its own sessions',
   ])
-  t.deepEqual(house.refusals, log.lines())
-  await house.stop()
+  t.deepEqual(tokenServer.refusals, log.lines())
+  await tokenServer.stop()
   t.is(await program.code('info', session), 'CKR_DEVICE_ERROR')
   t.regex(log.lines().at(-1) ?? '', /^C_GetSessionInfo: CKR_DEVICE_ERROR: .*connection to hsmlab/)
 })

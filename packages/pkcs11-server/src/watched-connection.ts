@@ -15,7 +15,7 @@ import type { CryptokiConnection } from './cryptoki-connection.ts'
 import { unusableKeys } from './unusable-keys.ts'
 
 type Values = ReadonlyArray<unknown>
-type Run = (...values: Values) => Reply<unknown>
+type CallHandler = (...values: Values) => Reply<unknown>
 type InitName = Extract<Pkcs11Function, `${string}Init`>
 
 const OPERATION = /^(C_(?:Encrypt|Decrypt|Digest|Sign|Verify))(?:Init|Update|Final)?$/
@@ -69,7 +69,7 @@ const faultedCall = async (
   try {
     const refusal = await suffer(before, false)
     if (refusal !== undefined) return refusal
-    const answer = await (connection[name] as Run)(...(pin === undefined ? values : values.with(2, pin)))
+    const answer = await (connection[name] as CallHandler)(...(pin === undefined ? values : values.with(2, pin)))
     return (await suffer(after, E.isRight(answer))) ?? answer
   } finally {
     pin?.fill(0)
@@ -90,8 +90,8 @@ export const watchedConnection = (connection: CryptokiConnection, watch: CallWat
     if (connection.isLaterPart(session)) continuing.add(session)
     return usual
   }
-  const watched = (name: Pkcs11Function): Run => {
-    const run = connection[name] as Run
+  const watched = (name: Pkcs11Function): CallHandler => {
+    const run = connection[name] as CallHandler
     const isUncounted = uncounted(name)
     return (...values) => {
       if (isUncounted(values)) return run(...values)

@@ -86,8 +86,8 @@ const importedKeys = (): Readonly<Partial<Record<ObjectKind, Template>>> => {
   }
 }
 
-const kindsOf = (made: Readonly<Partial<Record<ObjectKind, Template>>>) =>
-  Object.entries(made) as ReadonlyArray<readonly [ObjectKind, Template]>
+const kindsOf = (created: Readonly<Partial<Record<ObjectKind, Template>>>) =>
+  Object.entries(created) as ReadonlyArray<readonly [ObjectKind, Template]>
 
 const start = (t: ExecutionContext): Promise<Running> => program(t, {}, { mode: 'NON_FIPS' })
 

@@ -9,11 +9,11 @@ import type { CkrName } from './ckr.ts'
  */
 export type Rejection = Readonly<{ _tag: CkrName; hsmReturn: number; message: string; cure?: string }>
 
-export const rejection = (code: CkrName, message: string, cure?: string): Rejection =>
-  cure === undefined ? { _tag: code, hsmReturn: 0, message } : { _tag: code, hsmReturn: 0, message, cure }
+export const rejection = (code: CkrName, message: string, fix?: string): Rejection =>
+  fix === undefined ? { _tag: code, hsmReturn: 0, message } : { _tag: code, hsmReturn: 0, message, cure: fix }
 
-export const refuse = (code: CkrName, message: string, cure?: string): E.Either<Rejection, never> =>
-  E.left(rejection(code, message, cure))
+export const refuse = (code: CkrName, message: string, fix?: string): E.Either<Rejection, never> =>
+  E.left(rejection(code, message, fix))
 
 /** Formats the cause and the hint as one line. */
 export const reasonOf = ({ message, cure }: Readonly<{ message: string; cure?: string | undefined }>): string =>

@@ -57,7 +57,7 @@ export interface DatabaseEngine {
   /** Creates the files of a new server and returns its version. `database` names a database to create for the master user. */
   readonly make: (
     files: DatabaseFiles,
-    made: Readonly<{ version: string; login: DatabaseLogin; database: string | undefined }>,
+    created: Readonly<{ version: string; login: DatabaseLogin; database: string | undefined }>,
   ) => AsyncResult<string>
   /** Resolves when the server accepts connections. */
   readonly start: (files: DatabaseFiles, server: DatabaseServer) => AsyncResult<RunningDatabase>

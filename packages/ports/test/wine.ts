@@ -15,12 +15,12 @@ export type WineOptions = Readonly<{
 }>
 
 /** `text` is all that it printed, standard output first. Lines end with `\n`. */
-export type WineRan = Readonly<{ status: number | null; stdout: string; stderr: string; text: string }>
+export type WineResult = Readonly<{ status: number | null; stdout: string; stderr: string; text: string }>
 
 export type WineProcess = Readonly<{
   /** The program's output so far. */
-  printed: () => WineRan
-  ended: Promise<WineRan>
+  printed: () => WineResult
+  ended: Promise<WineResult>
   /** SIGINT arrives as Ctrl-C, and SIGKILL terminates the program immediately. */
   kill: (signal: 'SIGINT' | 'SIGKILL') => void
 }>
@@ -34,7 +34,7 @@ export type Wine = Readonly<{
   /** Converts a Linux path to a Windows path. */
   path: (linuxPath: string) => string
   start: (program: string, args: ReadonlyArray<string>, options?: WineOptions) => WineProcess
-  run: (program: string, args: ReadonlyArray<string>, options?: WineOptions) => Promise<WineRan>
+  run: (program: string, args: ReadonlyArray<string>, options?: WineOptions) => Promise<WineResult>
   /** Stops all programs in this Wine and removes its files. This also happens when the process exits. */
   close: () => void
 }>
@@ -73,7 +73,7 @@ const makeWine = (loader: Program, server: Program): Wine => {
     const stdio = [openSync(input, 'r'), openSync(output, 'a'), openSync(errors, 'a')]
     const child = spawn(loader, [program, ...args], { cwd: options.cwd, env: { ...env, ...options.env }, stdio })
     stdio.forEach((file) => closeSync(file))
-    const printed = (): WineRan => {
+    const printed = (): WineResult => {
       const [stdout, stderr] = [textOf(output), textOf(errors)]
       return { status: child.exitCode, stdout, stderr, text: stdout + stderr }
     }

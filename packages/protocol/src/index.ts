@@ -59,7 +59,7 @@ export {
   SignedMembership,
   staticKeyStatement,
   trustAnchorStatement,
-  TrustAnchorsWanted,
+  TrustAnchorsRequest,
 } from './session/handshake.ts'
 export {
   type CreateKeyRequest,

@@ -153,9 +153,9 @@ test('the controller is polled about once a second', async (t) => {
   let questions = 0
   const { request } = bus
   Object.assign(bus, {
-    request: (...asked: Parameters<typeof request>) => {
+    request: (...args: Parameters<typeof request>) => {
       questions += 1
-      return request(...asked)
+      return request(...args)
     },
   })
   serve()

@@ -28,7 +28,7 @@ import type { ControllerSide } from './controller-side.ts'
 import { derived } from './derived.ts'
 import type { HealthOptions, LogHealth } from './health/health.ts'
 import { ownPages } from './health/pages.ts'
-import { merged } from './merged.ts'
+import { mergeServices } from './merged.ts'
 import type { Services } from './open-services.ts'
 
 export type EndpointEnv = HasClock &
@@ -83,7 +83,7 @@ export const regionEndpoint = (env: EndpointEnv): HttpHandler<HttpIncoming> => {
   } = env
   const reading = logs({ ...env, clusterGroups: clusterGroups(controller, env.audit) })
   const tokens = sts({ ...env, access })
-  const apis = derived(env.services, (loaded) => merged([...loaded, reading, tokens]))
+  const apis = derived(env.services, (loaded) => mergeServices([...loaded, reading, tokens]))
   const page = ownPages({ view: controller.view, access, health, logHealth: env.logHealth }, apis)
   const handler = derived(apis, (services) => {
     const front = awsFront({ ...env, access }, services)

@@ -49,7 +49,7 @@ import { type EndpointEnv, regionEndpoint } from './endpoint.ts'
 import { fileVerifier } from './file-verifier.ts'
 import { kmsCaller } from './kms-caller.ts'
 import { logStatus, logSources } from './log-status.ts'
-import { merged } from './merged.ts'
+import { mergeServices } from './merged.ts'
 import { clusterHsms, alarmViews } from './metrics/alarm-reader.ts'
 import { awsCallMetrics } from './metrics/aws-call-metrics.ts'
 import { chartReader } from './metrics/chart-reader.ts'
@@ -136,7 +136,7 @@ const loadedApis = (controller: ControllerSide, services: Services): (() => Read
     const own = all.flatMap((one) =>
       one.services.map((api) => (one.log.isDamaged() ? without(api, controller.services) : api)),
     )
-    return merged([...controller.services, ...own])
+    return mergeServices([...controller.services, ...own])
   })
 
 /** Loads the called service first. */
@@ -160,8 +160,8 @@ const withService = async <State, Event, Env, Running, A>(
 
 /** Converts the outcome of an AWS service to a result for the operator. */
 const operatorResult = async (outcome: Promise<Outcome<void>>): ReturnType<FixtureMaker['makeBucket']> => {
-  const made = await outcome
-  return E.isLeft(made) ? E.left({ code: made.left.code, message: made.left.message }) : E.right({})
+  const created = await outcome
+  return E.isLeft(created) ? E.left({ code: created.left.code, message: created.left.message }) : E.right({})
 }
 
 /** Looks up instance profiles in IAM, for EC2. Any error other than a missing profile is passed on. */

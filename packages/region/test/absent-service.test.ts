@@ -9,9 +9,9 @@ test.after.always(() => api.close())
 const signedFor = (service: string, region = 'eu-west-1'): string =>
   `AWS4-HMAC-SHA256 Credential=AKIDEXAMPLE/20261124/${region}/${service}/aws4_request, SignedHeaders=host, Signature=${'0a'.repeat(32)}`
 
-type Sent = Partial<Omit<HttpRequest, 'body'>> & Readonly<{ service?: string; body?: string }>
+type RequestOverrides = Partial<Omit<HttpRequest, 'body'>> & Readonly<{ service?: string; body?: string }>
 
-const ask = ({ service, body = '', headers = {}, ...rest }: Sent): ReturnType<Exchange> =>
+const ask = ({ service, body = '', headers = {}, ...rest }: RequestOverrides): ReturnType<Exchange> =>
   api.handler({
     method: 'POST',
     path: '/',

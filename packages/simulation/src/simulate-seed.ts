@@ -40,14 +40,14 @@ export type SeedReport = Readonly<{
 
 const violationText = ({ promise, what }: Violation): string => `${promise}: ${what}`
 
-type Run = (plan: Plan) => Promise<HistoryResult>
+type PlanRunner = (plan: Plan) => Promise<HistoryResult>
 type Shrunk = Readonly<{ plan: Plan; result: HistoryResult }>
 
 /** Shrinking a failure stops after this time. */
 const SHRINK_MILLIS_MAX = 60_000
 
 /** The shortest history found within a minute that breaks the same promise. */
-const shrunk = async (plan: Plan, { violations }: HistoryResult, run: Run, trials: number): Promise<Shrunk> => {
+const shrunk = async (plan: Plan, { violations }: HistoryResult, run: PlanRunner, trials: number): Promise<Shrunk> => {
   const promise = violations[0]?.promise
   const giveUpAt = systemClock.monotonicMillis() + SHRINK_MILLIS_MAX
   const breaksIt = async (candidate: Plan): Promise<boolean> =>
@@ -60,7 +60,7 @@ const shrunk = async (plan: Plan, { violations }: HistoryResult, run: Run, trial
 const failureOf = async (
   plan: Plan,
   results: readonly [HistoryResult, ...ReadonlyArray<HistoryResult>],
-  run: Run,
+  run: PlanRunner,
   trials: number,
 ): Promise<SimulationFailure | undefined> => {
   const [first] = results
@@ -83,7 +83,7 @@ const sum = (numbers: ReadonlyArray<number>): number => numbers.reduce((total, e
 
 /** Runs the history of one seed, or runs it twice and compares the runs. A history that breaks a promise is shrunk. */
 export const simulateSeed = async (seed: number, options: SeedOptions): Promise<SeedReport> => {
-  const run: Run = (plan) => runHistory(ground, plan, options.cluster, options.isRepeated)
+  const run: PlanRunner = (plan) => runHistory(ground, plan, options.cluster, options.isRepeated)
   const plan = planHistory(seed)
   const startedAt = systemClock.monotonicMillis()
   const first = await run(plan)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { noticed } from './mutants/noticed.ts'
+import { detectMutant } from './mutants/noticed.ts'
 import { isFirstOfItsPromise, plantedBugTests } from './mutants/planted-bug-tests.ts'
 
 plantedBugTests(test, isFirstOfItsPromise)
@@ -16,7 +16,7 @@ const EXCEPTIONS = [
 for (const { how, search, replacement } of EXCEPTIONS) {
   test(`an error that is ${how} fails its seed`, async (t) => {
     const mutant = { name: how, module: 'hsm-node/dist/src/channel/heartbeats.js', search, replacement }
-    const { seed, promises, what } = await noticed(mutant, 1, 1)
+    const { seed, promises, what } = await detectMutant(mutant, 1, 1)
     t.is(seed, 1)
     t.true(promises.includes('P7'))
     t.regex(what ?? '', /it falls/)
@@ -30,5 +30,5 @@ test('the checks find nothing without a planted bug', async (t) => {
     search: 'await freshRound(peer);',
     replacement: 'await freshRound(peer);',
   }
-  t.deepEqual(await noticed(harmless, 1, 2), { promises: [] })
+  t.deepEqual(await detectMutant(harmless, 1, 2), { promises: [] })
 })

@@ -11,10 +11,10 @@ import { toolOf } from '../tools.ts'
 import { until } from '../until.ts'
 
 /** Acknowledged uses of the HSM key `wrapper` and of the KMS key `alias/busy`. */
-export type Acknowledged = Readonly<{ wraps: number; encryptions: number }>
+export type AcknowledgedCounts = Readonly<{ wraps: number; encryptions: number }>
 
 export type WriteLoad = Readonly<{
-  acknowledged: () => Acknowledged
+  acknowledged: () => AcknowledgedCounts
   /** Repeats `work` concurrently with the rest of the load. */
   add: (work: (round: number) => Promise<unknown>) => void
   /** Rejects if a writer has failed. */

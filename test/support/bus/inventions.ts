@@ -20,7 +20,7 @@ import {
 } from '@hsmlab/protocol'
 
 /** What a stranger knows who read every message: names, and the clear parts of frames. */
-export type Known = Readonly<{
+export type KnownIdentifiers = Readonly<{
   clusterId: ClusterId
   hsmId: HsmId
   peer: HsmId
@@ -59,7 +59,10 @@ const sealedBy = (channel: Buffer, plain: Uint8Array): Uint8Array =>
   Buffer.concat([channel.subarray(0, CHANNEL_ID_SIZE), randomBytes(FRAME_HEADER_SIZE - CHANNEL_ID_SIZE + 16), plain])
 
 /** Everything that a stranger can make up without a key of ours; where a signature or a MAC belongs, it uses its own. */
-export const inventions = (engine: CryptoEngine, known: Known): Readonly<Record<keyof typeof subjects, Invention>> => {
+export const inventions = (
+  engine: CryptoEngine,
+  known: KnownIdentifiers,
+): Readonly<Record<keyof typeof subjects, Invention>> => {
   const { clusterId, hsmId, peer, zone, handle, maskingKeyId, position } = known
   const hsm = { hsmId, availabilityZone: zone }
   const own = engine.ed25519.generate()
@@ -109,8 +112,8 @@ export const inventions = (engine: CryptoEngine, known: Known): Readonly<Record<
       isFirst = false
       return mac
     }
-    const made = answer({ clusterId, hsmId, hmac, isPeer: () => true }, keyTable([tombstone]), question)
-    return made._tag === 'Right' ? [made.right] : []
+    const created = answer({ clusterId, hsmId, hmac, isPeer: () => true }, keyTable([tombstone]), question)
+    return created._tag === 'Right' ? [created.right] : []
   }
   const peerQuestion = startRound(
     { clusterId, hsmId: peer, peer: hsmId, hmac: ours.hmac },

@@ -74,8 +74,8 @@ export const askWithoutLogin = async (
   hsm: HsmPlace,
   handle: number,
 ): Promise<Readonly<{ refused: number; done: ReadonlyArray<string> }>> => {
-  const told = await nats.request(at(subjects.hello(hsm)), new Uint8Array(0), REQUEST)
-  const { staticKey } = told.json<Readonly<{ staticKey: Base64 }>>()
+  const response = await nats.request(at(subjects.hello(hsm)), new Uint8Array(0), REQUEST)
+  const { staticKey } = response.json<Readonly<{ staticKey: Base64 }>>()
   const shake = handshake(engine, {
     pattern: 'NK',
     role: 'initiator',

@@ -2,7 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Program } from '@hsmlab/ports/programs'
 import type { Enter } from '../own-network.ts'
-import { type Ran, run } from '../run.ts'
+import { type CommandResult, run } from '../run.ts'
 import type { GitlabJob, WorkflowJob } from './page-files.ts'
 
 /** The machine that runs a job. As in real CI, its environment has none of the test's hsmlab variables. */
@@ -21,9 +21,9 @@ const readEnvFile = (text: string): Readonly<Record<string, string>> =>
  * Runs the `run:` steps of a GitHub Actions job in order, each in its own shell. Only `GITHUB_ENV` and `GITHUB_PATH` pass variables between
  * steps ("Workflow commands for GitHub Actions"). Resolves to the result of the first failed step, or of the last step.
  */
-export const runWorkflowJob = async ({ steps, env: jobEnv }: WorkflowJob, machine: Machine): Promise<Ran> => {
+export const runWorkflowJob = async ({ steps, env: jobEnv }: WorkflowJob, machine: Machine): Promise<CommandResult> => {
   let env: NodeJS.ProcessEnv = { ...machine.env, ...jobEnv }
-  let last: Ran | undefined
+  let last: CommandResult | undefined
   for (const [i, step] of steps.entries()) {
     if (step.run === undefined) continue
     const at = (name: string): string => join(machine.folder, `.step-${i}-${name}`)
@@ -44,7 +44,7 @@ export const runWorkflowJob = async ({ steps, env: jobEnv }: WorkflowJob, machin
 }
 
 /** Runs the lines of a GitLab job, in one shell. */
-export const runGitlabJob = async ({ script, variables }: GitlabJob, machine: Machine): Promise<Ran> => {
+export const runGitlabJob = async ({ script, variables }: GitlabJob, machine: Machine): Promise<CommandResult> => {
   const path = join(machine.folder, '.job-script')
   await writeFile(path, script.join('\n'))
   const env = { ...machine.env, ...variables }

@@ -94,7 +94,7 @@ export const startComposition = async (t: ExecutionContext): Promise<Composition
   const { docker } = dockerd
   const status = await until(
     () => home.hsmlab('status', '--json'),
-    (ran) => ran.status === 0,
+    (result) => result.status === 0,
   )
   const { clusters } = JSON.parse(status.stdout.toString()) as InstanceStatus
   const { stdout } = await home.hsmlab('env')

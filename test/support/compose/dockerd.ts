@@ -6,11 +6,11 @@ import type { ExecutionContext } from 'ava'
 import { leaveOut, type Program, SH, spawn, spawnSync } from '@hsmlab/ports/programs'
 import { type Enter, ownNetwork } from '../own-network.ts'
 import { until } from '../until.ts'
-import { type Ran, run } from '../run.ts'
+import { type CommandResult, run } from '../run.ts'
 import { hasTools, optionalTool, toolOf } from '../tools.ts'
 
 /** A command that must succeed. */
-export type Command = (...args: ReadonlyArray<string>) => Promise<Ran>
+export type Command = (...args: ReadonlyArray<string>) => Promise<CommandResult>
 
 export type Docker = Readonly<{
   docker: Command
@@ -24,9 +24,9 @@ export type Docker = Readonly<{
 export const commandWith =
   (name: Program, env: NodeJS.ProcessEnv, cwd?: string): Command =>
   async (...args) => {
-    const ran = await run(name, args, { env, ...(cwd === undefined ? {} : { cwd }) })
-    if (ran.status !== 0) throw new Error(`${name} ${args.join(' ')}: ${ran.text}`)
-    return ran
+    const result = await run(name, args, { env, ...(cwd === undefined ? {} : { cwd }) })
+    if (result.status !== 0) throw new Error(`${name} ${args.join(' ')}: ${result.text}`)
+    return result
   }
 
 /** Selects the classic builder, which works with docker-compose 1.29 and without buildx. */

@@ -39,12 +39,12 @@ export const openTerminal = async (
   })
   const type: Terminal['type'] = async (cwd, lines) => {
     const shell = dockerd.enter(toolOf(t, 'bash'), ['-ec', `exec </dev/null 2>&1\n${lines}`])
-    const ran = await execute(...shell, { cwd, env, timeout: LINES_MILLIS_MAX, maxBuffer: 1 << 26 }).catch(
+    const result = await execute(...shell, { cwd, env, timeout: LINES_MILLIS_MAX, maxBuffer: 1 << 26 }).catch(
       (cause: unknown) => {
         throw new Error(`${lines}\n${String((cause as Readonly<{ stdout?: string }>).stdout).slice(-6000)}`)
       },
     )
-    return ran.stdout
+    return result.stdout
   }
   return { dockerd, type }
 }

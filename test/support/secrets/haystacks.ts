@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Heard } from '../bus/eavesdropper.ts'
-import type { Ran } from '../run.ts'
+import type { CommandResult } from '../run.ts'
 import type { Haystack } from './needles.ts'
 
 /** Every file in a folder and the folders below it; sockets have no content. */
@@ -31,7 +31,7 @@ export const busHaystacks = (heard: ReadonlyArray<Heard>): ReadonlyArray<Haystac
 }
 
 /** The output of all commands. */
-export const printed = (commands: ReadonlyArray<Ran>): Haystack => ({
+export const outputHaystack = (commands: ReadonlyArray<CommandResult>): Haystack => ({
   name: 'what commands printed',
   bytes: Buffer.concat(commands.flatMap(({ stdout, stderr }) => [stdout, Buffer.from(stderr)])),
 })

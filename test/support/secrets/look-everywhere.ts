@@ -6,11 +6,11 @@ import type { KeyRecord } from '@hsmlab/domain/hsm'
 import type { Heard } from '../bus/eavesdropper.ts'
 import { agreement, hsmsOf, replaceHsm, succeeds } from '../cluster.ts'
 import { files, type Programs, systemPrograms } from '../pkcs11.ts'
-import { ADMIN, type As, type PermanentInstance, type Arguments } from '../instance.ts'
-import type { Ran } from '../run.ts'
+import { ADMIN, type CliLogin, type PermanentInstance, type Arguments } from '../instance.ts'
+import type { CommandResult } from '../run.ts'
 import { useKms } from './kms-secrets.ts'
 import { useS3 } from './s3-secrets.ts'
-import { filesIn, printed, busHaystacks } from './haystacks.ts'
+import { filesIn, outputHaystack, busHaystacks } from './haystacks.ts'
 import { findSecrets, type Secret } from './needles.ts'
 import { type OpenedHsm, openHsms, rawPrivateKey, sealingKeyOf } from './opened-hsm.ts'
 import { connectProgram, mechanism } from '@hsmlab/scenario/program'
@@ -30,13 +30,13 @@ const PASSWORDS = {
   'without a user': canary(),
   'of a user who was deleted': canary(),
 }
-const ADMIN_NOW: As = { role: 'admin', pin: `admin:${PASSWORDS["the admin's own"]}` }
-const alice = (password: string): As => ({ role: 'crypto-user', pin: `alice:${password}` })
+const ADMIN_NOW: CliLogin = { role: 'admin', pin: `admin:${PASSWORDS["the admin's own"]}` }
+const alice = (password: string): CliLogin => ({ role: 'crypto-user', pin: `alice:${password}` })
 const ALICE = alice(PASSWORDS['set by the admin'])
 
-type Bench = Readonly<{ instance: PermanentInstance; programs: Programs; ran: Ran[] }>
+type Bench = Readonly<{ instance: PermanentInstance; programs: Programs; ran: CommandResult[] }>
 
-const cli = async ({ instance, ran }: Bench, as: As | undefined, ...args: Arguments): Promise<Ran> => {
+const cli = async ({ instance, ran }: Bench, as: CliLogin | undefined, ...args: Arguments): Promise<CommandResult> => {
   const done = await instance.cloudhsmCli(as, ...args)
   ran.push(done)
   return done
@@ -76,10 +76,10 @@ const usePasswords = async (t: ExecutionContext, bench: Bench): Promise<void> =>
   }
 }
 
-type Used = Readonly<{ plain: Buffer; encrypted: Buffer; publicKeys: ReadonlyMap<string, KeyObject> }>
+type UsedSecrets = Readonly<{ plain: Buffer; encrypted: Buffer; publicKeys: ReadonlyMap<string, KeyObject> }>
 
 /** Creates keys as alice, and uses them with real programs. */
-const useKeys = async (t: ExecutionContext, bench: Bench): Promise<Used> => {
+const useKeys = async (t: ExecutionContext, bench: Bench): Promise<UsedSecrets> => {
   const { programs, instance, ran } = bench
   const login = ['--login', '--pin', ALICE.pin]
   const publicKeys = new Map<string, KeyObject>()
@@ -87,8 +87,8 @@ const useKeys = async (t: ExecutionContext, bench: Bench): Promise<Used> => {
     ['01', 'EC:prime256v1'],
     ['02', 'rsa:2048'],
   ] as const) {
-    const made = ['--keypairgen', '--key-type', type, '--id', id, '--label', type, '--private', '--usage-sign']
-    ran.push(await programs.succeeds(...login, ...made))
+    const created = ['--keypairgen', '--key-type', type, '--id', id, '--label', type, '--private', '--usage-sign']
+    ran.push(await programs.succeeds(...login, ...created))
     publicKeys.set(id, createPublicKey(await readFile(await programs.exportKey(id))))
   }
   await writeFile(instance.file('digest'), randomBytes(32))
@@ -160,7 +160,11 @@ const samePublicKey = (key: KeyObject | undefined, other: KeyObject | undefined)
   key !== undefined && other !== undefined && createPublicKey(key).equals(other)
 
 /** Alice's keys as one HSM stores them. Each key is verified to be the key that the programs used. */
-const keysIn = (t: ExecutionContext, hsm: OpenedHsm, { plain, encrypted, publicKeys }: Used): ReadonlyArray<Secret> => {
+const keysIn = (
+  t: ExecutionContext,
+  hsm: OpenedHsm,
+  { plain, encrypted, publicKeys }: UsedSecrets,
+): ReadonlyArray<Secret> => {
   const aes = hsm.materialOf(recordOf(hsm, 'aes'))
   if (aes._tag !== 'secret') throw new Error('the AES key is none')
   const cipher = createCipheriv('aes-256-ecb', aes.value, null).setAutoPadding(false)
@@ -244,7 +248,7 @@ export const looksEverywhere = async (
   const everywhere = [
     ...disk,
     ...busHaystacks(heard()),
-    printed(bench.ran),
+    outputHaystack(bench.ran),
     { name: 'what the instance printed', bytes: Buffer.from(output + errors) },
   ]
   const size = everywhere.reduce((sum, { bytes }) => sum + bytes.length, 0)

@@ -60,7 +60,7 @@ export const findSecrets = (
 }
 
 /** Embeds each encoding of a secret in separate noise, to test that the search finds it. */
-export const planted = (secret: Secret): ReadonlyArray<Haystack> =>
+export const plantedHaystacks = (secret: Secret): ReadonlyArray<Haystack> =>
   needlesOf(secret).map(({ encoding, bytes }) => ({
     name: encoding,
     bytes: Buffer.concat([Buffer.from('noise '.repeat(20)), bytes, Buffer.from(' noise')]),

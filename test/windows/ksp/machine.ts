@@ -105,10 +105,13 @@ export const requireMachine = async (t: ExecutionContext): Promise<Machine | und
 }
 
 /** `env` has the settings and the login for the provider. `log` is the path of its log. */
-export type Connected = Machine & Readonly<{ instance: Instance; env: NodeJS.ProcessEnv; log: string }>
+export type ConnectedMachine = Machine & Readonly<{ instance: Instance; env: NodeJS.ProcessEnv; log: string }>
 
 /** A machine with the provider in System32, which reaches an instance on Linux over TCP. */
-export const requireConnected = async (t: ExecutionContext, ...options: Arguments): Promise<Connected | undefined> => {
+export const requireConnected = async (
+  t: ExecutionContext,
+  ...options: Arguments
+): Promise<ConnectedMachine | undefined> => {
   const machine = await requireMachine(t)
   if (machine === undefined) return undefined
   const { wine, cwd, library } = machine

@@ -13,7 +13,7 @@ import {
 import { type Connection, delay } from '../connection.ts'
 import { ownBytes } from '../own-bytes.ts'
 import { sequenceOf } from './find-run.ts'
-import { readRun, type Run } from './run-header.ts'
+import { readRun, type PositionRange } from './run-header.ts'
 
 const MESSAGES_AT_ONCE = 100
 const PULL_MILLIS = 30_000
@@ -35,7 +35,7 @@ const RECENT_RUNS_MAX = 1000
  * Detects duplicate runs. The content is compared too, because a publisher could otherwise claim positions and hide the real run from
  * followers. Only recent runs are remembered, so older runs may be delivered again (at-least-once delivery).
  */
-const recentRuns = (): ((run: Run, message: Uint8Array) => boolean) => {
+const recentRuns = (): ((run: PositionRange, message: Uint8Array) => boolean) => {
   const recent = new Set<string>()
   return ({ from, to }, message) => {
     const key = `${from}-${to}:${createHash('sha256').update(message).digest('base64')}`

@@ -83,8 +83,8 @@ export const openFeed = async (
     loseFeed: async () => {
       await manager.streams.delete(config.stream)
       publishing.invalidate()
-      const made = await makeReady(START_WITHIN_MILLIS)
-      if (E.isLeft(made)) throw new Error(made.left._tag)
+      const created = await makeReady(START_WITHIN_MILLIS)
+      if (E.isLeft(created)) throw new Error(created.left._tag)
     },
   })
 }

@@ -4,16 +4,16 @@ const HEADER = 'Hsmlab-Run'
 const RUN = /^(0|[1-9]\d{0,15})-(0|[1-9]\d{0,15})$/
 
 /** The positions that a message carries, `from` to `to` inclusive. */
-export type Run = Readonly<{ from: number; to: number }>
+export type PositionRange = Readonly<{ from: number; to: number }>
 
-export const runHeader = ({ from, to }: Run): MsgHdrs => {
-  const made = headers()
-  made.set(HEADER, `${from}-${to}`)
-  return made
+export const runHeader = ({ from, to }: PositionRange): MsgHdrs => {
+  const created = headers()
+  created.set(HEADER, `${from}-${to}`)
+  return created
 }
 
 /** Reads the run from a message's headers. Returns `undefined` if they are invalid. */
-export const readRun = (found: MsgHdrs | undefined): Run | undefined => {
+export const readRun = (found: MsgHdrs | undefined): PositionRange | undefined => {
   const [, first, last] = RUN.exec(found?.get(HEADER) ?? '') ?? []
   const from = Number(first)
   const to = Number(last)

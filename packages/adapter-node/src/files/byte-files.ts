@@ -52,16 +52,16 @@ export const nodeByteFiles = (directory: string): ByteFiles => {
     const first = randomBytes(1).toString('hex')
     const folder = join(root, first)
     if ((await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined) await system.files.sync(root)
-    const made: Spare[] = []
+    const created: Spare[] = []
     try {
       for (let count = 0; count < SPARE_FILES; count += 1) {
         const id = `${first}${randomBytes(9).toString('hex')}`
-        made.push({ id, handle: await open(pathOf(id), 'wx', 0o600) })
+        created.push({ id, handle: await open(pathOf(id), 'wx', 0o600) })
       }
       await system.files.sync(folder)
-      spares.push(...made)
+      spares.push(...created)
     } catch (cause) {
-      await Promise.all(made.map(drop))
+      await Promise.all(created.map(drop))
       throw cause
     }
   }

@@ -63,6 +63,6 @@ export const nodeChecksums = (): StartChecksum => {
     if (kind === 'CRC32') return viaZlib()
     if (!isHasherKind(kind)) return viaOpenssl(OPENSSL_NAMES[kind])
     const found = spare.get(kind)?.pop()
-    return found === undefined ? HASHERS[kind]().then((made) => viaHasher(kind, made)) : viaHasher(kind, found)
+    return found === undefined ? HASHERS[kind]().then((created) => viaHasher(kind, created)) : viaHasher(kind, found)
   }
 }

@@ -26,8 +26,8 @@ const runner = (curve: CurveName, pool: WorkerPool) => (job: HeavyJob) => {
 
 /** Computes a value on first use. */
 const lazy = <A>(make: () => A): (() => A) => {
-  let made: { value: A } | undefined
-  return () => (made ??= { value: make() }).value
+  let created: { value: A } | undefined
+  return () => (created ??= { value: make() }).value
 }
 
 const opensslEcPrivateKey =

@@ -38,8 +38,8 @@ const refusalOf = (url: URL, own: string, { statusCode, headers }: http.Incoming
     return { code: 'OtherVersion', message }
   }
   if (statusCode === 200) return undefined
-  const cure = url.protocol === 'http:' ? ` Use HSMLAB_URL=https://${url.host}` : ''
-  return { code: 'RequestRefused', message: `hsmlab at ${url.origin} refuses with HTTP status ${statusCode}.${cure}` }
+  const fix = url.protocol === 'http:' ? ` Use HSMLAB_URL=https://${url.host}` : ''
+  return { code: 'RequestRefused', message: `hsmlab at ${url.origin} refuses with HTTP status ${statusCode}.${fix}` }
 }
 
 const endWhenSilent = (request: http.ClientRequest): void => {

@@ -6,9 +6,9 @@ import type { InstanceFile } from '@hsmlab/protocol/local'
 import { nearestDataDirectory, readInstanceFile, removeInstanceFile, writeInstanceFile } from '../../src/local/index.ts'
 
 const folder = (context: ExecutionContext): string => {
-  const made = mkdtempSync(join(tmpdir(), 'hsmlab-instance-'))
-  context.teardown(() => rmSync(made, { recursive: true, force: true }))
-  return made
+  const created = mkdtempSync(join(tmpdir(), 'hsmlab-instance-'))
+  context.teardown(() => rmSync(created, { recursive: true, force: true }))
+  return created
 }
 
 const instance: InstanceFile = {

@@ -15,9 +15,9 @@ const METHODS = {
 } as const
 
 const folder = (context: ExecutionContext): string => {
-  const made = mkdtempSync(join(tmpdir(), 'hsmlab-socket-'))
-  context.teardown(() => rmSync(made, { recursive: true, force: true }))
-  return made
+  const created = mkdtempSync(join(tmpdir(), 'hsmlab-socket-'))
+  context.teardown(() => rmSync(created, { recursive: true, force: true }))
+  return created
 }
 
 const handlers: LocalHandlers<typeof METHODS> = {

@@ -6,7 +6,7 @@ import { S3 } from '@hsmlab/aws-s3'
 import { controllerFold } from '@hsmlab/controller'
 import type { HsmState } from '@hsmlab/domain/hsm'
 import { isoTime } from '@hsmlab/event-sourcing'
-import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
+import { type FoldEnd, startReplay, type StateFold } from '@hsmlab/event-store'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { isOfHsms } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
@@ -46,7 +46,7 @@ const foldTwice = async <State, Event>(
   from: Stop,
   to: Stop,
 ): AsyncResult<readonly [State, State]> => {
-  const [first, second] = [replaying(fold, from.endOf(source)), replaying(fold, to.endOf(source))]
+  const [first, second] = [startReplay(fold, from.endOf(source)), startReplay(fold, to.endOf(source))]
   const read = await source.read(undefined, (_position, payload) => {
     const wantsMore = first.apply(payload)
     return second.apply(payload) || wantsMore

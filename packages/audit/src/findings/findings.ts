@@ -51,8 +51,8 @@ const unknownManager = ({ clusters }: Facts, keyManagers: ReadonlyArray<string>)
   const unknown = keyManagers.find((name) => !known.includes(name))
   if (unknown === undefined) return undefined
   const near = closest(unknown, [...new Set(known)])
-  const cure = near === undefined ? 'To see the users: cloudhsm-cli user list' : `Did you mean ${near}?`
-  return { code: 'UserUnknown', message: `The key manager ${unknown} is no crypto user of any cluster. ${cure}` }
+  const fix = near === undefined ? 'To see the users: cloudhsm-cli user list' : `Did you mean ${near}?`
+  return { code: 'UserUnknown', message: `The key manager ${unknown} is no crypto user of any cluster. ${fix}` }
 }
 
 /** Applies the rules, adds the findings from before resets, and says how far they cover the discarded history. */

@@ -98,8 +98,8 @@ export type Opening = Readonly<{ cause: string; evidence: ReadonlyArray<Evidence
 export const openingOf = (context: RuleContext, key: HsmKeyFacts): Opening | undefined => {
   const opener = openerOf(context.cluster, key)
   const isFromOutside = ['imported', 'unwrapped'].includes(originText(key))
-  const made = [evidenceOf(key.made, `${hsmKeyName(key)} was ${originText(key)}`)]
-  if (isFromOutside) return { cause: 'is known outside the HSMs', evidence: made, who: 'whoever has that key' }
+  const created = [evidenceOf(key.made, `${hsmKeyName(key)} was ${originText(key)}`)]
+  if (isFromOutside) return { cause: 'is known outside the HSMs', evidence: created, who: 'whoever has that key' }
   if (opener === undefined || opener.isDeleted) return undefined
   const { mutable, owner } = opener
   const because = (cause: string, who: string, flag: keyof MutableAttributes): Opening => {

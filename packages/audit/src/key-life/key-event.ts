@@ -3,7 +3,7 @@ import { type HsmFact, type KeyOrigin, type KeyRecord, type KeySource, latestSta
 import type { Tagged } from '@hsmlab/event-sourcing'
 
 /** The attributes and shares that one change set, and its stamp. */
-export type KeyChangeMade = Readonly<{
+export type StampedKeyChange = Readonly<{
   stamp: string
   attributes: ReadonlyArray<string>
   shares: ReadonlyArray<Readonly<{ username: string; isShared: boolean }>>
@@ -11,7 +11,7 @@ export type KeyChangeMade = Readonly<{
 
 type KeyChange = Readonly<{
   /** `undefined` if the change turned a session key into a token key. */
-  change: KeyChangeMade | undefined
+  change: StampedKeyChange | undefined
   /** Attributes and shares of concurrent changes that this change overrode. */
   superseded: ReadonlyArray<string>
 }>
@@ -34,7 +34,7 @@ export type KeyEvent =
   | Tagged<'CertificateDeleted', { source: KeySource }>
   | Tagged<'HsmZeroized'>
 
-const latestChange = (record: KeyRecord): KeyChangeMade | undefined => {
+const latestChange = (record: KeyRecord): StampedKeyChange | undefined => {
   const stamp = latestStamp(record)
   if (stamp === undefined) return undefined
   return {

@@ -66,8 +66,8 @@ export const uniqueName = ({ kms, hsm: [key] }: WholeKey): string =>
   kms?.key.arn ?? `${key?.clusterId ?? ''}/${handleText(key?.handle ?? 0)}`
 
 const candidateText = (whole: WholeKey): string => {
-  const made = whole.kms?.key.createdAt ?? whole.hsm[0]?.made?.atMicros
-  const when = made === undefined ? '' : `  made ${isoTime(made).slice(0, 19)}Z`
+  const created = whole.kms?.key.createdAt ?? whole.hsm[0]?.made?.atMicros
+  const when = created === undefined ? '' : `  made ${isoTime(created).slice(0, 19)}Z`
   return `  ${uniqueName(whole)}${when}${exists(whole) ? '' : ', gone'}`
 }
 
@@ -82,12 +82,12 @@ const ambiguous = (name: string, keys: ReadonlyArray<WholeKey>): Problem => ({
 
 const unknown = ({ hsmKeys, kmsKeys, broken }: KeyIndex, name: string): Problem => {
   const near = closest(name, [...hsmKeys.map(labelOf), ...kmsKeys.flatMap(({ aliases }) => aliases)])
-  const cure =
+  const fix =
     near === undefined
       ? 'Give a label, an id, a handle, an alias or an ARN. To list the keys: hsmlab audit inventory'
       : `Did you mean ${JSON.stringify(near)}?`
   const notFound = `No key was ever called ${JSON.stringify(name)}${broken.length === 0 ? '' : ' in the logs that can be read'}.`
-  return { code: 'KeyUnknown', message: [`${notFound} ${cure}`, ...broken.map(({ message }) => message)].join('\n') }
+  return { code: 'KeyUnknown', message: [`${notFound} ${fix}`, ...broken.map(({ message }) => message)].join('\n') }
 }
 
 /**

@@ -68,7 +68,7 @@ const zonesIn = (folder: string): Promise<ReadonlyArray<string>> =>
   })
 
 /** The logs that are listed in a service's key file. */
-const logsMade = async (dataDirectory: string, service: string): Promise<ReadonlyArray<string>> => {
+const listedLogs = async (dataDirectory: string, service: string): Promise<ReadonlyArray<string>> => {
   const read = await readServiceKeys(instancePaths(dataDirectory).keyFile(service), LogsKept)
   // Logs that exist are still found by their folders. Reading them then fails, because the MAC key is in this file.
   return E.isLeft(read) ? [] : read.right.logs
@@ -83,9 +83,9 @@ export const logsInFolder = async (
   const source = (log: LogName, folder: string): LogSource =>
     storedLog(env, log, levelFolders.storageIn(folder).disk, () => serviceMacKey(dataDirectory, log))
   // Data folders of earlier versions lack some logs. A log that was created but is now missing counts as unreadable.
-  const made = [...(await logsMade(dataDirectory, 'region')), ...(await logsMade(dataDirectory, 'client-proxy'))]
-  const ofRegion = REGION_LOGS.filter((log) => made.includes(log) || existsSync(paths.regionLog(log)))
-  const hasUses = made.includes(KEY_USES_LOG) || existsSync(paths.keyUses)
+  const created = [...(await listedLogs(dataDirectory, 'region')), ...(await listedLogs(dataDirectory, 'client-proxy'))]
+  const ofRegion = REGION_LOGS.filter((log) => created.includes(log) || existsSync(paths.regionLog(log)))
+  const hasUses = created.includes(KEY_USES_LOG) || existsSync(paths.keyUses)
   const logs = new Map<string, ReadonlyArray<LogSource>>([
     ['controller', [source('controller', paths.controller)]],
     ['region', ofRegion.map((log) => source(log, paths.regionLog(log)))],

@@ -47,9 +47,9 @@ const Printable = t.intersection([
 const isCount = ({ reference }: Readonly<{ reference: string }>): boolean => isUsesLog(reference.split('/')[0] ?? '')
 
 /** The history in a bundle, or `undefined` if it is malformed. Release 0.3.0 dated its counts by the minute, and did not mark them. */
-export const bundledHistory = (story: unknown): KeyHistory | undefined => {
-  if (!Printable.is(story)) return undefined
-  const history = story as unknown as KeyHistory
+export const bundledHistory = (keyHistory: unknown): KeyHistory | undefined => {
+  if (!Printable.is(keyHistory)) return undefined
+  const history = keyHistory as unknown as KeyHistory
   if (!history.lines.some((line) => isCount(line) && line.lastMicros === undefined)) return history
   const endOf = (micros: number): number => micros - (micros % MINUTE_MICROS) + MINUTE_MICROS - 1
   const lines = history.lines.map((line) =>

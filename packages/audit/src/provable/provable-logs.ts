@@ -26,7 +26,7 @@ export type ProvableLog = Readonly<{
 
 const firstOf = (finding: AuditFinding): number => ('from' in finding ? finding.from : finding.sequence)
 
-const soundRecords = (records: ReadonlyArray<ChainedAuditRecord>, end: number) => {
+const intactRecords = (records: ReadonlyArray<ChainedAuditRecord>, end: number) => {
   const ordered = records.map(({ record }) => record).sort((a, b) => a.sequence - b.sequence)
   const broken = ordered.findIndex(({ sequence }, place) => sequence !== place || sequence >= end)
   return ordered.slice(0, broken < 0 ? undefined : broken)
@@ -40,7 +40,7 @@ export const hsmLogs = (kept: KeptAudit): ReadonlyArray<ProvableLog> =>
     read: async (visit) => {
       const own = kept.records.filter(({ record }) => record.hsmId === hsmId)
       const end = findings.reduce((least, finding) => Math.min(least, firstOf(finding)), Infinity)
-      for (const record of soundRecords(own, end)) visit(utf8Bytes(canonicalJson(record)), record.sequence)
+      for (const record of intactRecords(own, end)) visit(utf8Bytes(canonicalJson(record)), record.sequence)
       return E.right(undefined)
     },
   }))

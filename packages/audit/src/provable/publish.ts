@@ -176,8 +176,8 @@ export const publish = async (
     return E.left(unwritten(`hsmlab was reset while ${name} was read. Repeat the command.`))
   const before = E.chain(() => sizeOf(exported, tree, key, resets))(sizeOf(signed, tree, key, resets))
   if (E.isLeft(before)) {
-    const cure = `If a repair has changed the log, keep ${folder} as evidence, and move it away to sign anew.`
-    return E.left({ code: 'CheckpointRefused', message: `No checkpoint for ${name}: ${before.left}. ${cure}` })
+    const fix = `If a repair has changed the log, keep ${folder} as evidence, and move it away to sign anew.`
+    return E.left({ code: 'CheckpointRefused', message: `No checkpoint for ${name}: ${before.left}. ${fix}` })
   }
 
   const text = checkpointText({ origin: key.name, size: tree.size, root: tree.rootAt(tree.size) }, resetLines(resets))

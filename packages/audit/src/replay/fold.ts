@@ -10,7 +10,7 @@ import {
   type HsmEvent,
   type HsmState,
 } from '@hsmlab/domain/hsm'
-import { type FoldEnd, replaying, type StateFold } from '@hsmlab/event-store'
+import { type FoldEnd, startReplay, type StateFold } from '@hsmlab/event-store'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
@@ -35,7 +35,7 @@ export const foldLog = async <State, Event>(
   source: LogSource,
   end: FoldEnd = {},
 ): AsyncResult<Readonly<{ length: number; state: State }>> => {
-  const { apply, result } = replaying(fold, end)
+  const { apply, result } = startReplay(fold, end)
   const read = await source.read(end.length, (_position, payload) => apply(payload))
   if (E.isLeft(read)) return read
   const folded = result()

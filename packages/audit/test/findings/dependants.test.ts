@@ -9,7 +9,7 @@ import type { Logs } from '../../src/logs/log-source.ts'
 import { dependantTable } from '../../src/report/key-history-tables.ts'
 import { logs, memoryLog } from '../support/memory-logs.ts'
 
-type Stored = readonly [log: LogName, type: string, data: object]
+type StoredEvent = readonly [log: LogName, type: string, data: object]
 
 const PLACE = { account: '000000000000', region: 'us-east-1' }
 const arnOf = (resource: string): string => `arn:aws:kms:us-east-1:000000000000:${resource}`
@@ -18,32 +18,36 @@ const [KEY, OTHER] = [arnOf(`key/${ID}`), arnOf(`key/${OTHER_ID}`)]
 const GROUP = 'arn:aws:logs:us-east-1:000000000000:log-group:/app'
 const materialId = '1'.repeat(64)
 
-const key = (keyId: string): Stored => {
+const key = (keyId: string): StoredEvent => {
   const kind = { manager: 'CUSTOMER', origin: 'EXTERNAL', spec: 'SYMMETRIC_DEFAULT', usage: 'ENCRYPT_DECRYPT' }
   const content = { description: '', policy: '{}', tags: [], materials: [{ materialId, sealed: 'c2VhbGVk' }] }
   return ['kms', 'KeyCreated', { ...PLACE, ...kind, ...content, keyId, arn: arnOf(`key/${keyId}`) }]
 }
-const alias = (keyArn: string): Stored => [
+const alias = (keyArn: string): StoredEvent => [
   'kms',
   'AliasPointed',
   { ...PLACE, aliasArn: arnOf('alias/pay'), name: 'alias/pay', keyArn },
 ]
-const bucket = (name: string, KMSMasterKeyID: string, { account: owner, region } = PLACE): ReadonlyArray<Stored> => {
+const bucket = (
+  name: string,
+  KMSMasterKeyID: string,
+  { account: owner, region } = PLACE,
+): ReadonlyArray<StoredEvent> => {
   const Rules = [{ ApplyServerSideEncryptionByDefault: { SSEAlgorithm: 'aws:kms', KMSMasterKeyID } }]
   return [
     ['s3', 'BucketCreated', { bucket: name, owner, region }],
     ['s3', 'BucketSet', { bucket: name, setting: 'encryption', value: { Rules } }],
   ]
 }
-const EBS: Stored = ['ebs', 'DefaultsSet', { ...PLACE, isEncrypted: false, keyId: KEY }]
+const EBS: StoredEvent = ['ebs', 'DefaultsSet', { ...PLACE, isEncrypted: false, keyId: KEY }]
 const settings = { keyArn: KEY, retentionDays: 0, isProtected: false }
-const LOG_GROUP: Stored = [
+const LOG_GROUP: StoredEvent = [
   'log-groups',
   'LogGroupCreated',
   { arn: GROUP, name: '/app', groupClass: 'STANDARD', tags: [], settings },
 ]
 
-const logsWith = (...more: ReadonlyArray<Stored>): Logs => {
+const logsWith = (...more: ReadonlyArray<StoredEvent>): Logs => {
   const all = [key(ID), key(OTHER_ID), alias(KEY), ...more]
   const payloadsOf = (name: LogName) =>
     all.flatMap(([log, type, data], at) =>
@@ -84,7 +88,7 @@ test("a key's dependants include the settings that name it in any form, and no o
 })
 
 test('a bucket leads to the key that its alias names now', async (t) => {
-  const keyOf = async (...more: ReadonlyArray<Stored>) =>
+  const keyOf = async (...more: ReadonlyArray<StoredEvent>) =>
     rightOf(await keyHistoryIn(logsWith(...bucket('pay', 'alias/pay'), ...more), 's3://pay', {})).keys[0]?.name
   t.is(await keyOf(), KEY)
   t.is(await keyOf(alias(OTHER)), OTHER)
@@ -93,7 +97,7 @@ test('a bucket leads to the key that its alias names now', async (t) => {
   })
 })
 
-const STATES: Readonly<Record<string, readonly [ReadonlyArray<Stored>, ...ReadonlyArray<string | undefined>]>> = {
+const STATES: Readonly<Record<string, readonly [ReadonlyArray<StoredEvent>, ...ReadonlyArray<string | undefined>]>> = {
   enabled: [[], 'low unused-key', undefined, undefined],
   disabled: [
     [['kms', 'KeyDisabled', { arn: KEY }]],

@@ -6,11 +6,15 @@ import { CLUSTER } from './memory-logs.ts'
 
 const PLAIN = plainRecord(1 as KeyHandle)
 
-type Wanted = Omit<Partial<HsmKeyFacts>, 'fixed' | 'mutable'> &
+type KeyOverrides = Omit<Partial<HsmKeyFacts>, 'fixed' | 'mutable'> &
   Readonly<{ fixed?: Partial<FixedAttributes>; mutable?: Partial<MutableAttributes> }>
 
 /** A used AES key of user1 with CloudHSM's defaults, which has never changed. */
-export const keyFacts = (handle: number, label: string, { fixed, mutable, ...others }: Wanted = {}): HsmKeyFacts => {
+export const keyFacts = (
+  handle: number,
+  label: string,
+  { fixed, mutable, ...others }: KeyOverrides = {},
+): HsmKeyFacts => {
   const made = { atMicros: handle, reference: `hsm-aaaaaaaaaaa/${handle}` }
   const attributes = { ...PLAIN.mutable, ...mutable }
   return {

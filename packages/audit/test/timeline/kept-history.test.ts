@@ -17,22 +17,22 @@ const factsOf = (events: ReadonlyArray<HsmEvent>): ReadonlyArray<HsmFact> =>
 const recordsOf = (facts: ReadonlyArray<HsmFact>): ReadonlyArray<string> => {
   let head = emptyLog(HASHES, FIRST)
   return facts.map((fact) => {
-    const made = encodeRecord(HASHES, noMac, head, encodeHsmFact(fact))
-    head = made.head
-    return toBase64(made.record)
+    const created = encodeRecord(HASHES, noMac, head, encodeHsmFact(fact))
+    head = created.head
+    return toBase64(created.record)
   })
 }
 
 /** A fake instance with one HSM. `asked` collects the record ranges that were read. */
-const serving = (shown: { events: ReadonlyArray<HsmEvent>; asked: string[] }): Call =>
+const serving = (served: { events: ReadonlyArray<HsmEvent>; asked: string[] }): Call =>
   (async (method: string, params: { from: number; to: number }, receive?: (event: unknown) => void) => {
-    const facts = factsOf(shown.events)
+    const facts = factsOf(served.events)
     if (method === 'logs') return E.right({ logs: [{ log: FIRST, length: facts.length }] })
     if (method === 'liveState') {
       receive?.({ bytes: toBase64(utf8Bytes(canonicalHsmState(facts.reduce(evolveHsm, blankHsm())))) })
       return E.right({ length: facts.length, digest: '' })
     }
-    shown.asked.push(`${params.from}-${params.to}`)
+    served.asked.push(`${params.from}-${params.to}`)
     receive?.({ from: params.from, records: recordsOf(facts).slice(params.from, params.to) })
     return E.right({ length: facts.length })
   }) as unknown as Call
@@ -41,14 +41,14 @@ const keys = Array.from({ length: 20 }, (_, i) => generated(handleIn(7, i + 1), 
 const countKeys = ({ hsms, isRead }: KeptMoment) =>
   isRead ? hsms.map(({ records, state }) => [records, state.keys.size]) : 'not read'
 
-const keep = (shown: Parameters<typeof serving>[0]) =>
-  keptHistory({ env: HASHES, call: serving(shown), sizes: { long: 10, recent: 3, page: 8 } })
+const keep = (served: Parameters<typeof serving>[0]) =>
+  keptHistory({ env: HASHES, call: serving(served), sizes: { long: 10, recent: 3, page: 8 } })
 
 test('a long log loads its current state first and its older records incrementally', async (t) => {
-  const shown = { events: [provisioned(FIRST, 7), ...keys], asked: [] as string[] }
-  const kept = keep(shown)
+  const served = { events: [provisioned(FIRST, 7), ...keys], asked: [] as string[] }
+  const kept = keep(served)
   await kept.update()
-  t.deepEqual(shown.asked, ['18-21'])
+  t.deepEqual(served.asked, ['18-21'])
   t.deepEqual(await kept.at(undefined, countKeys), [[21, 20]])
   t.is(await kept.at(50, countKeys), 'not read')
   t.true(await kept.readPast())
@@ -57,7 +57,7 @@ test('a long log loads its current state first and its older records incremental
   t.is(await kept.at(150, countKeys), 'not read')
   t.is(kept.events().length, 7 + 3)
 
-  shown.events = [...shown.events, generated(handleIn(7, 99), 'late')]
+  served.events = [...served.events, generated(handleIn(7, 99), 'late')]
   await kept.update()
   t.deepEqual(await kept.at(undefined, countKeys), [[22, 21]], 'what is new comes before the past')
   while (await kept.readPast());
@@ -78,10 +78,10 @@ test('no moment is available until the logs of all HSMs are loaded', async (t) =
 })
 
 test('a log whose earlier records changed is read again', async (t) => {
-  const shown = { events: [provisioned(FIRST, 7), ...keys.slice(0, 4)], asked: [] as string[] }
-  const kept = keep(shown)
+  const served = { events: [provisioned(FIRST, 7), ...keys.slice(0, 4)], asked: [] as string[] }
+  const kept = keep(served)
   await kept.update()
-  shown.events = [provisioned(FIRST, 7), ...keys.slice(10, 16)]
+  served.events = [provisioned(FIRST, 7), ...keys.slice(10, 16)]
   t.deepEqual([...(await kept.update()).changed], [FIRST])
   await kept.update()
   t.deepEqual(await kept.at(undefined, countKeys), [[7, 6]])

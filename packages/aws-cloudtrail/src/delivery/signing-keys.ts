@@ -33,7 +33,7 @@ export const signingKeyOf = async (cloudtrail: CloudTrail, region: string): Prom
   if (known !== undefined) return E.right(known)
   const pair = await env.engine.generateRsa(MODULUS_BITS, PUBLIC_EXPONENT)
   const publicKey = rsaPublicKey(pair.modulus, pair.publicExponent)
-  const made = await change(cloudtrail, (state) =>
+  const created = await change(cloudtrail, (state) =>
     decided(
       state.signingKeys.has(region)
         ? []
@@ -50,7 +50,7 @@ export const signingKeyOf = async (cloudtrail: CloudTrail, region: string): Prom
       undefined,
     ),
   )
-  if (E.isLeft(made)) return made
+  if (E.isLeft(created)) return created
   const key = log.state().signingKeys.get(region)
   invariant(key !== undefined, 'the Region has a signing key')
   return E.right(key)

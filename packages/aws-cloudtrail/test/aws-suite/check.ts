@@ -2,7 +2,7 @@ import { CloudTrail, type LookupAttributeKey, type LookupEventsCommandInput } fr
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { awsError, type Input, type Outcome, type Service } from '@hsmlab/aws-front'
-import { ACCOUNT, memoryEndpoint, outcomeOf, restating } from '@hsmlab/aws-front/testing'
+import { ACCOUNT, memoryEndpoint, outcomeOf, titleWithChecks } from '@hsmlab/aws-front/testing'
 import type { TrailRecord } from '../../src/record/trail-record.ts'
 import { world } from '../world.ts'
 
@@ -94,4 +94,4 @@ export const check = (
   checks: string,
   run: (t: ExecutionContext, lab: Lab) => Promise<void>,
   { strict = false } = {},
-): void => test(restating(title, checks), async (t) => run(t, await openLab(t, strict)))
+): void => test(titleWithChecks(title, checks), async (t) => run(t, await openLab(t, strict)))

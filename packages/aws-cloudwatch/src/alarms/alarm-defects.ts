@@ -46,8 +46,8 @@ const nameDefect = (namespace: string, name: string, metrics: ReadonlyMap<string
   const names = [...metrics].flatMap(([each, { absent }]) => (absent === undefined ? [each] : []))
   const [, guess, note = ''] = MEANT.find(([pattern, meant]) => names.includes(meant) && pattern.test(name)) ?? []
   const meant = guess ?? near(name, [...metrics.keys()])
-  const cure = meant === undefined ? `It has ${names.join(', ')}.` : `Did you mean ${meant}?${note}`
-  return { kind: 'no-metric', message: `${namespace} has no metric ${name}.`, cure }
+  const fix = meant === undefined ? `It has ${names.join(', ')}.` : `Did you mean ${meant}?${note}`
+  return { kind: 'no-metric', message: `${namespace} has no metric ${name}.`, cure: fix }
 }
 
 const setText = (names: ReadonlyArray<string>): string => (names.length === 0 ? 'no dimensions' : names.join(' and '))
@@ -83,12 +83,12 @@ const resourceDefect = (
   const cluster = own.find((each) => each.clusterId === clusterId)
   if (cluster === undefined) {
     const ids = own.map((each) => each.clusterId).join(', ')
-    const cure = ids === '' ? "Put the alarm into the cluster's account and Region." : `Did you mean ${ids}?`
-    return { kind: 'no-metric', message: `The account has no cluster ${clusterId} in ${alarm.region}.`, cure }
+    const fix = ids === '' ? "Put the alarm into the cluster's account and Region." : `Did you mean ${ids}?`
+    return { kind: 'no-metric', message: `The account has no cluster ${clusterId} in ${alarm.region}.`, cure: fix }
   }
   if (hsmId === undefined || cluster.hsmIds.includes(hsmId)) return undefined
-  const cure = 'An HSM that is replaced gets a new id. Leave HsmId out, and the alarm watches all HSMs of the cluster.'
-  return { kind: 'no-metric', message: `${clusterId} has no HSM ${hsmId}.`, cure }
+  const hint = 'An HSM that is replaced gets a new id. Leave HsmId out, and the alarm watches all HSMs of the cluster.'
+  return { kind: 'no-metric', message: `${clusterId} has no HSM ${hsmId}.`, cure: hint }
 }
 
 const metricDefect = (
@@ -133,13 +133,14 @@ const ruleDefect = ({ settings }: Alarm): AlarmDefect | undefined => {
     return { kind: 'wrong-rule', message, cure: `Did you mean Minimum <= ${threshold}?` }
   }
   if (Metric.MetricName !== 'HsmUnhealthy') return undefined
-  const cure = 'HsmUnhealthy is 0 for a healthy HSM, and 1 for an unhealthy one. Did you mean Maximum >= 1?'
-  if (holds(0, threshold)) return { kind: 'wrong-rule', message: `${rule} holds while all HSMs are healthy.`, cure }
+  const fix = 'HsmUnhealthy is 0 for a healthy HSM, and 1 for an unhealthy one. Did you mean Maximum >= 1?'
+  if (holds(0, threshold))
+    return { kind: 'wrong-rule', message: `${rule} holds while all HSMs are healthy.`, cure: fix }
   if (Stat === 'Sum') return undefined
-  if (!holds(1, threshold)) return { kind: 'wrong-rule', message: `${rule} never holds.`, cure }
+  if (!holds(1, threshold)) return { kind: 'wrong-rule', message: `${rule} never holds.`, cure: fix }
   const isOfOne = Metric.Dimensions?.some(({ Name }) => Name === 'HsmId') === true
   if (isOfOne || Stat !== 'Minimum') return undefined
-  return { kind: 'wrong-rule', message: `${rule} holds only when all HSMs are unhealthy.`, cure }
+  return { kind: 'wrong-rule', message: `${rule} holds only when all HSMs are unhealthy.`, cure: fix }
 }
 
 /** The defects of an alarm on CloudHSM or KMS metrics. Without `clusters`, the ids in its dimensions are not checked. */

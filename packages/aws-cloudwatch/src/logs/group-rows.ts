@@ -22,7 +22,7 @@ import {
   recordsIn,
 } from './log-group.ts'
 import type { Operations } from './model.ts'
-import type { GroupEvent, GroupSettings, GroupsState, MadeGroup } from './state.ts'
+import type { GroupEvent, GroupSettings, GroupsState, CreatedGroup } from './state.ts'
 
 /** The dependencies of the operations that change log groups. */
 export type Groups = HasCallService &
@@ -92,7 +92,7 @@ const decideOn = async (
   return change(groups, (state) => decide(ownGroups(state, call.caller.accountRegion, others.right).find(identifier)))
 }
 
-type Changeable = Pick<MadeGroup, 'arn' | 'settings' | 'tags' | 'filters'>
+type Changeable = Pick<CreatedGroup, 'arn' | 'settings' | 'tags' | 'filters'>
 
 /** A cluster's group is first written to the event log when a user changes it. */
 export const changeGroup = (

@@ -5,7 +5,7 @@ import type { AccountRegion } from '@hsmlab/domain/cluster'
 import { arnOf } from '@hsmlab/policy'
 import type { AuditReader, AuditStream } from '@hsmlab/protocol/local'
 import { auditUnavailable } from './read-events.ts'
-import type { GroupsState, MadeGroup } from './state.ts'
+import type { GroupsState, CreatedGroup } from './state.ts'
 
 /**
  * A cluster's group has a stream for each HSM that the cluster ever had ("Viewing HSM audit logs in CloudWatch Logs"). `made` is set if a
@@ -15,7 +15,7 @@ export type LogGroup = Readonly<{
   name: string
   arn: string
   streams: ReadonlyArray<AuditStream>
-  made?: MadeGroup | undefined
+  made?: CreatedGroup | undefined
 }>
 
 /** The groups of an account's clusters in one Region. Fails if the audit sink or the controller is unreachable. */
@@ -67,7 +67,7 @@ export const ownGroups = (
 ): OwnGroups => {
   const scope = groupArnOf(accountRegion, '')
   const visible = ofClusters.filter((group) => recordsIn(group) > (deleted.get(group.arn) ?? -1))
-  const withStreams = (made: MadeGroup): LogGroup => {
+  const withStreams = (made: CreatedGroup): LogGroup => {
     const { name, arn } = made
     return { name, arn, streams: visible.find((group) => group.arn === arn)?.streams ?? [], made }
   }
@@ -81,8 +81,8 @@ export const ownGroups = (
   return {
     find: (identifier) => {
       const arn = groupArnOf(accountRegion, identifier)
-      const made = arn.startsWith(scope) ? groups.get(arn) : undefined
-      return made === undefined ? visible.find((group) => group.arn === arn) : withStreams(made)
+      const created = arn.startsWith(scope) ? groups.get(arn) : undefined
+      return created === undefined ? visible.find((group) => group.arn === arn) : withStreams(created)
     },
     startingWith: (prefix) =>
       mergedListing(

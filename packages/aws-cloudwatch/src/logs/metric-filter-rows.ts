@@ -7,7 +7,7 @@ import { changeGroup, type Groups, invalid, ofClusters } from './group-rows.ts'
 import { CLUSTER_PREFIX, groupArnOf, noSuchGroup, ownGroups } from './log-group.ts'
 import type { Operations, PutMetricFilterRequest } from './model.ts'
 import { logsPage } from './page.ts'
-import { filtersBut, type MadeGroup, type MetricFilter } from './state.ts'
+import { filtersBut, type CreatedGroup, type MetricFilter } from './state.ts'
 
 /** "CloudWatch Logs quotas". */
 const FILTERS_MAX = 100
@@ -25,7 +25,7 @@ const check = ({ logGroupName, filterPattern, metricTransformations }: PutMetric
   return logGroupName.startsWith(CLUSTER_PREFIX) ? readFilterPattern(filterPattern) : E.right(undefined)
 }
 
-const describeFilters = ({ name: logGroupName, filters = [] }: MadeGroup) =>
+const describeFilters = ({ name: logGroupName, filters = [] }: CreatedGroup) =>
   filters.map(({ settings, at }) => ({ ...settings, logGroupName, creationTime: Math.floor(at / 1000) }))
 
 /** Puts, lists, tests and deletes metric filters. `filter-counts.ts` applies them. */

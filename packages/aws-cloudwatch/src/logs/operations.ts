@@ -12,7 +12,7 @@ import { logsPage } from './page.ts'
 import type { Outcome } from './read-events.ts'
 
 /** The handler of an operation. Its input has been validated against the model. */
-export type Run<Name extends keyof Operations> = (
+export type OperationHandler<Name extends keyof Operations> = (
   audit: AuditReader,
   groups: OwnGroups,
   input: Operations[Name]['input'],
@@ -40,7 +40,7 @@ const describeGroup = (group: LogGroup): AwsLogGroup => ({
   storedBytes: group.streams.reduce((sum, { textBytes }) => sum + textBytes, 0),
 })
 
-export const describeLogGroups: Run<'DescribeLogGroups'> = async (_audit, groups, input) => {
+export const describeLogGroups: OperationHandler<'DescribeLogGroups'> = async (_audit, groups, input) => {
   if (input.includeLinkedAccounts === true) return invalid('hsmlab does not offer includeLinkedAccounts.')
   const prefix = input.logGroupNamePrefix
   const pattern = input.logGroupNamePattern
@@ -66,7 +66,7 @@ export const describeLogGroups: Run<'DescribeLogGroups'> = async (_audit, groups
   return E.right({ logGroups: items.map(pattern === undefined ? describeGroup : brief), nextToken })
 }
 
-export const describeLogStreams: Run<'DescribeLogStreams'> = async (_audit, groups, input) => {
+export const describeLogStreams: OperationHandler<'DescribeLogStreams'> = async (_audit, groups, input) => {
   const group = chooseLogGroup(groups, input)
   if (E.isLeft(group)) return group
   const prefix = input.logStreamNamePrefix
@@ -92,7 +92,7 @@ export const describeLogStreams: Run<'DescribeLogStreams'> = async (_audit, grou
 
 const outputEvent = ({ timestamp, message }: LogEvent) => ({ timestamp, message, ingestionTime: timestamp })
 
-export const getLogEvents: Run<'GetLogEvents'> = async (audit, groups, input) => {
+export const getLogEvents: OperationHandler<'GetLogEvents'> = async (audit, groups, input) => {
   const group = chooseLogGroup(groups, input)
   if (E.isLeft(group)) return group
   const stream = group.right.streams.find(({ hsmId }) => hsmId === input.logStreamName)
@@ -105,7 +105,7 @@ export const getLogEvents: Run<'GetLogEvents'> = async (audit, groups, input) =>
   return E.right({ events: events.map(outputEvent), nextForwardToken: forward, nextBackwardToken: backward })
 }
 
-export const filterLogEvents: Run<'FilterLogEvents'> = async (audit, groups, input) => {
+export const filterLogEvents: OperationHandler<'FilterLogEvents'> = async (audit, groups, input) => {
   const group = chooseLogGroup(groups, input)
   if (E.isLeft(group)) return group
   const names = input.logStreamNames

@@ -36,7 +36,7 @@ export const LOGS_OPTIONS = {
 export const logs = ({ audit, clusterGroups, madeGroups }: LogsEnv): Service => {
   const row = <Name extends 'DescribeLogGroups' | 'DescribeLogStreams' | 'GetLogEvents' | 'FilterLogEvents'>(
     name: Name,
-    run: operations.Run<Name>,
+    run: operations.OperationHandler<Name>,
   ): Operation<Operations[Name]['input'], Operations[Name]['output']> => ({
     asks: (input, { caller }) => asksAboutGroups(madeGroups?.(), name, caller.accountRegion, input),
     run: async (input, { caller }) => {

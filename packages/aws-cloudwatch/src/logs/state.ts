@@ -51,7 +51,7 @@ export type GroupEvent = EventOf<typeof EVENTS, keyof typeof EVENTS>
 export const groupFacts: TableFacts<GroupEvent> = tableFacts('a fact of CloudWatch Logs', EVENTS)
 
 /** `at`: microseconds of the Region's time. */
-export type MadeGroup = Readonly<{
+export type CreatedGroup = Readonly<{
   arn: string
   name: string
   groupClass: string
@@ -63,19 +63,21 @@ export type MadeGroup = Readonly<{
 
 export type GroupsState = Readonly<{
   /** By ARN, so that the groups of one account and Region are adjacent and sorted by name. */
-  groups: SortedMap<string, MadeGroup>
+  groups: SortedMap<string, CreatedGroup>
   /** The deleted groups of clusters, with their number of audit records at deletion. A new record recreates the group. */
   deleted: Map<string, number>
 }>
 
 export const noGroups = (): GroupsState => ({ groups: sortedMap(), deleted: new Map() })
 
-export const filtersBut = ({ filters = [] }: Pick<MadeGroup, 'filters'>, name: string): ReadonlyArray<MetricFilter> =>
-  filters.filter(({ settings }) => settings.filterName !== name)
+export const filtersBut = (
+  { filters = [] }: Pick<CreatedGroup, 'filters'>,
+  name: string,
+): ReadonlyArray<MetricFilter> => filters.filter(({ settings }) => settings.filterName !== name)
 
 export const evolveGroups = (state: GroupsState, { at, event }: Fact<GroupEvent>): GroupsState => {
   const { groups, deleted } = state
-  const update = (change: (group: MadeGroup) => Partial<MadeGroup>): void => {
+  const update = (change: (group: CreatedGroup) => Partial<CreatedGroup>): void => {
     const group = groups.get(event.arn)
     if (group !== undefined) groups.set(event.arn, { ...group, ...change(group) })
   }

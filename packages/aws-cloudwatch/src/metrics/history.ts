@@ -1,6 +1,6 @@
 import { sortedMap, type SortedMap } from '@hsmlab/aws-kit'
 import { keyOf, type MetricId, type SeriesId } from './metric.ts'
-import { merged, repeated, type Samples } from './statistics.ts'
+import { mergeSamples, repeatSamples, type Samples } from './statistics.ts'
 
 /** All times here are whole seconds since 1970, in the Region's time. */
 
@@ -52,13 +52,13 @@ export const samplesIn = (all: ReadonlyArray<Series>, { from, to, period }: Rang
         const start = from + Math.floor((at + done * step - from) / period) * period
         const until = countBefore(Math.min(start + period, to))
         const known = periods.get(start) ?? []
-        known.push(repeated(samples, until - done))
+        known.push(repeatSamples(samples, until - done))
         periods.set(start, known)
         done = until
       }
     }
   }
-  return new Map([...periods].sort(([one], [other]) => one - other).map(([start, each]) => [start, merged(each)]))
+  return new Map([...periods].sort(([one], [other]) => one - other).map(([start, each]) => [start, mergeSamples(each)]))
 }
 
 const weightOf = (point: Point | undefined): number => (point === undefined ? 0 : (point.samples.values?.length ?? 1))
@@ -121,7 +121,12 @@ export const memoryHistory = (kept: ReadonlyArray<Series> = [], onChange: OnChan
     add: (id, at, samples) => {
       const series = seriesFor(id)
       const before = series.points.get(at)?.samples
-      put(series, at, { at, step: 1, times: 1, samples: before === undefined ? samples : merged([before, samples]) })
+      put(series, at, {
+        at,
+        step: 1,
+        times: 1,
+        samples: before === undefined ? samples : mergeSamples([before, samples]),
+      })
       keepLimit()
     },
     hold: (id, point) => {

@@ -31,14 +31,14 @@ export const samplesOf = (values: ReadonlyArray<ValueCount>): Samples => ({
   values: tallied(values),
 })
 
-export const repeated = (samples: Samples, times: number): Samples => {
+export const repeatSamples = (samples: Samples, times: number): Samples => {
   if (times === 1) return samples
   const values = samples.values?.map(([value, count]): ValueCount => [value, count * times])
   return { ...samples, count: samples.count * times, sum: samples.sum * times, values }
 }
 
 /** `all` must not be empty. */
-export const merged = (all: ReadonlyArray<Samples>): Samples => {
+export const mergeSamples = (all: ReadonlyArray<Samples>): Samples => {
   const [first] = all
   if (first !== undefined && all.length === 1) return first
   return {

@@ -100,9 +100,9 @@ export const kmsCalls = ({ random, callService, watchService }: KmsEnv, { name, 
         Operations: [...operations, 'DescribeKey', 'RetireGrant'],
         Constraints: { EncryptionContextSubset: context },
       }
-      const made = await ask('CreateGrant', input, { keyId: keyArn, call: asCustomer(call) })
-      if (E.isLeft(made)) return made
-      const grant = { keyArn, grantId: present(made.right.GrantId) }
+      const created = await ask('CreateGrant', input, { keyId: keyArn, call: asCustomer(call) })
+      if (E.isLeft(created)) return created
+      const grant = { keyArn, grantId: present(created.right.GrantId) }
       const used = await use(grant)
       if (E.isLeft(used)) await release(grant, owner)
       return used

@@ -14,14 +14,14 @@ const OWNED_KEY = 'AWS_OWNED_KMS_KEY'
 const GRANTED = ['Decrypt', 'Encrypt', 'GenerateDataKey'] as const
 
 /** `keyId` is the root key, by default the AWS owned key. `blockKey` is the key of existing files, by default a new key. */
-export type WantedKeys = Readonly<{ keyId: string | undefined; createdAt: number; blockKey?: Uint8Array | undefined }>
+export type KeySpec = Readonly<{ keyId: string | undefined; createdAt: number; blockKey?: Uint8Array | undefined }>
 
 /** `ofSnapshot` re-seals a snapshot under the new cluster key. It returns `undefined` if the snapshot did not use the old key. */
 export type Rotation = SealedKey & Readonly<{ ofSnapshot: (seal: Seal) => Seal | undefined }>
 
 /** A cluster's four tiers of keys: root key, cluster key, database key and block key. `open` returns the block key. */
 export interface RedshiftKeys extends FileKeys {
-  readonly make: (wanted: WantedKeys, owner: Owner, call: Call) => Promise<Outcome<SealedKey>>
+  readonly make: (spec: KeySpec, owner: Owner, call: Call) => Promise<Outcome<SealedKey>>
   /** The ARN of a root key that the customer names. */
   readonly rootOf: KmsCalls['arnOf']
   /** Decrypts a snapshot's block key on the customer's behalf. */
@@ -53,14 +53,14 @@ export const redshiftKeys = (env: TiersEnv, kms: KmsCalls, owned: SealedSecrets)
       return E.right([key, owned.seal('cluster key', key)])
     }
     const input = { KeyId: root.keyArn, KeySpec: 'AES_256', EncryptionContext: root.context } as const
-    const made = await kms.ask('GenerateDataKey', input, { keyId: root.keyArn, call })
-    if (E.isLeft(made)) return made
-    return E.right([present(made.right.Plaintext), present(made.right.CiphertextBlob)])
+    const created = await kms.ask('GenerateDataKey', input, { keyId: root.keyArn, call })
+    if (E.isLeft(created)) return created
+    return E.right([present(created.right.Plaintext), present(created.right.CiphertextBlob)])
   }
   const sealUnder = async (root: Root, fileKey: Uint8Array, call: Call) => {
-    const made = await newClusterKey(root, call)
-    if (E.isLeft(made)) return made
-    const [clusterKey, encrypted] = made.right
+    const created = await newClusterKey(root, call)
+    if (E.isLeft(created)) return created
+    const [clusterKey, encrypted] = created.right
     const seal: Seal = { ...root, dataKey: toBase64(encrypted), tiers: sealTiers(env, clusterKey, fileKey) }
     return E.right({ seal, fileKey, clusterKey })
   }
@@ -87,11 +87,11 @@ export const redshiftKeys = (env: TiersEnv, kms: KmsCalls, owned: SealedSecrets)
       const context = { 'aws:redshift:arn': owner.arn, 'aws:redshift:createtime': minuteOf(createdAt) }
       if (found.right === OWNED_KEY) return sealUnder({ keyArn: OWNED_KEY, context }, blockKey, call)
       return kms.withGrant(found.right, { operations: GRANTED, context }, { owner, call }, async (grant) => {
-        const made = await sealUnder({ ...grant, context }, blockKey, kms.asCustomer(call))
-        if (E.isLeft(made)) return made
+        const created = await sealUnder({ ...grant, context }, blockKey, kms.asCustomer(call))
+        if (E.isLeft(created)) return created
         // Decrypt the keys in the same way as at every later start.
-        const fileKey = await open(made.right.seal, owner)
-        return E.isLeft(fileKey) ? fileKey : made
+        const fileKey = await open(created.right.seal, owner)
+        return E.isLeft(fileKey) ? fileKey : created
       })
     },
     rotate: async (old, owner) => {

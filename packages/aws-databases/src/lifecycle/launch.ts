@@ -48,18 +48,18 @@ const makeFiles = async (
   const opened = secrets.open(instance.resourceId, fromBase64(origin.verifier))
   const verifier = opened && utf8Text(opened)
   if (verifier === undefined) return E.left('The password of the master user was sealed under another key.')
-  const made = await databases.make({ id, dataKey }, { version, login: { user, verifier }, database })
-  return E.isLeft(made) ? E.left(made.left.message) : made
+  const created = await databases.make({ id, dataKey }, { version, login: { user, verifier }, database })
+  return E.isLeft(created) ? E.left(created.left.message) : created
 }
 
 /** Creates the files of an instance that is `creating`, and starts its server. */
 export const build = async (fleet: Fleet, instance: Instance, fileKey: FileKey): Promise<void> => {
-  const made = await makeFiles(fleet, instance, fileKey)
+  const created = await makeFiles(fleet, instance, fileKey)
   // The next start of hsmlab creates the files again.
   if (fleet.servers.isClosed()) return
-  if (E.isLeft(made)) await settle(fleet, instance, 'creating', 'failed', made.left)
+  if (E.isLeft(created)) await settle(fleet, instance, 'creating', 'failed', created.left)
   else {
-    const version = made.right
+    const version = created.right
     // If this write fails, the instance is still `creating`, so `resume` builds it again.
     void (await change(fleet, () =>
       E.right(version === instance.version ? [] : [{ type: 'InstanceModified', arn: instance.arn, version }]),
@@ -80,10 +80,10 @@ const checkRoom = (fleet: Fleet, place: AccountRegion, { wanted, from }: Launch)
 }
 
 /** Creates an instance. Resolves with the status `creating`, while the files are still being written. */
-export const launch = async (fleet: Fleet, place: AccountRegion, asked: Launch): Promise<Outcome<Instance>> => {
-  const { wanted, port, from, key } = asked
+export const launch = async (fleet: Fleet, place: AccountRegion, requested: Launch): Promise<Outcome<Instance>> => {
+  const { wanted, port, from, key } = requested
   const { servers, keys, rules } = fleet
-  const room = checkRoom(fleet, place, asked)
+  const room = checkRoom(fleet, place, requested)
   if (E.isLeft(room)) return room
   const resourceId = newId(fleet, 'db-')
   const owner = {
@@ -108,7 +108,7 @@ export const launch = async (fleet: Fleet, place: AccountRegion, asked: Launch):
     }
     // Check again: another request may have arrived during the KMS call.
     const written = change(fleet, () =>
-      E.map(() => [{ type: 'InstanceCreationStarted', ...instance } as const])(checkRoom(fleet, place, asked)),
+      E.map(() => [{ type: 'InstanceCreationStarted', ...instance } as const])(checkRoom(fleet, place, requested)),
     )
     void servers.work(owner, undefined, async () => {
       const now = E.isRight(await written) ? newest(fleet, owner) : undefined

@@ -3,7 +3,7 @@ import type { Outcome } from '@hsmlab/aws-front'
 import type { Fleet } from '../fleet.ts'
 import type { Instance } from '../state/state.ts'
 import { bringUp, type FileKey, keyOf, restart } from './bring-up.ts'
-import { finishSnapshots, snapshotStarted, type WantedSnapshot } from './snapshots.ts'
+import { finishSnapshots, snapshotStarted, type SnapshotSpec } from './snapshots.ts'
 import { begin, checkCondition, type Conditions, type Step } from './steps.ts'
 
 /** Begins a step that needs the file key. The step is refused immediately if KMS refuses the key. */
@@ -28,7 +28,7 @@ export const reboot = (fleet: Fleet, instance: Instance): Promise<Outcome<Instan
   beginWithKey(fleet, instance, { from: ['available'], phase: 'rebooting', events: () => E.right([]) }, restart)
 
 /** `snapshot` is taken when the server has stopped. */
-export const stop = (fleet: Fleet, instance: Instance, snapshot?: WantedSnapshot): Promise<Outcome<Instance>> =>
+export const stop = (fleet: Fleet, instance: Instance, snapshot?: SnapshotSpec): Promise<Outcome<Instance>> =>
   begin(fleet, instance, {
     from: ['available'],
     phase: 'stopping',

@@ -4,7 +4,7 @@ import { type Fleet, record } from '../fleet.ts'
 import { snapshotsIn } from '../resources/find.ts'
 import type { Instance } from '../state/state.ts'
 import { reopen } from './bring-up.ts'
-import { deleteSnapshot, finishSnapshots, snapshotStarted, type WantedSnapshot } from './snapshots.ts'
+import { deleteSnapshot, finishSnapshots, snapshotStarted, type SnapshotSpec } from './snapshots.ts'
 import { begin, type Conditions, settle } from './steps.ts'
 
 /** Every condition except `migrating` and `deleting`. */
@@ -54,7 +54,7 @@ export const finishRemoval = async (fleet: Fleet, instance: Instance): Promise<v
 }
 
 /** Starts deleting an instance. Only an available instance can get a final snapshot (`last`). */
-export const remove = (fleet: Fleet, instance: Instance, last?: WantedSnapshot): Promise<Outcome<Instance>> =>
+export const remove = (fleet: Fleet, instance: Instance, last?: SnapshotSpec): Promise<Outcome<Instance>> =>
   begin(fleet, instance, {
     from: last === undefined ? REMOVABLE : ['available'],
     // This phase is visible only if the final snapshot fails and the instance is kept.

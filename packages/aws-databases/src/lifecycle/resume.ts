@@ -5,7 +5,7 @@ import { keyInTime, reopen } from './bring-up.ts'
 import { build } from './launch.ts'
 import { migrate } from './migrate.ts'
 import { finishRemoval } from './remove.ts'
-import { copying, finishSnapshots, settleSnapshot, unfinishedSnapshots } from './snapshots.ts'
+import { copyQueueOf, finishSnapshots, settleSnapshot, unfinishedSnapshots } from './snapshots.ts'
 import { settle } from './steps.ts'
 
 const rebuild = async (fleet: Fleet, instance: Instance): Promise<void> => {
@@ -55,9 +55,9 @@ export const resume = (fleet: Fleet): void => {
   }
   for (const copy of log.state().snapshots.values()) {
     if (copy.service !== rules.name || copy.status !== 'creating' || copy.source === undefined) continue
-    if (!servers.isIdle(copying(copy))) continue
+    if (!servers.isIdle(copyQueueOf(copy))) continue
     // The copy cannot be resumed: its keys were decrypted on behalf of a caller whose request is over.
     const cut = E.left({ message: 'The copy was interrupted. Delete it, and copy the snapshot again.' })
-    void servers.work(copying(copy), undefined, () => settleSnapshot(fleet, copy, cut))
+    void servers.work(copyQueueOf(copy), undefined, () => settleSnapshot(fleet, copy, cut))
   }
 }

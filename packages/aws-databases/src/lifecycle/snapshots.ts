@@ -14,7 +14,7 @@ import { begin, dropFiles, type Step } from './steps.ts'
 type SnapshotStart = DatabaseEventOf<'SnapshotStarted'>
 
 /** Without `keptDays`, the snapshot is kept until it is deleted. */
-export type WantedSnapshot = Readonly<{ name: string; tags: Tags; keptDays?: number | undefined; isAutomated?: true }>
+export type SnapshotSpec = Readonly<{ name: string; tags: Tags; keptDays?: number | undefined; isAutomated?: true }>
 
 /** The fields that a snapshot inherits from its source instance or source snapshot. */
 type Content = Omit<
@@ -22,14 +22,9 @@ type Content = Omit<
   'arn' | 'files' | 'identifier' | 'isAutomated' | 'keptDays' | 'seal' | 'tags' | 'type'
 >
 
-const started = (
-  fleet: Fleet,
-  from: Content,
-  seal: Seal | undefined,
-  wanted: WantedSnapshot,
-): Outcome<SnapshotStart> => {
+const started = (fleet: Fleet, from: Content, seal: Seal | undefined, spec: SnapshotSpec): Outcome<SnapshotStart> => {
   const { refusals, quotas } = fleet.rules
-  const { name, tags, keptDays, isAutomated } = wanted
+  const { name, tags, keptDays, isAutomated } = spec
   const others = snapshotsIn(fleet, from)
   if (others.some(hasName(name))) return refusals.snapshotExists(name)
   if (isAutomated === undefined && others.filter((each) => each.isAutomated !== true).length >= quotas.snapshots) {
@@ -63,12 +58,12 @@ const started = (
 }
 
 /** The event that begins a snapshot of an instance. `finishSnapshots` writes its files. */
-export const snapshotStarted = (fleet: Fleet, instance: Instance, wanted: WantedSnapshot): Outcome<SnapshotStart> =>
+export const snapshotStarted = (fleet: Fleet, instance: Instance, spec: SnapshotSpec): Outcome<SnapshotStart> =>
   started(
     fleet,
     { ...instance, instance: instance.identifier, instanceCreatedAt: instance.createdAt },
     instance.seal,
-    wanted,
+    spec,
   )
 
 /** Records whether the files of a snapshot were written. */
@@ -112,37 +107,40 @@ export const takeSnapshot = async (
   fleet: Fleet,
   instance: Instance,
   when: Pick<Step, 'from' | 'phase'>,
-  wanted: WantedSnapshot,
+  spec: SnapshotSpec,
 ): Promise<Outcome<Snapshot>> => {
   const begun = await begin(fleet, instance, {
     ...when,
-    events: (now) => E.map((event: SnapshotStart) => [event])(snapshotStarted(fleet, now, wanted)),
+    events: (now) => E.map((event: SnapshotStart) => [event])(snapshotStarted(fleet, now, spec)),
     run: (now) => finishSnapshots(fleet, now),
   })
-  return E.isLeft(begun) ? begun : findSnapshot(fleet, instance, wanted.name)
+  return E.isLeft(begun) ? begun : findSnapshot(fleet, instance, spec.name)
 }
 
 /** `from` and `to` are the old and new file keys if the copy is re-encrypted. */
 export type CopyKeys = Readonly<{ seal: Seal | undefined; from?: Uint8Array | undefined; to?: Uint8Array }>
 
 /** Each snapshot copy has its own task queue. */
-export const copying = ({ arn, files }: Snapshot): Pick<Instance, 'arn' | 'resourceId'> => ({ arn, resourceId: files })
+export const copyQueueOf = ({ arn, files }: Snapshot): Pick<Instance, 'arn' | 'resourceId'> => ({
+  arn,
+  resourceId: files,
+})
 
 /** Copies a snapshot to `place`. Resolves while the files are still being written. */
 export const copySnapshot = async (
   fleet: Fleet,
   source: Snapshot,
   place: AccountRegion,
-  wanted: WantedSnapshot,
+  spec: SnapshotSpec,
   { seal, from, to }: CopyKeys,
 ): Promise<Outcome<Snapshot>> => {
   const { arn, files } = source
   if (!namedFiles(fleet.log.state()).has(files)) return fleet.rules.refusals.noSuchSnapshot(source.identifier)
-  const event = started(fleet, { ...source, ...place, source: { arn, files } }, seal, wanted)
+  const event = started(fleet, { ...source, ...place, source: { arn, files } }, seal, spec)
   if (E.isLeft(event)) return event
   const copy: Snapshot = { ...event.right, createdAt: fleet.now(), status: 'creating' }
   const written = record(fleet, event.right)
-  void fleet.servers.work(copying(copy), undefined, async () => {
+  void fleet.servers.work(copyQueueOf(copy), undefined, async () => {
     if (E.isLeft(await written)) return
     await settleSnapshot(
       fleet,

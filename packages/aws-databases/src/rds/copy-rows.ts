@@ -29,10 +29,10 @@ const keysFor = async (
   }
   const from = seal === undefined ? E.right(undefined) : await keys.openFor(seal, call)
   if (E.isLeft(from)) return from
-  const made = await keys.make(keyId, copy, call)
-  if (E.isLeft(made)) return made
-  await keys.release(made.right.seal, copy)
-  return E.right({ seal: made.right.seal, from: from.right, to: made.right.fileKey })
+  const created = await keys.make(keyId, copy, call)
+  if (E.isLeft(created)) return created
+  await keys.release(created.right.seal, copy)
+  return E.right({ seal: created.right.seal, from: from.right, to: created.right.fileKey })
 }
 
 /** An ARN may name a snapshot of the caller's account in another Region. */

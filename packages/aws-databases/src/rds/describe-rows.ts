@@ -3,7 +3,7 @@ import { settled } from '../fleet.ts'
 import { askAboutInstance, instancesIn, oneOrAll } from '../resources/find.ts'
 import { recordsPage } from '../resources/page.ts'
 import type { Instance } from '../state/state.ts'
-import { filtered, type Filters } from './filters.ts'
+import { applyFilters, type Filters } from './filters.ts'
 import { describeInstance } from './instance-description.ts'
 import type { Rds, Row } from './rows.ts'
 
@@ -24,7 +24,7 @@ export const describeInstances = (rds: Rds): Row<'DescribeDBInstances'> => ({
       rds.rules.refusals.noSuchInstance,
     )
     if (E.isLeft(named)) return settled(rds, named)
-    const paged = E.flatMap(filtered(named.right, FILTERS, input.Filters), (found) => recordsPage(found, input))
+    const paged = E.flatMap(applyFilters(named.right, FILTERS, input.Filters), (found) => recordsPage(found, input))
     if (E.isLeft(paged)) return paged
     const { page, Marker } = paged.right
     return settled(rds, E.right({ DBInstances: page.map((instance) => describeInstance(rds, instance)), Marker }))

@@ -7,14 +7,14 @@ import type { Filter } from './model.ts'
 export type Filters<A> = ReadonlyMap<string, (item: A) => ReadonlyArray<string>>
 
 /** The items that pass all filters of a request. */
-export const filtered = <A>(
+export const applyFilters = <A>(
   items: ReadonlyArray<A>,
   known: Filters<A>,
-  asked: ReadonlyArray<Filter> = [],
+  requests: ReadonlyArray<Filter> = [],
 ): Outcome<ReadonlyArray<A>> => {
-  const unknown = asked.find(({ Name }) => !known.has(Name))
+  const unknown = requests.find(({ Name }) => !known.has(Name))
   if (unknown !== undefined) return invalidValue(`Unrecognized filter name: ${unknown.Name}`)
   const passes = (item: A, { Name, Values }: Filter): boolean =>
     (known.get(Name)?.(item) ?? []).some((value) => Values.includes(value))
-  return E.right(items.filter((item) => asked.every((filter) => passes(item, filter))))
+  return E.right(items.filter((item) => requests.every((filter) => passes(item, filter))))
 }

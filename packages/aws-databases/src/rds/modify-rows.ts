@@ -13,10 +13,10 @@ import { checkOffered, ECHOED_DEFAULTS } from './settings.ts'
 
 const checkAll = (
   { identifier, version: own, storageGib = 0, seal }: Instance,
-  asked: Input<'ModifyDBInstance'>,
+  requested: Input<'ModifyDBInstance'>,
 ): Outcome<void> => {
   const [major = ''] = own.split('.')
-  const { AllocatedStorage: storage, EngineVersion: version } = asked
+  const { AllocatedStorage: storage, EngineVersion: version } = requested
   if (storage !== undefined && storage < storageGib) {
     return invalidCombination(`The storage of ${identifier} cannot shrink: it has ${storageGib} GiB.`)
   }
@@ -26,14 +26,14 @@ const checkAll = (
     )
   }
   return allValid(
-    checkOffered(asked, major),
-    ifGiven(asked.Engine, checks.checkEngine),
-    ifGiven(asked.DBInstanceClass, (name) => checks.checkClass(name, seal !== undefined)),
+    checkOffered(requested, major),
+    ifGiven(requested.Engine, checks.checkEngine),
+    ifGiven(requested.DBInstanceClass, (name) => checks.checkClass(name, seal !== undefined)),
     ifGiven(storage, checks.checkStorage),
-    ifGiven(asked.DBPortNumber, checks.checkPort),
-    ifGiven(asked.BackupRetentionPeriod, checks.checkBackupDays),
-    ifGiven(asked.MasterUserPassword, checks.checkPassword),
-    ifGiven(asked.NewDBInstanceIdentifier, (name) =>
+    ifGiven(requested.DBPortNumber, checks.checkPort),
+    ifGiven(requested.BackupRetentionPeriod, checks.checkBackupDays),
+    ifGiven(requested.MasterUserPassword, checks.checkPassword),
+    ifGiven(requested.NewDBInstanceIdentifier, (name) =>
       checkIdentifier('NewDBInstanceIdentifier', name, INSTANCE_NAME_MAX),
     ),
   )

@@ -16,7 +16,7 @@ import {
 import { recordsPage } from '../resources/page.ts'
 import { readTags, type Tags } from '../resources/tags.ts'
 import type { Instance, Snapshot } from '../state/state.ts'
-import { filtered, type Filters } from './filters.ts'
+import { applyFilters, type Filters } from './filters.ts'
 import type { Input, Rds, Rows } from './rows.ts'
 import { describeSnapshot } from './snapshot-description.ts'
 
@@ -82,7 +82,7 @@ export const snapshotRows = (
         const wanted = snapshotsIn(rds, caller.accountRegion).filter(isWanted(input))
         const named = oneOrAll(wanted, input.DBSnapshotIdentifier, rds.rules.refusals.noSuchSnapshot)
         if (E.isLeft(named)) return settled(rds, named)
-        const paged = E.flatMap(filtered(named.right, FILTERS, input.Filters), (found) => recordsPage(found, input))
+        const paged = E.flatMap(applyFilters(named.right, FILTERS, input.Filters), (found) => recordsPage(found, input))
         if (E.isLeft(paged)) return paged
         return settled(
           rds,

@@ -16,15 +16,15 @@ import { checkOffered, settingsOf, ECHOED_DEFAULTS } from './settings.ts'
 
 type ModifyRequest = Input<'ModifyCluster'>
 
-const checkAll = (redshift: Redshift, cluster: Instance, asked: ModifyRequest): Outcome<void> => {
-  const { NodeType: nodeType = cluster.class } = asked
+const checkAll = (redshift: Redshift, cluster: Instance, request: ModifyRequest): Outcome<void> => {
+  const { NodeType: nodeType = cluster.class } = request
   return allValid(
-    checkOffered(asked),
+    checkOffered(request),
     checks.checkNodeType(nodeType),
-    ifGiven(asked.Port, (port) => checks.checkPort(port, nodeType)),
-    ifGiven(asked.AutomatedSnapshotRetentionPeriod, (days) => checks.checkBackupDays(days, nodeType)),
-    ifGiven(asked.MasterUserPassword, checks.checkPassword),
-    ifGiven(asked.NewClusterIdentifier, (name) => checkIdentifier('NewClusterIdentifier', name, INSTANCE_NAME_MAX)),
+    ifGiven(request.Port, (port) => checks.checkPort(port, nodeType)),
+    ifGiven(request.AutomatedSnapshotRetentionPeriod, (days) => checks.checkBackupDays(days, nodeType)),
+    ifGiven(request.MasterUserPassword, checks.checkPassword),
+    ifGiven(request.NewClusterIdentifier, (name) => checkIdentifier('NewClusterIdentifier', name, INSTANCE_NAME_MAX)),
     checkCondition(redshift, cluster, ['available']),
   )
 }
@@ -33,11 +33,11 @@ const checkAll = (redshift: Redshift, cluster: Instance, asked: ModifyRequest): 
 const targetOf = async (
   redshift: Redshift,
   cluster: Instance,
-  asked: ModifyRequest,
+  request: ModifyRequest,
   call: Call,
 ): Promise<Outcome<Storage | undefined>> => {
   const { seal, createdAt } = cluster
-  const { KmsKeyId: keyId, Encrypted: isEncrypted = keyId !== undefined || seal !== undefined } = asked
+  const { KmsKeyId: keyId, Encrypted: isEncrypted = keyId !== undefined || seal !== undefined } = request
   const files = newId(redshift, 'db-')
   if (!isEncrypted) {
     if (keyId !== undefined) return invalidCombination('KmsKeyId needs Encrypted: without it the cluster is decrypted.')
@@ -46,8 +46,8 @@ const targetOf = async (
   const root = keyId === undefined ? E.right(seal?.keyArn) : await redshift.keys.rootOf(keyId, call)
   if (E.isLeft(root)) return root
   if (seal !== undefined && root.right === seal.keyArn) return E.right(undefined)
-  const made = await redshift.keys.make({ keyId: root.right, createdAt }, cluster, call)
-  return E.isLeft(made) ? made : E.right({ files, seal: made.right.seal })
+  const created = await redshift.keys.make({ keyId: root.right, createdAt }, cluster, call)
+  return E.isLeft(created) ? created : E.right({ files, seal: created.right.seal })
 }
 
 /** All changes apply immediately. Changing or removing the root key migrates the files, and the cluster is `resizing` meanwhile. */

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { creationAsks } from '@hsmlab/aws-kit'
 import { newest, settled } from '../fleet.ts'
-import { copySnapshot, deleteSnapshot, takeSnapshot, type WantedSnapshot } from '../lifecycle/snapshots.ts'
+import { copySnapshot, deleteSnapshot, takeSnapshot, type SnapshotSpec } from '../lifecycle/snapshots.ts'
 import { checkIdentifier, ifGiven, invalidCombination, refuse, SNAPSHOT_NAME_MAX } from '../refusals.ts'
 import {
   askAboutInstance,
@@ -28,7 +28,7 @@ export const wantedSnapshot = (
   name: string,
   days: number | undefined,
   tags: Tags,
-): Outcome<WantedSnapshot> => {
+): Outcome<SnapshotSpec> => {
   const keptDays = E.flatMap(checkIdentifier(parameter, name, SNAPSHOT_NAME_MAX), () => checkKeptDays(days))
   return E.isLeft(keptDays) ? keptDays : E.right({ name, tags, keptDays: keptDays.right })
 }

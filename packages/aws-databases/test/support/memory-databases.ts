@@ -56,10 +56,10 @@ export const memoryDatabases = () => {
       return free === undefined ? failed('no address is free') : E.right(free)
     },
     verifierOf: (password) => `verifier of ${password}`,
-    make: async (made, { version, login }) => {
+    make: async (created, { version, login }) => {
       await held.get('make')
       if (failing.has('make')) return failed('no space left on the disk')
-      files.set(made.id, keyOf(made))
+      files.set(created.id, keyOf(created))
       verifiers.push(login.verifier)
       return E.right(version)
     },

@@ -14,9 +14,9 @@ import {
   type Networks,
   type OwnedSubnet,
 } from '@hsmlab/domain/cluster'
-import { changed, returnTrue, seen } from './changed.ts'
-import { described, listed } from './described.ts'
-import { networksOf, type Run, tagsIn } from './ec2-call.ts'
+import { changeNetwork, returnTrue, viewIfFound } from './changed.ts'
+import { selectPage, pageResponse } from './described.ts'
+import { networksOf, type OperationHandler, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import type * as aws from '../model.ts'
 import { tidyCidr } from './tidy-cidr.ts'
@@ -70,7 +70,7 @@ const aclView =
     Tags: toAwsTags(acl.tags),
   })
 
-export const describeNetworkAcls: Run<'DescribeNetworkAcls'> = async (call, input) => {
+export const describeNetworkAcls: OperationHandler<'DescribeNetworkAcls'> = async (call, input) => {
   const networks = networksOf(call)
   const all = allAcls(networks).filter(isOf(call.accountRegion))
   const filters: FilterValues<NetworkAcl> = {
@@ -89,22 +89,22 @@ export const describeNetworkAcls: Run<'DescribeNetworkAcls'> = async (call, inpu
   }
   const idOf = ({ aclId }: NetworkAcl): string => aclId
   const kind = { ids: input.NetworkAclIds, missing: 'InvalidNetworkAclID.NotFound', filters, idOf }
-  return listed('NetworkAcls', described(input, all, kind, aclView(networks)))
+  return pageResponse('NetworkAcls', selectPage(input, all, kind, aclView(networks)))
 }
 
-export const createNetworkAcl: Run<'CreateNetworkAcl'> = async (call, input) => {
+export const createNetworkAcl: OperationHandler<'CreateNetworkAcl'> = async (call, input) => {
   const aclId = idFor(call, 'acl', input.ClientToken)
   const request: NetworkRequest = { type: 'CreateNetworkAcl', aclId, vpcId: input.VpcId, tags: tagsIn(input) }
   const view = (networks: Networks) => ({
     ClientToken: input.ClientToken,
-    NetworkAcl: seen(findAcl(networks, aclId), aclView(networks)),
+    NetworkAcl: viewIfFound(findAcl(networks, aclId), aclView(networks)),
   })
   const before = view(networksOf(call))
-  return before.NetworkAcl === undefined ? changed(call, request, view) : E.right(before)
+  return before.NetworkAcl === undefined ? changeNetwork(call, request, view) : E.right(before)
 }
 
-export const deleteNetworkAcl: Run<'DeleteNetworkAcl'> = (call, { NetworkAclId: aclId }) =>
-  changed(call, { type: 'DeleteNetworkAcl', aclId }, returnTrue)
+export const deleteNetworkAcl: OperationHandler<'DeleteNetworkAcl'> = (call, { NetworkAclId: aclId }) =>
+  changeNetwork(call, { type: 'DeleteNetworkAcl', aclId }, returnTrue)
 
 const PROTOCOLS: Readonly<Record<string, string>> = { all: '-1', tcp: '6', udp: '17', icmp: '1', icmpv6: '58' }
 
@@ -112,7 +112,7 @@ const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError(
 
 /** Entries are numbered from 1 to 32766 ("Network ACL rules"). */
 const setEntry =
-  (isNew: boolean): Run<'CreateNetworkAclEntry' | 'ReplaceNetworkAclEntry'> =>
+  (isNew: boolean): OperationHandler<'CreateNetworkAclEntry' | 'ReplaceNetworkAclEntry'> =>
   async (call, input) => {
     const { RuleNumber: ruleNumber, Protocol: requested, CidrBlock, Ipv6CidrBlock, IcmpTypeCode, PortRange } = input
     if (ruleNumber < 1 || ruleNumber >= LAST) {
@@ -132,7 +132,7 @@ const setEntry =
       return invalid('Invalid port range: From and To must be from 0 to 65535, the lower one first.')
     }
     const entry = { ruleNumber, isEgress: input.Egress, isAllowed: input.RuleAction === 'allow', protocol, cidr }
-    return changed(
+    return changeNetwork(
       call,
       {
         type: 'SetNetworkAclEntry',
@@ -147,16 +147,16 @@ const setEntry =
 export const createNetworkAclEntry = setEntry(true)
 export const replaceNetworkAclEntry = setEntry(false)
 
-export const deleteNetworkAclEntry: Run<'DeleteNetworkAclEntry'> = (call, input) => {
+export const deleteNetworkAclEntry: OperationHandler<'DeleteNetworkAclEntry'> = (call, input) => {
   const { NetworkAclId: aclId, RuleNumber: ruleNumber, Egress: isEgress } = input
-  return changed(call, { type: 'DeleteNetworkAclEntry', aclId, ruleNumber, isEgress }, returnTrue)
+  return changeNetwork(call, { type: 'DeleteNetworkAclEntry', aclId, ruleNumber, isEgress }, returnTrue)
 }
 
-export const replaceNetworkAclAssociation: Run<'ReplaceNetworkAclAssociation'> = (call, input) => {
+export const replaceNetworkAclAssociation: OperationHandler<'ReplaceNetworkAclAssociation'> = (call, input) => {
   const { AssociationId: associationId, NetworkAclId: aclId } = input
   const before = networksOf(call)
   const subnet = Object.values(before.subnets).find((one) => aclAssociationId(before, one) === associationId)
-  return changed(call, { type: 'ReplaceNetworkAclAssociation', associationId, aclId }, (networks) => ({
+  return changeNetwork(call, { type: 'ReplaceNetworkAclAssociation', associationId, aclId }, (networks) => ({
     NewAssociationId: subnet === undefined ? '' : aclAssociationId(networks, subnet),
   }))
 }

@@ -2,9 +2,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import { awsError, type Outcome } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import { drawEc2Id, type Gateway, type NetworkRequest } from '@hsmlab/domain/cluster'
-import { changed, returnTrue } from './changed.ts'
-import { described, listed } from './described.ts'
-import type { Ec2Call, Run } from './ec2-call.ts'
+import { changeNetwork, returnTrue } from './changed.ts'
+import { selectPage, pageResponse } from './described.ts'
+import type { Ec2Call, OperationHandler } from './ec2-call.ts'
 import { tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import { gatewayKind, gatewaysIn, needOf } from './gateways.ts'
@@ -22,7 +22,7 @@ const freeAddress = (call: Ec2Call): string => {
   return hosts.find((address) => !taken.includes(address)) ?? `${PUBLIC_PREFIX}1`
 }
 
-export const allocateAddress: Run<'AllocateAddress'> = async (call, input) => {
+export const allocateAddress: OperationHandler<'AllocateAddress'> = async (call, input) => {
   if (input.Domain === 'standard') {
     return E.left(awsError('InvalidParameterValue', 'Addresses are for VPCs: EC2-Classic is no more.'))
   }
@@ -34,7 +34,7 @@ export const allocateAddress: Run<'AllocateAddress'> = async (call, input) => {
     facts: { publicIp },
     tags: tagsIn(input),
   }
-  return changed(call, request, () => ({
+  return changeNetwork(call, request, () => ({
     AllocationId: allocationId,
     PublicIp: publicIp,
     Domain: 'vpc',
@@ -71,13 +71,13 @@ export const chooseAddresses = (
   const all = named.length === 0 ? own : own.filter(({ PublicIp = '' }) => named.includes(PublicIp))
   const idOf = ({ AllocationId = '' }: Address): string => AllocationId
   const kind = { ids, missing: 'InvalidAllocationID.NotFound', filters: FILTERS, idOf }
-  return listed(
+  return pageResponse(
     'Addresses',
-    described(input, all, kind, (one) => one),
+    selectPage(input, all, kind, (one) => one),
   )
 }
 
-export const describeAddresses: Run<'DescribeAddresses'> = async (call, input) => {
+export const describeAddresses: OperationHandler<'DescribeAddresses'> = async (call, input) => {
   const { region } = call.accountRegion
   const associationOf = (one: Gateway) => (userOf(call, one) === undefined ? undefined : associationIdOf(one))
   const view = (one: Gateway): Address => ({
@@ -94,24 +94,27 @@ export const describeAddresses: Run<'DescribeAddresses'> = async (call, input) =
 }
 
 /** No address has a domain name of its own. */
-export const describeAddressesAttribute: Run<'DescribeAddressesAttribute'> = async (call, input) => {
+export const describeAddressesAttribute: OperationHandler<'DescribeAddressesAttribute'> = async (call, input) => {
   const kind = gatewayKind(input.AllocationIds, 'InvalidAllocationID.NotFound', {})
   const view = (one: Gateway) => ({ AllocationId: one.gatewayId, PublicIp: publicIpOf(one) })
-  return listed('Addresses', described(input, gatewaysIn(call, 'eipalloc-'), kind, view))
+  return pageResponse('Addresses', selectPage(input, gatewaysIn(call, 'eipalloc-'), kind, view))
 }
 
-export const releaseAddress: Run<'ReleaseAddress'> = async (call, { AllocationId: gatewayId }) => {
+export const releaseAddress: OperationHandler<'ReleaseAddress'> = async (call, { AllocationId: gatewayId }) => {
   if (gatewayId === undefined) {
     return E.left(awsError('MissingParameter', 'The request must contain the parameter AllocationId'))
   }
   const user = gatewaysIn(call, 'nat-').find((one) => needOf(one, 'eipalloc-') === gatewayId)
   return user === undefined
-    ? changed(call, { type: 'DeleteGateway', gatewayId }, returnTrue)
+    ? changeNetwork(call, { type: 'DeleteGateway', gatewayId }, returnTrue)
     : E.left(awsError('InvalidIPAddress.InUse', `Address ${gatewayId} is in use by ${user.gatewayId}.`))
 }
 
 /** A NAT gateway keeps its address until it is deleted. */
-export const disassociateAddress: Run<'DisassociateAddress'> = async (call, { AssociationId: id = '' }) => {
+export const disassociateAddress: OperationHandler<'DisassociateAddress'> = async (
+  call,
+  { AssociationId: id = '' },
+) => {
   const address = gatewaysIn(call, 'eipalloc-').find((one) => associationIdOf(one) === id)
   const nat = address === undefined ? undefined : userOf(call, address)
   return E.left(

@@ -5,7 +5,7 @@ import type { Ec2Call } from './ec2-call.ts'
 import { describeNetworkRefusal } from './ec2-error.ts'
 
 /** Sends a change to the controller, and builds the response from the changed networks with `view`. */
-export const changed = async <Output>(
+export const changeNetwork = async <Output>(
   { controller, accountRegion }: Ec2Call,
   request: NetworkRequest,
   view: (networks: Networks) => Output,
@@ -17,5 +17,5 @@ export const changed = async <Output>(
 export const RETURN = { Return: true }
 export const returnTrue = (): typeof RETURN => RETURN
 
-export const seen = <A, View>(item: A | undefined, view: (item: A) => View): View | undefined =>
+export const viewIfFound = <A, View>(item: A | undefined, view: (item: A) => View): View | undefined =>
   item === undefined ? undefined : view(item)

@@ -9,13 +9,13 @@ import {
   takenHosts,
   usableSubnets,
 } from '@hsmlab/domain/cluster'
-import { described, listed } from './described.ts'
-import { networksOf, type Run } from './ec2-call.ts'
+import { selectPage, pageResponse } from './described.ts'
+import { networksOf, type OperationHandler } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import { groupView, peeringView, subnetView, vpcView } from './views.ts'
 import { zoneIdOf } from './zones.ts'
 
-export const describeVpcs: Run<'DescribeVpcs'> = async (call, input) => {
+export const describeVpcs: OperationHandler<'DescribeVpcs'> = async (call, input) => {
   const networks = networksOf(call)
   const shared = new Set(usableSubnets(networks, call.accountRegion).map(({ vpcId }) => vpcId))
   const all = Object.values(networks.vpcs).filter((vpc) => isOf(call.accountRegion)(vpc) || shared.has(vpc.vpcId))
@@ -31,10 +31,10 @@ export const describeVpcs: Run<'DescribeVpcs'> = async (call, input) => {
     state: () => 'available',
   }
   const kind = { ids: input.VpcIds, missing: 'InvalidVpcID.NotFound', filters }
-  return listed('Vpcs', described(input, all, { ...kind, idOf: ({ vpcId }) => vpcId }, vpcView))
+  return pageResponse('Vpcs', selectPage(input, all, { ...kind, idOf: ({ vpcId }) => vpcId }, vpcView))
 }
 
-export const describeSubnets: Run<'DescribeSubnets'> = async (call, input) => {
+export const describeSubnets: OperationHandler<'DescribeSubnets'> = async (call, input) => {
   const all = usableSubnets(networksOf(call), call.accountRegion)
   const filters: FilterValues<(typeof all)[number]> = {
     'subnet-id': ({ subnetId }) => subnetId,
@@ -58,9 +58,9 @@ export const describeSubnets: Run<'DescribeSubnets'> = async (call, input) => {
   const usedIn = (subnet: OwnedSubnet): number =>
     takenHosts(plane, { ...subnet, networkPrefix: '' }).size +
     nats.filter(({ needs }) => needs.includes(subnet.subnetId)).length
-  return listed(
+  return pageResponse(
     'Subnets',
-    described(input, all, { ...kind, idOf: ({ subnetId }) => subnetId }, (one) => subnetView(one, usedIn(one))),
+    selectPage(input, all, { ...kind, idOf: ({ subnetId }) => subnetId }, (one) => subnetView(one, usedIn(one))),
   )
 }
 
@@ -80,7 +80,7 @@ const ruleFilters = (prefix: string, isEgress: boolean): FilterValues<SecurityGr
   }
 }
 
-export const describeSecurityGroups: Run<'DescribeSecurityGroups'> = async (call, input) => {
+export const describeSecurityGroups: OperationHandler<'DescribeSecurityGroups'> = async (call, input) => {
   const names = input.GroupNames ?? []
   const own = Object.values(networksOf(call).groups).filter(isOf(call.accountRegion))
   const unknown = names.find((name) => !own.some((group) => group.name === name))
@@ -98,10 +98,10 @@ export const describeSecurityGroups: Run<'DescribeSecurityGroups'> = async (call
     ...ruleFilters('egress.ip-permission', true),
   }
   const kind = { ids: input.GroupIds, missing: 'InvalidGroup.NotFound', filters }
-  return listed('SecurityGroups', described(input, all, { ...kind, idOf: ({ groupId }) => groupId }, groupView))
+  return pageResponse('SecurityGroups', selectPage(input, all, { ...kind, idOf: ({ groupId }) => groupId }, groupView))
 }
 
-export const describeVpcPeeringConnections: Run<'DescribeVpcPeeringConnections'> = async (call, input) => {
+export const describeVpcPeeringConnections: OperationHandler<'DescribeVpcPeeringConnections'> = async (call, input) => {
   const own = isOf(call.accountRegion)
   const all = Object.values(networksOf(call).peerings).filter((one) => own(one.requester) || own(one.accepter))
   const filters: FilterValues<(typeof all)[number]> = {
@@ -114,8 +114,8 @@ export const describeVpcPeeringConnections: Run<'DescribeVpcPeeringConnections'>
   }
   const missing = 'InvalidVpcPeeringConnectionID.NotFound'
   const kind = { ids: input.VpcPeeringConnectionIds, missing, filters }
-  return listed(
+  return pageResponse(
     'VpcPeeringConnections',
-    described(input, all, { ...kind, idOf: ({ peeringId }) => peeringId }, peeringView),
+    selectPage(input, all, { ...kind, idOf: ({ peeringId }) => peeringId }, peeringView),
   )
 }

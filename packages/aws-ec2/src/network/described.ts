@@ -73,8 +73,8 @@ const lookedUp = <A>(
 export type DescribePage<View> = Readonly<{ views: ReadonlyArray<View>; NextToken: string | undefined }>
 
 /** The items that a Describe request selects by ids and filters. They are paginated only if the request asks for it. */
-export const described = <A extends object, View>(
-  wanted: DescribeRequest,
+export const selectPage = <A extends object, View>(
+  request: DescribeRequest,
   all: ReadonlyArray<A> | Collection<A>,
   { ids = [], missing, idOf, filters }: Kind<A>,
   view: (item: A) => View,
@@ -84,20 +84,20 @@ export const described = <A extends object, View>(
   const known = new Set(named?.map(idOf))
   const unknown = ids.find((id) => !known.has(id))
   if (unknown !== undefined) return E.left(awsError(missing, `The ID '${unknown}' does not exist`))
-  const matcher = matcherOf(wanted.Filters, filters)
+  const matcher = matcherOf(request.Filters, filters)
   if (E.isLeft(matcher)) return matcher
-  const few = named ?? lookedUp(collection, wanted.Filters)
+  const few = named ?? lookedUp(collection, request.Filters)
   const { whole, listing } = few === undefined ? collection : smallCollection(few, idOf)
-  if (wanted.MaxResults === undefined && wanted.NextToken === undefined) {
+  if (request.MaxResults === undefined && request.NextToken === undefined) {
     return E.right({ views: whole().filter(matcher.right).map(view), NextToken: undefined })
   }
-  const page = ec2Page(wanted, filteredListing(listing, matcher.right), missing)
+  const page = ec2Page(request, filteredListing(listing, matcher.right), missing)
   if (E.isLeft(page)) return page
   return E.right({ views: page.right.items.map(view), NextToken: page.right.nextToken })
 }
 
 /** The response of a Describe operation, with the items under the member name of the model. */
-export const listed = <Name extends string, View>(
+export const pageResponse = <Name extends string, View>(
   name: Name,
   found: E.Either<AwsError, DescribePage<View>>,
 ): E.Either<AwsError, Readonly<Record<Name, ReadonlyArray<View>>> & Readonly<{ NextToken: string | undefined }>> =>

@@ -13,7 +13,7 @@ export type Ec2Call = Readonly<{
 }>
 
 /** An operation's handler. Its input was already validated against the model. */
-export type Run<Name extends keyof Operations> = (
+export type OperationHandler<Name extends keyof Operations> = (
   call: Ec2Call,
   input: Operations[Name]['input'],
 ) => Promise<Outcome<Operations[Name]['output']>>

@@ -2,9 +2,9 @@ import * as E from 'fp-ts/lib/Either.js'
 import { awsError } from '@hsmlab/aws-front'
 import { toAwsTags } from '@hsmlab/aws-kit'
 import { drawEc2Id, type Gateway, isOf, type NetworkRequest, type Networks } from '@hsmlab/domain/cluster'
-import { changed, returnTrue, seen } from './changed.ts'
-import { described, type Kind, listed } from './described.ts'
-import { type Ec2Call, networksOf, type Run, tagsIn } from './ec2-call.ts'
+import { changeNetwork, returnTrue, viewIfFound } from './changed.ts'
+import { selectPage, type Kind, pageResponse } from './described.ts'
+import { type Ec2Call, networksOf, type OperationHandler, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import { idFor } from './token-id.ts'
 import type * as aws from '../model.ts'
@@ -33,15 +33,15 @@ const internetGatewayView = ({ account, gatewayId, needs, tags }: Gateway): aws.
   Tags: toAwsTags(tags),
 })
 
-export const createInternetGateway: Run<'CreateInternetGateway'> = (call, input) => {
+export const createInternetGateway: OperationHandler<'CreateInternetGateway'> = (call, input) => {
   const gatewayId = drawEc2Id(call.random, 'igw')
   const request: NetworkRequest = { type: 'CreateGateway', gatewayId, needs: [], facts: {}, tags: tagsIn(input) }
-  return changed(call, request, ({ gateways = {} }) => ({
-    InternetGateway: seen(gateways[gatewayId], internetGatewayView),
+  return changeNetwork(call, request, ({ gateways = {} }) => ({
+    InternetGateway: viewIfFound(gateways[gatewayId], internetGatewayView),
   }))
 }
 
-export const describeInternetGateways: Run<'DescribeInternetGateways'> = async (call, input) => {
+export const describeInternetGateways: OperationHandler<'DescribeInternetGateways'> = async (call, input) => {
   const filters: FilterValues<Gateway> = {
     'internet-gateway-id': ({ gatewayId }) => gatewayId,
     'attachment.vpc-id': ({ needs }) => needs,
@@ -49,17 +49,19 @@ export const describeInternetGateways: Run<'DescribeInternetGateways'> = async (
     'owner-id': ({ account }) => account,
   }
   const kind = gatewayKind(input.InternetGatewayIds, 'InvalidInternetGatewayID.NotFound', filters)
-  return listed('InternetGateways', described(input, gatewaysIn(call, 'igw-'), kind, internetGatewayView))
+  return pageResponse('InternetGateways', selectPage(input, gatewaysIn(call, 'igw-'), kind, internetGatewayView))
 }
 
-export const attachInternetGateway: Run<'AttachInternetGateway'> = (call, input) =>
-  changed(call, { type: 'AttachGateway', gatewayId: input.InternetGatewayId, vpcId: input.VpcId }, returnTrue)
+export const attachInternetGateway: OperationHandler<'AttachInternetGateway'> = (call, input) =>
+  changeNetwork(call, { type: 'AttachGateway', gatewayId: input.InternetGatewayId, vpcId: input.VpcId }, returnTrue)
 
-export const detachInternetGateway: Run<'DetachInternetGateway'> = (call, input) =>
-  changed(call, { type: 'DetachGateway', gatewayId: input.InternetGatewayId, vpcId: input.VpcId }, returnTrue)
+export const detachInternetGateway: OperationHandler<'DetachInternetGateway'> = (call, input) =>
+  changeNetwork(call, { type: 'DetachGateway', gatewayId: input.InternetGatewayId, vpcId: input.VpcId }, returnTrue)
 
-export const deleteInternetGateway: Run<'DeleteInternetGateway'> = (call, { InternetGatewayId: gatewayId }) =>
-  changed(call, { type: 'DeleteGateway', gatewayId }, returnTrue)
+export const deleteInternetGateway: OperationHandler<'DeleteInternetGateway'> = (
+  call,
+  { InternetGatewayId: gatewayId },
+) => changeNetwork(call, { type: 'DeleteGateway', gatewayId }, returnTrue)
 
 const vpcOf = (gateway: Gateway, { subnets }: Networks): string =>
   subnets[needOf(gateway, 'subnet-') ?? '']?.vpcId ?? ''
@@ -95,11 +97,11 @@ const lastAddresses = (cidr: string): string => {
   return [24, 16, 8, 0].map((shift) => Math.floor(address / 2 ** shift) % 256).join('.')
 }
 
-export const createNatGateway: Run<'CreateNatGateway'> = async (call, input) => {
+export const createNatGateway: OperationHandler<'CreateNatGateway'> = async (call, input) => {
   const gatewayId = idFor(call, 'nat', input.ClientToken)
   const view = (networks: Networks) => ({
     ClientToken: input.ClientToken,
-    NatGateway: seen(networks.gateways?.[gatewayId], natView(networks)),
+    NatGateway: viewIfFound(networks.gateways?.[gatewayId], natView(networks)),
   })
   if (networksOf(call).gateways?.[gatewayId] !== undefined) return E.right(view(networksOf(call)))
   const { SubnetId: subnetId, AllocationId: allocationId, ConnectivityType: connectivityType = 'public' } = input
@@ -118,10 +120,10 @@ export const createNatGateway: Run<'CreateNatGateway'> = async (call, input) => 
     facts: { connectivityType, privateIp: input.PrivateIpAddress ?? lastAddresses(cidr) },
     tags: tagsIn(input),
   }
-  return changed(call, request, view)
+  return changeNetwork(call, request, view)
 }
 
-export const describeNatGateways: Run<'DescribeNatGateways'> = async (call, input) => {
+export const describeNatGateways: OperationHandler<'DescribeNatGateways'> = async (call, input) => {
   const networks = networksOf(call)
   const filters: FilterValues<Gateway> = {
     'nat-gateway-id': ({ gatewayId }) => gatewayId,
@@ -131,9 +133,9 @@ export const describeNatGateways: Run<'DescribeNatGateways'> = async (call, inpu
   }
   const kind = gatewayKind(input.NatGatewayIds, 'NatGatewayNotFound', filters)
   const wanted = { ...input, Filters: input.Filter }
-  return listed('NatGateways', described(wanted, gatewaysIn(call, 'nat-'), kind, natView(networks)))
+  return pageResponse('NatGateways', selectPage(wanted, gatewaysIn(call, 'nat-'), kind, natView(networks)))
 }
 
 /** The gateway disappears immediately, whereas AWS lists it as `deleted` for an hour. */
-export const deleteNatGateway: Run<'DeleteNatGateway'> = (call, { NatGatewayId }) =>
-  changed(call, { type: 'DeleteGateway', gatewayId: NatGatewayId }, () => ({ NatGatewayId }))
+export const deleteNatGateway: OperationHandler<'DeleteNatGateway'> = (call, { NatGatewayId }) =>
+  changeNetwork(call, { type: 'DeleteGateway', gatewayId: NatGatewayId }, () => ({ NatGatewayId }))

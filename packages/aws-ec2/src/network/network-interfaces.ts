@@ -15,9 +15,9 @@ import {
   type OwnedSubnet,
   takenHosts,
 } from '@hsmlab/domain/cluster'
-import { changed, returnTrue, seen } from './changed.ts'
-import { described, listed } from './described.ts'
-import { type Ec2Call, networksOf, type Run, tagsIn } from './ec2-call.ts'
+import { changeNetwork, returnTrue, viewIfFound } from './changed.ts'
+import { selectPage, pageResponse } from './described.ts'
+import { type Ec2Call, networksOf, type OperationHandler, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import { idFor } from './token-id.ts'
 import type * as aws from '../model.ts'
@@ -127,30 +127,32 @@ export const chooseInterfaces = (
     filters,
     idOf: ({ NetworkInterfaceId: id = '' }: aws.NetworkInterface) => id,
   }
-  return listed(
+  return pageResponse(
     'NetworkInterfaces',
-    described(input, all, kind, (one) => one),
+    selectPage(input, all, kind, (one) => one),
   )
 }
 
-export const describeNetworkInterfaces: Run<'DescribeNetworkInterfaces'> = async (call, input) =>
+export const describeNetworkInterfaces: OperationHandler<'DescribeNetworkInterfaces'> = async (call, input) =>
   chooseInterfaces(input, allOf(call))
 
 /** The first addresses of a subnet are for HSMs. */
 const LOW_HOSTS = 32
 
 /** Interfaces get the last free addresses of a subnet, and HSMs the first ones. */
-const addressFor = ({ controller }: Ec2Call, subnet: OwnedSubnet, asked: string | undefined) => {
+const addressFor = ({ controller }: Ec2Call, subnet: OwnedSubnet, requested: string | undefined) => {
   const { plane } = controller.state()
   const place = { ...subnet, networkPrefix: '' }
   const taken = takenHosts(plane, place)
-  if (asked !== undefined) {
-    const host = hostIn(place, asked)
+  if (requested !== undefined) {
+    const host = hostIn(place, requested)
     if (host === undefined)
       return E.left(
-        awsError('InvalidParameterValue', `Address ${asked} does not fall within the subnet's address range`),
+        awsError('InvalidParameterValue', `Address ${requested} does not fall within the subnet's address range`),
       )
-    return taken.has(host) ? E.left(awsError('InvalidIPAddress.InUse', `Address ${asked} is in use.`)) : E.right(asked)
+    return taken.has(host)
+      ? E.left(awsError('InvalidIPAddress.InUse', `Address ${requested} is in use.`))
+      : E.right(requested)
   }
   const free = nextHost(place, Math.max(LOW_HOSTS, 2 ** (32 - Number(subnet.cidr.split('/')[1])) - LOW_HOSTS), taken)
   return free === undefined
@@ -158,23 +160,23 @@ const addressFor = ({ controller }: Ec2Call, subnet: OwnedSubnet, asked: string 
     : E.right(addressIn(place, free))
 }
 
-export const addressAskedIn = (input: aws.CreateNetworkInterfaceRequest): string | undefined =>
+export const requestedAddress = (input: aws.CreateNetworkInterfaceRequest): string | undefined =>
   input.PrivateIpAddress ?? input.PrivateIpAddresses?.[0]?.PrivateIpAddress
 
 const SERVICE_ROLE = 'AWSServiceRoleFor'
 
-export const createNetworkInterface: Run<'CreateNetworkInterface'> = async (call, input) => {
+export const createNetworkInterface: OperationHandler<'CreateNetworkInterface'> = async (call, input) => {
   const eniId = idFor(call, 'eni', input.ClientToken)
   const view = ({ gateways = {} }: Networks) => ({
     ClientToken: input.ClientToken,
-    NetworkInterface: seen(gateways[eniId], (one) => {
+    NetworkInterface: viewIfFound(gateways[eniId], (one) => {
       const selected = made(call, one)
       return selected === undefined ? {} : viewOf(call, selected)
     }),
   })
   const before = view(networksOf(call))
   if (before.NetworkInterface !== undefined) return E.right(before)
-  if ((input.PrivateIpAddresses ?? []).some(({ PrivateIpAddress }) => PrivateIpAddress !== addressAskedIn(input))) {
+  if ((input.PrivateIpAddresses ?? []).some(({ PrivateIpAddress }) => PrivateIpAddress !== requestedAddress(input))) {
     const message = 'hsmlab does not have secondary IP addresses. Give one address in PrivateIpAddresses.'
     return E.left(awsError('InvalidParameterValue', message))
   }
@@ -182,7 +184,7 @@ export const createNetworkInterface: Run<'CreateNetworkInterface'> = async (call
   if (subnet === undefined) {
     return E.left(awsError('InvalidSubnetID.NotFound', `The subnet ID '${input.SubnetId}' does not exist`))
   }
-  const address = addressFor(call, subnet, addressAskedIn(input))
+  const address = addressFor(call, subnet, requestedAddress(input))
   if (E.isLeft(address)) return address
   const { Groups: groups = [], Description: description = '' } = input
   const isManaged = call.identity.kind === 'role' && call.identity.name.startsWith(SERVICE_ROLE)
@@ -193,8 +195,10 @@ export const createNetworkInterface: Run<'CreateNetworkInterface'> = async (call
     facts: { privateIpAddress: address.right, description, isManaged: String(isManaged) },
     tags: tagsIn(input),
   }
-  return changed(call, request, view)
+  return changeNetwork(call, request, view)
 }
 
-export const deleteNetworkInterface: Run<'DeleteNetworkInterface'> = (call, { NetworkInterfaceId: gatewayId }) =>
-  changed(call, { type: 'DeleteGateway', gatewayId }, returnTrue)
+export const deleteNetworkInterface: OperationHandler<'DeleteNetworkInterface'> = (
+  call,
+  { NetworkInterfaceId: gatewayId },
+) => changeNetwork(call, { type: 'DeleteGateway', gatewayId }, returnTrue)

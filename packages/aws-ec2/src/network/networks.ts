@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { awsError } from '@hsmlab/aws-front'
 import { drawEc2Id, type NetworkRequest, zonesOf } from '@hsmlab/domain/cluster'
-import { changed, returnTrue, seen } from './changed.ts'
-import { type Run, tagsIn } from './ec2-call.ts'
+import { changeNetwork, returnTrue, viewIfFound } from './changed.ts'
+import { type OperationHandler, tagsIn } from './ec2-call.ts'
 import type { CreateSubnetRequest, CreateVpcRequest } from '../model.ts'
 import { tidyCidr } from './tidy-cidr.ts'
 import { peeringView, subnetView, vpcView } from './views.ts'
@@ -20,7 +20,7 @@ const rangeFault = (input: Partial<CreateVpcRequest & CreateSubnetRequest>): str
     : undefined
 }
 
-export const createVpc: Run<'CreateVpc'> = async (call, input) => {
+export const createVpc: OperationHandler<'CreateVpc'> = async (call, input) => {
   const fault = rangeFault(input)
   if (fault !== undefined) return E.left(awsError('InvalidParameterValue', fault))
   const { CidrBlock: cidr, InstanceTenancy: instanceTenancy = 'default' } = input
@@ -29,16 +29,16 @@ export const createVpc: Run<'CreateVpc'> = async (call, input) => {
   }
   const vpcId = drawEc2Id(call.random, 'vpc')
   const settings = instanceTenancy === 'default' ? {} : { instanceTenancy }
-  return changed(
+  return changeNetwork(
     call,
     { type: 'CreateVpc', vpcId, cidr: tidyCidr(cidr), tags: tagsIn(input), settings },
     ({ vpcs }) => ({
-      Vpc: seen(vpcs[vpcId], vpcView),
+      Vpc: viewIfFound(vpcs[vpcId], vpcView),
     }),
   )
 }
 
-export const createSubnet: Run<'CreateSubnet'> = async (call, input) => {
+export const createSubnet: OperationHandler<'CreateSubnet'> = async (call, input) => {
   const { accountRegion, random } = call
   const fault = rangeFault(input)
   if (fault !== undefined) return E.left(awsError('InvalidParameterValue', fault))
@@ -58,11 +58,13 @@ export const createSubnet: Run<'CreateSubnet'> = async (call, input) => {
     zones,
     tags: tagsIn(input),
   }
-  return changed(call, request, ({ subnets }) => ({ Subnet: seen(subnets[subnetId], (one) => subnetView(one, 0)) }))
+  return changeNetwork(call, request, ({ subnets }) => ({
+    Subnet: viewIfFound(subnets[subnetId], (one) => subnetView(one, 0)),
+  }))
 }
 
 /** The other VPC is in the same account and Region unless the request says otherwise. */
-export const createVpcPeeringConnection: Run<'CreateVpcPeeringConnection'> = async (call, input) => {
+export const createVpcPeeringConnection: OperationHandler<'CreateVpcPeeringConnection'> = async (call, input) => {
   const { accountRegion, random } = call
   const {
     VpcId: vpcId,
@@ -76,21 +78,23 @@ export const createVpcPeeringConnection: Run<'CreateVpcPeeringConnection'> = asy
   const peeringId = drawEc2Id(random, 'pcx')
   const peer = { account, region, vpcId: peerId }
   const request = { type: 'CreateVpcPeeringConnection', peeringId, vpcId, peer, tags: tagsIn(input) } as const
-  return changed(call, request, ({ peerings }) => ({ VpcPeeringConnection: seen(peerings[peeringId], peeringView) }))
-}
-
-export const acceptVpcPeeringConnection: Run<'AcceptVpcPeeringConnection'> = (call, input) => {
-  const peeringId = input.VpcPeeringConnectionId
-  return changed(call, { type: 'AcceptVpcPeeringConnection', peeringId }, ({ peerings }) => ({
-    VpcPeeringConnection: seen(peerings[peeringId], peeringView),
+  return changeNetwork(call, request, ({ peerings }) => ({
+    VpcPeeringConnection: viewIfFound(peerings[peeringId], peeringView),
   }))
 }
 
-export const deleteVpc: Run<'DeleteVpc'> = (call, { VpcId: vpcId }) =>
-  changed(call, { type: 'DeleteVpc', vpcId }, returnTrue)
+export const acceptVpcPeeringConnection: OperationHandler<'AcceptVpcPeeringConnection'> = (call, input) => {
+  const peeringId = input.VpcPeeringConnectionId
+  return changeNetwork(call, { type: 'AcceptVpcPeeringConnection', peeringId }, ({ peerings }) => ({
+    VpcPeeringConnection: viewIfFound(peerings[peeringId], peeringView),
+  }))
+}
 
-export const deleteSubnet: Run<'DeleteSubnet'> = (call, { SubnetId: subnetId }) =>
-  changed(call, { type: 'DeleteSubnet', subnetId }, returnTrue)
+export const deleteVpc: OperationHandler<'DeleteVpc'> = (call, { VpcId: vpcId }) =>
+  changeNetwork(call, { type: 'DeleteVpc', vpcId }, returnTrue)
 
-export const deleteVpcPeeringConnection: Run<'DeleteVpcPeeringConnection'> = (call, input) =>
-  changed(call, { type: 'DeleteVpcPeeringConnection', peeringId: input.VpcPeeringConnectionId }, returnTrue)
+export const deleteSubnet: OperationHandler<'DeleteSubnet'> = (call, { SubnetId: subnetId }) =>
+  changeNetwork(call, { type: 'DeleteSubnet', subnetId }, returnTrue)
+
+export const deleteVpcPeeringConnection: OperationHandler<'DeleteVpcPeeringConnection'> = (call, input) =>
+  changeNetwork(call, { type: 'DeleteVpcPeeringConnection', peeringId: input.VpcPeeringConnectionId }, returnTrue)

@@ -10,9 +10,9 @@ import {
   type Route,
   type RouteTable,
 } from '@hsmlab/domain/cluster'
-import { changed, returnTrue, seen } from './changed.ts'
-import { described, listed } from './described.ts'
-import { networksOf, type Run, tagsIn } from './ec2-call.ts'
+import { changeNetwork, returnTrue, viewIfFound } from './changed.ts'
+import { selectPage, pageResponse } from './described.ts'
+import { networksOf, type OperationHandler, tagsIn } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import type * as aws from '../model.ts'
 import { tidyCidr } from './tidy-cidr.ts'
@@ -75,7 +75,7 @@ const routeTableView =
     }
   }
 
-export const describeRouteTables: Run<'DescribeRouteTables'> = async (call, input) => {
+export const describeRouteTables: OperationHandler<'DescribeRouteTables'> = async (call, input) => {
   const networks = networksOf(call)
   const all = Object.values(networks.routeTables)
     .filter(isOf(call.accountRegion))
@@ -110,24 +110,24 @@ export const describeRouteTables: Run<'DescribeRouteTables'> = async (call, inpu
   }
   const idOf = ({ routeTableId }: RouteTable): string => routeTableId
   const kind = { ids: input.RouteTableIds, missing: 'InvalidRouteTableID.NotFound', filters, idOf }
-  return listed('RouteTables', described(input, all, kind, routeTableView(networks)))
+  return pageResponse('RouteTables', selectPage(input, all, kind, routeTableView(networks)))
 }
 
-export const createRouteTable: Run<'CreateRouteTable'> = async (call, input) => {
+export const createRouteTable: OperationHandler<'CreateRouteTable'> = async (call, input) => {
   const routeTableId = idFor(call, 'rtb', input.ClientToken)
   const request = { type: 'CreateRouteTable', routeTableId, vpcId: input.VpcId, tags: tagsIn(input) } as const
   const view = (networks: Networks) => ({
     ClientToken: input.ClientToken,
-    RouteTable: seen(networks.routeTables[routeTableId], routeTableView(networks)),
+    RouteTable: viewIfFound(networks.routeTables[routeTableId], routeTableView(networks)),
   })
   const before = view(networksOf(call))
-  return before.RouteTable === undefined ? changed(call, request, view) : E.right(before)
+  return before.RouteTable === undefined ? changeNetwork(call, request, view) : E.right(before)
 }
 
-export const deleteRouteTable: Run<'DeleteRouteTable'> = (call, { RouteTableId: routeTableId }) =>
-  changed(call, { type: 'DeleteRouteTable', routeTableId }, returnTrue)
+export const deleteRouteTable: OperationHandler<'DeleteRouteTable'> = (call, { RouteTableId: routeTableId }) =>
+  changeNetwork(call, { type: 'DeleteRouteTable', routeTableId }, returnTrue)
 
-export const associateRouteTable: Run<'AssociateRouteTable'> = async (call, input) => {
+export const associateRouteTable: OperationHandler<'AssociateRouteTable'> = async (call, input) => {
   const { RouteTableId: routeTableId, SubnetId: subnetId } = input
   if (subnetId === undefined) {
     const message = 'Route tables serve subnets here, and no gateways: name a SubnetId.'
@@ -135,18 +135,20 @@ export const associateRouteTable: Run<'AssociateRouteTable'> = async (call, inpu
   }
   const associationId = drawEc2Id(call.random, 'rtbassoc')
   const request = { type: 'AssociateRouteTable', associationId, routeTableId, subnetId } as const
-  return changed(call, request, () => ({ AssociationId: associationId, AssociationState: ASSOCIATED }))
+  return changeNetwork(call, request, () => ({ AssociationId: associationId, AssociationState: ASSOCIATED }))
 }
 
-export const replaceRouteTableAssociation: Run<'ReplaceRouteTableAssociation'> = (call, input) => {
+export const replaceRouteTableAssociation: OperationHandler<'ReplaceRouteTableAssociation'> = (call, input) => {
   const newId = drawEc2Id(call.random, 'rtbassoc')
   const { AssociationId: associationId, RouteTableId: routeTableId } = input
   const request: NetworkRequest = { type: 'ReplaceRouteTableAssociation', associationId, newId, routeTableId }
-  return changed(call, request, () => ({ NewAssociationId: newId, AssociationState: ASSOCIATED }))
+  return changeNetwork(call, request, () => ({ NewAssociationId: newId, AssociationState: ASSOCIATED }))
 }
 
-export const disassociateRouteTable: Run<'DisassociateRouteTable'> = (call, { AssociationId: associationId }) =>
-  changed(call, { type: 'DisassociateRouteTable', associationId }, returnTrue)
+export const disassociateRouteTable: OperationHandler<'DisassociateRouteTable'> = (
+  call,
+  { AssociationId: associationId },
+) => changeNetwork(call, { type: 'DisassociateRouteTable', associationId }, returnTrue)
 
 const OTHER_TARGETS = [
   'CarrierGatewayId',
@@ -171,7 +173,7 @@ const routeFault = (input: aws.CreateRouteRequest): string | undefined => {
 }
 
 const setRoute =
-  (replaces: boolean): Run<'CreateRoute' | 'ReplaceRoute'> =>
+  (replaces: boolean): OperationHandler<'CreateRoute' | 'ReplaceRoute'> =>
   async (call, input) => {
     const fault = routeFault(input)
     if (fault !== undefined) return E.left(awsError('InvalidParameterValue', fault))
@@ -181,13 +183,17 @@ const setRoute =
       return E.left(awsError('MissingParameter', 'The request must contain exactly one target, such as a gatewayId'))
     }
     const target = peeringId === undefined ? { gatewayId: gatewayId ?? '' } : { peeringId }
-    return changed(call, { type: 'CreateRoute', routeTableId, cidr: tidyCidr(cidr), replaces, ...target }, returnTrue)
+    return changeNetwork(
+      call,
+      { type: 'CreateRoute', routeTableId, cidr: tidyCidr(cidr), replaces, ...target },
+      returnTrue,
+    )
   }
 
 export const createRoute = setRoute(false)
 export const replaceRoute = setRoute(true)
 
-export const deleteRoute: Run<'DeleteRoute'> = (
+export const deleteRoute: OperationHandler<'DeleteRoute'> = (
   call,
   { RouteTableId: routeTableId, DestinationCidrBlock: cidr = '' },
-) => changed(call, { type: 'DeleteRoute', routeTableId, cidr: tidyCidr(cidr) }, returnTrue)
+) => changeNetwork(call, { type: 'DeleteRoute', routeTableId, cidr: tidyCidr(cidr) }, returnTrue)

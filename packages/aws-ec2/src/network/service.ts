@@ -8,7 +8,7 @@ import * as acls from './acls.ts'
 import * as addresses from './addresses.ts'
 import { asksAbout, type Subject } from './asks.ts'
 import * as describe from './describe.ts'
-import { type Run, tagsIn } from './ec2-call.ts'
+import { type OperationHandler, tagsIn } from './ec2-call.ts'
 import * as gateways from './gateways.ts'
 import { groupIdOf } from './group-id.ts'
 import { MODEL, type Operations, type TagSpecification } from '../model.ts'
@@ -38,7 +38,7 @@ const SHAPES = { ...MODEL.shapes, AccountAttributeName: { type: 'string' } } as 
 export const ec2 = ({ controller, random }: Ec2Env): Service => {
   const row = <Name extends keyof Operations>(
     name: Name,
-    run: Run<Name>,
+    run: OperationHandler<Name>,
     subjectOf: (input: Operations[Name]['input'], accountRegion: AccountRegion) => Subject | undefined = () =>
       undefined,
   ): Row<Name> => ({

@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
 import { isOf, type NetworkSettings, type OwnedVpc } from '@hsmlab/domain/cluster'
-import { changed, RETURN, returnTrue } from './changed.ts'
-import { type Ec2Call, networksOf, type Run } from './ec2-call.ts'
+import { changeNetwork, RETURN, returnTrue } from './changed.ts'
+import { type Ec2Call, networksOf, type OperationHandler } from './ec2-call.ts'
 import type { AttributeBooleanValue } from '../model.ts'
 
 /** DNS host names are disabled by default, except in the default VPC ("DNS attributes for your VPC"). */
@@ -14,7 +14,7 @@ const vpcDefaults = ({ isDefault }: OwnedVpc) => ({
 
 const invalid = (message: string): E.Either<AwsError, never> => E.left(awsError('InvalidParameterValue', message))
 
-export const describeVpcAttribute: Run<'DescribeVpcAttribute'> = async (call, input) => {
+export const describeVpcAttribute: OperationHandler<'DescribeVpcAttribute'> = async (call, input) => {
   const { VpcId: vpcId, Attribute: attribute } = input
   const vpc = networksOf(call).vpcs[vpcId]
   if (vpc === undefined || !isOf(call.accountRegion)(vpc)) {
@@ -46,10 +46,10 @@ const modify = async (call: Ec2Call, resourceId: string, settings: NetworkSettin
   if (count > 1) {
     return E.left(awsError('InvalidParameterCombination', 'Fields for multiple attribute types specified'))
   }
-  return changed(call, { type: 'ChangeNetworkSettings', resourceId, settings }, returnTrue)
+  return changeNetwork(call, { type: 'ChangeNetworkSettings', resourceId, settings }, returnTrue)
 }
 
-export const modifyVpcAttribute: Run<'ModifyVpcAttribute'> = (call, input) =>
+export const modifyVpcAttribute: OperationHandler<'ModifyVpcAttribute'> = (call, input) =>
   modify(
     call,
     input.VpcId,
@@ -63,7 +63,7 @@ export const modifyVpcAttribute: Run<'ModifyVpcAttribute'> = (call, input) =>
 /** Subnets have no IPv6 addresses here, so settings that need them can only be off. */
 const NEEDS_IPV6 = ['assignIpv6AddressOnCreation', 'enableDns64', 'enableResourceNameDnsAAAARecord']
 
-export const modifySubnetAttribute: Run<'ModifySubnetAttribute'> = async (call, input) => {
+export const modifySubnetAttribute: OperationHandler<'ModifySubnetAttribute'> = async (call, input) => {
   const flags = given({
     mapPublicIpOnLaunch: input.MapPublicIpOnLaunch,
     assignIpv6AddressOnCreation: input.AssignIpv6AddressOnCreation,
@@ -79,7 +79,11 @@ export const modifySubnetAttribute: Run<'ModifySubnetAttribute'> = async (call, 
 }
 
 /** `dedicated` can only change to `default`, as on AWS. */
-export const modifyVpcTenancy: Run<'ModifyVpcTenancy'> = (call, { VpcId: resourceId, InstanceTenancy }) =>
-  changed(call, { type: 'ChangeNetworkSettings', resourceId, settings: { instanceTenancy: InstanceTenancy } }, () => ({
-    ReturnValue: RETURN.Return,
-  }))
+export const modifyVpcTenancy: OperationHandler<'ModifyVpcTenancy'> = (call, { VpcId: resourceId, InstanceTenancy }) =>
+  changeNetwork(
+    call,
+    { type: 'ChangeNetworkSettings', resourceId, settings: { instanceTenancy: InstanceTenancy } },
+    () => ({
+      ReturnValue: RETURN.Return,
+    }),
+  )

@@ -8,9 +8,9 @@ import {
   type Networks,
   type Tag,
 } from '@hsmlab/domain/cluster'
-import { changed, returnTrue } from './changed.ts'
-import { described, listed } from './described.ts'
-import { networksOf, type Run } from './ec2-call.ts'
+import { changeNetwork, returnTrue } from './changed.ts'
+import { selectPage, pageResponse } from './described.ts'
+import { networksOf, type OperationHandler } from './ec2-call.ts'
 import type { FilterValues } from './filters.ts'
 import { tagId } from './tag-id.ts'
 
@@ -39,13 +39,13 @@ export const tagsFault = (tags: ReadonlyArray<Tag>): string | undefined => {
   return valueLength && `Tag value exceeds the maximum length of ${TAG_VALUE_LENGTH_MAX} characters`
 }
 
-export const createTags: Run<'CreateTags'> = (call, { Resources: resourceIds, Tags }) =>
-  changed(call, { type: 'TagNetwork', resourceIds, tags: fromAwsTags(Tags) }, returnTrue)
+export const createTags: OperationHandler<'CreateTags'> = (call, { Resources: resourceIds, Tags }) =>
+  changeNetwork(call, { type: 'TagNetwork', resourceIds, tags: fromAwsTags(Tags) }, returnTrue)
 
 /** A tag without a value is removed whatever its value. Without any tags, all are removed. */
-export const deleteTags: Run<'DeleteTags'> = (call, { Resources: resourceIds, Tags = [] }) => {
+export const deleteTags: OperationHandler<'DeleteTags'> = (call, { Resources: resourceIds, Tags = [] }) => {
   const tags = Tags.map(({ Key = '', Value }) => ({ key: Key, value: Value }))
-  return changed(call, { type: 'UntagNetwork', resourceIds, tags }, returnTrue)
+  return changeNetwork(call, { type: 'UntagNetwork', resourceIds, tags }, returnTrue)
 }
 
 type TagOf = Readonly<{ resourceId: string; key: string; value: string }>
@@ -61,7 +61,7 @@ const idsIn = (networks: Networks): ReadonlyArray<string> => [
   ...allAcls(networks).map(({ aclId }) => aclId),
 ]
 
-export const describeTags: Run<'DescribeTags'> = async (call, input) => {
+export const describeTags: OperationHandler<'DescribeTags'> = async (call, input) => {
   const networks = networksOf(call)
   const all = idsIn(networks).flatMap((resourceId): ReadonlyArray<TagOf> => {
     const resource = findResource(networks, resourceId)
@@ -82,5 +82,5 @@ export const describeTags: Run<'DescribeTags'> = async (call, input) => {
     Key: key,
     Value: value,
   })
-  return listed('Tags', described(input, all, kind, view))
+  return pageResponse('Tags', selectPage(input, all, kind, view))
 }

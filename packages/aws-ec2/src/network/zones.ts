@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type AwsError, awsError } from '@hsmlab/aws-front'
 import { DEFAULT_REGIONS, listedZonesOf, zonesOf } from '@hsmlab/domain/cluster'
-import type { Run } from './ec2-call.ts'
+import type { OperationHandler } from './ec2-call.ts'
 import { chosen, type FilterValues } from './filters.ts'
 
 const OPT_IN = 'opt-in-not-required' as const
@@ -11,7 +11,7 @@ const refused = (message: string): E.Either<AwsError, never> => E.left(awsError(
 type Region = Readonly<{ name: string; endpoint: string }>
 
 /** Lists the default Regions, the caller's Region, and the Regions with HSM nodes. */
-export const describeRegions: Run<'DescribeRegions'> = async ({ controller, accountRegion }, input) => {
+export const describeRegions: OperationHandler<'DescribeRegions'> = async ({ controller, accountRegion }, input) => {
   const names = [...new Set([...DEFAULT_REGIONS, accountRegion.region, ...controller.regions()])].sort()
   const all = names.map((name): Region => ({ name, endpoint: `ec2.${name}.amazonaws.com` }))
   const { RegionNames: named = [] } = input
@@ -50,7 +50,7 @@ export const zoneIdOf = (zone: string): string => {
 }
 
 /** A zone that is not listed by default is still described if the request names it. */
-export const describeAvailabilityZones: Run<'DescribeAvailabilityZones'> = async (
+export const describeAvailabilityZones: OperationHandler<'DescribeAvailabilityZones'> = async (
   { accountRegion: { region } },
   input,
 ) => {
@@ -94,7 +94,7 @@ export const describeAvailabilityZones: Run<'DescribeAvailabilityZones'> = async
 }
 
 /** Legacy EC2 quotas that tools still query: 20 instances and five addresses. */
-export const describeAccountAttributes: Run<'DescribeAccountAttributes'> = async (
+export const describeAccountAttributes: OperationHandler<'DescribeAccountAttributes'> = async (
   { controller, accountRegion },
   input,
 ) => {

@@ -7,7 +7,7 @@ import type { Operations, ResourceShare as AwsShare, ResourceShareAssociation } 
 import { policyShares, type Share } from './policy-shares.ts'
 
 export type RamEnv = Readonly<{ controller: Controller; newShareArn: (accountRegion: AccountRegion) => string }>
-export type Run<Name extends keyof Operations> = (
+export type OperationHandler<Name extends keyof Operations> = (
   env: RamEnv,
   accountRegion: AccountRegion,
   input: Operations[Name]['input'],
@@ -115,7 +115,7 @@ const removePolicy = async <Output>(
   return E.isLeft(await controller.deleteResourcePolicy(accountRegion, { backupId })()) ? NOT_RECORDED : E.right(output)
 }
 
-export const createResourceShare: Run<'CreateResourceShare'> = async (env, accountRegion, input) => {
+export const createResourceShare: OperationHandler<'CreateResourceShare'> = async (env, accountRegion, input) => {
   const shared = sharedIn(input)
   if (E.isLeft(shared)) return shared
   const shareArn = env.newShareArn(accountRegion)
@@ -131,7 +131,7 @@ const associate =
   (
     type: 'AssociateResourceShare' | 'DisassociateResourceShare',
     status: 'ASSOCIATED' | 'DISASSOCIATED',
-  ): Run<'AssociateResourceShare' | 'DisassociateResourceShare'> =>
+  ): OperationHandler<'AssociateResourceShare' | 'DisassociateResourceShare'> =>
   async (env, accountRegion, input) => {
     const shared = sharedIn(input)
     if (E.isLeft(shared)) return shared
@@ -153,14 +153,22 @@ const associate =
 export const associateResourceShare = associate('AssociateResourceShare', 'ASSOCIATED')
 export const disassociateResourceShare = associate('DisassociateResourceShare', 'DISASSOCIATED')
 
-export const deleteResourceShare: Run<'DeleteResourceShare'> = (env, accountRegion, { resourceShareArn: shareArn }) => {
+export const deleteResourceShare: OperationHandler<'DeleteResourceShare'> = (
+  env,
+  accountRegion,
+  { resourceShareArn: shareArn },
+) => {
   const ofPolicy = ownShare(env, accountRegion, shareArn)?.ofPolicy
   return ofPolicy === undefined
     ? changed(env, accountRegion, { type: 'DeleteResourceShare', shareArn }, () => ({ returnValue: true }))
     : removePolicy(env, accountRegion, ofPolicy, true, { returnValue: true })
 }
 
-export const promoteShare: Run<'PromoteResourceShareCreatedFromPolicy'> = async (env, accountRegion, input) => {
+export const promoteShare: OperationHandler<'PromoteResourceShareCreatedFromPolicy'> = async (
+  env,
+  accountRegion,
+  input,
+) => {
   const { resourceShareArn: shareArn } = input
   const share = ownShare(env, accountRegion, shareArn)
   if (share === undefined)
@@ -207,7 +215,7 @@ const visibleShares = (
   })
 }
 
-export const getResourceShares: Run<'GetResourceShares'> = async (env, accountRegion, input) => {
+export const getResourceShares: OperationHandler<'GetResourceShares'> = async (env, accountRegion, input) => {
   const hasTags = ({ tags }: Share): boolean =>
     (input.tagFilters ?? []).every(({ tagKey, tagValues = [] }) =>
       tags.some(({ key, value }) => key === tagKey && (tagValues.length === 0 || tagValues.includes(value))),
@@ -215,7 +223,11 @@ export const getResourceShares: Run<'GetResourceShares'> = async (env, accountRe
   return E.right({ resourceShares: visibleShares(env, accountRegion, input).filter(hasTags).map(shareView) })
 }
 
-export const getResourceShareAssociations: Run<'GetResourceShareAssociations'> = async (env, accountRegion, input) => {
+export const getResourceShareAssociations: OperationHandler<'GetResourceShareAssociations'> = async (
+  env,
+  accountRegion,
+  input,
+) => {
   const { associationType, resourceArn, principal, resourceShareArns } = input
   const wanted = resourceArn ?? principal
   const associations = visibleShares(env, accountRegion, { resourceShareArns }).flatMap((share) =>
@@ -229,7 +241,7 @@ export const getResourceShareAssociations: Run<'GetResourceShareAssociations'> =
 
 const resourceTypeOf = (arn: string): string => (arn.includes(':backup/') ? 'cloudhsm:Backup' : 'ec2:Subnet')
 
-export const listResources: Run<'ListResources'> = async (env, accountRegion, input) => {
+export const listResources: OperationHandler<'ListResources'> = async (env, accountRegion, input) => {
   const { resourceOwner, resourceShareArns, resourceArns, resourceType, principal, resourceRegionScope } = input
   const resources = visibleShares(env, accountRegion, {
     resourceOwner,

@@ -38,7 +38,7 @@ export const ram = ({ controller, random }: HasRandom & Readonly<{ controller: C
   }
   const row = <Name extends keyof Operations>(
     name: Name,
-    run: operations.Run<Name>,
+    run: operations.OperationHandler<Name>,
   ): Operation<Operations[Name]['input'], Operations[Name]['output']> => ({
     asks: (input, { caller }) => {
       const ask = askOf(name, input as ShareRequest)

@@ -21,10 +21,10 @@ const reasonOf = (visit: Visit): string => {
   if (isOwn && !hasSafeHost(visit)) {
     return `hsmlab answers browsers at localhost and at IP addresses, not at ${own}. To allow this name: hsmlab up --allow-origin ${own}`
   }
-  const cure = 'To allow it, give the bucket a CORS rule, or start with: hsmlab up --allow-origin'
+  const fix = 'To allow it, give the bucket a CORS rule, or start with: hsmlab up --allow-origin'
   return isOwn
-    ? `hsmlab does not answer web pages of an unknown origin. ${cure} '*'`
-    : `hsmlab does not answer web pages of ${page}. ${cure} ${page}`
+    ? `hsmlab does not answer web pages of an unknown origin. ${fix} '*'`
+    : `hsmlab does not answer web pages of ${page}. ${fix} ${page}`
 }
 
 const isPreflight = ({ method, headers }: HttpHead): boolean =>

@@ -13,7 +13,7 @@ const compile = (pattern: string): RegExp => {
 export const patternOf = (pattern: string): RegExp => {
   const known = compiled.get(pattern)
   if (known !== undefined) return known
-  const made = compile(pattern)
-  compiled.set(pattern, made)
-  return made
+  const created = compile(pattern)
+  compiled.set(pattern, created)
+  return created
 }

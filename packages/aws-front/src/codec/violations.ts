@@ -2,11 +2,11 @@
 export type Violation = Readonly<{ path: string; value: string | undefined; constraint: string; missing?: string }>
 
 /** The maximum length of a value in a message. */
-const SHOWN_LENGTH_MAX = 128
+const QUOTED_LENGTH_MAX = 128
 const VIOLATIONS_SHOWN_MAX = 10
 
 export const displayValue = (text: string): string => {
-  const short = text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}...` : text
+  const short = text.length > QUOTED_LENGTH_MAX ? `${text.slice(0, QUOTED_LENGTH_MAX)}...` : text
   return `'${short}'`
 }
 

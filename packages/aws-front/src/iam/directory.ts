@@ -13,17 +13,17 @@ export interface Directory {
 export const NOBODY: Directory = { personOf: () => undefined, keyOf: () => undefined, policyOf: () => undefined }
 
 /** Names are case-insensitive. Looks in the IAM file first, and then in the IAM API. Every account has a root user. */
-export const withFile = (file: Iam, made: Directory): Directory => ({
+export const withFile = (file: Iam, created: Directory): Directory => ({
   personOf: ({ account, kind, name }) => {
     if (kind === 'root') return { account, kind, name, policies: [] }
     const similar = file.people.filter(
       (person) =>
         person.account === account && person.kind === kind && person.name.toLowerCase() === name.toLowerCase(),
     )
-    return similar.find((person) => person.name === name) ?? similar[0] ?? made.personOf({ account, kind, name })
+    return similar.find((person) => person.name === name) ?? similar[0] ?? created.personOf({ account, kind, name })
   },
-  keyOf: (accessKeyId) => file.get(accessKeyId) ?? made.keyOf(accessKeyId),
-  policyOf: made.policyOf,
+  keyOf: (accessKeyId) => file.get(accessKeyId) ?? created.keyOf(accessKeyId),
+  policyOf: created.policyOf,
 })
 
 export const roleArnOf = (

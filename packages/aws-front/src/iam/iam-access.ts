@@ -60,9 +60,9 @@ const signedHeadersOf = (
   return isWhole && isBound ? Object.fromEntries(values.map(([name, value]) => [name, value ?? ''])) : undefined
 }
 
-/** Verifies signatures and evaluates policies. Access keys come from the IAM file, or from `made`, the directory of the IAM API. */
-export const iamAccess = ({ clock, sign, sessions }: IamAccessEnv, file: Iam, made: Directory = NOBODY): Access => {
-  const directory = withFile(file, made)
+/** Verifies signatures and evaluates policies. Access keys come from the IAM file, or from `created`, the directory of the IAM API. */
+export const iamAccess = ({ clock, sign, sessions }: IamAccessEnv, file: Iam, created: Directory = NOBODY): Access => {
+  const directory = withFile(file, created)
   const verify = async (
     request: HttpRequest,
     signingName: string,

@@ -39,7 +39,7 @@ const random = seededRandom(1)
 const sessions = openSessions({ clock, random, engine: quickEngine({ random }) }, new Uint8Array(32))
 const access = iamAccess({ clock, sign, sessions }, iam.right)
 
-type Asked = Readonly<{ key?: string; secret?: string; date?: string; signed?: string; token?: string }>
+type SigningOptions = Readonly<{ key?: string; secret?: string; date?: string; signed?: string; token?: string }>
 
 const authenticated = ({
   key = 'AKIAEXAMPLE000000001',
@@ -47,7 +47,7 @@ const authenticated = ({
   date = dateAt(0),
   signed = 'host;x-amz-date',
   token,
-}: Asked) => {
+}: SigningOptions) => {
   const scope = `Credential=${key}/${date.slice(0, 8)}/us-east-1/cloudhsm/aws4_request`
   const authorization = `AWS4-HMAC-SHA256 ${scope}, SignedHeaders=${signed}, Signature=${secret.padEnd(64, '0')}`
   const headers = { host: '127.0.0.1', 'x-amz-date': date, authorization, 'x-amz-security-token': token }

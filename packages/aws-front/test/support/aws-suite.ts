@@ -4,7 +4,7 @@
  */
 
 /** A test's title, followed by the suite's checks that the test restates. `checks` are separated by white space. */
-export const restating = (title: string, checks: string): string => `${title} [${checks.split(/\s+/).join(' ')}]`
+export const titleWithChecks = (title: string, checks: string): string => `${title} [${checks.split(/\s+/).join(' ')}]`
 
 /** Resolves to `Code: message` of an SDK call's error, to `Code` if the message is empty, or to `accepted`. */
 export const outcomeOf = (call: Promise<unknown>): Promise<string> =>

@@ -1,4 +1,4 @@
-export { outcomeOf, restating } from './aws-suite.ts'
+export { outcomeOf, titleWithChecks } from './aws-suite.ts'
 export { hintedCall, performHint } from './hints.ts'
 export { type ClientOptions, memoryEndpoint } from './memory-endpoint.ts'
 export {

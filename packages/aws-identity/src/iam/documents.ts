@@ -15,7 +15,7 @@ const TRUST_POLICY_SIZE_MAX = 2048
 export const sizeOf = (document: string): number => document.replaceAll(/\s/g, '').length
 
 /** URL-encodes a document, as IAM returns it (RFC 3986 §2.1). */
-export const encoded = (document: string): string =>
+export const encodeDocument = (document: string): string =>
   encodeURIComponent(document).replaceAll(/[!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
 
 /** hsmlab knows all users and roles only with an IAM file, and only of the caller's account. */

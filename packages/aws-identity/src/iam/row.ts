@@ -114,7 +114,7 @@ export const on = <Input extends EntityRequest, Output>(
 })
 
 /** Like `on`, for an operation that changes the entity. `mayBeLinked` allows the change for service-linked roles too. */
-export const changing = <Input extends EntityRequest, Output>(
+export const changeOperation = <Input extends EntityRequest, Output>(
   kind: Kind,
   decide: OnEntity<Input, Output>,
   mayBeLinked = false,
@@ -128,7 +128,7 @@ export type PageRequest = Readonly<{ Marker?: string | undefined; MaxItems?: num
 export type PageEnd = Readonly<{ IsTruncated: boolean; Marker: string | undefined }>
 
 /** One page of items, sorted case-insensitively by `keyOf`. */
-export const paged = <Item, Output>(
+export const paginate = <Item, Output>(
   { Marker: token, MaxItems: size = 100 }: PageRequest,
   items: ReadonlyArray<Item>,
   keyOf: (item: Item) => string,
@@ -144,13 +144,13 @@ export const paged = <Item, Output>(
 
 export type ListRequest = PageRequest & Readonly<{ PathPrefix?: string | undefined }>
 
-/** Like `paged`, for the entities under the request's path prefix. */
-export const listed = <Output>(
+/** Like `paginate`, for the entities under the request's path prefix. */
+export const listEntities = <Output>(
   input: ListRequest,
   entities: ReadonlyArray<Entity>,
   show: (entities: ReadonlyArray<Entity>) => Output,
 ): IamDecision<Output & PageEnd> =>
-  paged(
+  paginate(
     input,
     entities.filter(({ path }) => path.startsWith(input.PathPrefix ?? '/')),
     ({ name, account, kind }) => `${name} ${account} ${kind}`,

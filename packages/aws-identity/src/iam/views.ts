@@ -1,6 +1,6 @@
 import { toAwsTags } from '@hsmlab/aws-kit'
 import { arnOfEntity } from './catalog.ts'
-import { encoded } from './documents.ts'
+import { encodeDocument } from './documents.ts'
 import type { Group, InstanceProfile, Role, User } from './model.ts'
 import type { CallContext } from './row.ts'
 import type { Entity } from './state/state.ts'
@@ -31,7 +31,7 @@ const briefRoleView = (role: Entity, callContext: CallContext): Role => ({
   ...commonOf(role, callContext),
   RoleName: role.name,
   RoleId: role.id,
-  AssumeRolePolicyDocument: encoded(role.trustPolicy),
+  AssumeRolePolicyDocument: encodeDocument(role.trustPolicy),
 })
 
 export const roleView = (role: Entity, callContext: CallContext): Role => ({

@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type DueTasks, groupOf } from '@hsmlab/aws-kit'
 import { causedBy } from '@hsmlab/event-store'
 import { change, decided, type Kms } from '../kms.ts'
-import { drawnMaterial, rotated } from '../keys/rotation.ts'
+import { drawnMaterial, rotationEvents } from '../keys/rotation.ts'
 import { deletionEvent } from '../trail.ts'
 import { type Due, nextWorkOn } from '../state/due.ts'
 import type { KmsState } from '../state/state.ts'
@@ -30,7 +30,9 @@ const perform = async (kms: Kms, due: Due): Promise<string | undefined> => {
     }
     case 'rotate': {
       const material = await drawnMaterial(kms, due.key)
-      const done = await change(kms, (state) => decided(rotated(state, due.key, material, 'AUTOMATIC'), undefined))
+      const done = await change(kms, (state) =>
+        decided(rotationEvents(state, due.key, material, 'AUTOMATIC'), undefined),
+      )
       return E.isRight(done) ? `${arn} was rotated.` : undefined
     }
     case 'expire': {

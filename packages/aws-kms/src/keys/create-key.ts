@@ -86,7 +86,7 @@ const materialFor = async (
   if (origin === 'EXTERNAL') return E.right({})
   if (origin === 'AWS_CLOUDHSM') {
     const backing = await kms.stores.makeBackingKey(accountRegion, storeId, keyArn(accountRegion, keyId))
-    return E.map((made: NonNullable<KmsKey['backing']>) => ({ backing: made }))(backing)
+    return E.map((created: NonNullable<KmsKey['backing']>) => ({ backing: created }))(backing)
   }
   const owner = { account: accountRegion.account, keyId }
   return E.right({ materials: [kms.materials.seal(owner, await drawMaterial(kms.env, spec))] })

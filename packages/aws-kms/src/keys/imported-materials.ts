@@ -41,13 +41,13 @@ export const awaitedFrom = ({ materials }: KmsKey, arn: string): KmsEvent => ({
 })
 
 /** Refuses request members that conflict with each other or with the key. */
-export const checkImport = ({ spec }: KmsKey, asked: ImportRequest): Outcome<void> => {
+export const checkImport = ({ spec }: KmsKey, request: ImportRequest): Outcome<void> => {
   const member = (['ImportType', 'KeyMaterialId', 'KeyMaterialDescription'] as const).find(
-    (name) => asked[name] !== undefined,
+    (name) => request[name] !== undefined,
   )
   if (member !== undefined && spec !== 'SYMMETRIC_DEFAULT')
     return invalid(`${member} is for symmetric encryption keys.`)
-  return asked.ImportType === 'NEW_KEY_MATERIAL' && asked.KeyMaterialId !== undefined
+  return request.ImportType === 'NEW_KEY_MATERIAL' && request.KeyMaterialId !== undefined
     ? invalid('KeyMaterialId cannot be given with the ImportType NEW_KEY_MATERIAL.')
     : E.right(undefined)
 }
@@ -111,8 +111,8 @@ const imported = (
 }
 
 /** The events of an import. A key that lacked material also becomes enabled. */
-export const materialImported = (state: KmsState, key: KmsKey, material: Material, asked: ImportRequest): Events => {
-  const events = imported(state, key, material, asked)
+export const materialImported = (state: KmsState, key: KmsKey, material: Material, request: ImportRequest): Events => {
+  const events = imported(state, key, material, request)
   if (E.isLeft(events) || key.isEnabled || !lacksMaterial(key)) return events
   return E.right([...events.right, { type: 'KeyEnabled', arn: key.arn }])
 }

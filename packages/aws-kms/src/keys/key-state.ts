@@ -29,7 +29,7 @@ export const keyStateOf = ({ stores }: KmsState, key: KmsKey): KeyState => {
   return isEnabled ? 'Enabled' : 'Disabled'
 }
 
-const WORDS: Readonly<Record<Exclude<KeyState, 'Enabled' | 'Disabled'>, string>> = {
+const STATE_TEXTS: Readonly<Record<Exclude<KeyState, 'Enabled' | 'Disabled'>, string>> = {
   PendingDeletion: 'pending deletion',
   PendingReplicaDeletion: 'pending replica deletion',
   PendingImport: 'pending import',
@@ -45,7 +45,7 @@ export const inState = (
   const current = keyStateOf(state, key)
   if (allowed.includes(current)) return E.right(key)
   if (current === 'Disabled') return disabled(key.arn)
-  return invalidState(key.arn, current === 'Enabled' ? 'enabled' : WORDS[current])
+  return invalidState(key.arn, current === 'Enabled' ? 'enabled' : STATE_TEXTS[current])
 }
 
 /** All states except the pending-deletion states. */

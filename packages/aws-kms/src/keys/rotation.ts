@@ -43,7 +43,7 @@ const mayRotate = (state: KmsState, key: KmsKey, operation: string, origins: Rea
 }
 
 /** A multi-Region key has the same material in all Regions. */
-export const rotated = (
+export const rotationEvents = (
   state: KmsState,
   key: KmsKey,
   material: Material,
@@ -54,7 +54,8 @@ export const rotated = (
 export const drawnMaterial = async (kms: Kms, key: KmsKey): Promise<Material> =>
   kms.materials.seal(key, await drawMaterial(kms.env, key.spec))
 
-const periodOf = (key: KmsKey, asked: number | undefined): number => asked ?? key.rotation?.days ?? PERIOD_DAYS.usual
+const periodOf = (key: KmsKey, requested: number | undefined): number =>
+  requested ?? key.rotation?.days ?? PERIOD_DAYS.usual
 
 const scheduleRows = (kms: Kms): Table<Operations> => ({
   EnableKeyRotation: onKey(kms, 'EnableKeyRotation', {
@@ -109,12 +110,12 @@ const scheduleRows = (kms: Kms): Table<Operations> => ({
 
 /** The material is imported separately in each Region, with its own date and description. */
 const rotatedToImported = (state: KmsState, key: KmsKey): Outcome<ReadonlyArray<KmsEvent>> => {
-  const notReady = (cause: string, cure: string): Outcome<never> =>
+  const notReady = (cause: string, fix: string): Outcome<never> =>
     refuseBecause(
       'KMSInvalidStateException',
       `No available key material pending rotation for the key: ${key.arn}. ${cause}`,
       cause,
-      cure,
+      fix,
     )
   if (key.pending === undefined) {
     return notReady('It has no new key material.', 'Import some, with the ImportType NEW_KEY_MATERIAL.')
@@ -151,7 +152,9 @@ const rotateOnDemand = async (kms: Kms, key: KmsKey): Promise<Outcome<Readonly<{
       )
     }
     const events =
-      fresh === undefined ? rotatedToImported(state, newest) : E.right(rotated(state, newest, fresh, 'ON_DEMAND'))
+      fresh === undefined
+        ? rotatedToImported(state, newest)
+        : E.right(rotationEvents(state, newest, fresh, 'ON_DEMAND'))
     return E.isLeft(events) ? events : decided(events.right, { KeyId: key.arn })
   })
 }

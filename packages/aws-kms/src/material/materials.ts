@@ -33,8 +33,8 @@ const nameOf = ({ account, keyId }: Owner, materialId: string): string => `key $
 const OPEN_MAX = 1000
 
 const once = <A>(make: () => A): (() => A) => {
-  let made: Readonly<{ value: A }> | undefined
-  return () => (made ??= { value: make() }).value
+  let created: Readonly<{ value: A }> | undefined
+  return () => (created ??= { value: make() }).value
 }
 
 export interface Materials {

@@ -43,8 +43,8 @@ const CANNOT_REACH =
   'KMS cannot communicate with your AWS CloudHSM cluster. This might be a transient network issue. If you see this error repeatedly, verify that the Network ACLs and the security group rules for the VPC of your AWS CloudHSM cluster are correct.'
 const LOCKED_OUT = 'KMS cannot communicate with your AWS CloudHSM cluster because the kmsuser is locked out.'
 
-const notUsable = (cause: string, cure = 'To see the HSMs and the active faults: hsmlab status'): Refusal =>
-  refuseBecause('KMSInvalidStateException', CANNOT_REACH, cause, cure)
+const notUsable = (cause: string, fix = 'To see the HSMs and the active faults: hsmlab status'): Refusal =>
+  refuseBecause('KMSInvalidStateException', CANNOT_REACH, cause, fix)
 
 export const cannotReach = notUsable('KMS has no connection to an HSM of the key store.')
 export const lockedOut = refuse('KMSInvalidStateException', LOCKED_OUT)

@@ -114,7 +114,7 @@ export const attach = async (
   if (E.isLeft(opened)) return fail(opened.left, [])
   const interfaces: Array<Attachment['interfaces'][number]> = []
   for (const subnetId of Object.values(present(cluster.SubnetMapping))) {
-    const made = await ec2(
+    const created = await ec2(
       'CreateNetworkInterface',
       {
         SubnetId: subnetId,
@@ -123,8 +123,8 @@ export const attach = async (
       },
       accountRegion,
     )
-    if (E.isLeft(made)) return fail(made.left, interfaces)
-    const { NetworkInterfaceId, PrivateIpAddress } = present(made.right.NetworkInterface)
+    if (E.isLeft(created)) return fail(created.left, interfaces)
+    const { NetworkInterfaceId, PrivateIpAddress } = present(created.right.NetworkInterface)
     interfaces.push({ eniId: present(NetworkInterfaceId), subnetId, address: present(PrivateIpAddress) })
   }
   return E.right({ groupId, interfaces })

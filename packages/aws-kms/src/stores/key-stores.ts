@@ -109,12 +109,12 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
         )
       }
       const idBytes = kmsOf().env.random.bytes(BACKING_ID_BYTES)
-      const made = await inStore(store, async (application) => {
+      const created = await inStore(store, async (application) => {
         const key = await makeBackingKey(application, arn, idBytes, value)
         return E.isLeft(key) ? cannotReach : key
       })
-      if (E.isLeft(made)) return '_tag' in made.left ? cannotReach : E.left(made.left)
-      return E.right({ storeId, clusterId: store.clusterId, ...made.right })
+      if (E.isLeft(created)) return '_tag' in created.left ? cannotReach : E.left(created.left)
+      return E.right({ storeId, clusterId: store.clusterId, ...created.right })
     },
     destroyBackingKey: async ({ backing }) => {
       const store = backing && storeNow(backing.storeId)

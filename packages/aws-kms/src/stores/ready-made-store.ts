@@ -70,14 +70,14 @@ export const readyMadeStore = async (
   const password = drawPassword(kms.env.random)
   const user = await makeUser(env, cluster, password)
   if (E.isLeft(user)) return user
-  const made = await createStore(kms, env, accountRegion, {
+  const created = await createStore(kms, env, accountRegion, {
     CustomKeyStoreName: STORE_NAME,
     CloudHsmClusterId: clusterId,
     KeyStorePassword: password,
     TrustAnchorCertificate: trustAnchor,
   })
-  if (E.isLeft(made)) return made
-  const { CustomKeyStoreId: storeId = '' } = made.right
+  if (E.isLeft(created)) return created
+  const { CustomKeyStoreId: storeId = '' } = created.right
   const begun = await connectStore(kms, env, accountRegion, storeId)
   if (E.isLeft(begun)) return begun
   await begun.right.finished

@@ -95,10 +95,10 @@ const isInUse = async (
   )
 }
 
-type AskedStore = Input<'CreateCustomKeyStore'>
+type CreateStoreRequest = Input<'CreateCustomKeyStore'>
 type WholeStore = Readonly<{ name: string; clusterId: string; password: string; trustAnchor: string }>
 
-const wholeStore = (input: AskedStore): Outcome<WholeStore> => {
+const wholeStore = (input: CreateStoreRequest): Outcome<WholeStore> => {
   const { CustomKeyStoreName: name, CloudHsmClusterId: clusterId } = input
   const { KeyStorePassword: password, TrustAnchorCertificate: trustAnchor } = input
   if (clusterId === undefined || password === undefined || trustAnchor === undefined) {
@@ -120,7 +120,7 @@ export const createStore = async (
   kms: Kms,
   env: StoreRowsEnv,
   accountRegion: AccountRegion,
-  input: AskedStore,
+  input: CreateStoreRequest,
 ): Promise<Outcome<Output<'CreateCustomKeyStore'>>> => {
   const whole = wholeStore(input)
   if (E.isLeft(whole)) return whole

@@ -2,7 +2,7 @@ import { createPublicKey, type KeyObject } from 'node:crypto'
 import { type CreateKeyCommandInput, type DecryptCommandInput, KMS } from '@aws-sdk/client-kms'
 import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { ACCOUNT, memoryEndpoint, outcomeOf, restating } from '@hsmlab/aws-front/testing'
+import { ACCOUNT, memoryEndpoint, outcomeOf, titleWithChecks } from '@hsmlab/aws-front/testing'
 import type { CallAws } from '../../src/stores/customer-cluster.ts'
 import { memoryKms } from '../support/memory-kms.ts'
 
@@ -96,4 +96,4 @@ export const check = (
   checks: string,
   run: (t: ExecutionContext, lab: Lab) => Promise<void>,
   { strict = false } = {},
-): void => test(restating(title, checks), async (t) => run(t, await openLab(t, strict)))
+): void => test(titleWithChecks(title, checks), async (t) => run(t, await openLab(t, strict)))

@@ -11,15 +11,15 @@ import { findBucket } from './find-bucket.ts'
  */
 export const setBucket = (
   s3: S3,
-  asked: Parameters<typeof findBucket>[1],
+  requested: Parameters<typeof findBucket>[1],
   setting: BucketSetting,
   next: (bucket: Bucket) => Outcome<unknown>,
 ): Promise<Outcome<Record<string, never>>> =>
   change(s3, (state) => {
-    const found = findBucket(state, asked)
+    const found = findBucket(state, requested)
     if (E.isLeft(found)) return found
     const value = next(found.right)
     if (E.isLeft(value)) return value
     const changed = value.right === undefined ? {} : { value: value.right }
-    return decided([{ type: 'BucketSet', bucket: asked.Bucket, setting, ...changed }], {})
+    return decided([{ type: 'BucketSet', bucket: requested.Bucket, setting, ...changed }], {})
   })

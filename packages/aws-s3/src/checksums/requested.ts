@@ -9,7 +9,7 @@ import type { Checksum } from '../state/events.ts'
 type MemberOf<Kind extends ChecksumKind> = `Checksum${Kind}`
 export type ChecksumMembers = Readonly<{ [Kind in ChecksumKind as MemberOf<Kind>]?: string | undefined }>
 
-export type ChecksumAsked = ChecksumMembers &
+export type ChecksumRequest = ChecksumMembers &
   Readonly<{ ChecksumAlgorithm?: ChecksumKind | undefined; ContentMD5?: string | undefined }>
 
 /** The algorithm that S3 uses if the client chooses none ("Checking object integrity", Amazon S3 User Guide). */
@@ -34,9 +34,9 @@ export const checksumMembers = (
       }
 
 /** The checksum value that a request provides, if any. */
-export const givenChecksum = (asked: ChecksumMembers): Outcome<Checksum | undefined> => {
+export const givenChecksum = (requested: ChecksumMembers): Outcome<Checksum | undefined> => {
   const given = CHECKSUM_KINDS.flatMap((kind) => {
-    const value = asked[memberOf(kind)]
+    const value = requested[memberOf(kind)]
     return value === undefined ? [] : [{ kind, value }]
   })
   return given.length > 1
@@ -62,8 +62,8 @@ export const isWellFormed = ({ kind, value }: Checksum): boolean =>
   Base64Codec.is(value) && fromBase64(value).length === BYTES[kind]
 
 /** The algorithm to compute while the body arrives. */
-export const kindOf = (asked: ChecksumAsked, given: Checksum | undefined): ChecksumKind =>
-  given?.kind ?? asked.ChecksumAlgorithm ?? DEFAULT_KIND
+export const kindOf = (request: ChecksumRequest, given: Checksum | undefined): ChecksumKind =>
+  given?.kind ?? request.ChecksumAlgorithm ?? DEFAULT_KIND
 
 /** The checksum in the request's trailer. Call this after the body has been read. */
 export const trailingChecksum = ({ trailers }: Pick<Call, 'trailers'>, kind: ChecksumKind): string | undefined =>

@@ -6,10 +6,10 @@ const ASIDE_BYTES_MIN = 1024 ** 2
 /** Starts incremental checksums. `size` is the expected number of bytes, if known. */
 export const startChecksums = async (
   { startChecksum, startAside }: HasChecksums,
-  asked: Iterable<ChecksumKind>,
+  requested: Iterable<ChecksumKind>,
   size: number,
 ): Promise<RunningChecksums> => {
-  const kinds = [...new Set(asked)]
+  const kinds = [...new Set(requested)]
   const aside = size < ASIDE_BYTES_MIN ? undefined : startAside?.(kinds)
   if (aside !== undefined) return aside
   const running = await Promise.all(kinds.map(async (kind) => ({ kind, checksum: await startChecksum(kind) })))

@@ -42,17 +42,19 @@ const tagProblem = (before: ReadonlyArray<Tag>, tags: ReadonlyArray<Tag>): strin
 /** A bucket without tags has no tag set. */
 const changeTags = async (
   s3: S3,
-  asked: Asked,
+  requested: Asked,
   next: (before: ReadonlyArray<Tag>) => Outcome<ReadonlyArray<Tag>>,
 ): Promise<Outcome<Record<string, never>>> => {
   const stored = E.map((tags: ReadonlyArray<Tag>) => (tags.length === 0 ? undefined : toAwsTags(tags)))
-  return asResource(await setBucket(s3, placeOf(asked), 'tags', (bucket) => stored(next(fromAwsTags(tagsOf(bucket))))))
+  return asResource(
+    await setBucket(s3, placeOf(requested), 'tags', (bucket) => stored(next(fromAwsTags(tagsOf(bucket))))),
+  )
 }
 
 /** Reads and changes individual tags of the tag set that GetBucketTagging and PutBucketTagging use. */
 export const tagRows = (s3: S3): Table<Operations> => {
-  const asks = (action: keyof Operations, asked: Asked, call: Call, more: Partial<Ask> = {}): ReadonlyArray<Ask> =>
-    askAboutBucket(s3, action, placeOf(asked).Bucket).map((ask) =>
+  const asks = (action: keyof Operations, requested: Asked, call: Call, more: Partial<Ask> = {}): ReadonlyArray<Ask> =>
+    askAboutBucket(s3, action, placeOf(requested).Bucket).map((ask) =>
       withConditionValues(s3, { ...ask, ...more }, {}, call),
     )
   return {

@@ -7,7 +7,7 @@ import { invalidArgument, refuse, type Refusal } from '../refusals.ts'
 /** A customer-provided key (SSE-C), which the client sends with each request for the object. */
 export type CustomerKey = Readonly<{ key: Uint8Array; keyMd5: string }>
 
-export type CustomerKeyAsked = Readonly<{
+export type CustomerKeyRequest = Readonly<{
   SSECustomerAlgorithm?: string | undefined
   SSECustomerKey?: string | undefined
   SSECustomerKeyMD5?: string | undefined
@@ -26,7 +26,7 @@ export const invalidEncryption = (message: string, value?: string): Refusal => i
 /** Parses the three SSE-C headers. Returns `Right(undefined)` if they are absent. */
 export const readCustomerKey = async (
   { startChecksum }: HasChecksums,
-  { SSECustomerAlgorithm: algorithm, SSECustomerKey: keyText, SSECustomerKeyMD5: md5 }: CustomerKeyAsked,
+  { SSECustomerAlgorithm: algorithm, SSECustomerKey: keyText, SSECustomerKeyMD5: md5 }: CustomerKeyRequest,
 ): Promise<Outcome<CustomerKey | undefined>> => {
   if (algorithm === undefined && keyText === undefined && md5 === undefined) return E.right(undefined)
   const start = 'Requests specifying Server Side Encryption with Customer provided keys must provide'

@@ -91,9 +91,9 @@ export const dataKeys = (
     let found: Omit<CachedDataKey, 'until'> | undefined = hasBucketKey ? keptAt(name) : undefined
     if (found === undefined) {
       const asked = { KeyId: keyId, KeySpec: 'AES_256', EncryptionContext: all } as const
-      const made = await kms('GenerateDataKey', asked, { ...call, via: S3 })
-      if (E.isLeft(made)) return E.left(passedOn(made.left))
-      const { Plaintext, CiphertextBlob, KeyId } = made.right
+      const created = await kms('GenerateDataKey', asked, { ...call, via: S3 })
+      if (E.isLeft(created)) return E.left(passedOn(created.left))
+      const { Plaintext, CiphertextBlob, KeyId } = created.right
       found = { plaintext: present(Plaintext), dataKey: toBase64(present(CiphertextBlob)), keyArn: present(KeyId) }
       if (hasBucketKey) {
         keep(name, found)

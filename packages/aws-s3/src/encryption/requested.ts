@@ -7,7 +7,7 @@ import { encryptionRuleOf } from '../buckets/encryption-rows.ts'
 import { accessDenied, refuse } from '../refusals.ts'
 import { MANAGED_KEY } from '../state/dependants.ts'
 import type { Bucket } from '../state/state.ts'
-import { type CustomerKey, type CustomerKeyAsked, invalidEncryption, readCustomerKey } from './customer-key.ts'
+import { type CustomerKey, type CustomerKeyRequest, invalidEncryption, readCustomerKey } from './customer-key.ts'
 
 /** How an object is to be encrypted. `AES256` means SSE-S3. */
 export type EncryptionChoice =
@@ -20,7 +20,7 @@ export type EncryptionChoice =
     }>
   | (CustomerKey & Readonly<{ type: 'customer' }>)
 
-export type EncryptionAsked = CustomerKeyAsked &
+export type EncryptionRequest = CustomerKeyRequest &
   Readonly<{
     ServerSideEncryption?: string | undefined
     SSEKMSKeyId?: string | undefined
@@ -53,10 +53,10 @@ const readContext = (text: string | undefined): Outcome<Readonly<Record<string, 
 }
 
 /** The encryption that a request specifies, or else the bucket's default. */
-export const encryptionWanted = async (
+export const chooseEncryption = async (
   env: HasChecksums,
   bucket: Bucket,
-  asked: EncryptionAsked,
+  asked: EncryptionRequest,
 ): Promise<Outcome<EncryptionChoice>> => {
   const { ServerSideEncryption: type, SSEKMSKeyId: keyId } = asked
   if (type !== undefined && asked.SSECustomerAlgorithm !== undefined) {

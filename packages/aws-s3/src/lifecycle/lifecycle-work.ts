@@ -27,8 +27,8 @@ function* expiriesIn(bucket: Bucket): Generator<Due> {
 const inBatches = async <A>(all: ReadonlyArray<A>, run: (one: A) => Promise<boolean>): Promise<number> => {
   let done = 0
   for (let at = 0; at < all.length; at += BATCH) {
-    const ran = await Promise.all(all.slice(at, at + BATCH).map(run))
-    done += ran.filter(Boolean).length
+    const result = await Promise.all(all.slice(at, at + BATCH).map(run))
+    done += result.filter(Boolean).length
   }
   return done
 }

@@ -11,8 +11,8 @@ import { wholeSeconds } from '../whole-seconds.ts'
 const PAGE_MAX = 1000
 
 /** A page has at most 1,000 entries, even if the client requests more. */
-export const pageSize = (asked: number | undefined, name: string): Outcome<number> => {
-  const most = asked ?? PAGE_MAX
+export const pageSize = (requested: number | undefined, name: string): Outcome<number> => {
+  const most = requested ?? PAGE_MAX
   return most < 0
     ? invalidArgument(`Argument ${name} must be an integer between 0 and 2147483647`, name, String(most))
     : E.right(Math.min(most, PAGE_MAX))

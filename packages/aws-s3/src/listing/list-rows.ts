@@ -18,8 +18,8 @@ type Page = Readonly<{
   next: string | undefined
 }>
 
-const objectPage = ({ objects, visible }: Bucket, asked: Walk, size: number): Page => {
-  const { items, last } = takePage(walk(visible, asked), size)
+const objectPage = ({ objects, visible }: Bucket, requested: Walk, size: number): Page => {
+  const { items, last } = takePage(walk(visible, requested), size)
   return {
     objects: items.flatMap((found) => {
       if (!('key' in found)) return []
@@ -39,8 +39,8 @@ const entryOf = (token: string): Outcome<string> => {
     : E.right(text)
 }
 
-const page = (s3: S3, asked: Parameters<typeof findBucket>[1], most: number | undefined, walked: Walk) => {
-  const found = findBucket(s3.log.state(), asked)
+const page = (s3: S3, requested: Parameters<typeof findBucket>[1], most: number | undefined, walked: Walk) => {
+  const found = findBucket(s3.log.state(), requested)
   if (E.isLeft(found)) return found
   const size = pageSize(most, 'max-keys')
   if (E.isLeft(size)) return size

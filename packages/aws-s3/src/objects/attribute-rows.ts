@@ -15,11 +15,11 @@ export const partEntry = ({ number, size, checksum }: Part) => ({
   ...(checksum && { [memberOf(checksum.kind)]: checksum.value }),
 })
 
-const partsOf = ({ parts, checksum }: ObjectVersion, asked: Input<'GetObjectAttributes'>, most: number) => {
+const partsOf = ({ parts, checksum }: ObjectVersion, requested: Input<'GetObjectAttributes'>, most: number) => {
   if (parts === undefined) return {}
   // Individual parts are listed only if the object has a composite checksum.
   if (!isComposite(checksum)) return { ObjectParts: { TotalPartsCount: parts.length } }
-  const marker = asked.PartNumberMarker ?? 0
+  const marker = requested.PartNumberMarker ?? 0
   const following = parts.filter(({ number }) => number > marker)
   const listed = following.slice(0, most)
   return {

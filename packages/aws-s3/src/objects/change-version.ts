@@ -20,12 +20,12 @@ export type LocatedVersion = Readonly<{
 }>
 
 /** Finds the version that a request refers to. */
-export const locateVersion = (state: S3State, asked: VersionRequest): Outcome<LocatedVersion> => {
-  const found = findBucket(state, asked)
+export const locateVersion = (state: S3State, request: VersionRequest): Outcome<LocatedVersion> => {
+  const found = findBucket(state, request)
   if (E.isLeft(found)) return found
   const bucket = found.right
   return E.map((version: ObjectVersion) => ({ bucket, version, idMember: versionIdMember(bucket, version) }))(
-    findVersion(bucket, asked.Key, asked.VersionId),
+    findVersion(bucket, request.Key, request.VersionId),
   )
 }
 
@@ -34,14 +34,14 @@ type VersionAddress = Readonly<{ bucket: string; key: string; versionId?: string
 /** Changes the metadata of a version. `next` computes the change from the latest state. */
 export const changeVersion = (
   s3: S3,
-  asked: VersionRequest,
+  request: VersionRequest,
   next: (place: VersionAddress, located: LocatedVersion) => Outcome<S3Event>,
 ): Promise<Outcome<LocatedVersion['idMember']>> =>
   change(s3, (state) => {
-    const located = locateVersion(state, asked)
+    const located = locateVersion(state, request)
     if (E.isLeft(located)) return located
     const { versionId } = located.right.version
-    const place = { bucket: asked.Bucket, key: asked.Key, ...(versionId !== undefined && { versionId }) }
+    const place = { bucket: request.Bucket, key: request.Key, ...(versionId !== undefined && { versionId }) }
     const event = next(place, located.right)
     return E.isLeft(event) ? event : decided([event.right], located.right.idMember)
   })

@@ -3,7 +3,7 @@ import type { Outcome } from '@hsmlab/aws-front'
 import { findBucket } from '../buckets/find-bucket.ts'
 import { checksumMembers } from '../checksums/requested.ts'
 import { encryptionMembers } from '../encryption/data-keys.ts'
-import { encryptionWanted } from '../encryption/requested.ts'
+import { chooseEncryption } from '../encryption/requested.ts'
 import { refuse } from '../refusals.ts'
 import type { Input, Rows, S3 } from '../s3.ts'
 import type { Description } from '../state/events.ts'
@@ -24,10 +24,10 @@ type CopyRequest = Input<'CopyObject'>
 const descriptionOfCopy = (
   bucket: Bucket,
   { version }: CopySource,
-  asked: CopyRequest,
+  request: CopyRequest,
   now: number,
 ): Outcome<Description> => {
-  const given = descriptionIn(bucket, asked, now)
+  const given = descriptionIn(bucket, request, now)
   if (E.isLeft(given)) return given
   const {
     headers: givenHeaders,
@@ -36,7 +36,7 @@ const descriptionOfCopy = (
     tags: givenTags,
     ...lock
   } = given.right
-  const replaces = asked.MetadataDirective === 'REPLACE'
+  const replaces = request.MetadataDirective === 'REPLACE'
   // The storage class and the redirect are never copied.
   const { StorageClass: _class, WebsiteRedirectLocation: _redirect, ...copied } = version.headers ?? {}
   const own = Object.entries(givenHeaders ?? {}).filter(
@@ -45,7 +45,7 @@ const descriptionOfCopy = (
   const headers = { ...(replaces ? {} : copied), ...Object.fromEntries(own) }
   const expires = replaces ? givenExpires : version.expires
   const metadata = replaces ? givenMetadata : version.metadata
-  const tags = asked.TaggingDirective === 'REPLACE' ? givenTags : version.tags
+  const tags = request.TaggingDirective === 'REPLACE' ? givenTags : version.tags
   return E.right({
     ...(Object.keys(headers).length > 0 && { headers }),
     ...(expires !== undefined && { expires }),
@@ -56,16 +56,19 @@ const descriptionOfCopy = (
 }
 
 /** An object may be copied to itself only to change something. Any encryption but S3's own default counts as a change. */
-const changesNothing = (asked: CopyRequest, { bucket, key, version }: CopySource): boolean =>
-  bucket.name === asked.Bucket &&
-  key === asked.Key &&
+const changesNothing = (request: CopyRequest, { bucket, key, version }: CopySource): boolean =>
+  bucket.name === request.Bucket &&
+  key === request.Key &&
   bucket.settings.encryption === undefined &&
   version.seal === undefined &&
-  !/[?]versionId=/.test(asked.CopySource) &&
-  asked.MetadataDirective !== 'REPLACE' &&
-  [asked.StorageClass, asked.WebsiteRedirectLocation, asked.ServerSideEncryption, asked.SSECustomerAlgorithm].every(
-    (each) => each === undefined,
-  )
+  !/[?]versionId=/.test(request.CopySource) &&
+  request.MetadataDirective !== 'REPLACE' &&
+  [
+    request.StorageClass,
+    request.WebsiteRedirectLocation,
+    request.ServerSideEncryption,
+    request.SSECustomerAlgorithm,
+  ].every((each) => each === undefined)
 
 export const copyRows = (s3: S3): Rows<'CopyObject'> => ({
   CopyObject: {
@@ -92,7 +95,7 @@ export const copyRows = (s3: S3): Rows<'CopyObject'> => ({
       }
       const described = descriptionOfCopy(found.right, source, input, s3.now())
       if (E.isLeft(described)) return described
-      const wanted = await encryptionWanted(s3.env, found.right, input)
+      const wanted = await chooseEncryption(s3.env, found.right, input)
       if (E.isLeft(wanted)) return wanted
       const sealed = await s3.keys.make(wanted.right, { bucket: name, key }, call)
       if (E.isLeft(sealed)) return sealed

@@ -55,12 +55,12 @@ export const asksToCopy = (s3: S3, { CopySource }: CopySourceRequest, withTags =
 }
 
 /** Finds the object that a request copies, if its conditions hold. */
-export const openCopySource = async (s3: S3, asked: CopySourceRequest, call: Call): Promise<Outcome<CopySource>> => {
-  const place = placeOf(asked.CopySource)
+export const openCopySource = async (s3: S3, request: CopySourceRequest, call: Call): Promise<Outcome<CopySource>> => {
+  const place = placeOf(request.CopySource)
   if (E.isLeft(place)) return place
   const located = locateVersion(s3.log.state(), {
     ...place.right,
-    ExpectedBucketOwner: asked.ExpectedSourceBucketOwner,
+    ExpectedBucketOwner: request.ExpectedSourceBucketOwner,
   })
   if (E.isLeft(located) && located.left.code === IS_MARKER.code) {
     return refuse(
@@ -73,17 +73,17 @@ export const openCopySource = async (s3: S3, asked: CopySourceRequest, call: Cal
   const readable = refuseArchived(s3, version)
   if (E.isLeft(readable)) return readable
   const conditions = {
-    IfMatch: asked.CopySourceIfMatch,
-    IfNoneMatch: asked.CopySourceIfNoneMatch,
-    IfModifiedSince: asked.CopySourceIfModifiedSince,
-    IfUnmodifiedSince: asked.CopySourceIfUnmodifiedSince,
+    IfMatch: request.CopySourceIfMatch,
+    IfNoneMatch: request.CopySourceIfNoneMatch,
+    IfModifiedSince: request.CopySourceIfModifiedSince,
+    IfUnmodifiedSince: request.CopySourceIfUnmodifiedSince,
   }
   const wanted = checkCopy(conditions, version, s3.now())
   if (E.isLeft(wanted)) return wanted
   const customer = await readCustomerKey(s3.env, {
-    SSECustomerAlgorithm: asked.CopySourceSSECustomerAlgorithm,
-    SSECustomerKey: asked.CopySourceSSECustomerKey,
-    SSECustomerKeyMD5: asked.CopySourceSSECustomerKeyMD5,
+    SSECustomerAlgorithm: request.CopySourceSSECustomerAlgorithm,
+    SSECustomerKey: request.CopySourceSSECustomerKey,
+    SSECustomerKeyMD5: request.CopySourceSSECustomerKeyMD5,
   })
   if (E.isLeft(customer)) return customer
   const { Key: key } = place.right

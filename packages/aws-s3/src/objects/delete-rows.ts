@@ -33,11 +33,11 @@ const idOf = (versionId: string | undefined) => (versionId === undefined || vers
 /** Deletes one version permanently. */
 const removeVersion = (
   found: Bucket,
-  asked: DeleteRequest,
+  request: DeleteRequest,
   versions: Versions | undefined,
   now: number,
 ): DeleteDecision => {
-  const { Bucket: bucket, Key: key, VersionId = 'null', BypassGovernanceRetention: mayBypass = false } = asked
+  const { Bucket: bucket, Key: key, VersionId = 'null', BypassGovernanceRetention: mayBypass = false } = request
   const checked = checkVersionId(found, VersionId)
   if (E.isLeft(checked)) return checked
   const version = versionIn(versions, VersionId)
@@ -53,10 +53,10 @@ const removeVersion = (
 const hideObject = (
   s3: S3,
   { settings, ...bucket }: Bucket,
-  asked: DeleteRequest,
+  request: DeleteRequest,
   versions: Versions | undefined,
 ): DeleteDecision => {
-  const place = { bucket: asked.Bucket, key: asked.Key }
+  const place = { bucket: request.Bucket, key: request.Key }
   const nulls = versionsOf(versionIn(versions))
   if (settings.versioning === undefined) {
     return E.right({ events: nulls.map(() => ({ type: 'VersionDeleted', ...place })), reply: {}, removed: nulls })
@@ -70,27 +70,27 @@ const hideObject = (
 }
 
 /** Only directory buckets have conditions on time and size. */
-const checkConditions = (asked: DeleteRequest, newest: Version | undefined): Outcome<void> => {
-  if (asked.IfMatchLastModifiedTime !== undefined) return headerNotImplemented('x-amz-if-match-last-modified-time')
-  if (asked.IfMatchSize !== undefined) return headerNotImplemented('x-amz-if-match-size')
-  return checkMatch(asked.IfMatch, newest)
+const checkConditions = (request: DeleteRequest, newest: Version | undefined): Outcome<void> => {
+  if (request.IfMatchLastModifiedTime !== undefined) return headerNotImplemented('x-amz-if-match-last-modified-time')
+  if (request.IfMatchSize !== undefined) return headerNotImplemented('x-amz-if-match-size')
+  return checkMatch(request.IfMatch, newest)
 }
 
 /** Deletes an object with the semantics of DeleteObject. */
-export const deleteObject = async (s3: S3, asked: DeleteRequest): Promise<Outcome<DeleteResponse>> => {
+export const deleteObject = async (s3: S3, request: DeleteRequest): Promise<Outcome<DeleteResponse>> => {
   let removed: ReadonlyArray<Version> = []
   const done = await change(s3, (state) => {
-    const found = findBucket(state, asked)
+    const found = findBucket(state, request)
     if (E.isLeft(found)) return found
-    const bypass = checkBypass(found.right, asked.BypassGovernanceRetention)
+    const bypass = checkBypass(found.right, request.BypassGovernanceRetention)
     if (E.isLeft(bypass)) return bypass
-    const versions = versionsAt(found.right, asked.Key)
-    const wanted = checkConditions(asked, newestOf(versions))
+    const versions = versionsAt(found.right, request.Key)
+    const wanted = checkConditions(request, newestOf(versions))
     if (E.isLeft(wanted)) return wanted
     const decision =
-      asked.VersionId === undefined
-        ? hideObject(s3, found.right, asked, versions)
-        : removeVersion(found.right, asked, versions, s3.now())
+      request.VersionId === undefined
+        ? hideObject(s3, found.right, request, versions)
+        : removeVersion(found.right, request, versions, s3.now())
     if (E.isLeft(decision)) return decision
     removed = decision.right.removed
     return decided(decision.right.events, decision.right.reply)
@@ -110,12 +110,12 @@ const underEitherDeny = ({ log }: S3, { Bucket }: DeleteRequest, ask: Ask): Ask 
       )
     : ask
 
-const asksToDelete = (s3: S3, asked: DeleteRequest) => [
-  ...askAboutBucket(s3, actionOf(asked), asked.Bucket, asked.Key).map((ask) => underEitherDeny(s3, asked, ask)),
-  ...(asked.BypassGovernanceRetention === true
-    ? askAboutBucket(s3, 'BypassGovernanceRetention', asked.Bucket, asked.Key)
+const asksToDelete = (s3: S3, request: DeleteRequest) => [
+  ...askAboutBucket(s3, actionOf(request), request.Bucket, request.Key).map((ask) => underEitherDeny(s3, request, ask)),
+  ...(request.BypassGovernanceRetention === true
+    ? askAboutBucket(s3, 'BypassGovernanceRetention', request.Bucket, request.Key)
     : []),
-  ...asksToCompare(s3, asked),
+  ...asksToCompare(s3, request),
 ]
 
 export const deleteRows = (s3: S3): Rows<'DeleteObject' | 'DeleteObjects'> => ({

@@ -5,7 +5,7 @@ import type { Input } from '../s3.ts'
 import { refuse } from '../refusals.ts'
 import type { Description } from '../state/events.ts'
 import type { Bucket } from '../state/state.ts'
-import { lockAsked } from './lock-rules.ts'
+import { requestedLock } from './lock-rules.ts'
 import { tagsInHeader } from './tag-rules.ts'
 
 /** "The size of user-defined metadata", in UTF-8. */
@@ -35,8 +35,8 @@ type ObjectHeaders = Pick<
 >
 
 /** The headers, metadata, tags and locks of a new object. `now`: the Region's time, from which the bucket's default retention counts. */
-export const descriptionIn = (bucket: Bucket, asked: ObjectHeaders, now: number): Outcome<Description> => {
-  const { Metadata: metadata = {}, Expires: expires, StorageClass: storageClass = 'STANDARD' } = asked
+export const descriptionIn = (bucket: Bucket, requested: ObjectHeaders, now: number): Outcome<Description> => {
+  const { Metadata: metadata = {}, Expires: expires, StorageClass: storageClass = 'STANDARD' } = requested
   const size = Object.entries(metadata).reduce((sum, pair) => sum + utf8Bytes(pair.join('')).length, 0)
   if (size > METADATA_BYTES_MAX) {
     return refuse('MetadataTooLarge', 'Your metadata headers exceed the maximum allowed metadata size')
@@ -46,13 +46,13 @@ export const descriptionIn = (bucket: Bucket, asked: ObjectHeaders, now: number)
       StorageClassRequested: storageClass,
     })
   }
-  const tags = tagsInHeader(asked.Tagging)
+  const tags = tagsInHeader(requested.Tagging)
   if (E.isLeft(tags)) return tags
-  const lock = lockAsked(bucket, asked, now)
+  const lock = requestedLock(bucket, requested, now)
   if (E.isLeft(lock)) return lock
   const headers = Object.fromEntries(
     HEADERS.flatMap((name) => {
-      const value = asked[name]
+      const value = requested[name]
       const isUsual =
         value === undefined || value === '' || value === (name === 'StorageClass' ? 'STANDARD' : undefined)
       return isUsual ? [] : [[name, value]]

@@ -4,7 +4,7 @@ import { because, malformedXml, refuse } from '../refusals.ts'
 import { type Rows, type S3, settled } from '../s3.ts'
 import type { Retention } from '../state/events.ts'
 import { changeVersion, locateVersion } from './change-version.ts'
-import { needsLock, retentionAsked } from './lock-rules.ts'
+import { needsLock, requestedRetention } from './lock-rules.ts'
 import { retentionValues } from './object-asks.ts'
 
 const none = refuse(
@@ -49,7 +49,7 @@ export const lockRows = (
       const { Mode: mode, RetainUntilDate: until } = input.Retention ?? {}
       if ((mode === undefined) !== (until === undefined))
         return because(malformedXml, 'A retention needs both Mode and RetainUntilDate.')
-      const asked = retentionAsked(mode, until, now, 'RetainUntilDate')
+      const asked = requestedRetention(mode, until, now, 'RetainUntilDate')
       if (E.isLeft(asked)) return asked
       const done = await changeVersion(s3, input, (place, { bucket, version }) => {
         const possible = needsLock(bucket)

@@ -35,7 +35,7 @@ export const checkBypass = ({ settings }: Bucket, bypass: boolean | undefined): 
     : E.right(undefined)
 
 /** The mode and the date must be given together, and the date must be in the future. */
-export const retentionAsked = (
+export const requestedRetention = (
   mode: Retention['mode'] | undefined,
   until: number | undefined,
   now: number,
@@ -59,12 +59,12 @@ const byDefault = ({ settings }: Bucket, now: number): Retention | undefined => 
 }
 
 /** The Object Lock settings of a new object: from the request, or else the bucket's default. */
-export const lockAsked = (
+export const requestedLock = (
   bucket: Bucket,
   { ObjectLockMode: mode, ObjectLockRetainUntilDate: until, ObjectLockLegalHoldStatus: hold }: LockRequest,
   now: number,
 ): Outcome<Pick<Description, 'retention' | 'isHeld'>> => {
-  const asked = retentionAsked(mode, until, now)
+  const asked = requestedRetention(mode, until, now)
   if (E.isLeft(asked)) return asked
   if (asked.right !== undefined || hold !== undefined) {
     const possible = needsLock(bucket)

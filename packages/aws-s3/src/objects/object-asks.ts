@@ -4,7 +4,7 @@ import { DAY_MICROS } from '@hsmlab/event-sourcing'
 import { type ConditionValues, namesAction, type ResourcePolicy, tagValues } from '@hsmlab/policy'
 import { alsoUnder, askAboutBucket } from '../buckets/ask-about-bucket.ts'
 import type { Input, S3 } from '../s3.ts'
-import { type AclAsked, hasGrants, OWNERS_ACL } from '../settings/acl.ts'
+import { type AclRequest, hasGrants, OWNERS_ACL } from '../settings/acl.ts'
 import { locateVersion } from './change-version.ts'
 import { type Tags, tagsInHeader } from './tag-rules.ts'
 
@@ -60,7 +60,7 @@ const coveringAcl = (ask: Ask): Ask =>
   alsoUnder(ask, (one) => one.effect === 'Allow' && namesAction(one.actions, 's3:PutObject') && namesAcl(one))
 
 type Write = ObjectReference &
-  AclAsked &
+  AclRequest &
   Pick<
     Input<'PutObject'>,
     'IfMatch' | 'Tagging' | 'ObjectLockMode' | 'ObjectLockRetainUntilDate' | 'ObjectLockLegalHoldStatus'

@@ -3,7 +3,7 @@ import { CHECKSUM_KINDS } from '@hsmlab/ports'
 import { findBucket } from '../buckets/find-bucket.ts'
 import { checksumMembers, memberOf } from '../checksums/requested.ts'
 import { encryptionMembers } from '../encryption/data-keys.ts'
-import { encryptionWanted } from '../encryption/requested.ts'
+import { chooseEncryption } from '../encryption/requested.ts'
 import { refuse } from '../refusals.ts'
 import type { Input, Rows, S3 } from '../s3.ts'
 import { newestOf } from '../state/versions.ts'
@@ -40,7 +40,7 @@ export const putRows = (s3: S3): Rows<'PutObject'> => ({
       const described = descriptionIn(bucket, input, s3.now())
       if (E.isLeft(described)) return described
       if (described.right.retention !== undefined && !hasChecksum(input)) return NO_CHECKSUM
-      const wanted = await encryptionWanted(s3.env, bucket, input)
+      const wanted = await chooseEncryption(s3.env, bucket, input)
       if (E.isLeft(wanted)) return wanted
       const sealed = await s3.keys.make(wanted.right, { bucket: name, key }, call)
       if (E.isLeft(sealed)) return sealed

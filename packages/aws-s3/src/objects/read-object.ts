@@ -43,37 +43,37 @@ const partRange = ({ parts, size }: ObjectVersion, number: number): Outcome<Byte
  */
 export const locateObject = async (
   s3: S3,
-  asked: ReadRequest,
+  request: ReadRequest,
   call: Call,
   asksKms = true,
 ): Promise<Outcome<ObjectToRead>> => {
-  const found = findBucket(s3.log.state(), asked)
+  const found = findBucket(s3.log.state(), request)
   if (E.isLeft(found)) return found
   const bucket = found.right
-  const located = findVersion(bucket, asked.Key, asked.VersionId)
+  const located = findVersion(bucket, request.Key, request.VersionId)
   if (E.isLeft(located)) return located
   const version = located.right
-  const wanted = checkRead(asked, version, s3.now())
+  const wanted = checkRead(request, version, s3.now())
   if (E.isLeft(wanted)) return wanted
-  if (asked.PartNumber !== undefined && asked.Range !== undefined) {
+  if (request.PartNumber !== undefined && request.Range !== undefined) {
     return refuse('InvalidRequest', 'Cannot specify both Range header and partNumber query parameter')
   }
   const range =
-    asked.PartNumber === undefined ? rangeIn(asked.Range, version.size) : partRange(version, asked.PartNumber)
+    request.PartNumber === undefined ? rangeIn(request.Range, version.size) : partRange(version, request.PartNumber)
   if (E.isLeft(range)) return range
-  const customer = await readCustomerKey(s3.env, asked)
+  const customer = await readCustomerKey(s3.env, request)
   if (E.isLeft(customer)) return customer
   const isOfKms = version.seal !== undefined && version.seal.type !== 'customer'
   if (isOfKms && !asksKms) return E.right({ bucket, version, dataKeys: [], range: range.right })
-  const keys = await s3.keys.find(version.seal, { bucket: bucket.name, key: asked.Key }, customer.right, call)
+  const keys = await s3.keys.find(version.seal, { bucket: bucket.name, key: request.Key }, customer.right, call)
   return E.isLeft(keys) ? keys : E.right({ bucket, version, dataKeys: keys.right, range: range.right })
 }
 
 /** The headers of an object. */
-export const headersOf = (asked: ReadRequest, { bucket, version, range }: Omit<ObjectToRead, 'dataKeys'>) => {
+export const headersOf = (request: ReadRequest, { bucket, version, range }: Omit<ObjectToRead, 'dataKeys'>) => {
   const { size, etag, at, parts, checksum, seal } = version
   const isWhole = range === undefined || (range.from === 0 && range.to === size)
-  const part = parts?.find(({ number }) => number === asked.PartNumber)
+  const part = parts?.find(({ number }) => number === request.PartNumber)
   // A part's checksum is returned only if the object's checksum is composite.
   const members =
     part !== undefined && isComposite(checksum)
@@ -86,16 +86,16 @@ export const headersOf = (asked: ReadRequest, { bucket, version, range }: Omit<O
     ETag: quoted(etag),
     ...descriptionMembers(version),
     ...(range !== undefined && { ContentRange: `bytes ${range.from}-${range.to - 1}/${size}` }),
-    ...(asked.PartNumber !== undefined && parts !== undefined && { PartsCount: parts.length }),
-    ...(asked.ChecksumMode === 'ENABLED' && members),
+    ...(request.PartNumber !== undefined && parts !== undefined && { PartsCount: parts.length }),
+    ...(request.ChecksumMode === 'ENABLED' && members),
     ...encryptionMembers(seal),
     ...versionIdMember(bucket, version),
-    ...(asked.VersionId === undefined && expirationMembers(bucket, asked.Key, version)),
-    ...(asked.ResponseCacheControl !== undefined && { CacheControl: asked.ResponseCacheControl }),
-    ...(asked.ResponseContentDisposition !== undefined && { ContentDisposition: asked.ResponseContentDisposition }),
-    ...(asked.ResponseContentEncoding !== undefined && { ContentEncoding: asked.ResponseContentEncoding }),
-    ...(asked.ResponseContentLanguage !== undefined && { ContentLanguage: asked.ResponseContentLanguage }),
-    ...(asked.ResponseContentType !== undefined && { ContentType: asked.ResponseContentType }),
-    ...(asked.ResponseExpires !== undefined && { Expires: asked.ResponseExpires }),
+    ...(request.VersionId === undefined && expirationMembers(bucket, request.Key, version)),
+    ...(request.ResponseCacheControl !== undefined && { CacheControl: request.ResponseCacheControl }),
+    ...(request.ResponseContentDisposition !== undefined && { ContentDisposition: request.ResponseContentDisposition }),
+    ...(request.ResponseContentEncoding !== undefined && { ContentEncoding: request.ResponseContentEncoding }),
+    ...(request.ResponseContentLanguage !== undefined && { ContentLanguage: request.ResponseContentLanguage }),
+    ...(request.ResponseContentType !== undefined && { ContentType: request.ResponseContentType }),
+    ...(request.ResponseExpires !== undefined && { Expires: request.ResponseExpires }),
   }
 }

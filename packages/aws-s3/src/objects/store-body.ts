@@ -4,7 +4,7 @@ import { awsError, type Call, type Outcome } from '@hsmlab/aws-front'
 import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import type { ChecksumKind } from '@hsmlab/ports'
 import { ReadingFailed, type StoredBytes } from '../bytes/object-files.ts'
-import { type ChecksumAsked, givenChecksum, isWellFormed, kindOf, trailingChecksum } from '../checksums/requested.ts'
+import { type ChecksumRequest, givenChecksum, isWellFormed, kindOf, trailingChecksum } from '../checksums/requested.ts'
 import { startChecksums } from '../checksums/running.ts'
 import type { ObjectKeys } from '../encryption/data-keys.ts'
 import { filesFailed, refuse } from '../refusals.ts'
@@ -28,7 +28,7 @@ async function* partsOf(body: Body): AsyncGenerator<Uint8Array> {
   else yield* body
 }
 
-type BodyRequest = ChecksumAsked &
+type BodyRequest = ChecksumRequest &
   Readonly<{
     ContentLength?: number | undefined
     /** The algorithm of the stored checksum. The default is the algorithm that the client used. */
@@ -43,10 +43,10 @@ export const storeBody = async (
   { env, files }: Pick<S3, 'env' | 'files'>,
   body: Body,
   { dataKeys, seal }: ObjectKeys,
-  asked: BodyRequest,
+  request: BodyRequest,
   call: Pick<Call, 'trailers'>,
 ): Promise<Outcome<StoredBody>> => {
-  const { ContentMD5: wantedMd5, ContentLength: length = 0 } = asked
+  const { ContentMD5: wantedMd5, ContentLength: length = 0 } = request
   if (length > PUT_BYTES_MAX) {
     return E.left({
       ...awsError('EntityTooLarge', 'Your proposed upload exceeds the maximum allowed size', 400),
@@ -56,13 +56,13 @@ export const storeBody = async (
   if (wantedMd5 !== undefined && !isWellFormed({ kind: 'MD5', value: wantedMd5 })) {
     return refuse('InvalidDigest', 'The Content-MD5 you specified was invalid.', 400, { 'Content-MD5': wantedMd5 })
   }
-  const given = givenChecksum(asked)
+  const given = givenChecksum(request)
   if (E.isLeft(given)) return given
-  const kind = kindOf(asked, given.right)
+  const kind = kindOf(request, given.right)
   if (given.right !== undefined && !isWellFormed(given.right)) {
     return refuse('InvalidRequest', `Value for x-amz-checksum-${kind.toLowerCase()} header is invalid.`)
   }
-  const keptKind = asked.keptKind ?? kind
+  const keptKind = request.keptKind ?? kind
   const hasMd5 = seal === undefined || wantedMd5 !== undefined
   const kinds = [kind, keptKind, ...(hasMd5 ? (['MD5'] as const) : [])]
   const checksums = await startChecksums(env, kinds, length)

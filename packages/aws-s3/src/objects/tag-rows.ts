@@ -14,9 +14,9 @@ const ofMarker = E.mapLeft((error: AwsError): AwsError =>
   error.headers?.['x-amz-delete-marker'] === undefined ? error : { ...IS_MARKER, headers: error.headers },
 )
 
-const setTags = async (s3: S3, asked: ObjectReference, tags: Outcome<Tags>) =>
+const setTags = async (s3: S3, requested: ObjectReference, tags: Outcome<Tags>) =>
   ofMarker(
-    await changeVersion(s3, asked, (place) =>
+    await changeVersion(s3, requested, (place) =>
       E.map((all: Tags) => ({ type: 'ObjectTagged' as const, ...place, tags: all }))(tags),
     ),
   )

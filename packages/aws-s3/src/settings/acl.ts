@@ -23,7 +23,7 @@ export const ownersAcl = (account: string): Required<AccessControlPolicy> => {
 }
 
 /** The ACL members of a request. */
-export type AclAsked = Readonly<{
+export type AclRequest = Readonly<{
   ACL?: string | undefined
   AccessControlPolicy?: AccessControlPolicy | undefined
   GrantFullControl?: string | undefined
@@ -35,27 +35,33 @@ export type AclAsked = Readonly<{
 
 export const OWNERS_ACL = 'bucket-owner-full-control'
 
-export const hasGrants = (asked: AclAsked): boolean =>
-  (asked.GrantFullControl ?? asked.GrantRead ?? asked.GrantReadACP ?? asked.GrantWrite ?? asked.GrantWriteACP) !==
-  undefined
+export const hasGrants = (request: AclRequest): boolean =>
+  (request.GrantFullControl ??
+    request.GrantRead ??
+    request.GrantReadACP ??
+    request.GrantWrite ??
+    request.GrantWriteACP) !== undefined
 
 const isOwners = ({ owner }: Bucket, { Grants = [] }: AccessControlPolicy): boolean =>
   Grants.length > 0 &&
   Grants.every(({ Grantee, Permission }) => Grantee?.ID === canonicalIdOf(owner) && Permission === 'FULL_CONTROL')
 
 /** Accepts only ACLs that grant access to the owner and nobody else. */
-export const checkedAcl = (bucket: Bucket, asked: AclAsked): Outcome<undefined> => {
-  const { ACL: canned, AccessControlPolicy: given } = asked
+export const checkedAcl = (bucket: Bucket, request: AclRequest): Outcome<undefined> => {
+  const { ACL: canned, AccessControlPolicy: given } = request
   const isForOwner = canned === OWNERS_ACL || (canned === undefined && (given === undefined || isOwners(bucket, given)))
-  if (!hasGrants(asked) && (isForOwner || (canned === 'private' && hasAcls(bucket)))) return E.right(undefined)
+  if (!hasGrants(request) && (isForOwner || (canned === 'private' && hasAcls(bucket)))) return E.right(undefined)
   return hasAcls(bucket)
     ? refuse('NotImplemented', 'hsmlab has no ACLs but private: let others in by a bucket policy.', 501)
     : refuse('AccessControlListNotSupported', 'The bucket does not allow ACLs')
 }
 
 /** The error for a new object whose requested ACL is not allowed. */
-export const aclProblem = ({ log }: Pick<S3, 'log'>, asked: AclAsked & Readonly<{ Bucket?: string; Key?: string }>) => {
-  const bucket = asked.Key === undefined ? undefined : log.state().buckets.get(asked.Bucket ?? '')
-  const checked = bucket === undefined ? E.right(undefined) : checkedAcl(bucket, asked)
+export const aclProblem = (
+  { log }: Pick<S3, 'log'>,
+  request: AclRequest & Readonly<{ Bucket?: string; Key?: string }>,
+) => {
+  const bucket = request.Key === undefined ? undefined : log.state().buckets.get(request.Bucket ?? '')
+  const checked = bucket === undefined ? E.right(undefined) : checkedAcl(bucket, request)
   return E.isLeft(checked) ? (checked.left satisfies AwsError) : undefined
 }

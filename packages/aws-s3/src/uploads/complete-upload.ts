@@ -35,13 +35,13 @@ const tooSmall = ({ number, size, etag }: Part): E.Either<AwsError, never> =>
 const checkPart = (
   { checksumKind, isComposite }: Upload,
   { number, etag, checksum }: Part,
-  asked: CompletedPart,
+  requested: CompletedPart,
 ): Outcome<void> => {
-  if (unquoted(asked.ETag ?? '') !== etag) return invalidPart(asked)
-  const own = checksum && asked[memberOf(checksum.kind)]
-  if (own !== undefined) return own === checksum?.value ? E.right(undefined) : invalidPart(asked)
-  const other = CHECKSUM_KINDS.find((kind) => asked[memberOf(kind)] !== undefined)
-  if (checksumKind === undefined) return other === undefined ? E.right(undefined) : invalidPart(asked)
+  if (unquoted(requested.ETag ?? '') !== etag) return invalidPart(requested)
+  const own = checksum && requested[memberOf(checksum.kind)]
+  if (own !== undefined) return own === checksum?.value ? E.right(undefined) : invalidPart(requested)
+  const other = CHECKSUM_KINDS.find((kind) => requested[memberOf(kind)] !== undefined)
+  if (checksumKind === undefined) return other === undefined ? E.right(undefined) : invalidPart(requested)
   if (isComposite !== true) return E.right(undefined)
   return other === undefined
     ? refuse(
@@ -57,14 +57,14 @@ const checkPart = (
  */
 const checkWhole = (
   { checksumKind: kind, isComposite }: Upload,
-  asked: Completion,
+  requested: Completion,
   checksum: Checksum,
 ): Outcome<void> => {
-  const given = givenChecksum(asked)
+  const given = givenChecksum(requested)
   if (E.isLeft(given)) return given
   if (given.right === undefined || (kind === undefined && given.right.kind !== checksum.kind)) return E.right(undefined)
   // Without a checksum type, S3 treats a CRC32 or CRC32C as composite. Clients may omit the number of parts.
-  const isTypeMissing = isComposite !== true && checksum.kind !== DEFAULT_KIND && asked.ChecksumType === undefined
+  const isTypeMissing = isComposite !== true && checksum.kind !== DEFAULT_KIND && requested.ChecksumType === undefined
   const isSame =
     given.right.kind === checksum.kind && withoutPartCount(given.right).value === withoutPartCount(checksum).value
   if (isSame && !isTypeMissing) return E.right(undefined)
@@ -76,9 +76,9 @@ const checkWhole = (
 }
 
 /** The uploaded parts that the request lists. */
-const chosenParts = (upload: Upload, asked: ReadonlyArray<CompletedPart>): Outcome<ReadonlyArray<Part>> => {
+const chosenParts = (upload: Upload, requested: ReadonlyArray<CompletedPart>): Outcome<ReadonlyArray<Part>> => {
   const chosen: Part[] = []
-  for (const one of asked) {
+  for (const one of requested) {
     const number = one.PartNumber ?? 0
     if (number <= (chosen.at(-1)?.number ?? 0)) {
       return refuse(
@@ -103,13 +103,13 @@ export type AssembledObject = Readonly<{ parts: ReadonlyArray<Part>; size: numbe
 export const completeUpload = async (
   { env }: Pick<S3, 'env'>,
   upload: Upload,
-  asked: Completion,
+  requested: Completion,
 ): Promise<Outcome<AssembledObject>> => {
-  if (asked.MultipartUpload === undefined) return refuse('InvalidRequest', 'You must specify at least one part')
-  const named = asked.MultipartUpload.Parts ?? []
+  if (requested.MultipartUpload === undefined) return refuse('InvalidRequest', 'You must specify at least one part')
+  const named = requested.MultipartUpload.Parts ?? []
   if (named.length === 0) return malformedXml
   const type = checksumTypeOf(upload)
-  if (asked.ChecksumType !== undefined && asked.ChecksumType !== type) {
+  if (requested.ChecksumType !== undefined && requested.ChecksumType !== type) {
     return refuse(
       'InvalidRequest',
       `The upload was created using the ${type ?? 'null'} checksum mode. The complete request must use the same checksum mode.`,
@@ -119,15 +119,15 @@ export const completeUpload = async (
   if (E.isLeft(chosen)) return chosen
   const parts = chosen.right
   const size = parts.reduce((sum, part) => sum + part.size, 0)
-  if (asked.MpuObjectSize !== undefined && asked.MpuObjectSize !== size) {
+  if (requested.MpuObjectSize !== undefined && requested.MpuObjectSize !== size) {
     return refuse(
       'InvalidRequest',
-      `The provided 'x-amz-mp-object-size' header value ${asked.MpuObjectSize} does not match what was computed: ${size}`,
+      `The provided 'x-amz-mp-object-size' header value ${requested.MpuObjectSize} does not match what was computed: ${size}`,
     )
   }
   const { checksumKind = DEFAULT_KIND, isComposite = false } = upload
   const checksum = await checksumOfParts(env.startChecksum, checksumKind, isComposite, parts)
-  const meant = checkWhole(upload, asked, checksum)
+  const meant = checkWhole(upload, requested, checksum)
   if (E.isLeft(meant)) return meant
   const digests = parts.map(({ etag }) => hexToBytes(etag))
   const etag = `${bytesToHex(await digestOfDigests(env.startChecksum, 'MD5', digests))}-${parts.length}`

@@ -12,11 +12,11 @@ type UploadRequest = Readonly<{
 }>
 
 /** Finds the multipart upload that a request refers to. */
-export const findUpload = (state: S3State, asked: UploadRequest): Outcome<Upload> => {
-  const found = findBucket(state, asked)
+export const findUpload = (state: S3State, request: UploadRequest): Outcome<Upload> => {
+  const found = findBucket(state, request)
   if (E.isLeft(found)) return found
-  const upload = state.uploads.get(asked.UploadId)
-  return upload === undefined || upload.bucket !== asked.Bucket || upload.key !== asked.Key
+  const upload = state.uploads.get(request.UploadId)
+  return upload === undefined || upload.bucket !== request.Bucket || upload.key !== request.Key
     ? noSuchUpload
     : E.right(upload)
 }

@@ -25,13 +25,13 @@ const storageClassOf = ({ headers }: Upload): string => headers?.['StorageClass'
 type Entry = Readonly<{ upload: Upload }> | Readonly<{ commonPrefix: string }>
 
 /** The uploads after the markers, by key, and oldest first within a key. */
-function* entriesOf({ uploads }: S3State, { uploadIds }: Bucket, asked: Walk, idMarker: string): Generator<Entry> {
-  for (const found of walk(uploadIds, { ...asked, includesAfter: idMarker !== '' })) {
+function* entriesOf({ uploads }: S3State, { uploadIds }: Bucket, requested: Walk, idMarker: string): Generator<Entry> {
+  for (const found of walk(uploadIds, { ...requested, includesAfter: idMarker !== '' })) {
     if ('commonPrefix' in found) {
       yield found
       continue
     }
-    let isSkipping = found.key === asked.after && found.value.has(idMarker)
+    let isSkipping = found.key === requested.after && found.value.has(idMarker)
     for (const id of found.value) {
       const upload = isSkipping ? undefined : uploads.get(id)
       if (upload !== undefined) yield { upload }

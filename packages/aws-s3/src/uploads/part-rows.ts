@@ -2,13 +2,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import type { ChecksumKind } from '@hsmlab/ports'
 import {
-  type ChecksumAsked,
+  type ChecksumRequest,
   type ChecksumMembers,
   givenChecksum,
   memberOf,
   trailingChecksum,
 } from '../checksums/requested.ts'
-import { type CustomerKeyAsked, isProven, readCustomerKey } from '../encryption/customer-key.ts'
+import { type CustomerKeyRequest, isProven, readCustomerKey } from '../encryption/customer-key.ts'
 import { type ObjectKeys, encryptionMembers } from '../encryption/data-keys.ts'
 import { quoted } from '../objects/conditions.ts'
 import { asksToCopy, openCopySource } from '../objects/copy-source.ts'
@@ -27,12 +27,12 @@ const PARTS_MAX = 10_000
 export const DEFAULT_KIND: ChecksumKind = 'CRC64NVME'
 
 type PartRequest = Parameters<typeof findUpload>[1] &
-  CustomerKeyAsked &
+  CustomerKeyRequest &
   Readonly<{ PartNumber: number; CopySource?: string }>
 
 /** The data keys from the start of the upload. With SSE-C, each part must provide the same key again. */
-const keysOf = async (s3: S3, upload: Upload, asked: PartRequest, call: Call): Promise<Outcome<ObjectKeys>> => {
-  const customer = await readCustomerKey(s3.env, asked)
+const keysOf = async (s3: S3, upload: Upload, request: PartRequest, call: Call): Promise<Outcome<ObjectKeys>> => {
+  const customer = await readCustomerKey(s3.env, request)
   if (E.isLeft(customer)) return customer
   const { seal, bucket, key } = upload
   if (seal?.type === 'customer' && customer.right === undefined) {
@@ -54,11 +54,11 @@ const keysOf = async (s3: S3, upload: Upload, asked: PartRequest, call: Call): P
  * If the upload has a checksum algorithm, parts must not use another one. For a composite checksum, every uploaded part must provide its
  * checksum.
  */
-const checkKind = ({ checksumKind, isComposite }: Upload, asked: ChecksumAsked & PartRequest): Outcome<void> => {
-  const given = givenChecksum(asked)
+const checkKind = ({ checksumKind, isComposite }: Upload, request: ChecksumRequest & PartRequest): Outcome<void> => {
+  const given = givenChecksum(request)
   if (E.isLeft(given)) return given
-  const kind = given.right?.kind ?? asked.ChecksumAlgorithm
-  const isOptional = isComposite !== true || asked.CopySource !== undefined
+  const kind = given.right?.kind ?? request.ChecksumAlgorithm
+  const isOptional = isComposite !== true || request.CopySource !== undefined
   return checksumKind === undefined || kind === checksumKind || (kind === undefined && isOptional)
     ? E.right(undefined)
     : refuse(
@@ -72,31 +72,31 @@ type StoredPart = Readonly<{ part: Part; upload: Upload }>
 /** Stores one part. `open` provides its body, and is called after the upload has been found. */
 const storePart = async (
   s3: S3,
-  asked: PartRequest & ChecksumAsked & Readonly<{ ContentLength?: number | undefined }>,
+  request: PartRequest & ChecksumRequest & Readonly<{ ContentLength?: number | undefined }>,
   call: Call,
   open: () => Promise<Outcome<Body>>,
 ): Promise<Outcome<StoredPart>> => {
-  const { PartNumber: number, UploadId: uploadId } = asked
+  const { PartNumber: number, UploadId: uploadId } = request
   if (number < 1 || number > PARTS_MAX) {
     const message = `Part number must be an integer between 1 and ${PARTS_MAX}, inclusive`
     return invalidArgument(message, 'partNumber', String(number))
   }
-  const found = findUpload(s3.log.state(), asked)
+  const found = findUpload(s3.log.state(), request)
   if (E.isLeft(found)) return found
   const upload = found.right
-  const kind = checkKind(upload, asked)
+  const kind = checkKind(upload, request)
   if (E.isLeft(kind)) return kind
-  const sealed = await keysOf(s3, upload, asked, call)
+  const sealed = await keysOf(s3, upload, request, call)
   if (E.isLeft(sealed)) return sealed
   const body = await open()
   if (E.isLeft(body)) return body
   const keptKind = upload.checksumKind ?? DEFAULT_KIND
-  const stored = await storeBody(s3, body.right, sealed.right, { ...asked, keptKind }, call)
+  const stored = await storeBody(s3, body.right, sealed.right, { ...request, keptKind }, call)
   if (E.isLeft(stored)) return stored
   const part: Part = { number, ...stored.right }
   let replaced: ReadonlyArray<string> = []
   const done = await change(s3, (state) => {
-    const newest = findUpload(state, asked)
+    const newest = findUpload(state, request)
     if (E.isLeft(newest)) return newest
     replaced = filesOf(newest.right.parts.get(number) ?? {})
     return decided([{ type: 'PartStored', uploadId, ...part }], { part, upload })
@@ -110,11 +110,11 @@ const storePart = async (
  * The part's checksum in the upload's algorithm. If the upload has no algorithm, the response repeats the client's checksum, which is
  * verified but not stored.
  */
-const partChecksumMembers = ({ part, upload }: StoredPart, asked: ChecksumAsked, call: Call): ChecksumMembers => {
+const partChecksumMembers = ({ part, upload }: StoredPart, request: ChecksumRequest, call: Call): ChecksumMembers => {
   if (upload.checksumKind !== undefined) return { [memberOf(upload.checksumKind)]: part.checksum?.value }
-  const given = givenChecksum(asked)
+  const given = givenChecksum(request)
   if (E.isRight(given) && given.right !== undefined) return { [memberOf(given.right.kind)]: given.right.value }
-  const { ChecksumAlgorithm: kind } = asked
+  const { ChecksumAlgorithm: kind } = request
   return kind === undefined ? {} : { [memberOf(kind)]: trailingChecksum(call, kind) }
 }
 

@@ -38,13 +38,13 @@ const completedAs = ({ log }: S3, { Bucket, Key }: ObjectReference): Pick<Descri
  */
 export const asksToContinue = (
   s3: S3,
-  asked: Parameters<typeof findUpload>[1],
+  requested: Parameters<typeof findUpload>[1],
   createsObject = false,
 ): ReadonlyArray<Ask> =>
-  askAboutBucket(s3, 'PutObject', asked.Bucket, asked.Key, {
+  askAboutBucket(s3, 'PutObject', requested.Bucket, requested.Key, {
     context: () => {
-      const found = findUpload(s3.log.state(), asked)
-      const { headers, seal } = E.isRight(found) ? found.right : completedAs(s3, asked)
+      const found = findUpload(s3.log.state(), requested)
+      const { headers, seal } = E.isRight(found) ? found.right : completedAs(s3, requested)
       return {
         's3:ObjectCreationOperation': createsObject,
         's3:x-amz-server-side-encryption': headers?.['ServerSideEncryption'],

@@ -6,7 +6,7 @@ import { findBucket } from '../buckets/find-bucket.ts'
 import { isCrc } from '../checksums/of-parts.ts'
 import { checksumMembers } from '../checksums/requested.ts'
 import { encryptionMembers } from '../encryption/data-keys.ts'
-import { encryptionWanted } from '../encryption/requested.ts'
+import { chooseEncryption } from '../encryption/requested.ts'
 import { abortMembers } from '../lifecycle/date-members.ts'
 import { locateVersion } from '../objects/change-version.ts'
 import { checkWrite, quoted, unquoted } from '../objects/conditions.ts'
@@ -77,18 +77,18 @@ const completionOutput = (
 })
 
 /** Handles the retry of a client that missed the response. Returns `undefined` if the newest version does not consist of these parts. */
-const completedBefore = (s3: S3, asked: Completion): Outcome<Output<'CompleteMultipartUpload'>> | undefined => {
-  const located = locateVersion(s3.log.state(), { Bucket: asked.Bucket, Key: asked.Key })
+const completedBefore = (s3: S3, requested: Completion): Outcome<Output<'CompleteMultipartUpload'>> | undefined => {
+  const located = locateVersion(s3.log.state(), { Bucket: requested.Bucket, Key: requested.Key })
   if (E.isLeft(located)) return undefined
   const { version, idMember } = located.right
-  const named = asked.MultipartUpload?.Parts ?? []
+  const named = requested.MultipartUpload?.Parts ?? []
   const isSame =
     version.parts?.length === named.length &&
     version.parts.every(({ number, etag }, i) => {
       const one = named[i]
       return one?.PartNumber === number && unquoted(one.ETag ?? '') === etag
     })
-  return isSame ? E.right(completionOutput(asked, version, idMember)) : undefined
+  return isSame ? E.right(completionOutput(requested, version, idMember)) : undefined
 }
 
 export const uploadRows = (
@@ -106,7 +106,7 @@ export const uploadRows = (
       if (E.isLeft(described)) return described
       const composite = isComposite(input)
       if (E.isLeft(composite)) return composite
-      const wanted = await encryptionWanted(s3.env, found.right, input)
+      const wanted = await chooseEncryption(s3.env, found.right, input)
       if (E.isLeft(wanted)) return wanted
       const sealed = await s3.keys.make(wanted.right, { bucket: name, key }, call)
       if (E.isLeft(sealed)) return sealed

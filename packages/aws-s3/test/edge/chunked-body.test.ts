@@ -72,9 +72,9 @@ async function* inParts(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Ar
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size)
 }
 
-type Sent = Readonly<{ head: HttpHead; body: Uint8Array; partSize?: number; announced?: ReadonlyArray<string> }>
+type SentRequest = Readonly<{ head: HttpHead; body: Uint8Array; partSize?: number; announced?: ReadonlyArray<string> }>
 
-const decoded = async ({ head, body, partSize = 1000, announced = [] }: Sent) => {
+const decoded = async ({ head, body, partSize = 1000, announced = [] }: SentRequest) => {
   const { seed, signing } = signed(head)
   const { stream, trailers } = chunkedBody(inParts(body, partSize), {
     hashes,

@@ -22,17 +22,17 @@ type JoinRequest = Pick<
 const PROGRESS_STEP_BYTES = 64 * 2 ** 20
 
 /** Starts the service that a token grants, or the service that previously joined with this data folder. */
-export const startJoinedHere = async (asked: JoinRequest): Promise<E.Either<Problem, JoinedService>> => {
-  const { dataDirectory, environment, listen, log } = asked
+export const startJoinedHere = async (request: JoinRequest): Promise<E.Either<Problem, JoinedService>> => {
+  const { dataDirectory, environment, listen, log } = request
   const problem = await dataFolderProblem(dataDirectory)
   if (problem !== undefined) return E.left(problem)
-  const sharedFolder = await prepareSharedFolder(asked.share ?? environment['HSMLAB_SHARE'])
+  const sharedFolder = await prepareSharedFolder(request.share ?? environment['HSMLAB_SHARE'])
   if (E.isLeft(sharedFolder)) return sharedFolder
-  const nats = await readNatsCredentials(asked, environment)
+  const nats = await readNatsCredentials(request, environment)
   if (E.isLeft(nats)) return nats
   let reportedBytes = 0
   return startJoined({
-    ...asked,
+    ...request,
     nats: nats.right,
     listen: listen === undefined ? undefined : readListenAddress(listen),
     sharedFolder: sharedFolder.right,

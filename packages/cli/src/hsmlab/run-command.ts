@@ -53,12 +53,12 @@ const exitBy = (name: NodeJS.Signals): number => 128 + constants.signals[name]
 /** Why `program` could not be started, with the cure. */
 const notRunnable = (program: string, cause: unknown): Required<RunEnd> => {
   const isMissing = isSystemError(cause) && cause.code === 'ENOENT'
-  const cure = isMissing
+  const fix = isMissing
     ? `Check its name and the PATH. For shell syntax, use: ${system.shellLine}`
     : 'Check that it is executable.'
   return {
     exit: isMissing ? RUN_EXIT.notFound : RUN_EXIT.notExecutable,
-    problem: { code: 'CommandNotRunnable', message: `${program} cannot be run: ${systemReason(cause)}. ${cure}` },
+    problem: { code: 'CommandNotRunnable', message: `${program} cannot be run: ${systemReason(cause)}. ${fix}` },
   }
 }
 

@@ -8,7 +8,7 @@ import { hsmlab } from '../support/run-hsmlab.ts'
 
 type KeyPair = Readonly<{ private_key: Readonly<Record<'key-reference', string>> }>
 type Life = Readonly<{ life: ReadonlyArray<Readonly<{ what: string; hsmId: string }>> }>
-type Verified = Readonly<{
+type VerifyOutput = Readonly<{
   same: boolean
   compared: boolean
   logs: ReadonlyArray<Readonly<{ log: string; state: string }>>
@@ -36,7 +36,7 @@ test('replay and audit cover a real instance in which a key was created and a zo
   t.deepEqual(deleted.data, { message: 'Key deleted successfully' })
   t.is((await hsmlab(data, 'chaos heal')).code, 0)
 
-  const verified = (await hsmlab(data, 'replay --verify --json')).json as Verified
+  const verified = (await hsmlab(data, 'replay --verify --json')).json as VerifyOutput
   t.true(verified.same && verified.compared)
   t.is(verified.logs.filter(({ log }) => log.startsWith('hsm-')).length, 3)
 
@@ -53,7 +53,7 @@ test('replay and audit cover a real instance in which a key was created and a zo
   await instance.stop()
 
   t.is((await hsmlab(data, 'status')).code, 3)
-  const stored = (await hsmlab(data, 'replay --verify --json')).json as Verified
+  const stored = (await hsmlab(data, 'replay --verify --json')).json as VerifyOutput
   t.true(stored.same && !stored.compared)
   t.is((await hsmlab(data, 'audit verify')).code, 0)
   t.regex((await hsmlab(data, 'audit show')).output, /Opcode : CN_GENERATE_KEY_PAIR \(0x19\)/)

@@ -20,7 +20,7 @@ import {
 } from '@hsmlab/protocol/local'
 
 /** The answers of a fake instance, and the requests that it got. */
-export type Shown = {
+export type ServerState = {
   status: InstanceStatus
   records: ChainedAuditRecord[]
   heads: SignedAuditHead[]
@@ -60,8 +60,8 @@ const REGION_TIME = {
 
 const notHere = async () => E.left({ code: 'NotHere', message: 'The instance of this test has none.' })
 
-const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
-  status: async () => E.right(shown.status),
+const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
+  status: async () => E.right(served.status),
   env: async () =>
     E.right({
       variables: [
@@ -69,7 +69,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
         { name: 'B', value: "it's $here" },
       ],
     }),
-  readyMadeLogins: async () => E.right({ clusters: shown.logins }),
+  readyMadeLogins: async () => E.right({ clusters: served.logins }),
   quorumTokens: notHere,
   invite: notHere,
   forget: notHere,
@@ -89,7 +89,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   checkpoint: notHere,
   reset: notHere,
   down: notHere,
-  chaosList: async () => E.right({ active: shown.faults, ended: [] }),
+  chaosList: async () => E.right({ active: served.faults, ended: [] }),
   watch: notHere,
   awsCalls: notHere,
   alarms: notHere,
@@ -97,14 +97,14 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   charts: notHere,
   refusals: notHere,
   refusalCauses: notHere,
-  calls: async () => E.right({ calls: shown.calls }),
-  metrics: async () => E.right({ metrics: shown.metrics }),
-  volumeSize: async () => E.right({ bytes: shown.volume.length }),
+  calls: async () => E.right({ calls: served.calls }),
+  metrics: async () => E.right({ metrics: served.metrics }),
+  volumeSize: async () => E.right({ bytes: served.volume.length }),
   readVolume: async ({ offset, length }) =>
-    E.right({ bytes: toBase64(shown.volume.subarray(offset, offset + length)) }),
+    E.right({ bytes: toBase64(served.volume.subarray(offset, offset + length)) }),
   writeVolume: async ({ offset, bytes }) => {
-    shown.asked.push(offset)
-    shown.volume.set(fromBase64(bytes), offset)
+    served.asked.push(offset)
+    served.volume.set(fromBase64(bytes), offset)
     return E.right({})
   },
   scenarios: notHere,
@@ -114,7 +114,7 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   actions: notHere,
   findings: notHere,
   chaosInject: async (params) => {
-    shown.asked.push(params)
+    served.asked.push(params)
     const { fault } = params
     if ('zone' in fault && fault.zone === 'us-east-1f') {
       return E.left({ code: 'ZoneUnknown', message: 'There is no such zone.' })
@@ -122,12 +122,12 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
     return E.right({ id: 'f1', hsmIds: ['hsm-aaaaaaaaaaa' as never], text: `Done: ${fault.fault}.` })
   },
   chaosHeal: async (params) => {
-    shown.asked.push(params)
+    served.asked.push(params)
     return E.right({ healed: params.what === 'us-east-1b' ? [LATE] : [], hsmIds: [] })
   },
   clock: async () => E.right(REGION_TIME),
   clockForward: async (params, { emit }) => {
-    shown.asked.push(params)
+    served.asked.push(params)
     await emit({ atMicros: REGION_TIME.nextDueMicros, text: 'backup-aaaaaaaaaaa was deleted permanently.' })
     return E.right({ ...REGION_TIME, isComplete: params.millis < 604_800_000 })
   },
@@ -146,19 +146,19 @@ const handlersOf = (shown: Shown): LocalHandlers<ControlMethods> => ({
   audit: async ({ follow, hsmId, from = 0 }, { emit, onGone }) => {
     const wanted = (records: ReadonlyArray<ChainedAuditRecord>) =>
       records.filter(({ record }) => (hsmId === undefined || record.hsmId === hsmId) && record.sequence >= from)
-    await emit({ records: wanted(shown.records) })
+    await emit({ records: wanted(served.records) })
     if (!follow) return E.right({})
-    shown.follower = (records) => void emit({ records: wanted(records) })
+    served.follower = (records) => void emit({ records: wanted(records) })
     return new Promise((resolve) => onGone(() => resolve(E.right({}))))
   },
-  auditHeads: async () => E.right({ heads: shown.heads }),
+  auditHeads: async () => E.right({ heads: served.heads }),
   auditRepairs: async () => E.right({ repairs: [], lost: [] }),
 })
 
 /** A data folder whose control socket answers with `status` and the other members of `shown`. */
 export const controlledBy = async (t: ExecutionContext, status: InstanceStatus) => {
   const data = temporaryFolder(t)
-  const shown: Shown = {
+  const shown: ServerState = {
     status,
     records: [],
     heads: [],

@@ -2,7 +2,7 @@ import { Readable, Writable } from 'node:stream'
 import { runHsmlab } from '../../src/hsmlab/program/run.ts'
 
 /** The output and exit code of `hsmlab`. `json` is the parsed output. */
-export type HsmlabEnded = Readonly<{ code: number; output: string; errors: string; json: unknown }>
+export type HsmlabResult = Readonly<{ code: number; output: string; errors: string; json: unknown }>
 
 const collecting = (isTTY: boolean, onText: (text: string) => void) => {
   let text = ''
@@ -48,7 +48,7 @@ export const hsmlab = async (
     input = [],
     answer,
   }: HsmlabOptions = {},
-): Promise<HsmlabEnded> => {
+): Promise<HsmlabResult> => {
   const output = collecting(isTTY, onOutput)
   const errors = collecting(false, () => {})
   const code = await runHsmlab(

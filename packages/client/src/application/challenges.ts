@@ -5,7 +5,7 @@ import { ABSENT_MILLIS } from '../limits.ts'
 import { ask } from '../link/ask.ts'
 import type { ApplicationState } from '../state.ts'
 import { isOpen } from './hsm-sessions.ts'
-import { anyAnswers, askAll } from './users.ts'
+import { successfulAnswers, askAll } from './users.ts'
 
 /** Requests a challenge from each HSM, and stores it in the session with that HSM. */
 export const challenges = async (application: ApplicationState): ClientResult<ReadonlyArray<Base64>> => {
@@ -17,6 +17,6 @@ export const challenges = async (application: ApplicationState): ClientResult<Re
   })
   if (E.isLeft(answers)) return answers
   return E.map((given: ReadonlyArray<Readonly<{ challenge: Base64 }>>) => given.map(({ challenge }) => challenge))(
-    anyAnswers(answers.right),
+    successfulAnswers(answers.right),
   )
 }

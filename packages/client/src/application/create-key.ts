@@ -16,7 +16,7 @@ export const createKey = async (
   template: KeyTemplate,
   { tag, sharedWith = [], quorum }: ImportOptions,
 ): ClientResult<KeyView> => {
-  const made = await makeKeys(application, {
+  const created = await makeKeys(application, {
     tag,
     through: route.by === 'import' ? [] : [route.handle as KeyHandle],
     ask: (link, commandId, options) => {
@@ -25,5 +25,5 @@ export const createKey = async (
     },
     keysOf: ({ key }) => [key],
   })
-  return E.isLeft(made) ? made : E.right(made.right.key)
+  return E.isLeft(created) ? created : E.right(created.right.key)
 }

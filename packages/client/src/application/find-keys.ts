@@ -50,9 +50,9 @@ const learn = (application: ApplicationState, holders: ReadonlyArray<HsmSession>
   }
 }
 
-const coverageOf = (key: KeyView, holders: number, asked: number): ClusterKey['coverage'] => {
+const coverageOf = (key: KeyView, holders: number, requested: number): ClusterKey['coverage'] => {
   if (!isTokenKey(key)) return 'session'
-  return holders === asked ? 'full' : 'inconsistent'
+  return holders === requested ? 'full' : 'inconsistent'
 }
 
 /** Queries every HSM ("find-key operations go to all HSMs"). The first HSM also returns the attributes of the first keys. */

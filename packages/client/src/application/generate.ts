@@ -19,14 +19,14 @@ export const generateKey = async (
   template: KeyTemplate,
   options: GenerateOptions,
 ): ClientResult<KeyView> => {
-  const made = await makeKeys(application, {
+  const created = await makeKeys(application, {
     tag: options.tag,
     through: [],
     ask: (link, commandId, within) =>
       ask(application.cluster, link, 'generateKey', { commandId, template, ...generationOf(options) }, within),
     keysOf: ({ key }) => [key],
   })
-  return E.isLeft(made) ? made : E.right(made.right.key)
+  return E.isLeft(created) ? created : E.right(created.right.key)
 }
 
 /** Generates a key pair atomically ("generate-asymmetric-pair"). */

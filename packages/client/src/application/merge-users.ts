@@ -1,7 +1,7 @@
 import type { UserView } from '@hsmlab/protocol'
 import type { Consensus, ClusterUser } from '../api.ts'
 
-export const agreed = <A>(values: ReadonlyArray<A>): Consensus<A> => {
+export const consensusOf = <A>(values: ReadonlyArray<A>): Consensus<A> => {
   const [first] = values
   return first !== undefined && values.every((value) => value === first) ? first : 'inconsistent'
 }
@@ -16,7 +16,7 @@ const hasMissedChange = (views: ReadonlyArray<UserView>, awaySince: number): boo
   const times = views.map(({ changedAt = 0 }) => changedAt)
   if (times.some((time) => time >= awaySince)) return true
   const hasSameStatus = views.every(({ role, mfa }) => role === views[0]?.role && mfa === views[0].mfa)
-  return hasSameStatus && agreed(times) === 'inconsistent'
+  return hasSameStatus && consensusOf(times) === 'inconsistent'
 }
 
 /**
@@ -35,10 +35,10 @@ export const mergeUsers = (
   }
   return [...byName].map(([username, views]) => ({
     username,
-    role: agreed(views.map(({ role }) => role)),
-    locked: agreed(views.map(lockedText)),
-    mfa: agreed(views.map(({ mfa }) => mfa)),
-    quorum: agreed(views.map(({ quorum }) => quorum)),
+    role: consensusOf(views.map(({ role }) => role)),
+    locked: consensusOf(views.map(lockedText)),
+    mfa: consensusOf(views.map(({ mfa }) => mfa)),
+    quorum: consensusOf(views.map(({ quorum }) => quorum)),
     coverage: views.length === lists.length && !hasMissedChange(views, awaySince) ? 'full' : 'inconsistent',
     ...(views.some(({ isLoggedIn }) => isLoggedIn === true) && { isLoggedIn: true }),
   }))

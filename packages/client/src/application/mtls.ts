@@ -4,10 +4,10 @@ import type { ClientResult } from '../api.ts'
 import type { ClusterAnchor, Mtls } from '../mtls-api.ts'
 import type { ApplicationState } from '../state.ts'
 import { askOnSession, changeAll, changeEach } from './change-all.ts'
-import { agreed } from './merge-users.ts'
+import { consensusOf } from './merge-users.ts'
 import { isOpen } from './hsm-sessions.ts'
 import { combineResults } from './combine-results.ts'
-import { anyAnswers, askAll } from './users.ts'
+import { successfulAnswers, askAll } from './users.ts'
 
 /** Two anchors are equal if reference and certificate are equal. */
 const mergeAnchors = (policies: ReadonlyArray<MtlsPolicy>): ReadonlyArray<ClusterAnchor> => {
@@ -24,7 +24,7 @@ const policies = async (application: ApplicationState): ClientResult<ReadonlyArr
   const answers = await askAll(application, isOpen, (hsmSession, within) =>
     askOnSession(application, hsmSession, 'mtlsPolicy', {}, within),
   )
-  return E.isLeft(answers) ? answers : anyAnswers(answers.right)
+  return E.isLeft(answers) ? answers : successfulAnswers(answers.right)
 }
 
 /** Chooses an anchor's reference, which must be the same on all HSMs: its existing reference, or one that no HSM uses. */
@@ -50,7 +50,7 @@ const register = async (application: ApplicationState, certificate: string): Cli
   })
   if (E.isLeft(combined)) return combined
   return E.map((given: ReadonlyArray<Readonly<{ reference: number }>>) => given[0]?.reference ?? 0)(
-    anyAnswers(answers.right),
+    successfulAnswers(answers.right),
   )
 }
 
@@ -58,7 +58,7 @@ export const mtlsOf = (application: ApplicationState): Mtls => ({
   policy: async () => {
     const given = await policies(application)
     if (E.isLeft(given)) return given
-    return E.right({ level: agreed(given.right.map(({ level }) => level)), anchors: mergeAnchors(given.right) })
+    return E.right({ level: consensusOf(given.right.map(({ level }) => level)), anchors: mergeAnchors(given.right) })
   },
   register: (certificate) => register(application, certificate),
   deregister: (reference) =>

@@ -17,19 +17,19 @@ import type { Quorum } from '../quorum-api.ts'
 import type { ApplicationState, HsmSession } from '../state.ts'
 import { challenges } from './challenges.ts'
 import { askOnSession, changeAll } from './change-all.ts'
-import { agreed } from './merge-users.ts'
+import { consensusOf } from './merge-users.ts'
 import { mergeTokens } from './merge-tokens.ts'
 import { persist } from './persist.ts'
 import { sessionsWhere } from './ready-sessions.ts'
 import { isOpen, isReady } from './hsm-sessions.ts'
 import { combineResults } from './combine-results.ts'
-import { anyAnswers, askAll } from './users.ts'
+import { successfulAnswers, askAll } from './users.ts'
 
 const policies = async (application: ApplicationState): ClientResult<ReadonlyArray<QuorumPolicy>> => {
   const answers = await askAll(application, isOpen, (hsmSession, within) =>
     askOnSession(application, hsmSession, 'quorumPolicy', {}, within),
   )
-  return E.isLeft(answers) ? answers : anyAnswers(answers.right)
+  return E.isLeft(answers) ? answers : successfulAnswers(answers.right)
 }
 
 /** Returns the value of each setting on which the HSMs agree. */
@@ -37,7 +37,7 @@ const agreedValues = <Name extends string>(
   names: ReadonlyArray<Name>,
   settings: ReadonlyArray<Readonly<Record<Name, number>>>,
 ): Readonly<Record<Name, Consensus<number>>> => {
-  const values = names.map((name) => [name, agreed(settings.map((each) => each[name]))] as const)
+  const values = names.map((name) => [name, consensusOf(settings.map((each) => each[name]))] as const)
   return Object.fromEntries(values) as Readonly<Record<Name, Consensus<number>>>
 }
 
@@ -149,7 +149,7 @@ export const quorumOf = (application: ApplicationState): Quorum => ({
       askOnSession(application, hsmSession, 'listTokens', {}, within),
     )
     if (E.isLeft(answers)) return answers
-    const given = anyAnswers(answers.right)
+    const given = successfulAnswers(answers.right)
     return E.isLeft(given) ? given : E.right(mergeTokens(given.right.map(({ tokens }) => tokens)))
   },
   deleteTokens: async (scope) => {

@@ -37,7 +37,7 @@ export const askAll = async <A>(
 }
 
 /** Returns the successful responses, or a failure if no HSM succeeded. */
-export const anyAnswers = <A>(answers: ReadonlyArray<AskResult<A>>): E.Either<Rejection, ReadonlyArray<A>> => {
+export const successfulAnswers = <A>(answers: ReadonlyArray<AskResult<A>>): E.Either<Rejection, ReadonlyArray<A>> => {
   const given = answers.flatMap((answer) => (E.isRight(answer) ? [answer.right] : []))
   const [why] = answers.flatMap((answer) => (E.isLeft(answer) ? [answer.left.failure] : []))
   return given.length === 0 && why !== undefined ? E.left(why) : E.right(given)
@@ -48,7 +48,7 @@ export const hsmInfo = async (application: ApplicationState): ClientResult<Reado
   const answers = await askAll(application, isOpen, ({ link, session }, within) =>
     ask(application.cluster, link, 'hsmInfo', {}, { session, within, ...TIMEOUT }),
   )
-  return E.isLeft(answers) ? answers : anyAnswers(answers.right)
+  return E.isLeft(answers) ? answers : successfulAnswers(answers.right)
 }
 
 /** Returns when the longest current HSM outage began, in microseconds of Unix time. That HSM has missed every later change. */
@@ -66,7 +66,7 @@ export const listUsers = async (application: ApplicationState): ClientResult<Rea
     ask(application.cluster, link, 'listUsers', {}, { session, within, ...TIMEOUT }),
   )
   if (E.isLeft(answers)) return answers
-  const given = anyAnswers(answers.right)
+  const given = successfulAnswers(answers.right)
   if (E.isLeft(given)) return given
   const lists = given.right.map(({ users }) => users)
   return E.right(mergeUsers(lists, awaySince(application)))

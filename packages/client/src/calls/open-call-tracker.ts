@@ -21,7 +21,7 @@ const WATCHED_MILLIS = 5000
 const TIMES_MILLIS = 200
 
 /** True for errors that programs provoke on purpose, to learn a buffer length or which attributes an object has. */
-export const isAskedOnPurpose = (call: string | undefined, { _tag }: Rejection): boolean =>
+export const isProbingError = (call: string | undefined, { _tag }: Rejection): boolean =>
   _tag === 'CKR_BUFFER_TOO_SMALL' || (_tag === 'CKR_ATTRIBUTE_TYPE_INVALID' && call === 'C_GetAttributeValue')
 
 /** The samples of one kind of call, and their representative. */
@@ -97,7 +97,7 @@ export const openCallTracker = ({ clock, tracer }: HasClock & MayTrace): OpenCal
   const wasAskedAgain = ({ attempts = [] }: CallNotes): boolean => attempts.some(({ failure }) => failure !== undefined)
 
   const end: CallTracker['end'] = (notes, refusal) => {
-    if (refusal === undefined ? !notes.isSampled : isAskedOnPurpose(notes.name, refusal)) return
+    if (refusal === undefined ? !notes.isSampled : isProbingError(notes.name, refusal)) return
     const endedAt = clock.monotonicMillis()
     const atMicros = clock.wallMicros() - (endedAt - notes.startedAt) * 1000
     count += 1

@@ -131,7 +131,7 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
 }
 
 /** Runs a call on the application of one cluster and converts its failure for the socket. */
-export const asking =
+export const applicationCaller =
   (applications: Applications) =>
   async <A>(
     clusterId: ClusterId | undefined,

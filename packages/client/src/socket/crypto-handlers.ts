@@ -5,7 +5,7 @@ import { fromBase64, toBase64 } from '@hsmlab/event-sourcing'
 import { CKM, type Rejection, rejection } from '@hsmlab/pkcs11'
 import type { ClientMethods, LocalHandlers } from '@hsmlab/protocol/local'
 import type { Application, ClientResult } from '../api.ts'
-import { type Applications, asking, nothing } from './client-socket.ts'
+import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 
 /** "Generate a signature with the RSA-PKCS mechanism in CloudHSM CLI". AWS publishes no message for this. */
 const BARE_DIGEST = E.left({
@@ -42,7 +42,7 @@ const weakHashRefusal = async (
 }
 
 export const cryptoHandlers = (applications: Applications): Pick<LocalHandlers<ClientMethods>, 'sign' | 'verify'> => {
-  const ask = asking(applications)
+  const ask = applicationCaller(applications)
   const refusesDigest = (wasBareDigest = false): boolean =>
     wasBareDigest && applications.strictness().refuses('bare-rsa-digest')
   return {

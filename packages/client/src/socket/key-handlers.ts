@@ -8,7 +8,7 @@ import { type ClientMethods, KEYS_PER_EVENT_MAX, type LocalHandlers } from '@hsm
 import type { Application, ClientResult, ClusterKey } from '../api.ts'
 import { keyChangeRequest } from '../application/record-requests.ts'
 import type { AuditedRequest } from '../use-counter.ts'
-import { type Applications, asking, nothing } from './client-socket.ts'
+import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 
 type KeyMethod =
   | 'generateKey'
@@ -48,12 +48,12 @@ const withCoverage = async (application: Application, key: KeyView): Promise<Clu
 const oneKey =
   (make: (application: Application) => ClientResult<KeyView>) =>
   async (application: Application): ClientResult<Readonly<{ key: ClusterKey }>> => {
-    const made = await make(application)
-    return E.isLeft(made) ? made : E.right({ key: await withCoverage(application, made.right) })
+    const created = await make(application)
+    return E.isLeft(created) ? created : E.right({ key: await withCoverage(application, created.right) })
   }
 
 export const keyHandlers = (applications: Applications): Pick<LocalHandlers<ClientMethods>, KeyMethod> => {
-  const ask = asking(applications)
+  const ask = applicationCaller(applications)
   const refusesShares = (users: ReadonlyArray<string>): boolean =>
     new Set(users).size > SHARES_MAX && applications.strictness().refuses('share-limit')
   /** Like `ask`, for a call that creates a key. */
@@ -72,11 +72,11 @@ export const keyHandlers = (applications: Applications): Pick<LocalHandlers<Clie
     generateKeyPair: ({ clusterId, publicTemplate, privateTemplate, mechanism, sharedWith, quorum }) =>
       askSharing(clusterId, sharedWith, async (application) => {
         const options = { mechanism, tag: tagOf(privateTemplate) || tagOf(publicTemplate), sharedWith, quorum }
-        const made = await application.generateKeyPair(publicTemplate, privateTemplate, options)
-        if (E.isLeft(made)) return made
+        const created = await application.generateKeyPair(publicTemplate, privateTemplate, options)
+        if (E.isLeft(created)) return created
         return E.right({
-          publicKey: await withCoverage(application, made.right.publicKey),
-          privateKey: await withCoverage(application, made.right.privateKey),
+          publicKey: await withCoverage(application, created.right.publicKey),
+          privateKey: await withCoverage(application, created.right.privateKey),
         })
       }),
     findKeys: async ({ clusterId, filter, skip, limit }, { emit }) => {

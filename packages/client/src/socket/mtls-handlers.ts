@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { refuse } from '@hsmlab/pkcs11'
 import type { ClientMethods, LocalHandlers } from '@hsmlab/protocol/local'
-import { type Applications, asking, nothing } from './client-socket.ts'
+import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 
 type MtlsMethod = 'mtls' | 'registerTrustAnchor' | 'deregisterTrustAnchor' | 'setMtlsLevel'
 
@@ -13,7 +13,7 @@ const DER_REFUSED = E.left({
 })
 
 export const mtlsHandlers = (applications: Applications): Pick<LocalHandlers<ClientMethods>, MtlsMethod> => {
-  const ask = asking(applications)
+  const ask = applicationCaller(applications)
   return {
     mtls: ({ clusterId, listsAnchors = false }) =>
       ask(clusterId, async ({ mtls, loggedIn }) =>

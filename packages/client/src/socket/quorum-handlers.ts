@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { KeyHandle } from '@hsmlab/domain'
 import type { ClientMethods, LocalHandlers } from '@hsmlab/protocol/local'
-import { type Applications, asking, nothing } from './client-socket.ts'
+import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 
 type QuorumMethod =
   | 'quorumValues'
@@ -16,7 +16,7 @@ type QuorumMethod =
   | 'challenges'
 
 export const quorumHandlers = (applications: Applications): Pick<LocalHandlers<ClientMethods>, QuorumMethod> => {
-  const ask = asking(applications)
+  const ask = applicationCaller(applications)
   return {
     quorumValues: ({ clusterId }) => ask(clusterId, ({ quorum }) => quorum.values()),
     setQuorumValue: async ({ clusterId, service, value }) =>

@@ -3,7 +3,7 @@ import type { ClusterId } from '@hsmlab/domain'
 import { areHsm2m } from '@hsmlab/protocol'
 import type { ClientMethods, LocalError, LocalHandlers } from '@hsmlab/protocol/local'
 import type { ClusterUser } from '../api.ts'
-import { type Applications, asking, nothing } from './client-socket.ts'
+import { type Applications, applicationCaller, nothing } from './client-socket.ts'
 
 type ReplicateMethod = 'replicateKey' | 'replicateUser'
 
@@ -20,7 +20,7 @@ const INCONSISTENT = E.left({
 
 /** Replicates keys and users from one cluster to its clone. The connection has a login on both. */
 export const replicateHandlers = (applications: Applications): Pick<LocalHandlers<ClientMethods>, ReplicateMethod> => {
-  const ask = asking(applications)
+  const ask = applicationCaller(applications)
   /** Also fails if an HSM type cannot be read, so that the rule is never skipped. */
   const checkDirection = async (from: ClusterId | undefined, to: ClusterId): Promise<E.Either<LocalError, unknown>> => {
     const source = await ask(from, ({ hsmInfo }) => hsmInfo())

@@ -14,7 +14,7 @@ import {
 import type { CallTracker, CallWatchers } from '../calls/call-notes.ts'
 import { CLI_CALL } from '../calls/record-of.ts'
 import type { Application, ClientResult } from '../api.ts'
-import { type Applications, applicationsOf, asking, type ClientSocket, nothing } from './client-socket.ts'
+import { type Applications, applicationsOf, applicationCaller, type ClientSocket, nothing } from './client-socket.ts'
 import { cryptoHandlers } from './crypto-handlers.ts'
 import { keyHandlers } from './key-handlers.ts'
 import { mtlsHandlers } from './mtls-handlers.ts'
@@ -52,7 +52,7 @@ const checkLoggedOut = async (
 }
 
 const handlersOf = (applications: Applications): LocalHandlers<ClientMethods> => {
-  const ask = asking(applications)
+  const ask = applicationCaller(applications)
   return {
     configure: async ({ settings }) => {
       applications.configure(settings)

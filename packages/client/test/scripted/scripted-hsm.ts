@@ -397,10 +397,10 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
         const { handle, tombstone } = json('destroyKey', body)
         if (session.keys.delete(handle)) return respond('destroyKey', {})
         if (tombstone === undefined && !hsm.keys.has(handle)) return refuse('CKR_OBJECT_HANDLE_INVALID')
-        const made = tombstone ?? scriptedTombstone(handle, stamp())
+        const created = tombstone ?? scriptedTombstone(handle, stamp())
         hsm.keys.delete(handle)
-        hsm.tombstones.set(handle, made)
-        return respond('destroyKey', { tombstone: made })
+        hsm.tombstones.set(handle, created)
+        return respond('destroyKey', { tombstone: created })
       }
       default:
         return refuse('CKR_FUNCTION_NOT_SUPPORTED')

@@ -31,7 +31,7 @@ export type CliCommand = CommandSyntax &
   Readonly<{
     /** In single-command mode, first log in with CLOUDHSM_ROLE and CLOUDHSM_PIN. */
     needsLogin: boolean
-    run: (context: CommandContext, given: CliArguments) => Promise<CommandResult>
+    run: (context: CommandContext, args: CliArguments) => Promise<CommandResult>
   }>
 
 /** A group of commands, such as `user` or `key generate-symmetric`. */

@@ -32,11 +32,11 @@ export const makeFolder = (path: string): Attempt<void> =>
   )
 
 /** The bytes of `--NAME` in base64, or of the file in `--NAME-path`. */
-export const bytesGiven = async (given: CliArguments, name: string): Attempt<Uint8Array> => {
-  const path = textOf(given, `${name}-path`)
+export const bytesGiven = async (args: CliArguments, name: string): Attempt<Uint8Array> => {
+  const path = textOf(args, `${name}-path`)
   if (path !== undefined) return readBytes(path)
   // `base64` and `openssl base64` insert line breaks.
-  const text = Base64Codec.decode(textOf(given, name)?.replaceAll(/\s/g, ''))
+  const text = Base64Codec.decode(textOf(args, name)?.replaceAll(/\s/g, ''))
   return E.isLeft(text) ? E.left(`Invalid value for --${name}: base64`) : E.right(fromBase64(text.right))
 }
 
@@ -45,11 +45,11 @@ const hashFile = async (path: string, hash: Hash): Promise<void> => {
 }
 
 /** The digest of the input that `bytesGiven` reads, for files of any size. `algorithm` is OpenSSL's name. */
-export const digestGiven = async (given: CliArguments, name: string, algorithm: string): Attempt<Uint8Array> => {
+export const digestGiven = async (args: CliArguments, name: string, algorithm: string): Attempt<Uint8Array> => {
   const hash = createHash(algorithm)
-  const path = textOf(given, `${name}-path`)
+  const path = textOf(args, `${name}-path`)
   if (path === undefined) {
-    const bytes = await bytesGiven(given, name)
+    const bytes = await bytesGiven(args, name)
     return E.isLeft(bytes) ? bytes : E.right(hash.update(bytes.right).digest())
   }
   const read = await tryFile(`Cannot read ${path}`, () => hashFile(withHome(path), hash))

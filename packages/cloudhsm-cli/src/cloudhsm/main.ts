@@ -76,13 +76,13 @@ const report =
     if (hint !== undefined) errors.write(`hint: ${hint}\n`)
   }
 
-const single = async (command: CliCommand, given: CliArguments, io: CliIo): Promise<ExitCode> => {
+const single = async (command: CliCommand, args: CliArguments, io: CliIo): Promise<ExitCode> => {
   let opened: Terminal | undefined
   const terminal = (): Terminal => (opened ??= openTerminal(io))
-  const connectTo = textOf(given, 'cluster-id') ?? textOf(given, 'source-cluster-id')
+  const connectTo = textOf(args, 'cluster-id') ?? textOf(args, 'source-cluster-id')
   const session = sessionOf(undefined, connectTo, terminal, true, io)
   const log = await openCommandLog(io.environment, io.errors)
-  const result = await runSingleCommand(session, command, given, io.environment)
+  const result = await runSingleCommand(session, command, args, io.environment)
   session.client.close()
   opened?.close()
   io.output.write(`${envelope(result)}\n`)
@@ -92,14 +92,14 @@ const single = async (command: CliCommand, given: CliArguments, io: CliIo): Prom
 
 const logged = (session: CliSession, log: CommandLog): CliSession => ({
   ...session,
-  run: async (command, given) => {
-    const result = await session.run(command, given)
+  run: async (command, args) => {
+    const result = await session.run(command, args)
     log(command, result)
     return result
   },
 })
 
-const interactive = async (given: CliArguments, io: CliIo): Promise<ExitCode> => {
+const interactive = async (args: CliArguments, io: CliIo): Promise<ExitCode> => {
   const directory = dataDirectory(undefined, io.environment)
   let history = readHistory(directory)
   const terminal = openTerminal({
@@ -109,7 +109,7 @@ const interactive = async (given: CliArguments, io: CliIo): Promise<ExitCode> =>
     keepHistory: (lines) => (history = withoutSecrets(lines)),
     onInterrupt: () => process.exit(130),
   })
-  const clusterId = textOf(given, 'cluster-id')
+  const clusterId = textOf(args, 'cluster-id')
   const session = sessionOf(clusterId, clusterId, () => terminal, false, io)
   const log = await openCommandLog(io.environment, io.errors)
   await runInteractive(logged(session, report(session, log, io)), terminal, (text) => io.output.write(text))

@@ -9,7 +9,7 @@ import { decodedOf, textOf, textsOf } from '../syntax/given.ts'
 export interface CliSession {
   readonly client: LocalClient<ClientMethods>
   /** Runs one command. Resolves also when the command fails. */
-  readonly run: (command: CliCommand, given: CliArguments) => Promise<CommandResult>
+  readonly run: (command: CliCommand, args: CliArguments) => Promise<CommandResult>
   readonly context: (clusterId: ClusterId | undefined) => CommandContext
   readonly logins: ReadonlyMap<ClusterId | undefined, CliLogin>
   /** Call this after a lost connection, which ends the logins. */
@@ -21,9 +21,9 @@ export interface CliSession {
 /** The text that a user reports of CloudHSM CLI 5.17. */
 const TOKEN_REFUSED = 'Token key attribute cannot be supplied via optional attributes'
 
-const setsToken = (given: CliArguments): boolean =>
+const setsToken = (args: CliArguments): boolean =>
   ['attributes', 'public-attributes', 'private-attributes']
-    .flatMap((option) => textsOf(given, option))
+    .flatMap((option) => textsOf(args, option))
     .some((text) => text.startsWith('token='))
 
 export const cliSession = (
@@ -40,8 +40,8 @@ export const cliSession = (
       return answer
     },
   }
-  const checkStrictMode = async (given: CliArguments): Promise<E.Either<string, void>> => {
-    if (!setsToken(given)) return E.right(undefined)
+  const checkStrictMode = async (args: CliArguments): Promise<E.Either<string, void>> => {
+    if (!setsToken(args)) return E.right(undefined)
     const instance = await client.call('clusters', { setsToken: true })
     if (E.isLeft(instance)) return E.left(instance.left.message)
     if (instance.right.strict !== true) return E.right(undefined)
@@ -70,13 +70,13 @@ export const cliSession = (
       hint = undefined
       return E.isLeft(result) ? taken : undefined
     },
-    run: async (command, given) => {
+    run: async (command, args) => {
       if (connection.hasEnded?.() === true) logins.clear()
-      const checked = await checkStrictMode(given)
+      const checked = await checkStrictMode(args)
       if (E.isLeft(checked)) return checked
-      if (textOf(given, 'cluster-id') === undefined) return command.run(context(defaultClusterId), given)
-      const clusterId = decodedOf(given, 'cluster-id', ClusterIdCodec, 'cluster- and 11 to 16 letters and digits')
-      return E.isLeft(clusterId) ? clusterId : command.run(context(clusterId.right), given)
+      if (textOf(args, 'cluster-id') === undefined) return command.run(context(defaultClusterId), args)
+      const clusterId = decodedOf(args, 'cluster-id', ClusterIdCodec, 'cluster- and 11 to 16 letters and digits')
+      return E.isLeft(clusterId) ? clusterId : command.run(context(clusterId.right), args)
     },
   }
 }

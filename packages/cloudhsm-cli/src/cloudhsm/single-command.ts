@@ -36,18 +36,18 @@ const logInFromEnvironment = async (
 export const runSingleCommand = async (
   session: CliSession,
   command: CliCommand,
-  given: CliArguments,
+  args: CliArguments,
   environment: Environment,
 ): Promise<CommandResult> => {
   if (command.needsLogin) {
-    const cluster = textOf(given, 'cluster-id') ?? textOf(given, 'source-cluster-id')
+    const cluster = textOf(args, 'cluster-id') ?? textOf(args, 'source-cluster-id')
     const loggedIn = await logInFromEnvironment(session, cluster, environment, '')
     if (E.isLeft(loggedIn)) return loggedIn
   }
-  const destination = textOf(given, 'destination-cluster-id')
+  const destination = textOf(args, 'destination-cluster-id')
   if (destination !== undefined) {
     const loggedIn = await logInFromEnvironment(session, destination, environment, 'DESTINATION_')
     if (E.isLeft(loggedIn)) return loggedIn
   }
-  return session.run(command, given)
+  return session.run(command, args)
 }

@@ -49,12 +49,12 @@ const ANY_KEY = 'hsmlab'
 const endpointOf = (
   instance: InstanceFile | undefined,
   environment: Environment,
-  given: CliArguments,
+  args: CliArguments,
 ): AwsEndpoint | undefined => {
-  const url = textOf(given, 'endpoint') ?? environment['AWS_ENDPOINT_URL'] ?? instance?.endpoint
+  const url = textOf(args, 'endpoint') ?? environment['AWS_ENDPOINT_URL'] ?? instance?.endpoint
   if (url === undefined || !URL.canParse(url)) return undefined
   const ofEnvironment = environment['AWS_REGION'] ?? environment['AWS_DEFAULT_REGION']
-  const region = textOf(given, 'region') ?? ofEnvironment ?? instance?.region ?? 'us-east-1'
+  const region = textOf(args, 'region') ?? ofEnvironment ?? instance?.region ?? 'us-east-1'
   const sessionToken = environment['AWS_SESSION_TOKEN']
   const credentials = {
     accessKeyId: environment['AWS_ACCESS_KEY_ID'] ?? ANY_KEY,
@@ -68,12 +68,12 @@ const surroundingsOf = async (
   tool: Tool,
   home: ClientHome,
   environment: Environment,
-  given: CliArguments,
+  args: CliArguments,
 ): Promise<InstanceContext> => {
   const data = dataDirectory(undefined, environment)
   const instance = await readInstanceFile(data)
-  const endpoint = endpointOf(instance, environment, given)
-  const named = textOf(given, 'endpoint')
+  const endpoint = endpointOf(instance, environment, args)
+  const named = textOf(args, 'endpoint')
   const isMeant =
     instance !== undefined &&
     (named === undefined || (URL.canParse(named) && new URL(named).origin === instance.endpoint))
@@ -123,15 +123,15 @@ type Verb = keyof ReturnType<typeof configureSyntax>
 const configured = async (
   verb: Verb,
   tool: Tool,
-  given: CliArguments,
+  args: CliArguments,
   environment: Environment,
 ): Attempt<ReadConfiguration & Readonly<{ note: string | undefined }>> => {
   const home = clientHome(environment)
-  const surroundings = await surroundingsOf(tool, home, environment, given)
+  const surroundings = await surroundingsOf(tool, home, environment, args)
   const { hsmCaFile } = home.defaultPaths(tool)
   const current = await currentConfiguration(home, tool)
   if (E.isLeft(current)) return current
-  const asked = changeOf(given, surroundings.isOutside)
+  const asked = changeOf(args, surroundings.isOutside)
   if (E.isLeft(asked)) return asked
   if (asked.right.hsmCaFile !== undefined && !existsSync(asked.right.hsmCaFile)) {
     return E.left(`The file ${asked.right.hsmCaFile} does not exist`)

@@ -112,7 +112,7 @@ export const reach = async (
   const hsms = await knownHsms(surroundings)
   // The clients know each HSM by its IPv4 address.
   const ipV4 = addresses.map(
-    (given) => hsms.find(({ address }) => ipV6Of(address) === given.toLowerCase())?.address ?? given,
+    (args) => hsms.find(({ address }) => ipV6Of(address) === args.toLowerCase())?.address ?? args,
   )
   if (ipV4.some((address, i) => address !== addresses[i])) return reach({ ...change, addresses: ipV4 }, surroundings)
   // Clusters in different VPCs may have the same addresses.

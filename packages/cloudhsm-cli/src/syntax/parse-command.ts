@@ -49,9 +49,9 @@ const explained = (
   return refused(`a value is required for '${optionSyntax(option)}' but none was supplied`, usage)
 }
 
-const wrongChoice = (program: string, command: CommandSyntax, given: CliArguments): HelpOrError | undefined => {
+const wrongChoice = (program: string, command: CommandSyntax, args: CliArguments): HelpOrError | undefined => {
   for (const option of command.options) {
-    const value = given[option.name]
+    const value = args[option.name]
     if (option.choices === undefined || typeof value !== 'string' || option.choices.includes(value)) continue
     const problem = `invalid value '${value}' for '${optionSyntax(option)}'\n  [possible values: ${option.choices.join(', ')}]`
     const near = closest(value, option.choices)
@@ -62,8 +62,8 @@ const wrongChoice = (program: string, command: CommandSyntax, given: CliArgument
 }
 
 /** Finds missing options, and options that exclude each other. */
-const wrongPresence = (program: string, command: CommandSyntax, given: CliArguments): HelpOrError | undefined => {
-  const isGiven = ({ name }: CliOption): boolean => given[name] !== undefined
+const wrongPresence = (program: string, command: CommandSyntax, args: CliArguments): HelpOrError | undefined => {
+  const isGiven = ({ name }: CliOption): boolean => args[name] !== undefined
   const missing = command.options.filter((option) => option.required && !isGiven(option)).map(optionSyntax)
   for (const group of groupsOf(command)) {
     const [one, other] = command.options.filter((option) => option.group === group && isGiven(option))

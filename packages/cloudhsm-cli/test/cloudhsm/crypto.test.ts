@@ -13,7 +13,7 @@ import test from 'ava'
 import { STRICT } from '@hsmlab/ports'
 import { type Workbench, workbench } from '../support/workbench.ts'
 
-type Signed = Readonly<{ 'key-reference': string; signature: string }>
+type SignResponse = Readonly<{ 'key-reference': string; signature: string }>
 
 const VERIFIED = { message: 'Signature verified successfully' }
 const usage = '--public-attributes verify=true --private-attributes sign=true'
@@ -56,7 +56,7 @@ for (const { method, make, options } of METHODS) {
       `--data ${digest} --data-type digest`,
     ]
     for (const given of data) {
-      const { signature, ...rest } = await bench.done<Signed>(
+      const { signature, ...rest } = await bench.done<SignResponse>(
         `crypto sign ${method} --key-filter attr.label=prv ${given}`,
       )
       t.deepEqual(Object.keys(rest), ['key-reference'])
@@ -93,12 +93,12 @@ test('Ed25519 signs the message, Ed25519ph its digest', async (t) => {
   const key = await publicKeyOf(bench)
   const message = randomBytes(100)
   const data = `--data ${message.toString('base64')}`
-  const { signature } = await bench.done<Signed>(`crypto sign ed25519 --key-filter attr.label=prv ${data}`)
+  const { signature } = await bench.done<SignResponse>(`crypto sign ed25519 --key-filter attr.label=prv ${data}`)
   t.true(verify(null, message, key, Buffer.from(signature, 'base64')))
   const digest = createHash('sha512').update(message).digest('base64')
   const ph = (verb: string, label: string) =>
     `crypto ${verb} ed25519ph --hash-function sha512 --key-filter attr.label=${label}`
-  const prehashed = await bench.done<Signed>(`${ph('sign', 'prv')} ${data} --data-type raw`)
+  const prehashed = await bench.done<SignResponse>(`${ph('sign', 'prv')} ${data} --data-type raw`)
   t.not(prehashed.signature, signature)
   const check = `${ph('verify', 'pub')} --data ${digest} --data-type digest --signature ${prehashed.signature}`
   t.deepEqual(await bench.done(check), VERIFIED)
@@ -109,12 +109,12 @@ test('Ed25519 signs the message, Ed25519ph its digest', async (t) => {
 
 test('ML-DSA signs messages and an externally computed mu', async (t) => {
   const bench = await workbench(t)
-  const made = await bench.done<Readonly<Record<string, Readonly<{ attributes: Readonly<Record<string, unknown>> }>>>>(
-    pair('ml-dsa --mldsa-algorithm ML-DSA-44'),
-  )
-  t.like(made['public_key']?.attributes, { 'mldsa-algorithm': 'ML-DSA-44', 'key-length-bytes': 1312 })
-  t.like(made['private_key']?.attributes, { 'key-type': 'ml-dsa', 'key-length-bytes': 2560 })
-  const names = Object.keys(made['private_key']?.attributes ?? {})
+  const created = await bench.done<
+    Readonly<Record<string, Readonly<{ attributes: Readonly<Record<string, unknown>> }>>>
+  >(pair('ml-dsa --mldsa-algorithm ML-DSA-44'))
+  t.like(created['public_key']?.attributes, { 'mldsa-algorithm': 'ML-DSA-44', 'key-length-bytes': 1312 })
+  t.like(created['private_key']?.attributes, { 'key-type': 'ml-dsa', 'key-length-bytes': 2560 })
+  const names = Object.keys(created['private_key']?.attributes ?? {})
   t.is(names[names.indexOf('private') + 1], 'mldsa-algorithm')
   // External mu: SHAKE256 over the digest of the public key, two zeros and the message (FIPS 204 §6.2).
   await bench.done(`key generate-file --encoding pem --path ${bench.file('pub.pem')} --filter attr.label=pub`)
@@ -125,7 +125,7 @@ test('ML-DSA signs messages and an externally computed mu', async (t) => {
   const mu = shake(shake(spki.subarray(-1312)), Buffer.alloc(2), message).toString('base64')
   const line = (verb: string, label: string) =>
     `crypto ${verb} ml-dsa --hash-function shake256 --key-filter attr.label=${label}`
-  const { signature } = await bench.done<Signed>(
+  const { signature } = await bench.done<SignResponse>(
     `${line('sign', 'prv')} --data-type raw --data ${message.toString('base64')}`,
   )
   const check = `${line('verify', 'pub')} --signature ${signature}`
@@ -180,7 +180,7 @@ test('the digest for rsa-pkcs is a DigestInfo, and strict mode refuses a bare ha
   const info = Buffer.concat([Buffer.from('3031300d060960864801650304020105000420', 'hex'), hash])
   const how = (label: string, digest: Buffer) =>
     `rsa-pkcs --hash-function sha256 --key-filter attr.label=${label} --data-type digest --data ${digest.toString('base64')}`
-  const { signature } = await bench.done<Signed>(`crypto sign ${how('prv', info)}`)
+  const { signature } = await bench.done<SignResponse>(`crypto sign ${how('prv', info)}`)
   t.true(verify('sha256', message, await publicKeyOf(bench), Buffer.from(signature, 'base64')))
   t.deepEqual(await bench.done(`crypto verify ${how('pub', info)} --signature ${signature}`), VERIFIED)
   for (const line of [

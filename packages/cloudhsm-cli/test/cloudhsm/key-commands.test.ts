@@ -81,8 +81,8 @@ type Pair = Readonly<{ public_key: Attributes; private_key: Attributes }>
 
 test('an EC pair shows the sizes of its stored objects, its point as DER and its curve', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
-  const made = (await runCli(data, pair('ec', '--curve', 'secp224r1'), user1)).data as Pair
-  t.like(made.public_key.attributes, {
+  const created = (await runCli(data, pair('ec', '--curve', 'secp224r1'), user1)).data as Pair
+  t.like(created.public_key.attributes, {
     'key-type': 'ec',
     label: 'pub',
     class: 'public-key',
@@ -92,33 +92,42 @@ test('an EC pair shows the sizes of its stored objects, its point as DER and its
     'key-length-bytes': 57,
     curve: 'secp224r1',
   })
-  t.like(made.private_key.attributes, { class: 'private-key', sign: false, sensitive: true, 'key-length-bytes': 122 })
-  t.regex(String(made.private_key.attributes['ec-point']), /^0x0441/)
-  t.deepEqual(Object.keys(made.public_key.attributes).slice(-3), ['key-length-bytes', 'ec-point', 'curve'])
+  t.like(created.private_key.attributes, {
+    class: 'private-key',
+    sign: false,
+    sensitive: true,
+    'key-length-bytes': 122,
+  })
+  t.regex(String(created.private_key.attributes['ec-point']), /^0x0441/)
+  t.deepEqual(Object.keys(created.public_key.attributes).slice(-3), ['key-length-bytes', 'ec-point', 'curve'])
 })
 
 test('P-256 is accepted under two names and always printed under the same one', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   for (const curve of ['prime256v1', 'secp256r1']) {
-    const made = (await runCli(data, pair('ec', '--curve', curve), user1)).data as Pair
-    t.is(made.public_key.attributes['curve'], 'prime256v1')
-    t.is(made.private_key.attributes['key-length-bytes'], 138)
+    const created = (await runCli(data, pair('ec', '--curve', curve), user1)).data as Pair
+    t.is(created.public_key.attributes['curve'], 'prime256v1')
+    t.is(created.private_key.attributes['key-length-bytes'], 138)
   }
 })
 
 test('an RSA pair shows exponent, modulus and the sizes of its stored objects', async (t) => {
   const { data } = await runningOn(t, [readyMadeCluster()])
   const args = pair('rsa', '--modulus-size-bits', '2048', '--public-exponent', '65537')
-  const made = (await runCli(data, args, user1)).data as Pair
-  t.like(made.public_key.attributes, {
+  const created = (await runCli(data, args, user1)).data as Pair
+  t.like(created.public_key.attributes, {
     'key-type': 'rsa',
     'key-length-bytes': 512,
     'public-exponent': '0x010001',
     modulus: '0xc71c71',
     'modulus-size-bits': 2048,
   })
-  t.is(made.private_key.attributes['key-length-bytes'], 1216)
-  t.deepEqual(Object.keys(made.private_key.attributes).slice(-3), ['public-exponent', 'modulus', 'modulus-size-bits'])
+  t.is(created.private_key.attributes['key-length-bytes'], 1216)
+  t.deepEqual(Object.keys(created.private_key.attributes).slice(-3), [
+    'public-exponent',
+    'modulus',
+    'modulus-size-bits',
+  ])
 })
 
 test('the attribute, session and sharing options are passed on unchanged', async (t) => {

@@ -28,7 +28,7 @@ test('a public key can have wrap-with-trusted', async (t) => {
 
 test('the path of a KSP key reference may be a folder', async (t) => {
   const { done, file } = await workbench(t)
-  const made = await done<{ private_key: { 'key-reference': string } }>(pair('ec --curve secp256r1'))
+  const created = await done<{ private_key: { 'key-reference': string } }>(pair('ec --curve secp256r1'))
   for (const [folder, keys] of [
     [file('one'), '--filter attr.label=prv'],
     [file('all'), '--all'],
@@ -36,7 +36,7 @@ test('the path of a KSP key reference may be a folder', async (t) => {
     mkdirSync(folder)
     const output = await done(`key generate-file --encoding ksp-key-reference --path ${folder} ${keys}`)
     t.deepEqual(output, { message: 'Successfully generated key file' })
-    t.deepEqual(readdirSync(folder), [made.private_key['key-reference']])
+    t.deepEqual(readdirSync(folder), [created.private_key['key-reference']])
   }
 })
 

@@ -17,8 +17,8 @@ type Key = Readonly<{
   'key-info': Readonly<Record<string, unknown>>
   attributes: Readonly<{ 'check-value': string }> & Readonly<Record<string, unknown>>
 }>
-type Made = Readonly<{ key: Key }>
-type Wrapped = Readonly<Record<string, string>>
+type KeyResponse = Readonly<{ key: Key }>
+type WrapResponse = Readonly<Record<string, string>>
 
 /** The check value of an AES key: the first bytes of an encrypted block of zeros. */
 const checkValue = (value: Buffer): string => {
@@ -37,7 +37,7 @@ const sharedKey = async ({ done, file }: Workbench): Promise<Buffer> => {
   const value = randomBytes(32)
   const data = publicEncrypt({ key: readFileSync(file('pub.pem')), ...oaep }, value).toString('base64')
   const aes = `--key-type-class aes --label shared --data ${data} --attributes wrap=true unwrap=true`
-  const { key } = await done<Made>(`key unwrap rsa-oaep --filter attr.label=prv ${OAEP} ${aes}`)
+  const { key } = await done<KeyResponse>(`key unwrap rsa-oaep --filter attr.label=prv ${OAEP} ${aes}`)
   if (key.attributes['check-value'] !== checkValue(value)) throw new Error('the shared key is another one')
   return value
 }
@@ -82,10 +82,10 @@ test('AES key wrap is interoperable with OpenSSL in both directions', async (t) 
   const bench = await workbench(t)
   const { done } = bench
   const shared = await sharedKey(bench)
-  const { key: payload } = await done<Made>('key generate-symmetric aes --label payload --key-length-bytes 16')
+  const { key: payload } = await done<KeyResponse>('key generate-symmetric aes --label payload --key-length-bytes 16')
   for (const [method, there] of Object.entries(AES_METHODS)) {
     const wrap = `key wrap ${method} --payload-filter attr.label=payload --wrapping-filter attr.label=shared`
-    const wrapped = await done<Wrapped>(wrap)
+    const wrapped = await done<WrapResponse>(wrap)
     t.deepEqual(Object.keys(wrapped), ['payload_key_reference', 'wrapping_key_reference', 'wrapped_key_data'])
     t.is(wrapped['payload_key_reference'], payload['key-reference'])
     const data = Buffer.from(wrapped['wrapped_key_data'] ?? '', 'base64')
@@ -95,7 +95,7 @@ test('AES key wrap is interoperable with OpenSSL in both directions', async (t) 
     const value = randomBytes(24)
     const back = there.wrap(shared, value).toString('base64')
     const unwrap = `key unwrap ${method} --filter attr.label=shared --key-type-class aes --label back-${method}`
-    const { key } = await done<Made>(`${unwrap} --data ${back}`)
+    const { key } = await done<KeyResponse>(`${unwrap} --data ${back}`)
     t.like(key.attributes, {
       'check-value': checkValue(value),
       'key-length-bytes': 24,
@@ -115,14 +115,14 @@ test("GCM wrapping returns the HSM's IV separately or prepends it", async (t) =>
   const bench = await workbench(t)
   const { done, cli } = bench
   const shared = await sharedKey(bench)
-  const { key: payload } = await done<Made>('key generate-symmetric aes --label payload --key-length-bytes 16')
+  const { key: payload } = await done<KeyResponse>('key generate-symmetric aes --label payload --key-length-bytes 16')
   const filters = '--payload-filter attr.label=payload --wrapping-filter attr.label=shared'
   const open = (iv: Buffer, sealed: Buffer): Buffer => {
     const decipher = createDecipheriv('aes-256-gcm', shared, iv, { authTagLength: 8 })
     decipher.setAAD(Buffer.of(0x10)).setAuthTag(sealed.subarray(-8))
     return Buffer.concat([decipher.update(sealed.subarray(0, -8)), decipher.final()])
   }
-  const apart = await done<Wrapped>(`key wrap aes-gcm ${filters} --tag-length-bits 64 --aad 0x10`)
+  const apart = await done<WrapResponse>(`key wrap aes-gcm ${filters} --tag-length-bits 64 --aad 0x10`)
   t.deepEqual(Object.keys(apart), ['payload_key_reference', 'wrapping_key_reference', 'iv', 'wrapped_key_data'])
   t.regex(apart['iv'] ?? '', /^0x[0-9a-f]{24}$/)
   const sealed = Buffer.from(apart['wrapped_key_data'] ?? '', 'base64')
@@ -130,7 +130,7 @@ test("GCM wrapping returns the HSM's IV separately or prepends it", async (t) =>
   const iv = Buffer.from((apart['iv'] ?? '').slice(2), 'hex')
   t.is(checkValue(open(iv, sealed)), payload.attributes['check-value'])
 
-  const inFront = await done<Wrapped>(`key wrap cloudhsm-aes-gcm ${filters} --tag-length-bits 64 --aad 0x10`)
+  const inFront = await done<WrapResponse>(`key wrap cloudhsm-aes-gcm ${filters} --tag-length-bits 64 --aad 0x10`)
   const whole = Buffer.from(inFront['wrapped_key_data'] ?? '', 'base64')
   t.is(whole.length, 36)
   t.is(checkValue(open(whole.subarray(0, 12), whole.subarray(12))), payload.attributes['check-value'])
@@ -140,7 +140,7 @@ test("GCM wrapping returns the HSM's IV separately or prepends it", async (t) =>
   const back = [`${unwrap('aes-gcm')} --iv ${apart['iv']} --data ${apart['wrapped_key_data']}`]
   back.push(`${unwrap('cloudhsm-aes-gcm')} --data ${inFront['wrapped_key_data']}`)
   for (const line of back) {
-    const { key } = await done<Made>(`${line} --aad 10`)
+    const { key } = await done<KeyResponse>(`${line} --aad 10`)
     t.is(key.attributes['check-value'], payload.attributes['check-value'])
     t.is((await cli(`${line} --aad 0x11`)).code, 1)
   }
@@ -150,7 +150,7 @@ const importPublic = async (t: ExecutionContext, { done, file }: Workbench): Pro
   const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
   writeFileSync(file('there.pem'), publicKey.export({ type: 'spki', format: 'pem' }))
   const line = `key import pem --path ${file('there.pem')} --label there --key-type-class rsa-public`
-  const imported = await done<Made & Readonly<{ message: string }>>(`${line} --attributes wrap=true`)
+  const imported = await done<KeyResponse & Readonly<{ message: string }>>(`${line} --attributes wrap=true`)
   t.is(imported.message, 'Successfully imported key')
   return privateKey
 }
@@ -158,10 +158,12 @@ const importPublic = async (t: ExecutionContext, { done, file }: Workbench): Pro
 test('a key is wrapped with an RSA key whose private half only OpenSSL has', async (t) => {
   const bench = await workbench(t)
   const key = await importPublic(t, bench)
-  const { key: payload } = await bench.done<Made>('key generate-symmetric aes --label payload --key-length-bytes 16')
+  const { key: payload } = await bench.done<KeyResponse>(
+    'key generate-symmetric aes --label payload --key-length-bytes 16',
+  )
   const filters = '--payload-filter attr.label=payload --wrapping-filter attr.label=there'
   const wrapped = async (method: string, options = '') => {
-    const answer = await bench.done<Wrapped>(`key wrap ${method} ${filters}${options}`)
+    const answer = await bench.done<WrapResponse>(`key wrap ${method} ${filters}${options}`)
     const names = Object.keys(answer)
     return { names, data: Buffer.from(answer[names.at(-1) ?? ''] ?? '', 'base64') }
   }
@@ -188,11 +190,11 @@ test('a private key from OpenSSL is unwrapped from a file as a session key or a 
   writeFileSync(bench.file('wrapped'), wrapThere(RFC_5649, shared, privateKey.export({ type: 'pkcs8', format: 'der' })))
   const unwrap = 'key unwrap aes-zero-pad --filter attr.label=shared --key-type-class ec-private --label mine'
   const line = `${unwrap} --data-path ${bench.file('wrapped')} --attributes sign=true`
-  const { key } = await bench.done<Made>(line)
+  const { key } = await bench.done<KeyResponse>(line)
   t.like(key.attributes, { class: 'private-key', 'key-type': 'ec', curve: 'prime256v1', sign: true, local: false })
   const { x = '' } = publicKey.export({ format: 'jwk' })
   t.true(String(key.attributes['ec-point']).includes(Buffer.from(x, 'base64url').toString('hex')))
-  const { key: passing } = await bench.done<Made>(`${line} extractable=false --session`)
+  const { key: passing } = await bench.done<KeyResponse>(`${line} extractable=false --session`)
   t.like(passing.attributes, { token: false, extractable: false })
   t.is(passing['key-info']['cluster-coverage'], 'session')
 

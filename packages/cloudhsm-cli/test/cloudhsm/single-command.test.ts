@@ -125,8 +125,8 @@ test('with several clusters a command must select one', async (t) => {
   t.is(ambiguous.code, 1)
   t.regex(String(ambiguous.data), /--cluster-id: cluster-aaaaaaaaaaa, cluster-bbbbbbbbbbb$/)
   const key = ['key', 'generate-symmetric', 'aes', '--label', 'k', '--key-length-bytes', '32']
-  const made = await runCli(data, [...key, '--cluster-id', 'cluster-bbbbbbbbbbb'], { as: user1 })
-  t.is(made.code, 0)
+  const created = await runCli(data, [...key, '--cluster-id', 'cluster-bbbbbbbbbbb'], { as: user1 })
+  t.is(created.code, 0)
   t.is(second.keys.size, 1)
   const unknown = await runCli(data, ['user', 'list', '--cluster-id', 'cluster-ccccccccccc'])
   t.regex(String(unknown.data), /cluster-ccccccccccc is not configured/)

@@ -148,11 +148,11 @@ test('an unknown setting is reported and kept in the file', async (t) => {
   })
 })
 
-type Asked = { headers: Readonly<Record<string, unknown>>; body: string }
+type ReceivedRequest = { headers: Readonly<Record<string, unknown>>; body: string }
 
 /** An AWS endpoint that returns a fixed response and records its requests. */
 const endpoint = async (t: ExecutionContext, status: number, answer: object) => {
-  const asked: Asked[] = []
+  const asked: ReceivedRequest[] = []
   const server: Server = createServer((request, response) => {
     let body = ''
     request.on('data', (chunk: Buffer) => (body += chunk.toString('utf8')))

@@ -2,7 +2,7 @@ import { Readable, Writable } from 'node:stream'
 import { runCloudhsmCli } from '../../src/cloudhsm/main.ts'
 
 /** The output and exit code of a tool. */
-export type Ended = Readonly<{ code: number; output: string; errors: string; data: unknown }>
+export type CliResult = Readonly<{ code: number; output: string; errors: string; data: unknown }>
 
 const collecting = (): Readonly<{ stream: Writable; text: () => string }> => {
   const chunks: Buffer[] = []
@@ -27,12 +27,12 @@ const envelopeData = (output: string): unknown => {
 /** Runs `cloudhsm-cli` in this process. `typed` is its standard input, which is not a terminal. */
 export const runCli = async (
   data: string,
-  words: ReadonlyArray<string>,
+  args: ReadonlyArray<string>,
   { as, typed = '' }: Readonly<{ as?: readonly [role: string, pin: string]; typed?: string }> = {},
-): Promise<Ended> => {
+): Promise<CliResult> => {
   const output = collecting()
   const errors = collecting()
-  const code = await runCloudhsmCli(words, {
+  const code = await runCloudhsmCli(args, {
     environment: { HSMLAB_DATA: data, ...(as === undefined ? {} : { CLOUDHSM_ROLE: as[0], CLOUDHSM_PIN: as[1] }) },
     input: Readable.from([typed]),
     output: output.stream,

@@ -8,16 +8,16 @@ import { softCluster } from '@hsmlab/pkcs11-server/soft-token'
 import type { ClusterId } from '@hsmlab/domain'
 import type { Strictness } from '@hsmlab/ports'
 import { runningOn } from './instance.ts'
-import { type Ended, runCli } from './run-cli.ts'
+import { type CliResult, runCli } from './run-cli.ts'
 
 const random = { bytes: (count: number): Uint8Array => new Uint8Array(randomBytes(count)) }
 const engine = quickEngine({ random, rsaKeys: RSA_FIXTURES })
 
 export type Workbench = Readonly<{
   /** Runs a command as the crypto user. `line` is split at spaces; further arguments may contain spaces. */
-  cli: (line: string, ...words: ReadonlyArray<string>) => Promise<Ended>
+  cli: (line: string, ...args: ReadonlyArray<string>) => Promise<CliResult>
   /** The member `data` of a successful command. */
-  done: <A>(line: string, ...words: ReadonlyArray<string>) => Promise<A>
+  done: <A>(line: string, ...args: ReadonlyArray<string>) => Promise<A>
   file: (name: string) => string
 }>
 
@@ -30,12 +30,12 @@ export const workbench = async (
   const clusterId = 'cluster-aaaaaaaaaaa' as ClusterId
   const client = softCluster({ engine, randomBytes: random.bytes, users: { user1: 'password1' }, mode, clusterId })
   const { data } = await runningOn(t, [{ clusterId, client }], strictness)
-  const cli: Workbench['cli'] = (line, ...words) =>
-    runCli(data, [...line.split(' '), ...words], { as: ['crypto-user', 'user1:password1'] })
+  const cli: Workbench['cli'] = (line, ...args) =>
+    runCli(data, [...line.split(' '), ...args], { as: ['crypto-user', 'user1:password1'] })
   return {
     cli,
-    done: async <A>(line: string, ...words: ReadonlyArray<string>): Promise<A> => {
-      const { code, output, errors, data: answered } = await cli(line, ...words)
+    done: async <A>(line: string, ...args: ReadonlyArray<string>): Promise<A> => {
+      const { code, output, errors, data: answered } = await cli(line, ...args)
       t.is(code, 0, output + errors)
       return answered as A
     },

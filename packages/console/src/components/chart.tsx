@@ -109,23 +109,25 @@ const Plot = (drawn: ChartContent): JSX.Element => {
   useEffect(() => {
     const { current: element } = box
     if (element === null) return undefined
-    const made = new UPlot(
+    const created = new UPlot(
       optionsOf(() => newest.current, element, point),
       data,
       element,
     )
-    made.over.addEventListener('click', ({ offsetX }) => newest.current.pick?.(made.posToVal(offsetX, 'x')))
-    const sizes = new ResizeObserver(() => made.setSize({ width: element.clientWidth, height: element.clientHeight }))
+    created.over.addEventListener('click', ({ offsetX }) => newest.current.pick?.(created.posToVal(offsetX, 'x')))
+    const sizes = new ResizeObserver(() =>
+      created.setSize({ width: element.clientWidth, height: element.clientHeight }),
+    )
     sizes.observe(element)
     // A canvas must be redrawn when the colour scheme changes.
     const scheme = matchMedia('(prefers-color-scheme: dark)')
-    const redraw = (): void => made.redraw(false)
+    const redraw = (): void => created.redraw(false)
     scheme.addEventListener('change', redraw)
-    plot.current = made
+    plot.current = created
     return () => {
       scheme.removeEventListener('change', redraw)
       sizes.disconnect()
-      made.destroy()
+      created.destroy()
     }
   }, [lines.length])
   useEffect(() => plot.current?.setData(data), [lines, marks])

@@ -34,7 +34,7 @@ export const Curve = ({
   const points = seconds
     .filter(({ atMicros }) => atMicros >= endMicros - span * 1e6)
     .map(({ atMicros, calls }) => `${x(atMicros).toFixed(1)},${y(calls).toFixed(1)}`)
-  const shown = faults.value.filter(
+  const visible = faults.value.filter(
     (each) =>
       namesAny(each, where) &&
       each.sinceMicros <= endMicros &&
@@ -47,7 +47,7 @@ export const Curve = ({
         <span>0</span>
       </div>
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none">
-        {shown.map(({ id, sinceMicros, endedMicros }) => (
+        {visible.map(({ id, sinceMicros, endedMicros }) => (
           <rect
             key={`${id} ${sinceMicros}`}
             x={x(sinceMicros)}

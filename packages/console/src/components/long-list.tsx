@@ -38,8 +38,8 @@ export const LongList = <Item,>({
   const count = Math.ceil(height.value / rowHeight) + 2 * MORE
   const length = Math.min(total, ROWS_MAX)
   const begin = Math.min(Math.max(first, from), length)
-  const shown = items.slice(begin - from, Math.max(0, first + count - from))
-  const below = length - begin - shown.length
+  const visible = items.slice(begin - from, Math.max(0, first + count - from))
+  const below = length - begin - visible.length
   const measure = (): void => {
     top.value = box.current?.scrollTop ?? 0
     height.value = box.current?.clientHeight ?? height.peek()
@@ -61,7 +61,7 @@ export const LongList = <Item,>({
         </thead>
         <tbody>
           {begin > 0 && <tr class="gap" style={{ height: `${begin * rowHeight}px` }} aria-hidden="true" />}
-          {shown.map(row)}
+          {visible.map(row)}
           {below > 0 && <tr class="gap" style={{ height: `${below * rowHeight}px` }} aria-hidden="true" />}
           {total === 0 && (
             <tr>

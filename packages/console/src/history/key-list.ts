@@ -103,7 +103,7 @@ export interface KeyList {
 }
 
 export const keyList = (): KeyList => {
-  const made = new Map<number, KeyCreation>()
+  const created = new Map<number, KeyCreation>()
   const names = new WeakMap<KeyRecord, KeyDescription>()
   let kept: Readonly<{ name: string; entries: ReadonlyArray<Entry> }> | undefined
   const pageOf = listPages<Entry, KeyRow, KeyKind>({
@@ -129,7 +129,7 @@ export const keyList = (): KeyList => {
       .flatMap((clusterId) => {
         const members = hsms.filter(({ state }) => (state.identity?.clusterId ?? '') === clusterId)
         return [...keysOn(members)].map(([handle, { record, hsmIds }]): Entry => {
-          const birth = made.get(handle)
+          const birth = created.get(handle)
           const names = record === undefined ? (birth ?? UNKNOWN) : named(record)
           return {
             id: clusterIds.length > 1 ? `${clusterId}/${handleText(handle)}` : handleText(handle),
@@ -149,12 +149,12 @@ export const keyList = (): KeyList => {
   return {
     see: (fact) => {
       for (const record of recordsIn(fact)) {
-        const before = made.get(record.handle)
+        const before = created.get(record.handle)
         if (before === undefined || fact.at < before.atMicros)
-          made.set(record.handle, { atMicros: fact.at, ...nameKey(record) })
+          created.set(record.handle, { atMicros: fact.at, ...nameKey(record) })
       }
     },
-    labelOf: (handle) => made.get(handle)?.label ?? '',
+    labelOf: (handle) => created.get(handle)?.label ?? '',
     page: (moment, momentName, query) => {
       const name = `${momentName} ${query.clusterId}`
       if (kept?.name !== name) kept = { name, entries: entriesOf(moment, query.clusterId) }

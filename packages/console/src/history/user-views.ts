@@ -1,4 +1,4 @@
-import { agreed, type ClusterUser, mergeUsers } from '@hsmlab/client/merge'
+import { consensusOf, type ClusterUser, mergeUsers } from '@hsmlab/client/merge'
 import { type AdminService, quorumPolicyOf, type TokenTimeouts } from '@hsmlab/domain/hsm'
 import type { KeptMoment } from '@hsmlab/audit/replay'
 import { userView } from '@hsmlab/protocol'
@@ -38,8 +38,8 @@ const usersOf = (hsms: ReadonlyArray<HsmAt>): ReadonlyArray<UserView> =>
 
 const clusterOf = (clusterId: string, hsms: ReadonlyArray<HsmAt>): ClusterView => {
   const policies = hsms.map(({ state }) => quorumPolicyOf(state))
-  const value = (service: AdminService): Consensus => agreed(policies.map(({ values }) => values[service]))
-  const timeout = (name: keyof TokenTimeouts): Consensus => agreed(policies.map(({ timeouts }) => timeouts[name]))
+  const value = (service: AdminService): Consensus => consensusOf(policies.map(({ values }) => values[service]))
+  const timeout = (name: keyof TokenTimeouts): Consensus => consensusOf(policies.map(({ timeouts }) => timeouts[name]))
   return {
     clusterId,
     users: usersOf(hsms),

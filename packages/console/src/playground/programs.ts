@@ -19,12 +19,12 @@ export const signForever = async (application: Application, clock: Clock, label:
   let key: KeyHandle | undefined
   for (let count = 0; ; count += 1) {
     if (key === undefined) {
-      const made = await application.generateKeyPair(
+      const created = await application.generateKeyPair(
         { ...ownLabel, CKA_VERIFY: true, CKA_EC_PARAMS: toBase64(ecParams('secp256r1')) },
         { ...ownLabel, CKA_SIGN: true },
         options,
       )
-      if (E.isRight(made)) key = made.right.privateKey.handle
+      if (E.isRight(created)) key = created.right.privateKey.handle
     } else {
       const mechanism = { type: CKM.CKM_ECDSA_SHA256, parameter: NO_PARAMETER }
       // The client counts failed calls for the charts, and the program keeps signing.
@@ -40,8 +40,8 @@ export const renewKeysForever = async (application: Application, clock: Clock, l
   for (let count = 1; ; count += 1) {
     await sleep(clock, KEY_MILLIS)
     const template = { ...labelled(`${label}-${count}`), CKA_ENCRYPT: true, CKA_DECRYPT: true, CKA_VALUE_LEN: 32 }
-    const made = await application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 })
-    if (E.isRight(made)) keys.push(made.right.handle)
+    const created = await application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 })
+    if (E.isRight(created)) keys.push(created.right.handle)
     const [oldest] = keys
     if (keys.length <= KEYS_MAX || oldest === undefined) continue
     if (E.isRight(await application.destroyKey(oldest))) keys.shift()

@@ -58,13 +58,13 @@ export const openRegion = async ({
 
   const planned: Action[] = [...link.actions]
   /** Pending user actions. They run at the next pause of the simulation. */
-  const asked: Array<() => void> = []
+  const requests: Array<() => void> = []
   let count = planned.length
 
   /** Waits for the next pause, and records the action at that time. Returns false if the link is full. */
   const noted = (actionAt: (atMillis: number) => Action): Promise<boolean> =>
     new Promise((resolve) => {
-      asked.push(() => {
+      requests.push(() => {
         if (count >= ACTIONS_MAX) return resolve(false)
         count += 1
         onAction(actionAt(nowMillis()))
@@ -76,7 +76,7 @@ export const openRegion = async ({
     nowMillis,
     nowMicros: clock.wallMicros,
     advanceTo: async (millis) => {
-      for (const each of asked.splice(0)) each()
+      for (const each of requests.splice(0)) each()
       for (let next = planned[0]; next !== undefined && next.atMillis <= millis; next = planned[0]) {
         planned.shift()
         await passTo(next.atMillis)

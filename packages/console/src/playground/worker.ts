@@ -56,8 +56,8 @@ addEventListener('message', ({ data }: MessageEvent<ToSimulation>) => {
   if ('speed' in data) ({ speed } = data)
   else if ('call' in data) void answer(data.call)
   else {
-    data.gate.addEventListener('message', (asked: MessageEvent<Readonly<{ call: MessagePort }>>) => {
-      void answer(asked.data.call)
+    data.gate.addEventListener('message', (requested: MessageEvent<Readonly<{ call: MessagePort }>>) => {
+      void answer(requested.data.call)
     })
     data.gate.start()
   }

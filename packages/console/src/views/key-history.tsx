@@ -102,7 +102,7 @@ export const Uses = ({
 export const Lines = ({ history: { lines, keys }, omitted }: Props): JSX.Element => {
   const kind = useSignal<(typeof ACTION_KINDS)[number]['value']>('all')
   const chosen = useSignal(-1)
-  const shown = lines.filter((line) => isOfKind(line, kind.value))
+  const visible = lines.filter((line) => isOfKind(line, kind.value))
   const hasHalves = new Set(keys.flatMap((key) => (key.kind === 'hsm' ? key.name : []))).size > 1
   const heads = ['Time', 'Who', 'What', 'Proof']
   const placeOf = ({ key, clusterId = '' }: Action): string =>
@@ -124,11 +124,11 @@ export const Lines = ({ history: { lines, keys }, omitted }: Props): JSX.Element
       {omitted > 0 && (
         <p class="f">{`${groupedCountText(omitted, 'older line')} did not fit. Choose a period, or run the command.`}</p>
       )}
-      {shown.length === 0 ? (
+      {visible.length === 0 ? (
         <p class="f">Nothing in this period.</p>
       ) : (
         <Table label="History" heads={heads}>
-          {shown.flatMap((line, i) => [
+          {visible.flatMap((line, i) => [
             <tr key={i}>
               <td class="m">
                 {knownTime(line.atMicros, line.isMinute)}

@@ -27,13 +27,13 @@ const NOTHING_OMITTED: HistoryResult['omitted'] = { keys: 0, grants: 0, lines: 0
 const historyOf = async (
   call: Call,
   ask: Ask,
-  asked: HistoryQuery,
+  requested: HistoryQuery,
   until: AbortSignal,
 ): Promise<E.Either<LocalError, HistoryResult>> => {
-  const result = await call('keyStory', asked, undefined, until)
+  const result = await call('keyStory', requested, undefined, until)
   if (E.isRight(result)) return E.right({ ...result.right, story: result.right.story as KeyHistory })
   if (result.left.code !== 'NoServer') return result
-  const own = await ask({ kind: 'keyStory', ...asked })
+  const own = await ask({ kind: 'keyStory', ...requested })
   return E.isLeft(own) ? own : E.right({ story: own.right, omitted: NOTHING_OMITTED })
 }
 

@@ -12,7 +12,7 @@ import { Head } from '../components/head.tsx'
 import { Loaded } from '../components/loaded.tsx'
 import { useAnswer } from '../use-answer.ts'
 
-const Words = ({ cell }: Readonly<{ cell: Cell }>): JSX.Element => (
+const TextCell = ({ cell }: Readonly<{ cell: Cell }>): JSX.Element => (
   <td>
     {cell.map(({ text, by }, i) => (
       <span key={i} class={by === undefined ? '' : `by ${by}`}>
@@ -79,9 +79,9 @@ export const Responsibilities = ({
                         <b>{title}</b>
                         <small>{figure}</small>
                       </th>
-                      <Words cell={cloudHsm} />
-                      <Words cell={keyStore} />
-                      <Words cell={kms} />
+                      <TextCell cell={cloudHsm} />
+                      <TextCell cell={keyStore} />
+                      <TextCell cell={kms} />
                     </tr>
                   ))}
                 </tbody>

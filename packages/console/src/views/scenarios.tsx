@@ -5,7 +5,15 @@ import { scenarioCommand } from '../commands.ts'
 import type { Call } from '../operator/http-calls.ts'
 import { connection } from '../live.ts'
 import { Head } from '../components/head.tsx'
-import { isRunning, lastRun, listScenarios, type Run, runScenario, scenarios, type Scenario } from '../scenario-run.ts'
+import {
+  isRunning,
+  lastRun,
+  listScenarios,
+  type ScenarioRun,
+  runScenario,
+  scenarios,
+  type Scenario,
+} from '../scenario-run.ts'
 import { span } from '../time-text.ts'
 import { isLive } from '../time.ts'
 import { Loaded } from '../components/loaded.tsx'
@@ -58,7 +66,7 @@ const Found = ({ report }: Readonly<{ report: Report }>): JSX.Element => (
   </>
 )
 
-const Result = ({ run }: Readonly<{ run: Run }>): JSX.Element => {
+const Result = ({ run }: Readonly<{ run: ScenarioRun }>): JSX.Element => {
   const { name, lines, report, problem } = run
   const box = useRef<HTMLElement>(null)
   // Scroll to the run, because its start button may be far down the list.

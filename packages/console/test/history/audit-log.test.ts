@@ -42,9 +42,9 @@ const logOf = (hsmId: HsmId, length: number, everyMicros: number) => {
       logType: 'MGMT_USER_DETAILS_LOG',
       userName: sequence % 2 === 0 ? 'user1' : 'user2',
     }
-    const made = chainAuditRecord(head, record)
-    records.push(made.chained)
-    head = made.head
+    const created = chainAuditRecord(head, record)
+    records.push(created.chained)
+    head = created.head
   }
   return { records, head: signed(head) }
 }

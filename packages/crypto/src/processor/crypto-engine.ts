@@ -30,10 +30,10 @@ const KEY_TYPES = {
 const ML_DSA_SEED_BYTES = 32
 
 /** Looks up a mechanism and checks that it supports the function and the parameter type. */
-const planned = (mechanism: Mechanism, wanted: MechanismFunction): E.Either<Rejection, MechanismFacts> => {
+const planned = (mechanism: Mechanism, mechanismFunction: MechanismFunction): E.Either<Rejection, MechanismFacts> => {
   const facts = mechanismFacts(mechanism.type)
   if (facts === undefined) return E.left(unknownMechanism(mechanism.type))
-  if (!facts.functions.includes(wanted)) return E.left(lackingFunction(facts, wanted))
+  if (!facts.functions.includes(mechanismFunction)) return E.left(lackingFunction(facts, mechanismFunction))
   return takesParameter(facts, mechanism.parameter) ? E.right(facts) : WRONG_PARAMETER
 }
 
@@ -92,15 +92,15 @@ export const cryptoEngine = (backend: CryptoBackend): CryptoEngine => {
     )
   }
 
-  /** Encrypts or decrypts data or a key, depending on `wanted`. */
+  /** Encrypts or decrypts data or a key, depending on `mechanismFunction`. */
   const cipher = (
     direction: Direction,
-    wanted: MechanismFunction,
+    mechanismFunction: MechanismFunction,
     key: OpenKey,
     mechanism: Mechanism,
     input: Uint8Array,
   ): MaybePromise<CryptoResult> => {
-    const plan = planned(mechanism, wanted)
+    const plan = planned(mechanism, mechanismFunction)
     if (E.isLeft(plan)) return plan
     const handle = handleFor(key, plan.right)
     if (E.isLeft(handle)) return handle

@@ -32,8 +32,8 @@ export const gcm = (
   const plaintextBytes = direction === 'encrypt' ? input.length : input.length - tagBytes
   if (plaintextBytes < 0) return lengthRange(direction, input.length, `at least the tag of ${tagBytes} bytes`)
   if (plaintextBytes > limitBytes) {
-    const cure = 'Encrypt large data in the program, with a data key that the HSM wraps.'
-    return lengthRange(direction, input.length, `at most ${limitBytes} bytes of plaintext`, cure)
+    const fix = 'Encrypt large data in the program, with a data key that the HSM wraps.'
+    return lengthRange(direction, input.length, `at most ${limitBytes} bytes of plaintext`, fix)
   }
   const isUsual = iv.length >= BACKEND_IV_MIN && iv.length <= BACKEND_IV_MAX
   const { gcmSeal, gcmOpen } = isUsual ? key : gcmByBlocks(key)

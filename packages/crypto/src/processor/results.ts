@@ -27,15 +27,15 @@ export const DECRYPTION_FAILED = refuse(
 /** The result of a verification. */
 export const verdict = (holds: boolean): CryptoResult => (holds ? VALID : SIGNATURE_INVALID)
 
-export const badParameter = (message: string, cure?: string): Refusal =>
-  refuse('CKR_MECHANISM_PARAM_INVALID', message, cure)
+export const badParameter = (message: string, fix?: string): Refusal =>
+  refuse('CKR_MECHANISM_PARAM_INVALID', message, fix)
 
 /** The error for an input length that the mechanism does not accept. `takes` describes the valid lengths, as in `at most 64 bytes`. */
-export const lengthRange = (direction: Direction | 'sign', bytes: number, takes: string, cure?: string): Refusal =>
+export const lengthRange = (direction: Direction | 'sign', bytes: number, takes: string, fix?: string): Refusal =>
   refuse(
     direction === 'decrypt' ? 'CKR_ENCRYPTED_DATA_LEN_RANGE' : 'CKR_DATA_LEN_RANGE',
     `The input has ${bytes} bytes, and the mechanism takes ${takes}.`,
-    cure,
+    fix,
   )
 
 export const signatureLengthRange = (bytes: number, wantedBytes: number): Refusal =>

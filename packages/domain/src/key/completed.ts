@@ -53,7 +53,7 @@ export type ValueAttributes = Partial<
 >
 
 /** Fills a valid template with the defaults of PKCS#11 and CloudHSM. */
-export const completed = (
+export const withDefaultAttributes = (
   template: KeyTemplate,
   kind: KeyKind,
   { local, mechanism, alwaysSensitive, neverExtractable }: KeyPast,

@@ -10,7 +10,7 @@ import {
   type TemplateText,
 } from './attributes.ts'
 import { changeRefusal } from './change-rules.ts'
-import { completed, derivedFrom, FROM_OUTSIDE, type NewKey } from './completed.ts'
+import { withDefaultAttributes, derivedFrom, FROM_OUTSIDE, type NewKey } from './completed.ts'
 import type { NewSecretKey } from './new-key.ts'
 import { secretLength } from './secret-length.ts'
 import { type KeyKind, templateRefusal } from './template-rules.ts'
@@ -56,7 +56,7 @@ export const importedKey = (template: KeyTemplate): E.Either<Rejection, NewKey> 
   const kind = kindOf(template, 'import')
   if (E.isLeft(kind)) return kind
   const refusal = templateRefusal(template, kind.right, [])
-  return refusal === undefined ? E.right(completed(template, kind.right, FROM_OUTSIDE)) : E.left(refusal)
+  return refusal === undefined ? E.right(withDefaultAttributes(template, kind.right, FROM_OUTSIDE)) : E.left(refusal)
 }
 
 /** The attributes of a key from C_UnwrapKey, constrained by the unwrapping key's template. */
@@ -69,7 +69,7 @@ export const unwrappedKey = (
   const kind = kindOf(whole.right, 'unwrap')
   if (E.isLeft(kind)) return kind
   const refusal = templateRefusal(whole.right, kind.right, [])
-  return refusal === undefined ? E.right(completed(whole.right, kind.right, FROM_OUTSIDE)) : E.left(refusal)
+  return refusal === undefined ? E.right(withDefaultAttributes(whole.right, kind.right, FROM_OUTSIDE)) : E.left(refusal)
 }
 
 /** The attributes of a key from C_DeriveKey. Derived keys are always sensitive. */
@@ -83,7 +83,7 @@ export const derivedKey = (template: KeyTemplate, base: Pick<NewKey, 'fixed'>): 
   }
   const length = secretLength(template, kind.right.keyType)
   if (E.isLeft(length)) return length
-  return E.right({ ...completed(template, kind.right, derivedFrom(base)), lengthBytes: length.right })
+  return E.right({ ...withDefaultAttributes(template, kind.right, derivedFrom(base)), lengthBytes: length.right })
 }
 
 /** Attributes that a copy may set even if its original is not modifiable. */

@@ -1,9 +1,9 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { allowed, type ClusterMode, type MechanismFunction, mechanismFacts } from '@hsmlab/crypto'
+import { checkMechanism, type ClusterMode, type MechanismFunction, mechanismFacts } from '@hsmlab/crypto'
 import { invariant } from '@hsmlab/event-sourcing'
 import { refuse, type Rejection } from '@hsmlab/pkcs11'
 import type { KeyTemplate, KeyType } from './attributes.ts'
-import { completed, generatedBy, type NewKey } from './completed.ts'
+import { withDefaultAttributes, generatedBy, type NewKey } from './completed.ts'
 import { secretLength } from './secret-length.ts'
 import { type KeyPairParameters, pairParameters } from './pair-parameters.ts'
 import { type KeyKind, losesItsUsage, templateRefusal, USAGE_FLAGS } from './template-rules.ts'
@@ -18,7 +18,7 @@ const madeBy = (
   wanted: Extract<MechanismFunction, 'generate' | 'generate-pair'>,
 ): E.Either<Rejection, KeyType> => {
   const [keyType] = mechanismFacts(mechanism)?.keyTypes ?? []
-  const refusal = allowed(mechanism, mode, keyType, wanted)
+  const refusal = checkMechanism(mechanism, mode, keyType, wanted)
   if (refusal !== undefined) return E.left(refusal)
   invariant(keyType !== undefined, 'a mechanism that generates keys has a type of key')
   return E.right(keyType)
@@ -34,17 +34,17 @@ export const newSecretKey = (
   mechanism: number,
   mode: ClusterMode,
 ): E.Either<Rejection, NewSecretKey> => {
-  const made = madeBy(mechanism, mode, 'generate')
-  if (E.isLeft(made)) return made
-  const kind: KeyKind = { keyClass: 'CKO_SECRET_KEY', keyType: made.right }
+  const created = madeBy(mechanism, mode, 'generate')
+  if (E.isLeft(created)) return created
+  const kind: KeyKind = { keyClass: 'CKO_SECRET_KEY', keyType: created.right }
   const refusal = templateRefusal(template, kind)
   if (refusal !== undefined) return E.left(refusal)
 
-  const length = secretLength(template, made.right)
+  const length = secretLength(template, created.right)
   if (E.isLeft(length)) return length
   const signing = { CKA_SIGN: true, CKA_VERIFY: true, ...template }
   const value = { CKA_VALUE_LEN: length.right }
-  return E.right({ ...completed(signing, kind, generatedBy(mechanism), value), lengthBytes: length.right })
+  return E.right({ ...withDefaultAttributes(signing, kind, generatedBy(mechanism), value), lengthBytes: length.right })
 }
 
 const NO_USAGE: KeyTemplate = Object.fromEntries(USAGE_FLAGS.map((name) => [name, false]))
@@ -60,9 +60,9 @@ export const newKeyPair = (
   mechanism: number,
   mode: ClusterMode,
 ): E.Either<Rejection, NewKeyPair> => {
-  const made = madeBy(mechanism, mode, 'generate-pair')
-  if (E.isLeft(made)) return made
-  const keyType = made.right
+  const created = madeBy(mechanism, mode, 'generate-pair')
+  if (E.isLeft(created)) return created
+  const keyType = created.right
   const publicKind: KeyKind = { keyClass: 'CKO_PUBLIC_KEY', keyType }
   const privateKind: KeyKind = { keyClass: 'CKO_PRIVATE_KEY', keyType }
   const refusal = templateRefusal(publicTemplate, publicKind) ?? templateRefusal(privateTemplate, privateKind)
@@ -78,8 +78,8 @@ export const newKeyPair = (
   const past = generatedBy(mechanism)
   const usable = losesItsUsage(privateTemplate, privateKind) ? { ...privateTemplate, ...NO_USAGE } : privateTemplate
   return E.right({
-    public: completed(publicTemplate, publicKind, past, value),
-    private: completed(usable, privateKind, past, value),
+    public: withDefaultAttributes(publicTemplate, publicKind, past, value),
+    private: withDefaultAttributes(usable, privateKind, past, value),
     ...rest,
   })
 }

@@ -41,11 +41,11 @@ export const macHolds = (hmac: Hmac, entry: KeyEntry): boolean =>
 /** The record of a new key. No attribute has a stamp yet, and initial shares have the creation stamp. */
 export const newKeyRecord = (
   hmac: Hmac,
-  made: Omit<KeyRecord, 'stamps' | 'shares' | 'seen' | 'mac'>,
+  created: Omit<KeyRecord, 'stamps' | 'shares' | 'seen' | 'mac'>,
   shares: Shares = {},
 ): KeyRecord => {
   const seen = Object.values(shares).reduce<VersionVector>((soFar, { stamp }) => withSeen(soFar, stamp), {})
-  return signed<KeyRecord>(hmac, { ...made, stamps: {}, shares, seen })
+  return signed<KeyRecord>(hmac, { ...created, stamps: {}, shares, seen })
 }
 
 /** Users with whom the key is shared, sorted by name. */

@@ -21,8 +21,8 @@ testProp(
   'no template produces an inconsistent secret key',
   [keyTemplate, secretMechanism, mode],
   (t, template, type, where) => {
-    const made = newSecretKey(template, type, where)
-    t.true(E.isLeft(made) ? made.left._tag.startsWith('CKR_') : isConsistent(made.right))
+    const created = newSecretKey(template, type, where)
+    t.true(E.isLeft(created) ? created.left._tag.startsWith('CKR_') : isConsistent(created.right))
   },
 )
 
@@ -30,11 +30,11 @@ testProp(
   'no templates produce an inconsistent key pair',
   [keyTemplate, keyTemplate, pairMechanism, mode],
   (t, publicTemplate, privateTemplate, type, where) => {
-    const made = newKeyPair(publicTemplate, privateTemplate, type, where)
+    const created = newKeyPair(publicTemplate, privateTemplate, type, where)
     t.true(
-      E.isLeft(made)
-        ? made.left._tag.startsWith('CKR_')
-        : isConsistent(made.right.public) && isConsistent(made.right.private),
+      E.isLeft(created)
+        ? created.left._tag.startsWith('CKR_')
+        : isConsistent(created.right.public) && isConsistent(created.right.private),
     )
   },
 )

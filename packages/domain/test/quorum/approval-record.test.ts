@@ -18,8 +18,8 @@ test("approval records have the same layout as in AWS's example token file", (t)
   t.is(records.length, 3)
   for (const [i, serial] of [0x18, 0x15, 0x14].entries()) {
     const nonce = records[i]?.slice(16, 32) ?? new Uint8Array(0)
-    const made = approvalRecord({ service: 'user', serial, key: 0, nonce, requester, epochSeconds: 0x63e6f6de })
-    t.deepEqual(Buffer.from(made), Buffer.from(records[i] ?? []))
+    const created = approvalRecord({ service: 'user', serial, key: 0, nonce, requester, epochSeconds: 0x63e6f6de })
+    t.deepEqual(Buffer.from(created), Buffer.from(records[i] ?? []))
   }
   t.is(toBase64(sha256(published)), ADMIN_TOKEN.token)
 })
@@ -47,7 +47,7 @@ test("approval records for a key have the same layout as in AWS's example token 
 })
 
 test('an approval record identifies its key', (t) => {
-  const made = approvalRecord({
+  const created = approvalRecord({
     service: 'key-usage',
     serial: 1,
     key: 0x64_0007,
@@ -55,8 +55,8 @@ test('an approval record identifies its key', (t) => {
     requester: 'alice' as Username,
     epochSeconds: 1,
   })
-  t.is(keyOfRecord(made), 0x64_0007)
-  t.is(keyOfRecord(approvalRecords(fromBase64(ADMIN_TOKEN.approvalData))[1] ?? made), 0)
+  t.is(keyOfRecord(created), 0x64_0007)
+  t.is(keyOfRecord(approvalRecords(fromBase64(ADMIN_TOKEN.approvalData))[1] ?? created), 0)
 })
 
 test('bytes of the wrong length are not approval data', (t) => {

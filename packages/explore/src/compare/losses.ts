@@ -86,7 +86,7 @@ export const droppedOf = (run: Changes, clean: Clean, rerun: Changes | undefined
 }
 
 /** Resources that the second copy of a race created, and that the first copy destroyed although a later run would have kept them. */
-export const racedOf = (
+export const lostInRace = (
   ofCopy: ReadonlyArray<Resource>,
   run: Changes,
   clean: Clean,

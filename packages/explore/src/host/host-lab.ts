@@ -54,9 +54,9 @@ const CHECK_LINES_MAX = 10
 /** The variable that tells a test kit to run only one test. */
 const TEST_VARIABLE = 'HSMLAB_TEST'
 
-const startUrlRequest = (asked: Parameters<typeof request>[0], masked: Commands['masked']): RunningCommand => {
+const startUrlRequest = (requested: Parameters<typeof request>[0], masked: Commands['masked']): RunningCommand => {
   const cancel = new AbortController()
-  const ended = request(asked, cancel.signal).then(({ code, why }): Result => ({
+  const ended = request(requested, cancel.signal).then(({ code, why }): Result => ({
     code,
     ...(why !== undefined && { why: withoutInjected(plainLine(masked(why))) }),
   }))
@@ -171,9 +171,9 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
         'restore the files of the setup',
         restored.then(E.mapLeft((message) => ({ code: 'SetupFilesFailed', message }))),
       )
-      const lend: typeof lender.lend = async (...asked) => {
+      const lend: typeof lender.lend = async (...args) => {
         if (isRunning) await run().see({ type: 'loan' })
-        return lender.lend(...asked)
+        return lender.lend(...args)
       }
       const lending = await required('lend its instance', host.lend(lend))
       const ofTest = subject.test === undefined ? {} : { [TEST_VARIABLE]: subject.test }

@@ -87,8 +87,8 @@ export const prepare = async (
     places.number(status.right)
     const actor = actions({ instance: hsmlab, places, target, commands, labelOf, signal })
     try {
-      const made = await makeKeysAndUsers(scenario, actor)
-      for (const step of E.isLeft(made) ? [] : recipe.steps) {
+      const created = await makeKeysAndUsers(scenario, actor)
+      for (const step of E.isLeft(created) ? [] : recipe.steps) {
         const code = await actor.run(step)
         if (code === OK) continue
         const what =
@@ -96,7 +96,7 @@ export const prepare = async (
         const output = commands.output().lines.map(({ text }) => text)
         return E.left({ code: 'SetupFailed', message: [`The ${what}.`, ...output].join('\n  ') })
       }
-      return made
+      return created
     } finally {
       actor.close()
     }

@@ -22,7 +22,7 @@ import { invariant } from '@hsmlab/event-sourcing'
 import { OK } from '@hsmlab/scenario/engine'
 import type { Changes } from '../compare/changes.ts'
 import { type Difference, extrasOf, undoneWorkOf } from '../compare/differences.ts'
-import { droppedOf, lossesOf, overwrittenOf, racedOf, unreadableOf } from '../compare/losses.ts'
+import { droppedOf, lossesOf, overwrittenOf, lostInRace, unreadableOf } from '../compare/losses.ts'
 import { hasEffect, isPersistent, isRemoval } from '../plan/failure-modes.ts'
 import { callFaultsOf, hasRace, type Plan } from '../plan/plan.ts'
 import type { Attempt } from './attempt.ts'
@@ -78,7 +78,7 @@ const lossesIn = (outcome: Outcome, { plan, clean }: Expectation, baseline: Base
     clean.every(({ removed, temporary }) => [...removed, ...temporary].every((each) => each.kind !== kind))
   return [
     ...unreadableOf(changes, clean, ending._tag === 'succeeded'),
-    ...(twice === undefined ? [] : racedOf(ofCopy, changes, clean, twice.rerun)),
+    ...(twice === undefined ? [] : lostInRace(ofCopy, changes, clean, twice.rerun)),
     ...[
       ...lossesOf(changes, clean),
       ...droppedOf(changes, clean, twice?.rerun),

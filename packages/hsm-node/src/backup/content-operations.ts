@@ -11,7 +11,7 @@ import type { HsmLog } from '../log/hsm-log.ts'
 import type { Sealer } from '../keys/sealer.ts'
 
 /** Appends `events` and waits until the whole log is on the disk. Empty `events` only wait. */
-export const written = async (log: HsmLog, events: ReadonlyArray<HsmEvent>): HsmResult<void> => {
+export const commitEvents = async (log: HsmLog, events: ReadonlyArray<HsmEvent>): HsmResult<void> => {
   const committed = await log.commit({ events, reply: E.right(undefined) })
   if (E.isRight(committed)) return committed
   return refusal(committed.left.hsmReturn === HSM_RETURN.busy ? 'unready' : 'damaged', committed.left.message)
@@ -39,7 +39,7 @@ export const contentOperations = (
   }
 
   const installClusterCertificate: Hsm['installClusterCertificate'] = async (certificate, trustAnchor) => {
-    if (state.clusterCertificate === certificate && state.trustAnchor === trustAnchor) return written(log, [])
+    if (state.clusterCertificate === certificate && state.trustAnchor === trustAnchor) return commitEvents(log, [])
     if (state.phase !== 'UNINITIALIZED') return refusal('wrongCondition', 'The HSM is not waiting for a certificate.')
     const clusterKey = clusterKeyOf(state, sealer)
     const privateBytes = clusterKey === undefined ? undefined : privateBytesOf(clusterKey)
@@ -50,7 +50,7 @@ export const contentOperations = (
     const staticSignature = await signedStaticKey(clusterKey)
     if (staticSignature === undefined) return refusal('damaged', "The cluster's key cannot be used.")
     if (state.phase !== 'UNINITIALIZED') return refusal('unready', 'Another certificate is being installed.')
-    return written(log, [
+    return commitEvents(log, [
       { type: 'ClusterCertificateStored', clusterCertificate: certificate, trustAnchor, staticSignature },
     ])
   }
@@ -65,20 +65,20 @@ export const contentOperations = (
     const label = { backupId, clusterId, hsmId, maskingKeyId: state.maskingKeyId, position }
     const backup = writeBackup(env, label, content)
     // The backup is returned only when all of its content is durable.
-    const stored = await written(log, [{ type: 'BackupTaken', backupId }])
+    const stored = await commitEvents(log, [{ type: 'BackupTaken', backupId }])
     return E.isLeft(stored) ? stored : E.right({ backup, position })
   }
 
   const restoreBackup: Hsm['restoreBackup'] = async (backup) => {
     const opened = readBackup(env, backup)
     if (opened === undefined) return refusal('damaged', 'The backup is damaged, or was made by HSMs of another maker.')
-    if (state.phase === 'ACTIVE' && state.maskingKeyId === opened.label.maskingKeyId) return written(log, [])
+    if (state.phase === 'ACTIVE' && state.maskingKeyId === opened.label.maskingKeyId) return commitEvents(log, [])
     if (state.phase !== 'BLANK') return refusal('wrongCondition', 'The HSM has content already.')
     const clusterKey = decodeClusterKey(fromBase64(opened.content.clusterKey))
     const staticSignature = clusterKey === undefined ? undefined : await signedStaticKey(clusterKey)
     if (staticSignature === undefined) return refusal('damaged', "The backup's cluster key cannot be used.")
     if (state.phase !== 'BLANK') return refusal('unready', 'Another backup is being restored.')
-    return written(log, restoreEvents(opened, sealer, staticSignature))
+    return commitEvents(log, restoreEvents(opened, sealer, staticSignature))
   }
 
   return { installClusterCertificate, takeBackup, restoreBackup }

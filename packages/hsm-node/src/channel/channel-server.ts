@@ -56,7 +56,7 @@ import {
   remember,
   takeFrames,
 } from './proxy-channel.ts'
-import { isTimesRow, noteAnswered, queueTimes, timed, type TimedRequest } from './request-times.ts'
+import { isTimesRow, noteAnswered, queueTimes, startTiming, type TimedRequest } from './request-times.ts'
 import { type Answer, failureOf } from '../operations/reply.ts'
 
 /** The maximum number of channels of one HSM. Programs share channels, so the client proxy counts them against the cluster's quota. */
@@ -284,7 +284,7 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
       if (request.requestId === 0 && request.operation === TRACE_ROW_OPERATION) trace = decodeTraceContext(request.body)
       else if (isTimesRow(request)) isTimed = true
       else {
-        handleRequest(from, isTimed ? timed(from, request, receivedAt, clock.monotonicMillis()) : request, trace)
+        handleRequest(from, isTimed ? startTiming(from, request, receivedAt, clock.monotonicMillis()) : request, trace)
         trace = undefined
         isTimed = false
       }

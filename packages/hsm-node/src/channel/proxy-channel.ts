@@ -57,9 +57,9 @@ export type ProxyChannel = {
 }
 
 export const proxyChannel = (
-  made: Pick<ProxyChannel, 'key' | 'id' | 'header' | 'replyTo' | 'cipher' | 'certificate' | 'lastHeard'>,
+  created: Pick<ProxyChannel, 'key' | 'id' | 'header' | 'replyTo' | 'cipher' | 'certificate' | 'lastHeard'>,
 ): ProxyChannel => ({
-  ...made,
+  ...created,
   outstanding: new Map(),
   outstandingBytes: 0,
   answers: new Map(),

@@ -15,7 +15,7 @@ export const isTimesRow = ({ requestId, operation }: SessionRequest): boolean =>
   requestId === 0 && operation === TIMES_ROW_OPERATION
 
 /** Starts timing a request. `receivedAt` is the arrival time of its frame, in monotonic milliseconds. */
-export const timed = (
+export const startTiming = (
   { timed: running }: ProxyChannel,
   request: SessionRequest,
   receivedAt: number,

@@ -29,7 +29,7 @@ import { withinCapacity } from './capacity.ts'
 import { type ChannelServer, type ChannelServerOptions, serveChannels } from '../channel/channel-server.ts'
 import { keepSnapshots } from '@hsmlab/event-store'
 import { refuse } from '@hsmlab/pkcs11'
-import { contentOperations, written } from '../backup/content-operations.ts'
+import { contentOperations, commitEvents } from '../backup/content-operations.ts'
 import { destroySealingKey, type DeviceKeys } from './device-key.ts'
 import { handleAllocator } from '../keys/handle-allocator.ts'
 import { type FormerPeer, type Hsm, type HsmResult, refusal } from './hsm.ts'
@@ -306,7 +306,7 @@ class RunningHsm {
     if (next?.clusterId !== this.#identity.clusterId)
       return refusal('malformed', 'The membership is malformed or belongs to another cluster.')
     const isNewer = (this.#state.membership?.version ?? -1) < next.version
-    const stored = await written(
+    const stored = await commitEvents(
       this.#log,
       isNewer ? [{ type: 'MembershipInstalled', document, signature, membershipVersion: next.version }] : [],
     )
@@ -349,7 +349,7 @@ class RunningHsm {
     this.#closeChannels()
     for (const session of this.#sessions.all()) this.#sessions.remove(session)
     this.core.openKeys.closeAll()
-    const stored = await written(this.#log, this.#isZeroized() ? [] : [{ type: 'HsmZeroized' }])
+    const stored = await commitEvents(this.#log, this.#isZeroized() ? [] : [{ type: 'HsmZeroized' }])
     this.#masking.drop()
     const destroyed = await destroySealingKey(this.#options.home.deviceKey, this.#options.deviceKeys)()
     this.#options.sealer.destroy()

@@ -116,10 +116,10 @@ export const createKeys = async (
   const before = await answered(core, session, request, creation, creation.more)
   if (before !== undefined) return before
   const { user } = session
-  const made = await creation.make()
-  if (E.isLeft(made)) return made
-  const { keys } = made.right
-  const keep = (): Promise<HandlesResult> => keepKeys(core, session, request, made.right, creation.kept)
+  const created = await creation.make()
+  if (E.isLeft(created)) return created
+  const { keys } = created.right
+  const keep = (): Promise<HandlesResult> => keepKeys(core, session, request, created.right, creation.kept)
   const gone = goneSince(core, session, user)
   const [unknown] = keys.flatMap(({ fixed }) => keyTypeRefusal(core.log.state, fixed.CKA_KEY_TYPE) ?? [])
   const refused = unknown === undefined ? gone : E.left(unknown)

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { allowed, type MechanismFunction } from '@hsmlab/crypto'
+import { checkMechanism, type MechanismFunction } from '@hsmlab/crypto'
 import { mayUse, NO_OBJECT } from '@hsmlab/domain/hsm'
 import { type Mechanism, reasonOf, type Rejection } from '@hsmlab/pkcs11'
 import type { HsmCore } from '../device/hsm-core.ts'
@@ -27,7 +27,7 @@ export const useRefusal = (
   fn: MechanismFunction,
   denied: Rejection | undefined,
 ): Rejection | undefined => {
-  const unsuitable = allowed(type, core.mode(), fixed.CKA_KEY_TYPE, fn)
+  const unsuitable = checkMechanism(type, core.mode(), fixed.CKA_KEY_TYPE, fn)
   return unsuitable !== undefined && denied?._tag === 'CKR_KEY_FUNCTION_NOT_PERMITTED'
     ? { ...denied, cure: `The mechanism is refused too. ${reasonOf(unsuitable)}` }
     : (denied ?? unsuitable)

@@ -29,7 +29,7 @@ export type KeyOwnership = Pick<UnsealedKey, 'owner' | 'shares'>
  * New keys belong to the user of the session. They can be shared only with crypto users of this HSM, which also limits
  * the length of the list.
  */
-export const belonging = (
+export const keyOwnership = (
   { log }: HsmCore,
   { user }: Session,
   { sharedWith, quorum }: SharingRequest,
@@ -53,7 +53,7 @@ export const makeSecretKey = (
 ): E.Either<Rejection, UnsealedKey> => {
   const wanted = newSecretKey(request.template, request.mechanism, core.mode())
   if (E.isLeft(wanted)) return wanted
-  const whose = belonging(core, session, request, stamp)
+  const whose = keyOwnership(core, session, request, stamp)
   if (E.isLeft(whose)) return whose
   const handle = core.handles.take(1)
   if (E.isLeft(handle)) return handle
@@ -77,7 +77,7 @@ export const makeKeyPair = async (
 ): Promise<E.Either<Rejection, readonly [UnsealedKey, UnsealedKey]>> => {
   const pair = newKeyPair(request.publicTemplate, request.privateTemplate, request.mechanism, core.mode())
   if (E.isLeft(pair)) return pair
-  const whose = belonging(core, session, request, stamp)
+  const whose = keyOwnership(core, session, request, stamp)
   if (E.isLeft(whose)) return whose
   const taken = core.handles.take(2)
   if (E.isLeft(taken)) return taken

@@ -9,7 +9,7 @@ import { createKeys, type NewKeys } from '../keys/keep-keys.ts'
 import { wipe } from '../keys/key-material.ts'
 import { spendAll } from './key-approvals.ts'
 import { findKey, type FoundKey, routeApprovals, routeRefusal } from './key-routes.ts'
-import { belonging } from '../keys/make-key.ts'
+import { keyOwnership } from '../keys/make-key.ts'
 import type { UnsealedKey } from '../keys/masking-key.ts'
 import type { Handler } from './handler.ts'
 import type { Session } from '../channel/session-table.ts'
@@ -49,7 +49,7 @@ const make = async (
 ): Promise<E.Either<Rejection, NewKeys>> => {
   const stamp = stampNow(core)
   if (E.isLeft(stamp)) return stamp
-  const whose = belonging(core, session, request, stamp.right)
+  const whose = keyOwnership(core, session, request, stamp.right)
   if (E.isLeft(whose)) return whose
   const found = await findKey(core, session, request)
   if (E.isLeft(found)) return found

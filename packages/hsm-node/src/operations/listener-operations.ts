@@ -25,17 +25,17 @@ const issue = (core: HsmCore, listenerKey: Uint8Array): IssuedCertificates | und
   const clusterKey = material === undefined ? undefined : privateBytesOf(material)
   if (clusterKey === undefined || clusterCertificate === undefined) return undefined
   const own = hardware.certifyListener({ clusterKey, clusterCertificate, listenerKey, nowMicros: clock.wallMicros() })
-  const made = { clusterCertificate, certificates: `${own.trimEnd()}\n${clusterCertificate}` }
-  issued.set(core, made)
-  return made
+  const created = { clusterCertificate, certificates: `${own.trimEnd()}\n${clusterCertificate}` }
+  issued.set(core, created)
+  return created
 }
 
 /** Certifies the hsm-node's configured listener key with the cluster's key. A client cannot get any other key certified. */
 export const listenerIdentity = (core: HsmCore): E.Either<Rejection, ListenerIdentity> => {
   if (core.listenerKey === undefined) return NO_LISTENER
-  const made = issue(core, core.listenerKey)
-  if (made === undefined) return NO_CERTIFICATE
-  return E.right({ certificates: made.certificates, mtls: mtlsPolicyOf(core.log.state) })
+  const created = issue(core, core.listenerKey)
+  if (created === undefined) return NO_CERTIFICATE
+  return E.right({ certificates: created.certificates, mtls: mtlsPolicyOf(core.log.state) })
 }
 
 export const certifyListener: Handler<'certifyDoor'> = (core) => whenSettled(core, () => listenerIdentity(core))

@@ -17,8 +17,8 @@ test('any client can store, read, change and delete a certificate, with or witho
   const { client, settled } = cluster
   const stranger = client.openApplication('stranger', { keyAvailabilityCheck: true })
   const user = await cluster.loggedIn()
-  const made = right(await settled(user.createCertificate(certificate('web'))))
-  t.like(made.attributes, {
+  const created = right(await settled(user.createCertificate(certificate('web'))))
+  t.like(created.attributes, {
     CKA_CLASS: 'CKO_CERTIFICATE',
     CKA_CERTIFICATE_TYPE: 0,
     CKA_TOKEN: true,
@@ -28,14 +28,14 @@ test('any client can store, read, change and delete a certificate, with or witho
   t.is(digests(cluster), 1)
 
   const found = right(await settled(stranger.findKeys({ attributes: { CKA_CLASS: 'CKO_CERTIFICATE' } })))
-  t.like(found, [{ key: made, coverage: 'full', holders: 3 }])
-  t.deepEqual(await settled(stranger.getKey(made.handle)), E.right(made))
-  t.deepEqual(await settled(stranger.changeCertificate(made.handle, { CKA_ID: text('1') })), E.right(undefined))
-  t.is(right(await settled(user.getKey(made.handle))).attributes.CKA_ID, text('1'))
+  t.like(found, [{ key: created, coverage: 'full', holders: 3 }])
+  t.deepEqual(await settled(stranger.getKey(created.handle)), E.right(created))
+  t.deepEqual(await settled(stranger.changeCertificate(created.handle, { CKA_ID: text('1') })), E.right(undefined))
+  t.is(right(await settled(user.getKey(created.handle))).attributes.CKA_ID, text('1'))
   t.is(digests(cluster), 1)
 
-  t.deepEqual(await settled(stranger.destroyKey(made.handle)), E.right(undefined))
-  t.like(await settled(user.getKey(made.handle)), { left: { _tag: 'CKR_OBJECT_HANDLE_INVALID' } })
+  t.deepEqual(await settled(stranger.destroyKey(created.handle)), E.right(undefined))
+  t.like(await settled(user.getKey(created.handle)), { left: { _tag: 'CKR_OBJECT_HANDLE_INVALID' } })
   t.is(digests(cluster), 1)
   await cluster.close()
 })
@@ -46,7 +46,7 @@ test('a certificate survives a restart, and reaches an HSM that was offline', as
   const user = await cluster.loggedIn()
   cut.add(2)
   await clock.advance(2000)
-  const made = right(await settled(user.createCertificate(certificate('web'))))
+  const created = right(await settled(user.createCertificate(certificate('web'))))
   t.is(digests(cluster), 2)
   cut.clear()
   await clock.advance(6000)
@@ -56,7 +56,7 @@ test('a certificate survives a restart, and reaches an HSM that was offline', as
     await settled(cluster.open(zone))
   }
   await clock.advance(4000)
-  t.deepEqual(await settled(user.getKey(made.handle)), E.right(made))
+  t.deepEqual(await settled(user.getKey(created.handle)), E.right(created))
   t.is(digests(cluster), 1)
   await cluster.close()
 })

@@ -49,9 +49,9 @@ test("no signature fails during a zone outage, and the zone's HSM catches up aft
   for (let i = 0; i < 40; i += 1) {
     if (i === 10) cut.add(1)
     if (i === 20) {
-      const made = await soon(makePair(application))
-      t.true(E.isRight(made.value))
-      t.true(made.millis <= 1_200)
+      const created = await soon(makePair(application))
+      t.true(E.isRight(created.value))
+      t.true(created.millis <= 1_200)
     }
     if (i === 30) cut.delete(1)
     const { value, millis } = await soon(application.sign(privateKey.handle, mechanism, message))
@@ -176,8 +176,8 @@ test('a search continues past pages without a match, and finds token and session
   const application = await loggedIn()
   const make = async (CKA_TOKEN: boolean, CKA_WRAP: boolean): Promise<KeyHandle> => {
     const template = { CKA_TOKEN, CKA_WRAP, CKA_VALUE_LEN: 16 }
-    const made = await application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag: CKA_TOKEN ? 0 : 1 })
-    return right(made).handle
+    const created = await application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag: CKA_TOKEN ? 0 : 1 })
+    return right(created).handle
   }
   for (let made = 0; made < 1100; made += 100) {
     await settled(Promise.all(Array.from({ length: 100 }, () => make(false, false))))

@@ -13,9 +13,9 @@ const DONE = E.right(undefined)
 
 const makeAes = async ({ settled }: RealCluster, application: Application): Promise<KeyHandle> => {
   const template = { CKA_TOKEN: true, CKA_VALUE_LEN: 32, CKA_ENCRYPT: true }
-  const made = await settled(application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 }))
-  if (E.isLeft(made)) throw new Error(made.left.message)
-  return made.right.handle
+  const created = await settled(application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 }))
+  if (E.isLeft(created)) throw new Error(created.left.message)
+  return created.right.handle
 }
 
 const digests = ({ hsms }: RealCluster): number => new Set(hsms.map((hsm) => hsm.describe().digest)).size

@@ -9,10 +9,10 @@ export const natsCa = async (root: string): Promise<NatsCa> => {
   const [keyPath, certificatePath] = [join(root, 'nats', 'ca', 'ca.key'), join(root, 'nats', 'ca', 'ca.crt')]
   const [privateKey, certificate] = [await readFileIfAny(keyPath), await readFileIfAny(certificatePath)]
   if (privateKey !== undefined && certificate !== undefined) return { privateKey, certificate }
-  const made = createCa('hsmlab NATS CA', systemClock.wallMicros())
-  await writeSecretFile(keyPath, made.privateKey)
-  await writeCertificate(certificatePath, made.certificate)
-  return made
+  const created = createCa('hsmlab NATS CA', systemClock.wallMicros())
+  await writeSecretFile(keyPath, created.privateKey)
+  await writeCertificate(certificatePath, created.certificate)
+  return created
 }
 
 /** Writes a new key, and a certificate for `names`, to a NATS server's folder. */

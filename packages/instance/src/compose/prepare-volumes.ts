@@ -97,8 +97,8 @@ export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFa
     existsSync(servicePaths(volumeOf(volumes, service), service).credentials)
   const orphan = instance.isNew ? instance.services.find(isServed) : undefined
   if (orphan !== undefined) {
-    const cure = 'Restore it, or remove all data with: docker compose down --volumes'
-    const message = `The operator's volume with the keys is empty, and that of ${titleOf(orphan)} is not. ${cure}`
+    const fix = 'Restore it, or remove all data with: docker compose down --volumes'
+    const message = `The operator's volume with the keys is empty, and that of ${titleOf(orphan)} is not. ${fix}`
     return E.left({ _tag: 'ServiceFailed', message })
   }
   try {

@@ -6,11 +6,11 @@ import type { Problem } from '@hsmlab/protocol/local'
 export const dataFolderProblem = async (dataDirectory: string): Promise<Problem | undefined> => {
   const usable = await usableFolder(dataDirectory)
   if (E.isRight(usable)) return undefined
-  const cure = /\((?:ENOSPC|EDQUOT)\)$/.test(usable.left)
+  const fix = /\((?:ENOSPC|EDQUOT)\)$/.test(usable.left)
     ? 'Make room, or name another folder with --data.'
     : 'Name another folder with --data, or HSMLAB_DATA.'
   return {
     code: 'DataFolderUnusable',
-    message: `The data folder ${dataDirectory} cannot be used: ${usable.left}. ${cure}`,
+    message: `The data folder ${dataDirectory} cannot be used: ${usable.left}. ${fix}`,
   }
 }

@@ -199,9 +199,9 @@ const openKeys = async (
  * keys is left unchanged.
  */
 export const openInstance = async (
-  ...asked: Parameters<typeof openKeys>
+  ...args: Parameters<typeof openKeys>
 ): Promise<E.Either<FolderFailure, Instance>> => {
-  const opened = await openKeys(...asked)
+  const opened = await openKeys(...args)
   if (E.isLeft(opened)) return opened
   const roots = await openHardwareRoots(opened.right.paths.hardware, systemClock.wallMicros())()
   return E.isLeft(roots) ? roots : E.right({ ...opened.right, roots: roots.right })

@@ -26,10 +26,10 @@ export const fits = (hello: LinkHello, version: string, nowMicros: number): E.Ei
 
 /** The invitation of a token's secret, if it can be used now. */
 export const invitationOf = (roster: Roster, secret: string, nowMicros: number): E.Either<LocalError, Invitation> => {
-  const cure = 'Make another one where the instance runs: hsmlab invite SERVICE'
+  const fix = 'Make another one where the instance runs: hsmlab invite SERVICE'
   const found = roster.invitations.find(({ secretHash }) => secretHash === hashOf(secret))
-  if (found === undefined) return refuse('TokenUnknown', `The operator does not know this token. ${cure}`)
-  if (found.isUsed) return refuse('TokenUsed', `This token has been used, and a token works once. ${cure}`)
+  if (found === undefined) return refuse('TokenUnknown', `The operator does not know this token. ${fix}`)
+  if (found.isUsed) return refuse('TokenUsed', `This token has been used, and a token works once. ${fix}`)
   if (found.untilMicros >= nowMicros) return E.right(found)
-  return refuse('TokenExpired', `This token expired at ${isoTime(found.untilMicros)}. ${cure}`)
+  return refuse('TokenExpired', `This token expired at ${isoTime(found.untilMicros)}. ${fix}`)
 }

@@ -65,8 +65,8 @@ const folderOf = async (host: JoiningHost, text: string | undefined): CallResult
   const before = await readJoined(root)
   if (E.isLeft(before)) return before
   if (token === undefined) {
-    const cure = 'Give a token. Where the instance runs, this prints one: hsmlab invite SERVICE'
-    return before.right ? E.right(before.right) : refuse('TokenMissing', `Nothing has joined with ${root}. ${cure}`)
+    const fix = 'Give a token. Where the instance runs, this prints one: hsmlab invite SERVICE'
+    return before.right ? E.right(before.right) : refuse('TokenMissing', `Nothing has joined with ${root}. ${fix}`)
   }
   if (before.right === undefined) return redeem(host, token.right)
   const folder = before.right
@@ -79,8 +79,8 @@ const folderOf = async (host: JoiningHost, text: string | undefined): CallResult
     return folderOf(host, text)
   }
   if (folder.invitation === hashOf(token.right.secret)) return E.right(folder)
-  const cure = 'Start it without a token, or choose another folder with --data.'
-  return refuse('FolderInUse', `${root} is the data folder of ${folder.title}. ${cure}`)
+  const hint = 'Start it without a token, or choose another folder with --data.'
+  return refuse('FolderInUse', `${root} is the data folder of ${folder.title}. ${hint}`)
 }
 
 /** On this host, commands can only stop the service and set up a shell. All other commands need the operator. */
@@ -92,9 +92,9 @@ const controlHandlers = (
   stop: () => void,
 ) => {
   const { title, operator } = credentials
-  const cure = 'Run the command there, or set HSMLAB_URL and HSMLAB_API_TOKEN, and leave out --data.'
+  const fix = 'Run the command there, or set HSMLAB_URL and HSMLAB_API_TOKEN, and leave out --data.'
   const elsewhere = async () =>
-    refuse('OperatorElsewhere', `${root} has only ${title}. The operator runs on ${operator.host}. ${cure}`)
+    refuse('OperatorElsewhere', `${root} has only ${title}. The operator runs on ${operator.host}. ${fix}`)
   return {
     ...Object.fromEntries(Object.keys(CONTROL_METHODS).map((method) => [method, elsewhere])),
     env: async () => {

@@ -10,7 +10,7 @@ import { saveState } from '../saved-state/save.ts'
 import { loanOf, startLoan } from './start-loan.ts'
 
 /** A run: its instance, the options of that instance, and what it does with each further instance. */
-export type Run = Readonly<{
+export type LendingRun = Readonly<{
   host: Host
   options: PrivateOptions
   openHost: () => Host
@@ -26,7 +26,7 @@ const CHECKPOINT = { name: 'loan' }
  * The policy of `hsmlab run`. The first borrower without options of its own gets the run's instance, which is reset when it is returned.
  * Every other borrower gets a further instance at once. That instance starts from the state that the run's instance had before the loan.
  */
-export const lendInParallel = ({ host, options, openHost, watch }: Run): Lend => {
+export const lendInParallel = ({ host, options, openHost, watch }: LendingRun): Lend => {
   /** Is set while the run's instance is lent. */
   let stateBeforeLoan: string | undefined
   let saves = 0

@@ -70,10 +70,10 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
   const isLost = ({ service, title, isElsewhere }: Member): boolean =>
     isElsewhere && away.includes(title) && (service.place === 'region' || service.place === 'controller')
   const cannotLook = options.fixtures === undefined && links.members().some(isLost)
-  const made = await setUp(cannotLook ? { ...options, empty: true } : options, deps, remote.apis)
-  if (E.isLeft(made)) {
+  const created = await setUp(cannotLook ? { ...options, empty: true } : options, deps, remote.apis)
+  if (E.isLeft(created)) {
     await close()
-    return made
+    return created
   }
   await writeInstanceFile(root, file())
   links.onChange(() => {
@@ -82,5 +82,5 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     )
   })
   links.acceptTokens()
-  return E.right({ readyMade: made.right, close })
+  return E.right({ readyMade: created.right, close })
 }

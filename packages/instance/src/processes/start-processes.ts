@@ -215,8 +215,8 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
     root,
     console: options.console,
     runMode: 'processes',
-    onChaos: (made) => {
-      chaos = made
+    onChaos: (created) => {
+      chaos = created
     },
     links,
     powerOf: (service) => powers.get(service),

@@ -17,7 +17,7 @@ const POLL_MILLIS = 10
 /** Clients connect within milliseconds. The limit is short, because a broken HSM never connects. */
 const CONNECT_MILLIS_MAX = 2000
 /** Polls less often when changes are announced. */
-const TOLD_POLL_MILLIS = 100
+const SLOW_POLL_MILLIS = 100
 
 export type ReadyMadeDeps = Readonly<{
   clock: Clock
@@ -62,7 +62,7 @@ const nextChange = ({ clock, onChange }: ReadyMadeDeps): Promise<void> =>
       resolve()
     }
     const end = onChange?.(settle)
-    const cancel = clock.after(onChange === undefined ? POLL_MILLIS : TOLD_POLL_MILLIS, settle)
+    const cancel = clock.after(onChange === undefined ? POLL_MILLIS : SLOW_POLL_MILLIS, settle)
   })
 
 const isSettled = ({ State }: DescribedCluster): boolean =>
@@ -111,10 +111,10 @@ export const customerCa = async (dataDirectory: string, nowMicros: number) => {
   const certificate = await readFileIfAny(paths.certificate)
   const privateKey = await readFileIfAny(paths.privateKey)
   if (certificate !== undefined && privateKey !== undefined) return { certificate, privateKey }
-  const made = createCustomerCa(nowMicros)
-  await writeSecretFile(paths.privateKey, made.privateKey)
-  await writeCertificate(paths.certificate, made.certificate)
-  return made
+  const created = createCustomerCa(nowMicros)
+  await writeSecretFile(paths.privateKey, created.privateKey)
+  await writeCertificate(paths.certificate, created.certificate)
+  return created
 }
 
 const existingOrNew = async (deps: StepContext): Step<DescribedCluster> => {
@@ -214,8 +214,8 @@ const activate = async (deps: StepContext, { ClusterId }: DescribedCluster): Ste
       const activated = await asked(step, tool.call('activate', { password: password(READY_MADE.admin.password) }))
       if (E.isLeft(activated)) return activated
     }
-    const made = await makeCryptoUser(tool)
-    if (E.isLeft(made)) return made
+    const created = await makeCryptoUser(tool)
+    if (E.isLeft(created)) return created
   } finally {
     tool.close()
   }

@@ -4,7 +4,7 @@ import { CLOUDTRAIL } from '@hsmlab/aws-cloudtrail'
 import { VAULT_DAMAGED } from '@hsmlab/controller'
 import {
   describeOpenFailure,
-  folding,
+  startFold,
   type GappedLog,
   type HasSha256,
   inspectLog,
@@ -75,7 +75,7 @@ export const planRepair = async (
     return E.right({ ...planned, payloads: undefined, lost, dropped: 0, isLossUnknown })
   }
 
-  const started = await inspectLog(env, { identity, macKey, replay: folding(fold).replay })()
+  const started = await inspectLog(env, { identity, macKey, replay: startFold(fold).replay })()
   const salvaged = await salvageState(env, { identity, macKey, fold })
   if (E.isLeft(salvaged)) return logFailure(identity, salvaged.left)
   const { payloads: sound, lost, dropped, isLossUnknown } = salvaged.right

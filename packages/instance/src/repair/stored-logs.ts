@@ -99,11 +99,11 @@ const withoutRegion = async (root: string): Promise<E.Either<LocalError, never>>
     const message = `The keys in ${keys} cannot be read. If an older hsmlab made the folder, start this one on it once.`
     return E.left({ code: 'KeysUnreadable', message })
   }
-  const cure =
+  const fix =
     "Repair the region's logs on its data folder. For the controller's log, name that folder with --region-data."
   return E.left({
     code: 'KeptElsewhere',
-    message: `${root} does not have the region's logs, which record repairs. ${cure}`,
+    message: `${root} does not have the region's logs, which record repairs. ${fix}`,
   })
 }
 
@@ -129,8 +129,8 @@ export const storedLogs = async (
     if (await hasDamagedKeys(dataDirectory, name, log, is)) return E.left({ code: 'KeysUnreadable', message })
   }
   const rootKey = fromBase64(keys.rootKey)
-  const made = REGION_LOGS.filter((name) => existsSync(paths.regionLog(name)) || named.includes(name))
-  const ofRegion = made.map((identity): StoredLog => {
+  const created = REGION_LOGS.filter((name) => existsSync(paths.regionLog(name)) || named.includes(name))
+  const ofRegion = created.map((identity): StoredLog => {
     const [service, folder] = [serviceNamed(identity), paths.regionLog(identity)]
     const macKey = logMacKey(primitives, rootKey, identity)
     return {

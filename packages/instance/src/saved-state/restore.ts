@@ -49,8 +49,8 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
     message: `hsmlab cannot start from ${file}: ${why}. Name a file that hsmlab save has written.`,
   })
   if ((await readdir(dataDirectory)).some(isState)) {
-    const cure = 'Start on that data without --from, name a new folder with --data, or remove it with: hsmlab reset'
-    return { code: 'DataFolderNotEmpty', message: `--from does not overwrite the data in ${dataDirectory}. ${cure}` }
+    const fix = 'Start on that data without --from, name a new folder with --data, or remove it with: hsmlab reset'
+    return { code: 'DataFolderNotEmpty', message: `--from does not overwrite the data in ${dataDirectory}. ${fix}` }
   }
   await mkdir(draft, { mode: 0o700 })
   const manifest = await unpack(file, draft)

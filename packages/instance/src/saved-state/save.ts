@@ -127,10 +127,10 @@ export const saveState = async (options: SaveOptions): Promise<E.Either<Problem,
   }
   const elsewhere = await servicesElsewhere(dataDirectory)
   if (elsewhere.length > 0) {
-    const cure = 'To back it up, stop all services, and copy the data folder or volume of each.'
+    const fix = 'To back it up, stop all services, and copy the data folder or volume of each.'
     return refuse(
       'KeptElsewhere',
-      `These services keep their data on other hosts or volumes: ${elsewhere.join(', ')}. ${cure}`,
+      `These services keep their data on other hosts or volumes: ${elsewhere.join(', ')}. ${fix}`,
     )
   }
   if (isState(relative(dataDirectory, file).split(sep)[0] ?? '')) {

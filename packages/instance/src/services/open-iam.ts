@@ -30,7 +30,7 @@ export const openIam = async (
   iam: Iam,
   ownKey: InternalAccessKey | undefined,
   sessions: Sessions,
-  made: Directory,
+  created: Directory,
   logger: Logger,
 ): Promise<Access> => {
   const { iamAccess, warnOfKeys, withOwnKey } = await import('@hsmlab/aws-front')
@@ -39,5 +39,5 @@ export const openIam = async (
     warnOfKeys(logger, `arn:aws:iam::${account}:${kind}/${name}`, policies.flat())
   }
   const known = ownKey === undefined ? iam : withOwnKey(iam, ownKey, READY_MADE.account)
-  return iamAccess({ clock: systemClock, sign: awsRequestSigner, sessions }, known, made)
+  return iamAccess({ clock: systemClock, sign: awsRequestSigner, sessions }, known, created)
 }

@@ -133,7 +133,7 @@ export const openLedger = async (
   }
 
   return E.right({
-    admit: (...asked) => inTurn(() => admit(...asked)),
+    admit: (...args) => inTurn(() => admit(...args)),
     advance: (title, watermark) =>
       inTurn(async () => {
         const entry = entries.get(title)

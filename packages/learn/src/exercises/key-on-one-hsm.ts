@@ -1,4 +1,4 @@
-import { type Exercise, keyMade, whatOf } from '../progress.ts'
+import { type Exercise, createdKey, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 import { areKilled } from './faults.ts'
 
@@ -25,9 +25,9 @@ ${AS_USER} key generate-symmetric aes --label lonely --key-length-bytes 32
 configure-cli --enable-key-availability-check`,
       look: 'hsmlab status',
       done: (action, { faults }) => {
-        const made = keyMade(action, 'lonely')
-        return made !== undefined && areKilled(faults, ...ZONES)
-          ? `Key ${made.label} is on ${action.log} only`
+        const created = createdKey(action, 'lonely')
+        return created !== undefined && areKilled(faults, ...ZONES)
+          ? `Key ${created.label} is on ${action.log} only`
           : undefined
       },
     },

@@ -1,4 +1,4 @@
-import { type Exercise, kmsKeyMade, readRefused, type Step, whatOf } from '../progress.ts'
+import { type Exercise, createdKmsKeyArn, readRefused, type Step, whatOf } from '../progress.ts'
 import { AWS } from './commands.ts'
 
 /** Waits for the key store of the first step's key. */
@@ -22,7 +22,7 @@ store=$(${AWS} kms describe-key --key-id alias/hsmlab --query KeyMetadata.Custom
 key=$(${AWS} kms create-key --description learn-letter --origin AWS_CLOUDHSM --custom-key-store-id $store \\
   --query KeyMetadata.Arn --output text)
 ${AWS} kms encrypt --key-id $key --plaintext fileb://letter.txt --query CiphertextBlob --output text | base64 -d > letter.sealed`,
-      done: (action) => kmsKeyMade(action, 'learn-letter'),
+      done: (action) => createdKmsKeyArn(action, 'learn-letter'),
     },
     {
       title: 'Disconnect the key store',

@@ -1,4 +1,4 @@
-import { type Exercise, keyMade, signedWith, whatOf } from '../progress.ts'
+import { type Exercise, createdKey, signedWith, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 import { areKilled } from './faults.ts'
 
@@ -48,8 +48,8 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
       text: 'Two HSMs must have it before you may use it. Two are left.',
       command: `${AS_USER} key generate-symmetric aes --label away --key-length-bytes 32`,
       done: (action, { faults }) => {
-        const made = keyMade(action, 'away')
-        return made !== undefined && areKilled(faults, ZONE) ? `Key ${made.label}` : undefined
+        const created = createdKey(action, 'away')
+        return created !== undefined && areKilled(faults, ZONE) ? `Key ${created.label}` : undefined
       },
     },
     {

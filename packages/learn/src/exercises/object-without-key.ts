@@ -1,4 +1,4 @@
-import { type Exercise, kmsKeyMade, readRefused, whatOf } from '../progress.ts'
+import { type Exercise, createdKmsKeyArn, readRefused, whatOf } from '../progress.ts'
 import { AWS } from './commands.ts'
 
 export const objectWithoutKey: Exercise = {
@@ -10,7 +10,7 @@ export const objectWithoutKey: Exercise = {
       title: 'Make a key',
       text: 'KMS keeps this one in HSMs of AWS.',
       command: `key=$(${AWS} kms create-key --description learn-diary --query KeyMetadata.Arn --output text)`,
-      done: (action) => kmsKeyMade(action, 'learn-diary'),
+      done: (action) => createdKmsKeyArn(action, 'learn-diary'),
     },
     {
       title: 'Store an object under it',

@@ -1,4 +1,4 @@
-import { type Exercise, keyMade, userCreated, whatOf } from '../progress.ts'
+import { type Exercise, createdKey, userCreated, whatOf } from '../progress.ts'
 import { AS_ADMIN, AS_USER } from './commands.ts'
 
 export const readTheAudit: Exercise = {
@@ -27,8 +27,8 @@ export const readTheAudit: Exercise = {
 ${AS_USER} key generate-symmetric aes --label $name --key-length-bytes 32`,
       look: 'hsmlab audit show | grep -A 9 CN_GENERATE_KEY',
       done: (action) => {
-        const made = keyMade(action, 'trace')
-        return made && `Key ${made.label}`
+        const created = createdKey(action, 'trace')
+        return created && `Key ${created.label}`
       },
     },
     {
@@ -37,9 +37,9 @@ ${AS_USER} key generate-symmetric aes --label $name --key-length-bytes 32`,
       command: `${AS_USER} key delete --filter attr.label=$name`,
       look: 'hsmlab audit verify',
       done: (action, { ticked }) => {
-        const made = whatOf(ticked[2], 'KeyMade')
-        return made !== undefined && whatOf(action, 'KeyDeleted')?.handle === made.handle
-          ? `Key ${made.label} is gone`
+        const created = whatOf(ticked[2], 'KeyMade')
+        return created !== undefined && whatOf(action, 'KeyDeleted')?.handle === created.handle
+          ? `Key ${created.label} is gone`
           : undefined
       },
     },

@@ -1,4 +1,4 @@
-import { clusterStarted, type Exercise, keyMade, onCluster, whatOf } from '../progress.ts'
+import { clusterStarted, type Exercise, createdKey, onCluster, whatOf } from '../progress.ts'
 import { AS_USER, AWS } from './commands.ts'
 
 export const restoreABackup: Exercise = {
@@ -13,8 +13,8 @@ export const restoreABackup: Exercise = {
       command: `name=precious-$RANDOM
 ${AS_USER} key generate-symmetric aes --label $name --key-length-bytes 32`,
       done: (action) => {
-        const made = keyMade(action, 'precious')
-        return made && `Key ${made.label}`
+        const created = createdKey(action, 'precious')
+        return created && `Key ${created.label}`
       },
     },
     {
@@ -30,9 +30,9 @@ ${AWS} cloudhsmv2 create-hsm --cluster-id $cluster --availability-zone us-east-1
       text: 'All HSMs of the cluster delete it permanently.',
       command: `${AS_USER} key delete --filter attr.label=$name`,
       done: (action, { ticked: [first] }) => {
-        const made = whatOf(first, 'KeyMade')
-        return made !== undefined && whatOf(action, 'KeyDeleted')?.handle === made.handle
-          ? `Key ${made.label} is gone`
+        const created = whatOf(first, 'KeyMade')
+        return created !== undefined && whatOf(action, 'KeyDeleted')?.handle === created.handle
+          ? `Key ${created.label} is gone`
           : undefined
       },
     },

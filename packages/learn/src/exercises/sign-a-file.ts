@@ -1,4 +1,4 @@
-import { type Exercise, keyMade, whatOf } from '../progress.ts'
+import { type Exercise, createdKey, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 
 export const signAFile: Exercise = {
@@ -13,8 +13,8 @@ export const signAFile: Exercise = {
 ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $name --private-label $name \\
   --public-attributes verify=true --private-attributes sign=true`,
       done: (action) => {
-        const made = keyMade(action, 'contract')
-        return made?.isPrivate === true ? `Key ${made.label}` : undefined
+        const created = createdKey(action, 'contract')
+        return created?.isPrivate === true ? `Key ${created.label}` : undefined
       },
     },
     {
@@ -33,9 +33,9 @@ ${AS_USER} key generate-asymmetric-pair ec --curve secp256r1 --public-label $nam
 ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=private-key \\
   --hash-function sha256 --data-path contract.txt`,
       done: (action, { ticked: [pair] }) => {
-        const made = whatOf(pair, 'KeyMade')
-        return made !== undefined && whatOf(action, 'Signed')?.handle === made.handle
-          ? `signed with ${made.label}`
+        const created = whatOf(pair, 'KeyMade')
+        return created !== undefined && whatOf(action, 'Signed')?.handle === created.handle
+          ? `signed with ${created.label}`
           : undefined
       },
     },

@@ -1,7 +1,7 @@
 import type { ExecutionContext } from 'ava'
 import type { ClusterMode } from '@hsmlab/crypto'
 import { execute } from '@hsmlab/ports/programs'
-import { type House, LINUX, openHouse, type System, type Way } from '../support/house.ts'
+import { type TokenServer, LINUX, openTokenServer, type System, type TransportKind } from '../support/house.ts'
 import { compile, compileModule, requireModule } from '../support/native.ts'
 import { type Command, type ScriptedProgram, startScripted } from '../support/script.ts'
 
@@ -52,8 +52,12 @@ export const PIN = 'user1:password1'
 
 export type Variables = Readonly<Record<string, string>>
 
-export const houseFor = (t: ExecutionContext, rig: Rig, way: Way, mode: ClusterMode = 'FIPS'): Promise<House> =>
-  openHouse(t, mode, way, rig)
+export const houseFor = (
+  t: ExecutionContext,
+  rig: Rig,
+  transportKind: TransportKind,
+  mode: ClusterMode = 'FIPS',
+): Promise<TokenServer> => openTokenServer(t, mode, transportKind, rig)
 
 /** Starts native/p11-script.c. `cwd` is a Linux path. */
 export const startIn = async (

@@ -115,35 +115,38 @@ export const connectionsContract = (build: Build): void => {
     }),
   )
 
-  testOverBoth('threads share one connection, and each gets the responses to its own requests', async (t, rig, way) => {
-    const house = await houseFor(t, rig, way)
-    await t.notThrowsAsync(linesOf(rig, await rig.command('threads'), house.env, '200'))
-    t.is(house.connections(), 1)
-  })
+  testOverBoth(
+    'threads share one connection, and each gets the responses to its own requests',
+    async (t, rig, transportKind) => {
+      const tokenServer = await houseFor(t, rig, transportKind)
+      await t.notThrowsAsync(linesOf(rig, await rig.command('threads'), tokenServer.env, '200'))
+      t.is(tokenServer.connections(), 1)
+    },
+  )
 
-  testOverBoth('threads that retry continue after an hsmlab restart', async (t, rig, way) => {
-    const house = await houseFor(t, rig, way)
-    const threads = linesOf(rig, await rig.command('threads'), house.env, '1200', 'retry')
+  testOverBoth('threads that retry continue after an hsmlab restart', async (t, rig, transportKind) => {
+    const tokenServer = await houseFor(t, rig, transportKind)
+    const threads = linesOf(rig, await rig.command('threads'), tokenServer.env, '1200', 'retry')
     const restarts = async (): Promise<void> => {
       for (let i = 0; i < 3; i += 1) {
-        const before = house.messages()
-        while (house.messages() < before + 150) await setTimeout(10)
-        await house.stop()
-        await house.start()
+        const before = tokenServer.messages()
+        while (tokenServer.messages() < before + 150) await setTimeout(10)
+        await tokenServer.stop()
+        await tokenServer.start()
       }
     }
     await t.notThrowsAsync(Promise.all([threads, restarts()]))
-    t.is(house.connections(), 4)
+    t.is(tokenServer.connections(), 4)
   })
 
-  testOverBoth('a call without a response times out, and the next call succeeds', async (t, rig, way) => {
-    const house = await houseFor(t, rig, way)
-    const program = await startIn(t, rig, house.env, { module: await rig.withShortTimeout() })
+  testOverBoth('a call without a response times out, and the next call succeeds', async (t, rig, transportKind) => {
+    const tokenServer = await houseFor(t, rig, transportKind)
+    const program = await startIn(t, rig, tokenServer.env, { module: await rig.withShortTimeout() })
     await program.done('initialize')
     const session = await program.done('open', 1)
-    house.ignore(true)
+    tokenServer.ignore(true)
     t.is(await program.code('info', session), 'CKR_DEVICE_ERROR')
-    house.ignore(false)
+    tokenServer.ignore(false)
     t.is(await program.code('info', session), 'CKR_OK')
   })
 

@@ -6,7 +6,7 @@ import { makeFolder, native } from '../support/native.ts'
 import { BAD_PARAMETER, BAD_VALUE, FUNCTIONS, MEMBERS, type Outcome, type Row } from '../support/pointer-table.ts'
 import { type Build, houseFor, linesOf, withRig } from './build.ts'
 
-type Declared = Readonly<{ name: string; isSupported: boolean; parameters: ReadonlyArray<string> }>
+type FunctionDeclaration = Readonly<{ name: string; isSupported: boolean; parameters: ReadonlyArray<string> }>
 /** `outcome.isActive` applies only when `isNull` is true. */
 type Case = Readonly<{ row: Row; call: string; outcome: Outcome; isNull: boolean }>
 
@@ -14,7 +14,7 @@ const POINTER = /<[^>]+>/g
 const header = (): string => readFileSync(join(native, 'pkcs11.h'), 'utf8')
 const isPointer = (parameter: string): boolean => /\*|CK_NOTIFY/.test(parameter)
 
-const declaredFunctions = (): ReadonlyArray<Declared> =>
+const declaredFunctions = (): ReadonlyArray<FunctionDeclaration> =>
   [...header().matchAll(/(YES|NO)\((C_\w+), \(([^)]*)\)\)/g)].map(([, support, name = '', parameters = '']) => ({
     name,
     isSupported: support === 'YES',
@@ -45,7 +45,7 @@ const hollow = (name: string, parameter: string): ReadonlyArray<readonly [string
   return ['no_value', 'no_inner_template', 'no_inner_value'].map((template) => [template, BAD_VALUE])
 }
 
-const casesOfFunction = ({ name, isSupported, parameters }: Declared): ReadonlyArray<Case> => {
+const casesOfFunction = ({ name, isSupported, parameters }: FunctionDeclaration): ReadonlyArray<Case> => {
   if (!isSupported) {
     const text = `${name}(${parameters.map((each) => (isPointer(each) ? '<(void *)out>' : '1')).join(', ')})`
     const code = 'CKR_FUNCTION_NOT_SUPPORTED'
@@ -94,11 +94,11 @@ export const pointersContract = (build: Build): void => {
       const folder = makeFolder(t)
       writeFileSync(join(folder, 'cases.h'), cases.map(statementOf).join(''))
       // FIPS clusters do not support Ed25519.
-      const house = await houseFor(t, rig, 'socket', 'NON_FIPS')
-      const lines = await linesOf(rig, await rig.command('pointers', '-I', folder), house.env)
+      const tokenServer = await houseFor(t, rig, 'socket', 'NON_FIPS')
+      const lines = await linesOf(rig, await rig.command('pointers', '-I', folder), tokenServer.env)
       t.is(lines.length, cases.length)
       // The program detects an active operation by starting another one.
-      const unheard = house.refusals.filter((line) => !line.includes('CKR_OPERATION_ACTIVE'))
+      const unheard = tokenServer.refusals.filter((line) => !line.includes('CKR_OPERATION_ACTIVE'))
       for (const [place, { call, outcome, isNull }] of cases.entries()) {
         const [code, state, objects] = lines[place]?.split(' ') ?? []
         t.is(nameOf(CKR, Number(code)), outcome.code, call)

@@ -40,7 +40,7 @@ export const checkParameters = async (t: ExecutionContext, rig: Rig, env: Variab
 export const programsContract = (build: Build): void => {
   overBoth(build)(
     'questions for a length end nothing, wrong calls end their operation and make nothing, shared sessions recover',
-    async (t, rig, way) => checkWrongCalls(t, rig, (await houseFor(t, rig, way)).env),
+    async (t, rig, transportKind) => checkWrongCalls(t, rig, (await houseFor(t, rig, transportKind)).env),
   )
 
   test(

@@ -19,7 +19,7 @@ const listen = async (serve: (socket: Socket) => void): Promise<Readonly<{ port:
 }
 
 /** Sends a command to pipe-relay.mjs and resolves when it has completed. */
-type Order = (...words: ReadonlyArray<string | number>) => Promise<void>
+type Order = (...args: ReadonlyArray<string | number>) => Promise<void>
 
 const startRelay = async (wine: Wine, node: string): Promise<Order> => {
   let welcome: (socket: Socket) => void
@@ -28,8 +28,8 @@ const startRelay = async (wine: Wine, node: string): Promise<Order> => {
   const { ended } = wine.start(node, [wine.path(join(testNative, 'pipe-relay.mjs')), String(port)])
   const socket = await Promise.race([control, ended.then(({ text }) => Promise.reject(new Error(text)))])
   const answers = createInterface({ input: socket.on('error', () => undefined) })[Symbol.asyncIterator]()
-  return async (...words) => {
-    socket.write(`${words.join(' ')}\n`)
+  return async (...args) => {
+    socket.write(`${args.join(' ')}\n`)
     await answers.next()
   }
 }

@@ -15,11 +15,11 @@ import { makeIdentity } from './identity.ts'
 import { makeFolder } from './native.ts'
 
 /** How programs connect to hsmlab: locally, or from another host. */
-export const WAYS = ['socket', 'network'] as const
-export type Way = (typeof WAYS)[number]
+export const TRANSPORT_KINDS = ['socket', 'network'] as const
+export type TransportKind = (typeof TRANSPORT_KINDS)[number]
 
 /** A soft cluster behind a PKCS#11 socket, with a server that can be stopped and restarted. */
-export type House = Readonly<{
+export type TokenServer = Readonly<{
   socket: string
   /** The environment variables that point the module at the server. */
   env: Readonly<Record<string, string>>
@@ -58,7 +58,7 @@ const replaceRefusal = (frame: Uint8Array, make: () => WireRefusal): Uint8Array 
 }
 
 export type Transport = Readonly<{
-  env: House['env']
+  env: TokenServer['env']
   open: (serve: ByteServer) => Promise<E.Either<unknown, SocketListener>>
 }>
 
@@ -97,15 +97,15 @@ const tlsTransport = (folder: string, { path }: System): Transport => {
   }
 }
 
-export const openHouse = async (
+export const openTokenServer = async (
   t: ExecutionContext,
   mode: ClusterMode = 'FIPS',
-  way: Way = 'socket',
+  transportKind: TransportKind = 'socket',
   system: System = LINUX,
-): Promise<House> => {
+): Promise<TokenServer> => {
   const folder = makeFolder(t)
   const socket = join(folder, 'pkcs11.sock')
-  const transport = way === 'network' ? tlsTransport(folder, system) : system.here(socket)
+  const transport = transportKind === 'network' ? tlsTransport(folder, system) : system.here(socket)
   const engine = opensslEngine({ workers: 1 })
   const users: Record<string, string> = { user1: 'password1' }
   const cluster = softCluster({ engine, randomBytes: systemRandom.bytes, users, mode, clusterId: 'cluster-a' })

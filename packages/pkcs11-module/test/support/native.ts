@@ -26,8 +26,8 @@ export const compileWith = (compiler: Program, name: string, ...options: Readonl
   const how = [compiler, name, ...options].join(' ')
   const program = ownProgram(join(folder, `${compiled.size}-${name}`))
   const run = async (): Promise<Program> => {
-    const words = ['-std=c11', '-Wall', '-Wextra', '-Werror', '-g', '-pthread', '-o', program]
-    await execute(compiler, [...words, ...options])
+    const args = ['-std=c11', '-Wall', '-Wextra', '-Werror', '-g', '-pthread', '-o', program]
+    await execute(compiler, [...args, ...options])
     return program
   }
   const known = compiled.get(how) ?? run()

@@ -8,11 +8,11 @@ import { compile } from './native.ts'
 /** A program that has loaded the module and calls it on command. */
 export type ScriptedProgram = Readonly<{
   /** Returns a call's output followed by its return value, or an empty list if the program exited without a response. */
-  say: (...words: ReadonlyArray<string | number>) => Promise<ReadonlyArray<string>>
+  say: (...args: ReadonlyArray<string | number>) => Promise<ReadonlyArray<string>>
   /** The return value. */
-  code: (...words: ReadonlyArray<string | number>) => Promise<string>
+  code: (...args: ReadonlyArray<string | number>) => Promise<string>
   /** Returns the output of a call that must succeed. */
-  done: (...words: ReadonlyArray<string | number>) => Promise<string>
+  done: (...args: ReadonlyArray<string | number>) => Promise<string>
   /** The program's standard error. It is complete after `end`. */
   told: () => string
   /** Lets the program exit and returns its exit code. */
@@ -27,8 +27,8 @@ export type Command = Readonly<{ program: Program; words: ReadonlyArray<string>;
 /** `command` runs native/p11-script.c. */
 export const startScripted = (t: ExecutionContext, { program, words, ...options }: Command): ScriptedProgram => {
   const child = spawn(program, words, options)
-  let told = ''
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (told += text))
+  let output = ''
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (output += text))
   const exited = once(child, 'close').then(([status]) => status as number | null)
   t.teardown(() => child.kill('SIGKILL'))
   const answers = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
@@ -42,10 +42,10 @@ export const startScripted = (t: ExecutionContext, { program, words, ...options 
     code: async (...said) => codeName((await say(...said)).at(-1)),
     done: async (...said) => {
       const answer = await say(...said)
-      t.is(codeName(answer.at(-1)), 'CKR_OK', `${said.join(' ')}\n${told}`)
+      t.is(codeName(answer.at(-1)), 'CKR_OK', `${said.join(' ')}\n${output}`)
       return answer.slice(0, -1).join(' ')
     },
-    told: () => told,
+    told: () => output,
     end: () => {
       child.stdin.end()
       return exited

@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { GenerateOptions } from '@hsmlab/client'
-import { allowed, type KeyTypeName, mechanismFacts, type ClusterMode } from '@hsmlab/crypto'
+import { checkMechanism, type KeyTypeName, mechanismFacts, type ClusterMode } from '@hsmlab/crypto'
 import type { KeyTemplate } from '@hsmlab/domain/hsm'
 import { invariant } from '@hsmlab/event-sourcing'
 import { CKA, CKM, CKO, nameOf, refuse } from '@hsmlab/pkcs11'
@@ -64,7 +64,7 @@ const kindsFor = (
 ): CallResult<ReadonlyArray<KeyKind>> => {
   if (mechanism === undefined) return NO_MECHANISM
   const keyType = mechanismFacts(mechanism.type)?.keyTypes[0]
-  const refusal = allowed(mechanism.type, mode, keyType, wanted)
+  const refusal = checkMechanism(mechanism.type, mode, keyType, wanted)
   if (refusal !== undefined) return E.left(refusal)
   invariant(keyType !== undefined, 'a mechanism that generates keys has a type of key')
   if (mechanism.parameter._tag !== 'none') return takesNoParameter(nameOf(CKM, mechanism.type))
@@ -77,10 +77,10 @@ type CreationCalls = Pick<CryptokiConnection, 'C_CreateObject' | 'C_CopyObject' 
 export const creationCalls = (connection: Connection): CreationCalls => {
   const { facts } = connection.shared
 
-  const createCertificate = (session: Session, given: Template): Reply<number> => {
+  const createCertificate = (session: Session, template: Template): Reply<number> => {
     const { settings } = session.token
     if (!settings.certificateStorage) return NO_CERTIFICATE_STORAGE
-    const certificate = certificateTemplate(given, settings)
+    const certificate = certificateTemplate(template, settings)
     if (E.isLeft(certificate)) return certificate
     if (!session.readWrite) return READ_ONLY_SESSION
     return handleOf(session, session.token.application.createCertificate(certificate.right))
@@ -99,13 +99,13 @@ export const creationCalls = (connection: Connection): CreationCalls => {
     return handleOf(session, session.token.application.createKey(template.right, value.right, place.right))
   }
 
-  const copyObject = (session: Session, object: number, given: Template): Reply<number> => {
+  const copyObject = (session: Session, object: number, template: Template): Reply<number> => {
     const { settings } = session.token
     if (!settings.copyObject) return NO_COPIES
     const original = session.token.objects.get(object)
     if (original === undefined) return NO_OBJECT
     if (original.shape === undefined) return refuse('CKR_ACTION_PROHIBITED', 'Certificates cannot be copied.')
-    const changes = keyTemplate(given, original.shape.kind, 'copy', settings)
+    const changes = keyTemplate(template, original.shape.kind, 'copy', settings)
     if (E.isLeft(changes)) return changes
     const place = placeFor(session, [{ CKA_TOKEN: changes.right.CKA_TOKEN ?? original.attributes.CKA_TOKEN === true }])
     if (E.isLeft(place)) return place
@@ -138,8 +138,8 @@ export const creationCalls = (connection: Connection): CreationCalls => {
     return E.isLeft(place) ? place : E.right({ templates, options: { ...place.right, mechanism: type } })
   }
 
-  const generateKey = (session: Session, mechanism: CallMechanism | undefined, given: Template): Reply<number> => {
-    const prepared = prepare(session, mechanism, 'generate', [given])
+  const generateKey = (session: Session, mechanism: CallMechanism | undefined, template: Template): Reply<number> => {
+    const prepared = prepare(session, mechanism, 'generate', [template])
     if (E.isLeft(prepared)) return prepared
     const { templates, options } = prepared.right
     return handleOf(session, session.token.application.generateKey(templates[0] ?? {}, options))

@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { allowed, mechanismFacts } from '@hsmlab/crypto'
+import { checkMechanism, mechanismFacts } from '@hsmlab/crypto'
 import { invariant } from '@hsmlab/event-sourcing'
 import { CKM, nameOf } from '@hsmlab/pkcs11'
 import { DONE, type Reply, whenDone } from '../call-result.ts'
@@ -77,9 +77,9 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
         return DONE
       }
       if (operations[kind] !== undefined) return OPERATION_ACTIVE
-      return whenDone(make(session, mechanism), (made) => {
-        if (E.isLeft(made)) return made
-        operations[kind] = made.right
+      return whenDone(make(session, mechanism), (created) => {
+        if (E.isLeft(created)) return created
+        operations[kind] = created.right
         return DONE
       })
     })
@@ -116,7 +116,7 @@ export const cryptoCalls = (connection: Connection): CryptoCalls => {
     })
 
   const digestInit = ({ token }: Session, { type, parameter }: CallMechanism) => {
-    const refusal = allowed(type, facts.mode(token.client), undefined, 'digest')
+    const refusal = checkMechanism(type, facts.mode(token.client), undefined, 'digest')
     const hash = mechanismFacts(type)?.hash
     if (refusal !== undefined) return E.left(refusal)
     invariant(hash !== undefined, 'a digest has a hash')

@@ -23,8 +23,8 @@ export const placeFor = (
 }
 
 /** Registers a new object and returns the program's handle for it. */
-export const newHandle = ({ handle, token }: Session, made: KeyView): number =>
-  token.objects.remember(made, made.attributes.CKA_TOKEN === true ? 0 : handle).object
+export const newHandle = ({ handle, token }: Session, created: KeyView): number =>
+  token.objects.remember(created, created.attributes.CKA_TOKEN === true ? 0 : handle).object
 
 /** Passes a result on. If it is a success, the profile learns that the program has relied on the switch `--copy-object`. */
 export const byCopySwitch =
@@ -34,7 +34,7 @@ export const byCopySwitch =
     return answer
   }
 
-export const handleOf = async (session: Session, made: ClientResult<KeyView>): Promise<CallResult<number>> => {
-  const answer = await made
+export const handleOf = async (session: Session, created: ClientResult<KeyView>): Promise<CallResult<number>> => {
+  const answer = await created
   return E.isLeft(answer) ? answer : E.right(newHandle(session, answer.right))
 }

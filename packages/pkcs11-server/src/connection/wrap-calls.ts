@@ -44,13 +44,13 @@ const beginExport = (session: Session, wrappingKey: number, payload: number): En
 export const wrapCalls = (connection: Connection): WrapCalls => {
   const begin = (
     session: Session,
-    wanted: KeyFunction,
+    keyFunction: KeyFunction,
     mechanism: CallMechanism | undefined,
     key: number,
   ): CallResult<KeyOperation> =>
     mechanism === undefined
       ? NO_MECHANISM
-      : beginKeyOperation(beginContext(connection, session), session, wanted, mechanism, key)
+      : beginKeyOperation(beginContext(connection, session), session, keyFunction, mechanism, key)
 
   const wrap = (
     session: Session,

@@ -17,13 +17,13 @@ import type { Attribute } from '../attribute.ts'
 import { type KeyKind, KIND_NAMES } from './object-kind.ts'
 import { rsaPkcs8Of } from './rsa-import.ts'
 
-type Parts = (name: CkaName) => Uint8Array | undefined
+type AttributeLookup = (name: CkaName) => Uint8Array | undefined
 
 const NONE = new Uint8Array(0)
 const ED25519_BYTES = 32
 const OCTET_STRING = 4
 
-const ecPrivate = (parts: Parts): Uint8Array | undefined => {
+const ecPrivate = (parts: AttributeLookup): Uint8Array | undefined => {
   const curve = curveOfEcParams(parts('CKA_EC_PARAMS') ?? NONE)
   const value = parts('CKA_VALUE') ?? NONE
   if (curve === undefined) return undefined
@@ -35,7 +35,7 @@ const ecPrivate = (parts: Parts): Uint8Array | undefined => {
   return wrappedForm({ _tag: 'ec-private', curve, scalar })
 }
 
-const ecPublic = (parts: Parts): Uint8Array | undefined => {
+const ecPublic = (parts: AttributeLookup): Uint8Array | undefined => {
   const curve = curveOfEcParams(parts('CKA_EC_PARAMS') ?? NONE)
   const point = ecPointOf(parts('CKA_EC_POINT') ?? NONE)
   return curve === undefined || point === undefined ? undefined : ecSpki(curve, point)
@@ -45,7 +45,7 @@ const ecPublic = (parts: Parts): Uint8Array | undefined => {
  * The Ed25519 public key of a CKA_EC_POINT: as in RFC 8032, with or without a DER OCTET STRING, or in the HSM's own
  * form.
  */
-const ed25519Public = (parts: Parts): Uint8Array | undefined => {
+const ed25519Public = (parts: AttributeLookup): Uint8Array | undefined => {
   const point = parts('CKA_EC_POINT') ?? NONE
   if (ed25519OfSpki(point) !== undefined) return point
   const isWrapped = point.length === ED25519_BYTES + 2 && point[0] === OCTET_STRING && point[1] === ED25519_BYTES
@@ -53,12 +53,12 @@ const ed25519Public = (parts: Parts): Uint8Array | undefined => {
   return publicKey.length === ED25519_BYTES ? ed25519Spki(publicKey) : undefined
 }
 
-const ed25519Private = (parts: Parts): Uint8Array | undefined => {
+const ed25519Private = (parts: AttributeLookup): Uint8Array | undefined => {
   const seed = parts('CKA_VALUE') ?? NONE
   return seed.length === ED25519_BYTES ? wrappedForm({ _tag: 'ed25519-private', seed }) : undefined
 }
 
-const rsaPrivate = (parts: Parts): Uint8Array | undefined =>
+const rsaPrivate = (parts: AttributeLookup): Uint8Array | undefined =>
   rsaPkcs8Of({
     modulus: parts('CKA_MODULUS') ?? NONE,
     publicExponent: parts('CKA_PUBLIC_EXPONENT') ?? NONE,
@@ -70,18 +70,18 @@ const rsaPrivate = (parts: Parts): Uint8Array | undefined =>
     coefficient: parts('CKA_COEFFICIENT'),
   })
 
-const rsaPublic = (parts: Parts): Uint8Array | undefined => {
+const rsaPublic = (parts: AttributeLookup): Uint8Array | undefined => {
   const modulus = parts('CKA_MODULUS') ?? NONE
   const publicExponent = parts('CKA_PUBLIC_EXPONENT') ?? NONE
   return modulus.length === 0 || publicExponent.length === 0 ? undefined : rsaSpki(modulus, publicExponent)
 }
 
-const secret = (parts: Parts): Uint8Array | undefined => {
+const secret = (parts: AttributeLookup): Uint8Array | undefined => {
   const value = parts('CKA_VALUE')
   return value?.length === 0 ? undefined : value
 }
 
-type Reader = readonly [read: (parts: Parts) => Uint8Array | undefined, needs: string]
+type Reader = readonly [read: (parts: AttributeLookup) => Uint8Array | undefined, needs: string]
 
 const SECRET: Reader = [secret, 'a CKA_VALUE that is not empty']
 
@@ -98,7 +98,7 @@ const READERS: Readonly<Partial<Record<KeyKind, Reader>>> = {
 }
 
 /** Refuses a size or curve that the HSMs lack. The return values were measured with Client SDK 5.18. */
-const unsupported = (parts: Parts, kind: KeyKind): CallResult<never> | undefined => {
+const unsupported = (parts: AttributeLookup, kind: KeyKind): CallResult<never> | undefined => {
   const [modulus = NONE, curve = NONE] = [parts('CKA_MODULUS'), parts('CKA_EC_PARAMS')]
   const size = kind === 'rsa-private' && modulus.length > 0 ? rsaSizeFault(modulus) : undefined
   if (size !== undefined) return refuse('CKR_FUNCTION_FAILED', size)
@@ -112,7 +112,7 @@ const unsupported = (parts: Parts, kind: KeyKind): CallResult<never> | undefined
  * private key, or the SubjectPublicKeyInfo of a public key.
  */
 export const importedValue = (template: ReadonlyArray<Attribute>, kind: KeyKind): CallResult<Uint8Array> => {
-  const parts: Parts = (name) => {
+  const parts: AttributeLookup = (name) => {
     const value = template.find(({ type }) => type === CKA[name])?.value
     return value instanceof Uint8Array ? value : undefined
   }

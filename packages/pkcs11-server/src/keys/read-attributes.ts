@@ -81,12 +81,12 @@ const fitted = ({ type, room }: AttributeRoom, length: number, value: AttributeV
   return { reading: { type, length, value }, code: 'CKR_OK' }
 }
 
-const readSecret = (object: ReadableObject, asked: AttributeRoom, clearValue: Uint8Array | undefined): Finding => {
+const readSecret = (object: ReadableObject, requested: AttributeRoom, clearValue: Uint8Array | undefined): Finding => {
   const length = secretBytes(object)
-  const isRefused = hasRoom(asked, length) && clearValue === undefined
+  const isRefused = hasRoom(requested, length) && clearValue === undefined
   return isClear(object) && !isRefused
-    ? fitted(asked, length, clearValue)
-    : unavailable(asked.type, 'CKR_ATTRIBUTE_SENSITIVE')
+    ? fitted(requested, length, clearValue)
+    : unavailable(requested.type, 'CKR_ATTRIBUTE_SENSITIVE')
 }
 
 /** The key storage provider needs the point of an EC private key, also when only that half is shared. CKA_EC_POINT does not show it. */
@@ -97,17 +97,21 @@ const ecPublicKeyInfo = ({ kind, attributes }: ReadableObject): Uint8Array | und
   return curve === undefined || point === undefined ? undefined : ecSpki(curve, point)
 }
 
-const read = (object: ReadableObject, asked: AttributeRoom, clearValue: Uint8Array | undefined): Finding => {
-  const { type } = asked
-  if (type === CKA_HSMLAB_KEY_REFERENCE && object.handle !== undefined) return fitted(asked, ULONG_SIZE, object.handle)
-  if (isPublicKeyInfo(object, asked) && clearValue !== undefined) return fitted(asked, clearValue.length, clearValue)
+const read = (object: ReadableObject, requested: AttributeRoom, clearValue: Uint8Array | undefined): Finding => {
+  const { type } = requested
+  if (type === CKA_HSMLAB_KEY_REFERENCE && object.handle !== undefined)
+    return fitted(requested, ULONG_SIZE, object.handle)
+  if (isPublicKeyInfo(object, requested) && clearValue !== undefined)
+    return fitted(requested, clearValue.length, clearValue)
   const info = type === CKA_HSMLAB_PUBLIC_KEY_INFO ? ecPublicKeyInfo(object) : undefined
-  if (info !== undefined) return fitted(asked, info.length, info)
+  if (info !== undefined) return fitted(requested, info.length, info)
   const readable = readability(type, object.kind)
-  if (readable === 'revealed') return readSecret(object, asked, clearValue)
+  if (readable === 'revealed') return readSecret(object, requested, clearValue)
   if (readable === 'sensitive') return unavailable(type, 'CKR_ATTRIBUTE_SENSITIVE')
   const value = readable === 'readable' ? readableValue(object, type) : undefined
-  return value === undefined ? unavailable(type, 'CKR_ATTRIBUTE_TYPE_INVALID') : fitted(asked, lengthOf(value), value)
+  return value === undefined
+    ? unavailable(type, 'CKR_ATTRIBUTE_TYPE_INVALID')
+    : fitted(requested, lengthOf(value), value)
 }
 
 /** Return values by precedence. If several apply, the call returns the first (PKCS#11 v2.40 §5.7). */

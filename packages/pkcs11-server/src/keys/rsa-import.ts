@@ -80,8 +80,8 @@ export const rsaPkcs8Of = (given: RsaAttributes): Uint8Array | undefined => {
   const [p, q] = primes
   if (p < 2n || q < 2n || p * q !== n || (e * d) % (p - 1n) !== 1n || (e * d) % (q - 1n) !== 1n) return undefined
 
-  const made = rsaKeyFromPrimes(p, q, e)
-  const parts = made && rsaParts(made.pkcs8)
+  const created = rsaKeyFromPrimes(p, q, e)
+  const parts = created && rsaParts(created.pkcs8)
   if (parts === undefined) return undefined
   const hasPrimes = given.prime1 !== undefined || given.prime2 !== undefined
   const isWhole =

@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Application, KeyFunction } from '@hsmlab/client'
 import {
-  allowed,
+  checkMechanism,
   mechanismFacts,
   type MechanismFacts,
   NON_FIPS_HINT,
@@ -85,10 +85,14 @@ const wrongKind = (
   code: CkrName,
   { name }: MechanismFacts,
   { shape, attributes }: KeyObject,
-  wanted: KeyFunction,
-  cure: string,
+  keyFunction: KeyFunction,
+  fix: string,
 ): CallResult<never> =>
-  refuse(code, `The ${keyName(attributes)} is ${KIND_NAMES[shape.kind]}, which cannot ${wanted} with ${name}.`, cure)
+  refuse(
+    code,
+    `The ${keyName(attributes)} is ${KIND_NAMES[shape.kind]}, which cannot ${keyFunction} with ${name}.`,
+    fix,
+  )
 
 const WRAPS = {
   'no-pad': CKM.CKM_CLOUDHSM_AES_KEY_WRAP_NO_PAD,
@@ -103,8 +107,8 @@ const mapped = (mechanism: CallMechanism, { aesKeyWrapMapping }: CryptokiSetting
     : mechanism
 
 /** In FIPS mode CloudHSM refuses PKCS#1 v1.5 decryption only in C_Decrypt (measured with Client SDK 5.18). */
-const failsInDecrypt = ({ settings, mode }: BeginContext, type: number, wanted: KeyFunction): boolean =>
-  wanted === 'decrypt' &&
+const failsInDecrypt = ({ settings, mode }: BeginContext, type: number, keyFunction: KeyFunction): boolean =>
+  keyFunction === 'decrypt' &&
   type === CKM.CKM_RSA_PKCS &&
   mode !== 'NON_FIPS' &&
   settings.strictness.refuses('pkcs1-decryption')
@@ -121,12 +125,12 @@ const NO_DECRYPTION: Pick<Application, 'decrypt'> = {
 /** Calls `run`. If the key's last known attributes forbid the use, it reads them again first: the owner may have changed them. */
 const withCurrentUsage = <A>(
   { token }: Session,
-  wanted: KeyFunction,
+  keyFunction: KeyFunction,
   object: number,
   run: () => Reply<A>,
 ): Reply<A> => {
   const key = token.objects.key(object)
-  if (key?.attributes.CKA_TOKEN !== true || key.attributes[FUNCTIONS[wanted].usage] === true) return run()
+  if (key?.attributes.CKA_TOKEN !== true || key.attributes[FUNCTIONS[keyFunction].usage] === true) return run()
   return token.application.getKey(key.handle).then((view) => {
     // If the read fails, the known attributes refuse the call. A logout in the meantime has removed the handle.
     if (E.isRight(view) && token.objects.key(object) !== undefined) token.objects.remember(view.right, key.session)
@@ -137,18 +141,18 @@ const withCurrentUsage = <A>(
 /** Calls `run` when the client knows enough about the key. A handle from a search on too few HSMs must pass the availability check first. */
 export const withCheckedKey = <A>(
   session: Session,
-  wanted: KeyFunction,
+  keyFunction: KeyFunction,
   object: number,
   run: () => Reply<A>,
 ): Reply<A> => {
   const { objects, application } = session.token
   const key = objects.needsCheck(object) ? objects.key(object) : undefined
-  if (key === undefined) return withCurrentUsage(session, wanted, object, run)
+  if (key === undefined) return withCurrentUsage(session, keyFunction, object, run)
   return application.checkKey(key.handle).then((checked) => {
     if (E.isRight(checked)) objects.markChecked(object)
     // The operation itself reports a missing key, with the return value of its function.
     else if (checked.left._tag !== 'CKR_OBJECT_HANDLE_INVALID') return checked
-    return withCurrentUsage(session, wanted, object, run)
+    return withCurrentUsage(session, keyFunction, object, run)
   })
 }
 
@@ -176,13 +180,13 @@ export const beginKeyOperation = (
   // The wrong half of a pair fails in every mode, so FIPS mode must not be given as the reason.
   const isWrongKey = isWrongHalf(shape.kind)
   const failsLater = !isWrongKey && failsInDecrypt(context, type, wanted)
-  const refusal = allowed(type, failsLater || isWrongKey ? 'NON_FIPS' : context.mode, shape.keyType, wanted)
+  const refusal = checkMechanism(type, failsLater || isWrongKey ? 'NON_FIPS' : context.mode, shape.keyType, wanted)
   if (refusal !== undefined) return E.left({ ...refusal, _tag: codeOf(refusal._tag) })
   if (isWrongKey || !suitsCurve(facts, shape)) {
-    const cure = isWrongKey
+    const fix = isWrongKey
       ? `Use the other half of the pair, the ${isPublic(shape.kind) ? 'private' : 'public'} key.`
       : 'Ed25519 keys, and only these, work with CKM_CLOUDHSM_EDDSA.'
-    return wrongKind(codeOf('CKR_KEY_TYPE_INCONSISTENT'), facts, key, wanted, cure)
+    return wrongKind(codeOf('CKR_KEY_TYPE_INCONSISTENT'), facts, key, wanted, fix)
   }
   if (token.application.loggedIn() === undefined) return E.left(NO_CRYPTO_USER)
   if (key.attributes[usage] !== true) return E.left(usageRefusal(key, usage))

@@ -94,9 +94,9 @@ export const createBlockStream = (
     // A wrapped counter would repeat the key stream.
     if (padded.length > blocksLeft * blockBytes)
       return lengthRange(direction, messageBytes, 'no more blocks than its counter can count')
-    const made = await call({ type, parameter: chained.parameter }, padded)
-    if (E.isLeft(made)) return made
-    const output = made.right.subarray(skipped)
+    const created = await call({ type, parameter: chained.parameter }, padded)
+    if (E.isLeft(created)) return created
+    const output = created.right.subarray(skipped)
     advance(input, output)
     return E.right(output)
   }
@@ -107,10 +107,10 @@ export const createBlockStream = (
     let filled = 0
     for (let from = 0; from < input.length; from += PIECE_BYTES_MAX) {
       const to = Math.min(input.length, from + PIECE_BYTES_MAX)
-      const made = await piece(input.subarray(from, to), isLast && to === input.length)
-      if (E.isLeft(made)) return made
-      output.set(made.right, filled)
-      filled += made.right.length
+      const created = await piece(input.subarray(from, to), isLast && to === input.length)
+      if (E.isLeft(created)) return created
+      output.set(created.right, filled)
+      filled += created.right.length
     }
     return E.right(output.subarray(0, filled))
   }

@@ -30,11 +30,11 @@ const createResultCache = () => {
   return {
     hand: (input: Uint8Array, room: Room, make: () => Reply<Uint8Array>): Reply<Output> => {
       if (kept !== undefined && isSame(input)) return E.right(fit(kept, room))
-      return whenDone(make(), (made): CallResult<Output> => {
-        if (E.isLeft(made)) return made
-        const output = fit(made.right, room)
+      return whenDone(make(), (created): CallResult<Output> => {
+        if (E.isLeft(created)) return created
+        const output = fit(created.right, room)
         if (typeof output === 'number') {
-          kept = made.right
+          kept = created.right
           of = input.slice()
         }
         return E.right(output)

@@ -59,7 +59,7 @@ const oaepFault = ({ hash, mgf, source, sourceData }: ParameterOf<'oaep'>): Faul
   return hasSource ? undefined : badParameter('The source of OAEP must be CKZ_DATA_SPECIFIED.')
 }
 
-const isSeal = (wanted: KeyFunction): boolean => wanted === 'encrypt' || wanted === 'wrap'
+const isSeal = (keyFunction: KeyFunction): boolean => keyFunction === 'encrypt' || keyFunction === 'wrap'
 
 const OWN_IV = badParameter(
   'CloudHSM makes the IV of CKM_AES_GCM itself, and takes none from a program.',
@@ -83,7 +83,7 @@ const sealingIvFault = (iv: Uint8Array, returnsParameter: boolean): Fault => {
 const gcmFault = (
   { iv, aad, tagBits }: ParameterOf<'gcm'>,
   { type, returnsParameter }: CallMechanism,
-  wanted: KeyFunction,
+  keyFunction: KeyFunction,
 ): Fault => {
   if (!GCM_TAG_BITS.includes(tagBits))
     return badParameter(`A GCM tag has one of ${GCM_TAG_BITS.join(', ')} bits, not ${tagBits}.`)
@@ -93,7 +93,7 @@ const gcmFault = (
       ? undefined
       : badParameter('With CKM_CLOUDHSM_AES_GCM the IV is a part of the ciphertext.', 'Give no IV.')
   }
-  if (isSeal(wanted)) return sealingIvFault(iv, returnsParameter === true)
+  if (isSeal(keyFunction)) return sealingIvFault(iv, returnsParameter === true)
   return iv.length > 0 && iv.length <= GCM_IV_BYTES_MAX
     ? undefined
     : badParameter(`A GCM IV has 1 to ${GCM_IV_BYTES_MAX} bytes.`)

@@ -29,7 +29,7 @@ export type KeyOperation = Readonly<{
   facts: MechanismFacts
 }>
 
-type Parts = Readonly<{
+type MultiPartInput = Readonly<{
   /** True once a part has been added. */
   begun: () => boolean
   add: (part: Uint8Array) => CallResult<void>
@@ -38,7 +38,7 @@ type Parts = Readonly<{
 }>
 
 /** Collects the parts of a message to sign or verify. */
-const partsOf = ({ engine, mechanism, facts }: KeyOperation, rule: MessageRule): Parts => {
+const partsOf = ({ engine, mechanism, facts }: KeyOperation, rule: MessageRule): MultiPartInput => {
   let parts: MessageParts | undefined
   const all = (): MessageParts => {
     parts ??= createMessageParts(engine, rule.hash, rule.wholeMax)

@@ -63,25 +63,25 @@ const creationCalls = (
 ): Pick<Application, 'generateKey' | 'generateKeyPair' | 'createCertificate'> => ({
   generateKey: (template, { mechanism, tag }) =>
     asUser('generateKey', (owner) => {
-      const made = newSecretKey(template, mechanism, state.mode)
-      if (E.isLeft(made)) return made
-      const { fixed, lengthBytes } = made.right
+      const created = newSecretKey(template, mechanism, state.mode)
+      if (E.isLeft(created)) return created
+      const { fixed, lengthBytes } = created.right
       const material = materialOf(
         { keyClass: fixed.CKA_CLASS, keyType: fixed.CKA_KEY_TYPE },
         state.randomBytes(lengthBytes),
       )
       invariant(material !== undefined, 'random bytes are a secret key')
-      return addKey(state, { made: made.right, material, handle: takeHandle(state), owner, tag })
+      return addKey(state, { made: created.right, material, handle: takeHandle(state), owner, tag })
     }),
   generateKeyPair: (publicTemplate, privateTemplate, { mechanism, tag }) =>
     asUser('generateKeyPair', async (owner) => {
-      const made = newKeyPair(publicTemplate, privateTemplate, mechanism, state.mode)
-      if (E.isLeft(made)) return made
-      const { publicMaterial, privateMaterial } = await pairMaterial(state.engine, made.right.parameters)
+      const created = newKeyPair(publicTemplate, privateTemplate, mechanism, state.mode)
+      if (E.isLeft(created)) return created
+      const { publicMaterial, privateMaterial } = await pairMaterial(state.engine, created.right.parameters)
       const handle = takeHandle(state)
-      const publicKey = addKey(state, { made: made.right.public, material: publicMaterial, handle, owner, tag })
+      const publicKey = addKey(state, { made: created.right.public, material: publicMaterial, handle, owner, tag })
       const half = { material: privateMaterial, handle: (handle + 1) as KeyHandle, owner, tag }
-      const privateKey = addKey(state, { made: made.right.private, ...half })
+      const privateKey = addKey(state, { made: created.right.private, ...half })
       if (E.isLeft(publicKey)) return publicKey
       return E.isLeft(privateKey) ? privateKey : E.right({ publicKey: publicKey.right, privateKey: privateKey.right })
     }),

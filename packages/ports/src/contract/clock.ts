@@ -33,17 +33,17 @@ export const clockContract = (test: Test, open: () => ClockUnderTest): void => {
 
   clockTest('a timer runs once, and not before its time', async (t, { clock, pass }) => {
     const start = clock.monotonicMillis()
-    const ran: number[] = []
-    clock.after(10, () => void ran.push(clock.monotonicMillis() - start))
+    const results: number[] = []
+    clock.after(10, () => void results.push(clock.monotonicMillis() - start))
     await pass(5)
     t.deepEqual(
-      ran.filter((at) => at < 9),
+      results.filter((at) => at < 9),
       [],
     )
     await pass(30)
-    t.is(ran.length, 1)
+    t.is(results.length, 1)
     await pass(30)
-    t.is(ran.length, 1)
+    t.is(results.length, 1)
   })
 
   clockTest('a timer with zero delay does not run synchronously', async (t, { clock, pass }) => {
@@ -55,10 +55,10 @@ export const clockContract = (test: Test, open: () => ClockUnderTest): void => {
   })
 
   clockTest('timers run in the order of their times', async (t, { clock, pass }) => {
-    const ran: number[] = []
-    for (const delay of [30, 1, 15]) clock.after(delay, () => void ran.push(delay))
+    const results: number[] = []
+    for (const delay of [30, 1, 15]) clock.after(delay, () => void results.push(delay))
     await pass(60)
-    t.deepEqual(ran, [1, 15, 30])
+    t.deepEqual(results, [1, 15, 30])
   })
 
   clockTest('a cancelled timer never runs, and may be cancelled again', async (t, { clock, pass }) => {

@@ -23,7 +23,7 @@ export const sharedRoom = (): Room => {
 /** Copies `message` into a plain Uint8Array that the receiver owns, as if it came from a network. */
 export type MessageCopier = (message: Uint8Array) => Uint8Array
 
-export const copying = (): MessageCopier => {
+export const messageCopier = (): MessageCopier => {
   const room = sharedRoom()
   return (message) => {
     const bytes = room(message.length)

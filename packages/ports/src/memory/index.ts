@@ -1,4 +1,4 @@
-export { copying, sharedRoom } from './copying.ts'
+export { messageCopier, sharedRoom } from './copying.ts'
 export { memoryBus, type MemoryBus } from './memory-bus.ts'
 export { memoryDisk } from './memory-disk.ts'
 export { memoryFiles, type MemoryFiles } from './memory-files.ts'

@@ -8,7 +8,7 @@ import {
   type Subject,
 } from '../bus.ts'
 import type { Clock } from '../clock.ts'
-import { type MessageCopier, copying } from './copying.ts'
+import { type MessageCopier, messageCopier } from './copying.ts'
 import { type DeliveryQueue, deliveryQueue } from './delivery-queue.ts'
 import { type FeedRetention, memoryFeed } from './memory-feed.ts'
 
@@ -104,7 +104,7 @@ const memoryRequests = (clock: Clock, { put }: DeliveryQueue, copy: MessageCopie
  */
 export const memoryBus = ({ clock, turn, feedRetention = FEED_RETENTION }: MemoryBusOptions): MemoryBus => {
   const queue = deliveryQueue(clock, turn)
-  const copy = copying()
+  const copy = messageCopier()
   return {
     ...memoryDatagrams(queue, copy),
     ...memoryRequests(clock, queue, copy),

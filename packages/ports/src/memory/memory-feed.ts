@@ -7,7 +7,7 @@ import {
   type Subject,
   type Unsubscribe,
 } from '../bus.ts'
-import { type MessageCopier, copying } from './copying.ts'
+import { type MessageCopier, messageCopier } from './copying.ts'
 import type { DeliveryQueue } from './delivery-queue.ts'
 
 /** A stream's oldest entries are dropped when either limit is exceeded. `lasting` simulates a feed outside this process. */
@@ -87,7 +87,7 @@ const tooLong: FeedFailure = { _tag: 'FeedUnavailable', cause: `an entry holds a
 export const memoryFeed = (retention: FeedRetention, queue: DeliveryQueue, copy: MessageCopier): MemoryFeed => {
   const streams = new Map<Subject, Stream>()
   /** Stored entries use their own slabs. If they shared slabs with transient messages, each entry would retain a whole slab. */
-  const copyToKeep = copying()
+  const copyToKeep = messageCopier()
   const streamOf = (name: Subject): Stream => {
     const stream = streams.get(name) ?? emptyStream()
     streams.set(name, stream)

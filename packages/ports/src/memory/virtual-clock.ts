@@ -124,9 +124,9 @@ export const virtualClock = ({
     },
     advanceToNext: async () => {
       await settle()
-      const ran = runNext(Infinity)
+      const result = runNext(Infinity)
       await settle()
-      return ran
+      return result
     },
     shiftWall: (micros) => {
       wall += micros

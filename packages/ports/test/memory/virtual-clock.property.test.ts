@@ -8,8 +8,8 @@ testProp(
   [fc.array(timer)],
   async (t, timers) => {
     const clock = virtualClock()
-    const ran: number[] = []
-    const cancels = timers.map(({ delay }, i) => clock.after(delay, () => void ran.push(i)))
+    const results: number[] = []
+    const cancels = timers.map(({ delay }, i) => clock.after(delay, () => void results.push(i)))
     timers.forEach(({ cancelled }, i) => cancelled && cancels[i]?.())
     await clock.advance(50)
     const expected = timers
@@ -17,7 +17,7 @@ testProp(
       .filter(({ cancelled }) => !cancelled)
       .toSorted((a, b) => a.delay - b.delay || a.i - b.i)
     t.deepEqual(
-      ran,
+      results,
       expected.map(({ i }) => i),
     )
     t.is(clock.pending(), 0)

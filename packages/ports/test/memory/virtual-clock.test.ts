@@ -28,10 +28,10 @@ test('a timer sees the time it was set for', async (t) => {
 
 test('timers with the same time run in order of creation', async (t) => {
   const clock = virtualClock()
-  const ran: number[] = []
-  for (let i = 0; i < 20; i += 1) clock.after(5, () => void ran.push(i))
+  const results: number[] = []
+  for (let i = 0; i < 20; i += 1) clock.after(5, () => void results.push(i))
   await clock.advance(5)
-  t.deepEqual(ran, [...Array(20).keys()])
+  t.deepEqual(results, [...Array(20).keys()])
 })
 
 test('the asynchronous work of a timer finishes before the next timer runs', async (t) => {

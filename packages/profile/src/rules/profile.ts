@@ -5,7 +5,7 @@ import { type Usage, usageOf } from './usage.ts'
 import { type Warning, warningsOf } from './warnings.ts'
 
 /** The run of the command. Its arguments are left out, because they often contain a PIN. */
-type Run = Readonly<{
+type CommandRun = Readonly<{
   /** The first word of the command. */
   command: string
   exitCode: number
@@ -19,12 +19,12 @@ export type ProfileFigures = Omit<Usage, 'retries' | 'leniencies' | 'programsOfS
   Readonly<{ verdict: 'no-warnings' | 'warnings' | 'no-calls'; warnings: ReadonlyArray<Warning> }>
 
 /** The output of `hsmlab run --profile --json`. A profile that was not recorded has no lists, so that none looks empty. */
-export type Profile = Run &
+export type Profile = CommandRun &
   Readonly<{ version: 1; limits: ReadonlyArray<CheckedLimit> }> &
   (ProfileFigures | Readonly<{ verdict: 'not-recorded'; reason: string }>)
 
 export const profileOf = (
-  run: Run,
+  run: CommandRun,
   counted: E.Either<Problem, ReadonlyArray<CallCounts>>,
   limits: ReadonlyArray<Limit>,
 ): Profile => {

@@ -7,7 +7,7 @@ const moment = (summary: string) =>
 
 const NAME_LENGTH_MAX = 2048
 
-export const STORY_PARAMS = {
+export const KEY_HISTORY_PARAMS = {
   name: textParam(
     'NAME',
     'a label, id, handle, alias or ARN of a key',
@@ -24,8 +24,8 @@ export const HISTORY_METHODS = {
   /** `story` is the output of `hsmlab audit key --json`, truncated to the newest lines if it is long. */
   keyStory: {
     params: struct(
-      { name: STORY_PARAMS.name.codec },
-      { fromMicros: STORY_PARAMS.fromMicros.codec, toMicros: STORY_PARAMS.toMicros.codec },
+      { name: KEY_HISTORY_PARAMS.name.codec },
+      { fromMicros: KEY_HISTORY_PARAMS.fromMicros.codec, toMicros: KEY_HISTORY_PARAMS.toMicros.codec },
     ),
     result: t.strict({
       story: t.UnknownRecord,
@@ -34,7 +34,9 @@ export const HISTORY_METHODS = {
   },
   /** `list` has the newest actions of all people, without the calls that only read. Changes have priority over uses and logins. */
   actions: {
-    params: t.exact(t.partial({ fromMicros: STORY_PARAMS.fromMicros.codec, toMicros: STORY_PARAMS.toMicros.codec })),
+    params: t.exact(
+      t.partial({ fromMicros: KEY_HISTORY_PARAMS.fromMicros.codec, toMicros: KEY_HISTORY_PARAMS.toMicros.codec }),
+    ),
     result: t.strict({ list: t.UnknownRecord, omitted: t.strict({ lines: t.number }) }),
   },
   /** `report` is the output of `hsmlab audit findings --json`, truncated to the most severe findings if it is long. */

@@ -2,7 +2,7 @@ import * as t from 'io-ts'
 import { ApiStatus, CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from './control-methods.ts'
 import { type FaultParams, numberParam } from './fault-params.ts'
 import { FAULT_MILLIS_MAX } from './faults.ts'
-import { FINDINGS_PARAMS, STORY_PARAMS } from './history-methods.ts'
+import { FINDINGS_PARAMS, KEY_HISTORY_PARAMS } from './history-methods.ts'
 import { FROM_PARAM } from './recording-methods.ts'
 import { TEST_NAME_PARAM } from './suite-methods.ts'
 
@@ -113,7 +113,7 @@ export const API_OPERATIONS = {
     method: 'GET',
     path: '/v1/key-story',
     summary: 'Tell the story of a key; `story` is what `hsmlab audit key --json` prints, less what `omitted` counts',
-    query: STORY_PARAMS,
+    query: KEY_HISTORY_PARAMS,
     required: ['name'],
     result: CONTROL_METHODS.keyStory.result,
   },

@@ -7,7 +7,7 @@ export const SignedMembership = t.strict({ document: t.string, signature: Base64
 export type SignedMembership = t.TypeOf<typeof SignedMembership>
 
 /** Requests the customer's CA of every cluster except the listed clusters. */
-export const TrustAnchorsWanted = t.strict({ trustAnchorsBut: t.readonlyArray(t.string) })
+export const TrustAnchorsRequest = t.strict({ trustAnchorsBut: t.readonlyArray(t.string) })
 
 /** The statement that the controller signs to attest which CA initialized a cluster. A cluster's CA never changes. */
 export const trustAnchorStatement = (clusterId: string, certificate: string): Uint8Array =>

@@ -21,8 +21,8 @@ const BODY_LENGTH_MAX = 4000
  * Sends a request to the user's application. A status from 200 to 299 is a success. Each request uses a new connection, so that it cannot
  * fail because the server has just closed an idle connection.
  */
-export const request = async (asked: Request, signal: AbortSignal): Promise<Result> => {
-  const { url, body, method = body === undefined ? 'GET' : 'POST', headers = {}, timeout } = asked
+export const request = async (request: Request, signal: AbortSignal): Promise<Result> => {
+  const { url, body, method = body === undefined ? 'GET' : 'POST', headers = {}, timeout } = request
   const sent = (url.startsWith('https:') ? https : http).request(url, { method, headers, signal, agent: false })
   let isLate = false
   const timer = setTimeout(() => {

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs'
 import { sep } from 'node:path'
 import type { AsyncResult } from '@hsmlab/protocol/local'
-import { byDocker, type Container, containersWith, labelled } from './containers.ts'
+import { byDocker, type Container, containersWith, labelFilters } from './containers.ts'
 import { type Docker, DockerFailure } from './docker.ts'
 
 /** An hsmlab instance that runs from docker-compose.yml. */
@@ -26,7 +26,7 @@ export type CompositionChoice = Readonly<{
   folder: string
 }>
 
-const OF_PRODUCT = /^(?:(?:nats|hsm-node)-[a-z\d-]+-\d[a-z]|controller|region|audit-sink|client-proxy)$/
+const HSMLAB_SERVICE = /^(?:(?:nats|hsm-node)-[a-z\d-]+-\d[a-z]|controller|region|audit-sink|client-proxy)$/
 
 /** Resolves symbolic links. A path that does not exist on this machine is returned unchanged. */
 const real = (path: string): string => {
@@ -76,13 +76,13 @@ const operatorOf = async (docker: Docker, choice: CompositionChoice): Promise<Co
 export const findComposition = (docker: Docker, choice: CompositionChoice): AsyncResult<Composition> =>
   byDocker(async () => {
     const { id: operator, project } = await operatorOf(docker, choice)
-    const own = (await containersWith(docker, { project })).filter(({ service }) => OF_PRODUCT.test(service))
+    const own = (await containersWith(docker, { project })).filter(({ service }) => HSMLAB_SERVICE.test(service))
     const network = await docker([
       'network',
       'ls',
       '--format',
       '{{.Name}}',
-      ...labelled({ project, network: 'region' }),
+      ...labelFilters({ project, network: 'region' }),
     ])
     if (network === '') throw new DockerFailure(`The composition ${project} has no network named region.`)
     return { docker, project, operator, network, containers: new Map(own.map(({ service, id }) => [service, id])) }

@@ -77,7 +77,7 @@ export const inspect = async (docker: Docker, ids: ReadonlyArray<string>): Promi
 }
 
 /** Builds docker's filter options for compose labels, such as `{ service: 'operator' }`. */
-export const labelled = (labels: Readonly<Record<string, string>>): ReadonlyArray<string> =>
+export const labelFilters = (labels: Readonly<Record<string, string>>): ReadonlyArray<string> =>
   Object.entries(labels).flatMap(([name, value]) => ['--filter', `label=${LABEL}.${name}=${value}`])
 
 /** Lists the containers with these compose labels, including stopped ones. Containers of `docker compose run` are excluded. */
@@ -85,7 +85,7 @@ export const containersWith = async (
   docker: Docker,
   labels: Readonly<Record<string, string>>,
 ): Promise<ReadonlyArray<Container>> => {
-  const ids = await docker(['ps', '--all', '--quiet', ...labelled({ ...labels, oneoff: 'False' })])
+  const ids = await docker(['ps', '--all', '--quiet', ...labelFilters({ ...labels, oneoff: 'False' })])
   return inspect(docker, ids.split(/\s+/).filter(Boolean))
 }
 

@@ -38,13 +38,13 @@ const DESTRUCTIVE: ReadonlyArray<FaultName> = ['tamper', 'lose-storage', 'roll-b
 /** An acknowledged change survives kill -9 of any process, and power loss of all of them. */
 const p1 = (evidence: Evidence): Finding => {
   const { ledger, scenario, spans, contents } = evidence
-  const made = withState(ledger.keys, 'made')
+  const created = withState(ledger.keys, 'made')
   const users = withState(ledger.users, 'made')
-  if (made.length + users.length === 0) return notChecked('this run created no keys and no users')
+  if (created.length + users.length === 0) return notChecked('this run created no keys and no users')
   const there = labelsOnHsms(evidence)
   const known = new Set(contents.filter(({ isMember }) => isMember).flatMap((hsm) => hsm.users))
-  const lost = [...made.filter((label) => !there.has(label)), ...users.filter((user) => !known.has(user))]
-  const acknowledged = `${many(made.length, 'key')} and ${many(users.length, 'user')} were acknowledged`
+  const lost = [...created.filter((label) => !there.has(label)), ...users.filter((user) => !known.has(user))]
+  const acknowledged = `${many(created.length, 'key')} and ${many(users.length, 'user')} were acknowledged`
   if (lost.length === 0) return held(`${acknowledged}, and all still exist`)
   const found = `${acknowledged}; lost: ${listText(lost)}`
   const destroyed = spans.filter(({ fault }) => DESTRUCTIVE.includes(fault.fault)).map(({ text }) => text)

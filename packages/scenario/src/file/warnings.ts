@@ -62,11 +62,13 @@ const stepWarnings = (scenario: Scenario, step: Step, i: number, known: CheckCon
   const { action } = step
   if (action.do === 'run' || action.do === 'explore') return commandWarnings(action.command, path, known)
   if (action.do !== 'restore-cluster') return []
-  const made = [
+  const created = [
     ...(scenario.setup?.keys ?? []),
     ...before.flatMap((each) => (each._tag === 'action' ? [each.action] : [])),
   ]
-  const keys = made.flatMap((one) => ('type' in one && one.type === 'kms' ? ['key' in one ? one.key : one.name] : []))
+  const keys = created.flatMap((one) =>
+    'type' in one && one.type === 'kms' ? ['key' in one ? one.key : one.name] : [],
+  )
   return unknown([...path, 'before'], 'earlier KMS key', action.before, keys)
 }
 

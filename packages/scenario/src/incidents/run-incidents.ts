@@ -58,15 +58,17 @@ const runAll = async (
 ): AsyncResult<ReadonlyArray<IncidentRow>> => {
   const rows: IncidentRow[] = []
   const run = async (file: IncidentFile): AsyncResult<IncidentRow> => {
-    const ran = signal.aborted ? undefined : await runOpened(file, options, io, signal)
-    if (ran !== undefined && E.isRight(ran) && ran.right.incident !== undefined)
-      return E.right(rowOf(file, ran.right.incident, ran.right))
-    if (ran === undefined || E.isRight(ran) || signal.aborted)
+    const result = signal.aborted ? undefined : await runOpened(file, options, io, signal)
+    if (result !== undefined && E.isRight(result) && result.right.incident !== undefined)
+      return E.right(rowOf(file, result.right.incident, result.right))
+    if (result === undefined || E.isRight(result) || signal.aborted)
       return E.right(rowOf(file, { outcome: 'not run', found: 'The run was interrupted.' }))
-    const { code, message: found } = ran.left
+    const { code, message: found } = result.left
     if (code === NEEDS_SERVER) return E.right(rowOf(file, { outcome: 'not hit', found }))
     // A program that does not work without faults would fail in the same way before every incident.
-    return rows.some(({ report }) => report !== undefined) ? E.right(rowOf(file, { outcome: 'not run', found })) : ran
+    return rows.some(({ report }) => report !== undefined)
+      ? E.right(rowOf(file, { outcome: 'not run', found }))
+      : result
   }
   for (const file of files) {
     const row = await run(file)

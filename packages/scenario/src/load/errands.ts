@@ -40,8 +40,8 @@ export const createUsersErrand = (target: LoadTarget, label: string): Work => {
 
 /** Writes rows to an RDS database that is encrypted with a KMS key. The first thread creates the database. */
 export const rowsErrand = async ({ database }: LoadTarget, arn: string, label: string): Promise<Work> => {
-  const made = await database.make(arn)
-  if (E.isLeft(made)) throw new Error(made.left.message)
+  const created = await database.make(arn)
+  if (E.isLeft(created)) throw new Error(created.left.message)
   return database.writes(label)
 }
 

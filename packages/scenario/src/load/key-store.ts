@@ -53,14 +53,14 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
     if (E.isLeft(found)) return store === undefined ? E.left(found.left.message) : E.right(store.id)
     const { clusterId, trustAnchor } = found.right
     if (store === undefined) {
-      const made = await ask('CreateCustomKeyStore', {
+      const created = await ask('CreateCustomKeyStore', {
         CustomKeyStoreName: NAME,
         CloudHsmClusterId: clusterId,
         TrustAnchorCertificate: trustAnchor,
         KeyStorePassword: password,
       })
-      if (E.isLeft(made)) return made
-      store = { id: String(made.right['CustomKeyStoreId']), clusterId }
+      if (E.isLeft(created)) return created
+      store = { id: String(created.right['CustomKeyStoreId']), clusterId }
       return E.right(store.id)
     }
     const changed = {
@@ -98,9 +98,9 @@ export const keyStore = ({ aws, cluster }: Pick<RunningInstance, 'aws' | 'cluste
       return store === undefined || E.isLeft(begun) ? codeOf(begun) : settled(store.id, 'DISCONNECTING')
     },
     createKey: async () => {
-      const made = await ask('CreateKey', { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId: store?.id ?? '' })
-      if (E.isLeft(made)) return made
-      return encrypt(String((made.right['KeyMetadata'] as Readonly<Record<string, unknown>>)['Arn']))
+      const created = await ask('CreateKey', { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId: store?.id ?? '' })
+      if (E.isLeft(created)) return created
+      return encrypt(String((created.right['KeyMetadata'] as Readonly<Record<string, unknown>>)['Arn']))
     },
     decrypt,
     encryptAndDecrypt: async (arn) => {

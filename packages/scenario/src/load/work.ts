@@ -43,17 +43,17 @@ const pairOf = async (
   const [publicKey] = await program.find(session, { ...wanted, CKA_CLASS: CKO.CKO_PUBLIC_KEY })
   const [privateKey] = await program.find(session, { ...wanted, CKA_CLASS: CKO.CKO_PRIVATE_KEY })
   if (publicKey !== undefined && privateKey !== undefined) return [publicKey, privateKey]
-  const made = await make(session, { ...labelled(label), CKA_TOKEN: true })
+  const created = await make(session, { ...labelled(label), CKA_TOKEN: true })
   target.ledger.keyMade(label)
-  return made
+  return created
 }
 
 const aesOf = async ({ program, session, label, key }: Thread, target: LoadTarget): Promise<number> => {
   const [found] = await program.find(session, { ...labelled(key ?? label), CKA_CLASS: CKO.CKO_SECRET_KEY })
   if (found !== undefined) return found
-  const made = await program.generateAes(session, { ...labelled(label), CKA_TOKEN: true, CKA_ENCRYPT: true })
+  const created = await program.generateAes(session, { ...labelled(label), CKA_TOKEN: true, CKA_ENCRYPT: true })
   target.ledger.keyMade(label)
-  return made
+  return created
 }
 
 const signP256 = async (thread: Thread, target: LoadTarget): Promise<Work> => {
@@ -107,9 +107,9 @@ const aesTemplate = (label: string, isToken: boolean) =>
 const generateKey = async ({ program, session }: Thread, target: LoadTarget, label: string) => {
   // The outcome is unknown until the call is acknowledged.
   target.ledger.keyUnsure(label)
-  const made = await program.call('C_GenerateKey', session, mechanism('CKM_AES_KEY_GEN'), aesTemplate(label, true))
-  if (E.isRight(made)) target.ledger.keyMade(label)
-  return made
+  const created = await program.call('C_GenerateKey', session, mechanism('CKM_AES_KEY_GEN'), aesTemplate(label, true))
+  if (E.isRight(created)) target.ledger.keyMade(label)
+  return created
 }
 
 const generateKeys = (thread: Thread, target: LoadTarget): Work => {
@@ -144,10 +144,10 @@ const sessionKeys = (thread: Thread): Work => {
   const { program, session, label } = thread
   return async () => {
     const name = 'CKM_AES_KEY_GEN'
-    const made = await program.call('C_GenerateKey', session, mechanism(name), aesTemplate(label, false))
-    if (E.isLeft(made)) return made.left
-    const code = await encryptWith(thread, made.right)
-    const gone = await program.call('C_DestroyObject', session, made.right)
+    const created = await program.call('C_GenerateKey', session, mechanism(name), aesTemplate(label, false))
+    if (E.isLeft(created)) return created.left
+    const code = await encryptWith(thread, created.right)
+    const gone = await program.call('C_DestroyObject', session, created.right)
     return code === OK ? codeOf(gone) : code
   }
 }

@@ -101,8 +101,8 @@ export const awsClusters = (
       const active = await until('the new cluster', ({ State }) => State === 'ACTIVE')
       if (E.isLeft(active)) return active
       for (const zone of zones) {
-        const made = await byAws(api.createHsm(active.right.ClusterId, zone))
-        if (E.isLeft(made)) return made
+        const created = await byAws(api.createHsm(active.right.ClusterId, zone))
+        if (E.isLeft(created)) return created
       }
       return until(
         'the new HSMs',

@@ -18,21 +18,23 @@ export type KmsActions = Readonly<{
 
 export const kmsActions = ({ keyStore, passwords, ledger }: LoadTarget, users: UserActions): KmsActions => {
   const keys = new Map<string, Readonly<{ key: KmsKey; at: Date }>>()
-  let toldPassword: string | undefined
+  let lastSentPassword: string | undefined
   let isConnected = false
 
   const connect = async (): Promise<string> => {
     const password = passwords.get(KMS_USER)
-    const code = await keyStore.connect(password === toldPassword ? undefined : password)
-    toldPassword = password
+    const code = await keyStore.connect(password === lastSentPassword ? undefined : password)
+    lastSentPassword = password
     isConnected ||= code === OK
     return code
   }
 
   const firstConnection = async (): Promise<string> => {
     if (isConnected) return OK
-    const made = passwords.has(KMS_USER) ? OK : await users.byAdmin((tool) => tool.createUser(KMS_USER, 'crypto-user'))
-    return made === OK ? connect() : made
+    const created = passwords.has(KMS_USER)
+      ? OK
+      : await users.byAdmin((tool) => tool.createUser(KMS_USER, 'crypto-user'))
+    return created === OK ? connect() : created
   }
 
   return {

@@ -71,12 +71,12 @@ export const prepareInstance = async (
 /** Creates the keys and users of `setup`. */
 export const makeKeysAndUsers = async ({ setup }: Scenario, actor: Actions): AsyncResult<unknown> => {
   for (const { name, type = 'ec' } of setup?.keys ?? []) {
-    const made = await actor.run({ do: 'create-key', key: name, type })
-    if (made !== OK) return notRun(`the key ${name} cannot be created: ${made}`)
+    const created = await actor.run({ do: 'create-key', key: name, type })
+    if (created !== OK) return notRun(`the key ${name} cannot be created: ${created}`)
   }
   for (const { name, role = 'crypto-user' } of setup?.users ?? []) {
-    const made = await actor.run({ do: 'create-user', user: name, role })
-    if (made !== OK) return notRun(`the user ${name} cannot be created: ${made}`)
+    const created = await actor.run({ do: 'create-user', user: name, role })
+    if (created !== OK) return notRun(`the user ${name} cannot be created: ${created}`)
   }
   return E.right(undefined)
 }

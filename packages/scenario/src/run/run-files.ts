@@ -49,10 +49,10 @@ const runOne = async (
     io.log(`warning: an earlier scenario is also named ${scenario.name}, so ${word} is reported as ${name}`)
   const warnings = await warningsText(opened.right)
   if (warnings !== undefined) io.log(warnings.replaceAll(/^/gm, 'warning: '))
-  const ran = await runOpened({ ...opened.right, scenario: { ...scenario, name } }, options, io, signal)
-  if (E.isLeft(ran)) return E.right({ file: word, problem: ran.left })
-  const kept = await keep(ran.right, options)
-  return E.isLeft(kept) ? kept : E.right({ file: word, report: ran.right, ...kept.right })
+  const result = await runOpened({ ...opened.right, scenario: { ...scenario, name } }, options, io, signal)
+  if (E.isLeft(result)) return E.right({ file: word, problem: result.left })
+  const kept = await keep(result.right, options)
+  return E.isLeft(kept) ? kept : E.right({ file: word, report: result.right, ...kept.right })
 }
 
 /**
@@ -70,9 +70,9 @@ export const runScenarioFiles = (
     const taken = new Set<string>()
     for (const file of files) {
       if (signal.aborted) break
-      const ran = await runOne(file, taken, options, io, signal)
-      if (E.isLeft(ran)) return ran
-      all.push(ran.right)
+      const result = await runOne(file, taken, options, io, signal)
+      if (E.isLeft(result)) return result
+      all.push(result.right)
     }
     if (options.junit === undefined) return E.right(all)
     return E.map(() => all)(await writeReport(options.junit, junitXml(all, options.requireHit)))

@@ -116,7 +116,7 @@ const onInstance = async (
 }
 
 /** The scenario as the command line changes it. */
-const asAsked = (opened: Scenario, { recipe, hsms, strict, upArguments }: ScenarioOptions): Scenario => {
+const withCommandLineOptions = (opened: Scenario, { recipe, hsms, strict, upArguments }: ScenarioOptions): Scenario => {
   const scenario = recipe === undefined ? opened : withCommand(opened, recipe.subject)
   const setup = {
     ...scenario.setup,
@@ -156,7 +156,7 @@ export const runOpened = async (
   io: RunIo,
   signal: AbortSignal,
 ): AsyncResult<Report> => {
-  const scenario = asAsked(opened.scenario, asked)
+  const scenario = withCommandLineOptions(opened.scenario, asked)
   // The console has no way to add --fresh.
   const isApart = asked.isFromConsole && needsFresh(scenario) !== undefined
   const options = { ...asked, fresh: isApart || (asked.fresh ?? runsCommands(scenario)) }

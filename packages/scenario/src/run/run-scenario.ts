@@ -177,8 +177,8 @@ export const runScenario = async (
   phase('setup')
   const { why: unconfigured } = configure === undefined ? {} : await runConfigure(commands, configure)
   if (unconfigured !== undefined) return stopAll(notRun(unconfigured))
-  const made = await makeKeysAndUsers(scenario, actor)
-  if (E.isLeft(made)) return stopAll(made)
+  const created = await makeKeysAndUsers(scenario, actor)
+  if (E.isLeft(created)) return stopAll(created)
   const started = await startLoad(scenario, {
     instance,
     target,

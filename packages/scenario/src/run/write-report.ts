@@ -9,8 +9,8 @@ const asProblem = E.mapLeft((message: string) => ({ code: 'ReportNotWritten', me
 /** Creates the folders of report files, so that a wrong path is refused before a long run. */
 export const prepareReports = async (paths: ReadonlyArray<string>): AsyncResult<unknown> => {
   for (const folder of paths.map((path) => dirname(path))) {
-    const made = await tryFile(`Cannot create the folder ${folder}`, () => mkdir(folder, { recursive: true }))
-    if (E.isLeft(made)) return asProblem(made)
+    const created = await tryFile(`Cannot create the folder ${folder}`, () => mkdir(folder, { recursive: true }))
+    if (E.isLeft(created)) return asProblem(created)
   }
   return E.right(undefined)
 }

@@ -1,5 +1,5 @@
 import type { Clock } from '@hsmlab/ports'
-import { copying } from '@hsmlab/ports/memory'
+import { messageCopier } from '@hsmlab/ports/memory'
 import { type Rng, rngFrom } from '../random/rng.ts'
 
 /** The location of a process: an Availability Zone, or a named location outside all zones. */
@@ -67,7 +67,7 @@ export const seededNetwork = (clock: Clock, seed: string): Network => {
   const links = new Map<Zone, Map<Zone, Link>>()
   const cuts = new Set<Readonly<{ from: Zone; to: Zone }>>()
   const counts = { sent: 0, lost: 0, doubled: 0, overtaken: 0, cutOff: 0, replayed: 0, altered: 0 }
-  const copy = copying()
+  const copy = messageCopier()
   let faults = CALM
 
   const linkOf = (from: Zone, to: Zone): Link => {

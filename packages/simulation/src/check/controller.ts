@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { controllerFold } from '@hsmlab/controller'
-import { payloadOf, replaying } from '@hsmlab/event-store'
+import { payloadOf, startReplay } from '@hsmlab/event-store'
 import { canonicalControlPlane } from '@hsmlab/domain/cluster'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Violation } from './violation.ts'
@@ -22,7 +22,7 @@ const checkControllerReplay = async ({ controller }: Cluster): Promise<ReadonlyA
   const running = controller.controller()
   if (running === undefined) return []
   const { plane, position } = running.state()
-  const fold = replaying(controllerFold, { length: position })
+  const fold = startReplay(controllerFold, { length: position })
   const read = await running.store.read(0, position, (_, record) => fold.apply(payloadOf(record)))()
   const broken = (why: string): ReadonlyArray<Violation> => [{ promise: 'P4', what: `the controller's log ${why}` }]
   if (E.isLeft(read)) return broken(`cannot be read: ${read.left._tag}`)

@@ -1,4 +1,4 @@
-import type { Journal, MadeKey, KeyUse, WorkRecord } from '../history/record.ts'
+import type { Journal, CreatedKey, KeyUse, WorkRecord } from '../history/record.ts'
 import { createsHsm, losesStorage, type Plan, replacesSilent, type WorkStep } from '../history/steps.ts'
 import type { Holdings } from './holdings.ts'
 import type { Violation } from './violation.ts'
@@ -43,7 +43,7 @@ const fateOf = (records: ReadonlyArray<WorkRecord>, key: number): Fate => {
   }
 }
 
-const checkKept = (key: number, { views }: MadeKey, fate: Fate, holdings: ReadonlyArray<Holdings>) =>
+const checkKept = (key: number, { views }: CreatedKey, fate: Fate, holdings: ReadonlyArray<Holdings>) =>
   views.flatMap(({ handle }) =>
     holdings.flatMap(({ hsmId, state }): ReadonlyArray<Violation> => {
       const stands = state.keys.has(handle) || state.certificates.has(handle)
@@ -68,7 +68,7 @@ const touches = ({ step: { id, operation } }: WorkRecord, key: number): boolean 
 const checkUnused = (
   plan: Plan,
   key: number,
-  { views }: MadeKey,
+  { views }: CreatedKey,
   { records, uses, found }: Journal,
 ): ReadonlyArray<Violation> => {
   const deletion = records.find(({ step, outcome }) => deletes(step, key) && outcome._tag === 'ok')

@@ -30,17 +30,17 @@ const checkCommands = ({ hsmId, facts }: HsmLogFacts): ReadonlyArray<Violation> 
 }
 
 /** The cluster executes a command once. Each step gives its key a unique label, so a duplicate label reveals a second execution. */
-const checkMade = (logs: ReadonlyArray<HsmLogFacts>): ReadonlyArray<Violation> => {
-  const made = new Map<string, number>()
+const checkKeysCreatedOnce = (logs: ReadonlyArray<HsmLogFacts>): ReadonlyArray<Violation> => {
+  const created = new Map<string, number>()
   for (const { facts } of logs) {
     for (const { event } of facts) {
       const record = madeBy(event)
       if (record === undefined) continue
       const label = labelOf(record)
-      made.set(label, (made.get(label) ?? 0) + 1)
+      created.set(label, (created.get(label) ?? 0) + 1)
     }
   }
-  return [...made].flatMap(([label, count]) =>
+  return [...created].flatMap(([label, count]) =>
     count > 1 ? [{ promise: 'P1', what: `one command made ${label} ${count} times` }] : [],
   )
 }
@@ -62,7 +62,7 @@ const checkCertificates = (logs: ReadonlyArray<HsmLogFacts>): ReadonlyArray<Viol
 }
 
 export const checkOnce = (logs: ReadonlyArray<HsmLogFacts>): ReadonlyArray<Violation> => [
-  ...checkMade(logs),
+  ...checkKeysCreatedOnce(logs),
   ...checkCertificates(logs),
   ...logs.flatMap(checkCommands),
 ]

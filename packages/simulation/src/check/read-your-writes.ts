@@ -25,12 +25,12 @@ export const checkReadYourWrites = (plan: Plan, journal: Journal): ReadonlyArray
   if (plan.faultyZone === undefined || deletesHsm(plan)) return []
   const { records, keys, found } = journal
   const counts = ({ step }: WorkRecord): boolean => !plan.waived || step.program !== 'app-2'
-  return records.flatMap((made): ReadonlyArray<Violation> => {
-    const key = made.step.id
+  return records.flatMap((created): ReadonlyArray<Violation> => {
+    const key = created.step.id
     const { views } = keys.get(key) ?? { views: [] }
-    if (views.length === 0 || !counts(made) || records.some(isDeletionOf(key))) return []
+    if (views.length === 0 || !counts(created) || records.some(isDeletionOf(key))) return []
     return records
-      .filter((later) => counts(later) && follows(made, later))
+      .filter((later) => counts(later) && follows(created, later))
       .flatMap(({ step: { id, operation }, outcome }): ReadonlyArray<Violation> => {
         const handles = found.get(id)
         const isHidden = handles !== undefined && views.some(({ handle }) => !handles.includes(handle))

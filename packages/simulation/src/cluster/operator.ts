@@ -34,12 +34,12 @@ export const newOperator = ({ clock }: World, machine: ControllerMachine): Opera
   /** Retries the pending requests until none is left. A request stays pending if the controller dies. */
   const persist = async (ask: (api: Api) => Promise<void> | undefined, times: number): Promise<void> => {
     underWay += 1
-    for (let asked = 0; asked < times;) {
+    for (let requestCount = 0; requestCount < times;) {
       const [controller, cluster] = [machine.controller(), machine.cluster()]
       if (controller !== undefined && cluster !== undefined) {
         const answer = ask({ controller, cluster })
         if (answer === undefined) break
-        asked += 1
+        requestCount += 1
         let isAnswered = false
         void answer.then(() => (isAnswered = true))
         while (!isAnswered && machine.controller() === controller) await sleep(clock, ANSWER_MILLIS)

@@ -1,5 +1,5 @@
 import type { StoreOperation } from '@hsmlab/ports'
-import { copying, type OrderedBytes, orderedBytes } from '@hsmlab/ports/memory'
+import { messageCopier, type OrderedBytes, orderedBytes } from '@hsmlab/ports/memory'
 
 type Batch = ReadonlyArray<StoreOperation>
 
@@ -19,7 +19,7 @@ export interface StoreImage {
   readonly copy: () => StoreImage
 }
 
-const copy = copying()
+const copy = messageCopier()
 
 /** Copies the entries, because the caller may reuse its bytes. */
 export const copyOf = (batch: Batch): Batch =>

@@ -2,11 +2,11 @@ import { buildCluster, type ClusterImage, type ClusterOptions, resumeCluster } f
 import type { Cluster } from '../cluster/cluster.ts'
 import { drive } from '../cluster/drive.ts'
 import { type Cryptography, type RealRuntime, newWorld, type World } from '../cluster/world.ts'
-import type { MadeKey } from './record.ts'
+import type { CreatedKey } from './record.ts'
 import { makeSteadyKeys } from './steady-keys.ts'
 
 /** A ready cluster, and the keys that all its HSMs have. */
-export type Opening = Readonly<{ cluster: Cluster; steady: ReadonlyMap<number, MadeKey> }>
+export type Opening = Readonly<{ cluster: Cluster; steady: ReadonlyMap<number, CreatedKey> }>
 
 /** Builds the cluster of a history in its own world. */
 export const openNew = async (world: World, options: ClusterOptions): Promise<Opening> => {
@@ -14,7 +14,7 @@ export const openNew = async (world: World, options: ClusterOptions): Promise<Op
   return { cluster, steady: await makeSteadyKeys(cluster) }
 }
 
-type Prototype = Readonly<{ image: ClusterImage; steady: ReadonlyMap<number, MadeKey> }>
+type Prototype = Readonly<{ image: ClusterImage; steady: ReadonlyMap<number, CreatedKey> }>
 
 const makePrototype = async (ground: RealRuntime, cryptography: Cryptography): Promise<Prototype> => {
   const world = newWorld(ground, 'prototype', cryptography)
@@ -29,10 +29,10 @@ const makePrototype = async (ground: RealRuntime, cryptography: Cryptography): P
 const prototypes = new WeakMap<RealRuntime, Map<Cryptography, Promise<Prototype>>>()
 
 const prototypeOf = (ground: RealRuntime, cryptography: Cryptography): Promise<Prototype> => {
-  const made = prototypes.get(ground) ?? new Map<Cryptography, Promise<Prototype>>()
-  prototypes.set(ground, made)
-  const prototype = made.get(cryptography) ?? makePrototype(ground, cryptography)
-  made.set(cryptography, prototype)
+  const created = prototypes.get(ground) ?? new Map<Cryptography, Promise<Prototype>>()
+  prototypes.set(ground, created)
+  const prototype = created.get(cryptography) ?? makePrototype(ground, cryptography)
+  created.set(cryptography, prototype)
   return prototype
 }
 

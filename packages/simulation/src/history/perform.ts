@@ -8,7 +8,7 @@ import { CKM, type Mechanism, NO_PARAMETER, type Rejection } from '@hsmlab/pkcs1
 import type { KeyView } from '@hsmlab/protocol'
 import { SECRETS } from '../check/secrets.ts'
 import { FRIEND } from '../cluster/programs.ts'
-import type { Journal, MadeKey, KeyUse } from './record.ts'
+import type { Journal, CreatedKey, KeyUse } from './record.ts'
 import type { WorkStep } from './steps.ts'
 
 const USAGE: KeyTemplate = { CKA_ENCRYPT: true, CKA_DECRYPT: true }
@@ -52,20 +52,20 @@ const valueOf = (id: number): Uint8Array => {
 
 const makeAes: Performer = async ({ application, step: { id }, journal: { keys } }) => {
   const template = { ...USAGE, ...labelOf(id), CKA_TOKEN: true }
-  const made = await (id % IMPORTED_EVERY === 0
+  const created = await (id % IMPORTED_EVERY === 0
     ? application.createKey({ ...KIND, ...template }, valueOf(id), { tag: 0 })
     : application.generateKey({ ...template, ...LENGTH }, { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 }))
-  if (E.isLeft(made)) return made
-  keys.set(id, { views: [made.right] })
+  if (E.isLeft(created)) return created
+  keys.set(id, { views: [created.right] })
   return DONE
 }
 
 const makePair: Performer = async ({ application, step: { id }, journal: { keys } }) => {
   const label = labelOf(id)
   const options = { mechanism: CKM.CKM_EC_KEY_PAIR_GEN, tag: 0 }
-  const made = await application.generateKeyPair({ ...PUBLIC, ...label }, { ...PRIVATE, ...label }, options)
-  if (E.isLeft(made)) return made
-  keys.set(id, { views: [made.right.publicKey, made.right.privateKey] })
+  const created = await application.generateKeyPair({ ...PUBLIC, ...label }, { ...PRIVATE, ...label }, options)
+  if (E.isLeft(created)) return created
+  keys.set(id, { views: [created.right.publicKey, created.right.privateKey] })
   return DONE
 }
 
@@ -87,9 +87,9 @@ const makeCertificate: Performer = async ({ application, step: { id }, journal: 
 /** Wraps a session key with itself and unwraps it. */
 const passOn = async (application: Application, tag: number): ClientResult<KeyView> => {
   const template = { ...LENGTH, CKA_WRAP: true, CKA_UNWRAP: true, CKA_TOKEN: false }
-  const made = await application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag })
-  if (E.isLeft(made)) return made
-  const { handle } = made.right
+  const created = await application.generateKey(template, { mechanism: CKM.CKM_AES_KEY_GEN, tag })
+  if (E.isLeft(created)) return created
+  const { handle } = created.right
   const wrapped = await application.wrapKey(handle, KWP, handle)
   return E.isLeft(wrapped)
     ? wrapped
@@ -100,8 +100,8 @@ const passOn = async (application: Application, tag: number): ClientResult<KeyVi
 const makeSessionKey: Performer = async (performance) => {
   const { application, step } = performance
   const tag = step.id + 1
-  const made = await passOn(application, tag)
-  const crypted = E.isLeft(made) ? made : await cryptWith(performance, undefined, made.right.handle)
+  const created = await passOn(application, tag)
+  const crypted = E.isLeft(created) ? created : await cryptWith(performance, undefined, created.right.handle)
   await application.endTag(tag)
   return crypted
 }
@@ -146,7 +146,7 @@ const isSignedBy = async (
   return E.isRight(key) && E.isRight(await engine.verify(key.right, ECDSA, message, signature))
 }
 
-const signWith = async (performance: Performance, key: number, { views }: MadeKey): Promise<Result> => {
+const signWith = async (performance: Performance, key: number, { views }: CreatedKey): Promise<Result> => {
   const { application, engine, step, journal } = performance
   const [publicKey, privateKey] = views
   if (publicKey === undefined || privateKey === undefined) return NOTHING_TO_DO
@@ -159,7 +159,7 @@ const signWith = async (performance: Performance, key: number, { views }: MadeKe
   return DONE
 }
 
-const getKey = async (performance: Performance, key: number, { views: [view] }: MadeKey): Promise<Result> => {
+const getKey = async (performance: Performance, key: number, { views: [view] }: CreatedKey): Promise<Result> => {
   const { application, step, journal } = performance
   if (view === undefined) return NOTHING_TO_DO
   const got = await used(performance, key, 'get', () => application.getKey(view.handle))
@@ -171,7 +171,7 @@ const getKey = async (performance: Performance, key: number, { views: [view] }: 
 }
 
 /** Deletes a key. For a pair, deletes the second key only after the first is deleted. */
-const deleteKey = async (application: Application, key: MadeKey): Promise<Result> => {
+const deleteKey = async (application: Application, key: CreatedKey): Promise<Result> => {
   for (const { handle } of key.views) {
     const deleted = await application.destroyKey(handle)
     if (E.isLeft(deleted)) return deleted
@@ -180,10 +180,13 @@ const deleteKey = async (application: Application, key: MadeKey): Promise<Result
 }
 
 /** Changes a key, or the public key of a pair. */
-const changeKey = async (application: Application, { views: [view] }: MadeKey, change: KeyChange): Promise<Result> =>
-  view === undefined ? NOTHING_TO_DO : nothingOf(await application.changeKey(view.handle, change))
+const changeKey = async (
+  application: Application,
+  { views: [view] }: CreatedKey,
+  change: KeyChange,
+): Promise<Result> => (view === undefined ? NOTHING_TO_DO : nothingOf(await application.changeKey(view.handle, change)))
 
-const label = async (application: Application, key: MadeKey, step: number): Promise<Result> => {
+const label = async (application: Application, key: CreatedKey, step: number): Promise<Result> => {
   const [view] = key.views
   if (view?.attributes.CKA_CLASS !== 'CKO_CERTIFICATE')
     return changeKey(application, key, { attributes: labelOf(step) })
@@ -204,9 +207,9 @@ const findAll: Performer = async ({ application, step: { id }, journal: { found 
 export const perform: Performer = async (performance) => {
   const { application, step, journal } = performance
   const { operation, id } = step
-  const withKey = async (key: number, use: (key: MadeKey) => Promise<Result>): Promise<Result> => {
-    const made = journal.keys.get(key)
-    return made === undefined ? NOTHING_TO_DO : await use(made)
+  const withKey = async (key: number, use: (key: CreatedKey) => Promise<Result>): Promise<Result> => {
+    const created = journal.keys.get(key)
+    return created === undefined ? NOTHING_TO_DO : await use(created)
   }
   switch (operation.type) {
     case 'make-aes':

@@ -18,8 +18,8 @@ export const planChanges = (
   durationMillis: number,
 ): ReadonlyArray<Omit<WorkStep, 'id'>> => {
   if (!rng.happens(CHANGED)) return []
-  const made = work.filter(({ operation }) => operation.type === 'make-aes')
-  const keys = Array.from({ length: 1 + rng.below(KEYS_MAX) }, () => made[rng.below(made.length)])
+  const created = work.filter(({ operation }) => operation.type === 'make-aes')
+  const keys = Array.from({ length: 1 + rng.below(KEYS_MAX) }, () => created[rng.below(created.length)])
   let last = 0
   return Array.from({ length: Math.round(rng.between(CHANGES[0], CHANGES[1])) }, () => {
     const maker = rng.happens(0.2) ? undefined : keys[rng.below(keys.length)]

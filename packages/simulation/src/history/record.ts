@@ -25,7 +25,7 @@ export type WorkRecord = {
 }
 
 /** An acknowledged token key: its handle, or the handles of its public and private key. */
-export type MadeKey = Readonly<{ views: ReadonlyArray<KeyView> }>
+export type CreatedKey = Readonly<{ views: ReadonlyArray<KeyView> }>
 
 /** An error that a program detected, such as a wrong signature or a handle that refers to the wrong key. */
 export type Wrong = Readonly<{ step: number; what: string }>
@@ -42,7 +42,7 @@ export type KeyUse = Readonly<{
 export type Journal = Readonly<{
   records: WorkRecord[]
   /** Indexed by the id of the step that created the key. */
-  keys: Map<number, MadeKey>
+  keys: Map<number, CreatedKey>
   /** The handles that each search found, indexed by its step id. */
   found: Map<number, ReadonlyArray<number>>
   uses: KeyUse[]

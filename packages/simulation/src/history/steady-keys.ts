@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { invariant } from '@hsmlab/event-sourcing'
 import { type Cluster, proxyNamed } from '../cluster/cluster.ts'
 import { perform } from './perform.ts'
-import { type MadeKey, newJournal } from './record.ts'
+import { type CreatedKey, newJournal } from './record.ts'
 import { STEADY_AES, STEADY_PAIR } from './steps.ts'
 
 const STEPS = [
@@ -11,15 +11,15 @@ const STEPS = [
 ] as const
 
 /** Creates keys on all HSMs before the faults begin. */
-export const makeSteadyKeys = async (cluster: Cluster): Promise<ReadonlyMap<number, MadeKey>> => {
+export const makeSteadyKeys = async (cluster: Cluster): Promise<ReadonlyMap<number, CreatedKey>> => {
   const { world } = cluster
   const application = proxyNamed(cluster, 'proxy')?.application('app-1')
   invariant(application !== undefined, 'the proxy runs')
   const journal = newJournal()
   const engine = world.verifier
   for (const step of STEPS) {
-    const made = await perform({ application, engine, step, journal, now: () => 0 })
-    invariant(E.isRight(made), 'keys are made before the faults begin')
+    const created = await perform({ application, engine, step, journal, now: () => 0 })
+    invariant(E.isRight(created), 'keys are made before the faults begin')
   }
   return journal.keys
 }

@@ -77,8 +77,9 @@ export const runKmsHistory = async (ground: RealRuntime, seed: string): Promise<
         : []
     const inStore = store !== undefined && rng.happens(0.5)
     const input = inStore ? { Origin: 'AWS_CLOUDHSM', CustomKeyStoreId: store.CustomKeyStoreId } : {}
-    const made = await kms.call('CreateKey', input)
-    if (made !== undefined && E.isRight(made)) keys.push((made.right['KeyMetadata'] as { KeyId: string }).KeyId)
+    const created = await kms.call('CreateKey', input)
+    if (created !== undefined && E.isRight(created))
+      keys.push((created.right['KeyMetadata'] as { KeyId: string }).KeyId)
   }
 
   const rotate = async (): Promise<void> => {

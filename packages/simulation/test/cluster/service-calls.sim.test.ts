@@ -122,10 +122,10 @@ const history = async (seed: string, cryptography: Cryptography) => {
 test('under faults, calls complete, changes run at most once, replies arrive intact and in order, and no secret leaks', async (check) => {
   let [answered, refused] = [0, 0]
   for (let seed = 1; seed <= 30; seed += 1) {
-    const ran = await history(`calls ${seed}`, seed === 1 ? 'real' : 'stand-in')
-    check.deepEqual(ran.violations, [], `seed ${seed}`)
-    answered += ran.answered
-    refused += ran.refused
+    const result = await history(`calls ${seed}`, seed === 1 ? 'real' : 'stand-in')
+    check.deepEqual(result.violations, [], `seed ${seed}`)
+    answered += result.answered
+    refused += result.refused
   }
   check.log(`${answered} calls answered, ${refused} refused`)
   check.true(answered > refused && refused > 0)

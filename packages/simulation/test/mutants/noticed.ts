@@ -7,7 +7,7 @@ import { bundleWith, type Mutant } from './mutant.ts'
 
 const script = (path: string): string => fileURLToPath(new URL(`./${path}.js`, import.meta.url))
 
-export type Found = Readonly<{ seed?: number; promises: ReadonlyArray<string>; what?: string }>
+export type Detection = Readonly<{ seed?: number; promises: ReadonlyArray<string>; what?: string }>
 
 /** A planted bug may cause an endless loop. Its process is killed after this time, and the search fails. */
 const HANG_MILLIS = 30 * 60_000
@@ -26,8 +26,8 @@ const withMutant = async (mutant: Mutant, path: string, numbers: ReadonlyArray<n
 }
 
 /** Runs seeds from `first` until a check detects the planted bug. */
-export const noticed = async (mutant: Mutant, first: number, seedsMax: number): Promise<Found> =>
-  (await withMutant(mutant, 'run-mutant', [first, seedsMax])) as Found
+export const detectMutant = async (mutant: Mutant, first: number, seedsMax: number): Promise<Detection> =>
+  (await withMutant(mutant, 'run-mutant', [first, seedsMax])) as Detection
 
 type Counts = Readonly<{ seeds: number; finds: number }>
 

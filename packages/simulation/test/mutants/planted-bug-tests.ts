@@ -1,5 +1,5 @@
 import type { TestFn } from 'ava'
-import { noticed } from './noticed.ts'
+import { detectMutant } from './noticed.ts'
 import { PLANTED_BUGS, SEEDS_MAX } from './planted-bugs.ts'
 
 type PlantedBug = (typeof PLANTED_BUGS)[number]
@@ -12,7 +12,7 @@ export const isFirstOfItsPromise = (bug: PlantedBug): boolean =>
 export const plantedBugTests = (test: TestFn, isChosen: (bug: PlantedBug) => boolean): void => {
   for (const { title, promise, first, mutant } of PLANTED_BUGS.filter(isChosen)) {
     test.serial(`${title} is detected within ${SEEDS_MAX} seeds`, async (t) => {
-      const { seed, promises, what } = await noticed(mutant, first, SEEDS_MAX)
+      const { seed, promises, what } = await detectMutant(mutant, first, SEEDS_MAX)
       t.log(`seed ${seed}: ${what}`)
       t.true(promises.includes(promise), promises.join(', '))
     })

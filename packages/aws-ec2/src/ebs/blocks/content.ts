@@ -18,7 +18,7 @@ export type Source = Readonly<{ id: string; blocks: Blocks; seal?: Seal | undefi
 export type Content = Readonly<{ seal?: Seal; blocksOf?: string; blocks: ReadonlyArray<Block> }>
 
 /** The log events that record these blocks. */
-export const written = (id: string, blocks: ReadonlyArray<Block>): ReadonlyArray<EbsEvent> =>
+export const blockWriteEvents = (id: string, blocks: ReadonlyArray<Block>): ReadonlyArray<EbsEvent> =>
   Array.from({ length: Math.ceil(blocks.length / BLOCKS_PER_EVENT) }, (_, i) => ({
     type: 'BlocksWritten',
     id,
@@ -79,9 +79,9 @@ export const contentFrom = async (
   if (keyArn.right === before?.keyArn) return E.right(shared)
   const old = before === undefined ? E.right(ebs.ownKey) : await ebs.kms.open(before, sourceCall)
   if (E.isLeft(old)) return keyRefused(old.left)
-  const made = await ebs.kms.makeOpen(keyArn.right, context, call)
-  if (E.isLeft(made)) return keyRefused(made.left)
-  const { seal, dataKey } = made.right
+  const created = await ebs.kms.makeOpen(keyArn.right, context, call)
+  if (E.isLeft(created)) return keyRefused(created.left)
+  const { seal, dataKey } = created.right
   const blocks = await rewrite(ebs, source, old.right, dataKey)
   return E.isLeft(blocks) ? filesFailed(blocks.left) : E.right({ seal, blocks: blocks.right })
 }

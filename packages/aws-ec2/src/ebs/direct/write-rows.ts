@@ -102,9 +102,9 @@ export const writeRows = (ebs: Ebs): DirectRows<'StartSnapshot' | 'PutSnapshotBl
         const snapshotId = drawEc2Id(ebs.env.random, 'snap')
         let seal: Seal | undefined = parent?.right.seal
         if (keyId.right !== undefined) {
-          const made = await ebs.kms.make(keyId.right, snapshotId, call)
-          if (E.isLeft(made)) return keyRefused(made.left)
-          seal = made.right
+          const created = await ebs.kms.make(keyId.right, snapshotId, call)
+          if (E.isLeft(created)) return keyRefused(created.left)
+          seal = created.right
         }
         const started = {
           ...accountRegion,

@@ -1,6 +1,6 @@
 import { matches } from '@hsmlab/policy'
 import type * as aws from '../../model.ts'
-import { described, listed } from '../../network/described.ts'
+import { selectPage, pageResponse } from '../../network/described.ts'
 import type { FilterValues } from '../../network/filters.ts'
 import type { Rows } from '../ebs.ts'
 import { refuse } from '../refusals.ts'
@@ -112,7 +112,7 @@ export const imageRows: Rows<'DescribeImages'> = {
       const all = [...known, ...others.map(standInFor)].filter(isWanted)
       const idOf = ({ imageId }: Image): string => imageId
       const kind = { ids: undefined, missing: 'InvalidAMIID.NotFound', filters: FILTERS, idOf }
-      return listed('Images', described(input, all, kind, imageView))
+      return pageResponse('Images', selectPage(input, all, kind, imageView))
     },
   },
 }

@@ -11,7 +11,7 @@ import { holderOf } from '../state/find.ts'
 import { interfaceIdOf } from '../state/indexes.ts'
 import type { Instance } from '../state/state.ts'
 import { networkClient } from '../zones.ts'
-import { changeInstance, setting } from './change-instance.ts'
+import { changeInstance, settingsEvent } from './change-instance.ts'
 import { networkRow } from './network-row.ts'
 
 const NO_ADDRESS: Instance['settings'] = { AllocationId: '', ElasticIp: '' }
@@ -80,8 +80,8 @@ export const addressRows = (
           if (ofGateway !== undefined || (before !== undefined && input.AllowReassociation === false)) {
             return refuse('Resource.AlreadyAssociated', `resource ${AllocationId} is already associated`)
           }
-          const taken = before === undefined ? [] : [setting(before, NO_ADDRESS)]
-          return decided([...taken, setting(instance, { AllocationId, ElasticIp })], {
+          const taken = before === undefined ? [] : [settingsEvent(before, NO_ADDRESS)]
+          return decided([...taken, settingsEvent(instance, { AllocationId, ElasticIp })], {
             AssociationId: associationIdOf(AllocationId),
           })
         })
@@ -103,7 +103,7 @@ export const addressRows = (
       const instance = id.startsWith('eipassoc-') ? holder(id.replace('eipassoc-', 'eipalloc-'), call) : undefined
       return instance === undefined
         ? ask('DisassociateAddress', input, call)
-        : changeInstance(ebs, call, instance.instanceId, (now) => decided([setting(now, NO_ADDRESS)], {}))
+        : changeInstance(ebs, call, instance.instanceId, (now) => decided([settingsEvent(now, NO_ADDRESS)], {}))
     }),
     ReleaseAddress: networkRow(network, 'ReleaseAddress', (input, call) => {
       const instance = holder(input.AllocationId ?? '', call)

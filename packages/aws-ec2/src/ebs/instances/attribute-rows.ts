@@ -6,7 +6,7 @@ import { decided, type Ebs, type In, type Network, type Out, type Rows, settled 
 import { invalid, refuse } from '../refusals.ts'
 import type { EbsEvent } from '../state/events.ts'
 import type { EbsState, Instance } from '../state/state.ts'
-import { changeInstance, findLiving, setting } from './change-instance.ts'
+import { changeInstance, findLiving, settingsEvent } from './change-instance.ts'
 import { findInstance, volumesOf } from './find-instance.ts'
 import { changeGroups } from './place.ts'
 import { USER_DATA_BYTES_MAX, userDataName } from './run-instances.ts'
@@ -109,7 +109,7 @@ const modified = (
       { type: 'InstanceModified', instanceId, userData: toBase64(ebs.secrets.seal(userDataName(instanceId), bytes)) },
     ])
   }
-  if (mappings === undefined) return E.right([setting(instance, settingsIn(input))])
+  if (mappings === undefined) return E.right([settingsEvent(instance, settingsIn(input))])
   return E.traverseArray(({ DeviceName: device, Ebs: wanted }: (typeof mappings)[number]): Outcome<EbsEvent> => {
     const found = volumesOf(state, instanceId).find(({ attachment }) => attachment.device === device)
     if (found === undefined)

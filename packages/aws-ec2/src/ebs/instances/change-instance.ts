@@ -26,7 +26,7 @@ export const changeInstance = <Reply>(
     return E.isLeft(found) ? found : decide(found.right, state)
   })
 
-export const setting = ({ instanceId }: Instance, settings: Instance['settings']): EbsEvent => ({
+export const settingsEvent = ({ instanceId }: Instance, settings: Instance['settings']): EbsEvent => ({
   type: 'InstanceSet',
   instanceId,
   settings,

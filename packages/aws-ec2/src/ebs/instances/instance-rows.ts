@@ -1,7 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import type * as aws from '../../model.ts'
-import { type Collection, described, listed } from '../../network/described.ts'
+import { type Collection, selectPage, pageResponse } from '../../network/described.ts'
 import { askAbout } from '../asks.ts'
 import { type Ebs, type Network, type Rows, settled } from '../ebs.ts'
 import { refuse } from '../refusals.ts'
@@ -9,7 +9,7 @@ import { ownedBy } from '../state/find.ts'
 import type { Instance } from '../state/state.ts'
 import { endInstance, stopInstance } from './end-instance.ts'
 import { findInstance } from './find-instance.ts'
-import { runAsks } from './run-asks.ts'
+import { runInstancesPermissions } from './run-asks.ts'
 import { runInstances } from './run-instances.ts'
 import { startInstance } from './start-instance.ts'
 import { instanceFilters } from './filters.ts'
@@ -90,20 +90,20 @@ export const instanceRows = (
   return {
     RunInstances: {
       hides: ['UserData'],
-      asks: (input, call) => runAsks(ebs, network, input, call),
+      asks: (input, call) => runInstancesPermissions(ebs, network, input, call),
       run: async (input, call) => {
-        const ran = await runInstances(ebs, network, input, call)
-        if (E.isLeft(ran)) return ran
-        const reservation = reservationOf(ran.right)
+        const result = await runInstances(ebs, network, input, call)
+        if (E.isLeft(result)) return result
+        const reservation = reservationOf(result.right)
         const Instances = (reservation.Instances ?? []).map((one) => ({ ...one, State: stateView('pending') }))
         return E.right({ ...reservation, Instances })
       },
     },
     DescribeInstances: {
       run: (input, call) => {
-        const found = listed(
+        const found = pageResponse(
           'Items',
-          described(input, own(call), kindOf(input.InstanceIds), (instance) => instance),
+          selectPage(input, own(call), kindOf(input.InstanceIds), (instance) => instance),
         )
         if (E.isLeft(found)) return found
         const { Items, NextToken } = found.right
@@ -144,7 +144,7 @@ export const instanceRows = (
         const isNone = named.length > 0 && ids.length === 0
         return settled(
           ebs,
-          listed('InstanceStatuses', described(input, isNone ? [] : own(call, isListed), kindOf(ids), view)),
+          pageResponse('InstanceStatuses', selectPage(input, isNone ? [] : own(call, isListed), kindOf(ids), view)),
         )
       },
     },

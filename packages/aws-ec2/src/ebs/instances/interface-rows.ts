@@ -2,7 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import { groupOf, present } from '@hsmlab/aws-kit'
 import type * as aws from '../../model.ts'
-import { addressAskedIn, chooseInterfaces } from '../../network/network-interfaces.ts'
+import { requestedAddress, chooseInterfaces } from '../../network/network-interfaces.ts'
 import { askAbout, withNetworkAsks } from '../asks.ts'
 import { decided, type Ebs, type In, type Network, type Rows, settled } from '../ebs.ts'
 import { invalid, refuse } from '../refusals.ts'
@@ -10,7 +10,7 @@ import { holderOf, ownedBy } from '../state/find.ts'
 import { interfaceIdOf } from '../state/indexes.ts'
 import type { Instance } from '../state/state.ts'
 import { networkClient } from '../zones.ts'
-import { changeInstance, setting } from './change-instance.ts'
+import { changeInstance, settingsEvent } from './change-instance.ts'
 import { networkRow } from './network-row.ts'
 import { addressesIn, changeGroups, subnetOf } from './place.ts'
 import { attachmentIdOf, interfaceView } from './views.ts'
@@ -21,14 +21,14 @@ const describeInterfaces = async (
   input: In<'DescribeNetworkInterfaces'>,
   call: Call,
 ): Promise<Outcome<aws.DescribeNetworkInterfacesResult>> => {
-  const made = await networkClient(network)('DescribeNetworkInterfaces', {}, call)
-  if (E.isLeft(made)) return made
+  const created = await networkClient(network)('DescribeNetworkInterfaces', {}, call)
+  if (E.isLeft(created)) return created
   const state = ebs.log.state()
   const own = ownedBy(state, 'instances', call.caller.accountRegion, (one) => one.state !== 'terminated')
   const { NetworkInterfaceIds: ids = [] } = input
   const instances =
     ids.length === 0 ? own.whole() : own.named(ids.flatMap((id) => holderOf(state, id)?.instanceId ?? []))
-  const all = new Map(present(made.right.NetworkInterfaces).map((one) => [one.NetworkInterfaceId, one]))
+  const all = new Map(present(created.right.NetworkInterfaces).map((one) => [one.NetworkInterfaceId, one]))
   for (const instance of instances) {
     const [id, view] = [interfaceIdOf(instance), interfaceView(instance)]
     const { Description = '', TagSet = [] } = all.get(id) ?? {}
@@ -84,7 +84,7 @@ export const interfaceRows = (
       const subnet = await subnetOf(network, { SubnetIds: [input.SubnetId] }, call)
       if (E.isLeft(subnet)) return subnet
       // The controller checks a requested address against its own interfaces, after it has recognized a repeated request.
-      const asked = addressAskedIn(input)
+      const asked = requestedAddress(input)
       const place = asked === undefined ? subnet.right : { ...subnet.right, taken: new Set<string>() }
       const free = addressesIn(ebs.log.state(), place, 1, asked)
       return E.isLeft(free) ? free : ask('CreateNetworkInterface', { ...input, PrivateIpAddress: free.right[0] }, call)
@@ -138,7 +138,7 @@ export const interfaceRows = (
         if (instance !== undefined && groups.length > 0) return changeGroups(ebs, network, instance, groups, call)
         if (instance !== undefined && check?.Value !== undefined) {
           const settings = { SourceDestCheck: String(check.Value) }
-          return changeInstance(ebs, call, instance.instanceId, (now) => decided([setting(now, settings)], {}))
+          return changeInstance(ebs, call, instance.instanceId, (now) => decided([settingsEvent(now, settings)], {}))
         }
         const found = await describeInterfaces(ebs, network, { NetworkInterfaceIds: [id] }, call)
         return E.isLeft(found)

@@ -5,7 +5,7 @@ import { askAbout } from '../asks.ts'
 import { change, decided, type Ebs, type Rows } from '../ebs.ts'
 import { invalid } from '../refusals.ts'
 import type { Instance } from '../state/state.ts'
-import { changeInstance, findLiving, setting } from './change-instance.ts'
+import { changeInstance, findLiving, settingsEvent } from './change-instance.ts'
 import { type OptionName, optionSettings, optionsOf } from './options.ts'
 
 type InstanceRequest = Readonly<{ InstanceId: string; DryRun?: boolean | undefined }>
@@ -34,7 +34,7 @@ export const optionRows = (
       changeInstance(ebs, call, input.InstanceId, (instance) => {
         const settings = optionSettings(instance.settings, { [name]: requested(input) })
         return decided(
-          [setting(instance, settings)],
+          [settingsEvent(instance, settings)],
           answer(optionsOf({ ...instance.settings, ...settings }), input.InstanceId),
         )
       }),

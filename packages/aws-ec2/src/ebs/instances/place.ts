@@ -137,17 +137,17 @@ export const addressesIn = (
   { indexes }: EbsState,
   { subnetId, zone, cidr, taken }: Subnet,
   count: number,
-  asked: string | undefined,
+  requested: string | undefined,
 ): Outcome<ReadonlyArray<string>> => {
   const range = { subnetId, cidr, availabilityZone: zone as never, networkPrefix: '' }
   const held = groupOf(indexes.holders, subnetId)
   const isFree = (address: string): boolean => !taken.has(address) && !held.has(address)
-  if (asked !== undefined) {
-    if (hostIn(range, asked) === undefined)
-      return invalid(`Address ${asked} does not fall within the subnet's address range`)
-    return isFree(asked) && count === 1
-      ? E.right([asked])
-      : refuse('InvalidIPAddress.InUse', `Address ${asked} is in use.`)
+  if (requested !== undefined) {
+    if (hostIn(range, requested) === undefined)
+      return invalid(`Address ${requested} does not fall within the subnet's address range`)
+    return isFree(requested) && count === 1
+      ? E.right([requested])
+      : refuse('InvalidIPAddress.InUse', `Address ${requested} is in use.`)
   }
   const free: string[] = []
   for (let host = 2 ** (32 - Number(cidr.split('/')[1])) - 2; host >= HOST_MIN && free.length < count; host -= 1) {

@@ -1,15 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Call, Outcome } from '@hsmlab/aws-front'
 import type * as aws from '../../model.ts'
-import { described, listed } from '../../network/described.ts'
+import { selectPage, pageResponse } from '../../network/described.ts'
 import type { FilterValues } from '../../network/filters.ts'
 import { askAbout } from '../asks.ts'
 import { decided, type Ebs, type Rows, settled } from '../ebs.ts'
 import { incorrectState, refuse } from '../refusals.ts'
 import { holderOf, ownedBy } from '../state/find.ts'
 import type { Instance } from '../state/state.ts'
-import { changeInstance, setting } from './change-instance.ts'
-import { associated, findProfile, NO_PROFILE, profileOf, withPassRole } from './profile.ts'
+import { changeInstance, settingsEvent } from './change-instance.ts'
+import { profileSettings, findProfile, NO_PROFILE, profileOf, withPassRole } from './profile.ts'
 
 type AssociationResult = aws.AssociateIamInstanceProfileResult
 
@@ -56,10 +56,10 @@ export const profileRows = (
   ): Promise<Outcome<AssociationResult>> => {
     const found = await findProfile(ebs, profile, call)
     if (E.isLeft(found)) return found
-    const settings = associated(ebs, found.right)
+    const settings = profileSettings(ebs, found.right)
     return changeInstance(ebs, call, instanceId, (instance) =>
       idOf(instance) === replaced
-        ? decided([setting(instance, settings)], {
+        ? decided([settingsEvent(instance, settings)], {
             IamInstanceProfileAssociation: viewOf({ ...instance, settings }, 'associating'),
           })
         : incorrectState(`There is an existing association for instance ${instanceId}`),
@@ -90,7 +90,7 @@ export const profileRows = (
         const instanceId = instanceIdOf(id)
         if (instanceId === undefined) return noSuchAssociation(id)
         return changeInstance(ebs, call, instanceId, (instance) =>
-          decided([setting(instance, NO_PROFILE)], {
+          decided([settingsEvent(instance, NO_PROFILE)], {
             IamInstanceProfileAssociation: viewOf(instance, 'disassociating'),
           }),
         )
@@ -102,8 +102,8 @@ export const profileRows = (
         const own = ownedBy(ebs.log.state(), 'instances', caller.accountRegion, hasOne)
         const named = (ids: ReadonlyArray<string>) => own.named(ids.flatMap((id) => instanceIdOf(id) ?? []))
         const kind = { ids: input.AssociationIds, missing: 'InvalidAssociationID.NotFound', filters: FILTERS, idOf }
-        const found = described(input, { ...own, named }, kind, (one) => viewOf(one, 'associated'))
-        return settled(ebs, listed('IamInstanceProfileAssociations', found))
+        const found = selectPage(input, { ...own, named }, kind, (one) => viewOf(one, 'associated'))
+        return settled(ebs, pageResponse('IamInstanceProfileAssociations', found))
       },
     },
   }

@@ -67,7 +67,7 @@ export const findProfile = async (
 }
 
 /** The settings of an instance that gets this profile. */
-export const associated = ({ env }: Ebs, { Arn = '', Id = '' }: aws.IamInstanceProfile): Instance['settings'] => ({
+export const profileSettings = ({ env }: Ebs, { Arn = '', Id = '' }: aws.IamInstanceProfile): Instance['settings'] => ({
   IamInstanceProfileArn: Arn,
   IamInstanceProfileId: Id,
   IamInstanceProfileAssociationId: drawEc2Id(env.random, 'iip-assoc'),

@@ -9,7 +9,7 @@ import { tagsFor } from './run-instances.ts'
 const ACTION = 'RunInstances'
 
 /** RunInstances needs a permission for each resource that the instance uses, including the default subnet and security group. */
-export const runAsks = async (
+export const runInstancesPermissions = async (
   ebs: Ebs,
   network: Network,
   input: In<'RunInstances'>,

@@ -17,7 +17,7 @@ import { type Disks, disksOf } from './disks.ts'
 import { endInstance, reasonFor } from './end-instance.ts'
 import { optionSettings } from './options.ts'
 import { addressesIn, given, type NetworkPlacement, placeOf } from './place.ts'
-import { associated, findProfile } from './profile.ts'
+import { profileSettings, findProfile } from './profile.ts'
 
 /** "The maximum number of On-Demand instances that you can run" (DescribeAccountAttributes, Amazon EC2 API Reference). */
 const INSTANCES_MAX = 20
@@ -187,7 +187,7 @@ export const runInstances = async (
       address: addresses.right[index] ?? '',
       imageId,
       kind: input.InstanceType ?? 'm1.small',
-      settings: { ...settings, ...(ofProfile.right && associated(ebs, ofProfile.right)) },
+      settings: { ...settings, ...(ofProfile.right && profileSettings(ebs, ofProfile.right)) },
       tags: tagsFor(input, 'instance'),
       ...(token !== undefined && token !== '' && { token }),
       ...(userData !== undefined && {

@@ -3,7 +3,7 @@ import type { Ask, Call, Outcome } from '@hsmlab/aws-front'
 import { groupOf, scopeOf, toAwsTags } from '@hsmlab/aws-kit'
 import { drawEc2Id } from '@hsmlab/domain/cluster'
 import type * as aws from '../../model.ts'
-import { described, listed } from '../../network/described.ts'
+import { selectPage, pageResponse } from '../../network/described.ts'
 import { tagsIn } from '../../network/ec2-call.ts'
 import type { FilterValues } from '../../network/filters.ts'
 import { tagsFault } from '../../network/tagging.ts'
@@ -37,12 +37,12 @@ const summaryOf = ({ keyPairId, name, fingerprint, tags }: Omit<KeyPair, 'at'>):
 
 const add = async (
   ebs: Ebs,
-  wanted: KeyPairRequest,
+  request: KeyPairRequest,
   key: PublicKey,
   call: Call,
 ): Promise<Outcome<aws.ImportKeyPairResult>> => {
   const { accountRegion } = call.caller
-  const [name, tags] = [wanted.KeyName, tagsIn(wanted)]
+  const [name, tags] = [request.KeyName, tagsIn(request)]
   const fault = /^[ -~]{1,255}$/.test(name) ? tagsFault(tags) : 'The name of a key pair has 1 to 255 ASCII characters.'
   if (fault !== undefined) return invalid(fault)
   const pair = { keyPairId: drawEc2Id(ebs.env.random, 'key'), name, ...accountRegion, ...key, tags }
@@ -57,9 +57,9 @@ const add = async (
 
 const asksToAdd =
   (action: string) =>
-  (wanted: KeyPairRequest, call: Call): ReadonlyArray<Ask> => {
-    const resource = arnOfType(call.caller.accountRegion, 'key-pair', wanted.KeyName)
-    return askToMake(call, action, 'key-pair', tagsIn(wanted)).map((ask) => ({ ...ask, resource }))
+  (request: KeyPairRequest, call: Call): ReadonlyArray<Ask> => {
+    const resource = arnOfType(call.caller.accountRegion, 'key-pair', request.KeyName)
+    return askToMake(call, action, 'key-pair', tagsIn(request)).map((ask) => ({ ...ask, resource }))
   }
 
 const meant = (
@@ -112,7 +112,10 @@ export const keyPairRows = (
         PublicKey: input.IncludePublicKey === true ? `${pair.publicKey} ${pair.name}\n` : undefined,
       })
       const kind = { ids, missing: 'InvalidKeyPair.NotFound', filters: FILTERS, idOf: (one: KeyPair) => one.keyPairId }
-      return settled(ebs, listed('KeyPairs', described(input, ownedBy(state, 'keyPairs', accountRegion), kind, view)))
+      return settled(
+        ebs,
+        pageResponse('KeyPairs', selectPage(input, ownedBy(state, 'keyPairs', accountRegion), kind, view)),
+      )
     },
   },
   DeleteKeyPair: {

@@ -78,11 +78,11 @@ export const kmsKeys = (callService: CallService): KmsKeys => {
 
   const make: KmsKeys['make'] = async (keyId, context, call) => {
     const input = { KeyId: keyId, NumberOfBytes: DATA_KEY_BYTES, EncryptionContext: contextOf(context) }
-    const made = await ask('GenerateDataKeyWithoutPlaintext', input, call)
-    if (E.isLeft(made)) return made
+    const created = await ask('GenerateDataKeyWithoutPlaintext', input, call)
+    if (E.isLeft(created)) return created
     return E.right({
-      keyArn: present(made.right.KeyId),
-      dataKey: toBase64(present(made.right.CiphertextBlob)),
+      keyArn: present(created.right.KeyId),
+      dataKey: toBase64(present(created.right.CiphertextBlob)),
       context,
     })
   }

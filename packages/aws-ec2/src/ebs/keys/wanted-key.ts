@@ -15,11 +15,15 @@ export const isToEncrypt = ({ Encrypted }: EncryptionRequest, defaults: Defaults
   Encrypted === true || defaults.isEncrypted || source !== undefined
 
 /** Refuses invalid combinations of encryption parameters. */
-export const checkAsked = (asked: EncryptionRequest, defaults: Defaults, source: Seal | undefined): Outcome<void> => {
-  if (asked.KmsKeyId !== undefined && !isToEncrypt(asked, defaults, source)) {
+export const checkEncryptionRequest = (
+  request: EncryptionRequest,
+  defaults: Defaults,
+  source: Seal | undefined,
+): Outcome<void> => {
+  if (request.KmsKeyId !== undefined && !isToEncrypt(request, defaults, source)) {
     return refuse('InvalidParameterDependency', 'The parameter KmsKeyId requires the parameter Encrypted to be set.')
   }
-  if (asked.Encrypted === false && source !== undefined) {
+  if (request.Encrypted === false && source !== undefined) {
     return refuse(
       'InvalidParameterCombination',
       'What comes from an encrypted snapshot is encrypted: leave out Encrypted.',

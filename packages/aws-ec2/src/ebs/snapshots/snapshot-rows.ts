@@ -4,15 +4,15 @@ import { type Call, isoTime } from '@hsmlab/aws-front'
 import { sortedMap, toAwsTags } from '@hsmlab/aws-kit'
 import { drawEc2Id } from '@hsmlab/domain/cluster'
 import type * as aws from '../../model.ts'
-import { described, listed } from '../../network/described.ts'
+import { selectPage, pageResponse } from '../../network/described.ts'
 import type { FilterValues } from '../../network/filters.ts'
 import { tagsFault } from '../../network/tagging.ts'
 import { tagsIn } from '../../network/ec2-call.ts'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { askAbout, askToMake } from '../asks.ts'
-import { contentFrom, isKeyRefused, written } from '../blocks/content.ts'
+import { contentFrom, isKeyRefused, blockWriteEvents } from '../blocks/content.ts'
 import { change, decided, type Ebs, type Rows, settled } from '../ebs.ts'
-import { checkAsked, defaultKeyOf, isToEncrypt } from '../keys/wanted-key.ts'
+import { checkEncryptionRequest, defaultKeyOf, isToEncrypt } from '../keys/wanted-key.ts'
 import { invalid, noSuchSnapshot, refuse } from '../refusals.ts'
 import { ownedBy } from '../state/find.ts'
 import { defaultsAt, type Snapshot } from '../state/state.ts'
@@ -130,7 +130,7 @@ export const snapshotRows = (
         if (state.snapshots.size >= SNAPSHOTS_MAX) return tooMany
         const source = found.right
         const defaults = defaultsAt(state, accountRegion)
-        const checked = checkAsked(input, defaults, source.seal)
+        const checked = checkEncryptionRequest(input, defaults, source.seal)
         if (E.isLeft(checked)) return checked
         const snapshotId = drawEc2Id(ebs.env.random, 'snap')
         // "If this parameter is not specified, your KMS key for Amazon EBS is used."
@@ -165,7 +165,7 @@ export const snapshotRows = (
                   message: `Given key ID is not accessible. ${content.left.error.message}`,
                 } as const)
               : ({ type: 'SnapshotCompleted', snapshotId } as const)
-          return decided([started, ...written(snapshotId, blocks), end], {
+          return decided([started, ...blockWriteEvents(snapshotId, blocks), end], {
             SnapshotId: snapshotId,
             Tags: toAwsTags(tags),
           })
@@ -201,7 +201,7 @@ export const snapshotRows = (
           filters,
           idOf: ({ snapshotId }: Snapshot) => snapshotId,
         }
-        return settled(ebs, listed('Snapshots', described(input, all, kind, view)))
+        return settled(ebs, pageResponse('Snapshots', selectPage(input, all, kind, view)))
       },
     },
     DescribeSnapshotAttribute: {

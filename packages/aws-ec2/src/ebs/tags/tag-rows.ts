@@ -10,7 +10,7 @@ import {
   scopeOf,
   smallListing,
 } from '@hsmlab/aws-kit'
-import { type Collection, described, listed } from '../../network/described.ts'
+import { type Collection, selectPage, pageResponse } from '../../network/described.ts'
 import type { FilterValues } from '../../network/filters.ts'
 import { tagId as idOf } from '../../network/tag-id.ts'
 import { tagsFault } from '../../network/tagging.ts'
@@ -136,7 +136,10 @@ export const tagRows = (ebs: Ebs, network: Network): Rows<'CreateTags' | 'Delete
           Value: tag.value,
         })
         const kind = { ids: undefined, missing: 'InvalidID', filters, idOf }
-        return listed('Tags', described(input, allTags(ebs.log.state(), call.caller.accountRegion, others), kind, view))
+        return pageResponse(
+          'Tags',
+          selectPage(input, allTags(ebs.log.state(), call.caller.accountRegion, others), kind, view),
+        )
       },
     },
   }

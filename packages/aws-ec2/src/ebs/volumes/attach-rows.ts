@@ -72,8 +72,8 @@ export const takeKeyBack = async (
 type AttachRequest = Omit<EbsEventOf<'VolumeAttached'>, 'type' | 'hostKey' | 'grantId'>
 
 /** Attaches a volume. The host of a stopped instance gets the data key only when the instance starts. */
-export const attach = async (ebs: Ebs, wanted: AttachRequest, call: Call): Promise<Outcome<void>> => {
-  const { volumeId, instanceId, device } = wanted
+export const attach = async (ebs: Ebs, request: AttachRequest, call: Call): Promise<Outcome<void>> => {
+  const { volumeId, instanceId, device } = request
   const { accountRegion } = call.caller
   const find = (state: EbsState): Outcome<Readonly<{ volume: Volume; instance: Instance }>> => {
     const volume = findVolume(ebs, state, accountRegion, volumeId)
@@ -97,7 +97,7 @@ export const attach = async (ebs: Ebs, wanted: AttachRequest, call: Call): Promi
     if (still.right.instance.state !== instance.state) {
       return incorrectState(`Instance '${instanceId}' has changed its state meanwhile.`)
     }
-    return decided([{ type: 'VolumeAttached', ...wanted, ...key.right }], undefined)
+    return decided([{ type: 'VolumeAttached', ...request, ...key.right }], undefined)
   })
   if (E.isLeft(done)) await takeKeyBack(ebs, volume, key.right, call)
   return done

@@ -1,6 +1,6 @@
 import { isoTime } from '@hsmlab/aws-front'
 import * as E from 'fp-ts/lib/Either.js'
-import { type Collection, described, listed } from '../../network/described.ts'
+import { type Collection, selectPage, pageResponse } from '../../network/described.ts'
 import type { FilterValues } from '../../network/filters.ts'
 import { tagsFault } from '../../network/tagging.ts'
 import { tagsIn } from '../../network/ec2-call.ts'
@@ -90,8 +90,8 @@ export const volumeRows = (
         if (input.OutpostArn !== undefined) return invalid('There are no Outposts here: leave out OutpostArn.')
         const zone = zoneOf(input, call)
         if (E.isLeft(zone)) return zone
-        const made = await makeVolume(ebs, { ...input, zone: zone.right, tags, token: input.ClientToken }, call)
-        return E.isLeft(made) ? made : E.right(createdView(made.right, ebs.now()))
+        const created = await makeVolume(ebs, { ...input, zone: zone.right, tags, token: input.ClientToken }, call)
+        return E.isLeft(created) ? created : E.right(createdView(created.right, ebs.now()))
       },
     },
     DeleteVolume: {
@@ -117,7 +117,7 @@ export const volumeRows = (
         unknownIn(input.VolumeIds) ??
         settled(
           ebs,
-          listed('Volumes', described(input, owned(caller.accountRegion), kindOf(input.VolumeIds), volumeView)),
+          pageResponse('Volumes', selectPage(input, owned(caller.accountRegion), kindOf(input.VolumeIds), volumeView)),
         ),
     },
     DescribeVolumeStatus: {
@@ -136,8 +136,8 @@ export const volumeRows = (
           Actions: [],
           Events: [],
         })
-        const found = described(input, owned(caller.accountRegion), kindOf(input.VolumeIds), view)
-        return settled(ebs, listed('VolumeStatuses', found))
+        const found = selectPage(input, owned(caller.accountRegion), kindOf(input.VolumeIds), view)
+        return settled(ebs, pageResponse('VolumeStatuses', found))
       },
     },
     DescribeVolumeAttribute: {
@@ -194,7 +194,7 @@ export const volumeRows = (
           'start-time': ({ modification }) => isoTime(modification?.at ?? 0),
         }
         const kind = { ...kindOf(input.VolumeIds), missing: 'InvalidVolumeModification.NotFound', filters }
-        return settled(ebs, listed('VolumesModifications', described(input, all, kind, modificationView)))
+        return settled(ebs, pageResponse('VolumesModifications', selectPage(input, all, kind, modificationView)))
       },
     },
   }

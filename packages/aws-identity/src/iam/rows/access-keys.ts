@@ -1,7 +1,7 @@
 import { keyIdOf, numberOf, type Outcome } from '@hsmlab/aws-front'
 import { toBase64 } from '@hsmlab/event-sourcing'
 import { invalidInput, noSuchEntity, overQuota } from '../refusals.ts'
-import { answer, changing, done, eventOf, on, paged, type Rows, type CallContext, targetIn } from '../row.ts'
+import { answer, changeOperation, done, eventOf, on, paginate, type Rows, type CallContext, targetIn } from '../row.ts'
 import type { Entity } from '../state/state.ts'
 
 const KEYS_MAX = 2
@@ -17,7 +17,7 @@ const userWith = (accessKeyId: string, { catalog, account }: CallContext): Entit
   catalog.all(account, 'user').find((user) => has(user, accessKeyId))
 
 export const accessKeyRows = (): Rows => ({
-  CreateAccessKey: changing('user', (user, _, { env, secrets, now }) => {
+  CreateAccessKey: changeOperation('user', (user, _, { env, secrets, now }) => {
     if (user.keys.length >= KEYS_MAX) return overQuota('AccessKeysPerUser', KEYS_MAX)
     const accessKeyId = keyIdOf('AKIA', user.account, numberOf(env.random.bytes(8)))
     const secret = env.random.bytes(SECRET_BYTES)
@@ -36,7 +36,7 @@ export const accessKeyRows = (): Rows => ({
     )
   }),
   ListAccessKeys: on('user', ({ name, keys }, input) =>
-    paged(
+    paginate(
       input,
       keys,
       ({ accessKeyId }) => accessKeyId,
@@ -50,13 +50,13 @@ export const accessKeyRows = (): Rows => ({
       }),
     ),
   ),
-  UpdateAccessKey: changing('user', (user, { AccessKeyId: accessKeyId, Status }) => {
+  UpdateAccessKey: changeOperation('user', (user, { AccessKeyId: accessKeyId, Status }) => {
     if (Status === 'Expired') return invalidInput('The status of an access key is Active or Inactive.')
     return has(user, accessKeyId)
       ? done(user, { type: 'AccessKeyUpdated', accessKeyId, isActive: Status === 'Active' })
       : noSuchKey(accessKeyId)
   }),
-  DeleteAccessKey: changing('user', (user, { AccessKeyId: accessKeyId }) =>
+  DeleteAccessKey: changeOperation('user', (user, { AccessKeyId: accessKeyId }) =>
     has(user, accessKeyId) ? done(user, { type: 'AccessKeyDeleted', accessKeyId }) : noSuchKey(accessKeyId),
   ),
   // Tools call this to find the user of a key. hsmlab does not track when a key was used.

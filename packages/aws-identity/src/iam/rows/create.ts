@@ -83,7 +83,7 @@ export const create = (
 }
 
 /** The operation that creates an entity of this kind. */
-export const creating = <Input extends RequestMembers, Output>(
+export const createOperation = <Input extends RequestMembers, Output>(
   kind: Kind,
   nameIn: (input: Input) => string,
   show: (entity: Entity, callContext: CallContext) => Output,
@@ -99,8 +99,8 @@ export const creating = <Input extends RequestMembers, Output>(
         : [{ action: KINDS[kind].tagAction, resource: arnIn(input, callContext), requestTags }]
     },
     decide: (input, callContext) => {
-      const made = create(kind, nameIn(input), input, callContext)
-      return E.isLeft(made) ? made : answer(show(made.right.reply, callContext), ...made.right.events)
+      const created = create(kind, nameIn(input), input, callContext)
+      return E.isLeft(created) ? created : answer(show(created.right.reply, callContext), ...created.right.events)
     },
   }
 }

@@ -1,20 +1,20 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { arnOfEntity, referenceOf } from '../catalog.ts'
-import { documentRefusal, encoded, sizeOf } from '../documents.ts'
+import { documentRefusal, encodeDocument, sizeOf } from '../documents.ts'
 import type { AttachedPolicy } from '../model.ts'
 import { inUse, limitExceeded, noSuchEntity, overQuota } from '../refusals.ts'
 import {
   answer,
-  changing,
+  changeOperation,
   type EmptyOutput,
   done,
   type ListRequest,
-  listed,
+  listEntities,
   type EntityRequest,
   on,
   type PageRequest,
-  paged,
+  paginate,
   type PageEnd,
   policyWithArn,
   type Row,
@@ -49,7 +49,7 @@ const inlineOf = ({ kind, inline }: Entity, name: string): Outcome<InlinePolicy>
 }
 
 const putInline = (kind: Holder): Row<OfInline & Readonly<{ PolicyDocument: string }>, EmptyOutput> =>
-  changing(kind, (entity, { PolicyName: policyName, PolicyDocument: document }, callContext) => {
+  changeOperation(kind, (entity, { PolicyName: policyName, PolicyDocument: document }, callContext) => {
     const refusal = documentRefusal('inline', document, arnOfEntity(callContext.partition, entity), callContext)
     if (refusal !== undefined) return refusal
     const { inlineSizeMax } = HOLDERS[kind]
@@ -69,12 +69,12 @@ const getInline = <Owner>(
     return answer({
       ...owner(entity.name),
       PolicyName: policy.right.name,
-      PolicyDocument: encoded(policy.right.document),
+      PolicyDocument: encodeDocument(policy.right.document),
     })
   })
 
 const deleteInline = (kind: Holder): Row<OfInline, EmptyOutput> =>
-  changing(kind, (entity, { PolicyName: policyName }) => {
+  changeOperation(kind, (entity, { PolicyName: policyName }) => {
     const policy = inlineOf(entity, policyName)
     return E.isLeft(policy) ? policy : done(entity, { type: 'InlinePolicyDeleted', policyName })
   })
@@ -83,7 +83,7 @@ const listInline = (
   kind: Holder,
 ): Row<EntityRequest & PageRequest, PageEnd & Readonly<{ PolicyNames: ReadonlyArray<string> }>> =>
   on(kind, ({ inline }, input) =>
-    paged(
+    paginate(
       input,
       inline,
       ({ name }) => name,
@@ -92,7 +92,7 @@ const listInline = (
   )
 
 const attach = (kind: Holder): Row<OfManaged, EmptyOutput> =>
-  changing(kind, (entity, { PolicyArn }, callContext) => {
+  changeOperation(kind, (entity, { PolicyArn }, callContext) => {
     const policy = attachable(PolicyArn, callContext)
     if (E.isLeft(policy)) return policy
     if (entity.attached.includes(policy.right)) return done(entity)
@@ -103,7 +103,7 @@ const attach = (kind: Holder): Row<OfManaged, EmptyOutput> =>
   })
 
 const detach = (kind: Holder): Row<OfManaged, EmptyOutput> =>
-  changing(kind, (entity, { PolicyArn }, callContext) => {
+  changeOperation(kind, (entity, { PolicyArn }, callContext) => {
     const policy = policyWithArn(PolicyArn, callContext)
     return policy === undefined || !entity.attached.includes(referenceOf(policy))
       ? noSuchEntity(`Policy ${PolicyArn} was not found.`)
@@ -114,7 +114,7 @@ const listAttached = (
   kind: Holder,
 ): Row<EntityRequest & ListRequest, PageEnd & Readonly<{ AttachedPolicies: ReadonlyArray<AttachedPolicy> }>> =>
   on(kind, ({ attached }, input, { catalog, partition }) =>
-    listed(
+    listEntities(
       input,
       attached.flatMap((reference) => catalog.policy(reference) ?? []),
       (page) => ({
@@ -127,13 +127,13 @@ const listAttached = (
   )
 
 const putBoundary = (kind: Holder): Row<EntityRequest & Readonly<{ PermissionsBoundary: string }>, EmptyOutput> =>
-  changing(kind, (entity, { PermissionsBoundary }, callContext) => {
+  changeOperation(kind, (entity, { PermissionsBoundary }, callContext) => {
     const policy = attachable(PermissionsBoundary, callContext)
     return E.isLeft(policy) ? policy : done(entity, { type: 'BoundarySet', policy: policy.right })
   })
 
 const deleteBoundary = (kind: Holder): Row<EntityRequest, EmptyOutput> =>
-  changing(kind, (entity) => done(entity, { type: 'BoundarySet', policy: '' }))
+  changeOperation(kind, (entity) => done(entity, { type: 'BoundarySet', policy: '' }))
 
 /** Inline policies, attachments and permissions boundaries. */
 export const holderRows = (): Rows => ({

@@ -4,7 +4,7 @@ import { arnOfEntity } from '../catalog.ts'
 import { AWS } from '../given-entities.ts'
 import type { CreateServiceLinkedRoleRequest } from '../model.ts'
 import { invalidInput, noSuchEntity } from '../refusals.ts'
-import { answer, changing, eventOf, isLinked, type Rows } from '../row.ts'
+import { answer, changeOperation, eventOf, isLinked, type Rows } from '../row.ts'
 import { LINKED_PATH } from '../state/state.ts'
 import { roleView } from '../views.ts'
 import { create } from './create.ts'
@@ -71,14 +71,14 @@ export const linkedRoleRows = (): Rows => ({
       if (callContext.catalog.find({ account: callContext.account, kind: 'role', name }) !== undefined) {
         return invalidInput(`Service role name ${name} has been taken in this account, please try a different suffix.`)
       }
-      const made = create(
+      const created = create(
         'role',
         name,
         { Path: path, Description, AssumeRolePolicyDocument: trustIn(service) },
         callContext,
       )
-      if (E.isLeft(made)) return made
-      const { reply: role, events } = made.right
+      if (E.isLeft(created)) return created
+      const { reply: role, events } = created.right
       return answer(
         { Role: roleView(role, callContext) },
         ...events,
@@ -86,7 +86,7 @@ export const linkedRoleRows = (): Rows => ({
       )
     },
   },
-  DeleteServiceLinkedRole: changing(
+  DeleteServiceLinkedRole: changeOperation(
     'role',
     (role, _, { env }) =>
       isLinked(role)

@@ -2,14 +2,24 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { Outcome } from '@hsmlab/aws-front'
 import { numberKey, toAwsTags } from '@hsmlab/aws-kit'
 import { arnOfEntity, referenceOf } from '../catalog.ts'
-import { documentRefusal, encoded } from '../documents.ts'
+import { documentRefusal, encodeDocument } from '../documents.ts'
 import { AWS } from '../given-entities.ts'
 import type { ListPoliciesRequest, Policy, PolicyVersion as AwsVersion } from '../model.ts'
 import { deleteConflict, limitExceeded, noSuchEntity } from '../refusals.ts'
-import { answer, changing, done, eventOf, listed, on, paged, type Rows, type CallContext } from '../row.ts'
+import {
+  answer,
+  changeOperation,
+  done,
+  eventOf,
+  listEntities,
+  on,
+  paginate,
+  type Rows,
+  type CallContext,
+} from '../row.ts'
 import type { Entity, PolicyVersion } from '../state/state.ts'
 import { commonOf } from '../views.ts'
-import { creating } from './create.ts'
+import { createOperation } from './create.ts'
 
 const VERSIONS_MAX = 5
 
@@ -84,12 +94,12 @@ const policiesFor = (
 }
 
 export const policyRows = (): Rows => ({
-  CreatePolicy: creating('policy', ({ PolicyName }) => PolicyName, wholePolicy),
+  CreatePolicy: createOperation('policy', ({ PolicyName }) => PolicyName, wholePolicy),
   GetPolicy: on('policy', (policy, _, callContext) => answer(wholePolicy(policy, callContext))),
   ListPolicies: {
     decide: (input, callContext) => {
       const usesOf = usesIn(callContext)
-      return listed(input, policiesFor(input, usesOf, callContext), (page) => ({
+      return listEntities(input, policiesFor(input, usesOf, callContext), (page) => ({
         Policies: page.map((policy) => policyView(policy, usesOf(policy), callContext)),
       }))
     },
@@ -97,7 +107,7 @@ export const policyRows = (): Rows => ({
   ListEntitiesForPolicy: on('policy', (policy, input, callContext) => {
     const holders = holdersIn(usesIn(callContext)(policy), input.PolicyUsageFilter)
     const wanted = holders.filter(({ kind }) => kind === (input.EntityFilter?.toLowerCase() ?? kind))
-    return listed(input, wanted, (page) => ({
+    return listEntities(input, wanted, (page) => ({
       PolicyGroups: page
         .filter(({ kind }) => kind === 'group')
         .map(({ name, id }) => ({ GroupName: name, GroupId: id })),
@@ -105,7 +115,7 @@ export const policyRows = (): Rows => ({
       PolicyRoles: page.filter(({ kind }) => kind === 'role').map(({ name, id }) => ({ RoleName: name, RoleId: id })),
     }))
   }),
-  DeletePolicy: changing('policy', (policy, _, callContext) => {
+  DeletePolicy: changeOperation('policy', (policy, _, callContext) => {
     if (holdersIn(usesIn(callContext)(policy)).length > 0)
       return deleteConflict('Cannot delete a policy attached to entities.')
     return policy.versions.length > 1
@@ -117,34 +127,37 @@ export const policyRows = (): Rows => ({
 })
 
 export const versionRows = (): Rows => ({
-  CreatePolicyVersion: changing('policy', (policy, { PolicyDocument: document, SetAsDefault = false }, callContext) => {
-    const refusal = documentRefusal('managed', document, arnOfEntity(callContext.partition, policy), callContext)
-    if (refusal !== undefined) return refusal
-    if (policy.versions.length >= VERSIONS_MAX) {
-      return limitExceeded(
-        `A managed policy can have up to ${VERSIONS_MAX} versions. Before you create a new version, you must delete an existing version.`,
+  CreatePolicyVersion: changeOperation(
+    'policy',
+    (policy, { PolicyDocument: document, SetAsDefault = false }, callContext) => {
+      const refusal = documentRefusal('managed', document, arnOfEntity(callContext.partition, policy), callContext)
+      if (refusal !== undefined) return refusal
+      if (policy.versions.length >= VERSIONS_MAX) {
+        return limitExceeded(
+          `A managed policy can have up to ${VERSIONS_MAX} versions. Before you create a new version, you must delete an existing version.`,
+        )
+      }
+      const [number, createdAt] = [policy.lastVersion + 1, callContext.now]
+      return answer(
+        { PolicyVersion: versionView({ number, createdAt }, SetAsDefault ? number : policy.defaultVersion) },
+        eventOf(policy, { type: 'PolicyVersionCreated', number, document, createdAt }),
+        ...(SetAsDefault ? [eventOf(policy, { type: 'DefaultVersionSet', number })] : []),
       )
-    }
-    const [number, createdAt] = [policy.lastVersion + 1, callContext.now]
-    return answer(
-      { PolicyVersion: versionView({ number, createdAt }, SetAsDefault ? number : policy.defaultVersion) },
-      eventOf(policy, { type: 'PolicyVersionCreated', number, document, createdAt }),
-      ...(SetAsDefault ? [eventOf(policy, { type: 'DefaultVersionSet', number })] : []),
-    )
-  }),
+    },
+  ),
   GetPolicyVersion: on('policy', (policy, { VersionId }, callContext) => {
     const version = versionOf(policy, VersionId, callContext)
     if (E.isLeft(version)) return version
     return answer({
       PolicyVersion: {
         ...versionView(version.right, policy.defaultVersion),
-        Document: encoded(version.right.document),
+        Document: encodeDocument(version.right.document),
       },
     })
   }),
   // Versions are listed newest first.
   ListPolicyVersions: on('policy', ({ versions, defaultVersion }, input) =>
-    paged(
+    paginate(
       input,
       versions,
       ({ number }) => numberKey(Number.MAX_SAFE_INTEGER - number),
@@ -153,11 +166,11 @@ export const versionRows = (): Rows => ({
       }),
     ),
   ),
-  SetDefaultPolicyVersion: changing('policy', (policy, { VersionId }, callContext) => {
+  SetDefaultPolicyVersion: changeOperation('policy', (policy, { VersionId }, callContext) => {
     const version = versionOf(policy, VersionId, callContext)
     return E.isLeft(version) ? version : done(policy, { type: 'DefaultVersionSet', number: version.right.number })
   }),
-  DeletePolicyVersion: changing('policy', (policy, { VersionId }, callContext) => {
+  DeletePolicyVersion: changeOperation('policy', (policy, { VersionId }, callContext) => {
     const version = versionOf(policy, VersionId, callContext)
     if (E.isLeft(version)) return version
     const { number } = version.right

@@ -7,12 +7,12 @@ import type { CreateRoleRequest, CreateRoleResponse, Operations } from '../model
 import { inUse, invalidInput, noSuchEntity, overQuota, protectedRole } from '../refusals.ts'
 import {
   answer,
-  changing,
+  changeOperation,
   done,
   entityIn,
   eventOf,
   isLinked,
-  listed,
+  listEntities,
   on,
   pathTarget,
   type Row,
@@ -22,7 +22,7 @@ import {
 } from '../row.ts'
 import { type Entity, isSameName, LINKED_PATH } from '../state/state.ts'
 import { detailsOf, profileView, roleView } from '../views.ts'
-import { creating } from './create.ts'
+import { createOperation } from './create.ts'
 import { policiesInUse } from './holders.ts'
 
 const wholeRole = (role: Entity, callContext: CallContext): CreateRoleResponse => ({
@@ -33,7 +33,7 @@ const profilesOf = ({ account, name }: Entity, { catalog }: CallContext): Readon
   catalog.all(account, 'instance-profile').filter(({ role }) => isSameName(role, name))
 
 const createRole = (): Row<CreateRoleRequest, CreateRoleResponse> => {
-  const row = creating('role', ({ RoleName }: CreateRoleRequest) => RoleName, wholeRole)
+  const row = createOperation('role', ({ RoleName }: CreateRoleRequest) => RoleName, wholeRole)
   return {
     ...row,
     decide: (input, callContext) =>
@@ -51,11 +51,11 @@ export const roleRows = (): Rows => ({
   ListRoles: {
     target: pathTarget('role'),
     decide: (input, callContext) =>
-      listed(input, callContext.catalog.all(callContext.account, 'role'), (page) => ({
+      listEntities(input, callContext.catalog.all(callContext.account, 'role'), (page) => ({
         Roles: page.map((role) => roleView(role, callContext)),
       })),
   },
-  UpdateRole: changing(
+  UpdateRole: changeOperation(
     'role',
     (
       role,
@@ -66,7 +66,7 @@ export const roleRows = (): Rows => ({
         : done(role, { type: 'RoleUpdated', description, maxSessionSeconds }),
     true,
   ),
-  UpdateRoleDescription: changing(
+  UpdateRoleDescription: changeOperation(
     'role',
     (role, { Description: description }, callContext) =>
       answer(
@@ -75,13 +75,13 @@ export const roleRows = (): Rows => ({
       ),
     true,
   ),
-  UpdateAssumeRolePolicy: changing(
+  UpdateAssumeRolePolicy: changeOperation(
     'role',
     (role, { PolicyDocument: document }, callContext) =>
       documentRefusal('trust', document, arnOfEntity(callContext.partition, role), callContext) ??
       done(role, { type: 'TrustPolicySet', document }),
   ),
-  DeleteRole: changing('role', (role, _, callContext) =>
+  DeleteRole: changeOperation('role', (role, _, callContext) =>
     profilesOf(role, callContext).length > 0
       ? inUse('remove roles from instance profile')
       : (policiesInUse(role) ?? done(role, { type: 'EntityDeleted' })),
@@ -91,7 +91,7 @@ export const roleRows = (): Rows => ({
 type RoleInProfile = Operations['AddRoleToInstanceProfile']['input']
 
 export const profileRows = (): Rows => ({
-  CreateInstanceProfile: creating(
+  CreateInstanceProfile: createOperation(
     'instance-profile',
     ({ InstanceProfileName }) => InstanceProfileName,
     (profile, callContext) => ({
@@ -104,17 +104,17 @@ export const profileRows = (): Rows => ({
   ListInstanceProfiles: {
     target: pathTarget('instance-profile'),
     decide: (input, callContext) =>
-      listed(input, callContext.catalog.all(callContext.account, 'instance-profile'), (page) => ({
+      listEntities(input, callContext.catalog.all(callContext.account, 'instance-profile'), (page) => ({
         InstanceProfiles: page.map((profile) => profileView(profile, callContext)),
       })),
   },
   ListInstanceProfilesForRole: on('role', (role, input, callContext) =>
-    listed(input, profilesOf(role, callContext), (page) => ({
+    listEntities(input, profilesOf(role, callContext), (page) => ({
       InstanceProfiles: page.map((profile) => profileView(profile, callContext)),
     })),
   ),
   AddRoleToInstanceProfile: {
-    ...changing('instance-profile', (profile, input: RoleInProfile, callContext) => {
+    ...changeOperation('instance-profile', (profile, input: RoleInProfile, callContext) => {
       const role = entityIn('role', input, callContext)
       if (E.isLeft(role)) return role
       if (isLinked(role.right)) return protectedRole(role.right)
@@ -133,12 +133,12 @@ export const profileRows = (): Rows => ({
       },
     ],
   },
-  RemoveRoleFromInstanceProfile: changing('instance-profile', (profile, { RoleName }) =>
+  RemoveRoleFromInstanceProfile: changeOperation('instance-profile', (profile, { RoleName }) =>
     isSameName(profile.role, RoleName)
       ? done(profile, { type: 'ProfileRoleSet', role: '' })
       : noSuchEntity(`Role ${RoleName} in Instance Profile ${profile.name} cannot be found.`),
   ),
-  DeleteInstanceProfile: changing('instance-profile', (profile, _, callContext) =>
+  DeleteInstanceProfile: changeOperation('instance-profile', (profile, _, callContext) =>
     profileView(profile, callContext).Roles.length > 0
       ? inUse('remove roles from instance profile')
       : done(profile, { type: 'EntityDeleted' }),

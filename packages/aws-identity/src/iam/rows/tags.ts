@@ -3,13 +3,13 @@ import { type AwsTag, fromAwsTags, isReservedTagKey, toAwsTags } from '@hsmlab/a
 import { type Tag, TAGS_MAX } from '@hsmlab/domain/cluster'
 import { invalidInput, limitExceeded } from '../refusals.ts'
 import {
-  changing,
+  changeOperation,
   type EmptyOutput,
   done,
   type EntityRequest,
   on,
   type PageRequest,
-  paged,
+  paginate,
   type PageEnd,
   type Row,
   type Rows,
@@ -34,7 +34,7 @@ export const tagsRefusal = (kind: Kind, tags: ReadonlyArray<Tag>): Outcome<never
 }
 
 const tag = (kind: Kind): Row<EntityRequest & Readonly<{ Tags: ReadonlyArray<AwsTag> }>, EmptyOutput> =>
-  changing(
+  changeOperation(
     kind,
     (entity, { Tags }) => {
       const added = fromAwsTags(Tags)
@@ -52,7 +52,7 @@ const tag = (kind: Kind): Row<EntityRequest & Readonly<{ Tags: ReadonlyArray<Aws
   )
 
 const untag = (kind: Kind): Row<EntityRequest & Readonly<{ TagKeys: ReadonlyArray<string> }>, EmptyOutput> =>
-  changing(
+  changeOperation(
     kind,
     (entity, { TagKeys }) => done(entity, { type: 'TagsSet', tags: without(kind, entity.tags, TagKeys) }),
     true,
@@ -62,7 +62,7 @@ const listTags = (
   kind: Kind,
 ): Row<EntityRequest & PageRequest, PageEnd & Readonly<{ Tags: ReturnType<typeof toAwsTags> }>> =>
   on(kind, ({ tags }, input) =>
-    paged(
+    paginate(
       input,
       tags,
       (one) => `${one.key} ${tags.indexOf(one)}`,

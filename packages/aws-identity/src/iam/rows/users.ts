@@ -6,12 +6,12 @@ import { inUse, nameTaken, noSuchEntity, overQuota } from '../refusals.ts'
 import {
   type IamDecision,
   answer,
-  changing,
+  changeOperation,
   type EmptyOutput,
   done,
   entityIn,
   eventOf,
-  listed,
+  listEntities,
   type EntityRequest,
   on,
   pathTarget,
@@ -22,7 +22,7 @@ import {
 } from '../row.ts'
 import { type Entity, isSameName } from '../state/state.ts'
 import { detailsOf, groupView, userView } from '../views.ts'
-import { creating } from './create.ts'
+import { createOperation } from './create.ts'
 import { policiesInUse } from './holders.ts'
 
 const GROUPS_MAX = 10
@@ -66,7 +66,7 @@ const rename = (entity: Entity, input: RenameRequest, callContext: CallContext):
 
 /** The caller needs the permission for the new name too ("UpdateUser", IAM API Reference). */
 const renaming = (kind: 'user' | 'group', action: string): Row<RenameRequest, EmptyOutput> => ({
-  ...changing(kind, rename),
+  ...changeOperation(kind, rename),
   alsoAsks: (input, callContext) => {
     const found = entityIn(kind, input, callContext)
     if (E.isLeft(found)) return []
@@ -86,32 +86,32 @@ const noLoginProfile = ({ name }: Entity): Outcome<never> =>
   noSuchEntity(`Login Profile for User ${name} cannot be found.`)
 
 export const userRows = (): Rows => ({
-  CreateUser: creating('user', ({ UserName }) => UserName, wholeUser),
+  CreateUser: createOperation('user', ({ UserName }) => UserName, wholeUser),
   GetUser: getUser(),
   ListUsers: {
     target: pathTarget('user'),
     decide: (input, callContext) =>
-      listed(input, callContext.catalog.all(callContext.account, 'user'), (page) => ({
+      listEntities(input, callContext.catalog.all(callContext.account, 'user'), (page) => ({
         Users: page.map((user) => userView(user, callContext)),
       })),
   },
   UpdateUser: renaming('user', 'iam:UpdateUser'),
-  DeleteUser: changing('user', (user) => {
+  DeleteUser: changeOperation('user', (user) => {
     if (user.groups.length > 0) return inUse('remove users from group')
     if (user.keys.length > 0) return inUse('delete access keys')
     return policiesInUse(user) ?? done(user, { type: 'EntityDeleted' })
   }),
   GetLoginProfile: on('user', noLoginProfile),
   DeleteLoginProfile: on('user', noLoginProfile),
-  ListMFADevices: on('user', (_, input) => listed(input, [], () => ({ MFADevices: [] }))),
-  ListSSHPublicKeys: on('user', (_, input) => listed(input, [], () => ({ SSHPublicKeys: [] }))),
-  ListSigningCertificates: on('user', (_, input) => listed(input, [], () => ({ Certificates: [] }))),
+  ListMFADevices: on('user', (_, input) => listEntities(input, [], () => ({ MFADevices: [] }))),
+  ListSSHPublicKeys: on('user', (_, input) => listEntities(input, [], () => ({ SSHPublicKeys: [] }))),
+  ListSigningCertificates: on('user', (_, input) => listEntities(input, [], () => ({ Certificates: [] }))),
   ListServiceSpecificCredentials: on('user', (_, input) =>
-    listed(input, [], () => ({ ServiceSpecificCredentials: [] })),
+    listEntities(input, [], () => ({ ServiceSpecificCredentials: [] })),
   ),
-  ListVirtualMFADevices: { decide: (input) => listed(input, [], () => ({ VirtualMFADevices: [] })) },
+  ListVirtualMFADevices: { decide: (input) => listEntities(input, [], () => ({ VirtualMFADevices: [] })) },
   // Inventory tools ask for the account's alias before anything else.
-  ListAccountAliases: { decide: (input) => listed(input, [], () => ({ AccountAliases: [] })) },
+  ListAccountAliases: { decide: (input) => listEntities(input, [], () => ({ AccountAliases: [] })) },
 })
 
 const membership = (
@@ -123,13 +123,13 @@ const membership = (
   })
 
 export const groupRows = (): Rows => ({
-  CreateGroup: creating(
+  CreateGroup: createOperation(
     'group',
     ({ GroupName }) => GroupName,
     (group, callContext) => ({ Group: groupView(group, callContext) }),
   ),
   GetGroup: on('group', (group, input, callContext) =>
-    listed(input, membersOf(group, callContext), (page) => ({
+    listEntities(input, membersOf(group, callContext), (page) => ({
       Group: groupView(group, callContext),
       Users: page.map((user) => userView(user, callContext)),
     })),
@@ -137,12 +137,12 @@ export const groupRows = (): Rows => ({
   ListGroups: {
     target: pathTarget('group'),
     decide: (input, callContext) =>
-      listed(input, callContext.catalog.all(callContext.account, 'group'), (page) => ({
+      listEntities(input, callContext.catalog.all(callContext.account, 'group'), (page) => ({
         Groups: page.map((group) => groupView(group, callContext)),
       })),
   },
   ListGroupsForUser: on('user', ({ account, groups }, input, callContext) =>
-    listed(
+    listEntities(
       input,
       groups.flatMap((name) => callContext.catalog.find({ account, kind: 'group', name }) ?? []),
       (page) => ({
@@ -151,7 +151,7 @@ export const groupRows = (): Rows => ({
     ),
   ),
   UpdateGroup: renaming('group', 'iam:UpdateGroup'),
-  DeleteGroup: changing('group', (group, _, callContext) =>
+  DeleteGroup: changeOperation('group', (group, _, callContext) =>
     membersOf(group, callContext).length > 0
       ? inUse('remove users from group')
       : (policiesInUse(group) ?? done(group, { type: 'EntityDeleted' })),

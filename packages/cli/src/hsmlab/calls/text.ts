@@ -26,8 +26,8 @@ export const callText = (call: RecordedCall, colour: Colour): string => {
   const { kind, name, atMicros, micros, summary, steps, program, username, mechanism, keyHandle, code } = call
   const by = username === undefined ? undefined : `by ${visible(username)}`
   const about = [mechanism, keyHandle === undefined ? undefined : keyText(keyHandle), by, program]
-  const shownKind = kind === 'refused' ? colour.bad(`${KINDS[kind]}: ${code ?? ''}`) : KINDS[kind]
-  const title = [colour.strong(name), timeText(atMicros), `${microsText(micros)} µs`, shownKind, ...about]
+  const kindText = kind === 'refused' ? colour.bad(`${KINDS[kind]}: ${code ?? ''}`) : KINDS[kind]
+  const title = [colour.strong(name), timeText(atMicros), `${microsText(micros)} µs`, kindText, ...about]
   const figures = steps.map(({ fromMicros, toMicros }) => microsText(toMicros - fromMicros))
   const width = Math.max(2, ...figures.map(({ length }) => length))
   const rows = steps.map((step, i) => [

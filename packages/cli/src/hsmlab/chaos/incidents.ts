@@ -46,12 +46,12 @@ const exitOf = (table: RanIncidents, { requireHit = false }: Options, signal: Ab
 /** `chaos run incidents`. Its progress is one line for each incident. Left: why no incident could run. */
 export const incidentsResult = async (options: Options, io: RunIo, signal: AbortSignal): Promise<Outcome> => {
   io.log('Running the incidents one after the other, each on a new instance.')
-  const ran = await runIncidents(
+  const result = await runIncidents(
     options,
     { ...io, progressOf: () => ({ onEvent: () => undefined, stop: () => undefined }) },
     ({ name, outcome }, done, all) => io.log(`${String(done).padStart(2)}/${all} ${name}: ${outcome}`),
     signal,
   )
-  if (E.isLeft(ran)) return ran
-  return E.right(commandResult(ran.right, textOf(ran.right), exitOf(ran.right, options, signal)))
+  if (E.isLeft(result)) return result
+  return E.right(commandResult(result.right, textOf(result.right), exitOf(result.right, options, signal)))
 }

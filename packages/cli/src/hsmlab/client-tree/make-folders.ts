@@ -17,13 +17,13 @@ const isFolder = async (path: string): Promise<boolean> => {
 const missing = async (path: string): Promise<ReadonlyArray<string>> =>
   (await isFolder(path)) || dirname(path) === path ? [] : [...(await missing(dirname(path))), path]
 
-/** Creates world-readable folders for `files` below `prefix`. Appends the new folders to `made`, outermost first. */
-export const makeFolders = async (prefix: string, files: ReadonlyArray<string>, made: string[]): Promise<void> => {
+/** Creates world-readable folders for `files` below `prefix`. Appends the new folders to `created`, outermost first. */
+export const makeFolders = async (prefix: string, files: ReadonlyArray<string>, created: string[]): Promise<void> => {
   const logs = join(settingsHomeOf(prefix), LOG_FOLDER.path)
   for (const folder of new Set([...files.map((file) => dirname(resolve(prefix, file))), logs])) {
     for (const path of await missing(folder)) {
       await mkdir(path)
-      made.push(path)
+      created.push(path)
       // Sets the mode explicitly, because `mkdir` applies the umask.
       await chmod(path, path === logs ? LOG_FOLDER.mode : 0o755)
     }

@@ -55,11 +55,11 @@ export const removeRecorded = async (prefix: string, record: TreeRecord): Promis
   for (const folder of record.folders.toReversed()) await removeIfEmpty(folder)
   const home = settingsHomeOf(prefix)
   const isBelow = (top: string, folder: string): boolean => nameIn(top, folder) !== folder
-  const made = record.folders.filter((folder) => isBelow(prefix, folder) || isBelow(home, folder))
+  const created = record.folders.filter((folder) => isBelow(prefix, folder) || isBelow(home, folder))
   const shared = [dirname(settingsIn(home, 'cli')), dirname(certificateIn(home)), join(home, LOG_FOLDER.path)]
-  for (const folder of [...made, ...shared]) {
+  for (const folder of [...created, ...shared]) {
     for (const file of await filesIn(folder)) {
-      if (made.includes(folder) || ADDED.test(basename(file))) left.add(nameIn(prefix, file))
+      if (created.includes(folder) || ADDED.test(basename(file))) left.add(nameIn(prefix, file))
     }
   }
   return [...left].toSorted()

@@ -6,9 +6,9 @@ import { textTable } from '../table.ts'
 const ROWS_MAX = 20
 
 const tableText = ({ title, rows: [heads = [], ...rows] }: ReturnType<typeof profileTables>[number]): string => {
-  const shown = [heads.map((head) => head.toUpperCase()), ...rows.slice(0, ROWS_MAX)]
+  const visible = [heads.map((head) => head.toUpperCase()), ...rows.slice(0, ROWS_MAX)]
   const more = rows.length > ROWS_MAX ? [`  The page has ${rows.length - ROWS_MAX} more.`] : []
-  return [title, textTable(shown, '  '), ...more].join('\n')
+  return [title, textTable(visible, '  '), ...more].join('\n')
 }
 
 /** Formats a profile for the terminal. The verdict comes last. */

@@ -12,7 +12,7 @@ import {
   wholeNumber,
 } from './context.ts'
 
-type Run = Common &
+type RunCommandOptions = Common &
   Readonly<{
     fresh?: true
     docker?: true
@@ -152,7 +152,7 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, instance, da
     .option('--junit <FILE>', 'write a JUnit XML report to this file')
     .addOption(new Option('--from-console').hideHelp())
     .addHelpText('after', RUN_HELP)
-    .action(async (all: ReadonlyArray<string>, options: Run) => {
+    .action(async (all: ReadonlyArray<string>, options: RunCommandOptions) => {
       const { runScenarios } = await import('../chaos/run-scenarios.ts')
       const behind = args.includes('--') ? args.slice(args.indexOf('--') + 1) : []
       // With nothing before it, -- only ends the options.

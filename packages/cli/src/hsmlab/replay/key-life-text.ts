@@ -1,6 +1,6 @@
 import { handleText, type KeyHandle } from '@hsmlab/domain'
 import type { KeyOrigin } from '@hsmlab/domain/hsm'
-import { brokenText, isoTimeText, type KeyChangeMade, type KeyEvent, type KeyLife } from '@hsmlab/audit'
+import { brokenText, isoTimeText, type StampedKeyChange, type KeyEvent, type KeyLife } from '@hsmlab/audit'
 import { textTable } from '../table.ts'
 
 const CREATED: Readonly<Record<KeyOrigin['by'], string>> = {
@@ -16,7 +16,7 @@ const throughText = ({ by, through }: KeyOrigin): string =>
 const supersededText = (superseded: ReadonlyArray<string>): string =>
   superseded.length === 0 ? '' : `; superseded: ${superseded.join(', ')}`
 
-const changeText = (change: KeyChangeMade | undefined): string => {
+const changeText = (change: StampedKeyChange | undefined): string => {
   if (change === undefined) return 'from a session key to a token key'
   const shares = change.shares.map(({ username, isShared }) => `${isShared ? 'with' : 'not with'} ${username}`)
   return `${[...change.attributes, ...shares].join(', ')} at ${change.stamp}`

@@ -23,10 +23,10 @@ export const ONE_LOGIN =
 /** Sends the signatures of the token file in the option, if any. They approve the next operation of their kind. */
 export const handInApproval = async (
   context: CommandContext,
-  given: CliArguments,
+  args: CliArguments,
   option: CliOption = APPROVAL,
 ): Promise<E.Either<string, void>> => {
-  const path = textOf(given, option.name)
+  const path = textOf(args, option.name)
   if (path === undefined) return E.right(undefined)
   const file = await readApprovalFile(path)
   if (E.isLeft(file)) return file

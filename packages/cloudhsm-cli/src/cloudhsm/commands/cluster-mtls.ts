@@ -18,10 +18,10 @@ const anchorView = ({ reference, certificate, coverage }: t.TypeOf<typeof LocalA
   'cluster-coverage': coverage,
 })
 
-const register = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const certificate = await readCertificateFile(textOf(given, 'path') ?? '')
+const register = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const certificate = await readCertificateFile(textOf(args, 'path') ?? '')
   if (E.isLeft(certificate)) return certificate
-  const approved = await handInApproval(context, given)
+  const approved = await handInApproval(context, args)
   if (E.isLeft(approved)) return approved
   const registered = await ask(context, 'registerTrustAnchor', certificate.right)
   if (E.isLeft(registered)) return registered
@@ -29,11 +29,11 @@ const register = async (context: CommandContext, given: CliArguments): Promise<C
   return E.right({ trust_anchor: anchorView(anchor) })
 }
 
-const deregister = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const reference = Number(/^(?:0x[0-9a-f]{1,16}|\d{1,16})$/i.exec(textOf(given, 'certificate-reference') ?? '')?.[0])
+const deregister = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const reference = Number(/^(?:0x[0-9a-f]{1,16}|\d{1,16})$/i.exec(textOf(args, 'certificate-reference') ?? '')?.[0])
   if (!Number.isSafeInteger(reference))
     return E.left('Invalid value for --certificate-reference: expected a listed reference, such as 0x01 or 1')
-  const approved = await handInApproval(context, given)
+  const approved = await handInApproval(context, args)
   if (E.isLeft(approved)) return approved
   const gone = await ask(context, 'deregisterTrustAnchor', { reference })
   if (E.isLeft(gone)) return gone
@@ -42,10 +42,10 @@ const deregister = async (context: CommandContext, given: CliArguments): Promise
 
 const LEVEL_TEXTS: Readonly<Record<MtlsLevel, string>> = { none: 'None', cluster: 'Cluster' }
 
-const setEnforcement = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const level = decodedOf(given, 'level', MtlsLevel, 'none or cluster')
+const setEnforcement = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const level = decodedOf(args, 'level', MtlsLevel, 'none or cluster')
   if (E.isLeft(level)) return level
-  const approved = await handInApproval(context, given)
+  const approved = await handInApproval(context, args)
   if (E.isLeft(approved)) return approved
   const set = await ask(context, 'setMtlsLevel', { level: level.right })
   return E.isLeft(set)

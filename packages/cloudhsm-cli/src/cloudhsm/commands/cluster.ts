@@ -25,8 +25,8 @@ export const clusterCommands: ReadonlyArray<CliCommand> = [
     summary: 'Activate a cluster: set the password of its first admin',
     needsLogin: false,
     options: [CLUSTER_ID, PASSWORD],
-    run: async (context, given) => {
-      const password = await newPassword(context, given)
+    run: async (context, args) => {
+      const password = await newPassword(context, args)
       if (E.isLeft(password)) return password
       const activated = await ask(context, 'activate', { password: toBase64(utf8Bytes(password.right)) })
       return E.isLeft(activated) ? activated : E.right('Cluster activation successful')

@@ -19,14 +19,14 @@ const SIGNATURE: ReadonlyArray<CliOption> = [
 
 const sign =
   ({ call }: SignatureMethod) =>
-  async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-    const called = await call(given)
+  async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+    const called = await call(args)
     if (E.isLeft(called)) return called
-    const key = await selectKey(context, given, 'key-filter')
+    const key = await selectKey(context, args, 'key-filter')
     if (E.isLeft(key)) return key
     const { message, ...how } = called.right
     const { handle } = key.right.key
-    const approved = await handInApproval(context, given)
+    const approved = await handInApproval(context, args)
     if (E.isLeft(approved)) return approved
     const answer = await ask(context, 'sign', { handle, ...how, message: toBase64(message) })
     if (E.isLeft(answer)) return answer
@@ -38,12 +38,12 @@ const MISMATCHES: ReadonlyArray<string> = ['CKR_SIGNATURE_INVALID', 'CKR_SIGNATU
 
 const verify =
   ({ call }: SignatureMethod) =>
-  async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-    const called = await call(given)
+  async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+    const called = await call(args)
     if (E.isLeft(called)) return called
-    const signature = await bytesGiven(given, 'signature')
+    const signature = await bytesGiven(args, 'signature')
     if (E.isLeft(signature)) return signature
-    const key = await selectKey(context, given, 'key-filter')
+    const key = await selectKey(context, args, 'key-filter')
     if (E.isLeft(key)) return key
     const { message, ...how } = called.right
     const answer = await askForCode(context, 'verify', {

@@ -21,16 +21,18 @@ const KSP = 'ksp-key-reference'
 
 const GENERATED = { message: 'Successfully generated key file' }
 
-const importPem = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const kind = textOf(given, 'key-type-class') === 'rsa-public' ? 'rsa-public' : 'ec-public'
-  const pem = await readPemFile(textOf(given, 'path') ?? '', 'publicKey')
+const importPem = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const kind = textOf(args, 'key-type-class') === 'rsa-public' ? 'rsa-public' : 'ec-public'
+  const pem = await readPemFile(textOf(args, 'path') ?? '', 'publicKey')
   if (E.isLeft(pem)) return pem
   const value = publicKeyOf(pem.right, kind)
   if (E.isLeft(value)) return value
-  const template = templateOf(given, {}, { CKA_CLASS: 'CKO_PUBLIC_KEY', CKA_KEY_TYPE: PUBLIC_KEY_KINDS[kind].keyType })
+  const template = templateOf(args, {}, { CKA_CLASS: 'CKO_PUBLIC_KEY', CKA_KEY_TYPE: PUBLIC_KEY_KINDS[kind].keyType })
   if (E.isLeft(template)) return template
-  const made = await ask(context, 'importKey', { template: template.right, value: toBase64(value.right) })
-  return E.isLeft(made) ? made : E.right({ key: keyView(made.right.key), message: 'Successfully imported key' })
+  const created = await ask(context, 'importKey', { template: template.right, value: toBase64(value.right) })
+  return E.isLeft(created)
+    ? created
+    : E.right({ key: keyView(created.right.key), message: 'Successfully imported key' })
 }
 
 const ENCODING: CliOption = {
@@ -76,8 +78,8 @@ const writeAllKeys = async (context: CommandContext, folder: string): Promise<Co
   const found = await findKeys(context, { attributes: { CKA_CLASS: 'CKO_PRIVATE_KEY' } }, 0, KEYS_MAX)
   if (E.isLeft(found)) return found
   const { keys } = found.right
-  const made = await makeFolder(folder)
-  if (E.isLeft(made)) return made
+  const created = await makeFolder(folder)
+  if (E.isLeft(created)) return created
   for (const key of keys) {
     const written = await writeKey(context, KSP, key, join(folder, handleText(key.key.handle)))
     if (E.isLeft(written)) return written
@@ -85,12 +87,12 @@ const writeAllKeys = async (context: CommandContext, folder: string): Promise<Co
   return E.right(GENERATED)
 }
 
-const generateFile = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const [encoding, path] = [textOf(given, 'encoding') ?? '', textOf(given, 'path') ?? '']
-  if (given['all'] === true) {
+const generateFile = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const [encoding, path] = [textOf(args, 'encoding') ?? '', textOf(args, 'path') ?? '']
+  if (args['all'] === true) {
     return encoding === KSP ? writeAllKeys(context, path) : E.left(`--all works only with --encoding ${KSP}`)
   }
-  const key = await selectKey(context, given)
+  const key = await selectKey(context, args)
   if (E.isLeft(key)) return key
   const isInFolder = encoding === KSP && (await isFolder(path))
   const file = isInFolder ? join(path, handleText(key.right.key.handle)) : path

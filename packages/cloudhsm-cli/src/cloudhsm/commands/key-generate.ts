@@ -20,34 +20,34 @@ const PAIR_OPTIONS: ReadonlyArray<CliOption> = [
 
 const generateSecret =
   (mechanism: number, lengthMax: number, lengths?: ReadonlyArray<number>) =>
-  async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-    const length = countOf(given, 'key-length-bytes', 1, lengthMax)
+  async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+    const length = countOf(args, 'key-length-bytes', 1, lengthMax)
     if (E.isLeft(length)) return length
     if (lengths !== undefined && !lengths.includes(length.right ?? 0)) {
       return E.left(`Invalid value for --key-length-bytes: ${lengths.join(', ')}`)
     }
-    const users = usersOf(given)
+    const users = usersOf(args)
     if (E.isLeft(users)) return users
     const value = length.right === undefined ? {} : { CKA_VALUE_LEN: length.right }
-    const template = templateOf(given, {}, { ...SIGNING_SECRET, ...value })
+    const template = templateOf(args, {}, { ...SIGNING_SECRET, ...value })
     if (E.isLeft(template)) return template
-    const made = await ask(context, 'generateKey', {
+    const created = await ask(context, 'generateKey', {
       template: template.right,
       mechanism,
       ...users.right,
     })
-    return E.isLeft(made) ? made : E.right({ key: keyView(made.right.key) })
+    return E.isLeft(created) ? created : E.right({ key: keyView(created.right.key) })
   }
 
 const generatePair = async (
   context: CommandContext,
-  given: CliArguments,
+  args: CliArguments,
   mechanism: number,
   numbers: KeyTemplate,
 ): Promise<CommandResult> => {
-  const publicTemplate = templateOf(given, { label: 'public-label', attributes: 'public-attributes' }, numbers)
+  const publicTemplate = templateOf(args, { label: 'public-label', attributes: 'public-attributes' }, numbers)
   if (E.isLeft(publicTemplate)) return publicTemplate
-  const privateTemplate = templateOf(given, { label: 'private-label', attributes: 'private-attributes' }, SECRET)
+  const privateTemplate = templateOf(args, { label: 'private-label', attributes: 'private-attributes' }, SECRET)
   if (E.isLeft(privateTemplate)) return privateTemplate
   // An attribute may repeat an option such as --curve. The HSM takes these values only from the public key's template.
   const repeated = Object.keys(numbers) as ReadonlyArray<keyof KeyTemplate>
@@ -57,41 +57,41 @@ const generatePair = async (
   }
   const privateOnly = { ...privateTemplate.right }
   for (const name of repeated) delete privateOnly[name]
-  const users = usersOf(given, 'private-key')
+  const users = usersOf(args, 'private-key')
   if (E.isLeft(users)) return users
-  const made = await ask(context, 'generateKeyPair', {
+  const created = await ask(context, 'generateKeyPair', {
     publicTemplate: publicTemplate.right,
     privateTemplate: privateOnly,
     mechanism,
     ...users.right,
   })
-  if (E.isLeft(made)) return made
-  return E.right({ public_key: keyView(made.right.publicKey), private_key: keyView(made.right.privateKey) })
+  if (E.isLeft(created)) return created
+  return E.right({ public_key: keyView(created.right.publicKey), private_key: keyView(created.right.privateKey) })
 }
 
-const generateEc = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const curve = CURVES[textOf(given, 'curve') ?? '']
+const generateEc = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const curve = CURVES[textOf(args, 'curve') ?? '']
   if (curve === undefined) return E.left('Invalid value for --curve')
-  return generatePair(context, given, CKM.CKM_EC_KEY_PAIR_GEN, { CKA_EC_PARAMS: curve })
+  return generatePair(context, args, CKM.CKM_EC_KEY_PAIR_GEN, { CKA_EC_PARAMS: curve })
 }
 
-const generateMlDsa = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
+const generateMlDsa = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
   const algorithms: Readonly<Record<string, number>> = ML_DSA_ALGORITHMS
-  const parameterSet = algorithms[textOf(given, 'mldsa-algorithm') ?? '']
+  const parameterSet = algorithms[textOf(args, 'mldsa-algorithm') ?? '']
   if (parameterSet === undefined) return E.left('Invalid value for --mldsa-algorithm')
   const numbers = { CKA_CLOUDHSM_PARAMETER_SET: parameterSet }
-  return generatePair(context, given, CKM.CKM_CLOUDHSM_ML_DSA_KEY_PAIR_GEN, numbers)
+  return generatePair(context, args, CKM.CKM_CLOUDHSM_ML_DSA_KEY_PAIR_GEN, numbers)
 }
 
-const generateRsa = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const bits = countOf(given, 'modulus-size-bits', 2048, 4096)
+const generateRsa = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const bits = countOf(args, 'modulus-size-bits', 2048, 4096)
   if (E.isLeft(bits)) return bits
-  const exponent = textOf(given, 'public-exponent') ?? ''
+  const exponent = textOf(args, 'public-exponent') ?? ''
   const CKA_PUBLIC_EXPONENT = numberBytes(exponent)
   if (CKA_PUBLIC_EXPONENT === undefined || BigInt(exponent) < 65_537n) {
     return E.left('Invalid value for --public-exponent: an odd number, at least 65537')
   }
-  return generatePair(context, given, CKM.CKM_RSA_X9_31_KEY_PAIR_GEN, {
+  return generatePair(context, args, CKM.CKM_RSA_X9_31_KEY_PAIR_GEN, {
     ...(bits.right === undefined ? {} : { CKA_MODULUS_BITS: bits.right }),
     CKA_PUBLIC_EXPONENT,
   })

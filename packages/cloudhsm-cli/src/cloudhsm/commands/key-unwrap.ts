@@ -47,10 +47,10 @@ const IV: CliOption = {
 }
 
 /** The wrapped key with its IV in front, as the HSM expects it. */
-const wrappedKey = async ({ hasIvApart }: WrapMethod, given: CliArguments): Promise<E.Either<string, Uint8Array>> => {
-  const data = await bytesGiven(given, 'data')
+const wrappedKey = async ({ hasIvApart }: WrapMethod, args: CliArguments): Promise<E.Either<string, Uint8Array>> => {
+  const data = await bytesGiven(args, 'data')
   if (E.isLeft(data) || !hasIvApart) return data
-  const iv = hexOf(given, 'iv')
+  const iv = hexOf(args, 'iv')
   if (E.isLeft(iv)) return iv
   if (iv.right.length !== IV_BYTES) return E.left(`Invalid value for --iv: ${IV_BYTES} bytes`)
   return E.right(Buffer.concat([iv.right, data.right]))
@@ -58,27 +58,27 @@ const wrappedKey = async ({ hasIvApart }: WrapMethod, given: CliArguments): Prom
 
 const unwrap =
   (method: WrapMethod) =>
-  async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-    const mechanism = method.mechanism(given)
+  async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+    const mechanism = method.mechanism(args)
     if (E.isLeft(mechanism)) return mechanism
-    const template = templateOf(given, {}, KINDS[textOf(given, 'key-type-class') ?? ''] ?? {})
+    const template = templateOf(args, {}, KINDS[textOf(args, 'key-type-class') ?? ''] ?? {})
     if (E.isLeft(template)) return template
-    const users = usersOf(given)
+    const users = usersOf(args)
     if (E.isLeft(users)) return users
-    const wrapped = await wrappedKey(method, given)
+    const wrapped = await wrappedKey(method, args)
     if (E.isLeft(wrapped)) return wrapped
-    const unwrapping = await selectKey(context, given)
+    const unwrapping = await selectKey(context, args)
     if (E.isLeft(unwrapping)) return unwrapping
-    const approved = await handInApproval(context, given)
+    const approved = await handInApproval(context, args)
     if (E.isLeft(approved)) return approved
-    const made = await ask(context, 'unwrapKey', {
+    const created = await ask(context, 'unwrapKey', {
       handle: unwrapping.right.key.handle,
       mechanism: mechanism.right,
       wrapped: toBase64(wrapped.right),
       template: template.right,
       ...users.right,
     })
-    return E.isLeft(made) ? made : E.right({ key: keyView(made.right.key) })
+    return E.isLeft(created) ? created : E.right({ key: keyView(created.right.key) })
   }
 
 export const keyUnwrapCommands: ReadonlyArray<CliCommand> = WRAP_METHODS.map((method) => ({

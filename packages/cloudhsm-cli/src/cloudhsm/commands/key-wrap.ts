@@ -22,24 +22,24 @@ const members = (joint: WrapMethod['joint'], values: Readonly<Record<string, str
 
 const wrap =
   ({ joint, hasIvApart, mechanism }: WrapMethod) =>
-  async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-    const wanted = mechanism(given)
+  async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+    const wanted = mechanism(args)
     if (E.isLeft(wanted)) return wanted
-    const payload = await selectKey(context, given, 'payload-filter')
+    const payload = await selectKey(context, args, 'payload-filter')
     if (E.isLeft(payload)) return payload
-    const wrapping = await selectKey(context, given, 'wrapping-filter')
+    const wrapping = await selectKey(context, args, 'wrapping-filter')
     if (E.isLeft(wrapping)) return wrapping
     const { handle } = payload.right.key
     const { handle: wrappingHandle } = wrapping.right.key
     for (const option of [WRAPPING_APPROVAL, PAYLOAD_APPROVAL]) {
-      const approved = await handInApproval(context, given, option)
+      const approved = await handInApproval(context, args, option)
       if (E.isLeft(approved)) return approved
     }
     const answer = await ask(context, 'wrapKey', { handle, wrappingHandle, mechanism: wanted.right })
     if (E.isLeft(answer)) return answer
     const wrapped = fromBase64(answer.right.wrapped)
     const [iv, data] = hasIvApart ? [wrapped.subarray(0, IV_BYTES), wrapped.subarray(IV_BYTES)] : [undefined, wrapped]
-    const path = textOf(given, 'path')
+    const path = textOf(args, 'path')
     const written = path === undefined ? E.right(undefined) : await writeBytes(path, data)
     if (E.isLeft(written)) return written
     return E.right(

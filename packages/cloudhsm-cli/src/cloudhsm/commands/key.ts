@@ -20,18 +20,18 @@ import { userArguments } from './user-arguments.ts'
 const ITEMS_DEFAULT = 10
 const ITEMS_MAX = 1_000_000
 
-const list = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const wanted = filterOf(textsOf(given, 'filter'))
+const list = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const wanted = filterOf(textsOf(args, 'filter'))
   if (E.isLeft(wanted)) return wanted
-  const limit = countOf(given, 'max-items', 1, ITEMS_MAX)
+  const limit = countOf(args, 'max-items', 1, ITEMS_MAX)
   if (E.isLeft(limit)) return limit
-  const skip = countOf(given, 'starting-token', 0, ITEMS_MAX)
+  const skip = countOf(args, 'starting-token', 0, ITEMS_MAX)
   if (E.isLeft(skip)) return skip
   const from = skip.right ?? 0
   const found = await findKeys(context, wanted.right, from, limit.right ?? ITEMS_DEFAULT)
   if (E.isLeft(found)) return found
   const { keys, total } = found.right
-  const verbose = given['verbose'] === true && context.login()?.role !== 'admin'
+  const verbose = args['verbose'] === true && context.login()?.role !== 'admin'
   const next = from + keys.length
   return E.right({
     matched_keys: keys.map(verbose ? keyView : keySummary),
@@ -44,21 +44,21 @@ const list = async (context: CommandContext, given: CliArguments): Promise<Comma
 /** Changes the one key that the filter selects. */
 const change = async (
   context: CommandContext,
-  given: CliArguments,
+  args: CliArguments,
   wanted: E.Either<string, KeyChange>,
   message: string,
 ): Promise<CommandResult> => {
   if (E.isLeft(wanted)) return wanted
-  const key = await selectKey(context, given)
+  const key = await selectKey(context, args)
   if (E.isLeft(key)) return key
-  const approved = await handInApproval(context, given)
+  const approved = await handInApproval(context, args)
   if (E.isLeft(approved)) return approved
   const changed = await ask(context, 'changeKey', { handle: key.right.key.handle, change: wanted.right })
   return E.isLeft(changed) ? changed : E.right({ message })
 }
 
-const attributeChange = (given: CliArguments): E.Either<string, KeyChange> => {
-  const [name, value] = [textOf(given, 'name') ?? '', textsOf(given, 'value').join(' ')]
+const attributeChange = (args: CliArguments): E.Either<string, KeyChange> => {
+  const [name, value] = [textOf(args, 'name') ?? '', textsOf(args, 'value').join(' ')]
   if (!SETTABLE_ATTRIBUTES.includes(name)) return E.left(`Key attribute ${name} cannot be set`)
   // A session key can become a token key, but not the other way round.
   if (name === 'token')
@@ -68,8 +68,8 @@ const attributeChange = (given: CliArguments): E.Either<string, KeyChange> => {
   return E.mapLeft(() => `Key attribute ${name} cannot be set`)(KeyChangeCodec.decode({ attributes: attributes.right }))
 }
 
-const shareChange = (given: CliArguments, shared: boolean): E.Either<string, KeyChange> => {
-  const user = userArguments(given)
+const shareChange = (args: CliArguments, shared: boolean): E.Either<string, KeyChange> => {
+  const user = userArguments(args)
   if (E.isLeft(user)) return user
   if (user.right.role === 'admin') return E.left('Keys can be shared only with crypto users')
   return E.right({ share: { username: user.right.username, shared } })
@@ -80,7 +80,7 @@ const shareCommand = (verb: 'share' | 'unshare'): CliCommand => ({
   summary: verb === 'share' ? 'Share a key with another crypto user' : 'Stop sharing a key with a crypto user',
   needsLogin: true,
   options: [CLUSTER_ID, FILTER, USERNAME, ROLE, APPROVAL],
-  run: (context, given) => change(context, given, shareChange(given, verb === 'share'), `Key ${verb}d successfully`),
+  run: (context, args) => change(context, args, shareChange(args, verb === 'share'), `Key ${verb}d successfully`),
 })
 
 export const keyCommands: ReadonlyArray<CliCommand> = [
@@ -89,8 +89,8 @@ export const keyCommands: ReadonlyArray<CliCommand> = [
     summary: 'Delete a key from all HSMs of the cluster',
     needsLogin: true,
     options: [CLUSTER_ID, FILTER],
-    run: async (context, given) => {
-      const key = await selectKey(context, given)
+    run: async (context, args) => {
+      const key = await selectKey(context, args)
       if (E.isLeft(key)) return key
       const deleted = await ask(context, 'destroyKey', { handle: key.right.key.handle })
       return E.isLeft(deleted) ? deleted : E.right({ message: 'Key deleted successfully' })
@@ -117,7 +117,7 @@ export const keyCommands: ReadonlyArray<CliCommand> = [
       { name: 'value', value: 'KEY_ATTRIBUTE_VALUE', summary: 'The new value', required: true, many: 'some' },
       APPROVAL,
     ],
-    run: (context, given) => change(context, given, attributeChange(given), 'Attribute set successfully'),
+    run: (context, args) => change(context, args, attributeChange(args), 'Attribute set successfully'),
   },
   shareCommand('share'),
   shareCommand('unshare'),

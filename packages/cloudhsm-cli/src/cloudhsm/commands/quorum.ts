@@ -40,13 +40,13 @@ const registrationToken = async (path: string): Promise<CommandResult> => {
   return wrote(path, await writeUnsigned(path, [{ approval_data: toBase64(data), unsigned: sha256(data) }]))
 }
 
-const generate = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const path = textOf(given, 'token') ?? ''
-  if (textOf(given, 'service') === REGISTRATION) return registrationToken(path)
-  const wanted = decodedOf(given, 'service', QuorumService, 'one that is to be approved')
+const generate = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const path = textOf(args, 'token') ?? ''
+  if (textOf(args, 'service') === REGISTRATION) return registrationToken(path)
+  const wanted = decodedOf(args, 'service', QuorumService, 'one that is to be approved')
   if (E.isLeft(wanted)) return wanted
   const isForKey = isKeyService(wanted.right)
-  const key = isForKey ? await selectKey(context, given) : undefined
+  const key = isForKey ? await selectKey(context, args) : undefined
   if (key !== undefined && E.isLeft(key)) return key
   const handle = key?.right.key.handle ?? 0
   const issued = await ask(context, 'issueToken', { service: wanted.right, key: handle })
@@ -85,12 +85,12 @@ const listValues = async (context: CommandContext): Promise<CommandResult> => {
   return areHsm2m(info.right.hsms) ? values : E.right({ user, quorum })
 }
 
-const setValue = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const wanted = decodedOf(given, 'service', AdminService, ADMIN_SERVICES.join(', '))
+const setValue = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const wanted = decodedOf(args, 'service', AdminService, ADMIN_SERVICES.join(', '))
   if (E.isLeft(wanted)) return wanted
-  const value = countOf(given, 'value', 0, 255)
+  const value = countOf(args, 'value', 0, 255)
   if (E.isLeft(value)) return value
-  const approved = await handInApproval(context, given)
+  const approved = await handInApproval(context, args)
   if (E.isLeft(approved)) return approved
   const set = await ask(context, 'setQuorumValue', { service: wanted.right, value: value.right ?? 0 })
   return E.isLeft(set) ? set : E.right('Set Quorum Value successful')
@@ -98,10 +98,10 @@ const setValue = async (context: CommandContext, given: CliArguments): Promise<C
 
 const SECONDS_MAX = 0xffff_ffff
 
-const setTimeouts = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const generated = countOf(given, 'generated', 1, SECONDS_MAX)
+const setTimeouts = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const generated = countOf(args, 'generated', 1, SECONDS_MAX)
   if (E.isLeft(generated)) return generated
-  const approved = countOf(given, 'approved', 1, SECONDS_MAX)
+  const approved = countOf(args, 'approved', 1, SECONDS_MAX)
   if (E.isLeft(approved)) return approved
   const timeouts = {
     ...(generated.right === undefined ? {} : { generated: generated.right }),
@@ -151,8 +151,8 @@ export const quorumCommands: ReadonlyArray<CliCommand> = [
         choices: ['user', 'all'],
       },
     ],
-    run: async (context, given) => {
-      const scope = textOf(given, 'scope') === 'all' ? 'all' : 'user'
+    run: async (context, args) => {
+      const scope = textOf(args, 'scope') === 'all' ? 'all' : 'user'
       const deleted = await ask(context, 'deleteTokens', { scope })
       return E.isLeft(deleted) ? deleted : E.right('Deletion of quorum token(s) successful')
     },

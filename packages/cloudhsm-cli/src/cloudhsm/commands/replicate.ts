@@ -23,12 +23,12 @@ const CLUSTERS: ReadonlyArray<CliOption> = [
 /** The id of the destination cluster, and the contexts of both clusters. */
 const clustersOf = (
   { on }: CommandContext,
-  given: CliArguments,
+  args: CliArguments,
 ): E.Either<string, Readonly<{ destinationClusterId: ClusterId; source: CommandContext; there: CommandContext }>> => {
   const rule = 'cluster- and 11 to 16 letters and digits'
-  const source = decodedOf(given, 'source-cluster-id', ClusterIdCodec, rule)
+  const source = decodedOf(args, 'source-cluster-id', ClusterIdCodec, rule)
   if (E.isLeft(source)) return source
-  const destination = decodedOf(given, 'destination-cluster-id', ClusterIdCodec, rule)
+  const destination = decodedOf(args, 'destination-cluster-id', ClusterIdCodec, rule)
   if (E.isLeft(destination)) return destination
   return E.right({
     destinationClusterId: destination.right,
@@ -37,11 +37,11 @@ const clustersOf = (
   })
 }
 
-const replicateKey = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const clusters = clustersOf(context, given)
+const replicateKey = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const clusters = clustersOf(context, args)
   if (E.isLeft(clusters)) return clusters
   const { destinationClusterId, source, there } = clusters.right
-  const selected = await selectKey(source, given)
+  const selected = await selectKey(source, args)
   if (E.isLeft(selected)) return selected
   if (selected.right.coverage !== 'full') {
     return E.left('The selected key is not synchronized throughout the cluster')
@@ -57,10 +57,10 @@ const replicateKey = async (context: CommandContext, given: CliArguments): Promi
   return E.right({ key: view(key), message: 'Successfully replicated key' })
 }
 
-const replicateUser = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const user = userArguments(given)
+const replicateUser = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const user = userArguments(args)
   if (E.isLeft(user)) return user
-  const clusters = clustersOf(context, given)
+  const clusters = clustersOf(context, args)
   if (E.isLeft(clusters)) return clusters
   const { destinationClusterId, source, there } = clusters.right
   const { username, role } = user.right

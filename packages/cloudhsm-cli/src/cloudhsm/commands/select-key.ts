@@ -24,10 +24,10 @@ export const findKeys = async (
 /** The one key that the filter of this option selects. */
 export const selectKey = async (
   context: CommandContext,
-  given: CliArguments,
+  args: CliArguments,
   option = 'filter',
 ): Promise<E.Either<string, LocalKeyView>> => {
-  const filter = filterOf(textsOf(given, option))
+  const filter = filterOf(textsOf(args, option))
   if (E.isLeft(filter)) return filter
   const found = await findKeys(context, filter.right, 0, 1)
   if (E.isLeft(found)) return found

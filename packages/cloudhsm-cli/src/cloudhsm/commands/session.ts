@@ -40,10 +40,10 @@ export const sessionCommands: ReadonlyArray<CliCommand> = [
     summary: 'Log in to the HSMs of the cluster',
     needsLogin: false,
     options: [CLUSTER_ID, USERNAME, ROLE, PASSWORD],
-    run: async (context, given) => {
-      const user = userArguments(given)
+    run: async (context, args) => {
+      const user = userArguments(args)
       if (E.isLeft(user)) return user
-      const password = await knownPassword(context, given)
+      const password = await knownPassword(context, args)
       if (E.isLeft(password)) return password
       return login(context, user.right.username, user.right.role, password.right)
     },
@@ -53,12 +53,12 @@ export const sessionCommands: ReadonlyArray<CliCommand> = [
     summary: 'Log in with a password and a signed token',
     needsLogin: false,
     options: [CLUSTER_ID, USERNAME, ROLE, PASSWORD, TOKEN],
-    run: async (context, given) => {
-      const user = userArguments(given)
+    run: async (context, args) => {
+      const user = userArguments(args)
       if (E.isLeft(user)) return user
-      const password = await knownPassword(context, given)
+      const password = await knownPassword(context, args)
       if (E.isLeft(password)) return password
-      const signed = await signedTokens(context, textOf(given, 'token') ?? '')
+      const signed = await signedTokens(context, textOf(args, 'token') ?? '')
       if (E.isLeft(signed)) return signed
       return login(context, user.right.username, user.right.role, password.right, signed.right)
     },

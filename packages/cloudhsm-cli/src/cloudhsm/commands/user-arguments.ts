@@ -5,9 +5,9 @@ import type { CliArguments } from '../../syntax/syntax.ts'
 import { decodedOf } from '../../syntax/given.ts'
 
 /** `--username` and `--role`. */
-export const userArguments = (given: CliArguments): E.Either<string, Readonly<{ username: Username; role: Role }>> => {
-  const username = decodedOf(given, 'username', UsernameCodec, '1 to 31 letters, digits and underscores')
+export const userArguments = (args: CliArguments): E.Either<string, Readonly<{ username: Username; role: Role }>> => {
+  const username = decodedOf(args, 'username', UsernameCodec, '1 to 31 letters, digits and underscores')
   if (E.isLeft(username)) return username
-  const role = decodedOf(given, 'role', Role, 'admin or crypto-user')
+  const role = decodedOf(args, 'role', Role, 'admin or crypto-user')
   return E.isLeft(role) ? role : E.right({ username: username.right, role: role.right })
 }

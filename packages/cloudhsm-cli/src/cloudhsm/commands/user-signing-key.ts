@@ -24,7 +24,7 @@ const SIGNED_TOKEN = path('signed-token', 'Registration token signed with the pr
 const CHANGE_PASSWORD: CliOption = { ...PASSWORD, name: 'change-password', value: 'CHANGE_PASSWORD' }
 
 /** The public key for the user's logins, with signatures that prove that the user has the private key. */
-const enrolment = async (context: CommandContext, given: CliArguments, tokenPath: string) => {
+const enrolment = async (context: CommandContext, args: CliArguments, tokenPath: string) => {
   const signed = await signedTokens(context, tokenPath)
   if (E.isLeft(signed)) return signed
   const pemPath = await context.readText('Enter public key PEM file path:')
@@ -33,34 +33,34 @@ const enrolment = async (context: CommandContext, given: CliArguments, tokenPath
   if (E.isLeft(publicKey)) return publicKey
   return E.right({
     publicKey: publicKey.right,
-    changesQuorum: given['change-quorum'] === true,
+    changesQuorum: args['change-quorum'] === true,
     signed: signed.right.map(({ unsigned, signed: signature }) => ({ unsigned, signed: signature })),
   })
 }
 
 /** Enables or disables MFA on all HSMs. The change requires a new password. */
-const changeMfa = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-  const user = userArguments(given)
+const changeMfa = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+  const user = userArguments(args)
   if (E.isLeft(user)) return user
-  const tokenPath = textOf(given, 'token')
-  const leavesQuorum = given['change-quorum'] === true
-  const password = await newPassword(context, { password: given['change-password'] })
+  const tokenPath = textOf(args, 'token')
+  const leavesQuorum = args['change-quorum'] === true
+  const password = await newPassword(context, { password: args['change-password'] })
   if (E.isLeft(password)) return password
-  const change = tokenPath === undefined ? E.right({ leavesQuorum }) : await enrolment(context, given, tokenPath)
+  const change = tokenPath === undefined ? E.right({ leavesQuorum }) : await enrolment(context, args, tokenPath)
   if (E.isLeft(change)) return change
-  const approved = await handInApproval(context, given)
+  const approved = await handInApproval(context, args)
   if (E.isLeft(approved)) return approved
   const account = { ...user.right, password: toBase64(utf8Bytes(password.right)) }
   const changed = await ask(context, 'changePassword', { ...account, change: change.right })
   return E.isLeft(changed) ? changed : E.right(user.right)
 }
 
-const registerQuorumKey = async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
+const registerQuorumKey = async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
   const login = context.login()
   if (login === undefined) return E.left('No user is logged in.')
-  const publicKey = await readPublicKey(textOf(given, 'public-key') ?? '')
+  const publicKey = await readPublicKey(textOf(args, 'public-key') ?? '')
   if (E.isLeft(publicKey)) return publicKey
-  const tokens = await readSigned(textOf(given, 'signed-token') ?? '')
+  const tokens = await readSigned(textOf(args, 'signed-token') ?? '')
   if (E.isLeft(tokens)) return tokens
   const [token] = tokens.right
   if (token?.approval_data === undefined) return E.left('No token signatures provided')

@@ -12,15 +12,15 @@ import { userView } from './user-view.ts'
 /** Sets the password of a new or existing user. */
 const setPassword =
   (method: 'createUser' | 'changePassword') =>
-  async (context: CommandContext, given: CliArguments): Promise<CommandResult> => {
-    const user = userArguments(given)
+  async (context: CommandContext, args: CliArguments): Promise<CommandResult> => {
+    const user = userArguments(args)
     if (E.isLeft(user)) return user
-    const password = await newPassword(context, given)
+    const password = await newPassword(context, args)
     if (E.isLeft(password)) return password
-    const approved = await handInApproval(context, given)
+    const approved = await handInApproval(context, args)
     if (E.isLeft(approved)) return approved
     const account = { ...user.right, password: toBase64(utf8Bytes(password.right)) }
-    const leavesQuorum = given['deregister-quorum'] === true
+    const leavesQuorum = args['deregister-quorum'] === true
     const answer = await (method === 'createUser'
       ? ask(context, method, account)
       : ask(context, method, { ...account, ...(leavesQuorum && { change: { leavesQuorum } }) }))
@@ -59,10 +59,10 @@ export const userCommands: ReadonlyArray<CliCommand> = [
     summary: 'Delete a user from all HSMs of the cluster',
     needsLogin: true,
     options: [CLUSTER_ID, USERNAME, ROLE, APPROVAL],
-    run: async (context, given) => {
-      const user = userArguments(given)
+    run: async (context, args) => {
+      const user = userArguments(args)
       if (E.isLeft(user)) return user
-      const approved = await handInApproval(context, given)
+      const approved = await handInApproval(context, args)
       if (E.isLeft(approved)) return approved
       const answer = await ask(context, 'deleteUser', user.right)
       return E.isLeft(answer) ? answer : E.right(user.right)

@@ -15,16 +15,16 @@ export type HashFunction = keyof typeof HASH_FUNCTIONS
 
 const isHashFunction = (name: string): name is HashFunction => Object.hasOwn(HASH_FUNCTIONS, name)
 
-export const hashFunctionOf = (given: CliArguments): E.Either<string, HashFunction> => {
-  const name = textOf(given, 'hash-function') ?? ''
+export const hashFunctionOf = (args: CliArguments): E.Either<string, HashFunction> => {
+  const name = textOf(args, 'hash-function') ?? ''
   return isHashFunction(name) ? E.right(name) : E.left('Invalid value for --hash-function')
 }
 
 /** `CKM_` and `CKG_` values of `--hash-function` and `--mgf`, which must use the same hash. */
-export const hashAndMgf = (given: CliArguments): E.Either<string, Readonly<{ hash: number; mgf: number }>> => {
-  const name = hashFunctionOf(given)
+export const hashAndMgf = (args: CliArguments): E.Either<string, Readonly<{ hash: number; mgf: number }>> => {
+  const name = hashFunctionOf(args)
   if (E.isLeft(name)) return name
-  if (textOf(given, 'mgf') !== `mgf1-${name.right}`) {
+  if (textOf(args, 'mgf') !== `mgf1-${name.right}`) {
     return E.left('The mask generation function must be of the same hash as --hash-function')
   }
   const { mechanism, mgf } = HASHES[HASH_FUNCTIONS[name.right]]

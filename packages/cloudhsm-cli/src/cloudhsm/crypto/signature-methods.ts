@@ -15,7 +15,7 @@ type Attempt<A> = Promise<E.Either<string, A>>
 export type SignatureMethod = Readonly<{
   name: string
   options: ReadonlyArray<CliOption>
-  call: (given: CliArguments) => Attempt<SignatureCall>
+  call: (args: CliArguments) => Attempt<SignatureCall>
 }>
 
 const dataType = (...choices: ReadonlyArray<string>): CliOption => ({
@@ -27,22 +27,22 @@ const dataType = (...choices: ReadonlyArray<string>): CliOption => ({
 const DATA_TYPE = dataType('raw', 'digest')
 
 /** Hashes the message here, like CloudHSM's client, so that messages can have any length. */
-const digestOf = async (given: CliArguments, hash: HashFunction): Attempt<Uint8Array> => {
-  if (textOf(given, 'data-type') !== 'digest') return digestGiven(given, 'data', hash)
-  const digest = await bytesGiven(given, 'data')
+const digestOf = async (args: CliArguments, hash: HashFunction): Attempt<Uint8Array> => {
+  if (textOf(args, 'data-type') !== 'digest') return digestGiven(args, 'data', hash)
+  const digest = await bytesGiven(args, 'data')
   const { bytes } = HASHES[HASH_FUNCTIONS[hash]]
   if (E.isLeft(digest) || digest.right.length === bytes) return digest
   return E.left(`A digest of ${hash} has ${bytes} bytes, not ${digest.right.length}`)
 }
 
 const hashed =
-  (mechanismOf: (given: CliArguments) => E.Either<string, Mechanism>) =>
-  async (given: CliArguments): Attempt<SignatureCall> => {
-    const hash = hashFunctionOf(given)
+  (mechanismOf: (args: CliArguments) => E.Either<string, Mechanism>) =>
+  async (args: CliArguments): Attempt<SignatureCall> => {
+    const hash = hashFunctionOf(args)
     if (E.isLeft(hash)) return hash
-    const mechanism = mechanismOf(given)
+    const mechanism = mechanismOf(args)
     if (E.isLeft(mechanism)) return mechanism
-    const digest = await digestOf(given, hash.right)
+    const digest = await digestOf(args, hash.right)
     if (E.isLeft(digest)) return digest
     return E.right({ mechanism: mechanism.right, message: digest.right })
   }
@@ -50,13 +50,13 @@ const hashed =
 const plain = (type: number) => () => E.right({ type, parameter: NO_PARAMETER })
 
 /** With `--data-type digest`, the data is a DER DigestInfo (RFC 8017 §9.2). A bare hash is accepted outside strict mode. */
-const rsaPkcs = async (given: CliArguments): Attempt<SignatureCall> => {
-  const hash = hashFunctionOf(given)
+const rsaPkcs = async (args: CliArguments): Attempt<SignatureCall> => {
+  const hash = hashFunctionOf(args)
   if (E.isLeft(hash)) return hash
   const name = HASH_FUNCTIONS[hash.right]
   const mechanism = { type: CKM.CKM_RSA_PKCS, parameter: NO_PARAMETER }
-  const isDigest = textOf(given, 'data-type') === 'digest'
-  const data = await (isDigest ? bytesGiven(given, 'data') : digestGiven(given, 'data', hash.right))
+  const isDigest = textOf(args, 'data-type') === 'digest'
+  const data = await (isDigest ? bytesGiven(args, 'data') : digestGiven(args, 'data', hash.right))
   if (E.isLeft(data)) return data
   const { bytes } = HASHES[name]
   const message = digestInfo(name, data.right.subarray(-bytes))
@@ -65,10 +65,10 @@ const rsaPkcs = async (given: CliArguments): Attempt<SignatureCall> => {
   return E.left(`The digest is not a DER DigestInfo of ${hash.right} (RFC 8017, section 9.2)`)
 }
 
-const pss = (given: CliArguments): E.Either<string, Mechanism> => {
-  const hashes = hashAndMgf(given)
+const pss = (args: CliArguments): E.Either<string, Mechanism> => {
+  const hashes = hashAndMgf(args)
   if (E.isLeft(hashes)) return hashes
-  const saltLength = countOf(given, 'salt-length', 0, 512)
+  const saltLength = countOf(args, 'salt-length', 0, 512)
   if (E.isLeft(saltLength)) return saltLength
   const parameter = { _tag: 'pss', ...hashes.right, saltLength: saltLength.right ?? 0 } as const
   return E.right({ type: CKM.CKM_RSA_PKCS_PSS, parameter })
@@ -83,16 +83,16 @@ const ED25519PH: Mechanism = {
 const WHOLE_BYTES_MAX = 512 * 1024
 
 const whole =
-  (mechanismOf: (given: CliArguments) => Mechanism, bytesMax = WHOLE_BYTES_MAX) =>
-  async (given: CliArguments): Attempt<SignatureCall> => {
-    const message = await bytesGiven(given, 'data')
+  (mechanismOf: (args: CliArguments) => Mechanism, bytesMax = WHOLE_BYTES_MAX) =>
+  async (args: CliArguments): Attempt<SignatureCall> => {
+    const message = await bytesGiven(args, 'data')
     if (E.isLeft(message)) return message
     if (message.right.length > bytesMax) return E.left(`The data is longer than ${bytesMax} bytes`)
-    return E.right({ mechanism: mechanismOf(given), message: message.right })
+    return E.right({ mechanism: mechanismOf(args), message: message.right })
   }
 
-const mlDsa = (given: CliArguments): Mechanism => {
-  const isMu = textOf(given, 'data-type') === 'external-mu'
+const mlDsa = (args: CliArguments): Mechanism => {
+  const isMu = textOf(args, 'data-type') === 'external-mu'
   return { type: isMu ? CKM.CKM_CLOUDHSM_EXT_MU_ML_DSA : CKM.CKM_CLOUDHSM_ML_DSA, parameter: NO_PARAMETER }
 }
 

@@ -16,15 +16,15 @@ export const SIGNING_SECRET: KeyTemplate = { ...SECRET, CKA_SIGN: true, CKA_VERI
  * parameters are names of options.
  */
 export const templateOf = (
-  given: CliArguments,
+  args: CliArguments,
   { label = 'label', attributes = 'attributes' }: Readonly<{ label?: string; attributes?: string }>,
   kind: KeyTemplate,
 ): E.Either<string, KeyTemplate> => {
-  const chosen = attributesOf(textsOf(given, attributes))
+  const chosen = attributesOf(textsOf(args, attributes))
   if (E.isLeft(chosen)) return chosen
   return E.right({
-    CKA_LABEL: toBase64(utf8Bytes(textOf(given, label) ?? '')),
-    CKA_TOKEN: given['session'] !== true,
+    CKA_LABEL: toBase64(utf8Bytes(textOf(args, label) ?? '')),
+    CKA_TOKEN: args['session'] !== true,
     CKA_PRIVATE: true,
     ...kind,
     ...chosen.right,
@@ -33,14 +33,14 @@ export const templateOf = (
 
 /** The users that a new key is shared with, and its quorum values. `whose` is the option prefix passed to `quorumValues`. */
 export const usersOf = (
-  given: CliArguments,
+  args: CliArguments,
   whose: 'key' | 'private-key' = 'key',
 ): E.Either<string, Readonly<{ sharedWith: ReadonlyArray<Username>; quorum?: KeyQuorum }>> => {
-  const users = t.readonlyArray(UsernameCodec).decode(textsOf(given, 'share-crypto-users'))
+  const users = t.readonlyArray(UsernameCodec).decode(textsOf(args, 'share-crypto-users'))
   if (E.isLeft(users)) return E.left('Invalid value for --share-crypto-users: user names')
-  const manage = countOf(given, `manage-${whose}-quorum-value`, 0, QUORUM_VALUE_MAX)
+  const manage = countOf(args, `manage-${whose}-quorum-value`, 0, QUORUM_VALUE_MAX)
   if (E.isLeft(manage)) return manage
-  const use = countOf(given, `use-${whose}-quorum-value`, 0, QUORUM_VALUE_MAX)
+  const use = countOf(args, `use-${whose}-quorum-value`, 0, QUORUM_VALUE_MAX)
   if (E.isLeft(use)) return use
   const sharedWith = users.right
   if (manage.right === undefined && use.right === undefined) return E.right({ sharedWith })

@@ -17,12 +17,12 @@ export type WrapMethod = Readonly<{
   /** The IV is returned beside the wrapped key, not in front of it. */
   hasIvApart: boolean
   options: ReadonlyArray<CliOption>
-  mechanism: (given: CliArguments) => E.Either<string, Mechanism>
+  mechanism: (args: CliArguments) => E.Either<string, Mechanism>
 }>
 
 /** The bytes of a hexadecimal option. */
-export const hexOf = (given: CliArguments, name: string): E.Either<string, Uint8Array> => {
-  const text = textOf(given, name)
+export const hexOf = (args: CliArguments, name: string): E.Either<string, Uint8Array> => {
+  const text = textOf(args, name)
   if (text === undefined) return E.right(NONE)
   const bytes = hexBytes(/^\s*0x/i.test(text) ? text : `0x${text.trim()}`)
   return bytes === undefined ? E.left(`Invalid value for --${name}: hexadecimal digits`) : E.right(fromBase64(bytes))
@@ -34,10 +34,10 @@ const GCM_OPTIONS: ReadonlyArray<CliOption> = [
 ]
 
 /** The HSM creates the IV, and puts it in front of the wrapped key. */
-const gcm = (given: CliArguments): E.Either<string, Mechanism> => {
-  const tagBits = countOf(given, 'tag-length-bits', 1, 128)
+const gcm = (args: CliArguments): E.Either<string, Mechanism> => {
+  const tagBits = countOf(args, 'tag-length-bits', 1, 128)
   if (E.isLeft(tagBits)) return tagBits
-  const aad = hexOf(given, 'aad')
+  const aad = hexOf(args, 'aad')
   if (E.isLeft(aad)) return aad
   const parameter = { _tag: 'gcm', iv: NONE, aad: aad.right, tagBits: tagBits.right ?? 0 } as const
   return E.right({ type: CKM.CKM_CLOUDHSM_AES_GCM, parameter })
@@ -47,8 +47,8 @@ const plain = (type: number) => () => E.right({ type, parameter: NO_PARAMETER })
 
 const source = { source: CKZ.CKZ_DATA_SPECIFIED, sourceData: NONE } as const
 
-const rsaOaep = (given: CliArguments): E.Either<string, Mechanism> => {
-  const hashes = hashAndMgf(given)
+const rsaOaep = (args: CliArguments): E.Either<string, Mechanism> => {
+  const hashes = hashAndMgf(args)
   if (E.isLeft(hashes)) return hashes
   return E.right({ type: CKM.CKM_RSA_PKCS_OAEP, parameter: { _tag: 'oaep', ...hashes.right, ...source } })
 }
@@ -56,8 +56,8 @@ const rsaOaep = (given: CliArguments): E.Either<string, Mechanism> => {
 /** Size in bits of the AES key that wraps the payload and is wrapped by the RSA key. AWS does not publish it. */
 const AES_KEY_BITS = 256
 
-const rsaAes = (given: CliArguments): E.Either<string, Mechanism> => {
-  const hashes = hashAndMgf(given)
+const rsaAes = (args: CliArguments): E.Either<string, Mechanism> => {
+  const hashes = hashAndMgf(args)
   if (E.isLeft(hashes)) return hashes
   const parameter = { _tag: 'rsa-aes-wrap', aesKeyBits: AES_KEY_BITS, ...hashes.right, ...source } as const
   return E.right({ type: CKM.CKM_RSA_AES_KEY_WRAP, parameter })

@@ -15,7 +15,7 @@ export const bytes = (hex: string | undefined): Uint8Array => hexToBytes(hex ?? 
 export const hashOf = (sha: string | undefined): HashName | undefined => HASH_NAMES.find((name) => name === sha)
 
 /** Finds the mechanism that hashes its input with `hash`. */
-export const hashing = (
+export const mechanismWithHash = (
   algorithm: Algorithm,
   hash: HashName,
   parameter: MechanismParameter = NO_PARAMETER,

@@ -3,7 +3,7 @@ import { CKM, CKZ, type Mechanism, NO_PARAMETER } from '@hsmlab/pkcs11'
 import { equalBytes } from '../../bytes.ts'
 import type { CryptoEngine, KeyMaterial } from '../../engine.ts'
 import { HASHES, type HashName } from '../../hashes.ts'
-import { bytes, type Check, hashing, hashOf, opened, type Verdict, verifies } from './check.ts'
+import { bytes, type Check, mechanismWithHash, hashOf, opened, type Verdict, verifies } from './check.ts'
 import type { WycheproofTest } from './file.ts'
 
 const decrypts = async (
@@ -72,7 +72,7 @@ export const hmac =
   async (engine, { tagSize }, { key, msg, tag }) => {
     if (tagSize !== HASHES[hash].bytes * 8) return undefined
     const material = { _tag: 'secret', keyType: 'CKK_GENERIC_SECRET', value: bytes(key) } as const
-    return verifies(engine, material, hashing('hmac', hash), bytes(msg), bytes(tag))
+    return verifies(engine, material, mechanismWithHash('hmac', hash), bytes(msg), bytes(tag))
   }
 
 export const aesCmac: Check = async (engine, { tagSize }, { key, msg, tag }) => {

@@ -8,7 +8,7 @@ import type { CryptoEngine, CurveName, KeyMaterial } from '../../engine.ts'
 import { HASHES } from '../../hashes.ts'
 import { materialOf } from '../../key-forms.ts'
 import { leftPadded } from '../../rsa/left-padded.ts'
-import { bytes, type Check, hashing, hashOf, opened, publicParts, verifies, type Verdict } from './check.ts'
+import { bytes, type Check, mechanismWithHash, hashOf, opened, publicParts, verifies, type Verdict } from './check.ts'
 import type { WycheproofGroup, WycheproofTest } from './file.ts'
 
 const verifyEcdsa = async (
@@ -24,7 +24,7 @@ const verifyEcdsa = async (
   const signature = signatureOn(curve)
   if (signature === undefined) return false
   const material = { _tag: 'ec-public', curve, point: bytes(uncompressed) } as const
-  const hashed = await verifies(engine, material, hashing('ecdsa', hash), bytes(msg), signature)
+  const hashed = await verifies(engine, material, mechanismWithHash('ecdsa', hash), bytes(msg), signature)
   const digest = engine.digest({ type: HASHES[hash].mechanism, parameter: NO_PARAMETER }, bytes(msg))
   if (E.isLeft(digest)) return undefined
   const ready = { type: CKM.CKM_ECDSA, parameter: NO_PARAMETER }
@@ -60,7 +60,7 @@ const rsaPublic = (group: WycheproofGroup): KeyMaterial => {
 export const rsaSignature: Check = async (engine, group, { msg, sig }) => {
   const hash = hashOf(group.sha)
   if (hash === undefined) return undefined
-  return verifies(engine, rsaPublic(group), hashing('rsa-pkcs1', hash), bytes(msg), bytes(sig))
+  return verifies(engine, rsaPublic(group), mechanismWithHash('rsa-pkcs1', hash), bytes(msg), bytes(sig))
 }
 
 export const rsaPss: Check = async (engine, group, { msg, sig }) => {
@@ -69,14 +69,14 @@ export const rsaPss: Check = async (engine, group, { msg, sig }) => {
   if (hash === undefined || mgf === undefined) return undefined
   const saltLength = group.sLen ?? 0
   const parameter = { _tag: 'pss', hash: HASHES[hash].mechanism, mgf: HASHES[mgf].mgf, saltLength } as const
-  return verifies(engine, rsaPublic(group), hashing('rsa-pss', hash, parameter), bytes(msg), bytes(sig))
+  return verifies(engine, rsaPublic(group), mechanismWithHash('rsa-pss', hash, parameter), bytes(msg), bytes(sig))
 }
 
 export const rsaSign: Check = async (engine, { sha, privateKeyPkcs8 }, { msg, sig }) => {
   const hash = hashOf(sha)
   const key = opened(engine, { _tag: 'rsa-private', pkcs8: bytes(privateKeyPkcs8) })
   if (hash === undefined || key === undefined) return undefined
-  const signed = await engine.sign(key, hashing('rsa-pkcs1', hash), bytes(msg))
+  const signed = await engine.sign(key, mechanismWithHash('rsa-pkcs1', hash), bytes(msg))
   return E.isRight(signed) && equalBytes(signed.right, bytes(sig))
 }
 
