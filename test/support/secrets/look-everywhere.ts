@@ -87,8 +87,8 @@ const useKeys = async (t: ExecutionContext, bench: Bench): Promise<UsedSecrets> 
     ['01', 'EC:prime256v1'],
     ['02', 'rsa:2048'],
   ] as const) {
-    const created = ['--keypairgen', '--key-type', type, '--id', id, '--label', type, '--private', '--usage-sign']
-    ran.push(await programs.succeeds(...login, ...created))
+    const generateArgs = ['--keypairgen', '--key-type', type, '--id', id, '--label', type, '--private', '--usage-sign']
+    ran.push(await programs.succeeds(...login, ...generateArgs))
     publicKeys.set(id, createPublicKey(await readFile(await programs.exportKey(id))))
   }
   await writeFile(instance.file('digest'), randomBytes(32))

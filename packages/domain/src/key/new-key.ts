@@ -34,13 +34,13 @@ export const newSecretKey = (
   mechanism: number,
   mode: ClusterMode,
 ): E.Either<Rejection, NewSecretKey> => {
-  const created = madeBy(mechanism, mode, 'generate')
-  if (E.isLeft(created)) return created
-  const kind: KeyKind = { keyClass: 'CKO_SECRET_KEY', keyType: created.right }
+  const keyType = madeBy(mechanism, mode, 'generate')
+  if (E.isLeft(keyType)) return keyType
+  const kind: KeyKind = { keyClass: 'CKO_SECRET_KEY', keyType: keyType.right }
   const refusal = templateRefusal(template, kind)
   if (refusal !== undefined) return E.left(refusal)
 
-  const length = secretLength(template, created.right)
+  const length = secretLength(template, keyType.right)
   if (E.isLeft(length)) return length
   const signing = { CKA_SIGN: true, CKA_VERIFY: true, ...template }
   const value = { CKA_VALUE_LEN: length.right }
@@ -60,9 +60,9 @@ export const newKeyPair = (
   mechanism: number,
   mode: ClusterMode,
 ): E.Either<Rejection, NewKeyPair> => {
-  const created = madeBy(mechanism, mode, 'generate-pair')
-  if (E.isLeft(created)) return created
-  const keyType = created.right
+  const generatedType = madeBy(mechanism, mode, 'generate-pair')
+  if (E.isLeft(generatedType)) return generatedType
+  const keyType = generatedType.right
   const publicKind: KeyKind = { keyClass: 'CKO_PUBLIC_KEY', keyType }
   const privateKind: KeyKind = { keyClass: 'CKO_PRIVATE_KEY', keyType }
   const refusal = templateRefusal(publicTemplate, publicKind) ?? templateRefusal(privateTemplate, privateKind)

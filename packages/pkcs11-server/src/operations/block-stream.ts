@@ -94,9 +94,9 @@ export const createBlockStream = (
     // A wrapped counter would repeat the key stream.
     if (padded.length > blocksLeft * blockBytes)
       return lengthRange(direction, messageBytes, 'no more blocks than its counter can count')
-    const created = await call({ type, parameter: chained.parameter }, padded)
-    if (E.isLeft(created)) return created
-    const output = created.right.subarray(skipped)
+    const result = await call({ type, parameter: chained.parameter }, padded)
+    if (E.isLeft(result)) return result
+    const output = result.right.subarray(skipped)
     advance(input, output)
     return E.right(output)
   }
@@ -107,10 +107,10 @@ export const createBlockStream = (
     let filled = 0
     for (let from = 0; from < input.length; from += PIECE_BYTES_MAX) {
       const to = Math.min(input.length, from + PIECE_BYTES_MAX)
-      const created = await piece(input.subarray(from, to), isLast && to === input.length)
-      if (E.isLeft(created)) return created
-      output.set(created.right, filled)
-      filled += created.right.length
+      const result = await piece(input.subarray(from, to), isLast && to === input.length)
+      if (E.isLeft(result)) return result
+      output.set(result.right, filled)
+      filled += result.right.length
     }
     return E.right(output.subarray(0, filled))
   }
