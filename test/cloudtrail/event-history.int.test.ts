@@ -38,7 +38,7 @@ test('aws cloudtrail lookup-events shows who used which key, but never the plain
   const { kms, createKey, lookup, by } = tools
   const arn = await createKey('--description', 'orders')
   await kms('encrypt', '--key-id', arn, '--plaintext', SECRET, '--encryption-context', 'order=7')
-  const created = (await kms('generate-data-key', '--key-id', arn, '--key-spec', 'AES_256')) as Readonly<{
+  const fixture = (await kms('generate-data-key', '--key-id', arn, '--key-spec', 'AES_256')) as Readonly<{
     Plaintext: string
     CiphertextBlob: string
   }>
@@ -59,7 +59,7 @@ test('aws cloudtrail lookup-events shows who used which key, but never the plain
     resources: [{ accountId: '000000000000', type: 'AWS::KMS::Key', ARN: arn }],
   })
   const everything = JSON.stringify(await lookup()())
-  for (const secret of [SECRET, created.Plaintext, created.CiphertextBlob]) t.false(everything.includes(secret))
+  for (const secret of [SECRET, fixture.Plaintext, fixture.CiphertextBlob]) t.false(everything.includes(secret))
 })
 
 test('the short X-Amz-Target of SDK v3 and Terraform is accepted', async (t) => {
@@ -77,9 +77,9 @@ test('the short X-Amz-Target of SDK v3 and Terraform is accepted', async (t) => 
 })
 
 test('the AWS CLI paginates through all events', async (t) => {
-  const created = clients(t)
-  if (created === undefined) return
-  const { createKey, lookup, by } = created
+  const fixture = clients(t)
+  if (fixture === undefined) return
+  const { createKey, lookup, by } = fixture
   const keys = [await createKey(), await createKey(), await createKey()]
   const found = await lookup()(...by('EventName', 'CreateKey'), '--page-size', '1')
   t.true(found.length >= keys.length)
@@ -87,9 +87,9 @@ test('the AWS CLI paginates through all events', async (t) => {
 })
 
 test("key store passwords are not recorded, and another account's call is recorded in that account", async (t) => {
-  const created = clients(t)
-  if (created === undefined) return
-  const { command, lookup, by } = created
+  const fixture = clients(t)
+  if (fixture === undefined) return
+  const { command, lookup, by } = fixture
   instance.write('ca.crt', '-----BEGIN CERTIFICATE-----')
   const args = ['--custom-key-store-name', 'orders', '--cloud-hsm-cluster-id', 'cluster-aaaaaaaaaaa']
   const secrets = ['--key-store-password', 'kmsPassword1', '--trust-anchor-certificate', 'file://ca.crt']

@@ -72,7 +72,7 @@ test('a cluster with the maximum number of keys converges, recovers and replays 
   const share = (connection: number): number =>
     Math.floor(KEYS / CONNECTIONS) + (connection < KEYS % CONNECTIONS ? 1 : 0)
   await Promise.all(Array.from({ length: CONNECTIONS }, (_, connection) => makeKeys(t, instance, share(connection))))
-  const created = seconds(begun)
+  const creationSeconds = seconds(begun)
   await agreement(instance, 3)
   t.deepEqual(
     (await hsmsOf(instance)).map(({ keys }) => keys),
@@ -86,6 +86,6 @@ test('a cluster with the maximum number of keys converges, recovers and replays 
   await succeeds(t, instance, 'replay', '--verify')
   finding(
     t,
-    `${KEYS} keys: made in ${created} s; after kill -9 all HSMs agreed again within ${back} s, and every log replays`,
+    `${KEYS} keys: made in ${creationSeconds} s; after kill -9 all HSMs agreed again within ${back} s, and every log replays`,
   )
 })

@@ -99,9 +99,9 @@ const FOREIGN: Readonly<Record<string, Readonly<{ publish: ReadonlyArray<string>
 }
 
 test('each service can publish and subscribe to its own NATS subjects, and not to those of other services', async (t) => {
-  const created = await lab(t)
-  if (created === undefined) return
-  const { folder, server } = created
+  const fixture = await lab(t)
+  if (fixture === undefined) return
+  const { folder, server } = fixture
   for (const [service, { publish, listen }] of Object.entries(FOREIGN)) {
     const nats = await as(t, server, folder, service)
     const refused = await refusals(
@@ -121,9 +121,9 @@ for (const [service, subject] of [
   ['controller', 'hsmlab.controller.reach'],
 ] as const) {
   test(`${service} answers the client proxy once, and sends it nothing else`, async (t) => {
-    const created = await lab(t)
-    if (created === undefined) return
-    const { folder, server } = created
+    const fixture = await lab(t)
+    if (fixture === undefined) return
+    const { folder, server } = fixture
     const answering = await as(t, server, folder, service)
     const proxy = await as(t, server, folder, 'client-proxy')
     const heard: string[] = []
@@ -142,9 +142,9 @@ for (const [service, subject] of [
 }
 
 test('a client without a certificate from the CA or without an nkey is refused, and regenerating keeps the credentials', async (t) => {
-  const created = await lab(t)
-  if (created === undefined) return
-  const { folder, make, server } = created
+  const fixture = await lab(t)
+  if (fixture === undefined) return
+  const { folder, make, server } = fixture
   const caFile = join(folder, 'nats/us-east-1a/ca.crt')
   await t.throwsAsync(connect({ servers: address(server), tls: { caFile }, timeout: 5000, reconnect: false }))
   await t.throwsAsync(connect({ servers: address(server), timeout: 5000, reconnect: false }))

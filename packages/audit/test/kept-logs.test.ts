@@ -14,9 +14,9 @@ const noMac = (): Uint8Array => new Uint8Array(32)
 const logOf = (payloads: ReadonlyArray<string>): ReadonlyArray<string> => {
   let head = emptyLog(HASHES, 'controller')
   return payloads.map((payload) => {
-    const created = encodeRecord(HASHES, noMac, head, utf8Bytes(payload))
-    head = created.head
-    return toBase64(created.record)
+    const encoded = encodeRecord(HASHES, noMac, head, utf8Bytes(payload))
+    head = encoded.head
+    return toBase64(encoded.record)
   })
 }
 

@@ -147,10 +147,10 @@ test('a slow command gets its response although another command timed out', asyn
 })
 
 test('abandoned channels leave no subscriptions behind', async (t) => {
-  const created = lab()
+  const fixture = lab()
   let listening = 0
-  const { listen } = created.bus
-  Object.assign(created.bus, {
+  const { listen } = fixture.bus
+  Object.assign(fixture.bus, {
     listen: (...place: Parameters<typeof listen>) => {
       const end = listen(...place)
       listening += 1
@@ -160,15 +160,15 @@ test('abandoned channels leave no subscriptions behind', async (t) => {
       }
     },
   })
-  const client = created.clientWith()
+  const client = fixture.clientWith()
   for (let i = 0; i < 3; i++) {
-    await created.settled(Promise.all([100, 300, 500].map((millis) => client.request('handOverHsm', zeroize, millis))))
+    await fixture.settled(Promise.all([100, 300, 500].map((millis) => client.request('handOverHsm', zeroize, millis))))
   }
   t.is(listening, 0)
-  await created.settled(client.request('describeHsmNode', {}, 1000))
+  await fixture.settled(client.request('describeHsmNode', {}, 1000))
   t.is(listening, 1)
   client.close()
-  await created.clock.advance(10)
+  await fixture.clock.advance(10)
   t.is(listening, 0)
 })
 

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import type { Acceptance } from '@hsmlab/audit'
-import { many } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
 import { type Host, openHost, type PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { Recipe } from '@hsmlab/scenario'
@@ -153,7 +153,7 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
   const budget = seconds === undefined ? `${DEFAULT_SECONDS} s, or until the first round is complete` : `${seconds} s`
   const tests = new Set(calls.flatMap(({ test }) => test ?? [])).size
   log(
-    `The clean run made ${many(calls.length, 'call')}${tests === 0 ? '' : ` in ${many(tests, 'test')},`} in ${(millis / 1000).toFixed(1)} s. Trying faults in ${many(jobs, 'job')} for up to ${budget}.`,
+    `The clean run made ${countText(calls.length, 'call')}${tests === 0 ? '' : ` in ${countText(tests, 'test')},`} in ${(millis / 1000).toFixed(1)} s. Trying faults in ${countText(jobs, 'job')} for up to ${budget}.`,
   )
   const searched = await searchOn(labOf, { ...state.right, outages }, baseline, { ...options, selection, jobs })
   if (E.isLeft(searched)) return searched

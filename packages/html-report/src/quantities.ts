@@ -1,6 +1,3 @@
 /** A duration as text: `12 ms`, `1.50 s`. */
 export const seconds = (millis: number): string =>
   millis < 1000 ? `${Math.round(millis)} ms` : `${(millis / 1000).toFixed(2)} s`
-
-/** Formats a count with its noun: `3 keys`, `1 key`. */
-export const many = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`

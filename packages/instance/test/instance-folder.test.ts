@@ -155,15 +155,15 @@ test('an unreadable key file is named in the error', async (t) => {
 
 /** An instance with a log in each folder, as a start leaves it. */
 const withLogs = async (t: ExecutionContext) => {
-  const created = await lab(t)
-  const first = right(await created.open())
+  const fixture = await lab(t)
+  const first = right(await fixture.open())
   await keepInstance(first)
   const write = async (folder: string): Promise<void> => {
-    await mkdir(join(created.folder, folder), { recursive: true })
-    await writeFile(join(created.folder, folder, 'CURRENT'), '')
+    await mkdir(join(fixture.folder, folder), { recursive: true })
+    await writeFile(join(fixture.folder, folder, 'CURRENT'), '')
   }
   await Promise.all(['controller', 'audit'].map(write))
-  return { ...created, first, keyFile: (name: string) => join(created.folder, 'keys', `${name}.json`) }
+  return { ...fixture, first, keyFile: (name: string) => join(fixture.folder, 'keys', `${name}.json`) }
 }
 
 test('a service that an older version lacked gets keys and a log, and the other services keep theirs', async (t) => {

@@ -34,8 +34,8 @@ const WRAPS = [attribute('CKA_WRAP', true), attribute('CKA_UNWRAP', true)]
 const AES = [attribute('CKA_CLASS', CKO.CKO_SECRET_KEY), attribute('CKA_KEY_TYPE', CKK.CKK_AES)]
 
 const wrapped = async (t: ExecutionContext, { p11, session }: Running, wrapping: number, key: number) => {
-  const created = await done(t, p11.C_WrapKey(session, GCM, wrapping, key, ROOM))
-  return created instanceof Uint8Array ? created : t.fail('there was room enough, and an IV to use')
+  const wrapResult = await done(t, p11.C_WrapKey(session, GCM, wrapping, key, ROOM))
+  return wrapResult instanceof Uint8Array ? wrapResult : t.fail('there was room enough, and an IV to use')
 }
 
 test('a key that can wrap and decrypt leaks wrapped keys, unless they require a trusted wrapping key', async (t) => {

@@ -7,9 +7,9 @@ const RUN = /^(0|[1-9]\d{0,15})-(0|[1-9]\d{0,15})$/
 export type PositionRange = Readonly<{ from: number; to: number }>
 
 export const runHeader = ({ from, to }: PositionRange): MsgHdrs => {
-  const created = headers()
-  created.set(HEADER, `${from}-${to}`)
-  return created
+  const messageHeaders = headers()
+  messageHeaders.set(HEADER, `${from}-${to}`)
+  return messageHeaders
 }
 
 /** Reads the run from a message's headers. Returns `undefined` if they are invalid. */

@@ -69,10 +69,10 @@ for (const facts of MECHANISMS) {
       })) as [Keys, Keys]
 
       const compare = async (forth: Step, back: Step, isSignature = false): Promise<void> => {
-        const created = await Promise.all([one, other].map((keys) => outcome(forth(keys, input))))
-        const [ours, theirs] = created as [string, string]
+        const outputs = await Promise.all([one, other].map((keys) => outcome(forth(keys, input))))
+        const [ours, theirs] = outputs as [string, string]
         if (isFixed(facts, isSignature) || isCode(ours) || isCode(theirs)) t.is(ours, theirs)
-        for (const from of isCode(ours) ? [] : created) {
+        for (const from of isCode(ours) ? [] : outputs) {
           const undone = await outcome(back(one, Buffer.from(from, 'hex')))
           t.is(undone, isSignature ? '' : Buffer.from(input).toString('hex').padStart(undone.length, '0'))
           t.is(await outcome(back(other, Buffer.from(from, 'hex'))), undone)

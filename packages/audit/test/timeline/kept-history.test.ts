@@ -17,9 +17,9 @@ const factsOf = (events: ReadonlyArray<HsmEvent>): ReadonlyArray<HsmFact> =>
 const recordsOf = (facts: ReadonlyArray<HsmFact>): ReadonlyArray<string> => {
   let head = emptyLog(HASHES, FIRST)
   return facts.map((fact) => {
-    const created = encodeRecord(HASHES, noMac, head, encodeHsmFact(fact))
-    head = created.head
-    return toBase64(created.record)
+    const encoded = encodeRecord(HASHES, noMac, head, encodeHsmFact(fact))
+    head = encoded.head
+    return toBase64(encoded.record)
   })
 }
 

@@ -68,9 +68,9 @@ export const userIdentities = (idOf: UniqueId): IdentityOf => {
     const before = known.get(key)
     if (before !== undefined) return before
     const own = ofKind(caller, accessKeyId === '' ? {} : { accessKeyId }, idOf)
-    const created = via === undefined || kind === 'service' ? own : { ...own, invokedBy: via }
+    const withInvoker = via === undefined || kind === 'service' ? own : { ...own, invokedBy: via }
     if (known.size >= KNOWN_MAX) known.clear()
-    known.set(key, created)
-    return created
+    known.set(key, withInvoker)
+    return withInvoker
   }
 }

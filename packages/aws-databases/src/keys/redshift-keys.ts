@@ -53,14 +53,14 @@ export const redshiftKeys = (env: TiersEnv, kms: KmsCalls, owned: SealedSecrets)
       return E.right([key, owned.seal('cluster key', key)])
     }
     const input = { KeyId: root.keyArn, KeySpec: 'AES_256', EncryptionContext: root.context } as const
-    const created = await kms.ask('GenerateDataKey', input, { keyId: root.keyArn, call })
-    if (E.isLeft(created)) return created
-    return E.right([present(created.right.Plaintext), present(created.right.CiphertextBlob)])
+    const sealResult = await kms.ask('GenerateDataKey', input, { keyId: root.keyArn, call })
+    if (E.isLeft(sealResult)) return sealResult
+    return E.right([present(sealResult.right.Plaintext), present(sealResult.right.CiphertextBlob)])
   }
   const sealUnder = async (root: Root, fileKey: Uint8Array, call: Call) => {
-    const created = await newClusterKey(root, call)
-    if (E.isLeft(created)) return created
-    const [clusterKey, encrypted] = created.right
+    const sealResult = await newClusterKey(root, call)
+    if (E.isLeft(sealResult)) return sealResult
+    const [clusterKey, encrypted] = sealResult.right
     const seal: Seal = { ...root, dataKey: toBase64(encrypted), tiers: sealTiers(env, clusterKey, fileKey) }
     return E.right({ seal, fileKey, clusterKey })
   }
@@ -87,11 +87,11 @@ export const redshiftKeys = (env: TiersEnv, kms: KmsCalls, owned: SealedSecrets)
       const context = { 'aws:redshift:arn': owner.arn, 'aws:redshift:createtime': minuteOf(createdAt) }
       if (found.right === OWNED_KEY) return sealUnder({ keyArn: OWNED_KEY, context }, blockKey, call)
       return kms.withGrant(found.right, { operations: GRANTED, context }, { owner, call }, async (grant) => {
-        const created = await sealUnder({ ...grant, context }, blockKey, kms.asCustomer(call))
-        if (E.isLeft(created)) return created
+        const sealResult = await sealUnder({ ...grant, context }, blockKey, kms.asCustomer(call))
+        if (E.isLeft(sealResult)) return sealResult
         // Decrypt the keys in the same way as at every later start.
-        const fileKey = await open(created.right.seal, owner)
-        return E.isLeft(fileKey) ? fileKey : created
+        const fileKey = await open(sealResult.right.seal, owner)
+        return E.isLeft(fileKey) ? fileKey : sealResult
       })
     },
     rotate: async (old, owner) => {

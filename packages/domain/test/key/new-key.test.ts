@@ -110,9 +110,9 @@ test('a template without a length, curve, modulus size or exponent is incomplete
 })
 
 test('a mechanism that generates no keys, or another kind of key, is invalid', (t) => {
-  const created = { CKA_VALUE_LEN: 32 }
-  t.is(refusalOf(newSecretKey(created, CKM.CKM_ECDSA, 'FIPS')), 'CKR_MECHANISM_INVALID')
-  t.is(refusalOf(newSecretKey(created, CKM.CKM_EC_KEY_PAIR_GEN, 'FIPS')), 'CKR_MECHANISM_INVALID')
+  const lengthTemplate = { CKA_VALUE_LEN: 32 }
+  t.is(refusalOf(newSecretKey(lengthTemplate, CKM.CKM_ECDSA, 'FIPS')), 'CKR_MECHANISM_INVALID')
+  t.is(refusalOf(newSecretKey(lengthTemplate, CKM.CKM_EC_KEY_PAIR_GEN, 'FIPS')), 'CKR_MECHANISM_INVALID')
   t.is(refusalOf(newKeyPair(p256, {}, CKM.CKM_AES_KEY_GEN, 'NON_FIPS')), 'CKR_MECHANISM_INVALID')
 })
 

@@ -1,4 +1,5 @@
-import { html, htmlPage, many, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
+import { html, htmlPage, type Markup, multiline, NOTHING } from '@hsmlab/html-report'
 import type { FailureMode } from '@hsmlab/scenario/engine'
 import { callText } from '../plan/plan.ts'
 import type { Report, ReportedFinding, Result } from './report.ts'
@@ -112,7 +113,7 @@ const callTable = ({ calls }: Report): Markup => {
     </table>
     <p class="faint">
       Where there is no result, the call cannot fail in that way.
-      ${hidden === 0 ? '' : `No fault was tried on ${many(hidden, 'further call')}.`}
+      ${hidden === 0 ? '' : `No fault was tried on ${countText(hidden, 'further call')}.`}
     </p>`
 }
 

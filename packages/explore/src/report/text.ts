@@ -1,4 +1,4 @@
-import { many } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
 import { commandText, plainLine } from '@hsmlab/scenario/engine'
 import { visible } from '@hsmlab/user-files'
 import { groupedBy } from '../compare/changes.ts'
@@ -7,7 +7,7 @@ import type { Report, ReportedFinding } from './report.ts'
 
 export const verdictText = ({ verdict, findings, accepted }: Report): string => {
   const harmless = findings.length > 0 && verdict !== 'failed' ? ' below --fail-on' : ''
-  const count = `${findings.length === 0 ? 'no findings' : many(findings.length, 'finding')}${harmless}`
+  const count = `${findings.length === 0 ? 'no findings' : countText(findings.length, 'finding')}${harmless}`
   const text = accepted.length === 0 ? count : `${count} (${accepted.length} accepted)`
   return verdict === 'inconclusive' ? `The search is inconclusive: ${text} so far` : text.replace(/^n/, 'N')
 }
@@ -25,7 +25,7 @@ export const NOT_REPEATED = 'It did not fail in the same way when it was run aga
 
 const untriedText = ({ verdict, calls, notTried, isInterrupted, testsLeftOut }: Report): string => {
   if (testsLeftOut.length > 0)
-    return `Not tried: ${many(notTried, 'further run')}, including all for ${many(testsLeftOut.length, 'test')} that cannot run alone.`
+    return `Not tried: ${countText(notTried, 'further run')}, including all for ${countText(testsLeftOut.length, 'test')} that cannot run alone.`
   const outcomes = calls.flatMap(({ ways }) => Object.values(ways).map(({ outcome }) => outcome))
   const skipped = outcomes.filter((outcome) => outcome === 'skipped').length
   if (notTried === 0 && verdict === 'inconclusive')
@@ -33,19 +33,19 @@ const untriedText = ({ verdict, calls, notTried, isInterrupted, testsLeftOut }: 
   if (notTried === 0)
     return skipped === 0
       ? 'Every planned fault was tried.'
-      : `The search skipped ${many(skipped, 'fault')} because of its options or an earlier long wait, and tried all others.`
+      : `The search skipped ${countText(skipped, 'fault')} because of its options or an earlier long wait, and tried all others.`
   const hint =
     verdict === 'inconclusive' ? 'Omit --seconds, so that the first round completes.' : 'Raise --seconds to try them.'
-  return `Not tried: ${many(notTried, 'further run')}. ${isInterrupted ? 'The search was interrupted.' : hint}`
+  return `Not tried: ${countText(notTried, 'further run')}. ${isInterrupted ? 'The search was interrupted.' : hint}`
 }
 
 /** Summarizes how many plans were tried and how many were left out. */
 export const coverageText = (report: Report): string => {
   const { calls, runs, millis, unrecorded } = report
   return [
-    `${many(runs, 'run')} in ${(millis / 1000).toFixed(1)} s, for ${many(calls.length, 'call')} of the clean run.`,
+    `${countText(runs, 'run')} in ${(millis / 1000).toFixed(1)} s, for ${countText(calls.length, 'call')} of the clean run.`,
     untriedText(report),
-    ...(unrecorded > 0 ? [`${many(unrecorded, 'later call')} did not fit the recording, and got no faults.`] : []),
+    ...(unrecorded > 0 ? [`${countText(unrecorded, 'later call')} did not fit the recording, and got no faults.`] : []),
   ].join(' ')
 }
 
@@ -61,7 +61,7 @@ export const findingLines = (finding: ReportedFinding): ReadonlyArray<string> =>
   ...labelled('Fix:', finding.cure === '' ? [] : [finding.cure]),
   `Repeat:  ${repeatCommand(finding)}`,
   `Debug:   ${debugCommand(finding)}`,
-  ...(finding.plans > 1 ? [`This finding also appears in ${many(finding.plans - 1, 'other run')}.`] : []),
+  ...(finding.plans > 1 ? [`This finding also appears in ${countText(finding.plans - 1, 'other run')}.`] : []),
   ...(finding.repeats ? [] : [NOT_REPEATED]),
 ]
 
@@ -92,7 +92,7 @@ const relatedText = (
 /** Lists the failures that are no findings. */
 export const allowedLines = ({ allowedFailures }: Report): ReadonlyArray<string> =>
   allowedFailures.map(({ test, faults: [first, ...more] }) => {
-    const others = more.length === 0 ? '' : `, and under ${many(more.length, 'other fault')}`
+    const others = more.length === 0 ? '' : `, and under ${countText(more.length, 'other fault')}`
     return `${test === undefined ? 'The program' : plainLine(test)} fails without damage when ${first}${others}.`
   })
 

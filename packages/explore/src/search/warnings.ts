@@ -1,5 +1,5 @@
 import type { Acceptance } from '@hsmlab/audit'
-import { many } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
 import { groupedBy } from '../compare/changes.ts'
 import { callFaultsOf, callText, conditionText } from '../plan/plan.ts'
 import type { Trial } from '../trial/trial.ts'
@@ -32,7 +32,7 @@ export const hiddenWarnings = (
   const hidden = accepted.filter(({ id, acceptedBy }) => acceptedBy.pattern !== id)
   return [...groupedBy(hidden, ({ acceptedBy }) => String(acceptedBy.line))].map(([line, findings]) =>
     [
-      `Line ${line} of the accepted file hides ${many(findings.length, 'finding')}, and would hide new ones too. To accept no others, replace it with:`,
+      `Line ${line} of the accepted file hides ${countText(findings.length, 'finding')}, and would hide new ones too. To accept no others, replace it with:`,
       ...findings.map(({ id, sentence }) => `  ${id} # ${sentence}`),
     ].join('\n'),
   )

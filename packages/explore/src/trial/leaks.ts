@@ -1,4 +1,4 @@
-import { many } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
 import type { Call } from '../plan/failure-modes.ts'
 import { callFaultsOf, type Plan } from '../plan/plan.ts'
 import type { Baseline } from './baseline.ts'
@@ -40,7 +40,7 @@ export const leakOf = (plan: Plan, { held, calls, ending }: Outcome, baseline: B
     const isCertain = limits.server === undefined ? usual[name] === 0 : excess >= SERVER_LEAK_MIN
     return {
       what: name === 'sessions' ? name : 'session-keys',
-      text: `${many(excess, name === 'sessions' ? 'open session' : 'session key')} more than a clean run`,
+      text: `${countText(excess, name === 'sessions' ? 'open session' : 'session key')} more than a clean run`,
       isCertain: isCertain && ending._tag === 'succeeded' && plan.length === 1,
     }
   })

@@ -1,4 +1,5 @@
-import { html, htmlPage, many, type Markup, NOTHING } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
+import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/html-report'
 import type { ProfileFigures, Profile } from '../rules/profile.ts'
 import type { Warning } from '../rules/warnings.ts'
 import { refusalCards } from './refusal-cards.ts'
@@ -14,7 +15,7 @@ const badgeOf = (profile: Profile): Markup => {
   const { warnings, limits, exitCode } = profile
   const outcomes = limits.map(({ outcome }) => outcome)
   if (outcomes.includes('exceeded')) return html`<span class="badge failed">Limit exceeded</span>`
-  if (warnings.length > 0) return html`<span class="badge">${many(warnings.length, 'warning')}</span>`
+  if (warnings.length > 0) return html`<span class="badge">${countText(warnings.length, 'warning')}</span>`
   if (outcomes.includes('not-checked')) return html`<span class="badge">Limit not checked</span>`
   return exitCode === 0
     ? html`<span class="badge passed">No warnings</span>`

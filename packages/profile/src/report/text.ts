@@ -1,4 +1,5 @@
-import { many, seconds } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
+import { seconds } from '@hsmlab/html-report'
 import { type CheckedLimit, PER_OPERATION } from '../rules/limits.ts'
 import type { ProfileFigures, Profile } from '../rules/profile.ts'
 import { sumOf } from '../rules/usage.ts'
@@ -53,7 +54,7 @@ const verdictLine = (profile: Profile): string => {
     return 'The command made no PKCS#11, JCE or AWS call, so none was checked. It must load the module in HSMLAB_PKCS11_MODULE, or call the endpoint in AWS_ENDPOINT_URL.'
   const { warnings, calls, micros } = profile
   const count = sumOf(calls, (each) => each.count)
-  return `${warnings.length === 0 ? 'No warnings' : many(warnings.length, 'warning')} about ${figure(count)} call${count === 1 ? '' : 's'} in ${seconds(micros / 1000)}.`
+  return `${warnings.length === 0 ? 'No warnings' : countText(warnings.length, 'warning')} about ${figure(count)} call${count === 1 ? '' : 's'} in ${seconds(micros / 1000)}.`
 }
 
 const limitLine = ({ name, max, value, outcome }: CheckedLimit): string =>

@@ -1,4 +1,5 @@
-import { many, seconds } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
+import { seconds } from '@hsmlab/html-report'
 import { EXTENSIONS, type Leniency } from '@hsmlab/ports'
 import type { HeldPeaks, ProgramUsage, QuotaPeak, RetrySeries } from '@hsmlab/protocol/local'
 import { EXTENSION_TEXTS } from './extension-texts.ts'
@@ -58,17 +59,17 @@ const isHabit = (repeated: number, operations: number): boolean =>
 
 const leakText = ({ left, atReset, grown }: HeldPeaks, what: string, leftMax: number): string | undefined => {
   const count = Math.max(left, atReset)
-  const text = `${many(count, what)} in one process${atReset > left ? ' before a reset' : ''}.`
+  const text = `${countText(count, what)} in one process${atReset > left ? ' before a reset' : ''}.`
   if (grown >= LEAK.grown) return `${text} Their number kept growing while the process worked.`
   return count >= leftMax ? text : undefined
 }
 
 const ofProgram = (usage: ProgramUsage): ReadonlyArray<Warning> => {
   const { program, starts, operations, afterRepeatedSearch, afterRepeatedLogin } = usage
-  const ofAll = `of its ${many(operations, 'operation')}.${starts > 1 ? ` It initialized the library ${starts} times.` : ''}`
+  const ofAll = `of its ${countText(operations, 'operation')}.${starts > 1 ? ` It initialized the library ${starts} times.` : ''}`
   const sessions = leakText(usage.heldSessions, 'session', LEAK.sessions)
   const keys = leakText(usage.heldSessionKeys, 'session key', LEAK.sessionKeys)
-  const unusable = Object.entries(usage.unusableKeys).map(([call, count]) => `${many(count, 'key')} with ${call}`)
+  const unusable = Object.entries(usage.unusableKeys).map(([call, count]) => `${countText(count, 'key')} with ${call}`)
   return [
     unusable.length > 0 &&
       warning('unusable-key', program, `${program} created keys without a usage attribute: ${unusable.join(', ')}.`),

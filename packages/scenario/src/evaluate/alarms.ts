@@ -1,5 +1,4 @@
-import { closest } from '@hsmlab/event-sourcing'
-import { many } from '@hsmlab/html-report'
+import { closest, countText } from '@hsmlab/event-sourcing'
 import type { AlarmView } from '@hsmlab/protocol/local'
 import { causeOf, healingStepOf, type Fires, firesOf, type Quiet } from '../file/alarms.ts'
 import type { Scenario } from '../file/scenario.ts'
@@ -139,6 +138,6 @@ export const evaluateQuiet = (scenario: Scenario, { name }: Quiet, facts: AlarmF
   return {
     text,
     holds: true,
-    found: `${name === undefined ? `${many(alarms.length, 'alarm')} did` : 'it did'}${problems.join('')}`,
+    found: `${name === undefined ? `${countText(alarms.length, 'alarm')} did` : 'it did'}${problems.join('')}`,
   }
 }

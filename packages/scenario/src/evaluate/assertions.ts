@@ -1,4 +1,5 @@
-import { many, seconds } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
+import { seconds } from '@hsmlab/html-report'
 import type { Assertion, ParamsOf } from '../file/assertions.ts'
 import { type Inventory, RESOURCE_KINDS, RESOURCES } from '../file/resources.ts'
 import { OK, type Sample } from '../load/samples.ts'
@@ -42,7 +43,7 @@ const evaluateSuccessRate = (params: ParamsOf<'successRate'>, evidence: Evidence
   const missed = missedIn(ofClient(evidence.missed, params, evidence), windowOf(params, evidence))
   const rate = successRate(samples, missed.whileFailing)
   const unit = unitOf(evidence.scenario.load?.find(({ name }) => name === params.of)?.kind)
-  const counts = `${samples.filter(({ code }) => code === OK).length} of ${many(samples.length + missed.whileFailing, unit)}`
+  const counts = `${samples.filter(({ code }) => code === OK).length} of ${countText(samples.length + missed.whileFailing, unit)}`
   const found =
     rate === undefined
       ? `no ${unit}s`

@@ -1,4 +1,4 @@
-import { many } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
 import type { Evidence, SeenCall } from './evidence.ts'
@@ -73,6 +73,6 @@ export const hitsOf = (evidence: Evidence): Hits | undefined => {
   const text =
     count === 0
       ? `${evidence.scenario.incident === undefined ? UNTESTED : ''}${whyNone(evidence)}`
-      : `The faults hit ${many(count, 'call')} of the program, and ${failed} of them got an error.`
+      : `The faults hit ${countText(count, 'call')} of the program, and ${failed} of them got an error.`
   return { calls: count, text }
 }

@@ -1,4 +1,4 @@
-import { many } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
 import type { FixPlace } from '../file/incident.ts'
 import { OK, reportedAt } from '../load/samples.ts'
 import type { RunEvent } from '../ports/events.ts'
@@ -60,7 +60,7 @@ const failureText = ({ scenario, samples, events }: Evidence): string | undefine
   const failed = samples.filter(({ code }) => code !== OK)
   const [first] = failed
   if (first === undefined) return undefined
-  const all = many(samples.length, scenario.program === undefined ? 'run' : 'request')
+  const all = countText(samples.length, scenario.program === undefined ? 'run' : 'request')
   return `${failed.length} of ${all} failed, the first with ${codeText(first.code)}${first.why === undefined ? '' : `: ${first.why}`}`
 }
 

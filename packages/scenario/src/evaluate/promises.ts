@@ -1,4 +1,5 @@
-import { many, seconds } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
+import { seconds } from '@hsmlab/html-report'
 import type { Fault, FaultName } from '@hsmlab/protocol/local'
 import { AGREEMENT_MILLIS_MAX } from '../file/scenario.ts'
 import { isOwnClient } from '../file/uses.ts'
@@ -44,7 +45,7 @@ const p1 = (evidence: Evidence): Finding => {
   const there = labelsOnHsms(evidence)
   const known = new Set(contents.filter(({ isMember }) => isMember).flatMap((hsm) => hsm.users))
   const lost = [...created.filter((label) => !there.has(label)), ...users.filter((user) => !known.has(user))]
-  const acknowledged = `${many(created.length, 'key')} and ${many(users.length, 'user')} were acknowledged`
+  const acknowledged = `${countText(created.length, 'key')} and ${countText(users.length, 'user')} were acknowledged`
   if (lost.length === 0) return held(`${acknowledged}, and all still exist`)
   const found = `${acknowledged}; lost: ${listText(lost)}`
   const destroyed = spans.filter(({ fault }) => DESTRUCTIVE.includes(fault.fault)).map(({ text }) => text)
@@ -107,13 +108,13 @@ const p2 = (evidence: Evidence): Finding => {
   )
   if (counted.length === 0) {
     const outside =
-      failures.length === 0 ? '' : `; ${many(failures.length, 'call')} failed while two zones were disturbed`
-    return held(`${many(own.length, 'call')} with token keys${outside}`)
+      failures.length === 0 ? '' : `; ${countText(failures.length, 'call')} failed while two zones were disturbed`
+    return held(`${countText(own.length, 'call')} with token keys${outside}`)
   }
   const [first] = counted
   const codes = [...new Set(counted.map(({ code }) => code))]
   return broken(
-    `${many(counted.length, 'call')} failed with ${listText(codes)}, the first at ${seconds(first?.at ?? 0)}`,
+    `${countText(counted.length, 'call')} failed with ${listText(codes)}, the first at ${seconds(first?.at ?? 0)}`,
   )
 }
 
@@ -141,11 +142,11 @@ const p7 = ({ scenario, samples: all, calls, spans, pidBefore, pidAfter }: Evide
   const nameless = isStartRefused ? 0 : samples.filter(({ code }) => code === 'CKR_GENERAL_ERROR').length
   if (pidBefore !== pidAfter) return broken('the instance ended during the run')
   if (isAskedFor) return notChecked('calls were made to fail on purpose')
-  if (unanswered > 0) return broken(`${many(unanswered, 'call')} got no answer`)
-  if (nameless > 0) return broken(`${many(nameless, 'call')} got CKR_GENERAL_ERROR, which gives no reason`)
+  if (unanswered > 0) return broken(`${countText(unanswered, 'call')} got no answer`)
+  if (nameless > 0) return broken(`${countText(nameless, 'call')} got CKR_GENERAL_ERROR, which gives no reason`)
   return samples.length === 0
     ? notChecked(`no client of hsmlab's own made a call`)
-    : held(`${many(samples.length, 'call')}, each answered with a return code`)
+    : held(`${countText(samples.length, 'call')}, each answered with a return code`)
 }
 
 /** Checks all promises against one run. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
-import { many } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import { commandsOn } from '../command/masked-commands.ts'
 import { firstSentence } from '../evaluate/format.ts'
@@ -46,7 +46,7 @@ const deploymentText = (rows: ReadonlyArray<IncidentRow>, { configure, strict }:
   const when = configure?.isRepeated === true ? 'before each start' : 'once'
   const client = configure === undefined ? "hsmlab's own client settings" : `a client that is configured ${when}`
   const lenient = strict === false ? ' Strict mode was off, so a program that survived may still fail on AWS.' : ''
-  return `The deployment has ${hsms === undefined ? '' : `${many(hsms, 'HSM')}, and `}${client}.${lenient}`
+  return `The deployment has ${hsms === undefined ? '' : `${countText(hsms, 'HSM')}, and `}${client}.${lenient}`
 }
 
 const runAll = async (

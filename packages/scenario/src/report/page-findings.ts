@@ -1,4 +1,5 @@
-import { html, many, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
+import { html, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
 import { codeText, errorsText } from '../evaluate/format.ts'
 import { type HistoryEntry, historyOf } from './history.ts'
 import type { Report } from './report.ts'
@@ -67,9 +68,9 @@ export const historyTable = (report: Report): Markup => {
   const notes = [
     ...recordingFailureLines(report),
     ...(calls.listed.length < all
-      ? [`Of ${many(all, 'call')}, only the first ones that failed or were hit by a fault are listed.`]
+      ? [`Of ${countText(all, 'call')}, only the first ones that failed or were hit by a fault are listed.`]
       : []),
-    ...(output.leftOut > 0 ? [`Left out: ${many(output.leftOut, 'line')} of output.`] : []),
+    ...(output.leftOut > 0 ? [`Left out: ${countText(output.leftOut, 'line')} of output.`] : []),
   ]
   return html`<div class="story" tabindex="0">
       <table>
@@ -95,4 +96,4 @@ export const callTable = ({ calls: { byName, unrecorded } }: Report): Markup =>
           </tr>`,
       )}
     </table>
-    ${unrecorded === 0 ? NOTHING : html`<p class="faint">${many(unrecorded, 'later call')} did not fit the recording.</p>`}`
+    ${unrecorded === 0 ? NOTHING : html`<p class="faint">${countText(unrecorded, 'later call')} did not fit the recording.</p>`}`

@@ -1,4 +1,5 @@
-import { type Frame, html, htmlPage, many, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
+import { type Frame, html, htmlPage, type Markup, multiline, NOTHING, seconds } from '@hsmlab/html-report'
 import { clientName, missedText, percent, unitOf } from '../evaluate/format.ts'
 import {
   alarmChart,
@@ -34,7 +35,7 @@ const figures = ({ clients, assertions, promises, convergedMillis }: Report): Ma
   const kept = promises.filter(({ verdict }) => verdict === 'held').length
   const checked = promises.filter(({ verdict }) => verdict !== 'not checked').length
   return html`<div class="figures">
-    ${figure(calls === 0 ? '-' : percent(succeeded(clients)), `of ${many(calls, 'call')} succeeded`)}${figure(seconds(longest), 'longest pause of a client')}${figure(seconds(slowest), 'slowest call')}${figure(convergedMillis === undefined ? '-' : seconds(convergedMillis), 'until all HSMs held the same keys')}${figure(`${holding} of ${assertions.length}`, 'assertions passed')}${figure(`${kept} of ${checked}`, 'checked promises held')}
+    ${figure(calls === 0 ? '-' : percent(succeeded(clients)), `of ${countText(calls, 'call')} succeeded`)}${figure(seconds(longest), 'longest pause of a client')}${figure(seconds(slowest), 'slowest call')}${figure(convergedMillis === undefined ? '-' : seconds(convergedMillis), 'until all HSMs held the same keys')}${figure(`${holding} of ${assertions.length}`, 'assertions passed')}${figure(`${kept} of ${checked}`, 'checked promises held')}
   </div>`
 }
 
@@ -53,7 +54,7 @@ const clientSection = (client: ClientReport, { bucketMillis }: Report, frame: Fr
   const summary =
     calls === 0
       ? 'no calls'
-      : `${many(calls, unitOf(kind))}, ${failed} failed${missedText(client.missed)}; P50 ${seconds(p50)}, P99 ${seconds(p99)}, slowest ${seconds(max)}, longest pause ${seconds(longestPauseMillis)}`
+      : `${countText(calls, unitOf(kind))}, ${failed} failed${missedText(client.missed)}; P50 ${seconds(p50)}, P99 ${seconds(p99)}, slowest ${seconds(max)}, longest pause ${seconds(longestPauseMillis)}`
   return html`<h3>${name} <span class="faint">${name === kind ? '' : `${kind}: `}${summary}</span></h3>
     ${callsChart(client, bucketMillis, frame)}${latencyChart(client, frame)}`
 }
@@ -63,7 +64,7 @@ const hsmSection = (hsm: HsmReport, { bucketMillis }: Report, frame: Frame): Mar
   const calls = { name: hsmId, series: requests.series }
   return html`<h3>
       ${hsmId}
-      <span class="faint">${availabilityZone}: ${many(requests.calls, 'request')}, ${requests.failed} failed</span>
+      <span class="faint">${availabilityZone}: ${countText(requests.calls, 'request')}, ${requests.failed} failed</span>
     </h3>
     ${callsChart(calls, bucketMillis, frame)}${latencyChart(calls, frame)}`
 }
@@ -122,8 +123,8 @@ const matrix = (what: string, { shown, onAll, onNone }: Tally, { hsms }: Report)
   const members = hsms.filter(({ isMember }) => isMember)
   const ids = members.map(({ hsmId }) => hsmId)
   const others = [
-    ...(onAll === 0 ? [] : [`${many(onAll, `more ${what}`)} on all HSMs`]),
-    ...(onNone === 0 ? [] : [`${many(onNone, `more ${what}`)} on no HSM, as expected`]),
+    ...(onAll === 0 ? [] : [`${countText(onAll, `more ${what}`)} on all HSMs`]),
+    ...(onNone === 0 ? [] : [`${countText(onNone, `more ${what}`)} on no HSM, as expected`]),
   ]
   const heads = members.map(
     ({ hsmId, availabilityZone }) => html`<th class="cell">${hsmId}<br />${availabilityZone}</th>`,

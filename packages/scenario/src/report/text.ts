@@ -1,4 +1,5 @@
-import { many, seconds } from '@hsmlab/html-report'
+import { countText } from '@hsmlab/event-sourcing'
+import { seconds } from '@hsmlab/html-report'
 import { clientName, codeText, errorsText, missedText, percent, timesText, unitOf } from '../evaluate/format.ts'
 import { historyOf } from './history.ts'
 import type { ClientReport, Failure, Report } from './report.ts'
@@ -18,7 +19,7 @@ const clientText = (client: ClientReport): string => {
   const ending = Object.keys(errors).length === 0 ? '' : `; errors: ${errorsText(errors)}`
   const times = `p50 ${seconds(p50 ?? 0)}, p99 ${seconds(p99 ?? 0)}, max ${seconds(max ?? 0)}`
   const pause = `longest pause ${seconds(longestPauseMillis)}`
-  return `  ${title}: ${many(calls, unitOf(kind))}, ${percent(succeeded([client]))} succeeded, ${times}, ${pause}${ending}${missedText(client.missed)}`
+  return `  ${title}: ${countText(calls, unitOf(kind))}, ${percent(succeeded([client]))} succeeded, ${times}, ${pause}${ending}${missedText(client.missed)}`
 }
 
 /** Describes when a kind of failure first occurred, and which faults were active. */
