@@ -1,8 +1,6 @@
 import { countText, isoTime } from '@hsmlab/event-sourcing'
 import type { NoticedLoss } from './open-use-log.ts'
 
-// oxlint-disable-next-line no-restricted-globals -- Only the calendar is used, never the clock.
-
 /** Describes which uses may be missing, when the loss was detected, and its cause. */
 export const usesLossText = ({ atMicros, why, records, fromMicros, toMicros, keptIn }: NoticedLoss): string => {
   const period =
