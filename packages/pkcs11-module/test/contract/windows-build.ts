@@ -34,7 +34,7 @@ const startRelay = async (wine: Wine, node: string): Promise<Order> => {
   }
 }
 
-/** A named pipe of Node for Windows, like hsmlab's. It is relayed to the `House` in this process. */
+/** A named pipe of Node for Windows, like hsmlab's. It is relayed to the `TokenServer` in this process. */
 const pipeTo = (order: Order, socket: string): Transport => {
   const pipe = `\\\\.\\pipe\\hsmlab-${randomBytes(8).toString('hex')}-pkcs11.sock`
   const open: Transport['open'] = async (serve) => {
