@@ -40,7 +40,7 @@ export const recordingRequests = (application: Application): Application => {
   const recorded =
     <Args extends ReadonlyArray<unknown>, A>(
       run: (...args: Args) => ClientResult<A>,
-      requestOf: AuditedRequest['operation'] | ((...args: Args) => AuditedRequest),
+      requestOf: AuditedRequest['operation'] | NoInfer<(...args: Args) => AuditedRequest>,
     ) =>
     async (...args: Args): ClientResult<A> => {
       const end = application.beginRequest(
@@ -52,10 +52,10 @@ export const recordingRequests = (application: Application): Application => {
     }
   const onKey =
     (operation: AuditedRequest['operation']) =>
-    (handle: number, ..._: ReadonlyArray<unknown>): AuditedRequest => ({ operation, handle })
+    (handle: number): AuditedRequest => ({ operation, handle })
   const onUser =
     (operation: AuditedRequest['operation']) =>
-    (username: string, role: string, ..._: ReadonlyArray<unknown>): AuditedRequest => ({
+    (username: string, role: string): AuditedRequest => ({
       operation,
       subject: `${username}, ${role}`,
     })
@@ -95,7 +95,7 @@ export const recordingRequests = (application: Application): Application => {
     activate: recorded(application.activate, 'activate the cluster'),
     createUser: recorded(application.createUser, onUser('create a user')),
     deleteUser: recorded(application.deleteUser, onUser('delete a user')),
-    changePassword: recorded(application.changePassword, (username, ..._) => ({
+    changePassword: recorded(application.changePassword, (username) => ({
       operation: 'change a password',
       subject: `of ${username}`,
     })),

@@ -6,14 +6,14 @@ export type AuditClass = 'change' | 'use' | 'disclosure' | 'login' | 'none'
 /** The HSM's audit log records the success of this operation, so the log of key uses records only its refusals. */
 const LOGGED = undefined
 
-const row = <
-  Class extends AuditClass,
-  const Operations extends Readonly<Record<string, string | undefined>> = Record<never, never>,
->(
+const row = <Class extends AuditClass, const Operations extends Readonly<Record<string, string | undefined>>>(
   auditClass: Class,
   reason: string,
-  operations?: Operations,
-) => ({ auditClass, reason, operations: operations ?? ({} as Operations) })
+  operations: Operations,
+) => ({ auditClass, reason, operations })
+
+/** A request whose results the log of key uses does not record as requests. */
+const plain = <Class extends AuditClass>(auditClass: Class, reason: string) => row(auditClass, reason, {})
 
 const COUNTED = 'computes with a key; the log of key uses counts results and refusals'
 const READS = 'reads settings or attributes, and no key material'
@@ -25,11 +25,11 @@ const MASKED = 'moves a masked object, which only the HSMs of this cluster and o
  * refusal shows, and its value is what a success shows. The names are stored in the log of key uses, so they must never change.
  */
 export const HSM_REQUEST_CLASSES = {
-  sign: row('use', COUNTED),
-  verify: row('use', COUNTED),
-  encrypt: row('use', COUNTED),
-  decrypt: row('use', COUNTED),
-  random: row('none', 'uses no key'),
+  sign: plain('use', COUNTED),
+  verify: plain('use', COUNTED),
+  encrypt: plain('use', COUNTED),
+  decrypt: plain('use', COUNTED),
+  random: plain('none', 'uses no key'),
 
   generateKey: row('change', 'creates a key', { 'generate a key': LOGGED }),
   generateKeyPair: row('change', 'creates two keys', { 'generate a key pair': LOGGED }),
@@ -41,11 +41,11 @@ export const HSM_REQUEST_CLASSES = {
   revealKey: row('disclosure', 'returns the value of a secret key; that of a public key is of no interest', {
     'read in the clear': 'read in the clear',
   }),
-  findKeys: row('none', 'reads attributes; a search for a hidden key is counted as a miss'),
-  getKey: row('none', 'reads attributes; a request for a hidden key is counted as a miss'),
-  keyDigest: row('none', 'compares the keys of two HSMs'),
+  findKeys: plain('none', 'reads attributes; a search for a hidden key is counted as a miss'),
+  getKey: plain('none', 'reads attributes; a request for a hidden key is counted as a miss'),
+  keyDigest: plain('none', 'compares the keys of two HSMs'),
   extractKey: row('change', MASKED, { replicate: LOGGED }),
-  insertKey: row('none', 'replicates a key within its cluster; the record belongs to the creation of the key'),
+  insertKey: plain('none', 'replicates a key within its cluster; the record belongs to the creation of the key'),
   adoptKey: row('change', MASKED, { replicate: LOGGED }),
   changeKey: row('change', "changes a key's attributes or users", { change: LOGGED, share: LOGGED, unshare: LOGGED }),
   destroyKey: row('change', 'deletes a key or a certificate', {
@@ -57,16 +57,16 @@ export const HSM_REQUEST_CLASSES = {
     'change a certificate': 'changed a certificate',
   }),
 
-  hsmInfo: row('none', READS),
-  membership: row('none', READS),
-  openSession: row('none', SESSION),
-  closeSession: row('none', SESSION),
-  endTag: row('none', 'ends a PKCS#11 session; its session keys cannot outlive it'),
-  login: row('login', 'authenticates a user; the audit log records refusals too'),
-  logout: row('none', SESSION),
+  hsmInfo: plain('none', READS),
+  membership: plain('none', READS),
+  openSession: plain('none', SESSION),
+  closeSession: plain('none', SESSION),
+  endTag: plain('none', 'ends a PKCS#11 session; its session keys cannot outlive it'),
+  login: plain('login', 'authenticates a user; the audit log records refusals too'),
+  logout: plain('none', SESSION),
 
-  listUsers: row('none', READS),
-  userChange: row('none', 'reads the time of the last change of a user'),
+  listUsers: plain('none', READS),
+  userChange: plain('none', 'reads the time of the last change of a user'),
   createUser: row('change', 'creates a user', { 'create a user': LOGGED }),
   changePassword: row('change', "changes a user's credentials", {
     'change a password': LOGGED,
@@ -76,21 +76,21 @@ export const HSM_REQUEST_CLASSES = {
   extractUser: row('change', MASKED, { 'replicate a user': LOGGED }),
   adoptUser: row('change', MASKED, { 'replicate a user': LOGGED }),
 
-  quorumPolicy: row('none', READS),
+  quorumPolicy: plain('none', READS),
   setQuorumValue: row('change', 'changes the number of approvals', { 'set a quorum value': LOGGED }),
   setTokenTimeouts: row('change', 'changes how long an approval is valid', {
     'set the token timeouts': 'set the token timeouts',
   }),
-  challenge: row('none', 'returns random bytes, which the next login or change of a password signs'),
+  challenge: plain('none', 'returns random bytes, which the next login or change of a password signs'),
   registerQuorumKey: row('change', 'lets a user approve requests', {
     'register a quorum key': 'registered a quorum key',
   }),
   issueToken: row('change', 'creates a quorum token', { 'request a quorum token': LOGGED }),
   approveToken: row('change', 'approves the next operation of a login', { 'present quorum approvals': LOGGED }),
-  listTokens: row('none', READS),
+  listTokens: plain('none', READS),
   deleteTokens: row('change', 'deletes quorum tokens', { 'delete quorum tokens': LOGGED }),
 
-  mtlsPolicy: row('none', READS),
+  mtlsPolicy: plain('none', READS),
   registerTrustAnchor: row('change', 'admits more clients', { 'register a trust anchor': 'registered a trust anchor' }),
   deregisterTrustAnchor: row('change', 'admits fewer clients', {
     'deregister a trust anchor': 'deregistered a trust anchor',
@@ -99,7 +99,7 @@ export const HSM_REQUEST_CLASSES = {
     'set the mTLS enforcement': 'set the mTLS enforcement',
   }),
 
-  certifyDoor: row('none', "certifies hsmlab's own listener; no user can ask for it"),
+  certifyDoor: plain('none', "certifies hsmlab's own listener; no user can ask for it"),
 } satisfies Record<OperationName, unknown>
 
 type Rows = typeof HSM_REQUEST_CLASSES
