@@ -86,7 +86,11 @@ const UNATTACHABLE = [
   ['a malformed ARN', 'policy', /^ValidationError: Invalid ARN/],
   ['a policy that does not exist', arnOf('policy/none'), /^NoSuchEntity.* is not attachable\.$/],
   ['a policy of another account', 'arn:aws:iam::444455556666:policy/keys', /^NoSuchEntity/],
-  ['an AWS managed policy that hsmlab lacks', 'arn:aws:iam::aws:policy/None', /list-policies --scope AWS --endpoint-url /],
+  [
+    'an AWS managed policy that hsmlab lacks',
+    'arn:aws:iam::aws:policy/None',
+    /list-policies --scope AWS --endpoint-url /,
+  ],
   [
     'the policy of a service-linked role',
     'arn:aws:iam::aws:policy/aws-service-role/CloudHSMServiceRolePolicy',
