@@ -63,7 +63,7 @@ const hsmReports = [
   'ReplaceHsm',
 ] as const
 
-const facts = { serialNumber: '1', identityKey: 'AAAA', certificates, reason: 'why' }
+const facts = { serialNumber: '1', identityKey: 'AAAA', certificates, reason: 'why', eniId: 'eni-00000000000000002' }
 const report = fc
   .oneof(
     { weight: 1, arbitrary: fc.record({ type: fc.constantFrom(...clusterReports), clusterId }) },
