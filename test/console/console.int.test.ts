@@ -109,7 +109,7 @@ test.serial('a refused login is counted in the metrics, and listed with its fix'
   await page.getByRole('button', { name: 'login' }).click()
   await page
     .getByRole('region', { name: 'Reason' })
-    .getByText(/^Check the password/)
+    .getByText(/^Fix: Check the password/)
     .waitFor()
   t.deepEqual(errors, [])
 })
