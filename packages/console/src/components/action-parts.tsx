@@ -62,3 +62,8 @@ export const Losses = ({
     {blindSpots.length > 0 && <p class="f">{blindSpots.join(' ')}</p>}
   </>
 )
+
+export const countedText = (sinceMicros: number | null): string =>
+  sinceMicros === null
+    ? 'Uses by PKCS#11 programs are not on record here.'
+    : `Uses by PKCS#11 programs are counted since ${dateAndClock(sinceMicros)}. CloudHSM does not record them.`

@@ -5,7 +5,7 @@ import { ALL_SESSION_KEYS, type AllActions, countOf, isOfKind, type NamedAction 
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import type { LocalError } from '@hsmlab/protocol/local'
 import { auditReport } from '../commands.ts'
-import { ACTION_KINDS, durationText, Losses, Proofs, whatText } from '../components/action-parts.tsx'
+import { ACTION_KINDS, countedText, durationText, Losses, Proofs, whatText } from '../components/action-parts.tsx'
 import { ClusterCell, clusterHeads, ClusterLine, NarrowCluster } from '../components/cluster-name.tsx'
 import { Head } from '../components/head.tsx'
 import { KeyLink, WithKeyLinks } from '../components/key-link.tsx'
@@ -130,6 +130,7 @@ export const AuditActions = ({
         </button>
       </div>
       {answer && <Losses {...answer.list} />}
+      {answer && <p class="f">{countedText(answer.list.usesCountedSinceMicros)}</p>}
       <SearchList
         items={rows}
         state={state}

@@ -4,8 +4,8 @@ import { type KeyHistory, type Action, type ActionTotal, countOf, isOfKind, pers
 import { groupedCountText } from '@hsmlab/event-sourcing'
 import { Choice } from '../components/choice.tsx'
 import { WithKeyLinks } from '../components/key-link.tsx'
-import { ACTION_KINDS, durationText, Proofs, whatText } from '../components/action-parts.tsx'
-import { dateAndClock, knownTime } from '../time-text.ts'
+import { ACTION_KINDS, countedText, durationText, Proofs, whatText } from '../components/action-parts.tsx'
+import { knownTime } from '../time-text.ts'
 
 const Table = ({
   label,
@@ -56,11 +56,6 @@ const Deed = ({
 /** Whether the key has copies in several clusters, so that each line must name its cluster. */
 const isInSeveral = (keys: KeyHistory['keys']): boolean =>
   new Set(keys.flatMap((key) => (key.kind === 'hsm' ? key.clusterId : []))).size > 1
-
-const countedText = (sinceMicros: number | null): string =>
-  sinceMicros === null
-    ? 'Uses by PKCS#11 programs are not on record here.'
-    : `Uses by PKCS#11 programs are counted since ${dateAndClock(sinceMicros)}. CloudHSM does not record them.`
 
 type Props = Readonly<{ history: KeyHistory; omitted: number }>
 
