@@ -24,6 +24,7 @@ export const SLOW_PACKAGE_TESTS = [
   'packages/adapter-node/test/local/pid-file.int.test.ts',
   'packages/adapter-node/test/openssl/differential.property.test.ts',
   'packages/adapter-node/test/openssl/every-mechanism.property.test.ts',
+  'packages/adapter-node/test/openssl/okp-keys.int.test.ts',
   'packages/adapter-node/test/openssl/wycheproof.test.ts',
   'packages/adapter-node/test/x509/certificate-verifier.test.ts',
   'packages/adapter-node/test/x509/listener-certificate.test.ts',

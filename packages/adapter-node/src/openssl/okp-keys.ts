@@ -2,8 +2,8 @@ import {
   createPrivateKey,
   createPublicKey,
   diffieHellman,
-  generateKeyPairSync,
   type KeyObject,
+  randomFillSync,
   sign,
   verify,
 } from 'node:crypto'
@@ -12,6 +12,8 @@ import { unlessThrown } from '@hsmlab/event-sourcing'
 import { plain } from './bytes.ts'
 
 type Okp = 'X25519' | 'Ed25519'
+
+const PRIVATE_KEY_BYTES = 32
 
 const base64url = (raw: Uint8Array): string => Buffer.from(raw).toString('base64url')
 
@@ -37,8 +39,7 @@ const privateKeys = (curve: Okp) => {
     known.set(raw, key)
     return key
   }
-  const keyOf = (raw: Uint8Array): KeyObject => known.get(raw) ?? remember(raw, privateKeyOf(curve, raw))
-  return { remember, keyOf }
+  return (raw: Uint8Array): KeyObject => known.get(raw) ?? remember(raw, privateKeyOf(curve, raw))
 }
 
 const publicKeyOf = (curve: Okp, raw: Uint8Array): KeyObject =>
@@ -46,23 +47,24 @@ const publicKeyOf = (curve: Okp, raw: Uint8Array): KeyObject =>
 
 const rawOf = (text: string | undefined): Uint8Array => Uint8Array.from(Buffer.from(text ?? '', 'base64url'))
 
-const rawPair = (key: KeyObject) => {
-  const { d, x } = key.export({ format: 'jwk' })
-  return { privateKey: rawOf(d), publicKey: rawOf(x) }
+const rawPublicKeyOf = (key: KeyObject): Uint8Array => rawOf(createPublicKey(key).export({ format: 'jwk' }).x)
+
+/**
+ * Any 32 random bytes are a private key on both curves. `generateKeyPairSync` is avoided, because exporting its key as a JWK can deadlock
+ * Node 20: a garbage collection during the export frees the generating job, which takes the lock that the export holds.
+ */
+const newPair = (keyOf: (raw: Uint8Array) => KeyObject) => {
+  const privateKey = randomFillSync(new Uint8Array(PRIVATE_KEY_BYTES))
+  return { privateKey, publicKey: rawPublicKeyOf(keyOf(privateKey)) }
 }
 
 /** RFC 7748 X25519. */
 export const opensslX25519 = (): Primitives['x25519'] => {
-  const keys = privateKeys('X25519')
+  const keyOf = privateKeys('X25519')
   return {
-    generate: () => {
-      const { privateKey } = generateKeyPairSync('x25519')
-      const pair = rawPair(privateKey)
-      keys.remember(pair.privateKey, privateKey)
-      return pair
-    },
+    generate: () => newPair(keyOf),
     sharedSecret: (privateKey, publicKey) => {
-      const own = keys.keyOf(privateKey) // If OpenSSL refuses our own key, that is a bug, so the error is not caught.
+      const own = keyOf(privateKey) // If OpenSSL refuses our own key, that is a bug, so the error is not caught.
       return unlessThrown(() => plain(diffieHellman({ privateKey: own, publicKey: publicKeyOf('X25519', publicKey) })))
     },
   }
@@ -70,16 +72,11 @@ export const opensslX25519 = (): Primitives['x25519'] => {
 
 /** RFC 8032 Ed25519. */
 export const opensslEd25519 = (): Primitives['ed25519'] => {
-  const keys = privateKeys('Ed25519')
+  const keyOf = privateKeys('Ed25519')
   return {
-    generate: () => {
-      const { privateKey } = generateKeyPairSync('ed25519')
-      const pair = rawPair(privateKey)
-      keys.remember(pair.privateKey, privateKey)
-      return pair
-    },
-    publicKey: (privateKey) => rawOf(createPublicKey(keys.keyOf(privateKey)).export({ format: 'jwk' }).x),
-    sign: (privateKey, message) => plain(sign(null, message, keys.keyOf(privateKey))),
+    generate: () => newPair(keyOf),
+    publicKey: (privateKey) => rawPublicKeyOf(keyOf(privateKey)),
+    sign: (privateKey, message) => plain(sign(null, message, keyOf(privateKey))),
     verify: (publicKey, message, signature) =>
       unlessThrown(() => verify(null, message, publicKeyOf('Ed25519', publicKey), signature)) ?? false,
   }
