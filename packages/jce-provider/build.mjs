@@ -26,6 +26,8 @@ const isCheck = process.argv.includes('--check')
 
 /** The timestamp of all jar entries, so that the build is reproducible. */
 const DATE = '2026-01-01T00:00:00Z'
+/** In a run of seconds, the JVM's optimizing compiler costs more than it saves. */
+const SHORT_RUN = ['-J-XX:TieredStopAtLevel=1']
 const JSON_SOURCE = 'java/hsmlab/client/Json.java'
 
 /** The paths are relative to `home`, because Windows limits the length of a command line. */
@@ -69,7 +71,7 @@ const digest = (sources) => {
 
 /** Runs a JDK tool. Returns the error text, `undefined` on success, or `''` if there is no JDK. */
 const run = (command, ...words) => {
-  const { error, status, stderr } = spawnSync(command, words, { cwd: home, encoding: 'utf8' })
+  const { error, status, stderr } = spawnSync(command, [...SHORT_RUN, ...words], { cwd: home, encoding: 'utf8' })
   if (error !== undefined) return ''
   return status === 0 ? undefined : stderr
 }

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
-import { availableParallelism } from 'node:os'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { availableParallelism, tmpdir } from 'node:os'
 import { basename, dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -41,7 +41,8 @@ const SYSTEMS = {
     machine: /linux/,
     cure: 'Debian: apt-get install gcc libc6-dev',
     options: UNIX,
-    // These checks need support from libc, so only the build for this machine uses them.
+    sharesObjects: true,
+    // These checks need support from libc, so a portable library lacks them.
     hardening: ['-D_FORTIFY_SOURCE=2', '-fstack-protector-strong'],
     linking: () => ['-shared', '-Wl,-z,relro,-z,now', '-Wl,-z,defs'],
     libraries: ['-ldl'],
@@ -111,7 +112,8 @@ const planOf = ({ home, name, files, definitions = [], isProgram }, system, fold
     ...plan,
     path: join(PACKAGES, home, 'dist', folder, file),
     files: [...files[system], ...ALWAYS],
-    options: [...plan.options, ...definitions, ...words.filter((word) => word.startsWith('-D'))],
+    definitions,
+    options: [...plan.options, ...words.filter((word) => word.startsWith('-D'))],
     linking: [...plan.linking(file), ...(plan.isShipped ? ['-s'] : []), ...plan.libraries],
   }
 }
@@ -131,8 +133,8 @@ const readyMade = (library, target) => {
 
 const hasSystem = (system) => (library) => system in library.files
 
-const digestOf = ({ files, options, linking }) => {
-  const hash = createHash('sha256').update([...options, ...linking].join(' '))
+const digestOf = ({ files, options, definitions, linking }) => {
+  const hash = createHash('sha256').update([...options, ...definitions, ...linking].join(' '))
   for (const file of files) hash.update(readFileSync(join(PACKAGES, file)))
   return hash.digest('hex')
 }
@@ -167,23 +169,39 @@ const findCompiler = async ({ compilers, machine, precondition }) => {
   return undefined
 }
 
-/** Runs the compilers in parallel, one per processor. */
-const sideBySide = async (plans, work) => {
-  const waiting = [...plans]
+/** Like `map`, with one job per processor. */
+const sideBySide = async (items, work) => {
+  const [waiting, results] = [items.entries(), []]
   const worker = async () => {
-    while (waiting.length > 0) await work(waiting.shift())
+    for (const [index, item] of waiting) results[index] = await work(item)
   }
   await Promise.all(Array.from({ length: availableParallelism() }, worker))
+  return results
 }
 
 const titleOf = ({ path, target }) => `${basename(path)}${target === undefined ? '' : ` for ${target}`}`
 const noCompiler = ({ cure }) => `there is no C compiler (${cure})`
 
-const inputOf = (plan) => [
-  ...plan.options,
-  `-DBUILT_FROM="${digestOf(plan)}"`,
-  ...plan.files.filter((file) => file.endsWith('.c')),
-]
+const sourcesOf = ({ files }) => files.filter((file) => file.endsWith('.c'))
+const optionsOf = (plan) => [...plan.options, ...plan.definitions, `-DBUILT_FROM="${digestOf(plan)}"`]
+
+/** Only these sources depend on the `definitions` and the digest of a library. */
+const isSpecific = (source) => /component\.h"|BUILT_FROM/.test(readFileSync(join(PACKAGES, source), 'utf8'))
+
+const objects = new Map()
+let objectFolder
+
+/** Compiles a source once for all libraries. If the compiler prints anything, resolves to the source, so that the caller reports it. */
+const objectOf = (compiler, { options, sharesObjects }, source) => {
+  if (!sharesObjects || isSpecific(source)) return source
+  const command = [...compiler, ...options, '-c', source]
+  const key = command.join(' ')
+  if (!objects.has(key)) {
+    const path = join((objectFolder ??= mkdtempSync(join(tmpdir(), 'hsmlab-objects-'))), `${objects.size}.o`)
+    objects.set(key, run([...command, '-o', path]).then(({ isDone, output }) => (isDone && output === '' ? path : source)))
+  }
+  return objects.get(key)
+}
 
 /** Returns the reason if the build failed, otherwise `undefined`. */
 const compile = async (plan) => {
@@ -194,7 +212,8 @@ const compile = async (plan) => {
   const made = join(`${plan.path}.${process.pid}`, basename(plan.path))
   try {
     mkdirSync(dirname(made), { recursive: true })
-    const { isDone, output } = await run([...compiler, ...inputOf(plan), '-o', made, ...plan.linking])
+    const inputs = await sideBySide(sourcesOf(plan), (source) => objectOf(compiler, plan, source))
+    const { isDone, output } = await run([...compiler, ...optionsOf(plan), ...inputs, '-o', made, ...plan.linking])
     if (!isDone) return output.split('\n').find((line) => /error|undefined/.test(line)) ?? 'the C compiler failed'
     if (output !== '') console.error(output)
     renameSync(made, plan.path)
@@ -212,7 +231,11 @@ const buildOwn = async (library) => {
   const plan = own(library)
   const isShipped = (each) => each.target === HERE && isFresh(each) && (library.isProgram || loads(each))
   if (!existsSync(plan.path) && shipped.some(isShipped)) return
-  const why = isFresh(plan) ? undefined : await compile(plan)
+  // `hsmlab install-client` copies the library into other images, so it is portable if this machine can build it that way.
+  const { options, libraries } = (process.platform === 'linux' && !process.env.CC && TARGETS[HERE]) || {}
+  const portable = options === undefined ? undefined : planOf(library, 'linux', '', { options, libraries })
+  const isBuilt = isFresh(plan) || (portable !== undefined && (isFresh(portable) || (await compile(portable)) === undefined))
+  const why = isBuilt ? undefined : await compile(plan)
   if (why !== undefined) return say(`${titleOf(plan)} is not compiled: ${why}`)
   // Remove ready-made libraries that were built from older sources. The locally compiled library replaces them.
   for (const each of shipped) if (!isFresh(each)) rmSync(each.path, { force: true })
@@ -264,7 +287,7 @@ const check = async (plan) => {
     if (process.env.CI) process.exitCode = 1
     return say(`the sources of ${titleOf(plan)} are not checked: ${noCompiler(plan)}`)
   }
-  const { isDone, output } = await run([...compiler, '-Werror', ...inputOf(plan), ...plan.output])
+  const { isDone, output } = await run([...compiler, '-Werror', ...optionsOf(plan), ...sourcesOf(plan), ...plan.output])
   process.stderr.write(output)
   if (!isDone) process.exitCode = 1
 }
@@ -279,4 +302,5 @@ export const buildLibraries = async (libraries) => {
   else if (words.includes('--check')) await sideBySide(libraries.flatMap(checksOf), check)
   else if (process.platform in SYSTEMS) await sideBySide(ofHere, buildOwn)
   else say(`the C libraries of ${libraries[0].home} are not compiled: they are not written for ${process.platform}`)
+  if (objectFolder !== undefined) rmSync(objectFolder, { recursive: true })
 }

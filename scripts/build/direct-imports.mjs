@@ -35,7 +35,7 @@ const originOf = (file, name) => {
 
 /** The text of a compiled file with direct imports. Line numbers are preserved. */
 export const withDirectImports = (text, path) =>
-  text.replaceAll(/^import \{([^}\n]+)\} from ["'](@hsmlab\/[^"']+)["'];/gm, (_, list, specifier) =>
+  text.replaceAll(/^import \{([^}]+)\} from ["'](@hsmlab\/[^"']+)["'];/gm, (_, list, specifier) =>
     list
       .split(',')
       .filter((member) => member.trim() !== '')
@@ -44,7 +44,8 @@ export const withDirectImports = (text, path) =>
         const { file, name } = originOf(ourFile(specifier, path), imported)
         return `import { ${name} as ${local} } from ${JSON.stringify(file)};`
       })
-      .join(' '),
+      .join(' ')
+      .concat(list.replaceAll(/[^\n]/g, '')),
   )
 
 /** Matches the paths of our compiled files. */

@@ -19,8 +19,7 @@ export const sourcesIn = (folder) =>
 
 export const sources = () => [...FOLDERS.flatMap(sourcesIn), ...SETTINGS]
 
-/** The compiler's output for a source in a test folder. */
-export const compiledOf = (source) =>
-  source
-    .replace(/^test\/|^([^/]+\/[^/]+)\/test\//, (_, owner) => (owner ? `${owner}/dist/test/` : 'test/dist/'))
-    .replace(/ts$/, 'js')
+export const isTest = (path) => /^((packages|services)\/[^/]+\/)?test\//.test(path)
+
+/** The JavaScript that a TypeScript file compiles to. */
+export const compiledOf = (source) => source.replace(/^(test|[^/]+\/[^/]+)\//, '$1/dist/').replace(/tsx?$/, 'js')

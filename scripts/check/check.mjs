@@ -9,6 +9,8 @@ import { root } from '../build/sources.mjs'
 
 const STEPS = [
   ['turbo boundaries --no-update-notifier'],
+  // The later steps read the declarations that this step writes.
+  ['npm run check:types'],
   ['node scripts/check/check-words.mjs', 'node scripts/check/check-results.mjs'],
   ['npm run check:native'],
   ['npm run unused'],

@@ -87,7 +87,7 @@ const build = () => {
   for (const name of ['pkcs11-module', 'adapter-postgres']) {
     run(process.execPath, [`packages/${name}/build.mjs`, '--ready-made', 'all'])
   }
-  run(process.execPath, ['scripts/build/build.mjs', '--prepare'])
+  run(process.execPath, ['scripts/build/build.mjs', '--pack'])
 }
 
 const pack = (folder, ...words) =>

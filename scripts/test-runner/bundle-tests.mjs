@@ -55,8 +55,8 @@ const keepAddresses = {
       const bundled = JSON.stringify(pathToFileURL(join(root, OUT, relative(root, path))).href)
       const contents = text
         .replaceAll(
-          "-child.js', import.meta.url",
-          `-child.js', ${path.includes('/test/dist/') ? bundled : 'import.meta.url'}`,
+          '-child.js", import.meta.url',
+          `-child.js", ${path.includes('/test/dist/') ? bundled : 'import.meta.url'}`,
         )
         .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(path).href))
         .replaceAll('import.meta.dirname', JSON.stringify(dirname(path)))

@@ -1,11 +1,13 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
+import { existsSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { longParts } from './long-parts.mjs'
 import { ownSeconds, processorTimes } from './processor-time.mjs'
 import { AVA, readAvaOutput, reasonLines, testEnvironment } from './run-ava.mjs'
-import { root } from '../build/sources.mjs'
+import { compile, exitAfterErrors } from '../build/compile.mjs'
+import { root, sources } from '../build/sources.mjs'
 import { affectedPackages, isQuick, needsPrograms, ownerOf, processesFor, shardOf, TEST_FILES } from './test-files.mjs'
 import { BUDGET_PROCESSOR_SECONDS } from './test-tiers.mjs'
 
@@ -18,7 +20,7 @@ Builds, runs tests, and prints their processor time and what was left out.
   --changed      only the packages that differ from the branch main or from TURBO_SCM_BASE, and their dependents
   --shard I/N    only share I of N, such as 1/3
   --match TITLE  only the tests with this title, in which * matches any text; may be repeated
-  --no-build     use the last build
+  --no-build     use the programs and libraries of the last build
 
 Exits with 1 if a test failed, and with 2 if the arguments are wrong.`
 
@@ -76,13 +78,8 @@ const processesOf = (candidates, { tier, shard = '1/1' }) => {
   return shardOf(processesFor(candidates.filter(TIERS[tier])), index, count)
 }
 
-/** The unit tests of packages need only the compiler. */
-const build = (files) => {
-  const projects = new Set(files.map((source) => `${ownerOf(source)}/test`))
-  const args = files.some(needsPrograms)
-    ? ['scripts/build/build.mjs']
-    : ['node_modules/typescript/bin/tsc', '-b', ...projects]
-  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
+const buildPrograms = () => {
+  const { status } = spawnSync(process.execPath, ['scripts/build/build.mjs'], { cwd: root, stdio: 'inherit' })
   if (status !== 0) process.exit(status ?? 1)
 }
 
@@ -104,13 +101,13 @@ const runAva = async (bundles, titles) => {
   return { status: status ?? 1, ...readAvaOutput(output) }
 }
 
-const printTimes = (buildSeconds, hasBudget) => {
+const printTimes = (hasBudget) => {
   const { totalSeconds, files } = processorTimes()
   if (totalSeconds === 0) return console.log('\nProcessor time is measured only on Linux.')
-  const seconds = Math.round(totalSeconds - buildSeconds)
+  const seconds = Math.round(totalSeconds)
   const verdict = seconds > BUDGET_PROCESSOR_SECONDS ? 'OVER' : 'within'
   const budget = hasBudget ? `, ${verdict} the budget of ${BUDGET_PROCESSOR_SECONDS} s` : ''
-  console.log(`\nProcessor time without the build: ${seconds} s${budget}. The most expensive files:`)
+  console.log(`\nProcessor time, with the build: ${seconds} s${budget}. The most expensive files:`)
   for (const [source, cost] of files.slice(0, EXPENSIVE_FILES_SHOWN)) {
     console.log(`${cost.toFixed(1).padStart(8)} s  ${source}`)
   }
@@ -131,13 +128,13 @@ const processes = processesOf(candidatesFor(options), options)
 const files = processes.flatMap(({ members }) => members)
 if (files.length === 0) exit(0, 'No test file is selected.')
 
-if (!options['no-build']) build(files)
-const buildSeconds = ownSeconds()
-// Imported after the build, which reports a missing installation.
+if (!existsSync(resolve(root, AVA))) exit(1, 'The test runner is not installed. Type: npm ci')
+if (!options['no-build'] && files.some(needsPrograms)) buildPrograms()
+await compile(sources()).catch(exitAfterErrors)
 const { bundleTests } = await import('./bundle-tests.mjs')
-const { status, passed, failed, leftOut } = await runAva(await bundleTests(processes), options.match)
+const { status, passed, failed, leftOut } = await runAva(await bundleTests(processes).catch(exitAfterErrors), options.match)
 
-printTimes(buildSeconds, options.tier === 'quick' && files.length === TEST_FILES.filter(isQuick).length)
+printTimes(options.tier === 'quick' && files.length === TEST_FILES.filter(isQuick).length)
 printLeftOut(TEST_FILES.length - files.length, leftOut)
 // .ci/run reads this line.
 console.log(`${passed} passed, ${failed} failed, ${leftOut.length} left out`)

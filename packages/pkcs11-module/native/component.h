@@ -1,4 +1,7 @@
-/* Selects which CloudHSM client library is built. Each has its own settings file, log and configure tool. */
+/*
+ * Selects which CloudHSM client library is built. Each has its own settings file, log and configure tool.
+ * Never include this file from a header: c-library.mjs compiles the sources that do not name it once for all libraries.
+ */
 #ifndef HSMLAB_COMPONENT_H
 #define HSMLAB_COMPONENT_H
 

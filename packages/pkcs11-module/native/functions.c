@@ -1,6 +1,7 @@
 /* The function list, and the stubs for unsupported functions. */
 #include <string.h>
 
+#include "component.h" /* This file is compiled for each library: see PKCS11_HIDDEN. */
 #include "refusal.h"
 
 #pragma GCC diagnostic ignored "-Wunused-parameter"

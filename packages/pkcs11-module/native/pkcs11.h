@@ -222,9 +222,14 @@ typedef struct { CK_ULONG dkmLengthMethod; CK_BBOOL bLittleEndian; CK_ULONG ulWi
 
 typedef struct CK_FUNCTION_LIST CK_FUNCTION_LIST;
 
-/* Libraries that only use the functions internally do not export them. */
-#if defined(PKCS11_HIDDEN)
+/*
+ * Libraries that only use the functions internally do not export them. On Linux, their shared object files are compiled without
+ * PKCS11_HIDDEN: the linker hides a symbol if one reference to it is hidden, and functions.c refers to all of them.
+ */
+#if defined(PKCS11_HIDDEN) && defined(_WIN32)
 #define PKCS11_EXPORT
+#elif defined(PKCS11_HIDDEN)
+#define PKCS11_EXPORT __attribute__((visibility("hidden")))
 #elif defined(_WIN32)
 #define PKCS11_EXPORT __declspec(dllexport)
 #else
