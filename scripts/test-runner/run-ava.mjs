@@ -1,3 +1,4 @@
+import { delimiter, join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 
 /** What scripts/test-runner/test.mjs and scripts/test-runner/test-long.mjs need to start ava and to count its results. */
@@ -7,7 +8,8 @@ export const AVA = 'node_modules/ava/entrypoints/cli.mjs'
 /** Node reads extra certificates at each start, in 0.15 s, and tests start it thousands of times. Only npm needs them. */
 export const testEnvironment = () => {
   const { NODE_EXTRA_CA_CERTS: HSMLAB_REGISTRY_CA_CERTS, ...inherited } = process.env
-  return { ...inherited, HSMLAB_REGISTRY_CA_CERTS }
+  const PATH = [join(import.meta.dirname, 'bin'), inherited.PATH].join(delimiter)
+  return { ...inherited, HSMLAB_REGISTRY_CA_CERTS, PATH, AWS_EC2_METADATA_DISABLED: 'true' }
 }
 
 /**

@@ -74,7 +74,7 @@ test('aws logs reads the audit log of a cluster, a stream for each HSM, as hsmla
 })
 
 test('aws logs tail shows the most recent events', async (t) => {
-  const command = requireTool(t, 'aws logs tail')
+  const command = requireTool(t, 'aws')
   if (command === undefined) return
   const instance = await startInstance(t)
   const [cluster] = (await instance.status()).clusters

@@ -6,10 +6,7 @@ import json
 import sys
 import xml.etree.ElementTree as ElementTree
 
-try:
-    from botocore import config, exceptions, session
-except ImportError:
-    from awscli.botocore import config, exceptions, session
+from botocore import config, exceptions, session
 
 unknown = []
 

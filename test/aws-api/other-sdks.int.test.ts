@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module'
 import test from 'ava'
 import { run } from '../support/run.ts'
-import { BOTOCORE, requireTool } from '../support/tools.ts'
+import { requireTool } from '../support/tools.ts'
 import { REGION, startWithClients } from './with-clients.ts'
 
 /** The results that both SDKs report: a cluster's creation and deletion, its pages, and the name of an error. */
@@ -22,7 +22,7 @@ const isRight = (lived: LifecycleReport): boolean =>
   lived.error === 'CloudHsmResourceNotFoundException'
 
 /** Uses botocore, the library on which boto3 is built. */
-const PYTHON = `${BOTOCORE}
+const PYTHON = `from botocore import session
 import json, sys
 endpoint, region, *subnets = sys.argv[1:]
 client = session.get_session().create_client('cloudhsmv2', region_name=region, endpoint_url=endpoint,

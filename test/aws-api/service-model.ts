@@ -1,5 +1,4 @@
 import { type Program, spawnSync } from '@hsmlab/ports/programs'
-import { BOTOCORE } from '../support/tools.ts'
 
 /** A shape as botocore describes it. Members refer to their shapes by name. */
 type Shape = Readonly<{
@@ -23,7 +22,7 @@ export type ServiceModel = Readonly<{
   shapes: Readonly<Record<string, Shape>>
 }>
 
-const PRINT = `${BOTOCORE}
+const PRINT = `from botocore import session
 import json, sys
 loader = session.get_session().get_component('data_loader')
 print(json.dumps(loader.load_service_model(sys.argv[1], 'service-2')))`

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type { Program } from '@hsmlab/ports/programs'
 import { run } from '../support/run.ts'
-import { BOTOCORE, requireTool } from '../support/tools.ts'
+import { requireTool } from '../support/tools.ts'
 import { type Credentials, type InstanceWithClients, refusal, startWithClients } from './with-clients.ts'
 
 type SessionCredentials = Readonly<{
@@ -138,7 +138,7 @@ test("with IAM, assuming a role needs permission, and the session then has the r
   t.deepEqual(await bob('describe-clusters'), { Clusters: [] })
 })
 
-const PYTHON = `${BOTOCORE}
+const PYTHON = `from botocore import session
 import sys
 client = session.get_session().create_client('sts', region_name='eu-west-1', endpoint_url=sys.argv[1],
   aws_access_key_id='000000000000', aws_secret_access_key='anything')

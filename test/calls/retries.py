@@ -3,14 +3,12 @@ import json
 import socket
 import sys
 import time
-from importlib import import_module
 from os.path import dirname, join
 from urllib.parse import urlsplit
 
 sys.path.insert(0, join(dirname(__file__), '../support'))
 from botocore_s3 import ClientError, Config, session
-
-standard = import_module(f'{session.__package__}.retries.standard')
+from botocore.retries import standard
 
 # The client of S3 Control puts the account before the host name. Not every system resolves names below localhost.
 resolve = socket.getaddrinfo
@@ -20,8 +18,7 @@ time.sleep = lambda _seconds: None
 ACCOUNT = '000000000000'
 # Required members select the route of a REST operation.
 SAMPLES = {'string': ACCOUNT, 'integer': 1}
-# The copy of botocore in AWS CLI 2 has no legacy mode, which is boto3's default.
-MODES = ['legacy' if session.__package__ == 'botocore' else 'standard', 'standard']
+MODES = ['legacy', 'standard']
 endpoint = f'http://localhost:{urlsplit(sys.argv[1]).port}'
 aws = session.get_session()
 known = aws.get_available_services()

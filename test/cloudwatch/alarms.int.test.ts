@@ -36,12 +36,12 @@ test('an alarm fires while a zone is down and then clears, and alarms and data s
 })
 
 test('both AWS CLIs list HSM metrics and put alarms, and defective alarms are reported as findings', async (t) => {
-  if (!hasTools(t, 'aws', 'aws logs tail')) return
+  if (!hasTools(t, 'aws', 'aws of Debian')) return
   const instance = await startInstance(t)
   const clusterId = (await instance.status()).clusters[0]?.clusterId ?? ''
   const defective = [
     ['aws', { AlarmName: 'invented', MetricName: 'HsmState' }],
-    ['aws logs tail', { AlarmName: 'upside-down', ComparisonOperator: 'LessThanThreshold' }],
+    ['aws of Debian', { AlarmName: 'upside-down', ComparisonOperator: 'LessThanThreshold' }],
   ] as const
   for (const [tool, changes] of defective) {
     const aws = async (...args: ReadonlyArray<string>): Promise<string> => {

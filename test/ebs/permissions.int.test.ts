@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { makeHome, up } from '../support/instance.ts'
 import { run } from '../support/run.ts'
-import { BOTOCORE, requireTool } from '../support/tools.ts'
+import { requireTool } from '../support/tools.ts'
 import { refusal, sdkFor } from './sdk.ts'
 
 const BLOCK_BYTES = 524_288
@@ -39,7 +39,7 @@ const IAM = {
 }
 
 /** botocore signs the body of a block, whereas AWS's SDKs for other languages omit its hash. */
-const PYTHON = `${BOTOCORE}
+const PYTHON = `from botocore import session
 import base64, hashlib, sys
 endpoint, access, secret, snapshot = sys.argv[1:]
 client = session.get_session().create_client('ebs', region_name='us-east-1', endpoint_url=endpoint,

@@ -1,6 +1,5 @@
 import { createRequire } from 'node:module'
 import test from 'ava'
-import { preloadedAws } from '../support/aws-cli/index.ts'
 import { followSection } from '../support/page.ts'
 import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
@@ -11,7 +10,7 @@ test('the AWS CLI encrypts without any setup, as the manual shows', async (t) =>
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   const instance = await startInstance(t)
-  const preparation = `aws() { '${preloadedAws(aws)}' "$@"; }`
+  const preparation = `aws() { '${aws}' "$@"; }`
   t.true(await followSection(t, instance, PAGE, 'Quick start', { preparation }))
 })
 

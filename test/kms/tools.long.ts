@@ -1,5 +1,4 @@
 import test from 'ava'
-import { preloadedAws } from '../support/aws-cli/index.ts'
 import { followSection } from '../support/page.ts'
 import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
@@ -10,6 +9,6 @@ test('the AWS CLI creates a key store, as the manual shows', async (t) => {
   const aws = requireTool(t, 'aws')
   if (aws === undefined) return
   const instance = await startInstance(t, { permanent: true })
-  const preparation = `aws() { '${preloadedAws(aws)}' "$@"; }\nln -s "${instance.data}" .hsmlab`
+  const preparation = `aws() { '${aws}' "$@"; }\nln -s "${instance.data}" .hsmlab`
   t.true(await followSection(t, instance, PAGE, 'Create a key store', { preparation }))
 })

@@ -1,5 +1,4 @@
 import test from 'ava'
-import { preloadedAws } from '../support/aws-cli/index.ts'
 import { followSection } from '../support/page.ts'
 import { startInstance } from '../support/instance.ts'
 import { requireTool } from '../support/tools.ts'
@@ -29,7 +28,7 @@ test('the AWS CLI uses SSE-C keys that the HSMs derive, as the manual shows', as
     'Keep an SSE-C key in the HSMs',
     {
       tools: ['pkcs11-tool'],
-      preparation: `aws() { '${preloadedAws(aws)}' --endpoint-url "\${AWS_ENDPOINT_URL:?}" "$@"; }`,
+      preparation: `aws() { '${aws}' --endpoint-url "\${AWS_ENDPOINT_URL:?}" "$@"; }`,
       checks: CHECKS,
     },
   )

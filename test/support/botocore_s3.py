@@ -1,12 +1,7 @@
 """Clients of S3 as boto3 makes them, and what calls came to. The AWS CLI brings the same library under another name."""
-try:
-    from botocore import session
-    from botocore.config import Config
-    from botocore.exceptions import ClientError
-except ImportError:
-    from awscli.botocore import session
-    from awscli.botocore.config import Config
-    from awscli.botocore.exceptions import ClientError
+from botocore import session
+from botocore.config import Config
+from botocore.exceptions import ClientError
 
 
 def s3_client(endpoint, key_id='000000000000', secret='hsmlab', region='us-east-1', **s3):

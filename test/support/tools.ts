@@ -18,43 +18,15 @@ const inLibraries = (path: string): string | undefined =>
     .map((folder) => join('/usr/lib', folder, path))
     .find((file) => existsSync(file))
 
-/** CreateCluster needs `Mode`, which older releases do not send. */
-const knowsMode = (aws: string): boolean => {
-  const skeleton = ['cloudhsmv2', 'create-cluster', '--generate-cli-skeleton', 'input']
-  const { stdout } = spawnSync(aws, skeleton, { encoding: 'utf8' })
-  return (stdout ?? '').includes('"Mode"')
+/** Never the `aws` of the PATH: its version decides which operations and members a test can send. */
+const findAws = (): string | undefined => {
+  const aws = join(TOOLS_FOLDER, 'aws/bin/aws')
+  return existsSync(aws) ? preloadedAws(aws, join(TOOLS_FOLDER, 'aws/bin/python3')) : undefined
 }
-
-const findAws = (): string | undefined =>
-  [join(TOOLS_FOLDER, 'bin', 'aws'), onPath('aws')]
-    .filter((aws) => aws !== undefined)
-    .filter((aws) => existsSync(aws))
-    .map(preloadedAws)
-    .find(knowsMode)
-
-/** Version 2 of the AWS CLI has commands that version 1 does not: `aws logs tail`. */
-const findAwsV2 = (): string | undefined =>
-  [join(TOOLS_FOLDER, 'bin', 'aws'), onPath('aws'), '/usr/bin/aws']
-    .filter((aws) => aws !== undefined)
-    .filter((aws) => existsSync(aws))
-    .map(preloadedAws)
-    .find((aws) => (spawnSync(aws, ['--version'], { encoding: 'utf8' }).stdout ?? '').startsWith('aws-cli/2'))
 
 /** Prometheus's `promtool`. The server in the same package is not needed. */
 const findPromtool = (): string | undefined =>
   [join(TOOLS_FOLDER, 'bin', 'promtool'), onPath('promtool')].find((path) => path !== undefined && existsSync(path))
-
-/** Python code that imports botocore, the library behind the AWS CLI and boto3, and defines `session`. AWS CLI 2 bundles its own copy. */
-export const BOTOCORE = `try:
-  from botocore import session
-except ImportError:
-  from awscli.botocore import session`
-
-/** Finds a Python that has botocore. Debian's packages work only with Debian's Python. */
-const findBotocore = (): string | undefined =>
-  [onPath('python3'), '/usr/bin/python3']
-    .filter((python) => python !== undefined)
-    .find((python) => spawnSync(python, ['-c', BOTOCORE]).status === 0)
 
 /** This SDK takes 100 MB and only one test needs it, so it is not a dependency of the repository. */
 const findOldSdk = (): string | undefined => {
@@ -138,11 +110,12 @@ const finders = {
   actionlint: inCi('actionlint/node.mjs'),
   apache2: inSbin('apache2'),
   aws: findAws,
-  'aws logs tail': findAwsV2,
+  /** An old AWS CLI, which calls CloudWatch with the query protocol. It ignores `AWS_ENDPOINT_URL`. */
+  'aws of Debian': () => (debianPythonWith('awscli')() ? preloadedAws('/usr/bin/aws', '/usr/bin/python3') : undefined),
   'aws-sdk v2': findOldSdk,
   'aws-encryption-sdk': findEncryptionSdk,
-  /** The Python that the AWS CLI runs on. */
-  botocore: findBotocore,
+  /** A Python with pinned versions of botocore and boto3. */
+  botocore: inTools('aws/bin/python3'),
   /** A folder for PYTHONPATH. */
   boto3: inTools('boto3'),
   busybox: () => onPath('busybox'),
