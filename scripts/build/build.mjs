@@ -1,12 +1,11 @@
 import { spawn } from 'node:child_process'
-import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { compile, exitAfterErrors } from './compile.mjs'
 import { isFromGit, show } from './progress.mjs'
-import { isTest, root, sources } from './sources.mjs'
+import { isTest, root, sources, stateOf } from './sources.mjs'
 
 /**
  * Builds the programs and libraries for this machine, if their sources have changed.
@@ -43,12 +42,7 @@ const run = async (...args) => {
 }
 
 const inputs = sources().filter((path) => !isTest(path))
-const stamps = inputs.map((path) => {
-  // An editor's temporary file may have been deleted by now.
-  const { mtimeMs, size } = statSync(join(root, path), { throwIfNoEntry: false }) ?? {}
-  return `${path} ${mtimeMs} ${size}\n`
-})
-const state = createHash('sha256').update(stamps.join('')).digest('hex')
+const state = stateOf(inputs)
 
 /** A step is up to date if its outputs exist, and the inputs have the same times and sizes as at its last success. */
 const step = (path, outputs, action) => {

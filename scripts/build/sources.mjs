@@ -1,4 +1,5 @@
-import { readdirSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { readdirSync, statSync } from 'node:fs'
 import { dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -18,6 +19,17 @@ export const sourcesIn = (folder) =>
   })
 
 export const sources = () => [...FOLDERS.flatMap(sourcesIn), ...SETTINGS]
+
+/** A digest of the names, times and sizes of files. */
+export const stateOf = (paths) => {
+  const hash = createHash('sha256')
+  for (const path of paths) {
+    // An editor's temporary file may have been deleted by now.
+    const { mtimeMs, size } = statSync(join(root, path), { throwIfNoEntry: false }) ?? {}
+    hash.update(`${path} ${mtimeMs} ${size}\n`)
+  }
+  return hash.digest('hex')
+}
 
 export const isTest = (path) => /^((packages|services)\/[^/]+\/)?test\//.test(path)
 

@@ -1,7 +1,7 @@
-import { randomInt } from 'node:crypto'
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { AVA } from './run-ava.mjs'
+import { SEED } from './seed.mjs'
 import { compiledOf, root, sources } from '../build/sources.mjs'
 
 /**
@@ -12,6 +12,13 @@ import { compiledOf, root, sources } from '../build/sources.mjs'
 export const OUTPUT = 'dist/test-long'
 
 const HSMLAB = 'packages/cli/bin/hsmlab.mjs'
+
+/** The usual time of each part, with three jobs on two cores. */
+const SECONDS_FILE = join(import.meta.dirname, 'long-seconds.json')
+const SECONDS = JSON.parse(readFileSync(SECONDS_FILE, 'utf8'))
+const SECONDS_OF_A_NEW_PART = 600
+/** The time of a shorter part depends mostly on the parts beside it. */
+const SECONDS_MIN = 30
 
 /** Each `.long.ts` file. Its subject is its folder in test/, or its package. */
 const fileParts = () =>
@@ -35,11 +42,11 @@ const scenarioParts = () =>
 const whole = (value) => Math.round(value).toLocaleString('en-US')
 
 /** The simulation uses only one core while other parts run. */
-const simulation = (isAlone) => {
-  const seed = randomInt(2 ** 40)
+const simulation = (isAlone, seed) => {
   const seconds = process.env.HSMLAB_LONG_SECONDS ?? '1800'
   return {
     id: 'simulation/batch',
+    usualSeconds: Number(seconds) + SECONDS_MIN,
     args: [
       HSMLAB,
       'simulate',
@@ -67,28 +74,26 @@ const plantedBugs = () => ({
   findings: (stdout) => [`average seeds until a planted bug is noticed: ${stdout.trim().replaceAll('\n', ', ')}`],
 })
 
-/** These start first, so that no job is left with a long part at the end. */
-const LONGEST = [
-  'install/bare-debian',
-  'faults/signers',
-  'compose/compose',
-  'simulation/batch',
-  'simulation/planted-bugs',
-  'clusters/large-cluster',
-  'faults/damage',
-  'faults/faults',
-  'learn/exercises',
-  'console/console',
-  'terraform/',
-  'testing/ci-containers',
-]
-
 /** A name selects a part by its full id or by the name after the slash. `subject/` selects all parts of a subject. */
 export const isNamed = ({ id }, name) =>
   name === id || name === basename(id) || (name.endsWith('/') && id.startsWith(name))
 
-/** All parts in start order. Scenarios come last because they measure pauses, and the heavy parts have finished by then. */
-export const longParts = (jobs) => {
-  const all = [simulation(jobs === 1), plantedBugs(), ...fileParts(), ...scenarioParts()]
-  return [...new Set([...LONGEST.flatMap((name) => all.filter((part) => isNamed(part, name))), ...all])]
+/** All parts. The longest come first, so that no job is left with a long part at the end. */
+export const longParts = ({ jobs = 1, seed = SEED } = {}) =>
+  [simulation(jobs === 1, seed), plantedBugs(), ...fileParts(), ...scenarioParts()]
+    .map((part) => ({ usualSeconds: Math.max(SECONDS[part.id] ?? SECONDS_OF_A_NEW_PART, SECONDS_MIN), ...part }))
+    .sort((a, b) => b.usualSeconds - a.usualSeconds)
+
+/** Stores the times of `results` as the usual ones, and forgets the parts that are gone. */
+export const recordSeconds = (results) => {
+  const seconds = { ...SECONDS, ...Object.fromEntries(results.map((each) => [each.id, Math.ceil(each.seconds)])) }
+  const ids = longParts().map(({ id }) => id)
+  writeFileSync(
+    SECONDS_FILE,
+    `${JSON.stringify(
+      seconds,
+      ids.sort((a, b) => (a < b ? -1 : 1)),
+      2,
+    )}\n`,
+  )
 }

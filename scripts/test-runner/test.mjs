@@ -116,7 +116,7 @@ const printTimes = (hasBudget) => {
 const printLeftOut = (otherFileCount, leftOut) => {
   console.log('\nLeft out:')
   if (otherFileCount > 0) console.log(`  ${otherFileCount} other test files. Run all files with: npm run test:all`)
-  console.log(`  ${longParts(1).length} long test files, scenarios and simulations. Run them with: npm run test:long`)
+  console.log(`  ${longParts().length} long test files, scenarios and simulations. Run them with: npm run test:long`)
   if (leftOut.length === 0) return
   console.log(`  ${leftOut.length} tests that cannot run here, wholly or in part. ava counts them as passed.`)
   console.log(reasonLines(leftOut).join('\n'))
@@ -132,7 +132,10 @@ if (!existsSync(resolve(root, AVA))) exit(1, 'The test runner is not installed. 
 if (!options['no-build'] && files.some(needsPrograms)) buildPrograms()
 await compile(sources()).catch(exitAfterErrors)
 const { bundleTests } = await import('./bundle-tests.mjs')
-const { status, passed, failed, leftOut } = await runAva(await bundleTests(processes).catch(exitAfterErrors), options.match)
+const { status, passed, failed, leftOut } = await runAva(
+  await bundleTests(processes).catch(exitAfterErrors),
+  options.match,
+)
 
 printTimes(options.tier === 'quick' && files.length === TEST_FILES.filter(isQuick).length)
 printLeftOut(TEST_FILES.length - files.length, leftOut)
