@@ -1,47 +1,43 @@
-import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { generateDtsBundle } from 'dts-bundle-generator'
+import { root } from './sources.mjs'
 
 /**
  * Bundles the types of `hsmlab/testing` into one file, because an installed hsmlab has neither the workspace packages nor their libraries.
- * This takes about ten seconds, so it is skipped if the types are unchanged.
+ * The declarations come from one project. `tsc -b` would read those of the libraries again for each package.
  */
 
-const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
-const TYPES = join(root, 'packages/testing/dist/types')
-/** One file for `import` and one for `require`. The compiler distinguishes them by their extension. */
-const FILES = ['index.d.ts', 'index.d.cts'].map((name) => join(TYPES, name))
+const PACKAGES = join(root, 'packages')
+const TYPES = join(PACKAGES, 'testing/dist/types')
 
-const packages = readdirSync(join(root, 'packages'))
+console.error("hsmlab: bundling the types of 'hsmlab/testing'")
+mkdirSync(TYPES, { recursive: true })
+const outDir = mkdtempSync(`${TYPES}-`)
+process.on('exit', () => rmSync(outDir, { recursive: true }))
 
-const declarations = packages.flatMap((name) => {
-  const folder = join(root, 'packages', name, 'dist/src')
-  return readdirSync(folder, { recursive: true })
-    .filter((path) => path.endsWith('.d.ts'))
-    .map((path) => join(folder, path))
-    .toSorted()
-})
-
-const digest = () => {
-  const hash = createHash('sha256').update(readFileSync(fileURLToPath(import.meta.url)))
-  for (const path of declarations) hash.update(readFileSync(path))
-  return hash.digest('hex')
-}
-
-const heading = `// The types of hsmlab/testing, made from ${digest()}\n`
-const isFresh = FILES.every((file) => existsSync(file) && readFileSync(file, 'utf8').startsWith(heading))
-
-if (!isFresh) {
-  console.error("hsmlab: bundling the types of 'hsmlab/testing'")
-  const { generateDtsBundle } = await import('dts-bundle-generator')
-  const entry = {
-    filePath: join(root, 'packages/testing/src/index.ts'),
-    libraries: { inlinedLibraries: ['io-ts', 'fp-ts', ...packages.map((name) => `@hsmlab/${name}`)] },
-    output: { exportReferencedTypes: false, noBanner: true },
-    noCheck: true,
+/** Writes a project that finds our packages in `folder`, and returns its path. */
+const writeProject = (folder) => {
+  const paths = {}
+  for (const each of readdirSync(PACKAGES)) {
+    const { name, exports = {} } = JSON.parse(readFileSync(join(PACKAGES, each, 'package.json'), 'utf8'))
+    for (const [subpath, target] of Object.entries(exports))
+      paths[name + subpath.slice(1)] = [join(folder, each, target.default.replace('dist/', ''))]
   }
-  const [types] = generateDtsBundle([entry], { preferredConfigPath: join(root, 'packages/testing/tsconfig.json') })
-  mkdirSync(TYPES, { recursive: true })
-  for (const file of FILES) writeFileSync(file, `${heading}${types}`)
+  const compilerOptions = { paths, outDir, rootDir: PACKAGES, types: ['node'], composite: false, noCheck: true }
+  const project = { extends: join(root, 'tsconfig.base.json'), compilerOptions, files: ['../../src/index.ts'] }
+  writeFileSync(join(outDir, 'tsconfig.json'), JSON.stringify(project))
+  return join(outDir, 'tsconfig.json')
 }
+
+const compiler = join(root, 'node_modules/typescript/bin/tsc')
+execFileSync(process.execPath, [compiler, '-p', writeProject(PACKAGES), '--singleThreaded'], { stdio: 'inherit' })
+const entry = {
+  filePath: join(outDir, 'testing/src/index.d.ts'),
+  libraries: { inlinedLibraries: ['io-ts', 'fp-ts'] },
+  output: { exportReferencedTypes: false, noBanner: true },
+}
+const [types] = generateDtsBundle([entry], { preferredConfigPath: writeProject(outDir) })
+// One file for `import` and one for `require`. The compiler distinguishes them by their extension.
+for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(join(TYPES, name), types)
