@@ -1,30 +1,21 @@
-import { randomInt } from 'node:crypto'
 import test from 'ava'
+import { SEED } from '@hsmlab/ports/seed'
 import { pureEngine } from '../src/engine/simulation-engine.ts'
 import { ground } from '../src/ground.ts'
 import { planHistory } from '../src/history/plan.ts'
 import { runHistory } from '../src/history/run-history.ts'
 import type { Plan } from '../src/history/steps.ts'
 
-/** Fixed seeds. `hsmlab simulate` is for long runs. */
-const SEEDS = [1, 2, 3, 4]
-/** The number of new random seeds in every run. */
-const FRESH = 3
+/** `hsmlab simulate` is for long runs. */
+const SEEDS = Array.from({ length: 7 }, (_, index) => SEED + index)
 
 for (const seed of SEEDS) {
   test(`a cluster keeps its promises through the history of seed ${seed}`, async (t) => {
     const { violations, journal } = await runHistory(ground, planHistory(seed))
-    t.deepEqual(violations, [])
+    t.deepEqual(violations, [], `hsmlab simulate --seed ${seed} --runs 1`)
     t.true(journal.records.some(({ outcome }) => outcome._tag === 'ok'))
   })
 }
-
-test('a cluster keeps its promises in histories from random seeds', async (t) => {
-  const first = randomInt(2 ** 40)
-  for (let seed = first; seed < first + FRESH; seed += 1) {
-    t.deepEqual((await runHistory(ground, planHistory(seed))).violations, [], `hsmlab simulate --seed ${seed} --runs 1`)
-  }
-})
 
 test('the same seed gives the same history with both engines', async (t) => {
   const { steps, ...rest } = planHistory(11)

@@ -1,17 +1,19 @@
 import { readFile } from 'node:fs/promises'
 import { build, type Plugin } from 'esbuild'
 
-/** A planted bug: replaces `search` in the built `module`. The source stays unchanged. */
+/** A planted bug: replaces `search` in a copy of `module`, which is a source file below packages/. */
 export type Mutant = Readonly<{ name: string; module: string; search: string; replacement: string }>
 
 const planting = ({ name, module, search, replacement }: Mutant): Plugin => ({
   name,
   setup: (bundler) => {
     let isPlanted = false
-    bundler.onLoad({ filter: new RegExp(`${module.replaceAll('.', '\\.')}$`) }, async ({ path }) => {
-      const source = await readFile(path, 'utf8')
+    const compiled = module.replace('/src/', '/dist/src/').replace(/\.ts$/, '.js')
+    bundler.onLoad({ filter: new RegExp(`/${compiled.replaceAll('.', '\\.')}$`) }, async ({ path }) => {
+      const source = await readFile(path.replace(compiled, module), 'utf8')
       isPlanted ||= source.includes(search)
-      return { contents: source.replaceAll(search, replacement) }
+      // The file imports its compiled neighbours, so that the bundle has one copy of each.
+      return { contents: source.replaceAll(search, replacement).replaceAll(".ts'", ".js'"), loader: 'ts' }
     })
     const text = `the planted bug "${name}" fits nowhere any more: ${module} does not hold\n${search}`
     bundler.onEnd(() => ({ errors: isPlanted ? [] : [{ text }] }))

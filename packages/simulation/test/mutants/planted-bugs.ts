@@ -4,18 +4,18 @@ import type { Mutant } from './mutant.ts'
 export type PlantedBug = Readonly<{
   title: string
   promise: string
-  /** A starting seed from which the bug is detected soon, so that the test is quick. */
-  first: number
+  /** A seed from which the bug is detected soon. CI plants the bugs that have one: one for each promise. */
+  first?: number
   mutant: Mutant
 }>
 
 /** The number of seeds to try, starting at `first`. */
 export const SEEDS_MAX = 20
 
-const HSM = 'hsm-node/dist/src'
+const HSM = 'hsm-node/src'
 
-const EVENT_STORE = 'event-store/dist/src'
-const AUDIT_SINK = 'audit-sink/dist/src'
+const EVENT_STORE = 'event-store/src'
+const AUDIT_SINK = 'audit-sink/src'
 
 export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
@@ -24,7 +24,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     first: 2,
     mutant: {
       name: 'ack-before-sync',
-      module: `${HSM}/log/hsm-log.js`,
+      module: `${HSM}/log/hsm-log.ts`,
       search: 'appended.right.durable().then(E.isRight)',
       replacement: 'Promise.resolve(true)',
     },
@@ -32,11 +32,10 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'an HSM that loses tombstones',
     promise: 'P1',
-    first: 1,
     mutant: {
       name: 'lose-a-tombstone',
-      module: 'domain/dist/src/hsm/state.js',
-      search: 'state.tombstones.set(event.tombstone.handle, event.tombstone);',
+      module: 'domain/src/hsm/state.ts',
+      search: 'state.tombstones.set(event.tombstone.handle, event.tombstone)',
       replacement: '',
     },
   },
@@ -46,7 +45,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     first: 40,
     mutant: {
       name: 'insert-over-tombstone',
-      module: 'domain/dist/src/sync/merge.js',
+      module: 'domain/src/sync/merge.ts',
       search: 'return isTombstone(mine) ? UNCHANGED :',
       replacement: 'return isTombstone(mine) ? taken(theirs) :',
     },
@@ -54,21 +53,19 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'a cluster whose HSMs do not compare their keys',
     promise: 'P3',
-    first: 7,
     mutant: {
       name: 'skip-the-sync',
-      module: `${HSM}/peers/peer-sync.js`,
-      search: 'await freshRound(peer);',
+      module: `${HSM}/peers/peer-sync.ts`,
+      search: 'await freshRound(peer)',
       replacement: ';',
     },
   },
   {
     title: 'a client that accepts a key on a single HSM',
     promise: 'P1',
-    first: 4,
     mutant: {
       name: 'one-copy-is-enough',
-      module: 'client/dist/src/application/replicate.js',
+      module: 'client/src/application/replicate.ts',
       search: 'keyAvailabilityCheck ? AVAILABILITY_HOLDERS : 1',
       replacement: '1',
     },
@@ -76,12 +73,11 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'a client that lets an application use a key that it has deleted',
     promise: 'P3',
-    first: 134,
     mutant: {
       name: 'use-after-delete',
-      module: 'client/dist/src/application/placements.js',
+      module: 'client/src/application/placements.ts',
       search:
-        'forgetKey(application, handle);\n    evictOldest(application.deletedKeys.set(handle, application.cluster.now));',
+        'forgetKey(application, handle)\n  evictOldest(application.deletedKeys.set(handle, application.cluster.now))',
       replacement: ';',
     },
   },
@@ -91,7 +87,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     first: 33,
     mutant: {
       name: 'check-at-every-use',
-      module: 'client/dist/src/application/placements.js',
+      module: 'client/src/application/placements.ts',
       search: ' || checkedKeys.has(handle)',
       replacement: '',
     },
@@ -102,18 +98,17 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     first: 11,
     mutant: {
       name: 'drop-the-audit-gap',
-      module: `${AUDIT_SINK}/hsm-follower.js`,
-      search: 'const run = await this.#requestRun();',
+      module: `${AUDIT_SINK}/hsm-follower.ts`,
+      search: 'const run = await this.#requestRun()',
       replacement: 'const run = undefined;',
     },
   },
   {
     title: 'an HSM that reuses handles after a restart',
     promise: 'P3',
-    first: 1,
     mutant: {
       name: 'forget-reserved-handles',
-      module: `${HSM}/keys/handle-allocator.js`,
+      module: `${HSM}/keys/handle-allocator.ts`,
       // The allocator also skips the handles that it knows, so the bug replaces that loop. The first call starts again at 1.
       search: 'while (isKnown(lane * LANE_SIZE + next) || isKnown(lane * LANE_SIZE + next + count - 1))',
       replacement: 'if (!isKnown.hasRun) [isKnown.hasRun, next] = [true, 1]; while (false)',
@@ -125,7 +120,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     first: 1,
     mutant: {
       name: 'snapshot-without-tail',
-      module: `${EVENT_STORE}/verify-log.js`,
+      module: `${EVENT_STORE}/verify-log.ts`,
       search: 'if (position < head.revision)',
       replacement: 'if (base === undefined && position < head.revision)',
     },
@@ -133,10 +128,9 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'an HSM that does not check its log against its head file',
     promise: 'P1',
-    first: 32,
     mutant: {
       name: 'ignore-a-rollback',
-      module: `${EVENT_STORE}/verify-log.js`,
+      module: `${EVENT_STORE}/verify-log.ts`,
       search: 'if (cell.revision > head.revision) {',
       replacement:
         'if (cell.revision > head.revision) {\n' +
@@ -146,11 +140,10 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'an audit sink that accepts records after a gap',
     promise: 'P6',
-    first: 23,
     mutant: {
       name: 'close-the-audit-gap',
-      module: `${AUDIT_SINK}/take-run.js`,
-      search: "return E.left({ _tag: 'RunAhead' });",
+      module: `${AUDIT_SINK}/take-run.ts`,
+      search: "return E.left({ _tag: 'RunAhead' })",
       replacement: 'return auditEvents(engine, log, source, run.records);',
     },
   },
@@ -160,18 +153,17 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     first: 1,
     mutant: {
       name: 'forget-a-nonce',
-      module: `${HSM}/keys/sealer.js`,
-      search: 'const nonce = random.bytes(NONCE_SIZE);',
+      module: `${HSM}/keys/sealer.ts`,
+      search: 'const nonce = random.bytes(NONCE_SIZE)',
       replacement: 'const nonce = new Uint8Array(NONCE_SIZE);',
     },
   },
   {
     title: "an audit sink that stores only one of an event's audit records",
     promise: 'P6',
-    first: 1,
     mutant: {
       name: 'leave-audit-records-out',
-      module: `${AUDIT_SINK}/take-run.js`,
+      module: `${AUDIT_SINK}/take-run.ts`,
       search: 'for (const each of audited.records) {',
       replacement: 'for (const each of audited.records.slice(0, 1)) {',
     },
@@ -179,11 +171,10 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'an HSM that publishes records before they are durable',
     promise: 'P6',
-    first: 3,
     mutant: {
       name: 'publish-before-append',
-      module: `${EVENT_STORE}/writer.js`,
-      search: 'const stored = await store.batch([...operations, headPut])();',
+      module: `${EVENT_STORE}/writer.ts`,
+      search: 'const stored = await store.batch([...operations, headPut])()',
       replacement:
         'const before = durable; durable = head; committed.emit({ from, records }); durable = before; const stored = await store.batch([...operations, headPut])();',
     },
@@ -191,10 +182,9 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'a client that retries with a new command id',
     promise: 'P1',
-    first: 55,
     mutant: {
       name: 'new-command-id',
-      module: 'client/dist/src/application/make-keys.js',
+      module: 'client/src/application/make-keys.ts',
       search: 'ask(link, id,',
       replacement: 'ask(link, commandId(cluster),',
     },
@@ -202,32 +192,29 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'an HSM that forgets executed commands',
     promise: 'P1',
-    first: 54,
     mutant: {
       name: 'forget-command-ids',
-      module: 'domain/dist/src/hsm/repetition.js',
-      search: 'const before = commands.get(commandId);',
+      module: 'domain/src/hsm/repetition.ts',
+      search: 'const before = commands.get(commandId)',
       replacement: 'const before = undefined;',
     },
   },
   {
     title: 'an HSM that forgets executed commands when it restarts',
     promise: 'P4',
-    first: 1,
     mutant: {
       name: 'forget-command-ids-on-restart',
-      module: `${HSM}/log/hsm-log.js`,
-      search: 'const state = folded.right;',
+      module: `${HSM}/log/hsm-log.ts`,
+      search: 'const state = folded.right',
       replacement: 'const state = folded.right; state.commands.clear();',
     },
   },
   {
     title: 'a channel that accepts replayed frames',
     promise: 'P5',
-    first: 26,
     mutant: {
       name: 'take-replayed-frames',
-      module: 'crypto/dist/src/noise/channel.js',
+      module: 'crypto/src/noise/channel.ts',
       search: 'counter <= highest || ',
       replacement: '',
     },
@@ -235,10 +222,9 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'a log reader that does not verify MACs',
     promise: 'P6',
-    first: 4,
     mutant: {
       name: 'no-mac-check',
-      module: `${EVENT_STORE}/verify.js`,
+      module: `${EVENT_STORE}/verify.ts`,
       search: 'if (mac !== undefined && !sameBytes(macOf(record), mac(next)))',
       replacement: 'if (false)',
     },
@@ -246,34 +232,31 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
   {
     title: 'a merge in which the older change of a key wins',
     promise: 'P1',
-    first: 2,
     mutant: {
       name: 'older-change-wins',
-      module: 'domain/dist/src/sync/merge-record.js',
-      search: 'return a.stamp > b.stamp;',
+      module: 'domain/src/sync/merge-record.ts',
+      search: 'return a.stamp > b.stamp',
       replacement: 'return a.stamp < b.stamp;',
     },
   },
   {
     title: 'a controller that zeroizes a replaced HSM before its keys are replicated',
     promise: 'P1',
-    first: 555_005,
     mutant: {
       name: 'zeroise-before-merge',
-      module: 'controller/dist/src/hsm-steps.js',
+      module: 'controller/src/hsm-steps.ts',
       search:
-        'const salvaged = await salvage(tools.hsmNodes, step, cluster, () => installMembership(tools, step, cluster));',
+        'const salvaged = await salvage(tools.hsmNodes, step, cluster, () => installMembership(tools, step, cluster))',
       replacement: "const salvaged = 'done';",
     },
   },
   {
     title: 'a merge in which the older change of a certificate wins',
     promise: 'P1',
-    first: 1011,
     mutant: {
       name: 'older-certificate-wins',
-      module: 'domain/dist/src/sync/merge.js',
-      search: 'theirs.changed > mine.changed;',
+      module: 'domain/src/sync/merge.ts',
+      search: 'theirs.changed > mine.changed',
       replacement: 'theirs.changed < mine.changed;',
     },
   },

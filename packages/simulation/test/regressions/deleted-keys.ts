@@ -31,8 +31,8 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'cache-a-deleted-key',
-      module: 'client/dist/src/application/placements.js',
-      search: 'evictOldest(application.deletedKeys.set(handle, application.cluster.now));',
+      module: 'client/src/application/placements.ts',
+      search: 'evictOldest(application.deletedKeys.set(handle, application.cluster.now))',
       replacement: '',
     },
     symptom: /^P3: step \d+ used \(get\) key #0 .* after its deletion/,
@@ -58,7 +58,7 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'list-a-deleted-key',
-      module: 'client/dist/src/application/find-keys.js',
+      module: 'client/src/application/find-keys.ts',
       search: '!isDeleted(handle)',
       replacement: 'true',
     },
@@ -85,7 +85,7 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'check-searches-across-restarts',
-      module: 'simulation/dist/src/check/keys.js',
+      module: 'simulation/src/check/keys.ts',
       search: ' && process === deletion.process',
       replacement: '',
     },
@@ -113,7 +113,7 @@ export const DELETED_KEYS: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'ignore-a-tombstone',
-      module: 'client/dist/src/application/find-holders.js',
+      module: 'client/src/application/find-holders.ts',
       search: "presences.includes('deleted') || ",
       replacement: '',
     },

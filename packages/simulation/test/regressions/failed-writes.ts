@@ -22,7 +22,7 @@ const failedWrite = (title: string, type: 'disk-error' | 'disk-full'): Regressio
   },
   bug: {
     name: 'report-unwritten-state',
-    module: 'hsm-node/dist/src/device/running-hsm.js',
+    module: 'hsm-node/src/device/running-hsm.ts',
     search: '(await this.#log.settled()) === false\n',
     replacement: '(await this.#log.settled(), false)\n',
   },

@@ -25,7 +25,7 @@ export const ONE_HSM_LEFT: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'share-checked-keys',
-      module: 'client/dist/src/application/open-application.js',
+      module: 'client/src/application/open-application.ts',
       search: 'checkedKeys: new Set()',
       replacement: 'checkedKeys: (cluster.checkedKeys ??= new Set())',
     },

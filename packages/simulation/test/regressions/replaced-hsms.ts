@@ -12,7 +12,7 @@ const REPLACING = { replaceAfterMillis: REPLACE_AFTER_MILLIS }
 
 const UNSHARED_ADDRESSES: Mutant = {
   name: 'serve-a-taken-address',
-  module: 'hsm-node/dist/src/device/running-hsm.js',
+  module: 'hsm-node/src/device/running-hsm.ts',
   search: 'this.#options.addresses ?? zoneAddresses()',
   replacement: 'zoneAddresses()',
 }
@@ -73,7 +73,7 @@ export const REPLACED_HSMS: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'count-own-disconnection',
-      module: 'controller/dist/src/plan.js',
+      module: 'controller/src/plan.ts',
       search: 'sighting.missedMillis > replaceAfterMillis',
       replacement: 'sighting.silentMillis > replaceAfterMillis',
     },
@@ -94,7 +94,7 @@ export const REPLACED_HSMS: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'wait-long-for-a-handshake',
-      module: 'control-channel/dist/src/control-client.js',
+      module: 'control-channel/src/control-client.ts',
       search: 'Math.min(timeoutMillis, HANDSHAKE_MILLIS_MAX)',
       replacement: 'HANDSHAKE_MILLIS_MAX',
     },
@@ -116,7 +116,7 @@ export const REPLACED_HSMS: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'expect-a-lost-change',
-      module: 'simulation/dist/src/check/check-history.js',
+      module: 'simulation/src/check/check-history.ts',
       search: 'isChange && losesStorage(plan)',
       replacement: 'false',
     },

@@ -6,7 +6,7 @@ import type { Regression } from './regression.ts'
 
 const [A, B, C] = ZONES
 
-const RUN_HISTORY = 'simulation/dist/src/history/run-history.js'
+const RUN_HISTORY = 'simulation/src/history/run-history.ts'
 
 export const SLOW_RECOVERIES: ReadonlyArray<Regression> = [
   {
@@ -80,7 +80,7 @@ export const SLOW_RECOVERIES: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'hide-keys-of-one-hsm',
-      module: 'client/dist/src/application/find-keys.js',
+      module: 'client/src/application/find-keys.ts',
       search: 'if (key === undefined)',
       replacement: 'if (key === undefined || allMatches.right.length < 2)',
     },
@@ -104,7 +104,7 @@ export const SLOW_RECOVERIES: ReadonlyArray<Regression> = [
     },
     bug: {
       name: 'never-repeat-a-login',
-      module: 'client/dist/src/application/present-password.js',
+      module: 'client/src/application/present-password.ts',
       search: 'if (isLoginRefusal(why))',
       replacement: 'if (true)',
     },
