@@ -1,26 +1,29 @@
 name: ci
 on:
   push:
+    branches: ['**']
   pull_request:
+  # release.yml runs this workflow for a tag.
+  workflow_call:
 permissions:
   contents: read
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
         node: [20, 24]
-        job: [quick, rest 1/3, rest 2/3, rest 3/3, checks]
+        job: [quick, rest 1/3, rest 2/3, rest 3/3, long, checks]
     # scripts/install-test-tools needs Debian 12 and root. Tests mount disks, and start docker daemons of their own.
     container:
       image: node:${{ matrix.node }}-bookworm
       options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
         with:
-          micromamba-binary-path: /usr/local/bin/micromamba
-          init-shell: none
+          # Tests build the clients of earlier releases.
+          fetch-depth: 0
+      - uses: ./.github/actions/prepare-tests
       - run: .ci/run ${{ matrix.job }}

@@ -3,6 +3,7 @@ on:
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
+  workflow_call:
 permissions:
   contents: read
 jobs:
@@ -18,15 +19,12 @@ jobs:
         with:
           # A test builds the clients of an earlier release.
           fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          micromamba-binary-path: /usr/local/bin/micromamba
-          init-shell: none
-      # A test clones the checkout, which belongs to another user.
-      - run: git config --global --add safe.directory '*'
+      - uses: ./.github/actions/prepare-tests
       - run: scripts/install-test-tools --long
       - run: npm ci
-      - run: npm run test:long -- --jobs 3
+      - run: npm run test:long
+        env:
+          HSMLAB_BUG_FINDS: 16
       - uses: actions/upload-artifact@v4
         if: always()
         with:

@@ -109,9 +109,17 @@ jobs:
       - run: npm start -- --detach
       - run: node packages/cli/bin/hsmlab.mjs down
 
+  ci:
+    if: startsWith(github.ref, 'refs/tags/v')
+    uses: ./.github/workflows/ci.yml
+
+  long:
+    if: startsWith(github.ref, 'refs/tags/v')
+    uses: ./.github/workflows/long.yml
+
   publish:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [image, tour, key-storage-provider, clone]
+    needs: [image, tour, key-storage-provider, clone, ci, long]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
@@ -122,6 +130,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v4
         with:
+          pattern: '{tarball,image}'
           merge-multiple: true
       # This fails too if the tag is not the version in package.json.
       - run: sha256sum --check "hsmlab-${GITHUB_REF_NAME#v}.tgz.sha256"

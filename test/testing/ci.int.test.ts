@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import test from 'ava'
+import { parse } from 'yaml'
 import { NODE } from '@hsmlab/ports/programs'
 import { temporaryFolder } from '../support/ci/machine.ts'
 import { pageFiles } from '../support/ci/page-files.ts'
@@ -27,6 +28,15 @@ test('actionlint accepts the workflows of the page, the repository and its examp
     text: read(file),
   }))
   for (const file of [...workflows, ...own]) t.deepEqual(lint(file.text, file.path), [], file.path)
+})
+
+test('publishing waits for CI and the long tests', (t) => {
+  type Jobs = Readonly<Record<string, Readonly<{ needs?: ReadonlyArray<string>; uses?: string }>>>
+  const { jobs } = parse(read('.github/workflows/release.yml')) as Readonly<{ jobs: Jobs }>
+  t.deepEqual(
+    jobs['publish']?.needs?.flatMap((name) => jobs[name]?.uses ?? []),
+    ['./.github/workflows/ci.yml', './.github/workflows/long.yml'],
+  )
 })
 
 test("the GitLab files of the page match GitLab's schema", async (t) => {
