@@ -150,6 +150,14 @@ test('no environment variable switches tests on or off', (t) => {
   t.deepEqual(found, [])
 })
 
+test('property tests take their seed from HSMLAB_SEED', (t) => {
+  const hasOwnSeed = /\bseed: \d.*\bnumRuns\b|\bnumRuns\b.*\bseed: \d|^  \{ seed: [\d_]+ \},$/m
+  t.deepEqual(
+    testSources.filter((path) => hasOwnSeed.test(read(path))),
+    [],
+  )
+})
+
 test('every test is in a file that npm run test:all or npm run test:long runs', (t) => {
   const declaresTests = /^import \w+.* from 'ava'$/m
   const withoutTypes = (path: string): string => read(path).replaceAll(/^import type .*$/gm, '')

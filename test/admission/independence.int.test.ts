@@ -1,5 +1,6 @@
 import test, { type ExecutionContext } from 'ava'
 import { seededRandom } from '@hsmlab/ports/memory'
+import { SEED } from '@hsmlab/ports/seed'
 import { withAwsCli } from '../aws-api/with-aws-cli.ts'
 import { hsmsOf, succeeds } from '../support/cluster.ts'
 import { type Instance, startInstance } from '../support/instance.ts'
@@ -15,7 +16,6 @@ import {
   type Settings,
 } from './programs.ts'
 
-const SEED = Number(process.env['HSMLAB_PROGRAMS_SEED'] ?? 55)
 const PROGRAMS = 24
 
 /** `enforcing` has three HSMs and enforces mTLS. `small` has one HSM, so its programs need a switch to generate a token key. */
@@ -87,7 +87,7 @@ test.serial('programs with random settings get the same results alone and togeth
   const cases = generateCases(clusters, listener, replaced?.eniIp ?? '')
   const compare = (results: ReadonlyArray<ReadonlyArray<string>>, how: string): void => {
     const actual = cases.map(({ settings }, i) => ({ settings, expected: results[i] }))
-    t.deepEqual(actual, cases, `${how}, with HSMLAB_PROGRAMS_SEED=${SEED}`)
+    t.deepEqual(actual, cases, `${how}, with HSMLAB_SEED=${SEED}`)
   }
 
   const alone: Array<ReadonlyArray<string>> = []

@@ -5,13 +5,13 @@ import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
 import type { Action, AllActions, CheckResult, UserHistory } from '@hsmlab/audit'
 import { seededRandom } from '@hsmlab/ports/memory'
+import { SEED } from '@hsmlab/ports/seed'
 import { checkedClient } from '../kms/clients.ts'
 import { historyOf } from '../support/audit/key-history.ts'
 import { ADMIN, type CliLogin, type Instance, startInstance } from '../support/instance.ts'
 
 /** Several users do random things. The test keeps its own list of them, and every audit view must agree with it. */
 
-const SEED = 1
 const STEPS = 36
 const USERS = ['alice', 'bob', 'carol']
 const ROOT = 'arn:aws:iam::000000000000:root'

@@ -7,6 +7,7 @@ import { type RepairSummary, type RepairReport, storedLogs } from '@hsmlab/insta
 import type { InstanceStatus } from '@hsmlab/protocol/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { policy } from '@hsmlab/aws-front/testing'
+import { SEED } from '@hsmlab/ports/seed'
 import { dataOf, type Home, makeHome, type Running, up, USER1 } from '../support/instance.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
 import { until } from '../support/until.ts'
@@ -19,7 +20,7 @@ import { right } from './fixture.ts'
  * - `losesHead`: the head files are removed too.
  * - `hasSnapshots`: the services start from snapshots, and do not read the older records at once.
  */
-export type Case = Damage & Readonly<{ seed: string; losesHead?: boolean; hasSnapshots?: boolean }>
+export type Case = Damage & Readonly<{ losesHead?: boolean; hasSnapshots?: boolean }>
 
 const RUNS = ['first', 'second', 'third']
 const ZONE = 'us-east-1b'
@@ -181,8 +182,7 @@ const runCase = async (t: ExecutionContext, template: Template, each: Case): Pro
   const intact = new Map<string, ReadonlyArray<boolean>>()
   for (const [log, records] of template.records) {
     const folder = join(home.data, log)
-    if (each.file !== 'snapshot' || withSnapshot.includes(log))
-      await damage(folder, each, drawFrom(`${each.seed} ${log}`))
+    if (each.file !== 'snapshot' || withSnapshot.includes(log)) await damage(folder, each, drawFrom(`${SEED} ${log}`))
     if (losesHead) await rm(join(folder, 'head'), { force: true })
     intact.set(log, await intactIn(folder, records))
   }
@@ -257,9 +257,9 @@ export const repairMatrix = (test: TestFn, cases: ReadonlyArray<Case>): void => 
     for (const end of ends.toReversed()) await end()
   })
   for (const each of cases) {
-    const { file, harm, losesHead, hasSnapshots, seed } = each
+    const { file, harm, losesHead, hasSnapshots } = each
     const more = `${losesHead ? ', without head files' : ''}${hasSnapshots ? ', under snapshots' : ''}`
-    const title = `${file}, ${harm}${more} (seed ${seed}): repair keeps the intact records of every log, and counts the others`
+    const title = `${file}, ${harm}${more} (seed ${SEED}): repair keeps the intact records of every log, and counts the others`
     test.serial(title, (t) => runCase(t, template, each))
   }
 }

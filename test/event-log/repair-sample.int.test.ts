@@ -3,7 +3,7 @@ import { repairMatrix } from './repair-matrix.ts'
 
 // `repair-matrix.long.ts` has all cases.
 repairMatrix(test, [
-  { file: 'oldest table', harm: 'truncate', seed: '1' },
-  { file: 'CURRENT', harm: 'remove', seed: '1' },
-  { file: 'write-ahead log', harm: 'zero a range', losesHead: true, seed: '1' },
+  { file: 'oldest table', harm: 'truncate' },
+  { file: 'CURRENT', harm: 'remove' },
+  { file: 'write-ahead log', harm: 'zero a range', losesHead: true },
 ])

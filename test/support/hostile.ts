@@ -1,6 +1,6 @@
-import { randomBytes, randomInt } from 'node:crypto'
 import { createConnection } from 'node:net'
 import { setTimeout as after } from 'node:timers/promises'
+import { randomBytes, randomInt } from './seeded.ts'
 
 /** How long a misbehaving client waits for a response or a disconnect. */
 const LISTEN_MILLIS = 300
@@ -41,7 +41,7 @@ const p11Call = (number: number, signature: string, values: Buffer): Buffer =>
 /** Malformed streams. In p11-kit's protocol, the first byte is the protocol version. */
 export const hostileP11Streams = (): ReadonlyArray<readonly [string, ReadonlyArray<Uint8Array>]> => {
   const hello = Buffer.of(randomInt(256))
-  const random = Array.from({ length: 12 }, () => randomBytes(randomInt(1, 5000)))
+  const random = Array.from({ length: 12 }, () => randomBytes(1 + randomInt(5000)))
   const halfFrame = p11Frame(17, randomBytes(100), 1000)
   return [
     ['nothing', []],

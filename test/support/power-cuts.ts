@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
+import { randomInt } from './seeded.ts'
 import { agreement, succeeds } from './cluster.ts'
 import type { LoopDisk } from './loop-disk.ts'
 import { until } from './until.ts'
@@ -57,7 +58,7 @@ export const cutPowerAgainAndAgain = async (
       () => Promise.resolve(acknowledged.length),
       (count) => count >= wanted,
     )
-    await new Promise((resolve) => setTimeout(resolve, Math.random() * LATER_MILLIS_MAX))
+    await new Promise((resolve) => setTimeout(resolve, randomInt(LATER_MILLIS_MAX)))
     await instance.kill()
     isOver = true
     // Checks that the cut really discards unsynced data.

@@ -227,5 +227,5 @@ testProp(
     t.deepEqual(new Map(await entriesIn(written)), new Map([...expected].toSorted(([a], [b]) => a - b)))
     right(await written.close()())
   },
-  { seed: 1, numRuns: 25 },
+  { numRuns: 25 },
 )

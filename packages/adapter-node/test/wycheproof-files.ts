@@ -1,16 +1,17 @@
-import { randomInt } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import type { WycheproofFile, WycheproofShare } from '@hsmlab/crypto/contract'
 
-/** The file in the folder that HSMLAB_VECTORS names; `undefined` when it is unset or has no such file. */
+/** Reads from a clone of Wycheproof, or from compressed copies, in the folder HSMLAB_VECTORS. Returns `undefined` if that is unset. */
 export const readWycheproof = (name: string): WycheproofFile | undefined => {
   const folder = process.env['HSMLAB_VECTORS']
   if (folder === undefined) return undefined
+  const inClone = join(folder, 'testvectors_v1', `${name}_test.json`)
+  if (existsSync(inClone)) return JSON.parse(readFileSync(inClone, 'utf8')) as WycheproofFile
   const path = join(folder, 'wycheproof', `${name}_test.json.gz`)
-  return existsSync(path) ? (JSON.parse(gunzipSync(readFileSync(path)).toString('utf8')) as WycheproofFile) : undefined
+  return JSON.parse(gunzipSync(readFileSync(path)).toString('utf8')) as WycheproofFile
 }
 
-/** For `npm test`: each run picks a random eighth of the vectors. A failure names its vector. */
-export const drawnShare = (): WycheproofShare => ({ oneIn: 8, from: randomInt(8) })
+/** The eighth of the vectors that `HSMLAB_SEED` selects. A failure names its vector. */
+export const drawnShare = (): WycheproofShare => ({ oneIn: 8, from: Number(process.env['HSMLAB_SEED'] ?? 1) % 8 })

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { findAbove } from '@hsmlab/adapter-node/local'
 import { execute, ownProgram, requireProgram } from '@hsmlab/ports/programs'
+import { SEED } from '@hsmlab/ports/seed'
 import { withOtherKey } from '../src/file-format.ts'
 
 const native = findAbove(import.meta.url, 'native')
@@ -21,7 +22,7 @@ test('randomly written files read back correctly and can be decrypted without th
   const args = ['-std=c11', '-Wall', '-Wextra', '-Werror', ...SANITIZERS, '-o', program, source, ...sources, '-ldl']
   await execute(cc, args)
   const key = Uint8Array.from({ length: 64 }, (_none, index) => index)
-  for (let seed = 1; seed <= SEEDS; seed += 1) {
+  for (let seed = SEED; seed < SEED + SEEDS; seed += 1) {
     const data = join(folder, String(seed))
     await mkdir(join(data, 'base'), { recursive: true })
     await execute(program, [data, String(seed)])

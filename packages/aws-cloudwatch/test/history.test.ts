@@ -35,7 +35,7 @@ test('a repeated value is read as one data point per minute', (t) => {
       [...expected],
     )
   })
-  fc.assert(property, { seed: 1, numRuns: 300 })
+  fc.assert(property, { numRuns: 300 })
 })
 
 test('a constant gauge is stored as one point, which expiry trims at its start', (t) => {

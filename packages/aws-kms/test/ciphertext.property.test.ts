@@ -3,7 +3,6 @@ import { concatBytes } from '@noble/hashes/utils.js'
 import { headBytesOf, readCiphertext } from '../src/crypto/ciphertext.ts'
 import { contextBytes } from '../src/crypto/encryption-context.ts'
 
-const SEED = { seed: 20_261_224 }
 const hex = (digits: number): fc.Arbitrary<string> =>
   fc
     .array(fc.constantFrom(...'0123456789abcdef'), { minLength: digits, maxLength: digits })
@@ -19,26 +18,16 @@ const head = fc.record({
 })
 const bytes = fc.uint8Array({ minLength: 28, maxLength: 200 })
 
-testProp(
-  'the header of a ciphertext identifies its key and key material',
-  [head, bytes],
-  (t, wanted, sealed) => {
-    const found = readCiphertext(concatBytes(headBytesOf(wanted), sealed))
-    t.deepEqual(found?.head, wanted)
-    t.deepEqual(found && Uint8Array.from(found.sealed), sealed)
-  },
-  SEED,
-)
+testProp('the header of a ciphertext identifies its key and key material', [head, bytes], (t, wanted, sealed) => {
+  const found = readCiphertext(concatBytes(headBytesOf(wanted), sealed))
+  t.deepEqual(found?.head, wanted)
+  t.deepEqual(found && Uint8Array.from(found.sealed), sealed)
+})
 
-testProp(
-  'parsing arbitrary bytes as a ciphertext never throws',
-  [fc.uint8Array({ maxLength: 100 })],
-  (t, blob) => {
-    const found = readCiphertext(blob)
-    t.true(found === undefined || blob[0] === 1)
-  },
-  SEED,
-)
+testProp('parsing arbitrary bytes as a ciphertext never throws', [fc.uint8Array({ maxLength: 100 })], (t, blob) => {
+  const found = readCiphertext(blob)
+  t.true(found === undefined || blob[0] === 1)
+})
 
 const context = fc.dictionary(
   fc.string({ unit: 'binary', maxLength: 5 }),
@@ -46,23 +35,13 @@ const context = fc.dictionary(
   { maxKeys: 5 },
 )
 
-testProp(
-  'different encryption contexts have different encodings',
-  [context, context],
-  (t, one, other) => {
-    const sorted = (all: Readonly<Record<string, string>>): string =>
-      JSON.stringify(Object.entries(all).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-    const isSame = Buffer.from(contextBytes(one)).equals(Buffer.from(contextBytes(other)))
-    t.is(isSame, sorted(one) === sorted(other))
-  },
-  SEED,
-)
+testProp('different encryption contexts have different encodings', [context, context], (t, one, other) => {
+  const sorted = (all: Readonly<Record<string, string>>): string =>
+    JSON.stringify(Object.entries(all).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+  const isSame = Buffer.from(contextBytes(one)).equals(Buffer.from(contextBytes(other)))
+  t.is(isSame, sorted(one) === sorted(other))
+})
 
-testProp(
-  'the encoding of an encryption context ignores the order of its pairs',
-  [context],
-  (t, pairs) => {
-    t.deepEqual(contextBytes(Object.fromEntries(Object.entries(pairs).toReversed())), contextBytes(pairs))
-  },
-  SEED,
-)
+testProp('the encoding of an encryption context ignores the order of its pairs', [context], (t, pairs) => {
+  t.deepEqual(contextBytes(Object.fromEntries(Object.entries(pairs).toReversed())), contextBytes(pairs))
+})

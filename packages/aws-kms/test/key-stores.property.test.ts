@@ -11,7 +11,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { KMS } from '../src/definition.ts'
 import type { CallAws } from '../src/stores/customer-cluster.ts'
 
-const SEED = { seed: 20_261_224, numRuns: 60 }
+const RUNS = { numRuns: 60 }
 
 /** Faults of the cluster while KMS connects, and the error code that DescribeCustomKeyStores then returns. */
 const TROUBLE = {
@@ -224,7 +224,7 @@ testProp(
     }
     await close()
   },
-  SEED,
+  RUNS,
 )
 
 const UNAVAILABLE = awsError('Unavailable', 'EC2 is unavailable.', 503)

@@ -16,7 +16,6 @@ const names = fc
   .filter((name) => name.trim() !== '' || !name.includes('\n'))
 const RUNS = {
   includeErrorInReport: true,
-  seed: 25,
   numRuns: 40,
   examples: [['report '], [' tmp'], ['two\nlines'], ["it's"], ['a\rb']] as Array<[string]>,
 }

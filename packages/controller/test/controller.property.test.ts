@@ -79,5 +79,5 @@ testProp(
     t.is(new Set(lanes).size, lanes.length)
     await lab.close()
   },
-  { numRuns: 10, seed: 1_330_720_637 },
+  { numRuns: 10 },
 )

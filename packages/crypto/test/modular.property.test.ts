@@ -12,5 +12,5 @@ testProp(
     t.is((value * inverse) % prime, 1n)
     t.true(inverse < prime)
   },
-  { seed: 256, numRuns: 1000 },
+  { numRuns: 1000 },
 )

@@ -97,7 +97,7 @@ testProp(
       }
     }
   },
-  { seed: 40, numRuns: 8 },
+  { numRuns: 8 },
 )
 
 test('after kill -9 the folder is accepted, and an earlier copy is refused although no change was reported', async (t) => {

@@ -1,6 +1,7 @@
 import test from 'ava'
 import { CKA, CKM } from '@hsmlab/pkcs11'
 import { execute, requireProgram } from '@hsmlab/ports/programs'
+import { SEED } from '@hsmlab/ports/seed'
 import { openTokenServer } from './support/house.ts'
 import { compile, requireModule, sources } from './support/native.ts'
 import { startProgram } from './support/script.ts'
@@ -12,7 +13,7 @@ test('no response causes an invalid memory access in the module', async (t) => {
   if (requireModule(t) === undefined) return
   const linked = sources.filter((path) => !path.endsWith('/address.c'))
   const fuzz = await compile('fuzz-answers', ...SANITIZERS, ...linked)
-  const { stdout } = await execute(fuzz, [String(FUZZ_SECONDS)])
+  const { stdout } = await execute(fuzz, [FUZZ_SECONDS, SEED].map(String))
   t.regex(stdout, /^seed \d+\n\d+ inputs\n$/)
   t.log(stdout.trim().replace('\n', ', '))
 })

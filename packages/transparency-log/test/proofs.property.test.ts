@@ -14,7 +14,7 @@ import {
 } from '../src/index.ts'
 import type { TreeHead } from '../src/verify-proof.ts'
 
-const SEEDED = { seed: 9162, numRuns: 150 }
+const RUNS = { numRuns: 150 }
 
 const sha256 = (bytes: Uint8Array): Uint8Array => createHash('sha256').update(bytes).digest()
 const entries = Array.from({ length: 1200 }, (_, index) => Buffer.from(`record ${index}`))
@@ -42,7 +42,7 @@ testProp(
     t.false(isIncluded(sha256, leafOf(index), index, headAt(size), [...proof, leafOf(0)]))
     if (proof.length > 0) t.false(isIncluded(sha256, leafOf(index), index, headAt(size), altered(proof, index)))
   },
-  SEEDED,
+  RUNS,
 )
 
 testProp(
@@ -55,7 +55,7 @@ testProp(
     t.false(isConsistent(sha256, rewritten, headAt(newer), proof))
     if (proof.length > 0) t.false(isConsistent(sha256, headAt(older), headAt(newer), altered(proof, older)))
   },
-  SEEDED,
+  RUNS,
 )
 
 testProp(
@@ -74,7 +74,7 @@ testProp(
     const bundles = [...whole].filter(([path]) => path.startsWith('tile/entries/'))
     t.is(bundles.flatMap(([, content]) => entriesOf(content) ?? []).length, newer)
   },
-  { ...SEEDED, numRuns: 15 },
+  { ...RUNS, numRuns: 15 },
 )
 
 testProp(
@@ -85,5 +85,5 @@ testProp(
     const proof = inclusionProofText({ index: 1, hashes: [leafOf(1)], extra: leafOf(0), checkpoint: noise })
     t.true(E.isLeft(parseProof(proof)))
   },
-  SEEDED,
+  RUNS,
 )

@@ -1,4 +1,4 @@
-import { randomBytes, randomInt } from 'node:crypto'
+import { randomBytes, randomInt } from '../seeded.ts'
 
 /** The largest message that a NATS server takes by default, without its headers. */
 const SIZE_MAX = 1_000_000
@@ -7,7 +7,7 @@ const SIZE_MAX = 1_000_000
 export const flipped = (data: Buffer): Buffer => {
   const copy = Buffer.from(data)
   const at = randomInt(Math.max(copy.length, 1))
-  if (copy.length > 0) copy[at] = (copy[at] ?? 0) ^ randomInt(1, 256)
+  if (copy.length > 0) copy[at] = (copy[at] ?? 0) ^ (1 + randomInt(255))
   return copy
 }
 

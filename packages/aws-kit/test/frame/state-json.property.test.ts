@@ -34,7 +34,7 @@ testProp(
   (t, state) => {
     t.deepEqual(described(reviveState(JSON.parse(stringifyState(state)))), described(state))
   },
-  { seed: 27, numRuns: 300 },
+  { numRuns: 300 },
 )
 
 test('a value that would not survive a round trip is refused', (t) => {

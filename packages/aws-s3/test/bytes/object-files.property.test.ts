@@ -57,7 +57,7 @@ testProp(
     // `deepEqual` is slow for large buffers.
     t.is(Buffer.compare(await read(objects, pieces, from, to, keys), whole.slice(from, to)), 0)
   },
-  { seed: 20_261_224, numRuns: 20 },
+  { numRuns: 20 },
 )
 
 test('reordered chunks, chunks of another file and truncated files are rejected', async (t) => {

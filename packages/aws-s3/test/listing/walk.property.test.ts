@@ -3,7 +3,7 @@ import { sortedMap } from '@hsmlab/aws-kit'
 import { walk } from '../../src/listing/walk.ts'
 import { inByteOrder } from '../../src/state/key-order.ts'
 
-const SEED = { seed: 20_261_224, numRuns: 300 }
+const RUNS = { numRuns: 300 }
 
 /** Short keys from a small alphabet share many prefixes. Characters above U+FFFF sort before U+FFEE in UTF-16, and after it in UTF-8. */
 const key = fc.array(fc.constantFrom('a', 'b', '/', '//', '..', 'é', '\uffee', '😀'), { minLength: 1, maxLength: 5 })
@@ -40,7 +40,7 @@ testProp(
     const lines = found.map((one) => ('key' in one ? `key ${one.key}` : `prefix ${one.commonPrefix}`))
     t.deepEqual(lines, listed(all, start, cut))
   },
-  SEED,
+  RUNS,
 )
 
 testProp(
@@ -58,5 +58,5 @@ testProp(
     }
     t.deepEqual(pages, listed(all, start, cut))
   },
-  SEED,
+  RUNS,
 )

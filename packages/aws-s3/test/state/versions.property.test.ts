@@ -31,5 +31,5 @@ testProp(
       t.deepEqual(versions && [...versionsAfter(versions, version.versionId ?? 'null')], list.slice(place + 1))
     }
   },
-  { seed: 20_261_226, numRuns: 200 },
+  { numRuns: 200 },
 )
