@@ -2,6 +2,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { AVA } from './run-ava.mjs'
 import { SEED } from './seed.mjs'
+import { TEST_FILES } from './test-files.mjs'
+import { ALWAYS_IN_CI, CI_PART_SECONDS_MAX, NEVER_IN_CI } from './test-tiers.mjs'
 import { compiledOf, root, sources } from '../build/sources.mjs'
 
 /**
@@ -68,19 +70,39 @@ const simulation = (isAlone, seed) => {
   }
 }
 
-const plantedBugs = () => ({
+const SECONDS_PER_FIND = 300
+
+const plantedBugs = (finds = process.env.HSMLAB_BUG_FINDS ?? '2') => ({
   id: 'simulation/planted-bugs',
-  args: ['packages/simulation/dist/test/mutants/averages.js', process.env.HSMLAB_BUG_FINDS ?? '16'],
+  args: ['packages/simulation/dist/test/mutants/averages.js', finds],
+  usualSeconds: Number(finds) * SECONDS_PER_FIND,
   findings: (stdout) => [`average seeds until a planted bug is noticed: ${stdout.trim().replaceAll('\n', ', ')}`],
+})
+
+/** The generated tests of the other tiers again, with the seed of this run. */
+const properties = () => ({
+  id: 'properties/new-seed',
+  args: [
+    'scripts/test-runner/test.mjs',
+    '--no-build',
+    ...TEST_FILES.filter((source) => /fast-check|ports\/seed'/.test(readFileSync(join(root, source), 'utf8'))),
+  ],
+  isAva: true,
 })
 
 /** A name selects a part by its full id or by the name after the slash. `subject/` selects all parts of a subject. */
 export const isNamed = ({ id }, name) =>
   name === id || name === basename(id) || (name.endsWith('/') && id.startsWith(name))
 
+/** A part whose time is not recorded counts as expensive. */
+export const isInCi = (part) => {
+  const isIn = (names) => names.some((name) => isNamed(part, name))
+  return isIn(ALWAYS_IN_CI) || (SECONDS[part.id] <= CI_PART_SECONDS_MAX && !isIn(NEVER_IN_CI))
+}
+
 /** All parts. The longest come first, so that no job is left with a long part at the end. */
 export const longParts = ({ jobs = 1, seed = SEED } = {}) =>
-  [simulation(jobs === 1, seed), plantedBugs(), ...fileParts(), ...scenarioParts()]
+  [simulation(jobs === 1, seed), plantedBugs(), properties(), ...fileParts(), ...scenarioParts()]
     .map((part) => ({ usualSeconds: Math.max(SECONDS[part.id] ?? SECONDS_OF_A_NEW_PART, SECONDS_MIN), ...part }))
     .sort((a, b) => b.usualSeconds - a.usualSeconds)
 

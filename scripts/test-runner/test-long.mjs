@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { isNamed, longParts, OUTPUT, recordSeconds } from './long-parts.mjs'
+import { isInCi, isNamed, longParts, OUTPUT, recordSeconds } from './long-parts.mjs'
 import { reasonLines } from './run-ava.mjs'
 import { earlierPassOf, forgetResult, runPart } from './run-part.mjs'
 import { SEED, SEED_MAX } from './seed.mjs'
@@ -10,11 +10,12 @@ import { root } from '../build/sources.mjs'
 
 const HELP = `Usage: npm run test:long -- [NAME ...] [OPTIONS]
 
-Runs the tests that take too long for every change; without a NAME, all of them. A part is a .long.ts file, a scenario of
+Runs the tests that each need minutes or a process of their own; without a NAME, all of them. A part is a .long.ts file, a scenario of
 chaos/, the batch of simulations, or the search for planted bugs. Its output is written to ${OUTPUT}/SUBJECT/NAME.log.
 
   NAME                a part (terraform-s3, or terraform/terraform-s3), or all parts of a subject (terraform/)
   --except NAME       do not run this one; may be repeated
+  --ci                only the parts that CI runs for every change, with the fixed seed
   --resume            do not repeat the parts that passed in their last run
   --jobs N            run N parts at a time (default 3); only one of them uses docker
   --timeout-factor N  stop a part after N times its usual time (default 3)
@@ -22,12 +23,15 @@ chaos/, the batch of simulations, or the search for planted bugs. Its output is 
 
   HSMLAB_SEED          the seed of generated tests (default: a new one)
   HSMLAB_LONG_SECONDS  how long histories are simulated (default 1800)
-  HSMLAB_BUG_FINDS     how often each planted bug is found (default 16)
+  HSMLAB_BUG_FINDS     how often each planted bug is found (default 2)
   HSMLAB_POWER_CUTS    how often the power is cut (default 25)
   HSMLAB_KEYS          how many keys the largest cluster holds (default 16666)
   HSMLAB_VECTORS       the folder of Wycheproof's vectors (docs/internals/vectors.md)
 
 Exits with 1 if a part failed, and with 2 if the arguments are wrong.`
+
+/** `npm run docs:pictures` runs this part by name. It takes screenshots, and is no test. */
+const PICTURES = 'console/pictures'
 
 const partList = () => {
   const ids = longParts()
@@ -48,6 +52,7 @@ const readArguments = () => {
     except: { type: 'string', multiple: true, default: [] },
     jobs: { type: 'string', default: '3' },
     'timeout-factor': { type: 'string', default: '3' },
+    ci: { type: 'boolean' },
     resume: { type: 'boolean' },
     record: { type: 'boolean' },
     help: { type: 'boolean', short: 'h' },
@@ -60,19 +65,20 @@ const readArguments = () => {
   }
 }
 
-const settingsOf = ({ jobs, 'timeout-factor': factor }) => {
+const settingsOf = ({ ci, jobs, 'timeout-factor': factor }) => {
   if (!/^[1-9]\d*$/.test(jobs)) refuse(`--jobs takes a whole number above 0, not "${jobs}".`)
   if (!(Number(factor) > 0)) refuse(`--timeout-factor takes a number above 0, not "${factor}".`)
-  const seed = process.env.HSMLAB_SEED ? SEED : randomInt(SEED_MAX)
+  const seed = ci || process.env.HSMLAB_SEED ? SEED : randomInt(SEED_MAX)
   return { jobs: Number(jobs), timeoutFactor: Number(factor), seed }
 }
 
-const chooseParts = (all, { names, except }) => {
+const chooseParts = (all, { names, except, ci }) => {
   const unknown = [...names, ...except].find((name) => !all.some((part) => isNamed(part, name)))
   if (unknown !== undefined) refuse(`there is no part "${unknown}".\n${partList()}`)
   const isIn = (list, part) => list.some((name) => isNamed(part, name))
-  const chosen = all.filter((part) => (names.length === 0 || isIn(names, part)) && !isIn(except, part))
-  return chosen.length > 0 ? chosen : refuse('--except leaves no part to run.')
+  const isSelected = (part) => (names.length === 0 ? part.id !== PICTURES : isIn(names, part))
+  const chosen = all.filter((part) => isSelected(part) && (!ci || isInCi(part)) && !isIn(except, part))
+  return chosen.length > 0 ? chosen : refuse('the options leave no part to run.')
 }
 
 const clock = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`

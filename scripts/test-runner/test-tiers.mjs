@@ -1,7 +1,24 @@
-/** What `npm test` runs (docs/decisions/0034-tests-run-in-tiers.md). `npm run test:rest` runs all other files. */
+/** What `npm test` and CI run (docs/decisions/0034-tests-run-in-tiers.md). `npm run test:rest` runs all other `.test.ts` files. */
 
 /** The budget of `npm test` with the test tools installed. Each run reports its time against it. */
 export const BUDGET_PROCESSOR_SECONDS = 300
+
+/** The long parts that CI runs at any cost: the README, the start pages, the scenarios, and one part each of Terraform and Compose. */
+export const ALWAYS_IN_CI = [
+  'start-pages',
+  'from-git',
+  'install/release',
+  'kits/vitest',
+  'chaos/',
+  'terraform-kms',
+  'compose-start',
+]
+
+/** CI also runs every long part whose time in long-seconds.json is at most this. Choose it so that `.ci/run` takes under 50 minutes. */
+export const CI_PART_SECONDS_MAX = 30
+
+/** These parts need `install-test-tools --long`, or their result depends on a registry's newest packages. */
+export const NEVER_IN_CI = ['applications/', 'windows/', 'newest-sdk']
 
 /** The files of test/ that `npm test` runs: the main job with real clients, and the checks of the repository. */
 export const MAIN_END_TO_END = [

@@ -51,7 +51,7 @@ test('restic backs up to a bucket and restores from it, and its data cannot be r
     applications: ['restic'],
     tools: ['aws'],
     checks: `
-$ PACK=$(restic list packs --no-lock | head -n 1)${needsHsms(`${AWS} s3 cp s3://backups/shop/data/\${PACK:0:2}/$PACK pack`)}
+$ PACK=$(restic list packs --no-lock | head -n 1)${needsHsms(`${AWS} s3api get-object --bucket backups --key shop/data/\${PACK:0:2}/$PACK pack`)}
 $ echo "$PACK  pack" | sha256sum --check
 pack: OK`,
   }))

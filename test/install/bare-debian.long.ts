@@ -7,7 +7,7 @@ import test, { type ExecutionContext } from 'ava'
 import { NPM, type Program } from '@hsmlab/ports/programs'
 import { finding } from '../support/findings.ts'
 import { until } from '../support/until.ts'
-import { root as repository } from '../support/repository.ts'
+import { read, root as repository } from '../support/repository.ts'
 import { launch, run } from '../support/run.ts'
 import { hasTools, inTrixie, optionalTool, toolOf } from '../support/tools.ts'
 
@@ -54,7 +54,7 @@ const installNode = async (debian: string): Promise<void> => {
   symlinkSync('../lib/node_modules/npm/bin/npx-cli.js', join(debian, 'usr/bin/npx'))
 }
 
-test('npm ci, npm start and npm test work on a bare Debian as the README describes', async (t) => {
+test('npm ci, npm start, the first search and npm test work on a bare Debian as the README describes', async (t) => {
   t.timeout(7_200_000)
   if (optionalTool(t, 'root') === undefined || !hasTools(t, 'debootstrap', 'git', 'unshare')) return
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-debian-'))
@@ -91,6 +91,12 @@ test('npm ci, npm start and npm test work on a bare Debian as the README describ
   )
   await succeeds(t, there('node_modules/.bin/hsmlab down'))
   await succeeds(t, instance)
-  const tested = await succeeds(t, there('npm ci && npm test'))
+  const [search] = /(?<=^\$ )hsmlab chaos explore .*buggy.*/m.exec(read('README.md')) ?? []
+  const found = await there(`PATH=/mnt/node_modules/.bin:$PATH && cd examples/data-key && ${search}`).ended
+  t.is(found.status, 1, found.text)
+  t.regex(found.text, /rank 1, data loss/)
+  // Only the tests that start programs can depend on what is installed.
+  const files = "test $(git grep -l ports/programs -- '*.test.ts')"
+  const tested = await succeeds(t, there(`npm test -- --tier quick ${files}`))
   finding(t, `a Debian without a C compiler: ${/^\d+ passed, .*/m.exec(tested)?.[0] ?? 'no test passed'}`)
 })

@@ -11,7 +11,7 @@ import { hasTools, toolOf } from '../support/tools.ts'
 import { makeFolder, NODE_EXTRA_CA_CERTS } from './installed.ts'
 
 test('installing from git shows progress on the terminal, and the manual explains every warning', async (t) => {
-  if (!hasTools(t, 'script', 'git', 'cc')) return
+  if (!hasTools(t, 'script', 'git', 'cc', 'javac', 'aarch64-linux-gnu-gcc')) return
   const cwd = await makeFolder(t)
   await writeFile(join(cwd, 'package.json'), '{}')
   // Child processes inherit the log level of `npm run --silent`.
@@ -20,14 +20,20 @@ test('installing from git shows progress on the terminal, and the manual explain
     NODE_EXTRA_CA_CERTS,
     TERM: 'xterm',
     npm_config_loglevel: 'notice',
-    FROM: `git+file://${root}`,
+    npm_config_prefer_offline: 'true',
   }
-  const typed = ['-qefc', 'npm install --save-dev --prefer-offline "$FROM"', '/dev/null']
+  const commands = [...read('docs/start/install.md').matchAll(/^\$ (.*)/gm)].map(([, command]) => command)
+  const script = commands
+    .join(' && ')
+    .replace(/git\+https:\S+/, `'git+file://${root}'`)
+    .replace('up --detach', '$& --port 0')
+  const typed = ['-qefc', script, '/dev/null']
   const { status, text } = await run(toolOf(t, 'script'), typed, { cwd, env, millisMax: 1_800_000 })
   const screen = stripVTControlCharacters(text)
   t.is(status, 0, screen)
   t.regex(screen, /hsmlab: building from git.*hsmlab: compiling TypeScript.*hsmlab: bundling.*hsmlab: built\./s)
   t.regex(screen, /hsmlab: compiling libhsmlab_pkcs11\.so/)
+  t.regex(screen, /is ready.*ACTIVE.*stopped/is)
   // Ignores the registry's deprecation warnings.
   const topics = [...screen.matchAll(/npm warn (?!deprecated)(\S+)/g)].map(([, topic = '']) => topic)
   for (const topic of new Set(topics))
@@ -37,5 +43,17 @@ test('installing from git shows progress on the terminal, and the manual explain
   const hsmlab = ownProgram(join(cwd, 'node_modules/.bin/hsmlab'))
   const used = await run(hsmlab, ['run', '--', 'sh', '-c', 'test -f "$HSMLAB_PKCS11_MODULE"'], { cwd })
   t.is(used.status, 0, used.text)
-  t.true(existsSync(join(cwd, 'node_modules/hsmlab/packages/testing/dist/types/index.d.ts')))
+  const packed = [
+    'testing/dist/types/index.d.ts',
+    'jce-provider/dist/cloudhsm-jce.jar',
+    'jce-provider/dist/hsmlab-junit.jar',
+    ...['x64', 'arm64'].flatMap((processor) => [
+      `pkcs11-module/dist/ready-made/linux-${processor}/libcloudhsm_openssl_provider.so`,
+      `adapter-postgres/dist/ready-made/linux-${processor}/libhsmlab_postgres.so`,
+    ]),
+  ]
+  t.deepEqual(
+    packed.filter((path) => !existsSync(join(cwd, 'node_modules/hsmlab/packages', path))),
+    [],
+  )
 })

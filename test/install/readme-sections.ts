@@ -1,4 +1,4 @@
-/** The README's demonstrations. The search takes too long for every change, so readme.long.ts runs it. */
+/** The README's demonstrations. start-pages.long.ts runs the search. */
 export const SEARCH = 'Find a bug that loses a key'
 export const ZONE_AND_AUDIT = ['Lose a zone', 'See who used a key']
 

@@ -3,7 +3,7 @@ import test from 'ava'
 import { followSection } from '../support/page.ts'
 import { systemPrograms } from '../support/pkcs11.ts'
 import { startInstance } from '../support/instance.ts'
-import { read } from '../support/repository.ts'
+import { filesUnder, read } from '../support/repository.ts'
 import { findTool } from '../support/tools.ts'
 import { INCIDENTS, SEARCH, VARYING, ZONE_AND_AUDIT } from './readme-sections.ts'
 
@@ -22,12 +22,29 @@ test.serial('the commands of docs/guides/clusters.md create a cluster that gener
 })
 
 test('every section of the README that has commands is run by a test', (t) => {
-  // bare-debian.long.ts runs the commands above the first section.
+  // CI and start-pages.long.ts run the commands above the first section.
   const [, ...sections] = read('README.md').split('\n## ')
   t.deepEqual(
     sections.filter((section) => section.includes('```')).map((section) => section.split('\n')[0]),
     [SEARCH, INCIDENTS, ...ZONE_AND_AUDIT],
   )
+})
+
+/** The test files that type the commands of each start page. */
+const START_PAGES = {
+  'docs/start/audit.md': ['test/audit/key-history.int.test.ts'],
+  'docs/start/client.md': ['test/install/start-pages.long.ts'],
+  'docs/start/explore.md': ['test/install/start-pages.long.ts'],
+  'docs/start/install.md': ['test/install/from-git.long.ts', 'test/install/release.long.ts'],
+  'docs/start/own-program.md': ['test/install/start-pages.long.ts'],
+  'docs/start/testing.md': ['test/kits/vitest.long.ts'],
+}
+
+test('every start page is run by a test', (t) => {
+  t.deepEqual(filesUnder('docs/start').toSorted(), Object.keys(START_PAGES))
+  for (const [page, files] of Object.entries(START_PAGES)) {
+    for (const file of files) t.true(read(file).includes(`'${page}'`), `${file} does not read ${page}`)
+  }
 })
 
 test.serial("the README's keys survive a lost zone, and it mentions every warning of pkcs11-tool", async (t) => {

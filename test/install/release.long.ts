@@ -1,60 +1,26 @@
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
-import { copyFile, cp, mkdir, symlink, writeFile } from 'node:fs/promises'
-import { basename, delimiter, dirname, join } from 'node:path'
-import test, { type ExecutionContext } from 'ava'
-import { NODE, NPM } from '@hsmlab/ports/programs'
-import { closeWine } from '@hsmlab/ports/wine'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { cp, mkdir } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
+import test from 'ava'
+import { NODE, SH } from '@hsmlab/ports/programs'
 import { finding } from '../support/findings.ts'
-import { root } from '../support/repository.ts'
+import { read, root } from '../support/repository.ts'
 import { type CommandResult, run } from '../support/run.ts'
 import { sharedOwner } from '../support/shared-instance.ts'
-import { findTool, hasTools, optionalTool, requireTool, type ToolName, toolOf } from '../support/tools.ts'
-import { onWindows } from '../support/windows.ts'
+import { hasTools, requireTool } from '../support/tools.ts'
 import { installGlobally, installInProject, makeFolder } from './installed.ts'
+import { pathWith, requireRelease, tourOnLinux } from './release-setup.ts'
 
-/** Installs the output of `npm run release` on each system that can run or be emulated on this machine. */
+/** Installs the output of `npm run release` on Linux. test/windows/installation.long.ts does so under Wine. */
 
 /** Includes 0.9 MB for the pictures of the manual. */
 const BYTES_MAX = 5_600_000
-const TOUR = join(root, 'scripts/release/tour.mjs')
-const PASSED = /^tour: all steps have passed$/m
-
-type Release = Readonly<{ tarball: string; checksumFile: string; bytes: number }>
 
 const owner = sharedOwner(test)
-test.after.always(closeWine)
-
-let made: Promise<Release> | undefined
-
-const make = async (zig: string): Promise<Release> => {
-  const env = { ...process.env, PATH: [process.env['PATH'], dirname(zig)].join(delimiter) }
-  const args = ['run', '--silent', 'release', '--', '--json', '--out', await makeFolder(owner)]
-  const { status, stdout, text } = await run(NPM, args, { cwd: root, env, millisMax: 1_800_000 })
-  if (status !== 0) throw new Error(text)
-  return JSON.parse(stdout.toString()) as Release
-}
-
-const requireRelease = async (t: ExecutionContext): Promise<Release | undefined> => {
-  const zig = optionalTool(t, 'zig')
-  if (zig === undefined || !hasTools(t, 'cc', 'x86_64-w64-mingw32-gcc', 'javac', 'git')) return undefined
-  return (made ??= make(zig))
-}
-
-/** The folder in which npm is installed. */
-const npmFolder = (): string => dirname(dirname(realpathSync(findTool('npm') ?? '')))
-
-/** Returns a PATH with Node, npm, a shell and these tools, but no compiler. */
-const pathWith = async (t: ExecutionContext, ...tools: ReadonlyArray<ToolName>): Promise<string> => {
-  const folder = await makeFolder(t)
-  for (const path of [process.execPath, '/bin/sh', ...['npm' as const, ...tools].map((name) => findTool(name) ?? '')]) {
-    await symlink(path, join(folder, basename(path)))
-  }
-  return folder
-}
 
 test('a release has its checksum, the libraries for all systems, and a manual whose links work', async (t) => {
-  const release = await requireRelease(t)
+  const release = await requireRelease(t, owner)
   if (release === undefined) return
   const { tarball, checksumFile, bytes } = release
   t.true(bytes < BYTES_MAX, `${bytes} bytes`)
@@ -92,58 +58,31 @@ test('a release has its checksum, the libraries for all systems, and a manual wh
   t.is((await done(NODE, '--input-type=module', '--eval', suite)).stdout.toString(), 'ACTIVE\n')
 })
 
+test('the commands of the start page check and install a release', async (t) => {
+  const release = await requireRelease(t, owner)
+  if (release === undefined) return
+  const cwd = await makeFolder(t)
+  await cp(dirname(release.tarball), cwd, { recursive: true })
+  const [, commands = 'false'] = /^```sh\n(.*?)^```/ms.exec(read('docs/start/install.md')) ?? []
+  const { status, text } = await run(SH, ['-ec', `npm init --yes\n${commands}node_modules/.bin/hsmlab --version`], {
+    cwd,
+  })
+  t.is(status, 0, text)
+})
+
 test('a release can be installed globally', async (t) => {
-  const release = await requireRelease(t)
+  const release = await requireRelease(t, owner)
   if (release === undefined) return
   const { done } = await installGlobally(t, release.tarball)
   t.regex((await done('hsmlab', 'run', '--', 'hsmlab', 'status')).text, /ACTIVE/)
 })
 
-const tourOnLinux = async (t: ExecutionContext, PATH: string, ...args: ReadonlyArray<string>): Promise<string> => {
-  // The new home folder has no npm cache.
-  const env = { PATH, HOME: await makeFolder(t) }
-  const { status, text } = await run(NODE, [TOUR, ...args], { env, millisMax: 900_000 })
-  t.is(status, 0, text)
-  t.regex(text, PASSED)
-  return text
-}
-
 test("a release installs without a compiler, the registry or warnings, and the README's tour works", async (t) => {
-  const release = await requireRelease(t)
+  const release = await requireRelease(t, owner)
   if (release === undefined || !hasTools(t, 'pkcs11-tool', 'openssl')) return
   const text = await tourOnLinux(t, await pathWith(t, 'pkcs11-tool', 'openssl'), release.tarball)
   t.notRegex(text, /npm warn/)
   finding(t, `a release of ${release.bytes} bytes is ${/installed in .*/.exec(text)?.[0]}`)
-})
-
-test('the tour works in PowerShell', async (t) => {
-  const release = await requireRelease(t)
-  const pwsh = optionalTool(t, 'pwsh')
-  if (release === undefined || pwsh === undefined || !hasTools(t, 'pkcs11-tool', 'openssl')) return
-  const path = [await pathWith(t), dirname(pwsh), process.env['PATH']].join(delimiter)
-  await tourOnLinux(t, path, release.tarball, '--shell', 'pwsh')
-})
-
-test("npm for Windows installs a release, and the tour works in cmd with npm's batch files", async (t) => {
-  const release = await requireRelease(t)
-  const jdk = optionalTool(t, 'JDK for Windows')
-  const windows = await onWindows(t)
-  if (release === undefined || jdk === undefined || windows === undefined) return
-  const { wine } = windows
-  // Uses the layout of Node's Windows installer.
-  const node = join(wine.driveC, 'Program Files/nodejs')
-  await cp(npmFolder(), join(node, 'node_modules/npm'), { recursive: true })
-  await copyFile(join(npmFolder(), 'bin/npm.cmd'), join(node, 'npm.cmd'))
-  await copyFile(toolOf(t, 'Node for Windows'), join(node, 'node.exe'))
-  // npm's batch files jump to a missing label to suppress the Ctrl-C prompt. Wine 8's cmd exits at that jump.
-  const shims = join(node, 'node_modules/npm/node_modules/cmd-shim/lib/index.js')
-  await writeFile(shims, readFileSync(shims, 'utf8').replace(/endLocal & goto .* %COMSPEC% & /, ''))
-  const env = { WINEPATH: [node, jdk].map(wine.path).join(';') }
-  const args = [wine.path(TOUR), wine.path(release.tarball), '--signer', 'keytool']
-  const { status, text } = await wine.start(join(node, 'node.exe'), args, { env }).ended
-  t.is(status, 0, text)
-  t.regex(text, PASSED)
-  finding(t, `under Wine a release is ${/installed in .*/.exec(text)?.[0]}`)
 })
 
 test("building a release fails with the compiler's name if a compiler is missing", async (t) => {

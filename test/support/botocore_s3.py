@@ -1,4 +1,4 @@
-"""Clients of S3 as boto3 makes them, and what calls came to. The AWS CLI brings the same library under another name."""
+"""Clients of S3 as boto3 makes them, and what calls came to."""
 from botocore import session
 from botocore.config import Config
 from botocore.exceptions import ClientError

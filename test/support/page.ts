@@ -88,7 +88,7 @@ export type PageOptions = Readonly<{
 }>
 
 /** A section of a page, from its heading to the next heading of the same level. */
-const sectionOf = (page: string, heading: string): string => {
+export const sectionOf = (page: string, heading: string): string => {
   const begin = page.indexOf(`\n## ${heading}\n`)
   const end = page.indexOf('\n## ', begin + 1)
   return begin < 0 ? '' : page.slice(begin, end < 0 ? undefined : end)
@@ -114,9 +114,10 @@ export const followSection = (
 export const followPage = (t: ExecutionContext, instance: Instance, name: string, options: PageOptions = {}) =>
   followText(t, instance, name, read(join('docs/integrations', `${name}.md`)), options)
 
-const followText = async (
+/** Like `followPage`, for any Markdown text. */
+export const followText = async (
   t: ExecutionContext,
-  { data, env }: Instance,
+  { data, env }: Pick<Instance, 'data' | 'env'>,
   name: string,
   text: string,
   {

@@ -214,6 +214,7 @@ const finders = {
 /** Commands that are found on the PATH by their name. */
 const COMMANDS = [
   'aapt',
+  'aarch64-linux-gnu-gcc',
   'apksigner',
   'bash',
   'certutil',
