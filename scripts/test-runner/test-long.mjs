@@ -83,26 +83,26 @@ const chooseParts = (all, { names, except, ci }) => {
 
 const clock = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`
 
-/** Two Docker daemons with their containers starve each other, so parts that need Docker run one at a time. */
+/** This part keeps all cores busy on purpose, so other parts would exceed their time beside it. */
+const runsAlone = ({ id }) => id === 'compose/busy-machine'
+
 const runAll = async (parts, settings) => {
-  const waiting = [...parts]
   const results = []
-  let isDockerInUse = false
-  const job = async () => {
-    for (;;) {
-      const index = waiting.findIndex(({ usesDocker }) => !(usesDocker && isDockerInUse))
-      // All remaining parts need Docker, and the job that is using Docker will run them.
-      if (index === -1) return
-      const [part] = waiting.splice(index, 1)
-      if (part.usesDocker) isDockerInUse = true
-      const result = await runPart(part, settings)
-      results.push(result)
-      const progress = `${results.length}/${parts.length}`.padStart(7)
-      console.log(`${progress}  ${result.verdict.padEnd(8)} ${clock(result.seconds).padStart(6)}  ${part.id}`)
-      if (part.usesDocker) isDockerInUse = false
-    }
+  const run = async (part) => {
+    const result = await runPart(part, settings)
+    results.push(result)
+    const progress = `${results.length}/${parts.length}`.padStart(7)
+    console.log(`${progress}  ${result.verdict.padEnd(8)} ${clock(result.seconds).padStart(6)}  ${part.id}`)
+  }
+  const shared = parts.filter((part) => !runsAlone(part))
+  const waiting = shared.filter(({ usesDocker }) => !usesDocker)
+  const job = async (_, index) => {
+    // Two Docker daemons with their containers starve each other, so the first job runs all parts that need one.
+    if (index === 0) for (const part of shared.filter(({ usesDocker }) => usesDocker)) await run(part)
+    while (waiting.length > 0) await run(waiting.shift())
   }
   await Promise.all(Array.from({ length: Math.min(settings.jobs, parts.length) }, job))
+  for (const part of parts.filter(runsAlone)) await run(part)
   return results
 }
 
