@@ -21,7 +21,8 @@ export const sdkFor = (t: ExecutionContext, endpoint: string) => {
   process.env['AWS_SDK_JS_SUPPRESS_MAINTENANCE_MODE_MESSAGE'] = '1'
   const sdk = createRequire(import.meta.url)(path) as Sdk
   return (
-    service: 'EC2' | 'EBS' | 'KMS' | 'S3' | 'IAM' | 'CloudTrail' | 'CloudWatch' | 'CloudWatchLogs',
+    service:
+      'EC2' | 'EBS' | 'KMS' | 'S3' | 'IAM' | 'CloudTrail' | 'CloudWatch' | 'CloudWatchLogs' | 'CloudHSMV2' | 'RAM',
     key: Key = DEFAULT_KEY,
     region = 'us-east-1',
   ): Ask => {

@@ -21,11 +21,13 @@ const ENCRYPTED_ZEROS = '55111846895b256d841d22f632eb36ff2cd7d7d32d7f2242c2ca946
 const DELETED_KEY = '0x000042e3f2000006'
 const LABELS = ['away', 'released-aes', 'released-ec', 'released-ec', 'released-rsa', 'released-rsa']
 const LABELS_SINCE_4 = ['released-4-ec', 'released-4-ec', 'released-4-rsa', 'released-4-rsa']
+const LABELS_SINCE_5 = ['released-5-ec', 'released-5-ec', 'released-5-kek', 'released-5-read']
 export const USERS: Readonly<Record<string, ReadonlyArray<string>>> = {
   '0.1.0': ['admin', 'app_user', 'auditor2', 'user1'],
   '0.2.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
   '0.3.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
   '0.4.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'user1'],
+  '0.5.0': ['admin', 'app_user', 'auditor2', 'kmsuser', 'released5', 'user1'],
 }
 
 type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
@@ -34,7 +36,7 @@ type Users = Readonly<{ users: ReadonlyArray<Readonly<{ username: string }>> }>
 type Pair = Readonly<{ id: string; mechanism: string; publicKey: string }>
 
 const labelsIn = (release: string): ReadonlyArray<string> =>
-  release < '0.4.0' ? LABELS : [...LABELS, ...LABELS_SINCE_4].toSorted()
+  [...LABELS, ...(release < '0.4.0' ? [] : LABELS_SINCE_4), ...(release < '0.5.0' ? [] : LABELS_SINCE_5)].toSorted()
 
 export const unpacked = async (t: ExecutionContext, release: string): Promise<Home> => {
   const home = await makeHome(t)
@@ -154,6 +156,7 @@ export const opensWhole = async (t: ExecutionContext, release: string, args: Arg
   await instance.kill()
   await up(t, home, ...args)
   t.deepEqual((await labelsOf(home)).toSorted(), [...labelsIn(release), 'later'].toSorted())
-  await replayGivesTheLiveState(t, home)
+  // 0.5.0 replaced three HSMs, whose logs remain.
+  await replayGivesTheLiveState(t, home, release < '0.5.0' ? 3 : 6)
   await auditIsComplete(t, home)
 }

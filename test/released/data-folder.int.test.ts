@@ -23,7 +23,7 @@ const startsWhole = async (t: ExecutionContext, instance: Instance, release: str
   await succeeds(t, instance, 'audit', 'verify')
 }
 
-for (const release of ['0.3.0', '0.4.0']) {
+for (const release of ['0.3.0', '0.4.0', '0.5.0']) {
   const args = ['--from', savedState(release)]
 
   test.serial(`the saved state of ${release} starts in a permanent folder with all its data and history`, async (t) => {

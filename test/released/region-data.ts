@@ -24,7 +24,7 @@ type Stored = Readonly<{
   trail: string
   snapshot: Readonly<{ id: string; block: number; sha256: string }>
 }> &
-  Partial<StoredSince3>
+  Partial<StoredSince3 & StoredSince5>
 
 /** Data in the logs that 0.3.0 added: IAM, CloudWatch, log groups and key usage. */
 type StoredSince3 = Readonly<{
@@ -34,6 +34,19 @@ type StoredSince3 = Readonly<{
   keyPair: Readonly<{ name: string; fingerprint: string }>
   /** The release used the key `before` this time. Later uses are those of the tests. */
   uses: Readonly<{ key: string; before: string; program: string }>
+}>
+
+/** Data that 0.5.0 added: replaced HSMs, a resource share, and more kinds of audit records. */
+type StoredSince5 = Readonly<{
+  /** The address of each HSM, by its id. */
+  hsms: Readonly<Record<string, string>>
+  share: string
+  /** Arguments of `hsmlab`, and texts that the output must contain. */
+  prints: ReadonlyArray<Readonly<{ command: ReadonlyArray<string>; texts: ReadonlyArray<string> }>>
+}>
+
+type ClusterList = Readonly<{
+  Clusters: ReadonlyArray<Readonly<{ Hsms: ReadonlyArray<Readonly<{ HsmId: string; EniIp: string }>> }>>
 }>
 
 type Instance = Home & Pick<Running, 'ready'>
@@ -123,11 +136,36 @@ const laterLogsAreIntact = async (t: ExecutionContext, instance: Instance, store
   })
 }
 
+const hsmsAndShareAreIntact = async (t: ExecutionContext, endpoint: string, { hsms, share }: Stored): Promise<void> => {
+  if (hsms === undefined || share === undefined) return
+  const sdk = sdkFor(t, endpoint)
+  if (sdk === undefined) return
+  const { Clusters } = await sdk('CloudHSMV2')<ClusterList>('describeClusters')
+  t.deepEqual(Object.fromEntries(Clusters.flatMap(({ Hsms }) => Hsms).map(({ HsmId, EniIp }) => [HsmId, EniIp])), hsms)
+  t.like(await sdk('RAM')('getResourceShares', { resourceOwner: 'SELF', resourceShareArns: [share] }), {
+    resourceShares: [{ featureSet: 'STANDARD' }],
+  })
+}
+
+const auditViewsAreIntact = async (t: ExecutionContext, { hsmlab }: Home, { prints = [] }: Stored): Promise<void> => {
+  for (const { command, texts } of prints) {
+    const { status, stdout, text } = await hsmlab(...command)
+    t.is(status, 0, text)
+    t.deepEqual(
+      texts.filter((expected) => !stdout.includes(expected)),
+      [],
+      text,
+    )
+  }
+}
+
 /** Asserts that the instance has everything that `<release>.json` lists. */
 export const regionDataIsIntact = async (t: ExecutionContext, instance: Instance, release: string): Promise<void> => {
   const stored = JSON.parse(read(`test/released/${release}.json`)) as Stored
   const { endpoint } = instance.ready
   await laterLogsAreIntact(t, instance, stored)
+  await hsmsAndShareAreIntact(t, endpoint, stored)
+  await auditViewsAreIntact(t, instance, stored)
   await kmsKeysWork(t, endpoint, stored)
   await objectsAreIntact(t, endpoint, stored)
   await snapshotIsIntact(t, endpoint, stored)

@@ -30,10 +30,10 @@ export const labelsOf = async ({ cloudhsmCli }: Home): Promise<ReadonlyArray<str
     ({ attributes }) => attributes.label,
   )
 
-export const replayGivesTheLiveState = async (t: ExecutionContext, { asked }: Home): Promise<void> => {
+export const replayGivesTheLiveState = async (t: ExecutionContext, { asked }: Home, hsmLogs = 3): Promise<void> => {
   const { same, compared, logs } = await asked<VerifyOutput>('replay', '--verify')
   t.true(same && compared)
-  t.is(logs.filter(({ log }) => log.startsWith('hsm-')).length, 3)
+  t.is(logs.filter(({ log }) => log.startsWith('hsm-')).length, hsmLogs)
 }
 
 /** The audit sink has every record that the HSMs signed, unaltered. */
