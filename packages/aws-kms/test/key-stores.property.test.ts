@@ -5,6 +5,7 @@ import { openService } from '@hsmlab/aws-kit'
 import type { Application, ClusterClient } from '@hsmlab/client'
 import { RSA_FIXTURES } from '@hsmlab/crypto/noble'
 import { quickEngine } from '@hsmlab/crypto/testing'
+import type { Mechanism } from '@hsmlab/pkcs11'
 import type { Clock } from '@hsmlab/ports'
 import { memoryDisk, memoryLogger, seededRandom } from '@hsmlab/ports/memory'
 import * as E from 'fp-ts/lib/Either.js'
@@ -61,6 +62,10 @@ const awsIn =
     return E.right(answers[operation] ?? {})
   }
 
+const NONCE = new Uint8Array(12)
+const backingKey = quickEngine({ random: seededRandom('backing key') }).aesGcm(new Uint8Array(32))
+const aadOf = ({ parameter }: Mechanism): Uint8Array => (parameter._tag === 'gcm' ? parameter.aad : new Uint8Array(0))
+
 /** A stub HSM client that behaves like a cluster with this fault. */
 const clientIn = (trouble: Trouble): ClusterClient => {
   let isLoggedIn = false
@@ -81,6 +86,12 @@ const clientIn = (trouble: Trouble): ClusterClient => {
     loggedIn: () => (isLoggedIn ? user : undefined),
     changePassword: async () => E.right(undefined),
     generateKey: async () => E.right({ handle: 1 }),
+    encrypt: async (_handle: number, mechanism: Mechanism, plaintext: Uint8Array) =>
+      E.right(Uint8Array.of(...NONCE, ...backingKey.seal(NONCE, aadOf(mechanism), plaintext))),
+    decrypt: async (_handle: number, mechanism: Mechanism, sealed: Uint8Array) =>
+      E.fromNullable({ _tag: 'CKR_ENCRYPTED_DATA_INVALID' })(
+        backingKey.open(NONCE, aadOf(mechanism), sealed.subarray(NONCE.length)),
+      ),
     close: async () => undefined,
   }
   return {
@@ -240,7 +251,7 @@ const connected = async () => {
     await kms.ask('DisconnectCustomKeyStore', named)
     return kms.settledStore()
   }
-  return { ...kms, disconnect }
+  return { ...kms, named, disconnect }
 }
 
 test('a disconnect fails while EC2 is unavailable, and a second one deletes the security group', async (t) => {
@@ -276,4 +287,19 @@ test('CreateCustomKeyStore reports an invalid configuration for a missing securi
   t.is(await ask('CreateCustomKeyStore', CREATE), 'CloudHsmClusterInvalidConfigurationException')
   errors.set('DescribeSecurityGroups', UNAVAILABLE)
   t.is(await ask('CreateCustomKeyStore', CREATE), 'Unavailable')
+})
+
+test('a key in a key store decrypts only with the encryption context of the ciphertext', async (t) => {
+  const { ask, named, close } = await connected()
+  t.teardown(close)
+  const { KeyMetadata } = (await ask('CreateKey', { Origin: 'AWS_CLOUDHSM', ...named })) as {
+    KeyMetadata: { Arn: string }
+  }
+  const Plaintext = Uint8Array.of(1, 2, 3)
+  const request = { KeyId: KeyMetadata.Arn, Plaintext, EncryptionContext: { tenant: 'a', table: 'orders' } }
+  const { CiphertextBlob } = (await ask('Encrypt', request)) as { CiphertextBlob: Uint8Array }
+  const decrypt = (EncryptionContext?: object) => ask('Decrypt', { CiphertextBlob, EncryptionContext })
+  t.like(await decrypt({ table: 'orders', tenant: 'a' }), { Plaintext })
+  for (const context of [undefined, { tenant: 'a' }, { tenant: 'b', table: 'orders' }])
+    t.is(await decrypt(context), 'InvalidCiphertextException')
 })
