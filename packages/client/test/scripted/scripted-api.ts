@@ -1,5 +1,5 @@
 import type { Primitives } from '@hsmlab/crypto'
-import type { KeyRecord, Tombstone } from '@hsmlab/domain/hsm'
+import type { KeyRecord, MtlsPolicy, Tombstone } from '@hsmlab/domain/hsm'
 import { CKR, type CkrName } from '@hsmlab/pkcs11'
 import type { Bus, Clock, Random } from '@hsmlab/ports'
 import {
@@ -59,6 +59,8 @@ export interface ScriptedHsm {
   membership: SignedMembership
   membershipVersion: number
   serving: boolean
+  /** At the level `cluster`, the HSM refuses a handshake unless the client certificate contains the text of an anchor. */
+  mtls: MtlsPolicy
   staticKeySigner: (statement: Uint8Array) => Uint8Array
   /** The HSM keeps running, but is disconnected in both directions. */
   cut: boolean

@@ -9,6 +9,8 @@ import { keySyncDelay } from '../../src/key-sync-delay.ts'
 import { callHold } from '../../src/call-hold.ts'
 import { connectCluster } from '../../src/connect-cluster.ts'
 import type { Application, ClusterSettings } from '../../src/api.ts'
+import { openCallTracker } from '../../src/calls/open-call-tracker.ts'
+import type { UseCounter } from '../../src/use-counter.ts'
 import { type LossRates, lossyBus } from './lossy-bus.ts'
 import type { ScriptedHsm, SharedByHsms } from './scripted-api.ts'
 import { scriptedHsm } from './scripted-hsm.ts'
@@ -22,6 +24,8 @@ export type ScriptedClusterOptions = Readonly<{
   seed?: number
   settings?: Partial<ClusterSettings>
   network?: LossRates
+  uses?: UseCounter
+  tracksCalls?: boolean
   /** The bus has `afterInput`, as NATS does. */
   gathers?: boolean
   /** Applies to the applications that `loggedIn` opens. */
@@ -40,6 +44,8 @@ export const scriptedCluster = ({
   prepare,
   onSeal,
   network,
+  uses,
+  tracksCalls = false,
   gathers = false,
   strict,
 }: ScriptedClusterOptions = {}) => {
@@ -103,8 +109,9 @@ export const scriptedCluster = ({
   const env = { bus: { ...bus, afterInput }, clock, random, logger, engine: watched, certificates: toyVerifier(engine) }
   const hold = callHold(clock)
   const syncDelay = keySyncDelay(clock)
+  const tracker = openCallTracker(env)
   const client = connectCluster(
-    { ...env, hold, keySyncDelay: syncDelay },
+    { ...env, hold, uses, keySyncDelay: syncDelay, callTracker: tracksCalls ? tracker.callTracker : undefined },
     {
       servers: members.slice(0, 1).map(({ eniIp }) => eniIp),
       hsmCaCertificate: CA,
@@ -156,6 +163,7 @@ export const scriptedCluster = ({
     env,
     hold,
     syncDelay,
+    tracker,
     client,
     hsms,
     memberAt,

@@ -41,6 +41,8 @@ import {
 } from './scripted-api.ts'
 import { scriptedRecord, scriptedTombstone } from './scripted-keys.ts'
 
+export type { ScriptedHsm }
+
 const NOTHING = new Uint8Array(0)
 /** The number of handles in one reply to `findKeys`. */
 const FIND_HANDLES = 300
@@ -82,6 +84,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     membership,
     membershipVersion: 1,
     serving: true,
+    mtls: { level: 'none', anchors: [] },
     staticKeySigner: shared.signByCluster,
     cut: false,
     deaf: false,
@@ -119,15 +122,20 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
     )
   }
 
+  const listenerIdentity = () => ({ certificates: `listener of ${clusterId}`, mtls: hsm.mtls })
+
   const shake = async (message: Uint8Array): Promise<Uint8Array> => {
     if (hsm.cut) return never
     const prologue = utf8Bytes(channelPrologue(clusterId, member.hsmId))
     const noise = handshake(engine, { pattern: 'NK', role: 'responder', prologue, staticKey })
-    noise.read(message.subarray(PROXY_ID_SIZE))
-    const answer = noise.write(NOTHING)
+    const proof = utf8Text(noise.read(message.subarray(PROXY_ID_SIZE)) ?? NOTHING) ?? ''
+    const isTrusted =
+      hsm.mtls.level === 'none' || hsm.mtls.anchors.some(({ certificate }) => proof.includes(certificate))
+    const answer = noise.write(isTrusted ? NOTHING : utf8Bytes(canonicalJson(listenerIdentity())))
     const result = noise.result()
     if (answer === undefined || result === undefined) return NOTHING
     const header = random.bytes(CHANNEL_ID_SIZE)
+    if (!isTrusted) return Uint8Array.of(...header, ...answer)
     const replyTo = subjects.proxyFrames(bytesToHex(message.subarray(0, PROXY_ID_SIZE)), member.availabilityZone)
     channels.set(bytesToHex(header), {
       cipher: channel(engine, result),
@@ -166,6 +174,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
         if (wasIdle || from.isIdle) replies.push(heartbeat())
         continue
       }
+      if (requestId === 0) continue
       const name = operationOf(operation)?.name ?? 'unknown'
       // The bodies that carry passwords are wiped by the sender and by the receiver.
       const request = { requestId, operation, session, body: body.slice() }
@@ -208,6 +217,7 @@ export const scriptedHsm = (shared: SharedByHsms, member: Member, membership: Si
       sessions.set(session, { channel: channelId, user: undefined, keys: new Map() })
       return respond('openSession', { session })
     }
+    if (name === 'certifyDoor') return respond('certifyDoor', listenerIdentity())
     if (name === 'membership') return respond('membership', hsm.membership)
     const session = sessions.get(number)
     if (session === undefined || session.channel !== channelId) return refuse('CKR_SESSION_HANDLE_INVALID')
