@@ -1,6 +1,7 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { createHash, createHmac } from 'node:crypto'
+import type { KeyHandle } from '@hsmlab/domain'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { payloadOf, recordKey } from '@hsmlab/event-store'
 import { rejection } from '@hsmlab/pkcs11'
@@ -284,4 +285,95 @@ test('a log that does not say since when it has requests gets that record once',
     (await eventsOf(await open())).map(({ type }) => type),
     ['CountingBegan', 'KeyUsed', 'UsesLost', 'RecordingBegan'],
   )
+})
+
+test('the limits of refusals and misses spare repeated ones, and start again after each write', async (t) => {
+  const uses = await machine().open(true)
+  const attempt = (handle: number): void => {
+    uses.counter.record(WHO, { operation: 'delete', handle }, rejection('CKR_ACTION_PROHIBITED', 'No.'))
+    uses.counter.missesOf(WHO)('sign', { handle: handle as KeyHandle })
+  }
+  attempt(1)
+  for (let handle = 1; handle <= Math.max(REFUSALS_PER_USER_MAX, MISSES_PER_USER_MAX); handle += 1) attempt(handle)
+  attempt(1)
+  await uses.flush()
+  attempt(1000)
+  await uses.flush()
+  const events = await eventsOf(uses)
+  const countsFor = (handle: number) =>
+    events.flatMap((event) => ('handle' in event && event.handle === handle ? [event.count] : []))
+  t.deepEqual(
+    [countsFor(1), countsFor(1000)],
+    [
+      [3, 3],
+      [1, 1],
+    ],
+  )
+  t.false(events.some((event) => 'isExcess' in event))
+})
+
+test('each cluster, program, operation and return code has a count of its own', async (t) => {
+  const uses = await machine().open(true)
+  for (const who of [WHO, { ...WHO, clusterId: 'other' }, { ...WHO, program: 'other' }]) {
+    const count = uses.counter.of(who)
+    for (const operation of ['sign', 'verify', 'encrypt', 'decrypt', 'wrap', 'unwrap', 'derive'] as const) {
+      count(operation, 1, rejection('CKR_DATA_INVALID', 'No.'))
+      for (const handle of [1, 2]) count(operation, handle, undefined)
+      count(operation, 1, rejection('CKR_DEVICE_ERROR', 'No.'))
+      uses.counter.missesOf(who)(operation, { attributes: { CKA_ID: toBase64(Uint8Array.of(1)) } })
+    }
+  }
+  uses.counter.missesOf(WHO)('find', { attributes: { ...labelled('visible').attributes, CKA_CLASS: 'CKO_PUBLIC_KEY' } })
+  await uses.flush()
+  t.deepEqual(
+    (await eventsOf(uses)).slice(1).map((event) => 'count' in event && event.count),
+    Array.from({ length: 3 * 7 * 5 }, () => 1),
+  )
+})
+
+test('a repeated request is written without a flush, with its times and a subject of limited length', async (t) => {
+  const { clock, open } = machine()
+  const firstMicros = clock.wallMicros()
+  const uses = await open(true)
+  for (const millis of [100, DUE_MILLIS]) {
+    uses.counter.record(WHO, { operation: 'share', subject: 'x'.repeat(1000) }, undefined)
+    await clock.advance(millis)
+  }
+  t.like((await eventsOf(uses))[1], {
+    count: 2,
+    firstMicros,
+    lastMicros: firstMicros + 100_000,
+    subject: 'x'.repeat(200),
+  })
+})
+
+test('the period of a loss reaches from the last intact minute before it to the first intact record after it', async (t) => {
+  const { clock, open, removeRecords } = machine()
+  const start = clock.wallMicros()
+  const before = await open(true)
+  for (let minute = 0; minute < 7; minute += 1) {
+    before.counter.of(WHO)('sign', 7, undefined)
+    await clock.advance(60_000)
+  }
+  await before.close()
+  await removeRecords(3, 5)
+  const uses = await open()
+  t.like((await eventsOf(uses)).at(-1), {
+    records: 2,
+    fromMicros: start + MINUTE_MICROS,
+    toMicros: start + 5 * MINUTE_MICROS + DUE_MILLIS * 1000,
+  })
+  t.regex(uses.problems()[0]?.message ?? '', /between \S+00:01:00\S+ and \S+00:05:02/)
+})
+
+test('a locked log is not repaired, and gets the waiting counts when it is free', async (t) => {
+  const { clock, open } = machine()
+  const holder = await open(true)
+  const uses = await open()
+  uses.counter.of(WHO)('sign', 7, undefined)
+  await clock.advance(2 * DUE_MILLIS)
+  t.like(uses.problems(), [{ kind: 'not-writable' }])
+  await holder.close()
+  await clock.advance(DUE_MILLIS)
+  t.deepEqual([(await countsOf(uses)).length, uses.problems()], [1, []])
 })
