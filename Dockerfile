@@ -18,8 +18,7 @@ RUN if [ ! -d node_modules ]; then \
       fi; \
       npm ci && npm run prepare && npm prune --omit=dev; \
     fi
-# What runs is bundled; only the native part of classic-level is looked up at run time. Of the PKCS#11 modules the one is taken
-# that loads in other containers too, where there is one.
+# What runs is bundled; only the native part of classic-level is looked up at run time.
 RUN mkdir -p /app/bin /app/packages/cli/dist \
     && cp -R package.json chaos node_modules /app/ \
     && cp -R README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE NOTICE docs examples /app/ \
@@ -31,10 +30,8 @@ RUN mkdir -p /app/bin /app/packages/cli/dist \
     && for name in hsmlab cloudhsm-cli configure-cli configure-pkcs11 configure-jce configure-dyn configure-openssl-provider; do \
          ln -s "../packages/cli/bin/$name.mjs" "/app/bin/$name"; \
        done \
-    && for library in pkcs11-module/dist/libhsmlab_pkcs11.so adapter-postgres/dist/libhsmlab_postgres.so; do \
-         dist="packages/${library%/*}" && mkdir -p "/app/$dist" \
-         && if [ -e "$dist/ready-made/linux-$(node -p process.arch)/${library##*/}" ]; then cp -R "$dist/ready-made" "/app/$dist/"; \
-            elif [ -e "packages/$library" ]; then cp "packages/$library" "/app/$dist/"; fi; \
+    && for dist in packages/pkcs11-module/dist packages/adapter-postgres/dist; do \
+         mkdir -p "/app/$dist" && for library in "$dist"/*.so; do [ ! -e "$library" ] || cp "$library" "/app/$dist/"; done; \
        done
 
 # The client, for the images of programs: COPY --from=hsmlab /opt/cloudhsm /opt/cloudhsm

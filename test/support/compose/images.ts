@@ -121,8 +121,8 @@ export const builtContext = (): string => {
   for (const path of filesUnder('examples')) if (!path.startsWith('examples/compose/')) take(path)
   for (const path of ['package.json', 'bin', 'dist/bundle']) take(join('packages/cli', path))
   take('packages/pkcs11-module/native/include')
-  const modules = ['ready-made', 'libhsmlab_pkcs11.so'].map((name) => join('packages/pkcs11-module/dist', name))
-  for (const module of modules) if (existsSync(join(root, module))) take(module)
+  const dist = 'packages/pkcs11-module/dist'
+  for (const name of readdirSync(join(root, dist))) if (name.endsWith('.so')) take(join(dist, name))
   for (const service of readdirSync(join(root, 'services'))) take(join('services', service, 'dist/bundle'))
   for (const name of runtimePackages()) take(join('node_modules', name))
   return withStrictModes(folder)
