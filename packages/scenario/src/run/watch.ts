@@ -51,13 +51,17 @@ export const watch = (
   signal: AbortSignal,
 ): Watch => {
   const observations: Observation[] = []
+  let lastComplete: Observation | undefined
   const look = async (): Promise<void> => {
     const status = await instance.status()
     if (E.isLeft(status)) return
     seen(status.right)
     const observation = observationOf(now(), status.right)
-    for (const event of changes(observations.at(-1), observation)) emit(event)
     observations.push(observation)
+    // Without the controller, the status lists no HSMs. That does not mean that they have left.
+    if (status.right.controllerAway === true) return
+    for (const event of changes(lastComplete, observation)) emit(event)
+    lastComplete = observation
   }
   const loop = async (): Promise<void> => {
     while (!signal.aborted) {

@@ -30,3 +30,23 @@ test('the last observation includes an HSM that became ACTIVE just before the ru
     ['CREATE_IN_PROGRESS', 'ACTIVE'],
   )
 })
+
+test('no HSM leaves or joins the cluster because the controller is unreachable', async (t) => {
+  const withHsm = (state: string) => ({ clusters: [{ hsms: [{ hsmId: 'hsm-a', state }] }] })
+  const statuses = [withHsm('ACTIVE'), { controllerAway: true, clusters: [] }, withHsm('DEGRADED')]
+  const end = new AbortController()
+  const status = async () => {
+    if (statuses.length === 2) end.abort()
+    return E.right(statuses.shift())
+  }
+  const texts: string[] = []
+  const instance = { status } as unknown as RunningInstance
+  await watch(
+    instance,
+    () => 0,
+    ({ text }) => void texts.push(text),
+    () => undefined,
+    end.signal,
+  ).done
+  t.deepEqual(texts, ['hsm-a is DEGRADED, no longer ACTIVE'])
+})
