@@ -70,7 +70,7 @@ test('Docker injects the faults of scenarios, and they are removed on Ctrl-C or 
   await writeFile(join(cwd, 'all-at-once.yaml'), ALL_AT_ONCE)
   await writeFile(join(cwd, 'services.yaml'), SERVICES)
   const chaos = (...args: ReadonlyArray<string>): Promise<CommandResult> =>
-    run(...commandLine(containers, args), { cwd, env: containers.env })
+    run(...commandLine(containers, args), { cwd, env: containers.env, millisMax: 600_000 })
 
   t.is(await interrupt(t, containers, cwd, 'SIGINT'), 130)
   t.deepEqual(await harmsOf(containers), HEALED)

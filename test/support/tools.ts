@@ -258,7 +258,7 @@ const COMPANIONS: Partial<Record<ToolName, ReadonlyArray<ToolName>>> = {
   busybox: ['unshare', 'nsenter', 'bash'],
   'cloudhsm-jce.jar': ['jar', 'java', 'javac', 'keytool', 'jarsigner'],
   'docker-compose': ['docker', 'ldd', 'tar'],
-  dockerd: ['docker', 'ldd', 'tar', 'umount'],
+  dockerd: ['docker', 'ldd', 'tar'],
 }
 
 /** The two PKCS#11 modules. A test that passes with one must pass with the other. */

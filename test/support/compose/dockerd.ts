@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import { leaveOut, type Program, SH, spawn, spawnSync } from '@hsmlab/ports/programs'
+import { leaveOut, type Program, SH, spawn } from '@hsmlab/ports/programs'
 import { type Enter, ownNetwork } from '../own-network.ts'
 import { until } from '../until.ts'
 import { type CommandResult, run } from '../run.ts'
@@ -60,7 +60,19 @@ export const startDockerd = async (t: ExecutionContext): Promise<Docker | undefi
   const at = (name: string): string => join(folder, name)
   const host = `unix://${at('docker.sock')}`
   const places = ['--data-root', at('data'), '--exec-root', at('exec'), '--pidfile', at('pid'), '--host', host]
-  const child = spawn(...enter(toolOf(t, 'dockerd'), [...places, '--log-level', 'error']), {
+  // Under one parent group, all containers together would get only as much processor time as one busy process beside them.
+  const daemon = [
+    toolOf(t, 'dockerd'),
+    ...places,
+    '--exec-opt',
+    'native.cgroupdriver=cgroupfs',
+    '--cgroup-parent',
+    '/',
+    '--log-level',
+    'error',
+  ]
+  // The daemon's mounts disappear with its processes, also if they are killed.
+  const child = spawn(...enter(toolOf(t, 'unshare'), ['--mount', '--propagation', 'slave', ...daemon]), {
     stdio: ['ignore', 'ignore', 'pipe'],
   })
   let errors = ''
@@ -73,8 +85,6 @@ export const startDockerd = async (t: ExecutionContext): Promise<Docker | undefi
     child.kill('SIGTERM')
     await ended
     process.off('exit', killAtExit)
-    // This mount remains if a container used the host network.
-    spawnSync(toolOf(t, 'umount'), [join(folder, 'exec/netns/default')], { stdio: 'ignore' })
     await rm(folder, { recursive: true, force: true })
   })
   await until(
