@@ -11,7 +11,7 @@ import type { UseEvent } from '../src/key-uses/events.ts'
 import { type Count, type KeyUses, openKeyUses, useFacts } from '../src/key-uses/index.ts'
 import { DUE_MILLIS, OPEN_COUNTS_MAX, REASON_LENGTH_MAX, REASONS_MAX } from '../src/key-uses/open-counts.ts'
 import { MISSES_PER_USER_MAX } from '../src/key-uses/open-misses.ts'
-import { REFUSALS_PER_USER_MAX } from '../src/key-uses/open-requests.ts'
+import { openRequests, REFUSALS_PER_USER_MAX } from '../src/key-uses/open-requests.ts'
 
 const primitives = {
   sha256: (bytes: Uint8Array) => new Uint8Array(createHash('sha256').update(bytes).digest()),
@@ -376,4 +376,12 @@ test('a locked log is not repaired, and gets the waiting counts when it is free'
   await holder.close()
   await clock.advance(DUE_MILLIS)
   t.deepEqual([(await countsOf(uses)).length, uses.problems()], [1, []])
+})
+
+test('at the memory limit, a new request is dropped and a known one is still counted', (t) => {
+  const { add } = openRequests(virtualClock(), 2)
+  t.deepEqual(
+    [1, 2, 3, 1].map((handle) => add(WHO, { operation: 'read in the clear', handle }, undefined)),
+    [true, true, false, true],
+  )
 })

@@ -1,8 +1,11 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { utf8Bytes } from '@hsmlab/event-sourcing'
+import { rejection } from '@hsmlab/pkcs11'
 import { type ClientFiles, LENIENT, subject } from '@hsmlab/ports'
 import { OPERATION, subjects } from '@hsmlab/protocol'
+import { stepsOf } from '../src/calls/call-steps.ts'
+import { isProbingError } from '../src/calls/open-call-tracker.ts'
 import { openClientLog } from '../src/client-log.ts'
 import { refuse } from './scripted/scripted-api.ts'
 import { scriptedCluster } from './scripted/scripted-cluster.ts'
@@ -86,4 +89,23 @@ test('a hold takes one call to its HSM, and ends by itself unless it is renewed'
   t.true(hold.isHolding())
   await clock.advance(1)
   t.deepEqual([hold.isHolding(), hold.set([wanted.hsmId])], [false, false])
+})
+
+test('an unknown attribute counts as probing only when it is read', (t) => {
+  const unknown = rejection('CKR_ATTRIBUTE_TYPE_INVALID', 'No.')
+  t.true(isProbingError('C_GetAttributeValue', unknown))
+  t.false(isProbingError('C_GenerateKey', unknown))
+  t.false(isProbingError('C_GetAttributeValue', rejection('CKR_ATTRIBUTE_SENSITIVE', 'No.')))
+})
+
+test('the steps of a refused call show who refused it', (t) => {
+  for (const [hsmReturn, hasWaited, text] of [
+    [163, true, 'The HSMs refuse the call'],
+    [0, true, 'Works on the call, and refuses it'],
+    [0, false, 'Refuses the call. No HSM is asked'],
+  ] as const) {
+    const notes = { name: 'C_Login', startedAt: 0, isSampled: false, hasWaited }
+    const refusal = { ...rejection('CKR_PIN_INCORRECT', 'No.'), hsmReturn }
+    t.like(stepsOf({ id: '1', notes, endedAt: 1, atMicros: 0, refusal }), [{ text, toMicros: 1000 }])
+  }
 })
