@@ -100,7 +100,7 @@ export const describeStartFailure = (failure: StartFailure, dataDirectory: strin
     case 'PidFileUnavailable':
       return `${failure.path}, which says who holds the data folder, cannot be used: ${systemReason(failure.cause)}.`
     case 'InstanceKeysMissing':
-      return `The keys of this instance are missing (${failure.path}), and its HSMs are not: nothing was started.`
+      return `The keys of this instance are missing (${failure.path}), but its data is still there: nothing was started. Restore the keys from a backup, or start over with: hsmlab reset`
     case 'InstanceKeysDamaged':
       return `The keys of this instance cannot be read (${failure.path}).`
     case 'FolderUnavailable':

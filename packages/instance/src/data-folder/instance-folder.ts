@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
+import { intactHeadCell } from '@hsmlab/adapter-leveldb'
 import { type HardwareRoots, openHardwareRoots, systemClock } from '@hsmlab/adapter-node'
 import {
   instancePaths,
@@ -16,6 +17,7 @@ import {
 import type { CryptoEngine } from '@hsmlab/crypto'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
 import { parseJson } from '@hsmlab/event-sourcing'
+import { claimedHead } from '@hsmlab/event-store'
 import type { Random } from '@hsmlab/ports'
 import { LogsKept } from '@hsmlab/protocol/local'
 import { servicesIn } from '../services/index.ts'
@@ -82,6 +84,14 @@ const hasHsms = async ({ hsms }: InstancePaths): Promise<boolean> => {
   const zones = await entries(hsms)
   const found = await Promise.all(zones.map((zone) => entries(join(hsms, zone))))
   return found.some(({ length }) => length > 0)
+}
+
+/** Only AWS calls and fixtures write to these logs, so they are empty until a first start has stored its keys. */
+const LOGS_OF_REQUESTS = ['cloudtrail-events', 'kms', 's3']
+
+const hasServedRequests = async ({ regionLog }: InstancePaths): Promise<boolean> => {
+  const cells = await Promise.all(LOGS_OF_REQUESTS.map((log) => intactHeadCell(join(regionLog(log), 'head'))))
+  return cells.some((cell) => cell !== undefined && (claimedHead(cell)?.revision ?? 0) > 0)
 }
 
 const hasCredentials = async ({ root }: InstancePaths): Promise<boolean> => {
@@ -185,7 +195,8 @@ const openKeys = async (
     await keepOutOfGit(paths.root)
     if ((await entries(paths.keys)).length > 0) return await openKept(paths, drawing, zones)
     if (await hasCredentials(paths)) return E.left({ _tag: 'FolderOfService', path: paths.root })
-    if (await hasHsms(paths)) return E.left({ _tag: 'InstanceKeysMissing', path: paths.keys })
+    if ((await hasHsms(paths)) || (await hasServedRequests(paths)))
+      return E.left({ _tag: 'InstanceKeysMissing', path: paths.keys })
     const services = servicesIn(zones)
     const keys = makeInstanceKeys(drawing, services)
     return E.right({ paths, zones, services, keys, isNew: true, logsToMake: logsOf(services) })
@@ -195,7 +206,7 @@ const openKeys = async (
 }
 
 /**
- * Opens the folder of an instance, and generates its keys the first time. New zones and services are added. A folder with HSMs but without
+ * Opens the folder of an instance, and generates its keys the first time. New zones and services are added. A folder with data but without
  * keys is left unchanged.
  */
 export const openInstance = async (
