@@ -136,6 +136,7 @@ test('an instance from an older version gets a key for its TLS listener, and its
 test('a folder with HSMs but no keys is left unchanged', async (t) => {
   const { folder, open } = await lab(t)
   await mkdir(join(folder, 'hsm', 'us-east-1a', 'hsm-aaaaaaaaaaa'), { recursive: true })
+  await mkdir(join(folder, 'hsm', 'us-east-1b'))
   t.like(await open(), { left: { _tag: 'InstanceKeysMissing' } })
 })
 

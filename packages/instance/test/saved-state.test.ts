@@ -1,0 +1,135 @@
+import { chmodSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { create } from 'tar/create'
+import { clearDataFolder, isDataFolder, userFilesIn } from '../src/data-folder/data-contents.ts'
+import { FORMAT, MANIFEST_NAME } from '../src/saved-state/manifest.ts'
+import { restore } from '../src/saved-state/restore.ts'
+import { saveState } from '../src/saved-state/save.ts'
+import { type Files, filesIn, folderWith, namedFiles } from './support/folders.ts'
+import { refusedWith, right } from './support/results.ts'
+
+const STATE = namedFiles(
+  'keys/controller.json',
+  'customerCA.crt',
+  'customerCA.key',
+  'ready-made',
+  'resets.json',
+  'etc/cloudhsm-cli.cfg',
+  ...['audit', 'audit-log', 'clusters', 'controller', 'hardware', 'heads', 'hsm', 'key-uses', 'kms', 's3'].map(
+    (name) => `${name}/file`,
+  ),
+)
+const TRANSIENT = namedFiles(
+  'hsmlab.log',
+  'services/file',
+  'jetstream/file',
+  'reset-checkpoint/file',
+  'endpoint-ca/file',
+)
+const MANIFEST = { format: FORMAT, version: '1.0.0', dataDirectory: '/old' }
+
+const restoreTo = (dataDirectory: string, file: string) => restore({ file, dataDirectory, isTemporary: true })
+
+/** Packs a manifest, `files` and `more`, which may name the entries `kms` (a link) and `keys/../outside`. */
+const archiveOf = (t: ExecutionContext, files: Files, more: ReadonlyArray<string> = []): string => {
+  const all = { [MANIFEST_NAME]: JSON.stringify(MANIFEST), ...files }
+  const cwd = folderWith(t, { ...all, outside: '' })
+  symlinkSync('keys', join(cwd, 'kms'))
+  for (const name of Object.keys(all)) chmodSync(join(cwd, name), 0o700)
+  const file = join(cwd, 'archive')
+  create({ cwd, file, sync: true, gzip: true, preservePaths: true }, [...Object.keys(all), ...more])
+  return file
+}
+const KEYS = namedFiles('keys/controller.json')
+
+test('a saved state restores all state and nothing else, and only its owner can read it', async (t) => {
+  const [dataDirectory, target] = [folderWith(t, { ...STATE, ...TRANSIENT, 'notes.txt': '' }), folderWith(t)]
+  const { file } = right(await saveState({ dataDirectory, file: join(dataDirectory, 'saved') }))
+  t.is(statSync(file).mode & 0o777, 0o600)
+  t.false(readdirSync(dataDirectory).some((name) => name.startsWith('.hsmlab-save')))
+  t.is(await restoreTo(target, file), undefined)
+  t.deepEqual(filesIn(target), STATE)
+})
+
+for (const [cause, files, name, code] of [
+  ['the folder has no keys', {}, 'saved', 'NoDataFolder'],
+  ['a service is on another host', { ...KEYS, 'keys/elsewhere': 'region\n' }, 'saved', 'KeptElsewhere'],
+  ['the logs were lost with a process', { ...KEYS, 'logs-in-memory': '' }, 'saved', 'LogsLost'],
+  ['the file would replace state', KEYS, 'keys/controller.json', 'NotSaved'],
+] as const) {
+  test(`nothing is saved if ${cause}`, async (t) => {
+    const dataDirectory = folderWith(t, files)
+    t.like(await saveState({ dataDirectory, file: join(dataDirectory, name) }), refusedWith(code))
+    t.deepEqual(filesIn(dataDirectory), files)
+  })
+}
+
+test('a restore refuses a folder with any state, and accepts one with other files', async (t) => {
+  const [file, used] = [archiveOf(t, KEYS), namedFiles('notes.txt', 's3/file')]
+  const target = folderWith(t, used)
+  t.like(await restoreTo(target, file), { code: 'DataFolderNotEmpty' })
+  t.deepEqual(filesIn(target), used)
+  t.is(await restoreTo(folderWith(t, namedFiles('notes.txt', 'restore.draft/left')), file), undefined)
+})
+
+test("a restore moves the clients' paths into the new folder, and creates no executable file", async (t) => {
+  const [target, name] = [folderWith(t), 'etc/cloudhsm-cli.cfg']
+  t.is(
+    await restoreTo(target, archiveOf(t, { ...KEYS, [name]: JSON.stringify(['/old/ca', '/older/ca', '/any/ca']) })),
+    undefined,
+  )
+  t.is(filesIn(target)[name], JSON.stringify([join(target, 'ca'), '/older/ca', '/any/ca']))
+  t.is(statSync(join(target, name)).mode & 0o777, 0o600)
+})
+
+for (const [defect, files, more, message] of [
+  ['no keys', namedFiles('s3/file'), [], /no keys/],
+  [
+    'a newer format',
+    { ...KEYS, [MANIFEST_NAME]: JSON.stringify({ ...MANIFEST, format: FORMAT + 1 }) },
+    [],
+    /newer hsmlab/,
+  ],
+  ['an invalid manifest', { ...KEYS, [MANIFEST_NAME]: '{}' }, [], /not a file of hsmlab/],
+  ['an unknown entry', { ...KEYS, unknown: '' }, [], /not data of this version/],
+  ['oversized settings', { ...KEYS, 'etc/a.cfg': ' '.repeat(2 ** 20 + 1) }, [], /larger than/],
+  ['a link', KEYS, ['kms'], /is a link/],
+  ['a path through a parent folder', KEYS, ['keys/../outside'], /leads out/],
+] as const) {
+  test(`a saved state with ${defect} is refused, and the folder stays empty`, async (t) => {
+    const target = folderWith(t)
+    t.regex((await restoreTo(target, archiveOf(t, files, more)))?.message ?? '', message)
+    t.deepEqual(readdirSync(target), [])
+  })
+}
+
+test('a saved state without its last bytes is refused', async (t) => {
+  const file = archiveOf(t, KEYS)
+  writeFileSync(file, readFileSync(file).subarray(0, -4))
+  t.like(await restoreTo(folderWith(t), file), { code: 'SavedStateUnusable' })
+})
+
+test("clearing a data folder removes hsmlab's files, and keeps the user's files with similar names", async (t) => {
+  const kept = namedFiles(
+    '.gitignore',
+    'pid',
+    'nats/ca',
+    'etc/app.cfg',
+    'log',
+    'my-customerCA.key',
+    'customerCA.key.bak',
+    'keys2/file',
+  )
+  const root = folderWith(t, {
+    ...STATE,
+    ...TRANSIENT,
+    ...kept,
+    ...namedFiles('logs-in-memory', 'run/cloudhsm-cli.log'),
+  })
+  t.true(isDataFolder(root))
+  t.false(isDataFolder(folderWith(t, namedFiles('keys/id_rsa'))))
+  t.deepEqual((await userFilesIn(root)).toSorted(), ['customerCA.key.bak', 'keys2', 'my-customerCA.key', 'nats'])
+  await clearDataFolder(root)
+  t.deepEqual(filesIn(root), kept)
+})
