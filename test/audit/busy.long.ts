@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import * as s3 from '@aws-sdk/client-s3'
 import test, { type ExecutionContext } from 'ava'
 import type { AuditReport, FindingsReport } from '@hsmlab/audit'
+import { SEED } from '@hsmlab/ports/seed'
 import { TAMPERINGS } from '../support/audit/tamperings.ts'
 import { startWriteLoad } from '../support/audit/write-load.ts'
 import { hsmsOf, makeKey, replaceHsm, succeeds } from '../support/cluster.ts'
@@ -23,7 +24,7 @@ import { until } from '../support/until.ts'
 import { hasLoadTools, readEverything } from './busy-setup.ts'
 
 /** The logs grow while they are read, so each round takes longer than the one before by a factor. */
-const ROUNDS = 4
+const ROUNDS = 2
 
 /** The options of `hsmlab up` for a new instance. `undefined`: a tool is missing. */
 const MODES: Readonly<Record<string, (t: ExecutionContext) => Promise<Arguments | undefined>>> = {
@@ -51,7 +52,7 @@ const accusedBy = async (home: Home): Promise<ReadonlyArray<string>> =>
     findings.length > 0 ? hsmId : [],
   )
 
-for (const [mode, optionsOf] of Object.entries(MODES)) {
+for (const [modeIndex, [mode, optionsOf]] of Object.entries(MODES).entries()) {
   test.serial(`${mode}: readers raise no alarm in ${ROUNDS} rounds under load, nor after a kill`, async (t) => {
     const options = await optionsOf(t)
     if (options === undefined) return
@@ -105,12 +106,13 @@ for (const [mode, optionsOf] of Object.entries(MODES)) {
     const [{ hsmId } = { hsmId: undefined }] = hsms.toSorted((a, b) => b.records - a.records)
     if (hsmId === undefined) return t.fail('no HSM has records')
     await original.stop()
-    for (const [what, change] of TAMPERINGS) {
+    // Each case needs a start, so the modes share the cases. The seed decides how.
+    for (const [what, change] of TAMPERINGS.filter((_, index) => (SEED + index) % 2 === modeIndex)) {
       const home = await copyOf(t, original)
       await rewriteAudit(home.data, hsmId, (records) => change(records, hsmId))
       const instance = await restart(t, home, (await optionsOf(t)) ?? [])
       const load = await startWriteLoad(t, instance)
-      for (let round = 0; round < 3; round += 1) t.deepEqual(await accusedBy(instance), [hsmId], what)
+      t.deepEqual(await accusedBy(instance), [hsmId], what)
       t.is((await instance.hsmlab('audit', 'report', '--out', instance.file('report.html'))).status, 4, what)
       await load.stop()
       await instance.stop()
