@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { temporaryFolder } from '@hsmlab/cloudhsm-cli/testing'
-import { leaveOut, optionalProgram, requireProgram, spawn, spawnSync } from '@hsmlab/ports/programs'
+import { leaveOut, requireProgram, spawn, spawnSync } from '@hsmlab/ports/programs'
 import { hsmlab } from '../support/run-hsmlab.ts'
 
 /** The text that is typed before Tab, and the expected completions. */
@@ -53,7 +53,7 @@ test('the completion script of each shell is valid and contains the commands and
     for (const word of ['kill-az', 'lose-feed', 'log-level', 'allow-hsm1', 'github']) {
       t.true(output.includes(word), `${shell}: ${word}`)
     }
-    const program = optionalProgram(t, shell)
+    const program = requireProgram(t, shell)
     if (program === undefined) continue
     writeFileSync(join(folder, shell), output)
     t.is(spawnSync(program, ['-n', join(folder, shell)]).stderr, '')
