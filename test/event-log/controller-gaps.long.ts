@@ -1,15 +1,20 @@
 import { join } from 'node:path'
 import test from 'ava'
-import { makeHome, up } from '../support/instance.ts'
+import { type Home, makeHome, type Owner, upOnWarmHost } from '../support/instance.ts'
 import { sendRaw, signedFor } from '../support/raw-aws.ts'
+import { sharedOwner } from '../support/shared-instance.ts'
 import { until } from '../support/until.ts'
 import { servesOrExplains, withoutRecord } from './controller-gaps.ts'
 import { payloadText, valuesOf } from './damage-oracle.ts'
 
-test('after the loss of any controller record, the cluster is usable or status reports the gap', async (t) => {
-  t.timeout(3_600_000)
-  const template = await makeHome(t)
-  const running = await up(t, template)
+/** ava accepts no declaration after an `await` that follows the first one, so the hook that runs these is declared later. */
+const teardowns: Array<() => unknown> = []
+const owner: Owner = { teardown: (end) => void teardowns.push(end) }
+
+/** A stopped instance in which one HSM has been replaced. */
+const createTemplate = async (): Promise<Home> => {
+  const template = await makeHome(owner)
+  const running = await upOnWarmHost(owner, template)
   const { clusterId: ClusterId, hsms } = (await template.status()).clusters[0]!
   const { hsmId: HsmId, availabilityZone: AvailabilityZone } = hsms.at(-1)!
   const settled = (count: number) =>
@@ -18,7 +23,7 @@ test('after the loss of any controller record, the cluster is usable or status r
     const target = { 'content-type': 'application/x-amz-json-1.1', 'x-amz-target': `BaldrApiService.${operation}` }
     const request = { method: 'POST', path: '/', headers: { ...signedFor('cloudhsm'), ...target } }
     const { status, body } = await sendRaw(running.ready.endpoint, { ...request, body: JSON.stringify(input) })
-    t.is(status, 200, body)
+    if (status !== 200) throw new Error(body)
   }
   await cloudhsm('DeleteHsm', { ClusterId, HsmId })
   await settled(2)
@@ -26,15 +31,23 @@ test('after the loss of any controller record, the cluster is usable or status r
   await settled(3)
   await running.stop()
   // The second start moves the records into a table file, where no record is split.
-  await (await up(t, template)).stop()
+  await (await upOnWarmHost(owner, template)).stop()
 
-  const failures: string[] = []
-  for (const [position, record] of (await valuesOf(join(template.data, 'controller'))).entries()) {
-    const { type } = JSON.parse(payloadText(record)) as Readonly<{ type: string }>
-    const message = await servesOrExplains(t, await withoutRecord(t, template, record)).catch((error: unknown) => {
-      failures.push(`${position} ${type}: ${String(error)}`)
-    })
-    t.log(`${position} ${type}: ${message?.split('\n')[0] ?? 'no gap'}`)
-  }
-  t.deepEqual(failures, [])
-})
+  return template
+}
+
+const intact = await createTemplate()
+const records = await valuesOf(join(intact.data, 'controller'))
+const { teardown } = sharedOwner(test)
+for (const end of teardowns) teardown(end)
+
+for (const [position, record] of records.entries()) {
+  const { type } = JSON.parse(payloadText(record)) as Readonly<{ type: string }>
+  test.serial(
+    `without controller record ${position}, ${type}, the cluster is usable or status reports the gap`,
+    async (t) => {
+      const message = await servesOrExplains(t, await withoutRecord(t, intact, record))
+      t.log(message?.split('\n')[0] ?? 'no gap')
+    },
+  )
+}

@@ -1,7 +1,7 @@
 import { cp, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import { type Home, makeHome, up, USER1 } from '../support/instance.ts'
+import { type Home, makeHome, upOnWarmHost, USER1 } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 import { edit } from './fixture.ts'
 
@@ -25,7 +25,7 @@ export const withoutRecord = async (t: ExecutionContext, template: Home, record:
  * report.
  */
 export const servesOrExplains = async (t: ExecutionContext, home: Home): Promise<string | undefined> => {
-  const running = await up(t, home)
+  const running = await upOnWarmHost(t, home)
   const { status, reached } = await until(
     async () => {
       const info = await home.cloudhsmCli(undefined, 'cluster', 'hsm-info')

@@ -27,7 +27,7 @@ for (const each of [...KEY_CASES, ...SETUP_CASES]) {
   const { title, command, up = [], tools = [] } = each
   test.serial(`the hint "${command}" helps with ${title}`, async (t) => {
     if (!hasTools(t, 'bash', 'cc', 'pkcs11.h', 'openssl', 'pkcs11-tool', 'libhsmlab_pkcs11.so', ...tools)) return
-    const instance = await startInstance(t, { permanent: true, args: up })
+    const instance = await startInstance(t, { args: up })
     t.teardown(() => instance.hsmlab('down', '--data', instance.file('other'))) // Some cases start a second instance.
     const env = {
       ...instance.env,

@@ -226,14 +226,32 @@ const startPermanent = async (t: Owner, options: PermanentOptions): Promise<Perm
   return { ...home, ...(await upIn(options.enter ?? here, t, home, await argumentsIn(home, options))) }
 }
 
-const startThrowAway = async (t: Owner, options: InstanceOptions): Promise<Instance> => {
-  const host = await borrowHost((end) => t.teardown(end))
-  const home = homeIn(t, host.folder)
-  await host.start(await argumentsIn(home, options))
+const hostedIn = async (home: Home): Promise<Instance> => {
   const addresses = JSON.parse(await readFile(join(home.data, 'instance.json'), 'utf8')) as Ready
   const status = await home.status()
   const clusters = status.clusters.map(({ clusterId, state }) => ({ clusterId, state }))
   return { ...home, ready: { ...addresses, console: status.console ?? '', clusters }, env: await environmentOf(home) }
+}
+
+const startThrowAway = async (t: Owner, options: InstanceOptions): Promise<Instance> => {
+  const host = await borrowHost((end) => t.teardown(end))
+  const home = homeIn(t, host.folder)
+  await host.start(await argumentsIn(home, options))
+  return hostedIn(home)
+}
+
+/** Like `up`, but cheaper, for tests that start many times. `stop` closes the services, and frees the host for the next start. */
+export const upOnWarmHost = async (
+  t: Owner,
+  home: Home,
+  ...args: Arguments
+): Promise<Instance & Pick<Running, 'stop'>> => {
+  const loans: Array<() => unknown> = []
+  const giveBack = async (): Promise<void> => void (await loans.pop()?.())
+  t.teardown(giveBack)
+  const host = await borrowHost((end) => void loans.push(end))
+  await host.start(args, home.data)
+  return { ...(await hostedIn(home)), stop: () => host.stop().then(giveBack) }
 }
 
 /**

@@ -18,8 +18,10 @@ const hosts = pool(() => openHost())
 export type WarmHost = Readonly<{
   /** An empty folder. The data folder of the instance will be `data` in it. */
   folder: string
-  /** Starts a throw-away instance with these options of `hsmlab up`. Paths in them must be absolute. */
-  start: (args: ReadonlyArray<string>) => Promise<void>
+  /** Starts an instance with these options of `hsmlab up`, whose paths must be absolute. Without `keptFolder` it is a throw-away one. */
+  start: (args: ReadonlyArray<string>, keptFolder?: string) => Promise<void>
+  /** Stops the instance. Rejects if the host exits instead. */
+  stop: () => Promise<void>
 }>
 
 /** A host that has exited, as after `hsmlab down`, or whose instance does not stop, is not used again. */
@@ -39,11 +41,14 @@ export const borrowHost = async (teardown: (end: () => unknown) => void): Promis
   await mkdir(host.folder, { recursive: true, mode: 0o700 })
   return {
     folder: host.folder,
-    start: async (args) => {
+    start: async (args, keptFolder) => {
       const options = await readArguments(args, host.dataDirectory, process.env)
       if (E.isLeft(options)) throw new Error(`the options are invalid: ${options.left}`)
-      const started = await host.start(options.right)
+      const started = await host.start({ ...options.right, keptFolder })
       if (E.isLeft(started)) throw new Error(`the instance did not start: ${started.left.message}`)
+    },
+    stop: async () => {
+      if (!(await host.stop())) throw new Error('the host has exited')
     },
   }
 }
