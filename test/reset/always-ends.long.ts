@@ -1,7 +1,8 @@
 import test, { type ExecutionContext } from 'ava'
-import { type Fault, faultArguments, faultNames } from '@hsmlab/protocol/local'
+import { SEED } from '@hsmlab/ports/seed'
+import { type Fault, faultArguments, type FaultName, faultNames } from '@hsmlab/protocol/local'
 import { succeeds } from '../support/cluster.ts'
-import { ADMIN, type Owner, startInstance, up } from '../support/instance.ts'
+import { ADMIN, makeHome, type Owner, startInstance, upOnWarmHost } from '../support/instance.ts'
 import { startOverNats } from '../support/nats.ts'
 import { ownAddress } from '../support/network.ts'
 import { run } from '../support/run.ts'
@@ -9,29 +10,45 @@ import { sharedOwner } from '../support/shared-instance.ts'
 import { requireTool } from '../support/tools.ts'
 import { casesOf } from './fault-cases.ts'
 import { OPEN_WORK, type OpenWork, startingDatabase } from './open-work.ts'
-import { checkStop, leaveBehind, resetRounds } from './rounds.ts'
+import { checkClosedInTime, checkStop, leaveBehind, resetRounds } from './rounds.ts'
 import { must, openScene } from './scene.ts'
 
-const STOPS = ['down', 'SIGTERM', 'SIGINT'] as const
+/** Every way to stop closes the services with the same code. So each way gets one fault, and the other faults need no process. */
+const STOPS = [
+  ['down', 'disk-slow'],
+  ['SIGINT', 'pause-service'],
+  ['SIGTERM', 'aws'],
+] as const
+/** A database is expensive to create, so it starts only under one fault of each thing that it waits for. */
+const DATABASE_FAULTS: ReadonlyArray<FaultName> = [
+  'pause-az',
+  'pause-service',
+  'latency',
+  'clock-freeze',
+  'disk-full',
+  'disk-slow',
+]
+/** A checkpoint runs before the reset, and could hide that the reset waits for this work. */
+const CLIENT_WORK = Object.values(OPEN_WORK).filter((work) => work !== OPEN_WORK['a queued checkpoint'])
 /** A round that takes longer is logged. */
 const NOTABLE_MILLIS = 1000
 
 const owner = sharedOwner(test)
 
-const workOf = (t: ExecutionContext): ReadonlyArray<readonly [string, OpenWork]> => [
-  ...Object.entries(OPEN_WORK),
-  ...(requireTool(t, 'postgres') === undefined ? [] : [['a starting database', startingDatabase] as const]),
+const workUnder = (t: ExecutionContext, name: FaultName): ReadonlyArray<OpenWork> => [
+  ...Object.values(OPEN_WORK),
+  ...(DATABASE_FAULTS.includes(name) && requireTool(t, 'postgres') !== undefined ? [startingDatabase] : []),
 ]
 
-const note = (t: ExecutionContext, fault: Fault, what: string, millis: number): void => {
-  if (millis > NOTABLE_MILLIS) t.log(`${faultArguments(fault)}, ${what}: ${Math.round(millis)} ms`)
+const note = (t: ExecutionContext, fault: Fault, millis: number): void => {
+  if (millis > NOTABLE_MILLIS) t.log(`${faultArguments(fault)}: ${Math.round(millis)} ms`)
 }
 
 const startPermanent = async (t: Owner) => {
   const listen = ownAddress()
   const args = ['--allow-reset', '--listen', listen]
   const instance = await startInstance(t, { permanent: true, args })
-  return { instance, args, scene: await openScene(t, instance, listen) }
+  return { instance, scene: await openScene(t, instance, listen) }
 }
 
 const startRounds = async (permanent: boolean) => {
@@ -84,32 +101,48 @@ test.serial('an instance over NATS stops while its services are paused and slow,
   t.log(await checkStop(t, instance, 'SIGTERM'))
 })
 
-for (const name of faultNames) {
-  test.serial(`a temporary instance is reset under ${name}, with each kind of open work`, async (t) => {
+for (const [how, name] of STOPS) {
+  test.serial(`the process exits on ${how} under ${name}, with all open work`, async (t) => {
+    const { instance, scene } = await startPermanent(t)
+    t.teardown(await leaveBehind(scene, casesOf(name, scene.hsm), workUnder(t, name)))
+    t.log(await checkStop(t, instance, how))
+  })
+}
+
+/**
+ * All three checks of all faults would take too long, so the seed chooses one for each fault. Three consecutive seeds cover every
+ * combination. always-ends.int.test.ts resets under every fault in each run.
+ */
+const faultsOfCheck = (check: 0 | 1 | 2): ReadonlyArray<FaultName> =>
+  faultNames.filter((_, at) => (at + SEED) % 3 === check)
+
+for (const name of faultsOfCheck(0)) {
+  test.serial(`a temporary instance is reset under ${name}, with all open work`, async (t) => {
     const { hsm, check } = await (temporary ??= startRounds(false))
-    for (const fault of casesOf(name, hsm)) {
-      for (const [what, work] of workOf(t)) note(t, fault, what, await check(t, [fault], [work]))
-    }
+    const [worst] = casesOf(name, hsm)
+    note(t, worst, await check(t, [worst], workUnder(t, name)))
   })
+}
 
-  test.serial(`a permanent instance is reset under ${name}, with all open work`, async (t) => {
-    const { hsm, check } = await (permanent ??= startRounds(true))
-    const all = workOf(t).map(([, work]) => work)
-    for (const fault of casesOf(name, hsm)) note(t, fault, 'all work', await check(t, [fault], all))
-  })
+for (const name of faultsOfCheck(1)) {
+  test.serial(
+    `a permanent instance is reset under each case of ${name}, with open connections and calls`,
+    async (t) => {
+      const { hsm, check } = await (permanent ??= startRounds(true))
+      for (const fault of casesOf(name, hsm)) note(t, fault, await check(t, [fault], CLIENT_WORK))
+    },
+  )
+}
 
+for (const name of faultsOfCheck(2)) {
   test.serial(`an instance stops under ${name}, with all open work, and starts again`, async (t) => {
-    const all = workOf(t).map(([, work]) => work)
-    for (let at = 0, count = 1; at < count; at += 1) {
-      const { instance, args, scene } = await startPermanent(t)
-      const cases = casesOf(name, scene.hsm)
-      count = cases.length
-      const [fault = cases[0], how = 'down'] = [cases[at], STOPS[(faultNames.indexOf(name) + at) % STOPS.length]]
-      t.teardown(await leaveBehind(scene, [fault], all))
-      note(t, fault, how, await checkStop(t, instance, how))
-      const restarted = await up(t, instance, ...args)
-      await succeeds(t, instance, 'status')
-      await restarted.kill()
-    }
+    const [home, listen] = [await makeHome(t), ownAddress()]
+    const start = () => upOnWarmHost(t, home, '--allow-reset', '--listen', listen)
+    const instance = await start()
+    const scene = await openScene(t, instance, listen)
+    t.teardown(await leaveBehind(scene, casesOf(name, scene.hsm), workUnder(t, name)))
+    await instance.stop()
+    await checkClosedInTime(t, home)
+    await succeeds(t, await start(), 'status')
   })
 }

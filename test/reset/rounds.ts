@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
 import { type Fault, faultArguments } from '@hsmlab/protocol/local'
 import { hsmsOf } from '../support/cluster.ts'
-import { logLinesOf, type Owner, type PermanentInstance } from '../support/instance.ts'
+import { type Home, logLinesOf, type Owner, type PermanentInstance } from '../support/instance.ts'
 import { until } from '../support/until.ts'
 import type { OpenWork } from './open-work.ts'
 import { changeState, must, type Scene, stateOf } from './scene.ts'
@@ -54,6 +54,10 @@ export const resetRounds = async (scene: Scene) => {
   }
 }
 
+export const checkClosedInTime = async (t: ExecutionContext, home: Home): Promise<void> => {
+  t.notRegex(JSON.stringify(await logLinesOf(home)), /did not close in time/)
+}
+
 /** Checks that the process exits after its services have closed by themselves. Resolves to the milliseconds that this took. */
 export const checkStop = async (t: ExecutionContext, instance: PermanentInstance, how: 'down' | NodeJS.Signals) => {
   const begin = performance.now()
@@ -61,6 +65,6 @@ export const checkStop = async (t: ExecutionContext, instance: PermanentInstance
   else instance.process.kill(how)
   t.is(await instance.exited, 0)
   const millis = performance.now() - begin
-  t.notRegex(JSON.stringify(await logLinesOf(instance)), /did not close in time/)
+  await checkClosedInTime(t, instance)
   return millis
 }
