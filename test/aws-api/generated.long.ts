@@ -1,6 +1,10 @@
 import test from 'ava'
+import { SEED } from '@hsmlab/ports/seed'
 import { startInstance } from '../support/instance.ts'
 import { sendGenerated } from './generated/send-generated.ts'
+
+/** A round calls every operation, which takes several processor seconds. Each run of the long tests has a new seed. */
+const ROUNDS = 20
 
 /** Valid values that let the generated requests create databases. */
 const DATABASES = {
@@ -15,10 +19,9 @@ const DATABASES = {
   nodetype: ['ra3.large'],
 }
 
-test('many requests generated from a random seed, also for databases, get complete responses and no internal error', async (t) => {
+test('many generated requests, also for databases, get complete responses and no internal error', async (t) => {
   const instance = await startInstance(t, { permanent: true })
-  const seed = Date.now()
-  const { failures, missing } = await sendGenerated(instance.ready.endpoint, seed, 100, 'all', DATABASES)
-  t.deepEqual([...failures, ...missing], [], `seed ${seed}`)
+  const { failures, missing } = await sendGenerated(instance.ready.endpoint, SEED, ROUNDS, 'all', DATABASES)
+  t.deepEqual([...failures, ...missing], [], `seed ${SEED}`)
   await instance.stop()
 })

@@ -1,4 +1,4 @@
-import { type ServiceModel, shapeOf } from '@hsmlab/aws-front'
+import { membersOf, type ServiceModel, shapeOf } from '@hsmlab/aws-front'
 import { awsModels } from '@hsmlab/instance'
 import { sendRaw } from '../../support/raw-aws.ts'
 import { memberListsOf, type Names, namesIn } from '../models/member-lists.ts'
@@ -20,6 +20,15 @@ export type Sent = Readonly<{
   /** Response members that the model requires or that AWS always returns, but that were missing: `EC2 CreateVpc Vpc.OwnerId`. */
   missing: ReadonlySet<string>
 }>
+
+/** An empty part of the path selects another operation: `GET /?tagging` is ListBuckets. */
+const hasEmptyLabel = (model: ServiceModel, operation: string, input: Members): boolean => {
+  const shape = model.operations[operation]?.input
+  return (
+    shape !== undefined &&
+    membersOf(shapeOf(model, shape)).some(([name, { location }]) => location === 'uri' && input[name] === '')
+  )
+}
 
 /**
  * Sends `rounds` requests for each operation of each service, generated from `seed`. `hints` adds valid values for members. `checked`: the
@@ -52,7 +61,7 @@ export const sendGenerated = async (
     const { status, body } = answer
     const called = `${model.serviceId} ${name}`
     if (status === 500) failures.push(`${called} ${JSON.stringify(input).slice(0, 600)}: ${body.slice(0, 300)}`)
-    if (status >= 300) return false
+    if (status >= 300 || hasEmptyLabel(model, name, input)) return false
     for (const { shape, members } of isChecking ? structuresOf(model, name, answer) : []) {
       const expected = [...(shapeOf(model, shape).required ?? []), ...namesIn(always, shape)]
       for (const member of expected) if (!members.includes(member)) missing.add(`${called} ${shape}.${member}`)
