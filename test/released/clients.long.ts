@@ -11,8 +11,13 @@ import { hasTools, toolOf } from '../support/tools.ts'
 
 /** Old clients must keep working, because copies in images and on other hosts are not upgraded with hsmlab. */
 
-const COMMITS = { '0.2.0': '8b5326d', '0.3.0': '2b75d2f' }
+const COMMITS = { '0.2.0': '8b5326d', '0.3.0': '2b75d2f', '0.4.0': '12da266', '0.5.0': '2c138a7' }
 const PACKAGES = ['packages/pkcs11-module', 'packages/jce-provider']
+/** A compiler that skips the libraries for OpenSSL, which are most of a release's build. A failed library does not fail that build. */
+const MODULE_COMPILER = `#!/bin/sh
+case "$*" in *libcloudhsm_openssl*) exit 1 ;; esac
+exec cc "$@"
+`
 const PROVIDER = 'com.amazonaws.cloudhsm.jce.provider.CloudHsmProvider'
 
 /** Splits a command line at spaces and runs it. The command must succeed. */
@@ -32,13 +37,15 @@ const signWithClientsOf = async (t: ExecutionContext, commit: string): Promise<v
   const archived = await run(toolOf(t, 'git'), args, { cwd: root })
   if (archived.status !== 0) return leaveOut(t, `this checkout lacks commit ${commit}: git fetch --unshallow`)
   await typeIn(t, sources)(toolOf(t, 'tar'), '-xf sources.tar')
-  for (const each of PACKAGES) await typeIn(t, sources)(NODE, `${each}/build.mjs`)
+  const CC = sources.file('module-cc')
+  await writeFile(CC, MODULE_COMPILER, { mode: 0o755 })
+  for (const each of PACKAGES) await typeIn(t, sources, { CC })(NODE, `${each}/build.mjs`)
   const module = sources.file('packages/pkcs11-module/dist/libhsmlab_pkcs11.so')
   const jar = sources.file('packages/jce-provider/dist/cloudhsm-jce.jar')
   t.true(existsSync(module) && existsSync(jar))
 
   const address = ownAddress()
-  const instance = await startInstance(t, { permanent: true, args: ['--strict', '--listen', address] })
+  const instance = await startInstance(t, { args: ['--strict', '--listen', address] })
   const remote = await makeHome(t)
   for (const tool of ['configure-pkcs11', 'configure-jce'] as const) {
     const ca = join(instance.data, 'customerCA.crt')
