@@ -9,6 +9,7 @@ import {
   S3Client,
 } from '@aws-sdk/client-s3'
 import type { ExecutionContext } from 'ava'
+import { makeKey } from '../support/cluster.ts'
 import { until } from '../support/until.ts'
 import { makeHome, type PermanentInstance, up, type Arguments } from '../support/instance.ts'
 
@@ -53,7 +54,8 @@ export const savesUnderLoad = async (
   instance: PermanentInstance,
   ...way: Arguments
 ): Promise<void> => {
-  await instance.configure('configure-pkcs11', '--disable-key-availability-check')
+  const ca = join(instance.data, 'customerCA.crt')
+  await instance.configure('configure-pkcs11', '--disable-key-availability-check', '--hsm-ca-cert', ca)
   const file = instance.file('state')
   const writer = await keepWriting(instance)
   const before = writer.written()
@@ -61,6 +63,8 @@ export const savesUnderLoad = async (
   await writer.stop()
   t.is(saved.status, 0, saved.text)
   t.is((await stat(file)).mode & 0o777, 0o600)
+  // The HSMs sign records that the saved state lacks.
+  await makeKey(t, instance, 'after the save')
   await instance.stop()
 
   const home = await makeHome(t)

@@ -258,6 +258,7 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
       ? await startOverNats({
           ...common,
           nats: nats.right,
+          isRestored: options.stateFile !== undefined,
           timeScale: realTime ? 'real' : 'fast',
           hsmQuota,
           allowHsm1,

@@ -16,6 +16,7 @@ import { type OpenLinks, openLinks } from '../hosts/open-links.ts'
 import { credentialsOf, writeCredentials } from '../link/credentials.ts'
 import { readLogsToMake, writeLogsToMake } from '../link/logs-to-make.ts'
 import { homeSecret } from '../link/roster.ts'
+import { emptyFeed } from '../nats/empty-feed.ts'
 import type { ProcessPower } from '../operator/remote-services.ts'
 import { startOperator } from '../operator/start-operator.ts'
 import { dropCheckpoint } from '../reset/checkpoint-folder.ts'
@@ -31,6 +32,8 @@ import { faultVariables, hostVariables, commonSettings } from './service-variabl
 export type ProcessesOptions = Omit<EmbeddedOptions, 'controllerSettings' | 'iam' | 'isRealTime' | 'tracer'> &
   Readonly<{
     nats: NatsAccess
+    /** The data folder has just been unpacked from a saved state. */
+    isRestored?: boolean
     timeScale: 'fast' | 'real'
     /** HSMs that one account may have in a Region; default: CloudHSM's. */
     hsmQuota?: number | undefined
@@ -136,6 +139,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
   const instance = opened.right
   await clearUnfinished(instance)
   await lendKeys(instance)
+  if (options.isRestored === true) await emptyFeed(options.nats, logger)
 
   const { root } = instance.paths
   const socket = instanceSockets(root, options)
