@@ -22,7 +22,7 @@ const clusterArguments = async (
 }
 
 test.serial('another account creates a cluster from a backup that a resource policy shares', async (t) => {
-  const instance = withAwsCli(t, await startInstance(t, { permanent: true }))
+  const instance = withAwsCli(t, await startInstance(t))
   if (instance === undefined) return
   const { aws, refusal, refusalFor, awsAs } = instance
   const { BackupArn, BackupId } = await newestBackup(instance)
@@ -54,7 +54,7 @@ test.serial('another account creates a cluster from a backup that a resource pol
 })
 
 test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets the users from a backup', async (t) => {
-  const instance = withAwsCli(t, await startInstance(t, { permanent: true }))
+  const instance = withAwsCli(t, await startInstance(t))
   if (instance === undefined) return
   const { aws, refusal, cloudhsmCli, configure } = instance
   const { BackupId, ClusterId: origin = '' } = await newestBackup(instance)
@@ -108,7 +108,7 @@ test.serial('a restored cluster is ACTIVE without HSMs, and each first HSM gets 
 })
 
 test.serial('with --backup-day, backups are taken daily and deleted when their retention ends', async (t) => {
-  const instance = withAwsCli(t, await startInstance(t, { permanent: true, args: ['--backup-day', '300ms'] }))
+  const instance = withAwsCli(t, await startInstance(t, { args: ['--backup-day', '300ms'] }))
   if (instance === undefined) return
   const { aws } = instance
   const { Backups: before } = await aws<Backups>('describe-backups', '--sort-ascending')

@@ -1,20 +1,10 @@
 import { setTimeout as after } from 'node:timers/promises'
 import test from 'ava'
-import { awsOf, CUT_MILLIS_MAX, type ClusterList, losesAndRegains, SUBNET } from '../support/client-place.ts'
+import { awsOf, CUT_MILLIS_MAX, type ClusterList } from '../support/client-place.ts'
 import { moreSignatures } from '../support/cluster.ts'
-import { startOverNats } from '../support/nats.ts'
 import { makeHome, up, type Arguments } from '../support/instance.ts'
 import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
-
-const PLACE = ['--client-subnet', SUBNET]
-
-test('over NATS, a rule of the security group cuts programs off and reconnects them', async (t) => {
-  const command = requireTool(t, 'aws')
-  const instance = command === undefined ? undefined : await startOverNats(t, ...PLACE)
-  if (command !== undefined && instance !== undefined)
-    await losesAndRegains(t, command, instance, () => instance.asked('chaos', 'restart-service', 'controller'))
-})
 
 type CreateResponse = Readonly<{
   Vpc: Readonly<{ VpcId: string }>

@@ -27,10 +27,14 @@ export const withAwsCli = <I extends Instance>(
   const path = requireTool(t, 'aws')
   if (path === undefined) return undefined
   const call = ({ account = DEFAULT_ACCOUNT, region = 'us-east-1' }: Account, args: Arguments) =>
-    run(path, ['--output', 'json', '--region', region, 'cloudhsmv2', ...args], {
-      env: { ...instance.env, AWS_ACCESS_KEY_ID: account },
-      cwd: instance.folder,
-    })
+    run(
+      path,
+      ['--endpoint-url', instance.ready.endpoint, '--output', 'json', '--region', region, 'cloudhsmv2', ...args],
+      {
+        env: { ...instance.env, AWS_ACCESS_KEY_ID: account },
+        cwd: instance.folder,
+      },
+    )
   const awsAs: InstanceWithAwsCli['awsAs'] =
     (who) =>
     async <A>(...args: Arguments): Promise<A> => {

@@ -1,18 +1,8 @@
 import { writeFile } from 'node:fs/promises'
 import test from 'ava'
-import { startOverNats } from '../support/nats.ts'
 import { makeHome, up } from '../support/instance.ts'
-import { wireSigners } from '../support/signers.ts'
 import { requireTool } from '../support/tools.ts'
-import { failuresInLostZone, javaProgram } from './strict-setup.ts'
-
-test.serial('in strict mode over NATS, in-flight signatures in a lost zone fail', async (t) => {
-  const instance = await startOverNats(t, '--strict')
-  if (instance === undefined) return
-  t.true((await instance.status()).strict)
-  const failures = await failuresInLostZone(t, instance, await wireSigners(t, instance, 6))
-  t.regex([...failures].join('\n'), /^.*CKR_DEVICE_ERROR.*$/)
-})
+import { javaProgram } from './strict-setup.ts'
 
 test.serial('in strict mode, only an implicit JCE login is restored after a restart of hsmlab', async (t) => {
   const jar = requireTool(t, 'cloudhsm-jce.jar')

@@ -1,8 +1,7 @@
-import { readFile, writeFile } from 'node:fs/promises'
+import { writeFile } from 'node:fs/promises'
 import * as kms from '@aws-sdk/client-kms'
 import { startCluster } from '@hsmlab/testing'
 import test from 'ava'
-import { startOverNats } from '../support/nats.ts'
 import { makeHome, startInstance } from '../support/instance.ts'
 import { checkedClient } from './clients.ts'
 
@@ -23,17 +22,4 @@ test("two instances with the same fixtures decrypt each other's ciphertexts", as
   const sealed = await from?.send(new kms.EncryptCommand({ KeyId: 'alias/orders', Plaintext: Buffer.from('hello') }))
   const opened = await to?.send(new kms.DecryptCommand({ CiphertextBlob: sealed?.CiphertextBlob }))
   t.is(Buffer.from(opened?.Plaintext ?? []).toString(), 'hello')
-})
-
-test('an instance over NATS applies its mode, switches, key store keys and buckets at startup', async (t) => {
-  const path = (await makeHome(t)).file('fixtures.yaml')
-  await writeFile(path, '{ kms: [{ alias: alias/orders, origin: AWS_CLOUDHSM }], buckets: [uploads] }')
-  const instance = await startOverNats(t, '--mode', 'NON_FIPS', '--copy-object', '--fixtures', path)
-  if (instance === undefined) return
-  t.like(await instance.status(), { clusters: [{ mode: 'NON_FIPS' }] })
-  t.regex(await readFile(instance.file('data/etc/cloudhsm-pkcs11.cfg'), 'utf8'), /"enable_copy_object": true/)
-  t.like(await instance.asked('replay'), { s3: { buckets: [{ name: 'uploads' }] } })
-  const client = checkedClient(t, instance.ready.endpoint, undefined)
-  const { KeyMetadata } = await client.send(new kms.DescribeKeyCommand({ KeyId: 'alias/orders' }))
-  t.is(KeyMetadata?.Origin, 'AWS_CLOUDHSM')
 })

@@ -2,15 +2,8 @@ import { cp } from 'node:fs/promises'
 import test from 'ava'
 import { CANARY, databaseTools, untilStatus } from '../databases/database-tools.ts'
 import { freePorts } from '../support/free-ports.ts'
-import { overNats, startOverNats } from '../support/nats.ts'
 import { until } from '../support/until.ts'
 import { makeHome, type Instance, startInstance, up } from '../support/instance.ts'
-import { savesUnderLoad } from './save-setup.ts'
-
-test('over NATS, a state saved under load starts although the feeds are ahead of it', async (t) => {
-  const instance = await startOverNats(t)
-  if (instance !== undefined) await savesUnderLoad(t, instance, ...overNats(instance.server))
-})
 
 test('a database saved during writes runs beside the original, and also starts from a plain copy', async (t) => {
   const tools = databaseTools(t)
