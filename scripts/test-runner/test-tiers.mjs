@@ -15,10 +15,20 @@ export const ALWAYS_IN_CI = [
 ]
 
 /** CI also runs every long part whose time in long-seconds.json is at most this. Choose it so that `.ci/run` takes under 50 minutes. */
-export const CI_PART_SECONDS_MAX = 30
+export const CI_PART_SECONDS_MAX = 90
 
 /** These parts need `install-test-tools --long`, or their result depends on a registry's newest packages. */
-export const NEVER_IN_CI = ['applications/', 'windows/', 'newest-sdk']
+export const NEVER_IN_CI = [
+  'applications/',
+  'windows/',
+  'hosts/hosts',
+  'kits/junit',
+  'terraform-alarms',
+  'terraform-client-instance',
+  'terraform-iam',
+  'terraform-provider-6',
+  'newest-sdk',
+]
 
 /** The files of test/ that `npm test` runs: the main job with real clients, and the checks of the repository. */
 export const MAIN_END_TO_END = [
