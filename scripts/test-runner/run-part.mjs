@@ -7,6 +7,9 @@ import { root, sources, stateOf } from '../build/sources.mjs'
 
 /** Runs one part of the long tests, and stores its result beside its log for `--resume`. */
 
+/** These parts give clients the addresses of simulated HSMs, so they run in a network namespace without a route. */
+const OFFLINE = ['hints/hints', 'aws-api/backups']
+
 const resultPathOf = ({ id }) => join(root, OUTPUT, `${id}.result`)
 
 export const forgetResult = (part) => rmSync(resultPathOf(part), { force: true })
@@ -47,8 +50,9 @@ export const runPart = async (part, { seed, timeoutFactor }) => {
   // With CI=true a missing tool fails its test.
   const env = { ...testEnvironment(), HSMLAB_SEED: String(seed), HSMLAB_FINDINGS: findingsPath, CI: 'true' }
   const secondsMax = part.usualSeconds * timeoutFactor
+  const isOffline = OFFLINE.includes(part.id)
   const start = performance.now()
-  const { isGood, isLate, stdout } = await supervise(part.args, { cwd: root, env, secondsMax, log: write })
+  const { isGood, isLate, stdout } = await supervise(part.args, { cwd: root, env, secondsMax, log: write, isOffline })
   const seconds = (performance.now() - start) / 1000
   if (isLate) {
     write(`The part was stopped after ${timeoutFactor} times its usual ${part.usualSeconds} s. `)

@@ -12,6 +12,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 
 const TAGGED = `ulimit -S -x "$0" && TIMEFORMAT='Processor time: %1U s user, %1S s system' && time "$@"`
+const LOOPBACK_ONLY = ['unshare', '--map-root-user', '--net', 'sh', '-c', 'busybox ip link set lo up && exec "$0" "$@"']
 /** A longer delay would fire immediately. */
 const TIMER_MILLIS_MAX = 2 ** 31 - 1
 
@@ -19,11 +20,12 @@ const TIMER_MILLIS_MAX = 2 ** 31 - 1
  * Runs Node with `args`, on Linux, and stops it after `secondsMax`. `log` receives all output. `isGood` means that the program exited with 0
  * in time, and that no process is left.
  */
-export const supervise = async (args, { cwd, env, secondsMax, log }) => {
+export const supervise = async (args, { cwd, env, secondsMax, log, isOffline }) => {
   const tag = String(randomInt(2 ** 30, 2 ** 31))
   const reaper = spawn(process.execPath, [join(import.meta.dirname, 'reaper.mjs'), tag], { env, detached: true })
   const stdio = ['ignore', 'pipe', 'pipe']
-  const child = spawn('bash', ['-c', TAGGED, tag, process.execPath, ...args], { cwd, env, stdio, detached: true })
+  const command = [...(isOffline ? LOOPBACK_ONLY : []), process.execPath, ...args]
+  const child = spawn('bash', ['-c', TAGGED, tag, ...command], { cwd, env, stdio, detached: true })
   let stdout = ''
   child.stdout.setEncoding('utf8').on('data', (text) => (stdout += text))
   for (const stream of [child.stdout, child.stderr, reaper.stdout, reaper.stderr]) stream.on('data', log)
