@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { createHash } from 'node:crypto'
+import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { basename, dirname, join, posix } from 'node:path'
@@ -40,10 +40,9 @@ const SYSTEMS = {
     compilers: [['cc']],
     machine: /linux/,
     cure: 'Debian: apt-get install gcc libc6-dev',
-    options: UNIX,
     sharesObjects: true,
     // These checks need support from libc, so a portable library lacks them.
-    hardening: ['-D_FORTIFY_SOURCE=2', '-fstack-protector-strong'],
+    options: [...UNIX, '-D_FORTIFY_SOURCE=2', '-fstack-protector-strong'],
     linking: () => ['-shared', '-Wl,-z,relro,-z,now', '-Wl,-z,defs'],
     libraries: ['-ldl'],
   },
@@ -112,6 +111,7 @@ const planOf = ({ home, name, files, definitions = [], isProgram }, system, fold
     ...plan,
     path: join(PACKAGES, home, 'dist', folder, file),
     files: [...files[system], ...ALWAYS],
+    home,
     definitions,
     options: [...plan.options, ...words.filter((word) => word.startsWith('-D'))],
     linking: [...plan.linking(file), ...(plan.isShipped ? ['-s'] : []), ...plan.libraries],
@@ -119,9 +119,8 @@ const planOf = ({ home, name, files, definitions = [], isProgram }, system, fold
 }
 
 const own = (library) => {
-  const { options, hardening = [] } = SYSTEMS[process.platform]
   const chosen = process.env.CC ? { compilers: [[process.env.CC]], machine: /./, precondition: undefined } : {}
-  return planOf(library, process.platform, '', { options: [...options, ...hardening], ...chosen })
+  return planOf(library, process.platform, '', chosen)
 }
 
 const readyMade = (library, target) => {
@@ -198,7 +197,8 @@ const objectOf = (compiler, { options, sharesObjects }, source) => {
   const key = command.join(' ')
   if (!objects.has(key)) {
     const path = join((objectFolder ??= mkdtempSync(join(tmpdir(), 'hsmlab-objects-'))), `${objects.size}.o`)
-    objects.set(key, run([...command, '-o', path]).then(({ isDone, output }) => (isDone && output === '' ? path : source)))
+    const inputOf = ({ isDone, output }) => (isDone && output === '' ? path : source)
+    objects.set(key, run([...command, '-o', path]).then(inputOf))
   }
   return objects.get(key)
 }
@@ -208,10 +208,10 @@ const compile = async (plan) => {
   const compiler = await findCompiler(plan)
   if (compiler === undefined) return noCompiler(plan)
   say(`compiling ${titleOf(plan)}`)
-  // A DLL and a macOS code signature embed the file name.
-  const made = join(`${plan.path}.${process.pid}`, basename(plan.path))
+  // A DLL and a macOS code signature embed the file name. The folder is outside ready-made, which npm may be packing.
+  const made = join(PACKAGES, plan.home, 'dist', randomUUID(), basename(plan.path))
   try {
-    mkdirSync(dirname(made), { recursive: true })
+    for (const path of [made, plan.path]) mkdirSync(dirname(path), { recursive: true })
     const inputs = await sideBySide(sourcesOf(plan), (source) => objectOf(compiler, plan, source))
     const { isDone, output } = await run([...compiler, ...optionsOf(plan), ...inputs, '-o', made, ...plan.linking])
     if (!isDone) return output.split('\n').find((line) => /error|undefined/.test(line)) ?? 'the C compiler failed'
@@ -234,7 +234,8 @@ const buildOwn = async (library) => {
   // `hsmlab install-client` copies the library into other images, so it is portable if this machine can build it that way.
   const { options, libraries } = (process.platform === 'linux' && !process.env.CC && TARGETS[HERE]) || {}
   const portable = options === undefined ? undefined : planOf(library, 'linux', '', { options, libraries })
-  const isBuilt = isFresh(plan) || (portable !== undefined && (isFresh(portable) || (await compile(portable)) === undefined))
+  const isBuilt =
+    isFresh(plan) || (portable !== undefined && (isFresh(portable) || (await compile(portable)) === undefined))
   const why = isBuilt ? undefined : await compile(plan)
   if (why !== undefined) return say(`${titleOf(plan)} is not compiled: ${why}`)
   // Remove ready-made libraries that were built from older sources. The locally compiled library replaces them.

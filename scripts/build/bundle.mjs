@@ -15,16 +15,8 @@ const BUNDLE = 'packages/cli/dist/bundle'
 const START = 'packages/cli/bin/start.mjs'
 const TESTING = 'packages/testing/dist/src/index.js'
 
-const CLIENT_COMMANDS = [
-  'cloudhsm-cli',
-  'configure-cli',
-  'configure-pkcs11',
-  'configure-jce',
-  'configure-dyn',
-  'configure-openssl-provider',
-  'configure-ksp',
-]
-
+const { bin } = JSON.parse(readFileSync(native.join(root, 'package.json'), 'utf8'))
+const CLIENT_COMMANDS = Object.keys(bin).filter((command) => command !== 'hsmlab')
 const services = readdirSync(native.join(root, 'services'))
 
 /** The name of each program, and its compiled source. */
@@ -58,7 +50,6 @@ const common = {
   platform: 'node',
   target: 'node20.19',
   logLevel: 'warning',
-  metafile: true,
   write: false,
   // Whitespace would be a fifth of the package. Names are not minified, so that stack traces stay readable.
   minifyWhitespace: true,
@@ -108,24 +99,16 @@ const bundlePrograms = (file, sourceMaps) =>
   })
 
 /** `hsmlab/testing`, for `import` and for runners that load packages by `require`. */
-const bundleTesting = () => [
-  build({
-    ...common,
-    entryPoints: [TESTING],
-    outfile: join(BUNDLE, 'testing.js'),
-    format: 'esm',
-    plugins: [directImports],
-  }),
-  build({
-    ...common,
-    entryPoints: [TESTING],
-    outfile: 'packages/testing/dist/bundle/index.cjs',
-    format: 'cjs',
-    plugins: [directImports],
-    define: { 'import.meta.url': 'hereUrl' },
-    banner: { js: "const hereUrl = require('node:url').pathToFileURL(__filename).href" },
-  }),
-]
+const bundleTesting = () =>
+  [
+    { outfile: join(BUNDLE, 'testing.js'), format: 'esm' },
+    {
+      outfile: 'packages/testing/dist/bundle/index.cjs',
+      format: 'cjs',
+      define: { 'import.meta.url': 'hereUrl' },
+      banner: { js: "const hereUrl = require('node:url').pathToFileURL(__filename).href" },
+    },
+  ].map((options) => build({ ...common, entryPoints: [TESTING], plugins: [directImports], ...options }))
 
 const CONSOLE = 'packages/console/src'
 const CONSOLE_FILES = join(BUNDLE, 'console')

@@ -17,7 +17,10 @@ const staleOutputsOf = (source) => {
 }
 
 /** For `catch`. esbuild has printed its own errors, and a stack trace would hide them. */
-export const exitAfterErrors = (error) => (error.errors === undefined ? Promise.reject(error) : process.exit(1))
+export const exitAfterErrors = (error) => {
+  if (error.errors === undefined) throw error
+  process.exit(1)
+}
 
 /** Compiles those of `paths` that are TypeScript and have changed. Rejects after esbuild has printed its errors. */
 export const compile = async (paths) => {

@@ -1,56 +1,21 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { existsSync, watch } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { spawnSync } from 'node:child_process'
 import { setTimeout } from 'node:timers/promises'
-import { root, sources } from './sources.mjs'
+import { root, sources, stateOf } from './sources.mjs'
 
-/**
- * `npm run watch [-- COMMAND…]`: rebuilds, including the bundles, after each source change. After each successful build it runs COMMAND,
- * such as a test, and waits for it.
- */
+/** `npm run watch [-- COMMAND…]`: rebuilds after each source change. After each successful build it runs COMMAND, such as a test. */
 
-/** An editor or git changes several files in a row. */
-const SETTLE_MILLIS = 100
+const POLL_MILLIS = 700
 
-const command = process.argv.slice(2)
-
-const say = (text) => console.error(`hsmlab: ${text}`)
-
-/** Resolves to whether the program succeeded. */
-const run = async (program, ...args) => {
-  try {
-    const [status] = await once(spawn(program, args, { cwd: root, stdio: 'inherit' }), 'exit')
-    return status === 0
-  } catch (error) {
-    say(`${program} cannot be started: ${error.code}`)
-    return false
-  }
+const succeeds = (program, ...args) => {
+  const { error, status } = spawnSync(program, args, { cwd: root, stdio: 'inherit' })
+  if (error !== undefined) console.error(`hsmlab: ${program} cannot be started: ${error.code}`)
+  return status === 0
 }
 
-const foldersAbove = (path) => (path === '.' ? [] : [dirname(path), ...foldersAbove(dirname(path))])
-
-/** Resolves at the next change. Watches folder by folder: a recursive watch would cover dist/ too. */
-const nextChange = () =>
-  new Promise((resolve) => {
-    const files = sources()
-    const folders = new Set(files.flatMap(foldersAbove))
-    const watchers = [...folders]
-      .filter((folder) => existsSync(join(root, folder)))
-      .map((folder) =>
-        watch(join(root, folder), (_, name) => {
-          if (name === 'dist' || (folder === '.' && !files.includes(name))) return
-          for (const watcher of watchers) watcher.close()
-          resolve()
-        }),
-      )
-  })
-
 for (;;) {
-  const changed = nextChange()
-  const isBuilt = await run(process.execPath, 'scripts/build/build.mjs')
-  if (isBuilt && command.length > 0) await run(...command)
-  say(`${isBuilt ? 'built' : 'the build failed'}; waiting for changes`)
-  await changed
-  await setTimeout(SETTLE_MILLIS)
+  const state = stateOf(sources())
+  const isBuilt = succeeds(process.execPath, 'scripts/build/build.mjs', '--tests')
+  if (isBuilt && process.argv.length > 2) succeeds(...process.argv.slice(2))
+  console.error(`hsmlab: ${isBuilt ? 'built' : 'the build failed'}; waiting for changes`)
+  while (stateOf(sources()) === state) await setTimeout(POLL_MILLIS)
 }

@@ -31,7 +31,7 @@ const runningSecondsOf = (pid) =>
   )
 
 /** The time of this process, and of its children that have exited. */
-export const ownSeconds = () => secondsOf(process.pid)
+const ownSeconds = () => secondsOf(process.pid)
 
 const append = (record) => appendFileSync(RECORDS, `${JSON.stringify(record)}\n`)
 
