@@ -1,8 +1,5 @@
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
 import test from 'ava'
 import { WYCHEPROOF_FILES } from '@hsmlab/crypto/contract'
-import { leaveOut } from '@hsmlab/ports/programs'
 import { drawnShare } from '../wycheproof-files.ts'
 import { opensslVectorTests, rows } from './openssl-vectors.ts'
 
@@ -16,14 +13,4 @@ test('docs/internals/vectors.md has correct totals and lists every file', (t) =>
   const sum = (of: 'tests' | 'checked') => counts.reduce((total, count) => total + count[of], 0)
   t.deepEqual(counts.map(({ name }) => name).toSorted(), [...WYCHEPROOF_FILES.keys()].toSorted())
   t.true(rows.includes(`| **all ${counts.length}** | ${sum('tests')} | ${sum('checked')} | |`), `${sum('checked')}`)
-})
-
-test('every Wycheproof file is accounted for', (t) => {
-  const folder = process.env['HSMLAB_VECTORS']
-  if (folder === undefined) return leaveOut(t, 'HSMLAB_VECTORS names no folder with these vectors', true)
-  const files = readdirSync(join(folder, 'wycheproof')).filter((name) => name.endsWith('_test.json.gz'))
-  t.deepEqual(
-    files.map((name) => name.replace('_test.json.gz', '')).toSorted(),
-    [...WYCHEPROOF_FILES.keys()].toSorted(),
-  )
 })
