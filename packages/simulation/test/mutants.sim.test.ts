@@ -45,7 +45,7 @@ test('the checks find nothing without a planted bug', async (t) => {
   const harmless = {
     name: 'none',
     module: 'hsm-node/src/peers/peer-sync.ts',
-    search: 'await freshRound(peer)',
+    search: 'await freshRound(peer)\n',
     replacement: 'await freshRound(peer);',
   }
   t.deepEqual(await detectMutant(harmless, 1, 2), { promises: [] })

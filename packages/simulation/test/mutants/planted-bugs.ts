@@ -56,7 +56,7 @@ export const PLANTED_BUGS: ReadonlyArray<PlantedBug> = [
     mutant: {
       name: 'skip-the-sync',
       module: `${HSM}/peers/peer-sync.ts`,
-      search: 'await freshRound(peer)',
+      search: 'await freshRound(peer)\n',
       replacement: ';',
     },
   },
