@@ -17,7 +17,7 @@ export const ALWAYS_IN_CI = [
 /** CI also runs every long part whose time in long-seconds.json is at most this. Choose it so that `.ci/run` takes under 50 minutes. */
 export const CI_PART_SECONDS_MAX = 90
 
-/** These parts need `install-test-tools --long`, or their result depends on a registry's newest packages. */
+/** These parts need `install-test-tools --long`, depend on a registry's newest packages, or exist to try new seeds. */
 export const NEVER_IN_CI = [
   'applications/',
   'windows/',
@@ -28,6 +28,9 @@ export const NEVER_IN_CI = [
   'terraform-iam',
   'terraform-provider-6',
   'newest-sdk',
+  'simulation/batch',
+  'simulation/planted-bugs',
+  'new-seed',
 ]
 
 /** The files of test/ that `npm test` runs: the main job with real clients, and the checks of the repository. */
