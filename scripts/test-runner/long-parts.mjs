@@ -15,7 +15,7 @@ export const OUTPUT = 'dist/test-long'
 
 const HSMLAB = 'packages/cli/bin/hsmlab.mjs'
 
-/** The usual time of each part, with three jobs on two cores. */
+/** The usual time of each part, on two cores that other parts keep busy. */
 const SECONDS_FILE = join(import.meta.dirname, 'long-seconds.json')
 const SECONDS = JSON.parse(readFileSync(SECONDS_FILE, 'utf8'))
 const SECONDS_OF_A_NEW_PART = 600
