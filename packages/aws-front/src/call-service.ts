@@ -66,7 +66,7 @@ export const runCall = async (
     const asks = model.operations[operation]?.isUnsigned === true ? [] : ((await row.asks?.(input, call)) ?? usual)
     if (isRefusal(asks)) return refused(asks)
     known = { asks }
-    const { caller, via, requestId, trailers } = call
+    const { caller, via, requestId, trailers, note } = call
     const roles = service.roleMembers?.map((member) => input[member]) ?? []
     for (const needed of [...asks, ...passRoleAsks(model.signingName, roles)]) {
       // EC2 encodes the details only for actions with resource-level permissions.
@@ -80,7 +80,7 @@ export const runCall = async (
     const noted = trail?.notes?.[operation]?.(input)
     const begun = begin?.({ service, operation, input, caller, via, requestId, request, asks, noted })
     known = { asks, noted, eventId: begun?.eventId }
-    const own: Call = { caller, requestId, via, trailers, cause: begun?.cause, allowed: asks }
+    const own: Call = { caller, requestId, via, trailers, note, cause: begun?.cause, allowed: asks }
     const changeOf = stale?.hide && service.staleChanges?.[operation]?.(input, own)
     const outcome = await row.run(input, own)
     const change = E.isRight(outcome) ? changeOf?.(outcome.right) : undefined

@@ -30,7 +30,7 @@ import { BODY_SIZE_MAX, receive, decompressRequest } from './receive.ts'
 import { requestId } from './request-id.ts'
 import type { Service } from './service.ts'
 import { reportRefusal } from './report-refusal.ts'
-import { type WatchEnv, watchRequest } from './watch-request.ts'
+import { noteCiphertext, noteObject, type WatchEnv, watchRequest } from './watch-request.ts'
 
 export type FrontEnv = CallsEnv & WatchEnv & HasRandom & MayTrace & Readonly<{ access: Access }>
 
@@ -88,12 +88,15 @@ const perform = async (
   const fingerprint = (): number => fingerprintOf({ ...known.input, ClientToken: '' })
   if (env.watch?.isOn() === true)
     known.watched = await watchRequest(env.watch, env, actionOf(model, found.name), incoming, fingerprint)
+  const note = known.watched?.note
+  if (note !== undefined) noteObject(note, found)
+  const onRead = (request: HttpRequest): void => note && noteCiphertext(note, model, found, request)
 
   const streaming = streamingMember(model, found.name)
   const { isUnsigned = false, documentSizeMax } = model.operations[found.name] ?? {}
   const arrival = { access: env.access, incoming, isStreaming: streaming !== undefined, documentSizeMax }
   const received = await (service.edge === undefined
-    ? receive(arrival, { form, signingName: model.signingName, isUnsigned, bodySizeMax: service.bodySizeMax })
+    ? receive(arrival, { form, signingName: model.signingName, isUnsigned, bodySizeMax: service.bodySizeMax, onRead })
     : service.edge.receive(arrival))
   if (E.isLeft(received)) return refused(received.left)
   const { caller, request, stream, trailers } = received.right
@@ -111,7 +114,7 @@ const perform = async (
   }
   const input = streaming === undefined ? read.right : { ...read.right, [streaming]: stream }
   known.input = input
-  return runCall(env, service, found.name, input, { caller, requestId: id, trailers }, known.watched, incoming)
+  return runCall(env, service, found.name, input, { caller, requestId: id, trailers, note }, known.watched, incoming)
 }
 
 const responseTo = (

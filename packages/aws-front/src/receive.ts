@@ -10,7 +10,14 @@ import type { Service } from './service.ts'
 export const BODY_SIZE_MAX = 262_144
 const UNPACKED_SIZE_MAX = 2_097_152
 
-type Rules = Readonly<{ form: HttpRequest; signingName: string; isUnsigned: boolean; bodySizeMax: number | undefined }>
+type Rules = Readonly<{
+  form: HttpRequest
+  signingName: string
+  isUnsigned: boolean
+  bodySizeMax: number | undefined
+  /** Gets the whole request before the authentication. */
+  onRead: (request: HttpRequest) => void
+}>
 
 export const UNSIGNED_PAYLOAD = 'UNSIGNED-PAYLOAD'
 
@@ -19,7 +26,7 @@ const NOTHING = new Uint8Array(0)
 /** Reads the body and authenticates the request, for services without an `Edge`. */
 export const receive = async (
   { access, incoming, isStreaming }: Arrival,
-  { form, signingName, isUnsigned, bodySizeMax: own }: Rules,
+  { form, signingName, isUnsigned, bodySizeMax: own, onRead }: Rules,
 ): Promise<E.Either<AwsError, AuthenticatedRequest>> => {
   const sizeMax = own ?? BODY_SIZE_MAX
   const request = isForm(incoming) || isStreaming ? form : await readWhole(incoming, sizeMax)
@@ -27,6 +34,7 @@ export const receive = async (
     const why = `A request has at most ${sizeMax} bytes.`
     return E.left(awsError('RequestEntityTooLargeException', why, 413))
   }
+  onRead(request)
   // With UNSIGNED-PAYLOAD, the signature covers only the headers.
   const isBare = own !== undefined && request.headers['x-amz-content-sha256'] === UNSIGNED_PAYLOAD
   const signed = isBare ? { ...request, body: NOTHING } : request

@@ -1,6 +1,6 @@
 import type * as E from 'fp-ts/lib/Either.js'
 import type { CauseOf } from '@hsmlab/event-sourcing'
-import type { LogFields } from '@hsmlab/ports'
+import type { LogFields, WatchedCall } from '@hsmlab/ports'
 import type { Ask, Caller } from './access/access.ts'
 import type { AwsError } from './aws-error.ts'
 import type { Edge, Trailers } from './edge.ts'
@@ -21,6 +21,8 @@ export type Call = Readonly<{
   allowed?: ReadonlyArray<Ask> | undefined
   /** Fields that the client sent after a streaming body, such as its checksum. They are complete once the body has been read. */
   trailers?: (() => Trailers) | undefined
+  /** Adds facts to the record of the program's call, also from a service that is called on its behalf. */
+  note?: WatchedCall['note']
 }>
 
 export type Outcome<Output> = E.Either<AwsError, Output>

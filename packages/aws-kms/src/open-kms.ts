@@ -17,6 +17,7 @@ import { withRequestQuotas, withStoreQuota } from './request-quotas.ts'
 import { kmsService } from './service.ts'
 import { staleChanges } from './stale-changes.ts'
 import { keyStores, type StoresEnv } from './stores/key-stores.ts'
+import { withHsmNotes } from './stores/with-hsm-notes.ts'
 import type { ReadyMadeEnv } from './stores/ready-made-store.ts'
 import { lastUses } from './use/last-uses.ts'
 import { withQuotaMeter } from './with-quota-meter.ts'
@@ -74,7 +75,8 @@ export const open = async (env: KmsEnv, log: Kms['log']): Opening<RunningKms> =>
     makeAtFirstUse,
   }
   warnOfStoredPolicies(kms)
-  const serviceOf = (context: Kms): Service => serviceOn(context, (caused) => kmsService(caused, env))
+  const serviceOf = (context: Kms): Service =>
+    withHsmNotes(context, (noting) => serviceOn(noting, (caused) => kmsService(caused, env)))
   const service = { ...serviceOf(kms), staleChanges: staleChanges(kms, serviceOf) }
   const limited = withRequestQuotas(service, strictRateLimit(clock, strictness, 'kms-request-rate'))
   return E.right({

@@ -1,16 +1,18 @@
-import type { CallDetails, Clock, WatchedCall } from '@hsmlab/ports'
-import type { ProgramCall, Recording } from '@hsmlab/protocol/local'
+import type { CallDetails, CallFacts, Clock, WatchedCall } from '@hsmlab/ports'
+import { fingerprintOf, type ProgramCall, type Recording } from '@hsmlab/protocol/local'
 import type { Api } from './call-faults.ts'
 
 /** A recording keeps this many calls, and then up to as many more that failed or were hit by a fault. */
 export const RECORDED_MAX = 10_000
 export const FAILED_MAX = 1_000
 const REASON_LENGTH_MAX = 300
+/** The longest bucket name, a slash, and the longest key. */
+const OBJECT_LENGTH_MAX = 63 + 1 + 1024
 
 type Open = { readonly calls: ProgramCall[]; readonly counts: Map<string, number>; dropped: number }
 
 /** Updates the record of a call that is in progress. */
-export type CallNote = Pick<WatchedCall, 'end'> &
+export type CallNote = Pick<WatchedCall, 'end' | 'note'> &
   Readonly<{ setHeld: (isHeld: boolean) => void; setStruck: () => void }>
 
 export interface CallRecorder {
@@ -21,6 +23,15 @@ export interface CallRecorder {
   readonly recording: () => Recording
   /** Records the start of a call. */
   readonly note: (name: string, isStruck: boolean, details: CallDetails) => CallNote
+}
+
+const membersOf = ({ object, ciphertext, usesHsm }: CallFacts) => {
+  const fingerprint = ciphertext && fingerprintOf(ciphertext)
+  return {
+    ...(object !== undefined && { object: object.slice(0, OBJECT_LENGTH_MAX) }),
+    ...(fingerprint !== undefined && { ciphertext: fingerprint }),
+    ...(usesHsm && { usesHsm }),
+  }
 }
 
 export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
@@ -60,7 +71,9 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
           own.dropped += 1
           return
         }
-        const reason = error?.message.slice(0, REASON_LENGTH_MAX) ?? ''
+        // KMS has one message for most failures of a key store.
+        const cause = begun.usesHsm === true ? error?.reason?.cause : undefined
+        const reason = (cause ?? error?.message)?.slice(0, REASON_LENGTH_MAX) ?? ''
         own.calls[place ?? own.calls.length] = {
           ...begun,
           result: error?.code ?? 'OK',
@@ -71,7 +84,12 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
       const setStruck = (): void => {
         begun = { ...begun, struck: true }
       }
-      return { setHeld, setStruck, end }
+      const note = (facts: CallFacts): void => {
+        const members = membersOf(facts)
+        begun = { ...begun, ...members }
+        if (place !== undefined) own.calls[place] = { ...begun, ...own.calls[place], ...members }
+      }
+      return { setHeld, setStruck, note, end }
     },
   }
 }

@@ -51,6 +51,7 @@ export const watchCalls = (
           before,
           after,
           stale: staleAccess(staleness, note?.setStruck ?? unrecorded),
+          note: note?.note,
           end: (error) => {
             note?.end(error)
             count?.(error)

@@ -21,6 +21,12 @@ type InitName = Extract<Pkcs11Function, `${string}Init`>
 const OPERATION = /^(C_(?:Encrypt|Decrypt|Digest|Sign|Verify))(?:Init|Update|Final)?$/
 /** The calls whose last argument is the size of an output buffer. */
 const WITH_ROOM = /^C_(?:(?:En|De)crypt(?:Update|Final)?|(?:Digest|Sign)(?:Final)?|WrapKey)$/
+/** The position of the ciphertext among the arguments. */
+const CIPHERTEXT_AT: Readonly<Partial<Record<Pkcs11Function, number>>> = {
+  C_Decrypt: 1,
+  C_DecryptUpdate: 1,
+  C_UnwrapKey: 3,
+}
 
 /**
  * Identifies calls that are neither counted nor hit by faults. Length queries are exempt, because only some programs make them. An Init
@@ -93,9 +99,11 @@ export const watchedConnection = (connection: CryptokiConnection, watch: CallWat
   const watched = (name: Pkcs11Function): CallHandler => {
     const run = connection[name] as CallHandler
     const isUncounted = uncounted(name)
+    const ciphertextAt = CIPHERTEXT_AT[name]
     return (...values) => {
       if (isUncounted(values)) return run(...values)
       const call = watch.begin(name, detailsOf(name, values))
+      if (ciphertextAt !== undefined) call.note?.({ ciphertext: values[ciphertextAt] as Uint8Array })
       const isStruck = call.before !== undefined || call.after !== undefined
       return whenDone(isStruck ? faultedCall(connection, name, values, call) : run(...values), (answer) => {
         unusable.observe(name, values, answer)

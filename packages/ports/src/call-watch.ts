@@ -2,7 +2,12 @@
 export type ProgramLoss = 'sessions' | 'login' | 'handles'
 
 /** A return value of PKCS#11 or an error code of AWS. Without `status`, the model of the AWS service decides it. */
-export type CallError = Readonly<{ code: string; message: string; status?: number | undefined }>
+export type CallError = Readonly<{
+  code: string
+  message: string
+  status?: number | undefined
+  reason?: Readonly<{ cause: string }> | undefined
+}>
 
 /** The effects of faults on a call at one point, applied in this order: a delay, a loss of program state, an error. */
 export type Strike = Readonly<{
@@ -23,11 +28,16 @@ export type StaleAccess = Readonly<{
   hidden: ReadonlyArray<Readonly<{ change: unknown; see: () => boolean }>>
 }>
 
+/** Facts for the record of a call. See `ProgramCall`, which keeps only a fingerprint of the ciphertext. */
+export type CallFacts = Readonly<{ object?: string; ciphertext?: Uint8Array; usesHsm?: true }>
+
 /** One call from a user's program. At `before` the call has had no effect yet. At `after` only the response remains to be sent. */
 export type WatchedCall = Readonly<{
   before: Strike | undefined
   after: Strike | undefined
   stale?: StaleAccess | undefined
+  /** Set only if the call is recorded. */
+  note?: ((facts: CallFacts) => void) | undefined
   /** Call it once, with the error that the program gets. */
   end: (error: CallError | undefined) => void
 }>

@@ -33,6 +33,7 @@ export {
 export type {
   CallDetails,
   CallError,
+  CallFacts,
   CallingProcess,
   CallWatch,
   ProgramLoss,

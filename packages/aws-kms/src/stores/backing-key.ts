@@ -54,7 +54,8 @@ const BUSY = 187
 
 /** Maps an HSM error to the error that KMS returns ("Troubleshooting a custom key store"). */
 const refusalOf = ({ _tag, hsmReturn, message }: Rejection): E.Either<HsmRefusal, never> => {
-  if (hsmReturn === BUSY) return refuse('ThrottlingException', 'The rate at which you may call KMS is exceeded.')
+  if (hsmReturn === BUSY)
+    return refuseBecause('ThrottlingException', 'The rate at which you may call KMS is exceeded.', message)
   switch (_tag) {
     case 'CKR_KEY_HANDLE_INVALID':
     case 'CKR_OBJECT_HANDLE_INVALID':
@@ -78,7 +79,7 @@ export const makeBackingKey = async (
   arn: string,
   idBytes: Uint8Array,
   value?: Uint8Array,
-): Promise<E.Either<Rejection, Pick<Backing, 'backingId' | 'handle'>>> => {
+): Promise<E.Either<HsmRefusal, Pick<Backing, 'backingId' | 'handle'>>> => {
   const template = templateOf(arn, toBase64(idBytes))
   const key =
     value === undefined
@@ -87,7 +88,7 @@ export const makeBackingKey = async (
           { mechanism: CKM.CKM_AES_KEY_GEN, tag: 0 },
         )
       : await application.createKey(template, value, { tag: 0 })
-  return E.isLeft(key) ? key : E.right({ backingId: bytesToHex(idBytes), handle: key.right.handle })
+  return E.isLeft(key) ? refusalOf(key.left) : E.right({ backingId: bytesToHex(idBytes), handle: key.right.handle })
 }
 
 export const BACKING_ID_BYTES = ID_BYTES

@@ -109,10 +109,7 @@ export const keyStores = ({ callAws, openClient }: StoresEnv, kmsOf: () => Kms):
         )
       }
       const idBytes = kmsOf().env.random.bytes(BACKING_ID_BYTES)
-      const created = await inStore(store, async (application) => {
-        const key = await makeBackingKey(application, arn, idBytes, value)
-        return E.isLeft(key) ? cannotReach : key
-      })
+      const created = await inStore(store, (application) => makeBackingKey(application, arn, idBytes, value))
       if (E.isLeft(created)) return '_tag' in created.left ? cannotReach : E.left(created.left)
       return E.right({ storeId, clusterId: store.clusterId, ...created.right })
     },

@@ -31,11 +31,11 @@ export interface DataKeys {
 }
 
 /** Translates a KMS error into the error that S3 returns. */
-const passedOn = ({ code, message, status }: AwsError): AwsError => {
+const passedOn = ({ code, message, status, reason }: AwsError): AwsError => {
   if (code.startsWith('AccessDenied')) return awsError('AccessDenied', message, 403)
   return (status ?? 400) >= 500
     ? awsError('ServiceUnavailable', `KMS does not answer: ${message}`, 503)
-    : awsError(`KMS.${code}`, message, 400)
+    : { ...awsError(`KMS.${code}`, message, 400), reason }
 }
 
 type CachedDataKey = Readonly<{ plaintext: Uint8Array; dataKey: Base64; keyArn: string; until: number }>

@@ -9,6 +9,7 @@ export {
   type KnownCluster,
   type KnownVpc,
 } from './aws-methods.ts'
+export { fingerprintOf, hasFingerprint } from './ciphertext-fingerprint.ts'
 export { CLIENT_METHODS, type ClientMethods, KEYS_PER_EVENT_MAX, LocalKey, LocalUser } from './client-methods.ts'
 export { LocalAnchor } from './mtls-methods.ts'
 export { LocalToken } from './quorum-methods.ts'

@@ -2,16 +2,19 @@ import * as E from 'fp-ts/lib/Either.js'
 import * as t from 'io-ts'
 import { struct } from '@hsmlab/event-sourcing'
 import { numberParam } from './fault-params.ts'
+import { LOCAL_LINE_SIZE_MAX } from './line-reader.ts'
 import type { ServiceApi } from './service-api.ts'
 
-/** Calls in one answer of `recordedCalls`. With their reasons they stay below the longest line. */
+/** Calls in one answer of `recordedCalls`. */
 const RECORDED_PAGE_MAX = 500
+/** Long object names make a page end early, so that it fits a line. A character has up to three bytes. */
+const PAGE_LENGTH_MAX = LOCAL_LINE_SIZE_MAX / 4
 
-/** One call of a user's program. It has no arguments and no results of the call, so it holds no secrets. */
+/** One call of a user's program. It holds no secrets: `object` and `ciphertext` are its only traces of the arguments. */
 export const ProgramCall = struct(
   {
-    api: t.keyof({ pkcs11: null, aws: null }),
-    /** `C_Sign`, `kms:Decrypt`. */
+    api: t.keyof({ pkcs11: null, aws: null, cli: null }),
+    /** `C_Sign`, `kms:Decrypt`, `cloudhsm-cli:sign`. */
     name: t.string,
     /** Its number among the calls of that name, from 1: the `nth` of a fault that is set when the recording starts. */
     nth: t.number,
@@ -31,6 +34,12 @@ export const ProgramCall = struct(
     held: t.boolean,
     /** True for an AWS call that is signed with the session of a role. */
     hasSession: t.boolean,
+    /** `bucket/key` of an S3 call on one object. For a copy, this is the destination. */
+    object: t.string,
+    /** The `fingerprintOf` the input of a call that decrypts or unwraps. */
+    ciphertext: t.string,
+    /** True for an AWS call that used the HSMs of a KMS key store, or tried to. */
+    usesHsm: t.boolean,
   },
 )
 export type ProgramCall = t.TypeOf<typeof ProgramCall>
@@ -71,8 +80,12 @@ export type ProgramCallRecorder = ServiceApi<typeof RECORDING_METHODS>
 
 /** One answer of `recordedCalls`. */
 export const recordingPage = ({ calls, dropped }: Recording, from = 0): Page => {
-  const next = from + RECORDED_PAGE_MAX
-  return { calls: calls.slice(from, next), dropped, ...(next < calls.length && { next }) }
+  let length = 0
+  const page = calls
+    .slice(from, from + RECORDED_PAGE_MAX)
+    .filter((call) => (length += JSON.stringify(call).length) <= PAGE_LENGTH_MAX)
+  const next = from + page.length
+  return { calls: page, dropped, ...(next < calls.length && { next }) }
 }
 
 /** Reads all pages of `recordedCalls`. Left: the first error. */
