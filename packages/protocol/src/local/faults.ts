@@ -43,6 +43,8 @@ export const FAULT_MILLIS_MAX = 86_400_000
 export const BACKUP_PERCENT_DEFAULT = 20
 /** The default delay of `key-sync-delay`. AWS publishes no figure. */
 const KEY_SYNC_DELAY_MILLIS = 1000
+/** The default duration of a session under `short-session`. Its `Expiration` is rounded down to a whole second. */
+export const SHORT_SESSION_MILLIS = 3000
 
 type FaultDefinition<Required extends FaultParams, Optional extends FaultParams> = Readonly<{
   /** The parameter that is positional on the command line; `undefined` if the fault has none. */
@@ -195,6 +197,9 @@ export const FAULTS = {
       hsm: { ...hsmParam, summary: 'fail only the calls to this HSM [all HSMs]' },
     },
   ),
+  throttle: lasting(undefined, 'Make the HSMs throttle cryptographic operations', none, {
+    millis: numberParam('MILLIS', 'stop when a client has paused this long after throttled calls [never]', 1, 60_000),
+  }),
   'slow-join': lasting(undefined, 'Keep new HSMs in CREATE_IN_PROGRESS after their restore', {}, none),
   'slow-activation': lasting(undefined, 'Keep clusters INITIALIZED after their activation', {}, none),
   'key-sync-delay': lasting(undefined, 'Make new token keys reach one HSM late, so that calls there fail', none, {
@@ -239,6 +244,9 @@ export const FAULTS = {
     ['error', 'latency', 'hang', 'stale', 'lose'],
   ),
   'expire-credentials': atOnce(undefined, 'Expire the sessions of all IAM roles', {}, none),
+  'short-session': lasting(undefined, 'Make the first session of each IAM role expire within seconds', none, {
+    millis: numberParam('MILLIS', `the duration of that session [${SHORT_SESSION_MILLIS}]`, 2000, 60_000),
+  }),
   'aws-error': lasting(
     'action',
     'The older form of aws, for errors only',

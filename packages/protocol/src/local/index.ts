@@ -65,6 +65,7 @@ export {
   keySyncDelayOf,
   readFault,
   type RunMode,
+  SHORT_SESSION_MILLIS,
 } from './faults.ts'
 export {
   ProgramCall,

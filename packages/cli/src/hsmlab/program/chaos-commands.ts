@@ -24,6 +24,7 @@ const FAULT_GROUPS: CommandGroups<FaultName> = {
     'lose-login',
     'lose-handles',
     'expire-credentials',
+    'short-session',
     'aws-error',
   ],
   'Faults of zones, HSMs and services:': [
@@ -38,7 +39,7 @@ const FAULT_GROUPS: CommandGroups<FaultName> = {
     'restart-service',
     'key-sync-delay',
   ],
-  'Incidents of a cluster:': ['replace-hsm', 'backup', 'slow-join', 'slow-activation'],
+  'Incidents of a cluster:': ['replace-hsm', 'backup', 'throttle', 'slow-join', 'slow-activation'],
   'Network faults:': ['cut', 'flap', 'latency', 'loss', 'duplicate', 'reorder', 'alter', 'bandwidth'],
   'Disk faults:': ['disk-full', 'disk-error', 'disk-slow', 'torn-write', 'flip-bit', 'roll-back', 'lose-storage'],
   'Faults of HSM hardware:': ['slow-hsm', 'tamper', 'self-test-failure', 'repeating-random', 'wrong-certificate'],
