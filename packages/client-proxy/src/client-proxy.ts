@@ -63,7 +63,7 @@ type ClientProxyOptions = Readonly<{
   controllerKey: Uint8Array
   /** Decides whether programs get CloudHSM's behaviour where hsmlab is more lenient. */
   strictness?: Strictness | undefined
-  /** Injects faults into PKCS#11 calls and records them. */
+  /** Injects faults into the calls of PKCS#11 programs and `cloudhsm-cli`, and records them. */
   watch?: CallWatch
   /** Identifies the latest reset of the instance, if there was one. */
   resetId?: Uint8Array | undefined
@@ -214,7 +214,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
         strictness,
         isRemote: remote !== undefined,
       }
-      return serveApplication(socket, connection, { tracer: env.tracer, callTracker })
+      return serveApplication(socket, connection, { tracer: env.tracer, callTracker, watch })
     },
     warmUp: async () => {
       const selected = await selector.select('pkcs11')

@@ -2,7 +2,7 @@ import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ClusterId, Username } from '@hsmlab/domain'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
-import { LENIENT, STRICT, type Strictness } from '@hsmlab/ports'
+import { type CallWatch, LENIENT, STRICT, type Strictness } from '@hsmlab/ports'
 import type { UserView } from '@hsmlab/protocol'
 import { CLIENT_METHODS, type ClientMethods, type LocalError } from '@hsmlab/protocol/local'
 import type { ClientSocket, ServedCluster } from '../src/socket/client-socket.ts'
@@ -26,6 +26,7 @@ const connect = (
   { client, settled, tracker }: ScriptedCluster,
   socket: Partial<ClientSocket> = {},
   served: ReadonlyArray<Partial<ServedCluster>> = [{}],
+  watch?: CallWatch,
 ) => {
   const events: unknown[] = []
   let respond: (response: Response) => void
@@ -38,7 +39,7 @@ const connect = (
     note('hint')
     return E.right(served.map((own) => ({ clusterId: CLUSTER_ID, client, keyAvailabilityCheck: true, ...own })))
   }
-  const peer = serveApplication({ clusters, ...socket }, { send, close: () => undefined }, tracker)
+  const peer = serveApplication({ clusters, ...socket }, { send, close: () => undefined }, { ...tracker, watch })
   const call = (method: keyof ClientMethods, params: object = {}) =>
     settled(
       new Promise<Response>((resolve) => {
@@ -63,6 +64,21 @@ const asAdmin = async (strictness: Strictness, served: ReadonlyArray<Partial<Ser
   for (const { clusterId = CLUSTER_ID } of served) await cli.call('login', { ...ADMIN, clusterId })
   return { ...cluster, ...cli, hsmInfo: right(await cluster.settled(cluster.application.hsmInfo()))[0]! }
 }
+
+test('only the calls of an announced connection are watched', async (t) => {
+  const names: string[] = []
+  const begin: CallWatch['begin'] = (name) => ({
+    before: undefined,
+    after: undefined,
+    end: () => void names.push(name),
+  })
+  const watch = { isOn: () => true, begin, beginIndirect: begin, disconnected: () => undefined }
+  const cluster = scriptedCluster({ hsms: 1 })
+  await connect(cluster, {}, [{}], watch).call('hsmInfo')
+  const { call } = connect(cluster, {}, [{}], watch)
+  for (const method of ['announce', 'clusters', 'hsmInfo', 'hsmInfo'] as const) await call(method)
+  t.deepEqual(names, ['cloudhsm-cli:connect', 'cloudhsm-cli:hsmInfo', 'cloudhsm-cli:hsmInfo'])
+})
 
 test('a command needs a cluster id only if several clusters are configured, and its refusals are tracked', async (t) => {
   const cluster = scriptedCluster({ hsms: 1 })

@@ -11,6 +11,7 @@ import {
 import type { Staleness } from './hidden-changes.ts'
 import { rngOf } from './rng.ts'
 
+/** `pkcs11` includes the calls of `cloudhsm-cli`, because the same service receives them. */
 export type Api = 'pkcs11' | 'aws'
 
 type CallFaultOptions = Readonly<{

@@ -1,5 +1,5 @@
 import type { CallDetails, CallFacts, Clock, WatchedCall } from '@hsmlab/ports'
-import { fingerprintOf, type ProgramCall, type Recording } from '@hsmlab/protocol/local'
+import { fingerprintOf, isCliCall, type ProgramCall, type Recording } from '@hsmlab/protocol/local'
 import type { Api } from './call-faults.ts'
 
 /** A recording keeps this many calls, and then up to as many more that failed or were hit by a fault. */
@@ -53,7 +53,7 @@ export const callRecorder = (api: Api, clock: Clock): CallRecorder => {
       const nth = (own.counts.get(name) ?? 0) + 1
       own.counts.set(name, nth)
       let begun: ProgramCall = {
-        api,
+        api: isCliCall(name) ? 'cli' : api,
         name,
         nth,
         atMicros: clock.wallMicros(),

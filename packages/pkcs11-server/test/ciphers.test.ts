@@ -3,10 +3,12 @@ import { fc, testProp } from '@fast-check/ava'
 import test, { type ExecutionContext } from 'ava'
 import { HASHES } from '@hsmlab/crypto'
 import { CKK, CKM, CKO, CKZ } from '@hsmlab/pkcs11'
+import type { CallFacts } from '@hsmlab/ports'
 import type { CallMechanism } from '../src/call-mechanism.ts'
 import type { CryptokiConnection } from '../src/index.ts'
 import { counterAfter } from '../src/operations/block-stream.ts'
 import type { EncryptOutput } from '../src/output.ts'
+import { watchedConnection } from '../src/watched-connection.ts'
 import { attribute, code, done, generateAes, generateRsa, plain, program, ROOM, text } from './support/program.ts'
 
 const IV = Uint8Array.from({ length: 16 }, (_, i) => i)
@@ -258,4 +260,28 @@ test('in FIPS mode CKM_RSA_PKCS signs and does not encrypt', async (t) => {
   }
   t.is(await init('FIPS'), 'CKR_MECHANISM_INVALID')
   t.is(await init('NON_FIPS'), 'CKR_OK')
+})
+
+test('a watch gets the input of calls that decrypt or unwrap, even if they fail, and never a plaintext', async (t) => {
+  const { p11, session } = await program(t)
+  const noted: CallFacts[] = []
+  const begin = () => ({
+    before: undefined,
+    after: undefined,
+    note: (facts: CallFacts) => void noted.push(facts),
+    end: () => undefined,
+  })
+  const watched = watchedConnection(p11, {
+    isOn: () => true,
+    begin,
+    beginIndirect: begin,
+    disconnected: () => undefined,
+  })
+  for (const name of ['C_Encrypt', 'C_Decrypt', 'C_DecryptUpdate'] as const)
+    await watched[name](session, text(name), ROOM)
+  await watched.C_UnwrapKey(session, gcm(128), 0, text('wrapped'), [])
+  t.deepEqual(
+    noted,
+    ['C_Decrypt', 'C_DecryptUpdate', 'wrapped'].map((input) => ({ ciphertext: text(input) })),
+  )
 })

@@ -47,6 +47,7 @@ export type Applications = Readonly<{
   /** Whether the application's settings have `--enable-ecdsa-with-weak-hash-function`. */
   allowsWeakHash: (application: Application) => boolean
   clusters: () => ReturnType<ClientSocket['clusters']>
+  isOpen: (clusterId: ClusterId | undefined) => boolean
   of: (clusterId: ClusterId | undefined) => Promise<E.Either<LocalError, Application>>
   close: () => Promise<void>
 }>
@@ -115,6 +116,7 @@ export const applicationsOf = (socket: ClientSocket, name: string, warn: (text: 
       own = text
     },
     clusters: () => socket.clusters(() => undefined, undefined, own),
+    isOpen: (clusterId) => opened.has(clusterId),
     of: async (clusterId) => {
       const running = opened.get(clusterId)
       return running === undefined ? inTurn(() => open(clusterId)) : E.right(running)

@@ -1,12 +1,11 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
 import { CKR, type CkrName, refuse, rejection } from '@hsmlab/pkcs11'
-import type { Strictness } from '@hsmlab/ports'
+import type { CallWatch, Strictness } from '@hsmlab/ports'
 import {
   CLIENT_METHODS,
   type ClientMethods,
   type LocalConnection,
-  type LocalError,
   type LocalHandlers,
   type LocalPeer,
   serveLocal,
@@ -20,6 +19,11 @@ import { keyHandlers } from './key-handlers.ts'
 import { mtlsHandlers } from './mtls-handlers.ts'
 import { quorumHandlers } from './quorum-handlers.ts'
 import { replicateHandlers } from './replicate-handlers.ts'
+import { type HandlerResult, watchCliRequest } from './watch-cli-request.ts'
+
+type Handlers = Omit<LocalHandlers<ClientMethods>, 'announce'>
+/** `watch` injects faults into calls and records them. */
+type Watchers = CallWatchers & Readonly<{ watch?: CallWatch | undefined }>
 
 /** Passes the password's bytes to `use` and wipes them afterwards. */
 const withPassword = async <A>(password: Base64, use: (bytes: Uint8Array) => ClientResult<A>): ClientResult<A> => {
@@ -51,7 +55,7 @@ const checkLoggedOut = async (
     : users
 }
 
-const handlersOf = (applications: Applications): LocalHandlers<ClientMethods> => {
+const handlersOf = (applications: Applications): Handlers => {
   const ask = applicationCaller(applications)
   return {
     configure: async ({ settings }) => {
@@ -111,7 +115,6 @@ const handlersOf = (applications: Applications): LocalHandlers<ClientMethods> =>
   }
 }
 
-type HandlerResult = E.Either<LocalError, unknown>
 type AnyHandler = (params: never, events: never) => Promise<HandlerResult>
 
 const isCkr = (code: string): code is CkrName => code in CKR
@@ -131,22 +134,31 @@ const noted = async (
   return answer
 }
 
-/** Reports each request to the tracer and the call tracker. */
+/** Reports each request to the tracer and the call tracker, and after `announce` also to the watch. */
 const watched = (
-  handlers: LocalHandlers<ClientMethods>,
-  { tracer, callTracker }: CallWatchers,
+  applications: Applications,
+  { tracer, callTracker, watch }: Watchers,
 ): LocalHandlers<ClientMethods> => {
-  const all = Object.entries<AnyHandler>(handlers).map(([method, handler]): [string, AnyHandler] => [
+  let isAnnounced = false
+  const announce = async () => {
+    isAnnounced = true
+    return E.right({})
+  }
+  const all = Object.entries<AnyHandler>(handlersOf(applications)).map(([method, handler]): [string, AnyHandler] => [
     method,
     (params, events) => {
       const name = CLI_CALL + method
-      const run = (): Promise<HandlerResult> => handler(params, events)
+      const handle = (): Promise<HandlerResult> => handler(params, events)
+      const run = (): Promise<HandlerResult> =>
+        isAnnounced && watch?.isOn() === true
+          ? watchCliRequest(watch, applications, { method, params }, handle)
+          : handle()
       const traced = (): Promise<HandlerResult> =>
         tracer?.run({ name }, run, (answer) => (E.isLeft(answer) ? answer.left.code : undefined)) ?? run()
       return callTracker === undefined ? traced() : noted(callTracker, method, traced)
     },
   ])
-  return Object.fromEntries(all) as unknown as LocalHandlers<ClientMethods>
+  return { ...(Object.fromEntries(all) as unknown as Handlers), announce }
 }
 
 /**
@@ -156,7 +168,7 @@ const watched = (
 export const serveApplication = (
   socket: ClientSocket,
   connection: LocalConnection,
-  watchers: CallWatchers = {},
+  watchers: Watchers = {},
 ): LocalPeer => {
   let warnings: ReadonlyArray<string> = []
   const warn = (text: string): void => {
@@ -169,6 +181,5 @@ export const serveApplication = (
   }
   const applications = applicationsOf(socket, 'cloudhsm-cli', warn)
   const ended = (): void => void applications.close()
-  const handlers = handlersOf(applications)
-  return serveLocal(CLIENT_METHODS, { handlers: watched(handlers, watchers), ended, takeWarnings }, connection)
+  return serveLocal(CLIENT_METHODS, { handlers: watched(applications, watchers), ended, takeWarnings }, connection)
 }

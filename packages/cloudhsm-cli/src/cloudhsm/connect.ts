@@ -152,6 +152,8 @@ export const connectToProxy = async (
     own === undefined || chosen.right === undefined
       ? await connectToInstance(local ?? data, ({ clientSocket }) => clientSocket, CLIENT_METHODS, warn)
       : await overNetwork(own, chosen.right.remote, endpoint, warn)
+  // An older instance lacks this method, and the next request reports a lost connection.
+  if (E.isRight(client)) void client.right.call('announce', {})
   return E.isLeft(client) || own === undefined
     ? client
     : configured(client.right, chosen.right?.text ?? withAbsolutePaths(own))

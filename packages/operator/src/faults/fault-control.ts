@@ -7,6 +7,7 @@ import {
   type EndedFault,
   type Fault,
   faultKind,
+  isCliCall,
   type FaultState,
   type LocalError,
   faultArguments,
@@ -179,6 +180,8 @@ export const startChaos = ({
   const injectNow: Chaos['inject'] = async (fault, forMillis, by) => {
     const { where, atOnce } = faultKind(fault.fault)
     if (!where.includes(runMode)) return refusal('NotPossibleHere', `${fault.fault} is not possible in ${runMode}.`)
+    if (fault.fault === 'call' && fault.lose !== undefined && isCliCall(fault.function))
+      return refusal('NotPossibleHere', '--lose applies only to PKCS#11 calls. Use --error for cloudhsm-cli.')
     const unknown =
       fault.fault === 'aws' ? unknownAction(fault.action, await awsActions(), fault.nth !== undefined) : undefined
     if (unknown !== undefined) return refusal('ActionUnknown', unknown)

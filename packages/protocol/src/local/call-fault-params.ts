@@ -1,6 +1,7 @@
 import * as t from 'io-ts'
 import { closest } from '@hsmlab/event-sourcing'
 import { CKR, type CkrName } from '@hsmlab/pkcs11'
+import { CLI_CALLS, isCliCall } from './cli-calls.ts'
 import { flagParam, latencyParam, namesAction, numberParam, textParam } from './fault-params.ts'
 
 const OPERATIONS = ['Encrypt', 'Decrypt', 'Digest', 'Sign', 'Verify'] as const
@@ -47,16 +48,18 @@ const didYouMean =
     return near === undefined ? undefined : `Did you mean ${near}?`
   }
 
-const FUNCTION = /^[\w*]{1,40}$/
+const FUNCTION = /^(?:cloudhsm-cli:)?[\w*]{1,40}$/
 export const functionParam = {
   ...textParam(
     'FUNCTION',
-    'a PKCS#11 function that CloudHSM has, such as C_Sign, C_Generate* or *',
+    'a PKCS#11 function that CloudHSM has, such as C_Sign, C_Generate* or *, or a call such as cloudhsm-cli:sign',
     (value): value is string =>
-      typeof value === 'string' && FUNCTION.test(value) && PKCS11_FUNCTIONS.some((name) => namesAction(value, name)),
+      typeof value === 'string' &&
+      FUNCTION.test(value) &&
+      (isCliCall(value) ? CLI_CALLS : PKCS11_FUNCTIONS).some((name) => namesAction(value, name)),
   ),
   pattern: FUNCTION,
-  hint: didYouMean(PKCS11_FUNCTIONS),
+  hint: didYouMean([...PKCS11_FUNCTIONS, ...CLI_CALLS]),
 } as const
 
 /** The two excluded codes are not failures: a program expects output with them. */

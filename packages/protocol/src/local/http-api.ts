@@ -93,7 +93,7 @@ export const API_OPERATIONS = {
   startRecording: {
     method: 'POST',
     path: '/v1/recording/start',
-    summary: 'Start to record the PKCS#11 and AWS calls of programs, and forget the last recording',
+    summary: 'Start to record the PKCS#11, cloudhsm-cli and AWS calls of programs, and forget the last recording',
     result: startRecording.result,
   },
   stopRecording: {

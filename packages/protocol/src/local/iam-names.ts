@@ -1,3 +1,4 @@
+import { isCliCall } from './cli-calls.ts'
 import { namesAction } from './fault-params.ts'
 
 type ActionsByOperation = Readonly<Record<string, string>>
@@ -45,7 +46,8 @@ const callsUnder = (
 
 /**
  * Returns the test whether a fault's pattern matches a recorded call, by the call's name or by its IAM action. `nth` must count as a
- * recording does. So with `hasNth`, only the exact name of an action that no recording has covers calls of other names.
+ * recording does. So with `hasNth`, only the exact name of an action that no recording has covers calls of other names. Only a pattern
+ * with the prefix of `cloudhsm-cli` matches the calls of that tool.
  */
 export const callMatcher = (pattern: string, hasNth: boolean): ((name: string) => boolean) => {
   const isNamed = (action: string): boolean => !(hasNth && pattern.includes('*')) && namesAction(pattern, action)
@@ -54,5 +56,5 @@ export const callMatcher = (pattern: string, hasNth: boolean): ((name: string) =
     ...callsUnder('s3', S3_IAM_ONLY, isNamed),
     ...callsUnder('kms', KMS_IAM_ONLY, isNamed),
   ])
-  return (name) => covered.has(name) || namesAction(pattern, name)
+  return (name) => covered.has(name) || (isCliCall(name) === isCliCall(pattern) && namesAction(pattern, name))
 }

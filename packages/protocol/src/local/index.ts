@@ -10,6 +10,7 @@ export {
   type KnownVpc,
 } from './aws-methods.ts'
 export { fingerprintOf, hasFingerprint } from './ciphertext-fingerprint.ts'
+export { CLI_CALLS, CLI_CHANGES, CLI_PREFIX, isCliCall } from './cli-calls.ts'
 export { CLIENT_METHODS, type ClientMethods, KEYS_PER_EVENT_MAX, LocalKey, LocalUser } from './client-methods.ts'
 export { LocalAnchor } from './mtls-methods.ts'
 export { LocalToken } from './quorum-methods.ts'

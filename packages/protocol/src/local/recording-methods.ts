@@ -50,7 +50,7 @@ const Nothing = t.strict({})
 
 /** The methods of the operator, and of each service that programs call. */
 export const RECORDING_METHODS = {
-  /** Starts recording the PKCS#11 and AWS calls of programs, and discards any earlier recording. */
+  /** Starts recording the PKCS#11, `cloudhsm-cli` and AWS calls of programs, and discards any earlier recording. */
   startRecording: { params: Nothing, result: Nothing },
   /** The recorded calls stay until the next start. */
   stopRecording: { params: Nothing, result: Nothing },
