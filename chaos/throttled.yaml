@@ -2,13 +2,13 @@
 name: throttled
 description: |
   An HSM throttles calls.
-  The client retries a throttled call three times, and then returns CKR_FUNCTION_FAILED. Here that happens to two calls
-  in a row.
+  The client retries a throttled call three times, and then returns CKR_FUNCTION_FAILED. Here the throttling ends when
+  the program has paused for 150 ms in total.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshoot-hsm-throttling.html
   fixIn: program
   fix: >
-    Retry with backoff. One retry is not enough, and permanent errors have the same code, so use several attempts with
+    Retry with backoff. A retry without a pause fails too, and permanent errors have the same code, so use several attempts with
     jitter and a limit.
 strict: true
 duration: 1500ms
@@ -18,11 +18,8 @@ load:
 
 timeline:
   - { at: 500ms, do: pause-load }
-  - { at: 500ms, fault: call, function: C_Sign, error: CKR_FUNCTION_FAILED, nth: 1, times: 2 }
-  - { at: 500ms, fault: call, function: C_SignFinal, error: CKR_FUNCTION_FAILED, nth: 1, times: 2 }
-  - { at: 500ms, fault: call, function: C_Encrypt, error: CKR_FUNCTION_FAILED, nth: 1, times: 2 }
-  - { at: 500ms, fault: call, function: C_Decrypt, error: CKR_FUNCTION_FAILED, nth: 1, times: 2 }
+  - { at: 500ms, fault: throttle, millis: 150 }
   - { at: 500ms, do: resume-load }
 
 assertions:
-  - errors: { of: signers, only: [CKR_FUNCTION_FAILED], atLeast: 2 }
+  - errors: { of: signers, only: [CKR_FUNCTION_FAILED], atLeast: 1 }

@@ -4,6 +4,8 @@ import {
   callHold,
   type KeySyncDelay,
   keySyncDelay,
+  type ThrottleFault,
+  throttleFault,
   type CallTracker,
   type ClientEnv,
   type ClientLog,
@@ -117,6 +119,7 @@ export interface ClientProxy {
   readonly lose: Cryptoki['lose']
   readonly holdCall: CallHold['set']
   readonly delayKeySync: KeySyncDelay['set']
+  readonly throttle: ThrottleFault['set']
   readonly callTracker: CallTracker
   /** The latest calls of each kind, with their steps. */
   readonly calls: () => ReadonlyArray<RecordedCall>
@@ -173,7 +176,8 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
   const { callTracker, calls, refusals } = openCallTracker(env)
   const hold = callHold(env.clock)
   const syncDelay = keySyncDelay(env.clock)
-  const clients = openClusterClients({ ...env, callTracker, uses, hold, keySyncDelay: syncDelay })
+  const throttle = throttleFault(env.clock)
+  const clients = openClusterClients({ ...env, callTracker, uses, hold, keySyncDelay: syncDelay, throttle })
   const selector = clusterSelector(env, options, clients)
   const admit = programAdmission(env, clients)
   const settings = { ...DEFAULT_SETTINGS, strictness }
@@ -234,6 +238,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
     lose: pkcs11.lose,
     holdCall: hold.set,
     delayKeySync: syncDelay.set,
+    throttle: throttle.set,
     callTracker,
     calls,
     refusals,

@@ -16,11 +16,13 @@ export const refusal = (ckr: number, hsmReturn: number, body: Uint8Array): Rejec
   return { _tag: NAMES.get(ckr) ?? 'CKR_DEVICE_ERROR', hsmReturn, ...bodyReason(body) }
 }
 
+/** The message has both texts of "HSM throttling": that of PKCS#11, and that of the other SDKs. */
 const THROTTLED_FAILURE: Rejection = {
   _tag: 'CKR_FUNCTION_FAILED',
   hsmReturn: THROTTLED,
-  message: 'This operation is already in progress. Internal error code: 0x000000BB',
-  cure: 'The HSM is throttling calls. Repeat the call after a pause, make fewer calls, or add HSMs.',
+  message:
+    'This operation is already in progress. Internal error code: 0x000000BB. The HSM throttled the call: Received error response code from Server. Response Code: 187',
+  cure: 'Repeat the call after a pause, make fewer calls, or add HSMs.',
 }
 
 const SESSION_KEY_HINT = 'A session key is on one HSM only. Make it again, or use a token key.'

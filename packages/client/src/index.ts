@@ -17,6 +17,7 @@ export { type ReadConfiguration, readClientConfiguration } from './read-configur
 export { AVAILABILITY_HOLDERS } from './limits.ts'
 export { type CallHold, callHold } from './call-hold.ts'
 export { type KeySyncDelay, keySyncDelay } from './key-sync-delay.ts'
+export { type ThrottleFault, throttleFault } from './throttle-fault.ts'
 export type { CallTracker, CallNotes, CallWatchers } from './calls/call-notes.ts'
 export { isProbingError, openCallTracker, type RefusedCalls } from './calls/open-call-tracker.ts'
 export { type ClientLog, configurationOf, openClientLog } from './client-log.ts'

@@ -21,6 +21,7 @@ import type { CallHold } from './call-hold.ts'
 import type { CallTracker, CallNotes, HsmAttempt } from './calls/call-notes.ts'
 import type { ClusterSettings } from './api.ts'
 import type { KeySyncDelay } from './key-sync-delay.ts'
+import type { ExcessCall, ThrottleFault } from './throttle-fault.ts'
 import type { TrafficCounter } from './link/traffic.ts'
 import type { UseCounter } from './use-counter.ts'
 
@@ -43,6 +44,8 @@ export type ClientEnv = HasClock &
     hold?: CallHold | undefined
     /** If omitted, new keys are never late. */
     keySyncDelay?: KeySyncDelay | undefined
+    /** If omitted, only HSMs with a full queue throttle calls. */
+    throttle?: ThrottleFault | undefined
   }>
 
 /** Seals and opens the frames of one Noise channel. */
@@ -79,6 +82,8 @@ type RequestBase = {
   readonly deadline: number
   /** The span of the traced call that sent the request. */
   readonly trace: TraceContext | undefined
+  /** Set if the fault `throttle` has chosen the request. */
+  readonly excess: ExcessCall | undefined
 }
 
 /** A request to one specific HSM, without failover. */

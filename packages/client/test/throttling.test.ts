@@ -37,8 +37,9 @@ test('a signature that is throttled four times fails as on CloudHSM', async (t) 
     left: {
       _tag: 'CKR_FUNCTION_FAILED',
       hsmReturn: 187,
-      message: 'This operation is already in progress. Internal error code: 0x000000BB',
-      cure: 'The HSM is throttling calls. Repeat the call after a pause, make fewer calls, or add HSMs.',
+      message:
+        'This operation is already in progress. Internal error code: 0x000000BB. The HSM throttled the call: Received error response code from Server. Response Code: 187',
+      cure: 'Repeat the call after a pause, make fewer calls, or add HSMs.',
     },
   })
   t.is(asked(), 4)

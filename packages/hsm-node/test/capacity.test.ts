@@ -4,6 +4,7 @@ import { ecParams } from '@hsmlab/crypto'
 import type { KeyHandle } from '@hsmlab/domain'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { CKM, CKP, NO_PARAMETER } from '@hsmlab/pkcs11'
+import { sleep } from '@hsmlab/ports'
 import { virtualClock } from '@hsmlab/ports/memory'
 import type { Application } from '@hsmlab/client'
 import { CAPACITIES, processor } from '../src/device/capacity.ts'
@@ -13,8 +14,9 @@ const CAPACITY = CAPACITIES['hsm2m.medium']!
 const BUSY = {
   _tag: 'CKR_FUNCTION_FAILED',
   hsmReturn: 187,
-  message: 'This operation is already in progress. Internal error code: 0x000000BB',
-  cure: 'The HSM is throttling calls. Repeat the call after a pause, make fewer calls, or add HSMs.',
+  message:
+    'This operation is already in progress. Internal error code: 0x000000BB. The HSM throttled the call: Received error response code from Server. Response Code: 187',
+  cure: 'Repeat the call after a pause, make fewer calls, or add HSMs.',
 } as const
 
 test('a processor runs its tasks one at a time, each for its cost', async (t) => {
@@ -132,4 +134,47 @@ test('without a capacity, no request is throttled', async (t) => {
   t.true(millis < 100)
   t.false(wasThrottled(cluster))
   await cluster.close()
+})
+
+test('the fault throttle fails key generation and random numbers until it ends, but no login or read', async (t) => {
+  const { throttle, loggedIn, settled, clock, close } = await realCluster()
+  const handle = await settled(makeKey(await loggedIn()))
+  throttle.set(Infinity)
+  const application = await loggedIn()
+  t.true(E.isRight(await settled(application.getKey(handle))))
+  await t.throwsAsync(settled(makeKey(application)), { message: BUSY.message })
+  await clock.advance(1000)
+  t.deepEqual(await settled(application.random(8)), E.left(BUSY))
+  throttle.set(0)
+  t.true(E.isRight(await settled(application.random(8))))
+  await close()
+})
+
+test('a limited throttle begins at the first call, and ends after enough pauses or twelve calls', async (t) => {
+  const { throttle, loggedIn, settled, soon, clock, close } = await realCluster()
+  const application = await loggedIn()
+  const handle = await settled(makeKey(application))
+  const failures = async (pauseMillis: number): Promise<number> => {
+    for (let count = 0; ; count += 1) {
+      if (E.isRight(await application.sign(handle, ECDSA, new Uint8Array(32)))) return count
+      await sleep(clock, pauseMillis)
+    }
+  }
+  for (const [pausesOfThreads, expected] of [
+    [[0], [12]],
+    [[50], [3]],
+    [[150], [1]],
+    [
+      [50, 0],
+      [3, 0],
+    ],
+  ] as const) {
+    throttle.set(150)
+    await clock.advance(500)
+    const { value } = await soon(Promise.all(pausesOfThreads.map(failures)), 3000)
+    t.deepEqual(value, [...expected])
+    t.is(await settled(failures(0)), 0)
+    throttle.set(0)
+  }
+  await close()
 })

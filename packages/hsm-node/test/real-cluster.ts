@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Application, type CallTracker, connectCluster } from '@hsmlab/client'
+import { type Application, type CallTracker, connectCluster, throttleFault } from '@hsmlab/client'
 import { RSA_FIXTURES } from '@hsmlab/crypto/noble'
 import { quickEngine } from '@hsmlab/crypto/testing'
 import type { AvailabilityZone, BackupId, ClusterId, CommandId, HsmId, Username } from '@hsmlab/domain'
@@ -156,8 +156,9 @@ export const realCluster = async (
   await settled(provision(0))
   right(await settled(hsms[0]!.installClusterCertificate(CERTIFICATE, CA)))
   await announce(1)
+  const throttle = throttleFault(clock)
   const client = connectCluster(
-    { bus, clock, random: seededRandom(`client ${seed}`), logger, engine, certificates, callTracker },
+    { bus, clock, random: seededRandom(`client ${seed}`), logger, engine, certificates, callTracker, throttle },
     { servers: ['10.0.0.10'], hsmCaCertificate: CA, retryMode: 'standard', controllerKey: controller.publicKey },
   )
   const admin = client.openApplication('admin', { keyAvailabilityCheck: true })
@@ -187,6 +188,7 @@ export const realCluster = async (
   return {
     client,
     admin,
+    throttle,
     hsms,
     hsmIds,
     members,

@@ -1,6 +1,7 @@
 export {
   type Beat,
   BEAT_ROW_OPERATION,
+  EXCESS_OPERATION,
   CLOSING_ROW,
   type CryptoRequest,
   decodeBeat,

@@ -67,6 +67,8 @@ const LOOK_UPS_MAX = 2
 /** The handle of a call that uses no key. */
 const NO_KEY = 0
 
+const readsKey = (operation: number): boolean => operation === OPERATION.getKey || operation === OPERATION.revealKey
+
 /**
  * Runs an idempotent operation, such as a signature, on any HSM that has the key. `handle` is 0 if the operation needs no key. Fails with
  * CKR_DEVICE_ERROR if no HSM responds within 10 s.
@@ -104,6 +106,7 @@ export const call = (
       lookUps: 0,
       hasWaitedForHolders: false,
       throttled: 0,
+      excess: readsKey(operation) ? undefined : cluster.env.throttle?.begin(application),
       notBefore: 0,
       resolve,
     }),
@@ -114,6 +117,7 @@ const settle = (request: Call, result: CallResult): void => {
   const { application, resolve } = request
   invariant(request.requestId === 0, 'a call leaves its link before it is settled')
   noteResult(request, result)
+  request.excess?.end()
   application.cluster.calls -= 1
   if (E.isRight(result)) application.calls.done += 1
   else application.calls.failed += 1
@@ -158,9 +162,7 @@ const sendToHolder = (request: Call, placement: Placement | undefined): void => 
 
 /** The failure that the fault `key-sync-delay` injects. Reads of a key are exempt, because clients read a key while they create it. */
 const syncDelayFailure = ({ application, handle, operation }: Call, { link }: HsmSession): Rejection | undefined =>
-  operation === OPERATION.getKey || operation === OPERATION.revealKey
-    ? undefined
-    : application.cluster.env.keySyncDelay?.failure(application, handle, link)
+  readsKey(operation) ? undefined : application.cluster.env.keySyncDelay?.failure(application, handle, link)
 
 const send = (request: Call, hsmSession: HsmSession): void => {
   if (request.moves >= MOVES_MAX) return settle(request, E.left(unreachableFailure(request.application.cluster)))
@@ -275,7 +277,7 @@ export const callReplied = (request: Call, { ckr, hsmReturn, body }: Reply): voi
 
 const handleThrottled = (request: Call, why: Rejection): void => {
   const { cluster } = request.application
-  const wait = throttleWait(cluster, why, request.throttled)
+  const wait = throttleWait(cluster, why, request.throttled, request.excess)
   if (wait === undefined) return settle(request, E.left(why))
   request.notBefore = cluster.now + wait
   request.throttled += 1

@@ -19,7 +19,7 @@ import type { ApplicationState, Link, HsmSession } from '../state.ts'
 import { chooseHsm } from './choose-hsm.ts'
 import { commandId } from './command-id.ts'
 import { forgetHolder, holdersOfAll } from './holders-of-all.ts'
-import { persist } from './persist.ts'
+import { persistCrypto } from './persist.ts'
 import { holdersNeeded, replicate } from './replicate.ts'
 import { chooseSessionKeyHost } from './session-key-host.ts'
 import { isTokenKey } from './session-keys.ts'
@@ -88,7 +88,7 @@ const make = async <Reply>(
     if (late !== undefined) return E.left(late)
     const id = commandId(cluster)
     let incarnation = hsmSession.incarnation
-    const answer = await persist(application, hsmSession, PERSISTENCE, ({ link }, options) => {
+    const answer = await persistCrypto(application, hsmSession, PERSISTENCE, ({ link }, options) => {
       incarnation = hsmSession.incarnation
       return ask(link, id, options)
     })

@@ -5,6 +5,7 @@ import { connectionLostFailure, unreachableFailure } from '../failure.ts'
 import { CALL_MILLIS, RECONNECT_MILLIS, SESSIONS_LOST_MAX, THROTTLED } from '../limits.ts'
 import { type AskResult, type AskOptions, unsent } from '../link/ask.ts'
 import type { ApplicationState, HsmSession } from '../state.ts'
+import type { ExcessCall } from '../throttle-fault.ts'
 import { restoreSession } from './present-password.ts'
 import { dropSession, isExcluded, isReady } from './hsm-sessions.ts'
 import { waitsThrottled } from './throttled.ts'
@@ -20,6 +21,7 @@ export type Persistence = Readonly<{
   within?: number
   /** The program's call succeeds even if this request fails, so a retry is no leniency. */
   isOptional?: true
+  excess?: ExcessCall | undefined
 }>
 
 /**
@@ -29,7 +31,7 @@ export type Persistence = Readonly<{
 export const persist = async <A>(
   application: ApplicationState,
   hsmSession: HsmSession,
-  { silenceTimeout, canSend = isReady, within = CALL_MILLIS, isOptional }: Persistence,
+  { silenceTimeout, canSend = isReady, within = CALL_MILLIS, isOptional, excess }: Persistence,
   attempt: (hsmSession: HsmSession, options: Required<AskOptions>) => Promise<AskResult<A>>,
 ): Promise<AskResult<A>> => {
   const { cluster, strictness } = application
@@ -54,6 +56,7 @@ export const persist = async <A>(
       session,
       silenceTimeout: givesUp ? RECONNECT_MILLIS : silenceTimeout,
       within: deadline - cluster.now,
+      excess,
     })
     if (E.isRight(answer)) {
       if (wasLost && isOptional !== true) strictness.refuses('repeated-request')
@@ -61,7 +64,7 @@ export const persist = async <A>(
     }
     const { failure, fate } = answer.left
     if (failure.hsmReturn === THROTTLED) {
-      if (!(await waitsThrottled(cluster, failure, throttled))) return answer
+      if (!(await waitsThrottled(cluster, failure, throttled, excess))) return answer
       throttled += 1
     } else if (fate === 'refused' && SESSION_ENDED.includes(failure._tag) && sessionsLost < SESSIONS_LOST_MAX) {
       sessionsLost += 1
@@ -77,4 +80,11 @@ export const persist = async <A>(
       return answer
     }
   }
+}
+
+/** Like `persist`, for a cryptographic operation, which the fault `throttle` can affect. */
+export const persistCrypto: typeof persist = (application, hsmSession, persistence, attempt) => {
+  const excess = application.cluster.env.throttle?.begin(application)
+  const answer = persist(application, hsmSession, { ...persistence, excess }, attempt)
+  return excess === undefined ? answer : answer.finally(excess.end)
 }

@@ -11,7 +11,7 @@ import type { ApplicationState, Link, HsmSession } from '../state.ts'
 import { mayFailOver } from './calls.ts'
 import { chooseHsm } from './choose-hsm.ts'
 import { forgetHolder, holdersOfAll } from './holders-of-all.ts'
-import { persist } from './persist.ts'
+import { persistCrypto } from './persist.ts'
 
 /**
  * Wraps one key under another on an HSM that has both. Wrapping changes nothing, so with failover an unanswered request moves to another
@@ -38,8 +38,11 @@ export const wrapKey = async (
     if (isTried || !(await waitUntil(cluster, isChosen, deadline)) || hsmSession === undefined) break
     const late = lateKeyFailure(application, [wrappingHandle, handle], hsmSession.link)
     if (late !== undefined) return E.left(late)
-    const answer = await persist(application, hsmSession, { silenceTimeout: ABSENT_MILLIS }, ({ link }, options) =>
-      ask(cluster, link, 'wrapKey', request, options),
+    const answer = await persistCrypto(
+      application,
+      hsmSession,
+      { silenceTimeout: ABSENT_MILLIS },
+      ({ link }, options) => ask(cluster, link, 'wrapKey', request, options),
     )
     if (E.isRight(answer)) return answer
     const { failure, fate } = answer.left

@@ -4,6 +4,7 @@ import { bodiesOf, type OperationName, OPERATIONS, type ReplyOf, type RequestOf 
 import { garbageFailure, refusal, tooLongFailure } from '../failure.ts'
 import { CALL_MILLIS } from '../limits.ts'
 import type { Ask, Cluster, Link, Outcome } from '../state.ts'
+import type { ExcessCall } from '../throttle-fault.ts'
 import { BODY_SIZE_MAX, post } from './link.ts'
 
 /**
@@ -19,6 +20,7 @@ export type AskOptions = Readonly<{
   silenceTimeout: number
   /** Milliseconds from now; default 10 s. */
   within?: number
+  excess?: ExcessCall | undefined
 }>
 
 const LOST = rejection('CKR_FUNCTION_FAILED', 'The HSM gave no answer.')
@@ -30,7 +32,7 @@ const outcomeOf = (
   cluster: Cluster,
   link: Link,
   request: Pick<Ask, 'operation' | 'body' | 'secret'>,
-  { session, silenceTimeout, within = CALL_MILLIS }: AskOptions,
+  { session, silenceTimeout, within = CALL_MILLIS, excess }: AskOptions,
 ): Promise<Outcome> =>
   new Promise((resolve) =>
     post(cluster, link, {
@@ -39,6 +41,7 @@ const outcomeOf = (
       session,
       silenceTimeout,
       resolve,
+      excess,
       requestId: 0,
       postedAt: 0,
       resendAt: 0,

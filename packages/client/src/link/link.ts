@@ -31,6 +31,7 @@ import {
   encodeBeat,
   encodeRequests,
   encodeTraceContext,
+  EXCESS_OPERATION,
   FRAME_SIZE_MAX,
   PROXY_ID_SIZE,
   type Member,
@@ -142,6 +143,13 @@ const scheduleFlush = (cluster: Cluster, link: Link): void => {
 }
 const RESOLVED = Promise.resolve()
 
+const excessRequest = ({ requestId, session }: Request): SessionRequest => ({
+  requestId,
+  operation: EXCESS_OPERATION,
+  session,
+  body: new Uint8Array(0),
+})
+
 const flush = (cluster: Cluster, link: Link): void => {
   link.flushing = false
   const waiting = link.outbox
@@ -179,7 +187,7 @@ const flush = (cluster: Cluster, link: Link): void => {
       awaitTimes(link, request, attempt)
       attempts = [...(attempts ?? []), attempt]
     }
-    frame.push(request)
+    frame.push(request.excess === undefined ? request : excessRequest(request))
     size += length
     secret ||= request._tag === 'ask' && request.secret
   }

@@ -30,6 +30,7 @@ import { dropCounter, subject, type TraceContext, type Unsubscribe } from '@hsml
 import {
   type Beat,
   BEAT_ROW_OPERATION,
+  EXCESS_OPERATION,
   CHANNEL_ID_SIZE,
   channelPrologue,
   CLOSING_ROW,
@@ -262,7 +263,8 @@ export const serveChannels = (env: HsmEnv, options: ChannelServerOptions): Chann
     if (requestId === 0) return
     if (from.outstanding.has(requestId)) return wipeSecret(request)
     const cached = from.answers.get(requestId)
-    const answer = cached ?? (isFull(from) ? BUSY : executeTraced(from, request, trace))
+    const answer =
+      cached ?? (isFull(from) || operation === EXCESS_OPERATION ? BUSY : executeTraced(from, request, trace))
     if (answer instanceof Promise) return void replyWhenDone(from, request, answer)
     wipeSecret(request)
     if (answer === cached || answer === BUSY) reply(from, request, answer)

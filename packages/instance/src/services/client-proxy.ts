@@ -9,7 +9,7 @@ import { faultyService, gatedBytes, gatedLines, startFaults, watchCalls } from '
 import { logHandlers, type ProxyHandle, proxyMetrics, refusalHandlers } from '@hsmlab/operator'
 import type { ByteServer } from '@hsmlab/ports'
 import { callProfiler } from '@hsmlab/profile'
-import { ClientProxyKeys, type FaultState, keySyncDelayOf, PROXY_METHODS } from '@hsmlab/protocol/local'
+import { ClientProxyKeys, type FaultState, faultMillisOf, PROXY_METHODS } from '@hsmlab/protocol/local'
 import { placedBus, readPlaceVariables } from '@hsmlab/reachability'
 import { LISTEN_ADDRESS_EXPECTED, readListenAddress } from '../addresses/listen-address.ts'
 import { abandon, closeAll, type Closers } from '../closers.ts'
@@ -68,10 +68,14 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       isOwnAddress: isOfThisMachine,
     },
   )
-  proxy.delayKeySync(keySyncDelayOf(host.faults.faults))
+  const setClientFaults = ({ faults }: FaultState): void => {
+    proxy.delayKeySync(faultMillisOf('key-sync-delay', faults))
+    proxy.throttle(faultMillisOf('throttle', faults))
+  }
+  setClientFaults(host.faults)
   const setFaults = (state: FaultState): void => {
     setPortFaults(state)
-    proxy.delayKeySync(keySyncDelayOf(state.faults))
+    setClientFaults(state)
   }
   const metrics = () => proxyMetrics(proxy.operations(), proxy.refusals())
   const api: ProxyHandle = {

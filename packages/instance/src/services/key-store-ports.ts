@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type CallHold, connectCluster } from '@hsmlab/client'
+import { type CallHold, connectCluster, type ThrottleFault } from '@hsmlab/client'
 import type { FaultyService } from '@hsmlab/faults'
 import type { KmsEnv, OpenClient } from '@hsmlab/aws-kms'
 import { placedBus } from '@hsmlab/reachability'
@@ -8,6 +8,7 @@ import { READY_MADE } from '../ready-made/facts.ts'
 import type { ServiceHost } from './open-service.ts'
 
 type KeyStorePorts = Pick<KmsEnv, 'openClient' | 'isIssuedBy' | 'readyMade'>
+type ClientFaults = Readonly<{ hold: CallHold; throttle: ThrottleFault }>
 type KeyStoreClients = Readonly<{ open: OpenClient; close: () => Promise<void> }>
 
 /** KMS connects to clusters like any client: over the bus, from the subnets of its network interfaces. */
@@ -15,7 +16,7 @@ const keyStoreClients = (
   { env, isDiscarding }: ServiceHost,
   ports: FaultyService['ports'],
   controllerKey: Uint8Array,
-  hold: CallHold,
+  faults: ClientFaults,
 ): KeyStoreClients => {
   const closers = new Set<() => Promise<void>>()
   let isClosed = false
@@ -28,7 +29,7 @@ const keyStoreClients = (
       controllerKey,
       clusterId,
     } as const
-    const client = connectCluster({ ...env, ...ports, bus: placed.bus, hold, isDiscarding }, settings)
+    const client = connectCluster({ ...env, ...ports, bus: placed.bus, ...faults, isDiscarding }, settings)
     let closed: Promise<void> | undefined
     const closeNow = async (): Promise<void> => {
       await client.close()
@@ -53,10 +54,10 @@ export const keyStorePorts = (
   faulty: FaultyService,
   controller: ControllerSide,
   controllerKey: Uint8Array,
-  hold: CallHold,
+  faults: ClientFaults,
 ): Readonly<{ ports: KeyStorePorts; close: () => Promise<void> }> => {
   const { env, options } = host
-  const clients = keyStoreClients(host, faulty.ports, controllerKey, hold)
+  const clients = keyStoreClients(host, faulty.ports, controllerKey, faults)
   const { account, region, admin } = READY_MADE
   const accountRegion = { account, region }
   const ports: KeyStorePorts = {

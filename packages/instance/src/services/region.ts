@@ -11,14 +11,14 @@ import {
 } from '@hsmlab/adapter-node'
 import { postgresEngine } from '@hsmlab/adapter-postgres'
 import { openSessions } from '@hsmlab/aws-front'
-import { callHold } from '@hsmlab/client'
+import { callHold, throttleFault } from '@hsmlab/client'
 import { fromBase64 } from '@hsmlab/event-sourcing'
 import { faultyService, gatedHttp, watchCalls } from '@hsmlab/faults'
 import { dueWorkHandlers, logHandlers, refusalHandlers, type RegionHandle } from '@hsmlab/operator'
 import { inTime } from '@hsmlab/ports'
 import { callProfiler } from '@hsmlab/profile'
 import { subjects } from '@hsmlab/protocol'
-import { type FaultState, REGION_METHODS, RegionKeys } from '@hsmlab/protocol/local'
+import { faultMillisOf, type FaultState, REGION_METHODS, RegionKeys } from '@hsmlab/protocol/local'
 import { openRegion, type Region } from '@hsmlab/region'
 import { REGION_LOGS } from '@hsmlab/region/services'
 import { ORIGIN_EXPECTED, readOrigins } from '../addresses/allowed-origins.ts'
@@ -72,9 +72,11 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     set: setCallFaults,
     close: releaseCalls,
   } = watchCalls('aws', env, profiler, host.callMemories?.aws)
+  const throttle = throttleFault(env.clock)
   const setFaults = (state: FaultState): void => {
     faulty.set(state)
     setCallFaults(state)
+    throttle.set(faultMillisOf('throttle', state.faults))
   }
   setFaults(host.faults)
   const controller = neighbours.controllerSide()
@@ -84,7 +86,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
   const openingTls = openEndpointTls(host)
   const dataPoints = join(paths.regionLog('cloudwatch'), 'data-points')
   const hold = callHold(env.clock)
-  const keyStores = keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey), hold)
+  const keyStores = keyStorePorts(host, faulty, controller, fromBase64(controllerSigningKey), { hold, throttle })
   const opened = await openRegion({
     ...env,
     ...keyStores.ports,

@@ -358,12 +358,15 @@ export const Fault = new t.Type<Fault>(
   (fault) => fault,
 )
 
-/** The longest delay of the `key-sync-delay` faults in the list, in milliseconds, or 0. */
-export const keySyncDelayOf = (faults: ReadonlyArray<Fault>): number =>
-  Math.max(
-    0,
-    ...faults.map((fault) => (fault.fault === 'key-sync-delay' ? (fault.millis ?? KEY_SYNC_DELAY_MILLIS) : 0)),
-  )
+const DEFAULT_MILLIS = {
+  'key-sync-delay': KEY_SYNC_DELAY_MILLIS,
+  'short-session': SHORT_SESSION_MILLIS,
+  throttle: Infinity,
+}
+
+/** The largest `millis` of the faults with this name, or 0 if the list has none. */
+export const faultMillisOf = (name: keyof typeof DEFAULT_MILLIS, faults: ReadonlyArray<Fault>): number =>
+  Math.max(0, ...faults.map((fault) => (fault.fault === name ? (fault.millis ?? DEFAULT_MILLIS[name]) : 0)))
 
 /** All places that a fault names. */
 export const placesNamedBy = (fault: Fault): ReadonlyArray<string> => [

@@ -63,7 +63,7 @@ export {
   placesNamedBy,
   isFaultName,
   isLasting,
-  keySyncDelayOf,
+  faultMillisOf,
   readFault,
   type RunMode,
   SHORT_SESSION_MILLIS,

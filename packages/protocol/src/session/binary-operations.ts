@@ -101,6 +101,9 @@ export const decodeRandomRequest = (body: Uint8Array): number | undefined => {
 
 /** The operation code of a heartbeat. Its `requestId` is 0, and it needs no answer. */
 export const BEAT_ROW_OPERATION = 1
+
+/** Stands for a request that the fault `throttle` has chosen. An HSM answers it as if its queue were full. */
+export const EXCESS_OPERATION = 29
 /** The `ckr` of a row with request id 0 and no body, with which an HSM announces that it closes the channel. */
 export const CLOSING_ROW = 29
 

@@ -26,6 +26,8 @@ final class Failures {
   /** "HSM throttling" gives one text for Java, and another for PKCS#11. */
   private static final String BUSY = "Unexpected error with the Provider: The HSM could not queue the request for processing.";
   private static final String BUSY_IN_PKCS11 = "This operation is already in progress.";
+  /** An injected CKR_FUNCTION_FAILED stands for throttling, which is the transient cause of that code that AWS documents. */
+  private static final String INJECTED = "hsmlab chaos call asked for this error";
 
   private Failures() {}
 
@@ -53,6 +55,7 @@ final class Failures {
     if (cause.code == Code.FUNCTION_FAILED && message.contains(TOO_FEW_HSMS)) return new KeyUsageException(message);
     if (cause.code == Code.TEMPLATE_INCOMPLETE) return new AttributeException("Attributes being specified are incomplete: " + message);
     if (message.contains(BUSY_IN_PKCS11)) return new InternalException(BUSY);
+    if (cause.code == Code.FUNCTION_FAILED && message.contains(INJECTED)) return new InternalException(BUSY);
     boolean isLost = cause.code == Code.DEVICE_ERROR || cause.code == Code.SESSION_HANDLE_INVALID;
     return isLost ? new ProviderException(message) : new InternalException(message);
   }
