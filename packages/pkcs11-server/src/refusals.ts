@@ -62,3 +62,8 @@ export const withTemplateError = (refusal: Rejection, template: CallResult<unkno
       ? refusal
       : { ...refusal, cure: `Two fixes are needed. First: ${template.left.message} Second: ${refusal.cure}` },
   )
+export const LOGIN_LOST = refuse(
+  'CKR_USER_NOT_LOGGED_IN',
+  'A fault has ended the login of the program.',
+  'Log in again.',
+)

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AuditedRequest } from '@hsmlab/client'
 import { type Reply, whenDone } from '../call-result.ts'
+import { LOGIN_LOST } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
 
 /** The handle in the HSMs. An object that the program does not know may be a key that is hidden from its user. */
@@ -22,7 +23,7 @@ export const requestOn = (
 /** Runs a call, and reports its result for the audit. This includes the refusals that the library gives without asking an HSM. */
 export const audited = <A>(session: Session, request: AuditedRequest, run: () => Reply<A>): Reply<A> => {
   const end = session.token.application.beginRequest(request)
-  return whenDone(run(), (answer) => {
+  return whenDone(session.token.hasLostLogin ? LOGIN_LOST : run(), (answer) => {
     end(E.isLeft(answer) ? answer.left : undefined)
     return answer
   })

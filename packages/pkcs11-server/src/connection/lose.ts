@@ -1,5 +1,5 @@
-import { refuse } from '@hsmlab/pkcs11'
 import type { ProgramLoss } from '@hsmlab/ports'
+import { LOGIN_LOST } from '../refusals.ts'
 import { firstObject } from '../session/first-object.ts'
 import type { Token } from '../session/session.ts'
 import { closeSession, inTurn } from './session-calls.ts'
@@ -7,13 +7,14 @@ import type { Connection } from './state.ts'
 
 const SEED_BYTES = 16
 
-const notLoggedIn = () =>
-  refuse('CKR_USER_NOT_LOGGED_IN', 'A fault has ended the login of the program.', 'Log in again.')
+const notLoggedIn = () => LOGIN_LOST
 const WITHOUT_LOGIN = { whole: notLoggedIn, update: notLoggedIn, final: notLoggedIn }
 
 /** Unlike C_Logout, this keeps operations and handles, so that their next use reports the missing login. */
-const loseLogin = async ({ application, sessions }: Token): Promise<void> => {
+const loseLogin = async (token: Token): Promise<void> => {
+  const { application, sessions } = token
   if (application.loggedIn() === undefined) return
+  token.hasLostLogin = true
   for (const { operations } of sessions.values()) {
     for (const kind of ['sign', 'verify', 'encrypt', 'decrypt'] as const) operations[kind] &&= WITHOUT_LOGIN
   }

@@ -8,7 +8,7 @@ import type { CryptokiConnection } from '../cryptoki-connection.ts'
 import { asksForClearValue, readAttributes } from '../keys/read-attributes.ts'
 import { searchFor } from '../keys/search.ts'
 import { certificateChanges, keyChanges } from '../keys/templates.ts'
-import { NO_OBJECT, NO_OPERATION, OPERATION_ACTIVE, READ_ONLY_SESSION } from '../refusals.ts'
+import { LOGIN_LOST, NO_OBJECT, NO_OPERATION, OPERATION_ACTIVE, READ_ONLY_SESSION } from '../refusals.ts'
 import type { KnownObject } from '../session/object-table.ts'
 import type { Session, Token } from '../session/session.ts'
 import { audited, requestOn } from './audited-call.ts'
@@ -34,6 +34,7 @@ const noChanges = (known: KnownObject | undefined): CallResult<never> =>
   )
 
 const objectRefusal = ({ token }: Session, { object }: KnownObject, failure: Rejection): CallResult<never> => {
+  if (token.hasLostLogin) return LOGIN_LOST
   const { _tag } = failure
   if (GONE.includes(_tag)) token.objects.forget(object)
   return E.left({ ...failure, _tag: OBJECT_CODES[_tag] ?? _tag })
@@ -73,6 +74,7 @@ const getAttributeValue = async (
   object: number,
   rooms: ReadonlyArray<AttributeRoom>,
 ): Promise<CallResult<AttributeReadings>> => {
+  if (session.token.hasLostLogin) return LOGIN_LOST
   const { application, objects } = session.token
   const known = objects.get(object)
   const unknown = known === undefined ? objects.handleOf(object) : undefined
@@ -93,7 +95,8 @@ const getAttributeValue = async (
 const findObjectsInit = (session: Session, template: Template): Reply<void> => {
   const { operations, token } = session
   const { settings } = token
-  if (operations.find !== undefined) return OPERATION_ACTIVE
+  if (token.hasLostLogin) return LOGIN_LOST
+  if (operations.find !== undefined && operations.find.hasFailed !== true) return OPERATION_ACTIVE
   const search = searchFor(template.filter(({ type }) => type !== CKA_HSMLAB_AVAILABLE))
   if (search === undefined) {
     operations.find = { keys: [], finds: () => false, next: 0 }
@@ -102,6 +105,7 @@ const findObjectsInit = (session: Session, template: Template): Reply<void> => {
   const isVisible = ({ kind }: KnownObject): boolean => kind !== 'certificate' || settings.certificateStorage
   const checksAvailability = template.some(({ type }) => type === CKA_HSMLAB_AVAILABLE)
   return token.application.findKeysIn(search.filter, { checksAvailability }).then((answer) => {
+    if (token.hasLostLogin) return LOGIN_LOST
     if (E.isLeft(answer)) return answer
     const { keys } = answer.right
     operations.find = {
@@ -126,6 +130,10 @@ const rememberFound = ({ objects, settings }: Token, { key, coverage, holders }:
 const findObjects = ({ operations, token }: Session, countMax: number): CallResult<ReadonlyArray<number>> => {
   const { find } = operations
   if (find === undefined) return NO_OPERATION
+  if (token.hasLostLogin) {
+    find.hasFailed = true
+    return LOGIN_LOST
+  }
   const found: number[] = []
   for (; find.next < find.keys.length && found.length < countMax; find.next += 1) {
     const key = find.keys[find.next]

@@ -75,6 +75,7 @@ const forgetLogin = ({ sessions, objects }: Token): void => {
 }
 
 const logout = async (token: Token): Promise<CallResult<void>> => {
+  token.hasLostLogin = false
   if (token.application.loggedIn() === undefined) return refuse('CKR_USER_NOT_LOGGED_IN', 'Nobody is logged in.')
   forgetLogin(token)
   return token.application.logout()
@@ -101,6 +102,7 @@ const login = async (token: Token, pin: Uint8Array, isExplicit: boolean): Promis
     credentials.password.fill(0)
     return answer
   }
+  token.hasLostLogin = false
   if (isExplicit) token.application.endLoginWithConnection()
   return DONE
 }

@@ -58,6 +58,7 @@ export const openToken = (connection: Connection, slotId: number, client: Cluste
     objects: createObjectTable(firstObject(shared.engine, objectSeed, client.clusterId() ?? '')),
     sessions: new Map(),
     loginTurn: Promise.resolve(),
+    hasLostLogin: false,
   }
   connection.tokens.set(slotId, token)
   return token

@@ -12,7 +12,7 @@ import { beginKeyOperation, withCheckedKey } from '../operations/begin.ts'
 import { roomWithIv, splitNewIv, underNewIv } from '../operations/new-iv.ts'
 import type { KeyOperation } from '../operations/sign.ts'
 import { fit, type Room, type EncryptOutput } from '../output.ts'
-import { NO_MECHANISM, READ_ONLY_SESSION, unknownHandle, withTemplateError } from '../refusals.ts'
+import { LOGIN_LOST, NO_MECHANISM, READ_ONLY_SESSION, unknownHandle, withTemplateError } from '../refusals.ts'
 import type { Session } from '../session/session.ts'
 import { hsmHandleOf } from './audited-call.ts'
 import { beginContext } from './begin-context.ts'
@@ -110,7 +110,9 @@ export const wrapCalls = (connection: Connection): WrapCalls => {
     inSession(connection, handle, (session) => {
       const use = beginUse(session, operation, key)
       const refuseExport = payload === undefined ? undefined : beginExport(session, key, payload)
-      const reply = withCheckedKey(session, operation, key, () => run(session))
+      const reply = session.token.hasLostLogin
+        ? LOGIN_LOST
+        : withCheckedKey(session, operation, key, () => run(session))
       return whenDone(reply, (answer) => {
         if (refuseExport !== undefined && E.isLeft(answer) && isRefusal(answer.left)) refuseExport(answer.left)
         else use(answer)

@@ -145,6 +145,8 @@ export const withCheckedKey = <A>(
   object: number,
   run: () => Reply<A>,
 ): Reply<A> => {
+  // The operation itself reports the lost login, and counts that refusal.
+  if (session.token.hasLostLogin) return run()
   const { objects, application } = session.token
   const key = objects.needsCheck(object) ? objects.key(object) : undefined
   if (key === undefined) return withCurrentUsage(session, keyFunction, object, run)

@@ -18,6 +18,8 @@ export type Find = {
   readonly keys: ReadonlyArray<ClusterKey>
   readonly finds: (object: KnownObject) => boolean
   next: number
+  /** The search has reported a lost login. A new search may replace it, because bindings skip C_FindObjectsFinal after an error. */
+  hasFailed?: true
 }
 
 /** The operations that a session can have active, one of each kind. */
@@ -68,4 +70,6 @@ export type Token = {
   readonly sessions: Map<number, Session>
   /** The queue that serializes the logins and logouts of all the token's sessions. */
   loginTurn: Promise<unknown>
+  /** A fault has ended the login, and the program has not logged in or out since. Its keys must not seem to be missing. */
+  hasLostLogin: boolean
 }
