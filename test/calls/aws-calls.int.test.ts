@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { CloudHSMV2 } from '@aws-sdk/client-cloudhsm-v2'
 import { CloudTrail } from '@aws-sdk/client-cloudtrail'
@@ -184,6 +185,22 @@ test.serial("botocore's role sessions expire through a fault or a jump of the cl
       ['kms:ListKeys', true, true],
     ],
   )
+})
+
+test.serial('short-session fails the second call of a static session, and no call of a role profile', async (t) => {
+  const python = requireTool(t, 'botocore')
+  if (python === undefined) return
+  const home = await instance()
+  const { only } = await operatorOf(t, home)
+  await only({ fault: 'short-session' })
+  const { endpoint } = home.ready
+  const env = { ...home.env, AWS_ENDPOINT_URL: endpoint, AWS_CONFIG_FILE: home.file('role-profile') }
+  await writeFile(
+    env.AWS_CONFIG_FILE,
+    '[profile renewed]\nrole_arn = arn:aws:iam::000000000000:role/renewed\ncredential_source = Environment\n',
+  )
+  const { stdout, stderr } = await run(python, [join(root, 'test/calls/short_session.py'), endpoint], { env })
+  t.is(stdout.toString(), "accepted ['ExpiredTokenException', 400]\naccepted accepted\naccepted accepted\n", stderr)
 })
 
 test.serial('a stale change is hidden from the first call that depends on it', async (t) => {

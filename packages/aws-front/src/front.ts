@@ -30,7 +30,7 @@ import { BODY_SIZE_MAX, receive, decompressRequest } from './receive.ts'
 import { requestId } from './request-id.ts'
 import type { Service } from './service.ts'
 import { reportRefusal } from './report-refusal.ts'
-import { noteCiphertext, noteObject, type WatchEnv, watchRequest } from './watch-request.ts'
+import { noteCiphertext, noteObject, admitShortSession, type WatchEnv, watchRequest } from './watch-request.ts'
 
 export type FrontEnv = CallsEnv & WatchEnv & HasRandom & MayTrace & Readonly<{ access: Access }>
 
@@ -175,6 +175,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       reportRefusal(env, { service }, answer.left)
       return responseTo(service, id, form, {}, answer)
     }
+    const untilExpired = admitShortSession(env, incoming)
     let result: CallResult | undefined
     let response: HttpResponse
     try {
@@ -200,6 +201,7 @@ export const awsFront = (env: FrontEnv, services: ReadonlyArray<Service>): HttpH
       eventId,
       request: incoming,
     })
+    if (untilExpired !== undefined) await untilExpired()
     // CloudTrail has already recorded the real outcome, even if an injected fault now replaces the response.
     const lost = watched?.after && (await suffer(service, watched.after))
     watched?.end(lost ?? (E.isLeft(result.outcome) ? result.outcome.left : undefined))

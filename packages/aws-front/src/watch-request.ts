@@ -7,7 +7,7 @@ import { protocolOf } from './protocols/protocols.ts'
 import { actionOf, type ServiceModel } from './service-model.ts'
 
 /** An endpoint that issues no temporary credentials has no `sessions`. */
-export type WatchEnv = Readonly<{ sessions?: Pick<Sessions, 'isOfRole' | 'expireRoles'> }>
+export type WatchEnv = Readonly<{ sessions?: Pick<Sessions, 'isOfRole' | 'expireRoles' | 'short'> }>
 
 type Note = NonNullable<WatchedCall['note']>
 
@@ -17,6 +17,10 @@ const TOKEN = 'x-amz-security-token'
 /** A presigned URL has the token in its query. */
 const sessionTokenOf = ({ headers, query }: HttpHead): string | undefined =>
   headers[TOKEN] ?? [...readQuery(query)].find(([name]) => name.toLowerCase() === TOKEN)?.[1]
+
+/** Returns the wait for the response, if the fault `short-session` admits the request. */
+export const admitShortSession = ({ sessions }: WatchEnv, head: HttpHead): (() => Promise<void>) | undefined =>
+  sessions?.short?.admit(() => sessionTokenOf(head), head.headers['amz-sdk-invocation-id'])
 
 const losesCredentials = (strike: Strike | undefined): strike is Strike => strike?.expiresCredentials === true
 

@@ -5,6 +5,7 @@ import type { Tag } from '@hsmlab/domain/cluster'
 import type { CryptoEngine, HasClock, HasRandom } from '@hsmlab/ports'
 import { base32, keyIdOf, numberOf } from './access-key-id.ts'
 import type { Identity } from './identity.ts'
+import type { ShortSessions } from './short-sessions.ts'
 
 /** The properties of a session that policy conditions can test. */
 export type SessionFacts = Readonly<{
@@ -63,6 +64,7 @@ export interface Sessions {
   readonly isOfRole: (sessionToken: string) => boolean
   /** Expires the role sessions that were issued so far. Only this object remembers that. */
   readonly expireRoles: () => void
+  readonly short: Pick<ShortSessions, 'admit'> | undefined
   /** Encrypts the details of a denial, for DecodeAuthorizationMessage in this account. */
   readonly sealMessage: (account: string, text: string) => string
   /** Returns `undefined` if the message was altered, or is of another account or instance. */
@@ -77,6 +79,8 @@ export type SessionsEnv = HasClock &
     engine: Pick<CryptoEngine, 'aesGcm' | 'hkdfSha256' | 'hmacSha256'>
     /** How far the Region's time is ahead of `clock`. */
     aheadMicros?: () => number
+    /** If omitted, every session has its requested duration. */
+    short?: ShortSessions
   }>
 
 const IdentityCodec = t.intersection([
@@ -129,7 +133,7 @@ const NOTHING = new Uint8Array(0)
  * Region skips after the issue counts against the session too.
  */
 export const openSessions = (env: SessionsEnv, instanceKey: Uint8Array): Sessions => {
-  const { clock, random, engine, aheadMicros = () => 0 } = env
+  const { clock, random, engine, short, aheadMicros = () => 0 } = env
   const key = engine.hkdfSha256(instanceKey, NOTHING, utf8Bytes('hsmlab session tokens 1'), 32)
   const aead = engine.aesGcm(key)
   let lastSerial = 0
@@ -145,9 +149,10 @@ export const openSessions = (env: SessionsEnv, instanceKey: Uint8Array): Session
     const read = SessionClaims.decode(content === undefined ? undefined : parseJsonBytes(content))
     return E.isLeft(read) ? undefined : read.right
   }
-  const hasExpired = (session: SessionClaims): boolean => {
+  const hasExpired = (session: SessionClaims, sessionToken: string): boolean => {
     if (session.identity.kind === 'role' && (session.serial ?? 0) < roleSerialMin) return true
     const skippedMicros = Math.max(0, aheadMicros() - (session.aheadMicros ?? Infinity))
+    if (skippedMicros === 0 && short?.isInUse(sessionToken) === true) return false
     return session.expiresAtMicros <= clock.wallMicros() + skippedMicros
   }
 
@@ -157,7 +162,8 @@ export const openSessions = (env: SessionsEnv, instanceKey: Uint8Array): Session
       const secretAccessKey = toBase64(random.bytes(SECRET_BYTES))
       // AWS reports whole seconds.
       const issuedAtMicros = Math.floor(clock.wallMicros() / 1_000_000) * 1_000_000
-      const expiresAtMicros = issuedAtMicros + seconds * 1_000_000
+      const shortenedMicros = short?.shorten(session.identity)
+      const expiresAtMicros = shortenedMicros ?? issuedAtMicros + seconds * 1_000_000
       const times = { issuedAtMicros, expiresAtMicros, serial: nextSerial(), aheadMicros: aheadMicros() }
       const content = canonicalJson({ ...session, accessKeyId, secretAccessKey, ...times })
       const nonce = random.bytes(NONCE_BYTES)
@@ -165,15 +171,17 @@ export const openSessions = (env: SessionsEnv, instanceKey: Uint8Array): Session
       const padded = content.padEnd(Math.ceil((tokenSizeMin * 3) / 4) - MARK.length - NONCE_BYTES - TAG_BYTES)
       const sealed = aead.seal(nonce, MARK, utf8Bytes(padded))
       const sessionToken = toBase64(Uint8Array.from([...MARK, ...nonce, ...sealed]))
+      if (shortenedMicros !== undefined) short?.add(sessionToken, shortenedMicros)
       return { accessKeyId, secretAccessKey, sessionToken, expiresAtMicros }
     },
     open: (sessionToken, accessKeyId) => {
       if (!sessionToken.startsWith(MARK_TEXT)) return E.left('foreign')
       const session = unseal(sessionToken)
       if (session?.accessKeyId !== accessKeyId) return E.left('invalid')
-      return hasExpired(session) ? E.left('expired') : E.right(session)
+      return hasExpired(session, sessionToken) ? E.left('expired') : E.right(session)
     },
     isOfRole: (sessionToken) => sessionToken.startsWith(MARK_TEXT) && unseal(sessionToken)?.identity.kind === 'role',
+    short,
     expireRoles: () => {
       roleSerialMin = nextSerial()
     },

@@ -4,6 +4,7 @@ import { seededRandom, virtualClock } from '@hsmlab/ports/memory'
 import * as E from 'fp-ts/lib/Either.js'
 import { accountOfKeyId } from '../../src/access/access-key-id.ts'
 import { openSessions } from '../../src/access/sessions.ts'
+import { shortSessions } from '../../src/access/short-sessions.ts'
 
 const clock = virtualClock({ settle: async () => undefined })
 const random = seededRandom(1)
@@ -67,4 +68,37 @@ test('only the time that the Region skips after the issue counts against a sessi
   t.true(E.isRight(sessions.open(sessionToken, accessKeyId)))
   aheadMicros += 2_000_000
   t.deepEqual(sessions.open(sessionToken, accessKeyId), E.left('expired'))
+})
+
+test('the fault short-session shortens only the first session of each role', (t) => {
+  const short = shortSessions(clock)
+  const sessions = openSessions({ ...env, short }, key)
+  short.set(3000)
+  const identities = [{ ...identity, kind: 'user' }, identity, identity, { ...identity, name: 'other' }] as const
+  t.deepEqual(
+    identities.map((each) => sessions.issue({ identity: each }, 900).expiresAtMicros <= clock.wallMicros() + 3_000_000),
+    [false, true, false, true],
+  )
+})
+
+test('a short session admits its first call and the retries of that call, however late they are', async (t) => {
+  const own = virtualClock()
+  const short = shortSessions(own)
+  const sessions = openSessions({ ...env, clock: own, short }, key)
+  for (const lateMillis of [0, 60_000]) {
+    short.set(3000)
+    const { sessionToken, accessKeyId, expiresAtMicros } = sessions.issue({ identity }, 900)
+    short.set(0)
+    const call = async (invocationId: string) => {
+      const wait = short.admit(() => sessionToken, invocationId)
+      const isValid = E.isRight(sessions.open(sessionToken, accessKeyId))
+      await wait?.()
+      t.true(own.wallMicros() > expiresAtMicros)
+      return isValid
+    }
+    await own.advance(lateMillis)
+    const concurrent = Promise.all([call('first'), call('second')])
+    await own.advance(3500)
+    t.deepEqual([...(await concurrent), await call('first'), await call('third')], [true, true, true, false])
+  }
 })

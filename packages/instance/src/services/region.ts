@@ -10,10 +10,10 @@ import {
   serveHttp,
 } from '@hsmlab/adapter-node'
 import { postgresEngine } from '@hsmlab/adapter-postgres'
-import { openSessions } from '@hsmlab/aws-front'
+import { openSessions, shortSessions } from '@hsmlab/aws-front'
 import { callHold, throttleFault } from '@hsmlab/client'
 import { fromBase64 } from '@hsmlab/event-sourcing'
-import { faultyService, gatedHttp, watchCalls } from '@hsmlab/faults'
+import { faultDelays, faultyService, gatedHttp, watchCalls } from '@hsmlab/faults'
 import { dueWorkHandlers, logHandlers, refusalHandlers, type RegionHandle } from '@hsmlab/operator'
 import { inTime } from '@hsmlab/ports'
 import { callProfiler } from '@hsmlab/profile'
@@ -73,15 +73,18 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     close: releaseCalls,
   } = watchCalls('aws', env, profiler, host.callMemories?.aws)
   const throttle = throttleFault(env.clock)
+  const delays = faultDelays(env.clock)
+  const short = shortSessions(delays)
   const setFaults = (state: FaultState): void => {
     faulty.set(state)
     setCallFaults(state)
+    short.set(faultMillisOf('short-session', state.faults))
     throttle.set(faultMillisOf('throttle', state.faults))
   }
   setFaults(host.faults)
   const controller = neighbours.controllerSide()
   let aheadMicros = (): number => 0
-  const sessions = openSessions({ ...env, aheadMicros: () => aheadMicros() }, fromBase64(logMacKey))
+  const sessions = openSessions({ ...env, short, aheadMicros: () => aheadMicros() }, fromBase64(logMacKey))
   const checksums = checksumThread()
   const openingTls = openEndpointTls(host)
   const dataPoints = join(paths.regionLog('cloudwatch'), 'data-points')
@@ -169,6 +172,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     release: () => {
       faulty.release()
       releaseCalls()
+      delays.release()
       hold.set([])
       // Calls that wait for unreachable HSMs then fail at once.
       if (isDiscarding?.() === true) void keyStores.close()
