@@ -24,6 +24,8 @@ export interface ThrottleFault {
   readonly set: (millis: number) => void
   /** Begins a cryptographic call. Returns `undefined` if the HSMs have room for it. */
   readonly begin: (application: ApplicationState) => ExcessCall | undefined
+  /** Keeps the duration of `work` from counting as a pause. Many programs log in and search again before each attempt. */
+  readonly exclude: <A>(application: ApplicationState, work: Promise<A>) => Promise<A>
 }
 
 /** `failedAt` is `undefined` during a throttled call. */
@@ -54,6 +56,15 @@ export const throttleFault = (clock: Clock): ThrottleFault => {
     set: (millis) => {
       if (millis !== limitMillis) callers = []
       limitMillis = millis
+    },
+    exclude: (application, work) => {
+      const caller = callers.find((each) => each.application === application)
+      if (caller?.failedAt === undefined || callers.some(hasFinished)) return work
+      const { failedAt } = caller
+      const startedAt = clock.monotonicMillis()
+      return work.finally(() => {
+        if (caller.failedAt === failedAt) caller.failedAt += clock.monotonicMillis() - startedAt
+      })
     },
     begin: (application) => {
       if (limitMillis === Infinity) return UNLIMITED

@@ -178,3 +178,16 @@ test('a limited throttle begins at the first call, and ends after enough pauses 
   }
   await close()
 })
+
+test('a slow login does not count as a pause of a throttled program', async (t) => {
+  const { throttle, loggedIn, settled, close } = await realCluster(1, undefined, {
+    capacity: { ...CAPACITY, passwords: 5 },
+  })
+  const application = await loggedIn()
+  throttle.set(150)
+  t.deepEqual(await settled(application.random(8)), E.left(BUSY))
+  t.true(E.isRight(await settled(application.logout())))
+  t.true(E.isRight(await settled(application.login('crypto-user', 'user1', utf8Bytes('password1')))))
+  t.deepEqual(await settled(application.random(8)), E.left(BUSY))
+  await close()
+})

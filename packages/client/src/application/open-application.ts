@@ -37,6 +37,9 @@ import { changeCertificate, createCertificate } from './store-certificate.ts'
 import { wrapKey } from './wrap-key.ts'
 import { activate, changePassword, createUser, deleteUser, hsmInfo, listUsers } from './users.ts'
 
+const notAPause = <A>(application: ApplicationState, work: Promise<A>): Promise<A> =>
+  application.cluster.env.throttle?.exclude(application, work) ?? work
+
 const NOTHING: Uint8Array = new Uint8Array(0)
 const DONE: E.Either<Rejection, void> = E.right(undefined)
 
@@ -132,8 +135,9 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
   if (!application.closed) cluster.applications.add(application)
   for (const hsmSession of application.hsmSessions) void restoreSession(application, hsmSession)
   const opened: Application = {
-    login: (role, username, password, signed) => login(application, role, username, password, signed),
-    logout: () => logout(application),
+    login: (role, username, password, signed) =>
+      notAPause(application, login(application, role, username, password, signed)),
+    logout: () => notAPause(application, logout(application)),
     endLoginWithConnection: () => {
       application.identity &&= { ...application.identity, endsWithConnection: true }
     },
@@ -159,7 +163,7 @@ export const openApplication = (cluster: Cluster, name: string, settings: Applic
     createCertificate: (certificate) => createCertificate(application, certificate),
     changeCertificate: (handle, changes) => changeCertificate(application, handle, changes),
     findKeys: (filter) => findKeys(application, filter),
-    findKeysIn: (filter, window) => findKeysIn(application, filter, window),
+    findKeysIn: (filter, window) => notAPause(application, findKeysIn(application, filter, window)),
     checkKey: (handle) => checkKey(application, handle),
     getKey: (handle) => getKey(application, handle),
     destroyKey: (handle) => destroyKey(application, handle),
