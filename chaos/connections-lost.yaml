@@ -6,10 +6,6 @@ description: |
   implicit login.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/bp-application-integration.html
-  fixIn: program
-  fix: >
-    Log in and connect again. In Java, use the implicit login with HSM_USER and HSM_PASSWORD, or call login again after
-    an AuthenticationException.
   hitBy: call
   needs: server
 strict: true

@@ -6,9 +6,6 @@ description: |
   can fail meanwhile.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/ki-hsm2m-medium.html
-  fixIn: program
-  fix: >
-    Retry every call. That includes random numbers from C_GenerateRandom and SecureRandom.
 strict: true
 duration: 1500ms
 

@@ -6,10 +6,6 @@ description: |
   with its connections and session keys.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/bp-application-integration.html
-  fixIn: program
-  fix: >
-    Retry the call. The next attempt goes to an HSM that is still there.
-  hitBy: call
 strict: true
 duration: 2s
 

@@ -5,10 +5,6 @@ description: |
   The call in flight is lost with its connection. The other HSMs, and soon this one too, serve the next calls.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/bp-cluster-management.html
-  fixIn: program
-  fix: >
-    Retry the call. A failure with CKR_DEVICE_ERROR or CKR_FUNCTION_FAILED may be transient, so retry a few times with
-    backoff.
 strict: true
 duration: 3s
 

@@ -6,9 +6,6 @@ description: |
   and then one in a hundred.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/ki-hsm2m-medium.html
-  fixIn: program
-  fix: >
-    Retry the start. Repeat the initialization and the login with backoff, and deploy in waves.
 strict: true
 duration: 1500ms
 

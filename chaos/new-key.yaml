@@ -6,9 +6,6 @@ description: |
   right after creating it.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/understand-key-sync.html
-  fixIn: program
-  fix: >
-    Retry the first uses of a new key. Wait between the attempts, and do not create the key again.
 strict: true
 duration: 1500ms
 

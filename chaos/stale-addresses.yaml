@@ -6,10 +6,6 @@ description: |
   in its settings.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshooting-lost-connection.html
-  fixIn: deployment
-  fix: >
-    Configure before each start. Run the configure tool with --cluster-id whenever the program starts, and not only when
-    its image is built. To try that here, add --reconfigure.
   hitBy: call
   needs: configure
 strict: true

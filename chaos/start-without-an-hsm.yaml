@@ -6,9 +6,6 @@ description: |
   restart, reload or scale-out, and lasts until the HSM is replaced.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshoot-key-availability-check.html
-  fixIn: deployment
-  fix: >
-    Add a third HSM. With three HSMs in three Availability Zones, two remain when one is lost.
   hitBy: call
 strict: true
 duration: 3500ms

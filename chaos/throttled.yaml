@@ -6,10 +6,6 @@ description: |
   the program has paused for 150 ms in total.
 incident:
   source: https://docs.aws.amazon.com/cloudhsm/latest/userguide/troubleshoot-hsm-throttling.html
-  fixIn: program
-  fix: >
-    Retry with backoff. A retry without a pause fails too, and permanent errors have the same code, so use several attempts with
-    jitter and a limit.
 strict: true
 duration: 1500ms
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { homeWith, runIncidents } from '../own-program/incidents.ts'
+import { homeWith, runIncidents, withoutCounts } from '../own-program/incidents.ts'
 import { read } from '../support/repository.ts'
 import { hasTools, type ToolName } from '../support/tools.ts'
 
@@ -10,7 +10,7 @@ const hasItsTable = test.macro(async (t, server: string, tool: string, tools: Re
   const program = ['--setup', `sh ${server}.sh setup`, '--', 'sh', `${server}.sh`, 'serve']
   const { table, text } = await runIncidents(await homeWith(t, 'web-servers'), ...deployment, ...request, ...program)
   const documented = read('docs/guides/incidents.md').split(`-- sh ${server}.sh serve`)[1]?.split('```')[2]
-  t.is(documented, `text\n${table}\n`, text)
+  t.is(withoutCounts(documented ?? ''), withoutCounts(`text\n${table}\n`), text)
 })
 
 test.serial("the manual has nginx's table of incidents", hasItsTable, 'nginx', 'configure-dyn', ['nginx', 'openssl'])

@@ -91,7 +91,7 @@ test.serial('the report of a search shows the fault that destroys a key', async 
   const browser = await browserFor(t)
   if (browser === undefined || !hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
   const home = await homeWithSigners(t)
-  const search = ['chaos', 'explore', '--skip', 'outage,pair', '--seconds', '400']
+  const search = ['chaos', 'explore', '--skip', 'outage']
   const result = await home.hsmlab(...search, '--setup', 'python3 corrected.py', '--', 'python3', 'replaces_key.py')
   t.is(result.status, 1, result.text)
   await checkReport(t, browser, home.file('hsmlab-reports/explore.html'))

@@ -40,7 +40,7 @@ for (const [name, [rank, prefix, only]] of Object.entries(SIGNERS)) {
   })
 }
 
-for (const name of ['corrected.py', 'server_corrected.py', 'kms-corrected.mjs']) {
+for (const name of ['corrected.py', 'server_careful.py', 'kms-corrected.mjs']) {
   test.serial(`${name} has no finding`, async (t) => {
     if (!hasTools(t, 'python3', 'libhsmlab_pkcs11.so')) return
     const found = await runExplore(await privateHome(t), '--jobs', '2', ...argumentsFor(name))

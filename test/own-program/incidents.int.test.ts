@@ -3,7 +3,7 @@ import test from 'ava'
 import type { Report } from '@hsmlab/scenario'
 import { read } from '../support/repository.ts'
 import { requireTool } from '../support/tools.ts'
-import { homeWith, runIncidents } from './incidents.ts'
+import { homeWith, runIncidents, withoutCounts } from './incidents.ts'
 import type { PrivateHome } from './private-home.ts'
 
 const SERVER = ['--request', 'http://127.0.0.1:$PORT/', '--']
@@ -21,7 +21,7 @@ test.serial('a careless server fails each incident that reaches it, and a carefu
   const homes = [await homeWith(t, 'signers'), await homeWith(t, 'signers')] as const
   const [careless, careful] = await Promise.all([
     runIncidents(homes[0], '--hsms', '2', ...CONFIGURE, ...SERVER, python, 'server_careless.py'),
-    runIncidents(homes[1], '--reconfigure', ...CONFIGURE, ...SERVER, python, 'server_careful.py'),
+    runIncidents(homes[1], '--scenario', 'server.yaml'),
   ])
   const all = (outcome: string) =>
     Object.fromEntries(Object.keys(careful.outcomes).map((name) => [name, name === 'new-key' ? 'not hit' : outcome]))
@@ -30,7 +30,7 @@ test.serial('a careless server fails each incident that reaches it, and a carefu
   t.deepEqual(careful.outcomes, all('survived'), careful.text)
   t.deepEqual([careless.status, careful.status], [1, 0])
   for (const page of ['README.md', 'docs/guides/incidents.md'])
-    t.true(read(page).includes(careless.table), careless.table)
+    t.true(withoutCounts(read(page)).includes(withoutCounts(careless.table)), careless.table)
 
   t.regex(careless.junit, /<testsuite name="incidents" tests="10" failures="9" errors="0" skipped="1"/)
   t.regex(careless.page, /The deployment has 2 HSMs, and a client that is configured once/)
@@ -38,6 +38,55 @@ test.serial('a careless server fails each incident that reaches it, and a carefu
   t.deepEqual(await readdir(homes[0].file('hsmlab-reports')), ['incidents.html', 'incidents.json', 'incidents.xml'])
   t.deepEqual(await homes[0].leftBehind(), [])
 })
+
+test.serial(
+  'a server that looks its key up after an error is down until the HSM returns, which an id can accept',
+  async (t) => {
+    const python = requireTool(t, 'python3')
+    if (python === undefined) return
+    const home = await homeWith(t, 'signers')
+    await writeFile(home.file('accepted'), 'no-recovery/incident/one-hsm-left:until-healed\n')
+    const { text, ...incident } = await incidentOf(
+      home,
+      'one-hsm-left',
+      '--accepted',
+      'accepted',
+      ...SERVER,
+      python,
+      'server_looks_up_again.py',
+    )
+    t.like(
+      incident,
+      { outcome: 'failed', effect: 'down until the HSM returns', findings: [{ rank: 3, waiver: 'accepted' }] },
+      text,
+    )
+    t.regex(text, /one-hsm-left: PASSED[^]*Fix in the program: Keep the key/)
+  },
+)
+
+test.serial(
+  'an incident has the files of the setup, and the check sees what the run that was hit has left',
+  async (t) => {
+    const python = requireTool(t, 'python3')
+    if (python === undefined) return
+    const home = await homeWith(t, 'signers')
+    const files = ['--setup', 'mkdir "$HSMLAB_DATA/out"', '--check', 'test -s "$HSMLAB_DATA/out/signature"']
+    const hiding = `'${python}' no_retry.py >"$HSMLAB_DATA/out/signature"; true`
+    const { text, ...incident } = await incidentOf(
+      home,
+      'hsm-restarts',
+      ...files,
+      '--fail-on',
+      '4',
+      '--',
+      'sh',
+      '-c',
+      hiding,
+    )
+    t.is(incident.outcome, 'failed', text)
+    t.regex(text, /hsm-restarts: FAILED[^]*the program exits 0/i)
+  },
+)
 
 test.serial('a command that uses a new key at once fails, unless it retries', async (t) => {
   const python = requireTool(t, 'python3')
@@ -74,6 +123,9 @@ test.serial('incidents are refused with the cause if they cannot say anything ab
     [['incidents', '--request', 'http://127.0.0.1:/', '--', 'true'], /in single quotes/],
     [['incidents', '--report', 'retry.py/reports', '--', 'true'], /Cannot create the folder retry\.py/],
     [['incidents', '--', 'false'], /^false fails without any fault/m],
+    [['incidents', '--skip', 'race', '--', 'true'], /--skip does not know 'race'.*one-hsm-left/],
+    [['az-outage', '--fail-on', '4', '--', 'true'], /are for incidents/],
+    [['incidents', '--check', 'false', '--', 'true'], /Without any fault the check fails/],
     [['one-hsm-left', '--', 'true'], /only a program that keeps running/],
   ] as const
   for (const [args, cause] of cases) {

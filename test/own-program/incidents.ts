@@ -1,7 +1,7 @@
 import { cp, readFile } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import type { RanIncidents } from '@hsmlab/scenario'
+import type { RanIncidents } from '@hsmlab/explore'
 import { root } from '../support/repository.ts'
 import { type PrivateHome, privateHome } from './private-home.ts'
 
@@ -12,6 +12,10 @@ export const homeWith = async (t: ExecutionContext, example: string): Promise<Pr
   await cp(join(root, 'examples', example), home.folder, { recursive: true })
   return home
 }
+
+/** The number of lost requests depends on their timing, and the widths of the columns follow from it. */
+export const withoutCounts = (text: string): string =>
+  text.replaceAll(/lost \d+ requests?/g, 'lost requests').replaceAll(/ {2,}/g, '  ')
 
 /** Runs `hsmlab chaos run incidents`. `table` is the printed table. */
 export const runIncidents = async (home: PrivateHome, ...args: ReadonlyArray<string>) => {

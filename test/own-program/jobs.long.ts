@@ -15,7 +15,7 @@ const searched = async (t: ExecutionContext, { job, setup, only }: Search) => {
   const program = inJobs('jobs.mjs')
   const home = await privateHome(t, { AWS_CONFIG_FILE: inJobs('aws-config') })
   const before = setup === undefined ? [] : ['--setup', `'${NODE}' '${program}' ${setup}`]
-  const options = ['--fixtures', inJobs('fixtures.yaml'), ...before, '--only', only, '--jobs', '2', '--seconds', '900']
+  const options = ['--fixtures', inJobs('fixtures.yaml'), ...before, '--only', only, '--jobs', '2']
   return { home, ...(await runExplore(home, ...options, '--', NODE, program, job)) }
 }
 
@@ -44,7 +44,7 @@ const BUGS: ReadonlyArray<Search & Readonly<{ id: string; sentence: RegExp }>> =
     job: 'random-once',
     only: 'expiry',
     id: 'fails/expiry/kms:GenerateRandom',
-    sentence: /session expires/,
+    sentence: /session reaches its Expiration/,
   },
 ]
 

@@ -11,7 +11,7 @@ export type PrivateHome = Home &
     leftBehind: () => Promise<ReadonlyArray<string>>
   }>
 
-/** A whole search completes its first round, and then confirms each finding. */
+/** A whole search completes its list of runs, and then confirms each finding. */
 const SEARCH_MILLIS_MAX = 600_000
 
 /** A home in which `hsmlab` uses a separate temporary folder. */

@@ -46,7 +46,7 @@ export const measureExplore = async (
   const options = ['--json', '--seconds', String(seconds), '--jobs', String(EXPLORE_JOBS), '--report', folder]
   const command = ['/bin/sh', '-c', PROGRAM, program, readyMadePin()]
   const explore = [process.execPath, hsmlab, 'chaos', 'explore', ...options, '--', ...command]
-  // Findings (exit code 1) and an incomplete first round (5) are expected.
+  // Findings (exit code 1) and an unfinished list of runs (5) are expected.
   const report = await runTool('/bin/sh', ['-c', '"$@" || case $? in 1 | 5) ;; *) exit 1 ;; esac', 'sh', ...explore])
   const { runs, millis } = JSON.parse(report) as { runs: number; millis: number }
   return (60_000 * runs) / millis

@@ -8,16 +8,18 @@ import { countText } from '@hsmlab/event-sourcing'
 import { type Host, openHost, type PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { Recipe } from '@hsmlab/scenario'
-import { commandsOn, commandText, PORT, type Subject } from '@hsmlab/scenario/engine'
+import { commandsOn, commandText, PORT, reachesHsm, type Subject } from '@hsmlab/scenario/engine'
 import { hostLab } from './host/host-lab.ts'
-import { prepare, type StartingState } from './host/prepare.ts'
+import { prepare } from './host/prepare.ts'
 import { watchingFolder } from './host/shared-files.ts'
 import { keyOf, type Outage } from './plan/plan.ts'
 import type { Selection } from './plan/selection.ts'
+import { omittedRunsOf, omittedText } from './report/coverage.ts'
 import { reportPage } from './report/page.ts'
 import { type Report, reportOf, sentenceOf } from './report/report.ts'
 import { scenarioOf } from './search/recipe.ts'
-import { type Finding, search, type SearchOptions, type SearchResult, singleFaults } from './search/search.ts'
+import { type Finding, search, type SearchOptions, type SearchResult } from './search/search.ts'
+import { type ListOptions, type RunList, runListOf } from './search/run-list.ts'
 import { type Baseline, measureBaseline } from './trial/baseline.ts'
 import { catchLabFailure, INTERRUPTION, type Lab } from './trial/lab.ts'
 import { planRunner } from './trial/plan-runner.ts'
@@ -27,7 +29,8 @@ export type ExploreOptions = Readonly<{
   /** The options of the instance, which `recipe.setup.options` has as arguments. */
   instance: PrivateOptions
   selection: Selection
-  /** The time budget for trying faults. `undefined`: the first round completes, and later rounds have a default budget. */
+  allCalls: boolean
+  /** The time limit for trying faults. A search that reaches it cannot pass. */
   seconds: number | undefined
   /** `undefined`: by the number of cores, or 1 if runs would share a file or a port. */
   jobs: number | undefined
@@ -43,7 +46,6 @@ export type ExploreOptions = Readonly<{
   onProgress: SearchOptions['onProgress']
 }>
 
-const DEFAULT_SECONDS = 120
 /** Limits memory use, because each job runs its own instance. */
 const JOBS_DEFAULT_MAX = 8
 
@@ -53,15 +55,16 @@ const defaultJobs = (): number => Math.min(JOBS_DEFAULT_MAX, 2 * availableParall
 const hasFixedPort = ({ ready, request }: Subject): boolean =>
   ready?.port !== undefined || [ready?.url, request?.url].some((url) => url?.includes(PORT) === false)
 
-/** A suite expects a fresh state, so it cannot run again after a crash, or beside a copy. Nor can a server that has a fixed port. */
-const unsuitableFaults = (subject: Subject, { twice }: Baseline): ReadonlyArray<string> => {
-  if (twice === undefined) return ['crash', 'race']
-  return hasFixedPort(subject) ? ['race'] : []
+const restrictionOf = (subject: Subject, { twice }: Baseline): ListOptions['restriction'] => {
+  if (twice === undefined) return 'suite'
+  return hasFixedPort(subject) ? 'fixed-port' : undefined
 }
 
-/** In a suite that names its tests, the first test that uses the HSMs gets the outages. */
+/** Only a program that uses the HSMs gets outages. In a suite that names its tests, the first such test gets them. */
 const outagesFor = ({ calls }: Baseline, outages: ReadonlyArray<Outage>): ReadonlyArray<Outage> => {
-  const { test } = calls.find(({ api }) => api === 'pkcs11') ?? calls[0] ?? {}
+  const call = calls.find((each) => each.phase !== 'start-up' && reachesHsm(each))
+  if (call === undefined) return []
+  const { test } = call
   return test === undefined ? outages : outages.map((outage) => ({ ...outage, test }))
 }
 
@@ -78,13 +81,10 @@ const scenarioNames = (findings: ReadonlyArray<Finding>): ((finding: Finding) =>
   return (finding) => names.get(keyFor(finding)) ?? ''
 }
 
-const nothingSelected = ({ calls }: Baseline, unsuitable: ReadonlyArray<string>): Problem => {
-  const impossible = unsuitable.length === 0 ? '' : ` Not possible for this program: ${unsuitable.join(', ')}.`
+const nothingSelected = ({ calls }: Baseline, { omitted }: RunList): Problem => {
   const names = [...new Set(calls.map(({ name }) => name))].join(', ')
-  return {
-    code: 'NoFaults',
-    message: `There is no fault to try. Check --only and --skip.${impossible} The program calls: ${names}`,
-  }
+  const reasons = omittedRunsOf(omitted).map((each) => omittedText(each, false))
+  return { code: 'NoFaults', message: [`There is no fault to try. The program calls: ${names}`, ...reasons].join('\n') }
 }
 
 type SearchSummary = Readonly<{
@@ -96,23 +96,18 @@ type SearchSummary = Readonly<{
 
 const searchOn = async (
   labOf: (job: number, subject: Subject) => Lab,
-  { subject, outages }: Pick<StartingState, 'subject' | 'outages'>,
   baseline: Baseline,
-  options: ExploreOptions & Readonly<{ jobs: number }>,
+  options: ExploreOptions & ListOptions & Readonly<{ jobs: number }>,
 ): AsyncResult<SearchSummary> => {
-  const { seconds, signal } = options
-  const { run, leftOut } = planRunner(subject, baseline, signal)
+  const { seconds = Infinity, signal, recipe } = options
+  const { run, leftOut } = planRunner(recipe.subject, baseline, signal)
   const begin = performance.now()
   let runs = 0
   let problem: Problem | undefined
   const isStopped = (): boolean => signal.aborted || problem !== undefined
   const result = await search({
     ...options,
-    calls: baseline.calls,
-    outages,
-    hasTime: (isFirstRound) =>
-      !isStopped() &&
-      ((isFirstRound && seconds === undefined) || performance.now() - begin < (seconds ?? DEFAULT_SECONDS) * 1000),
+    hasTime: () => !isStopped() && performance.now() - begin < seconds * 1000,
     run: async (plan, job, cancel) => {
       if (isStopped()) return undefined
       const stop = cancel === undefined ? signal : AbortSignal.any([signal, cancel])
@@ -144,18 +139,22 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
   if (E.isLeft(measured)) return measured
   const baseline = measured.right
   const { calls, millis, limits } = baseline
-  const unsuitable = unsuitableFaults(recipe.subject, baseline)
-  const selection = { ...options.selection, skip: [...options.selection.skip, ...unsuitable] }
-  const outages = outagesFor(baseline, state.right.outages)
-  if (singleFaults({ calls, outages, selection }).length === 0) return E.left(nothingSelected(baseline, unsuitable))
+  const listed = {
+    ...options,
+    calls,
+    outages: outagesFor(baseline, state.right.outages),
+    restriction: restrictionOf(recipe.subject, baseline),
+  }
+  const list = runListOf(listed)
+  if (list.plans.length === 0) return E.left(nothingSelected(baseline, list))
 
   const jobs = options.jobs ?? (warnings.length > 0 || hasFixedPort(recipe.subject) ? 1 : defaultJobs())
-  const budget = seconds === undefined ? `${DEFAULT_SECONDS} s, or until the first round is complete` : `${seconds} s`
+  const limit = seconds === undefined ? '' : `, for up to ${seconds} s`
   const tests = new Set(calls.flatMap(({ test }) => test ?? [])).size
   log(
-    `The clean run made ${countText(calls.length, 'call')}${tests === 0 ? '' : ` in ${countText(tests, 'test')},`} in ${(millis / 1000).toFixed(1)} s. Trying faults in ${countText(jobs, 'job')} for up to ${budget}.`,
+    `The clean run made ${countText(calls.length, 'call')}${tests === 0 ? '' : ` in ${countText(tests, 'test')},`} in ${(millis / 1000).toFixed(1)} s. Trying ${countText(list.plans.length, 'fault')} in ${countText(jobs, 'job')}${limit}.`,
   )
-  const searched = await searchOn(labOf, { ...state.right, outages }, baseline, { ...options, selection, jobs })
+  const searched = await searchOn(labOf, baseline, { ...listed, jobs })
   if (E.isLeft(searched)) return searched
 
   const { result, ...facts } = searched.right

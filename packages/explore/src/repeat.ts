@@ -8,10 +8,11 @@ import { commandText, type ExploreStep, isAtTerminal } from '@hsmlab/scenario/en
 import { type Foreground, hostLab } from './host/host-lab.ts'
 import { prepare, saveStartingState, type StartingState } from './host/prepare.ts'
 import { planOfStep, planText } from './plan/plan.ts'
-import { sentenceOf } from './report/report.ts'
-import { rankText } from './report/text.ts'
+import { possibleLossSentences, sentenceOf } from './report/report.ts'
+import { POSSIBLE_TITLE, rankText } from './report/text.ts'
 import { adviceFor } from './search/advice.ts'
-import { causeOfFault, hasFailed } from './search/findings.ts'
+import { advisedCause } from './search/cluster-causes.ts'
+import { causeOfFault } from './search/findings.ts'
 import { type Baseline, measureBaseline } from './trial/baseline.ts'
 import { catchLabFailure, INTERRUPTION } from './trial/lab.ts'
 import { type Trial, trialRunner } from './trial/trial.ts'
@@ -33,30 +34,39 @@ const NO_VERDICT = {
 
 /** `isReplaced`: another command, such as a debugger, ran in place of the program. */
 const repeatedOf = (trial: Trial, isReplaced: boolean): RepeatResult => {
-  const { plan, isReached, output, failure, symptom } = trial
+  const { plan, output, failure, symptom } = trial
   if (isReplaced && failure === DEBUGGER_ENDED && symptom?.rank !== 1) return NO_VERDICT
-  if (!hasFailed(trial)) {
-    const text = isReached
-      ? `No finding when ${planText(plan)}.`
-      : `The fault was not reached, because the program no longer makes that call: ${planText(plan)}. Run the search again.`
-    return { isFinding: false, isReached, text }
+  if (trial._tag === 'not-hit') {
+    const text = `The fault was not reached, because ${trial.reason}: ${planText(plan)}. Run the search again.`
+    return { isFinding: false, isReached: false, text }
+  }
+  if (trial._tag === 'survived') {
+    const possible = possibleLossSentences([trial])
+    if (possible.length > 0)
+      return { isFinding: false, isReached: false, text: [POSSIBLE_TITLE, ...possible].join('\n    ') }
+    return { isFinding: false, isReached: true, text: `No finding when ${planText(plan)}.` }
   }
   const [fault, second] = plan
   const cause = fault === undefined || second !== undefined ? 'second-fault' : causeOfFault(fault)
-  const advice = adviceFor(trial, cause)
+  const advice = adviceFor(trial.symptom, advisedCause(trial, cause))
   const lines = [
     sentenceOf(trial),
     `Harm: ${rankText({ rank: trial.symptom.rank, symptom: trial.symptom.kind })}`,
     ...(advice === '' ? [] : [`Fix:  ${advice}`]),
     ...output.slice(-OUTPUT_LINES_MAX).map((line) => `| ${line}`),
   ]
-  return { isFinding: true, isReached, text: lines.join('\n    ') }
+  return { isFinding: true, isReached: trial.isReached, text: lines.join('\n    ') }
 }
 
 /** A debugger may stop the program for any time. */
 const unlimited = (baseline: Baseline): Baseline => ({
   ...baseline,
-  limits: { ...baseline.limits, timeout: Infinity, stall: Infinity },
+  limits: {
+    ...baseline.limits,
+    timeout: Infinity,
+    stall: Infinity,
+    waiting: { ...baseline.limits.waiting, firstCall: baseline.limits.timeout },
+  },
 })
 
 const repeatOn = async (
@@ -150,7 +160,8 @@ export const repeatInForeground = (options: ForegroundOptions): AsyncResult<Repe
         log('The requests are done. The server keeps running until you stop it.')
         await ended
       }
-      return { ...running, ended, stop }
+      // A shell or a debugger would react to a suspended program.
+      return { kill: running.kill, ended, stop }
     }
     log('Running the program without faults first.')
     const state = await prepare(host, instance, recipe, signal)

@@ -2,19 +2,22 @@ import type { Model, World } from './model-lab.ts'
 import { retrying, type Style } from './model-programs.ts'
 import { under } from './model-store.ts'
 
+export const sealed = (text: string, nonce: number): string => `${text} sealed ${String(nonce).padStart(16, '0')}`
+
 /** Retried calls with a timeout. */
-const clientOf = (world: World, style: Style) => {
+export const clientOf = (world: World, style: Style) => {
   const retry = retrying(world, style)
   const call = <A>(name: string, effect: () => A) => retry(() => world.call(name, effect, style.timeout))
   const { objects } = world
   return {
     call,
-    get: (name: string) => call('s3:GetObject', () => objects.get(name)),
-    put: (name: string, content: string) => call('s3:PutObject', () => objects.set(name, content)),
-    remove: (name: string) => call('s3:DeleteObject', () => objects.delete(name)),
+    get: (name: string) => call(`s3:GetObject ${name}`, () => objects.get(name)),
+    put: (name: string, content: string) => call(`s3:PutObject ${name}`, () => objects.set(name, content)),
+    remove: (name: string) => call(`s3:DeleteObject ${name}`, () => objects.delete(name)),
+    decrypt: (ciphertext: string) => call(`kms:Decrypt ${ciphertext}`, () => ciphertext.split(' sealed ')[0] ?? ''),
     /** Stores the content if the object is still `expected`, and resolves to what is stored. */
     putIf: (name: string, expected: string | undefined, content: string) =>
-      call('s3:PutObject', () => {
+      call(`s3:PutObject ${name}`, () => {
         if (objects.get(name) === expected) objects.set(name, content)
         return objects.get(name)
       }),
@@ -33,9 +36,9 @@ const LEASE_MILLIS = 12_000
 export const firstStart = (style: Style, bug?: keyof typeof START_BUGS): Model => ({
   objects: {},
   command: async (world) => {
-    const { get, put, putIf } = clientOf(world, style)
-    const key = `secret ${world.fresh()}`
-    if ((await get('key')) !== undefined) return undefined
+    const { get, put, putIf, decrypt } = clientOf(world, style)
+    const [key, stored] = [sealed('secret', world.fresh()), await get('key')]
+    if (stored !== undefined) return void (await decrypt(stored))
     if (bug === 'overwrites the key of another copy') return put('key', key)
     if (bug === 'waits for ever after it has lost the race')
       return (await putIf('key', undefined, key)) === key ? undefined : new Promise(() => undefined)
@@ -95,32 +98,63 @@ export const worker = (style: Style, bug?: keyof typeof WORKER_BUGS): Model => (
   command: async (world) => {
     const retry = retrying(world, style)
     let role: number | undefined
-    await retry(async () => {
-      role ??= await world.call('sts:AssumeRole', world.fresh, style.timeout)
+    const sign = async () => {
+      if (role === undefined || (role <= world.now() && bug !== 'does not renew its credentials'))
+        role = await world.call('sts:AssumeRole', world.newSession, style.timeout)
       const close = world.openSession()
       try {
         await world.call('kms:Sign', () => true, style.timeout, role)
       } catch (error) {
         if (bug !== 'does not close a session after an error') close()
-        if (bug !== 'does not renew its credentials' && (error as Error).message === 'ExpiredToken') role = undefined
         throw error
       }
       close()
-    })
+    }
+    await retry(sign)
+    await retry(sign)
   },
 })
+
+export const STORE_BUGS = {
+  'takes a failed decryption for an empty store': [1, 'loses-data/'],
+  'empties the store before it encrypts': [1, 'loses-data/'],
+} as const
+
+/** Adds a secret to a store, which is one encrypted object or file. After an error, correct ones stop, or note it beside the old content. */
+export const secretStore =
+  (name: string) =>
+  (style: Style, bug?: keyof typeof STORE_BUGS): Model => ({
+    objects: { [name]: sealed('database', 0), '/errors.log': 'started\n', '/state': 'ok' },
+    command: async (world) => {
+      const { objects } = world
+      const { call, get, put, decrypt } = clientOf(world, style)
+      const write = async (content: string) => (name.startsWith('/') ? objects.set(name, content) : put(name, content))
+      const stored = (name.startsWith('/') ? objects.get(name) : await get(name))?.replace('damaged? ', '') ?? ''
+      const secrets = await decrypt(stored).catch(async (error: unknown) => {
+        if (bug === 'takes a failed decryption for an empty store') return ''
+        objects.set('/errors.log', `${objects.get('/errors.log')}failed\n`)
+        objects.set('/state', 'failed')
+        if (style.variant === 1) await write(`damaged? ${stored}`)
+        throw error
+      })
+      if (bug === 'empties the store before it encrypts') await write('')
+      await write(await call('kms:Encrypt', () => sealed(`${secrets},mail`, world.fresh())))
+      objects.set('/state', 'ok')
+    },
+  })
 
 export const SUITE_BUGS = {
   'takes a failed read for a missing key': [1, 'loses-data/s3-object/key@keeps%20its%20key'],
   'removes the old key before it stores the new one': [1, 'loses-data/s3-object/key@rotates'],
   'ignores a failed upload': [2, 'work-missing/s3-object/record@saves'],
+  'takes a failed decryption for an empty store': [1, 'loses-data/s3-object/store@adds'],
 } as const
 
 /** A suite whose tests create their own data. `hasNames`: it tells the search their names, and runs only the selected one. */
 export const suite = (style: Style, bug?: keyof typeof SUITE_BUGS, hasNames = true): Model => ({
   objects: {},
   command: async (world) => {
-    const { get, put, remove } = clientOf(world, style)
+    const { get, put, remove, decrypt } = clientOf(world, style)
     const loadKey = async () => {
       const stored = await (bug === 'takes a failed read for a missing key'
         ? get('key').catch(() => undefined)
@@ -134,16 +168,26 @@ export const suite = (style: Style, bug?: keyof typeof SUITE_BUGS, hasNames = tr
         // Each attempt stores another ciphertext.
         const save = async () => {
           await world.call(
-            's3:PutObject',
+            's3:PutObject record',
             () => world.objects.set('record', `ciphertext ${world.fresh()}`),
             style.timeout,
           )
-          await world.call('s3:HeadObject', () => true, style.timeout)
+          await world.call(
+            style.variant === 1 ? 's3:GetObject record' : 's3:HeadObject record',
+            () => true,
+            style.timeout,
+          )
         }
         await (bug === 'ignores a failed upload' ? save().catch(() => undefined) : retrying(world, style)(save))
       },
       'keeps its key': async () => {
         if ((await loadKey()) !== (await loadKey())) throw new Error('AssertionError')
+      },
+      adds: async () => {
+        await put('store', sealed('first', world.fresh()))
+        const read = decrypt((await get('store')) ?? '')
+        const secrets = await (bug === 'takes a failed decryption for an empty store' ? read.catch(() => '') : read)
+        await put('store', sealed(`${secrets},second`, world.fresh()))
       },
       rotates: async () => {
         await put('key', `secret ${world.fresh()}`)

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { ProgramCall } from '@hsmlab/protocol/local'
+import { fingerprintOf, type ProgramCall, SHORT_SESSION_MILLIS } from '@hsmlab/protocol/local'
 import { OK, type Result, type Subject } from '@hsmlab/scenario/engine'
 import { type FollowedRun, followRun } from '../src/host/suite.ts'
 import { type Report, reportOf, type ReportOptions } from '../src/report/report.ts'
@@ -12,9 +12,14 @@ import { ModelStore } from './model-store.ts'
 /** A store, its faults, and virtual time. */
 export type World = Pick<ModelStore, 'objects' | 'keys'> &
   Readonly<{
-    /** Rejects with an injected error, also after `timeout` milliseconds. `role`: the value of `fresh` when the role was assumed. */
+    /**
+     * Rejects with an injected error, also after `timeout` milliseconds. The name may be followed by an object's name or a ciphertext.
+     * `role`: the result of `newSession`.
+     */
     call: <A>(name: string, effect: () => A, timeout?: number, role?: number) => Promise<A>
     now: () => number
+    /** Returns the time at which a new session of a role expires. */
+    newSession: () => number
     /** Returns the function that closes the session. */
     openSession: () => () => void
     reset: () => Promise<void>
@@ -44,21 +49,28 @@ type Rule = {
   after?: true
   hang?: true
   stale?: string
-  lose?: string
+  fault: string
   seen: number
 }
+
+/** Milliseconds for a call, for the start of the program with this number, and for the start of a second copy. */
+export type Speed = Readonly<{ call?: number; start?: (number: number) => number; copy?: number }>
+
+type Process = { isAlive: boolean; resumed?: Promise<void> }
 
 const NEVER = new Promise<never>(() => undefined)
 
 class ModelLab implements Lab {
   private readonly model: Model
+  private readonly speed: Speed
+  private starts = 0
   private readonly timers: Array<{ at: number; fire: () => void }> = []
   private time = 0
   private counter = 0
   private store = new ModelStore({})
   private followed!: FollowedRun
   private sessions = 0
-  private expiredUpTo = 0
+  private unusedSession: number | undefined
   selectedTest: string | undefined
   private rules: Rule[] = []
   private calls: ProgramCall[] = []
@@ -66,7 +78,8 @@ class ModelLab implements Lab {
   private healed = { resolve: (): void => undefined, promise: Promise.resolve() }
   private handler: (() => Promise<unknown>) | undefined
 
-  constructor(model: Model) {
+  constructor(model: Model, speed: Speed) {
+    this.speed = speed
     this.model = model
   }
 
@@ -82,14 +95,11 @@ class ModelLab implements Lab {
     return done
   }
 
-  private async call<A>(
-    name: string,
-    effect: () => A,
-    isAlive: () => boolean,
-    timeout?: number,
-    role?: number,
-  ): Promise<A> {
+  private async call<A>(line: string, effect: () => A, process: Process, timeout?: number, role?: number): Promise<A> {
+    const isAlive = () => process.isAlive
+    await process.resumed
     if (!isAlive()) return NEVER
+    const [name = '', argument] = line.split(/ (.*)/)
     const [calls, nth] = [this.calls, this.calls.filter((call) => call.name === name).length + 1]
     const [rule] = this.rules.filter((each) => {
       if (each.action !== name && each.action !== name.replace(/:.*/, ':*')) return false
@@ -101,33 +111,40 @@ class ModelLab implements Lab {
       name,
       nth,
       atMicros: 1000 * this.time,
+      ...(argument !== undefined &&
+        (name.startsWith('s3:') ? { object: argument } : { ciphertext: fingerprintOf(Buffer.from(argument)) ?? '' })),
       ...(rule && { struck: true }),
       ...(role !== undefined && { hasSession: true }),
     } as const
     const index = calls.push(call) - 1
-    if (rule?.lose !== undefined) this.expiredUpTo = this.counter
+    const isExpired = (role ?? Infinity) <= this.time && role !== this.unusedSession
+    if (role !== undefined && role === this.unusedSession) {
+      this.unusedSession = undefined
+      await this.pause(SHORT_SESSION_MILLIS)
+    }
     let value = rule?.after ? effect() : undefined
     if (rule?.hang) {
       calls[index] = { ...call, held: true }
       const expired = timeout === undefined ? NEVER : this.pause(timeout)
       await Promise.race([this.healed.promise, expired])
+      await process.resumed
     }
     if (rule?.error === undefined && rule?.after === undefined && isAlive()) value = effect()
-    await this.pause(1)
+    await this.pause(this.speed.call ?? 1)
     if (!isAlive()) return NEVER
-    const error =
-      this.isStale && name === 'kms:DescribeKey'
-        ? 'NotFound'
-        : (role ?? Infinity) <= this.expiredUpTo
-          ? 'ExpiredToken'
-          : rule?.error
+    const error = this.isStale && name === 'kms:DescribeKey' ? 'NotFound' : isExpired ? 'ExpiredToken' : rule?.error
     this.isStale = rule?.stale !== undefined || (this.isStale && error !== 'NotFound')
-    calls[index] = { ...call, ...(rule?.hang && { held: true }), result: error ?? 'OK', micros: 1000 }
+    calls[index] = {
+      ...call,
+      ...(rule?.hang && { held: true }),
+      result: error ?? 'OK',
+      micros: 1000 * this.time - call.atMicros,
+    }
     if (error !== undefined) throw new Error(error)
     return value as A
   }
 
-  private world(isAlive: () => boolean): World {
+  private world(process: Process): World {
     return {
       objects: {
         has: (name) => this.store.objects.has(name),
@@ -136,8 +153,14 @@ class ModelLab implements Lab {
         delete: (name) => this.store.objects.delete(name),
       },
       keys: this.store.keys,
-      call: (name, effect, timeout, role) => this.call(name, effect, isAlive, timeout, role),
+      call: (name, effect, timeout, role) => this.call(name, effect, process, timeout, role),
       now: this.now,
+      newSession: () => {
+        const short = this.rules.find(({ fault, seen }) => fault === 'short-session' && seen === 0)
+        if (short === undefined) return this.time + 3_600_000
+        short.seen = 1
+        return (this.unusedSession = this.time + SHORT_SESSION_MILLIS)
+      },
       openSession: () => {
         this.sessions += 1
         return () => void (this.sessions -= 1)
@@ -154,18 +177,25 @@ class ModelLab implements Lab {
     }
   }
 
-  private start(work: (isAlive: () => boolean) => Promise<unknown>): RunningCommand {
-    let [isAlive, end] = [true, (_result: Result): void => undefined]
+  private start(work: (process: Process) => Promise<unknown>, delay = 0): RunningCommand {
+    const process: Process = { isAlive: true }
+    let end = (_result: Result): void => undefined
     const ended = new Promise<Result>((resolve) => (end = resolve))
-    work(() => isAlive).then(
+    const working = delay === 0 ? work(process) : this.pause(delay).then(() => work(process))
+    working.then(
       (code) => end({ code: typeof code === 'string' ? code : OK }),
       (error: Error) => end({ code: 'exit 1', why: error.message }),
     )
     const kill = async () => {
-      isAlive = false
+      process.isAlive = false
       end({ code: 'SIGKILL' })
     }
-    return { ended, kill, stop: kill }
+    const suspend = () => {
+      let resume = (): void => undefined
+      process.resumed = new Promise((resolve) => (resume = resolve))
+      return resume
+    }
+    return { ended, kill, stop: kill, suspend }
   }
 
   reset = async () => {
@@ -196,28 +226,33 @@ class ModelLab implements Lab {
   isSuite = () => this.followed.isSuite()
   resources = async () => this.store.state()
   forwardClock = async () => undefined
-  startCopy = async () => this.start(async (isAlive) => this.model.command?.(this.world(isAlive)))
-  startProgram = async () =>
-    this.start(async (isAlive) => {
+  private readonly startDelay = () => this.speed.start?.((this.starts += 1))
+  startCopy = async () =>
+    this.start(async (process) => this.model.command?.(this.world(process)), this.speed.copy ?? this.startDelay())
+  startProgram = async () => {
+    this.handler = undefined
+    return this.start(async (process) => {
       const { command, server } = this.model
-      this.handler = undefined
-      if (server === undefined) return command?.(this.world(isAlive))
-      this.handler = await server(this.world(isAlive))
+      if (server === undefined) return command?.(this.world(process))
+      this.handler = await server(this.world(process))
       return NEVER
-    })
+    }, this.startDelay())
+  }
   whyNotReady = async () => (this.handler === undefined ? 'nothing listens' : undefined)
   startRequest = () => this.start(async () => void (await this.handler?.()))
-  check = async () => this.model.check && { code: this.model.check(this.world(() => true)) ? OK : 'exit 1' }
+  check = async () => this.model.check && { code: this.model.check(this.world({ isAlive: true })) ? OK : 'exit 1' }
   output = () => []
   now = () => this.time
   pause = (millis: number) => new Promise<void>((fire) => this.timers.push({ at: this.time + millis, fire }))
 }
 
-type Options = Partial<Pick<SearchOptions, 'selection' | 'hasTime'> & Pick<ReportOptions, 'failOn' | 'acceptances'>>
+type Options = Partial<
+  Pick<SearchOptions, 'selection' | 'hasTime'> & Pick<ReportOptions, 'failOn' | 'acceptances'> & { speed: Speed }
+>
 
 /** Runs the whole search against a model. `virtualMillis`: how long it would have taken with one job. */
 export const exploreModel = (model: Model, options: Options = {}): Promise<Report & { virtualMillis: number }> => {
-  const lab = new ModelLab(model)
+  const lab = new ModelLab(model, options.speed ?? {})
   const subject = { command: 'model', ...(model.server && { request: { url: 'http://model' } }) }
   const { signal } = new AbortController()
   const { selection = { only: [], skip: [] }, hasTime = () => true, failOn = 5, acceptances = [] } = options
@@ -225,11 +260,11 @@ export const exploreModel = (model: Model, options: Options = {}): Promise<Repor
     const baseline = await measureBaseline(lab, subject, signal)
     const runner = planRunner(subject, baseline, signal)
     const labOf = ({ test }: Subject) => Object.assign(lab, { selectedTest: test })
-    const skip = [...selection.skip, ...(baseline.twice === undefined ? ['crash', 'race'] : [])]
     const settings = {
       calls: baseline.calls,
       outages: [],
-      selection: { ...selection, skip },
+      selection,
+      restriction: baseline.twice === undefined ? ('suite' as const) : undefined,
       seed: 1,
       jobs: 1,
       hasTime,

@@ -80,7 +80,7 @@ export const job = (style: Style, bug?: keyof typeof JOB_BUGS): Model => {
     if (style.hasLog) await retry(() => call('s3:CopyObject', () => objects.set('log', `finished ${fresh()}`)))
   }
   return {
-    objects: { master: 'm', record: 'old ciphertext', other: 'untouched' },
+    objects: { master: 'first', record: 'old ciphertext', other: 'untouched' },
     command: (world) => (bug === 'crashes after an error' ? work(world).catch(() => 'SIGSEGV') : work(world)),
   }
 }

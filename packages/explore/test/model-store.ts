@@ -6,7 +6,8 @@ type Key = { readonly name: string; readonly id: number; isDeleted?: boolean }
 export const under = ({ id }: Pick<Key, 'id'>, text: string): string => `key ${id}: ${text}`
 
 const objectOf = (name: string, content: string, createdAt: number): Resource => ({
-  kind: 'S3 object',
+  kind: name.startsWith('/') ? 'file' : 'S3 object',
+  bytes: Buffer.from(content),
   name,
   identity: content,
   title: name,
@@ -14,7 +15,7 @@ const objectOf = (name: string, content: string, createdAt: number): Resource =>
   createdAt,
 })
 
-/** Objects and keys, with every version that an object has had. It shares no code with hsmlab's services. */
+/** Objects, files and keys, with every version that an object has had. The name of a file begins with a slash. It shares no code with hsmlab's services. */
 export class ModelStore {
   readonly keys: Key[] = []
   private readonly current = new Map<string, Resource>()
@@ -50,7 +51,9 @@ export class ModelStore {
           fields: {},
         })),
       ],
-      destroyed: this.versions.filter(({ name, identity }) => this.objects.get(name) !== identity),
+      destroyed: this.versions
+        .filter(({ kind, name, identity }) => kind !== 'file' && this.objects.get(name) !== identity)
+        .map((each) => ({ ...each, bytes: undefined })),
       encrypted: objects.flatMap(({ kind, name, title, identity }) => {
         const key = this.keys.find((each) => identity.startsWith(under(each, '')))
         const isLost = key?.isDeleted === true

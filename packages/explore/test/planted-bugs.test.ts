@@ -1,16 +1,21 @@
 import { createHash } from 'node:crypto'
 import test from 'ava'
+import { reportText } from '../src/report/text.ts'
 import {
+  clientOf,
   firstStart,
   rotation,
   ROTATION_BUGS,
+  sealed,
+  secretStore,
   START_BUGS,
+  STORE_BUGS,
   suite,
   SUITE_BUGS,
   worker,
   WORKER_BUGS,
 } from './model-clients.ts'
-import { exploreModel } from './model-lab.ts'
+import { exploreModel, type Model, type Speed, type World } from './model-lab.ts'
 import { job, JOB_BUGS, server, SERVER_BUGS, type Style } from './model-programs.ts'
 
 /** Draws a style from a seed. */
@@ -26,35 +31,62 @@ const styleOf = (seed: string, variant = 0): Style => {
   }
 }
 
+/** Adds an object that the program overwrites at each start or request. A suite writes it outside its tests. */
+const withStatus = ({ command, server: serve, ...model }: Model): Model => {
+  const note = (world: World) =>
+    clientOf(world, styleOf('status')).call('s3:CopyObject status', () =>
+      world.objects.set('status', `at ${world.fresh()}`),
+    )
+  return {
+    ...model,
+    objects: { ...model.objects, status: 'at 0' },
+    ...(command && { command: (world) => note(world).then(() => command(world)) }),
+    ...(serve && { server: (world) => serve(world).then((handle) => () => handle().then(() => note(world))) }),
+  }
+}
+
+/** What must not change a verdict. The fourth start is the first one after the clean runs. */
+const VARIATIONS: ReadonlyArray<Readonly<{ name: string; speed: Speed; vary?: typeof withStatus }>> = [
+  { name: 'plain', speed: {} },
+  { name: 'slow', speed: { call: 20, start: () => 1500 } },
+  { name: 'slower after the clean runs', speed: { start: (number) => (number < 4 ? 0 : 2000) } },
+  { name: 'with an unrelated write', speed: {}, vary: withStatus },
+]
+
 const plant = <Bug extends string>(
   what: string,
   bugs: Readonly<Record<Bug, readonly [number, string]>>,
-  program: (style: Style, bug?: Bug) => Parameters<typeof exploreModel>[0],
+  program: (style: Style, bug?: Bug) => Model,
   skip: ReadonlyArray<string> = [],
 ) => {
   for (const bug of Object.keys(bugs) as Bug[]) {
     const [rank, id] = bugs[bug]
     test(`the worst finding of a ${what} that ${bug} has rank ${rank}`, async (t) => {
-      for (const seed of [1, 2]) {
-        const { verdict, findings } = await exploreModel(program(styleOf(`${bug} ${seed}`), bug), {
-          selection: { only: [], skip: [...skip, 'pair'] },
-        })
-        t.is(verdict, 'failed')
-        t.like(findings[0], { rank, repeats: true })
-        t.is(findings[0]?.id.slice(0, id.length), id)
+      for (const { name, speed, vary = (same: Model) => same } of VARIATIONS) {
+        const model = vary(program(styleOf(`${bug} ${name}`), bug))
+        const { verdict, findings } = await exploreModel(model, { selection: { only: [], skip }, speed })
+        t.is(verdict, 'failed', name)
+        t.like(findings[0], { rank, repeats: true }, name)
+        t.true(
+          findings.some((each) => each.rank === rank && each.id.startsWith(id)),
+          `${name}: ${findings[0]?.id}`,
+        )
       }
     })
   }
-  test(`a correct ${what} has no finding in any style, also under pairs of faults`, async (t) => {
-    for (const seed of [1, 2, 3, 4]) {
-      const report = await exploreModel(program(styleOf(`${what} ${seed}`, seed % 3)), {
-        selection: { only: [], skip },
-      })
-      t.deepEqual(
-        report.findings.map(({ sentence }) => sentence),
-        [],
-      )
-      t.like(report, { verdict: 'passed', notTried: 0, warnings: [] })
+  test(`a correct ${what} has no finding in any style and at any speed, also under pairs of faults`, async (t) => {
+    for (const { name, speed, vary = (same: Model) => same } of VARIATIONS) {
+      for (const variant of [0, 1, 2]) {
+        const model = vary(program(styleOf(`${what} ${name} ${variant}`, variant)))
+        const report = await exploreModel(model, { selection: { only: name === 'plain' ? ['pair'] : [], skip }, speed })
+        t.deepEqual(
+          report.findings.map(({ sentence }) => sentence),
+          [],
+          name,
+        )
+        t.like(report, { verdict: 'passed', notTried: 0 }, name)
+        t.deepEqual([report.warnings, report.notHit], [[], []], name)
+      }
     }
   })
 }
@@ -65,6 +97,8 @@ plant('server', SERVER_BUGS, server)
 plant('first start', START_BUGS, firstStart)
 plant('rotation', ROTATION_BUGS, rotation)
 plant('worker', WORKER_BUGS, worker)
+plant('store in an object', STORE_BUGS, secretStore('store'), ['race'])
+plant('store in a file', STORE_BUGS, secretStore('/store'))
 plant('suite', SUITE_BUGS, suite)
 const WITHOUT_NAMES = Object.entries(SUITE_BUGS).map(([bug, [rank, id]]) => [bug, [rank, id.replace(/@.*/, '')]])
 plant('suite without names', Object.fromEntries(WITHOUT_NAMES) as typeof SUITE_BUGS, (style, bug) =>
@@ -74,14 +108,14 @@ plant('suite without names', Object.fromEntries(WITHOUT_NAMES) as typeof SUITE_B
 const STYLE = { ...styleOf('plain'), hasLog: false }
 const only = (...names: string[]) => ({ selection: { only: names, skip: [] } })
 
-test('a timeout of 60 s gives one warning and no finding, and is waited for only once', async (t) => {
+test('a timeout of 60 s gives one warning and no finding, and is waited for once for each service', async (t) => {
   const report = await exploreModel(job({ ...STYLE, timeout: 60_000 }), only('stall'))
   t.like(report, { verdict: 'passed', findings: [] })
   t.regex(
     report.warnings.join(),
     /^The program waits 6[01] s before it gives up on [^,]*, because each would take as long\.$/,
   )
-  t.true(report.virtualMillis < 70_000)
+  t.true(report.virtualMillis < 130_000)
 })
 
 test('a program that retries with backoff until a persistent fault ends has no finding', async (t) => {
@@ -106,15 +140,104 @@ test('a failed check after a clean failure is a finding only if it passed on the
 test('the advice for a swallowed error is not to retry', async (t) => {
   const { findings } = await exploreModel(job(STYLE, 'ignores a failed upload'), only('persistent'))
   t.regex(findings[0]?.sentence ?? '', /the program exits 0, but record is not replaced/)
-  t.regex(findings[0]?.cure ?? '', /^The program reports success/)
+  t.regex(findings[0]?.cure ?? '', /^Pass the error on/)
 })
 
-test('a search that ends before its first round is inconclusive, and a later end passes', async (t) => {
-  let left = 2
-  t.like(await exploreModel(job(STYLE), { hasTime: () => (left -= 1) >= 0 }), { verdict: 'inconclusive' })
-  const report = await exploreModel(worker(STYLE), { hasTime: (isFirstRound) => isFirstRound })
+test('a search that a time limit ends anywhere before its last run is inconclusive, and says what it left out', async (t) => {
+  const withTimeFor = (runs: number) =>
+    exploreModel(worker(STYLE), { ...only('error'), hasTime: () => (runs -= 1) >= 0 })
+  for (const runs of [0, 1, 2]) {
+    const report = await withTimeFor(runs)
+    t.like(report, { verdict: 'inconclusive', notTried: 3 - runs })
+    t.regex(reportText(report), new RegExp(`\\(${3 - runs} error\\), because the time limit was reached`))
+  }
+  t.is((await withTimeFor(3)).verdict, 'passed')
+})
+
+test('a race is repeated if the second copy starts late, and is not hit if the copies never overlap', async (t) => {
+  const racing = (copy: number) =>
+    exploreModel(firstStart(STYLE, 'overwrites the key of another copy'), { ...only('race', 'crash'), speed: { copy } })
+  t.like(await racing(8000), { verdict: 'failed', findings: [{ rank: 1 }] })
+  for (const copy of [20_000, 100_000])
+    t.like(await racing(copy), { verdict: 'inconclusive', notHit: [{ reason: 'the copies never overlapped' }] })
+})
+
+test('a copy that waits for a lock outside hsmlab survives a race', async (t) => {
+  const { objects, command } = firstStart(STYLE, 'overwrites the key of another copy')
+  let queue: Promise<string | void> = Promise.resolve()
+  const report = await exploreModel(
+    { objects, command: (world) => (queue = queue.then(() => command?.(world))) },
+    only('race'),
+  )
   t.is(report.verdict, 'passed')
-  t.true(report.notTried > 0)
+  t.deepEqual(report.calls[1]?.ways.race, { outcome: 'survived', hits: 1, checks: ['resources'] })
+})
+
+test('a machine that becomes much slower after the clean runs causes no hang', async (t) => {
+  const report = await exploreModel(worker(STYLE), {
+    ...only('error'),
+    speed: { start: (number) => (number < 4 ? 0 : 15_000) },
+  })
+  t.deepEqual([report.verdict, report.warnings], ['passed', []])
+})
+
+test('two copies that each upload a result are a possible loss, which the check decides', async (t) => {
+  const uploader = (check?: Model['check']): Model => ({
+    objects: {},
+    ...(check && { check }),
+    command: async (world) => {
+      const { get, put } = clientOf(world, STYLE)
+      if ((await get('part')) !== undefined) return
+      await put('part', sealed('data', world.fresh()))
+      world.objects.set('/uploads', `${world.objects.get('/uploads') ?? ''}x`)
+    },
+  })
+  const unchecked = await exploreModel(uploader(), only('race'))
+  t.is(unchecked.verdict, 'passed')
+  t.regex(reportText(unchecked), /part of the second copy is replaced[^]*No findings, but possible data loss/)
+  t.deepEqual(
+    (
+      await exploreModel(
+        uploader(() => true),
+        only('race'),
+      )
+    ).possibleLosses,
+    [],
+  )
+  const refuted = await exploreModel(
+    uploader(({ objects }) => objects.get('/uploads') === 'x'),
+    only('race'),
+  )
+  t.like(refuted.findings, [{ rank: 1, id: 'loses-data/s3-object/part:race' }])
+})
+
+test('a failure is said to be without damage only after a check has passed', async (t) => {
+  t.notRegex(reportText(await exploreModel(worker(STYLE), only('persistent'))), /without damage/)
+  t.regex(
+    reportText(await exploreModel({ ...worker(STYLE), check: () => true }, only('persistent'))),
+    /fails without damage/,
+  )
+})
+
+test('a server that writes its status with each request still loses data', async (t) => {
+  const serve: Model['server'] = async (world) => {
+    const { get, put } = clientOf(world, STYLE)
+    return () => get('key').catch(() => put('key', 'new'))
+  }
+  const { findings } = await exploreModel(withStatus({ objects: { key: 'old' }, server: serve }), only('persistent'))
+  t.deepEqual(
+    findings.map(({ id }) => id),
+    ['loses-data/s3-object/key'],
+  )
+})
+
+test('a job with a lease may leave a log of each start', async (t) => {
+  const { objects, command } = firstStart({ ...STYLE, variant: 2 })
+  const logging: typeof command = (world) =>
+    clientOf(world, STYLE)
+      .put(`log-${world.fresh()}`, 'started')
+      .then(() => command?.(world))
+  t.deepEqual((await exploreModel({ objects, command: logging }, only('crash'))).findings, [])
 })
 
 test('an accepted finding and a finding below the failing rank do not fail the search', async (t) => {
@@ -141,7 +264,12 @@ test('a name that depends on the time is not reported as missing', async (t) => 
 test('a test that fails under a persistent fault is listed, and a test that needs another makes the search inconclusive', async (t) => {
   const report = await exploreModel(suite(STYLE), only('persistent'))
   t.like(report, { verdict: 'passed', findings: [] })
-  t.deepEqual(report.allowedFailures.map(({ test: name = '' }) => name).sort(), ['keeps its key', 'rotates', 'saves'])
+  t.deepEqual(report.allowedFailures.map(({ test: name = '' }) => name).sort(), [
+    'adds',
+    'keeps its key',
+    'rotates',
+    'saves',
+  ])
   const { command } = suite(STYLE)
   const dependent: typeof command = async (world) => (world.selectedTest === 'rotates' ? 'exit 1' : command?.(world))
   t.like(await exploreModel({ objects: {}, command: dependent }, only('error')), {
@@ -151,7 +279,7 @@ test('a test that fails under a persistent fault is listed, and a test that need
 })
 
 /** Writes objects, and ignores the failures of those in `optional`. */
-const writer = (names: ReadonlyArray<string>, optional: ReadonlyArray<string>): Parameters<typeof exploreModel>[0] => ({
+const writer = (names: ReadonlyArray<string>, optional: ReadonlyArray<string>): Model => ({
   objects: {},
   command: async ({ call, objects }) => {
     for (const name of names) {
@@ -190,7 +318,7 @@ test('numbered objects that one bug loses are one finding', async (t) => {
 })
 
 test('a lock that stays after a lost response is worse than a clean failure', async (t) => {
-  const command: Parameters<typeof exploreModel>[0]['command'] = async ({ call, objects }) => {
+  const command: Model['command'] = async ({ call, objects }) => {
     if (objects.has('lock')) return 'exit 1'
     await call('s3:PutObject', () => objects.set('lock', 'held'))
     return void (await call('s3:DeleteObject', () => objects.delete('lock')))

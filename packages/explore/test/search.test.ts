@@ -1,19 +1,20 @@
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
-import { PKCS11_FUNCTIONS, readFault, STALE_ACTIONS } from '@hsmlab/protocol/local'
+import { CLI_CALLS, PKCS11_FUNCTIONS, readFault, STALE_ACTIONS } from '@hsmlab/protocol/local'
 import { exploreStepOf, readScenario } from '@hsmlab/scenario'
-import type { Call } from '../src/plan/failure-modes.ts'
+import { apiOf, type Call } from '../src/plan/failure-modes.ts'
 import { injectionOf, keyOf, type Outage, type Plan, planOfStep } from '../src/plan/plan.ts'
-import { faultsOf } from '../src/search/plans.ts'
+import { faultsOf, runListOf, RUNS_MAX } from '../src/search/run-list.ts'
 import { recipeOf, scenarioOf, setupStep } from '../src/search/recipe.ts'
 import { search, type SearchOptions, type SearchResult } from '../src/search/search.ts'
 import { hasCrashed, type Symptom } from '../src/trial/symptom.ts'
 import { exploreModel } from './model-lab.ts'
 
 const callsOf = (name: string, count = 1): ReadonlyArray<Call> =>
-  Array.from({ length: count }, (_, index) => ({ api: name.includes(':') ? 'aws' : 'pkcs11', name, nth: index + 1 }))
+  Array.from({ length: count }, (_, index) => ({ api: apiOf(name), name, nth: index + 1 }))
 
 const CALLS = [...callsOf('C_Login'), ...callsOf('C_GenerateKey'), ...callsOf('C_Sign', 3)]
+const PAIRS = { selection: { only: ['pair'], skip: [] } }
 const OUTAGE: Outage = { _tag: 'outage', place: 'zone-2', zone: 'us-east-1b' }
 
 /** Runs a search against a fake program. `behave` returns the program's symptom for each plan. */
@@ -27,9 +28,10 @@ const searched = (
     const isStruck = ({ name, nth }: Call): boolean => keyOf(plan).includes(`${name} #${nth} `)
     return {
       plan,
-      symptom: kind === false ? undefined : { kind, rank: kind === 'fails' ? 5 : 3, text: kind },
-      isReached: true,
-      hasFailedCleanly: false,
+      ...(kind === false
+        ? { _tag: 'survived', hits: [{ name: 'C_Sign', nth: 1 }], checks: ['resources'] }
+        : { _tag: 'finding', isReached: true, symptom: { kind, rank: kind === 'fails' ? 5 : 3, text: kind } }),
+      possibleLosses: [],
       waited: undefined,
       calls: calls.map((call) => ({ ...call, atMicros: 0, struck: isStruck(call) })),
       output: [],
@@ -57,7 +59,7 @@ test('a lost response is a separate cause for a program that retries', async (t)
 })
 
 test('a plan with three faults is shrunk to the pair that fails', async (t) => {
-  const found = await searched((plan) => plan.filter(({ _tag }) => _tag === 'call').length === 2 && 'fails')
+  const found = await searched((plan) => plan.filter(({ _tag }) => _tag === 'call').length === 2 && 'fails', PAIRS)
   t.true([...found.trials.values()].some(({ plan }) => plan.length === 3))
   t.like(found.findings[0], { cause: 'second-fault', repeats: true })
   t.true(found.findings.flatMap(({ trials }) => trials).every(({ plan }) => plan.length === 2))
@@ -65,27 +67,41 @@ test('a plan with three faults is shrunk to the pair that fails', async (t) => {
 
 test('the pairs depend on the seed and not on the number of jobs', async (t) => {
   const plansOf = async (seed: number, jobs: number) =>
-    [...(await searched(() => false, { seed, jobs })).trials.keys()].sort()
+    [...(await searched(() => false, { ...PAIRS, seed, jobs })).trials.keys()].sort()
   t.deepEqual(await plansOf(1, 1), await plansOf(1, 5))
   t.notDeepEqual(await plansOf(1, 1), await plansOf(2, 1))
 })
 
-test('a small budget covers each kind of call, and the other plans are reported as not tried', async (t) => {
-  let left = 2
-  const calls = [...callsOf('C_Sign', 1000), ...callsOf('kms:Decrypt')]
-  const { trials, untried, isFirstRoundComplete } = await searched(() => false, {
-    calls,
-    jobs: 1,
-    hasTime: () => (left -= 1) >= 0,
-  })
-  t.deepEqual([...trials.keys()], ['C_Sign #1 error', 'kms:Decrypt #1 error'])
-  t.true(untried.length > calls.flatMap(faultsOf).length - 2)
-  t.false(isFirstRoundComplete)
+test('the default runs are single faults, which depend neither on the jobs nor on the findings', async (t) => {
+  const plansOf = async (jobs: number, symptom: 'fails' | false) => [
+    ...(await searched(() => symptom, { jobs, seed: jobs })).trials.keys(),
+  ]
+  const plans = await plansOf(1, false)
+  t.is(plans[0], 'C_GenerateKey #1 persistent')
+  t.deepEqual(plans.toSorted(), [...CALLS.flatMap(faultsOf), OUTAGE].map((fault) => keyOf([fault])).toSorted())
+  t.deepEqual((await plansOf(3, 'fails')).toSorted(), plans.toSorted())
 })
 
-test('other kinds of fault come first once a cause is known', async (t) => {
-  const { trials } = await searched((plan) => keyOf(plan).endsWith('error') && 'fails', { jobs: 1 })
-  t.deepEqual([...trials.keys()].slice(0, 2), ['C_GenerateKey #1 error', 'C_GenerateKey #1 persistent'])
+test('a long loop fills the list, crowds out no other call, and has its other faults listed as left out', (t) => {
+  const calls = [...callsOf('C_Sign', 1000), ...callsOf('kms:Decrypt')]
+  const options = { calls, outages: [], selection: { only: [], skip: [] } }
+  const { plans, omitted } = runListOf(options)
+  t.is(plans.length, RUNS_MAX)
+  for (const key of ['C_Sign #1000 login', 'C_Sign #100 persistent', 'kms:Decrypt #1 throttled'])
+    t.true(plans.map(keyOf).includes(key), key)
+  t.is(omitted.filter(({ reason }) => reason === 'limit').length, calls.flatMap(faultsOf).length - RUNS_MAX)
+  t.deepEqual(runListOf({ ...options, allCalls: true }).omitted, [])
+})
+
+test('a symptom that only the repetition of a run shows is a finding too', async (t) => {
+  let runs = 0
+  const { findings } = await searched(() => ((runs += 1) === 1 ? 'hangs' : 'crashes'), {
+    selection: { only: ['C_Login', 'error'], skip: [] },
+  })
+  t.like(findings, [
+    { prefix: 'hangs/error', repeats: false },
+    { prefix: 'crashes/error', repeats: true },
+  ])
 })
 
 test('--only combines calls with faults, and --skip removes from them', async (t) => {
@@ -105,8 +121,8 @@ test('an exit by signal counts as a crash, also when a shell reports it', (t) =>
 })
 
 test('every planned fault is valid input for the operator', (t) => {
-  const calls = [...PKCS11_FUNCTIONS, ...STALE_ACTIONS, 's3:PutObject', 'ec2:CreateVolume'].flatMap((name) =>
-    callsOf(name).map((call) => ({ ...call, hasSession: true })),
+  const calls = [...PKCS11_FUNCTIONS, ...CLI_CALLS, ...STALE_ACTIONS, 's3:PutObject', 'ec2:CreateVolume'].flatMap(
+    (name) => callsOf(name).map((call) => ({ ...call, hasSession: true })),
   )
   const faults = calls.flatMap(faultsOf).map((fault) => readFault(injectionOf(fault, calls).members))
   t.deepEqual(faults.filter(E.isLeft), [])
@@ -120,6 +136,8 @@ test('the scenario of a finding is read back as the same recipe and plan', (t) =
     subject: {
       command: ['sh', '-c', 'echo "a: b", {c} # d\nexit 1', '007', 'true'] as const,
       check: 'a | b',
+      configure: './configure.sh',
+      reconfigure: true,
       timeout: 1500,
       request: { url: 'http://127.0.0.1:$PORT/', headers: { timeout: '5' } },
       ready: { port: 8443, within: 2000 },

@@ -13,6 +13,6 @@ test('a file that is too large, and a folder with too many files, are listed as 
   await truncate(join(folder, 'large'), CONTENT_BYTES_MAX + 1)
   for (let number = 0; number < 1000; number += 1) await writeFile(join(folder, 'many', String(number)), '')
   const files = await readUserFiles(folder)
-  t.deepEqual([...files].flatMap(([path, bytes]) => (bytes === undefined ? path : [])).sort(), ['large', 'many/*'])
-  t.is(files.get('small')?.toString(), 'x')
+  t.deepEqual([...files].flatMap(([path, file]) => (file?.bytes === undefined ? path : [])).sort(), ['large', 'many/*'])
+  t.is(files.get('small')?.bytes?.toString(), 'x')
 })

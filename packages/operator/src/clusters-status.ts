@@ -47,9 +47,14 @@ const hsmStatus = (
   // In Node 20, `{ ...summary, chaos }` makes a new hidden class for each object, and only a full collection frees those.
   const seen = Object.assign({}, summary, { chaos } as const, traffic === undefined ? {} : { traffic })
   if (description === undefined) return seen
-  const { position, keys, digest, served } = description
+  const { position, keys, digest, served, sessionKeys } = description
   const own = { position, keys, lag: lagOf(description, all), digest: bytesToHex(fromBase64(digest)) }
-  return Object.assign(seen, own, served === undefined ? {} : { served })
+  return Object.assign(
+    seen,
+    own,
+    served === undefined ? {} : { served },
+    sessionKeys === undefined ? {} : { sessionKeys },
+  )
 }
 
 /** Counts the token keys of a cluster that only one zone has. `undefined`: an HSM did not list its keys. */

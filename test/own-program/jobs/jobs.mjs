@@ -46,11 +46,17 @@ const takeLease = async () => {
   return text === own || (JSON.parse(text).until < Date.now() && put('lease', own, { IfMatch: ETag }))
 }
 
-/** The SDK assumes the role of the profile, and does so again after an expiry error. */
+/** The SDK assumes the role of the profile, and does so again before the session expires. */
 const workerClient = () => new KMS({ profile: 'worker' })
+const drawTwice = async (client) => {
+  for (const NumberOfBytes of [8, 16]) await client.generateRandom({ NumberOfBytes })
+}
 
 const JOBS = {
-  'first-start-racing': async () => (await get('key')) ?? put('key', await newDataKey()),
+  'first-start-racing': async () => {
+    if ((await get('key')) === undefined) await put('key', await newDataKey())
+    await kms.decrypt(blobOf(await get('key')))
+  },
   'first-start-conditional': async () => {
     if ((await get('key')) === undefined) await put('key', await newDataKey(), { IfNoneMatch: '*' })
     await kms.decrypt(blobOf(await get('key')))
@@ -89,10 +95,10 @@ const JOBS = {
     await moved(readFileSync(file, 'utf8')).then((text) => writeFileSync(file, text), console.error)
     await retireOldKey()
   },
-  'random-renewing': () => workerClient().generateRandom({ NumberOfBytes: 8 }),
+  'random-renewing': () => drawTwice(workerClient()),
   'random-once': async () => {
     const credentials = { ...(await workerClient().config.credentials()), expiration: undefined }
-    await new KMS({ credentials }).generateRandom({ NumberOfBytes: 8 })
+    await drawTwice(new KMS({ credentials }))
   },
 }
 

@@ -2,9 +2,8 @@ import { keyStateOf, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 import { LEAVING, type Resource } from './resource.ts'
 
 /** Data that needs KMS keys. */
-export type EncryptedResource = Pick<Resource, 'name' | 'title'> &
+export type EncryptedResource = Pick<Resource, 'kind' | 'name' | 'title'> &
   Readonly<{
-    kind: Resource['kind'] | 'file'
     /** The keys that it needs and that are deleted or scheduled for deletion, such as `KMS key 1234…, which is deleted`. */
     lostKeys: ReadonlyArray<string>
     /** The number of KMS ciphertexts in it that can still be decrypted. */

@@ -1,6 +1,7 @@
 import type { CurrentObject } from '@hsmlab/aws-s3'
 import { type Item, tagFields } from '../diff/item.ts'
 import type { History } from '../replay/history.ts'
+import { digestOf } from './contents.ts'
 
 type ResourceKind =
   | 'HSM key'
@@ -13,6 +14,7 @@ type ResourceKind =
   | 'grant'
   | 'bucket'
   | 'S3 object'
+  | 'file'
   | 'volume'
   | 'snapshot'
   | 'database'
@@ -31,9 +33,14 @@ export type Resource = Readonly<{
   /** For messages, such as `secret key "master"`. */
   title: string
   fields: Item['fields']
-  /** For objects and HSM keys: when it was created, in microseconds. Only resources of one kind and instance can be compared. */
+  /** For objects, files and HSM keys: when it was written, in microseconds. Only resources of one kind and instance can be compared. */
   createdAt?: number
+  /** The content of an object or a file, if it could be read. */
+  bytes?: Uint8Array | undefined
 }>
+
+/** A file of the user's program. `bytes` is missing if it could not be read. */
+export type UserFile = Readonly<{ size: number; modifiedMicros: number; bytes: Uint8Array | undefined }>
 
 const resource = (kind: ResourceKind, name: string, identity: string, fields: Item['fields'] = {}): Resource => ({
   kind,
@@ -101,6 +108,13 @@ export const ofObject = (object: CurrentObject, content: string): Resource => {
   }
   return { ...resource('S3 object', `${bucket}/${key}`, content, fields), createdAt: at }
 }
+
+/** A file that could not be read is known by its size and time. */
+export const ofFile = (name: string, { size, modifiedMicros, bytes }: UserFile): Resource => ({
+  ...resource('file', name, bytes === undefined ? `${size} ${modifiedMicros}` : digestOf(bytes), { size }),
+  createdAt: modifiedMicros,
+  bytes,
+})
 
 export const ofOtherServices = ({ ebs, databases, iam, cloudtrail, cloudwatch }: History): ReadonlyArray<Resource> => [
   ...(ebs?.volumes ?? []).map(({ volumeId, size, keyArn }) => resource('volume', '', volumeId, { size, key: keyArn })),

@@ -19,7 +19,7 @@ import { foldLog, hsmFold } from '../replay/fold.ts'
 import { historyIn } from '../replay/history.ts'
 import { ciphertextKeyIds, type ContentCache, contentOf, isCached, readContents } from './contents.ts'
 import { type Candidate, type EncryptedResource, encryptedOf } from './encrypted.ts'
-import { LEAVING, ofItem, ofObject, ofOtherServices, type Resource } from './resource.ts'
+import { LEAVING, ofFile, ofItem, ofObject, ofOtherServices, type Resource, type UserFile } from './resource.ts'
 
 /** The resources of an instance at one moment. */
 export type ResourceState = Readonly<{
@@ -35,8 +35,8 @@ export type ResourceState = Readonly<{
 
 export type ResourceOptions = Readonly<{
   contents: ContentCache
-  /** Files of the user that may hold KMS ciphertexts, by name. The value is `undefined` if a file could not be read. */
-  files: ReadonlyMap<string, Uint8Array | undefined>
+  /** The files of the user, by name. `FOLDER/*` has the value `undefined` if not all files of a folder are listed. */
+  files: ReadonlyMap<string, UserFile | undefined>
 }>
 
 /** CloudTrail delivers its files on its own schedule, whatever a program does. */
@@ -123,14 +123,18 @@ const resourcesIn = async (
     return E.left({ code: unreadLog.code, message: `${unreadLog.log}: ${unreadLog.message}` })
 
   const objects = currentObjects(s3).filter(isOfProgram)
-  if (control !== undefined) await readContents(control, objects, contents)
-  const resourceOf = (object: CurrentObject): Resource => ofObject(object, contentOf(object, contents).digest)
+  const read = control && (await readContents(control, objects, contents))
+  const resourceOf = (object: CurrentObject): Resource => ({
+    ...ofObject(object, contentOf(object, contents).digest),
+    bytes: read?.get(object),
+  })
   const items = [...(plane === undefined ? [] : clusterItems(plane, hsms)), ...kmsItems(kms), ...bucketItems(s3)]
   const ofItems = items
     .flatMap((item) => ofItem(item) ?? [])
     .map((each) => ({ ...(each.kind === 'HSM key' && seen.everyKey.get(each.identity)), ...each }))
   const ofOthers = ofOtherServices(others.right)
-  const present = [...ofItems, ...objects.map(resourceOf), ...ofOthers]
+  const ofFiles = [...files].flatMap(([name, file]) => (file === undefined ? [] : ofFile(name, file)))
+  const present = [...ofItems, ...objects.map(resourceOf), ...ofOthers, ...ofFiles]
   const [keyIdentities, kept] = [new Set(ofItems.map(({ identity }) => identity)), new Set(present.map(sameKey))]
   const everyObject = new Map(
     seen.everyObject
@@ -141,17 +145,12 @@ const resourcesIn = async (
   const candidates = [
     ...objects.map((object) => candidateOf(resourceOf(object), keyIdsOf(object, contents))),
     ...ofOthers.map((each) => candidateOf(each, [])),
-    ...[...files].map(([name, bytes]): Candidate => ({
-      kind: 'file',
-      name,
-      title: `file ${name}`,
-      keyIds: bytes === undefined ? [] : ciphertextKeyIds(bytes),
-    })),
+    ...ofFiles.map((each) => candidateOf(each, each.bytes === undefined ? [] : ciphertextKeyIds(each.bytes))),
   ]
   const leaving = items.filter(({ kind, fields }) => kind === 'kms-key' && LEAVING.test(String(fields['state'])))
   const unread = [
     ...objects.filter((object) => !isCached(object, contents)).map((object) => resourceOf(object).title),
-    ...[...files].flatMap(([name, bytes]) => (bytes === undefined ? `file ${name}` : [])),
+    ...[...files].flatMap(([name, file]) => (file?.bytes === undefined ? `file ${name}` : [])),
   ]
   return E.right({
     ...(unread.length > 0 && { unread }),

@@ -1,13 +1,15 @@
 import type { Resource, ResourceState } from '@hsmlab/audit'
 
-/** The time between two resets of a run. A run without resets is one stretch. */
-export type Stretch = Readonly<{ start: ResourceState; end: ResourceState }>
+/** The time between two resets of a run. A run without resets is one stretch. `callsAtEnd`: the number of calls until its reset. */
+export type Stretch = Readonly<{ start: ResourceState; end: ResourceState; callsAtEnd?: number }>
 
 /** How a run changed the state, in all its stretches. A replaced resource is both removed and created. `modified` has the new fields. */
 export type Changes = Readonly<{
   removed: ReadonlyArray<Resource>
   created: ReadonlyArray<Resource>
   modified: ReadonlyArray<Readonly<{ before: Resource; after: Resource }>>
+  /** The objects and files that the run wrote again, with the content that they had. */
+  rewritten: ReadonlyArray<Resource>
   /** The objects and HSM keys that the run created and destroyed again. */
   temporary: ReadonlyArray<Resource>
   /** Those temporary resources whose name a newer one has taken. */
@@ -22,6 +24,8 @@ export const nameKey = ({ kind, name }: Readonly<{ kind: string; name: string }>
 
 /** Equal only for the same resource. */
 export const identityKey = (resource: Resource): string => `${nameKey(resource)}\n${resource.identity}`
+
+export const hasContent = ({ kind }: Pick<Resource, 'kind'>): boolean => kind === 'S3 object' || kind === 'file'
 
 export const groupedBy = <A>(all: ReadonlyArray<A>, key: (each: A) => string): Map<string, A[]> => {
   const groups = new Map<string, A[]>()
@@ -41,12 +45,13 @@ export const countsBy = <A>(all: ReadonlyArray<A>, key: (each: A) => string): ((
 
 const changesIn = ({ start, end }: Stretch): Omit<Changes, 'stretches'> => {
   const unmatched = groupedBy(start.present, identityKey)
-  const created: Resource[] = []
+  const [created, rewritten]: [Resource[], Resource[]] = [[], []]
   const modified: Array<Changes['modified'][number]> = []
   for (const after of end.present) {
     const before = unmatched.get(identityKey(after))?.shift()
     if (before === undefined) created.push(after)
     else if (JSON.stringify(before.fields) !== JSON.stringify(after.fields)) modified.push({ before, after })
+    if (before !== undefined && hasContent(after) && before.createdAt !== after.createdAt) rewritten.push(after)
   }
   const older = new Set([...start.present, ...start.destroyed].map(identityKey))
   const temporary = end.destroyed.filter((each) => !older.has(identityKey(each)))
@@ -56,7 +61,18 @@ const changesIn = ({ start, end }: Stretch): Omit<Changes, 'stretches'> => {
   const overwritten = temporary.filter((each) => (each.createdAt ?? 0) < (newest.get(nameKey(each)) ?? 0))
   const taken = new Set(end.present.map(nameKey))
   const dropped = [...groupedBy(temporary, nameKey)].flatMap(([key, alike]) => (taken.has(key) ? [] : alike.slice(-1)))
-  return { removed: [...unmatched.values()].flat(), created, modified, temporary, overwritten, dropped }
+  const partlyListed = (end.unread ?? []).filter((title) => title.endsWith('/*')).map((title) => title.slice(0, -1))
+  const isSeen = (each: Resource): boolean =>
+    taken.has(nameKey(each)) || !partlyListed.some((folder) => each.title.startsWith(folder))
+  return {
+    removed: [...unmatched.values()].flat().filter(isSeen),
+    created,
+    modified,
+    rewritten,
+    temporary,
+    overwritten,
+    dropped,
+  }
 }
 
 export const changesOf = (stretches: ReadonlyArray<Stretch>): Changes => {
@@ -65,9 +81,13 @@ export const changesOf = (stretches: ReadonlyArray<Stretch>): Changes => {
     removed: all.flatMap(({ removed }) => removed),
     created: all.flatMap(({ created }) => created),
     modified: all.flatMap(({ modified }) => modified),
+    rewritten: all.flatMap(({ rewritten }) => rewritten),
     temporary: all.flatMap(({ temporary }) => temporary),
     overwritten: all.flatMap(({ overwritten }) => overwritten),
     dropped: all.flatMap(({ dropped }) => dropped),
     stretches,
   }
 }
+
+export const hasChanged = ({ created, removed, modified }: Changes): boolean =>
+  created.length + removed.length + modified.length > 0

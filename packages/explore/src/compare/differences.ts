@@ -1,4 +1,4 @@
-import type { EncryptedResource, Resource } from '@hsmlab/audit'
+import type { Resource } from '@hsmlab/audit'
 import { type Changes, groupedBy, identityKey, nameKey } from './changes.ts'
 
 /**
@@ -9,12 +9,14 @@ import { type Changes, groupedBy, identityKey, nameKey } from './changes.ts'
 /** `kept`: the clean run removes the resource. `text`: for example `secret key "master" is gone`. */
 export type Difference = Readonly<{
   change: 'lost' | 'replaced' | 'changed' | 'unreadable' | 'missing' | 'kept' | 'extra'
-  kind: EncryptedResource['kind']
+  kind: Resource['kind']
   /** The name of the resource. It is empty if there is none. */
   name: string
   text: string
-  /** For a loss: the clean run does not touch the resource. */
-  isKeptByCleanRun?: true
+  /** For a loss: why the run should not have destroyed the resource. */
+  reason?: 'not-read' | 'kept' | 'no-successor'
+  /** For a loss: hsmlab cannot know whether the data had a value. */
+  isPossible?: boolean
 }>
 
 export type Clean = ReadonlyArray<Changes>
@@ -26,7 +28,7 @@ const OPAQUE_FIELDS = ['content', 'policy']
 
 export const difference = (
   change: Difference['change'],
-  { kind, name, title }: Pick<EncryptedResource, 'kind' | 'name' | 'title'>,
+  { kind, name, title }: Pick<Resource, 'kind' | 'name' | 'title'>,
   text: string,
 ): Difference => ({
   change,
@@ -85,7 +87,7 @@ const changedOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
     const unchanged = unchangedFields(before, actual, expected)
     return unchanged.length > 0 ? unchanged : fieldDifferences(actual, expected)
   })
-  const cleanCreated = clean.map(createdByName)
+  const cleanCreated = clean.map((each) => groupedBy([...each.created, ...each.rewritten], nameKey))
   const created = [...createdByName(run)].flatMap(([key, [actual, second]]) => {
     const expected = cleanCreated.map((byName) => byName.get(key) ?? [])
     const isUnique = second === undefined && expected.every(({ length }) => length === 1)
@@ -131,12 +133,12 @@ const keptOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
     .map((resource) => difference('kept', resource, 'is not removed'))
 }
 
+/** Logs and caches differ after every fault, so files are examined only for loss. */
+const isWork = ({ kind }: Pick<Resource, 'kind'>): boolean => kind !== 'file'
+
 /** Changes of the clean runs that the run did not make, or made differently. */
-export const undoneWorkOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => [
-  ...missingOf(run, clean),
-  ...keptOf(run, clean),
-  ...changedOf(run, clean),
-]
+export const undoneWorkOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> =>
+  [...missingOf(run, clean), ...keptOf(run, clean), ...changedOf(run, clean)].filter(isWork)
 
 /** Resources that the run created beyond those of any clean run. */
 export const extrasOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
@@ -148,7 +150,7 @@ export const extrasOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> 
       .toSorted((a, b) => Number(cleanTitles.has(b.title)) - Number(cleanTitles.has(a.title)))
       .slice(Math.max(...cleanCreated.map((byName) => byName.get(key)?.length ?? 0))),
   )
-  return [...new Set(surplus.map(({ kind }) => kind))].flatMap((kind) => {
+  return [...new Set(surplus.filter(isWork).map(({ kind }) => kind))].flatMap((kind) => {
     const count = growth(kind) - Math.max(...cleanGrowths.map((cleanGrowth) => cleanGrowth(kind)))
     const extras = count > 0 ? ofKind(surplus, kind).slice(0, count) : []
     return extras.map(({ name, title }): Difference => ({ change: 'extra', kind, name, text: `an extra ${title}` }))

@@ -15,7 +15,7 @@ export const escaped = (text: string): string =>
 const seriesOf = (name: string): string => name.replaceAll(/\d+/g, 'N')
 
 /** The part of a finding's id that names a resource. `undefined`: its name is empty, or differs from run to run. */
-export type ResourceId = (difference: Difference) => string | undefined
+export type ResourceId = (resource: Pick<Difference, 'kind' | 'name'>) => string | undefined
 
 /** Derives the ids of resources from the names that every clean run has. */
 export const resourceIds = (clean: ReadonlyArray<Changes>): ResourceId => {

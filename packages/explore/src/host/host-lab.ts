@@ -1,5 +1,3 @@
-import * as E from 'fp-ts/lib/Either.js'
-import { tryFile } from '@hsmlab/adapter-node/local'
 import type { ContentCache, ResourceState } from '@hsmlab/audit'
 import { invariant } from '@hsmlab/event-sourcing'
 import { type Host, lendInTurn, type PrivateOptions } from '@hsmlab/instance'
@@ -14,12 +12,14 @@ import {
   type ReadyConditions,
   request,
   type Result,
+  runCheck,
+  runConfigure,
   type Subject,
   whyNotReady,
   withoutInjected,
   withPort,
 } from '@hsmlab/scenario/engine'
-import type { Lab, RunningCommand } from '../trial/lab.ts'
+import { type Lab, LabFailure, type RunningCommand } from '../trial/lab.ts'
 import { instanceAccess, required } from './instance-access.ts'
 import { restoreSetupFiles, type SetupFiles } from './setup-files.ts'
 import { type FollowedRun, followRun } from './suite.ts'
@@ -50,7 +50,6 @@ export type Foreground = Readonly<{
 const REQUEST_MILLIS_MAX = 86_400_000
 const PROBE_MILLIS = 10_000
 const OUTPUT_LINES_MAX = 60
-const CHECK_LINES_MAX = 10
 /** The variable that tells a test kit to run only one test. */
 const TEST_VARIABLE = 'HSMLAB_TEST'
 
@@ -166,11 +165,7 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
     forwardClock: instance.forwardClock,
     reset: async () => {
       const variables = await required('start an instance', host.startOver(prepared.instance))
-      const restored = tryFile('A file cannot be copied', () => restoreSetupFiles(prepared.files, host.dataDirectory))
-      await required(
-        'restore the files of the setup',
-        restored.then(E.mapLeft((message) => ({ code: 'SetupFilesFailed', message }))),
-      )
+      await required('restore the files of the setup', restoreSetupFiles(prepared.files, host.dataDirectory))
       const lend: typeof lender.lend = async (...args) => {
         if (isRunning) await run().see({ type: 'loan' })
         return lender.lend(...args)
@@ -178,6 +173,9 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
       const lending = await required('lend its instance', host.lend(lend))
       const ofTest = subject.test === undefined ? {} : { [TEST_VARIABLE]: subject.test }
       runner = commandsOn({ ...variables, ...lending, ...lender.variables, ...prepared.variables, ...ofTest }, signal)
+      // No fault of a search changes an address, so one configuration serves all starts of a run.
+      const { why } = await runConfigure(runner, subject.configure)
+      if (why !== undefined) throw new LabFailure({ code: 'ConfigureFailed', message: why })
       followed = followRun(instance, (cache.start ??= await instance.resources()), subject.test)
     },
     inject: (faults) => run().inject(faults),
@@ -209,10 +207,7 @@ export const hostLab = (host: Host, prepared: RunSetup, signal: AbortSignal, for
     check: async (millis) => {
       if (subject.check === undefined) return undefined
       lender.keepState()
-      const begin = performance.now()
-      const result = await runner.run('check', subject.check, millis)
-      const lines = runner.output().lines.filter(({ of, at }) => of === 'check' && at >= begin)
-      return { ...result, output: lines.slice(-CHECK_LINES_MAX).map(({ text }) => text) }
+      return runCheck(runner, subject.check, millis)
     },
     output: () => {
       const lines = runner.output().lines.map(({ text }) => text)

@@ -1,15 +1,15 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
+import { type ControlClient, type InstanceAddress, isRemote, withControl } from '@hsmlab/adapter-node/local'
 import { type ContentCache, resourcesOf, type ResourceState } from '@hsmlab/audit'
 import { usageOf, warningsOf } from '@hsmlab/profile'
 import { type AsyncResult, type Problem, readFault, type SuiteEvent, wholeRecording } from '@hsmlab/protocol/local'
-import { plainLine, poll } from '@hsmlab/scenario/engine'
+import { isAgreed, plainLine, poll } from '@hsmlab/scenario/engine'
 import { type Lab, LabFailure } from '../trial/lab.ts'
 import { readUserFiles } from './setup-files.ts'
 import type { SuiteInstance } from './suite.ts'
 
 /** An HSM that was killed needs a moment to start again before its log can be read. */
-const RESTART_MILLIS_MAX = 10_000
+const RESTART_MILLIS_MAX = 60_000
 
 const FOLLOWING_ENDED = { code: 'SuiteNotFollowed', message: 'The suite continued before its state was read.' }
 
@@ -84,34 +84,54 @@ const follow =
     }
   }
 
+/** Reads the resources of an instance, with the user's files if it runs on this machine. Rejects with `LabFailure`. */
+export const readResources = async (
+  address: InstanceAddress,
+  contents: ContentCache,
+  signal: AbortSignal,
+): Promise<ResourceState> => {
+  const options = { contents, files: isRemote(address) ? new Map<string, undefined>() : await readUserFiles(address) }
+  const read = await poll(RESTART_MILLIS_MAX, signal, async () => {
+    const resources = await resourcesOf(address, options)
+    return E.isRight(resources) ? resources.right : undefined
+  })
+  return read ?? required('read its event logs', resourcesOf(address, options))
+}
+
 export const instanceAccess = (dataDirectory: string, contents: ContentCache, signal: AbortSignal): InstanceAccess => {
   const control = <A>(step: string, use: (client: ControlClient) => Promise<E.Either<Problem, A>>): Promise<A> =>
     required(step, withControl(dataDirectory, use))
-  const readResources = async (): AsyncResult<ResourceState> => {
-    const options = { contents, files: await readUserFiles(dataDirectory) }
-    const read = await poll(RESTART_MILLIS_MAX, signal, async () => {
-      const resources = await resourcesOf(dataDirectory, options)
-      return E.isRight(resources) ? resources : undefined
-    })
-    return read ?? resourcesOf(dataDirectory, options)
+  let hasOutage = false
+  /** A check or a second run needs the HSMs that an outage has taken away. */
+  const heal = async ({ call }: ControlClient): AsyncResult<unknown> => {
+    const healed = await call('chaosHeal', { by: 'search' })
+    if (E.isLeft(healed) || !hasOutage) return healed
+    hasOutage = false
+    const isBack = await poll(
+      RESTART_MILLIS_MAX,
+      signal,
+      async () => E.exists(isAgreed)(await call('status', {})) || undefined,
+    )
+    return isBack === true ? healed : E.left({ code: 'HsmNotBack', message: 'An HSM did not come back.' })
   }
   return {
     inject: (faults) =>
       control('inject a fault', async (client): AsyncResult<undefined> => {
-        for (const { members, ...duration } of faults) {
+        for (const { members, isOutage = false } of faults) {
+          hasOutage ||= isOutage
           const fault = readFault(members)
           if (E.isLeft(fault)) return E.left({ code: 'InvalidArgument', message: fault.left })
-          const injected = await client.call('chaosInject', { fault: fault.right, ...duration, by: 'search' })
+          const injected = await client.call('chaosInject', { fault: fault.right, by: 'search' })
           if (E.isLeft(injected)) return injected
         }
         const started = await client.call('startRecording', {})
         return E.isLeft(started) ? started : E.right(undefined)
       }),
-    heal: async () => void (await control('heal its faults', ({ call }) => call('chaosHeal', { by: 'search' }))),
+    heal: async () => void (await control('heal its faults', heal)),
     healOthers: async () => void (await control("heal the suite's faults", ({ call }) => call('chaosHeal', {}))),
     recording: () =>
       control('read the recorded calls', ({ call }) => wholeRecording((page) => call('recordedCalls', page))),
-    resources: () => required('read its event logs', readResources()),
+    resources: () => readResources(dataDirectory, contents, signal),
     forwardClock: async (millis) =>
       void (await control('move its clock', ({ call }) => call('clockForward', { millis }))),
     profile: () => startProfile(dataDirectory),

@@ -14,15 +14,17 @@ import {
   OK,
   prepareInstance,
   runningInstance,
+  setClusterVariables,
+  untilAgreed,
+  STEADY_MILLIS_MAX,
   type Subject,
   withReached,
 } from '@hsmlab/scenario/engine'
 import type { Outage } from '../plan/plan.ts'
-import { outagesOf } from '../search/plans.ts'
+import { outagesOf } from '../search/run-list.ts'
 import type { RunSetup } from './host-lab.ts'
 import { saveSetupFiles } from './setup-files.ts'
 
-/** `outages`: those that the cluster tolerates. */
 export type StartingState = RunSetup & Readonly<{ outages: ReadonlyArray<Outage> }>
 
 const INPUT_BYTES_MAX = 64 * 1024 * 1024
@@ -77,9 +79,11 @@ export const prepare = async (
     const [hsmlab, scenario] = [running.right, { name: 'explore', duration: 0, setup: recipe.setup }]
     const configured = await prepareInstance(scenario, hsmlab, true)
     if (E.isLeft(configured)) return configured
+    if (recipe.setup.hsms !== undefined && (await untilAgreed(hsmlab, STEADY_MILLIS_MAX, signal)) === undefined)
+      return E.left({ code: 'SetupFailed', message: 'The HSMs of the cluster did not become ACTIVE in time.' })
     const status = await hsmlab.status()
     if (E.isLeft(status)) return status
-    for (const { clusterId } of status.right.clusters.slice(0, 1)) commands.set('HSMLAB_CLUSTER_ID', clusterId)
+    setClusterVariables(commands, status.right)
     const { admin, cryptoUser } = READY_MADE
     const target = loadTarget(hsmlab, { pin: `${cryptoUser.username}:${cryptoUser.password}`, admin }, [], signal)
     const labelOf = (key: string): string => `explore-${key}`

@@ -1,6 +1,7 @@
 import type { ResourceState } from '@hsmlab/audit'
 import { mutex } from '@hsmlab/event-sourcing'
 import type { Recording, SuiteEvent } from '@hsmlab/protocol/local'
+import { reachesHsm } from '@hsmlab/scenario/engine'
 import type { Stretch } from '../compare/changes.ts'
 import type { Injection } from '../plan/plan.ts'
 import type { Lab } from '../trial/lab.ts'
@@ -32,6 +33,8 @@ export const followRun = (instance: SuiteInstance, start: ResourceState, selecte
   const closed: Stretch[] = []
   let open: CurrentTest = selected === undefined ? { start } : {}
   let pending: ReadonlyArray<Injection> | undefined
+  /** The faults of a run with an outage, until they have met a call. A reset needs all HSMs, so it interrupts them. */
+  let outage: ReadonlyArray<Injection> | undefined
   let earlier: Awaited<ReturnType<Lab['recording']>> = NO_CALLS
   let [isSuite, hasTests] = [false, selected !== undefined]
 
@@ -50,7 +53,12 @@ export const followRun = (instance: SuiteInstance, start: ResourceState, selecte
     if (open.test !== undefined) earlier = await recording()
     if (open.test !== undefined && selected !== undefined) await instance.heal()
     else if (open.start !== undefined && isReset) await instance.healOthers()
-    closed.push(...(await current()))
+    if (outage !== undefined) {
+      await instance.heal()
+      if ((await instance.recording()).calls.some(reachesHsm)) outage = undefined
+    }
+    for (const stretch of await current())
+      closed.push(hasTests ? stretch : { ...stretch, callsAtEnd: (await recording()).calls.length })
     open = {}
   }
   const beginTest = async (test: string): Promise<void> => {
@@ -68,9 +76,16 @@ export const followRun = (instance: SuiteInstance, start: ResourceState, selecte
         isSuite = true
         if (event.type === 'test') await beginTest(event.name)
         else if (event.type === 'before-reset') await close(true)
-        else if (event.type === 'after-reset' && !hasTests) open = { start: await instance.resources() }
+        else if (event.type === 'after-reset' && !hasTests) {
+          open = { start: await instance.resources() }
+          if (outage !== undefined) await instance.inject(outage)
+        }
       }),
-    inject: async (faults) => (selected === undefined ? instance.inject(faults) : void (pending = faults)),
+    inject: async (faults) => {
+      if (selected !== undefined) return void (pending = faults)
+      outage = faults.some(({ isOutage }) => isOutage) ? faults : undefined
+      return instance.inject(faults)
+    },
     recording: () => inTurn(recording),
     stretches: () => inTurn(async () => [...closed, ...(await current())]),
     isSuite: () => isSuite,

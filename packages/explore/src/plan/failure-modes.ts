@@ -1,4 +1,4 @@
-import { type ProgramCall, STALE_ACTIONS, transientErrorsOf } from '@hsmlab/protocol/local'
+import { CLI_CHANGES, isCliCall, type ProgramCall, STALE_ACTIONS, transientErrorsOf } from '@hsmlab/protocol/local'
 import { FAILURE_MODES, type FailureMode, type Phase } from '@hsmlab/scenario/engine'
 
 /** Identifies the target of a fault: the `nth` call with this name. Only the calls of a server have a `phase`, and only those of a suite a `test`. */
@@ -60,10 +60,16 @@ const WITHOUT_EFFECT =
 
 /** Whether a call can change a resource. For other calls, a lost response looks the same as a plain error. */
 export const hasEffect = ({ api, name }: Call): boolean =>
-  api === 'pkcs11' ? CHANGES_KEYS.test(name) : !WITHOUT_EFFECT.test(name)
+  api === 'aws' ? !WITHOUT_EFFECT.test(name) : CHANGES_KEYS.test(name) || CLI_CHANGES.includes(name)
+
+/** The API to which the name of a call belongs. */
+export const apiOf = (name: string): Call['api'] => {
+  if (isCliCall(name)) return 'cli'
+  return name.includes(':') ? 'aws' : 'pkcs11'
+}
 
 /** Whether a call removes something. A program cannot clean up while such a call fails. */
-export const isRemoval = ({ name }: Call): boolean => /Destroy|Delet|Revoke|Retire|Abort|Detach|Terminate/.test(name)
+export const isRemoval = ({ name }: Call): boolean => /Destroy|Delet|Revoke|Retire|Abort|Detach|Terminate/i.test(name)
 
 const pkcs11Faults = (call: Call): ByMode => {
   const { name } = call
@@ -89,19 +95,25 @@ const awsFaults = (call: Call): ByMode => {
     // The stalled request also fails. Otherwise it would take effect after the program's retry.
     stall: { ...error, hang: true },
     ...changeModes(call, error),
-    ...(call.hasSession === true && { expiry: { lose: 'credentials' } }),
+    ...(call.hasSession === true && { expiry: {} }),
     // One read is stale, so that the result does not depend on the program's speed.
     ...(STALE_ACTIONS.includes(call.name) && { stale: { stale: '30s', reads: 1 } }),
   }
 }
 
+const cliFaults = (call: Call): ByMode => {
+  const error = { error: 'CKR_DEVICE_ERROR' }
+  return { ...errorModes(error), ...changeModes(call, error) }
+}
+
 /** Returns the fault parameters for each failure mode that applies to a call. */
-export const faultsByMode = (call: Call): ByMode => (call.api === 'pkcs11' ? pkcs11Faults(call) : awsFaults(call))
+export const faultsByMode = (call: Call): ByMode =>
+  ({ pkcs11: pkcs11Faults, aws: awsFaults, cli: cliFaults })[call.api](call)
 
 export const failureModesOf = (call: Call): ReadonlyArray<FailureMode> => {
   const faults = faultsByMode(call)
   return FAILURE_MODES.filter((mode) => mode in faults)
 }
 
-/** The IAM prefix of an AWS call, or `pkcs11`. */
+/** The IAM prefix of an AWS call, `cloudhsm-cli` or `pkcs11`. */
 export const serviceOf = ({ api, name }: Call): string => (api === 'pkcs11' ? api : name.slice(0, name.indexOf(':')))

@@ -1,21 +1,27 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type ExploreStep, type FailureMode, type Phase, plainLine } from '@hsmlab/scenario/engine'
-import { type Call, COUNT_MAX, failureModesOf, faultsByMode, seriesOf, serviceOf } from './failure-modes.ts'
+import { apiOf, type Call, COUNT_MAX, failureModesOf, faultsByMode, seriesOf, serviceOf } from './failure-modes.ts'
 
 export type CallFault = Readonly<{ _tag: 'call'; call: Call; mode: FailureMode }>
 
 /** The loss of a zone, or of its first HSM, when the program starts. `place`: the name that scenarios use, such as `zone-1`. */
-export type Outage = Readonly<{ _tag: 'outage'; place: string; zone: string; hsmId?: string; test?: string }>
+export type Outage = Readonly<{
+  _tag: 'outage'
+  place: string
+  zone: string
+  hsmId?: string
+  test?: string
+  /** Too few HSMs are left for a program to start, so it may fail. */
+  isFatal?: boolean
+}>
 
 export type PlannedFault = CallFault | Outage
 
 /** The faults of one run. */
 export type Plan = ReadonlyArray<PlannedFault>
 
-/** A fault in the operator's format. `forMillis`: it is healed after that time. */
-export type Injection = Readonly<{ members: Readonly<Record<string, unknown>>; forMillis?: number }>
-
-const OUTAGE_MILLIS = 3000
+/** A fault in the operator's format. `isOutage`: the logs of an HSM cannot be read while it lasts. */
+export type Injection = Readonly<{ members: Readonly<Record<string, unknown>>; isOutage?: boolean }>
 
 export const callText = ({ name, nth, phase }: Call): string =>
   `${name} #${nth}${phase === 'start-up' ? ' of the start-up' : ''}`
@@ -33,7 +39,10 @@ export const keyOf = (plan: Plan): string => {
 
 export const callFaultsOf = (plan: Plan): ReadonlyArray<CallFault> => plan.filter((fault) => fault._tag === 'call')
 
-export const hasRace = (plan: Plan): boolean => callFaultsOf(plan).some(({ mode }) => mode === 'race')
+export const hasMode = (plan: Plan, wanted: FailureMode): boolean =>
+  callFaultsOf(plan).some(({ mode }) => mode === wanted)
+
+export const hasRace = (plan: Plan): boolean => hasMode(plan, 'race')
 
 /** The phase of a server in which a fault is injected. */
 export const phaseOf = (fault: PlannedFault): Phase => (fault._tag === 'call' && fault.call.phase) || 'serving'
@@ -49,14 +58,14 @@ export const injectionOf = (fault: PlannedFault, clean: ReadonlyArray<Call>): In
   if (fault._tag === 'outage') {
     const { zone, hsmId } = fault
     const members = hsmId === undefined ? { fault: 'kill-az', zone } : { fault: 'kill-hsm', hsm: hsmId }
-    return { members, forMillis: OUTAGE_MILLIS }
+    return { members, isOutage: true }
   }
   const { call, mode } = fault
+  if (mode === 'expiry') return { members: { fault: 'short-session' } }
   const isWhole = mode === 'unavailable'
-  const target =
-    call.api === 'pkcs11'
-      ? { fault: 'call', function: isWhole ? '*' : call.name }
-      : { fault: 'aws', action: isWhole ? `${serviceOf(call)}:*` : call.name }
+  const service = call.api === 'pkcs11' ? '*' : `${serviceOf(call)}:*`
+  const name = isWhole ? service : call.name
+  const target = call.api === 'aws' ? { fault: 'aws', action: name } : { fault: 'call', function: name }
   return { members: { ...target, ...faultsByMode(call)[mode], nth: isWhole ? positionOf(call, clean) : call.nth } }
 }
 
@@ -70,7 +79,7 @@ export const stepFaultsOf = (plan: Plan): ReadonlyArray<StepFault> =>
     return { call: name, nth, mode: fault.mode, ...(phase !== undefined && { phase }) }
   })
 
-/** The inverse of `stepFaultsOf`. `outages`: those that the cluster tolerates. Left: why a fault is not possible. */
+/** The inverse of `stepFaultsOf`. `outages`: those of the cluster. Left: why a fault is not possible. */
 export const planOfStep = (
   { faults, request, test }: ExploreStep,
   outages: ReadonlyArray<Outage>,
@@ -85,7 +94,7 @@ export const planOfStep = (
       }
       if (name === undefined || mode === undefined) return E.left('A fault needs call and mode, or outage.')
       const call: Call = {
-        api: name.includes(':') ? 'aws' : 'pkcs11',
+        api: apiOf(name),
         name,
         nth,
         ...(request && { phase }),
@@ -119,7 +128,7 @@ const faultText = (fault: PlannedFault): string => {
     case 'race':
       return `a second copy runs just before ${call}`
     case 'expiry':
-      return `the role's session expires before ${call}`
+      return "the role's session reaches its Expiration"
     case 'stale':
       return `the change of ${call} is not visible at once`
     case 'stall':

@@ -33,6 +33,5 @@ export const isSelected = ({ only, skip }: Selection, fault: PlannedFault): bool
   byKind(only).every((selectors) => selectors.some((each) => matches(each, fault))) &&
   !skip.some((each) => matches(each, fault))
 
-/** Pairs are tried unless they are skipped, or `--only` names other faults and not them. */
-export const hasPairs = ({ only, skip }: Selection): boolean =>
-  !skip.includes('pair') && (only.includes('pair') || !only.some((each) => FAULT_NAMES.includes(each)))
+/** Pairs are tried only on request. */
+export const hasPairs = ({ only, skip }: Selection): boolean => only.includes('pair') && !skip.includes('pair')

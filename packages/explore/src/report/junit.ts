@@ -26,6 +26,11 @@ export const exploreJunit = (found: E.Either<Problem, Report>): string => {
     ...findings.map((each) =>
       each.rank <= failOn ? caseOf(each, 'failure') : caseOf(each, 'skipped', 'Below --fail-on. '),
     ),
+    ...found.right.possibleLosses.map((message): JunitCase => ({
+      name: `possible data loss: ${message}`,
+      outcome: 'skipped',
+      message,
+    })),
     ...accepted.map((each) => caseOf(each, 'skipped', 'Accepted. ')),
   ]
   return junitDocument([{ name: NAME, cases, millis, output: reportText(found.right) }])

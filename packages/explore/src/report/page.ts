@@ -9,6 +9,7 @@ import {
   coverageText,
   debugCommand,
   NOT_REPEATED,
+  POSSIBLE_TITLE,
   rankText,
   repeatCommand,
   verdictText,
@@ -36,7 +37,8 @@ const ROWS_ALWAYS = 100
 const resultMarkup = (result: Result | undefined): Markup => {
   if (result === undefined) return NOTHING
   const { outcome, finding } = result
-  const text = outcome.replace('-', ' ')
+  const text = outcome === 'not-reached' ? 'not hit' : outcome.replace('-', ' ')
+  if (outcome === 'possible-loss') return html`<span class="warned">${text}</span>`
   if (outcome === 'survived' || outcome === 'failed-cleanly') return html`<span class="held">${text}</span>`
   if (['not-tried', 'not-reached', 'skipped'].includes(outcome)) return html`<span class="faint">${text}</span>`
   if (finding === undefined) return html`<span class="broken">${text}</span>`
@@ -128,25 +130,25 @@ const otherTable = ({ others }: Report): Markup =>
     )}
   </table>`
 
+const titledList = (title: string, lines: ReadonlyArray<string>): Markup =>
+  lines.length === 0
+    ? NOTHING
+    : html`<p>${title}</p>
+        <ul>
+          ${lines.map((line) => html`<li>${line}</li>`)}
+        </ul>`
+
 /** Renders a self-contained HTML page with the findings and a table of calls and faults. */
 export const reportPage = (report: Report): string => {
   const { verdict, command, findings, accepted, warnings, others, seed } = report
-  const allowed = allowedLines(report)
   const body = html`<h1>
       Faults of your program
       <span class="badge ${verdict === 'passed' ? 'passed' : 'failed'}">${verdictText(report)}</span>
     </h1>
-    <p class="lead"><code>${command}</code><br />${coverageText(report)}</p>
+    <p class="lead"><code>${command}</code><br /><span class="lines">${multiline(coverageText(report))}</span></p>
     ${findings.map(findingCard)}
     ${warnings.map((warning) => html`<p><b>Warning.</b> <span class="lines">${multiline(warning)}</span></p>`)}
-    ${
-      allowed.length === 0
-        ? NOTHING
-        : html`<p>${ALLOWED_TITLE}</p>
-            <ul>
-              ${allowed.map((line) => html`<li>${line}</li>`)}
-            </ul>`
-    }
+    ${titledList(POSSIBLE_TITLE, report.possibleLosses)} ${titledList(ALLOWED_TITLE, allowedLines(report))}
     ${accepted.map(({ id, sentence }) => html`<p class="faint">Accepted: <code>${id}</code> ${sentence}</p>`)}
     <h2>Calls by faults</h2>
     <section class="card">${callTable(report)}</section>

@@ -7,19 +7,27 @@ import { type Call, callOf } from '../plan/failure-modes.ts'
 import { conditionText, keyOf, type Plan, planText, testOf } from '../plan/plan.ts'
 import { adviceFor } from '../search/advice.ts'
 import type { Cause, FailedTrial } from '../search/findings.ts'
-import { faultsOf } from '../search/plans.ts'
+import { advisedCause } from '../search/cluster-causes.ts'
+import { acceptableAs, INCIDENT } from '../search/ids.ts'
+import { faultsOf, type Omission } from '../search/run-list.ts'
 import type { Finding, SearchResult } from '../search/search.ts'
 import { hiddenWarnings, leakWarnings, waitWarnings } from '../search/warnings.ts'
 import type { Baseline } from '../trial/baseline.ts'
 import type { Rank, Symptom } from '../trial/symptom.ts'
+import type { Trial } from '../trial/trial.ts'
+import { type Check, isReached as hasReached } from '../trial/verdict.ts'
+import { type MissedFault, missedFaultsOf, type OmittedRuns, omittedRunsOf } from './coverage.ts'
 
 /**
- * `not-reached`: the program did not make the call in that run. `skipped`: an option or an earlier long wait excluded the fault.
+ * `not-reached`: the fault hit nothing. `not-tried` and `skipped`: the report's `leftOut` has the reason.
  * `finding`: the number of the finding, starting at 1.
  */
 export type Result = Readonly<{
-  outcome: 'survived' | 'failed-cleanly' | 'not-tried' | 'not-reached' | 'skipped' | Symptom['kind']
+  outcome: 'survived' | 'failed-cleanly' | 'possible-loss' | 'not-tried' | 'not-reached' | 'skipped' | Symptom['kind']
   finding?: number
+  /** The evidence of a run without a finding: the number of calls that were hit, and what was examined. */
+  hits?: number
+  checks?: ReadonlyArray<Check>
 }>
 
 export type ReportedFinding = Readonly<{
@@ -55,7 +63,7 @@ export type ReportedFinding = Readonly<{
 /** The output of `hsmlab chaos explore --json`. */
 export type Report = Readonly<{
   version: 1
-  /** `failed`: a finding reaches `failOn`. `inconclusive`: none does, but the first round is incomplete, a test was left out, or no fault hit a call. */
+  /** `failed`: a finding reaches `failOn`. `inconclusive`: none does, but the list of runs is not done, or a fault could not be made to hit. */
   verdict: 'passed' | 'failed' | 'inconclusive'
   /** The least harmful rank that fails the search. 0: none does. */
   failOn: Rank | 0
@@ -65,15 +73,21 @@ export type Report = Readonly<{
   /** The number of runs with faults, and the duration of the search in milliseconds. */
   runs: number
   millis: number
-  /** The number of plans that were not run within the time budget. */
+  /** The number of plans that were not run within the limits on time and runs. */
   notTried: number
+  leftOut: ReadonlyArray<OmittedRuns>
+  notHit: ReadonlyArray<MissedFault>
+  /** One sentence for each resource that may be lost. Only a check can decide that. */
+  possibleLosses: ReadonlyArray<string>
   /** The number of calls of the clean run that exceeded the recording's limit. No faults are tried on them. */
   unrecorded: number
   findings: ReadonlyArray<ReportedFinding>
   accepted: ReadonlyArray<ReportedFinding & Readonly<{ acceptedBy: Acceptance }>>
   warnings: ReadonlyArray<string>
-  /** The runs that failed without damage under a fault that allows this, for each test of a suite, or for the whole program. */
-  allowedFailures: ReadonlyArray<Readonly<{ test?: string; faults: ReadonlyArray<string> }>>
+  /** The runs that failed under a fault that allows this, for each test or the whole program. `checks`: what was examined after all of them. */
+  allowedFailures: ReadonlyArray<
+    Readonly<{ test?: string; faults: ReadonlyArray<string>; checks: ReadonlyArray<Check> }>
+  >
   /** The tests of a suite that were not searched, because they fail or make no call when they run alone. */
   testsLeftOut: ReadonlyArray<string>
   /** The calls of the clean run, with the result of each failure mode. */
@@ -106,7 +120,7 @@ const reported = (finding: Finding, scenario: string): ReportedFinding => {
     cause,
     symptom: kind,
     sentence: sentenceOf(example),
-    cure: adviceFor(example, cause),
+    cure: adviceFor(example.symptom, advisedCause(example, cause)),
     ...(checkOutput !== undefined && { checkOutput }),
     ...(reason !== undefined && { said: reason }),
     differences: differences
@@ -128,23 +142,54 @@ export type ReportOptions = Pick<
 > &
   Readonly<{
     acceptances: ReadonlyArray<Acceptance>
-    /** Whether runs overlapped. A failure that does not repeat alone is then blamed on that, and is only a warning. */
+    /** Whether runs overlapped. A failure that does not repeat alone may then be due to that. */
     isParallel: boolean
     scenarioPath: (finding: Finding) => string
     /** Why a test was not searched, by its name. */
     leftOut: ReadonlyMap<string, string>
   }>
 
+const isUntried = ({ reason }: Omission): boolean => reason === 'time' || reason === 'limit' || reason === 'test'
+
+const resultOfTrial = (trial: Trial, finding: number | undefined): Result => {
+  if (trial._tag === 'finding') return { outcome: trial.symptom.kind, ...(finding !== undefined && { finding }) }
+  if (trial._tag === 'not-hit') return { outcome: 'not-reached' }
+  const outcome = trial.failure === undefined ? 'survived' : 'failed-cleanly'
+  return {
+    outcome: trial.possibleLosses.length > 0 ? 'possible-loss' : outcome,
+    hits: trial.hits.length,
+    checks: trial.checks,
+  }
+}
+
+const allowedFailuresOf = (trials: ReadonlyArray<Trial>): Report['allowedFailures'] => {
+  const failed = trials.flatMap((trial) =>
+    trial._tag === 'survived' && trial.failure !== undefined && trial.possibleLosses.length === 0 ? trial : [],
+  )
+  return [...groupedBy(failed, ({ plan }) => testOf(plan) ?? '')].map(([test, runs]) => ({
+    ...(test !== '' && { test }),
+    faults: runs.map(({ plan }) => planText(plan)),
+    checks: runs[0]?.checks.filter((check) => runs.every(({ checks }) => checks.includes(check))) ?? [],
+  }))
+}
+
+export const possibleLossSentences = (trials: ReadonlyArray<Trial>): ReadonlyArray<string> => {
+  const all = trials.flatMap(({ plan, possibleLosses }) => possibleLosses.map((loss) => ({ ...loss, plan })))
+  return [...groupedBy(all, ({ kind, id }) => `${kind} ${id}`).values()].flatMap((alike) =>
+    alike.slice(0, 1).map(({ plan, text }) => `${conditionText(plan)}, ${text}.`),
+  )
+}
+
 export const reportOf = (options: ReportOptions, baseline: Baseline, searched: SearchResult): Report => {
   const { acceptances, isParallel, scenarioPath, leftOut, ...facts } = options
-  const { trials, untried, isFirstRoundComplete } = searched
-  const isDisturbed = ({ repeats }: Finding): boolean => isParallel && !repeats && !facts.isInterrupted
+  const { trials, omitted } = searched
+  const untried = omitted.filter(isUntried).map(({ plan }) => plan)
+  // A busy machine can cause a hang, and another run can cause a failure. Neither can destroy this run's resources.
+  const isDisturbed = ({ repeats, example: { symptom } }: Finding): boolean =>
+    !repeats && !facts.isInterrupted && (symptom.kind === 'hangs' || (isParallel && symptom.kind !== 'loses-data'))
   const named = searched.findings
     .filter((finding) => !isDisturbed(finding))
-    .map((finding) => {
-      const [rule = '', name = ''] = finding.prefix.split('/')
-      return { finding, id: finding.id, rule, subject: { name } }
-    })
+    .map((finding) => ({ finding, ...acceptableAs(finding) }))
   const { findings: open, accepted, stale } = withAccepted(named, acceptances)
   const numberOf = new Map(
     open
@@ -155,9 +200,7 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
   const resultOf = (plan: Plan): Result => {
     const [trial, finding] = [trials.get(keyOf(plan)), numberOf.get(keyOf(plan))]
     if (trial === undefined) return { outcome: untriedKeys.has(keyOf(plan)) ? 'not-tried' : 'skipped' }
-    if (trial.symptom !== undefined) return { outcome: trial.symptom.kind, ...(finding !== undefined && { finding }) }
-    if (!trial.isReached) return { outcome: 'not-reached' }
-    return { outcome: trial.hasFailedCleanly ? 'failed-cleanly' : 'survived' }
+    return resultOfTrial(trial, finding)
   }
   const findings = open.map(({ finding }) => reported(finding, scenarioPath(finding)))
   const hidden = accepted.map(({ finding, acceptedBy }) => ({
@@ -165,24 +208,22 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
     acceptedBy,
   }))
   const all = [...trials].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })).map(([, trial]) => trial)
-  const allowed = groupedBy(
-    all.filter(({ hasFailedCleanly }) => hasFailedCleanly),
-    ({ plan }) => testOf(plan) ?? '',
-  )
-  const isConclusive = isFirstRoundComplete && leftOut.size === 0 && all.some(({ isReached }) => isReached)
+  const notHit = missedFaultsOf(all)
+  const isDone = omitted.every(({ reason }) => reason !== 'time' && reason !== 'test')
+  const isConclusive = isDone && all.some(hasReached) && !notHit.some(({ isGap }) => isGap)
   const withoutFailure = isConclusive ? 'passed' : 'inconclusive'
   return {
     version: 1,
     verdict: findings.some(({ rank }) => rank <= facts.failOn) ? 'failed' : withoutFailure,
     ...facts,
     notTried: untried.length,
+    leftOut: omittedRunsOf(omitted),
+    notHit,
+    possibleLosses: possibleLossSentences(all),
     unrecorded: baseline.unrecorded,
     findings,
     accepted: hidden,
-    allowedFailures: [...allowed].map(([test, runs]) => ({
-      ...(test !== '' && { test }),
-      faults: runs.map(({ plan }) => planText(plan)),
-    })),
+    allowedFailures: allowedFailuresOf(all),
     testsLeftOut: [...leftOut.keys()],
     warnings: [
       ...facts.warnings,
@@ -195,11 +236,11 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
         .filter(isDisturbed)
         .map(
           ({ example }) =>
-            `${sentenceOf(example)} This did not repeat in a run alone. If runs share a file or a port, use --jobs 1.`,
+            `${sentenceOf(example)} This did not repeat in a run alone.${isParallel ? ' If runs share a file or a port, use --jobs 1.' : ''}`,
         ),
-      ...(untried.length > 0 ? [] : stale).map(
-        ({ line }) => `Line ${line} of the accepted file matches no finding of the faults that were tried.`,
-      ),
+      ...(untried.length > 0 ? [] : stale)
+        .filter(({ pattern }) => !pattern.includes(`/${INCIDENT}`))
+        .map(({ line }) => `Line ${line} of the accepted file matches no finding of the faults that were tried.`),
     ],
     calls: baseline.calls.map(callOf).map((call) => {
       return { ...call, ways: Object.fromEntries(faultsOf(call).map((fault) => [fault.mode, resultOf([fault])])) }

@@ -3,18 +3,23 @@ import { commandText, plainLine } from '@hsmlab/scenario/engine'
 import { visible } from '@hsmlab/user-files'
 import { groupedBy } from '../compare/changes.ts'
 import { RANKS } from '../trial/symptom.ts'
+import type { Check } from '../trial/verdict.ts'
+import { missedText, omittedText } from './coverage.ts'
 import type { Report, ReportedFinding } from './report.ts'
 
-export const verdictText = ({ verdict, findings, accepted }: Report): string => {
+export const verdictText = ({ verdict, findings, accepted, possibleLosses: { length: possible } }: Report): string => {
   const harmless = findings.length > 0 && verdict !== 'failed' ? ' below --fail-on' : ''
   const count = `${findings.length === 0 ? 'no findings' : countText(findings.length, 'finding')}${harmless}`
-  const text = accepted.length === 0 ? count : `${count} (${accepted.length} accepted)`
+  const doubtful = possible === 0 ? '' : `, ${findings.length === 0 ? 'but' : 'and'} possible data loss`
+  const text = (accepted.length === 0 ? count : `${count} (${accepted.length} accepted)`) + doubtful
   return verdict === 'inconclusive' ? `The search is inconclusive: ${text} so far` : text.replace(/^n/, 'N')
 }
 
-/** For example `rank 1, data loss`. Rank 3 covers several symptoms. */
-export const rankText = ({ rank, symptom }: Pick<ReportedFinding, 'rank' | 'symptom'>): string =>
-  `rank ${rank}, ${{ hangs: 'hang', crashes: 'crash', 'retry-storm': 'retry storm' }[symptom as string] ?? RANKS[rank]}`
+/** For example `data loss`. Rank 3 covers several symptoms. */
+export const harmOf = ({ rank, symptom }: Pick<ReportedFinding, 'rank' | 'symptom'>): string =>
+  ({ hangs: 'hang', crashes: 'crash', 'retry-storm': 'retry storm' })[symptom as string] ?? RANKS[rank]
+
+export const rankText: typeof harmOf = (finding) => `rank ${finding.rank}, ${harmOf(finding)}`
 
 export const repeatCommand = ({ scenario }: ReportedFinding): string => `hsmlab chaos run ${commandText([scenario])}`
 
@@ -23,30 +28,16 @@ export const debugCommand = ({ scenario }: ReportedFinding): string =>
 
 export const NOT_REPEATED = 'It did not fail in the same way when it was run again, so its scenario may pass.'
 
-const untriedText = ({ verdict, calls, notTried, isInterrupted, testsLeftOut }: Report): string => {
-  if (testsLeftOut.length > 0)
-    return `Not tried: ${countText(notTried, 'further run')}, including all for ${countText(testsLeftOut.length, 'test')} that cannot run alone.`
-  const outcomes = calls.flatMap(({ ways }) => Object.values(ways).map(({ outcome }) => outcome))
-  const skipped = outcomes.filter((outcome) => outcome === 'skipped').length
-  if (notTried === 0 && verdict === 'inconclusive')
-    return 'No fault hit a call, because the program makes different calls in each run.'
-  if (notTried === 0)
-    return skipped === 0
-      ? 'Every planned fault was tried.'
-      : `The search skipped ${countText(skipped, 'fault')} because of its options or an earlier long wait, and tried all others.`
-  const hint =
-    verdict === 'inconclusive' ? 'Omit --seconds, so that the first round completes.' : 'Raise --seconds to try them.'
-  return `Not tried: ${countText(notTried, 'further run')}. ${isInterrupted ? 'The search was interrupted.' : hint}`
-}
-
-/** Summarizes how many plans were tried and how many were left out. */
+/** Says how many runs the search made, and which faults it left out or could not apply, one line for each reason. */
 export const coverageText = (report: Report): string => {
-  const { calls, runs, millis, unrecorded } = report
-  return [
-    `${countText(runs, 'run')} in ${(millis / 1000).toFixed(1)} s, for ${countText(calls.length, 'call')} of the clean run.`,
-    untriedText(report),
-    ...(unrecorded > 0 ? [`${countText(unrecorded, 'later call')} did not fit the recording, and got no faults.`] : []),
-  ].join(' ')
+  const { calls, runs, millis, unrecorded, leftOut, notHit, isInterrupted } = report
+  const gaps = [
+    ...leftOut.map((each) => omittedText(each, isInterrupted)),
+    ...(unrecorded > 0 ? [`Left out: ${countText(unrecorded, 'later call')}, because the recording was full.`] : []),
+    ...notHit.map(missedText),
+  ]
+  const count = `${countText(runs, 'run')} in ${(millis / 1000).toFixed(1)} s, for ${countText(calls.length, 'call')} of the clean run.`
+  return gaps.length === 0 ? `${count} Every planned fault was tried.` : [count, ...gaps].join('\n')
 }
 
 const LABEL_WIDTH = 9
@@ -89,21 +80,38 @@ const relatedText = (
   return [whole(first), ...others.map(short)]
 }
 
-/** Lists the failures that are no findings. */
+const CHECKED: Readonly<Record<Check, string>> = {
+  resources: 'hsmlab found no loss',
+  'some resources': 'hsmlab found no loss in the data that it could read',
+  check: 'the check passed',
+  recovery: 'the program worked again',
+}
+
+/** Says what was examined after a fault, as a sentence. */
+export const checksText = (checks: ReadonlyArray<Check>): string =>
+  checks.length === 0 ? '' : `Afterwards, ${new Intl.ListFormat('en').format(checks.map((check) => CHECKED[check]))}.`
+
+/** Lists the failures that are no findings. Only the user's check can tell that there is no damage. */
 export const allowedLines = ({ allowedFailures }: Report): ReadonlyArray<string> =>
-  allowedFailures.map(({ test, faults: [first, ...more] }) => {
+  allowedFailures.map(({ test, checks, faults: [first, ...more] }) => {
     const others = more.length === 0 ? '' : `, and under ${countText(more.length, 'other fault')}`
-    return `${test === undefined ? 'The program' : plainLine(test)} fails without damage when ${first}${others}.`
+    const how = checks.includes('check') && checks.includes('resources') ? 'fails without damage' : 'fails'
+    return `${test === undefined ? 'The program' : plainLine(test)} ${how} when ${first}${others}. ${checksText(checks)}`
   })
+
+export const POSSIBLE_TITLE =
+  'Data loss is possible here. hsmlab cannot know whether the data was still needed, so let a --check decide:'
 
 export const ALLOWED_TITLE = 'These failures are no findings, because the faults allow them:'
 
 export const reportText = (report: Report): string => {
   const numbered = report.findings.map((finding, index) => ({ finding, number: index + 1 }))
-  const allowed = allowedLines(report)
+  const titled = (title: string, lines: ReadonlyArray<string>): ReadonlyArray<string> =>
+    lines.length === 0 ? [] : [[title, ...lines].map(visible).join('\n   ')]
   return [
     ...[...groupedBy(numbered, ({ finding }) => finding.prefix).values()].flatMap(relatedText),
-    ...(allowed.length === 0 ? [] : [[ALLOWED_TITLE, ...allowed].map(visible).join('\n   ')]),
+    ...titled(POSSIBLE_TITLE, report.possibleLosses),
+    ...titled(ALLOWED_TITLE, allowedLines(report)),
     ...report.warnings.map((warning) => `Warning: ${warning}`),
     `${verdictText(report)}. ${coverageText(report)}\nPage: ${report.page}`,
   ].join('\n\n')

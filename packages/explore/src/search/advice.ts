@@ -1,76 +1,123 @@
-import type { Cause, FailedTrial } from './findings.ts'
+import type { Fix } from '@hsmlab/scenario/engine'
+import type { Symptom } from '../trial/symptom.ts'
+import type { Cause } from './findings.ts'
 
-/** The fix for a clean failure, by the fault that the program does not handle. */
-const HANDLING: Readonly<Record<Cause, string>> = {
+/** The advice of the search and of the incidents. The table of incidents shows only the first sentence of each. */
+
+/** The causes that only an error of the cluster itself can have. */
+export type ClusterCause =
+  | 'backup'
+  | 'throttling'
+  | 'start'
+  | 'new-key'
+  | 'session-key'
+  | 'look-up'
+  | 'key-creation'
+  | 'key-store'
+  | 'too-few-hsms'
+  | 'address'
+
+/** The fix for a failure, by the fault that the program does not handle. */
+const HANDLING: Readonly<Record<Cause | ClusterCause, string>> = {
   'pkcs11-retry':
-    'Retry after CKR_DEVICE_ERROR and CKR_FUNCTION_FAILED, a few times and with exponential backoff. Begin again at the Init call.',
+    'Retry the call. After CKR_DEVICE_ERROR and CKR_FUNCTION_FAILED, begin again at the Init call, a few times and with exponential backoff.',
   'aws-retry':
-    "Turn on the SDK's retries (retry mode standard), or retry throttling and HTTP 5xx with exponential backoff.",
+    "Retry the request. Turn on the SDK's retries (retry mode standard), or retry throttling and HTTP 5xx with exponential backoff.",
+  'cli-retry':
+    'Retry the command. If cloudhsm-cli fails, run it again a few times with exponential backoff. Look for a key before you create it again.',
+  'key-store':
+    'Retry the KMS call yourself. A key store reports trouble in its HSMs as KMSInvalidStateException, which the AWS SDKs do not retry. Use backoff and a limit.',
+  backup: 'Retry every call. Any cryptographic call can fail during a backup, also one for random numbers.',
+  throttling:
+    'Retry with backoff. Attempts without a pause fail too, so wait longer after each one, with jitter and a limit.',
+  start: 'Retry the start. Repeat the initialization and the login with backoff, and deploy in waves.',
+  'new-key': 'Retry the first uses of a new key. Wait between the attempts, and do not create the key again.',
   'lost-answer':
-    'A call that failed may have taken effect. Look for its result before you repeat it, and treat "already done" as success.',
+    'Look before you repeat a change. A call that failed may have taken effect, so search for its result, and treat "already done" as success.',
   login:
-    'After CKR_SESSION_HANDLE_INVALID or CKR_USER_NOT_LOGGED_IN, open a new session, log in, and find the keys again.',
-  handles: 'After CKR_KEY_HANDLE_INVALID or CKR_OBJECT_HANDLE_INVALID, find the key again by its label or id.',
+    'Log in again. After CKR_SESSION_HANDLE_INVALID or CKR_USER_NOT_LOGGED_IN (in Java, an AuthenticationException), open a new session and log in.',
+  handles:
+    'Find the key again. Do so only after CKR_KEY_HANDLE_INVALID or CKR_OBJECT_HANDLE_INVALID, and keep its handle after other errors.',
+  'look-up':
+    'Keep the key. A key that is looked up while only one HSM is left cannot be used. Find it at the start, and again only after CKR_KEY_HANDLE_INVALID.',
+  'session-key':
+    'Replace a lost session key. It exists on one HSM only, so create it again, or unwrap it again from its wrapped form.',
+  'key-creation':
+    'Create keys ahead of time. A new token key or KMS key needs two HSMs, so give a request a session key or a data key.',
+  'too-few-hsms':
+    'Add a third HSM. A new program or key needs two HSMs. With three HSMs in three Availability Zones, two remain when one is lost.',
+  address:
+    'Configure before each start. Run the configure tool with --cluster-id, which writes the current address of every HSM. To try that here, use it in --configure, and add --reconfigure.',
   'time-out': 'Retry a request whose timeout has expired.',
   stale:
-    'KMS and IAM are eventually consistent. Shortly after a change, retry "not found", "invalid state" and "access denied" with backoff. Pass the token of a new grant.',
+    'Wait until a change is visible. KMS and IAM are eventually consistent, so retry "not found", "invalid state" and "access denied" with backoff shortly after a change. Pass the token of a new grant.',
   persistent: 'Discard the state of a failed attempt, so that the next one starts over.',
-  crash: 'Let the next run recognize unfinished work, and complete or undo it.',
+  crash: 'Complete or undo unfinished work. The next run must recognize it.',
   race: 'Let a copy that loses the race wait for the other, or give up. If copies never run at once, pass --skip race.',
   expiry:
-    'After an expiry error, assume the role again, and repeat the call. If your SDK renews the session in time, you can pass --skip expiry.',
+    'Renew the session before its Expiration. The SDK does so if it assumes the role itself, for example through a profile.',
   outage: 'Retry calls that fail when an HSM is lost: the next attempt goes to another HSM.',
-  'second-fault': 'Recovery can fail too. Put it inside the retry loop, and allow several attempts.',
+  'second-fault': 'Retry the recovery too. It can fail, so put it inside the retry loop, and allow several attempts.',
 }
 
-const REPLACED =
-  'The clean run keeps this resource. A failed call does not mean that it is missing: delete or replace it only after a search that succeeded, and clean up only what this run created.'
-const TOO_EARLY =
-  'Create and verify the new resource first, and remove the old one last. Retries only make this loss rarer.'
+const OF_DEPLOYMENT = [HANDLING['too-few-hsms'], HANDLING.address]
+/** These causes last, so they also explain why a program does not recover. */
+export const isLasting = (cause: Cause | ClusterCause): boolean =>
+  ['login', 'handles', 'expiry', 'session-key', 'look-up', 'key-creation', 'too-few-hsms', 'address'].includes(cause)
+
+const FOR_LOSS = {
+  kept: 'Do not take an error for "not found". The clean run keeps this resource. Delete or replace it only after a search that succeeded, and clean up only what this run created.',
+  'not-read':
+    'Stop after a failed read. The data is neither empty nor damaged, so pass the error on, and write nothing in its place.',
+  'no-successor':
+    'Remove the old resource last. Create and verify the new one first. Retries only make this loss rarer.',
+}
 const STRANDED =
-  'Delete a key only after everything under it has been encrypted again, and stop at the first error. To find such data, disable the key for a while first.'
+  'Delete a key last. Encrypt everything under it again first, and stop at the first error. To find such data, disable the key for a while.'
 const raced = (remedy: string): string =>
   `Another copy can act between a check and a change. ${remedy}, and let the loser use what the winner created. If copies never run at once, pass --skip race.`
-const RACED_IN_HSM = raced('PKCS#11 has no conditional calls, so take a lock that all copies share')
-const RACED = raced('Make the change conditional (If-None-Match in S3, CreateAlias in KMS) or take a lock')
+const RACED_LOCALLY = raced('Take a lock that all copies share')
+const RACED = raced('Make the change conditional (If-None-Match or If-Match in S3, CreateAlias in KMS) or take a lock')
 const SILENT =
-  'The program reports success although its work failed. Pass the error on, and do not fall back to a weaker result. Retries only make this rarer.'
+  'Pass the error on. The program reports success although its work failed. Do not fall back to a weaker result. Retries only make this rarer.'
 const STALE_READ =
   'The program acted on an outdated response. Use the id that the change returned, or wait until the change is visible.'
 const HALF_DONE = 'The second run took unfinished work for finished. Verify each step, and mark the work as done last.'
 const DUPLICATE =
-  'A failed search is not an empty result. Pass its error on, and remove what a failed attempt has created.'
+  'Remove what a failed attempt has created. A failed search is not an empty result, so pass its error on.'
 const ORPHAN = 'Give what you create a fixed name or tag, so that the next run can find it, and use or remove it.'
 const NO_TIMEOUT =
   'Give each request a timeout, and retry when it expires. If the program has a longer one on purpose, raise --stall.'
 const HANG =
-  'Limit each wait and retry loop, and release locks when a call fails. If the program is only slow, raise --timeout.'
+  'Limit each wait and retry loop. Release locks when a call fails. If the program is only slow, raise --timeout.'
 const LOCKED_OUT = `${HANDLING.crash} If it waits for a lease that lasts longer on purpose, raise --lease.`
-const RECONNECT = 'After a failed call, discard the session or connection, and initialize again with the next request.'
+const RECONNECT =
+  'Connect again after an error. Discard the session or connection, and open a new one with the next request. Keep the handles of token keys.'
 
 /** The advice for a finding. It follows from the symptom: a retry does not fix a swallowed error. It is empty if only the user's check knows what is wrong. */
-export const adviceFor = ({ symptom }: FailedTrial, cause: Cause): string => {
-  const { kind, leaked, differences: [difference] = [], isOfSecondRun = false } = symptom
+export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause): string => {
+  const { kind, leaked, interruption, differences: [difference] = [], isOfSecondRun = false } = symptom
   if (kind === 'check-fails' && difference === undefined) return ''
-  if (cause === 'race' && difference !== undefined) return difference.kind === 'HSM key' ? RACED_IN_HSM : RACED
+  if (cause === 'race' && difference !== undefined)
+    return ['HSM key', 'file'].includes(difference.kind) ? RACED_LOCALLY : RACED
   switch (kind) {
     case 'loses-data':
-      if (difference?.change === 'unreadable') return STRANDED
-      return difference?.isKeptByCleanRun === true ? REPLACED : TOO_EARLY
+      return difference?.reason === undefined ? STRANDED : FOR_LOSS[difference.reason]
     case 'check-fails':
     case 'work-missing':
       if (isOfSecondRun) return HALF_DONE
       return cause === 'stale' ? STALE_READ : SILENT
     case 'no-recovery':
       if (isOfSecondRun) return LOCKED_OUT
-      return cause === 'login' || cause === 'handles' || cause === 'expiry' ? HANDLING[cause] : RECONNECT
+      if (isLasting(cause)) return HANDLING[cause]
+      return interruption?._tag === 'for-good' ? LOCKED_OUT : RECONNECT
     case 'hangs':
       if (isOfSecondRun) return LOCKED_OUT
       return cause === 'time-out' ? NO_TIMEOUT : HANG
     case 'crashes':
-      return 'Check the result of each call before you use its output.'
+      return 'Check the result of each call. Its output is not valid after an error.'
     case 'retry-storm':
-      return 'Pause between attempts, with exponential backoff and jitter, and limit their number.'
+      return 'Pause between attempts. Use exponential backoff with jitter, and limit their number.'
     case 'leaves-more':
       if (isOfSecondRun) return ORPHAN
       return cause === 'lost-answer' || cause === 'stale' ? HANDLING[cause] : DUPLICATE
@@ -80,3 +127,6 @@ export const adviceFor = ({ symptom }: FailedTrial, cause: Cause): string => {
       return HANDLING[cause]
   }
 }
+
+/** Adds to a piece of advice where it applies. */
+export const fixOf = (text: string): Fix => ({ in: OF_DEPLOYMENT.includes(text) ? 'deployment' : 'program', text })

@@ -1,15 +1,16 @@
 import { countsBy, groupedBy } from '../compare/changes.ts'
 import { type Call, seriesOf } from '../plan/failure-modes.ts'
 import { keyOf, phaseOf, type PlannedFault } from '../plan/plan.ts'
-import { type Symptom, SYMPTOM_KINDS } from '../trial/symptom.ts'
+import { SYMPTOM_KINDS } from '../trial/symptom.ts'
 import type { Trial } from '../trial/trial.ts'
 import { identify } from './ids.ts'
-import { isImportant } from './plans.ts'
+import { isImportant } from './run-list.ts'
 
 /** The kind of fault that a program does not handle. */
 const CAUSES = [
   'pkcs11-retry',
   'aws-retry',
+  'cli-retry',
   'lost-answer',
   'login',
   'handles',
@@ -49,9 +50,9 @@ export const causeOfFault = (fault: PlannedFault): Cause => {
   }
 }
 
-export type FailedTrial = Trial & Readonly<{ symptom: Symptom }>
+export type FailedTrial = Trial & Readonly<{ _tag: 'finding' }>
 
-export const hasFailed = (trial: Trial): trial is FailedTrial => trial.symptom !== undefined
+export const hasFailed = (trial: Trial): trial is FailedTrial => trial._tag === 'finding'
 
 /** Failed runs with the same id. The most informative run comes first. */
 export type Group = Readonly<{
@@ -77,7 +78,7 @@ const causeOf = (
   if (fault._tag === 'outage') return unretried[0] ?? own
   const error = { ...fault, mode: 'error' } as const
   const plain = trials.get(keyOf([error]))
-  const isSurvived = plain !== undefined && plain.symptom === undefined
+  const isSurvived = plain?._tag === 'survived'
   const isError =
     (own === 'lost-answer' || own === 'time-out') && !isSurvived && unretried.includes(causeOfFault(error))
   return isError ? causeOfFault(error) : own
@@ -108,7 +109,7 @@ export const groupsOf = (
       ? causeOfFault(fault)
       : [],
   )
-  const distinct = [...new Map(failed.map((trial) => [keyOf(trial.plan), trial])).values()]
+  const distinct = [...new Map(failed.map((trial) => [`${keyOf(trial.plan)} ${trial.symptom.kind}`, trial])).values()]
   const counts = countsBy(clean, seriesOf)
   const labelled = distinct
     .toSorted((a, b) => orderOf(a) - orderOf(b))

@@ -1,13 +1,12 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { Document, isSeq, visit } from 'yaml'
 import type { Command, Recipe, Scenario } from '@hsmlab/scenario'
-import { type Action, actionsOf, isOwnClient, type Subject } from '@hsmlab/scenario/engine'
+import { type Action, actionsOf, isOwnClient, LONG_TIMEOUT_MILLIS, type Subject } from '@hsmlab/scenario/engine'
 import { type Plan, stepFaultsOf, testOf } from '../plan/plan.ts'
-import { DEFAULT_TIMEOUT_MILLIS } from '../trial/attempt.ts'
 
 export const EMPTY_RECIPE: Omit<Recipe, 'subject'> = { setup: {}, strict: true, steps: [] }
 
-export const setupStep = (command: Command): Action => ({ do: 'run', command, timeout: DEFAULT_TIMEOUT_MILLIS })
+export const setupStep = (command: Command): Action => ({ do: 'run', command, timeout: LONG_TIMEOUT_MILLIS })
 
 const REQUEST_MEMBERS = ['command', 'url', 'method', 'headers', 'body', 'timeout']
 
@@ -35,15 +34,24 @@ const subjectOf = ({ program, load = [] }: Scenario, given: Command | undefined)
  * the program's.
  */
 export const recipeOf = (scenario: Scenario, command?: Command): E.Either<string, Recipe> => {
-  const { setup = {}, strict = true, requires } = scenario
+  const { setup: { command: first, configure, reconfigure, ...setup } = {}, strict = true, requires, check } = scenario
   if (requires !== undefined) return E.left(`it requires ${requires}`)
+  const described = {
+    ...(check && { check }),
+    ...(configure && { configure }),
+    ...(reconfigure !== undefined && { reconfigure }),
+  }
+  const recipeWith = (subject: Subject, steps: ReadonlyArray<Action> = []): Recipe => ({
+    setup,
+    strict,
+    steps: first === undefined ? steps : [setupStep(first), ...steps],
+    subject: { ...described, ...subject },
+  })
   const actions = actionsOf(scenario)
   const step = actions.find((action) => action.do === 'explore')
-  if (step === undefined)
-    return E.map((subject: Subject) => ({ setup, strict, steps: [], subject }))(subjectOf(scenario, command))
+  if (step === undefined) return E.map((subject: Subject) => recipeWith(subject))(subjectOf(scenario, command))
   const { do: _do, faults: _faults, ...own } = step
-  const subject = { ...own, command: command ?? own.command }
-  return E.right({ setup, strict, steps: actions.slice(0, actions.indexOf(step)), subject })
+  return E.right(recipeWith({ ...own, command: command ?? own.command }, actions.slice(0, actions.indexOf(step))))
 }
 
 const DURATIONS = ['timeout', 'stall', 'lease', 'within']

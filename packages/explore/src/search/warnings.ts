@@ -10,7 +10,7 @@ export const waitWarnings = (trials: ReadonlyArray<Trial>): ReadonlyArray<string
     .flatMap(({ plan, waited = 0, symptom }) => {
       const stalled = callFaultsOf(plan).find(({ mode }) => mode === 'stall')
       if (stalled === undefined || waited < LONG_WAIT_MILLIS || symptom?.kind === 'hangs') return []
-      return `The program waits ${Math.round(waited / 1000)} s before it gives up on ${callText(stalled.call)}. Further calls were not stalled, because each would take as long.`
+      return `The program waits ${Math.round(waited / 1000)} s before it gives up on ${callText(stalled.call)}. Further calls of that service were not stalled, because each would take as long.`
     })
     .slice(0, 1)
 

@@ -1,11 +1,12 @@
-import type { Resource } from '@hsmlab/audit'
-import { NO_ANSWER, OK, type Phase, type Result } from '@hsmlab/scenario/engine'
+import { SHORT_SESSION_MILLIS } from '@hsmlab/protocol/local'
+import { type CheckOutput, LONG_TIMEOUT_MILLIS, NO_ANSWER, OK, type Phase, type Result } from '@hsmlab/scenario/engine'
 import { type Changes, changesOf } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
-import { hasRace, injectionOf, phaseOf } from '../plan/plan.ts'
-import { type CheckResult, INTERRUPTION, type Lab, LabFailure, type RunningCommand } from './lab.ts'
+import { hasMode, hasRace, injectionOf, phaseOf } from '../plan/plan.ts'
+import { INTERRUPTION, type Lab, LabFailure, type RunningCommand } from './lab.ts'
 import type { UnreleasedCounts } from './leaks.ts'
 import { raceWith, type SecondCopy, type WaitCriteria } from './race.ts'
+import { type RecoveryLimits, untilServing } from './recovery.ts'
 import type { RetryStorm } from './retry-storm.ts'
 import { type Cutoff, supervise, type SupervisionResult, type Supervision } from './supervise.ts'
 import { hasCrashed } from './symptom.ts'
@@ -32,9 +33,8 @@ export type Attempt = Readonly<{
   waited: number | undefined
   /** The changes since the reset, before the check. */
   changes: Changes
-  /** In a race: what the second copy created while the first was held. */
-  ofCopy: ReadonlyArray<Resource> | undefined
-  check: CheckResult | undefined
+  copy: SecondCopy | undefined
+  check: CheckOutput | undefined
   /** The results of the profile, which does not include the check. */
   warnings: ReadonlyArray<string>
   held: UnreleasedCounts | undefined
@@ -42,14 +42,11 @@ export type Attempt = Readonly<{
 
 export type AttemptOptions = Supervision &
   Readonly<{
-    /** For a server: the milliseconds that it gets to recover, and how many requests in a row must then succeed. */
-    server: Readonly<{ recovery: number; successes: number }> | undefined
+    server: RecoveryLimits | undefined
     isTest: boolean
     waiting: WaitCriteria
   }>
 
-/** The time limit for the setup, the check, and the program in a clean run. */
-export const DEFAULT_TIMEOUT_MILLIS = 600_000
 /** The first request may initialize what the second one uses. */
 const REQUESTS_UNDER_FAULTS = 2
 const POLL_MILLIS = 100
@@ -69,6 +66,7 @@ class Phases {
   }
 
   copy: SecondCopy | undefined
+  program: RunningCommand | undefined
 
   constructor(lab: Lab, options: AttemptOptions) {
     this.lab = lab
@@ -82,15 +80,25 @@ class Phases {
     cutOff: (cutoff: Cutoff) => Promise<void>,
   ): Promise<SupervisionResult<A>['outcome']> {
     const { lab, options, facts } = this
-    const plan = options.plan.filter((fault) => phase === undefined || phaseOf(fault) === phase)
+    // A server may assume its role in one phase, and use it in the next.
+    const plan = options.plan.filter(
+      (fault) => phase === undefined || phaseOf(fault) === phase || hasMode([fault], 'expiry'),
+    )
     const clean = options.clean.filter((call) => call.phase === phase)
     await lab.inject(plan.map((fault) => injectionOf(fault, clean)))
     const [begin, over] = [lab.now(), new AbortController()]
-    const own = work(over.signal)
-    const race = hasRace(plan) ? raceWith(lab, own, options.waiting, over.signal) : undefined
+    let finished: Readonly<{ value: A }> | undefined
+    const own = work(over.signal).then((value) => {
+      if (!over.signal.aborted) finished = { value }
+      return value
+    })
+    const race = hasRace(plan)
+      ? raceWith(lab, { work: own, program: () => this.program }, options.waiting, over.signal)
+      : undefined
     const all = Promise.all([own, race]).then(([value]) => value)
-    // The copies of a race take turns.
-    const timeout = race === undefined ? options.timeout : 2 * options.timeout + options.waiting.quiet
+    // The copies of a race take turns, and the second may start late.
+    const timeout =
+      (race === undefined ? 1 : 3) * options.timeout + (hasMode(plan, 'expiry') ? SHORT_SESSION_MILLIS : 0)
     const { outcome, storm, waited } = await supervise(lab, all, { ...options, plan, clean, timeout }).finally(() =>
       over.abort(),
     )
@@ -103,7 +111,8 @@ class Phases {
     facts.unrecorded += dropped
     facts.storm ??= storm
     facts.waited ??= waited
-    return outcome
+    // A second copy that has not even begun its work says nothing about the first, which has finished.
+    return outcome === 'hung' && this.copy?.hasOverlapped === false && finished !== undefined ? finished : outcome
   }
 }
 
@@ -126,25 +135,12 @@ const settle = async (lab: Lab, over: AbortSignal): Promise<void> => {
   }
 }
 
-/** Sends requests until enough succeed in a row, because a pool or a worker may still be broken. Resolves to the last failure. */
-const untilServing = async (
-  lab: Lab,
-  options: AttemptOptions,
-  hasExited: () => boolean,
-): Promise<Result | undefined> => {
-  const { recovery = 0, successes = 1 } = options.server ?? {}
-  const end = lab.now() + recovery
-  for (let inARow = 0; inARow < successes;) {
-    const over = new AbortController()
-    const supervision = { ...options, plan: [], timeout: recovery }
-    const { outcome } = await supervise(lab, requestOnce(lab, over.signal), supervision).finally(() => over.abort())
-    const result = typeof outcome === 'string' ? { code: NO_ANSWER } : outcome.value
-    inARow = result.code === OK ? inARow + 1 : 0
-    if (inARow > 0) continue
-    if (lab.now() > end || hasExited()) return result
-    await lab.pause(POLL_MILLIS, options.signal)
-  }
-  return undefined
+const requestInTime = async (lab: Lab, options: AttemptOptions, timeout: number): Promise<Result> => {
+  const over = new AbortController()
+  const { outcome } = await supervise(lab, requestOnce(lab, over.signal), { ...options, plan: [], timeout }).finally(
+    () => over.abort(),
+  )
+  return typeof outcome === 'string' ? { code: NO_ANSWER } : outcome.value
 }
 
 const runServer = async (
@@ -152,16 +148,14 @@ const runServer = async (
   phases: Phases,
   start: () => Promise<RunningCommand>,
   options: AttemptOptions,
+  limits: RecoveryLimits,
 ): Promise<Ending> => {
-  let [server, exit, why]: [RunningCommand | undefined, Result | undefined, string | undefined] = [
-    undefined,
-    undefined,
-    undefined,
-  ]
+  let exit: Result | undefined
+  let why: string | undefined
   const hasExited = (): boolean => exit !== undefined
-  const cutOff = async (cutoff: Cutoff): Promise<void> => (cutoff === 'hung' ? undefined : server?.kill())
+  const cutOff = async (cutoff: Cutoff): Promise<void> => (cutoff === 'hung' ? undefined : phases.program?.kill())
   const untilReady = async (over: AbortSignal): Promise<void> => {
-    server = await start()
+    const server = await start()
     void server.ended.then((result) => (exit = result))
     while (!hasExited() && !over.aborted) {
       const lacking = await lab.whyNotReady(over)
@@ -181,7 +175,8 @@ const runServer = async (
   }
   const served = await phases.run('serving', sendRequests, cutOff)
   if (served === 'killed' || served === 'no-timeout') return { _tag: served }
-  const failure = await untilServing(lab, options, hasExited)
+  const send = (): Promise<Result> => requestInTime(lab, options, limits.recovery)
+  const failure = await untilServing({ ...lab, send, hasExited, signal: options.signal }, limits)
   if (failure === undefined) return { _tag: 'succeeded' }
   // The exit of a process is reported a little later than its closed port.
   await lab.pause(POLL_MILLIS, options.signal)
@@ -189,9 +184,8 @@ const runServer = async (
 }
 
 const runCommand = async (phases: Phases, start: () => Promise<RunningCommand>): Promise<Ending> => {
-  let program: RunningCommand | undefined
-  const work = async (): Promise<Result> => (program = await start()).ended
-  const outcome = await phases.run(undefined, work, async () => program?.kill())
+  const work = async (): Promise<Result> => (await start()).ended
+  const outcome = await phases.run(undefined, work, async () => phases.program?.kill())
   if (typeof outcome === 'string') return { _tag: outcome }
   const results = [outcome.value, phases.copy?.result ?? []].flat()
   const failures = results.filter(({ code }) => code !== OK).map((result) => ({ _tag: 'failed', result }) as const)
@@ -203,19 +197,19 @@ const runCommand = async (phases: Phases, start: () => Promise<RunningCommand>):
 export const attempt = async (lab: Lab, options: AttemptOptions): Promise<Attempt> => {
   const phases = new Phases(lab, options)
   let started: Promise<RunningCommand> | undefined
-  const start = (): Promise<RunningCommand> => (started = lab.startProgram())
+  const start = async (): Promise<RunningCommand> => (phases.program = await (started = lab.startProgram()))
   try {
     const endProfile = await lab.profile()
     const ending = await (options.server === undefined
       ? runCommand(phases, start)
-      : runServer(lab, phases, start, options))
+      : runServer(lab, phases, start, options, options.server))
     const profile = await endProfile()
     const changes = changesOf(await lab.stretches())
     // A killed program is evaluated after its second run. The check of a server may need that server.
     const isChecked = options.server === undefined ? ending._tag !== 'killed' : ending._tag === 'succeeded'
-    const check = isChecked ? await lab.check(DEFAULT_TIMEOUT_MILLIS) : undefined
+    const check = isChecked ? await lab.check(LONG_TIMEOUT_MILLIS) : undefined
     if (options.signal.aborted) throw new LabFailure(INTERRUPTION)
-    return { ...phases.facts, ...profile, ending, changes, ofCopy: phases.copy?.created, check }
+    return { ...phases.facts, ...profile, ending, changes, copy: phases.copy, check }
   } finally {
     await (await started)?.stop()
   }

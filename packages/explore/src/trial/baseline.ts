@@ -1,9 +1,11 @@
-import { OK, READY_MILLIS, type Subject } from '@hsmlab/scenario/engine'
+import { LONG_TIMEOUT_MILLIS, OK, READY_MILLIS, type Subject } from '@hsmlab/scenario/engine'
 import { type Changes, changesOf } from '../compare/changes.ts'
-import { strandedDifference, strandedIn } from '../compare/losses.ts'
+import type { RecordedRun } from '../compare/losses.ts'
+import { strandedDifference, strandedIn } from '../compare/stranded.ts'
 import { type ResourceId, resourceIds } from '../compare/resource-ids.ts'
-import { hasEffect, type RecordedCall } from '../plan/failure-modes.ts'
-import { type Attempt, attempt, type AttemptOptions, DEFAULT_TIMEOUT_MILLIS } from './attempt.ts'
+import { type Call, hasEffect, type RecordedCall } from '../plan/failure-modes.ts'
+import { isSameCall } from '../plan/plan.ts'
+import { type Attempt, attempt, type AttemptOptions } from './attempt.ts'
 import { type Lab, LabFailure } from './lab.ts'
 import type { UnreleasedCounts } from './leaks.ts'
 import { endingText, listing, reasonOf } from './symptom.ts'
@@ -16,13 +18,15 @@ export type Baseline = Readonly<{
    * The changes after two runs in a row, those of the second alone (`rerun`), and whether it and its check succeeded. A suite expects a fresh
    * state, so it never runs twice.
    */
-  twice: Readonly<{ changes: Changes; rerun: Changes; succeeds: boolean; passesCheck: boolean }> | undefined
+  twice: Readonly<{ changes: Changes; rerun: RecordedRun; succeeds: boolean; passesCheck: boolean }> | undefined
   idOf: ResourceId
   held: UnreleasedCounts | undefined
   checkPassesAtStart: boolean
   /** False for a server whose requests change resources, because the number of requests differs between runs. */
   hasFixedWork: boolean
   calls: ReadonlyArray<RecordedCall>
+  /** Whether both clean runs have made a call. */
+  isRegular: (call: Call) => boolean
   unrecorded: number
   /** The warnings that `hsmlab run --profile` has for a clean run. */
   warnings: ReadonlyArray<string>
@@ -33,7 +37,7 @@ export type Baseline = Readonly<{
 /** Longer than 60 s, the default read timeout of boto3 and the AWS CLI. */
 const STALL_MILLIS = 65_000
 /** A check may wait for a result that does not exist yet in the starting state. */
-const START_CHECK_MILLIS = 60_000
+export const START_CHECK_MILLIS = 60_000
 /** The number of requests in a row that show a server's recovery. A command takes longer than a URL. */
 const SUCCESSES = { url: 10, command: 3 }
 
@@ -41,10 +45,10 @@ const SUCCESSES = { url: 10, command: 3 }
 const QUIET = { millis: 1000, factor: 3 }
 
 /** The default timeout. It allows for the backoff and timeouts of a program that retries, and for a busy machine. */
-const timeoutAfter = (cleanMillis: number): number => Math.min(3600, Math.ceil(10 + cleanMillis / 200)) * 1000
+export const timeoutAfter = (cleanMillis: number): number => Math.min(3600, Math.ceil(10 + cleanMillis / 200)) * 1000
 
-const limitsOf = (
-  { request, test, stall = STALL_MILLIS }: Subject,
+export const limitsOf = (
+  { request, test, stall = STALL_MILLIS }: Omit<Subject, 'command'>,
   timeout: number,
   cleanMillis = 0,
 ): Baseline['limits'] => ({
@@ -93,7 +97,7 @@ const noCalls = ({ test }: Subject, isSuite: boolean): LabFailure => {
   const where = isSuite ? ' Calls that a suite makes outside its tests do not count.' : ''
   const message =
     test === undefined
-      ? `The program made no PKCS#11 call and no AWS call. It must load the module in HSMLAB_PKCS11_MODULE, or call the endpoint in AWS_ENDPOINT_URL.${where}`
+      ? `The program made no PKCS#11 call and no AWS call. It must load the module in HSMLAB_PKCS11_MODULE, run hsmlab's cloudhsm-cli, or call the endpoint in AWS_ENDPOINT_URL.${where}`
       : `The suite did not run the test ${test}, or that test made no call.`
   return new LabFailure({ code: 'NoCalls', message })
 }
@@ -113,7 +117,7 @@ const unreadWarnings = ({ stretches }: Attempt['changes']): ReadonlyArray<string
   return titles.length === 0
     ? []
     : [
-        `The search could not read ${names}, so it cannot tell whether their contents need a deleted key. See "Limits" in docs/reference/explore.md.`,
+        `The search could not read ${names}, so it cannot tell whether their contents are lost. See "Limits" in docs/reference/explore.md.`,
       ]
 }
 
@@ -129,11 +133,14 @@ const mostHeld = (runs: ReadonlyArray<Attempt>): UnreleasedCounts | undefined =>
   return all.length < runs.length ? undefined : { sessions: most('sessions'), sessionKeys: most('sessionKeys') }
 }
 
-const twiceOf = (first: Attempt, { changes, ending, check }: Attempt): Baseline['twice'] => ({
+const twiceOf = (first: Attempt, { changes, calls, ending, check }: Attempt): Baseline['twice'] => ({
   changes,
-  rerun: changesOf(
-    changes.stretches.flatMap(({ end }) => first.changes.stretches.map(({ end: start }) => ({ start, end }))),
-  ),
+  rerun: {
+    calls,
+    changes: changesOf(
+      changes.stretches.flatMap(({ end }) => first.changes.stretches.map(({ end: start }) => ({ start, end }))),
+    ),
+  },
   succeeds: ending._tag === 'succeeded',
   passesCheck: (check?.code ?? OK) === OK,
 })
@@ -154,12 +161,11 @@ export const measureBaseline = async (
   if (startCheck !== undefined) await lab.reset()
 
   const firstLimit = isServer ? (subject.ready?.within ?? subject.timeout ?? READY_MILLIS) : subject.timeout
-  const options = { plan: [], clean: [], signal, ...limitsOf(subject, firstLimit ?? DEFAULT_TIMEOUT_MILLIS) }
+  const options = { plan: [], clean: [], signal, ...limitsOf(subject, firstLimit ?? LONG_TIMEOUT_MILLIS) }
   const first = await cleanRun(lab, subject, options)
   const isSuite = lab.isSuite()
   if (first.calls.length === 0) throw noCalls(subject, isSuite)
-  await lab.reset()
-  const second = await aroundSecond(() => cleanRun(lab, subject, options, FLAKY_HINT))
+  const second = await aroundSecond(() => lab.reset().then(() => cleanRun(lab, subject, options, FLAKY_HINT)))
   const millis = Math.max(first.millis, second.millis)
   const limits = limitsOf(subject, subject.timeout ?? timeoutAfter(millis), millis)
   const again = isSuite ? undefined : await attempt(lab, { ...options, ...limits })
@@ -174,6 +180,7 @@ export const measureBaseline = async (
     checkPassesAtStart: startCheck?.code === OK,
     hasFixedWork: !second.calls.some((call) => call.phase === 'serving' && hasEffect(call)),
     calls,
+    isRegular: (call) => first.calls.some((each) => isSameCall(each, call)),
     unrecorded: second.unrecorded,
     warnings: warningsOf(first),
     millis,

@@ -1,5 +1,5 @@
 /**
- * Decides whether a user's program behaved correctly under a plan, which is a list of injected faults. The functions here are pure.
+ * Decides whether a user's program behaved correctly under the faults of a search's plan, or in an incident. The functions here are pure.
  *
  * The search has no specification of the program, and the exit code is not one. A program can exit with 0 after it has destroyed a key, and
  * it is right to fail while a service stays down. The reference is therefore the baseline: the changes that clean runs, without faults,
@@ -7,11 +7,11 @@
  *
  * An outcome is what one start of the program did. Detectors compare it with the baseline in the order of harm, and the first symptom wins:
  *
- * 1. Data loss: something is destroyed or unreadable that the clean runs keep, or a failed run breaks a check that passed before.
+ * 1. Data loss: something is destroyed (`losses.ts`) or unreadable (`stranded.ts`), or a failed run breaks a check that passed before.
  * 2. Silent failure: the program reports success, but work is missing or the check fails.
  * 3. No recovery: the program crashes, hangs or retries without a pause, or a server does not serve again.
  * 4. Leftovers: the run leaves more resources than the clean runs, or leaks sessions or session keys.
- * 5. Clean failure: the program fails without damage, although a retry would have helped.
+ * 5. Clean failure: the program fails, or an incident costs it requests, although a retry would have helped.
  *
  * `Expectation` holds what the plan excuses. A persistent fault allows a clean failure. A race, in which a second copy of the program runs,
  * allows that too, and also the changes of two runs. A program that the plan kills is evaluated only by its second run, which has no
@@ -22,16 +22,30 @@ import { invariant } from '@hsmlab/event-sourcing'
 import { OK } from '@hsmlab/scenario/engine'
 import type { Changes } from '../compare/changes.ts'
 import { type Difference, extrasOf, undoneWorkOf } from '../compare/differences.ts'
-import { droppedOf, lossesOf, overwrittenOf, lostInRace, unreadableOf } from '../compare/losses.ts'
-import { hasEffect, isPersistent, isRemoval } from '../plan/failure-modes.ts'
+import { lossesOf } from '../compare/losses.ts'
+import { unreadableOf } from '../compare/stranded.ts'
+import { isPersistent, isRemoval } from '../plan/failure-modes.ts'
 import { callFaultsOf, hasRace, type Plan } from '../plan/plan.ts'
 import type { Attempt } from './attempt.ts'
 import type { Baseline } from './baseline.ts'
 import { leakOf } from './leaks.ts'
-import { endingText, hasCrashed, listing, RANK, reasonOf, type Symptom } from './symptom.ts'
+import {
+  endingText,
+  hasCrashed,
+  type Interruption,
+  interruptionText,
+  listing,
+  RANK,
+  reasonOf,
+  type Symptom,
+} from './symptom.ts'
 
 /** What one start of the program did. */
-export type Outcome = Pick<Attempt, 'ending' | 'check' | 'storm' | 'changes' | 'calls' | 'held' | 'waited' | 'ofCopy'>
+export type Outcome = Pick<Attempt, 'ending' | 'check' | 'storm' | 'changes' | 'calls' | 'held' | 'waited' | 'copy'> &
+  Readonly<{ interruption?: Interruption | undefined }>
+
+/** The part of a baseline that the evaluation needs. */
+export type CleanBehaviour = Omit<Baseline, 'isRegular' | 'unrecorded' | 'warnings' | 'millis'>
 
 /** `second`: the run without faults that follows a crash, or a clean failure. */
 export type TrialOutcomes = Readonly<{ plan: Plan; first: Outcome; second: Outcome | undefined }>
@@ -39,7 +53,7 @@ export type TrialOutcomes = Readonly<{ plan: Plan; first: Outcome; second: Outco
 const failsCheck = ({ check }: Outcome): boolean => check !== undefined && check.code !== OK
 
 export const allowsFailure = (plan: Plan): boolean =>
-  hasRace(plan) || callFaultsOf(plan).some(({ mode }) => isPersistent(mode))
+  hasRace(plan) || plan.some((fault) => (fault._tag === 'call' ? isPersistent(fault.mode) : fault.isFatal === true))
 
 /** What an outcome is compared with, and what it may do without a finding. `plan`: the faults under which it came about. */
 type Expectation = Readonly<{
@@ -50,46 +64,36 @@ type Expectation = Readonly<{
   mayFailCheck: boolean
 }>
 
-type Detector = (outcome: Outcome, expected: Expectation, baseline: Baseline) => Symptom | undefined
+type Detector = (outcome: Outcome, expected: Expectation, baseline: CleanBehaviour) => Symptom | undefined
 
-const withIds = (differences: ReadonlyArray<Difference>, { idOf }: Baseline): NonNullable<Symptom['differences']> =>
-  differences.map((each) => ({ ...each, id: idOf(each) }))
+const withIds = (
+  differences: ReadonlyArray<Difference>,
+  { idOf }: CleanBehaviour,
+): NonNullable<Symptom['differences']> => differences.map((each) => ({ ...each, id: idOf(each) }))
 
-/**
- * Whether the program went on without the answer of a failed read. That is assumed unless it repeated the read and then succeeded. Only
- * plans with one fault on a read count: after a failed write the program cannot know what is stored, and two faults cannot be told apart.
- */
-const hasActedOnFailedRead = (outcome: Outcome, plan: Plan, baseline: Baseline): boolean => {
-  const [fault, second] = plan
-  if (fault?._tag !== 'call' || second !== undefined || hasEffect(fault.call)) return false
-  const answersIn = (calls: Outcome['calls']): number =>
-    calls.filter(({ name, struck }) => name === fault.call.name && struck !== true).length
-  return (
-    answersIn(outcome.calls) < answersIn(baseline.calls) || outcome.ending._tag !== 'succeeded' || failsCheck(outcome)
-  )
-}
-
-const lossesIn = (outcome: Outcome, { plan, clean }: Expectation, baseline: Baseline): ReadonlyArray<Difference> => {
-  const { changes, ending, ofCopy = [] } = outcome
-  const { hasFixedWork, twice } = baseline
-  // Each request of a server may remove something, and the number of requests varies.
-  const isComparable = ({ kind }: Difference): boolean =>
-    hasFixedWork ||
-    clean.every(({ removed, temporary }) => [...removed, ...temporary].every((each) => each.kind !== kind))
-  return [
-    ...unreadableOf(changes, clean, ending._tag === 'succeeded'),
-    ...(twice === undefined ? [] : lostInRace(ofCopy, changes, clean, twice.rerun)),
-    ...[
-      ...lossesOf(changes, clean),
-      ...droppedOf(changes, clean, twice?.rerun),
-      ...(hasActedOnFailedRead(outcome, plan, baseline) ? overwrittenOf(changes, clean, twice?.rerun) : []),
-    ].filter(isComparable),
+/** The user's check decides about possible losses. A check that fails is evidence only if it should have passed. */
+const lossesIn = (
+  outcome: Outcome,
+  { clean, mayFailCheck }: Pick<Expectation, 'clean' | 'mayFailCheck'>,
+  baseline: CleanBehaviour,
+): ReadonlyArray<Difference> => {
+  const { changes, ending, copy, check } = outcome
+  const hasSucceeded = ending._tag === 'succeeded'
+  const losses = [
+    ...unreadableOf(changes, clean, hasSucceeded),
+    ...lossesOf(outcome, copy?.created ?? [], { ...baseline, clean, rerun: baseline.twice?.rerun }),
   ]
+  if (check?.code === OK) return losses.filter(({ isPossible }) => isPossible !== true)
+  const isConfirmed = check !== undefined && !mayFailCheck && (hasSucceeded || baseline.checkPassesAtStart)
+  return isConfirmed ? losses.map((each) => ({ ...each, isPossible: false })) : losses
 }
 
 const dataLoss: Detector = (outcome, expected, baseline) => {
   const { ending, check } = outcome
-  const differences = withIds(lossesIn(outcome, expected, baseline), baseline)
+  const differences = withIds(
+    lossesIn(outcome, expected, baseline).filter(({ isPossible }) => isPossible !== true),
+    baseline,
+  )
   const ended = endingText(ending, baseline.limits)
   const reason = failsCheck(outcome) ? check?.why : reasonOf(ending)
   if (differences.length > 0)
@@ -120,7 +124,19 @@ const silentFailure: Detector = (outcome, { clean, mayFailCheck }, baseline) => 
     : { kind: 'work-missing', rank: RANK.silentFailure, ...listing(`${ended}, but `, differences) }
 }
 
-const noRecovery: Detector = ({ ending, storm }, _expected, { limits }) => {
+const interrupted = (interruption: Interruption, { server }: CleanBehaviour['limits']) => {
+  const { _tag, result } = interruption
+  const who = `the ${server === undefined ? 'program' : 'server'} ${_tag === 'lost' ? 'has' : 'is'}`
+  return {
+    text: `${who} ${interruptionText(interruption)}${result.code === undefined ? '' : ` (${result.code})`}`,
+    reason: result.why,
+    interruption,
+  }
+}
+
+const noRecovery: Detector = ({ ending, storm, interruption }, _expected, { limits }) => {
+  if (interruption !== undefined && interruption._tag !== 'lost')
+    return { kind: 'no-recovery', rank: RANK.noRecovery, ...interrupted(interruption, limits) }
   const ended = { rank: RANK.noRecovery, text: endingText(ending, limits), reason: reasonOf(ending) } as const
   if (ending._tag !== 'not-serving' && hasCrashed(ending)) return { kind: 'crashes', ...ended }
   if (['exited', 'not-serving'].includes(ending._tag)) return { kind: 'no-recovery', ...ended }
@@ -149,10 +165,13 @@ const leaks: Detector = (outcome, { plan }, baseline) => {
   return { kind: 'leaks', rank: RANK.leftovers, text, leaked: leak.what }
 }
 
-const cleanFailure: Detector = ({ ending }, { mayFail }, { limits }) =>
-  ending._tag === 'failed' && !mayFail
-    ? { kind: 'fails', rank: RANK.cleanFailure, text: endingText(ending, limits), reason: reasonOf(ending) }
+const cleanFailure: Detector = ({ ending, interruption }, { mayFail }, { limits }) => {
+  const failure = { kind: 'fails', rank: RANK.cleanFailure } as const
+  if (interruption !== undefined) return { ...failure, ...interrupted(interruption, limits) }
+  return ending._tag === 'failed' && !mayFail
+    ? { ...failure, text: endingText(ending, limits), reason: reasonOf(ending) }
     : undefined
+}
 
 /** In the order of harm. */
 const DETECTORS = [dataLoss, silentFailure, noRecovery, leftovers, leaks, cleanFailure]
@@ -161,12 +180,12 @@ const symptomOf: Detector = (outcome, expected, baseline) =>
   DETECTORS.reduce<Symptom | undefined>((found, detect) => found ?? detect(outcome, expected, baseline), undefined)
 
 /** What two starts of the program may do: as much as one clean run, or as two in a row. */
-const expectationOfTwoStarts = ({ once, twice }: Baseline): Pick<Expectation, 'clean' | 'mayFailCheck'> => ({
+const expectationOfTwoStarts = ({ once, twice }: CleanBehaviour): Pick<Expectation, 'clean' | 'mayFailCheck'> => ({
   clean: twice === undefined ? once : [...once, twice.changes],
   mayFailCheck: twice?.passesCheck === false,
 })
 
-const secondRunSymptom = (second: Outcome, baseline: Baseline): Symptom | undefined => {
+const secondRunSymptom = (second: Outcome, baseline: CleanBehaviour): Symptom | undefined => {
   invariant(baseline.twice !== undefined, 'a second run is compared with two clean runs in a row')
   const both = expectationOfTwoStarts(baseline)
   // Some programs refuse to run on a finished state. That is correct only if the work is finished.
@@ -184,13 +203,27 @@ const secondRunSymptom = (second: Outcome, baseline: Baseline): Symptom | undefi
   }
 }
 
+const expectationOfFirst = (plan: Plan, baseline: CleanBehaviour): Pick<Expectation, 'clean' | 'mayFailCheck'> =>
+  hasRace(plan) ? expectationOfTwoStarts(baseline) : { clean: baseline.once, mayFailCheck: false }
+
+/** The losses at the end of a trial that hsmlab cannot decide, and that no check has decided. */
+export const possibleLossesOf = (
+  { plan, first, second }: TrialOutcomes,
+  baseline: CleanBehaviour,
+): NonNullable<Symptom['differences']> => {
+  const expected = second === undefined ? expectationOfFirst(plan, baseline) : expectationOfTwoStarts(baseline)
+  return withIds(
+    lossesIn(second ?? first, expected, baseline).filter(({ isPossible }) => isPossible === true),
+    baseline,
+  )
+}
+
 /** Compares a run with the clean runs. Returns its most harmful symptom, or `undefined` if the program behaved correctly. */
-export const evaluate = ({ plan, first, second }: TrialOutcomes, baseline: Baseline): Symptom | undefined => {
+export const evaluate = ({ plan, first, second }: TrialOutcomes, baseline: CleanBehaviour): Symptom | undefined => {
   const mayLeaveMore = callFaultsOf(plan).some(
     ({ mode, call }) => mode === 'unavailable' || (mode === 'persistent' && isRemoval(call)),
   )
-  const compared = hasRace(plan) ? expectationOfTwoStarts(baseline) : { clean: baseline.once, mayFailCheck: false }
-  const expected = { ...compared, plan, mayFail: allowsFailure(plan), mayLeaveMore }
+  const expected = { ...expectationOfFirst(plan, baseline), plan, mayFail: allowsFailure(plan), mayLeaveMore }
   const symptom = first.ending._tag === 'killed' ? undefined : symptomOf(first, expected, baseline)
   // A server that loses its sessions during the start-up has the same bug as one that loses them later.
   const losesSessionState = callFaultsOf(plan).some(({ mode }) => ['sessions', 'login', 'handles'].includes(mode))

@@ -1,20 +1,23 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ResourceState } from '@hsmlab/audit'
 import type { Problem } from '@hsmlab/protocol/local'
-import type { Result } from '@hsmlab/scenario/engine'
+import type { CheckOutput, Result } from '@hsmlab/scenario/engine'
 import type { Stretch } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
 import type { Injection } from '../plan/plan.ts'
 import type { UnreleasedCounts } from './leaks.ts'
 
 /** A running command or request. `stop` and `kill` resolve when it has ended, and may be called again. */
-export type RunningCommand = Readonly<{ ended: Promise<Result>; stop: () => Promise<void>; kill: () => Promise<void> }>
+export type RunningCommand = Readonly<{
+  ended: Promise<Result>
+  stop: () => Promise<void>
+  kill: () => Promise<void>
+  /** Freezes the command, where the system can. Returns the function that lets it continue. */
+  suspend?: () => () => void
+}>
 
 /** A second copy of the program. Only a server has `isReady`. */
 export type Copy = RunningCommand & Readonly<{ isReady?: (signal: AbortSignal) => Promise<boolean> }>
-
-/** The result of the user's check, with its last lines. */
-export type CheckResult = Result & Readonly<{ output?: ReadonlyArray<string> }>
 
 /** hsmlab failed, or the search was interrupted. Neither says anything about the user's program, so the run is abandoned. */
 export class LabFailure extends Error {
@@ -61,7 +64,7 @@ export interface Lab {
   readonly whyNotReady: (signal: AbortSignal) => Promise<string | undefined>
   readonly startRequest: () => RunningCommand
   /** `undefined`: the user gave no check. */
-  readonly check: (timeoutMillis: number) => Promise<CheckResult | undefined>
+  readonly check: (timeoutMillis: number) => Promise<CheckOutput | undefined>
   /** The first and the last lines that the commands printed since the reset. */
   readonly output: () => ReadonlyArray<string>
   /** Milliseconds of a monotonic clock. */

@@ -27,7 +27,11 @@ const allowsRelease = (plan: Plan): boolean =>
   )
 
 /** Finds sessions or session keys that a run holds at its end, beyond those of the clean runs. */
-export const leakOf = (plan: Plan, { held, calls, ending }: Outcome, baseline: Baseline): Leak | undefined => {
+export const leakOf = (
+  plan: Plan,
+  { held, calls, ending }: Outcome,
+  baseline: Pick<Baseline, 'held' | 'limits' | 'calls'>,
+): Leak | undefined => {
   const { held: usual, limits } = baseline
   if (held === undefined || usual === undefined || !allowsRelease(plan)) return undefined
   if (restartsIn(calls) > restartsIn(baseline.calls)) return undefined

@@ -1,3 +1,4 @@
+import { isOutageError, reachesHsm } from '@hsmlab/scenario/engine'
 import { type Call, isPersistent, type RecordedCall } from '../plan/failure-modes.ts'
 import { callFaultsOf, type Plan } from '../plan/plan.ts'
 import { INTERRUPTION, type Lab, LabFailure } from './lab.ts'
@@ -5,6 +6,8 @@ import { type RetryStorm, retryStormIn } from './retry-storm.ts'
 
 /** A persistent fault is healed after this time if the program still retries. boto3's five attempts take at most 15 s. */
 const PERSISTENT_MILLIS = 20_000
+/** An outage ends this long after the first call that fails. It does not count from the start, which a slow program would outlast. */
+const OUTAGE_MILLIS = 3000
 /** A retry storm is healed after this time. The first attempts of many workers look like one, until their backoff shows. */
 const STORM_MILLIS = 2000
 /** A call that follows a stalled one within this time may come from another thread. */
@@ -35,6 +38,8 @@ export type SupervisionResult<A> = Readonly<{
   waited: number | undefined
 }>
 
+const hasOutage = (plan: Plan): boolean => plan.some(({ _tag }) => _tag === 'outage')
+
 /** Follows the calls of one run, and moves its deadline by what the faults make the program wait for. */
 class Watch {
   private readonly supervision: Supervision
@@ -45,6 +50,7 @@ class Watch {
   private heldAt: number | undefined
   private gaveUpAt: number | undefined
   private struckAt: number | undefined
+  private failedAt: number | undefined
   healedAt: number | undefined
   storm: RetryStorm | undefined
 
@@ -63,6 +69,11 @@ class Watch {
       this.lastCallAt = now
     }
     if (calls.some(({ held }) => held === true)) this.heldAt ??= now
+    if (hasOutage(plan)) {
+      const exposed = calls.filter(reachesHsm)
+      if (exposed.length > 0) this.struckAt ??= now
+      if (exposed.some(isOutageError)) this.failedAt ??= now
+    }
     if (!callFaultsOf(plan).some(({ mode }) => isPersistent(mode))) return
     if (calls.some(({ struck }) => struck === true)) this.struckAt ??= now
     this.storm = retryStormIn(calls, clean)
@@ -72,6 +83,7 @@ class Watch {
   needsHealing(now: number): boolean {
     if (this.struckAt === undefined || this.healedAt !== undefined || this.supervision.timeout === Infinity)
       return false
+    if (now > (this.failedAt ?? Infinity) + OUTAGE_MILLIS) return true
     return now > this.struckAt + (this.storm === undefined ? PERSISTENT_MILLIS : STORM_MILLIS)
   }
 
@@ -100,7 +112,8 @@ export const supervise = async <A>(
   supervision: Supervision,
 ): Promise<SupervisionResult<A>> => {
   const { plan, signal } = supervision
-  const isWatched = callFaultsOf(plan).some(({ mode }) => isPersistent(mode) || mode === 'stall' || mode === 'crash')
+  const isWatched =
+    hasOutage(plan) || callFaultsOf(plan).some(({ mode }) => isPersistent(mode) || mode === 'stall' || mode === 'crash')
   const begin = lab.now()
   const watch = new Watch(supervision, begin)
   const over = new AbortController()

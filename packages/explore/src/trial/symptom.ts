@@ -1,4 +1,5 @@
-import { OK } from '@hsmlab/scenario/engine'
+import { countText } from '@hsmlab/event-sourcing'
+import { OK, type Result } from '@hsmlab/scenario/engine'
 import type { Difference } from '../compare/differences.ts'
 import type { Ending } from './attempt.ts'
 import type { Baseline } from './baseline.ts'
@@ -30,6 +31,28 @@ export type Rank = keyof typeof RANKS
 
 export const RANK = { dataLoss: 1, silentFailure: 2, noRecovery: 3, leftovers: 4, cleanFailure: 5 } as const
 
+/** How an incident interrupted a program's service. `result`: one of the failures. A failed start or an exit has no code. */
+export type Interruption = Readonly<{ result: Partial<Result> }> &
+  (
+    | Readonly<{ _tag: 'lost'; count: number; unit: 'request' | 'run' | 'start' }>
+    /** `for-good`: a restart did not help either, or was not possible. */
+    | Readonly<{ _tag: 'until-healed' | 'until-restart' | 'for-good' }>
+  )
+
+/** For example `lost 1 request`. */
+export const interruptionText = (interruption: Interruption): string => {
+  switch (interruption._tag) {
+    case 'lost':
+      return `lost ${countText(interruption.count, interruption.unit)}`
+    case 'until-healed':
+      return 'down until the HSM returns'
+    case 'until-restart':
+      return 'down until restarted'
+    case 'for-good':
+      return 'down after the incident'
+  }
+}
+
 /** The most harmful thing that went wrong in a run. */
 export type Symptom = Readonly<{
   kind: (typeof SYMPTOM_KINDS)[number]
@@ -45,6 +68,7 @@ export type Symptom = Readonly<{
   /** The last lines of a check that failed. */
   checkOutput?: ReadonlyArray<string>
   leaked?: Leak['what']
+  interruption?: Interruption
   /** The symptom appeared when the program was run again, without faults. */
   isOfSecondRun?: boolean
 }>

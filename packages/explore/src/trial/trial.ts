@@ -14,56 +14,55 @@
  * 5. If work seems to be missing, a name or a content may merely depend on the time. One more clean run is then added to the baseline, and
  *    the attempts are evaluated again. This happens at most `RECHECKS_MAX` times, and not for a kind of difference that is already
  *    confirmed.
+ * 6. The trial is repeated once if its fault reached nothing, or if it exceeded a time limit and a clean run has become slower too.
  *
  * All trials of one `trialRunner` share that growing baseline, also those that run in parallel. A trial can therefore see more clean runs
  * than an earlier one did.
  */
 
-import type { Subject } from '@hsmlab/scenario/engine'
-import { identityKey } from '../compare/changes.ts'
+import { LONG_TIMEOUT_MILLIS, type Subject } from '@hsmlab/scenario/engine'
+import { hasChanged, nameKey } from '../compare/changes.ts'
 import type { RecordedCall } from '../plan/failure-modes.ts'
-import { callFaultsOf, isSameCall, type Plan } from '../plan/plan.ts'
-import { attempt } from './attempt.ts'
-import { type Baseline, cleanRun, FLAKY_HINT } from './baseline.ts'
-import { allowsFailure, evaluate, type TrialOutcomes, type Outcome } from './evaluate.ts'
+import type { Plan } from '../plan/plan.ts'
+import { type Attempt, attempt } from './attempt.ts'
+import { type Baseline, cleanRun, FLAKY_HINT, limitsOf, timeoutAfter } from './baseline.ts'
+import { allowsFailure, evaluate, type Outcome, possibleLossesOf, type TrialOutcomes } from './evaluate.ts'
+import { hitsOf } from './hits.ts'
 import type { Lab } from './lab.ts'
 import { type Leak, leakOf } from './leaks.ts'
 import { leaseWaiter, type OutlastLease } from './lease.ts'
 import { RANK, type Symptom } from './symptom.ts'
+import { type Verdict, verdictOf } from './verdict.ts'
 
 /** The evaluated run of one plan. */
-export type Trial = Readonly<{
-  plan: Plan
-  /** `undefined`: the program behaved correctly. */
-  symptom: Symptom | undefined
-  /** False if a fault of the plan hit no call. */
-  isReached: boolean
-  /** The program failed without damage, under a fault that allows this. */
-  hasFailedCleanly: boolean
-  /** The exit code or signal with which the first run failed. */
-  failure?: string | undefined
-  /** How many milliseconds the program waited for a stalled call. */
-  waited: number | undefined
-  leak?: Leak | undefined
-  calls: ReadonlyArray<RecordedCall>
-  output: ReadonlyArray<string>
-}>
+export type Trial = Verdict &
+  Readonly<{
+    plan: Plan
+    /** The exit code or signal with which the first run failed. */
+    failure?: string | undefined
+    possibleLosses: NonNullable<Symptom['differences']>
+    /** How many milliseconds the program waited for a stalled call. */
+    waited: number | undefined
+    leak?: Leak | undefined
+    calls: ReadonlyArray<RecordedCall>
+    output: ReadonlyArray<string>
+  }>
 
 /** Runs one plan on a new instance. Rejects with `LabFailure`. */
 export type RunTrial = (lab: Lab, plan: Plan, signal: AbortSignal) => Promise<Trial>
 
 /** Limits the clean runs that are added to the baseline. */
 const RECHECKS_MAX = 5
-/** Longer than the leases of 15 s and 30 s that are common in leader election. */
-const LEASE_MILLIS = 35_000
+/** A clean run that takes this many times longer than before shows that the machine has become slower. */
+const SLOWER_FACTOR = 2
 
-/** Whether the second attempt has removed a resource. An attempt that a lease locks out may write a log, but removes nothing. */
-const hasRemoved = (before: Outcome, after: Outcome): boolean => {
-  const kept = new Set(after.changes.created.map(identityKey))
-  return (
-    after.changes.removed.length > before.changes.removed.length ||
-    before.changes.created.some((each) => !kept.has(identityKey(each)))
+/** Each attempt that was locked out may have left a note, such as a log. Only the resources of two starts are compared with the clean runs. */
+const withoutNotesOf = (lockedOut: Outcome | undefined, first: Outcome, last: Outcome, { idOf }: Baseline): Outcome => {
+  const [before, since] = [first, lockedOut].map((each) => new Set(each?.changes.created.map(nameKey)))
+  const created = last.changes.created.filter(
+    (each) => idOf(each) !== undefined || before?.has(nameKey(each)) === true || since?.has(nameKey(each)) !== true,
   )
+  return { ...last, changes: { ...last.changes, created } }
 }
 
 /** Steps 1 to 3: the attempt under the plan, and the second attempt if one is needed. */
@@ -79,54 +78,84 @@ const runAttempts = async (
   const first = await attempt(lab, { ...options, plan })
   const firstOnly = { plan, first, second: undefined }
   const { ending, changes } = first
-  const hasChanged = changes.created.length + changes.removed.length + changes.modified.length > 0
   const isHarmless =
     ending._tag === 'failed' && (evaluate(firstOnly, baseline)?.rank ?? RANK.cleanFailure) === RANK.cleanFailure
-  const isRunAgain = ending._tag === 'killed' || (isHarmless && (allowsFailure(plan) || hasChanged))
+  const isRunAgain = ending._tag === 'killed' || (isHarmless && (allowsFailure(plan) || hasChanged(changes)))
   if (!isRunAgain || baseline.twice === undefined) return firstOnly
 
   let latest: TrialOutcomes = firstOnly
+  let previous: Outcome | undefined
   const runAgain = async (): Promise<string | undefined> => {
     const second = await attempt(lab, { ...options, plan: [] })
-    latest = { plan, first, second }
+    latest = { plan, first, second: withoutNotesOf(previous, first, second, baseline) }
+    previous = second
     const symptom = evaluate(latest, baseline)
     const mayBeLockedOut =
       (symptom?.rank === RANK.silentFailure || symptom?.rank === RANK.noRecovery) && symptom.kind !== 'crashes'
-    return mayBeLockedOut && !hasRemoved(first, second) ? symptom.text : undefined
+    return mayBeLockedOut ? symptom.text : undefined
   }
   const refusal = await runAgain()
   const withoutWaiting = latest
   return refusal !== undefined && (await outlastLease(lab, refusal, runAgain, signal)) ? latest : withoutWaiting
 }
 
+const trialOf = (attempts: TrialOutcomes, baseline: Baseline, output: Trial['output']): Trial => {
+  const { plan, first, second } = attempts
+  const { calls, waited, ending } = first
+  const hasRecovered = (baseline.limits.server === undefined ? second : (second ?? first))?.ending._tag === 'succeeded'
+  return {
+    ...verdictOf(evaluate(attempts, baseline), hitsOf(plan, first, baseline), second ?? first, hasRecovered),
+    plan,
+    failure: ending._tag === 'failed' ? ending.result.code : undefined,
+    possibleLosses: possibleLossesOf(attempts, baseline),
+    waited,
+    leak: leakOf(plan, first, baseline),
+    calls,
+    output,
+  }
+}
+
 /** Creates the function that runs and evaluates plans. Additional clean runs use `cleanLab`, or by default the trial's lab. */
 export const trialRunner = (subject: Subject, measured: Baseline, cleanLab?: Lab): RunTrial => {
   let baseline = measured
   const confirmedDifferences = new Set<string>()
-  const outlastLease = leaseWaiter(subject.lease ?? LEASE_MILLIS)
-  return async (lab, plan, signal) => {
-    const attempts = await runAttempts(lab, baseline, plan, outlastLease, signal)
-    const { calls, waited, ending } = attempts.first
-    const output = lab.output()
-    const suspected = evaluate(attempts, baseline)
-    const difference = suspected?.kind === 'work-missing' ? suspected.differences?.[0] : undefined
-    const differenceKey = `${difference?.change} ${difference?.kind}`
+  const outlastLease = leaseWaiter(subject.lease)
+  const runClean = async (lab: Lab, signal: AbortSignal): Promise<Attempt> => {
+    await (cleanLab ?? lab).reset()
+    const options = { ...baseline.limits, timeout: LONG_TIMEOUT_MILLIS, plan: [], clean: [], signal }
+    return cleanRun(cleanLab ?? lab, subject, options, FLAKY_HINT)
+  }
+
+  /** Steps 1 to 5. */
+  const runOnce = async (lab: Lab, plan: Plan, signal: AbortSignal, limits: Baseline['limits']): Promise<Trial> => {
+    const attempts = await runAttempts(lab, { ...baseline, limits }, plan, outlastLease, signal)
+    const trial = trialOf(attempts, { ...baseline, limits }, lab.output())
+    const difference = trial.symptom?.kind === 'work-missing' ? trial.symptom.differences?.[0] : undefined
+    const key = `${difference?.change} ${difference?.kind}`
     if (
-      difference !== undefined &&
-      !confirmedDifferences.has(differenceKey) &&
-      baseline.once.length < measured.once.length + RECHECKS_MAX
-    ) {
-      await (cleanLab ?? lab).reset()
-      const options = { ...baseline.limits, plan: [], clean: [], signal }
-      const { changes } = await cleanRun(cleanLab ?? lab, subject, options, FLAKY_HINT)
-      baseline = { ...baseline, once: [...baseline.once, changes] }
-      if (evaluate(attempts, baseline) !== undefined) confirmedDifferences.add(differenceKey)
-    }
-    const symptom = evaluate(attempts, baseline)
-    const isReached = callFaultsOf(plan).every((fault) => calls.some((call) => isSameCall(call, fault.call)))
-    const failure = ending._tag === 'failed' ? ending.result.code : undefined
-    const hasFailedCleanly = symptom === undefined && failure !== undefined
-    const leak = leakOf(plan, attempts.first, baseline)
-    return { plan, symptom, isReached, hasFailedCleanly, failure, waited, leak, calls, output }
+      difference === undefined ||
+      confirmedDifferences.has(key) ||
+      baseline.once.length >= measured.once.length + RECHECKS_MAX
+    )
+      return trial
+    const { changes } = await runClean(lab, signal)
+    baseline = { ...baseline, once: [...baseline.once, changes] }
+    if (evaluate(attempts, baseline) !== undefined) confirmedDifferences.add(key)
+    return trialOf(attempts, baseline, trial.output)
+  }
+
+  return async (lab, plan, signal) => {
+    const { limits, millis: before } = baseline
+    const trial = await runOnce(lab, plan, signal, limits)
+    // A run in the foreground has no time limit, and its user decides whether to repeat it.
+    if (plan.length > 1 || limits.timeout === Infinity) return trial
+    if (trial._tag === 'not-hit')
+      return runOnce(lab, plan, signal, { ...limits, waiting: { ...limits.waiting, firstCall: limits.timeout } })
+    if (trial.symptom?.kind !== 'hangs' || trial.waited !== undefined || subject.timeout !== undefined) return trial
+    const { millis } = await runClean(lab, signal)
+    if (millis < SLOWER_FACTOR * before) return trial
+    const { timeout, server } = limitsOf(subject, timeoutAfter(millis))
+    baseline = { ...baseline, millis, limits: { ...limits, timeout, server } }
+    return runOnce(lab, plan, signal, baseline.limits)
   }
 }

@@ -63,6 +63,7 @@ export const HsmStatus = t.intersection([
     lag: t.number,
     digest: t.string,
     served: t.number,
+    sessionKeys: t.number,
     traffic: HsmTraffic,
   }),
 ])

@@ -208,7 +208,7 @@ export const FAULTS = {
 
   call: lasting(
     'function',
-    'Delay PKCS#11 calls, or answer them with an error',
+    'Delay calls of PKCS#11 or cloudhsm-cli, or answer them with an error',
     { function: functionParam },
     {
       error: returnValueParam,

@@ -9,7 +9,7 @@ import { eachLine, ends, type Output, type OutputLine, plainLine } from './outpu
 const LINES_OF_RUN = 1000
 const LINES_OF_COMMAND = 20
 
-export type StartedCommand = Pick<Group, 'pid' | 'stop' | 'kill'> & Readonly<{ ended: Promise<Result> }>
+export type StartedCommand = Pick<Group, 'pid' | 'stop' | 'kill' | 'suspend'> & Readonly<{ ended: Promise<Result> }>
 
 /** Starts the commands of a scenario in the current folder, with hsmlab's environment variables, and collects their output. */
 export type Commands = Readonly<{
@@ -44,6 +44,9 @@ const NAMES_ERROR = /^(?!\s|===).*(?:error|exception|fail|CKR_)/i
 /** hsmlab's own clients log the injected fault. That line does not explain the program's failure, so any other line is preferred. */
 const OF_HSMLAB = /^(?:libhsmlab|hsmlab chaos )/
 
+/** `cloudhsm-cli` prints its errors as JSON, whose last line is only a brace. */
+const CLI_ERROR = /^\s+"data": "(.*)",?$/
+
 const resultOf = (ended: CommandEnd, why: string | undefined): Result => {
   if (ended._tag === 'NotStarted') return { code: 'not started', why: ended.reason }
   if (ended._tag === 'Exited' && ended.code === 0) return { code: OK }
@@ -70,8 +73,11 @@ export const commands = ({ variables, secrets, now, signal, edit = (line) => lin
       eachLine(stream, (line) => {
         const text = edit(plainLine(masked(line)))
         if (text === '') return
-        const rank = OF_HSMLAB.test(text) ? 0 : (NAMES_ERROR.test(text) ? 3 : 1) + (stream === stderr ? 1 : 0)
-        if (rank >= (mostRelevant?.rank ?? 0)) mostRelevant = { rank, text }
+        const ofCli = CLI_ERROR.exec(text)?.[1]
+        const isError = ofCli !== undefined || NAMES_ERROR.test(text)
+        const rank =
+          OF_HSMLAB.test(text) || !/[\p{L}\d]/u.test(text) ? 0 : (isError ? 3 : 1) + (stream === stderr ? 1 : 0)
+        if (rank >= (mostRelevant?.rank ?? 0)) mostRelevant = { rank, text: ofCli ?? text }
         keep({ at: now(), of, text })
       })
     }

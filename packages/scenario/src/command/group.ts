@@ -23,6 +23,8 @@ export type Group = Readonly<{
   ended: Promise<CommandEnd>
   stop: () => Promise<void>
   kill: () => Promise<void>
+  /** Freezes the command, where the system can. Returns the function that lets it continue. */
+  suspend?: () => () => void
 }>
 
 export type GroupOptions = Readonly<{
@@ -93,5 +95,9 @@ export const startInGroup = (command: Command, env: NodeJS.ProcessEnv, options: 
     await atMost(STOP_MILLIS, ended)
     await kill()
   }
-  return { pid, stdout, stderr, ended, stop, kill }
+  const suspend = (): (() => void) => {
+    send('SIGSTOP')
+    return () => send('SIGCONT')
+  }
+  return { pid, stdout, stderr, ended, stop, kill, ...(system.processes.canPause && { suspend }) }
 }

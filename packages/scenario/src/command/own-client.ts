@@ -13,12 +13,13 @@ export type OwnTarget = Readonly<{
   port: () => number
   /** Runs before each command. Its failure is the failure of that run. */
   beforeStart?: () => Promise<Result>
+  /** Wraps each run or request. */
+  around?: ((call: () => Promise<Result>) => Promise<Result>) | undefined
   /** Interrupts the run. */
   signal: AbortSignal
 }>
 
-/** Runs the command of a client once, or sends its request. */
-export const ownCall = async (client: LoadClient, target: OwnTarget): Promise<Result> => {
+const plainCall = async (client: LoadClient, target: OwnTarget): Promise<Result> => {
   const { name, command, url = '', timeout = TIMEOUT_MILLIS } = client
   const { commands, port, beforeStart, signal } = target
   if (command !== undefined) {
@@ -28,6 +29,10 @@ export const ownCall = async (client: LoadClient, target: OwnTarget): Promise<Re
   const { code, why } = await request({ ...client, url: withPort(url, port()), timeout }, signal)
   return { code, ...(why !== undefined && { why: plainLine(commands.masked(why)) }) }
 }
+
+/** Runs the command of a client once, or sends its request. */
+export const ownCall = (client: LoadClient, target: OwnTarget): Promise<Result> =>
+  target.around?.(() => plainCall(client, target)) ?? plainCall(client, target)
 
 /** Runs a client of the kind `command` or `http`. When the load ends, the client waits for calls in progress. */
 export const ownClient = (client: LoadClient, index: number, target: OwnTarget): RunningClient => ({

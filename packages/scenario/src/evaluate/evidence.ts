@@ -8,8 +8,8 @@ import type { InjectedFault, Observation, RunEvent } from '../ports/events.ts'
 import type { HsmContent, CheckResult } from '../ports/instance.ts'
 import type { AlarmFacts } from './alarms.ts'
 
-/** A PKCS#11 or AWS call that hsmlab recorded. */
-export type SeenCall = Omit<ProgramCall, 'api' | 'atMicros' | 'micros'> & Readonly<{ at: number; millis: number }>
+/** A call that hsmlab recorded. */
+export type SeenCall = ProgramCall & Readonly<{ at: number; millis: number }>
 
 /** Everything that was measured in a run. Times are in milliseconds from the start of the load. */
 export type Evidence = Readonly<{

@@ -44,7 +44,7 @@ export const errorsText = (counts: Readonly<Record<string, number>>): string =>
 export const firstSentence = (text: string): string => text.split(/(?<=\.)\s/)[0]?.replaceAll(/\s+/g, ' ') ?? ''
 
 /** A failed call, with hsmlab's reason. */
-export const callText = ({ name, result, reason }: SeenCall): string =>
+export const callText = ({ name, result, reason }: Pick<SeenCall, 'name' | 'result' | 'reason'>): string =>
   `${name} returned ${result}${reason === undefined ? '' : `: ${reason}`}`
 
 /** A part of hsmlab's reason for an error that the fault `call` or `aws` has injected. */

@@ -1,4 +1,5 @@
 import { countText } from '@hsmlab/event-sourcing'
+import type { ProgramCall } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
 import { isAboutProgram, isCommandStep, isOwnClient } from '../file/uses.ts'
 import type { Evidence, SeenCall } from './evidence.ts'
@@ -6,15 +7,18 @@ import type { Evidence, SeenCall } from './evidence.ts'
 /** How many calls of the user's program the faults have hit. Without any, a passed run says nothing about its error handling. */
 export type Hits = Readonly<{ calls: number; text: string }>
 
+/** The part of the evidence that shows which calls were hit. */
+export type HitEvidence = Pick<Evidence, 'scenario' | 'calls' | 'spans' | 'events' | 'recordingFailure'>
+
 /** The errors that a lost HSM, session or key store causes. */
 const OUTAGE_ERROR =
-  /^CKR_(?:DEVICE_|GENERAL_ERROR|TOKEN_NOT_PRESENT|FUNCTION_FAILED|SESSION_(?:HANDLE_INVALID|CLOSED)|USER_NOT_LOGGED_IN|(?:KEY|OBJECT)_HANDLE_INVALID)|^(?:KMSInvalidState|KMSInternal|CloudHsm|CustomKeyStore|DependencyTimeout)/
+  /^CKR_(?:DEVICE_|GENERAL_ERROR|TOKEN_NOT_PRESENT|FUNCTION_FAILED|SESSION_(?:HANDLE_INVALID|CLOSED)|USER_NOT_LOGGED_IN|(?:KEY|OBJECT)_HANDLE_INVALID)|^(?:KMS\.)?(?:KMSInvalidState|KMSInternal|CloudHsm|CustomKeyStore|DependencyTimeout)/
 
 /** The run and hsmlab read their clocks at slightly different times. */
 export const SLACK_MILLIS = 20
 
 /** Hits are counted only if the program runs while the scenario disturbs hsmlab, and no built-in client makes PKCS#11 or KMS calls. */
-const isCounted = ({ scenario }: Evidence): boolean => {
+export const countsHits = (scenario: Evidence['scenario']): boolean => {
   const { program, load = [], timeline = [] } = scenario
   const first = timeline.findIndex((step) => !isCommandStep(step))
   if (!isAboutProgram(scenario) || first === -1 || assertsAlarms(scenario)) return false
@@ -22,36 +26,52 @@ const isCounted = ({ scenario }: Evidence): boolean => {
   return program !== undefined || load.length > 0 || timeline.slice(first).some(isCommandStep)
 }
 
+/** Whether a call goes to the HSMs: from a client, or through a key store of KMS. */
+export const reachesHsm = ({ api, usesHsm }: Pick<ProgramCall, 'api' | 'usesHsm'>): boolean =>
+  api !== 'aws' || usesHsm === true
+
+export const isOutageError = ({ result = '', usesHsm }: Pick<ProgramCall, 'result' | 'usesHsm'>): boolean =>
+  OUTAGE_ERROR.test(result) || (usesHsm === true && result.includes('Throttling'))
+
+/** Whether an incident should have struck a call in flight, and found none, although the program uses the HSMs. */
+export const hasMissedItsCall = ({ scenario: { incident }, spans, calls }: HitEvidence): boolean =>
+  incident !== undefined && incident.hitBy !== 'call' && spans.at(-1)?.hasHeldCall === false && calls.some(reachesHsm)
+
 const UNTESTED = 'No call of the program was seen to be hit by a fault, so its error handling was not tested. '
 
-const whyNone = ({ calls, recordingFailure, scenario: { incident } }: Evidence): string => {
+const whyNone = (evidence: HitEvidence): string => {
+  const { calls, recordingFailure } = evidence
+  const { incident } = evidence.scenario
   if (recordingFailure !== undefined) return 'The calls could not be recorded.'
   if (calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call.'
+  if (incident !== undefined && !calls.some(reachesHsm))
+    return 'The program does not use the HSMs. KMS uses them only for the keys of a custom key store.'
+  if (hasMissedItsCall(evidence)) return 'No call of the program was in flight at that HSM.'
   if (incident?.needs === 'configure')
     return 'The client did not depend on HSM addresses. Name the command that writes them in your deployment with --configure.'
   if (incident !== undefined) return 'The program made no call that this incident affects.'
-  return 'A lost HSM affects only PKCS#11 calls, and KMS keys in a custom key store. To fail each call, use: hsmlab chaos explore'
+  return 'A lost HSM affects only the calls of HSM clients, and KMS keys in a custom key store. To fail each call, use: hsmlab chaos explore'
 }
 
-/** Some incidents are survived without any error. Every PKCS#11 call after their first fault then shows that the program was exposed. */
-const callsDuringIncident = ({ scenario: { incident }, spans, calls }: Evidence): ReadonlyArray<SeenCall> => {
+/** Some incidents are survived without any error. Every call to the HSMs after their first fault then shows that the program was exposed. */
+const callsDuringIncident = ({ scenario: { incident }, spans, calls }: HitEvidence): ReadonlyArray<SeenCall> => {
   if (incident?.hitBy !== 'call') return []
   const from = Math.min(...spans.map((span) => span.from))
   const later = calls.filter(({ at }) => at >= from)
   // A program that starts without looking the new addresses up has none of its own. On AWS, every client has some.
-  if (incident.needs === 'configure' && !later.some(({ name }) => name === 'cloudhsm:DescribeClusters')) return []
-  return later.filter(({ name }) => name.startsWith('C_'))
+  const hasClient = later.some(({ api }) => api !== 'aws')
+  if (incident.needs === 'configure' && hasClient && !later.some(({ name }) => name === 'cloudhsm:DescribeClusters'))
+    return []
+  return later.filter(reachesHsm)
 }
 
-const isOutageError = ({ result = '' }: SeenCall): boolean => OUTAGE_ERROR.test(result)
-
 /** The calls that were struck by a fault, or got an error that first appeared after one. */
-export const harmedCalls = (evidence: Evidence): ReadonlyArray<SeenCall> => {
+export const harmedCalls = (evidence: HitEvidence): ReadonlyArray<SeenCall> => {
   const { calls, spans, events } = evidence
   const steps = events.filter(({ step }) => step?.isCommand === false)
   const firstAt = Math.min(...spans.map(({ from }) => from), ...steps.map(({ step }) => step?.from ?? Infinity))
   const kindOf = ({ name, result }: SeenCall): string => `${name} ${result}`
-  const usual = new Set(calls.filter(({ at, millis }) => at + millis < firstAt).map(kindOf))
+  const usual = new Set(calls.filter(({ at, millis }) => at + millis < firstAt - SLACK_MILLIS).map(kindOf))
   const isOfStep = ({ at, result = '' }: SeenCall): boolean =>
     steps.some((each) => at >= (each.step?.from ?? 0) - SLACK_MILLIS && at <= each.at && each.text.includes(result))
   return calls.filter(
@@ -59,17 +79,25 @@ export const harmedCalls = (evidence: Evidence): ReadonlyArray<SeenCall> => {
   )
 }
 
-/** Counts the calls that were harmed, were held at a faulty HSM, or were exposed to an incident. */
-export const hitsOf = (evidence: Evidence): Hits | undefined => {
-  if (!isCounted(evidence)) return undefined
-  const { spans } = evidence
-  const hit = harmedCalls(evidence)
-  const heldUnharmed = spans.filter(
-    ({ hasHeldCall, from }) =>
-      hasHeldCall === true && !hit.some(({ at, millis }) => at <= from + SLACK_MILLIS && at + millis >= from),
-  )
-  const count = new Set([...hit, ...callsDuringIncident(evidence)]).size + heldUnharmed.length
-  const failed = hit.filter(({ result = 'OK' }) => result !== 'OK').length
+/** The calls that were harmed, were held at a faulty HSM, or were exposed to an incident. */
+export const hitCalls = (evidence: HitEvidence): ReadonlyArray<SeenCall> => {
+  const { spans, calls } = evidence
+  // An earlier HSM may have had a call, but the incident is about the last one.
+  if (spans.length > 1 && hasMissedItsCall(evidence)) return []
+  const harmed = harmedCalls(evidence)
+  const held = spans.flatMap(({ hasHeldCall, from }) => {
+    const isInFlight = (call: SeenCall): boolean =>
+      reachesHsm(call) && call.at <= from + SLACK_MILLIS && call.at + call.millis >= from
+    return hasHeldCall === true && !harmed.some(isInFlight) ? (calls.find(isInFlight) ?? []) : []
+  })
+  return [...new Set([...harmed, ...held, ...callsDuringIncident(evidence)])]
+}
+
+/** Counts those calls. `undefined`: the scenario does not test the user's program alone. */
+export const hitsOf = (evidence: HitEvidence): Hits | undefined => {
+  if (!countsHits(evidence.scenario)) return undefined
+  const count = hitCalls(evidence).length
+  const failed = harmedCalls(evidence).filter(({ result = 'OK' }) => result !== 'OK').length
   const text =
     count === 0
       ? `${evidence.scenario.incident === undefined ? UNTESTED : ''}${whyNone(evidence)}`

@@ -80,6 +80,7 @@ const isForAllZones = (fault: Fault): boolean => {
 const OF_CALLS: ReadonlyArray<FaultName> = [
   'call',
   'backup',
+  'throttle',
   'key-sync-delay',
   'lose-sessions',
   'lose-login',

@@ -1,14 +1,14 @@
 import type * as t from 'io-ts'
 import { count, duration, listOf, object, text, word } from './codecs.ts'
-import { command, ready, REQUEST } from './own-programs.ts'
+import { command, DEPLOYMENT, ready, REQUEST } from './own-programs.ts'
 
-/** The failure modes of a call, in the order in which they are tried. */
+/** The failure modes of a call, in the order in which they are tried: the most harmful first. */
 export const FAILURE_MODES = [
-  'error',
   'persistent',
-  'lost-answer',
   'crash',
   'race',
+  'lost-answer',
+  'error',
   'expiry',
   'sessions',
   'stale',
@@ -51,6 +51,7 @@ export const exploreStep = object(
     request,
     ready,
     check: command,
+    ...DEPLOYMENT,
     /** The time after which the program counts as hanging, and which a server gets to recover. */
     timeout: duration,
     /** How long a stalled call gets no response. */

@@ -11,12 +11,12 @@ export const incident = object(
   {
     /** The page or measurement that says that this happens on AWS. */
     source: text,
-    fixIn: word('place of the fix', FIX_PLACES),
-    /** The table of incidents shows the first sentence. */
-    fix: text,
   },
   {
-    /** `error`: only a call that fails or is in flight is hit. `call`: so is any PKCS#11 call after the first fault. */
+    /** Replaces hsmlab's advice to retry. */
+    fix: text,
+    fixIn: word('place of the fix', FIX_PLACES),
+    /** `error`: only a call that fails or is in flight is hit. `call`: so is any call to the HSMs after the first fault. */
     hitBy: word('kind of hit', ['error', 'call']),
     /** `server`: a command that exits is not run. `configure`: calls count as hit only if the HSMs' addresses were looked up again. */
     needs: word('need', ['server', 'configure']),

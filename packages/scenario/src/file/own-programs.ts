@@ -1,6 +1,6 @@
 import type * as t from 'io-ts'
 import { isObject } from '@hsmlab/event-sourcing'
-import { count, duration, type Field, form, object, text, word, written } from './codecs.ts'
+import { count, duration, type Field, flag, form, object, text, word, written } from './codecs.ts'
 
 /** A line for `sh -c` (on Windows for `cmd /c`), or a program and its arguments, which run without a shell. */
 export type Command = string | readonly [string, ...string[]]
@@ -58,6 +58,14 @@ export const REQUEST = {
   method: word('method', ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE']),
   headers,
   body: text,
+}
+
+/** How the user's deployment configures its client. */
+export const DEPLOYMENT = {
+  /** Runs once, as when an image is built. */
+  configure: command,
+  /** That command runs again before each start of the program. */
+  reconfigure: flag,
 }
 
 /** The default time limit of a command or a request. */

@@ -2,7 +2,7 @@ import * as t from 'io-ts'
 import { assertion } from './assertions.ts'
 import { count, duration, field, flag, listOf, name, object, rate, text, username, word } from './codecs.ts'
 import { incident } from './incident.ts'
-import { command, program, REQUEST } from './own-programs.ts'
+import { command, DEPLOYMENT, program, REQUEST } from './own-programs.ts'
 import { KEY_TYPES, ROLES, step } from './steps.ts'
 
 /** The kinds of calls that a client can repeat. */
@@ -66,6 +66,9 @@ const setup = object(
     availabilityCheck: word('setting', ['on', 'off']),
     keys: listOf('keys', object('key', { name }, { type: word('type of key', KEY_TYPES) }), 100),
     users: listOf('users', object('user', { name: username }, { role: word('role', ROLES) }), 100),
+    /** Creates the state that the user's program needs. */
+    command,
+    ...DEPLOYMENT,
   },
 )
 
@@ -81,6 +84,8 @@ export const Scenario = object(
     strict: flag,
     setup,
     program,
+    /** Verifies the result of the user's program after the faults are healed. */
+    check: command,
     steadyState: object('steadyState', {}, { within: duration }),
     load: listOf('clients', loadClient, 50),
     timeline: listOf('steps', step, 1000),

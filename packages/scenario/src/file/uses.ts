@@ -10,7 +10,7 @@ export const isOwnClient = ({ kind }: Pick<LoadClient, 'kind'>): boolean => kind
 
 /** Whether a scenario starts commands. */
 export const runsCommands = (scenario: Scenario): boolean =>
-  scenario.program !== undefined ||
+  (scenario.program ?? scenario.check ?? scenario.setup?.command ?? scenario.setup?.configure) !== undefined ||
   (scenario.load ?? []).some(({ kind }) => kind === 'command') ||
   actionsOf(scenario).some((action) => action.do === 'run' || action.do === 'explore')
 

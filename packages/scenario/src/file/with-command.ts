@@ -21,7 +21,12 @@ const ratesOf = (assertions: ReadonlyArray<Assertion>, of: string): ReadonlyArra
 }
 
 /** These assertions are about single calls, so their limits and return codes do not apply to a whole program. */
-const OF_CALLS: ReadonlySet<Assertion['_tag']> = new Set(['successRate', 'longestPause', 'slowestCall', 'errors'])
+export const OF_CALLS: ReadonlySet<Assertion['_tag']> = new Set([
+  'successRate',
+  'longestPause',
+  'slowestCall',
+  'errors',
+])
 
 const clientOf = ({ command, request, timeout }: Subject): LoadClient => {
   const limit = timeout === undefined ? {} : { timeout }

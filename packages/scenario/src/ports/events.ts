@@ -20,7 +20,7 @@ export type FaultSpan = {
   readonly text: string
   readonly zones: ReadonlyArray<string>
   readonly from: number
-  /** A call of the user's program was in flight to an affected HSM when the fault began. */
+  /** A call of the user's program was in flight to an affected HSM when the fault began. False: the fault waited for one in vain. */
   readonly hasHeldCall?: boolean
   to?: number
 }
@@ -46,3 +46,7 @@ export type Observation = Readonly<{
     }>
   >
 }>
+
+/** Whether an event is a failure of the user's program, and not of hsmlab. */
+export const isProgramFailure = ({ isUnexpected, isExit, step }: RunEvent): boolean =>
+  isUnexpected === true && (isExit === true || step?.isCommand === true)

@@ -1,4 +1,5 @@
 import { type Markup, NOTHING, html as xml } from '@hsmlab/html-report'
+import { incidentLines, isHarmful } from './incident.ts'
 import type { Report } from './report.ts'
 import { aboutSubject, failureLines, historyLines, quoted } from './text.ts'
 
@@ -17,7 +18,7 @@ type Suite = Readonly<{ name: string; cases: ReadonlyArray<JunitCase>; millis: n
 
 const casesOf = ({ report, problem }: JunitRun, isHitRequired: boolean): ReadonlyArray<JunitCase> => {
   if (report === undefined) return [{ name: 'the scenario runs', outcome: 'error', message: problem?.message ?? '' }]
-  const { verdict, assertions, promises, events, hits } = aboutSubject(report)
+  const { verdict, assertions, promises, events, hits, incident } = aboutSubject(report)
   const unexpected = events.filter(({ isUnexpected }) => isUnexpected === true).map(({ text }) => text)
   const checked = (name: string, holds: boolean, message: string): JunitCase => ({
     name,
@@ -36,6 +37,9 @@ const casesOf = ({ report, problem }: JunitRun, isHitRequired: boolean): Readonl
             ...(hits.calls === 0 && { outcome: isHitRequired ? ('error' as const) : ('skipped' as const) }),
           },
         ]),
+    ...(incident !== undefined && isHarmful(incident)
+      ? [checked('the incident does no harm', false, incidentLines(incident).join(' '))]
+      : []),
     checked('every step has the expected result', unexpected.length === 0, unexpected.join('; ')),
     ...promises.map(({ id, text, verdict: each, found }): JunitCase => ({
       ...checked(`${id}: ${text}`, each !== 'broken', found),

@@ -1,16 +1,18 @@
 import { evaluateAssertion } from '../evaluate/assertions.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { hitsOf } from '../evaluate/hits.ts'
-import { evaluateIncident } from '../evaluate/incident.ts'
 import { evaluatePromises } from '../evaluate/promises.ts'
 import { errorCounts, latencies, longestPause, missedIn } from '../evaluate/statistics.ts'
 import type { Assertion } from '../file/assertions.ts'
 import { isAboutProgram } from '../file/uses.ts'
+import { OF_CALLS } from '../file/with-command.ts'
+import { isProgramFailure } from '../ports/events.ts'
 import type { KeyStatus } from '../load/ledger.ts'
 import { OK, reportedAt, type Sample } from '../load/samples.ts'
 import type { HsmContent } from '../ports/instance.ts'
 import { failuresOf, withStepOutput } from './failures.ts'
 import { hsmBuckets, hsmTotals } from './hsm-traffic.ts'
+import { type IncidentEvaluation, isHarmful, isWaived } from './incident.ts'
 import { callsReport } from './program-calls.ts'
 import type { Bucket, ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
 
@@ -30,6 +32,8 @@ export type ReportFacts = Readonly<{
   isInterrupted: boolean
   /** A command replaced the scenario's clients. */
   hasCommand?: boolean
+  /** Given if the scenario is an incident, and its subject is the user's program. */
+  evaluateIncident?: ((evidence: Evidence) => IncidentEvaluation) | undefined
 }>
 
 /** The length of a time bucket: a multiple of 250 ms that gives a chart at most 120 buckets. */
@@ -163,22 +167,48 @@ const userTally = ({ contents, ledger, scenario }: Evidence): Tally => {
   )
 }
 
+/** A run in which hsmlab itself has failed says nothing about the program. */
+const incidentOf = (
+  evidence: Evidence,
+  promises: Report['promises'],
+  facts: ReportFacts,
+): Partial<IncidentEvaluation> => {
+  const hits = hitsOf(evidence)
+  if (facts.evaluateIncident === undefined) return { hits }
+  if (facts.isInterrupted) return { hits, incident: { outcome: 'not run', found: 'The run was interrupted.' } }
+  const problem =
+    evidence.events.find((event) => event.isUnexpected === true && !isProgramFailure(event))?.text ??
+    promises.find(({ verdict }) => verdict === 'broken')?.found ??
+    evidence.recordingFailure
+  if (problem === undefined) return facts.evaluateIncident(evidence)
+  return {
+    hits,
+    incident: { outcome: 'not run', found: `hsmlab has failed, so the run says nothing about the program: ${problem}` },
+  }
+}
+
 /** Evaluates a run, and puts all results into one report. */
 export const makeReport = (evidence: Evidence, facts: ReportFacts): Report => {
-  const { scenario, samples, endedAt, spans, events, convergedMillis } = evidence
+  const { scenario, samples, endedAt, spans, convergedMillis } = evidence
   const bucketMillis = bucketMillisFor(samples.reduce((last, sample) => Math.max(last, reportedAt(sample)), endedAt))
-  const assertions = (scenario.assertions ?? []).map((each) => ({
-    ...evaluateAssertion(each, evidence),
-    ...(facts.hasCommand === true && OF_HSMLAB.has(each._tag) && { isAboutHsmlab: true }),
-  }))
-  const hits = hitsOf(evidence)
   const promises = evaluatePromises(evidence)
+  const { incident, hits } = incidentOf(evidence, promises, facts)
+  const mayFail = isWaived(incident)
+  const events = evidence.events.map((event) =>
+    mayFail && isProgramFailure(event) ? { ...event, isUnexpected: false } : event,
+  )
+  const assertions = (scenario.assertions ?? [])
+    .filter(({ _tag }) => !(mayFail && OF_CALLS.has(_tag)))
+    .map((each) => ({
+      ...evaluateAssertion(each, evidence),
+      ...(facts.hasCommand === true && OF_HSMLAB.has(each._tag) && { isAboutHsmlab: true }),
+    }))
   const hasPassed =
+    !isHarmful(incident) &&
     assertions.every(({ holds }) => holds) &&
     promises.every(({ verdict }) => verdict !== 'broken') &&
     events.every(({ isUnexpected }) => isUnexpected !== true)
   const { file, source, seed, startedAt, environment, isInterrupted } = facts
-  const incident = evaluateIncident(evidence, { hits, promises, isInterrupted })
   return {
     version: 1,
     verdict: isInterrupted ? 'interrupted' : hasPassed ? 'passed' : 'failed',

@@ -12,8 +12,9 @@ import {
   stateChart,
 } from './charts.ts'
 import { brokenTable, callTable, failureTable, historyTable } from './page-findings.ts'
+import { incidentLines } from './incident.ts'
 import type { ClientReport, HsmReport, Report, Tally, Placement } from './report.ts'
-import { aboutSubject, fixLines, succeeded, verdictText } from './text.ts'
+import { aboutSubject, succeeded, verdictText } from './text.ts'
 
 const card = (title: string, content: Markup): Markup =>
   html`<h2>${title}</h2>
@@ -209,7 +210,7 @@ export const reportPage = (report: Report): string => {
         ${scenario.name}
         <span class="badge ${warning === undefined ? verdict : ''}">${verdictText(report)}</span>
       </h1>
-      ${fixLines(incident).map((line) => html`<p class="lead">${line}</p>`)}
+      ${(incident === undefined ? [] : incidentLines(incident)).map((line) => html`<p class="lead">${line}</p>`)}
     </header>
     ${reportSections(report)}`
   return htmlPage(`hsmlab: ${scenario.name}: ${verdictText(report)}`, body)

@@ -21,7 +21,12 @@ export const callsReport = ({ calls, unrecorded, recordingFailure }: Evidence): 
   const notable = calls.length <= LISTED_MAX ? calls : calls.filter((call) => isFailure(call) || call.struck === true)
   return {
     byName: [...byName].map(([name, own]) => ({ name, ...own })),
-    listed: notable.slice(0, LISTED_MAX).map((call) => ({ ...call, failed: isFailure(call) })),
+    listed: notable
+      .slice(0, LISTED_MAX)
+      .map(({ api: _api, atMicros: _at, micros: _micros, ciphertext: _ciphertext, ...call }) => ({
+        ...call,
+        failed: isFailure(call),
+      })),
     unrecorded,
     ...(recordingFailure !== undefined && { recordingFailure }),
   }

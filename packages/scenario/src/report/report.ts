@@ -2,10 +2,10 @@ import type { Output } from '../command/output.ts'
 import type { AssertionResult } from '../evaluate/assertions.ts'
 import type { SeenCall } from '../evaluate/evidence.ts'
 import type { Hits } from '../evaluate/hits.ts'
-import type { IncidentResult } from '../evaluate/incident.ts'
 import type { PromiseResult } from '../evaluate/promises.ts'
 import type { Latencies, MissedCounts } from '../evaluate/statistics.ts'
 import type { FaultSpan, RunEvent } from '../ports/events.ts'
+import type { IncidentResult } from './incident.ts'
 
 /** `interrupted`: the run was stopped early. */
 export type Verdict = 'passed' | 'failed' | 'interrupted'
@@ -70,7 +70,7 @@ export type Failure = Readonly<{
 /** The PKCS#11 and AWS calls of all programs. `unrecorded`: successful calls past the limit of the recording. */
 export type CallsReport = Readonly<{
   byName: ReadonlyArray<Readonly<{ name: string; calls: number; errors: Readonly<Record<string, number>> }>>
-  listed: ReadonlyArray<SeenCall & Readonly<{ failed: boolean }>>
+  listed: ReadonlyArray<Omit<SeenCall, 'api' | 'atMicros' | 'micros' | 'ciphertext'> & Readonly<{ failed: boolean }>>
   unrecorded: number
   /** Why the calls could not be recorded. The lists are then empty. */
   recordingFailure?: string

@@ -2,6 +2,7 @@ import { countText } from '@hsmlab/event-sourcing'
 import { seconds } from '@hsmlab/html-report'
 import { clientName, codeText, errorsText, missedText, percent, timesText, unitOf } from '../evaluate/format.ts'
 import { historyOf } from './history.ts'
+import { incidentLines } from './incident.ts'
 import type { ClientReport, Failure, Report } from './report.ts'
 
 /** The success rate from 0 to 1. Calls that were due during a failure and never sent count as failed. */
@@ -56,10 +57,6 @@ export const failureLines = ({ failures }: Report): ReadonlyArray<string> =>
     ]
   })
 
-/** One line if an incident has a fix for the program's failure, and otherwise none. */
-export const fixLines = (incident: Report['incident']): ReadonlyArray<string> =>
-  incident?.fix === undefined ? [] : [`Fix in the ${incident.fix.in}: ${incident.fix.text}`]
-
 /** One line if the calls could not be recorded, and otherwise none. */
 export const recordingFailureLines = ({ calls: { recordingFailure } }: Report): ReadonlyArray<string> =>
   recordingFailure === undefined ? [] : [`The PKCS#11 and AWS calls could not be recorded: ${recordingFailure}`]
@@ -71,7 +68,7 @@ export const historyLines = (report: Report): ReadonlyArray<string> => [
 
 /** The report for a terminal: the verdict, what broke and why, then each client, and the assertions and promises that held. */
 export const reportText = (report: Report): string => {
-  const { scenario, hits, seed, isStrict, assertions, promises, clients, events } = aboutSubject(report)
+  const { scenario, incident, hits, seed, isStrict, assertions, promises, clients, events } = aboutSubject(report)
   const unexpected = events.filter(({ isUnexpected }) => isUnexpected === true)
   const asserted = (holding: boolean): ReadonlyArray<string> =>
     assertions
@@ -94,8 +91,7 @@ export const reportText = (report: Report): string => {
     ...asserted(false),
     ...promised(false),
     ...[...failureLines(report), ...recordingFailureLines(report)].map((line) => `  ${line}`),
-    ...(hits === undefined ? [] : [`  ${hits.text}`]),
-    ...fixLines(report.incident).map((line) => `  ${line}`),
+    ...(incident === undefined ? [hits?.text ?? []].flat() : incidentLines(incident)).map((line) => `  ${line}`),
     ...clients.map(clientText),
     ...asserted(true),
     ...promised(true),

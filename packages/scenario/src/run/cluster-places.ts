@@ -10,6 +10,8 @@ type SymbolicFault = Readonly<Record<string, unknown>>
 export type ClusterPlaces = Readonly<{
   /** Numbers the HSMs. An HSM keeps its number; new ones get the next numbers. */
   number: (status: InstanceStatus) => void
+  /** Makes the HSM with the most session keys `hsm-1`, and the last of `all-hsms-but-one`. A fault would otherwise spare them by chance. */
+  aimAtSessionKeys: (status: InstanceStatus) => void
   zone: (word: string) => string
   hsm: (word: string) => AsyncResult<string>
   /** Returns a fault for each HSM that `all-hsms` or `all-hsms-but-one` names now. Any other fault is returned as it is. */
@@ -36,6 +38,7 @@ export const clusterPlaces = (
   const hsms: string[] = []
   const zoneOfHsm = new Map<string, string>()
   let members: ReadonlyArray<string> = []
+  let aimedAt: string | undefined
   let turn = 0
 
   const creatorOf = async (key: string): AsyncResult<string> => {
@@ -80,6 +83,11 @@ export const clusterPlaces = (
         zoneOfHsm.set(hsmId, availabilityZone)
       }
     },
+    aimAtSessionKeys: ({ clusters: [cluster] }) => {
+      const holders = cluster?.hsms.filter(({ sessionKeys = 0 }) => sessionKeys > 0) ?? []
+      aimedAt = holders.toSorted((a, b) => (b.sessionKeys ?? 0) - (a.sessionKeys ?? 0))[0]?.hsmId
+      hsms.sort((a, b) => Number(b === aimedAt) - Number(a === aimedAt))
+    },
     zone: (word) => {
       const place = symbolicPlace(word)
       return place?._tag === 'zone' ? (zones[place.number - 1] ?? word) : word
@@ -91,7 +99,9 @@ export const clusterPlaces = (
     expand: (symbolic) => {
       const [place] = placesIn(symbolic['hsm'])
       if (place?._tag !== 'all') return [symbolic]
-      return members.slice(0, members.length - place.spared).map((hsm) => ({ ...symbolic, hsm }))
+      const others = members.filter((hsm) => hsm !== aimedAt)
+      const ordered = others.toSpliced(-1, 0, ...members.filter((hsm) => hsm === aimedAt))
+      return ordered.slice(0, members.length - place.spared).map((hsm) => ({ ...symbolic, hsm }))
     },
     fault: async (symbolic) => {
       const real: Record<string, unknown> = {}

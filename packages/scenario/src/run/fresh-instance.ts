@@ -8,7 +8,7 @@ import type { Scenario } from '../file/scenario.ts'
 import { wantsStrict } from '../file/uses.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import { type NatsServers, startNatsServers } from './nats-servers.ts'
-import type { SearchPort } from './search-port.ts'
+import type { SearchPort, SetupResult } from './search-port.ts'
 
 /** Parses arguments of `hsmlab up`. `hasCopies`: ports and folders of the settings file are ignored. Left: they are invalid. */
 export type ParseUpArguments = (
@@ -22,7 +22,7 @@ type InstanceCallback<A> = (
 ) => Promise<E.Either<Problem, A>>
 
 /** AWS raises its quota of HSMs on request. The scenario's own options come later, and can override this. */
-const quotaArguments = ({ setup: { hsms = 0 } = {} }: Scenario): ReadonlyArray<string> =>
+export const quotaArguments = ({ setup: { hsms = 0 } = {} }: Pick<Scenario, 'setup'>): ReadonlyArray<string> =>
   hsms > DEFAULT_LIMITS.hsmsPerRegion ? [`--hsm-quota=${hsms}`] : []
 
 const upArguments = (scenario: Scenario, nats: NatsServers | undefined): ReadonlyArray<string> => [
@@ -36,11 +36,11 @@ const upArguments = (scenario: Scenario, nats: NatsServers | undefined): Readonl
 
 /**
  * Starts the instance that a scenario needs, with NATS servers if it requires them.
- * Calls `use`, and then removes everything. `stateFile` replaces the fixtures and the saved state of the options.
+ * Calls `use`, and then removes everything. `setup` replaces the fixtures and the saved state of the options.
  */
 export const withFreshInstance = async <A>(
   scenario: Scenario,
-  stateFile: string | undefined,
+  setup: SetupResult | undefined,
   {
     parseUpArguments,
     log,
@@ -57,9 +57,11 @@ export const withFreshInstance = async <A>(
     if (E.isLeft(options)) return options
     const started = await host.start({
       ...options.right,
-      ...(stateFile !== undefined && { stateFile, fixturesFile: undefined }),
+      ...(setup?.stateFile !== undefined && { stateFile: setup.stateFile, fixturesFile: undefined }),
     })
     if (E.isLeft(started)) return started
+    const restored = await setup?.restoreFiles(host.dataDirectory)
+    if (restored !== undefined && E.isLeft(restored)) return restored
     const explore = search.exploreStepOn(host.dataDirectory, options.right, (text) => log(`warning: ${text}`))
     return await use(host.dataDirectory, nats?.around ?? ((instance) => ({ ...instance, explore })))
   } finally {

@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
-import { basename, join } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { findAbove, readNamedFile, withHome } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
@@ -15,6 +15,8 @@ const ENDING = '.yaml'
 
 /** `word`: the name or path as the user gave it. */
 export type ScenarioFile = Readonly<{ word: string; file: string; source: string; scenario: Scenario }>
+
+export const isShipped = (file: string): boolean => resolve(file, '..') === SHIPPED
 
 /** Resolves a file path, or the name of a scenario that ships with hsmlab. */
 const pathOf = (nameOrPath: string): string => {

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult, Problem, InstanceStatus } from '@hsmlab/protocol/local'
+import { LONG_TIMEOUT_MILLIS } from '../command/user-commands.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { needsFresh, wantsStrict } from '../file/uses.ts'
 import { OK } from '../load/samples.ts'
@@ -68,7 +69,7 @@ export const prepareInstance = async (
   return E.isRight(set) && setup?.availabilityCheck === 'off' ? instance.setKeyAvailabilityCheck(false) : set
 }
 
-/** Creates the keys and users of `setup`. */
+/** Creates the keys and users of `setup`, and runs its command. */
 export const makeKeysAndUsers = async ({ setup }: Scenario, actor: Actions): AsyncResult<unknown> => {
   for (const { name, type = 'ec' } of setup?.keys ?? []) {
     const created = await actor.run({ do: 'create-key', key: name, type })
@@ -78,5 +79,9 @@ export const makeKeysAndUsers = async ({ setup }: Scenario, actor: Actions): Asy
     const created = await actor.run({ do: 'create-user', user: name, role })
     if (created !== OK) return notRun(`the user ${name} cannot be created: ${created}`)
   }
-  return E.right(undefined)
+  const done =
+    setup?.command === undefined
+      ? OK
+      : await actor.run({ do: 'run', command: setup.command, timeout: LONG_TIMEOUT_MILLIS })
+  return done === OK ? E.right(undefined) : notRun(`the command of the setup failed: ${done}`)
 }

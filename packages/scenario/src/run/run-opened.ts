@@ -4,7 +4,7 @@ import { type Environment, packageVersion, type InstanceAddress } from '@hsmlab/
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { assertsAlarms } from '../file/alarms.ts'
-import { commandText } from '../file/own-programs.ts'
+import { type Command, commandText } from '../file/own-programs.ts'
 import type { Recipe } from '../file/recipe.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { needsFresh, runsCommands, testsOwnProgram } from '../file/uses.ts'
@@ -13,13 +13,12 @@ import type { RunEvent } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Report } from '../report/report.ts'
 import { type ParseUpArguments, withFreshInstance } from './fresh-instance.ts'
-import type { ScenarioFile } from './open-scenario.ts'
+import { isShipped, type ScenarioFile } from './open-scenario.ts'
 import { notRun } from './prepare.ts'
 import { type InstanceConnection, withReached } from './reach.ts'
 import { runScenario } from './run-scenario.ts'
 import { runningInstance } from './running-instance.ts'
-import type { SearchPort } from './search-port.ts'
-import type { Configure } from './start-load.ts'
+import type { SearchPort, SetupResult } from './search-port.ts'
 import { type MeantFolder, withComposition } from './with-composition.ts'
 
 export type ScenarioOptions = Readonly<{
@@ -37,11 +36,12 @@ export type ScenarioOptions = Readonly<{
   strict: boolean | undefined
   /** The user's program, which takes the place of the scenarios' clients, and its setup. */
   recipe?: Recipe | undefined
-  /** The result of that setup: a saved state, and variables for the user's commands. */
-  startingState?: Readonly<{ stateFile: string | undefined; variables: Readonly<Record<string, string>> }>
+  startingState?: SetupResult
   /** The user's deployment: the number of HSMs, and how it configures the client. */
   hsms?: number | undefined
-  configure?: Configure | undefined
+  configure?: Command | undefined
+  reconfigure?: boolean | undefined
+  check?: Command | undefined
   /** Further arguments of `up` for a new instance. */
   upArguments: ReadonlyArray<string>
   /** Whoever reaches the console must not be able to start commands or ask URLs with it. */
@@ -101,7 +101,8 @@ const onInstance = async (
       source,
       seed: options.seed,
       subject: options.recipe?.subject,
-      configure: options.configure,
+      isShipped: isShipped(file),
+      observeIncident: (stage) => io.search.observeIncident(stage, reached.address),
       isFresh: options.fresh === true,
       environment: environmentOf(options),
       variables: { ...reached.variables, ...options.startingState?.variables },
@@ -116,14 +117,20 @@ const onInstance = async (
 }
 
 /** The scenario as the command line changes it. */
-const withCommandLineOptions = (opened: Scenario, { recipe, hsms, strict, upArguments }: ScenarioOptions): Scenario => {
-  const scenario = recipe === undefined ? opened : withCommand(opened, recipe.subject)
+const withCommandLineOptions = ({ scenario: opened, file }: ScenarioFile, options: ScenarioOptions): Scenario => {
+  const { recipe, hsms, strict, upArguments } = options
+  const { configure, reconfigure, check } = recipe?.subject ?? options
+  // The assertions of a shipped incident describe its built-in clients, which do not retry.
+  const base = opened.incident !== undefined && isShipped(file) ? { ...opened, assertions: [] } : opened
+  const scenario = recipe === undefined ? opened : withCommand(base, recipe.subject)
   const setup = {
     ...scenario.setup,
     ...(upArguments.length > 0 && { options: [...(scenario.setup?.options ?? []), ...upArguments] }),
     ...(hsms !== undefined && { hsms }),
+    ...(configure !== undefined && { configure }),
+    ...(reconfigure !== undefined && { reconfigure }),
   }
-  return { ...scenario, setup, ...(strict !== undefined && { strict }) }
+  return { ...scenario, setup, ...(check !== undefined && { check }), ...(strict !== undefined && { strict }) }
 }
 
 /** The code of the problem that an incident needs a server, and has got a command. */
@@ -141,6 +148,8 @@ const whyNotRun = (own: ScenarioFile, scenario: Scenario, options: ScenarioOptio
     return `Its program is the container of the service ${service}. Run it in the folder of the compose project, with --docker`
   if (assertsAlarms(scenario) && moveTime !== true && fresh !== true)
     return `It asserts alarms, so it moves the Region's time forward, and that cannot be undone. Allow it with: ${run} --move-time. Or use --fresh, and make the alarms in a step`
+  if (scenario.setup?.reconfigure === true && scenario.setup.configure === undefined)
+    return '--reconfigure needs --configure COMMAND, or configure in the setup of the scenario'
   if (hsms !== undefined && initialState === 'empty') return 'It starts without a cluster, so remove --hsms'
   if (startingState === undefined) return undefined
   if (fresh !== true) return 'The setup of your program needs an instance of its own. Add --fresh'
@@ -156,7 +165,7 @@ export const runOpened = async (
   io: RunIo,
   signal: AbortSignal,
 ): AsyncResult<Report> => {
-  const scenario = withCommandLineOptions(opened.scenario, asked)
+  const scenario = withCommandLineOptions(opened, asked)
   // The console has no way to add --fresh.
   const isApart = asked.isFromConsole && needsFresh(scenario) !== undefined
   const options = { ...asked, fresh: isApart || (asked.fresh ?? runsCommands(scenario)) }
@@ -169,6 +178,9 @@ export const runOpened = async (
   const { docker, instance, startingState } = asked
   const use = (address: InstanceAddress, around: (instance: RunningInstance) => RunningInstance = (same) => same) =>
     withReached(address, (reached) => onInstance({ ...opened, scenario }, options, reached, around, io, signal))
-  if (options.fresh) return withFreshInstance(scenario, startingState?.stateFile, io, use)
-  return docker === undefined ? use(instance) : withComposition(docker, io, use)
+  if (!options.fresh) return docker === undefined ? use(instance) : withComposition(docker, io, use)
+  const first = await withFreshInstance(scenario, startingState, io, use)
+  if (E.isLeft(first) || first.right.incident?.isMissed !== true) return first
+  io.log(`${scenario.name} found no call in flight, so it runs again.`)
+  return withFreshInstance(scenario, startingState, io, use)
 }

@@ -4,14 +4,16 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult, Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
 import { secretsIn } from '../command/output.ts'
+import { LONG_TIMEOUT_MILLIS, runConfigure, setClusterVariables } from '../command/user-commands.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
+import { countsHits } from '../evaluate/hits.ts'
 import type { Subject } from '../file/explore-step.ts'
-import { AGREEMENT_MILLIS_MAX, type Scenario } from '../file/scenario.ts'
-import { isAboutProgram, isOwnClient } from '../file/uses.ts'
+import type { Scenario } from '../file/scenario.ts'
+import { actionsOf, isAboutProgram, isOwnClient } from '../file/uses.ts'
 import { database } from '../load/database.ts'
 import { keyStore } from '../load/key-store.ts'
 import { ledger } from '../load/ledger.ts'
-import { recorder } from '../load/samples.ts'
+import { OK, recorder } from '../load/samples.ts'
 import type { LoadTarget } from '../load/target.ts'
 import { poll, runClock } from '../ports/clock.ts'
 import type { RunEvent } from '../ports/events.ts'
@@ -24,8 +26,10 @@ import { alarmWatch } from './alarm-watch.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import { holdCall } from './hold-call.ts'
 import { makeKeysAndUsers, notRun, prepareInstance, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
-import { type Configure, type Load, runConfigure, startLoad } from './start-load.ts'
-import { timeline } from './timeline.ts'
+import type { IncidentObserver, IncidentStage } from './search-port.ts'
+import { type Stage, stageOf } from './stage.ts'
+import { type Load, startLoad } from './start-load.ts'
+import { type Timeline, timeline } from './timeline.ts'
 import { watch } from './watch.ts'
 
 export type RunOptions = Readonly<{
@@ -34,7 +38,8 @@ export type RunOptions = Readonly<{
   seed: number
   /** The program from the command line, which has replaced the scenario's clients. */
   subject?: Subject | undefined
-  configure?: Configure | undefined
+  isShipped: boolean
+  observeIncident: (stage: IncidentStage) => IncidentObserver
   /** Whether the instance was started for this run, and is removed afterwards. */
   isFresh: boolean
   environment: Readonly<Record<string, string>>
@@ -56,10 +61,10 @@ const recordedCalls = (
   beganMillis: number,
 ): Pick<Evidence, 'calls' | 'unrecorded' | 'recordingFailure'> => {
   if (E.isLeft(recording)) return { calls: [], unrecorded: 0, recordingFailure: recording.left.message }
-  const calls = recording.right.calls.map(({ api: _api, atMicros, micros = 0, ...call }) => ({
+  const calls = recording.right.calls.map((call) => ({
     ...call,
-    at: Math.max(0, atMicros / 1000 - beganMillis),
-    millis: micros / 1000,
+    at: Math.max(0, call.atMicros / 1000 - beganMillis),
+    millis: (call.micros ?? 0) / 1000,
   }))
   return { calls, unrecorded: recording.right.dropped }
 }
@@ -94,6 +99,16 @@ const finalState = async (
   })
 }
 
+/** Runs the user's check as a last step, while the program is still up. */
+const checkAfterHealing = async (stage: Stage, emit: RunOptions['emit']): Promise<void> => {
+  await stage.heal()
+  const step = { from: stage.now(), isCommand: true }
+  const result = await stage.check(LONG_TIMEOUT_MILLIS)
+  if (result === undefined) return
+  const text = `check: ${result.code === OK ? 'done' : [result.code, result.why ?? []].flat().join(': ')}`
+  emit({ at: stage.now(), kind: 'action', text, step, ...(result.code !== OK && { isUnexpected: true }) })
+}
+
 /** Creates the state that clients and actions share. New passwords are added to `drawn`. */
 export const loadTarget = (
   instance: RunningInstance,
@@ -126,7 +141,7 @@ export const runScenario = async (
   instance: RunningInstance,
   options: RunOptions,
 ): AsyncResult<Report> => {
-  const { signal, emit: onEvent, seed, isFresh, subject, configure } = options
+  const { signal, emit: onEvent, seed, isFresh, subject } = options
   const startedAt = new Date().toISOString()
   const prepared = await prepareInstance(scenario, instance, isFresh)
   if (E.isLeft(prepared)) return prepared
@@ -161,11 +176,7 @@ export const runScenario = async (
 
   const places = clusterPlaces(instance, seed, (key) => actor.labelOf(key))
   places.number(first.right)
-  for (const { clusterId } of first.right.clusters.slice(0, 1)) commands.set('HSMLAB_CLUSTER_ID', clusterId)
-  const [hsm] = (first.right.clusters[0]?.hsms ?? []).toSorted((a, b) =>
-    a.availabilityZone.localeCompare(b.availabilityZone),
-  )
-  if (hsm !== undefined) commands.set('HSMLAB_HSM_IP', hsm.eniIp)
+  setClusterVariables(commands, first.right)
   let load: Load | undefined
   const actor = actions({ instance, places, target, commands, labelOf, onLoad: (step) => load?.take(step), signal })
   const stopAll = async <A>(outcome: A): Promise<A> => {
@@ -175,16 +186,31 @@ export const runScenario = async (
     return outcome
   }
   phase('setup')
-  const { why: unconfigured } = configure === undefined ? {} : await runConfigure(commands, configure)
-  if (unconfigured !== undefined) return stopAll(notRun(unconfigured))
   const created = await makeKeysAndUsers(scenario, actor)
   if (E.isLeft(created)) return stopAll(created)
+  const { why: unconfigured } = await runConfigure(commands, setup?.configure)
+  if (unconfigured !== undefined) return stopAll(notRun(unconfigured))
+  const record = recorder()
+  const parts = { load: () => load, timeline: (): Timeline => line, events: () => events, recorder: record }
+  const stage = stageOf({
+    ...parts,
+    scenario,
+    subject,
+    instance,
+    isFresh,
+    commands,
+    now: clock.now,
+    onPhase: phase,
+    signal,
+  })
+  const observer = scenario.incident !== undefined && countsHits(scenario) ? options.observeIncident(stage) : undefined
+  await observer?.beforeStart()
   const started = await startLoad(scenario, {
     instance,
     target,
     commands,
     subject,
-    configure,
+    around: observer?.around,
     prefix: `${scenario.name}-${run}`,
     labelOf: actor.labelOf,
     onPhase: phase,
@@ -194,6 +220,14 @@ export const runScenario = async (
   if (E.isLeft(started)) return stopAll(started)
   load = started.right
   const { cleanMillis, gate } = load
+  const observed = (await observer?.beforeLoad()) ?? E.right(undefined)
+  if (E.isLeft(observed)) return stopAll(observed)
+  const isShippedIncident = observer !== undefined && options.isShipped
+  if (isShippedIncident && !actionsOf(scenario).some((action) => action.do === 'restart')) {
+    const status = await instance.status()
+    if (E.isLeft(status)) return stopAll(status)
+    places.aimAtSessionKeys(status.right)
+  }
 
   const stopRecording = await instance.record()
   const beganMillis = Date.now()
@@ -202,13 +236,28 @@ export const runScenario = async (
   const watchEnd = new AbortController()
   const watching = watch(instance, clock.now, emit, places.number, watchEnd.signal)
   const alarms = alarmWatch({ scenario, instance, now: clock.now, emit, signal })
-  const record = recorder()
   const hsms = () => watching.observations().at(-1)?.hsms ?? first.right.clusters.flatMap((cluster) => cluster.hsms)
   const runMillis = (): number =>
     record.samples().reduce((longest, { millis }) => Math.max(longest, millis), cleanMillis)
   const isAimed = isAboutProgram(scenario) && (scenario.load ?? []).some(isOwnClient)
-  const hold = isAimed ? holdCall({ instance, hsms, runMillis, isPaused: gate.isClosed, signal }) : undefined
-  const line = timeline({ instance, places, actions: actor, alarms, holdCall: hold, now: clock.now, emit, signal })
+  const callCount = observer && subject && (() => record.samples().length)
+  const hold = isAimed ? holdCall({ instance, hsms, runMillis, callCount, isPaused: gate.isClosed, signal }) : undefined
+  const beforeFault = async (): Promise<void> => {
+    // A shipped incident has one fault. The next run of a command would cover up what the run that it hits has left.
+    if (isShippedIncident && scenario.program === undefined) loadEnd.abort()
+    await observer?.beforeFault()
+  }
+  const line = timeline({
+    instance,
+    places,
+    actions: actor,
+    alarms,
+    holdCall: hold,
+    beforeFault,
+    now: clock.now,
+    emit,
+    signal,
+  })
   let endedAt = Infinity
   const paced = { now: clock.now, ended: loadEnd.signal, endedAt: () => endedAt, recorder: record }
   const loads = load.run(paced)
@@ -216,19 +265,16 @@ export const runScenario = async (
   endedAt = clock.now()
   loadEnd.abort()
   await loads
+  const recovery = (await observer?.afterLoad()) ?? E.right(undefined)
+  if (observer !== undefined && subject !== undefined) endedAt = clock.now()
   const recording = await stopRecording()
+  if (observer === undefined && scenario.check !== undefined) await checkAfterHealing(stage, emit)
   await stopAll(undefined)
-
-  phase('heal')
-  await line.healOwn()
-  phase('convergence')
-  const within = scenario.convergence ?? AGREEMENT_MILLIS_MAX
-  const never = new AbortController().signal
-  const convergedMillis =
-    within === 'none' ? undefined : await untilAgreed(instance, signal.aborted ? 0 : within, never)
+  await stage.heal()
   const alarmFacts = await alarms.finish()
   watchEnd.abort()
   await watching.done
+  if (E.isLeft(recovery) && !signal.aborted) return recovery
 
   phase('promises')
   const state = await finalState(scenario, instance, drawn)
@@ -247,7 +293,7 @@ export const runScenario = async (
     alarms: alarmFacts,
     ledger: target.ledger.facts(),
     labelOf: actor.labelOf,
-    convergedMillis,
+    convergedMillis: stage.convergedMillis(),
     pidBefore: first.right.pid,
     ...state.right,
   }
@@ -257,5 +303,7 @@ export const runScenario = async (
   )
   const source = commands.masked(options.source)
   const facts = { file, source, seed, startedAt, environment, hasCommand: subject !== undefined }
-  return E.right(makeReport(evidence, { ...facts, isInterrupted: signal.aborted }))
+  return E.right(
+    makeReport(evidence, { ...facts, evaluateIncident: observer?.evaluate, isInterrupted: signal.aborted }),
+  )
 }

@@ -1,10 +1,10 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Commands } from '../command/commands.ts'
-import { ownCall, ownClient } from '../command/own-client.ts'
+import { ownCall, ownClient, type OwnTarget } from '../command/own-client.ts'
 import { type RunningProgram, startProgram } from '../command/program.ts'
+import { runConfigure } from '../command/user-commands.ts'
 import type { Subject } from '../file/explore-step.ts'
-import { type Command, TIMEOUT_MILLIS } from '../file/own-programs.ts'
 import type { Scenario } from '../file/scenario.ts'
 import type { LoadStep } from '../file/steps.ts'
 import { isOwnClient, usesPort } from '../file/uses.ts'
@@ -17,9 +17,6 @@ import type { RunningInstance } from '../ports/instance.ts'
 import { cleanRuns } from './clean-runs.ts'
 import { notRun } from './prepare.ts'
 
-/** The command with which the user's deployment configures its client. `isRepeated`: it runs again before each start. */
-export type Configure = Readonly<{ command: Command; isRepeated: boolean }>
-
 /** The program and the clients of a scenario, ready to run. */
 export type Load = Readonly<{
   gate: LoadGate
@@ -27,6 +24,8 @@ export type Load = Readonly<{
   cleanMillis: number
   /** Runs the clients until `paced.ended`, and waits for their last calls. */
   run: (paced: Omit<PaceContext, 'gate'>) => Promise<void>
+  /** Makes one more call of the first client of the kind `command` or `http`, if there is one. */
+  call: () => Promise<Result>
   /** Resolves to CKR_OK, or to the reason why the program did not start again. */
   take: (step: LoadStep) => Promise<string>
   stop: () => Promise<void>
@@ -38,7 +37,7 @@ export type LoadDeps = Readonly<{
   commands: Commands
   /** The program from the command line. It must succeed without faults before the load begins. */
   subject: Subject | undefined
-  configure: Configure | undefined
+  around: OwnTarget['around']
   /** The prefix of the labels that clients choose, and the label of a key in `setup`. */
   prefix: string
   labelOf: (key: string) => string
@@ -48,25 +47,22 @@ export type LoadDeps = Readonly<{
   signal: AbortSignal
 }>
 
-/** Runs the command that configures the client. The result is that of the command. */
-export const runConfigure = async (commands: Commands, { command }: Configure): Promise<Result> => {
-  const { code, why } = await commands.run('configure', command, TIMEOUT_MILLIS)
-  return code === OK ? { code } : { code, why: `the command of --configure failed: ${why ?? code}` }
-}
+/** Configures the client again, if the deployment does so before each start. */
+export const reconfigure = (commands: Commands, { setup }: Scenario): Promise<Result> =>
+  runConfigure(commands, setup?.reconfigure === true ? setup.configure : undefined)
 
 /** Starts the program of a scenario, tries the user's command without faults, and connects the clients. */
 export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult<Load> => {
-  const { instance, target, commands, subject, configure, signal } = deps
+  const { instance, target, commands, subject, around, signal } = deps
   const { load = [] } = scenario
   const gate = loadGate()
-  const beforeStart = async (): Promise<Result> =>
-    configure?.isRepeated === true ? runConfigure(commands, configure) : { code: OK }
+  const beforeStart = (): Promise<Result> => reconfigure(commands, scenario)
 
   let program: RunningProgram | undefined
   const stop = async (): Promise<void> => program?.stop()
   const port = (): number => program?.port() ?? 0
   // Without a server, each run of a command is a start of the user's program.
-  const ownTarget = { commands, port, signal, ...(scenario.program === undefined && { beforeStart }) }
+  const ownTarget = { commands, port, signal, around, ...(scenario.program === undefined && { beforeStart }) }
   const [first] = load
 
   if (scenario.program !== undefined) {
@@ -76,7 +72,8 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
       containers: instance.containers,
       needsPort: usesPort(scenario),
       probe: isProbed
-        ? (own, timeout) => ownCall({ ...first, name: 'readiness', timeout }, { ...ownTarget, port: () => own })
+        ? (own, timeout) =>
+            ownCall({ ...first, name: 'readiness', timeout }, { ...ownTarget, port: () => own, around: undefined })
         : undefined,
     })
     if (E.isLeft(started)) return notRun(started.left)
@@ -110,6 +107,7 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
   }
 
   const restart = async (): Promise<string> => {
+    if (scenario.program?.service !== undefined) return 'a container cannot be restarted'
     const wasClosed = gate.isClosed()
     await gate.close()
     for (const client of clients) client.disconnect()
@@ -122,6 +120,10 @@ export const startLoad = async (scenario: Scenario, deps: LoadDeps): AsyncResult
     gate,
     cleanMillis,
     stop,
+    call: async () => {
+      const client = load.find(isOwnClient)
+      return client === undefined ? { code: OK } : ownCall(client, ownTarget)
+    },
     run: async (paced) => {
       paced.ended.addEventListener('abort', gate.open)
       await Promise.all(clients.map((client) => client.run({ ...paced, gate })))

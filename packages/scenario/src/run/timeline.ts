@@ -30,6 +30,8 @@ export type TimelineDeps = Readonly<{
   alarms: AlarmWatch
   /** Given if faults wait for a call of the user's program. */
   holdCall?: HoldCall | undefined
+  /** Runs just before each fault. */
+  beforeFault?: (() => Promise<void>) | undefined
   now: () => number
   emit: (event: RunEvent) => void
   signal: AbortSignal
@@ -111,22 +113,34 @@ export const timeline = (deps: TimelineDeps): Timeline => {
   }
 
   /** Returns whether the fault lasts until it is healed, or `undefined` if it was refused. */
-  const inject = async (step: FaultStep, symbolic: FaultStep['fault']): Promise<boolean | undefined> => {
+  const inject = async (
+    step: FaultStep,
+    symbolic: FaultStep['fault'],
+    isLast: boolean,
+  ): Promise<boolean | undefined> => {
     const fault = await places.fault(symbolic)
     if (E.isLeft(fault)) return problem(fault.left.message)
     const text = faultArguments(fault.right)
-    const release = step.at === lastFaultAt ? undefined : await holdCall?.(fault.right)
-    lastFaultAt = step.at
-    const held = release && { hasHeldCall: true }
-    const span: InjectedFault = { fault: fault.right, text, zones: places.zonesOf(fault.right), from: now(), ...held }
+    // Of several HSMs, the last one gets the call. A retry would otherwise find the others still there.
+    const release = isLast && step.at !== lastFaultAt ? await holdCall?.(fault.right) : undefined
+    if (isLast) lastFaultAt = step.at
+    await deps.beforeFault?.()
+    const [zones, from] = [places.zonesOf(fault.right), now()]
     const injected = await instance.inject(fault.right)
-    await release?.()
+    const to = now()
+    const span: InjectedFault = {
+      fault: fault.right,
+      text,
+      zones,
+      from,
+      ...(release && { hasHeldCall: await release() }),
+    }
     if (E.isLeft(injected)) return problem(`${text} was refused: ${injected.left.message}`)
     spans.push(span)
     emit({ at: span.from, kind: 'fault', text })
     const { id } = injected.right
     if (id === undefined) {
-      span.to = now()
+      span.to = to
       return false
     }
     const one = { id, span, step }
@@ -149,7 +163,8 @@ export const timeline = (deps: TimelineDeps): Timeline => {
     switch (step._tag) {
       case 'fault': {
         let lasts: boolean | undefined
-        for (const fault of places.expand(step.fault)) lasts = await inject(step, fault)
+        const faults = places.expand(step.fault)
+        for (const fault of faults) lasts = await inject(step, fault, fault === faults.at(-1))
         return lasts
       }
       case 'action':

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { openHost } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
+import { quotaArguments } from './fresh-instance.ts'
 import type { RunIo, ScenarioOptions } from './run-opened.ts'
 
 /** Runs the setup of the user's program once, and calls `use` with options that start every instance from the resulting state. */
@@ -13,15 +14,14 @@ export const withSetup = async <A>(
   const { recipe } = options
   const { options: upArguments = [], ...state } = recipe?.setup ?? {}
   if (recipe === undefined || recipe.steps.length + Object.keys(state).length === 0) return use(options)
-  const instance = await io.parseUpArguments(upArguments, true)
+  const instance = await io.parseUpArguments([...quotaArguments(recipe), ...upArguments], true)
   if (E.isLeft(instance)) return instance
   const host = openHost()
   try {
     const prepared = await io.search.prepare(host, instance.right, recipe, signal)
     if (E.isLeft(prepared)) return prepared
     await host.stop()
-    const { variables, instance: saved } = prepared.right
-    return await use({ ...options, startingState: { stateFile: saved.stateFile, variables } })
+    return await use({ ...options, startingState: prepared.right })
   } finally {
     await host.close()
   }

@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { canStart, tryFile } from '@hsmlab/adapter-node/local'
 import type { PrivateOptions } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
-import { exploreStepOf, openScenario, type Recipe } from '@hsmlab/scenario'
+import { exploreStepOf, openScenario, quotaArguments, type Recipe } from '@hsmlab/scenario'
 import {
   explore,
   exploreJunit,
@@ -27,6 +27,8 @@ import { commandOf, invalid, type ProgramFlags, readRecipe } from './read-recipe
 export type ExploreFlags = ProgramFlags &
   Readonly<{
     scenario?: string
+    hsms?: number
+    allCalls?: true
     seconds?: number
     jobs?: number
     only?: ReadonlyArray<string>
@@ -35,7 +37,7 @@ export type ExploreFlags = ProgramFlags &
     report: string
     junit?: string
     accepted?: string
-    failOn: Report['failOn']
+    failOn?: Report['failOn']
     foreground?: string
   }>
 
@@ -48,8 +50,10 @@ type ExploreArguments = Readonly<{
 
 const mistakeIn = (
   { flags: { only = [], skip = [] }, upArguments }: ExploreArguments,
-  { strict }: Recipe,
+  { strict, setup }: Recipe,
 ): string | undefined => {
+  if (setup.hsms !== undefined && upArguments.includes('--empty'))
+    return '--empty starts without a cluster, so remove --hsms.'
   if (strict && upArguments.includes('--non-private-keys'))
     return '--non-private-keys has no effect in strict mode, because CloudHSM refuses such keys. Add --no-strict.'
   const unknown = [...only, ...skip].find((each) => !isSelector(each))
@@ -71,18 +75,22 @@ const readFinding = async (file: string): AsyncResult<SearchSetup['step']> => {
 }
 
 const open = async (typed: ExploreArguments, { environment }: HsmlabIo): AsyncResult<SearchSetup> => {
-  const { scenario, foreground } = typed.flags
+  const { scenario, foreground, hsms } = typed.flags
   const step = foreground === undefined ? E.right(undefined) : await readFinding(foreground)
   if (E.isLeft(step)) return step
   const command = foreground === undefined ? commandOf(typed.args) : undefined
   const read = await readRecipe({ ...typed, command, file: scenario ?? foreground })
   if (E.isLeft(read)) return read
-  const recipe = read.right
+  const recipe = read.right && { ...read.right, setup: { ...read.right.setup, ...(hsms !== undefined && { hsms }) } }
   if (recipe === undefined)
     return invalid('Name the program after --, or a --scenario. For example: hsmlab chaos explore -- python3 sign.py')
   const mistake = mistakeIn(typed, recipe)
   if (mistake !== undefined) return invalid(mistake)
-  const instance = await parseUpArguments(recipe.setup.options ?? [], environment, true)
+  const instance = await parseUpArguments(
+    [...quotaArguments(recipe), ...(recipe.setup.options ?? [])],
+    environment,
+    true,
+  )
   return E.isLeft(instance) ? instance : E.right({ recipe, step: step.right, instance: instance.right })
 }
 
@@ -125,7 +133,7 @@ const search = async (
     mkdir(flags.report, { recursive: true }),
   )
   if (E.isLeft(folder)) return invalid(folder.left)
-  const { only = [], skip = [], seconds, jobs, seed, failOn } = flags
+  const { only = [], skip = [], seconds, jobs, seed, failOn = 5 } = flags
   const stop = new AbortController()
   void watchStopSignals(io.onStopSignal).first.then(() => stop.abort())
   const bar = progressBar(io.errors, 'Exploring')
@@ -133,6 +141,7 @@ const search = async (
     recipe,
     instance,
     selection: { only, skip },
+    allCalls: flags.allCalls === true,
     seconds,
     jobs,
     seed,

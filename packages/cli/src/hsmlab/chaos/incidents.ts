@@ -1,14 +1,14 @@
 import * as E from 'fp-ts/lib/Either.js'
 import {
+  cellsOf,
   countsText,
-  detailLines,
   type IncidentRow,
   type RanIncidents,
+  resultText,
   runIncidents,
-  type RunIo,
-  shortFix,
   TABLE_HEAD,
-} from '@hsmlab/scenario'
+} from '@hsmlab/explore'
+import { incidentLines, type RunIo } from '@hsmlab/scenario'
 import { commandResult, EXIT, type ExitCode, type Outcome } from '../outcome.ts'
 import { textTable } from '../table.ts'
 
@@ -17,26 +17,26 @@ type Options = Parameters<typeof runIncidents>[0]
 const isUntested = ({ incidents }: RanIncidents): boolean => incidents.every(({ outcome }) => outcome === 'not hit')
 
 const detailText = (row: IncidentRow): string =>
-  [`${row.title} (${row.name}): ${row.outcome}`, ...detailLines(row)].join('\n').replaceAll('\n', '\n  ')
+  [`${row.title} (${row.name}): ${resultText(row)}`, ...incidentLines(row)].join('\n').replaceAll('\n', '\n  ')
 
 /** The table comes last, so that it stays on the screen. */
 const textOf = (table: RanIncidents): string => {
   const { incidents, deployment, html } = table
-  const rows = incidents.map((row) => [row.title, row.outcome, shortFix(row)])
+  const rows = incidents.map(cellsOf)
   const closing = [
     `${isUntested(table) ? 'INCONCLUSIVE: ' : ''}${countsText(table)} ${deployment}`,
     'To repeat one incident, put its name in the place of "incidents".',
     `Report: ${html}`,
   ]
   return [
-    ...incidents.filter(({ outcome }) => outcome !== 'survived').map(detailText),
+    ...incidents.filter(({ outcome, effect }) => outcome !== 'survived' || effect !== undefined).map(detailText),
     textTable([TABLE_HEAD, ...rows]),
     closing.join('\n'),
   ].join('\n\n')
 }
 
 const exitOf = (table: RanIncidents, { requireHit = false }: Options, signal: AbortSignal): ExitCode => {
-  const outcomes = table.incidents.map(({ outcome }) => outcome)
+  const outcomes = table.incidents.map(resultText)
   if (signal.aborted) return EXIT.interrupted
   if (outcomes.includes('not run')) return EXIT.usage
   if (outcomes.includes('failed')) return EXIT.failed
@@ -49,7 +49,7 @@ export const incidentsResult = async (options: Options, io: RunIo, signal: Abort
   const result = await runIncidents(
     options,
     { ...io, progressOf: () => ({ onEvent: () => undefined, stop: () => undefined }) },
-    ({ name, outcome }, done, all) => io.log(`${String(done).padStart(2)}/${all} ${name}: ${outcome}`),
+    (row, done, all) => io.log(`${String(done).padStart(2)}/${all} ${row.name}: ${resultText(row)}`),
     signal,
   )
   if (E.isLeft(result)) return result

@@ -7,6 +7,8 @@ import { EMPTY_RECIPE, recipeOf, setupStep } from '@hsmlab/explore'
 export type ProgramFlags = Readonly<{
   setup?: string
   check?: string
+  configure?: string
+  reconfigure?: true
   input?: string
   request?: string
   ready?: string
@@ -36,7 +38,8 @@ const readyOf = (text: string): NonNullable<Recipe['subject']['ready']> => {
   return /^\d+$/.test(text) ? { port: Number(text) } : { output: text }
 }
 
-const serverMistake = ({ request, ready }: ProgramFlags, { subject }: Recipe): string | undefined => {
+const mistakeIn = ({ request, ready }: ProgramFlags, { subject }: Recipe): string | undefined => {
+  if (subject.reconfigure === true && subject.configure === undefined) return '--reconfigure needs --configure COMMAND'
   if (ready !== undefined && subject.request === undefined) return '--ready is for a server. Add its --request.'
   if ((subject.ready?.port ?? 1) > 65_535 || subject.ready?.port === 0)
     return '--ready: a port is a number from 1 to 65535.'
@@ -53,9 +56,11 @@ const withOptions = (
   subject: Recipe['subject'],
   { flags, upArguments }: TypedProgram,
 ): Recipe => {
-  const { setup, check, input, request, ready, timeout, stall, lease } = flags
+  const { setup, check, configure, reconfigure, input, request, ready, timeout, stall, lease } = flags
   const options = [...(base.setup.options ?? []), ...upArguments]
-  const given = Object.entries({ check, input, timeout, stall, lease }).filter(([, value]) => value !== undefined)
+  const given = Object.entries({ check, configure, reconfigure, input, timeout, stall, lease }).filter(
+    ([, value]) => value !== undefined,
+  )
   return {
     setup: { ...base.setup, ...(options.length > 0 && { options }) },
     strict: base.strict && flags.strict !== false,
@@ -83,6 +88,6 @@ const readUnchecked = async (typed: TypedProgram): AsyncResult<Recipe | undefine
 /** Reads the user's program and its setup from the command line. `undefined`: neither a command nor a scenario is named. */
 export const readRecipe = async (typed: TypedProgram): AsyncResult<Recipe | undefined> => {
   const recipe = await readUnchecked(typed)
-  const mistake = E.isRight(recipe) && recipe.right !== undefined ? serverMistake(typed.flags, recipe.right) : undefined
+  const mistake = E.isRight(recipe) && recipe.right !== undefined ? mistakeIn(typed.flags, recipe.right) : undefined
   return mistake === undefined ? recipe : invalid(mistake)
 }

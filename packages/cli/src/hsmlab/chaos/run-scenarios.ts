@@ -2,8 +2,16 @@ import { statSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { canStart, system } from '@hsmlab/adapter-node/local'
 import type { Problem } from '@hsmlab/protocol/local'
-import { exploreStepOn, prepare } from '@hsmlab/explore'
-import { type ScenarioResult, reportText, type RunIo, runScenarioFiles, type ScenarioOptions } from '@hsmlab/scenario'
+import { type Report, searchPort, SYMPTOM_KINDS } from '@hsmlab/explore'
+import {
+  openScenario,
+  type ScenarioResult,
+  reportText,
+  type RunIo,
+  runScenarioFiles,
+  type ScenarioOptions,
+} from '@hsmlab/scenario'
+import { acceptedIn } from '../accepted-file.ts'
 import { EXIT, type ExitCode, type Outcome, commandResult } from '../outcome.ts'
 import type { HsmlabIo } from '../program/context.ts'
 import { parseUpArguments } from '../program/parse-up-arguments.ts'
@@ -71,6 +79,20 @@ const mistakeIn = (
   return recipe === undefined && option !== undefined ? `--${option} is for your program. Name it after --.` : undefined
 }
 
+/** The options that decide which incidents fail the command. */
+export type GateFlags = Readonly<{ failOn?: Report['failOn']; accepted?: string; skip?: ReadonlyArray<string> }>
+
+const gateMistake = async (
+  files: ReadonlyArray<string>,
+  { failOn, accepted, skip }: GateFlags,
+): Promise<string | undefined> => {
+  if (files.some(isIncidents) || (failOn ?? accepted ?? skip) === undefined) return undefined
+  const opened = await Promise.all(files.map(openScenario))
+  return opened.every(E.exists(({ scenario }) => scenario.incident === undefined))
+    ? '--fail-on, --accepted and --skip are for incidents. The assertions of another scenario decide whether it passes.'
+    : undefined
+}
+
 const whyNotRunnable = ({ command }: TypedProgram): string | undefined => {
   const [program] = typeof command === 'object' ? command : []
   if (program === undefined || canStart(program)) return undefined
@@ -83,6 +105,7 @@ export const runScenarios = async (
   files: ReadonlyArray<string>,
   typed: TypedProgram,
   chosen: ScenarioOptions,
+  gate: GateFlags,
   io: Pick<HsmlabIo, 'environment' | 'errors' | 'onStopSignal'>,
 ): Promise<Outcome> => {
   const read = await readRecipe(typed)
@@ -90,10 +113,12 @@ export const runScenarios = async (
   const recipe = read.right
   const strict = recipe?.strict === false ? (chosen.strict ?? false) : chosen.strict
   const options = { ...chosen, recipe, strict, upArguments: recipe?.setup.options ?? chosen.upArguments }
-  const mistake = mistakeIn(files, typed, options)
+  const mistake = mistakeIn(files, typed, options) ?? (await gateMistake(files, gate))
   if (mistake !== undefined) return notRun({ code: 'InvalidArgument', message: mistake })
   const missing = whyNotRunnable(typed)
   if (missing !== undefined) return notRun({ code: 'CommandNotRunnable', message: missing })
+  const acceptances = await acceptedIn(gate.accepted, SYMPTOM_KINDS)
+  if (E.isLeft(acceptances)) return notRun(acceptances.left)
   const stopping = new AbortController()
   io.onStopSignal(() => {
     if (stopping.signal.aborted) process.exit(EXIT.interrupted)
@@ -101,13 +126,13 @@ export const runScenarios = async (
   })
   const runIo: RunIo = {
     environment: io.environment,
-    search: { exploreStepOn, prepare },
+    search: searchPort({ failOn: gate.failOn ?? 5, acceptances: acceptances.right }),
     log: (text) => writeText(io.errors, `${text}\n`),
     progressOf: (scenario) => progressOn(io.errors, scenario),
     parseUpArguments: (args, hasCopies) => parseUpArguments(args, io.environment, hasCopies),
   }
   if (recipe !== undefined && files.some(isIncidents)) {
-    const result = await incidentsResult({ ...options, recipe }, runIo, stopping.signal)
+    const result = await incidentsResult({ ...options, recipe, skip: gate.skip ?? [] }, runIo, stopping.signal)
     return E.isLeft(result) ? notRun(result.left) : result
   }
   const ran = await runScenarioFiles(files, options, runIo, stopping.signal)

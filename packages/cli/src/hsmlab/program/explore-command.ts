@@ -1,12 +1,19 @@
-import { type Command, InvalidArgumentError, Option } from 'commander'
+import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import type { ExploreFlags } from '../chaos/explore.ts'
 import { EXIT } from '../outcome.ts'
-import { type Common, type Context, durationArgument, wholeNumber } from './context.ts'
+import { type Common, type Context, wholeNumber } from './context.ts'
 import { addPrivateOptions, EXCLUSIVE, typedArguments } from './private-options.ts'
-import { addServerOptions, REPORTS, SEED_MAX, shellLine } from './scenario-commands.ts'
+import {
+  addDeploymentOptions,
+  addGateOptions,
+  addServerOptions,
+  listArgument,
+  shellLine,
+  time,
+} from './program-options.ts'
+import { REPORTS, SEED_MAX } from './scenario-commands.ts'
 
-const HOUR_MILLIS = 3_600_000
 const JOBS_MAX = 64
 
 const HELP = `
@@ -24,7 +31,8 @@ with the clean runs. Findings are ranked by harm:
   calls   such as C_Sign, 'kms:*', or 'kms:Encrypt#2' for the second such call
   phases  start-up and serving, for a server
   faults  error, throttled, lost-answer, stall, sessions, login, handles, stale,
-          persistent, unavailable, crash, race, expiry, outage and pair
+          persistent, unavailable, crash, race, expiry and outage
+--only pair adds random pairs of faults to the search.
 
 Exit codes:
   0    no finding reaches the rank of --fail-on
@@ -40,19 +48,6 @@ Examples:
   hsmlab chaos explore --request 'http://127.0.0.1:$PORT/sign' -- node server.js
   hsmlab chaos explore --foreground hsmlab-reports/explore-hangs-error.yaml -- gdb -return-child-result --args ./signer`
 
-const time = durationArgument(HOUR_MILLIS, 'A time from 1ms to 1h, such as 30s.')
-
-/** Collects the values of a repeated option. One value may hold several, separated by commas. */
-const listArgument = (text: string, before: ReadonlyArray<string> = []): ReadonlyArray<string> => [
-  ...before,
-  ...text.split(',').map((each) => each.trim().replace(/\s+#/, '#')),
-]
-
-const rankArgument = (text: string): number => {
-  if (/^[1-5]$|^never$/.test(text)) return Number(text) || 0
-  throw new InvalidArgumentError('A rank from 1 (data loss) to 5 (clean failure), or never.')
-}
-
 const addProgramOptions = (command: Command): Command =>
   command
     .option(
@@ -62,7 +57,7 @@ const addProgramOptions = (command: Command): Command =>
     )
     .option('--check <COMMAND>', 'shell command that verifies the result after each run, without faults', shellLine)
     .option('--input <FILE>', "file for the program's standard input")
-    .option('--scenario <FILE>', 'take the setup, the program and its request from this scenario')
+    .option('--scenario <FILE>', 'take the setup, deployment, program, request and check from this scenario')
     .option(
       '--timeout <TIME>',
       'a run or recovery that takes longer counts as a hang [10s plus 5 times the clean run]',
@@ -76,7 +71,7 @@ const addSearchOptions = (command: Command): Command =>
     .optionsGroup('Search:')
     .option(
       '--seconds <N>',
-      'time budget for trying faults [120, and at least the first round]',
+      'time limit for trying faults; a search that reaches it cannot pass [none]',
       wholeNumber(1, 86_400),
     )
     .option(
@@ -86,24 +81,31 @@ const addSearchOptions = (command: Command): Command =>
     )
     .option('--only <NAME>', 'try only these calls, faults or phases; repeatable', listArgument)
     .option('--skip <NAME>', 'skip these calls, faults or phases; repeatable', listArgument)
-    .option('--seed <N>', 'seed that chooses the pairs of faults', wholeNumber(0, SEED_MAX), 1)
+    .option('--all-calls', 'try every fault on every repetition of a call, even if that takes more than 400 runs')
+    .option('--seed <N>', 'seed that chooses the pairs of faults for --only pair', wholeNumber(0, SEED_MAX), 1)
     .option('--no-strict', 'turn off strict mode')
     .optionsGroup('Results:')
     .option('--json', 'print JSON')
     .option('--report <DIR>', 'folder for the HTML report and the scenarios that repeat the findings', REPORTS)
     .option('--junit <FILE>', 'write a JUnit XML report to this file')
-    .option('--accepted <FILE>', 'file with the ids of accepted findings, one per line')
-    .option(
-      '--fail-on <RANK>',
-      'exit with 1 if a finding has this rank or a more harmful one; RANK is 1 to 5, or never',
-      rankArgument,
-      5,
-    )
     .addOption(
       new Option(
         '--foreground <FILE>',
         'repeat the finding in this scenario file with the program in the foreground; a COMMAND, such as a debugger, replaces the program',
-      ).conflicts(['scenario', 'setup', 'check', 'input', 'request', 'ready', 'only', 'skip', 'junit', 'accepted']),
+      ).conflicts([
+        'scenario',
+        'setup',
+        'check',
+        'input',
+        'request',
+        'ready',
+        'only',
+        'skip',
+        'junit',
+        'accepted',
+        'configure',
+        'reconfigure',
+      ]),
     )
 
 /** Registers `chaos explore`. */
@@ -113,9 +115,8 @@ export const addExploreCommand = (chaos: Command, context: Context): void => {
     .description('Find the faults that break your program')
     .usage('[options] -- COMMAND...')
     .argument('[COMMAND...]', 'a program and its arguments; exit code 0 means success')
-  addSearchOptions(
-    addServerOptions(addProgramOptions(command), "when the request's port is open, or the request succeeds"),
-  ).optionsGroup('Options:')
+  addServerOptions(addProgramOptions(command), "when the request's port is open, or the request succeeds")
+  addGateOptions(addSearchOptions(addDeploymentOptions(command))).optionsGroup('Options:')
   const own = command.options.length
   addPrivateOptions(command, [...EXCLUSIVE, '--strict']).addHelpText('after', HELP)
   const upArguments = typedArguments(command, command.options.slice(own))

@@ -1,18 +1,20 @@
 import { type Command, Option } from 'commander'
 import * as E from 'fp-ts/lib/Either.js'
 import { isRemote } from '@hsmlab/adapter-node/local'
+import type { GateFlags } from '../chaos/run-scenarios.ts'
 import { commandResult } from '../outcome.ts'
+import { commandUnder, type Common, type Context, modeOption, wholeNumber } from './context.ts'
 import {
-  commandUnder,
-  type Common,
-  type Context,
-  durationArgument,
-  modeOption,
-  textArgument,
-  wholeNumber,
-} from './context.ts'
+  addDeploymentOptions,
+  addGateOptions,
+  addServerOptions,
+  listArgument,
+  shellLine,
+  time,
+} from './program-options.ts'
 
 type RunCommandOptions = Common &
+  GateFlags &
   Readonly<{
     fresh?: true
     docker?: true
@@ -21,6 +23,8 @@ type RunCommandOptions = Common &
     strict?: boolean
     timeout?: number
     setup?: string
+    check?: string
+    lease?: number
     scenario?: string
     request?: string
     ready?: string
@@ -40,29 +44,12 @@ type RunCommandOptions = Common &
 
 export const REPORTS = 'hsmlab-reports'
 export const SEED_MAX = 2 ** 32 - 1
-const HOUR_MILLIS = 3_600_000
-const HSMS_MAX = 28
-
-export const shellLine = textArgument(/\S/, 'A line for the shell.')
-
-/** Adds the options that make the user's command a server. `readyDefault` says when it is ready without `--ready`. */
-export const addServerOptions = (command: Command, readyDefault: string): Command =>
-  command
-    .optionsGroup('If the program is a server:')
-    .option(
-      '--request <URL|COMMAND>',
-      'request to send to the server, which gets a free port in the variable PORT',
-      shellLine,
-    )
-    .option(
-      '--ready <URL|PORT|TEXT>',
-      `the server is ready when this URL succeeds, this port is open, or it prints this text [${readyDefault}]`,
-      textArgument(/\S/, 'A URL, a port, or text that the server prints.'),
-    )
 
 const RUN_HELP = `
 "incidents" in the place of a scenario runs COMMAND through all shipped incidents,
-and prints one table: survived, failed or not hit, and the fix.
+and prints one table: the result, the effect on your program, and the fix. Its
+findings have the ranks of "hsmlab chaos explore". A lost request has rank 5, an
+outage rank 3, and data loss rank 1.
 
 A COMMAND replaces the scenario's clients, and is run repeatedly. It must first
 succeed twice without faults. The result says how many calls the faults hit.
@@ -79,6 +66,7 @@ Examples:
   hsmlab chaos run az-outage --fresh
   hsmlab chaos run az-outage -- ./your-app
   hsmlab chaos run incidents --hsms 2 -- ./your-app
+  hsmlab chaos run incidents --scenario app.yaml --fail-on 4
   hsmlab chaos run incidents --request 'http://127.0.0.1:$PORT/sign' -- node server.js`
 
 /** `chaos run`, `check`, `scenarios` and `schema`. */
@@ -103,28 +91,20 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, instance, da
   const run = commandUnder(chaos, 'run', 'Run scenarios, and write a report for each')
     .argument('<SCENARIO...>', 'scenario files, names from "hsmlab chaos scenarios", or "incidents"')
     .usage('[options] <SCENARIO...> [-- COMMAND...]')
-    .option(
-      '--timeout <TIME>',
-      'time limit for one run of COMMAND, or for one request [60s]',
-      durationArgument(HOUR_MILLIS, 'A time from 1ms to 1h, such as 30s.'),
-    )
+    .option('--timeout <TIME>', 'time limit for one run of COMMAND, or for one request [60s]', time)
     .option(
       '--setup <COMMAND>',
       'shell command that runs once, and creates the state that all scenarios start from',
       shellLine,
     )
-    .option('--scenario <FILE>', 'take the setup, the program and its request from this scenario')
+    .option('--check <COMMAND>', 'shell command that verifies the result after the faults are healed', shellLine)
+    .option('--scenario <FILE>', 'take the setup, deployment, program, request and check from this scenario')
     .option('--require-hit', 'exit with 5 if no fault hit a call of your program')
     .option('--seed <N>', "seed that chooses a scenario's any-zone and any-hsm", wholeNumber(0, SEED_MAX), 1)
-  addServerOptions(run, 'when the request succeeds')
-    .optionsGroup('Your deployment:')
-    .option('--hsms <N>', "number of HSMs, spread over three zones [the scenario's, or 3]", wholeNumber(1, HSMS_MAX))
-    .option(
-      '--configure <COMMAND>',
-      'shell command that configures the client once, as when an image is built; it gets HSMLAB_CLUSTER_ID and HSMLAB_HSM_IP',
-      shellLine,
-    )
-    .option('--reconfigure', 'run that command again before each start of your program')
+  addDeploymentOptions(addServerOptions(run, 'when the request succeeds'))
+  addGateOptions(run.optionsGroup('Incidents:'))
+    .option('--skip <NAME>', 'leave these out of "incidents"; repeatable', listArgument)
+    .option('--lease <TIME>', 'after a failed run, wait this long for its lease to expire [35s]', time)
     .optionsGroup('Instance:')
     .option(
       '--fresh',
@@ -158,9 +138,8 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, instance, da
       // With nothing before it, -- only ends the options.
       const [program, ...rest] = behind.length < all.length ? behind : []
       const command = program === undefined ? undefined : ([program, ...rest] as const)
-      const { fresh, docker = false, report, fromConsole = false, configure, reconfigure = false } = options
+      const { fresh, docker = false, report, fromConsole = false, configure, reconfigure, check } = options
       const { strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit } = options
-      if (reconfigure && configure === undefined) run.error('error: --reconfigure needs --configure COMMAND')
       const upArguments = (['from', 'fixtures', 'mode'] as const).flatMap((name) =>
         options[name] === undefined ? [] : [`--${name}=${options[name]}`],
       )
@@ -170,14 +149,14 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, instance, da
         instance: instance(options),
         docker: docker ? { path: dataHere(options), isNamed: options.data !== undefined } : undefined,
         fresh: fresh ?? (isChosen ? false : undefined),
-        configure: configure === undefined ? undefined : { command: configure, isRepeated: reconfigure },
         isFromConsole: fromConsole,
         reportFolder: report,
       }
       const outcome = await runScenarios(
         all.slice(0, all.length - (command?.length ?? 0)),
         { command, file: options.scenario, upArguments, flags: options },
-        { ...chosen, strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit },
+        { ...chosen, strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit, configure, reconfigure, check },
+        options,
         io,
       )
       printOutcome(outcome, options)

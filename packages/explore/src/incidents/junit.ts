@@ -1,10 +1,11 @@
-import type { IncidentOutcome } from '../evaluate/incident.ts'
-import { type JunitCase, junitDocument } from '../report/junit.ts'
-import { countsText, detailLines, type IncidentTable } from './table.ts'
+import { incidentLines } from '@hsmlab/scenario'
+import { type JunitCase, junitDocument } from '@hsmlab/scenario/engine'
+import { countsText, type IncidentTable, resultText } from './table.ts'
 
-const OUTCOMES: Readonly<Record<IncidentOutcome, Pick<JunitCase, 'outcome'>>> = {
+const OUTCOMES: Readonly<Record<ReturnType<typeof resultText>, Pick<JunitCase, 'outcome'>>> = {
   survived: {},
   failed: { outcome: 'failure' },
+  allowed: { outcome: 'skipped' },
   'not hit': { outcome: 'skipped' },
   'not run': { outcome: 'error' },
 }
@@ -12,8 +13,8 @@ const OUTCOMES: Readonly<Record<IncidentOutcome, Pick<JunitCase, 'outcome'>>> = 
 /** One suite with a test for each incident. */
 export const incidentsJunit = (table: IncidentTable): string => {
   const cases = table.incidents.map((row): JunitCase => {
-    const [message = '', ...details] = detailLines(row)
-    return { name: `${row.name}: ${row.title}`, message, details: details.join('\n'), ...OUTCOMES[row.outcome] }
+    const [message = '', ...details] = incidentLines(row)
+    return { name: `${row.name}: ${row.title}`, message, details: details.join('\n'), ...OUTCOMES[resultText(row)] }
   })
   const millis = table.incidents.reduce((sum, { report }) => sum + (report?.loadMillis ?? 0), 0)
   return junitDocument([{ name: 'incidents', cases, millis, output: `${table.deployment} ${countsText(table)}` }])

@@ -1,4 +1,4 @@
-"""A failed request discards the session, and the next request connects again."""
+"""Bug: after any error it connects again and looks its key up, so it is down for as long as only one HSM is left."""
 
 from cryptoki import module, sign
 from retry import retry

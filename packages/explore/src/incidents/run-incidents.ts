@@ -2,17 +2,20 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { countText } from '@hsmlab/event-sourcing'
 import type { AsyncResult } from '@hsmlab/protocol/local'
-import { commandsOn } from '../command/masked-commands.ts'
-import { firstSentence } from '../evaluate/format.ts'
-import type { IncidentResult } from '../evaluate/incident.ts'
-import type { Incident } from '../file/incident.ts'
-import { commandText } from '../file/own-programs.ts'
-import type { Recipe } from '../file/recipe.ts'
-import type { Report } from '../report/report.ts'
-import { openShippedScenarios, type ScenarioFile } from '../run/open-scenario.ts'
-import { NEEDS_SERVER, type RunIo, runOpened, type ScenarioOptions } from '../run/run-opened.ts'
-import { withSetup } from '../run/with-setup.ts'
-import { prepareReports, writeReport } from '../run/write-report.ts'
+import type { Recipe, Report, RunIo, ScenarioOptions } from '@hsmlab/scenario'
+import {
+  commandsOn,
+  commandText,
+  firstSentence,
+  type IncidentResult,
+  NEEDS_SERVER,
+  openShippedScenarios,
+  prepareReports,
+  runOpened,
+  type ScenarioFile,
+  withSetup,
+  writeReport,
+} from '@hsmlab/scenario/engine'
 import { incidentsJunit } from './junit.ts'
 import { incidentsPage } from './page.ts'
 import type { IncidentRow, IncidentTable } from './table.ts'
@@ -20,44 +23,58 @@ import type { IncidentRow, IncidentTable } from './table.ts'
 /** The table, and the paths of its files. */
 export type RanIncidents = IncidentTable & Readonly<{ html: string; json: string; junit: string }>
 
-export type IncidentOptions = ScenarioOptions & Readonly<{ recipe: Recipe }>
+export type IncidentOptions = ScenarioOptions & Readonly<{ recipe: Recipe; skip: ReadonlyArray<string> }>
 
 /** Receives each result as soon as it is known. */
 export type OnIncident = (row: IncidentRow, done: number, all: number) => void
 
-type IncidentFile = ScenarioFile & Readonly<{ incident: Incident }>
+/** The usual fix of these incidents is in the deployment, so they end the table. */
+const LAST = ['stale-addresses', 'start-without-an-hsm']
 
-/** The incidents whose usual fix is in the program come first. */
-const incidentsAmong = (files: ReadonlyArray<ScenarioFile>): ReadonlyArray<IncidentFile> =>
-  files
-    .flatMap((file) => (file.scenario.incident === undefined ? [] : [{ ...file, incident: file.scenario.incident }]))
-    .toSorted((a, b) => b.incident.fixIn.localeCompare(a.incident.fixIn))
+/** The shipped incidents, without those that `skip` names. Left: it names an unknown one, or all. */
+const incidentsWithout = async (skip: ReadonlyArray<string>): AsyncResult<ReadonlyArray<ScenarioFile>> => {
+  const shipped = await openShippedScenarios()
+  if (E.isLeft(shipped)) return shipped
+  const all = shipped.right
+    .filter(({ scenario }) => scenario.incident !== undefined)
+    .toSorted((a, b) => LAST.indexOf(a.scenario.name) - LAST.indexOf(b.scenario.name))
+  const names = all.map(({ scenario }) => scenario.name)
+  const unknown = skip.find((name) => !names.includes(name))
+  const kept = all.filter(({ scenario }) => !skip.includes(scenario.name))
+  if (unknown === undefined && kept.length > 0) return E.right(kept)
+  const message =
+    unknown === undefined
+      ? '--skip leaves no incident to run.'
+      : `--skip does not know '${unknown}'. The incidents are: ${names.join(', ')}`
+  return E.left({ code: 'InvalidArgument', message })
+}
 
-const rowOf = ({ scenario, incident }: IncidentFile, result: IncidentResult, report?: Report): IncidentRow => ({
+const rowOf = ({ scenario }: ScenarioFile, result: IncidentResult, report?: Report): IncidentRow => ({
   name: scenario.name,
   title: firstSentence(scenario.description ?? '').replace(/\.$/, ''),
-  source: incident.source.trim(),
+  source: scenario.incident?.source.trim() ?? '',
   ...result,
   ...(report !== undefined && { report }),
 })
 
-const deploymentText = (rows: ReadonlyArray<IncidentRow>, { configure, strict }: IncidentOptions): string => {
+const deploymentText = (rows: ReadonlyArray<IncidentRow>, { recipe, strict }: IncidentOptions): string => {
+  const { configure, reconfigure } = recipe.subject
   const hsms = rows.find(({ report }) => report !== undefined)?.report?.hsmsAtStart
-  const when = configure?.isRepeated === true ? 'before each start' : 'once'
+  const when = reconfigure === true ? 'before each start' : 'once'
   const client = configure === undefined ? "hsmlab's own client settings" : `a client that is configured ${when}`
   const lenient = strict === false ? ' Strict mode was off, so a program that survived may still fail on AWS.' : ''
   return `The deployment has ${hsms === undefined ? '' : `${countText(hsms, 'HSM')}, and `}${client}.${lenient}`
 }
 
 const runAll = async (
-  files: ReadonlyArray<IncidentFile>,
+  files: ReadonlyArray<ScenarioFile>,
   options: ScenarioOptions,
   io: RunIo,
   onIncident: OnIncident,
   signal: AbortSignal,
 ): AsyncResult<ReadonlyArray<IncidentRow>> => {
   const rows: IncidentRow[] = []
-  const run = async (file: IncidentFile): AsyncResult<IncidentRow> => {
+  const run = async (file: ScenarioFile): AsyncResult<IncidentRow> => {
     const result = signal.aborted ? undefined : await runOpened(file, options, io, signal)
     if (result !== undefined && E.isRight(result) && result.right.incident !== undefined)
       return E.right(rowOf(file, result.right.incident, result.right))
@@ -93,16 +110,17 @@ export const runIncidents = async (
   const { html = inFolder('html'), jsonReport: json = inFolder('json'), junit = inFolder('xml') } = options
   const writable = await prepareReports([html, json, junit])
   if (E.isLeft(writable)) return writable
-  const shipped = await openShippedScenarios()
+  const shipped = await incidentsWithout(options.skip)
   if (E.isLeft(shipped)) return shipped
   const rows = await withSetup(options, io, signal, (prepared) =>
-    runAll(incidentsAmong(shipped.right), prepared, io, onIncident, signal),
+    runAll(shipped.right, prepared, io, onIncident, signal),
   )
   if (E.isLeft(rows)) return rows
   const table = {
     command: commandsOn(io.environment, signal).masked(commandText(options.recipe.subject.command)),
     deployment: deploymentText(rows.right, options),
     incidents: rows.right,
+    skipped: [...new Set(options.skip)],
   }
   const texts = [
     [html, incidentsPage(table)],

@@ -1,11 +1,12 @@
 import { html, htmlPage, type Markup, NOTHING } from '@hsmlab/html-report'
-import type { IncidentOutcome } from '../evaluate/incident.ts'
-import { reportSections } from '../report/page.ts'
-import { countsText, detailLines, type IncidentRow, type IncidentTable, shortFix, TABLE_HEAD } from './table.ts'
+import { incidentLines } from '@hsmlab/scenario'
+import { reportSections } from '@hsmlab/scenario/engine'
+import { cellsOf, countsText, type IncidentRow, type IncidentTable, resultText, TABLE_HEAD } from './table.ts'
 
-const STYLE_OF: Readonly<Record<IncidentOutcome, string>> = {
+const STYLE_OF: Readonly<Record<ReturnType<typeof resultText>, string>> = {
   survived: 'held',
   failed: 'broken',
+  allowed: 'warned',
   'not hit': 'unchecked',
   'not run': 'warned',
 }
@@ -13,12 +14,15 @@ const STYLE_OF: Readonly<Record<IncidentOutcome, string>> = {
 const tableRow = (row: IncidentRow): Markup =>
   html`<tr>
     <td class="lead-cell"><a href="#${row.name}">${row.title}</a></td>
-    <td class="${STYLE_OF[row.outcome]} result">${row.outcome}</td>
-    <td>${shortFix(row)}</td>
+    <td class="${STYLE_OF[resultText(row)]} result">${resultText(row)}</td>
+    ${cellsOf(row)
+      .slice(2)
+      .map((text) => html`<td>${text}</td>`)}
   </tr>`
 
 const section = (row: IncidentRow): Markup => {
-  const { name, title, outcome, source, report } = row
+  const { name, title, source, report } = row
+  const outcome = resultText(row)
   const run =
     report === undefined
       ? NOTHING
@@ -28,7 +32,7 @@ const section = (row: IncidentRow): Markup => {
         </details>`
   return html`<h2 id="${name}">${title}: <span class="${STYLE_OF[outcome]}">${outcome}</span></h2>
     <section class="card">
-      ${detailLines(row).map((line) => html`<p class="reason">${line}</p>`)}
+      ${incidentLines(row).map((line) => html`<p class="reason">${line}</p>`)}
       <p class="faint">Source: ${source}</p>
       ${run}
     </section>`

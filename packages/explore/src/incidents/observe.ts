@@ -1,0 +1,127 @@
+import type { ResourceState } from '@hsmlab/audit'
+import { invariant } from '@hsmlab/event-sourcing'
+import {
+  type IncidentObserver,
+  type IncidentStage,
+  isOwnClient,
+  LONG_TIMEOUT_MILLIS,
+  OK,
+  TIMEOUT_MILLIS,
+} from '@hsmlab/scenario/engine'
+import { changesOf, hasChanged, type Stretch } from '../compare/changes.ts'
+import { limitsOf, START_CHECK_MILLIS, timeoutAfter } from '../trial/baseline.ts'
+import { catchLabFailure, type Lab, LabFailure } from '../trial/lab.ts'
+import type { Inspection, Observation, TimedResult } from './outcomes.ts'
+import { type RecoveryStage, testCommand, testServer } from './recovery-test.ts'
+import { type Gate, incidentResultOf } from './result.ts'
+import { withoutHsms } from './steady-state.ts'
+
+/** The instance of an incident. The methods reject with `LabFailure`. */
+export type IncidentLab = Pick<Lab, 'resources' | 'pause' | 'now'> & Pick<RecoveryStage, 'clusterErrors'>
+
+/** Two clean runs show which values differ by chance. */
+const CLEAN_RUNS = 2
+
+const notClean = (what: string, { code, why }: TimedResult['result']): LabFailure =>
+  new LabFailure({
+    code: 'ScenarioNotRun',
+    message: `Without any fault ${what} fails (${code})${why === undefined ? '.' : `: ${why}`}`,
+  })
+
+/** Collects what the evaluation of the search needs while the scenario engine runs an incident. */
+export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Gate): IncidentObserver => {
+  const { scenario, subject, now } = stage
+  const client = scenario.load?.find(isOwnClient)
+  const isServer = scenario.program !== undefined || client?.kind === 'http'
+  const [runs, inspections]: [TimedResult[], Inspection[]] = [[], []]
+  let phase: 'start' | 'load' | 'fault' = 'start'
+  let state: ResourceState | undefined
+  let clean: ReadonlyArray<Stretch> = []
+  let reading: Promise<unknown> = Promise.resolve()
+  let [cleanMillis, checkPassesAtStart] = [0, isServer]
+  let observation: Observation | undefined
+
+  const changesState = (): boolean => clean.length === 0 || hasChanged(changesOf(clean))
+  const readState = async (): Promise<void> => {
+    const end = withoutHsms(await lab.resources())
+    if (state !== undefined) clean = [...clean, { start: state, end }].slice(-CLEAN_RUNS)
+    state = end
+  }
+  const inspect = async (): Promise<void> => {
+    const [end, from] = [withoutHsms(await lab.resources()), now()]
+    inspections.push({ end, from, check: await stage.check(LONG_TIMEOUT_MILLIS), to: now() })
+  }
+  const runClean = async (): Promise<void> => {
+    const result = await stage.call()
+    // A scenario with its own clients may expect some failures.
+    if (result.code !== OK && subject !== undefined) throw notClean(isServer ? 'the request' : 'the program', result)
+  }
+
+  return {
+    beforeStart: async () => {
+      if (!isServer) checkPassesAtStart = (await stage.check(START_CHECK_MILLIS))?.code === OK
+    },
+    around: async (call) => {
+      const [from, begin] = [now(), lab.now()]
+      const result = await call()
+      if (phase !== 'fault') cleanMillis = Math.max(cleanMillis, lab.now() - begin)
+      if (phase !== 'start') runs.push({ from, to: now(), result, isAfterFault: phase === 'fault' })
+      if (phase !== 'load' || subject === undefined || !changesState()) return result
+      reading = reading.then(readState)
+      // `afterLoad` reports a failure.
+      await reading.catch(() => undefined)
+      return result
+    },
+    beforeLoad: () =>
+      catchLabFailure(async () => {
+        if (subject === undefined) await runClean()
+        const check = await stage.check(LONG_TIMEOUT_MILLIS)
+        if (check !== undefined && check.code !== OK) throw notClean('the check', check)
+        await readState()
+        for (let count = 0; count < CLEAN_RUNS && changesState(); count += 1) await runClean().then(readState)
+        phase = 'load'
+      }),
+    beforeFault: async () => {
+      phase = 'fault'
+      await reading.catch(() => undefined)
+    },
+    afterLoad: () =>
+      catchLabFailure(async () => {
+        await reading
+        phase = 'fault'
+        invariant(state !== undefined, 'the state is read before the load')
+        const recovery = Math.max(timeoutAfter(cleanMillis), subject?.timeout ?? 0)
+        const limits = {
+          ...limitsOf(isServer ? { request: client ?? {} } : {}, recovery),
+          timeout: client?.timeout ?? TIMEOUT_MILLIS,
+        }
+        const loadEndedAt = now()
+        let healedAt = Infinity
+        const heal = (): Promise<void> => {
+          healedAt = now()
+          return stage.heal()
+        }
+        const tested = { ...lab, ...stage, heal, inspect }
+        const hit = runs.findLast(({ isAfterFault }) => isAfterFault)?.result
+        const interruption = await (limits.server === undefined
+          ? testCommand(tested, hit)
+          : testServer(tested, limits.server))
+        observation = {
+          start: state,
+          clean,
+          isSerial: subject !== undefined,
+          runs,
+          inspections,
+          interruption,
+          loadEndedAt,
+          healedAt,
+          limits,
+          checkPassesAtStart,
+        }
+      }),
+    evaluate: (evidence) => {
+      invariant(observation !== undefined, 'an incident is evaluated after its test of recovery')
+      return incidentResultOf(observation, evidence, gate)
+    },
+  }
+}

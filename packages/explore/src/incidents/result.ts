@@ -1,0 +1,159 @@
+import { type Acceptance, withAccepted } from '@hsmlab/audit'
+import {
+  actionsOf,
+  failedCallText,
+  harmedCalls,
+  hasMissedItsCall,
+  hitCalls,
+  type HitEvidence,
+  hitsOf,
+  type IncidentEvaluation,
+  type IncidentFinding,
+  type IncidentResult,
+  type SeenCall,
+  SLACK_MILLIS,
+  withoutInjected,
+} from '@hsmlab/scenario/engine'
+import { escaped } from '../compare/resource-ids.ts'
+import type { Report } from '../report/report.ts'
+import { checksText, harmOf, rankText } from '../report/text.ts'
+import { adviceFor, fixOf, isLasting } from '../search/advice.ts'
+import { causeOfCall } from '../search/cluster-causes.ts'
+import { acceptableAs, identifySymptom, INCIDENT } from '../search/ids.ts'
+import { evaluate, possibleLossesOf } from '../trial/evaluate.ts'
+import { interruptionText, type Symptom } from '../trial/symptom.ts'
+import { hitsOr, verdictOf } from '../trial/verdict.ts'
+import { comparisonsOf, failuresOf, isDuring, type Observation } from './outcomes.ts'
+
+/** Decides which findings fail a command. */
+export type Gate = Readonly<{ failOn: Report['failOn']; acceptances: ReadonlyArray<Acceptance> }>
+
+/** The id tells the kinds of interruption apart, so that an accepted one hides no worse one. */
+const findingsOf = (
+  symptom: Symptom,
+  incident: string,
+  { failOn, acceptances }: Gate,
+): ReadonlyArray<IncidentFinding> => {
+  const { kind, rank, interruption } = symptom
+  const detail =
+    escaped(incident) + (interruption === undefined || interruption._tag === 'lost' ? '' : `:${interruption._tag}`)
+  return identifySymptom(symptom, INCIDENT, detail).map((identified) => {
+    const finding = { id: identified.id, rank, harm: rankText({ rank, symptom: kind }) }
+    if (withAccepted([acceptableAs(identified)], acceptances).accepted.length > 0)
+      return { ...finding, waiver: 'accepted' }
+    return rank > failOn ? { ...finding, waiver: 'below --fail-on' } : finding
+  })
+}
+
+/** The failed call that explains a symptom. The program has survived the errors before its first failure, and an outage has a cause that lasts. */
+const explainingCall = (
+  { interruption }: Symptom,
+  observation: Observation,
+  evidence: HitEvidence,
+): SeenCall | undefined => {
+  const harmed = evidence.calls.filter(({ struck }) => struck === true)
+  const failedAt = failuresOf(observation, evidence)[0]?.to ?? Infinity
+  const trigger = harmed.findLast(({ at }) => at <= failedAt)
+  if (interruption === undefined || interruption._tag === 'lost') return trigger
+  const isAfterwards = interruption._tag !== 'until-healed'
+  const lasting = harmed.findLast(
+    (call) => call.at > observation.healedAt === isAfterwards && isLasting(causeOfCall(call, false)),
+  )
+  // Only the first use of a lost session key names it. Later uses have an invalid handle.
+  const isHandle = lasting !== undefined && causeOfCall(lasting, false) === 'handles'
+  return (
+    (isHandle ? harmed.find((call) => causeOfCall(call, false) === 'session-key') : undefined) ?? lasting ?? trigger
+  )
+}
+
+const remedyOf = (
+  symptom: Symptom,
+  observation: Observation,
+  evidence: HitEvidence,
+): Pick<IncidentResult, 'cause' | 'fix'> => {
+  const { scenario, spans } = evidence
+  const call = explainingCall(symptom, observation, evidence)
+  const failedAt = failuresOf(observation, evidence)[0]?.to ?? Infinity
+  const wasHeld = spans.some(({ hasHeldCall, from }) => hasHeldCall === true && from <= failedAt + SLACK_MILLIS)
+  if (call === undefined && !wasHeld) return {}
+  const isNewProgram =
+    observation.limits.server === undefined || actionsOf(scenario).some((action) => action.do === 'restart')
+  const cause = call === undefined ? 'time-out' : causeOfCall(call, isNewProgram)
+  const { fix: own, fixIn = 'program' } = scenario.incident ?? {}
+  const isOwn =
+    own !== undefined && symptom.interruption !== undefined && cause !== 'address' && cause !== 'session-key'
+  const fix = isOwn ? { in: fixIn, text: own.trim().replaceAll(/\s+/g, ' ') } : fixOf(adviceFor(symptom, cause))
+  return { ...(call && { cause: withoutInjected(failedCallText(call)) }), ...(fix.text !== '' && { fix }) }
+}
+
+const sentenceOf = ({ text, reason }: Symptom): string =>
+  `${text.replace(/^./, (first) => first.toUpperCase())}${reason === undefined ? '' : `: ${reason.replace(/\.$/, '')}`}.`
+
+const failedResult = (
+  symptoms: readonly [Symptom, ...Symptom[]],
+  observation: Observation,
+  evidence: HitEvidence,
+  gate: Gate,
+): IncidentResult => {
+  const ownFindings = (symptom: Symptom) => findingsOf(symptom, evidence.scenario.name, gate)
+  const worst =
+    symptoms.find((symptom) => ownFindings(symptom).some(({ waiver }) => waiver === undefined)) ?? symptoms[0]
+  const remedy = remedyOf(worst, observation, evidence)
+  const unexplained =
+    (remedy.cause ?? remedy.fix) === undefined ? ["No failed call explains this, so read the program's output."] : []
+  return {
+    outcome: 'failed',
+    effect:
+      worst.interruption === undefined
+        ? harmOf({ rank: worst.rank, symptom: worst.kind })
+        : interruptionText(worst.interruption),
+    found: [...symptoms.map(sentenceOf), ...unexplained].join(' '),
+    findings: symptoms.flatMap(ownFindings),
+    ...remedy,
+  }
+}
+
+/** Evaluates an incident by the rules of the search. */
+export const incidentResultOf = (observation: Observation, recorded: HitEvidence, gate: Gate): IncidentEvaluation => {
+  const harmed = new Set(harmedCalls(recorded))
+  const calls = recorded.calls.map((call) => (harmed.has(call) ? { ...call, struck: true } : call))
+  const [service, ...ofData] = comparisonsOf(observation, { ...recorded, calls })
+  const last = ofData.at(-1) ?? service
+  const trialOf = ({ outcome }: typeof service) => ({ plan: [], first: outcome, second: undefined })
+  const symptomsOf = (each: typeof service): ReadonlyArray<Symptom> =>
+    [evaluate(trialOf(each), each.baseline) ?? []].flat()
+  const byHarm = (symptoms: ReadonlyArray<Symptom>) => symptoms.toSorted((a, b) => a.rank - b.rank)
+  const damage = byHarm(
+    ofData.flatMap(symptomsOf).filter(({ kind, lead }) => lead !== undefined || kind === 'check-fails'),
+  )
+  const [worst, ...others] = byHarm([...damage.slice(0, 1), ...symptomsOf(service)])
+
+  const evidence = {
+    ...recorded,
+    calls: calls.filter(
+      (call) => !observation.inspections.some((each) => each.check !== undefined && isDuring(each, call)),
+    ),
+  }
+  const during = {
+    ...evidence,
+    calls: evidence.calls.filter(({ at, struck }) => at <= observation.healedAt || struck === true),
+  }
+  const hits = hitsOf(during)
+  const reached = hitsOr(hitCalls(during), { reason: hits?.text ?? '', isGap: hasMissedItsCall(during) })
+  const verdict = verdictOf(worst, reached, last.outcome, observation.runs.length > 0)
+  const possibleLosses = possibleLossesOf(trialOf(last), last.baseline).map(({ text }) => text)
+  const possible = possibleLosses.length > 0 && { effect: 'possible data loss', possibleLosses }
+  switch (verdict._tag) {
+    case 'finding':
+      return {
+        hits,
+        incident: { ...possible, ...failedResult([verdict.symptom, ...others], observation, evidence, gate) },
+      }
+    case 'not-hit':
+      return { hits, incident: { outcome: 'not hit', found: verdict.reason, ...(verdict.isGap && { isMissed: true }) } }
+    case 'survived': {
+      const found = [hits?.text ?? [], possible === false ? checksText(verdict.checks) : []].flat().join(' ')
+      return { hits, incident: { outcome: 'survived', found, checks: verdict.checks, ...possible } }
+    }
+  }
+}
