@@ -19,7 +19,12 @@ const readKey = async () => {
 
 const createKey = async () => {
   const { CiphertextBlob } = await kms.generateDataKeyWithoutPlaintext({ KeyId: 'alias/app', KeySpec: 'AES_256' })
-  await s3.putObject({ ...place, Body: CiphertextBlob })
+  try {
+    await s3.putObject({ ...place, Body: CiphertextBlob, IfNoneMatch: '*' })
+  } catch (error) {
+    if (error.name !== 'PreconditionFailed') throw error
+    return readKey() // Another copy has stored its key first.
+  }
   return CiphertextBlob
 }
 
