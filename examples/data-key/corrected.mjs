@@ -1,4 +1,5 @@
 // Loads the application's data key, which is stored in S3 and encrypted by KMS. The first run creates the key.
+import { setTimeout as sleep } from 'node:timers/promises'
 import { KMS } from '@aws-sdk/client-kms'
 import { S3 } from '@aws-sdk/client-s3'
 
@@ -6,6 +7,21 @@ const requestHandler = { requestTimeout: 5000, throwOnRequestTimeout: true }
 const kms = new KMS({ requestHandler })
 const s3 = new S3({ requestHandler })
 const place = { Bucket: 'app', Key: 'data-key' }
+
+const ATTEMPTS = 5
+// A key store reports trouble in its HSMs with these errors. The SDK does not retry the first, and may give up too soon on the second.
+const TRANSIENT = ['KMSInvalidStateException', 'ThrottlingException']
+
+const retry = async (call) => {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await call()
+    } catch (error) {
+      if (attempt === ATTEMPTS || !TRANSIENT.includes(error.name)) throw error
+      await sleep(50 * 2 ** attempt)
+    }
+  }
+}
 
 const readKey = async () => {
   try {
@@ -18,7 +34,9 @@ const readKey = async () => {
 }
 
 const createKey = async () => {
-  const { CiphertextBlob } = await kms.generateDataKeyWithoutPlaintext({ KeyId: 'alias/app', KeySpec: 'AES_256' })
+  const { CiphertextBlob } = await retry(() =>
+    kms.generateDataKeyWithoutPlaintext({ KeyId: 'alias/app', KeySpec: 'AES_256' }),
+  )
   try {
     await s3.putObject({ ...place, Body: CiphertextBlob, IfNoneMatch: '*' })
   } catch (error) {
@@ -28,5 +46,6 @@ const createKey = async () => {
   return CiphertextBlob
 }
 
-const { Plaintext } = await kms.decrypt({ CiphertextBlob: (await readKey()) ?? (await createKey()) })
+const stored = (await readKey()) ?? (await createKey())
+const { Plaintext } = await retry(() => kms.decrypt({ CiphertextBlob: stored }))
 console.log(`Loaded a data key of ${Plaintext.length} bytes`)

@@ -1,19 +1,11 @@
-import { readdir, readFile, writeFile } from 'node:fs/promises'
+import { readdir, writeFile } from 'node:fs/promises'
 import test from 'ava'
-import type { Report } from '@hsmlab/scenario'
 import { read } from '../support/repository.ts'
 import { requireTool } from '../support/tools.ts'
-import { homeWith, runIncidents, withoutCounts } from './incidents.ts'
-import type { PrivateHome } from './private-home.ts'
+import { homeWith, incidentOf, runIncidents, withoutCounts } from './incidents.ts'
 
 const SERVER = ['--request', 'http://127.0.0.1:$PORT/', '--']
 const CONFIGURE = ['--configure', 'configure-pkcs11 --cluster-id $HSMLAB_CLUSTER_ID']
-
-const incidentOf = async (home: PrivateHome, name: string, ...args: ReadonlyArray<string>) => {
-  const { text } = await home.hsmlab('chaos', 'run', name, '--json-report', 'one.json', ...args)
-  const { incident } = JSON.parse(await readFile(home.file('one.json'), 'utf8')) as Report
-  return { ...incident, text }
-}
 
 test.serial('a careless server fails each incident that reaches it, and a careful one survives them', async (t) => {
   const python = requireTool(t, 'python3')
@@ -133,4 +125,23 @@ test.serial('incidents are refused with the cause if they cannot say anything ab
     t.is(status, 2, text)
     t.regex(text, cause)
   }
+})
+
+test.serial('the careful server passes the outage of a zone with two HSMs, unless the check fails', async (t) => {
+  if (requireTool(t, 'python3') === undefined) return
+  const run = async (check: string) =>
+    (await homeWith(t, 'signers')).hsmlab(
+      'chaos',
+      'run',
+      'az-outage',
+      '--hsms',
+      '2',
+      '--scenario',
+      'server.yaml',
+      '--check',
+      check,
+    )
+  const [passed, failed] = await Promise.all([run('true'), run('echo wrong signature; false')])
+  t.deepEqual([passed.status, failed.status], [0, 1], passed.text)
+  t.regex(failed.text, /Unexpected result at .*: check: exit 1: wrong signature/)
 })

@@ -2,6 +2,7 @@ import { cp, readFile } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { RanIncidents } from '@hsmlab/explore'
+import type { Report } from '@hsmlab/scenario'
 import { root } from '../support/repository.ts'
 import { type PrivateHome, privateHome } from './private-home.ts'
 
@@ -29,4 +30,11 @@ export const runIncidents = async (home: PrivateHome, ...args: ReadonlyArray<str
     page: await read('html'),
     junit: await read('xml'),
   }
+}
+
+/** Runs one incident. */
+export const incidentOf = async (home: PrivateHome, name: string, ...args: ReadonlyArray<string>) => {
+  const { text } = await home.hsmlab('chaos', 'run', name, '--json-report', 'one.json', ...args)
+  const { incident } = JSON.parse(await readFile(home.file('one.json'), 'utf8')) as Report
+  return { ...incident, text }
 }

@@ -20,7 +20,7 @@ const withPool =
   ({ sign }) => {
     const works = Array.from({ length: size }, () => true)
     let turn = 0
-    return () => (works[(turn += 1) % size] &&= sign()) === true
+    return () => Boolean((works[(turn += 1) % size] &&= sign()))
   }
 
 const replacesKey: Program =

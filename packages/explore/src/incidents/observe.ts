@@ -21,6 +21,8 @@ export type IncidentLab = Pick<Lab, 'resources' | 'pause' | 'now'> & Pick<Recove
 
 /** Two clean runs show which values differ by chance. */
 const CLEAN_RUNS = 2
+/** A worker that has not served yet would meet the incident as a new program. nginx turns to its next worker after 16 requests. */
+const WARM_UP = { requests: 40, millisMax: 10_000 }
 
 const notClean = (what: string, { code, why }: TimedResult['result']): LabFailure =>
   new LabFailure({
@@ -56,6 +58,10 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
     // A scenario with its own clients may expect some failures.
     if (result.code !== OK && subject !== undefined) throw notClean(isServer ? 'the request' : 'the program', result)
   }
+  const warmUp = async (): Promise<void> => {
+    const end = lab.now() + WARM_UP.millisMax
+    for (let sent = 0; sent < WARM_UP.requests && lab.now() < end; sent += 1) await runClean()
+  }
 
   return {
     beforeStart: async () => {
@@ -75,6 +81,7 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
     beforeLoad: () =>
       catchLabFailure(async () => {
         if (subject === undefined) await runClean()
+        else if (isServer) await warmUp()
         const check = await stage.check(LONG_TIMEOUT_MILLIS)
         if (check !== undefined && check.code !== OK) throw notClean('the check', check)
         await readState()

@@ -53,7 +53,7 @@ const explainingCall = (
 ): SeenCall | undefined => {
   const harmed = evidence.calls.filter(({ struck }) => struck === true)
   const failedAt = failuresOf(observation, evidence)[0]?.to ?? Infinity
-  const trigger = harmed.findLast(({ at }) => at <= failedAt)
+  const trigger = harmed.findLast(({ at }) => at <= failedAt + SLACK_MILLIS)
   if (interruption === undefined || interruption._tag === 'lost') return trigger
   const isAfterwards = interruption._tag !== 'until-healed'
   const lasting = harmed.findLast(

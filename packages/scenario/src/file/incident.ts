@@ -1,4 +1,3 @@
-import type * as t from 'io-ts'
 import { object, text, word } from './codecs.ts'
 
 /** Where a fix belongs. */
@@ -22,4 +21,3 @@ export const incident = object(
     needs: word('need', ['server', 'configure']),
   },
 )
-export type Incident = t.TypeOf<typeof incident>

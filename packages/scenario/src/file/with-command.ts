@@ -1,10 +1,12 @@
 import type { Assertion } from './assertions.ts'
 import type { Subject } from './explore-step.ts'
+import { placesIn } from './places.ts'
 import type { LoadClient, Scenario } from './scenario.ts'
 import { actionsOf, needsRows } from './uses.ts'
 
 /** Requests per second to a server. A request that is a command starts again as soon as it exits. */
 const REQUEST_RATE = 20
+const HSMS_FOR_OUTAGE = 3
 
 type Rate = Extract<Assertion, Readonly<{ _tag: 'successRate' }>>
 
@@ -53,5 +55,28 @@ export const withCommand = (scenario: Scenario, subject: Subject): Scenario => {
     ...(request !== undefined && { program: { command, ...(ready !== undefined && { ready }) } }),
     load: [client, ...kept],
     assertions: [...ratesOf(assertions, client.name), ...assertions.filter(({ _tag }) => !OF_CALLS.has(_tag))],
+  }
+}
+
+/**
+ * Removes what a shipped scenario expects only of its built-in clients and its own cluster: the errors of an incident's clients, and a key
+ * that is created during an outage just to be found afterwards. That needs three HSMs.
+ */
+export const forOwnDeployment = (scenario: Scenario, hsms = HSMS_FOR_OUTAGE): Scenario => {
+  const { incident, timeline = [], assertions = [] } = scenario
+  if (incident !== undefined) return { ...scenario, assertions: [] }
+  const [only, more] = actionsOf(scenario)
+  const isNamedByFault = timeline.some(
+    (step) =>
+      step._tag === 'fault' &&
+      Object.values(step.fault)
+        .flatMap(placesIn)
+        .some(({ _tag }) => _tag === 'creator'),
+  )
+  if (hsms >= HSMS_FOR_OUTAGE || only?.do !== 'create-key' || more !== undefined || isNamedByFault) return scenario
+  return {
+    ...scenario,
+    timeline: timeline.filter(({ _tag }) => _tag !== 'action'),
+    assertions: assertions.filter(({ _tag }) => _tag !== 'key'),
   }
 }

@@ -1,6 +1,7 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult, Problem, InstanceStatus } from '@hsmlab/protocol/local'
-import { LONG_TIMEOUT_MILLIS } from '../command/user-commands.ts'
+import type { Commands } from '../command/commands.ts'
+import { LONG_TIMEOUT_MILLIS, runConfigure } from '../command/user-commands.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { needsFresh, wantsStrict } from '../file/uses.ts'
 import { OK } from '../load/samples.ts'
@@ -69,7 +70,7 @@ export const prepareInstance = async (
   return E.isRight(set) && setup?.availabilityCheck === 'off' ? instance.setKeyAvailabilityCheck(false) : set
 }
 
-/** Creates the keys and users of `setup`, and runs its command. */
+/** Creates the keys and users of `setup`. */
 export const makeKeysAndUsers = async ({ setup }: Scenario, actor: Actions): AsyncResult<unknown> => {
   for (const { name, type = 'ec' } of setup?.keys ?? []) {
     const created = await actor.run({ do: 'create-key', key: name, type })
@@ -79,9 +80,19 @@ export const makeKeysAndUsers = async ({ setup }: Scenario, actor: Actions): Asy
     const created = await actor.run({ do: 'create-user', user: name, role })
     if (created !== OK) return notRun(`the user ${name} cannot be created: ${created}`)
   }
-  const done =
-    setup?.command === undefined
-      ? OK
-      : await actor.run({ do: 'run', command: setup.command, timeout: LONG_TIMEOUT_MILLIS })
-  return done === OK ? E.right(undefined) : notRun(`the command of the setup failed: ${done}`)
+  return E.right(undefined)
+}
+
+/** Runs all of `setup`. The configuration comes first, unless there is a command, which may install the client. */
+export const runSetup = async (scenario: Scenario, actor: Actions, commands: Commands): AsyncResult<unknown> => {
+  const { command, configure } = scenario.setup ?? {}
+  const configureClient = async (): AsyncResult<unknown> => {
+    const { why } = await runConfigure(commands, configure)
+    return why === undefined ? E.right(undefined) : notRun(why)
+  }
+  const configured = command === undefined ? await configureClient() : E.right(undefined)
+  const created = E.isLeft(configured) ? configured : await makeKeysAndUsers(scenario, actor)
+  if (E.isLeft(created) || command === undefined) return created
+  const done = await actor.run({ do: 'run', command, timeout: LONG_TIMEOUT_MILLIS })
+  return done === OK ? configureClient() : notRun(`the command of the setup failed: ${done}`)
 }

@@ -8,7 +8,7 @@ import { type Command, commandText } from '../file/own-programs.ts'
 import type { Recipe } from '../file/recipe.ts'
 import type { Scenario } from '../file/scenario.ts'
 import { needsFresh, runsCommands, testsOwnProgram } from '../file/uses.ts'
-import { withCommand } from '../file/with-command.ts'
+import { forOwnDeployment, withCommand } from '../file/with-command.ts'
 import type { RunEvent } from '../ports/events.ts'
 import type { RunningInstance } from '../ports/instance.ts'
 import type { Report } from '../report/report.ts'
@@ -120,8 +120,7 @@ const onInstance = async (
 const withCommandLineOptions = ({ scenario: opened, file }: ScenarioFile, options: ScenarioOptions): Scenario => {
   const { recipe, hsms, strict, upArguments } = options
   const { configure, reconfigure, check } = recipe?.subject ?? options
-  // The assertions of a shipped incident describe its built-in clients, which do not retry.
-  const base = opened.incident !== undefined && isShipped(file) ? { ...opened, assertions: [] } : opened
+  const base = isShipped(file) ? forOwnDeployment(opened, hsms ?? recipe?.setup.hsms) : opened
   const scenario = recipe === undefined ? opened : withCommand(base, recipe.subject)
   const setup = {
     ...scenario.setup,

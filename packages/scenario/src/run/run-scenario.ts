@@ -4,7 +4,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { AsyncResult, Problem, Recording } from '@hsmlab/protocol/local'
 import { commands as commandsOf } from '../command/commands.ts'
 import { secretsIn } from '../command/output.ts'
-import { LONG_TIMEOUT_MILLIS, runConfigure, setClusterVariables } from '../command/user-commands.ts'
+import { LONG_TIMEOUT_MILLIS, setClusterVariables } from '../command/user-commands.ts'
 import type { Evidence } from '../evaluate/evidence.ts'
 import { countsHits } from '../evaluate/hits.ts'
 import type { Subject } from '../file/explore-step.ts'
@@ -25,7 +25,7 @@ import { untilAgreed } from './agreement.ts'
 import { alarmWatch } from './alarm-watch.ts'
 import { clusterPlaces } from './cluster-places.ts'
 import { holdCall } from './hold-call.ts'
-import { makeKeysAndUsers, notRun, prepareInstance, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
+import { notRun, prepareInstance, runSetup, statusOf, STEADY_MILLIS_MAX } from './prepare.ts'
 import type { IncidentObserver, IncidentStage } from './search-port.ts'
 import { type Stage, stageOf } from './stage.ts'
 import { type Load, startLoad } from './start-load.ts'
@@ -186,10 +186,8 @@ export const runScenario = async (
     return outcome
   }
   phase('setup')
-  const created = await makeKeysAndUsers(scenario, actor)
+  const created = await runSetup(scenario, actor, commands)
   if (E.isLeft(created)) return stopAll(created)
-  const { why: unconfigured } = await runConfigure(commands, setup?.configure)
-  if (unconfigured !== undefined) return stopAll(notRun(unconfigured))
   const record = recorder()
   const parts = { load: () => load, timeline: (): Timeline => line, events: () => events, recorder: record }
   const stage = stageOf({

@@ -93,7 +93,15 @@ test('P7 is broken by a crash, an unanswered call or CKR_GENERAL_ERROR', (t) => 
 
 test('P7 accepts CKR_GENERAL_ERROR for a start that was refused with a reason', (t) => {
   const samples = [{ client: 0, at: 0, millis: 1, code: 'CKR_GENERAL_ERROR' }]
-  const start = { name: 'C_Initialize', nth: 1, at: 0, millis: 1, result: 'CKR_GENERAL_ERROR' }
+  const start = {
+    api: 'pkcs11' as const,
+    atMicros: 0,
+    name: 'C_Initialize',
+    nth: 1,
+    at: 0,
+    millis: 1,
+    result: 'CKR_GENERAL_ERROR',
+  }
   t.is(verdict('P7', { samples, calls: [start] }), 'broken')
   t.is(verdict('P7', { samples, calls: [{ ...start, reason: 'No HSM of the cluster can be reached.' }] }), 'held')
 })

@@ -116,7 +116,17 @@ test('a failure is never shown before the fault that began during its call', (t)
   const report = reported({
     endedAt: 4000,
     samples: [{ client: 0, at: 1840, millis: 2400, code: 'CKR_DEVICE_ERROR' }],
-    calls: [{ name: 'C_Sign', nth: 1, at: 1900, millis: 2300, result: 'CKR_DEVICE_ERROR' }],
+    calls: [
+      {
+        api: 'pkcs11' as const,
+        atMicros: 0,
+        name: 'C_Sign',
+        nth: 1,
+        at: 1900,
+        millis: 2300,
+        result: 'CKR_DEVICE_ERROR',
+      },
+    ],
     spans: [injected({ fault: 'kill-az', zone: 'us-east-1a' as never }, ['us-east-1a'], 3700, 5000)],
     events: [
       { at: 3700, kind: 'fault', text: 'kill-az us-east-1a' },
@@ -165,7 +175,15 @@ test("the verdict on a user's program says whether a fault hit a call, and omits
   t.regex(junitXml([{ file: '', report: missed }]), /<skipped message="No call/)
   t.regex(junitXml([{ file: '', report: missed }], true), /<error message="No call/)
   t.notRegex(reportText(missed) + reportPage(missed), /\bP[1-8]\b/)
-  const call = { name: 'C_Sign', nth: 1, at: 900, millis: 600, result: 'CKR_DEVICE_ERROR' }
+  const call = {
+    api: 'pkcs11' as const,
+    atMicros: 0,
+    name: 'C_Sign',
+    nth: 1,
+    at: 900,
+    millis: 600,
+    result: 'CKR_DEVICE_ERROR',
+  }
   const spans = (OF_COMMAND.spans ?? []).map((span) => ({ ...span, hasHeldCall: true }))
   t.like(reported({ ...OF_COMMAND, spans, calls: [call] }), { warning: undefined, hits: { calls: 1 } })
   t.regex(reportText(reported({ ...OF_COMMAND, pidAfter: 8 })), /P7 BROKEN/)
