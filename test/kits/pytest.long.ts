@@ -92,7 +92,7 @@ test.serial(
       text,
       /^1\. When s3:GetObject #\d .* in test_key\.py::test_key_is_kept, the test fails \(exit 1\), and S3 object vault\/key is created and then replaced\./m,
     )
-    t.regex(text, /no findings, because.*\n {3}test_key\.py::test_upload fails when s3:GetObject #1/)
+    t.regex(text, /not findings, because.*\n {3}test_key\.py::test_upload fails when s3:GetObject #1/)
     t.regex(text, /^1 finding\./m)
     await rm(project.file('ran'))
     const repeated = await hsmlab('run', 'hsmlab-reports/explore-loses-data-s3-object.yaml')

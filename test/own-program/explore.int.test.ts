@@ -68,7 +68,7 @@ test('explore takes the program from a scenario, gives it an input, and passes w
 test('a search that cannot run exits with code 2 and prints the cause', async (t) => {
   const home = await privateHome(t)
   const cases = [
-    [['--setup', 'echo no key; exit 4', '--', 'true'], /--setup failed \(exit 4\)\.\n {2}no key/],
+    [['--setup', 'echo no key; exit 4', '--', 'true'], /setup command failed \(exit 4\)\.\n {2}no key/],
     [['--check', 'false', '--', 'true'], /Without any fault the check fails \(exit 1\)/],
     [['--junit', '.', '--', 'true'], /--junit: cannot write \./],
     [['--', 'true'], /made no PKCS#11 call and no AWS call/],

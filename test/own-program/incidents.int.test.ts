@@ -1,4 +1,4 @@
-import { readdir, writeFile } from 'node:fs/promises'
+import { readdir, readFile, writeFile } from 'node:fs/promises'
 import test from 'ava'
 import { read } from '../support/repository.ts'
 import { requireTool } from '../support/tools.ts'
@@ -79,6 +79,23 @@ test.serial(
     t.regex(text, /hsm-restarts: FAILED[^]*the program exits 0/i)
   },
 )
+
+test.serial('an incident with several faults does not wait for a call of a command that is not running', async (t) => {
+  const python = requireTool(t, 'python3')
+  if (python === undefined) return
+  const home = await homeWith(t, 'signers')
+  const { outcome, text } = await incidentOf(
+    home,
+    'stale-addresses',
+    ...CONFIGURE,
+    '--reconfigure',
+    '--',
+    python,
+    'corrected.py',
+  )
+  t.is(outcome, 'survived', text)
+  t.notRegex(await readFile(home.file('one.json'), 'utf8'), /hasHeldCall/)
+})
 
 test.serial('a command that uses a new key at once fails, unless it retries', async (t) => {
   const python = requireTool(t, 'python3')

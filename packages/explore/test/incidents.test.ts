@@ -50,6 +50,7 @@ const withStatus =
   (program: Program): Program =>
   (cluster) => {
     const handle = program(cluster)
+    cluster.objects.set('/started', `at ${cluster.now()}.`)
     return () => {
       cluster.objects.set('status', `at ${cluster.now()}`)
       return handle()
@@ -85,8 +86,8 @@ const CASES: Readonly<Record<string, readonly [Program, IncidentOptions, string?
     'no-recovery/incident/model:until-restart',
     'Connect again',
   ],
-  'a server with one broken session of eight': [
-    withPool(8),
+  'a server with one broken session of fifty': [
+    withPool(50),
     {},
     'down until restarted',
     'no-recovery/incident/model:until-restart',
@@ -130,6 +131,18 @@ for (const [title, [program, options, effect, id, fix]] of Object.entries(CASES)
     }
   })
 }
+
+test('a job that keeps its newest backups survives, in whichever run it removes the first one', async (t) => {
+  for (let kept = 1; kept <= 7; kept += 1) {
+    let runs = 0
+    const job: Program = (cluster) => () => {
+      cluster.objects.set(`backup-${(runs += 1)}`, `of run ${runs}`)
+      cluster.objects.delete(`backup-${runs - kept}`)
+      return careful(cluster)()
+    }
+    t.like(await incidentOfModel(job, COMMAND), { outcome: 'survived', effect: undefined }, `${kept}`)
+  }
+})
 
 test('each client gets advice that fits it, and an incident can have its own', async (t) => {
   const fixOf = async (options: IncidentOptions) => (await incidentOfModel(withoutRetry, options)).fix?.text ?? ''

@@ -143,6 +143,51 @@ export const secretStore =
     },
   })
 
+export const ARCHIVE_BUGS = {
+  'removes its only backup before it uploads the next': [1, 'loses-data/s3-object/backup-0'],
+  'removes a file whose upload has failed': [1, 'loses-data/file//spool'],
+  'takes a failed test for a missing index': [1, 'loses-data/s3-object/index'],
+  'uploads an empty report': [2, 'work-missing/s3-object/'],
+} as const
+
+/** Uploads a file, replaces a dated backup, and extends an index. It counts its failures in a file. */
+export const archiver = (style: Style, bug?: keyof typeof ARCHIVE_BUGS): Model => ({
+  objects: { 'backup-0': 'yesterday', '/spool': 'an invoice', index: '[first]', '/failures': '{ count: 0 }' },
+  command: async (world) => {
+    const { objects } = world
+    const { call, get, put, remove } = clientOf(world, style)
+    const orElse = <A>(own: typeof bug, fallback: A, result: Promise<A>) =>
+      bug === own ? result.catch(() => fallback) : result
+    const work = async () => {
+      const spooled = objects.get('/spool')
+      if (spooled !== undefined)
+        await orElse('removes a file whose upload has failed', undefined, put('invoice', spooled))
+      objects.delete('/spool')
+      if (bug === 'removes its only backup before it uploads the next') await remove('backup-0')
+      await put(`backup-${world.fresh()}`, 'today')
+      await remove('backup-0')
+      const exists = await orElse(
+        'takes a failed test for a missing index',
+        false,
+        call('s3:HeadObject index', () => true),
+      )
+      await put('index', `[${world.fresh()}, ${exists ? await get('index') : ''}]`)
+      await put(
+        `report-${world.fresh()}`,
+        await orElse(
+          'uploads an empty report',
+          '',
+          call('kms:Sign', () => 'signed'),
+        ),
+      )
+    }
+    return work().catch(() => {
+      objects.set('/failures', '{ count: 1 }')
+      return 'exit 1'
+    })
+  },
+})
+
 export const SUITE_BUGS = {
   'takes a failed read for a missing key': [1, 'loses-data/s3-object/key@keeps%20its%20key'],
   'removes the old key before it stores the new one': [1, 'loses-data/s3-object/key@rotates'],

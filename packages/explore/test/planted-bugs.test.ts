@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto'
 import test from 'ava'
 import { reportText } from '../src/report/text.ts'
 import {
+  ARCHIVE_BUGS,
+  archiver,
   clientOf,
   firstStart,
   rotation,
@@ -39,7 +41,7 @@ const withStatus = ({ command, server: serve, ...model }: Model): Model => {
     )
   return {
     ...model,
-    objects: { ...model.objects, status: 'at 0' },
+    objects: { ...model.objects, ...(serve && { status: 'at 0' }) },
     ...(command && { command: (world) => note(world).then(() => command(world)) }),
     ...(serve && { server: (world) => serve(world).then((handle) => () => handle().then(() => note(world))) }),
   }
@@ -99,6 +101,7 @@ plant('rotation', ROTATION_BUGS, rotation)
 plant('worker', WORKER_BUGS, worker)
 plant('store in an object', STORE_BUGS, secretStore('store'), ['race'])
 plant('store in a file', STORE_BUGS, secretStore('/store'))
+plant('nightly archiver', ARCHIVE_BUGS, archiver, ['race'])
 plant('suite', SUITE_BUGS, suite)
 const WITHOUT_NAMES = Object.entries(SUITE_BUGS).map(([bug, [rank, id]]) => [bug, [rank, id.replace(/@.*/, '')]])
 plant('suite without names', Object.fromEntries(WITHOUT_NAMES) as typeof SUITE_BUGS, (style, bug) =>
@@ -209,6 +212,19 @@ test('two copies that each upload a result are a possible loss, which the check 
     only('race'),
   )
   t.like(refuted.findings, [{ rank: 1, id: 'loses-data/s3-object/part:race' }])
+})
+
+test('a race loses a key file that has no lock, and an entry that is added without a condition', async (t) => {
+  const command: Model['command'] = async (world) => {
+    const { call, get, put, decrypt } = clientOf(world, STYLE)
+    const stored = world.objects.get('/key')
+    if (stored === undefined)
+      world.objects.set('/key', await call('kms:GenerateDataKey', () => sealed('key', world.fresh())))
+    else await decrypt(stored)
+    await put('index', `[${sealed('entry', world.fresh())}, ${await get('index')}]`)
+  }
+  const { findings } = await exploreModel({ objects: { index: '[]' }, command }, only('race'))
+  t.deepEqual(findings.map(({ id }) => id).toSorted(), ['loses-data/file//key:race', 'loses-data/s3-object/index:race'])
 })
 
 test('a failure is said to be without damage only after a check has passed', async (t) => {

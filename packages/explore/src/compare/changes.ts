@@ -25,6 +25,9 @@ export const nameKey = ({ kind, name }: Readonly<{ kind: string; name: string }>
 /** Equal only for the same resource. */
 export const identityKey = (resource: Resource): string => `${nameKey(resource)}\n${resource.identity}`
 
+/** Equal for names that differ only in a number, a date or a random id. */
+export const patternOf = (resource: Resource): string => nameKey(resource).replaceAll(/[\da-f-]*\d[\da-f-]*/gi, 'N')
+
 export const hasContent = ({ kind }: Pick<Resource, 'kind'>): boolean => kind === 'S3 object' || kind === 'file'
 
 export const groupedBy = <A>(all: ReadonlyArray<A>, key: (each: A) => string): Map<string, A[]> => {

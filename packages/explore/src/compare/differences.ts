@@ -1,5 +1,5 @@
 import type { Resource } from '@hsmlab/audit'
-import { type Changes, groupedBy, identityKey, nameKey } from './changes.ts'
+import { type Changes, groupedBy, identityKey, nameKey, patternOf } from './changes.ts'
 
 /**
  * Compares the changes of a run with those of several clean runs. Whatever differs between the clean runs, such as a random name or a
@@ -22,7 +22,7 @@ export type Difference = Readonly<{
 export type Clean = ReadonlyArray<Changes>
 
 /** DER signatures vary by a few bytes, so two clean runs may agree on a size by chance. */
-const SIZE_TOLERANCE = 8
+export const SIZE_TOLERANCE = 8
 /** These fields are compared, but their values would only confuse a message. */
 const OPAQUE_FIELDS = ['content', 'policy']
 
@@ -41,7 +41,7 @@ const ofKind = (resources: ReadonlyArray<Resource>, kind: Resource['kind']): Rea
   resources.filter((each) => each.kind === kind)
 
 /** By how many resources of each kind a run grew the state. */
-export const growthOf = ({ created, removed }: Changes): ((kind: Resource['kind']) => number) => {
+const growthOf = ({ created, removed }: Changes): ((kind: Resource['kind']) => number) => {
   const [more, fewer] = [groupedBy(created, ({ kind }) => kind), groupedBy(removed, ({ kind }) => kind)]
   return (kind) => (more.get(kind)?.length ?? 0) - (fewer.get(kind)?.length ?? 0)
 }
@@ -88,10 +88,18 @@ const changedOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
     return unchanged.length > 0 ? unchanged : fieldDifferences(actual, expected)
   })
   const cleanCreated = clean.map((each) => groupedBy([...each.created, ...each.rewritten], nameKey))
+  const cleanSeries = clean.map((each) => groupedBy(each.created, patternOf))
   const created = [...createdByName(run)].flatMap(([key, [actual, second]]) => {
     const expected = cleanCreated.map((byName) => byName.get(key) ?? [])
     const isUnique = second === undefined && expected.every(({ length }) => length === 1)
-    return actual !== undefined && isUnique ? fieldDifferences(actual, expected.flat()) : []
+    if (actual === undefined) return []
+    if (isUnique) return fieldDifferences(actual, expected.flat())
+    // Resources with a date or a random id in their name differ in much else, but not in being empty.
+    const isFilled = (alike: ReadonlyArray<Resource> | undefined): boolean =>
+      alike?.every(({ fields }) => fields['size'] !== 0) === true
+    return !isFilled([actual]) && cleanSeries.every((series) => isFilled(series.get(patternOf(actual))))
+      ? difference('changed', actual, 'is empty')
+      : []
   })
   return [...kept, ...created]
 }
@@ -112,7 +120,8 @@ const missingOf = (run: Changes, clean: Clean): ReadonlyArray<Difference> => {
         change: 'missing',
         kind,
         name: '',
-        text: `the number of new ${kind} resources is ${found} instead of ${wanted}`,
+        text:
+          wanted - found === 1 ? `a new ${kind} is missing` : `${wanted - found} new resources are missing (${kind})`,
       },
     ]
   })

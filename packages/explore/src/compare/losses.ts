@@ -14,9 +14,9 @@
 
 import type { Resource } from '@hsmlab/audit'
 import type { ProgramCall } from '@hsmlab/protocol/local'
-import { type Changes, countsBy, groupedBy, hasContent, identityKey, nameKey } from './changes.ts'
-import { type Clean, createdByName, difference, type Difference, growthOf } from './differences.ts'
-import { isDecryptedBy, isDownload, type Reads, readsOf } from './reads.ts'
+import { type Changes, changesOf, countsBy, groupedBy, hasContent, identityKey, nameKey, patternOf } from './changes.ts'
+import { type Clean, createdByName, difference, type Difference, SIZE_TOLERANCE } from './differences.ts'
+import { decryptedIn, isDownload, type Reads, readsInStretch, readsOf } from './reads.ts'
 
 export type RecordedRun = Readonly<{ changes: Changes; calls: ReadonlyArray<ProgramCall> }>
 
@@ -28,6 +28,8 @@ export type Reference = Readonly<{
   rerun: RecordedRun | undefined
   /** Whether the run had as much to do as the clean runs. */
   hasFixedWork: boolean
+  /** The clean runs came before the run, and did not start from its state. */
+  isSteadyState?: boolean
 }>
 
 type Losses = ReadonlyArray<Difference>
@@ -42,7 +44,8 @@ const loss = (
   const texts = {
     kept: fate,
     'not-read': `${fate}, although the program could not read it`,
-    'no-successor': successor === undefined ? `${fate}, and has no successor` : 'is overwritten with an empty one',
+    'no-successor':
+      successor === undefined ? `${fate}, and nothing has replaced it` : 'is overwritten with an empty one',
   }
   const change = successor === undefined || reason === 'no-successor' ? 'lost' : 'replaced'
   return { ...difference(change, resource, texts[reason]), reason }
@@ -72,14 +75,31 @@ const writtenAgainBy = ({ rerun }: Reference): ReadonlySet<string> => {
   return namesOf([...removed, ...overwritten, ...rewritten])
 }
 
-/** Equal for names that differ only in a number, a date or a random id. */
-const patternOf = (resource: Resource): string => nameKey(resource).replaceAll(/[\da-f-]*\d[\da-f-]*/gi, 'N')
+type Reason = Readonly<{ reason: NonNullable<Difference['reason']>; isPossible: boolean }>
 
-/** Whether the clean runs show that a destroyed resource of the starting state was still needed. */
-const valueIn = (
-  run: Changes,
-  { clean, calls, hasFixedWork }: Reference,
-): ((resource: Resource, reason: Difference['reason']) => boolean) => {
+const growthBy = ({ created, removed }: Changes, key: (each: Resource) => string): ((resource: Resource) => number) => {
+  const [more, fewer] = [countsBy(created, key), countsBy(removed, key)]
+  return (resource) => more(key(resource)) - fewer(key(resource))
+}
+
+/** Whether a clean run downloads or decrypts a resource. */
+const readBy = ({ calls }: Reference): ((resource: Resource) => boolean) => {
+  const downloads = new Set(calls.filter(isDownload).map(({ object }) => object))
+  return (resource) => downloads.has(resource.name) || decryptedIn(calls, resource).length > 0
+}
+
+/** Whether a resource is known to have a value: a clean run reads it, or it holds a KMS ciphertext. */
+const neededIn = (run: Changes, reference: Reference): ((resource: Resource) => boolean) => {
+  const [sealed, isRead] = [
+    new Set(run.stretches.flatMap(({ start }) => start.encrypted.map(nameKey))),
+    readBy(reference),
+  ]
+  return (resource) => sealed.has(nameKey(resource)) || isRead(resource)
+}
+
+/** For a resource that the clean runs keep. */
+const keptRule = (run: Changes, reads: Reads, reference: Reference) => {
+  const { clean, calls, hasFixedWork, isSteadyState = false } = reference
   const worklists = countsBy(
     distinct(
       clean.flatMap(({ removed }) => removed),
@@ -87,54 +107,80 @@ const valueIn = (
     ),
     ({ kind }) => kind,
   )
-  const sealed = new Set(run.stretches.flatMap(({ start }) => start.encrypted.map(nameKey)))
-  const written = clean.flatMap(({ created, rewritten }) => [...created, ...rewritten])
-  const [patterns, contents] = [new Set(written.map(patternOf)), new Set(written.map(({ identity }) => identity))]
-  const downloads = new Set(calls.filter(isDownload).map(({ object }) => object))
-  return (resource, reason) => {
-    const { kind, name, identity } = resource
+  const [series, growth] = [new Set(clean.flatMap(({ created }) => created.map(patternOf))), growthBy(run, patternOf)]
+  const isNeeded = neededIn(run, reference)
+  /** A program that has read something may have updated it, as it does with a count of failures. hsmlab does not see the reads of a file. */
+  const mayBeUpdated = (resource: Resource, successor: Resource): boolean => {
+    const ciphertexts = decryptedIn(calls, resource)
+    if (ciphertexts.length > 0)
+      return decryptedIn(calls, successor).filter((each) => ciphertexts.includes(each)).length === ciphertexts.length
+    return !isEmpty(successor) && (resource.kind === 'file' ? !isNeeded(resource) : reads.isDownloadedFirst(resource))
+  }
+  return (resource: Resource, successor: Resource | undefined): Reason | undefined => {
+    if (reads.isDestroyedUnread(resource)) return { reason: 'kept', isPossible: false }
+    // A program that keeps its newest backups removes the oldest one only after some runs.
+    if (isSteadyState && successor === undefined && series.has(patternOf(resource)) && growth(resource) >= 0)
+      return undefined
     // A program that works through a list gets further with more requests.
-    if (reason === 'kept') return hasFixedWork || worklists(kind) <= (name === '' ? 0 : 1)
-    if (!hasContent(resource) || downloads.has(name) || isDecryptedBy(calls, resource)) return true
-    // What is missing may be a mere report, and no successor. hsmlab does not see the reads of a file, which may be mere output.
-    return (
-      (patterns.has(patternOf(resource)) || contents.has(identity)) &&
-      (kind !== 'file' || sealed.has(nameKey(resource)))
-    )
+    const mayBeNext = !hasFixedWork && worklists(resource.kind) > (resource.name === '' ? 0 : 1)
+    return { reason: 'kept', isPossible: mayBeNext || (successor !== undefined && mayBeUpdated(resource, successor)) }
+  }
+}
+
+/** For a resource whose successor has another name: one with its content, the next one of its series, or any other that is missing. */
+const heirRule = (run: Changes, reference: Reference) => {
+  const { clean } = reference
+  const shrinks = (key: (each: Resource) => string): ((resource: Resource) => boolean) => {
+    const [own, usual] = [growthBy(run, key), clean.map((changes) => growthBy(changes, key))]
+    return (resource) => own(resource) < Math.min(0, ...usual.map((growth) => growth(resource)))
+  }
+  const contents = clean.map(({ created }) => new Set(created.map(({ identity }) => identity)))
+  const [own, writtenAgain, isRead] = [namesOf(run.created), writtenAgainBy(reference), readBy(reference)]
+  const isStatus = (each: Resource): boolean => own.has(nameKey(each)) && writtenAgain.has(nameKey(each))
+  const [inSeries, inKind] = [shrinks(patternOf), shrinks((each) => (isStatus(each) ? '' : each.kind))]
+  const inContents = shrinks((each) => String(hasContent(each) && !isStatus(each)))
+  return (resource: Resource): Reason | undefined => {
+    if (contents.every((identities) => identities.has(resource.identity)) || inSeries(resource))
+      return { reason: 'no-successor', isPossible: false }
+    const isMissing = inKind(resource) || (resource.kind === 'file' && inContents(resource))
+    // What is missing may be a mere report.
+    return isMissing ? { reason: 'no-successor', isPossible: hasContent(resource) && !isRead(resource) } : undefined
   }
 }
 
 const ofStartingState = (run: Changes, reads: Reads, reference: Reference): Losses => {
-  const { clean, hasFixedWork } = reference
+  const { clean, calls, hasFixedWork } = reference
   // Several tests of a suite may each remove the same resource.
   const removals = countsBy(run.removed, identityKey)
-  const usual = clean.map((changes) => ({
-    removals: countsBy([...changes.removed, ...changes.rewritten], identityKey),
-    successors: groupedBy([...changes.created, ...changes.rewritten], nameKey),
-    growth: growthOf(changes),
+  const usual = clean.map(({ removed, created, rewritten }) => ({
+    removals: countsBy([...removed, ...rewritten], identityKey),
+    successors: groupedBy([...created, ...rewritten], nameKey),
   }))
-  const [successors, growth, survives] = [createdByName(run), growthOf(run), survivesIn(run)]
-  const reasonOf = (resource: Resource, successor: Resource | undefined): Difference['reason'] => {
-    const [key, { kind }] = [identityKey(resource), resource]
-    if (usual.every((each) => each.removals(key) < removals(key))) return 'kept'
+  const [ifKept, ofHeir, isNeeded] = [
+    keptRule(run, reads, reference),
+    heirRule(run, reference),
+    neededIn(run, reference),
+  ]
+  const cleanReads = readsInStretch(calls, changesOf([]))
+  const reasonOf = (resource: Resource, successor: Resource | undefined): Reason | undefined => {
+    if (usual.every((each) => each.removals(identityKey(resource)) < removals(identityKey(resource))))
+      return ifKept(resource, successor)
     const expected = usual.map((each) => each.successors.get(nameKey(resource))?.[0])
     if (successor !== undefined && expected.some((each) => each?.identity === successor.identity)) return undefined
-    if (reads.isDestroyedUnread(resource)) return 'not-read'
     const isExpected = resource.name !== '' && expected.every((each) => each !== undefined && !isEmpty(each))
-    if (successor !== undefined) return isExpected && isEmpty(successor) ? 'no-successor' : undefined
-    const isTooEarly = hasFixedWork && growth(kind) < Math.min(0, ...usual.map((each) => each.growth(kind)))
-    return isExpected || isTooEarly ? 'no-successor' : undefined
+    const isUnread =
+      reads.isDestroyedUnread(resource) || (reads.isTakenForMissing(resource) && cleanReads.isDownloadedFirst(resource))
+    // A file may be mere output that each run writes anew.
+    if (isExpected && (successor === undefined || isEmpty(successor)))
+      return { reason: 'no-successor', isPossible: resource.kind === 'file' && !isUnread && !isNeeded(resource) }
+    if (isUnread) return { reason: 'not-read', isPossible: false }
+    return successor === undefined && hasFixedWork ? ofHeir(resource) : undefined
   }
-  const hasValue = valueIn(run, reference)
+  const [successors, survives] = [createdByName(run), survivesIn(run)]
   return distinct(run.removed, identityKey).flatMap((resource) => {
     const successor = successors.get(nameKey(resource))?.[0]
-    const reason = survives(resource) ? undefined : reasonOf(resource, successor)
-    return reason === undefined
-      ? []
-      : {
-          ...loss(resource, successor, reason),
-          isPossible: !reads.isDestroyedUnread(resource) && !hasValue(resource, reason),
-        }
+    const found = survives(resource) ? undefined : reasonOf(resource, successor)
+    return found === undefined ? [] : { ...loss(resource, successor, found.reason), ...found }
   })
 }
 
@@ -168,7 +214,10 @@ const ofRunItself = (run: Changes, reads: Reads, reference: Reference): Losses =
   return [...overwritten, ...dropped.map((each) => loss(each, undefined, 'no-successor'))]
 }
 
-/** Each copy may store a valid result. The loss is certain for a key: one in a key store, or a stored one that a later run decrypts. */
+/**
+ * Each copy may store a valid result. The loss is certain for a key: one in a key store, or a stored one that a later run decrypts. It is
+ * also certain for an object to which each run adds something, if it has grown only once.
+ */
 const ofOtherCopy = (run: Changes, reads: Reads, reference: Reference, ofCopy: ReadonlyArray<Resource>): Losses => {
   const { clean, rerun } = reference
   const [successors, survives, writtenAgain] = [createdByName(run), survivesIn(run), writtenAgainBy(reference)]
@@ -178,6 +227,7 @@ const ofOtherCopy = (run: Changes, reads: Reads, reference: Reference, ofCopy: R
     [...(rerun?.changes.removed ?? []), ...clean.flatMap(({ temporary }) => temporary)].map(({ kind }) => kind),
   )
   const later = groupedBy(rerun?.changes.stretches.flatMap(({ start }) => start.present) ?? [], nameKey)
+  const afterTwo = rerun && createdByName(rerun.changes)
   return ofCopy
     .filter((each) => !survives(each))
     .flatMap((resource) => {
@@ -185,10 +235,13 @@ const ofOtherCopy = (run: Changes, reads: Reads, reference: Reference, ofCopy: R
       const isKept = usual.has(key) ? !writtenAgain.has(key) : !passingKinds.has(resource.kind)
       if (!isKept && !reads.isWrittenFromOldRead(resource)) return []
       const isKey =
-        !hasContent(resource) || (later.get(key) ?? []).some((each) => isDecryptedBy(rerun?.calls ?? [], each))
+        !hasContent(resource) || (later.get(key) ?? []).some((each) => decryptedIn(rerun?.calls ?? [], each).length > 0)
+      const sizeIn = (byName: ReadonlyMap<string, ReadonlyArray<Resource>> | undefined): number =>
+        Number(byName?.get(key)?.[0]?.fields['size'])
+      const lacksEntry = sizeIn(afterTwo) > Math.max(sizeIn(later), sizeIn(successors)) + SIZE_TOLERANCE
       return {
         ...loss(resource, successors.get(key)?.[0], 'kept', 'of the second copy '),
-        isPossible: !(isKept && isKey),
+        isPossible: !(isKept ? isKey : lacksEntry),
       }
     })
 }

@@ -9,6 +9,10 @@ export type Reads = Readonly<{
   isDestroyedUnread: (resource: Resource) => boolean
   /** The same for an object that the run itself had stored. */
   isOwnOverwrittenUnread: (resource: Resource) => boolean
+  /** Whether an object was downloaded before its first write. */
+  isDownloadedFirst: (resource: Resource) => boolean
+  /** Whether an object was written without a download, after a test of its existence had failed. */
+  isTakenForMissing: (resource: Resource) => boolean
   /** Whether a read failed before the last write of this name, and was not repeated after it. A loop that retries both does repeat it. */
   followsFailedRead: (resource: Resource) => boolean
   /** Whether the last call for an object is a read. */
@@ -24,10 +28,9 @@ export const isDownload = ({ name }: ProgramCall): boolean => name === 's3:GetOb
 const isWrite = ({ name, result }: ProgramCall): boolean =>
   result === 'OK' && /^s3:(?:(?:Put|Copy|Delete)Object|CompleteMultipartUpload)$/.test(name)
 
-/** Whether one of the calls has decrypted something that the resource contains. */
-export const isDecryptedBy = (calls: Calls, { bytes }: Resource): boolean =>
+/** The fingerprints of the ciphertexts in a resource that the calls have decrypted. */
+export const decryptedIn = (calls: Calls, { bytes }: Resource): ReadonlyArray<string> =>
   ciphertextsIn(bytes, [...new Set(calls.flatMap(({ ciphertext, result }) => (result === 'OK' && ciphertext) || []))])
-    .length > 0
 
 /** The ciphertexts that a fault has kept from being decrypted, each with the download that preceded the first attempt. */
 const undecryptedIn = (calls: Calls): ReadonlyMap<string, ProgramCall | undefined> => {
@@ -43,7 +46,7 @@ const undecryptedIn = (calls: Calls): ReadonlyMap<string, ProgramCall | undefine
   return undecrypted
 }
 
-const readsInStretch = (calls: Calls, run: Changes): Reads => {
+export const readsInStretch = (calls: Calls, run: Changes): Reads => {
   const byObject = groupedBy(calls, ({ object = '' }) => object)
   const callsFor = ({ kind, name }: Resource): Calls => (kind === 'S3 object' ? (byObject.get(name) ?? []) : [])
   const transfersOf = (resource: Resource): Calls =>
@@ -61,7 +64,17 @@ const readsInStretch = (calls: Calls, run: Changes): Reads => {
   // The content of an object that came and went is unknown. A ciphertext from nowhere else is taken to be from the last download.
   const useless = new Set(notIn(run.removed, vanished).map((each) => undecrypted.get(each)))
   const versions = groupedBy([...run.created, ...run.temporary], nameKey)
+  const firstTransferOf = (resource: Resource): ProgramCall | undefined =>
+    transfersOf(resource).find(({ result }) => result === 'OK')
+  const listings = calls.filter(({ name }) => name.startsWith('s3:ListObjects'))
   return {
+    isDownloadedFirst: (resource) => [firstTransferOf(resource) ?? []].flat().some(isDownload),
+    isTakenForMissing: (resource) => {
+      const first = firstTransferOf(resource)
+      if (first === undefined || !isWrite(first)) return false
+      const tests = [callsFor(resource).filter(({ name }) => name === 's3:HeadObject'), listings]
+      return tests.flatMap((alike) => alike.findLast(({ atMicros }) => atMicros < first.atMicros) ?? []).some(hasFailed)
+    },
     isDestroyedUnread: (resource) => {
       const transfers = transfersOf(resource)
       const lastRead = transfers[transfers.findIndex(isWrite) - 1]
@@ -113,6 +126,8 @@ export const readsOf = (calls: Calls, run: Changes): Reads => {
     isDestroyedUnread: inAny('isDestroyedUnread'),
     isOwnOverwrittenUnread: inAny('isOwnOverwrittenUnread'),
     followsFailedRead: inAny('followsFailedRead'),
+    isDownloadedFirst: inAny('isDownloadedFirst'),
+    isTakenForMissing: inAny('isTakenForMissing'),
     isReadLast: inAny('isReadLast'),
     isWrittenFromOldRead: inAny('isWrittenFromOldRead'),
   }

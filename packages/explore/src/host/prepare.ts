@@ -96,7 +96,7 @@ export const prepare = async (
         const code = await actor.run(step)
         if (code === OK) continue
         const what =
-          step.do === 'run' ? `command of --setup failed (${code.split(':')[0]})` : `step ${step.do} failed: ${code}`
+          step.do === 'run' ? `setup command failed (${code.split(':')[0]})` : `step ${step.do} failed: ${code}`
         const output = commands.output().lines.map(({ text }) => text)
         return E.left({ code: 'SetupFailed', message: [`The ${what}.`, ...output].join('\n  ') })
       }

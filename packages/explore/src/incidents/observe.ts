@@ -1,6 +1,7 @@
 import type { ResourceState } from '@hsmlab/audit'
 import { invariant } from '@hsmlab/event-sourcing'
 import {
+  actionsOf,
   type IncidentObserver,
   type IncidentStage,
   isOwnClient,
@@ -62,6 +63,19 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
     const end = lab.now() + WARM_UP.millisMax
     for (let sent = 0; sent < WARM_UP.requests && lab.now() < end; sent += 1) await runClean()
   }
+  /** A server may replace something at each start. If it was restarted and something is gone, one more start shows that. */
+  const cleanRestart = async (
+    before: ResourceState,
+    interruption: Observation['interruption'],
+  ): Promise<ReadonlyArray<Stretch>> => {
+    const start = inspections.at(-1)?.end ?? before
+    const wasRestarted =
+      ['until-restart', 'for-good'].includes(interruption?._tag ?? '') ||
+      actionsOf(scenario).some((action) => action.do === 'restart')
+    if (!isServer || !wasRestarted || changesOf([{ start: before, end: start }]).removed.length === 0) return []
+    await stage.restart()
+    return [{ start, end: withoutHsms(await lab.resources()) }]
+  }
 
   return {
     beforeStart: async () => {
@@ -108,7 +122,13 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
           healedAt = now()
           return stage.heal()
         }
-        const tested = { ...lab, ...stage, heal, inspect }
+        const tested = {
+          ...lab,
+          ...stage,
+          heal,
+          inspect,
+          hasFailed: () => runs.some(({ result }) => result.code !== OK),
+        }
         const hit = runs.findLast(({ isAfterFault }) => isAfterFault)?.result
         const interruption = await (limits.server === undefined
           ? testCommand(tested, hit)
@@ -116,6 +136,7 @@ export const observeIncident = (stage: IncidentStage, lab: IncidentLab, gate: Ga
         observation = {
           start: state,
           clean,
+          restart: await cleanRestart(state, interruption),
           isSerial: subject !== undefined,
           runs,
           inspections,

@@ -32,6 +32,8 @@ export type Observation = Pick<CleanBehaviour, 'limits' | 'checkPassesAtStart'> 
     /** The state before the fault, and the last runs or requests that led to it. */
     start: ResourceState
     clean: ReadonlyArray<Stretch>
+    /** A start of the server without faults, if one was needed. */
+    restart: ReadonlyArray<Stretch>
     /** Whether the runs followed each other, so that the state could be read between them. */
     isSerial: boolean
     runs: ReadonlyArray<TimedResult>
@@ -106,7 +108,7 @@ export const comparisonsOf = (
   const [first, second] = inspections
   const isCompared = actionsOf(evidence.scenario).every((action) => LOAD_ACTIONS.includes(action.do))
   const isUndisturbed = service.interruption === undefined
-  const { once, isPredictable } = steadyStateOf(clean, start)
+  const { once, isPredictable } = steadyStateOf(clean, start, observation.restart)
   // A name or a content may depend on the time, which only a later run shows.
   const later =
     first && second && isUndisturbed ? steadyStateOf([{ start: first.end, end: second.end }], start).once : []
@@ -117,6 +119,7 @@ export const comparisonsOf = (
     held: undefined,
     checkPassesAtStart,
     hasFixedWork: false,
+    isSteadyState: true,
     calls: evidence.calls,
     limits,
   }

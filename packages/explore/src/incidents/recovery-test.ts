@@ -15,9 +15,14 @@ export type RecoveryStage = IncidentStage &
   Readonly<{
     /** Reads the resources, and runs the user's check. */
     inspect: () => Promise<void>
+    /** Whether any request has failed so far. */
+    hasFailed: () => boolean
     /** The number of calls so far that have got an error of the cluster. */
     clusterErrors: () => Promise<number>
   }>
+
+/** A failure may have broken one session of a large pool, so this many times more requests must succeed after one. */
+const POOL_FACTOR = 7
 
 /** Resolves to an outage or a lost start. `undefined`: at most some requests were lost. */
 export const testServer = async (stage: RecoveryStage, limits: RecoveryLimits): Promise<Interruption | undefined> => {
@@ -26,7 +31,7 @@ export const testServer = async (stage: RecoveryStage, limits: RecoveryLimits): 
   const serve = async (): Promise<Partial<Result> | undefined> => {
     const failure = await untilServing(
       { ...stage, send: stage.call, hasExited: () => exits().length > knownExits },
-      limits,
+      { ...limits, successes: limits.successes * (stage.hasFailed() ? POOL_FACTOR : 1) },
     )
     const exit = exits()[knownExits]
     return exit === undefined ? failure : { why: exit.text }

@@ -16,7 +16,7 @@ import {
 } from '@hsmlab/scenario/engine'
 import { escaped } from '../compare/resource-ids.ts'
 import type { Report } from '../report/report.ts'
-import { checksText, harmOf, rankText } from '../report/text.ts'
+import { checksText, harmOf, NOT_CHECKED, rankText } from '../report/text.ts'
 import { adviceFor, fixOf, isLasting } from '../search/advice.ts'
 import { causeOfCall } from '../search/cluster-causes.ts'
 import { acceptableAs, identifySymptom, INCIDENT } from '../search/ids.ts'
@@ -54,7 +54,8 @@ const explainingCall = (
   const harmed = evidence.calls.filter(({ struck }) => struck === true)
   const failedAt = failuresOf(observation, evidence)[0]?.to ?? Infinity
   const trigger = harmed.findLast(({ at }) => at <= failedAt + SLACK_MILLIS)
-  if (interruption === undefined || interruption._tag === 'lost') return trigger
+  if (interruption === undefined) return harmed[0]
+  if (interruption._tag === 'lost') return trigger
   const isAfterwards = interruption._tag !== 'until-healed'
   const lasting = harmed.findLast(
     (call) => call.at > observation.healedAt === isAfterwards && isLasting(causeOfCall(call, false)),
@@ -87,7 +88,7 @@ const remedyOf = (
 }
 
 const sentenceOf = ({ text, reason }: Symptom): string =>
-  `${text.replace(/^./, (first) => first.toUpperCase())}${reason === undefined ? '' : `: ${reason.replace(/\.$/, '')}`}.`
+  `${text.replace(/^./, (first) => first.toUpperCase())}${reason === undefined ? '' : `. Error: ${reason.replace(/\.$/, '')}`}.`
 
 const failedResult = (
   symptoms: readonly [Symptom, ...Symptom[]],
@@ -152,7 +153,13 @@ export const incidentResultOf = (observation: Observation, recorded: HitEvidence
     case 'not-hit':
       return { hits, incident: { outcome: 'not hit', found: verdict.reason, ...(verdict.isGap && { isMissed: true }) } }
     case 'survived': {
-      const found = [hits?.text ?? [], possible === false ? checksText(verdict.checks) : []].flat().join(' ')
+      const found = [
+        hits?.text ?? [],
+        possible === false ? checksText(verdict.checks) : [],
+        verdict.checks.includes('check') ? [] : NOT_CHECKED,
+      ]
+        .flat()
+        .join(' ')
       return { hits, incident: { outcome: 'survived', found, checks: verdict.checks, ...possible } }
     }
   }

@@ -112,6 +112,7 @@ export const runIncidents = async (
   if (E.isLeft(writable)) return writable
   const shipped = await incidentsWithout(options.skip)
   if (E.isLeft(shipped)) return shipped
+  io.log('Running the incidents one after the other, each on a new instance.')
   const rows = await withSetup(options, io, signal, (prepared) =>
     runAll(shipped.right, prepared, io, onIncident, signal),
   )

@@ -20,15 +20,23 @@ export const withoutHsms = (state: ResourceState): ResourceState => ({
   present: state.present.filter(({ kind }) => kind !== 'HSM'),
 })
 
-/** `start`: the state before the fault. */
-export const steadyStateOf = (clean: ReadonlyArray<Stretch>, start: ResourceState): SteadyState => {
+/** `start`: the state before the fault. `restart`: the changes that every clean run may make besides its own. */
+export const steadyStateOf = (
+  clean: ReadonlyArray<Stretch>,
+  start: ResourceState,
+  restart: ReadonlyArray<Stretch> = [],
+): SteadyState => {
   const current = groupedBy(start.present, nameKey)
   const rebased = (resources: Changes['removed']): Changes['removed'] =>
     resources.flatMap((each) => current.get(nameKey(each)) ?? each)
-  const all = clean.map((stretch) => changesOf([stretch]))
+  const all = clean.map((stretch) => changesOf([stretch, ...restart]))
   const removedNames = all.map(({ removed }) => removed.map(nameKey).toSorted())
   return {
-    once: all.map((changes) => ({ ...changes, removed: rebased(changes.removed) })),
+    once: all.map((changes) => ({
+      ...changes,
+      removed: rebased(changes.removed),
+      rewritten: rebased(changes.rewritten),
+    })),
     isPredictable:
       new Set(removedNames.map((names) => names.join('\n'))).size === 1 &&
       removedNames.flat().every((name) => current.get(name)?.length === 1),

@@ -2,18 +2,25 @@ import { CLI_CHANGES, isCliCall, type ProgramCall, STALE_ACTIONS, transientError
 import { FAILURE_MODES, type FailureMode, type Phase } from '@hsmlab/scenario/engine'
 
 /** Identifies the target of a fault: the `nth` call with this name. Only the calls of a server have a `phase`, and only those of a suite a `test`. */
-export type Call = Pick<ProgramCall, 'api' | 'name' | 'nth' | 'hasSession'> & Readonly<{ phase?: Phase; test?: string }>
+export type Call = Pick<ProgramCall, 'api' | 'name' | 'nth' | 'hasSession'> &
+  Readonly<{
+    phase?: Phase
+    test?: string
+    /** The program stores the result in a file that later runs decrypt, so two copies can race here. */
+    fillsFile?: true
+  }>
 
 export type RecordedCall = ProgramCall & Call
 
 /** Drops the members that describe one occurrence of a call. */
-export const callOf = ({ api, name, nth, phase, test, hasSession }: Call): Call => ({
+export const callOf = ({ api, name, nth, phase, test, hasSession, fillsFile }: Call): Call => ({
   api,
   name,
   nth,
   ...(phase !== undefined && { phase }),
   ...(test !== undefined && { test }),
   ...(hasSession === true && { hasSession }),
+  ...(fillsFile && { fillsFile }),
 })
 
 /** Equal for the calls that are numbered together. */
@@ -39,14 +46,10 @@ const errorModes = (error: FaultParams): ByMode => {
 const CRASH = { after: true, hang: true }
 
 /** A race holds the call before its effect. The copies of a server race only while they start. */
-const changeModes = (call: Call, error: FaultParams): ByMode =>
-  hasEffect(call)
-    ? {
-        'lost-answer': { ...error, after: true },
-        crash: CRASH,
-        ...(call.phase !== 'serving' && { race: { hang: true } }),
-      }
-    : {}
+const changeModes = (call: Call, error: FaultParams): ByMode => ({
+  ...(hasEffect(call) && { 'lost-answer': { ...error, after: true }, crash: CRASH }),
+  ...((hasEffect(call) || call.fillsFile) && call.phase !== 'serving' && { race: { hang: true } }),
+})
 
 /** The client library handles these calls without an HSM, so they get no faults. */
 const LOCAL = /^C_(?:Finalize|Get(?:Info|Slot|Token|Mechanism|Session)|Digest|FindObjectsFinal)/

@@ -100,6 +100,7 @@ export const planOfStep = (
         ...(request && { phase }),
         ...(test !== undefined && { test }),
         ...(mode === 'expiry' && { hasSession: true }),
+        ...(mode === 'race' && { fillsFile: true }),
       }
       const modes = failureModesOf(call)
       return modes.includes(mode)

@@ -75,6 +75,8 @@ export type Report = Readonly<{
   millis: number
   /** The number of plans that were not run within the limits on time and runs. */
   notTried: number
+  /** Without the user's check, wrong output goes unnoticed. */
+  hasCheck: boolean
   leftOut: ReadonlyArray<OmittedRuns>
   notHit: ReadonlyArray<MissedFault>
   /** One sentence for each resource that may be lost. Only a check can decide that. */
@@ -219,6 +221,7 @@ export const reportOf = (options: ReportOptions, baseline: Baseline, searched: S
     notTried: untried.length,
     leftOut: omittedRunsOf(omitted),
     notHit,
+    hasCheck: baseline.hasCheck,
     possibleLosses: possibleLossSentences(all),
     unrecorded: baseline.unrecorded,
     findings,

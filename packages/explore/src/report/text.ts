@@ -26,6 +26,8 @@ export const repeatCommand = ({ scenario }: ReportedFinding): string => `hsmlab 
 export const debugCommand = ({ scenario }: ReportedFinding): string =>
   `hsmlab chaos explore --foreground ${commandText([scenario])}`
 
+export const NOT_CHECKED = "Not checked: whether the program's output and responses are right. Add a --check for that."
+
 export const NOT_REPEATED = 'It did not fail in the same way when it was run again, so its scenario may pass.'
 
 /** Says how many runs the search made, and which faults it left out or could not apply, one line for each reason. */
@@ -37,7 +39,8 @@ export const coverageText = (report: Report): string => {
     ...notHit.map(missedText),
   ]
   const count = `${countText(runs, 'run')} in ${(millis / 1000).toFixed(1)} s, for ${countText(calls.length, 'call')} of the clean run.`
-  return gaps.length === 0 ? `${count} Every planned fault was tried.` : [count, ...gaps].join('\n')
+  const lines = gaps.length === 0 ? [`${count} Every planned fault was tried.`] : [count, ...gaps]
+  return [...lines, ...(report.hasCheck || report.verdict === 'failed' ? [] : [NOT_CHECKED])].join('\n')
 }
 
 const LABEL_WIDTH = 9
@@ -102,7 +105,7 @@ export const allowedLines = ({ allowedFailures }: Report): ReadonlyArray<string>
 export const POSSIBLE_TITLE =
   'Data loss is possible here. hsmlab cannot know whether the data was still needed, so let a --check decide:'
 
-export const ALLOWED_TITLE = 'These failures are no findings, because the faults allow them:'
+export const ALLOWED_TITLE = 'These failures are not findings, because a program may fail under such faults:'
 
 export const reportText = (report: Report): string => {
   const numbered = report.findings.map((finding, index) => ({ finding, number: index + 1 }))

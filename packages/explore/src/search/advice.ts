@@ -20,7 +20,7 @@ export type ClusterCause =
 /** The fix for a failure, by the fault that the program does not handle. */
 const HANDLING: Readonly<Record<Cause | ClusterCause, string>> = {
   'pkcs11-retry':
-    'Retry the call. After CKR_DEVICE_ERROR and CKR_FUNCTION_FAILED, begin again at the Init call, a few times and with exponential backoff.',
+    'Retry the call. After CKR_DEVICE_ERROR and CKR_FUNCTION_FAILED (in Java, a ProviderException or an InternalException), start the operation again, a few times and with exponential backoff.',
   'aws-retry':
     "Retry the request. Turn on the SDK's retries (retry mode standard), or retry throttling and HTTP 5xx with exponential backoff.",
   'cli-retry':
@@ -35,13 +35,13 @@ const HANDLING: Readonly<Record<Cause | ClusterCause, string>> = {
   'lost-answer':
     'Look before you repeat a change. A call that failed may have taken effect, so search for its result, and treat "already done" as success.',
   login:
-    'Log in again. After CKR_SESSION_HANDLE_INVALID or CKR_USER_NOT_LOGGED_IN (in Java, an AuthenticationException), open a new session and log in.',
+    'Log in again. After CKR_SESSION_HANDLE_INVALID or CKR_USER_NOT_LOGGED_IN, open a new session and log in. In Java, call login after an AuthenticationException, or use the implicit login.',
   handles:
     'Find the key again. Do so only after CKR_KEY_HANDLE_INVALID or CKR_OBJECT_HANDLE_INVALID, and keep its handle after other errors.',
   'look-up':
     'Keep the key. A key that is looked up while only one HSM is left cannot be used. Find it at the start, and again only after CKR_KEY_HANDLE_INVALID.',
   'session-key':
-    'Replace a lost session key. It exists on one HSM only, so create it again, or unwrap it again from its wrapped form.',
+    'Replace a lost session key. It exists on one HSM only, so create or unwrap it again after CKR_KEY_HANDLE_INVALID, and also after CKR_DEVICE_ERROR.',
   'key-creation':
     'Create keys ahead of time. A new token key or KMS key needs two HSMs, so give a request a session key or a data key.',
   'too-few-hsms':
@@ -70,7 +70,7 @@ const FOR_LOSS = {
   'not-read':
     'Stop after a failed read. The data is neither empty nor damaged, so pass the error on, and write nothing in its place.',
   'no-successor':
-    'Remove the old resource last. Create and verify the new one first. Retries only make this loss rarer.',
+    'Remove the old resource last. Create and verify the new one first. Write a file under another name, and then rename it. Retries only make this loss rarer.',
 }
 const STRANDED =
   'Delete a key last. Encrypt everything under it again first, and stop at the first error. To find such data, disable the key for a while.'
@@ -91,6 +91,7 @@ const NO_TIMEOUT =
 const HANG =
   'Limit each wait and retry loop. Release locks when a call fails. If the program is only slow, raise --timeout.'
 const LOCKED_OUT = `${HANDLING.crash} If it waits for a lease that lasts longer on purpose, raise --lease.`
+const EXITS = 'Catch the error. One failed call ends the whole server, so retry it, or fail only its request.'
 const RECONNECT =
   'Connect again after an error. Discard the session or connection, and open a new one with the next request. Keep the handles of token keys.'
 
@@ -109,6 +110,7 @@ export const adviceFor = (symptom: Symptom, cause: Cause | ClusterCause): string
       return cause === 'stale' ? STALE_READ : SILENT
     case 'no-recovery':
       if (isOfSecondRun) return LOCKED_OUT
+      if (symptom.hasExited === true && interruption?._tag !== 'for-good') return EXITS
       if (isLasting(cause)) return HANDLING[cause]
       return interruption?._tag === 'for-good' ? LOCKED_OUT : RECONNECT
     case 'hangs':

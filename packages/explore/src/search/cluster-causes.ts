@@ -28,7 +28,9 @@ export const causeOfCall = (
   const ofKms = result.startsWith('CloudHsmClusterInvalidConfiguration') ? 'key-creation' : undefined
   const cause = api === 'aws' ? ofKms : CAUSES.find(([pattern]) => pattern.test(`${result} ${reason}`))?.[1]
   if (needsMoreHsms && (cause === 'look-up' || cause === 'key-creation')) return 'too-few-hsms'
+  if (needsMoreHsms && reason.includes('No HSM of the cluster can be reached')) return 'too-few-hsms'
   if (cause !== undefined) return cause
+  if (result.includes('Throttling')) return 'throttling'
   if (api === 'aws' && usesHsm === true && result.includes('KMSInvalidState')) return 'key-store'
   return api === 'pkcs11' && reason.includes('taking a backup') ? 'backup' : `${api}-retry`
 }

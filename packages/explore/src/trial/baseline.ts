@@ -1,6 +1,7 @@
 import { LONG_TIMEOUT_MILLIS, OK, READY_MILLIS, type Subject } from '@hsmlab/scenario/engine'
-import { type Changes, changesOf } from '../compare/changes.ts'
+import { type Changes, changesOf, nameKey } from '../compare/changes.ts'
 import type { RecordedRun } from '../compare/losses.ts'
+import { decryptedIn } from '../compare/reads.ts'
 import { strandedDifference, strandedIn } from '../compare/stranded.ts'
 import { type ResourceId, resourceIds } from '../compare/resource-ids.ts'
 import { type Call, hasEffect, type RecordedCall } from '../plan/failure-modes.ts'
@@ -21,6 +22,7 @@ export type Baseline = Readonly<{
   twice: Readonly<{ changes: Changes; rerun: RecordedRun; succeeds: boolean; passesCheck: boolean }> | undefined
   idOf: ResourceId
   held: UnreleasedCounts | undefined
+  hasCheck: boolean
   checkPassesAtStart: boolean
   /** False for a server whose requests change resources, because the number of requests differs between runs. */
   hasFixedWork: boolean
@@ -108,6 +110,21 @@ const withOwnSessions = (calls: ReadonlyArray<RecordedCall>): ReadonlyArray<Reco
     ? calls
     : calls.map(({ hasSession: _given, ...call }) => call)
 
+const ENCRYPTS = /^(?:kms:(?:Encrypt|GenerateDataKey\w*)|C_(?:Encrypt|EncryptFinal|WrapKey)|cloudhsm-cli:wrap\w*)$/
+
+/** Writing a file is no call. If the program creates a key file, a race therefore holds the calls that produce a ciphertext. */
+const withKeyFile = (
+  calls: ReadonlyArray<RecordedCall>,
+  { created }: Changes,
+  rerun: RecordedRun | undefined,
+): ReadonlyArray<RecordedCall> => {
+  const replaced = new Set(rerun?.changes.removed.map(nameKey))
+  const hasKeyFile = created.some(
+    (each) => each.kind === 'file' && !replaced.has(nameKey(each)) && decryptedIn(rerun?.calls ?? [], each).length > 0,
+  )
+  return calls.map((call) => (hasKeyFile && ENCRYPTS.test(call.name) ? { ...call, fillsFile: true } : call))
+}
+
 const UNREAD_NAMED_MAX = 3
 
 const unreadWarnings = ({ stretches }: Attempt['changes']): ReadonlyArray<string> => {
@@ -170,13 +187,19 @@ export const measureBaseline = async (
   const limits = limitsOf(subject, subject.timeout ?? timeoutAfter(millis), millis)
   const again = isSuite ? undefined : await attempt(lab, { ...options, ...limits })
   const once = [first.changes, second.changes]
+  const twice = again && twiceOf(second, again)
   // Later runs resemble the second one, which may use files that the first one has cached.
-  const calls = withOwnSessions(second.calls.length > 0 ? second.calls : first.calls)
+  const calls = withKeyFile(
+    withOwnSessions(second.calls.length > 0 ? second.calls : first.calls),
+    second.changes,
+    twice?.rerun,
+  )
   return {
     once,
-    twice: again && twiceOf(second, again),
+    twice,
     idOf: resourceIds(once),
     held: mostHeld([first, second]),
+    hasCheck: first.check !== undefined,
     checkPassesAtStart: startCheck?.code === OK,
     hasFixedWork: !second.calls.some((call) => call.phase === 'serving' && hasEffect(call)),
     calls,

@@ -22,7 +22,7 @@ import { invariant } from '@hsmlab/event-sourcing'
 import { OK } from '@hsmlab/scenario/engine'
 import type { Changes } from '../compare/changes.ts'
 import { type Difference, extrasOf, undoneWorkOf } from '../compare/differences.ts'
-import { lossesOf } from '../compare/losses.ts'
+import { lossesOf, type Reference } from '../compare/losses.ts'
 import { unreadableOf } from '../compare/stranded.ts'
 import { isPersistent, isRemoval } from '../plan/failure-modes.ts'
 import { callFaultsOf, hasRace, type Plan } from '../plan/plan.ts'
@@ -45,7 +45,8 @@ export type Outcome = Pick<Attempt, 'ending' | 'check' | 'storm' | 'changes' | '
   Readonly<{ interruption?: Interruption | undefined }>
 
 /** The part of a baseline that the evaluation needs. */
-export type CleanBehaviour = Omit<Baseline, 'isRegular' | 'unrecorded' | 'warnings' | 'millis'>
+export type CleanBehaviour = Omit<Baseline, 'isRegular' | 'unrecorded' | 'warnings' | 'millis' | 'hasCheck'> &
+  Pick<Reference, 'isSteadyState'>
 
 /** `second`: the run without faults that follows a crash, or a clean failure. */
 export type TrialOutcomes = Readonly<{ plan: Plan; first: Outcome; second: Outcome | undefined }>
@@ -130,6 +131,7 @@ const interrupted = (interruption: Interruption, { server }: CleanBehaviour['lim
   return {
     text: `${who} ${interruptionText(interruption)}${result.code === undefined ? '' : ` (${result.code})`}`,
     reason: result.why,
+    hasExited: _tag === 'until-restart' && result.code === undefined,
     interruption,
   }
 }
@@ -139,7 +141,8 @@ const noRecovery: Detector = ({ ending, storm, interruption }, _expected, { limi
     return { kind: 'no-recovery', rank: RANK.noRecovery, ...interrupted(interruption, limits) }
   const ended = { rank: RANK.noRecovery, text: endingText(ending, limits), reason: reasonOf(ending) } as const
   if (ending._tag !== 'not-serving' && hasCrashed(ending)) return { kind: 'crashes', ...ended }
-  if (['exited', 'not-serving'].includes(ending._tag)) return { kind: 'no-recovery', ...ended }
+  if (['exited', 'not-serving'].includes(ending._tag))
+    return { kind: 'no-recovery', ...ended, hasExited: ending._tag === 'exited' }
   if (storm !== undefined) {
     const text = `the program calls ${storm.name} at least ${storm.attempts} times without a pause`
     return { kind: 'retry-storm', rank: RANK.noRecovery, text }

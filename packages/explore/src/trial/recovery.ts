@@ -8,10 +8,11 @@ type Requests = Pick<Lab, 'now' | 'pause'> &
   Readonly<{ send: () => Promise<Result>; hasExited: () => boolean; signal: AbortSignal }>
 
 const PAUSE_MILLIS = 100
+const FAILURES_MIN = 10
 
 /**
  * Sends requests until enough succeed in a row, because a pool or a worker may still be broken. Each session of a pool may fail once, so
- * the test ends only after as many failures, however slow the machine is. Resolves to the last failure if the program does not recover.
+ * the test ends only after several failures, however slow the machine is. Resolves to the last failure if the program does not recover.
  */
 export const untilServing = async (
   requests: Requests,
@@ -24,7 +25,7 @@ export const untilServing = async (
     inARow = result.code === OK ? inARow + 1 : 0
     if (inARow > 0) continue
     failures += 1
-    const isLate = now() > end && (failures >= successes || result.code === NO_ANSWER)
+    const isLate = now() > end && (failures >= Math.min(successes, FAILURES_MIN) || result.code === NO_ANSWER)
     if (isLate || hasExited() || signal.aborted) return result
     await pause(PAUSE_MILLIS, signal)
   }

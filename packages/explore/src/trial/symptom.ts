@@ -69,6 +69,8 @@ export type Symptom = Readonly<{
   checkOutput?: ReadonlyArray<string>
   leaked?: Leak['what']
   interruption?: Interruption
+  /** A server has exited by itself. */
+  hasExited?: boolean
   /** The symptom appeared when the program was run again, without faults. */
   isOfSecondRun?: boolean
 }>

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { readdir, rm, rmdir } from 'node:fs/promises'
+import { readdir, rm, rmdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { GIT_IGNORE } from '@hsmlab/adapter-node/local'
 import { REGION_LOGS } from '@hsmlab/region/services'
@@ -61,11 +61,20 @@ export const isState = (name: string): boolean =>
 /** Whether a reset replaces this name. The record of resets outlasts them. */
 export const isResetState = (name: string): boolean => isState(name) && name !== 'resets.json'
 
-/** The names in a data folder that hsmlab did not create. */
-export const userFilesIn = async (dataDirectory: string): Promise<ReadonlyArray<string>> =>
-  (await readdir(dataDirectory)).filter(
-    (name) => !FOLDERS.has(name) && !SHARED_FOLDERS.has(name) && !FILES.test(name) && name !== PID_FILE,
-  )
+/** The files of hsmlab in `keys`, which is also a likely name for a folder of the user's program. */
+const KEY_FILES = /^(audit-(sink|log)|client-proxy|console-(ca|token)|controller|host-losses|rack-.+|region)(\.|$)/
+
+/** The relative paths in a data folder that hsmlab did not create. */
+export const userFilesIn = async (dataDirectory: string): Promise<ReadonlyArray<string>> => {
+  const pathsOf = async (name: string): Promise<ReadonlyArray<string>> => {
+    const ours = name === 'keys' ? KEY_FILES : SHARED_FOLDERS.get(name)
+    if (ours === undefined) return FOLDERS.has(name) || FILES.test(name) || name === PID_FILE ? [] : [name]
+    const folder = join(dataDirectory, name)
+    if (!(await stat(folder)).isDirectory()) return [name]
+    return (await readdir(folder)).filter((each) => !ours.test(each)).map((each) => `${name}/${each}`)
+  }
+  return (await Promise.all((await readdir(dataDirectory)).map(pathsOf))).flat()
+}
 
 /** Whether `scripts/make-nats-credentials` prepared the folder for containers. */
 export const isOfContainers = (dataDirectory: string): boolean => existsSync(join(dataDirectory, 'nats', 'ca'))

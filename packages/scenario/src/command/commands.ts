@@ -45,7 +45,7 @@ const NAMES_ERROR = /^(?!\s|===).*(?:error|exception|fail|CKR_)/i
 const OF_HSMLAB = /^(?:libhsmlab|hsmlab chaos )/
 
 /** `cloudhsm-cli` prints its errors as JSON, whose last line is only a brace. */
-const CLI_ERROR = /^\s+"data": "(.*)",?$/
+const CLI_ERROR = /^\s+"data": "(.+)",?$/
 
 const resultOf = (ended: CommandEnd, why: string | undefined): Result => {
   if (ended._tag === 'NotStarted') return { code: 'not started', why: ended.reason }

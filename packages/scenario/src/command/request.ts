@@ -44,7 +44,7 @@ export const request = async (request: Request, signal: AbortSignal): Promise<Re
     }
   } catch (error) {
     if (signal.aborted) return { code: INTERRUPTED }
-    if (isLate) return { code: NO_ANSWER, why: `no whole answer came within ${seconds(timeout)}` }
+    if (isLate) return { code: NO_ANSWER, why: `no complete response came within ${seconds(timeout)}` }
     const { message, code = '' } = error as NodeJS.ErrnoException
     return { code: NO_CONNECTION, why: plainLine(message === '' ? code : message) }
   } finally {

@@ -23,6 +23,7 @@ export type Evidence = Readonly<{
   recordingFailure?: string
   output: Output
   isStrict: boolean
+  isInterrupted?: boolean
   /** When the load ended. */
   endedAt: number
   observations: ReadonlyArray<Observation>

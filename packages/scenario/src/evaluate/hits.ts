@@ -46,6 +46,8 @@ const whyNone = (evidence: HitEvidence): string => {
   if (calls.length === 0) return 'hsmlab recorded no PKCS#11 or AWS call.'
   if (incident !== undefined && !calls.some(reachesHsm))
     return 'The program does not use the HSMs. KMS uses them only for the keys of a custom key store.'
+  if (incident !== undefined && evidence.spans.length === 0 && evidence.scenario.setup?.hsms === 1)
+    return 'The cluster has too few HSMs for this incident.'
   if (hasMissedItsCall(evidence)) return 'No call of the program was in flight at that HSM.'
   if (incident?.needs === 'configure')
     return 'The client did not depend on HSM addresses. Name the command that writes them in your deployment with --configure.'

@@ -91,7 +91,10 @@ export const reportText = (report: Report): string => {
     ...asserted(false),
     ...promised(false),
     ...[...failureLines(report), ...recordingFailureLines(report)].map((line) => `  ${line}`),
-    ...(incident === undefined ? [hits?.text ?? []].flat() : incidentLines(incident)).map((line) => `  ${line}`),
+    ...(incident === undefined
+      ? [hits?.text ?? []].flat()
+      : incidentLines(incident).filter((line) => !failureLines(report).includes(`  ${line}`))
+    ).map((line) => `  ${line}`),
     ...clients.map(clientText),
     ...asserted(true),
     ...promised(true),

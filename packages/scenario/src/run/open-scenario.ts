@@ -33,7 +33,7 @@ export const openScenario = async (nameOrPath: string): Promise<E.Either<Problem
   if (!existsSync(file)) {
     return E.left({
       code: 'NoSuchScenario',
-      message: `${nameOrPath} is neither a file nor a scenario of: hsmlab chaos scenarios`,
+      message: `${nameOrPath} is neither a file nor a scenario of: hsmlab chaos scenarios${nameOrPath === 'incident' ? '. Did you mean incidents?' : ''}`,
     })
   }
   const source = await readNamedFile(file)

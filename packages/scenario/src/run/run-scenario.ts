@@ -239,7 +239,8 @@ export const runScenario = async (
     record.samples().reduce((longest, { millis }) => Math.max(longest, millis), cleanMillis)
   const isAimed = isAboutProgram(scenario) && (scenario.load ?? []).some(isOwnClient)
   const callCount = observer && subject && (() => record.samples().length)
-  const hold = isAimed ? holdCall({ instance, hsms, runMillis, callCount, isPaused: gate.isClosed, signal }) : undefined
+  const isPaused = (): boolean => gate.isClosed() || loadEnd.signal.aborted
+  const hold = isAimed ? holdCall({ instance, hsms, runMillis, callCount, isPaused, signal }) : undefined
   const beforeFault = async (): Promise<void> => {
     // A shipped incident has one fault. The next run of a command would cover up what the run that it hits has left.
     if (isShippedIncident && scenario.program === undefined) loadEnd.abort()
@@ -284,6 +285,7 @@ export const runScenario = async (
     ...recordedCalls(recording, beganMillis),
     output: commands.output(),
     isStrict: first.right.strict === true,
+    isInterrupted: signal.aborted,
     endedAt,
     observations: watching.observations(),
     spans: line.spans(),

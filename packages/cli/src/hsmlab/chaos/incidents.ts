@@ -3,6 +3,7 @@ import {
   cellsOf,
   countsText,
   type IncidentRow,
+  NOT_CHECKED,
   type RanIncidents,
   resultText,
   runIncidents,
@@ -25,6 +26,7 @@ const textOf = (table: RanIncidents): string => {
   const rows = incidents.map(cellsOf)
   const closing = [
     `${isUntested(table) ? 'INCONCLUSIVE: ' : ''}${countsText(table)} ${deployment}`,
+    ...(incidents.some(({ checks }) => checks?.includes('check') === false) ? [NOT_CHECKED] : []),
     'To repeat one incident, put its name in the place of "incidents".',
     `Report: ${html}`,
   ]
@@ -45,7 +47,6 @@ const exitOf = (table: RanIncidents, { requireHit = false }: Options, signal: Ab
 
 /** `chaos run incidents`. Its progress is one line for each incident. Left: why no incident could run. */
 export const incidentsResult = async (options: Options, io: RunIo, signal: AbortSignal): Promise<Outcome> => {
-  io.log('Running the incidents one after the other, each on a new instance.')
   const result = await runIncidents(
     options,
     { ...io, progressOf: () => ({ onEvent: () => undefined, stop: () => undefined }) },

@@ -87,9 +87,10 @@ const gateMistake = async (
   { failOn, accepted, skip }: GateFlags,
 ): Promise<string | undefined> => {
   if (files.some(isIncidents) || (failOn ?? accepted ?? skip) === undefined) return undefined
+  if (skip !== undefined) return '--skip works only with "incidents". Remove it to run a single scenario.'
   const opened = await Promise.all(files.map(openScenario))
   return opened.every(E.exists(({ scenario }) => scenario.incident === undefined))
-    ? '--fail-on, --accepted and --skip are for incidents. The assertions of another scenario decide whether it passes.'
+    ? '--fail-on and --accepted are for incidents. The assertions of another scenario decide whether it passes.'
     : undefined
 }
 

@@ -42,7 +42,7 @@ export const addDeploymentOptions = (command: Command): Command =>
     .option('--hsms <N>', "number of HSMs, spread over three zones [the scenario's, or 3]", wholeNumber(1, HSMS_MAX))
     .option(
       '--configure <COMMAND>',
-      'shell command that configures the client once, as when an image is built; it gets HSMLAB_CLUSTER_ID and HSMLAB_HSM_IP',
+      'shell command that configures the client once for each instance, as when an image is built; it gets HSMLAB_CLUSTER_ID and HSMLAB_HSM_IP',
       shellLine,
     )
     .option('--reconfigure', 'run that command again before each start of your program')
