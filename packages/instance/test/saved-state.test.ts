@@ -129,7 +129,14 @@ test("clearing a data folder removes hsmlab's files, and keeps the user's files 
   })
   t.true(isDataFolder(root))
   t.false(isDataFolder(folderWith(t, namedFiles('keys/id_rsa'))))
-  t.deepEqual((await userFilesIn(root)).toSorted(), ['customerCA.key.bak', 'keys2', 'my-customerCA.key', 'nats'])
+  t.deepEqual((await userFilesIn(root)).toSorted(), [
+    'customerCA.key.bak',
+    'etc/app.cfg',
+    'keys2',
+    'my-customerCA.key',
+    'nats',
+  ])
+  t.deepEqual(await userFilesIn(folderWith(t, namedFiles('keys/vault', 'keys/controller.json'))), ['keys/vault'])
   await clearDataFolder(root)
   t.deepEqual(filesIn(root), kept)
 })

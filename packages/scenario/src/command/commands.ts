@@ -44,8 +44,8 @@ const NAMES_ERROR = /^(?!\s|===).*(?:error|exception|fail|CKR_)/i
 /** hsmlab's own clients log the injected fault. That line does not explain the program's failure, so any other line is preferred. */
 const OF_HSMLAB = /^(?:libhsmlab|hsmlab chaos )/
 
-/** `cloudhsm-cli` prints its errors as JSON, whose last line is only a brace. */
-const CLI_ERROR = /^\s+"data": "(.+)",?$/
+/** `cloudhsm-cli` prints its errors as JSON, whose last line is only a brace. The text of an injected error is removed. */
+const CLI_ERROR = /^\s+"data": "(.*)",?$/
 
 const resultOf = (ended: CommandEnd, why: string | undefined): Result => {
   if (ended._tag === 'NotStarted') return { code: 'not started', why: ended.reason }
@@ -77,7 +77,8 @@ export const commands = ({ variables, secrets, now, signal, edit = (line) => lin
         const isError = ofCli !== undefined || NAMES_ERROR.test(text)
         const rank =
           OF_HSMLAB.test(text) || !/[\p{L}\d]/u.test(text) ? 0 : (isError ? 3 : 1) + (stream === stderr ? 1 : 0)
-        if (rank >= (mostRelevant?.rank ?? 0)) mostRelevant = { rank, text: ofCli ?? text }
+        if (rank >= (mostRelevant?.rank ?? 0))
+          mostRelevant = { rank, text: ofCli === '' ? 'cloudhsm-cli has failed.' : (ofCli ?? text) }
         keep({ at: now(), of, text })
       })
     }
