@@ -66,7 +66,7 @@ const refusalOf = ({ _tag, hsmReturn, message }: Rejection): E.Either<HsmRefusal
     case 'CKR_PIN_LOCKED':
       return lockedOut
     default:
-      return notUsable(`The cluster of the key store refuses KMS with ${_tag}: ${message}`)
+      return notUsable(`A request from KMS to the key store's cluster failed with ${_tag}: ${message}`)
   }
 }
 
