@@ -218,7 +218,7 @@ export const startClientProxy = (env: ClientProxyEnv, options: ClientProxyOption
         strictness,
         isRemote: remote !== undefined,
       }
-      return serveApplication(socket, connection, { tracer: env.tracer, callTracker, watch })
+      return serveApplication(socket, connection, { tracer: env.tracer, callTracker, watch, throttle })
     },
     warmUp: async () => {
       const selected = await selector.select('pkcs11')

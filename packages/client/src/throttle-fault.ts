@@ -26,6 +26,11 @@ export interface ThrottleFault {
   readonly begin: (application: ApplicationState) => ExcessCall | undefined
   /** Keeps the duration of `work` from counting as a pause. Many programs log in and search again before each attempt. */
   readonly exclude: <A>(application: ApplicationState, work: Promise<A>) => Promise<A>
+  /**
+   * Keeps the lifetime of a process that runs one command from counting as a pause of closed applications. Call the result when the
+   * process has closed its own applications.
+   */
+  readonly excludeProcess: (uptimeMillis: number) => () => void
 }
 
 /** `failedAt` is `undefined` during a throttled call. */
@@ -36,9 +41,18 @@ const UNLIMITED: ExcessCall = { backoffFactor: 1, end: () => undefined }
 export const throttleFault = (clock: Clock): ThrottleFault => {
   let limitMillis = 0
   let callers: Caller[] = []
+  const processes = new Set<Readonly<{ startedAt: number }>>()
 
-  const pausesOf = ({ pausedMillis, failedAt }: Caller): number =>
-    pausedMillis + (failedAt === undefined ? 0 : clock.monotonicMillis() - failedAt)
+  const pausesOf = ({ application, pausedMillis, failedAt }: Caller): number => {
+    if (failedAt === undefined) return pausedMillis
+    // A script's pause ends when its next command starts.
+    const starts = application.closed ? [...processes].map(({ startedAt }) => startedAt) : []
+    return pausedMillis + Math.max(0, Math.min(clock.monotonicMillis(), ...starts) - failedAt)
+  }
+  const recordPause = (caller: Caller): void => {
+    caller.pausedMillis = pausesOf(caller)
+    if (caller.failedAt !== undefined) caller.failedAt = clock.monotonicMillis()
+  }
   const hasFinished = (caller: Caller): boolean =>
     caller.calls >= THROTTLED_CALLS_MAX || pausesOf(caller) >= limitMillis
 
@@ -46,7 +60,10 @@ export const throttleFault = (clock: Clock): ThrottleFault => {
   const callerOf = (application: ApplicationState): Caller => {
     const known =
       callers.find((each) => each.application === application) ?? callers.find((each) => each.application.closed)
-    if (known !== undefined) return Object.assign(known, { application })
+    if (known !== undefined) {
+      if (known.application.closed) recordPause(known)
+      return Object.assign(known, { application })
+    }
     const caller = { application, calls: 0, pausedMillis: 0, failedAt: clock.monotonicMillis() }
     callers.push(caller)
     return caller
@@ -65,6 +82,14 @@ export const throttleFault = (clock: Clock): ThrottleFault => {
       return work.finally(() => {
         if (caller.failedAt === failedAt) caller.failedAt += clock.monotonicMillis() - startedAt
       })
+    },
+    excludeProcess: (uptimeMillis) => {
+      const running = { startedAt: clock.monotonicMillis() - uptimeMillis }
+      processes.add(running)
+      return () => {
+        for (const caller of callers) if (caller.application.closed) recordPause(caller)
+        processes.delete(running)
+      }
     },
     begin: (application) => {
       if (limitMillis === Infinity) return UNLIMITED

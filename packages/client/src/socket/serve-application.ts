@@ -13,6 +13,7 @@ import {
 import type { CallTracker, CallWatchers } from '../calls/call-notes.ts'
 import { CLI_CALL } from '../calls/record-of.ts'
 import type { Application, ClientResult } from '../api.ts'
+import type { ThrottleFault } from '../throttle-fault.ts'
 import { type Applications, applicationsOf, applicationCaller, type ClientSocket, nothing } from './client-socket.ts'
 import { cryptoHandlers } from './crypto-handlers.ts'
 import { keyHandlers } from './key-handlers.ts'
@@ -23,7 +24,7 @@ import { type HandlerResult, watchCliRequest } from './watch-cli-request.ts'
 
 type Handlers = Omit<LocalHandlers<ClientMethods>, 'announce'>
 /** `watch` injects faults into calls and records them. */
-type Watchers = CallWatchers & Readonly<{ watch?: CallWatch | undefined }>
+type Watchers = CallWatchers & Readonly<{ watch?: CallWatch | undefined; throttle?: ThrottleFault }>
 
 /** Passes the password's bytes to `use` and wipes them afterwards. */
 const withPassword = async <A>(password: Base64, use: (bytes: Uint8Array) => ClientResult<A>): ClientResult<A> => {
@@ -138,9 +139,11 @@ const noted = async (
 const watched = (
   applications: Applications,
   { tracer, callTracker, watch }: Watchers,
+  onSingleCommand: (uptimeMillis: number) => void,
 ): LocalHandlers<ClientMethods> => {
   let isAnnounced = false
-  const announce = async () => {
+  const announce: LocalHandlers<ClientMethods>['announce'] = async ({ uptimeMillis }) => {
+    if (!isAnnounced && uptimeMillis !== undefined) onSingleCommand(uptimeMillis)
     isAnnounced = true
     return E.right({})
   }
@@ -180,6 +183,10 @@ export const serveApplication = (
     return taken
   }
   const applications = applicationsOf(socket, 'cloudhsm-cli', warn)
-  const ended = (): void => void applications.close()
-  return serveLocal(CLIENT_METHODS, { handlers: watched(applications, watchers), ended, takeWarnings }, connection)
+  let endProcess: (() => void) | undefined
+  const handlers = watched(applications, watchers, (uptimeMillis) => {
+    endProcess = watchers.throttle?.excludeProcess(uptimeMillis)
+  })
+  const ended = (): void => void applications.close().finally(endProcess)
+  return serveLocal(CLIENT_METHODS, { handlers, ended, takeWarnings }, connection)
 }

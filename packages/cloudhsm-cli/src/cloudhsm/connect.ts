@@ -126,12 +126,13 @@ const settingsFor = (
 
 /**
  * Connects to hsmlab. Uses the data folder in `HSMLAB_DATA`, else the address in the tool's own settings, else the nearest data folder.
- * `clusterId` selects one of several clusters.
+ * `clusterId` selects one of several clusters. `isSingle` is true if the process exits after one command.
  */
 export const connectToProxy = async (
   environment: Environment,
   warn: (text: string) => void,
   clusterId?: string,
+  isSingle = false,
 ): ConnectResult => {
   const file = findSettings(environment)
   const read = await readOwnSettings(file)
@@ -153,7 +154,7 @@ export const connectToProxy = async (
       ? await connectToInstance(local ?? data, ({ clientSocket }) => clientSocket, CLIENT_METHODS, warn)
       : await overNetwork(own, chosen.right.remote, endpoint, warn)
   // An older instance lacks this method, and the next request reports a lost connection.
-  if (E.isRight(client)) void client.right.call('announce', {})
+  if (E.isRight(client)) void client.right.call('announce', isSingle ? { uptimeMillis: process.uptime() * 1000 } : {})
   return E.isLeft(client) || own === undefined
     ? client
     : configured(client.right, chosen.right?.text ?? withAbsolutePaths(own))

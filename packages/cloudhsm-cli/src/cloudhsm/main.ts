@@ -56,7 +56,7 @@ const sessionOf = (
 ): CliSession => {
   const warn = (text: string): void => void errors.write(`warning: ${text}\n`)
   const client = reconnecting(
-    () => connectToProxy(environment, warn, connectTo),
+    () => connectToProxy(environment, warn, connectTo, isSingle),
     () => session.forgetLogins(),
   )
   const decoded = ClusterIdCodec.decode(clusterId)

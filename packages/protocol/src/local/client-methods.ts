@@ -65,8 +65,11 @@ const OneKey = t.strict({ key: LocalKey })
  * the session keys. Passwords are base64 of their UTF-8 bytes. The server wipes them after use.
  */
 export const CLIENT_METHODS = {
-  /** Marks the connection as a user's `cloudhsm-cli`, whose calls are recorded and hit by call faults. hsmlab's own clients omit it. */
-  announce: { params: Nothing, result: Nothing },
+  /**
+   * Marks the connection as a user's `cloudhsm-cli`, whose calls are recorded and hit by call faults. hsmlab's own clients omit it.
+   * A process that runs a single command sends `uptimeMillis`, so that the fault `throttle` does not count its lifetime as a pause.
+   */
+  announce: { params: t.exact(t.partial({ uptimeMillis: t.number })), result: Nothing },
   /** Sends the text of a `cloudhsm-cli.cfg` from outside the data folder, to be used instead of the data folder's file. */
   configure: { params: t.strict({ settings: t.string }), result: Nothing },
   /** Exempts this connection from `--strict`, if it is the first call. hsmlab uses it to set up its own cluster. */
