@@ -20,7 +20,10 @@ const withPool =
   ({ sign }) => {
     const works = Array.from({ length: size }, () => true)
     let turn = 0
-    return () => Boolean((works[(turn += 1) % size] &&= sign()))
+    return () => {
+      turn = (turn + 1) % size
+      return (works[turn] = works[turn] === true && sign())
+    }
   }
 
 const replacesKey: Program =
