@@ -90,7 +90,7 @@ test.serial(
     )
     t.regex(
       text,
-      /^1\. When s3:GetObject #\d .* in test_key\.py::test_key_is_kept, the test fails \(exit 1\), and S3 object vault\/key is created and then replaced\./m,
+      /^1\. When s3:GetObject #\d .* in test_key\.py::test_key_is_kept, the test fails \(exit 1\), and S3 object vault\/key is replaced, although the program could not read it\./m,
     )
     t.regex(text, /not findings, because.*\n {3}test_key\.py::test_upload fails when s3:GetObject #1/)
     t.regex(text, /^1 finding\./m)
