@@ -96,7 +96,7 @@ test.serial(
     t.regex(text, /^1 finding\./m)
     await rm(project.file('ran'))
     const repeated = await hsmlab('run', 'hsmlab-reports/explore-loses-data-s3-object.yaml')
-    t.regex(repeated.text, /is created and then replaced/)
+    t.regex(repeated.text, /is replaced, although/)
     t.false(existsSync(project.file('ran')))
   },
 )
