@@ -72,7 +72,9 @@ export const ofItem = (item: Item): Resource | undefined => {
       // An alias moves from key to key, so it cannot serve as the key's name.
       const description = String(fields['description'])
       const title = `KMS key ${name || (description === '' ? 'without an alias' : `"${description}"`)}`
-      return { kind: 'KMS key', name: description, identity: id, title, fields }
+      // The handle depends on the HSM that has generated the key, so a few runs can agree on it by chance.
+      const { 'hsm-key': _handle, ...compared } = fields
+      return { kind: 'KMS key', name: description, identity: id, title, fields: compared }
     }
     case 'alias':
       return { ...resource('alias', afterAccount(id), `${id} ${String(fields['key'])}`), title: afterAccount(id) }
