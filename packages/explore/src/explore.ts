@@ -139,16 +139,23 @@ const exploreOn = async (hostOf: (job: number) => Host, options: ExploreOptions)
   if (E.isLeft(measured)) return measured
   const baseline = measured.right
   const { calls, millis, limits } = baseline
+  const jobs = options.jobs ?? (warnings.length > 0 || hasFixedPort(recipe.subject) ? 1 : defaultJobs())
+  // hsmlab sets up the key store of alias/hsmlab at its first use. That needs two HSMs, and is not the program's work.
+  const createsStore = baseline.once.some(({ created }) => created.some(({ kind }) => kind === 'key store'))
+  const outages = state.right.outages.filter(({ isFatal = false }) => !(isFatal && createsStore))
+  if (outages.length < state.right.outages.length)
+    warnings.push(
+      'No outage was tried, because each run creates a key store, which needs two HSMs. Use its key once in --setup.',
+    )
   const listed = {
     ...options,
     calls,
-    outages: outagesFor(baseline, state.right.outages),
+    outages: outagesFor(baseline, outages),
     restriction: restrictionOf(recipe.subject, baseline),
   }
   const list = runListOf(listed)
   if (list.plans.length === 0) return E.left(nothingSelected(baseline, list))
 
-  const jobs = options.jobs ?? (warnings.length > 0 || hasFixedPort(recipe.subject) ? 1 : defaultJobs())
   const limit = seconds === undefined ? '' : `, for up to ${seconds} s`
   const tests = new Set(calls.flatMap(({ test }) => test ?? [])).size
   log(

@@ -165,6 +165,14 @@ test('a race is repeated if the second copy starts late, and is not hit if the c
     t.like(await racing(copy), { verdict: 'inconclusive', notHit: [{ reason: 'the copies never overlapped' }] })
 })
 
+test('a run that hangs once before its fault leaves the search inconclusive', async (t) => {
+  const report = await exploreModel(worker(STYLE), {
+    ...only('error'),
+    speed: { start: (number) => (number === 4 ? 60_000 : 0) },
+  })
+  t.like(report, { verdict: 'inconclusive', notHit: [{ reason: 'the program failed before the fault' }] })
+})
+
 test('a copy that waits for a lock outside hsmlab survives a race', async (t) => {
   const { objects, command } = firstStart(STYLE, 'overwrites the key of another copy')
   let queue: Promise<string | void> = Promise.resolve()

@@ -14,7 +14,7 @@ export type OmittedRuns = Readonly<{
   calls: Readonly<Record<string, number>>
 }>
 
-/** A fault that reached nothing in two runs. `isGap`: it makes the search inconclusive. */
+/** A fault that reached nothing. `isGap`: it makes the search inconclusive. */
 export type MissedFault = Readonly<{ faults: string; reason: string; isGap: boolean }>
 
 const kindOf = ([fault, second]: Plan): string => {
@@ -43,11 +43,13 @@ export const missedFaultsOf = (trials: ReadonlyArray<Trial>): ReadonlyArray<Miss
       .map(({ call }) => seriesOf(call))
       .join()}`
   const covered = new Set(trials.filter((trial) => isReached(trial) && kindOf(trial.plan) !== 'race').map(keyOf))
-  return trials.flatMap((trial) =>
-    trial._tag === 'not-hit' && trial.plan.length === 1
-      ? { faults: planText(trial.plan), reason: trial.reason, isGap: trial.isGap && !covered.has(keyOf(trial)) }
-      : [],
-  )
+  return trials
+    .filter((trial) => !isReached(trial) && trial.plan.length === 1)
+    .map((trial) => {
+      const { reason, isGap } =
+        trial._tag === 'not-hit' ? trial : { reason: 'the program failed before the fault', isGap: true }
+      return { faults: planText(trial.plan), reason, isGap: isGap && !covered.has(keyOf(trial)) }
+    })
 }
 
 const REASONS: Readonly<Record<Omission['reason'], string>> = {
@@ -68,4 +70,4 @@ export const omittedText = ({ reason, runs, faults, calls }: OmittedRuns, isInte
 }
 
 export const missedText = ({ faults, reason, isGap }: MissedFault): string =>
-  `Not hit: ${faults}. In two runs, ${reason}.${isGap ? ' Raise --timeout, or leave the fault out with --skip.' : ''}`
+  `Not hit, because ${reason}: ${faults}.${isGap ? ' Raise --timeout, or leave the fault out with --skip.' : ''}`
