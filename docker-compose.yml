@@ -5,6 +5,7 @@
 #   docker compose exec operator hsmlab status
 #
 # Each service has a volume of its own. Where HSMLAB_COMPOSE_DATA names a folder, all use that instead.
+# HSMLAB_REGION chooses the home Region. In this file, us-east-1a, b and c then stand for its three zones.
 
 x-confined: &confined
   user: '${HSMLAB_UID:-1000}:${HSMLAB_GID:-1000}'
@@ -86,6 +87,7 @@ services:
     environment:
       HSMLAB_DATA: /data
       HSMLAB_HOST_DATA: ${HSMLAB_COMPOSE_DATA:-}
+      HSMLAB_REGION: ${HSMLAB_REGION:-}
       HSMLAB_EMPTY: ${HSMLAB_EMPTY:-false}
     volumes:
       - ${HSMLAB_COMPOSE_DATA:-operator}:/data

@@ -12,12 +12,12 @@ setup:
 
 timeline:
   - { at: 0s, do: create-cluster }
-  - { at: 0s, do: create-hsm, zone: us-east-1a }
+  - { at: 0s, do: create-hsm, zone: zone-1 }
   - { at: 2s, name: dead, fault: kill-hsm, hsm: hsm-1 }
   - { at: 3s, do: delete-hsm, hsm: hsm-1, expect: anything }
   - { at: 4s, heal: dead }
   - { at: 4s, do: delete-hsm, hsm: hsm-1, expect: anything }
-  - { at: 6s, do: create-hsm, zone: us-east-1b }
+  - { at: 6s, do: create-hsm, zone: zone-2 }
   - { at: 8s, do: finish-cluster }
   - { at: 8s, do: wait-until-agreed, within: 60s }
   - { at: 8s, do: create-key, key: k1, type: ec }

@@ -79,5 +79,5 @@ test.serial(
 )
 
 test.serial('a key signs in a cluster of another Region, restored from a copy', async (t) => {
-  await signInAnotherRegion(t, await startInstance(t, { args: ['--region', 'eu-west-1'] }))
+  await signInAnotherRegion(t, await startInstance(t, { args: ['--region', 'us-east-1', '--region', 'eu-west-1'] }))
 })

@@ -130,6 +130,6 @@ test.serial('with --backup-day, backups are taken daily and deleted when their r
 })
 
 test.serial('over NATS, a key signs in a cluster of another Region, restored from a copy', async (t) => {
-  const instance = await startOverNats(t, '--region', 'eu-west-1')
+  const instance = await startOverNats(t, '--region', 'us-east-1', '--region', 'eu-west-1')
   if (instance !== undefined) await signInAnotherRegion(t, instance)
 })

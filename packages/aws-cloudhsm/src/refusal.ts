@@ -43,9 +43,9 @@ export const describeRefusal = (refusal: ControllerRefusal): AwsError => {
       const { availabilityZone: zone, why } = refusal
       if (why !== undefined)
         return awsError('CloudHsmInternalFailureException', `The HSM node of ${zone} did not start. ${why}`)
-      const option = `hsmlab up --nats URL --region ${zone.slice(0, -1)}`
+      const option = `hsmlab up --nats URL --region HOME_REGION --region ${zone.slice(0, -1)}`
       return invalid(
-        `No HSM node runs in ${zone}. Where services are processes, name the Region at the start: ${option}. Docker compose has only us-east-1a, b and c. A plain hsmlab up has all zones.`,
+        `No HSM node runs in ${zone}. Where services are processes, name the Region at the start: ${option}. Docker compose has only three zones of its home Region, which HSMLAB_REGION sets. A plain hsmlab up has all zones.`,
       )
     }
 

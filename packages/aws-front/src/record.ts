@@ -5,7 +5,7 @@ import type { Ask, Caller } from './access/access.ts'
 import type { AwsError } from './aws-error.ts'
 import type { Input } from './protocols/protocol.ts'
 import type { Service } from './service.ts'
-import { type MayReportRefusals, reportRefusal } from './report-refusal.ts'
+import { type MayReportRefusals, reportEmptyRegion, reportRefusal } from './report-refusal.ts'
 
 /** The details and outcome of one call. `operation`, `caller` and `input` are missing if the call failed before they were known. */
 export type CallRecord = Readonly<{
@@ -72,6 +72,7 @@ export const finishCall = (env: RecordEnv, call: CallRecord): Promise<void> | vo
   const { logger, begin, record } = env
   try {
     if (E.isLeft(call.outcome)) reportRefusal(env, call, call.outcome.left)
+    else reportEmptyRegion(env, call, call.outcome.right)
     logCall(logger, begin !== undefined && isInHistory(call) ? 'debug' : 'info', call)
     return record?.(call)
   } catch (cause) {

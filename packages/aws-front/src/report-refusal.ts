@@ -2,13 +2,18 @@ import { partitionOf } from '@hsmlab/policy'
 import type { NewRefusal } from '@hsmlab/protocol/local'
 import { ANONYMOUS, type Caller } from './access/access.ts'
 import { identityArn } from './access/identity.ts'
-import type { AwsError } from './aws-error.ts'
+import { type AwsError, awsError } from './aws-error.ts'
+import type { Input } from './protocols/protocol.ts'
 import { PROTOCOLS } from './protocols/protocols.ts'
 import type { CallRecord } from './record.ts'
 import { actionOf } from './service-model.ts'
 
 /** `refused` is called for every refused call, for `hsmlab why`. */
-export type MayReportRefusals = Readonly<{ refused?: ((refusal: NewRefusal) => void) | undefined }>
+export type MayReportRefusals = Readonly<{
+  refused?: ((refusal: NewRefusal) => void) | undefined
+  /** A call that finds no key or cluster in another Region gets a hint. */
+  homeRegion?: string | undefined
+}>
 
 /** Expected responses that only have the form of an error. */
 const WANTED = /^(?:DryRunOperation|NotModified)/
@@ -29,19 +34,42 @@ const resourceOf = ({ service, operation = '', asks = [], input }: RefusedCall):
     .join(', ')
 }
 
+/** The code in `hsmlab why` for a successful DescribeClusters without clusters. */
+const EMPTY_LIST = 'EmptyList'
+
+/** The codes with which KMS and CloudHSM report a missing resource. */
+const NOT_FOUND = /^(?:(?:CloudHsm\w+|CustomKeyStore|KMS\.)?NotFoundException|EmptyList)$/
+
+const regionHint = ({ homeRegion }: MayReportRefusals, { caller }: RefusedCall): string | undefined => {
+  const region = caller?.accountRegion.region
+  if (homeRegion === undefined || region === undefined || region === homeRegion) return undefined
+  return `The call went to ${region}, but hsmlab creates the ready-made cluster, alias/hsmlab and fixtures in its home Region, ${homeRegion}. To use them, set the program's Region to ${homeRegion}, or start a new instance with --region ${region} (in hsmlab.yaml "region: ${region}", for containers HSMLAB_REGION=${region}).`
+}
+
 /** Reports a refused call, with the error code that its caller receives. */
-export const reportRefusal = ({ refused }: MayReportRefusals, call: RefusedCall, error: AwsError): void => {
+export const reportRefusal = (env: MayReportRefusals, call: RefusedCall, error: AwsError): void => {
+  const { refused } = env
   if (refused === undefined || WANTED.test(error.code)) return
   const { service, operation = 'a request', caller, via } = call
   const { cause = error.message, cure } = error.reason ?? {}
   const resource = resourceOf(call)
+  const hint = NOT_FOUND.test(error.code) ? regionHint(env, call) : undefined
   refused({
     client: 'AWS',
     call: actionOf(service.model, operation),
     code: PROTOCOLS[service.model.protocol].named(error).code,
     cause,
-    cure,
+    cure: hint === undefined ? cure : `${hint}${cure === undefined ? '' : ` Otherwise: ${cure}`}`,
     caller: caller && callerOf(caller, via),
     resource: cause.includes(resource) ? undefined : resource,
   })
+}
+
+/** AWS answers DescribeClusters in the wrong Region with an empty list, so a program fails later without a refused call. */
+export const reportEmptyRegion = (env: MayReportRefusals, call: RefusedCall, output: Input): void => {
+  const { service, operation, via } = call
+  if (operation !== 'DescribeClusters' || via !== undefined || regionHint(env, call) === undefined) return
+  const { Clusters: clusters } = output
+  if (actionOf(service.model, operation).startsWith('cloudhsm:') && Array.isArray(clusters) && clusters.length === 0)
+    reportRefusal(env, call, awsError(EMPTY_LIST, 'The call succeeded, but found no cluster.'))
 }

@@ -3,13 +3,15 @@ import { got } from './heal.ts'
 import { faultOf, type Loss, type ZoneBreaker } from './measure-instance.ts'
 
 /** Kills zones of a containerized instance, or disconnects them from the network between zones. */
-export const byDocker = (loss: Loss, composition: Composition) => (): ZoneBreaker => {
-  const faults = dockerFaults(composition)
-  return {
-    take: async (zone) => void got('docker', await faults.inject(faultOf(loss, zone))),
-    giveBack: async () => {
-      got('docker', await faults.healAll())
-      got('docker', await faults.untilHealthy())
-    },
+export const byDocker =
+  (loss: Loss, composition: Composition) =>
+  (_control: unknown, region: string): ZoneBreaker => {
+    const faults = dockerFaults(composition, region)
+    return {
+      take: async (zone) => void got('docker', await faults.inject(faultOf(loss, zone))),
+      giveBack: async () => {
+        got('docker', await faults.healAll())
+        got('docker', await faults.untilHealthy())
+      },
+    }
   }
-}

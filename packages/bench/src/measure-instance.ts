@@ -1,8 +1,9 @@
 import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
-import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
+import { type ControlClient, homeRegionAt, withControl } from '@hsmlab/adapter-node/local'
 import type { AvailabilityZone } from '@hsmlab/domain'
+import { homeZonesOf } from '@hsmlab/domain/cluster'
 import type { Fault } from '@hsmlab/protocol/local'
 import { got, untilHealed } from './heal.ts'
 import type { Figures, ZoneLoss } from './figures.ts'
@@ -31,12 +32,11 @@ export const measureStarts = async (
   }
 }
 
-const ZONES = ['us-east-1a', 'us-east-1b', 'us-east-1c'] as ReadonlyArray<string> as ReadonlyArray<AvailabilityZone>
 const LOOP_MILLIS = 2000
 const KILLED_AFTER_MILLIS = 700
 
-const zonesInTurn = (count: number): ReadonlyArray<AvailabilityZone> =>
-  Array.from({ length: Math.ceil(count / ZONES.length) }, () => ZONES)
+const zonesInTurn = (region: string, count: number): ReadonlyArray<AvailabilityZone> =>
+  Array.from({ length: count }, () => homeZonesOf(region))
     .flat()
     .slice(0, count)
 
@@ -80,17 +80,18 @@ const signMeanwhile = async (sign: () => Promise<Load>, done: Promise<void>): Pr
 export const measureZoneLoss = (
   load: LoadGenerator,
   instance: Target & Readonly<{ data: string }>,
-  breakerOn: (control: ControlClient) => ZoneBreaker,
+  breakerOn: (control: ControlClient, region: string) => ZoneBreaker,
   times: number,
   loopMillis = LOOP_MILLIS,
 ): Promise<ZoneLoss> =>
   withControl(instance.data, async (control) => {
-    const breaker = breakerOn(control)
+    const region = got('env', await homeRegionAt(instance.data))
+    const breaker = breakerOn(control, region)
     const pausesMillis: number[] = []
     const returnsMillis: number[] = []
     const sign = () => load.run(instance, 'ecdsa', 'threads', 1, loopMillis)
     let failed = 0
-    for (const zone of zonesInTurn(times)) {
+    for (const zone of zonesInTurn(region, times)) {
       const signing = sign()
       await after(KILLED_AFTER_MILLIS)
       await breaker.take(zone)

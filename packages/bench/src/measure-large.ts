@@ -1,6 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { type ControlClient, withControl } from '@hsmlab/adapter-node/local'
+import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import { postSigned } from '@hsmlab/adapter-node/aws'
 import type { LargeCluster } from './figures.ts'
@@ -29,7 +30,7 @@ const addHsm = async (instance: BenchInstance, control: ControlClient, index: nu
   const asked = await postSigned(
     {
       url: instance.endpoint,
-      region: READY_MADE.region,
+      region: DEFAULT_HOME_REGION,
       credentials: { accessKeyId: READY_MADE.account, secretAccessKey: 'anything' },
     },
     'CreateHsm',

@@ -41,9 +41,12 @@ export const startInstance = async (
   variables: Readonly<Record<string, string>> = {},
 ): Promise<BenchInstance> => {
   const begun = performance.now()
-  const args = [HSMLAB, 'up', '--json', '--data', data, '--port', '0', ...more]
-  const { child, output } = await startServer(process.execPath, args, { ...MEMORY_ENVIRONMENT, ...variables }, (text) =>
-    text.endsWith('}\n'),
+  const args = [HSMLAB, 'up', '--no-config', '--json', '--data', data, '--port', '0', ...more]
+  const { child, output } = await startServer(
+    process.execPath,
+    args,
+    { ...MEMORY_ENVIRONMENT, HSMLAB_REGION: '', ...variables },
+    (text) => text.endsWith('}\n'),
   )
   const readyMillis = performance.now() - begun
   const { pkcs11Socket, endpoint } = JSON.parse(output) as { pkcs11Socket: string; endpoint: string }

@@ -1,9 +1,9 @@
 import { computed, signal } from '@preact/signals'
-import { EXERCISES } from '@hsmlab/learn/exercises'
+import { exercisesIn } from '@hsmlab/learn/exercises'
 import { type Action, inOrder, type Progress, progressOf } from '@hsmlab/learn'
 import type { Ask } from './history/ask.ts'
 import { keepPolling } from './keep-polling.ts'
-import { faults } from './live.ts'
+import { faults, status } from './live.ts'
 import { moment } from './time.ts'
 
 const POLL_MILLIS = 300
@@ -33,6 +33,8 @@ export const actionsInView = computed<ReadonlyArray<Action>>(() => {
   return actions.value.filter(({ atMicros }) => atMicros <= until)
 })
 
+const homeRegion = computed(() => status.value?.region)
+
 export const progress = computed<ReadonlyArray<Progress>>(() =>
-  EXERCISES.map((exercise) => progressOf(exercise, actionsInView.value)),
+  exercisesIn(homeRegion.value).map((exercise) => progressOf(exercise, actionsInView.value)),
 )

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import type { ClusterClient } from '@hsmlab/client'
+import type { AvailabilityZone } from '@hsmlab/domain'
 import { faultHandlers, type HsmNodeHandle } from '@hsmlab/operator'
 import type { Logger, MetricSource, Tracer } from '@hsmlab/ports'
 import type { InstanceFile } from '@hsmlab/protocol/local'
@@ -22,9 +23,8 @@ import { titleOf } from './services/service.ts'
 import { type SetUp, setUp } from './set-up.ts'
 import type { StartFailure } from './start-failure.ts'
 import { reportMissingHsms } from './watermarks/report-missing-hsms.ts'
-import { DEFAULT_ZONES, zonesWith } from './zones.ts'
 
-export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared'> &
+export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared' | 'homeRegion'> &
   SocketFolders &
   SetUp &
   Readonly<{
@@ -41,8 +41,8 @@ export type EmbeddedOptions = Omit<ServiceOptions, 'ownKey' | 'isShared'> &
     allowReset?: boolean | undefined
     /** The data is thrown away at the end, so the logs are kept in memory. */
     isTemporary?: boolean | undefined
-    /** Additional Regions whose HSM nodes start immediately. Regions from earlier starts are kept. */
-    regions?: ReadonlyArray<string> | undefined
+    /** The zones whose HSM nodes start immediately, from `chooseZones`. Zones from earlier starts are kept. */
+    zones?: ReadonlyArray<AvailabilityZone> | undefined
   }>
 
 /** All services of an instance, with their listeners open. */
@@ -68,7 +68,7 @@ export const openEmbeddedServices = async (
 ): Promise<E.Either<StartFailure, EmbeddedServices>> => {
   const plainEngine = opensslEngine()
   closers.push(async () => plainEngine.close())
-  const opened = await openInstance(options.dataDirectory, plainEngine, systemRandom, zonesWith(options.regions))
+  const opened = await openInstance(options.dataDirectory, plainEngine, systemRandom, options.zones)
   if (E.isLeft(opened)) return opened
   const instance = opened.right
   const roster = existsSync(instance.paths.keyFile('operator')) ? await readRoster(instance.paths) : undefined
@@ -90,7 +90,7 @@ export const openEmbeddedServices = async (
   const open = await openServices(
     {
       instance,
-      options: { ...options, ownKey, isShared: options.sharedFolder !== undefined },
+      options: { ...options, homeRegion: instance.region, ownKey, isShared: options.sharedFolder !== undefined },
       engine,
       logger: options.logger,
       tracer: options.tracer,
@@ -117,7 +117,7 @@ export const openEmbeddedServices = async (
   closers.push(async () => {
     for (const service of open.right.values()) service.release()
   })
-  const file = instanceFileOf(socket, endpoint, options.listen)
+  const file = instanceFileOf(socket, endpoint, options.listen, instance.region)
 
   const apis = { ...allApis(all.map((service) => service.apis)), hsmNodes }
   const reported = await reportMissingHsms(instance.paths, apis).then(E.right, E.left)
@@ -130,7 +130,7 @@ export const openEmbeddedServices = async (
     dataDirectory: root,
     endpoint,
     clientSocket: file.clientSocket,
-    zones: DEFAULT_ZONES,
+    region: instance.region,
     key: ownKey,
     onChange: all.find(({ onChange }) => onChange !== undefined)?.onChange,
   }

@@ -7,6 +7,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import type { Link } from '@hsmlab/adapter-node/link'
 import { readHostLosses } from '@hsmlab/adapter-node/local'
+import { homeZonesOf } from '@hsmlab/domain/cluster'
 import { mutex } from '@hsmlab/event-sourcing'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import type { LinkHello } from '@hsmlab/protocol/local'
@@ -19,7 +20,6 @@ import type { Caller } from '../src/link/hub.ts'
 import { hashOf, homeSecret, joinedSecret, readRoster } from '../src/link/roster.ts'
 import { region } from '../src/services/region.ts'
 import { openLedger } from '../src/watermarks/ledger.ts'
-import { DEFAULT_ZONES } from '../src/zones.ts'
 import { filesIn, folderWith, writeFiles } from './support/folders.ts'
 import { refusedWith, right } from './support/results.ts'
 
@@ -34,7 +34,7 @@ const setUp = async (t: ExecutionContext) => {
     await engine.close()
     await rm(folder, { recursive: true, force: true })
   })
-  const instance = right(await openInstance(folder, engine, systemRandom, DEFAULT_ZONES))
+  const instance = right(await openInstance(folder, engine, systemRandom, homeZonesOf('us-east-1')))
   await keepInstance(instance)
   let roster = right(await readRoster(instance.paths))
   const links = new Map<string, Link>()

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { parse } from 'yaml'
+import { homeZonesOf } from '@hsmlab/domain/cluster'
 import { titleOf } from '../src/services/service.ts'
 import { servicesIn } from '../src/services/index.ts'
-import { DEFAULT_ZONES } from '../src/zones.ts'
 
 type Service = Readonly<{
   image: string
@@ -25,7 +25,7 @@ test('no volume is mounted by two long-running services', (t) => {
   const mounted = Object.values(services)
     .filter(({ restart }) => restart === 'unless-stopped')
     .flatMap(sourcesOf)
-  t.true(mounted.length > servicesIn(DEFAULT_ZONES).length)
+  t.true(mounted.length > servicesIn(homeZonesOf('us-east-1')).length)
   t.deepEqual(mounted, [...new Set(mounted)])
 })
 
@@ -38,7 +38,7 @@ test("no container mounts a path of the host, such as docker's socket", (t) => {
 })
 
 test('each service has a volume, to which the first start writes its credentials', (t) => {
-  for (const title of servicesIn(DEFAULT_ZONES).map(titleOf)) {
+  for (const title of servicesIn(homeZonesOf('us-east-1')).map(titleOf)) {
     t.true(services[title]?.volumes?.includes(`${title}:/data`), title)
     t.true(services['instance']?.volumes?.includes(`${title}:/services/${title}`), title)
   }

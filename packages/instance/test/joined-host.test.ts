@@ -2,6 +2,7 @@ import test, { type ExecutionContext } from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
 import { fingerprintOf } from '@hsmlab/adapter-node/link'
 import { instancePaths } from '@hsmlab/adapter-node/local'
+import { homeZonesOf } from '@hsmlab/domain/cluster'
 import { memoryLogger } from '@hsmlab/ports/memory'
 import { membersOf } from '../src/hosts/members.ts'
 import type { OpenLinks } from '../src/hosts/open-links.ts'
@@ -18,7 +19,6 @@ import { type ProcessPower, remoteServices } from '../src/operator/remote-servic
 import { servicesIn } from '../src/services/index.ts'
 import { region } from '../src/services/region.ts'
 import { reportWatermarks } from '../src/watermarks/report-watermarks.ts'
-import { DEFAULT_ZONES } from '../src/zones.ts'
 import { filesIn, folderWith } from './support/folders.ts'
 import { refusedWith, right } from './support/results.ts'
 
@@ -99,7 +99,7 @@ test('the operator controls the process of a service only while that service is 
   let notify = (): void => undefined
   const links: Partial<OpenLinks> = {
     roster: () => roster,
-    members: () => membersOf(servicesIn(DEFAULT_ZONES), roster),
+    members: () => membersOf(servicesIn(homeZonesOf('us-east-1')), roster),
     onChange: (listener) => void (notify = listener),
   }
   const { services } = remoteServices(links as OpenLinks, () => ({}) as ProcessPower)

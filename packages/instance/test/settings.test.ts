@@ -67,7 +67,7 @@ test('the console keeps its token and its CA, replaces a damaged token, and refu
 })
 
 test('programs get the endpoint and the Region, and credentials only without IAM', (t) => {
-  const file = instanceFileOf((name) => name, 'http://127.0.0.1:1', undefined)
+  const file = instanceFileOf((name) => name, 'http://127.0.0.1:1', undefined, 'eu-west-1')
   for (const hasIam of [false, true]) {
     const variables = Object.fromEntries(
       instanceVariables(file, 'data', hasIam).map(({ name, value }) => [name, value]),

@@ -2,6 +2,7 @@ import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import * as E from 'fp-ts/lib/Either.js'
+import { homeZonesOf } from '@hsmlab/domain/cluster'
 import { openOperatorVolume, prepareVolumes } from '../src/compose/prepare-volumes.ts'
 import type { Instance } from '../src/data-folder/instance-folder.ts'
 import { startHere } from '../src/launch/start-here.ts'
@@ -11,7 +12,6 @@ import { commonSettings, hostVariables } from '../src/processes/service-variable
 import type { ProcessesOptions } from '../src/processes/start-processes.ts'
 import { servicesIn } from '../src/services/index.ts'
 import { titleOf } from '../src/services/service.ts'
-import { DEFAULT_ZONES } from '../src/zones.ts'
 import { filesIn, folderWith } from './support/folders.ts'
 import { refusedWith, right } from './support/results.ts'
 
@@ -50,10 +50,10 @@ for (const [code, options] of [
 test('service processes get the options of the start, and only the endpoint gets the IAM secrets', (t) => {
   const options: Partial<ProcessesOptions> = { nats: { servers: ['a', 'b'] }, strict: true, hsmQuota: 0 }
   const iam = { name: 'iam', text: 'secret', ownKey: { accessKeyId: 'id', secretAccessKey: 'secret' } }
-  for (const service of servicesIn(DEFAULT_ZONES)) {
+  for (const service of servicesIn(homeZonesOf('us-east-1'))) {
     const { nats, variables } = commonSettings(
       options as ProcessesOptions,
-      { zones: DEFAULT_ZONES } as Instance,
+      { region: 'us-east-1', zones: homeZonesOf('us-east-1') as Instance['zones'] } as Instance,
       iam,
       service,
     )
@@ -73,7 +73,7 @@ test("each volume gets its own credentials, which are not replaced after the ope
   const volumes = { root: folderWith(t), others: folderWith(t), isOneFolder: false, empty: true }
   right(await prepareVolumes(volumes))
   t.regex(filesIn(volumes.root)['keys/elsewhere'] ?? '', /^region$/m)
-  for (const service of servicesIn(DEFAULT_ZONES)) {
+  for (const service of servicesIn(homeZonesOf('us-east-1'))) {
     const volume = join(volumes.others, 'services', titleOf(service))
     const { keys, hardware } = right(await readCredentials(volume, service))
     t.deepEqual(['rootKey' in keys, hardware !== undefined], [service.name === 'region', service.name === 'hsm-node'])

@@ -11,6 +11,8 @@ type InstanceFacts = Readonly<{
   pid: number
   dataDirectory: string
   startedAtMicros: number
+  /** The home Region. */
+  region?: string
   strict?: boolean | undefined
   /** Shell variables, in the order of printing. */
   variables: () => ReadonlyArray<Readonly<{ name: string; value: string }>>
@@ -73,6 +75,7 @@ export const statusHandler = (deps: StatusDeps): (() => CallResult<InstanceStatu
       pid,
       dataDirectory,
       startedAtMicros,
+      ...(facts.region !== undefined && { region: facts.region }),
       ...clusters,
       ...(facts.strict === true && { strict: true }),
       faults: chaos.active(),

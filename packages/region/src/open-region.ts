@@ -83,6 +83,7 @@ type DerivedMember =
 
 /** The ports and settings that the Region gets from its process. */
 export type RegionEnv = Omit<AllEnv, DerivedMember> &
+  Readonly<{ homeRegion?: string | undefined }> &
   MayTrace &
   Readonly<{
     storageOf: (log: string) => LogStorage

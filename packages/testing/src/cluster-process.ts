@@ -67,7 +67,11 @@ const connect = async ({
 
 serveHost(async (given: ClusterOptions, folder): Result<HostedInstance<ClusterFacts>> => {
   // The other variables of `hsmlab up` name addresses and folders, which two clusters cannot share.
-  const environment = { HSMLAB_STRICT: process.env['HSMLAB_STRICT'], HSMLAB_MODE: process.env['HSMLAB_MODE'] }
+  const environment = {
+    HSMLAB_STRICT: process.env['HSMLAB_STRICT'],
+    HSMLAB_MODE: process.env['HSMLAB_MODE'],
+    HSMLAB_REGION: process.env['HSMLAB_REGION'],
+  }
   const options = await readOptions(given, folder, environment)
   if (E.isLeft(options)) return E.left({ code: 'InvalidArgument', message: options.left })
   const started = await start(options.right, folder)

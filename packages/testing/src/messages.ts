@@ -40,6 +40,7 @@ export type ClusterOptions = Readonly<{
   mlDsaInFips?: boolean
   allowHsm1?: boolean
   hsmQuota?: number
+  /** The home Region, which has the ready-made cluster. The default is `HSMLAB_REGION`, or else us-east-1. A list adds Regions for `nats`. */
   region?: Several
   /** TCP port of the AWS endpoint. The default is a free one. */
   port?: number

@@ -13,6 +13,7 @@ export const prepareOnce = async (environment: Readonly<Record<string, string | 
         root: folder.right,
         others: '/',
         isOneFolder: Boolean(environment['HSMLAB_HOST_DATA']),
+        region: environment['HSMLAB_REGION'],
         empty: environment['HSMLAB_EMPTY'] === 'true',
       })
   if (E.isRight(prepared)) return 0

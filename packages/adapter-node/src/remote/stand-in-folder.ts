@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import type { LocalError, TunnelName } from '@hsmlab/protocol/local'
 import { joinSockets } from '../http/tunnel.ts'
+import { homeRegionAt } from '../local/home-region-at.ts'
 import { writeInstanceFile } from '../local/instance.ts'
 import { system } from '../system/index.ts'
 import { remoteAccess, type RemoteAccess, type RemoteInstance } from './remote-instance.ts'
@@ -36,13 +37,14 @@ const passOn = ({ url, token }: RemoteAccess, trust: Trust, name: TunnelName, so
  */
 export const withStandInFolder = async <A>(
   remote: RemoteInstance,
-  region: string,
   use: (folder: string) => Promise<E.Either<LocalError, A>>,
 ): Promise<E.Either<LocalError, A>> => {
   const access = remoteAccess(remote)
   if (E.isLeft(access)) return access
   const trust = await trustOf(access.right.url, remote.ca)
   if (E.isLeft(trust)) return trust
+  const region = await homeRegionAt(remote)
+  if (E.isLeft(region)) return region
   const folder = await mkdtemp(join(tmpdir(), 'hsmlab-remote-'))
   const hook = system.processes.cleanupHook({ remove: folder })
   const closing = new AbortController()
@@ -72,7 +74,7 @@ export const withStandInFolder = async <A>(
       clientSocket: await socketOf('client'),
       pkcs11Socket: await socketOf('pkcs11'),
       endpoint: `http://127.0.0.1:${port}`,
-      region,
+      region: region.right,
     })
     return await use(folder)
   } finally {

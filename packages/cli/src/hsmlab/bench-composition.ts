@@ -2,7 +2,6 @@ import * as E from 'fp-ts/lib/Either.js'
 import { type Environment, withStandInFolder } from '@hsmlab/adapter-node/local'
 import { benchRunning } from '@hsmlab/bench'
 import { isOfContainers } from '@hsmlab/instance'
-import { READY_MADE } from '@hsmlab/instance/facts'
 import { meantComposition, operatorOf } from '@hsmlab/scenario'
 
 type Options = Readonly<{ data: string; isDataNamed: boolean; quick: boolean; environment: Environment }>
@@ -21,5 +20,5 @@ export const benchComposition = async (
     benchRunning({ dataDirectory, composition: found.right, quick }, log)
   if (isNamed) return measure(data)
   const operator = await operatorOf(found.right, environment)
-  return E.isLeft(operator) ? operator : withStandInFolder(operator.right, READY_MADE.region, measure)
+  return E.isLeft(operator) ? operator : withStandInFolder(operator.right, measure)
 }

@@ -87,12 +87,13 @@ export const readArguments = async (
 
 /** The options that differ from the defaults. Under `hsmlab run`, the run supplies all others. */
 export const ownOptionsOf = async (options: PrivateOptions): Promise<OwnOptions> => {
-  const { HSMLAB_STRICT, HSMLAB_MODE } = options.environment
-  const environment = { HSMLAB_STRICT, HSMLAB_MODE }
+  const { HSMLAB_STRICT, HSMLAB_MODE, HSMLAB_REGION } = options.environment
+  const environment = { HSMLAB_STRICT, HSMLAB_MODE, HSMLAB_REGION }
   const defaults = await readArguments([], '.', environment)
   if (E.isLeft(defaults)) throw new Error(defaults.left)
   // The run compares these options with its own environment, which may differ from this one.
-  return { ...differences(options, defaults.right), strict: options.strict, mode: options.mode, environment }
+  const { strict, mode, regions } = options
+  return { ...differences(options, defaults.right), strict, mode, regions, environment }
 }
 
 /** Like `readArguments`, for options in an object, such as `{ hsmQuota: 9 }`. */

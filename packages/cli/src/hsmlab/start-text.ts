@@ -58,6 +58,8 @@ const notEmpty = ({ status: { clusters }, dataDirectory }: StartSummary): string
 type Invocation = Readonly<{
   empty: boolean | undefined
   mode: string | undefined
+  /** The first value of `--region`. */
+  region?: string | undefined
   settingsFile: string | undefined
   environment: Environment
   /** The instance that commands select without `--data`. */
@@ -74,11 +76,17 @@ const pathHint = (environment: Environment): ReadonlyArray<string> => {
 export const startText = (started: StartSummary, invocation: Invocation): string => {
   const { empty = false, mode, settingsFile, environment, defaultInstance } = invocation
   const { instance, status, readyMillis, dataDirectory } = started
+  const { region = instance.region } = invocation
   const module = moduleForPrograms()
   const facts = [
     ['AWS endpoint', instance.endpoint],
     ...(status.console === undefined ? [] : [['Console', status.console]]),
-    ['Region', instance.region],
+    [
+      'Region',
+      region === instance.region
+        ? region
+        : `${instance.region}, which this folder keeps. For the home Region ${region}, use a new folder.`,
+    ],
     [
       'PKCS#11',
       `${system.sockets.areFiles ? 'P11_KIT_SERVER_ADDRESS=unix:path' : 'HSMLAB_PKCS11_SOCKET'}=${instance.pkcs11Socket}`,

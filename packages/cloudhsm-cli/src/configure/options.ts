@@ -28,7 +28,7 @@ const RESOLUTION: ReadonlyArray<CliOption> = [
     summary: 'Ask the AWS endpoint for the HSMs of this cluster',
   },
   { name: 'endpoint', value: 'URL', summary: "The AWS endpoint to ask [default: the running instance's]" },
-  { name: 'region', value: 'REGION', summary: 'The Region to ask in [default: us-east-1]' },
+  { name: 'region', value: 'REGION', summary: 'The Region to ask in [default: the home Region]' },
 ]
 
 const TRUST: ReadonlyArray<CliOption> = [

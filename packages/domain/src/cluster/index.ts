@@ -97,5 +97,13 @@ export {
 export { CLUSTER_GROUP, type ClientPlace, PLACE_PATTERNS, reachableFrom } from '../network/reach.ts'
 export { TAGS_MAX, withoutTags, withTags } from './tags.ts'
 export { drawEc2Id } from '../network/ec2-id.ts'
-export { DEFAULT_REGIONS, listedZonesOf, zonesOf } from './regions.ts'
+export {
+  DEFAULT_HOME_REGION,
+  DEFAULT_REGIONS,
+  type HomeZones,
+  homeZonesOf,
+  listedZonesOf,
+  regionProblem,
+  zonesOf,
+} from './regions.ts'
 export { ipV6Of } from './network.ts'

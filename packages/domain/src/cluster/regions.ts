@@ -1,3 +1,4 @@
+import { closest } from '@hsmlab/event-sourcing'
 import type { AvailabilityZone } from '../identifiers.ts'
 
 /** The Regions that every account has ("AWS Regions", AWS Regions and Availability Zones). Others work when they are named. */
@@ -37,3 +38,53 @@ export const zonesOf = (region: string): ReadonlyArray<AvailabilityZone> =>
 /** The zones that a Region lists, each with a default subnet. In us-east-1, programs expect exactly three, each with an HSM node. */
 export const listedZonesOf = (region: string): ReadonlyArray<AvailabilityZone> =>
   zonesOf(region).slice(0, region === 'us-east-1' ? 3 : undefined)
+
+/** The home Region has the ready-made cluster, and is the default of programs and fixtures. An instance can have another one. */
+export const DEFAULT_HOME_REGION = 'us-east-1'
+
+/** Accounts see these zones instead of a to c (output of DescribeAvailabilityZones in aws-cloudformation/cfn-lint#1447). */
+const HOME_LETTERS: ReadonlyMap<string, string> = new Map([
+  ['ap-northeast-1', 'acd'],
+  ['ca-central-1', 'abd'],
+])
+
+export type HomeZones = readonly [AvailabilityZone, AvailabilityZone, AvailabilityZone]
+
+/** The zones of the ready-made cluster in a home Region. */
+export const homeZonesOf = (region: string): HomeZones => {
+  const zone = (index: number) => `${region}${(HOME_LETTERS.get(region) ?? 'abc').charAt(index)}` as AvailabilityZone
+  return [zone(0), zone(1), zone(2)]
+}
+
+/** The opt-in Regions, and those of China and GovCloud (partitions.json of botocore 1.43.107). */
+const OTHER_REGIONS = [
+  'af-south-1',
+  'ap-east-1',
+  'ap-east-2',
+  'ap-south-2',
+  'ap-southeast-3',
+  'ap-southeast-4',
+  'ap-southeast-5',
+  'ap-southeast-6',
+  'ap-southeast-7',
+  'ca-west-1',
+  'cn-north-1',
+  'cn-northwest-1',
+  'eu-central-2',
+  'eu-south-1',
+  'eu-south-2',
+  'il-central-1',
+  'me-central-1',
+  'me-south-1',
+  'mx-central-1',
+  'us-gov-east-1',
+  'us-gov-west-1',
+]
+
+/** The error message for a name that is not a Region, or `undefined` for a Region. */
+export const regionProblem = (name: string): string | undefined => {
+  const known = [...DEFAULT_REGIONS, ...OTHER_REGIONS]
+  if (known.includes(name)) return undefined
+  const near = closest(name.toLowerCase(), known)
+  return near === undefined ? 'A Region, such as eu-west-1.' : `hsmlab knows no such Region. Did you mean ${near}?`
+}

@@ -43,7 +43,7 @@ const WAIT_MILLIS = 100
 const linksOf = async (instance: Instance, options: ComposeOptions, logger: Logger) => {
   const { folder, hostFolder, version, strict, controllerUrl } = options
   const secrets = { ca: (await natsCa(folder)).certificate, nkeySeed: await nkeySeedOf(folder, clientProxy) }
-  const { nats, variables } = natsSettings(clientProxy, secrets)
+  const { nats, variables } = natsSettings(instance.region, clientProxy, secrets)
   return openLinks({
     instance,
     logger,
@@ -98,7 +98,8 @@ export const startComposeOperator = async (options: ComposeOptions): Promise<E.E
     controlSocket: join(hostFolder === undefined ? OWN_SOCKETS : folder, 'control.sock'),
     endpoint: () => options.controllerUrl,
     dataDirectory: hostFolder ?? folder,
-    file: () => instanceFileOf((name) => join(hostFolder ?? OWN_SOCKETS, name), options.endpoint, undefined),
+    file: () =>
+      instanceFileOf((name) => join(hostFolder ?? OWN_SOCKETS, name), options.endpoint, undefined, opened.right.region),
     stop: 'This instance runs in containers: stop it with docker compose down.',
   })
   if (E.isLeft(operator)) return abandon(closers, operator.left)

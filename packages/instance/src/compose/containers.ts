@@ -3,9 +3,9 @@ import { newNkeySeed } from '@hsmlab/adapter-nats'
 import { readFileIfAny, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { ServiceCredentials } from '@hsmlab/protocol/local'
 import { JOIN_PORT } from '../hosts/open-links.ts'
-import { nearestFirst } from '../processes/service-variables.ts'
+import { nearestFirst, regionVariables } from '../processes/service-variables.ts'
 import { type Service, titleOf } from '../services/service.ts'
-import { DEFAULT_ZONES } from '../zones.ts'
+import { COMPOSE_ZONES, composeZoneOf } from './compose-zone.ts'
 import { natsNearName, natsServerName } from './nats-configuration.ts'
 
 /** docker-compose.yml gives the operator this name, on a network without NATS servers. */
@@ -26,13 +26,15 @@ export const nkeySeedOf = async (root: string, service: Service): Promise<string
 
 /** A service's settings for the NATS servers of the composition. An HSM node reaches its zone's server over the zone's network. */
 export const natsSettings = (
-  { zone }: Service,
+  region: string,
+  service: Service,
   secrets: Readonly<{ ca: string; nkeySeed: string }>,
 ): Pick<ServiceCredentials, 'nats' | 'variables'> => {
-  const place = DEFAULT_ZONES.findIndex((each) => each === zone)
-  const servers = DEFAULT_ZONES.map((each) => `tls://${each === zone ? natsNearName(each) : natsServerName(each)}:4222`)
+  const zone = composeZoneOf(region, service.zone)
+  const place = COMPOSE_ZONES.findIndex((each) => each === zone)
+  const servers = COMPOSE_ZONES.map((each) => `tls://${each === zone ? natsNearName(each) : natsServerName(each)}:4222`)
   return {
     nats: { servers: nearestFirst(servers, place), ...secrets },
-    variables: { HSMLAB_ZONES: nearestFirst(DEFAULT_ZONES, place).join(',') },
+    variables: { ...regionVariables(region, place), ...(zone !== undefined && { HSMLAB_COMPOSE_ZONE: zone }) },
   }
 }

@@ -7,6 +7,7 @@ import { opensslEngine, systemClock, systemRandom } from '@hsmlab/adapter-node'
 import { fingerprintOf } from '@hsmlab/adapter-node/link'
 import { isSystemError, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
 import { rightsOf } from '../bus-rights.ts'
+import { chooseZones, type DataOrigin } from '../data-folder/choose-zones.ts'
 import { clearUnfinished, type Instance, lendKeys, openInstance } from '../data-folder/instance-folder.ts'
 import { credentialsOf, servicePaths, writeCredentials } from '../link/credentials.ts'
 import { writeLogsToMake } from '../link/logs-to-make.ts'
@@ -15,7 +16,7 @@ import type { Variables } from '../processes/service-variables.ts'
 import { customerCa } from '../ready-made/make-ready-made.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import type { StartFailure } from '../start-failure.ts'
-import { DEFAULT_ZONES } from '../zones.ts'
+import { COMPOSE_ZONES, composeZoneOf } from './compose-zone.ts'
 import { natsSettings, nkeySeedOf, OPERATOR_AT, OWN_SOCKETS } from './containers.ts'
 import { certifyNatsServer, natsCa } from './nats-certificates.ts'
 import { natsConfiguration, natsNearName, natsServerName, type NatsUser } from './nats-configuration.ts'
@@ -30,12 +31,17 @@ export type Volumes = Readonly<{
   isOneFolder: boolean
   /** Skips the ready-made cluster. */
   empty: boolean
+  /** The value of `HSMLAB_REGION`. */
+  region?: string | undefined
 }>
 
 /** Opens the operator's volume. Its keys are generated at the first start. */
-export const openOperatorVolume = async (root: string): Promise<E.Either<StartFailure, Instance>> => {
+export const openOperatorVolume = async (
+  root: string,
+  zones?: Instance['zones'],
+): Promise<E.Either<StartFailure, Instance>> => {
   const engine = opensslEngine()
-  const opened = await openInstance(root, engine, systemRandom, DEFAULT_ZONES)
+  const opened = await openInstance(root, engine, systemRandom, zones)
   await engine.close()
   return opened
 }
@@ -54,7 +60,10 @@ const placeSockets = async ({ root, isOneFolder }: Volumes, service: Service): P
   return { ...variables, HSMLAB_HOST_SOCKET: join(folder, 'door.sock') }
 }
 
-const volumeOf = ({ others }: Volumes, service: Service): string => join(others, 'services', titleOf(service))
+const volumeOf = ({ others }: Volumes, { region }: Instance, service: Service): string => {
+  const zone = composeZoneOf(region, service.zone)
+  return join(others, 'services', titleOf({ ...service, ...(zone !== undefined && { zone }) }))
+}
 
 const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Promise<void> => {
   const { root, others } = volumes
@@ -62,20 +71,24 @@ const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Pr
   const operator = { ...OPERATOR_AT, fingerprint: fingerprintOf(roster.certificate) }
   const users: NatsUser[] = []
   for (const service of instance.services) {
-    const [title, volume, nkeySeed] = [titleOf(service), volumeOf(volumes, service), await nkeySeedOf(root, service)]
+    const [title, volume, nkeySeed] = [
+      titleOf(service),
+      volumeOf(volumes, instance, service),
+      await nkeySeedOf(root, service),
+    ]
     users.push({ rights: rightsOf(service), publicKey: nkeyOf(nkeySeed) })
-    const { nats, variables } = natsSettings(service, { ca: ca.certificate, nkeySeed })
+    const { nats, variables } = natsSettings(instance.region, service, { ca: ca.certificate, nkeySeed })
     const given = { title, secret: homeSecret(roster, title), operator, nats }
     const all = { ...variables, ...(await placeSockets(volumes, service)) }
     await writeCredentials(volume, service, credentialsOf(instance, service, { ...given, variables: all }))
     const logs = instance.logsToMake.flatMap((log) => (log.service === service ? [log.folder] : []))
     await writeLogsToMake(volume, service, logs)
   }
-  for (const zone of DEFAULT_ZONES) {
+  for (const zone of COMPOSE_ZONES) {
     const folder = join(others, 'nats', zone)
     await mkdir(folder, { recursive: true })
     await certifyNatsServer(ca, folder, [natsServerName(zone), natsNearName(zone), 'localhost'])
-    await writeSecretFile(join(folder, 'nats.conf'), natsConfiguration(zone, DEFAULT_ZONES, users))
+    await writeSecretFile(join(folder, 'nats.conf'), natsConfiguration(zone, COMPOSE_ZONES, users))
   }
   // A folder that has clusters and no CA was started empty, and gets none now.
   const hasCa = existsSync(join(root, 'customerCA.crt')) || (!volumes.empty && instance.logsToMake.length > 0)
@@ -85,16 +98,23 @@ const handOut = async (volumes: Volumes, instance: Instance, roster: Roster): Pr
   }
 }
 
+const originOf = ({ isOneFolder }: Volumes): DataOrigin => ({
+  name: 'The composition',
+  fix: `${isOneFolder ? 'name another folder in HSMLAB_COMPOSE_DATA, and remove the volumes' : 'remove all data'} with: docker compose down --volumes`,
+})
+
 /**
  * Runs before each start of a composition. It generates the keys once, and distributes credentials to the services, certificates and users
  * to the NATS servers, and the customer's CA certificate to programs.
  */
 export const prepareVolumes = async (volumes: Volumes): Promise<E.Either<StartFailure, void>> => {
-  const opened = await openOperatorVolume(volumes.root)
+  const zones = await chooseZones(volumes.root, { variable: volumes.region }, originOf(volumes))
+  if (E.isLeft(zones)) return E.left({ _tag: 'ServiceFailed', message: zones.left.message })
+  const opened = await openOperatorVolume(volumes.root, zones.right)
   if (E.isLeft(opened)) return opened
   const instance = opened.right
   const isServed = (service: Service): boolean =>
-    existsSync(servicePaths(volumeOf(volumes, service), service).credentials)
+    existsSync(servicePaths(volumeOf(volumes, instance, service), service).credentials)
   const orphan = instance.isNew ? instance.services.find(isServed) : undefined
   if (orphan !== undefined) {
     const fix = 'Restore it, or remove all data with: docker compose down --volumes'

@@ -1,12 +1,12 @@
 import type { InstanceFile } from '@hsmlab/protocol/local'
 import { type ListenAddress, listenAddressText } from '../addresses/listen-address.ts'
-import { READY_MADE } from '../ready-made/facts.ts'
 
 /** The addresses at which programs reach the instance in this process. */
 export const instanceFileOf = (
   socket: (name: string) => string,
   endpoint: string,
   listen: ListenAddress | undefined,
+  region: string,
 ): InstanceFile => ({
   version: 1,
   pid: process.pid,
@@ -14,6 +14,6 @@ export const instanceFileOf = (
   clientSocket: socket('client.sock'),
   pkcs11Socket: socket('pkcs11.sock'),
   endpoint,
-  region: READY_MADE.region,
+  region,
   ...(listen === undefined ? {} : { network: listenAddressText(listen) }),
 })

@@ -16,6 +16,7 @@ import {
 } from '@hsmlab/adapter-node/local'
 import type { CryptoEngine } from '@hsmlab/crypto'
 import { type AvailabilityZone, AvailabilityZoneCodec } from '@hsmlab/domain'
+import { DEFAULT_HOME_REGION, homeZonesOf } from '@hsmlab/domain/cluster'
 import { parseJson } from '@hsmlab/event-sourcing'
 import { claimedHead } from '@hsmlab/event-store'
 import type { Random } from '@hsmlab/ports'
@@ -31,6 +32,8 @@ export type LogToMake = Readonly<{ service: Service; folder: string }>
 
 export type Instance = Readonly<{
   paths: InstancePaths
+  /** The home Region. */
+  region: string
   /** The zones with an hsm-node, in the order in which they were added. */
   zones: ReadonlyArray<AvailabilityZone>
   services: ReadonlyArray<Service>
@@ -56,6 +59,14 @@ const entries = (folder: string): Promise<ReadonlyArray<string>> =>
 
 /** The controller's key file names the zones that have an hsm-node. */
 const ZonesKept = t.type({ racks: t.readonlyArray(t.type({ availabilityZone: AvailabilityZoneCodec })) })
+
+export const storedZones = async (paths: InstancePaths): Promise<E.Either<FolderFailure, Instance['zones']>> => {
+  const read = await readServiceKeys(paths.controllerKeys, ZonesKept)
+  return E.isLeft(read) ? read : E.right(read.right.racks.map(({ availabilityZone }) => availabilityZone))
+}
+
+/** Zones are only appended, so the first one is in the Region in which the instance was created. */
+export const homeRegionOf = ([first]: Instance['zones']): string => first?.slice(0, -1) ?? DEFAULT_HOME_REGION
 
 const isFilled = async ({ root }: InstancePaths, folder: string): Promise<boolean> =>
   (await entries(join(root, folder))).length > 0
@@ -152,10 +163,10 @@ const openKept = async (
   paths: InstancePaths,
   drawing: KeyGenerationDeps,
   wanted: ReadonlyArray<AvailabilityZone>,
-): Promise<E.Either<FolderFailure, Omit<Instance, 'roots'>>> => {
-  const before = await readServiceKeys(paths.controllerKeys, ZonesKept)
+): Promise<E.Either<FolderFailure, Omit<Instance, 'roots' | 'region'>>> => {
+  const before = await storedZones(paths)
   if (E.isLeft(before)) return before
-  const zonesBefore = before.right.racks.map(({ availabilityZone }) => availabilityZone)
+  const zonesBefore = before.right
   const zones = [...new Set([...zonesBefore, ...wanted])]
   const services = servicesIn(zones)
   const kept = await readSecrets(paths, services, zonesBefore)
@@ -186,17 +197,18 @@ const openKeys = async (
   dataDirectory: string,
   engine: Pick<CryptoEngine, 'ed25519' | 'x25519'>,
   random: Random,
-  zones: ReadonlyArray<AvailabilityZone>,
-): Promise<E.Either<FolderFailure, Omit<Instance, 'roots'>>> => {
+  wanted?: ReadonlyArray<AvailabilityZone>,
+): Promise<E.Either<FolderFailure, Omit<Instance, 'roots' | 'region'>>> => {
   const paths = instancePaths(dataDirectory)
   const drawing = { primitives: engine, random }
   try {
     await mkdir(paths.root, { recursive: true, mode: 0o700 })
     await keepOutOfGit(paths.root)
-    if ((await entries(paths.keys)).length > 0) return await openKept(paths, drawing, zones)
+    if ((await entries(paths.keys)).length > 0) return await openKept(paths, drawing, wanted ?? [])
     if (await hasCredentials(paths)) return E.left({ _tag: 'FolderOfService', path: paths.root })
     if ((await hasHsms(paths)) || (await hasServedRequests(paths)))
       return E.left({ _tag: 'InstanceKeysMissing', path: paths.keys })
+    const zones = wanted ?? homeZonesOf(DEFAULT_HOME_REGION)
     const services = servicesIn(zones)
     const keys = makeInstanceKeys(drawing, services)
     return E.right({ paths, zones, services, keys, isNew: true, logsToMake: logsOf(services) })
@@ -215,7 +227,9 @@ export const openInstance = async (
   const opened = await openKeys(...args)
   if (E.isLeft(opened)) return opened
   const roots = await openHardwareRoots(opened.right.paths.hardware, systemClock.wallMicros())()
-  return E.isLeft(roots) ? roots : E.right({ ...opened.right, roots: roots.right })
+  return E.isLeft(roots)
+    ? roots
+    : E.right({ ...opened.right, region: homeRegionOf(opened.right.zones), roots: roots.right })
 }
 
 /** Writes the keys of a new instance atomically, so that services can create its logs. Call `keepInstance` when the logs exist. */

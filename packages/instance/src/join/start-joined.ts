@@ -8,6 +8,7 @@ import {
   takePidFile,
   writeInstanceFile,
 } from '@hsmlab/adapter-node/local'
+import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import type { CallResult } from '@hsmlab/operator'
 import {
   CONTROL_METHODS,
@@ -166,11 +167,12 @@ export const startJoined = async (options: JoinOptions): CallResult<JoinedServic
     const message = `${started.left}\n${title} belongs to this host now. Start it with: hsmlab join --data ${root}`
     return abandon(closers, { code: 'ServiceFailed', message })
   }
-  const { operator, shell } = first.right.credentials
+  const { operator, shell, variables } = first.right.credentials
+  const region = variables['HSMLAB_REGION'] ?? DEFAULT_HOME_REGION
   const endpoint = started.right.endpoint ?? shell?.endpoint ?? ''
   if (started.right.endpoint !== undefined) own.port = Number(new URL(endpoint).port)
   const joined = { title, operator: addressText(operator), isConnected: first.right.ownAddress !== undefined }
-  const file = { ...instanceFileOf(socket, endpoint, options.listen), joined }
+  const file = { ...instanceFileOf(socket, endpoint, options.listen, region), joined }
 
   const serve = serverOf(CONTROL_METHODS, controlHandlers(file, root, service, first.right, requestStop))
   const control = await listenOnUnixSocket(file.controlSocket, serve)()

@@ -9,12 +9,16 @@ import {
   withAllowances,
   withBackupDay,
 } from '@hsmlab/controller'
+import type { AvailabilityZone } from '@hsmlab/domain'
 import type { ClientPlace, ClusterMode } from '@hsmlab/domain/cluster'
+import { invariant } from '@hsmlab/event-sourcing'
 import { inTime, type LogLevel } from '@hsmlab/ports'
 import type { NatsAccess, Problem } from '@hsmlab/protocol/local'
 import { busRights } from '../bus-rights.ts'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
+import { chooseZones } from '../data-folder/choose-zones.ts'
 import { dataFolderProblem } from '../data-folder/data-folder-problem.ts'
+import { homeRegionOf } from '../data-folder/instance-folder.ts'
 import { logPath } from '../data-folder/log-path.ts'
 import type { Fixtures } from '../fixtures/fixtures-file.ts'
 import { givenNatsFlags, type NatsOptions } from '../nats/nats-options.ts'
@@ -67,8 +71,8 @@ export type UpOptions = Readonly<{
   allowHsm1?: boolean | undefined
   /** Length of a day for backup retention, in milliseconds. */
   backupDay?: number | undefined
-  /** Regions for HSMs, besides us-east-1. */
-  regions?: ReadonlyArray<string>
+  /** The home Region, and further Regions for HSMs. The default is `HSMLAB_REGION`, else us-east-1 for a new folder. */
+  regions?: ReadonlyArray<string> | undefined
   /** Where services on other hosts reach the operator. */
   joinAt?: JoinAddress | undefined
   /** First port for the `/metrics` of the service processes. */
@@ -107,6 +111,7 @@ const readIam = async (path: string | undefined): Promise<E.Either<Problem, IamF
 const readFixturesFile = async (
   path: string | undefined,
   iam: Iam | undefined,
+  homeRegion: string,
 ): Promise<E.Either<Problem, Fixtures | undefined>> => {
   if (path === undefined) return E.right(undefined)
   const text = await readNamedFile(path)
@@ -115,18 +120,53 @@ const readFixturesFile = async (
   const { readFixtures } = await import('../fixtures/fixtures-file.ts')
   const accounts = iam && [...new Set(iam.people.map(({ account }) => account))]
   return E.mapLeft((message: string) => ({ code: 'FixturesMalformed', message }))(
-    readFixtures(text.right, path, accounts),
+    readFixtures(text.right, path, accounts, homeRegion),
   )
 }
 
-const natsAccessOf = async ({
-  nats,
-  environment,
-  regions = [],
-}: UpOptions): Promise<E.Either<Problem, NatsAccess | undefined>> => {
-  if (nats === undefined || givenNatsFlags(nats).length === 0) return E.right(undefined)
+/** The settings that depend on the home Region. */
+type RegionalSettings = Readonly<{
+  zones: ReadonlyArray<AvailabilityZone>
+  fixtures: Fixtures | undefined
+  nats?: NatsAccess
+}>
+type RegionalResult = E.Either<Problem, RegionalSettings>
+
+const regionalSettings = async (folder: string, options: UpOptions, iam: Iam | undefined): Promise<RegionalResult> => {
+  const { regions, nats, environment, stateFile } = options
+  const isOverNats = nats !== undefined && givenNatsFlags(nats).length > 0
+  const origin =
+    stateFile === undefined
+      ? {
+          name: `The data folder ${folder}`,
+          fix: 'choose another folder with --data, or remove all clusters and keys with: hsmlab reset',
+        }
+      : { name: stateFile, fix: 'save the state of an instance that was started in that Region.' }
+  const zones = await chooseZones(folder, { regions, variable: environment['HSMLAB_REGION'], isOverNats }, origin)
+  if (E.isLeft(zones)) return zones
+  const fixtures = await readFixturesFile(options.fixturesFile, iam, homeRegionOf(zones.right))
+  if (E.isLeft(fixtures)) return fixtures
+  const settings = { zones: zones.right, fixtures: fixtures.right }
+  if (!isOverNats) return E.right(settings)
   const { readNatsAccess } = await import('../nats/read-nats-access.ts')
-  return readNatsAccess(nats, environment, busRights(regions))
+  const access = await readNatsAccess(nats, environment, busRights(zones.right))
+  return E.isLeft(access) ? access : E.right({ ...settings, nats: access.right })
+}
+
+/** Restores the saved state, if there is one. The data folder stays empty if the settings do not fit that state. */
+const prepareFolder = async (options: UpOptions, iam: Iam | undefined): Promise<RegionalResult> => {
+  const { stateFile: file, dataDirectory, isTemporary = false } = options
+  if (file === undefined) return regionalSettings(dataDirectory, options, iam)
+  const { restore } = await import('../saved-state/restore.ts')
+  let settings: RegionalResult | undefined
+  const check = async (draft: string): Promise<Problem | undefined> => {
+    settings = await regionalSettings(draft, options, iam)
+    return E.isLeft(settings) ? settings.left : undefined
+  }
+  const problem = await restore({ file, dataDirectory, isTemporary, check })
+  if (problem !== undefined) return E.left(problem)
+  invariant(settings !== undefined, 'a restored state has been checked')
+  return settings
 }
 
 type StartEmbedded = Parameters<typeof startEmbedded>[0]
@@ -179,18 +219,7 @@ const failureText = (failure: StartFailure, { dataDirectory, clientPlace, stateF
 /** Starts an instance. Its services run in this process, or as child processes if NATS servers are given. */
 export const startHere = async (options: UpOptions): Promise<E.Either<Problem, EmbeddedInstance>> => {
   const { dataDirectory, port, empty, realTime, environment } = options
-  const {
-    capacity,
-    hsmQuota,
-    allowHsm1,
-    metricsPort,
-    otlpUrl,
-    logLevel,
-    iamFile,
-    clientPlace,
-    backupDay,
-    regions = [],
-  } = options
+  const { capacity, hsmQuota, allowHsm1, metricsPort, otlpUrl, logLevel, iamFile, clientPlace, backupDay } = options
   const folder = await dataFolderProblem(dataDirectory)
   if (folder !== undefined) return E.left(folder)
   if (options.joinAt !== undefined && (options.nats?.nats ?? []).length === 0) {
@@ -201,8 +230,6 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   }
   const iam = await readIam(iamFile)
   if (E.isLeft(iam)) return iam
-  const fixtures = await readFixturesFile(options.fixturesFile, iam.right?.iam)
-  if (E.isLeft(fixtures)) return fixtures
   const sharedFolder = await prepareSharedFolder(options.sharedFolder ?? environment['HSMLAB_SHARE'])
   if (E.isLeft(sharedFolder)) return sharedFolder
   const address = options.listen ?? (environment['HSMLAB_LISTEN'] || undefined)
@@ -224,13 +251,9 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
   if (namedMode !== '' && mode === undefined) {
     return E.left({ code: 'ModeInvalid', message: `HSMLAB_MODE: ${namedMode}. ${MODE_EXPECTED}` })
   }
-  const nats = await natsAccessOf(options)
-  if (E.isLeft(nats)) return nats
-  if (options.stateFile !== undefined) {
-    const { restore } = await import('../saved-state/restore.ts')
-    const problem = await restore({ file: options.stateFile, dataDirectory, isTemporary: options.isTemporary === true })
-    if (problem !== undefined) return E.left(problem)
-  }
+  const prepared = await prepareFolder(options, iam.right?.iam)
+  if (E.isLeft(prepared)) return prepared
+  const { zones, fixtures, nats } = prepared.right
   const settings = realTime ? REAL_TIME_CONTROLLER_SETTINGS : DEFAULT_CONTROLLER_SETTINGS
   const logFile = limitedFile(logPath(dataDirectory))
   const common = {
@@ -246,7 +269,8 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     strict: options.strict ?? strict === 'true',
     capacity,
     clientPlace,
-    fixtures: fixtures.right,
+    zones,
+    fixtures,
     version: packageVersion(),
     logger: pinoLogger({ level: logLevel ?? 'info', destination: logFile }),
     sharedFolder: sharedFolder.right,
@@ -254,10 +278,10 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
     runtimeDirectory: environment['XDG_RUNTIME_DIR'],
   }
   const started =
-    nats.right !== undefined
+    nats !== undefined
       ? await startOverNats({
           ...common,
-          nats: nats.right,
+          nats,
           isRestored: options.stateFile !== undefined,
           timeScale: realTime ? 'real' : 'fast',
           hsmQuota,
@@ -267,14 +291,12 @@ export const startHere = async (options: UpOptions): Promise<E.Either<Problem, E
           logLevel,
           iamFile: iam.right,
           joinAt: options.joinAt,
-          regions,
           backupDay,
         })
       : await startWatched(
           {
             ...common,
             iam: iam.right?.iam,
-            regions,
             allowReset: options.allowReset === true || options.isTemporary,
             isTemporary: options.isTemporary,
             isRealTime: realTime,

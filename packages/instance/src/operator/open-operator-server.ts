@@ -105,6 +105,7 @@ const openOperator = async (
     facts: {
       version: options.version,
       strict: options.strict,
+      region: file().region,
       pid: file().pid,
       dataDirectory,
       startedAtMicros: systemClock.wallMicros(),

@@ -9,7 +9,6 @@ import type { ReadyMade } from '../ready-made/make-ready-made.ts'
 import type { Service } from '../services/service.ts'
 import { type SetUp, setUp } from '../set-up.ts'
 import type { StartFailure } from '../start-failure.ts'
-import { DEFAULT_ZONES } from '../zones.ts'
 import { openOperatorServer, type OperatorServerOptions } from './open-operator-server.ts'
 import { type ProcessPower, remoteServices } from './remote-services.ts'
 
@@ -63,7 +62,7 @@ export const startOperator = async (options: OperatorOptions): Promise<E.Either<
     dataDirectory: root,
     endpoint: options.endpoint(),
     clientSocket,
-    zones: DEFAULT_ZONES,
+    region: file().region,
     key: ownKey,
   }
   // The operator must start even if a host is down. That fails the start only if the user has requested fixtures.

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import { readMode } from '../ready-made/facts.ts'
 import type { PrivateOptions } from './host.ts'
 
@@ -31,22 +32,33 @@ const changed = <A extends object>(wanted: A, base: A): Partial<A> => {
   return Object.fromEntries(entries.filter(([name, value]) => !isDeepStrictEqual(value, known.get(name)))) as Partial<A>
 }
 
+const regionsOf = ({ regions = [] }: OwnOptions, fallback: string | undefined): OwnOptions['regions'] => {
+  if (regions.length > 0) return regions
+  return fallback ? [fallback] : undefined
+}
+
 /**
- * The options of `wanted` that differ from `base`, with absolute paths. `HSMLAB_STRICT` and `HSMLAB_MODE` count as options if the two
- * environments differ in them. Without a difference, the result is empty.
+ * The options of `wanted` that differ from `base`, with absolute paths. `HSMLAB_STRICT`, `HSMLAB_MODE` and `HSMLAB_REGION` count as
+ * options if the two environments differ in them. Without a difference, the result is empty.
  */
 export const differences = (wanted: OwnOptions, base: OwnOptions): OwnOptions => {
   const { environment = {}, switches: wantedSwitches = {}, ...others } = wanted
-  const { HSMLAB_STRICT: strict, HSMLAB_MODE: mode } = changed(environment, base.environment ?? {})
+  const {
+    HSMLAB_STRICT: strict,
+    HSMLAB_MODE: mode,
+    HSMLAB_REGION: region,
+  } = changed(environment, base.environment ?? {})
   const switches = changed(wantedSwitches, base.switches ?? {})
   const effective = {
     ...base,
+    regions: regionsOf(base, base.environment?.['HSMLAB_REGION'] || (base.stateFile ? undefined : DEFAULT_HOME_REGION)),
     strict: base.strict ?? (base.environment && base.environment['HSMLAB_STRICT'] === 'true'),
     mode:
       base.mode ?? (base.environment && readMode(base.environment['HSMLAB_MODE'] || (base.stateFile ? '' : 'FIPS'))),
   }
   const chosen = {
     ...others,
+    regions: regionsOf(others, region),
     strict: others.strict ?? (strict ? strict === 'true' : undefined),
     mode: others.mode ?? (mode ? readMode(mode) : undefined),
   }
@@ -54,8 +66,8 @@ export const differences = (wanted: OwnOptions, base: OwnOptions): OwnOptions =>
 }
 
 /** Whether the options describe a starting state of their own, so that the state of the run does not apply. */
-export const hasOwnState = ({ empty, mode, stateFile, fixturesFile, keptFolder }: OwnOptions): boolean =>
-  (empty ?? mode ?? stateFile ?? fixturesFile ?? keptFolder) !== undefined
+export const hasOwnState = ({ empty, mode, regions, stateFile, fixturesFile, keptFolder }: OwnOptions): boolean =>
+  (empty ?? mode ?? regions ?? stateFile ?? fixturesFile ?? keptFolder) !== undefined
 
 /** The options of a further instance of a run. `stateFile`: the saved state of the run's instance. */
 export const furtherOptions = (

@@ -1,11 +1,11 @@
 import type { InternalAccessKey } from '@hsmlab/aws-front'
+import { homeZonesOf } from '@hsmlab/domain/cluster'
 import type { Chaos } from '@hsmlab/operator'
 import { FaultState, type ServiceCredentials } from '@hsmlab/protocol/local'
 import { placeVariables } from '@hsmlab/reachability'
 import { type ListenAddress, listenAddressText } from '../addresses/listen-address.ts'
 import type { Instance } from '../data-folder/instance-folder.ts'
 import type { Service } from '../services/service.ts'
-import { DEFAULT_ZONES } from '../zones.ts'
 import type { ProcessesOptions } from './start-processes.ts'
 
 export type Variables = Readonly<Record<string, string>>
@@ -15,6 +15,12 @@ export const nearestFirst = (each: ReadonlyArray<string>, zone: number): Readonl
   const nearest = Math.max(zone, 0) % each.length
   return [...each.slice(nearest), ...each.slice(0, nearest)]
 }
+
+/** The home Region, and the zone of each NATS server for a service that prefers the server at index `place`. */
+export const regionVariables = (region: string, place: number): Variables => ({
+  HSMLAB_REGION: region,
+  HSMLAB_ZONES: nearestFirst(homeZonesOf(region), place).join(','),
+})
 
 const textOf = (value: string | number | undefined): string => (value === undefined ? '' : String(value))
 
@@ -47,7 +53,7 @@ const endpointVariables = (
 /** The settings of a service that apply on every host. */
 export const commonSettings = (
   options: ProcessesOptions,
-  { zones }: Instance,
+  { region, zones }: Instance,
   iam: IamSettings | undefined,
   service: Service,
 ): Pick<ServiceCredentials, 'nats' | 'variables'> => {
@@ -56,7 +62,7 @@ export const commonSettings = (
     nats: { ...options.nats, servers: nearestFirst(options.nats.servers, place) },
     variables: {
       ...commonVariables(options),
-      HSMLAB_ZONES: nearestFirst(DEFAULT_ZONES, place).join(','),
+      ...regionVariables(region, place),
       ...(service.hasEndpoint === true && endpointVariables(options, iam)),
     },
   }

@@ -25,7 +25,6 @@ import { derivedOwnKey } from '../services/open-iam.ts'
 import { type Service, titleOf } from '../services/service.ts'
 import type { EmbeddedInstance } from '../start-embedded.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
-import { zonesWith } from '../zones.ts'
 import { type ReadyMessage, type ServiceProcess, serviceProcess } from './service-process.ts'
 import { faultVariables, hostVariables, commonSettings } from './service-variables.ts'
 
@@ -134,7 +133,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
   await dropCheckpoint(options.dataDirectory)
   const engine = opensslEngine()
   closers.push(() => engine.close())
-  const opened = await openInstance(options.dataDirectory, engine, systemRandom, zonesWith(options.regions))
+  const opened = await openInstance(options.dataDirectory, engine, systemRandom, options.zones)
   if (E.isLeft(opened)) return abandon(closers, opened.left)
   const instance = opened.right
   await clearUnfinished(instance)
@@ -208,7 +207,7 @@ export const startProcesses = async (options: ProcessesOptions): Promise<E.Eithe
   if (E.isLeft(started)) return abandon(closers, { _tag: 'ServiceFailed', message: started.left })
   await keepInstance(instance)
   ownEndpoint = started.right.find((ready) => ready.endpoint !== undefined)?.endpoint
-  const file = (): InstanceFile => instanceFileOf(socket, endpoint(), options.listen)
+  const file = (): InstanceFile => instanceFileOf(socket, endpoint(), options.listen, instance.region)
 
   let requestStop = (): void => undefined
   const stopRequested = new Promise<void>((resolve) => {

@@ -15,9 +15,9 @@ const TARGETS = { cloudhsm: 'BaldrApiService', kms: 'TrentService' } as const
 export type AwsServiceName = keyof typeof TARGETS
 
 /** The credential scope determines a request's Region and account. Without IAM the signature itself is not checked. */
-const authorization = (service: AwsServiceName): string =>
+const authorization = (service: AwsServiceName, region: string): string =>
   [
-    `AWS4-HMAC-SHA256 Credential=${READY_MADE.account}/20260101/${READY_MADE.region}/${service}/aws4_request`,
+    `AWS4-HMAC-SHA256 Credential=${READY_MADE.account}/20260101/${region}/${service}/aws4_request`,
     'SignedHeaders=host;x-amz-date',
     `Signature=${'0'.repeat(64)}`,
   ].join(', ')
@@ -62,8 +62,10 @@ export interface AwsApiClient {
   ) => Promise<E.Either<string, unknown>>
 }
 
+type RegionalEndpoint = Readonly<{ endpoint: string; region: string }>
+
 const headersOf = async (
-  url: string,
+  { endpoint: url, region }: RegionalEndpoint,
   service: AwsServiceName,
   operation: string,
   body: string,
@@ -72,17 +74,16 @@ const headersOf = async (
   const target = `${TARGETS[service]}.${operation}`
   if (key === undefined) {
     const type = 'application/x-amz-json-1.1'
-    return { 'content-type': type, 'x-amz-target': target, authorization: authorization(service) }
+    return { 'content-type': type, 'x-amz-target': target, authorization: authorization(service, region) }
   }
   // Imported lazily, so that a start without IAM is not delayed.
   const { signedHeaders } = await import('@hsmlab/adapter-node/aws')
-  const { region } = READY_MADE
   return signedHeaders({ url, region, service, credentials: key, target, body, at: new Date() })
 }
 
 /** Rejects if the endpoint is unreachable. */
 const post = async (
-  endpoint: string,
+  target: RegionalEndpoint,
   service: AwsServiceName,
   operation: string,
   input: object,
@@ -90,9 +91,9 @@ const post = async (
 ): Promise<Readonly<{ status: number; body: unknown }>> => {
   const body = JSON.stringify(input)
   // Uses `node:http`, because loading `fetch` would take a tenth of the start-up time.
-  const outgoing = request(endpoint, {
+  const outgoing = request(target.endpoint, {
     method: 'POST',
-    headers: { ...(await headersOf(endpoint, service, operation, body, key)), 'user-agent': OWN_USER_AGENT },
+    headers: { ...(await headersOf(target, service, operation, body, key)), 'user-agent': OWN_USER_AGENT },
     signal: AbortSignal.timeout(ANSWER_MILLIS_MAX),
   })
   const answered = once(outgoing, 'response') as Promise<[IncomingMessage]>
@@ -103,10 +104,10 @@ const post = async (
 }
 
 /** `key`: the access key to sign with, if IAM is enabled. */
-export const awsApiClient = (endpoint: string, key?: InternalAccessKey): AwsApiClient => {
+export const awsApiClient = (target: RegionalEndpoint, key?: InternalAccessKey): AwsApiClient => {
   const ask: AwsApiClient['ask'] = async (service, operation, input) => {
     try {
-      const { status, body } = await post(endpoint, service, operation, input, key)
+      const { status, body } = await post(target, service, operation, input, key)
       if (status === 200 && Anything.is(body)) return E.right(body)
       const error = ErrorBody.decode(body)
       const {

@@ -6,7 +6,6 @@ export { CLUSTER_MODES, MODE_EXPECTED, readMode } from './cluster-mode.ts'
 
 /** The properties of the ready-made cluster, which `hsmlab up` prints. */
 export const READY_MADE = {
-  region: 'us-east-1',
   account: '000000000000',
   hsmType: 'hsm2m.medium',
   /** The default mode. */

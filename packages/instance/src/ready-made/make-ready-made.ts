@@ -3,8 +3,8 @@ import * as E from 'fp-ts/lib/Either.js'
 import { createCustomerCa, signClusterCsr } from '@hsmlab/adapter-node'
 import { connectToUnixSocket, readFileIfAny, writeCertificate, writeSecretFile } from '@hsmlab/adapter-node/local'
 import type { InternalAccessKey } from '@hsmlab/aws-front'
-import type { AvailabilityZone, ClusterId, Username } from '@hsmlab/domain'
-import { type ClusterMode, CREATION_FAILED, defaultVpc } from '@hsmlab/domain/cluster'
+import type { ClusterId, Username } from '@hsmlab/domain'
+import { type ClusterMode, CREATION_FAILED, defaultVpc, homeZonesOf } from '@hsmlab/domain/cluster'
 import { toBase64, utf8Bytes } from '@hsmlab/event-sourcing'
 import { type Clock, inTime, sleep, type Unsubscribe } from '@hsmlab/ports'
 import { CLIENT_METHODS, type ClientMethods, type LocalClient, localClient } from '@hsmlab/protocol/local'
@@ -24,7 +24,8 @@ export type ReadyMadeDeps = Readonly<{
   dataDirectory: string
   endpoint: string
   clientSocket: string
-  zones: ReadonlyArray<AvailabilityZone>
+  /** The home Region. */
+  region: string
   /** The access key for hsmlab's own calls, if IAM is enabled. */
   key?: InternalAccessKey | undefined
   /** Subscribes to cluster changes. Without it, the endpoint is polled frequently. */
@@ -124,8 +125,8 @@ const existingOrNew = async (deps: StepContext): Step<DescribedCluster> => {
   const existing = described.right.find(({ State }) => State !== 'DELETED')
   // An earlier start may have been interrupted during a transition.
   if (existing !== undefined) return waitFor(deps, existing.ClusterId, step, isSettled)
-  const accountRegion = { account: READY_MADE.account, region: READY_MADE.region }
-  const { subnets } = defaultVpc(accountRegion, deps.zones)
+  const accountRegion = { account: READY_MADE.account, region: deps.region }
+  const { subnets } = defaultVpc(accountRegion, homeZonesOf(deps.region))
   const created = await taken(
     step,
     deps.api.createCluster(
@@ -150,8 +151,8 @@ const withoutFailedHsms = async (deps: StepContext, cluster: DescribedCluster): 
 
 const firstHsm = async (deps: StepContext, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'create the first HSM'
-  const [zone] = deps.zones
-  if (Hsms.length === 0 && zone !== undefined) {
+  const [zone] = homeZonesOf(deps.region)
+  if (Hsms.length === 0) {
     const created = await taken(step, deps.api.createHsm(ClusterId, zone))
     if (E.isLeft(created)) return created
   }
@@ -235,13 +236,14 @@ const waitForCluster = async ({ clock }: StepContext, { call }: Tool): Promise<b
 /** Adds an HSM to each zone that has none. */
 const addHsms = async (deps: StepContext, { ClusterId, Hsms }: DescribedCluster): Step<DescribedCluster> => {
   const step = 'create the other HSMs'
-  for (const zone of deps.zones) {
+  const zones = homeZonesOf(deps.region)
+  for (const zone of zones) {
     if (Hsms.some(({ AvailabilityZone }) => AvailabilityZone === zone)) continue
     const created = await taken(step, deps.api.createHsm(ClusterId, zone))
     if (E.isLeft(created)) return created
   }
   const isActive = ({ State }: Readonly<{ State?: string }>): boolean => State === 'ACTIVE'
-  return waitFor(deps, ClusterId, step, (cluster) => cluster.Hsms.filter(isActive).length >= deps.zones.length)
+  return waitFor(deps, ClusterId, step, (cluster) => cluster.Hsms.filter(isActive).length >= zones.length)
 }
 
 const everyStep = async (working: StepContext): Step<DescribedCluster> => {
@@ -257,7 +259,7 @@ const everyStep = async (working: StepContext): Step<DescribedCluster> => {
 
 /** Resumes the set-up of the first existing cluster from its current state. */
 export const finishCluster = (deps: ReadyMadeDeps): Step<unknown> =>
-  everyStep({ ...deps, api: awsApiClient(deps.endpoint, deps.key) })
+  everyStep({ ...deps, api: awsApiClient(deps, deps.key) })
 
 /** Users are not replicated, so a user created before the client has found all HSMs would be permanently missing on some. */
 const untilConnected = async ({ clock, clientSocket }: StepContext, { Hsms }: DescribedCluster): Promise<void> => {
@@ -300,7 +302,7 @@ export const makeReadyMade = async (
   deps: ReadyMadeDeps,
   mode?: ClusterMode,
 ): Promise<E.Either<ReadyMadeFailure | OtherMode, ReadyMade | undefined>> => {
-  const working: StepContext = { ...deps, mode, api: awsApiClient(deps.endpoint, deps.key) }
+  const working: StepContext = { ...deps, mode, api: awsApiClient(deps, deps.key) }
   const marker = join(deps.dataDirectory, 'ready-made')
   const before = await readFileIfAny(marker)
   const clusters = await taken('look at the clusters', working.api.describeClusters())

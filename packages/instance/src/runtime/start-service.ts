@@ -1,3 +1,5 @@
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import { levelFolders } from '@hsmlab/adapter-leveldb'
 import { describeStartFailure as describeBusFailure, natsBus, zonedNatsBus } from '@hsmlab/adapter-nats'
@@ -73,16 +75,33 @@ const readSockets = (service: Service, environment: Environment): E.Either<strin
   return E.right(sockets)
 }
 
+/** docker-compose.yml names the zones of us-east-1 in every home Region. The credentials say which zone such a name stands for. */
+const zonalService = async (
+  root: string,
+  serviceIn: (zone: AvailabilityZone) => Service,
+  named: AvailabilityZone,
+): Promise<Service> => {
+  const own = serviceIn(named)
+  // The caller reports credentials that cannot be read.
+  const titles = await readdir(join(root, 'services')).catch(() => [])
+  for (const zone of titles.map((title) => title.slice(own.name.length + 1)).filter(AvailabilityZoneCodec.is)) {
+    const credentials = await readCredentials(root, serviceIn(zone))
+    if (E.isRight(credentials) && credentials.right.variables['HSMLAB_COMPOSE_ZONE'] === named) return serviceIn(zone)
+  }
+  return own
+}
+
 /** A zonal service starts for the zone in `HSMLAB_ZONE`. */
-const serviceFor = (
+const serviceFor = async (
+  root: string,
   service: Service | ((zone: AvailabilityZone) => Service),
   environment: Environment,
-): E.Either<string, Service> => {
+): Promise<E.Either<string, Service>> => {
   if (typeof service !== 'function') return E.right(service)
   const zone = required(environment, 'HSMLAB_ZONE')
   if (E.isLeft(zone)) return E.left(`${zone.left.name} is not set`)
   return AvailabilityZoneCodec.is(zone.right)
-    ? E.right(service(zone.right))
+    ? E.right(await zonalService(root, service, zone.right))
     : E.left(`HSMLAB_ZONE: ${zone.right} is no Availability Zone, such as us-east-1a`)
 }
 
@@ -202,7 +221,7 @@ export const startService = async (
 ): Promise<E.Either<string, RunningService>> => {
   const root = required(environment, 'HSMLAB_DATA')
   if (E.isLeft(root)) return E.left(`${root.left.name} is not set`)
-  const service = serviceFor(named, environment)
+  const service = await serviceFor(root.right, named, environment)
   if (E.isLeft(service)) return service
   const credentials = await readCredentials(root.right, service.right)
   if (E.isLeft(credentials)) return credentials

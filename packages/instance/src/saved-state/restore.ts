@@ -10,7 +10,13 @@ import { describeStartFailure } from '../start-failure.ts'
 import { unpack } from './unpack.ts'
 
 /** `isTemporary`: the data need not survive a power cut. */
-export type RestoreOptions = Readonly<{ file: string; dataDirectory: string; isTemporary: boolean }>
+export type RestoreOptions = Readonly<{
+  file: string
+  dataDirectory: string
+  isTemporary: boolean
+  /** Can refuse the unpacked state, before it is moved into the data folder. */
+  check?: (draft: string) => Promise<Problem | undefined>
+}>
 
 /** Rewrites the paths of certificates and logs in the clients' settings. `from` may be a path of another operating system. */
 const movePaths = async (draft: string, from: string, to: string): Promise<void> => {
@@ -59,6 +65,8 @@ const restoreBy = async (draft: string, options: RestoreOptions): Promise<Proble
     return isUnwritable === true ? unwritable(options, why) : unusable(why)
   }
   if (!existsSync(instancePaths(draft).controllerKeys)) return unusable('it has no keys of an instance')
+  const refused = await options.check?.(draft)
+  if (refused !== undefined) return refused
   await movePaths(draft, manifest.right.dataDirectory, dataDirectory)
   if (!isTemporary) await syncAllIn(draft)
   // The keys are moved first, because a start that finds them detects every missing log.

@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { type CallHold, connectCluster, type ThrottleFault } from '@hsmlab/client'
+import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import type { FaultyService } from '@hsmlab/faults'
 import type { KmsEnv, OpenClient } from '@hsmlab/aws-kms'
 import { placedBus } from '@hsmlab/reachability'
@@ -58,7 +59,8 @@ export const keyStorePorts = (
 ): Readonly<{ ports: KeyStorePorts; close: () => Promise<void> }> => {
   const { env, options } = host
   const clients = keyStoreClients(host, faulty.ports, controllerKey, faults)
-  const { account, region, admin } = READY_MADE
+  const { account, admin } = READY_MADE
+  const region = options.homeRegion ?? DEFAULT_HOME_REGION
   const accountRegion = { account, region }
   const ports: KeyStorePorts = {
     openClient: clients.open,

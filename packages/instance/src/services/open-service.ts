@@ -37,6 +37,8 @@ export type ServiceOptions = Readonly<{
   endpointNames?: ReadonlyArray<string> | undefined
   /** Origins whose web pages may call the AWS endpoint. */
   allowedOrigins?: ReadonlyArray<string> | undefined
+  /** The Region of the ready-made cluster. */
+  homeRegion?: string | undefined
   /** Skips the ready-made cluster. */
   empty?: boolean | undefined
   controllerSettings?: ControllerSettings | undefined

@@ -97,6 +97,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     rootKey: fromBase64(rootKey),
     strictness: profiler.strictness(options.strict === true),
     quotaMeter: profiler.quotaMeter,
+    homeRegion: options.homeRegion,
     iamFile: options.iam,
     isRealTime: options.isRealTime,
     storageOf: (log) => {
@@ -138,7 +139,7 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
       // In a single process, the host's list grows when zones are added.
       metrics: neighbours.metrics === undefined ? host.metrics() : [...host.metrics(), ...neighbours.metrics],
       gated: (handler) => gatedHttp(faulty.gate, handler),
-      health: { isEmpty: empty, ...(isStarting && { isStarting }) },
+      health: { isEmpty: empty, homeRegion: options.homeRegion, ...(isStarting && { isStarting }) },
     })
     const endpoint = await serveHttp(api, { host: address, port, logger: env.logger, tls })()
     if (E.isLeft(endpoint)) return E.left({ _tag: 'EndpointUnavailable', host: address, port, cause: endpoint.left })
@@ -247,6 +248,7 @@ export const region: Service = {
       allowedOrigins,
       endpointNames: environment['HSMLAB_ENDPOINT_NAMES']?.split(/[\s,]+/),
       port: Number(environment['HSMLAB_PORT'] ?? '4580'),
+      homeRegion: environment['HSMLAB_REGION'] || undefined,
       empty: environment['HSMLAB_EMPTY'] === 'true',
       strict: environment['HSMLAB_STRICT'] === 'true',
       isRealTime: environment['HSMLAB_TIME_SCALE'] === 'real',

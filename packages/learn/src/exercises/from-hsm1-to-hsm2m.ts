@@ -1,7 +1,8 @@
+import type { HomeZones } from '@hsmlab/domain/cluster'
 import { clusterStarted, type Exercise, onCluster } from '../progress.ts'
 import { ACTIVATE, AWS, INITIALIZE, createCluster, createHsm } from './commands.ts'
 
-export const fromHsm1ToHsm2m: Exercise = {
+export const fromHsm1ToHsm2m = ([firstZone, secondZone]: HomeZones): Exercise => ({
   name: 'from-hsm1-to-hsm2m',
   title: 'From hsm1 to hsm2m',
   about: 'AWS replaces the HSMs of an old cluster one after the other, while programs keep working.',
@@ -19,13 +20,13 @@ export const fromHsm1ToHsm2m: Exercise = {
     {
       title: 'Activate it',
       text: 'It needs an HSM, a certificate of your CA, and an admin.',
-      command: `${createHsm('us-east-1a', 0)}\n${INITIALIZE}\n${ACTIVATE}`,
+      command: `${createHsm(firstZone, 0)}\n${INITIALIZE}\n${ACTIVATE}`,
       done: (action, { ticked: [first] }) => onCluster(action, 'ClusterActivated', first)?.clusterId,
     },
     {
       title: 'Add a second HSM',
       text: 'One serves the programs while the other is replaced.',
-      command: createHsm('us-east-1b', 1),
+      command: createHsm(secondZone, 1),
       done: (action, { ticked: [first] }) => onCluster(action, 'HsmCreated', first)?.hsmId,
     },
     {
@@ -44,4 +45,4 @@ export const fromHsm1ToHsm2m: Exercise = {
       done: (action, { ticked: [first] }) => onCluster(action, 'TypeChanged', first) && 'All HSMs are hsm2m.medium.',
     },
   ],
-}
+})

@@ -1,20 +1,19 @@
+import type { HomeZones } from '@hsmlab/domain/cluster'
 import { type Exercise, createdKey, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 import { areKilled } from './faults.ts'
 
-const ZONES = ['us-east-1b', 'us-east-1c']
-
-export const keyOnOneHsm: Exercise = {
+export const keyOnOneHsm = ([firstZone, ...others]: HomeZones): Exercise => ({
   name: 'key-on-one-hsm',
   title: 'A key on one HSM only',
   about: 'A key that one HSM alone has is lost with that HSM. CloudHSM does not let you use it, unless you ask for it.',
   steps: [
     {
       title: 'Take two zones away',
-      text: 'Only the HSM in us-east-1a is left.',
-      command: ZONES.map((zone) => `hsmlab chaos kill-az ${zone}`).join('\n'),
+      text: `Only the HSM in ${firstZone} is left.`,
+      command: others.map((zone) => `hsmlab chaos kill-az ${zone}`).join('\n'),
       done: (action, { faults }) =>
-        whatOf(action, 'FaultBegan') && areKilled(faults, ...ZONES) ? `kill-az ${ZONES.join(' and ')}` : undefined,
+        whatOf(action, 'FaultBegan') && areKilled(faults, ...others) ? `kill-az ${others.join(' and ')}` : undefined,
     },
     {
       title: 'Make a key all the same',
@@ -26,7 +25,7 @@ configure-cli --enable-key-availability-check`,
       look: 'hsmlab status',
       done: (action, { faults }) => {
         const created = createdKey(action, 'lonely')
-        return created !== undefined && areKilled(faults, ...ZONES)
+        return created !== undefined && areKilled(faults, ...others)
           ? `Key ${created.label} is on ${action.log} only`
           : undefined
       },
@@ -36,7 +35,7 @@ configure-cli --enable-key-availability-check`,
       text: 'The other HSMs return.',
       command: 'hsmlab chaos heal',
       done: (action, { faults }) =>
-        whatOf(action, 'FaultEnded') && !ZONES.some((zone) => areKilled(faults, zone))
+        whatOf(action, 'FaultEnded') && !others.some((zone) => areKilled(faults, zone))
           ? 'All zones are back.'
           : undefined,
     },
@@ -50,4 +49,4 @@ configure-cli --enable-key-availability-check`,
           : undefined,
     },
   ],
-}
+})

@@ -1,11 +1,10 @@
+import type { HomeZones } from '@hsmlab/domain/cluster'
 import { type Exercise, createdKey, signedWith, whatOf } from '../progress.ts'
 import { AS_USER } from './commands.ts'
 import { areKilled } from './faults.ts'
 
 /** The exercise with two lost zones uses other zones, so that neither exercise completes the other's steps. */
-const ZONE = 'us-east-1a'
-
-export const loseAZone: Exercise = {
+export const loseAZone = ([zone]: HomeZones): Exercise => ({
   name: 'lose-a-zone',
   title: 'Lose a zone',
   about: 'One of three HSMs fails. Programs keep working, and the HSM catches up when it returns.',
@@ -25,11 +24,11 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
     },
     {
       title: 'Take a zone away',
-      text: `The HSM in ${ZONE} loses its power in the middle of its work.`,
-      command: `hsmlab chaos kill-az ${ZONE}`,
+      text: `The HSM in ${zone} loses its power in the middle of its work.`,
+      command: `hsmlab chaos kill-az ${zone}`,
       done: (action) => {
         const began = whatOf(action, 'FaultBegan')
-        return began !== undefined && areKilled([began.fault], ZONE) ? began.text : undefined
+        return began !== undefined && areKilled([began.fault], zone) ? began.text : undefined
       },
     },
     {
@@ -38,7 +37,7 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
       command: 'hsmlab status',
       done: (action, { faults, ticked: [, lost] }) => {
         const signed = signedWith(action, 'steady')
-        return signed !== undefined && areKilled(faults, ZONE) && signed.lastMicros > (lost?.atMicros ?? 0)
+        return signed !== undefined && areKilled(faults, zone) && signed.lastMicros > (lost?.atMicros ?? 0)
           ? `signed with ${signed.label}`
           : undefined
       },
@@ -49,7 +48,7 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
       command: `${AS_USER} key generate-symmetric aes --label away --key-length-bytes 32`,
       done: (action, { faults }) => {
         const created = createdKey(action, 'away')
-        return created !== undefined && areKilled(faults, ZONE) ? `Key ${created.label}` : undefined
+        return created !== undefined && areKilled(faults, zone) ? `Key ${created.label}` : undefined
       },
     },
     {
@@ -58,7 +57,7 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
       command: 'hsmlab chaos heal',
       done: (action) => {
         const ended = whatOf(action, 'FaultEnded')
-        return ended !== undefined && areKilled([ended.fault], ZONE) ? ended.text : undefined
+        return ended !== undefined && areKilled([ended.fault], zone) ? ended.text : undefined
       },
     },
     {
@@ -71,4 +70,4 @@ while ${AS_USER} crypto sign ecdsa --key-filter attr.label=$name attr.class=priv
           : undefined,
     },
   ],
-}
+})

@@ -1,7 +1,8 @@
+import type { HomeZones } from '@hsmlab/domain/cluster'
 import { clusterStarted, type Exercise, onCluster, userCreated } from '../progress.ts'
 import { ACTIVATE, AS_ADMIN, createCluster, createHsm, INITIALIZE } from './commands.ts'
 
-export const makeACluster: Exercise = {
+export const makeACluster = ([firstZone, secondZone]: HomeZones): Exercise => ({
   name: 'make-a-cluster',
   title: 'Make a cluster',
   about: 'AWS gives the machines; trust and users are yours. The ready-made cluster went through the same steps.',
@@ -16,7 +17,7 @@ export const makeACluster: Exercise = {
     {
       title: 'Create the first HSM',
       text: 'It makes the key pair of the cluster, and a certificate request for it.',
-      command: createHsm('us-east-1a', 0),
+      command: createHsm(firstZone, 0),
       done: (action, { ticked: [first] }) => onCluster(action, 'HsmCreated', first)?.hsmId,
     },
     {
@@ -41,8 +42,8 @@ export const makeACluster: Exercise = {
     {
       title: 'Create a second HSM, in another zone',
       text: 'A key may be used when two HSMs have it.',
-      command: createHsm('us-east-1b', 1),
+      command: createHsm(secondZone, 1),
       done: (action, { ticked: [first] }) => onCluster(action, 'HsmCreated', first)?.hsmId,
     },
   ],
-}
+})

@@ -1,7 +1,8 @@
+import type { HomeZones } from '@hsmlab/domain/cluster'
 import { clusterStarted, type Exercise, createdKey, onCluster, whatOf } from '../progress.ts'
 import { AS_USER, AWS } from './commands.ts'
 
-export const restoreABackup: Exercise = {
+export const restoreABackup = ([zone]: HomeZones): Exercise => ({
   name: 'restore-a-backup',
   title: 'Restore a backup',
   about: 'A deleted key comes back in a new cluster, made from a backup of the old one.',
@@ -21,7 +22,7 @@ ${AS_USER} key generate-symmetric aes --label $name --key-length-bytes 32`,
       title: 'Have a backup taken',
       text: 'AWS takes one every day, and whenever you add an HSM.',
       command: `cluster=$(${AWS} cloudhsmv2 describe-clusters --query 'Clusters[0].ClusterId' --output text)
-${AWS} cloudhsmv2 create-hsm --cluster-id $cluster --availability-zone us-east-1a`,
+${AWS} cloudhsmv2 create-hsm --cluster-id $cluster --availability-zone ${zone}`,
       look: `${AWS} cloudhsmv2 describe-backups`,
       done: (action) => whatOf(action, 'BackupTaken')?.backupId,
     },
@@ -51,7 +52,7 @@ clone=$(${AWS} cloudhsmv2 create-cluster --hsm-type hsm2m.medium --mode FIPS --s
     {
       title: 'Give it an HSM, and find the key',
       text: 'The HSM starts with all users and keys of the backup.',
-      command: `until ${AWS} cloudhsmv2 create-hsm --cluster-id $clone --availability-zone us-east-1a; do sleep 1; done`,
+      command: `until ${AWS} cloudhsmv2 create-hsm --cluster-id $clone --availability-zone ${zone}; do sleep 1; done`,
       look: 'hsmlab replay',
       done: (action, { ticked }) => {
         const created = onCluster(action, 'HsmCreated', ticked[3])
@@ -59,4 +60,4 @@ clone=$(${AWS} cloudhsmv2 create-cluster --hsm-type hsm2m.medium --mode FIPS --s
       },
     },
   ],
-}
+})

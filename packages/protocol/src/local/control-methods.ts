@@ -143,8 +143,11 @@ export const ApiStatus = t.intersection([
 const UncheckedPart = t.strict({ service: t.string, subject: t.string })
 export type UncheckedPart = t.TypeOf<typeof UncheckedPart>
 
-/** The status for `hsmlab status` and the console. */
-export const InstanceStatus = t.intersection([ApiStatus, optional({ unchecked: t.readonlyArray(UncheckedPart) })])
+/** The status for `hsmlab status` and the console. `region` is the home Region. */
+export const InstanceStatus = t.intersection([
+  ApiStatus,
+  optional({ region: t.string, unchecked: t.readonlyArray(UncheckedPart) }),
+])
 export type InstanceStatus = t.TypeOf<typeof InstanceStatus>
 
 /** Audit records of one HSM or all, by their sequence numbers: `from` inclusive, `to` exclusive. */

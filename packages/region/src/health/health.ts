@@ -4,6 +4,8 @@ import type { KnownCluster, LogProblem } from '@hsmlab/protocol/local'
 export type HealthOptions = Readonly<{
   /** hsmlab was started without a cluster (`up --empty`), so it is ready as soon as it responds. */
   isEmpty?: boolean | undefined
+  /** The Region of the example on the page at `/`. */
+  homeRegion?: string | undefined
   /** Whether clusters are still being created or connected. */
   isStarting?: (() => boolean) | undefined
 }>

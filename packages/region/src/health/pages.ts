@@ -75,6 +75,7 @@ export const ownPages = (
         health,
         logs.problems,
         access.isOpen,
+        options?.homeRegion,
       ),
     }
   }

@@ -1,3 +1,4 @@
+import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import type { KnownCluster, KnownVpc, LogProblem } from '@hsmlab/protocol/local'
 import { DEFAULT_ACCOUNT } from '../control-plane-view.ts'
 import type { Health } from './health.ts'
@@ -24,6 +25,7 @@ export const welcome = (
   health: Health,
   problems: ReadonlyArray<LogProblem>,
   isOpen: boolean,
+  homeRegion = DEFAULT_HOME_REGION,
 ): string =>
   [
     'hsmlab: AWS CloudHSM on your own machine.',
@@ -32,7 +34,7 @@ export const welcome = (
     ...clusterLines(health),
     ...problems.flatMap(({ message }) => (message === health.missing ? [] : [message, ''])),
     `Use it with ${isOpen ? 'any credentials' : 'access keys of the IAM file'}, for example:`,
-    '    aws --endpoint-url <this address> --region us-east-1 cloudhsmv2 describe-clusters',
+    `    aws --endpoint-url <this address> --region ${homeRegion} cloudhsmv2 describe-clusters`,
     '',
     ...vpcs.flatMap(regionLines),
     '/health says in JSON whether a cluster can be used. /metrics has metrics for Prometheus.',

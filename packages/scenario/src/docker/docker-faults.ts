@@ -1,4 +1,6 @@
+import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import { mutex } from '@hsmlab/event-sourcing'
+import { composeZoneOf } from '@hsmlab/instance'
 import { type AsyncResult, type Fault, faultArguments, isLasting, type ServiceName } from '@hsmlab/protocol/local'
 import { poll } from '../ports/clock.ts'
 import type { RunningInstance } from '../ports/instance.ts'
@@ -36,22 +38,26 @@ const COMPOSE_SERVICES: Readonly<Record<ServiceName, string>> = {
 }
 
 const isNats = (service: string): boolean => service.startsWith('nats')
-const ofZone = (zone: string): ReadonlyArray<string> => [`nats-${zone}`, `hsm-node-${zone}`]
 
-const strikeOf = (fault: Fault, all: ReadonlyArray<string>): Strike | undefined => {
+/** Returns `undefined` also for a zone that the composition lacks. hsmlab then refuses the fault, and lists its zones. */
+const strikeOf = (fault: Fault, all: ReadonlyArray<string>, region: string): Strike | undefined => {
+  const inZone = (harm: Harm, zone: string, kinds = ['nats', 'hsm-node']): Strike | undefined => {
+    const name = composeZoneOf(region, zone)
+    return name === undefined ? undefined : { harm, services: kinds.map((kind) => `${kind}-${name}`) }
+  }
   const harm = fault.fault.startsWith('pause') ? 'paused' : 'killed'
-  if ('zone' in fault) return { harm, services: ofZone(fault.zone) }
+  if ('zone' in fault) return inZone(harm, fault.zone)
   if ('service' in fault) {
+    const { service } = fault
+    if (service === 'nats') return { harm, services: all.filter(isNats) }
     const names: Readonly<Record<string, string>> = COMPOSE_SERVICES
-    return { harm, services: fault.service === 'nats' ? all.filter(isNats) : [names[fault.service] ?? fault.service] }
+    return inZone(harm, service.replace(/^nats-/, ''), ['nats']) ?? { harm, services: [names[service] ?? service] }
   }
   // docker can only disconnect a container from all peers, and in both directions.
   if (fault.fault !== 'cut' || fault.from !== undefined || fault.oneWay === true) return undefined
   // Zones in the same cut must still reach each other, which docker cannot do.
   const [zone = '', another] = fault.places
-  return another === undefined && all.includes(`nats-${zone}`)
-    ? { harm: 'disconnected', services: ofZone(zone) }
-    : undefined
+  return another === undefined ? inZone('disconnected', zone) : undefined
 }
 
 const harmsOf = ({ isRunning, isPaused, networks }: Container, network: string): ReadonlyArray<Harm> => [
@@ -98,7 +104,8 @@ const bringAbout = async (
   )
 }
 
-export const dockerFaults = (composition: Composition): DockerFaults => {
+/** `region`: the Region whose zones the faults name. */
+export const dockerFaults = (composition: Composition, region = DEFAULT_HOME_REGION): DockerFaults => {
   const { docker, containers, project, network } = composition
   const all = [...containers.keys()]
   const active = new Map<string, Strike>()
@@ -124,11 +131,11 @@ export const dockerFaults = (composition: Composition): DockerFaults => {
   }
 
   return {
-    canDo: (fault) => strikeOf(fault, all) !== undefined,
+    canDo: (fault) => strikeOf(fault, all, region) !== undefined,
     has: (id) => active.has(id),
     inject: (fault) =>
       byDocker(async () => {
-        const strike = strikeOf(fault, all)
+        const strike = strikeOf(fault, all, region)
         if (strike === undefined) throw new DockerFailure(`docker cannot do ${faultArguments(fault)}`)
         const id = `docker-${(count += 1)}`
         active.set(id, strike)

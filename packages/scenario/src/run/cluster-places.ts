@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import * as E from 'fp-ts/lib/Either.js'
+import { homeZonesOf } from '@hsmlab/domain/cluster'
 import { type AsyncResult, Fault, type InstanceStatus } from '@hsmlab/protocol/local'
 import { placesIn, replacePlaces, symbolicPlace, type SymbolicPlace } from '../file/places.ts'
 import type { RunningInstance } from '../ports/instance.ts'
@@ -73,9 +74,9 @@ export const clusterPlaces = (
   }
 
   return {
-    number: ({ clusters }) => {
+    number: ({ clusters, region }) => {
       const [cluster] = clusters
-      zones = [...(cluster?.availabilityZones ?? [])].sort(byText)
+      zones = [...(cluster?.availabilityZones ?? (region === undefined ? [] : homeZonesOf(region)))].sort(byText)
       const sorted = [...(cluster?.hsms ?? [])].sort((a, b) => byText(a.availabilityZone, b.availabilityZone))
       members = sorted.map(({ hsmId }) => hsmId)
       for (const { hsmId, availabilityZone } of sorted) {

@@ -1,8 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { withControl } from '@hsmlab/adapter-node/local'
-import type { AvailabilityZone } from '@hsmlab/domain'
-import { defaultVpc } from '@hsmlab/domain/cluster'
+import { defaultVpc, homeZonesOf } from '@hsmlab/domain/cluster'
 import type { AwsApiClient, DescribedCluster } from '@hsmlab/instance'
 import { READY_MADE } from '@hsmlab/instance/facts'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
@@ -26,12 +25,8 @@ const byAws = async <A>(answer: Promise<E.Either<string, A>>): AsyncResult<A> =>
 }
 
 /** The scenario actions on clusters, implemented with the AWS API. */
-export const awsClusters = (
-  api: AwsApiClient,
-  dataDirectory: string,
-  zones: ReadonlyArray<AvailabilityZone>,
-): Clusters => {
-  const { subnets } = defaultVpc({ account: READY_MADE.account, region: READY_MADE.region }, zones)
+export const awsClusters = (api: AwsApiClient, dataDirectory: string, region: string): Clusters => {
+  const { subnets } = defaultVpc({ account: READY_MADE.account, region }, homeZonesOf(region))
   const subnetIds = subnets.map(({ subnetId }) => subnetId)
 
   const first = async (): AsyncResult<DescribedCluster> => {

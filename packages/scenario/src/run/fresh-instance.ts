@@ -1,5 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { withoutNatsCredentials } from '@hsmlab/adapter-nats/testing'
+import { homeRegionAt } from '@hsmlab/adapter-node/local'
 import { DEFAULT_LIMITS } from '@hsmlab/domain/cluster'
 import { openHost, type PrivateOptions } from '@hsmlab/instance'
 import type { Problem } from '@hsmlab/protocol/local'
@@ -63,7 +64,9 @@ export const withFreshInstance = async <A>(
     const restored = await setup?.restoreFiles(host.dataDirectory)
     if (restored !== undefined && E.isLeft(restored)) return restored
     const explore = search.exploreStepOn(host.dataDirectory, options.right, (text) => log(`warning: ${text}`))
-    return await use(host.dataDirectory, nats?.around ?? ((instance) => ({ ...instance, explore })))
+    const region = await homeRegionAt(host.dataDirectory)
+    if (E.isLeft(region)) return region
+    return await use(host.dataDirectory, (instance) => nats?.around(instance, region.right) ?? { ...instance, explore })
   } finally {
     await host.close()
     await nats?.stop()

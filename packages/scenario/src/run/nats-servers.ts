@@ -1,6 +1,6 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { findNatsServer, type NatsServer, startNatsCluster } from '@hsmlab/adapter-nats/testing'
-import { DEFAULT_ZONES } from '@hsmlab/instance'
+import { homeZonesOf } from '@hsmlab/domain/cluster'
 import { type AsyncResult, type Fault, faultArguments, type Problem } from '@hsmlab/protocol/local'
 import type { RunningInstance } from '../ports/instance.ts'
 
@@ -11,8 +11,8 @@ import type { RunningInstance } from '../ports/instance.ts'
 export type NatsServers = Readonly<{
   /** Options of `hsmlab up`. */
   args: ReadonlyArray<string>
-  /** Adds the faults of NATS servers to an instance. */
-  around: (instance: RunningInstance) => RunningInstance
+  /** Adds the faults of NATS servers to an instance with this home Region. */
+  around: (instance: RunningInstance, region: string) => RunningInstance
   stop: () => Promise<void>
 }>
 
@@ -20,8 +20,8 @@ type Service = Extract<Fault, Readonly<{ service: unknown }>>
 
 const isNatsFault = (fault: Fault): fault is Service => 'service' in fault && fault.service.startsWith('nats')
 
-const named = (servers: ReadonlyArray<NatsServer>, service: string): ReadonlyArray<NatsServer> =>
-  service === 'nats' ? servers : servers.filter((_, i) => `nats-${DEFAULT_ZONES[i]}` === service)
+const named = (servers: ReadonlyArray<NatsServer>, service: string, region: string): ReadonlyArray<NatsServer> =>
+  service === 'nats' ? servers : servers.filter((_, i) => `nats-${homeZonesOf(region)[i]}` === service)
 
 const strike = async (fault: Service['fault'], all: ReadonlyArray<NatsServer>): Promise<void> => {
   if (fault === 'pause-service') return all.forEach((server) => server.freeze())
@@ -35,7 +35,7 @@ const giveBack = async (fault: Service['fault'], all: ReadonlyArray<NatsServer>)
 
 const around =
   (servers: ReadonlyArray<NatsServer>) =>
-  (instance: RunningInstance): RunningInstance => {
+  (instance: RunningInstance, region: string): RunningInstance => {
     const active = new Map<string, () => Promise<void>>()
     const healOwn = async (id: string): Promise<void> => {
       const back = active.get(id)
@@ -46,7 +46,7 @@ const around =
       ...instance,
       inject: async (fault): AsyncResult<Readonly<{ id: string | undefined; text: string }>> => {
         if (!isNatsFault(fault)) return instance.inject(fault)
-        const reached = named(servers, fault.service)
+        const reached = named(servers, fault.service, region)
         const text = faultArguments(fault)
         if (reached.length === 0) return E.left({ code: 'ServiceUnknown', message: `There is no ${fault.service}` })
         await strike(fault.fault, reached)

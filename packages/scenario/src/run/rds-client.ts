@@ -5,19 +5,20 @@ const ANSWER_MILLIS_MAX = 60_000
 const VERSION = '2014-10-31'
 
 /** An Authorization header in the AWS CLI's format. The signature is not verified unless IAM is enabled. */
-const AUTHORIZATION = `AWS4-HMAC-SHA256 Credential=000000000000/20260101/us-east-1/rds/aws4_request, SignedHeaders=host;x-amz-date, Signature=${'0'.repeat(64)}`
+const authorization = (region: string): string =>
+  `AWS4-HMAC-SHA256 Credential=000000000000/20260101/${region}/rds/aws4_request, SignedHeaders=host;x-amz-date, Signature=${'0'.repeat(64)}`
 
 /** The text of the first element with this name. */
 export const textIn = (xml: string, name: string): string | undefined => new RegExp(`<${name}>([^<]*)</`).exec(xml)?.[1]
 
 /** Calls RDS with the AWS query protocol. */
 export const rdsClient =
-  (endpoint: string): RunningInstance['rds'] =>
+  (endpoint: string, region: string): RunningInstance['rds'] =>
   async (operation, input) => {
     try {
       const answer = await fetch(endpoint, {
         method: 'POST',
-        headers: { authorization: AUTHORIZATION },
+        headers: { authorization: authorization(region) },
         body: new URLSearchParams({ Action: operation, Version: VERSION, ...input }),
         signal: AbortSignal.timeout(ANSWER_MILLIS_MAX),
       })

@@ -9,7 +9,6 @@ import {
   withStandInFolder,
 } from '@hsmlab/adapter-node/local'
 import { resolvesAccounts, s3ControlUrl, variablesOf } from '@hsmlab/instance'
-import { READY_MADE } from '@hsmlab/instance/facts'
 import { moduleForPrograms } from '@hsmlab/pkcs11-module'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 
@@ -56,5 +55,5 @@ export const withReached = <A>(
       }
       return use({ address, control, folder, variables })
     }
-    return isRemote(address) ? withStandInFolder(address, READY_MADE.region, inFolder) : inFolder(address)
+    return isRemote(address) ? withStandInFolder(address, inFolder) : inFolder(address)
   })

@@ -4,8 +4,7 @@ import { systemClock } from '@hsmlab/adapter-node'
 import { isRemote, NOT_RUNNING, type InstanceAddress, readInstanceFile } from '@hsmlab/adapter-node/local'
 import { auditReportText, replayReportText, replaySummary, verifyAudit, verifyReplay } from '@hsmlab/audit'
 import { runConfigure } from '@hsmlab/cloudhsm-cli'
-import type { AvailabilityZone } from '@hsmlab/domain'
-import { awsApiClient, DEFAULT_ZONES, finishCluster } from '@hsmlab/instance'
+import { awsApiClient, finishCluster } from '@hsmlab/instance'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import type { RunningInstance, CheckResult } from '../ports/instance.ts'
 import { awsClusters } from './clusters.ts'
@@ -47,9 +46,8 @@ export const runningInstance = async ({
   const instance = await readInstanceFile(dataDirectory)
   if (instance === undefined)
     return E.left({ code: NOT_RUNNING, message: `hsmlab is not running on ${dataDirectory}.` })
-  const { pkcs11Socket, clientSocket, endpoint } = instance
-  const api = awsApiClient(endpoint)
-  const zones: ReadonlyArray<AvailabilityZone> = DEFAULT_ZONES
+  const { pkcs11Socket, clientSocket, endpoint, region } = instance
+  const api = awsApiClient(instance)
   return E.right({
     pkcs11Socket,
     clientSocket,
@@ -60,10 +58,10 @@ export const runningInstance = async ({
     record: () => recordCalls(control),
     holdCall: (hsmIds) => control.call('holdCall', { hsmIds }),
     aws: api.ask,
-    rds: rdsClient(endpoint),
-    ...awsClusters(api, dataDirectory, zones),
+    rds: rdsClient(endpoint, region),
+    ...awsClusters(api, dataDirectory, region),
     finishCluster: async () => {
-      const finished = await finishCluster({ clock: systemClock, dataDirectory, endpoint, clientSocket, zones })
+      const finished = await finishCluster({ clock: systemClock, dataDirectory, endpoint, clientSocket, region })
       return E.mapLeft(({ step, why }: Readonly<{ step: string; why: string }>) =>
         refused('NotFinished')(`${step}: ${why}`),
       )(finished)

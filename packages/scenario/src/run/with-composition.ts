@@ -1,5 +1,5 @@
 import * as E from 'fp-ts/lib/Either.js'
-import { type Environment, packageVersion, type RemoteInstance } from '@hsmlab/adapter-node/local'
+import { type Environment, homeRegionAt, packageVersion, type RemoteInstance } from '@hsmlab/adapter-node/local'
 import { isObject, parseJson } from '@hsmlab/event-sourcing'
 import { isOfContainers, remoteInstanceOf } from '@hsmlab/instance'
 import type { AsyncResult } from '@hsmlab/protocol/local'
@@ -55,15 +55,18 @@ export const withComposition = async <A>(
   const found = await meantComposition(data, environment)
   if (E.isLeft(found)) return found
   const composition = found.right
-  const faults = dockerFaults(composition)
+  const containers = dockerFaults(composition)
   const logLine = (text: string): void => log(`composition ${composition.project}: ${text}`)
-  const left = await faults.healAll()
+  const left = await containers.healAll()
   if (E.isLeft(left)) return left
   if (left.right.length > 0) logLine(`healed before the run: ${left.right.join(', ')}`)
   logLine('waiting until all containers are healthy')
-  const healthy = await faults.untilHealthy()
+  const healthy = await containers.untilHealthy()
   const operator = E.isLeft(healthy) ? healthy : await operatorOf(composition, environment)
   if (E.isLeft(operator)) return operator
+  const region = await homeRegionAt(operator.right)
+  if (E.isLeft(region)) return region
+  const faults = dockerFaults(composition, region.right)
   try {
     return await use(operator.right, (instance) => withDocker(instance, composition, faults))
   } finally {

@@ -12,7 +12,7 @@ import {
   progressOf,
   responsibilities,
 } from '@hsmlab/learn'
-import { EXERCISES } from '@hsmlab/learn/exercises'
+import { exercisesIn } from '@hsmlab/learn/exercises'
 import { LOCAL_ERROR, type LocalError, type Problem, type InstanceStatus } from '@hsmlab/protocol/local'
 import type { Colour } from '../colour.ts'
 import { clockFollower, type MovedClock, movedClock, onClock } from '../moved-clock.ts'
@@ -38,6 +38,10 @@ const looker = (control: ControlClient): Look => {
   }
 }
 
+/** The steps of an exercise name the zones of the instance's home Region. */
+const progressIn = ({ status, actions }: LearnerState, exercise: Exercise): Progress =>
+  progressOf(exercisesIn(status.region).find(({ name }) => name === exercise.name) ?? exercise, actions)
+
 const dated = (progress: Progress, clock: MovedClock): Progress => ({
   ...progress,
   done: progress.done.map(onClock(clock)),
@@ -49,7 +53,9 @@ export const listExercises = (dataDirectory: string, colour: Colour): Promise<Ou
     const seen = await looker(control)()
     if (E.isLeft(seen)) return seen
     const clock = await movedClock(dataDirectory)
-    const all = EXERCISES.map((exercise) => dated(progressOf(exercise, seen.right.actions), clock))
+    const all = exercisesIn(seen.right.status.region).map((exercise) =>
+      dated(progressOf(exercise, seen.right.actions), clock),
+    )
     return E.right(commandResult({ exercises: all.map(progressJson), ...clock.json }, listText(all, colour)))
   })
 
@@ -59,7 +65,7 @@ export const showExercise = (dataDirectory: string, exercise: Exercise): Promise
     const seen = await looker(control)()
     if (E.isLeft(seen)) return seen
     const clock = await movedClock(dataDirectory)
-    const progress = dated(progressOf(exercise, seen.right.actions), clock)
+    const progress = dated(progressIn(seen.right, exercise), clock)
     return E.right(commandResult({ ...progressJson(progress), ...clock.json }, ''))
   })
 
@@ -86,7 +92,7 @@ export const followExercise = (
       const seen = await Promise.race([look(), stopped])
       if (seen === 'stopped') return E.right(EXIT.done)
       if (E.isLeft(seen)) return seen.left.code === LOCAL_ERROR.connectionClosed ? E.right(EXIT.done) : seen
-      const progress = progressOf(exercise, seen.right.actions)
+      const progress = progressIn(seen.right, exercise)
       const before = printed?.done.length ?? 0
       if (printed === undefined) print(introText(exercise, seen.right.status, colour))
       if (printed === undefined || progress.done.length > before) {

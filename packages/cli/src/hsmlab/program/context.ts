@@ -5,6 +5,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { dataDirectory, type Environment, NOT_RUNNING, type InstanceAddress } from '@hsmlab/adapter-node/local'
 import type { TimeExpression } from '@hsmlab/audit'
 import { type HsmId, HsmIdCodec } from '@hsmlab/domain'
+import { regionProblem } from '@hsmlab/domain/cluster'
 import { type PrivateHostProcess, remoteInstanceOf } from '@hsmlab/instance'
 import { CLUSTER_MODES, MODE_EXPECTED, readMode } from '@hsmlab/instance/facts'
 import type { Problem } from '@hsmlab/protocol/local'
@@ -162,12 +163,11 @@ export const timeArgument =
     throw new InvalidArgumentError(`Give ${TIME_EXPECTED}.`)
   }
 
-const REGION = /^[a-z]{2}(-gov)?-(east|west|north|south|central){1,2}-\d$/
-
 /** Collects the Regions of a repeated option. */
 export const regionArgument = (text: string, before: ReadonlyArray<string>): ReadonlyArray<string> => {
-  if (REGION.test(text)) return [...before, text]
-  throw new InvalidArgumentError('A Region, such as eu-west-1.')
+  const problem = regionProblem(text)
+  if (problem === undefined) return [...before, text]
+  throw new InvalidArgumentError(problem)
 }
 
 /** Creates the option `--mode`, for the mode of a cluster. */

@@ -30,7 +30,8 @@ export const addLearnCommand = (program: Command, context: Context): void => {
       if (options.json === true) return printOutcome(await showExercise(data(options), exercise), options)
       const { folderOf, startOwnInstance } = await import('../learn/own-instance.ts')
       const folder = options.data === undefined ? folderOf(exercise, data(options)) : data(options)
-      const started = options.data === undefined ? await startOwnInstance(exercise, folder, print) : E.right(undefined)
+      const started =
+        options.data === undefined ? await startOwnInstance(exercise, folder, data(options), print) : E.right(undefined)
       if (E.isLeft(started)) return end(started, options)
       end(await followExercise(folder, exercise, { print, colour, onStop: io.onStopSignal }), options)
     })

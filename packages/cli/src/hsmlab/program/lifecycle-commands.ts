@@ -72,6 +72,7 @@ const announce = (
   const invocation = {
     empty: options.empty,
     mode: options.mode,
+    region: options.region[0],
     settingsFile: file,
     environment: context.io.environment,
     defaultInstance: context.instance({}),

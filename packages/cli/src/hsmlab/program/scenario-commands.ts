@@ -3,7 +3,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { isRemote } from '@hsmlab/adapter-node/local'
 import type { GateFlags } from '../chaos/run-scenarios.ts'
 import { commandResult } from '../outcome.ts'
-import { commandUnder, type Common, type Context, modeOption, wholeNumber } from './context.ts'
+import { commandUnder, type Common, type Context, modeOption, regionArgument, wholeNumber } from './context.ts'
 import {
   addDeploymentOptions,
   addGateOptions,
@@ -34,6 +34,7 @@ type RunCommandOptions = Common &
     from?: string
     fixtures?: string
     mode?: string
+    region: ReadonlyArray<string>
     seed: number
     report: string
     html?: string
@@ -113,13 +114,19 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, instance, da
     .option('--fixtures <FILE>', 'create the users and keys in this file on the temporary instance')
     .option('--from <FILE>', 'start the temporary instance from a state that "hsmlab save" wrote')
     .addOption(modeOption("mode of the temporary instance's cluster [FIPS]"))
+    .option(
+      '--region <REGION>',
+      'home Region of the temporary instance [HSMLAB_REGION, else us-east-1]',
+      regionArgument,
+      [],
+    )
     .option('--strict', 'fail calls where AWS would fail them [on for your own program]')
     .option('--no-strict', 'turn off strict mode')
     .addOption(
       new Option(
         '--docker',
         'use the compose project in this folder; docker kills, pauses and disconnects its containers',
-      ).conflicts(['fresh', 'from', 'fixtures', 'mode', 'hsms', 'setup', 'scenario']),
+      ).conflicts(['fresh', 'from', 'fixtures', 'mode', 'region', 'hsms', 'setup', 'scenario']),
     )
     .option(
       '--move-time',
@@ -140,8 +147,8 @@ export const addScenarioCommands = (chaos: Command, { printOutcome, instance, da
       const command = program === undefined ? undefined : ([program, ...rest] as const)
       const { fresh, docker = false, report, fromConsole = false, configure, reconfigure, check } = options
       const { strict, seed, html, jsonReport, junit, hsms, moveTime, requireHit } = options
-      const upArguments = (['from', 'fixtures', 'mode'] as const).flatMap((name) =>
-        options[name] === undefined ? [] : [`--${name}=${options[name]}`],
+      const upArguments = (['from', 'fixtures', 'mode', 'region'] as const).flatMap((name) =>
+        [options[name] ?? []].flat().map((value) => `--${name}=${value}`),
       )
       const isChosen = docker || options.data !== undefined || isRemote(instance(options))
       const chosen = {

@@ -32,7 +32,7 @@ line overrides the file. The data folder keeps the client switches until you
 undo them: --no-NAME undoes --NAME, and vice versa.
 
 Examples:
-  hsmlab up --detach
+  hsmlab up --detach --region eu-west-1
   hsmlab up --fixtures keys.yaml --strict
   hsmlab up --data .hsmlab-second --port 0 --mode NON_FIPS`
 
@@ -66,6 +66,12 @@ const addStateOptions = (up: Command): Command =>
     .option('--fixtures <FILE>', 'create the HSM users, HSM keys, KMS keys and buckets in this file, unless they exist')
     .option('--from <FILE>', 'start from a copy of a state that "hsmlab save" wrote')
     .addOption(modeOption('mode of the ready-made cluster; NON_FIPS allows more mechanisms [HSMLAB_MODE, else FIPS]'))
+    .option(
+      '--region <REGION>',
+      'home Region, which has the ready-made cluster; with --nats, repeat it for HSMs in further Regions [HSMLAB_REGION, else us-east-1]',
+      regionArgument,
+      [],
+    )
     .option('--empty', 'do not create the ready-made cluster')
     .option('--allow-reset', 'allow "hsmlab checkpoint" and "hsmlab reset --to-checkpoint", which discards history')
 
@@ -153,12 +159,6 @@ const addDistributedOptions = (up: Command): Command => {
   for (const option of natsOptions('run each service as a separate process, connected by this NATS server'))
     up.addOption(option)
   return up
-    .option(
-      '--region <REGION>',
-      'with --nats: another Region for HSMs, besides us-east-1; repeatable',
-      regionArgument,
-      [],
-    )
     .option(
       '--join-at <ADDRESS>',
       'with --nats: address at which other hosts join this one, on port 4582 or as ADDRESS:PORT',

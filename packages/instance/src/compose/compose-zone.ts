@@ -1,0 +1,9 @@
+import type { AvailabilityZone } from '@hsmlab/domain'
+import { DEFAULT_HOME_REGION, homeZonesOf } from '@hsmlab/domain/cluster'
+
+/** Compose has no variables in the names of services, volumes and networks. They are named after these zones in every home Region. */
+export const COMPOSE_ZONES = homeZonesOf(DEFAULT_HOME_REGION)
+
+/** The name of a zone in docker-compose.yml, or `undefined` if a composition in this home Region lacks the zone. */
+export const composeZoneOf = (region: string, zone: string | undefined): AvailabilityZone | undefined =>
+  COMPOSE_ZONES[homeZonesOf(region).findIndex((each) => each === zone)]
