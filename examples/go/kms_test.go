@@ -37,7 +37,7 @@ const encrypt = `{"KeyId": "alias/hsmlab", "Plaintext": "c2VjcmV0"}`
 func TestEncryptionSurvivesALostZone(t *testing.T) {
 	t.Parallel()
 	hsmlab := freshCluster(t)
-	hsmlab("POST", "faults", `{"fault": "kill-az", "zone": "us-east-1a"}`)
+	hsmlab("POST", "faults", `{"fault": "kill-az", "zone": "`+os.Getenv("AWS_REGION")+`a"}`)
 	if status, body := kms(t, "Encrypt", encrypt); status != http.StatusOK {
 		t.Fatal(body)
 	}

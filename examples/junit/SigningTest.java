@@ -74,7 +74,7 @@ class SigningTest {
   @Test
   void signingGoesOnWhileAZoneIsAway() throws Exception {
     KeyPair pair = newKey();
-    HSMLAB.inject("kill-az", Map.of("zone", "us-east-1a"));
+    HSMLAB.inject("kill-az", Map.of("zone", HSMLAB.environment().get("AWS_REGION") + "a"));
     assertTrue(signsAndVerifies(pair));
   }
 }

@@ -63,3 +63,18 @@ test('over NATS another Region has zones too, and the error for a cluster there 
     /No HSM node runs in eu-west-1b.*--region eu-west-1/,
   )
 })
+
+test('the ready-made cluster and key are in the home Region, and a call elsewhere gets a hint', async (t) => {
+  if (!hasTools(t, 'aws')) return
+  const instance = await startInstance(t, { args: ['--region', 'ca-central-1'] })
+  t.is(instance.env['AWS_REGION'], 'ca-central-1')
+  const [home, other] = [awsIn(t, instance, 'ca-central-1'), awsIn(t, instance, 'us-east-1')]
+  const generate = 'kms generate-data-key --key-id alias/hsmlab --key-spec AES_256 --query KeyId'
+  t.regex(await home(generate), /^arn:aws:kms:ca-central-1:/)
+  t.regex(await other(generate), /NotFoundException/)
+  t.is(await other('cloudhsmv2 describe-clusters'), '')
+  t.regex(
+    (await instance.hsmlab('why')).text,
+    /NotFoundException[^]*--region us-east-1[^]*EmptyList[^]*--region us-east-1/,
+  )
+})

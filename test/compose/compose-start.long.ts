@@ -40,10 +40,12 @@ const containersAreConfined = async (t: ExecutionContext, { docker }: Compositio
 }
 
 test('docker compose starts a cluster that serves the AWS CLI and the console, and survives the loss of a zone', async (t) => {
-  const instance = await startComposition(t)
+  // The other Compose tests use the default Region, and a client subnet in it.
+  const instance = await startComposition(t, { HSMLAB_REGION: 'ap-northeast-1', HSMLAB_CLIENT_SUBNET: '' })
   if (instance === undefined) return
   const programs = systemPrograms(t, instance)
   if (programs === undefined) return
+  t.is(instance.ready.clusters[0]?.availabilityZones.join(), 'ap-northeast-1a,ap-northeast-1c,ap-northeast-1d')
   await containersAreConfined(t, instance)
   await awsSeesTheCluster(t, instance)
   await consoleAnswers(t, instance)

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as after } from 'node:timers/promises'
 import * as E from 'fp-ts/lib/Either.js'
 import { installedPostgres } from '@hsmlab/adapter-postgres'
+import { DEFAULT_HOME_REGION } from '@hsmlab/domain/cluster'
 import { rdsClient, textIn } from '@hsmlab/scenario'
 import { type DatabaseRate, median } from './figures.ts'
 import { BenchFailure, runTool } from './run-tool.ts'
@@ -21,7 +22,7 @@ const findPgbench = async (): Promise<string | undefined> =>
 
 /** Creates a database with pgbench's tables, and returns its URL. */
 const prepare = async (endpoint: string, pgbench: string, isEncrypted: boolean): Promise<string> => {
-  const ask = rdsClient(endpoint)
+  const ask = rdsClient(endpoint, DEFAULT_HOME_REGION)
   const password = randomBytes(12).toString('hex')
   const named = { DBInstanceIdentifier: isEncrypted ? 'bench-encrypted' : 'bench-plain' }
   const created = await ask('CreateDBInstance', {

@@ -47,3 +47,10 @@ test('a further instance combines the options of the run and the suite, and shar
     switches: { copyObject: true, certificateStorage: true },
   })
 })
+
+test('a suite takes the home Region of the run, unless it names another one', (t) => {
+  const run = { ...RUN, environment: { HSMLAB_REGION: 'eu-west-1' } }
+  t.deepEqual(differences({ regions: [] }, run), {})
+  t.deepEqual(differences({ regions: ['eu-west-1'] }, run), {})
+  t.deepEqual(differences({ environment: { HSMLAB_REGION: 'us-east-1' } }, run), { regions: ['us-east-1'] })
+})

@@ -25,6 +25,7 @@ for (const [code, options] of [
   ['ListenAddressInvalid', { environment: { HSMLAB_LISTEN: 'localhost:0' } }],
   ['OriginInvalid', { environment: { HSMLAB_ALLOW_ORIGIN: 'localhost' } }],
   ['StrictInvalid', { environment: { HSMLAB_STRICT: 'yes' } }],
+  ['RegionInvalid', { environment: { HSMLAB_REGION: 'eu-wset-1' } }],
   ['ModeInvalid', { environment: { HSMLAB_MODE: 'FISP' } }],
 ] as const) {
   test(`a start with an invalid option fails with ${code}, and creates no data`, async (t) => {

@@ -84,11 +84,18 @@ export const startContainers = async (
 }
 
 /** Like `startContainers`, but with the data in a host folder, so that clients can use its sockets. */
-export const startComposition = async (t: ExecutionContext): Promise<Composition | undefined> => {
+export const startComposition = async (
+  t: ExecutionContext,
+  variables: NodeJS.ProcessEnv = {},
+): Promise<Composition | undefined> => {
   if (optionalTool(t, 'root') === undefined) return undefined
   const home = await makeHome(t)
   await commandWith(NODE, process.env)(join(root, 'scripts/make-nats-credentials'), home.data)
-  const containers = await startContainers(t, { HSMLAB_COMPOSE_DATA: home.data, HSMLAB_CLIENT_SUBNET: SUBNET })
+  const containers = await startContainers(t, {
+    HSMLAB_COMPOSE_DATA: home.data,
+    HSMLAB_CLIENT_SUBNET: SUBNET,
+    ...variables,
+  })
   if (containers === undefined) return undefined
   const { dockerd, compose, env } = containers
   const { docker } = dockerd

@@ -128,7 +128,7 @@ const readFixturesFile = async (
 type RegionalSettings = Readonly<{
   zones: ReadonlyArray<AvailabilityZone>
   fixtures: Fixtures | undefined
-  nats?: NatsAccess
+  nats?: NatsAccess | undefined
 }>
 type RegionalResult = E.Either<Problem, RegionalSettings>
 

@@ -133,7 +133,7 @@ const openOperator = async (
     writeLogs: options.writeLogs,
     ...historyReader(options.root),
     macKeyOf: (log) => serviceMacKey(options.root, log),
-    scenarios: runMode === 'compose' ? undefined : scenarioRunner(options.root),
+    scenarios: runMode === 'compose' ? undefined : scenarioRunner(options.root, file().region),
     runKeyTask: runMode === 'compose' ? undefined : keyTaskRunner(options.root),
   })
   const stopSampling = sampleFigures(

@@ -17,8 +17,8 @@ const Listed = t.type({
 const Problem = t.strict({ code: t.string, message: t.string })
 const Refused = t.union([t.type({ error: Problem }), t.type({ runs: t.tuple([t.type({ problem: Problem })]) })])
 
-/** Runs scenarios against the instance of a data folder, each in its own process. */
-export const scenarioRunner = (root: string): ScenarioRunner => ({
+/** Runs scenarios against the instance of a data folder, each in its own process. A fresh instance gets the same home Region. */
+export const scenarioRunner = (root: string, region: string): ScenarioRunner => ({
   list: async () => {
     const listed = Listed.decode(parseJson(await outputOf(startHsmlab(['chaos', 'scenarios', '--json']))))
     return E.isRight(listed)
@@ -30,7 +30,9 @@ export const scenarioRunner = (root: string): ScenarioRunner => ({
     try {
       const report = join(folder, 'report.json')
       const paths = ['--json-report', report, '--html', join(folder, 'report.html')]
-      const child = startHsmlab(['chaos', 'run', '--from-console', name, '--data', root, '--json', ...paths])
+      const child = startHsmlab(['chaos', 'run', '--from-console', name, '--data', root, '--json', ...paths], {
+        HSMLAB_REGION: region,
+      })
       // The scenario heals its faults before it exits.
       onGone(() => void child.send('stop', () => undefined))
       if (child.stderr !== null) createInterface({ input: child.stderr }).on('line', onLine)

@@ -26,7 +26,8 @@ const byAws = async <A>(answer: Promise<E.Either<string, A>>): AsyncResult<A> =>
 
 /** The scenario actions on clusters, implemented with the AWS API. */
 export const awsClusters = (api: AwsApiClient, dataDirectory: string, region: string): Clusters => {
-  const { subnets } = defaultVpc({ account: READY_MADE.account, region }, homeZonesOf(region))
+  const zones = homeZonesOf(region)
+  const { subnets } = defaultVpc({ account: READY_MADE.account, region }, zones)
   const subnetIds = subnets.map(({ subnetId }) => subnetId)
 
   const first = async (): AsyncResult<DescribedCluster> => {

@@ -93,7 +93,7 @@ test('faults that docker cannot reproduce exactly are left to hsmlab', async (t)
 test("a fault on an unknown zone is refused with the zone's name", async (t) => {
   const { faults } = await started()
   t.like(await faults.inject(faultOf({ fault: 'kill-az', zone: 'us-west-2a' })), {
-    left: { message: 'The composition a has no container of nats-us-west-2a.' },
+    left: { message: 'docker cannot do kill-az us-west-2a' },
   })
 })
 
@@ -114,4 +114,12 @@ test('a composition is selected by name, data folder or nearest folder, and an a
   t.is(await found({ folder: '/twice', project: 'two' }), 'two')
   t.regex(await found({ folder: '/twice' }), /^Several compositions run in \/twice: one .* COMPOSE_PROJECT_NAME/)
   t.regex(await found({ folder: '/laboratory' }), /^No composition .* docker compose up[^]* root in \/lab,/)
+})
+
+test('in another home Region, a zone is mapped to its containers by its position', async (t) => {
+  const { composition, harmed } = await started()
+  const faults = dockerFaults(composition, 'ap-northeast-1')
+  t.false(faults.canDo(faultOf({ fault: 'kill-az', zone: ZONE })))
+  await inject(faults, { fault: 'kill-az', zone: 'ap-northeast-1c' })
+  t.deepEqual(harmed(), ['a/nats-us-east-1b', 'a/hsm-node-us-east-1b'])
 })
