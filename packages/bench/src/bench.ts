@@ -47,6 +47,7 @@ const ROUNDS = 3
 const HISTORY_EVENTS = 1_000_000
 const STARTS = 5
 const REPLAYED_KEYS = 2000
+const RESET_KEYS = 1000
 const IDLE_SECONDS = { quick: 5, full: 60 }
 /** `chaos explore` starts several instances in its first seconds, so a short run measures mostly those starts. */
 const EXPLORE_SECONDS = { quick: 5, full: 20 }
@@ -170,6 +171,7 @@ const measure = async (options: BenchOptions, folder: string, closers: Closers, 
   say('hsmlab run, saved states, resets and chaos explore …\n')
   const ownProgram = await measureOwnProgram(load, join(folder, 'own'), {
     starts: times(STARTS),
+    resetKeys: RESET_KEYS,
     exploreSeconds: quick ? EXPLORE_SECONDS.quick : EXPLORE_SECONDS.full,
   })
   const { rounds: roundsRun } = rounds

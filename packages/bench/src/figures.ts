@@ -166,6 +166,14 @@ export type LargeCluster = Readonly<{
   residentBytes: number
 }>
 
+/** The resets of a test kit, with no keys in the checkpoint, with `keys` keys in the HSMs, and with as many KMS keys. */
+export type KitResets = Readonly<{
+  keys: number
+  emptyMillis: ReadonlyArray<number>
+  hsmKeysMillis: ReadonlyArray<number>
+  kmsKeysMillis: ReadonlyArray<number>
+}>
+
 /**
  * `runMillis`: the whole of `hsmlab run -- true`. `emptyNodeMillis`: a Node process that does nothing. `fromStateMillis`: from the start of
  * `up --from` until it is ready. `resetMillis` is measured on a permanent folder, and `temporaryResetMillis` on the instance of `hsmlab run`.
@@ -177,6 +185,7 @@ export type OwnProgram = Readonly<{
   fromStateMillis: ReadonlyArray<number>
   resetMillis: ReadonlyArray<number>
   temporaryResetMillis: ReadonlyArray<number>
+  kitResets: KitResets
   exploreJobs: number
   exploreRunsPerMinute: number
 }>

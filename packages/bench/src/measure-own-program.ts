@@ -4,6 +4,7 @@ import { withControl } from '@hsmlab/adapter-node/local'
 import type { OwnProgram } from './figures.ts'
 import { got } from './heal.ts'
 import type { LoadGenerator } from './load.ts'
+import { measureKitResets } from './measure-kit-resets.ts'
 import { runTool } from './run-tool.ts'
 import { HSMLAB, type BenchInstance, startInstance, startTemporary } from './targets.ts'
 import { EXPLORE_JOBS, measureExplore, nodeMillis, timeResets, timeRun } from './time-commands.ts'
@@ -39,7 +40,12 @@ const measureStarts = async (folder: string, starts: number): Promise<ReadonlyAr
 /** Times the resets of an instance, and stops it. */
 const measureResets = async ({ data, stop }: Pick<BenchInstance, 'data' | 'stop'>): Promise<ReadonlyArray<number>> => {
   try {
-    return got('connect', await withControl(data, async (control) => E.right(await timeResets(control))))
+    return got(
+      'connect',
+      await withControl(data, async (control) =>
+        E.right(await timeResets(async (method) => got(method, await control.call(method, {})))),
+      ),
+    )
   } finally {
     await stop()
   }
@@ -49,12 +55,13 @@ const measureResets = async ({ data, stop }: Pick<BenchInstance, 'data' | 'stop'
 export const measureOwnProgram = async (
   load: LoadGenerator,
   folder: string,
-  { starts, exploreSeconds }: Readonly<{ starts: number; exploreSeconds: number }>,
+  { starts, resetKeys, exploreSeconds }: Readonly<{ starts: number; resetKeys: number; exploreSeconds: number }>,
 ): Promise<OwnProgram> => ({
   ...(await measureRuns(starts)),
   fromStateMillis: await measureStarts(folder, starts),
   resetMillis: await measureResets(await startInstance(join(folder, 'reset'), ['--allow-reset'])),
   temporaryResetMillis: await measureResets(await startTemporary()),
+  kitResets: await measureKitResets(load, resetKeys),
   exploreJobs: EXPLORE_JOBS,
   exploreRunsPerMinute: await measureExplore(load, folder, exploreSeconds),
 })

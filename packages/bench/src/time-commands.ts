@@ -1,6 +1,4 @@
 import { setTimeout as after } from 'node:timers/promises'
-import type { ControlClient } from '@hsmlab/adapter-node/local'
-import { got } from './heal.ts'
 import type { LoadGenerator } from './load.ts'
 import { runTool } from './run-tool.ts'
 import { HSMLAB, readyMadePin } from './targets.ts'
@@ -24,13 +22,16 @@ export const nodeMillis = async (...args: ReadonlyArray<string>): Promise<number
 export const timeRun = (hsmlab = HSMLAB): Promise<number> => nodeMillis(hsmlab, 'run', '--', 'true')
 
 /** Creates a checkpoint, and times resets to it. The first reset is a warm-up, and is left out. */
-export const timeResets = async (control: ControlClient): Promise<ReadonlyArray<number>> => {
-  got('checkpoint', await control.call('checkpoint', {}))
+export const timeResets = async (
+  call: (method: 'checkpoint' | 'reset') => Promise<unknown>,
+  test = (): Promise<void> => after(TEST_MILLIS),
+): Promise<ReadonlyArray<number>> => {
+  await call('checkpoint')
   const millis: number[] = []
   for (let reset = 0; reset <= RESETS; reset += 1) {
-    await after(TEST_MILLIS)
+    await test()
     const begin = performance.now()
-    got('reset', await control.call('reset', {}))
+    await call('reset')
     millis.push(performance.now() - begin)
   }
   return millis.slice(1)

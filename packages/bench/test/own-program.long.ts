@@ -12,11 +12,17 @@ test('the benchmark times starts, resets of both kinds of instance, and chaos ex
     return leaveOut(t, 'this machine lacks p11-kit or a C compiler')
   const folder = mkdtempSync(join(tmpdir(), 'hsmlab-bench-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
-  const figures = await measureOwnProgram(await loadGenerator(folder), folder, { starts: 1, exploreSeconds: 2 })
+  const figures = await measureOwnProgram(await loadGenerator(folder), folder, {
+    starts: 1,
+    resetKeys: 10,
+    exploreSeconds: 2,
+  })
   const { runMillis, fromStateMillis, resetMillis, temporaryResetMillis, exploreRunsPerMinute } = figures
   t.deepEqual(
     [runMillis, fromStateMillis, resetMillis, temporaryResetMillis].map(({ length }) => length),
     [1, 1, 9, 9],
   )
+  const { emptyMillis, hsmKeysMillis, kmsKeysMillis } = figures.kitResets
+  t.deepEqual([emptyMillis.length, hsmKeysMillis.length, kmsKeysMillis.length], [9, 9, 9])
   t.true(exploreRunsPerMinute > 0)
 })

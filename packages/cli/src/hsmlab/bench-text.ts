@@ -261,6 +261,11 @@ export const figuresText = (figures: Figures): string => {
       'Reset to a checkpoint',
       `${millis(ownProgram.resetMillis)}; a temporary instance ${millis(ownProgram.temporaryResetMillis)}`,
     ],
+    ['Reset between two tests', millis(ownProgram.kitResets.emptyMillis)],
+    [
+      `Reset with ${whole(ownProgram.kitResets.keys)} keys`,
+      `HSM keys ${millis(ownProgram.kitResets.hsmKeysMillis)}; KMS keys ${millis(ownProgram.kitResets.kmsKeysMillis)}`,
+    ],
     [
       'chaos explore, a program of 0.1 s',
       `${whole(ownProgram.exploreRunsPerMinute)} runs a minute with ${ownProgram.exploreJobs} jobs`,

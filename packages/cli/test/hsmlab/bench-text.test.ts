@@ -20,6 +20,7 @@ const figures: Figures = {
     fromStateMillis: [450],
     resetMillis: [150],
     temporaryResetMillis: [80],
+    kitResets: { keys: 1000, emptyMillis: [90], hsmKeysMillis: [170], kmsKeysMillis: [140] },
     exploreJobs: 2,
     exploreRunsPerMinute: 200,
   },
@@ -118,6 +119,7 @@ test('the throughput of S3 is the printed rate times the size', (t) => {
 
 test('a reset is printed for both kinds of instance', (t) => {
   t.is(rowOf('Reset to a checkpoint', {}), '150 ms; a temporary instance 80 ms')
+  t.is(rowOf('Reset with 1,000 keys', {}), 'HSM keys 170 ms; KMS keys 140 ms')
 })
 
 test('the costs of an idle instance and of its metrics are printed in percent of a core', (t) => {

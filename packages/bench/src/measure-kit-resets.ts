@@ -1,0 +1,49 @@
+import { pkcs11Module } from '@hsmlab/pkcs11-module'
+import type { KitResets } from './figures.ts'
+import { askKms } from './kms-load.ts'
+import type { LoadGenerator } from './load.ts'
+import { BenchFailure, startServer, stopServer } from './run-tool.ts'
+import { HSMLAB, readyMadePin } from './targets.ts'
+import { timeResets } from './time-commands.ts'
+
+type Variables = Readonly<
+  Record<'HSMLAB_API_URL' | 'HSMLAB_API_TOKEN' | 'AWS_ENDPOINT_URL' | 'P11_KIT_SERVER_ADDRESS', string>
+>
+
+/** `hsmlab temporary` runs until its input ends. */
+const HOLD_INSTANCE = 'sleep 86400 | hsmlab temporary'
+
+/** Does what a test kit does under `hsmlab run`: it borrows the instance, and resets it over HTTP after each test. */
+const timeSuite = async (load: LoadGenerator, hsmKeys: number, kmsKeys: number): Promise<ReadonlyArray<number>> => {
+  const args = [HSMLAB, 'run', '--no-config', '--', '/bin/sh', '-c', HOLD_INSTANCE]
+  const { child, output } = await startServer(process.execPath, args, {}, (text) => text.endsWith('}\n'))
+  try {
+    const env = JSON.parse(output) as Variables
+    const module = pkcs11Module()
+    const socket = env.P11_KIT_SERVER_ADDRESS.replace('unix:path=', '')
+    const target = { socket, pin: readyMadePin(), ...(module !== undefined && { module }) }
+    const port = Number(new URL(env.AWS_ENDPOINT_URL).port)
+    const createKeys = async (inHsms: number, inKms: number): Promise<void> => {
+      await load.fill(target, inHsms)
+      for (let key = 0; key < inKms; key += 1) await askKms(port, { operation: 'CreateKey', input: {} })
+    }
+    const post = async (path: string): Promise<void> => {
+      const headers = { authorization: `Bearer ${env.HSMLAB_API_TOKEN}` }
+      const response = await fetch(`${env.HSMLAB_API_URL}/v1/${path}`, { method: 'POST', headers })
+      const body = await response.text()
+      if (!response.ok) throw new BenchFailure(`${path}: ${body}`)
+    }
+    await createKeys(hsmKeys, kmsKeys)
+    return await timeResets(post, () => createKeys(1, 1))
+  } finally {
+    await stopServer(child)
+  }
+}
+
+/** Times the resets of a test suite, without keys in its checkpoint and with `keys` of each kind. */
+export const measureKitResets = async (load: LoadGenerator, keys: number): Promise<KitResets> => ({
+  keys,
+  emptyMillis: await timeSuite(load, 0, 0),
+  hsmKeysMillis: await timeSuite(load, keys, 0),
+  kmsKeysMillis: await timeSuite(load, 0, keys),
+})
