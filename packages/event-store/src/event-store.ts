@@ -1,7 +1,7 @@
 import type { Either } from 'fp-ts/lib/Either.js'
 import type { Task } from 'fp-ts/lib/Task.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
-import type { StoreFailure, Unsubscribe } from '@hsmlab/ports'
+import type { Disk, StoreFailure, Unsubscribe } from '@hsmlab/ports'
 import type { AppendRefusal, ReadFailure, StoreStopped } from './failure.ts'
 import type { Head, LogRecord } from './record.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -62,6 +62,7 @@ export interface EventStore {
   readonly scrub: (plan?: ScrubPlan) => TaskEither<ReadFailure, Head>
   /** Stores `state` as the snapshot of the first `revision` durable records. The previous snapshot is kept too. */
   readonly saveSnapshot: (revision: number, state: Uint8Array) => TaskEither<ReadFailure, void>
+  readonly onSnapshotRequest?: Disk['onSnapshotRequest']
   /** The newest intact snapshot. */
   readonly latestSnapshot: () => TaskEither<ReadFailure, Snapshot | undefined>
   /** Reports every run of records that becomes durable, in order and without gaps, before its appenders are notified. */

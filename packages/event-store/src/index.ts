@@ -27,6 +27,7 @@ export {
   type Head,
   isWellFormed,
   type LogRecord,
+  macOf,
   payloadOf,
   previousHashOf,
 } from './record.ts'

@@ -24,10 +24,12 @@ export interface SnapshotKeeper {
 
 /** Below this number of records, replaying them at the next start is cheaper than a snapshot at the stop. */
 const LAST_SNAPSHOT_AFTER_RECORDS = 1000
+/** A requested snapshot serves many starts, so it pays off sooner. */
+const REQUESTED_SNAPSHOT_AFTER_RECORDS = 200
 
 /** Takes snapshots while the log grows, one at a time, so that no start has to fold a long history. */
 export const keepSnapshots = (
-  store: Pick<EventStore, 'durableHead' | 'onCommitted' | 'saveSnapshot'>,
+  store: Pick<EventStore, 'durableHead' | 'onCommitted' | 'saveSnapshot' | 'onSnapshotRequest'>,
   { covered, everyRecords, take, failed }: SnapshotPlan,
 ): SnapshotKeeper => {
   let newest = covered
@@ -56,17 +58,21 @@ export const keepSnapshots = (
 
   const look = (): void => takeAfter(everyRecords())
 
+  const catchUp = async (records: number): Promise<void> => {
+    await taking
+    takeAfter(records)
+    await taking
+  }
+
+  const endRequests = store.onSnapshotRequest?.(() => catchUp(REQUESTED_SNAPSHOT_AFTER_RECORDS))
   const end = store.onCommitted(look)
   look()
   return {
-    finish: async () => {
-      await taking
-      takeAfter(LAST_SNAPSHOT_AFTER_RECORDS)
-      await taking
-    },
+    finish: () => catchUp(LAST_SNAPSHOT_AFTER_RECORDS),
     close: () => {
       closed = true
       end()
+      endRequests?.()
     },
   }
 }

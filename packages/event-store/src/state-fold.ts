@@ -98,25 +98,29 @@ export const startFold = <State, Event>(
 /** Where a replay ends: after `length` records, or at a moment in microseconds. */
 export type FoldEnd = Readonly<{ length?: number; atMicros?: number }>
 
+type DecodedFact<Event> = ReturnType<FactCodec<Event>['decode']>
+
 /** Folds a log from its first record. `apply` takes the next payload, and returns false when the replay has ended. */
 export const startReplay = <State, Event>(
   { empty, evolve, facts }: StateFold<State, Event>,
   { length: last = Infinity, atMicros = Infinity }: FoldEnd = {},
 ): Readonly<{
   apply: (payload: Uint8Array) => boolean
+  applyDecoded: (fact: DecodedFact<Event>) => boolean
   result: () => E.Either<RecordUnreadable, Readonly<{ state: State; length: number }>>
 }> => {
   let [state, length, hasEnded] = [empty(), 0, false]
   let unreadable: RecordUnreadable | undefined
+  const applyDecoded = (fact: DecodedFact<Event>): boolean => {
+    if (hasEnded || length >= last) return false
+    if (E.isLeft(fact)) unreadable = { _tag: 'RecordUnreadable', position: length, cause: fact.left }
+    hasEnded = E.isLeft(fact) || fact.right.at > atMicros
+    if (E.isRight(fact) && !hasEnded) [state, length] = [evolve(state, fact.right), length + 1]
+    return !hasEnded
+  }
   return {
-    apply: (payload) => {
-      if (hasEnded || length >= last) return false
-      const fact = facts.decode(payload)
-      if (E.isLeft(fact)) unreadable = { _tag: 'RecordUnreadable', position: length, cause: fact.left }
-      hasEnded = E.isLeft(fact) || fact.right.at > atMicros
-      if (E.isRight(fact) && !hasEnded) [state, length] = [evolve(state, fact.right), length + 1]
-      return !hasEnded
-    },
+    applyDecoded,
+    apply: (payload) => !hasEnded && length < last && applyDecoded(facts.decode(payload)),
     result: () => (unreadable === undefined ? E.right({ state, length }) : E.left(unreadable)),
   }
 }

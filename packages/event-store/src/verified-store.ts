@@ -98,6 +98,7 @@ export const verifiedStore = (context: LogContext, store: KeyValueStore, verifie
 
   return {
     identity,
+    onSnapshotRequest: disk.onSnapshotRequest,
     bootCounter,
     snapshotsDropped,
     speculativeHead: writer.speculativeHead,

@@ -39,3 +39,26 @@ test('an orderly stop takes a snapshot after many records, and none after a few'
   t.deepEqual(await takenAtStop(1000), [1000])
   t.deepEqual(await takenAtStop(999), [])
 })
+
+test('a checkpoint gets one snapshot of a long log, until that log closes', async (t) => {
+  const owners = new Set<() => Promise<void>>()
+  const onSnapshotRequest = (take: () => Promise<void>) => {
+    owners.add(take)
+    return () => void owners.delete(take)
+  }
+  const taken: number[] = []
+  const keepers = [199, 200].map((revision) =>
+    keepSnapshots(
+      { ...storeOf(revision), onSnapshotRequest },
+      {
+        covered: 0,
+        everyRecords: () => 5000,
+        take: async () => void taken.push(revision),
+        failed: () => t.fail(),
+      },
+    ),
+  )
+  for (const take of [...owners, ...owners]) await take()
+  for (const keeper of keepers) keeper.close()
+  t.deepEqual([taken, owners.size], [[200], 0])
+})

@@ -41,6 +41,7 @@ export const faultyNvram = (nvram: Nvram, fault: () => DiskFault, clock: Clock):
 export const faultyDisk = (disk: Disk, fault: () => DiskFault, clock: Clock): Disk => {
   const writing = hindered(fault, clock)
   return {
+    ...disk,
     open: (create) => async () => {
       const { refusal } = fault()
       // LevelDB writes when it opens, so it cannot open on a full disk.

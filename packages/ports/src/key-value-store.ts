@@ -47,6 +47,8 @@ export interface Disk {
   /** `create` false: a missing store is a failure, not an empty one. */
   readonly open: (create: boolean) => TaskEither<StoreFailure, KeyValueStore>
   readonly nvram: Nvram
+  /** Calls `take` before a checkpoint copies the log, because every reset opens that copy. The result unsubscribes. */
+  readonly onSnapshotRequest?: ((take: () => Promise<void>) => () => void) | undefined
 }
 
 /** The raw content of a file of a store, in which each value is contiguous. Any byte may be wrong. */
