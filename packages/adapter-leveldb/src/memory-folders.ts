@@ -1,5 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import * as E from 'fp-ts/lib/Either.js'
 import type { TaskEither } from 'fp-ts/lib/TaskEither.js'
 import type { DeviceStorage, DiskReplacement, DiskSpace, StoreFailure } from '@hsmlab/ports'
@@ -76,6 +76,20 @@ const spaceOf = (log: MovableLog, directory: string): DiskSpace => {
     keepReserve: () => onDisk()?.keepReserve(),
     releaseReserve: () => onDisk()?.releaseReserve(),
   }
+}
+
+/** Writes the logs of a snapshot into `target`, which is a copy of their data folder `root`. The running logs stay in memory. */
+export const writeLogsSnapshot = async (
+  { images }: LogsSnapshot,
+  root: string,
+  target: string,
+): Promise<E.Either<StoreFailure, void>> => {
+  for (const [directory, image] of images) {
+    const copy = new MovableLog(join(target, relative(root, directory)), image, async () => E.right(undefined))
+    const written = await copy.moveToDisk()
+    if (E.isLeft(written)) return written
+  }
+  return E.right(undefined)
 }
 
 /** Creates the marker file, whose folder must exist. Throws the system's error. */

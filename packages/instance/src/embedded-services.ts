@@ -54,6 +54,8 @@ export type EmbeddedServices = Readonly<{
   clients: () => Promise<ReadonlyArray<ClusterClient>>
   /** Resolves when the resources that start in the background, such as databases, can be used. */
   ready: () => Promise<unknown>
+  /** Ends the pauses and delays of faults for good. */
+  release: () => void
   /** Creates the resources that are missing, and resolves when programs can use them. */
   makeReady: (wanted: SetUp) => Promise<E.Either<StartFailure, ReadyMade | undefined>>
 }>
@@ -114,9 +116,10 @@ export const openEmbeddedServices = async (
     closers.push(served.right.close)
     endpoint = served.right.endpoint ?? endpoint
   }
-  closers.push(async () => {
+  const release = (): void => {
     for (const service of open.right.values()) service.release()
-  })
+  }
+  closers.push(async () => release())
   const file = instanceFileOf(socket, endpoint, options.listen, instance.region)
 
   const apis = { ...allApis(all.map((service) => service.apis)), hsmNodes }
@@ -145,5 +148,5 @@ export const openEmbeddedServices = async (
     return created
   }
   const ready = () => Promise.all(all.map(async (service) => service.ready?.()))
-  return E.right({ root, file, controlled: { apis, services, metrics }, clients, ready, makeReady })
+  return E.right({ root, file, controlled: { apis, services, metrics }, clients, ready, release, makeReady })
 }

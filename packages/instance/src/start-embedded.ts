@@ -14,6 +14,7 @@ import type { ReadyMade } from './ready-made/make-ready-made.ts'
 import { dropCheckpoint } from './reset/checkpoint-folder.ts'
 import { lastingSocket } from './reset/lasting-socket.ts'
 import { resetControl } from './reset/reset-control.ts'
+import { snapshotRequests } from './reset/snapshot-requests.ts'
 import type { StartFailure } from './start-failure.ts'
 
 /** The size that our module and the JCE provider expect. */
@@ -55,8 +56,9 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
   let isDiscarding = false
   let resetId: Uint8Array | undefined
   const profiler = () => callProfiler(systemClock, () => isStarting)
+  const { logs, takeSnapshots } = snapshotRequests(memory ?? levelFolders)
   const lasting = {
-    logs: memory ?? levelFolders,
+    logs,
     isStarting: () => isStarting,
     isDiscarding: () => isDiscarding,
     resetId: () => resetId,
@@ -115,6 +117,8 @@ export const startEmbedded = async (options: EmbeddedOptions): Promise<E.Either<
     operator: operator.right,
     requestStop,
     memory,
+    takeSnapshots,
+    release: () => current.release(),
     closeServices: async (continued) => {
       isDiscarding = true
       await closeServices()

@@ -103,6 +103,8 @@ export const controlHandlers = (deps: OperatorDeps): LocalHandlers<ControlMethod
     checkpoint: notEmbedded,
     reset: notEmbedded,
     resetRecord: deps.resetRecord ?? (async () => E.right({})),
+    copyCheckpoint: notEmbedded,
+    releaseWaits: notEmbedded,
     recordInstance: notEmbedded,
     beginTest: async () => E.right({}),
     followSuite: notEmbedded,

@@ -53,6 +53,9 @@ export const mergeDiscarded = (all: ReadonlyArray<DiscardedFinding>): ReadonlyAr
   let bytes = 0
   const put = (key: string, next: DiscardedFinding): void => {
     const known = merged.get(key)
+    if (known?.subject.id === next.subject.id || known?.hasNamesakes === true) {
+      if (known.tests.length >= TESTS_MAX || next.tests.every((test) => known.tests.includes(test))) return
+    }
     const each = known === undefined ? next : joined(known, next)
     bytes += Buffer.byteLength(JSON.stringify(each)) - Buffer.byteLength(JSON.stringify(known ?? ''))
     merged.set(key, each)
@@ -80,6 +83,7 @@ export const findingsOfDiscarded = (
   discarded: ReadonlyArray<DiscardedFinding>,
   current: ReadonlyArray<Finding>,
 ): ReadonlyArray<Finding> => {
+  if (discarded.length === 0) return []
   const present = new Set(current.map((each) => `${keyOf(each)} ${each.subject.id}`))
   return discarded.flatMap((each) => {
     const { severity, subject, message, who, evidence, fix, tests } = each

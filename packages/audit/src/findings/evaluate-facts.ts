@@ -18,7 +18,7 @@ export type EvaluationOptions = Readonly<{
   waivedChecks?: ReadonlyArray<WaivedCheck> | undefined
   /** The findings that held before resets. */
   discarded?: ReadonlyArray<DiscardedFinding> | undefined
-  /** Set if resets have discarded unknown uses of keys. No key is then reported as unused. */
+  /** Set if not all uses of keys are known, as after some resets. No key is then reported as unused. */
   lacksUses?: boolean
 }>
 
@@ -56,11 +56,14 @@ export const evaluateFacts = (
   { keyManagers = [], accepted = [], waivedChecks = [], discarded = [], lacksUses = false }: EvaluationOptions = {},
 ): FindingsReport => {
   const current = [
-    ...facts.clusters.flatMap((cluster) => [...hsmKeyFindings({ cluster, keyManagers }), ...clusterFindings(cluster)]),
-    ...kmsFindings(facts),
+    ...facts.clusters.flatMap((cluster) => [
+      ...hsmKeyFindings({ cluster, keyManagers }, lacksUses),
+      ...clusterFindings(cluster),
+    ]),
+    ...kmsFindings(facts, lacksUses),
     ...facts.alarms.flatMap(({ alarm, defects }) => alarmFindings(alarm, defects)),
     ...waivedChecks.map(waivedCheckFinding),
-  ].filter(({ rule }) => !lacksUses || rule !== 'unused-key')
+  ]
   const all = [...current, ...findingsOfDiscarded(discarded, current)].sort((a, b) => rankOf(a) - rankOf(b))
   return {
     atMicros: facts.atMicros,

@@ -7,6 +7,7 @@ import { closest, countText } from '@hsmlab/event-sourcing'
 import type { AsyncResult, ClientSettings, Problem, ResetRecord } from '@hsmlab/protocol/local'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs } from '../logs/log-source.ts'
+import { type Bookmarks, type LogLengths, withBookmarks } from '../logs/scan-log.ts'
 import { resetNotes } from '../open/resets.ts'
 import { withAllLogs } from '../open/with-logs.ts'
 import { clientSettingsIn } from './client-settings.ts'
@@ -65,7 +66,7 @@ const evaluationOf = (
   const report = evaluateFacts(facts, {
     ...options,
     discarded: isCovered ? record?.findings : [],
-    lacksUses: lacksUses(record),
+    lacksUses: options.lacksUses === true || lacksUses(record),
   })
   if (record === undefined) return { report, facts, record }
   const unevaluated = isCovered ? record.resets.unevaluated : undefined
@@ -86,9 +87,19 @@ const evaluationOf = (
   return { report: { ...report, notes, ...(unevaluated && { isIncomplete: true }) }, facts, record }
 }
 
-const evaluateAtCut = (instance: InstanceAddress, options: FindingsOptions): AsyncResult<Evaluation> =>
+/** The lengths of the logs at the checkpoints of an instance, and the bookmarks that earlier evaluations have left there. */
+export type ReadHistory = Readonly<{ bookmarks: Bookmarks; checkpoints: ReadonlyArray<LogLengths> }>
+
+const evaluateAtCut = (
+  instance: InstanceAddress,
+  options: FindingsOptions & EvaluationOptions,
+  known?: ReadHistory,
+): AsyncResult<Evaluation> =>
   withAllLogs(instance, async (logs, control) => {
-    const facts = await factsIn(logs, options)
+    const facts = await factsIn(
+      known === undefined ? logs : withBookmarks(logs, known.bookmarks, known.checkpoints),
+      options,
+    )
     if (E.isLeft(facts)) return facts
     if (options.at !== undefined) {
       const { report, ...input } = evaluationOf(facts.right, logs.resetRecord, options)
@@ -112,8 +123,13 @@ const findingsAtCut = async (instance: InstanceAddress, options: FindingsOptions
   E.map(({ report }: Evaluation) => report)(await evaluateAtCut(instance, options))
 
 /** The findings of the present logs, for the record of resets. Unlike `findings`, it never waits for a command in progress. */
-export const evaluateNow = (instance: InstanceAddress): AsyncResult<Evaluation> =>
-  evaluateAtCut(instance, { isCurrentOnly: true })
+export const evaluateNow = (
+  instance: InstanceAddress,
+  progress: FactsOptions['progress'],
+  known?: ReadHistory,
+): AsyncResult<Evaluation> =>
+  // The uses by later tests are not known yet.
+  evaluateAtCut(instance, { isCurrentOnly: true, lacksUses: true, progress }, known)
 
 /** A user management command reaches the HSMs one after the other. Within this time it reaches all HSMs that respond. */
 const USER_COMMAND_MILLIS = 2000

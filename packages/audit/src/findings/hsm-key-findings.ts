@@ -185,7 +185,7 @@ const unused = (cluster: ClusterFacts, key: HsmKeyFacts): Finding => {
 }
 
 /** The findings about the keys that a cluster holds. */
-export const hsmKeyFindings = (context: RuleContext): ReadonlyArray<Finding> => {
+export const hsmKeyFindings = (context: RuleContext, skipsUnused: boolean): ReadonlyArray<Finding> => {
   const { cluster } = context
   const all = [...cluster.keys.values()]
   const everTrusted = all.filter(({ versions }) => versions.some(({ mutable }) => mutable.CKA_TRUSTED))
@@ -216,6 +216,8 @@ export const hsmKeyFindings = (context: RuleContext): ReadonlyArray<Finding> => 
   return [
     ...secrets.flatMap((key) => [...exposure(key), ...past(key)]),
     ...trusted.flatMap((key) => trustedKeyFindings(context, key)),
-    ...secrets.filter((key) => key.hasAllUses && seemsUnused(cluster, key)).map((key) => unused(cluster, key)),
+    ...secrets
+      .filter((key) => !skipsUnused && key.hasAllUses && seemsUnused(cluster, key))
+      .map((key) => unused(cluster, key)),
   ]
 }

@@ -4,10 +4,11 @@ import type { Dependant } from '@hsmlab/aws-kit'
 import { isCryptographic, keyStateOf, KMS, type KmsEvent } from '@hsmlab/aws-kms'
 import { dependantsOf } from '../keys/dependants.ts'
 import type { KeyIndex } from '../keys/key-index.ts'
-import type { KmsKeyHistory } from '../keys/kms-keys.ts'
+import { decodeKmsFact, type KmsKeyHistory } from '../keys/kms-keys.ts'
 import { referenceTo } from '../keys/reference.ts'
-import { scanTrail, type TrailEventAt, trailEventAt } from '../keys/scan-trail.ts'
-import type { Logs } from '../logs/log-source.ts'
+import { isSecondCopy, type TrailEventAt, trailEventAt, visitBatch } from '../keys/scan-trail.ts'
+import type { Logs, LogSource } from '../logs/log-source.ts'
+import { readDecoded, scanLog } from '../logs/scan-log.ts'
 import type { Moment } from '../replay/moment.ts'
 import { callerOf, keyArnsOf } from '../actions/call-action.ts'
 import type { Facts, KmsKeyFacts, RecordRef, StoreFacts, UseRef } from './facts.ts'
@@ -15,14 +16,14 @@ import { EVIDENCE_MAX } from './finding.ts'
 
 const OF_KMS = '"eventSource":"kms.amazonaws.com"'
 
+/** The calls that were refused because the key's deletion was pending, newest first. */
+type Attempts = Readonly<{ use: UseRef; earlier: Attempts | undefined }>
+
 /** The CloudTrail data about one key. `callers` maps each modifying operation to its last caller. */
-type Calls = {
-  readonly scheduledMicros: number
-  readonly callers: Map<string, string>
-  readonly attempts: UseRef[]
-  attemptCount: number
-  lastUse?: () => TrailEventAt
-}
+type Calls = Readonly<{ callers?: ReadonlyMap<string, string>; attempts?: Attempts; lastUse?: () => UseRef }>
+
+/** `events` counts the events so far. */
+type TrailState = { readonly byKey: Map<string, Calls>; events: number; sharedId?: string | undefined }
 
 const callerText = (record: TrailRecord): string => {
   const { by, through } = callerOf(record)
@@ -50,22 +51,60 @@ const keyOfPlainUse = (text: string): string | undefined => {
   return resources.includes('"sharedEventID":') ? undefined : /"ARN":"([^"]+)"/.exec(resources)?.[1]
 }
 
-const noteCall = (calls: Calls, arn: string, event: TrailEventAt): void => {
+const withCall = (calls: Calls, arn: string, event: TrailEventAt): Calls => {
   const { eventName: operation, errorCode, errorMessage = '' } = event.record
-  if (!isCryptographic(operation)) {
-    if (errorCode === undefined) calls.callers.set(operation, callerText(event.record))
-  } else if (errorCode === undefined) calls.lastUse = () => event
-  else if (event.atMicros >= calls.scheduledMicros && errorMessage.includes(`${arn} is pending`)) {
-    calls.attemptCount += 1
-    if (calls.attempts.length < EVIDENCE_MAX) calls.attempts.push(useRefOf(event))
-  }
+  if (!isCryptographic(operation))
+    return errorCode === undefined
+      ? { ...calls, callers: new Map(calls.callers).set(operation, callerText(event.record)) }
+      : calls
+  if (errorCode === undefined) return { ...calls, lastUse: () => useRefOf(event) }
+  if (!errorMessage.includes(`${arn} is pending`)) return calls
+  return { ...calls, attempts: { use: useRefOf(event), earlier: calls.attempts } }
 }
 
-const keyFacts = (history: KmsKeyHistory, { kms }: KeyIndex, calls: Calls): Omit<KmsKeyFacts, 'dependants'> => {
+const scanCalls = (source: LogSource, endMicros: number) =>
+  scanLog<TrailState>(source, {
+    id: OF_KMS,
+    start: () => ({ byKey: new Map(), events: 0 }),
+    copy: (state) => ({ ...state, byKey: new Map(state.byKey) }),
+    step: (state, _position, payload) => {
+      const { byKey } = state
+      state.events = visitBatch(payload, state.events, Buffer.from(OF_KMS), (line, number, loggedMicros) => {
+        const text = line.toString('latin1')
+        const used = loggedMicros > endMicros ? undefined : keyOfPlainUse(text)
+        if (used !== undefined) {
+          let use: UseRef | undefined
+          const lastUse = () => (use ??= useRefOf(trailEventAt(Buffer.from(text, 'latin1'), number, loggedMicros)))
+          byKey.set(used, { ...byKey.get(used), lastUse })
+          return
+        }
+        const event = trailEventAt(line, number, loggedMicros)
+        if (isSecondCopy(state, event) || event.atMicros > endMicros) return
+        for (const arn of keyArnsOf(event.record)) byKey.set(arn, withCall(byKey.get(arn) ?? {}, arn, event))
+      })
+      return true
+    },
+  })
+
+/** The attempts since the key's deletion was last scheduled, oldest first. */
+const attemptsOf = (history: KmsKeyHistory, { attempts }: Calls): ReadonlyArray<UseRef> => {
+  const scheduledMicros = lastStep(history, 'KeyDeletionScheduled')?.atMicros ?? Infinity
+  const uses: UseRef[] = []
+  for (let each = attempts; each !== undefined; each = each.earlier) uses.push(each.use)
+  return uses.filter(({ atMicros }) => atMicros >= scheduledMicros).reverse()
+}
+
+const keyFacts = (
+  history: KmsKeyHistory,
+  { kms }: KeyIndex,
+  calls: Calls,
+  dependants: ReadonlyArray<Dependant>,
+): KmsKeyFacts => {
+  const attempts = attemptsOf(history, calls)
   const { key, aliases } = history
   const recordRefOf = (type: KmsEvent['type'], operation = ''): RecordRef | undefined => {
     const step = lastStep(history, type)
-    return step && { atMicros: step.atMicros, reference: step.reference, by: calls.callers.get(operation) }
+    return step && { atMicros: step.atMicros, reference: step.reference, by: calls.callers?.get(operation) }
   }
   const newest = (...refs: ReadonlyArray<RecordRef | undefined>): RecordRef | undefined =>
     refs.filter((ref) => ref !== undefined).sort((a, b) => b.atMicros - a.atMicros)[0]
@@ -76,7 +115,7 @@ const keyFacts = (history: KmsKeyHistory, { kms }: KeyIndex, calls: Calls): Omit
     aliases,
     state: keyStateOf(kms, key),
     made: recordRefOf('KeyCreated', 'CreateKey') ?? { atMicros: key.createdAt },
-    lastUse: calls.lastUse === undefined ? noted : useRefOf(calls.lastUse()),
+    lastUse: calls.lastUse?.() ?? noted,
     policyRecord: recordRefOf('KeyPolicyPut', 'PutKeyPolicy'),
     rotationRecord: recordRefOf('KeyRotationDisabled', 'DisableKeyRotation'),
     deletionRecord: recordRefOf('KeyDeletionScheduled', 'ScheduleKeyDeletion'),
@@ -90,8 +129,9 @@ const keyFacts = (history: KmsKeyHistory, { kms }: KeyIndex, calls: Calls): Omit
       recordRefOf('KeyMaterialExpired'),
       recordRefOf('BackingKeyLost'),
     ),
-    attempts: calls.attempts,
-    attemptCount: calls.attemptCount,
+    attempts: attempts.slice(0, EVIDENCE_MAX),
+    attemptCount: attempts.length,
+    dependants,
   }
 }
 
@@ -107,15 +147,17 @@ const storesIn = async (
   const refs = new Map<string, RecordRef>()
   const source = stores.length === 0 ? undefined : sources.find(({ log }) => log === KMS.name)
   // The key index has already read this log, and reports a failure in `broken`.
-  void (await source?.read(undefined, (position, payload) => {
-    const fact = KMS.facts.decode(payload)
-    if (E.isLeft(fact) || fact.right.at > endMicros) return false
-    const { at: atMicros, event } = fact.right
-    if ('storeId' in event && CONNECTION.test(event.type)) {
-      refs.set(event.storeId, { atMicros, reference: referenceTo(KMS.name, position) })
-    }
-    return true
-  }))
+  void (
+    source &&
+    (await readDecoded(source, decodeKmsFact, (position, fact) => {
+      if (E.isLeft(fact) || fact.right.at > endMicros) return false
+      const { at: atMicros, event } = fact.right
+      if ('storeId' in event && CONNECTION.test(event.type)) {
+        refs.set(event.storeId, { atMicros, reference: referenceTo(KMS.name, position) })
+      }
+      return true
+    }))
+  )
   return stores.map((store) => ({ store, cause: refs.get(store.storeId) ?? { atMicros: store.createdAt } }))
 }
 
@@ -126,12 +168,13 @@ export const kmsFactsIn = async (
   end: Moment | undefined,
 ): Promise<Pick<Facts, 'kmsKeys' | 'deletedKmsKeys' | 'stores' | 'broken'>> => {
   const endMicros = end?.regionMicros ?? Infinity
+  const trail = index.kmsKeys.length === 0 ? undefined : logs.sources.find(({ log }) => log === EVENTS_LOG)
+  const scanned = trail && (await scanCalls(trail, endMicros))
   const keys = new Map(
     index.kmsKeys
       .filter(({ deletedAtMicros }) => deletedAtMicros === undefined)
       .map((history) => {
-        const scheduledMicros = lastStep(history, 'KeyDeletionScheduled')?.atMicros ?? Infinity
-        const calls: Calls = { scheduledMicros, callers: new Map(), attempts: [], attemptCount: 0 }
+        const calls = scanned?.state.byKey.get(history.key.arn) ?? {}
         return [history.key.arn, { history, calls, dependants: [] as Dependant[] }]
       }),
   )
@@ -145,19 +188,6 @@ export const kmsFactsIn = async (
     }),
   )
   const stores = await storesIn(logs, index, endMicros)
-  if (index.kmsKeys.length === 0) return { kmsKeys: [], deletedKmsKeys: [], stores, broken: [] }
-  const takes = (line: Buffer, number: number, loggedMicros: number): boolean => {
-    const text = line.toString('latin1')
-    const calls = loggedMicros > endMicros ? undefined : keys.get(keyOfPlainUse(text) ?? '')?.calls
-    if (calls !== undefined) calls.lastUse = () => trailEventAt(Buffer.from(text, 'latin1'), number, loggedMicros)
-    return calls !== undefined
-  }
-  const scanned = await scanTrail(logs, { substring: OF_KMS, takes }, (event) => {
-    for (const arn of event.atMicros > endMicros ? [] : keyArnsOf(event.record)) {
-      const calls = keys.get(arn)?.calls
-      if (calls !== undefined) noteCall(calls, arn, event)
-    }
-  })
   const isWanted = (arn: string): boolean => {
     const { history, calls } = keys.get(arn) ?? {}
     if (history?.key.manager !== 'CUSTOMER') return deletedKeys.has(arn)
@@ -169,12 +199,12 @@ export const kmsFactsIn = async (
   for (const each of found?.dependants ?? [])
     (keys.get(each.keyArn) ?? deletedKeys.get(each.keyArn))?.dependants.push(each)
   return {
-    kmsKeys: [...keys.values()].map(({ history, calls, dependants }) => ({
-      ...keyFacts(history, index, calls),
-      dependants,
-    })),
+    kmsKeys: [...keys.values()].map(({ history, calls, dependants }) => keyFacts(history, index, calls, dependants)),
     deletedKmsKeys: [...deletedKeys.values()].filter(({ dependants }) => dependants.length > 0),
     stores,
-    broken: [...(E.isLeft(scanned) ? [{ log: EVENTS_LOG, ...scanned.left }] : []), ...(found?.broken ?? [])],
+    broken: [
+      ...(scanned && E.isLeft(scanned.read) ? [{ log: EVENTS_LOG, ...scanned.read.left }] : []),
+      ...(found?.broken ?? []),
+    ],
   }
 }

@@ -28,14 +28,22 @@ const narrowed = (policy: string, places: ReadonlyArray<number>, account: string
   return JSON.stringify({ ...document, Statement: statements }).replaceAll(/[^ -~]/g, escaped)
 }
 
-const openPolicy = (facts: KmsKeyFacts): ReadonlyArray<Finding> => {
-  const { policy, account } = facts.key
+const openStatements = (policy: string) => {
   const read = readDocument(KeyPolicyCodec, policy)
   // KMS rejects a policy that it cannot parse, so every stored policy parses.
-  const open = (E.isRight(read) ? read.right : []).flatMap((statement, place) => {
+  return (E.isRight(read) ? read.right : []).flatMap((statement, place) => {
     const hasEffect = statement.actions.patterns.length > 0 && statement.resources.patterns.length > 0
     return hasEffect && isPublicPolicy([statement], [CALLER_ACCOUNT]) ? [{ ...statement, place }] : []
   })
+}
+
+/** Most keys have the same policy, so each text is parsed once. */
+type OpenStatements = Map<string, ReturnType<typeof openStatements>>
+
+const openPolicy = (facts: KmsKeyFacts, byPolicy: OpenStatements): ReadonlyArray<Finding> => {
+  const { policy, account } = facts.key
+  const open = byPolicy.get(policy) ?? openStatements(policy)
+  byPolicy.set(policy, open)
   if (open.length === 0) return []
   const actions = open.map(({ actions }) => `${actions.isExcluded ? 'all but ' : ''}${listText(actions.patterns)}`)
   const restricted = narrowed(
@@ -223,16 +231,19 @@ const disconnected = ({ store, cause }: StoreFacts, { kmsKeys }: Facts): Readonl
 }
 
 /** The findings about key stores and customer managed keys. Nobody can change an AWS managed key. */
-export const kmsFindings = (all: Facts): ReadonlyArray<Finding> => [
-  ...all.kmsKeys
-    .filter(({ key }) => key.manager === 'CUSTOMER')
-    .flatMap((key) => [
-      ...openPolicy(key),
-      ...pendingDeletion(key, all),
-      ...unusable(key),
-      ...rotationOff(key),
-      ...unused(key),
-    ]),
-  ...all.deletedKmsKeys.map(deletedKey),
-  ...all.stores.flatMap((store) => disconnected(store, all)),
-]
+export const kmsFindings = (all: Facts, skipsUnused: boolean): ReadonlyArray<Finding> => {
+  const byPolicy: OpenStatements = new Map()
+  return [
+    ...all.kmsKeys
+      .filter(({ key }) => key.manager === 'CUSTOMER')
+      .flatMap((key) => [
+        ...openPolicy(key, byPolicy),
+        ...pendingDeletion(key, all),
+        ...unusable(key),
+        ...rotationOff(key),
+        ...(skipsUnused ? [] : unused(key)),
+      ]),
+    ...all.deletedKmsKeys.map(deletedKey),
+    ...all.stores.flatMap((store) => disconnected(store, all)),
+  ]
+}

@@ -1,4 +1,5 @@
 import {
+  type AuditCursor,
   auditOf,
   firstAuditCursor,
   type HsmEvent,
@@ -32,6 +33,8 @@ export interface HsmFollower {
   readonly clusterId: () => string
   /** The handles of the token keys that the HSM has. */
   readonly held: () => Iterable<number>
+  /** An independent follower that continues from the same fact. */
+  readonly copy: () => HsmFollower
 }
 
 const changesOf = ({ mutable: before }: KeyRecord, { mutable: after }: KeyRecord): ReadonlyArray<AttributeChange> =>
@@ -115,14 +118,21 @@ const sightingsOf = (event: HsmEvent, held: KeysByHandle, backupId: string): Rea
   }
 }
 
-export const hsmFollower = (hsmId: string): HsmFollower => {
-  const held = new Map<number, KeyRecord>()
-  const users = new Map<number, string>()
-  const ownSessions = new Set<number>()
-  let cursor = firstAuditCursor
-  let clusterId = ''
+type FollowerState = Readonly<{
+  held: KeysByHandle
+  users: ReadonlyMap<number, string>
+  ownSessions: ReadonlySet<number>
+  cursor: AuditCursor
+  clusterId: string
   /** A restore has one audit record for all its keys. */
-  let restore: Readonly<{ backupId: string; reference: Reference | undefined }> = { backupId: '', reference: undefined }
+  restore: Readonly<{ backupId: string; reference: Reference | undefined }>
+}>
+
+export const hsmFollower = (hsmId: string, start: Partial<FollowerState> = {}): HsmFollower => {
+  const held = new Map(start.held)
+  const users = new Map(start.users)
+  const ownSessions = new Set(start.ownSessions)
+  let { cursor = firstAuditCursor, clusterId = '', restore = { backupId: '', reference: undefined } } = start
 
   const follow: HsmFollower['follow'] = (fact) => {
     const { event } = fact
@@ -151,5 +161,6 @@ export const hsmFollower = (hsmId: string): HsmFollower => {
     return { sightings, by, credentials, reference: isRestored ? restore.reference : own }
   }
 
-  return { follow, clusterId: () => clusterId, held: () => held.keys() }
+  const copy = (): HsmFollower => hsmFollower(hsmId, { held, users, ownSessions, cursor, clusterId, restore })
+  return { follow, copy, clusterId: () => clusterId, held: () => held.keys() }
 }

@@ -1,12 +1,13 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { HsmIdCodec } from '@hsmlab/domain'
 import { decodeHsmFact, type HsmFact, type KeyRecord, latestStamp } from '@hsmlab/domain/hsm'
-import type { Logs } from '../logs/log-source.ts'
+import type { Logs, LogSource } from '../logs/log-source.ts'
+import { scanLog } from '../logs/scan-log.ts'
 import { type BrokenLog, departuresIn } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import { type Moment, momentAtMachineTime, type TimeMove } from '../replay/moment.ts'
 import type { HsmKey, HsmKeyStep, KeyCreation } from './hsm-key.ts'
-import { hsmFollower, type Sighting } from './hsm-key-sightings.ts'
+import { hsmFollower, type Sighting, type Sightings } from './hsm-key-sightings.ts'
 
 type KeyDraft = {
   readonly clusterId: string
@@ -83,6 +84,30 @@ export type WatchHsms = (
   }>,
 ) => void
 
+type FollowedFact = Readonly<{ fact: HsmFact; clusterId: string; effect: Sightings }>
+
+/** Visits the facts of one HSM with their effects on keys. They are collected first only if a bookmark is to keep them. */
+const followHsm = async (source: LogSource, end: Moment | undefined, visit: (followed: FollowedFact) => void) => {
+  let unreadable: number | undefined
+  const { state, read } = await scanLog(source, {
+    id: followHsm,
+    start: () => ({ hsm: hsmFollower(source.log), facts: [] as FollowedFact[] }),
+    copy: ({ hsm, facts }) => ({ hsm: hsm.copy(), facts: [...facts] }),
+    step: ({ hsm, facts }, position, payload) => {
+      const fact = decodeHsmFact(payload)
+      if (E.isLeft(fact)) unreadable = position
+      if (E.isLeft(fact) || fact.right.at > (end?.machineMicros ?? Infinity)) return false
+      const followed = { fact: fact.right, effect: hsm.follow(fact.right), clusterId: hsm.clusterId() }
+      if (source.bookmarks === undefined) visit(followed)
+      else facts.push(followed)
+      return true
+    },
+  })
+  for (const followed of state.facts) visit(followed)
+  const problem = E.isLeft(read) ? read.left : unreadable !== undefined && unreadableRecord(source.log, unreadable)
+  return { hsm: state.hsm, problem }
+}
+
 /** Every key that any HSM has held, up to `end`. A damaged log is read up to the damage and listed in `broken`. */
 export const hsmKeysIn = async (
   logs: Logs,
@@ -90,46 +115,43 @@ export const hsmKeysIn = async (
   end?: Moment,
   watch?: WatchHsms,
 ): Promise<HsmKeys> => {
-  const keys = new Map<string, KeyDraft>()
+  const keys: KeyDraft[] = []
+  const byCluster = new Map<string, Map<number, KeyDraft>>()
   const keyAt = (clusterId: string, handle: number): KeyDraft => {
-    const name = `${clusterId} ${handle}`
-    const key = keys.get(name) ?? { clusterId, handle, steps: [], holders: [] }
-    keys.set(name, key)
+    const known = byCluster.get(clusterId)?.get(handle)
+    if (known !== undefined) return known
+    const key: KeyDraft = { clusterId, handle, steps: [], holders: [] }
+    byCluster.set(clusterId, (byCluster.get(clusterId) ?? new Map<number, KeyDraft>()).set(handle, key))
+    keys.push(key)
     return key
   }
   const departures = await departuresIn(logs)
   const broken: BrokenLog[] = []
   const clusterOf = new Map<string, string>()
-  for (const { log: hsmId, read } of logs.sources) {
+  for (const source of logs.sources) {
+    const hsmId = source.log
     if (!HsmIdCodec.is(hsmId)) continue
     const departure = departures.get(hsmId)
-    const hsm = hsmFollower(hsmId)
-    let unreadable: number | undefined
-    const ended = await read(undefined, (position, payload) => {
-      const fact = decodeHsmFact(payload)
-      if (E.isLeft(fact)) unreadable = position
-      if (E.isLeft(fact) || fact.right.at > (end?.machineMicros ?? Infinity)) return false
-      const { sightings, reference, by, credentials } = hsm.follow(fact.right)
-      const { at, event: happened } = fact.right
-      watch?.(hsmId, fact.right, { atMicros: momentAtMachineTime(moves, at).regionMicros, reference, by, credentials })
+    const { hsm, problem } = await followHsm(source, end, ({ fact, clusterId, effect }) => {
+      const { sightings, reference, by, credentials } = effect
+      const { at, event: happened } = fact
+      const atMicros = momentAtMachineTime(moves, at).regionMicros
+      watch?.(hsmId, fact, { atMicros, reference, by, credentials })
       const generation = happened.type === 'KeyDeleted' ? happened.tombstone.generation : 0
       for (const sighting of sightings) {
-        const key = keyAt(hsm.clusterId(), sighting.handle)
-        const atMicros = momentAtMachineTime(moves, at).regionMicros
+        const key = keyAt(clusterId, sighting.handle)
         note(key, sighting, atMicros, generation)
         const { event } = sighting
         if (event !== undefined && reference !== undefined)
           key.steps.push({ atMicros, hsmId, reference, by, ...(credentials !== undefined && { credentials }), event })
       }
-      return true
     })
     clusterOf.set(hsmId, hsm.clusterId())
-    const problem = E.isLeft(ended) ? ended.left : unreadable !== undefined && unreadableRecord(hsmId, unreadable)
     if (problem !== false) broken.push({ log: hsmId, ...problem, ...(departure && { departure }) })
     if (departure !== undefined && departure.atMicros <= (end?.regionMicros ?? Infinity)) continue
     for (const handle of hsm.held()) keyAt(hsm.clusterId(), handle).holders.push(hsmId)
   }
   // A backup also contains tombstones of keys that this cluster never held.
-  const known = [...keys.values()].filter(({ record, steps }) => record !== undefined || steps.length > 0)
+  const known = keys.filter(({ record, steps }) => record !== undefined || steps.length > 0)
   return { keys: finished(known), clusterOf, broken }
 }

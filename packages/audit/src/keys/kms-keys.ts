@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import type { TrailRecord } from '@hsmlab/aws-cloudtrail'
 import { KMS, type KmsEvent, type KmsKey, type KmsState } from '@hsmlab/aws-kms'
 import type { Logs } from '../logs/log-source.ts'
+import { readDecoded } from '../logs/scan-log.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 import { unreadableRecord } from '../replay/fold.ts'
 import type { Moment } from '../replay/moment.ts'
@@ -44,6 +45,12 @@ export const callOf = (records: string | undefined): Call | undefined => {
   return { eventID, userIdentity }
 }
 
+/** Decodes a record of KMS's log, with the call that caused it. */
+export const decodeKmsFact = (payload: Uint8Array) => {
+  const fact = KMS.facts.decode(payload)
+  return E.isLeft(fact) ? fact : E.right({ ...fact.right, call: callOf(fact.right.cause?.records) })
+}
+
 const lostAlias = ({ aliases }: KmsState, event: KmsEvent): readonly [string, AliasLost] | undefined => {
   const before = 'aliasArn' in event ? aliases.get(event.aliasArn) : undefined
   const toArn = 'keyArn' in event ? event.keyArn : undefined
@@ -58,25 +65,26 @@ export const kmsKeysIn = async ({ sources }: Logs, end?: Moment): Promise<KmsKey
   const deleted = new Map<string, Readonly<{ key: KmsKey; atMicros: number }>>()
   let unreadable: number | undefined
   const source = sources.find(({ log }) => log === KMS.name)
-  const ended = await source?.read(undefined, (position, payload) => {
-    const fact = KMS.facts.decode(payload)
-    if (E.isLeft(fact)) unreadable = position
-    if (E.isLeft(fact) || fact.right.at > (end?.regionMicros ?? Infinity)) return false
-    const { at: atMicros, event, cause } = fact.right
-    const add = (arn: string, keyEvent: KmsKeyStep['event']): void => {
-      const own = steps.get(arn) ?? []
-      steps.set(arn, own)
-      own.push({ atMicros, reference: referenceTo(KMS.name, position), call: callOf(cause?.records), event: keyEvent })
-    }
-    const lost = lostAlias(state, event)
-    if (lost !== undefined) add(...lost)
-    if ('arn' in event) add(event.arn, event)
-    else if ('keyArn' in event) add(event.keyArn, event)
-    const gone = event.type === 'KeyDeleted' ? state.keys.get(event.arn) : undefined
-    if (gone !== undefined) deleted.set(gone.arn, { key: gone, atMicros })
-    state = KMS.evolve(state, fact.right)
-    return true
-  })
+  const ended =
+    source &&
+    (await readDecoded(source, decodeKmsFact, (position, fact) => {
+      if (E.isLeft(fact)) unreadable = position
+      if (E.isLeft(fact) || fact.right.at > (end?.regionMicros ?? Infinity)) return false
+      const { at: atMicros, event, call } = fact.right
+      const add = (arn: string, keyEvent: KmsKeyStep['event']): void => {
+        const own = steps.get(arn) ?? []
+        steps.set(arn, own)
+        own.push({ atMicros, reference: referenceTo(KMS.name, position), call, event: keyEvent })
+      }
+      const lost = lostAlias(state, event)
+      if (lost !== undefined) add(...lost)
+      if ('arn' in event) add(event.arn, event)
+      else if ('keyArn' in event) add(event.keyArn, event)
+      const gone = event.type === 'KeyDeleted' ? state.keys.get(event.arn) : undefined
+      if (gone !== undefined) deleted.set(gone.arn, { key: gone, atMicros })
+      state = KMS.evolve(state, fact.right)
+      return true
+    }))
   const aliases = new Map<string, string[]>()
   for (const { keyArn, name } of state.aliases.values()) aliases.set(keyArn, [...(aliases.get(keyArn) ?? []), name])
   const historyOf = (key: KmsKey, deletedAtMicros?: number): KmsKeyHistory => ({

@@ -13,6 +13,32 @@ const unpack = (packed: Uint8Array): Buffer => {
   return gunzipSync(packed, { chunkSize: Math.max(size + 1, 64) })
 }
 
+type VisitLine = (line: Buffer, index: number, loggedMicros: number) => void
+
+/** Visits the lines that contain `wanted`. `first` is the number of the batch's first event. Returns that of the next batch. */
+export const visitBatch = (
+  payload: Uint8Array,
+  first: number,
+  wanted: Buffer | undefined,
+  visit: VisitLine,
+): number => {
+  const packed = linesOfBatch(payload)
+  const text = packed.length === 0 ? Buffer.alloc(0) : unpack(packed)
+  const timeOfLine = callTimesOf(packed)
+  let events = first
+  let hit = wanted === undefined ? 0 : text.indexOf(wanted)
+  for (let start = 0; start < text.length; events += 1) {
+    const newline = text.indexOf(NEWLINE, start)
+    const end = newline < 0 ? text.length : newline
+    if (hit >= 0 && hit < end) {
+      visit(text.subarray(start, end), events, timeOfLine(events - first) ?? timeOfBatch(payload))
+      if (wanted !== undefined) hit = text.indexOf(wanted, end)
+    }
+    start = end + 1
+  }
+  return events
+}
+
 /**
  * Visits CloudTrail events as UTF-8 JSON, oldest first, with their numbers. `substring` selects the events that contain that text.
  * `loggedMicros` is the Region's time of the call. For a batch without such times, it is the time of the batch's write.
@@ -20,25 +46,13 @@ const unpack = (packed: Uint8Array): Buffer => {
 export const trailLines = async (
   { sources }: Logs,
   { substring }: Readonly<{ substring?: string }>,
-  visit: (line: Buffer, index: number, loggedMicros: number) => void,
+  visit: VisitLine,
 ): AsyncResult<void> => {
   const source = sources.find(({ log }) => log === EVENTS_LOG)
   const wanted = substring === undefined ? undefined : Buffer.from(substring)
   let events = 0
   const read = await source?.read(undefined, (_position, payload) => {
-    const packed = linesOfBatch(payload)
-    const text = packed.length === 0 ? Buffer.alloc(0) : unpack(packed)
-    const [timeOfLine, first] = [callTimesOf(packed), events]
-    let hit = wanted === undefined ? 0 : text.indexOf(wanted)
-    for (let start = 0; start < text.length; events += 1) {
-      const newline = text.indexOf(NEWLINE, start)
-      const end = newline < 0 ? text.length : newline
-      if (hit >= 0 && hit < end) {
-        visit(text.subarray(start, end), events, timeOfLine(events - first) ?? timeOfBatch(payload))
-        if (wanted !== undefined) hit = text.indexOf(wanted, end)
-      }
-      start = end + 1
-    }
+    events = visitBatch(payload, events, wanted, visit)
     return true
   })
   return read ?? E.right(undefined)
@@ -55,23 +69,24 @@ export const trailEventAt = (line: Buffer, index: number, loggedMicros: number):
   return { record, reference: referenceTo('cloudtrail', index), atMicros }
 }
 
+/** Whether this is the second event of a cross-account call. `previous` remembers the event before it. */
+export const isSecondCopy = (previous: { sharedId?: string | undefined }, { record }: TrailEventAt): boolean => {
+  const isCopy = record.sharedEventID !== undefined && record.sharedEventID === previous.sharedId
+  previous.sharedId = record.sharedEventID
+  return isCopy
+}
+
 /**
  * Visits the CloudTrail events whose JSON contains `substring`, oldest first. For a cross-account call, only the caller's copy is visited.
- * `takes` receives each event first. If it returns true, the event is neither parsed nor visited.
  */
 export const scanTrail = (
   logs: Logs,
-  options: Parameters<typeof trailLines>[1] &
-    Readonly<{ takes?: (...line: Parameters<typeof trailEventAt>) => boolean }>,
+  options: Parameters<typeof trailLines>[1],
   visit: (event: TrailEventAt) => void,
 ): AsyncResult<void> => {
-  let shared: string | undefined
+  const previous = {}
   return trailLines(logs, options, (line, index, loggedMicros) => {
-    if (options.takes?.(line, index, loggedMicros) === true) return
     const event = trailEventAt(line, index, loggedMicros)
-    const { sharedEventID } = event.record
-    const isCopy = sharedEventID !== undefined && sharedEventID === shared
-    shared = sharedEventID
-    if (!isCopy) visit(event)
+    if (!isSecondCopy(previous, event)) visit(event)
   })
 }

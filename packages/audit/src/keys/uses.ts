@@ -13,6 +13,7 @@ import type { AsyncResult, LogName, Problem } from '@hsmlab/protocol/local'
 import { isUsesLog } from '../logs/log-identity.ts'
 import { serviceOf } from '../logs/log-names.ts'
 import type { Logs, LogSource } from '../logs/log-source.ts'
+import { readDecoded } from '../logs/scan-log.ts'
 import { isDamage } from '../problem.ts'
 import type { BrokenLog } from '../replay/departures.ts'
 
@@ -62,8 +63,7 @@ export const readUsesOf = async (
   const pass = <Use extends Json>(to: VisitUse<Use> | undefined, use: Use, position: number): void =>
     to?.(use, position - 1, () => utf8Bytes(canonicalJson(use)), log)
 
-  const read = await source.read(undefined, (position, payload) => {
-    const fact = useFacts.decode(payload)
+  const read = await readDecoded(source, useFacts.decode, (position, fact) => {
     if (E.isLeft(fact)) {
       const failure = { _tag: 'RecordUnreadable', position, cause: fact.left } as const
       unreadable = { code: failure._tag, message: describeOpenFailure(failure, log) }

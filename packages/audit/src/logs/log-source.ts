@@ -1,7 +1,10 @@
 import type { AsyncResult, LogName, Problem, ResetRecord } from '@hsmlab/protocol/local'
 
-/** Receives the payload of each record in order. Return false to stop reading. */
-export type VisitPayload = (position: number, payload: Uint8Array) => boolean
+/** Receives the payload of each record in order. Return false to stop reading. Only the logs of a running instance give `mac`. */
+export type VisitPayload = (position: number, payload: Uint8Array, mac?: () => string) => boolean
+
+/** The state of a scan after `length` records, and the MAC of the last of them. See `scan-log.ts`. */
+export type Bookmark = Readonly<{ length: number; mac: string; state: unknown }>
 
 /** The canonical state that the instance holds in memory after `length` records. */
 export type LiveState = Readonly<{ length: number; bytes: Uint8Array }>
@@ -14,7 +17,10 @@ export type LogSource = Readonly<{
   log: LogName
   /** The number of records at the cut, if it is known without reading them. */
   length?: number
-  read: (length: number | undefined, visit: VisitPayload) => AsyncResult<void>
+  /** A source that gives `visit` the MACs also supports `from`, the position of the first record to visit. */
+  read: (length: number | undefined, visit: VisitPayload, from?: number) => AsyncResult<void>
+  /** The bookmarks of each scan, oldest first, and the lengths at which to keep one. */
+  bookmarks?: Readonly<{ byScan: Map<unknown, ReadonlyArray<Bookmark>>; lengths: ReadonlyArray<number> }>
   /** Set if the log's service is unreachable. `read` then fails with this problem. */
   absent?: Problem
   /** `undefined` if the instance or the HSM is not running. */

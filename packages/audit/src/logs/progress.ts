@@ -8,11 +8,15 @@ export const withProgress = (logs: Logs, progress: Progress | undefined): Logs =
   if (progress === undefined) return logs
   const telling = (source: LogSource): LogSource => ({
     ...source,
-    read: (length, visit) =>
-      source.read(length, (position, payload) => {
-        progress(source.log, position, source.length)
-        return visit(position, payload)
-      }),
+    read: (length, visit, from) =>
+      source.read(
+        length,
+        (position, payload, mac) => {
+          progress(source.log, position, source.length)
+          return visit(position, payload, mac)
+        },
+        from,
+      ),
   })
   return { ...logs, sources: logs.sources.map(telling) }
 }

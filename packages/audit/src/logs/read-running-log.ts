@@ -1,8 +1,8 @@
 import * as E from 'fp-ts/lib/Either.js'
 import type { ControlClient } from '@hsmlab/adapter-node/local'
 import { HsmIdCodec } from '@hsmlab/domain'
-import { type Base64, fromBase64 } from '@hsmlab/event-sourcing'
-import { emptyLog, type HasSha256, macUnder, payloadOf, recordVerifier } from '@hsmlab/event-store'
+import { type Base64, fromBase64, toBase64 } from '@hsmlab/event-sourcing'
+import { emptyLog, type HasSha256, macOf, macUnder, payloadOf, recordVerifier } from '@hsmlab/event-store'
 import type { LogName, LogOffer, Problem } from '@hsmlab/protocol/local'
 import { isAway, isDamage } from '../problem.ts'
 import { identityOf } from './log-identity.ts'
@@ -16,16 +16,17 @@ const damaged = (log: LogName, position: number, what: string): E.Either<Problem
 /** Streams a log from its service, and verifies each record. */
 export const readRunningLog =
   (control: Control, env: HasSha256, { log, length: cut, is }: LogOffer): LogSource['read'] =>
-  async (length = is === undefined ? cut : Infinity, visit) => {
+  async (length = is === undefined ? cut : Infinity, visit, from = 0) => {
     const key = await control.call('logKey', { log })
     if (E.isLeft(key)) return key
-    const verifier = recordVerifier(env, macUnder(env, fromBase64(key.right.macKey)), emptyLog(env, identityOf(log)))
+    const start = from === 0 ? emptyLog(env, identityOf(log)) : { revision: from }
+    const verifier = recordVerifier(env, macUnder(env, fromBase64(key.right.macKey)), start)
     const to = Math.min(length, Number.MAX_SAFE_INTEGER)
     let damage: E.Either<Problem, never> | undefined
     let wanted = true
-    /** Handles the events of one stream, which starts at the first record. Records that an earlier stream delivered are skipped. */
-    const receiver = () => {
-      let next = 0
+    /** Handles the events of one stream, which starts at the position `first`. Records that an earlier stream delivered are skipped. */
+    const receiver = (first: number) => {
+      let next = first
       return ({ records }: Readonly<{ records: ReadonlyArray<Base64> }>): void => {
         for (const text of records) {
           const position = next++
@@ -33,17 +34,17 @@ export const readRunningLog =
           if (position < verifier.revision()) continue
           const record = fromBase64(text)
           const what = verifier.check(record)
-          if (what === undefined) wanted = visit(position, payloadOf(record))
+          if (what === undefined) wanted = visit(position, payloadOf(record), () => toBase64(macOf(record)))
           else damage = damaged(log, position, what)
         }
       }
     }
-    const streamed = is === 'stored' ? undefined : await control.call('streamLog', { log, from: 0, to }, receiver())
+    const streamed = is === 'stored' ? undefined : await control.call('streamLog', { log, from, to }, receiver(from))
     // An HSM may have stopped since the cut. Its node still has the log.
     const isOff =
       streamed === undefined ||
       (HsmIdCodec.is(log) && E.isLeft(streamed) && !isDamage(streamed.left) && !isAway(streamed.left))
-    const answer: E.Either<Problem, unknown> = isOff ? await control.call('storedLog', { log }, receiver()) : streamed
+    const answer: E.Either<Problem, unknown> = isOff ? await control.call('storedLog', { log }, receiver(0)) : streamed
     if (damage !== undefined) return damage
     if (E.isLeft(answer)) return answer
     const missing = is === undefined && wanted && verifier.revision() < (length === Infinity ? cut : length)

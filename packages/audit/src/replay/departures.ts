@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact } from '@hsmlab/domain/cluster'
 import type { Problem } from '@hsmlab/protocol/local'
 import type { Logs, LogSource } from '../logs/log-source.ts'
+import { readDecoded } from '../logs/scan-log.ts'
 
 /** When an HSM left its cluster, in microseconds of Unix time. `replacedBy` is missing when it was deleted. */
 export type Departure = Readonly<{ atMicros: number; replacedBy?: string }>
@@ -13,17 +14,22 @@ export type BrokenLog = Problem & Readonly<{ log: LogSource['log']; departure?: 
 export const departuresIn = async ({ sources }: Logs, length?: number): Promise<ReadonlyMap<string, Departure>> => {
   const departures = new Map<string, Departure>()
   const controller = sources.find(({ log }) => log === 'controller')
+  if (controller === undefined) return departures
   // After a failure, later departures are unknown, so damaged logs of those HSMs still count as errors.
-  void (await controller?.read(length, (_position, payload) => {
-    const fact = decodeControlFact(payload)
-    if (E.isLeft(fact)) return false
-    const { at: atMicros, event } = fact.right
-    if (event.type === 'HsmReplacementStarted') {
-      departures.set(event.hsmId, { atMicros, replacedBy: event.replacementId })
-    }
-    if (event.type === 'HsmDeleted') departures.set(event.hsmId, { atMicros })
-    return true
-  }))
+  void (await readDecoded(
+    controller,
+    decodeControlFact,
+    (_position, fact) => {
+      if (E.isLeft(fact)) return false
+      const { at: atMicros, event } = fact.right
+      if (event.type === 'HsmReplacementStarted') {
+        departures.set(event.hsmId, { atMicros, replacedBy: event.replacementId })
+      }
+      if (event.type === 'HsmDeleted') departures.set(event.hsmId, { atMicros })
+      return true
+    },
+    length,
+  ))
   return departures
 }
 

@@ -14,6 +14,7 @@ import { type FoldEnd, startReplay, type StateFold } from '@hsmlab/event-store'
 import type { AsyncResult, Problem } from '@hsmlab/protocol/local'
 import { serviceNamed } from '@hsmlab/region/services'
 import type { LogSource } from '../logs/log-source.ts'
+import { readDecoded } from '../logs/scan-log.ts'
 
 export const hsmFold: StateFold<HsmState, HsmEvent> = {
   empty: blankHsm,
@@ -35,8 +36,8 @@ export const foldLog = async <State, Event>(
   source: LogSource,
   end: FoldEnd = {},
 ): AsyncResult<Readonly<{ length: number; state: State }>> => {
-  const { apply, result } = startReplay(fold, end)
-  const read = await source.read(end.length, (_position, payload) => apply(payload))
+  const { applyDecoded, result } = startReplay(fold, end)
+  const read = await readDecoded(source, fold.facts.decode, (_position, fact) => applyDecoded(fact), end.length)
   if (E.isLeft(read)) return read
   const folded = result()
   return E.isRight(folded) ? folded : E.left(unreadableRecord(source.log, folded.left.position))

@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import { decodeControlFact } from '@hsmlab/domain/cluster'
 import type { AsyncResult } from '@hsmlab/protocol/local'
 import type { Logs } from '../logs/log-source.ts'
+import { readDecoded } from '../logs/scan-log.ts'
 
 /**
  * One moment on both clocks, in microseconds since 1970. The controller's records use the Region's time, which `hsmlab clock forward`
@@ -18,14 +19,14 @@ export const readTimeMoves = async (
   moves: TimeMove[],
 ): AsyncResult<ReadonlyArray<TimeMove>> => {
   const controller = sources.find(({ log }) => log === 'controller')
-  const read = await controller?.read(undefined, (_position, payload) => {
-    const fact = decodeControlFact(payload)
+  if (controller === undefined) return E.right(moves)
+  const read = await readDecoded(controller, decodeControlFact, (_position, fact) => {
     if (E.isLeft(fact)) return false
     const { at: atMicros, event } = fact.right
     if (event.type === 'TimeMoved') moves.push({ atMicros, aheadMicros: event.aheadMicros })
     return true
   })
-  return read !== undefined && E.isLeft(read) ? read : E.right(moves)
+  return E.isLeft(read) ? read : E.right(moves)
 }
 
 /** Reads the jumps of the Region's clock from the controller's log, oldest first. */

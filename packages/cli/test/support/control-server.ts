@@ -85,6 +85,8 @@ const handlersOf = (served: ServerState): LocalHandlers<ControlMethods> => ({
   startProfile: notHere,
   endProfile: notHere,
   holdWrites: notHere,
+  copyCheckpoint: notHere,
+  releaseWaits: notHere,
   writeLogs: notHere,
   checkpoint: notHere,
   reset: notHere,

@@ -17,7 +17,7 @@ const reasonOf = ({ _tag, cause }: StoreFailure): string =>
 
 /** Moves the logs to the data folder, for a task that needs their files. */
 export const writeMemoryLogs = async (
-  logs: MemoryFolders,
+  logs: Pick<MemoryFolders, 'writeToDisk'>,
   dataDirectory: string,
 ): Promise<E.Either<Problem, object>> => {
   const written = await logs.writeToDisk()

@@ -27,7 +27,8 @@ const CHECKPOINT = { name: 'loan' }
  * Every other borrower gets a further instance at once. That instance starts from the state that the run's instance had before the loan.
  */
 export const lendInParallel = ({ host, options, openHost, watch }: LendingRun): Lend => {
-  /** Is set while the run's instance is lent. */
+  let isLent = false
+  /** The saved checkpoint of the present loan, once a further instance has needed it. */
   let stateBeforeLoan: string | undefined
   let saves = 0
   let last: Promise<unknown> = Promise.resolve()
@@ -38,27 +39,33 @@ export const lendInParallel = ({ host, options, openHost, watch }: LendingRun): 
     return done
   }
 
+  const takeCheckpoint = async (): Promise<boolean> =>
+    E.isRight(await withControl(host.dataDirectory, ({ call }) => call('checkpoint', CHECKPOINT)))
+
   const savedState = async (): Promise<E.Either<Problem, string>> => {
     if (stateBeforeLoan !== undefined) return E.right(stateBeforeLoan)
     const file = join(host.folder, `state-${(saves += 1)}`)
-    return E.map(() => file)(await saveState({ dataDirectory: host.dataDirectory, file }))
+    const checkpoint = isLent || (await takeCheckpoint()) ? CHECKPOINT.name : undefined
+    const saved = await saveState({ dataDirectory: host.dataDirectory, file, checkpoint })
+    if (E.isLeft(saved)) return saved
+    if (isLent) stateBeforeLoan = file
+    return E.right(file)
   }
 
   const takeBack = (): Promise<void> =>
     inTurn(async () => {
       const reset = await withControl(host.dataDirectory, ({ call }) => call('reset', CHECKPOINT))
       // An instance with the leftovers of a suite is not lent again.
-      if (E.isRight(reset)) stateBeforeLoan = undefined
+      if (E.isLeft(reset)) return
+      isLent = false
+      stateBeforeLoan = undefined
     })
 
   /** `undefined`: the instance is lent already, or it cannot be reset. */
   const lendOwnInstance = async (): Promise<LoanResult | undefined> => {
-    if (stateBeforeLoan !== undefined) return undefined
-    if (E.isLeft(await withControl(host.dataDirectory, ({ call }) => call('checkpoint', CHECKPOINT)))) return undefined
-    const state = await savedState()
-    if (E.isLeft(state)) return state
+    if (isLent || !(await takeCheckpoint())) return undefined
     const loan = loanOf(host, takeBack)
-    if (E.isRight(loan)) stateBeforeLoan = state.right
+    isLent = E.isRight(loan)
     return loan
   }
 

@@ -65,7 +65,10 @@ export type OperatorServerOptions = Readonly<{
   /** Begins to stop the instance. If this process cannot do that, this is a message that explains how to stop it. */
   stop: (() => void) | string
   /** Set if all services are in this process. */
-  resetHandlers?: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset' | 'recordInstance' | keyof SuiteMethods>
+  resetHandlers?: Pick<
+    LocalHandlers<ControlMethods>,
+    'checkpoint' | 'reset' | 'copyCheckpoint' | 'releaseWaits' | 'recordInstance' | keyof SuiteMethods
+  >
   /** Set if the instance keeps logs in memory. */
   writeLogs?: LocalHandlers<ControlMethods>['writeLogs'] | undefined
   /** Receives the fault controller before the first request is served. */

@@ -14,7 +14,7 @@ import { addSignedSizes, keepSigningKey } from './signed-checkpoints.ts'
  * All functions reject with the system's error.
  */
 
-type Stage = `saved-${number}` | 'draft' | 'clearing' | 'filling' | 'old' | 'record'
+type Stage = `saved-${number}` | 'draft' | 'clearing' | 'filling' | 'old' | 'record' | 'copy'
 
 const pathOf = (root: string, stage: Stage): string => join(root, CHECKPOINT_FOLDER, stage)
 
@@ -59,6 +59,13 @@ export const writeCheckpoint = async (
 }
 
 export const removeCheckpoint = (root: string, id: number): Promise<void> => remove(pathOf(root, `saved-${id}`))
+
+/** Copies the files of a checkpoint for another instance, in place of an earlier such copy. Resolves to their folder. */
+export const copyCheckpointFiles = async (root: string, id: number): Promise<string> => {
+  const folder = await emptied(pathOf(root, 'copy'))
+  await mirrorOf(pathOf(root, `saved-${id}`), folder, isResetState).pass()
+  return folder
+}
 
 /** Makes the copy for the next reset. The services may still run, so a full disk leaves them intact. */
 export const prepareReset = async (root: string, id: number): Promise<void> => {

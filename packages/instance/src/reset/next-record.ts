@@ -1,30 +1,38 @@
 import * as E from 'fp-ts/lib/Either.js'
 import { systemClock } from '@hsmlab/adapter-node'
 import { readResetRecord, systemErrorMessage } from '@hsmlab/adapter-node/local'
-import { inTime } from '@hsmlab/ports'
+import type { ReadHistory } from '@hsmlab/audit'
 import type { Problem, ResetRecord } from '@hsmlab/protocol/local'
-
-/** A fault or a long history must not hold up a reset. This limit is part of the bound in docs/reference/test-instances.md. */
-const EVALUATION_MILLIS_MAX = 4000
+import { unlessStalled } from './unless-stalled.ts'
 
 const unevaluated = (message: string): E.Either<Problem, never> => E.left({ code: 'NotEvaluated', message })
 
-const LATE = unevaluated(`The logs could not be read within ${EVALUATION_MILLIS_MAX / 1000} seconds.`)
+const STALLED = unevaluated('A service stopped responding while its log was read. For the cause, see: hsmlab logs')
 const IN_SEARCH = unevaluated('hsmlab chaos explore does not evaluate findings.')
 
 /** The history to discard. It began at `fromMicros`. `other` is its data folder, if it belongs to another instance. */
-type Discard = Readonly<{ fromMicros: number; test?: string | undefined; isSearch?: boolean; other?: string }>
+export type Discard = Readonly<{
+  fromMicros: number
+  test?: string | undefined
+  isSearch?: boolean
+  other?: string
+  history?: ReadHistory
+  /** Ends the waits that faults cause. A slow disk, for example, holds back the newest records. */
+  unblock: () => void
+  stopping: AbortSignal
+}>
 
 /** The record of resets in `root` with one more discarded period. Fails only if the present record is unreadable. */
 export const nextRecord = async (
   root: string,
-  { fromMicros, test, isSearch = false, other }: Discard,
+  { fromMicros, test, isSearch = false, other, history, ...waiting }: Discard,
 ): Promise<E.Either<Problem, ResetRecord>> => {
   const read = await readResetRecord(root)
   if (E.isLeft(read)) return read
   const { addInstance, addPeriod, evaluateNow } = await import('./evaluate-period.ts')
-  const evaluate = () => evaluateNow(other ?? root).catch((cause: unknown) => unevaluated(systemErrorMessage(cause)))
-  const evaluation = isSearch ? IN_SEARCH : ((await inTime(systemClock, EVALUATION_MILLIS_MAX, evaluate())) ?? LATE)
+  const evaluate = (progress: () => void) =>
+    evaluateNow(other ?? root, progress, history).catch((cause: unknown) => unevaluated(systemErrorMessage(cause)))
+  const evaluation = isSearch ? IN_SEARCH : ((await unlessStalled(systemClock, waiting, evaluate)) ?? STALLED)
   const toMicros = systemClock.wallMicros()
   const known = read.right ?? { resets: { count: 0, fromMicros, toMicros }, findings: [], uses: {}, signedSizes: {} }
   const { count, furtherInstances = 0 } = known.resets

@@ -6,15 +6,18 @@
  * addresses.
  *
  * `createCheckpoint` runs while the services do. It copies the data folder in passes, until one pass finds no change, which makes the copy
- * consistent. It also saves the active faults, and the logs if they are kept in memory. A reset has these steps:
+ * consistent. It also saves the active faults, and the logs if they are kept in memory. Long logs get a snapshot first, so that no reset
+ * replays them. A reset has these steps:
  *
  * 1. It copies the checkpoint's files, unless `prepareAhead` has done that during the test.
- * 2. It evaluates the audit findings of the history that it will discard, for the record of resets (decision 42).
+ * 2. It evaluates the audit findings of the history that it will discard, for the record of resets (decision 42). The records of
+ *    the checkpoint are read only the first time.
  * 3. It closes the services, stores that record, and swaps in the files and logs. `checkpoint-folder.ts` makes the swap safe against a
  *    kill.
  * 4. It opens the services, waits for the databases, and restores the faults.
  *
- * A failure in steps 1 or 2 leaves the instance unchanged. A failure to close, swap or open stops it, because it then has no services.
+ * A failure in steps 1 or 2 leaves the instance unchanged, unless step 2 had to end the waits of faults, which cannot be undone. The
+ * instance then stops. A failure to close, swap or open stops it, because it then has no services.
  *
  * The user's checkpoint has no name. Checkpoints that hsmlab takes for itself have one, and a reset to an older checkpoint discards the
  * user's. A reset to `START_CHECKPOINT` stands for a new instance, so it skips step 2. Calls run one at a time, in the order of
@@ -22,9 +25,10 @@
  */
 
 import * as E from 'fp-ts/lib/Either.js'
-import type { LogsSnapshot, MemoryFolders } from '@hsmlab/adapter-leveldb'
+import { type LogsSnapshot, type MemoryFolders, writeLogsSnapshot } from '@hsmlab/adapter-leveldb'
 import { systemClock } from '@hsmlab/adapter-node'
-import { readResetRecord, systemErrorMessage } from '@hsmlab/adapter-node/local'
+import { readResetRecord, systemErrorMessage, withControl } from '@hsmlab/adapter-node/local'
+import type { ReadHistory } from '@hsmlab/audit'
 import { invariant } from '@hsmlab/event-sourcing'
 import type { CallResult, SavedFaults } from '@hsmlab/operator'
 import { inTime, type Logger } from '@hsmlab/ports'
@@ -32,16 +36,19 @@ import {
   type ControlMethods,
   faultArguments,
   type LocalHandlers,
+  type Problem,
   type ResetRecord,
   type SuiteMethods,
 } from '@hsmlab/protocol/local'
 import { CLOSE_MILLIS_MAX } from '../closers.ts'
+import { writeMemoryLogs } from '../data-folder/memory-logs.ts'
 import type { ControlledServices, OperatorServer } from '../operator/open-operator-server.ts'
 import { flushRecords } from '../saved-state/flush-records.ts'
 import { describeStartFailure, type StartFailure } from '../start-failure.ts'
 import {
   applyRecord,
   applyReset,
+  copyCheckpointFiles,
   hasCheckpointFiles,
   prepareRecord,
   prepareReset,
@@ -49,7 +56,7 @@ import {
   writeCheckpoint,
   writeRecord,
 } from './checkpoint-folder.ts'
-import { nextRecord } from './next-record.ts'
+import { type Discard, nextRecord } from './next-record.ts'
 import { START_CHECKPOINT } from './start-checkpoint.ts'
 import { suiteFollower } from './suite-follower.ts'
 
@@ -60,6 +67,9 @@ type Restartable = Readonly<{
   operator: OperatorServer
   /** Set if the instance keeps logs in memory. */
   memory: MemoryFolders | undefined
+  takeSnapshots: () => Promise<unknown>
+  /** Ends the pauses and delays of faults until the services restart. */
+  release: () => void
   /** `continued`: the faults, as command arguments, that go on counting calls after the restart. */
   closeServices: (continued: ReadonlyArray<string>) => Promise<void>
   openServices: () => Promise<E.Either<StartFailure, ControlledServices>>
@@ -69,25 +79,29 @@ type Restartable = Readonly<{
 }>
 
 export interface ResetControl {
-  readonly handlers: Pick<LocalHandlers<ControlMethods>, 'checkpoint' | 'reset' | 'recordInstance' | keyof SuiteMethods>
+  readonly handlers: Pick<
+    LocalHandlers<ControlMethods>,
+    'checkpoint' | 'reset' | 'copyCheckpoint' | 'releaseWaits' | 'recordInstance' | keyof SuiteMethods
+  >
   /** Call this when the instance is ready. */
   readonly open: (instance: Restartable) => void
   /** Cuts the call in progress short, waits for it, and refuses later ones. */
   readonly close: () => Promise<unknown>
 }
 
-/** The part of a checkpoint that is not in files. A newer checkpoint has a greater `id`. Only `START_CHECKPOINT` has a `record`. */
+/** The part of a checkpoint that is not in files. A newer checkpoint has a greater `id`. */
 type Checkpoint = Readonly<{
   id: number
   atMicros: number
   faults: SavedFaults
   logs: LogsSnapshot | undefined
-  record: ResetRecord | undefined
+  lengths: ReadonlyMap<string, number>
+  record: E.Either<Problem, ResetRecord | undefined>
 }>
 type EmptyResult = CallResult<object>
 /** `copied`: the id of the checkpoint whose files are already copied for a reset. `arrivedAt`: the monotonic time of the call. */
 type QueuedCall = Readonly<{ name: string | undefined; copied: number | undefined; arrivedAt: number }>
-type QueuedWork = (instance: Restartable, turn: QueuedCall) => EmptyResult
+type QueuedWork<Result = object> = (instance: Restartable, turn: QueuedCall) => CallResult<Result>
 
 const NOT_ALLOWED = E.left({
   code: 'ResetNotAllowed',
@@ -110,7 +124,7 @@ const DATABASES_LATE = E.left({
   message: 'hsmlab was reset, but its databases do not accept connections yet. For the cause, see: hsmlab logs',
 })
 
-/** With `CLOSE_MILLIS_MAX` and the limit of `nextRecord`, these limits add up to the bound in docs/reference/test-instances.md. */
+/** With `CLOSE_MILLIS_MAX`, these limits add up to the bound in docs/reference/test-instances.md. */
 const SETTLE_MILLIS_MAX = 10_000
 const READY_MILLIS_MAX = 30_000
 /** The copy passes that a checkpoint gets even if its time is over or a reset is waiting. They suffice for an idle instance. */
@@ -129,6 +143,50 @@ const finishesInTime = async (stopping: AbortSignal, millisMax: number, work: Pr
   }
 }
 
+/** The lengths only save work. Without them, each reset reads the whole logs. */
+const logLengths = async (root: string): Promise<Checkpoint['lengths']> => {
+  const listed = await withControl(root, ({ call }) => call('logs', {}))
+  return new Map(E.isLeft(listed) ? [] : listed.right.logs.map(({ log, length }) => [log, length]))
+}
+
+const hasFaults = ({ saveFaults }: OperatorServer): boolean =>
+  saveFaults().faults.length + saveFaults('search').faults.length > 0
+
+/** Writes a checkpoint as a complete data folder. */
+const copyCheckpoint = async (root: string, { id, logs, record }: Checkpoint): CallResult<{ folder: string }> => {
+  if (E.isLeft(record)) return record
+  const folder = await copyCheckpointFiles(root, id)
+  await writeRecord(folder, record.right)
+  const written = logs && (await writeMemoryLogs({ writeToDisk: () => writeLogsSnapshot(logs, root, folder) }, folder))
+  return written !== undefined && E.isLeft(written) ? written : E.right({ folder })
+}
+
+const stopAfterFailure = ({ logger, requestStop }: Restartable, why: string): Awaited<EmptyResult> => {
+  const message = `The reset failed, and hsmlab stops. ${why}`
+  logger.log('error', message)
+  requestStop()
+  return E.left({ code: 'ResetFailed', message })
+}
+
+/** Step 2 of a reset to checkpoint `id`. */
+const recordPeriod = async (instance: Restartable, id: number, period: Omit<Discard, 'unblock'>): EmptyResult => {
+  let isReleased = false
+  const unblock = (): void => {
+    isReleased = true
+    instance.release()
+  }
+  const record = await nextRecord(instance.root, { ...period, unblock })
+  if (E.isLeft(record)) return record
+  if (period.stopping.aborted) return NOT_READY
+  try {
+    await prepareRecord(instance.root, id, record.right)
+    return E.right({})
+  } catch (cause) {
+    if (!isReleased) throw cause
+    return stopAfterFailure(instance, systemErrorMessage(cause))
+  }
+}
+
 /** Closes the services, runs `restore`, and opens them again. A failure stops the instance, because it is useless without services. */
 const restartServices = async (
   instance: Restartable,
@@ -137,12 +195,7 @@ const restartServices = async (
   stopping: AbortSignal,
 ): EmptyResult => {
   const { root, operator, logger } = instance
-  const stop = (why: string): Awaited<EmptyResult> => {
-    const message = `The reset failed, and hsmlab stops. ${why}`
-    logger.log('error', message)
-    instance.requestStop()
-    return E.left({ code: 'ResetFailed', message })
-  }
+  const stop = (why: string) => stopAfterFailure(instance, why)
   // A suite that resets before each test must not escape the faults that a search injected before the suite's checkpoint.
   const searchFaults = operator.saveFaults('search', checkpointFaults.lastId).faults
   const faults = { ...checkpointFaults, faults: [...searchFaults, ...checkpointFaults.faults] }
@@ -174,6 +227,7 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
   const checkpoints = new Map<string | undefined, Checkpoint>()
   const stopping = new AbortController()
   const follower = suiteFollower()
+  const bookmarks: ReadHistory['bookmarks'] = new Map()
   let lastId = 0
   let waitingResets = 0
   /** The first and the last test that began since the last reset. */
@@ -193,16 +247,19 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     )
   }
 
-  const createCheckpoint: QueuedWork = async ({ root, operator, memory }, { name, arrivedAt }) => {
+  const createCheckpoint: QueuedWork = async ({ root, operator, memory, takeSnapshots }, { name, arrivedAt }) => {
     // The time counts from the arrival, so that any number of queued checkpoints delays a reset no longer than one does.
     const millisLeft = (): number => arrivedAt + SETTLE_MILLIS_MAX - performance.now()
     const mayRunPass = (passes: number): boolean =>
       !stopping.signal.aborted && (passes < PASSES_MIN || (millisLeft() > 0 && waitingResets === 0))
     await finishesInTime(stopping.signal, millisLeft(), flushRecords(root))
+    // Under a fault, the write of a snapshot could wait, or fail and stop its log.
+    if (!hasFaults(operator)) await finishesInTime(stopping.signal, millisLeft(), takeSnapshots())
+    const lengths = await logLengths(root)
     let logs: LogsSnapshot | undefined
     const copyLogs = (): boolean => memory === undefined || (logs = memory.snapshot()) !== undefined
-    const record = name === START_CHECKPOINT ? await readResetRecord(root) : E.right(undefined)
-    if (E.isLeft(record)) return record
+    const record = await readResetRecord(root)
+    if (name === START_CHECKPOINT && E.isLeft(record)) return record
     const id = (lastId += 1)
     if (!(await writeCheckpoint(root, id, copyLogs, mayRunPass)))
       return stopping.signal.aborted ? NOT_READY : STILL_WRITING
@@ -212,7 +269,8 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
       atMicros: systemClock.wallMicros(),
       faults: operator.saveFaults(),
       logs,
-      record: record.right,
+      lengths,
+      record,
     }
     checkpoints.set(name, created)
     if (earlier !== undefined) await removeCheckpoint(root, earlier.id)
@@ -229,14 +287,21 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
     await follower.announce({ type: 'before-reset' })
     if (name !== START_CHECKPOINT) {
       const test = tests.length === 0 ? undefined : tests.join(' … ')
-      const record = await nextRecord(root, { fromMicros: checkpoint.atMicros, test, isSearch: follower.isFollowed() })
-      if (E.isLeft(record)) return record
-      await prepareRecord(root, id, record.right)
+      const recorded = await recordPeriod(instance, id, {
+        fromMicros: checkpoint.atMicros,
+        test,
+        isSearch: follower.isFollowed(),
+        history: { bookmarks, checkpoints: [...checkpoints.values()].map(({ lengths }) => lengths) },
+        stopping: stopping.signal,
+      })
+      if (E.isLeft(recorded)) return recorded
     }
     tests = []
     let isCopyUnused = false
     const restore = async (): Promise<void> => {
-      await (name === START_CHECKPOINT ? writeRecord(root, checkpoint.record) : applyRecord(root))
+      await (name === START_CHECKPOINT && E.isRight(checkpoint.record)
+        ? writeRecord(root, checkpoint.record.right)
+        : applyRecord(root))
       if (logs !== undefined) await memory?.restore(logs)
       isCopyUnused = memory !== undefined && hasCheckpointFiles(root, id)
       if (!isCopyUnused) await applyReset(root)
@@ -252,12 +317,12 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
   }
 
   const queued =
-    (work: QueuedWork) =>
-    async ({ name }: Readonly<{ name?: string | undefined }>): EmptyResult => {
+    <Result>(work: QueuedWork<Result>) =>
+    async ({ name }: Readonly<{ name?: string | undefined }>): CallResult<Result> => {
       if (!isAllowed) return NOT_ALLOWED
       const arrivedAt = performance.now()
       const done = queueTail
-        .then(async (): EmptyResult => {
+        .then(async (): CallResult<Result> => {
           const copied = await preparedCopy
           preparedCopy = Promise.resolve(undefined)
           return running === undefined ? NOT_READY : work(running, { name, copied, arrivedAt })
@@ -285,12 +350,28 @@ export const resetControl = (isAllowed: boolean): ResetControl => {
         const done = queueTail.then(async (): EmptyResult => {
           if (running === undefined) return NOT_READY
           const { root } = running
-          const record = await nextRecord(root, { fromMicros: sinceMicros, other: dataDirectory })
+          // If this call fails, the evaluation reports the stall.
+          const unblock = (): void => void withControl(dataDirectory, ({ call }) => call('releaseWaits', {}))
+          const record = await nextRecord(root, {
+            fromMicros: sinceMicros,
+            other: dataDirectory,
+            unblock,
+            stopping: stopping.signal,
+          })
           return E.isLeft(record) ? record : writeRecord(root, record.right).then(() => E.right({}))
         })
         queueTail = done.catch(() => undefined)
         return done
       },
+      releaseWaits: async () => {
+        if (!isAllowed) return NOT_ALLOWED
+        running?.release()
+        return E.right({})
+      },
+      copyCheckpoint: queued(async ({ root }, { name }) => {
+        const checkpoint = checkpoints.get(name)
+        return checkpoint === undefined ? NO_CHECKPOINT : copyCheckpoint(root, checkpoint)
+      }),
       checkpoint: queued(createCheckpoint),
       reset: (params) => {
         waitingResets += 1

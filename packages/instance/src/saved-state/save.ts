@@ -27,6 +27,8 @@ import { type Mirror, mirrorOf, passesWhile } from './mirror.ts'
 export type SaveOptions = Readonly<{
   dataDirectory: string
   file: string
+  /** Saves this checkpoint of a running instance instead of the present state. Logs in memory then stay there. */
+  checkpoint?: string | undefined
   /** Receives the number of bytes packed so far, and the total. */
   onProgress?: (done: number, total: number) => void
 }>
@@ -97,8 +99,20 @@ const pack = async (draft: string, mirror: Mirror, { dataDirectory, onProgress }
 
 const refuse = (code: string, message: string): E.Either<Problem, never> => E.left({ code, message })
 
-const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Problem, SavedState>> => {
-  const { dataDirectory, file } = options
+const mirrorCheckpoint = async (
+  draft: string,
+  dataDirectory: string,
+  name: string,
+): Promise<E.Either<Problem, Mirror>> => {
+  const copy = await withControl(dataDirectory, ({ call }) => call('copyCheckpoint', { name }))
+  if (E.isLeft(copy)) return copy
+  const mirror = mirrorOf(copy.right.folder, draft, isState)
+  await mirror.pass()
+  await rm(copy.right.folder, { recursive: true, force: true })
+  return E.right(mirror)
+}
+
+const mirrorPresent = async (draft: string, dataDirectory: string): Promise<E.Either<Problem, Mirror>> => {
   await flushRecords(dataDirectory)
   const written = await writeLogs(dataDirectory)
   if (E.isLeft(written)) return written
@@ -110,7 +124,16 @@ const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Pro
       `The files in ${dataDirectory} keep changing. Stop the programs that use hsmlab, and save again.`,
     )
   }
-  await system.files.rename(await pack(draft, mirror, options), file)
+  return E.right(mirror)
+}
+
+const saveBy = async (draft: string, options: SaveOptions): Promise<E.Either<Problem, SavedState>> => {
+  const { dataDirectory, file, checkpoint } = options
+  const mirror = await (checkpoint === undefined
+    ? mirrorPresent(draft, dataDirectory)
+    : mirrorCheckpoint(draft, dataDirectory, checkpoint))
+  if (E.isLeft(mirror)) return mirror
+  await system.files.rename(await pack(draft, mirror.right, options), file)
   const { size } = await stat(file)
   return E.right({ file, dataDirectory, bytes: size })
 }

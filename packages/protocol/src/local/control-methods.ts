@@ -231,6 +231,10 @@ export const CONTROL_METHODS = {
   holdWrites: { params: t.strict({ pid: t.number }), result: Nothing },
   /** For `hsmlab save`: moves the logs that a temporary instance has in memory to its data folder. They stay there until a reset. */
   writeLogs: { params: Nothing, result: Nothing },
+  /** Writes a checkpoint as a complete data folder, which lasts until the next such call. Logs in memory stay there. */
+  copyCheckpoint: { params: t.strict({ name: t.string }), result: t.strict({ folder: t.string }) },
+  /** Ends the pauses and delays of faults for good, so that the logs of a test instance can be read before it is removed. */
+  releaseWaits: { params: Nothing, result: Nothing },
   /**
    * Remembers the state of a test instance, in place of an earlier checkpoint of the same name. The user's checkpoint has no name. Names
    * are for hsmlab's own commands.
