@@ -173,6 +173,7 @@ test.serial("botocore's role sessions expire through a fault or a jump of the cl
       'new session: OK',
       'after expire-credentials: ExpiredTokenException',
       'after 50 minutes: OK',
+      'after a jump that keeps sessions: OK',
       'after 61 minutes: ExpiredTokenException',
       'issued after the jump: OK, expires in 1 h',
     ])

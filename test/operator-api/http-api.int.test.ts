@@ -99,7 +99,9 @@ test.serial('the description is valid OpenAPI, and every operation conforms to i
   t.deepEqual((await ask('GET', '/v1/recording?from=1')).body, { calls: [], dropped: 0 })
 
   const millis = 9 * 86_400_000
+  const revision = await call('getRevision')
   const { done } = await call('forwardClock', { millis })
+  t.notDeepEqual(await call('getRevision'), revision)
   t.true(JSON.stringify(done).includes(KeyId))
   t.true(Number((await call('getClock'))['aheadMicros']) > (millis - 60_000) * 1000)
   const query = new URLSearchParams({ name: KeyId, fromMicros: String((Date.now() - 3_600_000) * 1000) })
@@ -125,6 +127,7 @@ test.serial('an invalid request gets an error status, a code and a reason, and c
     [['POST', '/v1/faults', { fault: 'lose-feed', forMillis: 5 }], 400, 'InvalidArgument', /at once/],
     [['POST', '/v1/faults', { ...kill, zone: 'eu-west-1a' }], 400, 'ZoneUnknown', /there are us-east-1a/],
     [['POST', '/v1/faults', { fault: 'kill-service', service: 'proxy' }], 409, 'NotPossibleHere', /--nats/],
+    [['POST', '/v1/reset?slot=start'], 400, 'InvalidArgument', /slot must be/],
     [['POST', '/v1/clock/forward', {}], 400, 'InvalidArgument', /millis must be/],
     [['GET', '/v1/key-story'], 400, 'InvalidArgument', /name must be/],
     [['GET', '/v1/key-story?name=100%'], 400, 'InvalidArgument', /%25/],

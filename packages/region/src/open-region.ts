@@ -56,7 +56,7 @@ import { chartReader } from './metrics/chart-reader.ts'
 import { hsmGauges } from './metrics/hsm-gauges.ts'
 import { kmsMetrics } from './metrics/kms-metrics.ts'
 import { regionServices, type Services, type StateLogFailed } from './open-services.ts'
-import { regionDueWork } from './region-time.ts'
+import { regionDueWork, type SessionExpiry, sessionExpiry } from './region-time.ts'
 import type { AnyService, ListedService } from './services.ts'
 import { objectReader } from './object-reader.ts'
 import { withExtensions } from './with-extensions.ts'
@@ -103,8 +103,7 @@ export type Region = Readonly<{
   /** The users and roles that were created through the IAM API. */
   directory: Directory
   dueWork: DueWork
-  /** How far the Region's time is ahead of the machine's clock. */
-  aheadMicros: () => number
+  sessionExpiry: SessionExpiry
   logs: LogOwner
   verifyFiles: FileVerifier
   readObject: ObjectReader
@@ -265,7 +264,7 @@ export const openRegion = async (env: RegionEnv): Promise<E.Either<StateLogFaile
     },
     directory,
     dueWork: regionDueWork(now, kmsLog, services.all),
-    aheadMicros,
+    sessionExpiry: sessionExpiry(kmsLog),
     logs: localStateLogs(logSources(services)),
     verifyFiles: fileVerifier(env, services),
     readObject: objectReader((bucket, key) => withService(services, S3, (s3) => s3.readObject(bucket, key))),

@@ -11,7 +11,7 @@ export const INVALID_TOKEN = explained(
 const EXPIRED_TOKEN = explained(
   awsError('ExpiredTokenException', 'The security token included in the request is expired'),
   'The session has reached its duration, which includes any time that the clock was moved forward, or a fault has expired it.',
-  'Get new credentials from STS.',
+  'Get new credentials from STS. To move the clock without ending sessions, use hsmlab clock forward TIME --keep-sessions (keepSessions in the HTTP API, Node and JUnit; keep_sessions in pytest).',
 )
 
 /** Decodes the session token of a request. The result is `undefined` if the request has no token from hsmlab. */

@@ -62,8 +62,8 @@ export interface Sessions {
   ) => E.Either<'foreign' | 'invalid' | 'expired', OpenedSession>
   /** True for a token that this instance issued for a role, even if it has expired. */
   readonly isOfRole: (sessionToken: string) => boolean
-  /** Expires the role sessions that were issued so far. Only this object remembers that. */
-  readonly expireRoles: () => void
+  /** Expires the role sessions with a serial below `serialMin`, by default all that were issued so far. Returns that limit. */
+  readonly expireRoles: (serialMin?: number) => number
   readonly short: Pick<ShortSessions, 'admit'> | undefined
   /** Encrypts the details of a denial, for DecodeAuthorizationMessage in this account. */
   readonly sealMessage: (account: string, text: string) => string
@@ -77,7 +77,7 @@ export type SessionsEnv = HasClock &
   HasRandom &
   Readonly<{
     engine: Pick<CryptoEngine, 'aesGcm' | 'hkdfSha256' | 'hmacSha256'>
-    /** How far the Region's time is ahead of `clock`. */
+    /** How far the Region's time is ahead of `clock`, without the moves that kept sessions. */
     aheadMicros?: () => number
     /** If omitted, every session has its requested duration. */
     short?: ShortSessions
@@ -111,7 +111,7 @@ const SessionClaims = t.intersection([
     mfaAtMicros: t.number,
     /** The exact time of issue. No two sessions have the same. */
     serial: t.number,
-    /** The offset of the Region's time at the time of issue. */
+    /** `SessionsEnv.aheadMicros` at the time of issue. */
     aheadMicros: t.number,
   }),
 ])
@@ -182,8 +182,9 @@ export const openSessions = (env: SessionsEnv, instanceKey: Uint8Array): Session
     },
     isOfRole: (sessionToken) => sessionToken.startsWith(MARK_TEXT) && unseal(sessionToken)?.identity.kind === 'role',
     short,
-    expireRoles: () => {
-      roleSerialMin = nextSerial()
+    expireRoles: (serialMin = nextSerial()) => {
+      lastSerial = Math.max(lastSerial, serialMin)
+      return (roleSerialMin = serialMin)
     },
     // The account is the associated data, so a message is never valid as a session token.
     sealMessage: (account, text) => {

@@ -138,6 +138,10 @@ const EVENTS = {
   KeyStoreDeleted: t.strict({ storeId: t.string }),
   /** The offset of the Region's time from the machine's clock. */
   TimeMoved: t.strict({ aheadMicros: t.number }),
+  /** A move of the Region's time by `byMicros` does not count against STS sessions. */
+  SessionsSpared: t.strict({ byMicros: t.number }),
+  /** A fault has expired the role sessions with a lower serial. */
+  RoleSessionsExpired: t.strict({ serialMin: t.number }),
 } as const
 
 type Codecs = typeof EVENTS

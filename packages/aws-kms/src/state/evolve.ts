@@ -201,6 +201,12 @@ const evolveAccess = (state: KmsState, at: number, event: KmsEvent): boolean => 
     case 'GrantRevoked':
       putGrant(state, event.keyArn, event.grantId, undefined)
       return true
+    case 'SessionsSpared':
+      state.sparedMicros = (state.sparedMicros ?? 0) + event.byMicros
+      return true
+    case 'RoleSessionsExpired':
+      state.roleSerialMin = event.serialMin
+      return true
     case 'TimeMoved':
       state.aheadMicros = event.aheadMicros
       return true

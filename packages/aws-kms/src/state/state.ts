@@ -58,6 +58,10 @@ export type KmsState = {
   readonly indexes: KmsIndexes
   /** The offset of the Region's time from the machine's clock. */
   aheadMicros: number
+  /** The share of `aheadMicros` that does not count against STS sessions. */
+  sparedMicros?: number
+  /** Role sessions with a lower serial have expired. */
+  roleSerialMin?: number
 }
 
 export const emptyState = (): KmsState => ({

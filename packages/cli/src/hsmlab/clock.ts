@@ -35,12 +35,12 @@ export const showClock = (instance: InstanceAddress): Promise<Outcome> =>
 /** Implements `hsmlab clock forward`. `print` receives a line for each scheduled task that completes. */
 export const forwardClock = (
   instance: InstanceAddress,
-  millis: number,
+  move: Readonly<{ millis: number; keepSessions: boolean }>,
   print: (line: string) => void,
 ): Promise<Outcome> =>
   withControl(instance, async (control): Promise<Outcome> => {
     const work: WorkDone[] = []
-    const moved = await control.call('clockForward', { millis }, (done) => {
+    const moved = await control.call('clockForward', move, (done) => {
       work.push(done)
       print(`${timeText(done.atMicros)}  ${done.text}\n`)
     })

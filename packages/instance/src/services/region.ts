@@ -125,7 +125,9 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
     await checksums.close()
     return opened
   }
-  aheadMicros = opened.right.aheadMicros
+  const { sessionExpiry } = opened.right
+  aheadMicros = sessionExpiry.skippedMicros
+  sessions.expireRoles(sessionExpiry.roleSerialMin())
 
   let server: HttpServer | undefined
   /** Serves the AWS API and `/metrics` on the configured port. */
@@ -150,7 +152,8 @@ const open = async (host: ServiceHost): Promise<E.Either<StartFailure, OpenServi
 
   const holdCall: RegionHandle['holdCall'] = async ({ hsmIds }) => E.right({ isHeld: hold.set(hsmIds) })
   const expireCredentials: RegionHandle['expireCredentials'] = async () => {
-    sessions.expireRoles()
+    // The fault also takes effect while the log cannot be written. It then lasts until the service restarts.
+    void (await sessionExpiry.storeRoleSerialMin(sessions.expireRoles()))
     return E.right({})
   }
   const api = {

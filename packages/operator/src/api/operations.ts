@@ -2,6 +2,7 @@ import * as E from 'fp-ts/lib/Either.js'
 import {
   API_OPERATIONS,
   type ApiOperations,
+  checkpointIn,
   type ControlMethods,
   type EventSink,
   type FaultParams,
@@ -11,6 +12,7 @@ import {
   type LocalHandlers,
   readFault,
   refusalSummary,
+  revisionOf,
   type WorkDone,
 } from '@hsmlab/protocol/local'
 import type { CallResult } from '../services.ts'
@@ -35,6 +37,15 @@ const collecting = <Event>(events: Event[] = []): EventSink<Event> => ({
   emit: async (event) => events.push(event) > 0,
   onGone: () => undefined,
 })
+
+const withSlot =
+  (handler: LocalHandlers<ControlMethods>['checkpoint' | 'reset']) =>
+  async (given: RequestValues): CallResult<unknown> => {
+    const wrong = validationError(API_OPERATIONS.reset.query, given)
+    return wrong === undefined
+      ? handler(checkpointIn(given['slot'] as number | undefined), collecting())
+      : invalid(wrong)
+  }
 
 /** Implements the operations of the HTTP API with the methods of the control socket. */
 export const apiOperations = (
@@ -67,11 +78,19 @@ export const apiOperations = (
     const wrong = validationError(API_OPERATIONS.forwardClock.body, { millis: undefined, ...given })
     if (wrong !== undefined) return invalid(wrong)
     const done: WorkDone[] = []
-    const moved = await handlers.clockForward({ millis: Number(given['millis']) }, collecting(done))
+    const moved = await handlers.clockForward(
+      { millis: Number(given['millis']), keepSessions: given['keepSessions'] === true },
+      collecting(done),
+    )
     return E.isLeft(moved) ? moved : E.right({ ...moved.right, done })
   },
-  checkpoint: () => handlers.checkpoint({}, collecting()),
-  reset: () => handlers.reset({}, collecting()),
+  checkpoint: withSlot(handlers.checkpoint),
+  reset: withSlot(handlers.reset),
+  getRevision: async () => {
+    const [logs, faults] = await Promise.all([handlers.logs({}, collecting()), handlers.chaosList({}, collecting())])
+    if (E.isLeft(logs)) return logs
+    return E.isLeft(faults) ? faults : E.right({ revision: revisionOf(logs.right, faults.right) })
+  },
   beginTest: async (given) => {
     const wrong = validationError(API_OPERATIONS.beginTest.body, { name: undefined, ...given })
     return wrong === undefined ? handlers.beginTest({ name: String(given['name']) }, collecting()) : invalid(wrong)

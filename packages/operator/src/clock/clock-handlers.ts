@@ -15,6 +15,11 @@ const FLUSH_TIMEOUT_MILLIS = 2000
 
 type ClockDeps = Pick<ServiceApis, 'proxies'> & Readonly<{ clock: Clock; dueWork: ReadonlyArray<DueWorkHandle> }>
 
+const keepingSessions = (owner: DueWorkHandle): DueWorkHandle => ({
+  ...owner,
+  forwardTo: (step) => owner.forwardTo({ ...step, keepSessions: true }),
+})
+
 /** Reads and advances the Region's time. */
 export const clockHandlers = ({
   clock,
@@ -38,7 +43,7 @@ export const clockHandlers = ({
 
   return {
     clock: timeNow,
-    clockForward: async ({ millis }, { emit, onGone }) => {
+    clockForward: async ({ millis, keepSessions }, { emit, onGone }) => {
       if (isMoving) return BUSY
       isMoving = true
       let isGone = false
@@ -47,7 +52,8 @@ export const clockHandlers = ({
       })
       try {
         await closeCounts()
-        const moved = await forward(clock, dueWork, millis * 1000, emit, () => !isGone)
+        const owners = keepSessions === true ? dueWork.map(keepingSessions) : dueWork
+        const moved = await forward(clock, owners, millis * 1000, emit, () => !isGone)
         await closeCounts()
         if (E.isLeft(moved)) return moved
         const time = await timeNow()

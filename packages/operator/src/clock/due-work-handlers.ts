@@ -8,5 +8,6 @@ export const dueWorkHandlers = (dueWork: DueWork): ServiceApi<DueWorkMethods> =>
     const nextDueMicros = dueWork.nextDue()
     return E.right({ nowMicros: dueWork.now(), ...(nextDueMicros !== undefined && { nextDueMicros }) })
   },
-  forwardTo: async ({ atMicros, aheadMicros }) => E.right({ done: await dueWork.forwardTo(atMicros, aheadMicros) }),
+  forwardTo: async ({ atMicros, aheadMicros, keepSessions }) =>
+    E.right({ done: await dueWork.forwardTo(atMicros, aheadMicros, keepSessions) }),
 })

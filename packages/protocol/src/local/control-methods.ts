@@ -237,7 +237,7 @@ export const CONTROL_METHODS = {
   releaseWaits: { params: Nothing, result: Nothing },
   /**
    * Remembers the state of a test instance, in place of an earlier checkpoint of the same name. The user's checkpoint has no name. Names
-   * are for hsmlab's own commands.
+   * are for hsmlab's own commands, and for the slots of the test kits.
    */
   checkpoint: { params: optional({ name: t.string }), result: Nothing },
   /**
@@ -316,7 +316,7 @@ export const CONTROL_METHODS = {
    * one command, and the clock stopped at the date of the last task that ran.
    */
   clockForward: {
-    params: t.strict({ millis: numberParam('MILLIS', '', 1, FORWARD_MILLIS_MAX).codec }),
+    params: struct({ millis: numberParam('MILLIS', '', 1, FORWARD_MILLIS_MAX).codec }, { keepSessions: t.boolean }),
     event: WorkDone,
     result: t.intersection([t.strict({ isComplete: t.boolean }), RegionTime]),
   },

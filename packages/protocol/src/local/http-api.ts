@@ -1,7 +1,8 @@
 import * as t from 'io-ts'
 import { ApiStatus, CONTROL_METHODS, FORWARD_MILLIS_MAX, RegionTime, WorkDone } from './control-methods.ts'
-import { type FaultParams, numberParam } from './fault-params.ts'
+import { type FaultParams, flagParam, numberParam } from './fault-params.ts'
 import { FAULT_MILLIS_MAX } from './faults.ts'
+import { SLOT_PARAM } from './fixture-scopes.ts'
 import { FINDINGS_PARAMS, KEY_HISTORY_PARAMS } from './history-methods.ts'
 import { FROM_PARAM } from './recording-methods.ts'
 import { TEST_NAME_PARAM } from './suite-methods.ts'
@@ -15,7 +16,7 @@ export type ApiOperation = Readonly<{
   /** Parameters in the query. Those that `required` does not name are optional. */
   query?: FaultParams
   required?: ReadonlyArray<string>
-  /** The members of its JSON body, all required; or a fault, with `forMillis` among its values. */
+  /** The members of its JSON body, all required except flags; or a fault, with `forMillis` among its values. */
   body?: FaultParams | 'fault'
   result: t.Mixed
 }>
@@ -68,20 +69,31 @@ export const API_OPERATIONS = {
     method: 'POST',
     path: '/v1/clock/forward',
     summary: "Move the Region's time forward, and do the work that falls due",
-    body: { millis: numberParam('MILLIS', 'how far, in milliseconds', 1, FORWARD_MILLIS_MAX) },
+    body: {
+      millis: numberParam('MILLIS', 'how far, in milliseconds', 1, FORWARD_MILLIS_MAX),
+      keepSessions: flagParam('do not count the skipped time against STS sessions'),
+    },
     result: t.intersection([RegionTime, t.strict({ isComplete: t.boolean, done: t.readonlyArray(WorkDone) })]),
   },
   checkpoint: {
     method: 'POST',
     path: '/v1/checkpoint',
     summary: 'Remember the state of a test instance, in place of an earlier checkpoint',
+    query: { slot: SLOT_PARAM },
     result: CONTROL_METHODS.checkpoint.result,
   },
   reset: {
     method: 'POST',
     path: '/v1/reset',
     summary: 'Return to the checkpoint; open sessions end',
+    query: { slot: SLOT_PARAM },
     result: CONTROL_METHODS.reset.result,
+  },
+  getRevision: {
+    method: 'GET',
+    path: '/v1/revision',
+    summary: 'Return an opaque text that changes with the stored state, the faults and the clock',
+    result: t.strict({ revision: t.string }),
   },
   beginTest: {
     method: 'POST',

@@ -201,3 +201,4 @@ export { type ChartMethods, type Figure, FIGURE_SECONDS, type FigureMethods } fr
 export { type DiscardedFinding, ResetRecord, Resets } from './reset-record.ts'
 export type { SuiteEvent, SuiteMethods } from './suite-methods.ts'
 export type { AuditReader } from './audit-reader.ts'
+export { checkpointIn, revisionOf } from './fixture-scopes.ts'

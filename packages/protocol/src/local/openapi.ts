@@ -50,7 +50,13 @@ const faultSchema = (name: FaultName): JsonSchema => {
 const json = (schema: JsonSchema): JsonSchema => ({ content: { 'application/json': { schema } } })
 
 const bodySchema = (body: FaultParams | 'fault'): JsonSchema =>
-  body === 'fault' ? schemaOf(Fault) : { type: 'object', properties: propertiesOf(body), required: Object.keys(body) }
+  body === 'fault'
+    ? schemaOf(Fault)
+    : {
+        type: 'object',
+        properties: propertiesOf(body),
+        required: Object.keys(body).filter((key) => body[key]?.kind !== 'flag'),
+      }
 
 const operationOf = (operationId: string, operation: ApiOperation): JsonSchema => {
   const { path, summary, query = {}, required = [], body, result } = operation

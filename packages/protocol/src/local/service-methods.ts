@@ -93,7 +93,7 @@ const DUE_WORK_METHODS = {
     result: struct({ nowMicros: t.number }, { nextDueMicros: t.number }),
   },
   forwardTo: {
-    params: t.strict({ atMicros: t.number, aheadMicros: t.number }),
+    params: struct({ atMicros: t.number, aheadMicros: t.number }, { keepSessions: t.boolean }),
     result: t.strict({ done: t.readonlyArray(t.string) }),
   },
 } as const

@@ -25,10 +25,13 @@ export const addClockCommands = (program: Command, { printOutcome, instance, pri
     .action(async (options: Common) => printOutcome(await showClock(instance(options)), options))
   commandUnder(clock, 'forward', "Move the Region's time forward, and run the scheduled work that becomes due")
     .argument('<TIME>', 'how far to move, such as 90m, 12h, 8d or 2w', forwardArgument)
-    .action(async (millis: number, _: Common, command: Command) => {
-      // The parent command `clock` declares the same options, so commander stores their values there.
-      const options = command.optsWithGlobals<Common>()
-      const printLine = options.json === true ? () => undefined : print
-      printOutcome(await forwardClock(instance(options), millis, printLine), options)
-    })
+    .option('--keep-sessions', 'do not count the skipped time against STS sessions, such as those of roles')
+    .action(
+      async (millis: number, { keepSessions = false }: Readonly<{ keepSessions?: boolean }>, command: Command) => {
+        // The parent command `clock` declares the same options, so commander stores their values there.
+        const options = command.optsWithGlobals<Common>()
+        const printLine = options.json === true ? () => undefined : print
+        printOutcome(await forwardClock(instance(options), { millis, keepSessions }, printLine), options)
+      },
+    )
 }

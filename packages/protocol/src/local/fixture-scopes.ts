@@ -1,0 +1,26 @@
+import type { ControlMethods } from './control-methods.ts'
+import { numberParam } from './fault-params.ts'
+import type { ResultOf } from './method.ts'
+
+const SLOTS_MAX = 1000
+
+/** The test kits keep the state of each class or module in a numbered checkpoint. */
+export const SLOT_PARAM = numberParam('SLOT', 'the number of a further checkpoint', 1, SLOTS_MAX)
+
+/** The parameters of `checkpoint` and `reset`. Without a slot, they use the user's checkpoint. */
+export const checkpointIn = (slot: number | undefined): Readonly<{ name?: string }> =>
+  slot === undefined ? {} : { name: `slot ${slot}` }
+
+/** These logs record calls, and are written some time after the call. */
+const isCallLog = (log: string): boolean => /^(?:cloudtrail-events|key-uses)/.test(log)
+
+/** A text that changes with the stored state, the faults and the clock. Background work, such as a backup, changes it too. */
+export const revisionOf = (
+  { logs }: ResultOf<ControlMethods['logs']>,
+  { active, ended }: ResultOf<ControlMethods['chaosList']>,
+): string =>
+  [
+    ...logs.filter(({ log }) => !isCallLog(log)).map(({ log, length }) => `${log}:${length}`),
+    ...active.map(({ id }) => id),
+    `ended:${ended.at(-1)?.id ?? ''}`,
+  ].join(' ')
