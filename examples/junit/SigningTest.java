@@ -30,7 +30,8 @@ class SigningTest {
 
   @BeforeAll
   static void addProvider() throws Exception {
-    Security.addProvider(new CloudHsmProvider());
+    // AWS allows one provider in a JVM, and another test class may have added it.
+    if (Security.getProvider(CloudHsmProvider.PROVIDER_NAME) == null) Security.addProvider(new CloudHsmProvider());
   }
 
   /** Token keys are on all HSMs. A session key would be lost with its HSM. */
@@ -74,7 +75,7 @@ class SigningTest {
   @Test
   void signingGoesOnWhileAZoneIsAway() throws Exception {
     KeyPair pair = newKey();
-    HSMLAB.inject("kill-az", Map.of("zone", HSMLAB.environment().get("AWS_REGION") + "a"));
+    HSMLAB.inject("kill-az", Map.of("zone", HSMLAB.region() + "a"));
     assertTrue(signsAndVerifies(pair));
   }
 }

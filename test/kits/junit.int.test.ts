@@ -17,7 +17,7 @@ test.serial('parallel tests take turns on a fresh cluster, and a failure gets it
   const { text } = await project.run(toolOf(t, 'java'), ...options, ...launcher('LifecycleTest'))
   const results = resultsOf(await readFile(project.file('reports/TEST-junit-jupiter.xml'), 'utf8'))
   t.deepEqual(failedIn(results), ['failsDynamically', 'failsInItsSetUp', 'failsWithoutARefusal'], text)
-  t.regex(text, / 7 tests successful/)
+  t.regex(text, / 9 tests successful/)
   t.regex(results['failsDynamically'] ?? '', /Refusals: hsmlab refused 1 call:.*alias\/of-a-factory/s)
   t.regex(results['failsInItsSetUp'] ?? '', /Refusals: hsmlab refused 1 call:.*alias\/of-a-set-up/s)
   t.is(results['failsInItsSetUp']?.split('Suppressed').length, 2)

@@ -14,6 +14,7 @@ import { compile, launcher } from './junit-setup.ts'
 import { makeProject, missingOutput } from './project.ts'
 
 const PAGE = 'docs/guides/junit.md'
+const SOURCES = ['Hsm', 'ZoneTest', 'RefusedTest'].map((name) => `src/test/java/${name}.java`)
 
 /** Only the first run needs Maven Central, for the plug-ins and JUnit. */
 const mavenTest = (): Arguments => {
@@ -94,7 +95,7 @@ test.serial('a start that fails is reported with its cause', async (t) => {
   if (!hasTools(t, 'junit5', 'cloudhsm-jce.jar')) return
   const project = await makeProject(t)
   await project.writeFilesOf(PAGE)
-  await compile(t, project, 'src/test/java/ZoneTest.java', 'src/test/java/RefusedTest.java')
+  await compile(t, project, ...SOURCES)
   const options = '-Dhsmlab.options=--fixtures missing.yaml'
   const { text } = await project.run(toolOf(t, 'java'), options, ...launcher('ZoneTest', 'RefusedTest'))
   t.regex(text, /hsmlab did not start\. .*missing\.yaml.* 2 containers failed/s)
@@ -145,4 +146,15 @@ test.serial('a run is told of each test before its @BeforeEach, and HSMLAB_TEST 
     const one = await junit(steps[0]?.slice('begin '.length) ?? '')
     t.deepEqual([one.status, one.steps], [0, [...shared, ...steps]], one.text)
   }
+})
+
+test.serial('the suite of the manual and the example share a JVM under --strict', async (t) => {
+  if (!hasTools(t, 'junit5', 'cloudhsm-jce.jar')) return
+  const project = await makeProject(t)
+  await project.writeFilesOf(PAGE)
+  await project.copy('examples/junit/SigningTest.java')
+  await compile(t, project, ...SOURCES, 'SigningTest.java')
+  const classes = launcher('ZoneTest', 'RefusedTest', 'SigningTest')
+  const { text } = await project.run(toolOf(t, 'java'), '-Dhsmlab.options=--strict', ...classes)
+  t.regex(text, /CKA_MODULUS_BITS goes from.* 5 tests successful.* 1 tests failed/s)
 })

@@ -74,9 +74,16 @@ test.serial('each test gets a fresh cluster with the shared keys, and a failure 
   t.regex(results['test_fails_in_a_fixture'] ?? '', /refused 1 call:.*Cause: [^\n]*alias\/of-a-fixture/s)
   t.regex(results['test_fails_in_a_session_fixture'] ?? '', /refused 1 call:.*alias\/of-a-session-fixture/s)
   t.notRegex(results['test_fails_without_a_refusal'] ?? '', /- hsmlab -/)
-  t.regex(results['test_fails_after_the_reset_of_a_module_fixture'] ?? '', /after these fixtures ran: of_module\./)
   t.regex(results['test_fails_without_an_instance'] ?? '', /hsmlab (has stopped with the exit code 1|does not answer)/)
   t.deepEqual([project.strayRequests(), await project.instanceFolders()], [0, []])
+})
+
+test.serial('the faults, keys and clock jumps of a fixture last for its scope, and no longer', async (t) => {
+  const project = await pytestProject(t)
+  if (project === undefined) return
+  await project.copy('test/kits/python/test_scopes.py')
+  const { status, text } = await project.pytest('--hsmlab')
+  t.is(status, 0, text)
 })
 
 test.serial(

@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
+import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
@@ -53,3 +53,51 @@ const TEST_TIMEOUT = '--testTimeout=60000'
 
 withRunner('fresh.vitest.test.js', 'vitest', 'run', TEST_TIMEOUT, '--hookTimeout=60000')
 withRunner('describes.jest.test.js', 'jest', TEST_TIMEOUT)
+
+const SUITES = [
+  [
+    'vitest',
+    'mjs',
+    "import * as runner from 'vitest'; import suite from './scopes.cjs'; suite(runner)",
+    'run',
+    'scopes',
+    TEST_TIMEOUT,
+  ],
+  ['jest', 'js', "require('./scopes.cjs')(require('@jest/globals'))", 'scopes', TEST_TIMEOUT],
+  ['node:test', 'js', "require('./scopes.cjs')(require('node:test'))", '--test-reporter=tap', 'scopes.test.js'],
+] as const
+
+for (const [tool, extension, code, ...args] of SUITES) {
+  test(`under ${tool}, a set-up lasts for its block or fails the test, and a failure shows its refusals`, async (t) => {
+    const runner = tool === 'node:test' ? '--test' : requireTool(t, tool)
+    if (runner === undefined) return
+    const cwd = await projectWith(t, 'describes.jest.test.js')
+    await copyFile(join(root, 'test/testing/scopes.cjs'), join(cwd, 'scopes.cjs'))
+    await writeFile(join(cwd, `scopes.test.${extension}`), code)
+    const { text } = await run(NODE, [runner, ...args], { cwd, env: { ...process.env, NO_COLOR: '1' } })
+    t.regex(text, /2 failed(,| \|) 3 passed|# pass 3\n# fail 2/)
+    t.regex(text, /hsmlab refused 1 call:.*alias\/missing/s)
+    t.regex(text, /undone set-up from outside a test: kill-az \S+, clock forward\. Move/)
+  })
+}
+
+const OWN_HOOKS = `import { beforeAll, beforeEach, describe, test } from 'vitest'
+import { startCluster } from 'hsmlab/testing'
+const cluster = await startCluster()
+await cluster.checkpoint()
+const outage = async () => void (await cluster.inject({ fault: 'kill-az', zone: cluster.region + 'a' }))
+beforeEach(async ({ task }) => void (await cluster.reset(), await cluster.beginTest(task.name)))
+test('has its own fault', outage)
+describe('outage', () => (beforeAll(outage), test('fails', () => {})))
+test('comes after the block', () => {})
+`
+
+test('a vitest suite with its own hooks fails where a reset has undone the fault of a block', async (t) => {
+  const vitest = requireTool(t, 'vitest')
+  if (vitest === undefined) return
+  const cwd = await projectWith(t, 'fresh.vitest.test.js')
+  await writeFile(join(cwd, 'fresh.vitest.test.js'), OWN_HOOKS)
+  const { text } = await run(NODE, [vitest, 'run', TEST_TIMEOUT, '--hookTimeout=60000'], { cwd })
+  t.regex(text, /1 failed.*2 passed/)
+  t.regex(text, /has undone set-up from outside a test: kill-az/)
+})

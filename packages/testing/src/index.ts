@@ -7,6 +7,7 @@ export { HsmError } from './application-methods.ts'
 export type { HsmClient } from './hsm-client.ts'
 export type { HsmKey, KeyOptions } from './named-methods.ts'
 export { startCluster } from './start-cluster.ts'
+export { type IsolatedTests, isolateTests, type TestRunner } from './isolate-tests.ts'
 
 /** `CKA_EC_PARAMS` of P-256: the name of the curve in DER, base64. */
 export const P256 = 'BggqhkjOPQMBBw==' as Base64

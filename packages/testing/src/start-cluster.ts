@@ -3,9 +3,10 @@ import { Socket } from 'node:net'
 import { fileURLToPath } from 'node:url'
 import * as E from 'fp-ts/lib/Either.js'
 import { type Call, type HostProcess, INSTANCE_ENDED, launchHost } from '@hsmlab/instance'
-import type { InstanceStatus, WorkDone } from '@hsmlab/protocol/local'
+import { type InstanceStatus, refusalSummary, type WorkDone } from '@hsmlab/protocol/local'
 import { HsmError } from './application-methods.ts'
 import { hsmClient } from './hsm-client.ts'
+import { CLOCK_JUMP, lostSetUp } from './lost-set-up.ts'
 import type { ClusterFacts, ClusterOptions } from './messages.ts'
 import type { ChaosResult, Login, StartOptions, TestCluster } from './test-cluster.ts'
 
@@ -25,6 +26,17 @@ const shortened = (name: string): string =>
     : `${name.slice(0, 400).replace(/\p{Surrogate}$/u, '')}...${createHash('sha256').update(name).digest('hex').slice(0, 16)}`
 
 type ClusterHost = HostProcess<ClusterOptions, ClusterFacts>
+
+type Operator = <A>(method: string, params: object) => Promise<A>
+const operators = new WeakMap<TestCluster, Operator>()
+
+/** For the calls of `isolateTests` that the cluster does not offer. */
+export const operatorOf = (cluster: TestCluster): Operator => {
+  const operator = operators.get(cluster)
+  if (operator === undefined)
+    throw new Error('The first argument of isolateTests must be the result of startCluster().')
+  return operator
+}
 
 /** Rejects, after the clean-up, if the start fails or takes longer than `timeoutMillis`. */
 const startIn = async (host: ClusterHost, options: ClusterOptions, timeoutMillis: number): Promise<ClusterFacts> => {
@@ -83,7 +95,8 @@ export const startCluster = async ({
   host.child.once('exit', () => void host.close())
   const call = callsTo(host)
   const operator = <A>(method: string, params: object): Promise<A> => call('operator', method, [params]) as Promise<A>
-  return {
+  const setUp = lostSetUp()
+  const cluster: TestCluster = {
     ...facts,
     pin: `${CRYPTO_USER.username}:${CRYPTO_USER.password}`,
     admin: ADMIN,
@@ -96,22 +109,33 @@ export const startCluster = async ({
       await client.login(role, username, new TextEncoder().encode(password))
       return client
     },
-    inject: (fault, { forMillis } = {}) =>
-      operator<ChaosResult>('chaosInject', forMillis === undefined ? { fault } : { fault, forMillis }),
-    heal: async () => void (await operator('chaosHeal', {})),
-    forwardClock: async (millis) => {
-      const work = await operator<ReadonlyArray<WorkDone>>('clockForward', { millis })
+    inject: async (fault, { forMillis } = {}) => {
+      const result = await operator<ChaosResult>(
+        'chaosInject',
+        forMillis === undefined ? { fault } : { fault, forMillis },
+      )
+      setUp.add(fault.fault)
+      return result
+    },
+    heal: () => operator('chaosHeal', {}).then(setUp.onHeal),
+    forwardClock: async (millis, { keepSessions = false } = {}) => {
+      const work = await operator<ReadonlyArray<WorkDone>>('clockForward', { millis, keepSessions })
+      setUp.add(CLOCK_JUMP)
       return work.map(({ atMicros, text }) => ({ at: new Date(atMicros / 1000), text }))
     },
-    checkpoint: async () => void (await operator('checkpoint', {})),
-    reset: async () => void (await operator('reset', {})),
+    checkpoint: () => operator('checkpoint', {}).then(setUp.onCheckpoint),
+    reset: () => operator('reset', {}).then(setUp.onReset),
     beginTest: async (given) => {
       const name = shortened(given)
       if ((process.env['HSMLAB_TEST'] || name) !== name) return false
+      setUp.onTest()
       await operator('beginTest', { name })
       return true
     },
+    refusals: async () => refusalSummary(await operator('refusalCauses', {})).trimEnd(),
     status: () => operator<InstanceStatus>('status', {}),
     stop: () => host.close(),
   }
+  operators.set(cluster, operator)
+  return cluster
 }

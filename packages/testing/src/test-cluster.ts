@@ -39,9 +39,12 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables'> {
   readonly heal: () => Promise<void>
   /**
    * Advances the Region's clock by `millis`, like `hsmlab clock forward`. Resolves when the tasks that became due have run: deletions of
-   * keys and backups, and key rotations.
+   * keys and backups, and key rotations. With `keepSessions`, the skipped time does not count against the sessions of roles.
    */
-  readonly forwardClock: (millis: number) => Promise<ReadonlyArray<DueWork>>
+  readonly forwardClock: (
+    millis: number,
+    options?: Readonly<{ keepSessions?: boolean }>,
+  ) => Promise<ReadonlyArray<DueWork>>
   /** Remembers the state for `reset`. Rejects with `HsmError` if the cluster has `nats`, or `data` without `allowReset`. */
   readonly checkpoint: () => Promise<void>
   /** Returns to the checkpoint, at the same addresses. Sessions end, so call `login` again. Rejects with `HsmError` without a checkpoint. */
@@ -51,6 +54,8 @@ export interface TestCluster extends Omit<ClusterFacts, 'variables'> {
    * run. Resolves to false if the search wants only another test: skip this one then.
    */
   readonly beginTest: (name: string) => Promise<boolean>
+  /** The calls that were refused since the last reset, as text with causes and fixes. It is empty if there were none. */
+  readonly refusals: () => Promise<string>
   readonly status: () => Promise<InstanceStatus>
   /** Stops the cluster, and removes its folder. */
   readonly stop: () => Promise<void>

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -80,13 +81,14 @@ class LifecycleTest {
   }
 
   @BeforeAll
-  static void createsAKeyThatDoesNotStay() throws Exception {
-    create("own");
+  static void createsAKeyForTheClass() throws Exception {
+    create("of-class");
   }
 
   @RepeatedTest(3)
   void leavesAMess() throws Exception {
     assertNotNull(shared);
+    assertNotNull(find("of-class"));
     assertNull(find("own"));
     create("own");
     assertEquals(400, describe("alias/expected"));
@@ -135,6 +137,26 @@ class LifecycleTest {
   @TestFactory
   List<DynamicTest> failsDynamically() {
     return List.of(DynamicTest.dynamicTest("only", () -> assertEquals(200, describe("alias/of-a-factory"))));
+  }
+
+  /** The other tests fail if they see these faults or this jump. */
+  @Nested
+  @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+  class WithASetUp {
+    private final String fault = HSMLAB.inject("aws", Map.of("action", "kms:DescribeKey", "error", "KMSInternalException"));
+
+    @BeforeAll
+    void movesTheClock() {
+      HSMLAB.forwardClock(Duration.ofHours(2), true);
+    }
+
+    @RepeatedTest(2)
+    void startsFromIt() throws Exception {
+      assertNotNull(find("of-class"));
+      assertTrue(compact("clock").matches(".*\"aheadMicros\":7\\d{9}\\D.*"));
+      assertEquals(500, describe("alias/hsmlab"));
+      HSMLAB.heal(fault);
+    }
   }
 
   @Nested

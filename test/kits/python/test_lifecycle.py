@@ -40,19 +40,14 @@ def broken():
     kms.describe_key(KeyId="alias/of-a-session-fixture")
 
 
-@pytest.fixture(scope="module")
-def of_module():
-    create("of-module")
-
-
 @pytest.fixture
 def refused():
     kms.describe_key(KeyId="alias/of-a-fixture")
 
 
-def test_leaves_a_mess(hsmlab, of_module):
+def test_leaves_a_mess(hsmlab):
     create("mess")
-    assert aliases() == {"early", "of-module", "mess"}
+    assert aliases() == {"early", "mess"}
     with pytest.raises(kms.exceptions.NotFoundException):
         kms.describe_key(KeyId="alias/expected")
     hsmlab.inject("aws", action="kms:*", error="AccessDeniedException")
@@ -106,10 +101,6 @@ def test_fails_in_a_fixture(refused):
 
 def test_fails_without_a_refusal():
     assert aliases() == set()
-
-
-def test_fails_after_the_reset_of_a_module_fixture(of_module):
-    kms.describe_key(KeyId="alias/of-module")
 
 
 def test_the_options_apply(hsmlab):

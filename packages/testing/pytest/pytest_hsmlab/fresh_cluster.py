@@ -6,7 +6,11 @@ import os
 import pytest
 
 from .instance import Hsmlab, HsmlabError
-from .units import SHARED, name_of, unit_of
+from .layers import Fixture, Layers
+from .units import name_of, unit_of
+
+# The session fixtures of these modules need no checkpoint.
+WITHOUT_EFFECT = {"_pytest.tmpdir", "pytest_hsmlab.plugin"}
 
 
 def _attach(report, text):
@@ -17,44 +21,76 @@ def _attach(report, text):
         report.longrepr = f"{report.longrepr}\n\n{text}"
 
 
+def _has_other_parameter(fixture, item):
+    parameters = getattr(getattr(item, "callspec", None), "params", {})
+    name = fixture.definition.argname
+    wanted, present = parameters.get(name), getattr(fixture.request, "param", None)
+    if name not in getattr(item, "fixturenames", []) or wanted is present:
+        return False
+    try:
+        # Older versions of pytest compare parameters by identity.
+        return pytest.version_tuple < (8, 3) or not wanted == present
+    except (ValueError, RuntimeError):
+        return True
+
+
 class FreshCluster:
     """
-    pytest sets up the fixtures of a test from the widest scope to the narrowest. The reset comes before all of them, and the checkpoint
-    after those of the session. The keys of a session fixture therefore stay, even if a late test is the first to request it.
+    pytest sets up the fixtures of a test from the widest scope to the narrowest. The reset comes before all of them, and `Layers` keeps the
+    effects of those that outlive the test.
     A search is told of a unit before the unit's own fixtures, so that its calls are the same whether it runs alone or with the others.
     """
 
     def __init__(self, instance: Hsmlab):
         self.instance = instance
-        self.needs_checkpoint = True
+        self.layers = Layers(instance)
         # Whether the cluster may have changes that must not reach the next test.
         self.is_used = False
+        # The revision at the start of that use, or after the last layer that was added during it.
+        self.clean_revision = None
         # The class or module whose tests currently share the state.
         self.group = None
         self.is_in_run = bool(os.environ.get("HSMLAB_RUN"))
         # The current unit, until the surrounding run has been told of it.
         self.unannounced = None
-        # Fixtures that outlive a test, but whose effects are not in the checkpoint. True if a reset has followed.
-        self.is_undone = {}
+        # The fixtures that outlive a test, by their definitions.
+        self.fixtures = {}
+        # Fixtures whose effects are mixed with other changes, and are therefore in no layer.
+        self.unsaved = []
+        # An exception in pytest_fixture_setup would leave the fixture half set up, so pytest_runtest_call raises it.
+        self.failure = None
 
     def pytest_runtest_setup(self, item):
         __tracebackhide__ = True
         unit = unit_of(item)
         if unit is self.group:
             return
+        self.failure = None
+        if not self.layers.stack:
+            self.layers.push(None)
+        while self.unsaved:
+            self.unsaved.pop().tear_down()
+        # pytest would do this later, when the test may already hold the values of fixtures in higher layers.
+        for fixture in reversed(list(self.fixtures.values())):
+            if _has_other_parameter(fixture, item):
+                fixture.tear_down()
+        while (ended := self.layers.lowest(lambda fixture: not fixture.is_alive)) is not None:
+            self.is_used = True
+            self.layers.drop_from(ended)
         if self.is_used:
-            self.instance("POST", "reset")
+            self.layers.restore()
             self.is_used = False
-            self.is_undone = dict.fromkeys(self.is_undone, True)
         self.group = None if unit is item else unit
         self.unannounced = unit if self.is_in_run else None
 
+    def revision(self):
+        return self.instance("GET", "revision")["revision"]
+
     def begin_use(self):
         __tracebackhide__ = True
-        if self.needs_checkpoint:
-            self.instance("POST", "checkpoint")
-            self.needs_checkpoint = False
-        self.is_used = True
+        if not self.is_used:
+            self.is_used = True
+            self.clean_revision = self.revision()
 
     def announce(self):
         __tracebackhide__ = True
@@ -62,44 +98,83 @@ class FreshCluster:
             self.instance("POST", "test", {"name": name_of(self.unannounced)})
             self.unannounced = None
 
+    @contextlib.contextmanager
+    def failing_later(self):
+        try:
+            yield
+        except Exception as error:
+            self.failure = self.failure or error
+
+    def prepare(self, fixture):
+        """Prepares the cluster for the set-up of a fixture. Returns the function that keeps its effects."""
+        # This is true for getfixturevalue, and in the later tests of a shared group.
+        is_during_use = self.is_used
+        self.is_used = True
+        # A session fixture that a late test requests must neither see nor keep the outage of that test's class.
+        narrower = None if is_during_use else self.layers.lowest(lambda other: other.depth > fixture.depth)
+        if narrower is not None:
+            self.layers.restore(narrower - 1)
+        before = self.revision()
+        is_clean = not is_during_use or before == self.clean_revision
+        self.clean_revision = before if is_clean and narrower is None else None
+
+        def keep():
+            after = self.revision()
+            if after == before:
+                if narrower is not None:
+                    self.layers.restore()
+                elif not is_during_use and fixture.request.scope == "session":
+                    # The revision does not cover files, such as the settings of the configure tools.
+                    self.layers.update_top()
+            elif not is_clean:
+                self.unsaved.append(fixture)
+            elif narrower is not None:
+                self.layers.replace_from(narrower, fixture)
+            else:
+                self.layers.push(fixture)
+                self.clean_revision = after
+            self.is_used = is_during_use
+
+        return keep
+
     @pytest.hookimpl(hookwrapper=True)
     def pytest_fixture_setup(self, fixturedef, request):
-        is_shared = fixturedef.scope == "session" and not self.is_used
-        # An exception in this hook would leave the fixture half set up. pytest_runtest_call tries again, and reports the failure.
-        with contextlib.suppress(HsmlabError):
-            self.begin_use()
-            if self.unannounced in request.node.listchain():
+        keep = None
+        with self.failing_later():
+            if isinstance(request.node, pytest.Item) or self.group in request.node.listchain():
+                self.begin_use()
                 self.announce()
-        if (yield).excinfo is not None:
-            return
-        if is_shared:
-            self.is_used = False
-            self.needs_checkpoint = True
-        elif fixturedef.scope != "function":
-            self.is_undone[fixturedef.argname] = False
+            elif fixturedef.func.__module__ not in WITHOUT_EFFECT:
+                fixture = self.fixtures[fixturedef] = Fixture(fixturedef, request)
+                keep = self.prepare(fixture)
+        if (yield).excinfo is None and keep is not None:
+            with self.failing_later():
+                # The fixture stays in this list if its checkpoint fails.
+                self.unsaved.append(fixture)
+                keep()
+                self.unsaved.remove(fixture)
+
+    def pytest_fixture_post_finalizer(self, fixturedef):
+        if fixturedef in self.fixtures:
+            self.fixtures.pop(fixturedef).is_alive = False
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_call(self):
         __tracebackhide__ = True
+        if self.failure is not None:
+            raise self.failure
         self.begin_use()
         self.announce()
 
-    def reasons(self, item):
+    def reasons(self):
         try:
-            summary = self.instance("GET", "refusals")["summary"].rstrip()
+            return self.instance("GET", "refusals")["summary"].rstrip()
         except HsmlabError as error:
             return str(error)
-        undone = [name for name in getattr(item, "fixturenames", []) if self.is_undone.get(name) and not name.startswith("_")]
-        if not summary or not undone:
-            return summary
-        return (
-            f"{summary}\n\nThe cluster was reset after these fixtures ran: {', '.join(undone)}. To keep their keys, "
-            f'give them scope="session", or mark their class or module with {SHARED}.'
-        )
 
     @pytest.hookimpl(hookwrapper=True, tryfirst=True)
-    def pytest_runtest_makereport(self, item):
+    def pytest_runtest_makereport(self):
         report = (yield).get_result()
-        reasons = self.reasons(item) if report.failed else ""
+        reasons = self.reasons() if report.failed else ""
         if reasons and reasons not in str(report.longrepr):
             _attach(report, reasons)

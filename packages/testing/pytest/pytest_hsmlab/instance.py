@@ -83,6 +83,11 @@ class Hsmlab:
         except ValueError:
             raise HsmlabError(f"hsmlab did not start. {self._stop() or line.decode(errors='replace')}") from None
 
+    @property
+    def region(self) -> str:
+        """The home Region. Its first zone is `f"{hsmlab.region}a"`."""
+        return self.environment["AWS_REGION"]
+
     def __repr__(self) -> str:
         return f"<hsmlab at {self.environment['HSMLAB_API_URL']}>"
 
@@ -118,10 +123,10 @@ class Hsmlab:
         __tracebackhide__ = True
         self("DELETE", "faults" if what is None else f"faults/{urllib.parse.quote(what, safe='')}")
 
-    def forward_clock(self, duration: timedelta) -> None:
-        """Moves the simulated time forward, and returns when the work that became due is done."""
+    def forward_clock(self, duration: timedelta, *, keep_sessions: bool = False) -> None:
+        """Moves the simulated time forward, and returns when the work that became due is done. `keep_sessions` spares role sessions."""
         __tracebackhide__ = True
-        self("POST", "clock/forward", {"millis": _millis(duration)})
+        self("POST", "clock/forward", {"millis": _millis(duration), "keepSessions": keep_sessions})
 
     def _messages(self) -> str:
         self._stderr.seek(0)

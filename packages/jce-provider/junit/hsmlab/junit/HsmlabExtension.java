@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -29,16 +32,22 @@ import org.junit.jupiter.api.function.Executable;
  * <pre>{@code @RegisterExtension static final HsmlabExtension HSMLAB = new HsmlabExtension();}</pre>
  */
 public final class HsmlabExtension
-    implements ExecutionCondition, BeforeAllCallback, BeforeEachCallback, AfterEachCallback, InvocationInterceptor {
+    implements ExecutionCondition, BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback, InvocationInterceptor {
   /** The cluster is at its checkpoint whenever this lock is free. */
   private static final ReentrantLock TURN = new ReentrantLock(true);
 
+  /** The ids of the classes that have begun, but have not reached their first test. */
+  private static final Set<String> OPENING = ConcurrentHashMap.newKeySet();
+
   private static Instance started;
+  private static ClassStates states;
   private static String startFailure;
 
   private final Instance instance = start();
-  /** `null` once it has run. */
+  /** `null` once all classes have its keys. */
   private volatile Executable createSharedKeys;
+  /** The ids of the classes whose own states have the shared keys. */
+  private final Set<String> withSharedKeys = ConcurrentHashMap.newKeySet();
 
   /** Starts the instance of this JVM unless it runs, so that later static fields can already create clients. */
   public HsmlabExtension() {}
@@ -53,7 +62,7 @@ public final class HsmlabExtension
       try {
         Instance instance = new Instance();
         instance.setSystemProperties();
-        instance.call("POST", "checkpoint", "");
+        states = new ClassStates(instance);
         started = instance;
       } catch (IOException cause) {
         startFailure = "hsmlab did not start. " + cause.getMessage();
@@ -92,7 +101,17 @@ public final class HsmlabExtension
 
   /** Moves the simulated time forward, and returns when the work that became due is done. */
   public void forwardClock(Duration duration) {
-    call("POST", "clock/forward", Json.write(Map.of("millis", duration.toMillis())));
+    forwardClock(duration, false);
+  }
+
+  /** With `keepSessions`, the skipped time does not count against the sessions of roles. */
+  public void forwardClock(Duration duration, boolean keepSessions) {
+    call("POST", "clock/forward", Json.write(Map.of("millis", duration.toMillis(), "keepSessions", keepSessions)));
+  }
+
+  /** The home Region. Its first zone is `region() + "a"`. */
+  public String region() {
+    return instance.variables.get("AWS_REGION");
   }
 
   /** The whole environment for a child process: that of this JVM, with the variables of the instance. */
@@ -136,15 +155,25 @@ public final class HsmlabExtension
   /** A class can have the extension twice, for example through its superclass. Only the outer one resets. */
   private void endTurn() {
     try {
-      if (TURN.getHoldCount() == 1) call("POST", "reset", "");
+      if (TURN.getHoldCount() == 1) states.reset();
     } finally {
       TURN.unlock();
     }
   }
 
-  private void inTurn(Invocation<Void> work) throws Throwable {
+  private static void locked(Runnable work) {
     TURN.lock();
     try {
+      work.run();
+    } finally {
+      TURN.unlock();
+    }
+  }
+
+  private void inTurn(String id, Invocation<Void> work) throws Throwable {
+    TURN.lock();
+    try {
+      states.enter(id);
       explained(work);
     } finally {
       endTurn();
@@ -162,9 +191,14 @@ public final class HsmlabExtension
 
   @Override
   public void beforeAll(ExtensionContext context) throws Exception {
-    if (createSharedKeys == null) return;
+    String id = context.getUniqueId();
+    OPENING.add(id);
+    if (!lacksSharedKeys(id)) {
+      locked(() -> states.saveIfChanged(id));
+      return;
+    }
     try {
-      inTurn(this::addSharedKeys);
+      inTurn(id, () -> addSharedKeys(id));
     } catch (Exception | Error failure) {
       throw failure;
     } catch (Throwable other) {
@@ -172,19 +206,44 @@ public final class HsmlabExtension
     }
   }
 
-  private Void addSharedKeys() throws Throwable {
+  /** Keeps the changes of the other extensions of the classes around `id`. */
+  private static void endOpening(String id) {
+    for (String opening : OPENING) if (id.startsWith(opening) && OPENING.remove(opening)) states.saveIfChanged(opening);
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    OPENING.remove(context.getUniqueId());
+    withSharedKeys.remove(context.getUniqueId());
+    locked(() -> states.leave(context.getUniqueId()));
+  }
+
+  private boolean lacksSharedKeys(String id) {
+    return createSharedKeys != null && withSharedKeys.stream().noneMatch(id::startsWith);
+  }
+
+  private Void addSharedKeys(String id) throws Throwable {
     // Another class may have created the keys while this one waited for its turn.
     if (createSharedKeys == null) return null;
     createSharedKeys.execute();
-    call("POST", "checkpoint", "");
-    createSharedKeys = null;
+    if (states.ownerOf(id).equals(ClassStates.ROOT)) {
+      states.save(ClassStates.ROOT);
+      createSharedKeys = null;
+    } else {
+      // The state has the set-up of a class, which must not reach other classes.
+      states.save(id);
+      withSharedKeys.add(id);
+    }
     return null;
   }
 
   @Override
   public void beforeEach(ExtensionContext context) {
     TURN.lock();
-    if (createSharedKeys != null) throw new IllegalStateException("An HsmlabExtension that creates shared keys must be in a static field.");
+    String id = context.getUniqueId();
+    endOpening(id);
+    states.enter(id);
+    if (lacksSharedKeys(id)) throw new IllegalStateException("An HsmlabExtension that creates shared keys must be in a static field.");
     if (TURN.getHoldCount() == 1 && !System.getenv().getOrDefault("HSMLAB_RUN", "").isEmpty()) {
       call("POST", "test", Json.write(Map.of("name", TestNames.of(context.getUniqueId()))));
     }
@@ -204,13 +263,19 @@ public final class HsmlabExtension
   @Override
   public void interceptBeforeAllMethod(Invocation<Void> method, ReflectiveInvocationContext<Method> call, ExtensionContext context)
       throws Throwable {
-    inTurn(method);
+    inTurn(
+        context.getUniqueId(),
+        () -> {
+          method.proceed();
+          states.save(context.getUniqueId());
+          return null;
+        });
   }
 
   @Override
   public void interceptAfterAllMethod(Invocation<Void> method, ReflectiveInvocationContext<Method> call, ExtensionContext context)
       throws Throwable {
-    inTurn(method);
+    inTurn(context.getUniqueId(), method);
   }
 
   /** Field initializers must not see the faults of a parallel test. */
@@ -219,7 +284,13 @@ public final class HsmlabExtension
       Invocation<T> constructor, ReflectiveInvocationContext<Constructor<T>> call, ExtensionContext context) throws Throwable {
     TURN.lock();
     try {
-      return explained(constructor);
+      String id = context.getUniqueId();
+      endOpening(id);
+      // JUnit also constructs the outer class for each test of a nested class.
+      if (!states.isInside(id)) states.enter(id);
+      T created = explained(constructor);
+      if (context.getTestInstanceLifecycle().map(Object::toString).orElse("").equals("PER_CLASS")) states.saveIfChanged(id);
+      return created;
     } finally {
       TURN.unlock();
     }

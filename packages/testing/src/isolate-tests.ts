@@ -1,0 +1,137 @@
+/**
+ * Gives each test of a file a fresh cluster, through the hooks of vitest, jest or node:test.
+ *
+ * A reset before each test would undo the runner's own `beforeAll`, and no runner reports to which block a change belongs. The suite
+ * therefore uses our `beforeAll`, which saves the state in a numbered checkpoint until its block ends. A fault or clock jump from any other
+ * place between two tests fails the next test. Other changes can be background work, so they only add the fix to later failures.
+ */
+
+import { checkpointIn, type ControlMethods, type ResultOf, revisionOf } from '@hsmlab/protocol/local'
+import { type RunningTest, runningTest } from './running-test.ts'
+import { operatorOf } from './start-cluster.ts'
+import type { TestCluster } from './test-cluster.ts'
+
+type Hook = (run: () => Promise<void>) => unknown
+
+/** The module `vitest`, `@jest/globals` or `node:test`. */
+export type TestRunner = Readonly<{ beforeEach: Hook; afterEach: Hook }> &
+  (Readonly<{ beforeAll: Hook; afterAll: Hook }> | Readonly<{ before: Hook; after: Hook }>)
+
+export interface IsolatedTests {
+  /** Like the runner's hook, but its keys, faults and clock jumps last for all tests of the `describe` block or file. */
+  readonly beforeAll: (setUp: () => unknown) => void
+}
+
+type Snapshot = Readonly<{ revision: string; faults: ReadonlyMap<string, string>; aheadMicros: number }>
+
+/** The default of jest, 5 s, is too short for a start on a busy machine. */
+const HOOK_MILLIS_MAX = 120_000
+/** The clock's offset is measured, so a smaller difference need not be a jump. */
+const JUMP_MICROS_MIN = 10_000_000
+const FIX = 'Move that set-up into the test, or into the beforeAll that isolateTests returns.'
+
+const snapshotOf = async (cluster: TestCluster): Promise<Snapshot> => {
+  const read = <Method extends keyof ControlMethods>(method: Method) =>
+    operatorOf(cluster)<ResultOf<ControlMethods[Method]>>(method, {})
+  const faults = await read('chaosList')
+  const ofSuite = [...faults.active, ...faults.ended].filter(({ by }) => by === undefined)
+  return {
+    revision: revisionOf(await read('logs'), faults),
+    faults: new Map(ofSuite.map(({ id, text }) => [id, text])),
+    aheadMicros: (await read('clock')).aheadMicros,
+  }
+}
+
+const scopesOf = async (cluster: TestCluster) => {
+  const inSlot = (method: 'checkpoint' | 'reset', slot: number) => operatorOf(cluster)(method, checkpointIn(slot))
+  /** The slot from which tests start, and the slot that the main checkpoint equals. */
+  let [top, current] = [0, 0]
+  /** The state after the last test or set-up. */
+  let last: Snapshot | undefined
+  let hasDroppedChanges = false
+  const push = async (): Promise<void> => {
+    await inSlot('checkpoint', top + 1)
+    await cluster.checkpoint()
+    current = top += 1
+    last = await snapshotOf(cluster)
+  }
+  const droppedFaults = async (before: Snapshot): Promise<ReadonlyArray<string>> => {
+    const now = await snapshotOf(cluster)
+    hasDroppedChanges ||= now.revision !== before.revision
+    const faults = [...now.faults].filter(([id]) => !before.faults.has(id)).map(([, text]) => text)
+    return now.aheadMicros - before.aheadMicros > JUMP_MICROS_MIN ? [...faults, 'clock forward'] : faults
+  }
+  await push()
+  return {
+    push,
+    pop: () => void (top -= 1),
+    restore: async (): Promise<void> => {
+      const dropped = last === undefined ? [] : await droppedFaults(last)
+      last = undefined
+      await operatorOf(cluster)('reset', checkpointIn(current === top ? undefined : top))
+      if (current !== top) await cluster.checkpoint()
+      current = top
+      if (dropped.length > 0)
+        throw new Error(`A reset has undone set-up from outside a test: ${dropped.join(', ')}. ${FIX}`)
+    },
+    endTest: async (test: RunningTest): Promise<void> => {
+      last = await snapshotOf(cluster)
+      if (!test.hasFailed()) return
+      const note = hasDroppedChanges ? `The cluster changed outside a test, and was then reset. ${FIX}` : ''
+      const text = `${await cluster.refusals()}\n\n${note}`.trim()
+      if (text !== '') test.attach(text)
+    },
+  }
+}
+
+/** Resets the cluster before each test, and adds the refused calls of a test to its failure. Call it once, at the top of the file. */
+export const isolateTests = (cluster: TestCluster | Promise<TestCluster>, runner: TestRunner): IsolatedTests => {
+  const [before, after] = 'beforeAll' in runner ? [runner.beforeAll, runner.afterAll] : [runner.before, runner.after]
+  const register = (hook: Hook, run: (context: unknown) => Promise<unknown>): void => {
+    // jest takes a declared parameter for a callback, and vitest for a list of fixtures.
+    const withoutParameters = async function (): Promise<void> {
+      await run(arguments[0])
+    }
+    Reflect.apply(hook, undefined, [withoutParameters, 'beforeAll' in runner ? HOOK_MILLIS_MAX : undefined])
+  }
+  let opened: ReturnType<typeof scopesOf> | undefined
+  let queueTail: Promise<unknown> = Promise.resolve()
+  /** node:test starts the hooks at the top of a file without waiting for earlier ones. */
+  const inTurn = (step: (scopes: Awaited<ReturnType<typeof scopesOf>>) => unknown): Promise<unknown> => {
+    const done = queueTail.then(async () => step(await (opened ??= scopesOf(await cluster))))
+    queueTail = done.catch(() => undefined)
+    return done
+  }
+  let running: RunningTest | undefined
+
+  register(before, () => inTurn(() => undefined))
+  register(runner.beforeEach, async (context) => {
+    const test = runningTest(context)
+    if (test.isConcurrent)
+      throw new Error('Concurrent tests would reset the cluster of each other. Remove "concurrent".')
+    if (running?.hasSubtests() === true) return
+    running = test
+    await inTurn((scopes) => scopes.restore())
+    if (test.search !== undefined && !(await (await cluster).beginTest(test.search.name))) test.search.skip()
+  })
+  register(runner.afterEach, async (context) => {
+    const test = running
+    if (test === undefined || test.context !== context) return
+    running = undefined
+    await inTurn((scopes) => scopes.endTest(test))
+  })
+  return {
+    beforeAll: (setUp) => {
+      let isPushed = false
+      register(before, () =>
+        inTurn(async (scopes) => {
+          await scopes.restore()
+          await setUp()
+          await scopes.push()
+          isPushed = true
+        }),
+      )
+      register(after, () => inTurn((scopes) => isPushed && scopes.pop()))
+    },
+  }
+}
